@@ -2,14 +2,12 @@
  *
  *     ask      writes the successors of the states, as far as they are known    all threads
  *     perform  performs what is not known, and writes the others                the caller
- *     settle   adds those that are new to the set, in their order               one thread
+ *     settle   adds those that are new to the set, in their order               up to 8 threads
  *
  * Three batches are worked on at a time, one in each step. Whether a thread that asks already knows what
  * the caller is learning makes no difference: what is missing is performed in the order of the states.
  * So the search is the same with any number of threads. */
 #include "explore.h"
-
-#include <assert.h>
 
 #include "campaign.h"
 #include "rescue.h"
@@ -21,17 +19,20 @@ static uint32_t chunks_of(const struct explore_batch *b) {
     return (b->count + CHUNK_STATES - 1) / CHUNK_STATES;
 }
 
+/* Adds the successors that the chunk lacks, as far as they are known. */
+static void recall_chunk(const struct explorer *x, struct explore_batch *b, uint32_t number) {
+    uint32_t first = number * CHUNK_STATES, left = b->count - first;
+    successors_recall(&x->performer, &x->states, b->first + first,
+                      left < CHUNK_STATES ? left : CHUNK_STATES, &b->chunks[number].successors,
+                      &b->lists[first]);
+}
+
 static void ask_chunk(struct explorer *x, uint32_t number) {
     struct explore_batch *b = x->last;
-    struct explore_chunk *chunk = &b->chunks[number];
-    uint32_t first = number * CHUNK_STATES, end = first + CHUNK_STATES;
-    chunk->successors.count = 0;
-    if (end > b->count) end = b->count;
-    for (uint32_t i = first, count; i < end; i += count) {
-        count = end - i < RECALL_MAX ? end - i : RECALL_MAX;
-        successors_recall(&x->successors, &x->states, b->first + i, count, &chunk->successors,
-                          &b->lists[i]);
-    }
+    b->chunks[number].successors.count = 0;
+    for (uint32_t i = 0; i < CHUNK_STATES; i++)
+        b->lists[number * CHUNK_STATES + i] = (struct successor_list){SUCCESSORS_UNKNOWN, 0};
+    recall_chunk(x, b, number);
 }
 
 /* After a failure the simulator shows why, and must stay as it is. */
@@ -39,7 +40,7 @@ static void take_batch(struct explorer *x) {
     struct explore_batch *b = x->last;
     uint32_t left = x->depth_end - x->asked;
     b->first = x->asked;
-    b->count = left < x->batch_states ? left : x->batch_states;
+    b->count = left < BATCH_STATES ? left : BATCH_STATES;
     b->has_failed = false;
     if (x->now->has_failed) b->count = 0;
     x->asked += b->count;
@@ -51,10 +52,9 @@ static void perform_batch(void *context) {
     uint32_t count = b->count;
     b->has_failed = true;
     for (b->count = 0; b->count < count; b->count++) {
-        uint32_t i = b->count;
-        if (b->lists[i].begin == SUCCESSORS_UNKNOWN &&
-            !successors_perform(&x->successors, &x->states, b->first + i,
-                                &b->chunks[i / CHUNK_STATES].successors, &b->lists[i]))
+        uint32_t words[STATE_SIZE_MAX];
+        if (b->lists[b->count].begin == SUCCESSORS_UNKNOWN &&
+            !successors_learn(&x->performer, state_get(&x->states, b->first + b->count, words)))
             return;
     }
     b->has_failed = false;
@@ -62,56 +62,55 @@ static void perform_batch(void *context) {
 
 /* ---- new states ---- */
 
-/* Adds the successors of the chunk that are new. Those that were reached a short while ago, too, are left
- * out at once. */
-static void settle_chunk(struct explorer *x, uint32_t number) {
-    enum { RECENT_COUNT = 1024 };
-    const struct explore_batch *b = x->now;
-    const struct word_list *successors = &b->chunks[number].successors;
-    const uint32_t *words = successors->items;
-    uint32_t recent[RECENT_COUNT] = {0}; /* Places behind the first word, by hash; 0: none. */
-    x->fresh.count = 0;
-    for (uint32_t i = number * CHUNK_STATES; i < b->count && i / CHUNK_STATES == number; i++) {
-        uint32_t place = b->lists[i].begin;
-        x->moves += b->lists[i].count;
-        for (uint32_t j = 0; j < b->lists[i].count;
-             j++, place += 1 + (uint32_t)x->states.state_size) {
-            uint32_t *last = &recent[words[place] % RECENT_COUNT];
-            if (*last != 0 && arrival_equals(&x->states, &words[*last - 1], &words[place]))
-                continue;
-            *last = place + 1;
-            word_list_add(&x->fresh, &place, 1);
-        }
-    }
-    assert(x->states.has_failed || x->states.count + x->fresh.count <= x->states.capacity);
-    state_set_add(&x->states, words, x->fresh.items, x->fresh.count);
-    x->states.has_failed |= x->fresh.has_failed || successors->has_failed;
+enum { POINTER_SIZE = sizeof(void *) / sizeof(uint32_t) };
+
+/* Lists the successors of the states from `first` on that lie side by side, which all do but those that
+ * were performed. Returns the next state. */
+static uint32_t gather_run(struct explore_batch *b, uint32_t first, size_t stride) {
+    const struct word_list *words = &b->chunks[first / CHUNK_STATES].successors;
+    size_t begin = b->lists[first].begin, count = 0;
+    uint32_t i = first;
+    do count += b->lists[i++].count;
+    while (i < b->count && i % CHUNK_STATES != 0 && b->lists[i].begin == begin + count * stride);
+    b->arrivals.has_failed |= words->has_failed;
+    if (count == 0) return i;
+    const uint32_t **out = (void *)word_list_next(&b->arrivals, count * POINTER_SIZE);
+    for (size_t j = 0; j < count && out != NULL; j++) out[j] = &words->items[begin + j * stride];
+    return i;
 }
 
-/* The states stay where they are while others are added: other threads read them. */
-static void reserve_states(struct explorer *x) {
-    size_t count = 0;
-    for (uint32_t i = 0; i < x->now->count; i++) count += x->now->lists[i].count;
-    explore_reserve(x, count);
+/* Writes the successors of the states whose moves were performed, and lists all. */
+static void gather_batch(struct explorer *x) {
+    struct explore_batch *b = x->later;
+    for (uint32_t i = 0; i < chunks_of(b); i++) recall_chunk(x, b, i);
+    b->arrivals.count = 0;
+    for (uint32_t i = 0; i < b->count;) i = gather_run(b, i, 1 + x->states.state_size);
 }
 
-static void settle_batch(struct explorer *x) {
-    for (uint32_t i = 0; i < chunks_of(x->now); i++) settle_chunk(x, i);
+static struct arrivals arrivals_of(const struct explore_batch *b) {
+    return (struct arrivals){(void *)b->arrivals.items, b->arrivals.count / POINTER_SIZE};
+}
+
+/* The thread that is the last to sift gives the numbers. */
+static void settle_share(struct explorer *x, uint32_t sieve) {
+    state_set_sift(&x->states, arrivals_of(x->now), sieve, x->sieves);
+    if (__atomic_add_fetch(&x->sifted, 1, __ATOMIC_ACQ_REL) == x->sieves)
+        state_set_commit(&x->states, arrivals_of(x->now), x->sieves);
 }
 
 /* ---- memory ---- */
 
 bool explore_begin(struct explorer *x, struct simulator *simulator, const struct bounds *bounds,
                    bool has_twins) {
-    uint32_t words[1 + STATE_SIZE_MAX], place = 0;
+    uint32_t words[1 + STATE_SIZE_MAX];
+    const uint32_t *arrival = words;
     memset(x, 0, sizeof *x);
     if (!performer_begin(&x->performer, simulator, bounds, has_twins, arrival_state(words)) ||
-        !successors_begin(&x->successors, &x->performer) ||
         !state_set_begin(&x->states, x->performer.scenes.nodes))
         return false;
     arrival_hash(&x->states, words);
-    explore_reserve(x, 1);
-    state_set_add(&x->states, words, &place, 1);
+    explore_reserve(&x->performer.scenes, &x->states, 1);
+    state_set_add(&x->states, (struct arrivals){&arrival, 1});
     x->asked = x->next = STATE_FIRST;
     x->depth_end = STATE_FIRST + 1;
     x->now = &x->batches[0];
@@ -122,15 +121,13 @@ bool explore_begin(struct explorer *x, struct simulator *simulator, const struct
 
 void explore_free(struct explorer *x) {
     performer_free(&x->performer);
-    successors_free(&x->successors);
     state_set_free(&x->states);
-    word_list_free(&x->fresh);
+    for (int i = 0; i < 3; i++) word_list_free(&x->batches[i].arrivals);
     for (int i = 0; i < 3 * BATCH_CHUNKS; i++)
         word_list_free(&x->batches[i % 3].chunks[i / 3].successors);
 }
 
-void explore_reserve(struct explorer *x, size_t states) {
-    const struct scenes *s = &x->performer.scenes;
+void explore_reserve(const struct scenes *s, struct state_set *set, size_t states) {
     uint32_t words[STATE_SIZE_MAX] = {0};
     struct state *most = (void *)words;
     for (int i = 0; i < BOUND_COUNT; i++) most->used += s->bounds.most[i] * bound_units[i];
@@ -138,36 +135,39 @@ void explore_reserve(struct explorer *x, size_t states) {
     most->world = s->parts.count & WORLD_MAX;
     for (uint32_t i = 0; i < s->nodes; i++)
         most->nodes[i] = (struct state_node){s->parts.count, s->inboxes.lists.count};
-    state_set_reserve(&x->states, states, most);
+    state_set_reserve(set, states, most);
 }
 
 size_t explore_memory(const struct explorer *x) {
-    return performer_memory(&x->performer) + successors_memory(&x->successors) +
-           state_set_memory(&x->states);
+    return performer_memory(&x->performer) + state_set_memory(&x->states);
 }
 
 uint32_t explore_scenes(const struct explorer *x) {
-    struct byte_set scenes;
-    if (!byte_set_begin(&scenes)) return 0;
-    for (uint32_t i = 0; i < x->states.count; i++) {
-        uint32_t row[STATE_SIZE_MAX];
-        const struct state *s = state_get(&x->states, STATE_FIRST + i, row);
-        uint32_t words[3 + NODE_MAX] = {s->used, s->touched, s->world}, count = 3;
-        for (uint32_t n = 0; n < x->performer.scenes.nodes; n++) words[count++] = s->nodes[n].part;
-        byte_set_add(&scenes, words, count * sizeof words[0]);
+    const struct scenes *s = &x->performer.scenes;
+    struct state_set scenes;
+    state_set_begin(&scenes, s->nodes);
+    for (uint32_t i = 0; i < x->states.count && !scenes.has_failed;) {
+        uint32_t words[CHUNK_STATES][1 + STATE_SIZE_MAX], count = 0;
+        const uint32_t *items[CHUNK_STATES];
+        for (; count < CHUNK_STATES && i < x->states.count; count++, i++) {
+            state_get(&x->states, STATE_FIRST + i, &words[count][1]);
+            for (uint32_t n = 0; n < s->nodes; n++) arrival_state(words[count])->nodes[n].inbox = 0;
+            arrival_hash(&scenes, words[count]);
+            items[count] = words[count];
+        }
+        explore_reserve(s, &scenes, count);
+        state_set_add(&scenes, (struct arrivals){items, count});
     }
-    uint32_t count = scenes.count;
-    byte_set_free(&scenes);
+    uint32_t count = scenes.has_failed ? 0 : (uint32_t)scenes.count;
+    state_set_free(&scenes);
     return count;
 }
 
-/* The table of states doubles when it grows, which may be soon. */
+/* The table of states may have to grow for the next batch. */
 static bool has_no_memory(const struct explorer *x) {
-    enum { SOON = 1 << 16 }; /* More than one batch of states adds. */
     const struct state_set *s = &x->states;
-    bool grows = state_set_is_full(s, SOON);
-    size_t needed = explore_memory(x) + (grows ? 2 * s->slot_count * sizeof s->slots[0] : 0);
-    return s->has_failed || successors_have_failed(&x->successors) ||
+    size_t needed = explore_memory(x) + state_set_growth(s, arrivals_of(x->now).count);
+    return s->has_failed || x->now->arrivals.has_failed || performer_has_failed(&x->performer) ||
            (x->limits.memory > 0 && needed > x->limits.memory);
 }
 
@@ -189,20 +189,22 @@ static enum explore_end find_limit(const struct explorer *x, double until) {
     return EXPLORE_COMPLETE;
 }
 
-/* The first item settles a batch. Each of the others asks for a chunk of another one. */
+/* The first items settle a batch. Each of the others asks for a chunk of another one. */
 static void work(void *context, uint32_t item) {
     struct explorer *x = context;
-    if (item == 0) settle_batch(x);
-    else ask_chunk(x, item - 1);
+    if (item < x->sieves) settle_share(x, item);
+    else ask_chunk(x, item - x->sieves);
 }
 
 static void advance(struct explorer *x) {
     enum { SECONDS_MAX = 30 }; /* A batch takes milliseconds. */
-    reserve_states(x);
+    explore_reserve(&x->performer.scenes, &x->states, arrivals_of(x->now).count);
+    x->sifted = 0;
     take_batch(x);
-    crew_start(&x->crew, work, x, 1 + chunks_of(x->last));
-    if (x->later->count > 0 && !x->now->has_failed)
-        x->signal = rescue_call(perform_batch, x, SECONDS_MAX);
+    crew_start(&x->crew, work, x, x->sieves + chunks_of(x->last));
+    if (x->now->has_failed) x->later->count = 0;
+    if (x->later->count > 0) x->signal = rescue_call(perform_batch, x, SECONDS_MAX);
+    gather_batch(x);
     crew_finish(&x->crew);
 }
 
@@ -223,10 +225,13 @@ static enum explore_end search(struct explorer *x, double until) {
             uint32_t end = STATE_FIRST + (uint32_t)x->states.count;
             if (x->depth_end == end) return EXPLORE_COMPLETE;
             x->depth_end = end;
-            if (++x->depth == x->limits.depth) return EXPLORE_DEPTH;
+            x->depth++;
         }
+        if (x->limits.depth > 0 && x->depth >= x->limits.depth) return EXPLORE_DEPTH;
         advance(x);
         struct explore_batch *done = x->now;
+        if (x->states.has_failed && !done->has_failed) return EXPLORE_MEMORY; /* `next` stays. */
+        x->moves += arrivals_of(done).count;
         x->now = x->later;
         x->later = x->last;
         x->last = done;
@@ -234,7 +239,7 @@ static enum explore_end search(struct explorer *x, double until) {
         if (done->has_failed) return end_of(x);
         if (x->progress != NULL) x->progress(x->context, x);
         enum explore_end end = find_limit(x, until);
-        bool has_finding = x->now->has_failed && !successors_have_failed(&x->successors);
+        bool has_finding = x->now->has_failed && !performer_has_failed(&x->performer);
         if (end != EXPLORE_COMPLETE && !has_finding) return end;
     }
 }
@@ -242,10 +247,11 @@ static enum explore_end search(struct explorer *x, double until) {
 enum explore_end explore_run(struct explorer *x, const struct explore_limits *limits) {
     x->limits = *limits;
     crew_begin(&x->crew, x->threads > 1 ? x->threads - 1 : 0);
-    successors_share(&x->successors, &x->crew);
-    x->batch_states = x->crew.count > 0 ? BATCH_STATES : BATCH_STATES_ALONE;
+    performer_share(&x->performer, &x->crew);
+    for (x->sieves = 1; x->sieves < SHARD_COUNT && 2 * x->sieves <= 1 + x->crew.count;)
+        x->sieves *= 2;
     enum explore_end end = search(x, clock_seconds() + limits->seconds);
-    successors_share(&x->successors, NULL);
+    performer_share(&x->performer, NULL);
     crew_end(&x->crew);
     return end;
 }

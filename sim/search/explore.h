@@ -33,7 +33,6 @@ enum explore_end {
 
 /* Some states of one depth, whose moves are tried together; each chunk of them by one thread. */
 enum { CHUNK_STATES = 256, BATCH_CHUNKS = 32, BATCH_STATES = BATCH_CHUNKS * CHUNK_STATES };
-enum { BATCH_STATES_ALONE = 1024 }; /* With one thread: what comes of them stays in the cache. */
 struct explore_chunk { /* Threads write into neighbours: each has lines of the cache of its own. */
     alignas(128) struct word_list successors;
 };
@@ -41,21 +40,20 @@ struct explore_batch {
     uint32_t first, count;                     /* States. */
     struct successor_list lists[BATCH_STATES]; /* For each state, the place in its chunk. */
     struct explore_chunk chunks[BATCH_CHUNKS];
+    struct word_list arrivals; /* A pointer to each successor, in the order of the states. */
     bool has_failed; /* A move of the state behind the last one cannot be judged, or has failed. */
 };
 
 struct explorer {
     struct performer performer;
-    struct successors successors;
     struct explore_limits limits;
     struct state_set states;
     uint32_t threads; /* To be set by the caller; 0 is 1. */
     struct crew crew;
-    uint32_t batch_states; /* A full batch has so many. */
     struct explore_batch batches[3];
     /* The first batch is settled, the next one is performed, and the last one is asked for. */
     struct explore_batch *now, *later, *last;
-    struct word_list fresh;   /* Scratch: the places of successors that may be new. */
+    uint32_t sieves, sifted;  /* So many threads share the sifting of a batch, and have done so. */
     uint32_t depth;           /* The depth of the states whose moves are tried. */
     uint32_t depth_end;       /* The states of that depth end before this one. */
     uint64_t moves;           /* Moves that were tried, also those that lead to known states. */
@@ -74,11 +72,11 @@ bool explore_begin(struct explorer *x, struct simulator *simulator, const struct
 void explore_free(struct explorer *x);
 
 /* Makes room for so many more states, whose parts and inboxes have their numbers already. */
-void explore_reserve(struct explorer *x, size_t states);
+void explore_reserve(const struct scenes *s, struct state_set *set, size_t states);
 enum explore_end explore_run(struct explorer *x, const struct explore_limits *limits);
 size_t explore_memory(const struct explorer *x); /* Bytes. */
 
-/* The number of states that differ in more than the packets in flight. It is counted anew. */
+/* The number of states that differ in more than the packets in flight. It is counted anew; 0: no memory. */
 uint32_t explore_scenes(const struct explorer *x);
 
 /* The moves that lead from the first state to that one; there are x->depth at most. Returns their

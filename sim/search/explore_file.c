@@ -55,6 +55,8 @@ bool explore_save(const struct explorer *x, const char *about, const char *path,
     struct store store;
     if (!store_begin(&store, path, error)) return false;
     struct output o = {.fd = store.fd};
+    /* A note may be missing, or name a part or a face that is. */
+    if (s->parts.has_failed || s->faces.has_failed || s->notes.has_failed) o.error = ENOMEM;
     XXH3_64bits_reset(&o.hash);
     put(&o, magic, sizeof magic);
     put(&o, &place, sizeof place);
@@ -64,8 +66,8 @@ bool explore_save(const struct explorer *x, const char *about, const char *path,
     put_strings(&o, &s->faces);
     put_strings(&o, &s->inboxes.lists);
     put_table(&o, s->notes.items, s->notes.count, sizeof s->notes.items[0]);
-    put(&o, x->states.sizes, sizeof x->states.sizes);
-    put_table(&o, x->states.rows, x->states.count, x->states.row_size);
+    put(&o, &x->states.layout, sizeof x->states.layout);
+    put_table(&o, x->states.rows, x->states.count, x->states.layout.size);
     uint64_t hash = XXH3_64bits_digest(&o.hash);
     put(&o, &hash, sizeof hash);
     if (o.error == 0) return store_commit(&store, error);
@@ -98,18 +100,23 @@ static void get_strings(const char **at, struct byte_set *out) {
 }
 
 static void get_states(const char **at, struct explorer *x) {
-    struct state_set saved = x->states; /* For its rows, which may have other sizes. */
-    uint32_t arrival[1 + STATE_SIZE_MAX], place = 0;
-    uint64_t count;
-    memcpy(saved.sizes, get(at, sizeof saved.sizes), sizeof saved.sizes);
-    saved.row_size = 0;
-    for (size_t i = 0; i < saved.state_size; i++) saved.row_size += saved.sizes[i];
-    const unsigned char *row = get_table(at, &count, saved.row_size);
-    explore_reserve(x, count);
-    for (uint64_t i = 0; i < count && !x->states.has_failed; i++, row += saved.row_size) {
-        row_state(&saved, row, &arrival[1]);
-        arrival_hash(&x->states, arrival);
-        state_set_add(&x->states, arrival, &place, 1);
+    enum { LIST_STATES = 128 };
+    uint32_t words[LIST_STATES][1 + STATE_SIZE_MAX];
+    const uint32_t *items[LIST_STATES];
+    struct row_layout layout;
+    uint64_t left;
+    memcpy(&layout, get(at, sizeof layout), sizeof layout);
+    const unsigned char *row = get_table(at, &left, layout.size);
+    explore_reserve(&x->performer.scenes, &x->states, left);
+    while (left > 0 && !x->states.has_failed) {
+        size_t count = 0;
+        for (; count < LIST_STATES && left > 0; count++, left--, row += layout.size) {
+            for (size_t i = 0; i < x->states.state_size; i++)
+                words[count][1 + i] = row_word(&layout, row, i);
+            arrival_hash(&x->states, words[count]);
+            items[count] = words[count];
+        }
+        state_set_add(&x->states, (struct arrivals){items, count});
     }
 }
 
@@ -162,6 +169,8 @@ static void load(struct explorer *x, const char *about, const char *file, size_t
     const char *saved = get(&at, place.about_size);
     if (strcmp(saved, about) == 0) restore(x, &place, at);
     else compare_lines(saved, about, out);
+    if (x->states.has_failed || performer_has_failed(&x->performer))
+        text_add(out, "%s", strerror(ENOMEM));
 }
 
 bool explore_load(struct explorer *x, const char *about, const char *path,
@@ -176,7 +185,9 @@ bool explore_load(struct explorer *x, const char *about, const char *path,
     } else {
         size_t size = (size_t)status.st_size;
         char *file = size == 0 ? MAP_FAILED : mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0);
-        load(x, about, file, file == MAP_FAILED ? 0 : size, &out);
+        if (file == MAP_FAILED && size > 0 && errno == ENOMEM)
+            text_add(&out, "%s", strerror(errno));
+        else load(x, about, file, file == MAP_FAILED ? 0 : size, &out);
         if (file != MAP_FAILED) munmap(file, size);
     }
     if (fd >= 0) close(fd);

@@ -16,7 +16,7 @@ static bool leads_to(struct explorer *x, const struct state *from, uint32_t to, 
     memcpy(state, from, x->states.state_size * sizeof arrival[0]);
     state->nodes[id - 1].inbox = inbox;
     if (step->stays) state->used += bound_units[BOUND_DUPLICATES];
-    successor_apply(&x->successors, o, true, state);
+    successor_apply(&x->performer.scenes, o, state);
     arrival_hash(&x->states, arrival);
     return state_set_find(&x->states, arrival) == to;
 }
@@ -36,11 +36,11 @@ static bool find_delivery(struct explorer *x, const struct state *from, uint32_t
                           struct explore_step *step) {
     struct inboxes *inboxes = &x->performer.scenes.inboxes;
     uint32_t inbox = from->nodes[id - 1].inbox;
-    for (uint32_t i = 0; i < 2 * inbox_size(inboxes, inbox); i++) {
+    const struct inbox_events *events = inbox_open(inboxes, inbox);
+    for (uint32_t i = 0; i < 2 * events->count; i++) {
         bool stays = i % 2 != 0;
-        *step = (struct explore_step){true, stays, .packet = inbox_packet(inboxes, inbox, i / 2)};
-        if (leads_to(x, from, to, id, stays ? inbox : inbox_remove(inboxes, inbox, i / 2), step))
-            return true;
+        *step = (struct explore_step){true, stays, .packet = events->items[i / 2].packet};
+        if (leads_to(x, from, to, id, stays ? inbox : events->items[i / 2].rest, step)) return true;
     }
     return false;
 }

@@ -11,8 +11,10 @@
 #include "words.h"
 
 struct inboxes {
-    struct byte_set lists; /* The id of the node, then its packets in ascending order. */
-    struct word_map sums;  /* An inbox, a packet --> a struct inbox_sum. */
+    struct byte_set lists;   /* The id of the node, then its packets in ascending order. */
+    struct word_map sums;    /* A struct sum_key --> a struct inbox_sum. */
+    struct word_list events; /* A struct inbox_events for each inbox that was opened. */
+    struct word_list places; /* By inbox, the place of its events + 1; 0: it was not opened. */
 };
 
 /* Each node has an empty inbox. False: no memory. */
@@ -37,11 +39,28 @@ struct inbox_sum {
     uint32_t
         event; /* The number of the new event, which those behind it had before; 0: none is new. */
 };
-/* NULL: it is not known yet. Several threads may ask. */
-const struct inbox_sum *inbox_find_sum(const struct inboxes *b, uint32_t inbox, uint32_t packet);
-/* The same, which is known then. NULL: no memory. Valid until the next one. */
+struct sum_key {
+    uint32_t inbox, packet;
+};
+enum { SUM_KEY_SIZE = sizeof(struct sum_key) / sizeof(uint32_t) };
+/* The sum, which `sums` has from then on. NULL: no memory. Valid until the next one. */
 const struct inbox_sum *inbox_add(struct inboxes *b, uint32_t inbox, uint32_t packet);
-/* The inbox without the packet at that place. */
-uint32_t inbox_remove(struct inboxes *b, uint32_t inbox, uint32_t place);
+
+/* The arrivals of an inbox, from the event 1 on. */
+struct inbox_events {
+    uint32_t count;
+    struct inbox_event {
+        uint32_t packet, rest; /* `rest` is the inbox without it. */
+    } items[];
+};
+/* The events, which are known from then on. NULL: no memory. Valid until the next call. */
+const struct inbox_events *inbox_open(struct inboxes *b, uint32_t inbox);
+/* NULL: the inbox was not opened yet. Several threads may ask. */
+static inline const struct inbox_events *inbox_find_events(const struct inboxes *b,
+                                                           uint32_t inbox) {
+    if (inbox >= b->places.capacity) return NULL;
+    uint32_t place = __atomic_load_n(&b->places.items[inbox], __ATOMIC_ACQUIRE);
+    return place != 0 ? (const void *)&b->events.items[place - 1] : NULL;
+}
 
 #endif

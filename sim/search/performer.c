@@ -1,7 +1,7 @@
 /* performer.c - looks questions up, and performs the moves whose answers are missing. */
 #include "performer.h"
 
-#include "hash.h"
+#include <assert.h>
 
 /* ---- performing ---- */
 
@@ -20,69 +20,44 @@ static const struct outcome *perform(struct performer *p, const struct state *s,
 
 /* ---- moves that depend on other nodes ---- */
 
-/* An open outcome has its number as its world, then the packet, and the place of the move. */
+/* An open outcome has its number as its world. Its words are the packet, and the place of the move. */
 enum { OPEN_SIZE = OUTCOME_SIZE_MIN + 2 };
 static struct outcome *open_outcome(struct performer *p, node_id id, uint32_t packet,
                                     uint32_t place, uint32_t words[OPEN_SIZE]) {
     struct outcome *open = (struct outcome *)(void *)words;
     bool is_wide = p->scenes.reach == REACH_PARTS;
     *open = (struct outcome){.scope = is_wide ? OUTCOME_BY_PARTS : OUTCOME_BY_FACES,
-                             .node = id & NODE_MAX,
-                             .sent_count = 1,
+                             .node = id,
+                             .sent_count = 2,
                              .world = ++p->open_count};
     open->words[0] = packet;
     open->words[1] = place;
     return open;
 }
 
-/* The key is the number, with the face or the part of each node. */
-struct open_question {
-    uint32_t number, nodes[NODE_MAX];
-    uint32_t hash;
-};
-
-static void question_open(const struct performer *p, const struct state *s,
-                          const struct outcome *open, struct open_question *q) {
-    uint32_t nodes = p->scenes.nodes;
-    q->number = open->world;
-    for (uint32_t i = 0; i < nodes; i++) {
-        uint32_t part = s->nodes[i].part;
-        q->nodes[i] = open->scope == OUTCOME_BY_PARTS ? part : part_note(&p->scenes, part)->face;
-    }
-    q->hash = (uint32_t)XXH3_64bits(q, (1 + nodes) * sizeof q->number);
-}
-
-/* The answer may be open, too: then the move depends on more than faces. */
-static const struct outcome *find_open(const struct performer *p, const struct state *s,
-                                       const struct outcome *open) {
-    struct open_question q;
-    question_open(p, s, open, &q);
-    return (const void *)word_map_find(&p->open, &q, p->open.key_size, q.hash);
-}
-
-const struct outcome *performer_recall_open(const struct performer *p, const struct state *s,
-                                            const struct outcome *open) {
-    const struct outcome *o = find_open(p, s, open);
-    return o != NULL && outcome_is_open(o) ? find_open(p, s, o) : o;
+const struct outcome *performer_find_open(const struct performer *p, const struct state *s,
+                                          const struct outcome *open) {
+    uint32_t key[OPEN_KEY_MAX];
+    performer_open_key(p, s, open, key);
+    return (const void *)word_map_find(&p->open, key, p->open.key_size);
 }
 
 /* Some moves turn out to depend on more than faces only in some states. */
 static void learn_open(struct performer *p, const struct state *s, const struct outcome *open,
                        const struct outcome *o) {
-    uint32_t words[OPEN_SIZE];
-    struct open_question q;
-    question_open(p, s, open, &q);
+    uint32_t words[OPEN_SIZE], key[OPEN_KEY_MAX];
+    performer_open_key(p, s, open, key);
     if (open->scope == OUTCOME_BY_FACES && p->scenes.reach == REACH_PARTS) {
         open = open_outcome(p, open->node, open->words[0], open->words[1], words);
         learn_open(p, s, open, o);
         o = open;
     }
-    word_map_add(&p->open, &q, q.hash, o, outcome_size(o, p->scenes.nodes));
+    word_map_add(&p->open, key, o, outcome_size(o, p->scenes.nodes));
 }
 
 const struct outcome *performer_ask_open(struct performer *p, const struct state *s,
                                          const struct outcome *open) {
-    const struct outcome *o = find_open(p, s, open);
+    const struct outcome *o = performer_find_open(p, s, open);
     if (o != NULL) return outcome_is_open(o) ? performer_ask_open(p, s, o) : o;
     o = perform(p, s, open->node, open->words[0], open->words[1]);
     if (o != NULL) learn_open(p, s, open, o);
@@ -91,57 +66,41 @@ const struct outcome *performer_ask_open(struct performer *p, const struct state
 
 /* ---- questions ---- */
 
-/* The bounded moves that were made decide which moves a node has. */
-struct question {
-    uint32_t part, world, packet, used;
-    uint32_t node; /* 0: a packet arrives, which tells the node. */
-};
-enum { KEY_SIZE = sizeof(struct question) / sizeof(uint32_t) };
+static_assert(MOVES_MAX <= UINT16_MAX, "struct outcomes has room");
 
-static bool learn(struct performer *p, const struct state *s, node_id id, const struct question *q,
-                  uint32_t hash) {
+static bool learn(struct performer *p, const struct state *s, node_id id,
+                  const struct question *q) {
     static struct move moves[MOVES_MAX];
     struct word_list *value = &p->value;
-    uint32_t count = q->packet != 0 ? 1 : scenes_list(&p->scenes, s, id, moves);
+    uint32_t packet = q->node == 0 ? q->detail : 0;
+    uint32_t count = packet != 0 ? 1 : scenes_list(&p->scenes, s, id, moves);
+    struct outcomes answer = {.is_quiet = true};
     value->count = 0;
+    if (word_list_next(value, sizeof answer / sizeof(uint32_t)) == NULL) return false;
     for (uint32_t i = 0; i < count; i++) {
         uint32_t words[OPEN_SIZE];
-        const struct outcome *o = perform(p, s, id, q->packet, i);
+        const struct outcome *o = perform(p, s, id, packet, i);
         if (o == NULL) return false;
         if (p->scenes.reach != REACH_NODE) {
-            const struct outcome *open = open_outcome(p, id, q->packet, i, words);
+            const struct outcome *open = open_outcome(p, id, packet, i, words);
             learn_open(p, s, open, o);
             o = open;
         }
-        if (o->scope != OUTCOME_NONE) word_list_add(value, o, outcome_size(o, p->scenes.nodes));
+        if (o->scope == OUTCOME_NONE) continue;
+        answer.count++;
+        answer.is_quiet &= o->scope == OUTCOME_QUIET;
+        word_list_add(value, o, outcome_size(o, p->scenes.nodes));
     }
-    word_list_add(value, &(struct outcome){.scope = OUTCOME_NONE}, 1);
-    word_map_add(&p->known, q, hash, value->items, value->count);
+    memcpy(value->items, &answer, sizeof answer);
+    word_map_add(&p->known, q, value->items, value->count);
     return !performer_has_failed(p);
 }
 
-static struct question question_of(const struct state *s, node_id id, uint32_t packet) {
-    struct question q = {.part = s->nodes[id - 1].part, .world = s->world, .packet = packet};
-    if (packet == 0) {
-        q.used = s->used;
-        q.node = id;
-    }
-    return q;
-}
-
-void performer_expect(const struct performer *p, const struct state *s, node_id id,
-                      uint32_t packet) {
-    struct question q = question_of(s, id, packet);
-    word_map_expect(&p->known, (uint32_t)XXH3_64bits(&q, sizeof q));
-}
-
-const struct outcome *performer_ask(struct performer *p, const struct state *s, node_id id,
-                                    uint32_t packet) {
-    struct question q = question_of(s, id, packet);
-    uint32_t hash = (uint32_t)XXH3_64bits(&q, sizeof q);
-    const uint32_t *known = word_map_find(&p->known, &q, KEY_SIZE, hash);
-    if (known == NULL && learn(p, s, id, &q, hash))
-        known = word_map_find(&p->known, &q, KEY_SIZE, hash);
+const struct outcomes *performer_ask(struct performer *p, const struct state *s, node_id id,
+                                     uint32_t packet) {
+    struct question q = packet != 0 ? question_of_packet(s, id, packet) : question_of_moves(s, id);
+    const uint32_t *known = word_map_find(&p->known, &q, QUESTION_SIZE);
+    if (known == NULL && learn(p, s, id, &q)) known = word_map_find(&p->known, &q, QUESTION_SIZE);
     return (const void *)known;
 }
 
@@ -150,7 +109,8 @@ const struct outcome *performer_ask(struct performer *p, const struct state *s, 
 bool performer_begin(struct performer *p, struct simulator *simulator, const struct bounds *bounds,
                      bool has_twins, struct state *out) {
     return scenes_begin(&p->scenes, simulator, bounds, has_twins, out) &&
-           word_map_begin(&p->known, KEY_SIZE) && word_map_begin(&p->open, 1 + p->scenes.nodes);
+           word_map_begin(&p->known, QUESTION_SIZE) &&
+           word_map_begin(&p->open, (2 + p->scenes.nodes) & ~1u);
 }
 
 void performer_free(struct performer *p) {
@@ -158,6 +118,12 @@ void performer_free(struct performer *p) {
     word_map_free(&p->known);
     word_map_free(&p->open);
     word_list_free(&p->value);
+}
+
+void performer_share(struct performer *p, struct crew *readers) {
+    struct inboxes *inboxes = &p->scenes.inboxes;
+    p->known.entries.readers = p->open.entries.readers = p->scenes.notes.readers = readers;
+    inboxes->sums.entries.readers = inboxes->events.readers = inboxes->places.readers = readers;
 }
 
 size_t performer_memory(const struct performer *p) {

@@ -250,28 +250,26 @@ uint32_t scenes_list(struct scenes *s, const struct state *from, node_id id,
     return moves_list(s->simulator->cluster, id, &s->bounds, from->used, moves);
 }
 
-enum { SENT_MAX = (1 << 12) - 1 };
-static_assert((int)NETWORK_PACKETS_MAX <= (int)SENT_MAX, "struct outcome has room");
-
 /* Writes what the move of that node has changed. What the checks know of other nodes may have changed
  * with the tree, to which it refers, or because a check has noted something about them. */
 static void take_outcome(struct scenes *s, const struct state *from, node_id id,
                          struct outcome *out) {
-    uint32_t first = 1, last = s->nodes, *next = out->words;
+    uint32_t first = 1, last = s->nodes;
     bool has_changed = false;
     out->world = take_world(s, 0);
     if (s->reach != REACH_PARTS) first = last = id;
     for (uint32_t i = first; i <= last; i++) {
-        s->loaded[i] = *next = take_node(s, (node_id)i);
-        has_changed |= *next++ != from->nodes[i - 1].part;
+        s->loaded[i] = take_node(s, (node_id)i);
+        has_changed |= s->loaded[i] != from->nodes[i - 1].part;
     }
-    uint32_t part = s->loaded[id], old = from->nodes[id - 1].part;
-    out->elects = part_note(s, part)->term != part_note(s, old)->term;
-    uint32_t sent = collect_packets(s, next);
-    out->sent_count = sent & SENT_MAX;
-    has_changed |= out->world != from->world || sent > 0;
+    out->part = s->loaded[id];
+    out->sent_count = collect_packets(s, out->words);
+    memcpy(&out->words[out->sent_count], &s->loaded[1], s->nodes * sizeof s->loaded[0]);
+    has_changed |= out->world != from->world || out->sent_count > 0;
     if (has_changed) out->scope = out->world == from->world ? OUTCOME_QUIET : OUTCOME_NODE;
     if (has_changed && s->reach == REACH_PARTS) out->scope = OUTCOME_ALL;
+    out->settles = out->scope != OUTCOME_QUIET ||
+                   part_note(s, out->part)->term != part_note(s, from->nodes[id - 1].part)->term;
     s->loaded[0] = out->world;
     s->loaded[id] = PART_NONE; /* What a checkpoint leaves out must not decide the next move. */
 }
@@ -284,7 +282,7 @@ bool scenes_perform(struct scenes *s, const struct state *from, node_id id,
     if (step->is_delivery)
         move = (struct move){.action = {.type = ACTION_DELIVER, .node = id}, .bound = BOUND_COUNT};
     if (step->is_delivery) move.action.slot = launch(s, step->packet);
-    *out = (struct outcome){.node = id & NODE_MAX, .bound = move.bound & 15u};
+    *out = (struct outcome){.node = id, .bound = (uint8_t)move.bound};
     s->performed++;
     checks_reach(sim->checks);
     bool is_possible = move_perform(s->simulator, &move);

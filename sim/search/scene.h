@@ -29,17 +29,15 @@ struct explore_step {
 
 /* The changes that a move makes. */
 struct outcome {
-    uint32_t sent_count : 12;
-    uint32_t node : 7;   /* The node that has moved. */
-    uint32_t elects : 1; /* Its checks_electing_term() has changed. */
-    uint32_t bound : 4;  /* enum bound */
-    uint32_t scope : 3;  /* enum outcome_scope */
-    uint32_t event : 5;  /* The event of the node, and its inbox behind that: see successor.c. */
-    uint32_t inbox;
-    uint32_t world;
-    uint32_t
-        words[]; /* The part of the node that has moved, or those of all nodes; then the packets
-                         that leave, in ascending order. */
+    uint8_t scope; /* enum outcome_scope */
+    uint8_t bound; /* enum bound */
+    node_id node;  /* The node that has moved. */
+    bool
+        settles; /* The world may change: the move is not quiet, or checks_electing_term() changes. */
+    uint32_t sent_count;
+    uint32_t world, part;
+    /* The packets that leave, in ascending order. With OUTCOME_ALL, the parts of all nodes follow. */
+    uint32_t words[];
 };
 enum outcome_scope {
     OUTCOME_NONE,  /* The move changes nothing, and sends nothing: it is none. */
@@ -55,8 +53,7 @@ enum {
 };
 
 static inline size_t outcome_size(const struct outcome *o, uint32_t nodes) {
-    uint32_t parts = o->scope == OUTCOME_ALL ? nodes : 1;
-    return o->scope == OUTCOME_NONE ? 1 : (size_t)OUTCOME_SIZE_MIN + parts + o->sent_count;
+    return (size_t)OUTCOME_SIZE_MIN + o->sent_count + (o->scope == OUTCOME_ALL ? nodes : 0);
 }
 static inline const struct outcome *outcome_next(const struct outcome *o, uint32_t nodes) {
     return (const void *)((const uint32_t *)o + outcome_size(o, nodes));

@@ -1,166 +1,246 @@
-/* state_set.c - an open hash table over one long array of rows, one for each state. Memory is asked for
- * before it is needed: while one state waits for it, so do others. */
+/* state_set.c - open hash tables over one long array of rows, one for each state.
+ *
+ * While a list is sifted, a new state claims a slot with the number that it would get if all of the list
+ * were new. With 100 states in the set, the slot of the fifth one in the list says 105: a later state with
+ * the same hash is compared with that one in the list. If two of the four before it were new, the commit
+ * writes row 103, and corrects the slot. */
 #include "state_set.h"
 
-#include "hash.h"
-
-/* ---- states ---- */
-
-/* The words behind the events that are asleep are hashed and compared. */
-enum { CONTENT = offsetof(struct state, used) / sizeof(uint32_t) };
-static size_t content_bytes(const struct state_set *s) {
-    return (s->state_size - CONTENT) * sizeof(uint32_t);
-}
-
-void arrival_hash(const struct state_set *s, uint32_t *arrival) {
-    arrival[0] = (uint32_t)XXH3_64bits(arrival + 1 + CONTENT, content_bytes(s));
-}
-
-bool arrival_equals(const struct state_set *s, const uint32_t *a, const uint32_t *b) {
-    return a[0] == b[0] && memcmp(a + 1 + CONTENT, b + 1 + CONTENT, content_bytes(s)) == 0;
-}
+#include <assert.h>
 
 /* ---- rows ---- */
 
-/* A row has the words of a state from the last to the first, and of each only the bytes that some state
- * needs: most numbers are small. A word is written whole, and then the next one over what it has too
- * much; the first two have all of their bytes. */
 static unsigned char *row_at(const struct state_set *s, size_t number) {
-    return &s->rows[(number - STATE_FIRST) * s->row_size];
+    return &s->rows[(number - STATE_FIRST) * s->layout.size];
 }
 
-static void write_row(const struct state_set *s, const uint32_t *state, unsigned char *row) {
-    for (size_t i = s->state_size; i-- > 0; row += s->sizes[i]) {
-        uint32_t word = htole32(state[i]);
-        memcpy(row, &word, sizeof word);
+/* A word is written whole, and then the next one over what it has too much. */
+static void write_row(const struct row_layout *l, const uint32_t *state, size_t size,
+                      unsigned char *row) {
+    for (size_t i = size; i > 0; i -= 2) {
+        const uint32_t pair[2] = {htole32(state[i - 2]), htole32(state[i - 1])};
+        memcpy(row + l->words[i - 1].offset, &pair[1], sizeof pair[1]);
+        memcpy(row + l->words[i - 2].offset, &pair[0], sizeof pair[0]);
     }
 }
 
-static bool is_equal(const struct state_set *s, const unsigned char *row,
-                     const unsigned char *other) {
-    return memcmp(row, other, s->row_size - CONTENT * sizeof(uint32_t)) == 0;
+static bool row_equals(const struct state_set *s, size_t number, const uint32_t *state) {
+    const unsigned char *row = row_at(s, number);
+    for (size_t i = STATE_CONTENT; i < s->state_size; i++)
+        if (row_word(&s->layout, row, i) != state[i]) return false;
+    return true;
+}
+
+/* Each word gets the bytes that it has, or that `most` needs. */
+static void widen_layout(struct row_layout *l, const uint32_t *most, size_t size) {
+    l->size = 0;
+    for (size_t i = size; i-- > 0;) {
+        uint32_t needed = i < STATE_CONTENT ? UINT32_MAX : most[i] | l->words[i].mask;
+        l->words[i].offset = (uint32_t)l->size;
+        for (l->words[i].mask = 0; l->words[i].mask < needed; l->size++)
+            l->words[i].mask = l->words[i].mask << 8 | UINT8_MAX;
+    }
 }
 
 /* ---- memory ---- */
 
-enum { CAPACITY_FIRST = 1 << 10, SLOTS_FIRST = 1 << 12 };
-
 bool state_set_begin(struct state_set *s, uint32_t nodes) {
-    *s = (struct state_set){
-        .state_size = state_size(nodes), .capacity = CAPACITY_FIRST, .slot_count = SLOTS_FIRST};
-    for (size_t i = 0; i < s->state_size; i++)
-        s->row_size += s->sizes[i] = i < CONTENT ? sizeof(uint32_t) : 1;
-    s->rows = table_new(s->capacity * s->row_size);
-    s->slots = table_new(s->slot_count * sizeof s->slots[0]);
-    return s->rows != NULL && s->slots != NULL;
+    enum { CAPACITY_FIRST = 1 << 10, SLOTS_FIRST = 1 << 9 };
+    static const uint32_t zeros[STATE_SIZE_MAX];
+    *s = (struct state_set){.state_size = state_size(nodes), .capacity = CAPACITY_FIRST};
+    widen_layout(&s->layout, zeros, s->state_size);
+    s->rows = table_new(s->capacity * s->layout.size);
+    s->has_failed = s->rows == NULL;
+    for (struct state_shard *shard = s->shards; shard < s->shards + SHARD_COUNT; shard++) {
+        shard->slot_count = SLOTS_FIRST;
+        shard->slots = table_new(SLOTS_FIRST * sizeof shard->slots[0]);
+        s->has_failed |= shard->slots == NULL;
+    }
+    return !s->has_failed;
 }
 
 void state_set_free(struct state_set *s) {
-    table_free(s->rows, s->capacity * s->row_size);
-    table_free(s->slots, s->slot_count * sizeof s->slots[0]);
+    table_free(s->rows, s->capacity * s->layout.size);
+    for (size_t i = 0; i < SHARD_COUNT; i++) {
+        table_free(s->shards[i].slots, s->shards[i].slot_count * sizeof(uint64_t));
+        word_list_free(&s->sieves[i].claims);
+    }
     *s = (struct state_set){0};
 }
 
 size_t state_set_memory(const struct state_set *s) {
-    return s->count * s->row_size + s->slot_count * sizeof s->slots[0];
+    size_t slots = 0;
+    for (size_t i = 0; i < SHARD_COUNT; i++) slots += s->shards[i].slot_count;
+    return s->count * s->layout.size + slots * sizeof(uint64_t);
 }
 
-/* The states get rows of that kind, from the last one on: none is shorter than before. */
-static void widen_rows(struct state_set *s, const struct state_set *wide) {
-    uint32_t words[STATE_SIZE_MAX];
-    for (size_t number = STATE_FIRST + s->count; number-- > STATE_FIRST;) {
-        state_get(s, (uint32_t)number, words);
-        write_row(wide, words, row_at(wide, number));
-    }
+/* Three quarters of the slots may be in use. All of a list may belong to one shard. */
+static bool shard_is_full(const struct state_shard *shard, size_t more) {
+    return 4 * (shard->count + more) >= 3 * shard->slot_count;
 }
 
+/* A shard doubles, and has its old slots, too, while it does. */
+size_t state_set_growth(const struct state_set *s, size_t count) {
+    size_t slots = 0;
+    for (size_t i = 0; i < SHARD_COUNT; i++)
+        if (shard_is_full(&s->shards[i], count)) slots += 2 * s->shards[i].slot_count;
+    return slots * sizeof(uint64_t);
+}
+
+/* Rows become wider from the last one on: none is shorter than before. */
 void state_set_reserve(struct state_set *s, size_t count, const struct state *most) {
-    const uint32_t *words = (const void *)most;
-    struct state_set grown = *s;
-    for (size_t i = CONTENT; i < s->state_size; i++)
-        while (grown.sizes[i] < sizeof words[i] && words[i] >> 8 * grown.sizes[i] != 0) {
-            grown.sizes[i]++;
-            grown.row_size++;
-        }
-    while (s->count + count > grown.capacity) grown.capacity *= 2;
+    struct row_layout wide = s->layout;
+    size_t capacity = s->capacity;
+    widen_layout(&wide, (const void *)most, s->state_size);
+    while (s->count + count > capacity) capacity *= 2;
     s->has_failed |= s->count + count >= UINT32_MAX; /* A number has 32 bits. */
-    if (s->has_failed || (grown.capacity == s->capacity && grown.row_size == s->row_size)) return;
-    grown.rows = table_grow(s->rows, s->capacity * s->row_size, grown.capacity * grown.row_size);
-    s->has_failed = grown.rows == NULL;
+    if (s->has_failed || (capacity == s->capacity && wide.size == s->layout.size)) return;
+    unsigned char *rows = table_grow(s->rows, s->capacity * s->layout.size, capacity * wide.size);
+    s->has_failed = rows == NULL;
     if (s->has_failed) return;
-    s->rows = grown.rows;
-    if (grown.row_size != s->row_size) widen_rows(s, &grown);
-    *s = grown;
+    s->rows = rows;
+    for (size_t i = wide.size != s->layout.size ? s->count : 0; i-- > 0;) {
+        uint32_t words[STATE_SIZE_MAX];
+        state_get(s, (uint32_t)(STATE_FIRST + i), words);
+        write_row(&wide, words, s->state_size, &rows[i * wide.size]);
+    }
+    s->capacity = capacity;
+    s->layout = wide;
 }
 
-/* ---- the table ---- */
+/* ---- slots ---- */
 
-/* The hash says where a state belongs, and sorts out most others that are there. */
-static uint64_t slot_with(uint32_t hash, uint32_t number) { return (uint64_t)hash << 32 | number; }
-static uint32_t slot_number(uint64_t slot) { return (uint32_t)slot; }
-static const unsigned char *slot_row(const struct state_set *s, uint64_t slot) {
-    return row_at(s, slot_number(slot));
+static uint32_t shard_of(uint32_t hash) { return hash >> (32 - SHARD_BITS); }
+
+/* The first slot from that place on that has the hash, or is free. */
+static uint64_t *seek_slot(const struct state_set *s, uint32_t hash, size_t place) {
+    const struct state_shard *shard = &s->shards[shard_of(hash)];
+    return &shard->slots[slot_seek(shard->slots, shard->slot_count, place, hash)];
 }
 
-/* The first slot from `i` on that has the hash of the state, or is free. */
-static size_t seek(const struct state_set *s, const uint32_t *arrival, size_t i) {
-    return slot_seek(s->slots, s->slot_count, i, arrival[0]);
+static inline bool slot_holds(const struct state_set *s, struct arrivals list, uint64_t slot,
+                              const uint32_t *arrival) {
+    size_t number = (uint32_t)slot, end = STATE_FIRST + s->count, skip = 1 + STATE_CONTENT;
+    if (number < end) return row_equals(s, number, arrival + 1);
+    if (number - end >= list.count) return false; /* There was no memory for its list. */
+    return words_equal(list.items[number - end] + skip, arrival + skip, 1 + s->state_size - skip);
 }
 
-/* The slot of the state, or the free one where it belongs. It is `i`, or lies behind it. */
-static uint64_t *find_slot(const struct state_set *s, const uint32_t *arrival,
-                           const unsigned char *row, size_t i) {
-    while (s->slots[i] != 0 && !is_equal(s, slot_row(s, s->slots[i]), row))
-        i = seek(s, arrival, i + 1);
-    return &s->slots[i];
+/* The slot of the state, or the free one where it belongs: that one, or one behind it. */
+static inline uint64_t *find_slot(const struct state_set *s, struct arrivals list,
+                                  const uint32_t *arrival, uint64_t *slot) {
+    while (*slot != 0 && !slot_holds(s, list, *slot, arrival))
+        slot = seek_slot(s, arrival[0], (size_t)(slot - s->shards[shard_of(arrival[0])].slots) + 1);
+    return slot;
 }
 
 uint32_t state_set_find(const struct state_set *s, const uint32_t *arrival) {
-    unsigned char row[STATE_SIZE_MAX * sizeof(uint32_t)];
-    uint32_t words[STATE_SIZE_MAX];
-    write_row(s, arrival + 1, row);
-    row_state(s, row, words); /* A state for which no row has room is not there. */
-    if (memcmp(words, arrival + 1, s->state_size * sizeof words[0]) != 0) return 0;
-    return slot_number(*find_slot(s, arrival, row, seek(s, arrival, arrival[0])));
+    uint64_t *slot = seek_slot(s, arrival[0], arrival[0]);
+    return (uint32_t)*find_slot(s, (struct arrivals){NULL, 0}, arrival, slot);
 }
 
-/* ---- many states ---- */
+/* ---- sifting ---- */
 
-/* Where a state belongs, as far as its hash tells. What lies there is asked for. */
-static size_t guess_slot(const struct state_set *s, const uint32_t *arrival) {
-    size_t i = seek(s, arrival, arrival[0]);
-    if (s->slots[i] == 0) return i;
-    __builtin_prefetch(slot_row(s, s->slots[i]));
-    __builtin_prefetch(slot_row(s, s->slots[i]) + s->row_size - 1);
-    return i;
+/* Some states of the list go through each step together: while one waits for memory, so do others. */
+enum { BLOCK_STATES = 512, AHEAD = 32 };
+struct claim {
+    uint32_t hash, place; /* The place in the list. */
+    uint64_t *slot;       /* NULL: the state is not new. */
+};
+enum { CLAIM_SIZE = sizeof(struct claim) / sizeof(uint32_t) };
+
+/* The search for a slot often goes on into the next line of the cache. */
+static void expect_slot(const struct state_set *s, uint32_t hash) {
+    const struct state_shard *shard = &s->shards[shard_of(hash)];
+    __builtin_prefetch(&shard->slots[hash & (shard->slot_count - 1)]);
+    __builtin_prefetch(&shard->slots[(hash + 4) & (shard->slot_count - 1)]);
 }
 
-/* The state is written behind the last one. True if there was none like it: it gets that number. */
-static bool put_state(const struct state_set *s, const uint32_t *arrival, size_t slot,
-                      size_t number) {
-    unsigned char *row = row_at(s, number);
-    write_row(s, arrival + 1, row);
-    uint64_t *place = find_slot(s, arrival, row, slot);
-    if (*place != 0) return false;
-    *place = slot_with(arrival[0], (uint32_t)number);
-    return true;
+static void claim_slot(struct state_set *s, const struct claim *c) {
+    *c->slot = (uint64_t)c->hash << 32 | (STATE_FIRST + s->count + c->place);
+    s->shards[shard_of(c->hash)].count++;
 }
 
-/* The slots of the next states are asked for first, and then what lies there. Other threads read the
- * set: its fields change once. */
-void state_set_add(struct state_set *s, const uint32_t *words, const uint32_t *places,
-                   size_t count) {
-    enum { AHEAD = 32 };
-    size_t slots[AHEAD], next = STATE_FIRST + s->count;
-    while (!s->has_failed && state_set_is_full(s, count))
-        s->has_failed = !slots_double(&s->slots, &s->slot_count);
-    if (s->has_failed) return;
-    for (size_t i = 0; i < count + 2 * AHEAD; i++) {
-        if (i < count) __builtin_prefetch(&s->slots[words[places[i]] & (s->slot_count - 1)]);
-        if (i >= 2 * AHEAD)
-            next += put_state(s, &words[places[i - 2 * AHEAD]], slots[i % AHEAD], next);
-        if (i >= AHEAD && i < count + AHEAD)
-            slots[i % AHEAD] = guess_slot(s, &words[places[i - AHEAD]]);
+/* A state whose hash is new takes its slot at once. The others are compared later, and nearly always
+ * equal. */
+static void sift_block(struct state_set *s, struct arrivals list, struct claim *block,
+                       size_t count) {
+    struct claim *doubts[BLOCK_STATES];
+    size_t doubt_count = 0;
+    for (size_t i = 0; i < count && i < AHEAD; i++) expect_slot(s, block[i].hash);
+    for (size_t i = 0; i < count; i++) {
+        struct claim *c = &block[i];
+        if (i + AHEAD < count) expect_slot(s, block[i + AHEAD].hash);
+        c->slot = seek_slot(s, c->hash, c->hash);
+        if (*c->slot == 0) {
+            claim_slot(s, c);
+            continue;
+        }
+        __builtin_prefetch(row_at(s, (uint32_t)*c->slot));
+        doubts[doubt_count++] = c;
     }
-    s->count = next - STATE_FIRST;
+    for (size_t i = 0; i < doubt_count; i++) {
+        struct claim *c = doubts[i];
+        c->slot = find_slot(s, list, list.items[c->place], c->slot);
+        if (*c->slot == 0) claim_slot(s, c);
+        else c->slot = NULL;
+    }
+}
+
+void state_set_sift(struct state_set *s, struct arrivals list, uint32_t sieve, uint32_t sieves) {
+    static const struct claim end[AHEAD] = {{.place = UINT32_MAX}}; /* The commit looks ahead. */
+    struct word_list *claims = &s->sieves[sieve].claims;
+    if (s->has_failed) return;
+    assert(s->count + list.count <= s->capacity);
+    claims->count = 0;
+    for (uint32_t i = sieve; i < SHARD_COUNT; i += sieves)
+        while (!claims->has_failed && shard_is_full(&s->shards[i], list.count))
+            claims->has_failed = !slots_double(&s->shards[i].slots, &s->shards[i].slot_count);
+    for (uint32_t place = 0; place < list.count && !claims->has_failed;) {
+        struct claim block[BLOCK_STATES];
+        size_t count = 0, new_count = 0;
+        for (; place < list.count && count < BLOCK_STATES; place++) {
+            block[count].hash = list.items[place][0];
+            block[count].place = place;
+            count += (shard_of(block[count].hash) & (sieves - 1)) == sieve;
+        }
+        sift_block(s, list, block, count);
+        for (size_t i = 0; i < count; i++) {
+            block[new_count] = block[i];
+            new_count += block[i].slot != NULL;
+        }
+        word_list_add(claims, block, new_count * CLAIM_SIZE);
+    }
+    word_list_add(claims, end, (size_t)AHEAD * CLAIM_SIZE);
+}
+
+/* ---- numbers ---- */
+
+/* The claims of the sieves are merged. Other threads read the set: its fields change once. */
+void state_set_commit(struct state_set *s, struct arrivals list, uint32_t sieves) {
+    const struct claim *next[SHARD_COUNT];
+    size_t number = STATE_FIRST + s->count;
+    assert(sieves > 0);
+    for (uint32_t i = 0; i < sieves; i++) {
+        next[i] = (const void *)s->sieves[i].claims.items;
+        s->has_failed |= s->sieves[i].claims.has_failed;
+    }
+    if (s->has_failed) return;
+    for (;; number++) {
+        uint32_t first = 0;
+        for (uint32_t i = 1; i < sieves; i++)
+            if (next[i]->place < next[first]->place) first = i;
+        const struct claim *c = next[first]++;
+        if (c->slot == NULL) break;
+        __builtin_prefetch(row_at(s, number) + ROWS_AHEAD);
+        __builtin_prefetch(c[AHEAD].slot);
+        *c->slot = (uint64_t)c->hash << 32 | number;
+        write_row(&s->layout, list.items[c->place] + 1, s->state_size, row_at(s, number));
+    }
+    s->count = number - STATE_FIRST;
+}
+
+void state_set_add(struct state_set *s, struct arrivals list) {
+    state_set_sift(s, list, 0, 1);
+    state_set_commit(s, list, 1);
 }

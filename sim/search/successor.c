@@ -1,310 +1,350 @@
-/* successor.c - looks the agendas of a state up, and writes the states behind their outcomes. */
+/* successor.c - asks about the events of states, and writes the states behind their outcomes.
+ *
+ * A move takes a few looks into tables that are larger than the cache, and branches that no processor can
+ * predict. Therefore about 30 states, with 120 events and 80 moves, go through each step together:
+ *
+ *     list_events     writes a question for each event that is awake
+ *     answer_events   finds the answers, and lists their moves
+ *     close_moves     finds the outcomes that depend on other nodes       a quarter of the moves
+ *     write_moves     copies the states, and changes the node that has moved
+ *     apply_world     changes the world                                   a fifth of the moves
+ *     send_packets    finds the inboxes with the packets that leave       less than half of the moves
+ *
+ * A step selects what a later one works on without a branch: `list[count] = move; count += is_wanted`. */
 #include "successor.h"
 
-#include "hash.h"
+#include "sleep_set.h"
 
-/* ---- agendas ---- */
+/* ---- one move ---- */
 
-struct agenda {
-    uint32_t still, quiet; /* Events by bit: those that change nothing, and those that are quiet. */
-    uint32_t
-        outcomes[]; /* All events have theirs here, by number (inbox.h); then an OUTCOME_NONE. */
-};
-
-struct question {
-    uint32_t part, inbox, world, used;
-    uint32_t hash; /* Behind the key. */
-};
-enum { KEY_SIZE = offsetof(struct question, hash) / sizeof(uint32_t) };
-
-static struct question question_of(const struct state *s, node_id id) {
-    const struct state_node *node = &s->nodes[id - 1];
-    struct question q = {node->part, node->inbox, s->world, s->used, 0};
-    q.hash = (uint32_t)XXH3_64bits(&q, KEY_SIZE * sizeof q.part);
-    return q;
+/* The nodes that something has happened to may move, and one more: see scene.h. */
+static uint32_t movers_of(const struct scenes *scenes, const struct state *s) {
+    return s->touched < scenes->nodes ? s->touched + 1u : scenes->nodes;
 }
 
-/* NULL: it is not known. */
-static const struct agenda *find_agenda(const struct successors *f, const struct question *q) {
-    return (const void *)word_map_find(&f->agendas, q, KEY_SIZE, q->hash);
+/* True if a packet that arrives may stay in flight, too. */
+static bool may_stay(const struct scenes *scenes, const struct state *s) {
+    uint32_t most = scenes->bounds.most[BOUND_DUPLICATES];
+    return most > 0 && bound_used(s->used, BOUND_DUPLICATES) < most;
 }
 
-/* Later events are always tried. */
-static uint32_t event_bit(const struct successors *f, uint32_t event) {
-    return event < f->event_bits ? 1u << event : 0;
-}
-
-/* Adds the moves of the node, or the arrival of a packet. `inbox` is what the node has behind it. */
-static bool add_event(struct successors *f, const struct state *s, node_id id, uint32_t event,
-                      uint32_t packet, uint32_t inbox) {
-    enum { EVENT_MAX = 31 };
-    uint32_t nodes = f->performer->scenes.nodes;
-    const struct outcome *o = performer_ask(f->performer, s, id, packet);
-    if (o == NULL) return false;
-    bool is_still = o->scope == OUTCOME_NONE, is_quiet = !is_still;
-    for (; o->scope != OUTCOME_NONE; o = outcome_next(o, nodes)) {
-        size_t size = outcome_size(o, nodes);
-        struct outcome *copy = (void *)word_list_next(&f->agenda, size);
-        if (copy == NULL) return false;
-        memcpy(copy, o, size * sizeof(uint32_t));
-        copy->event = (event < EVENT_MAX ? event : EVENT_MAX) & EVENT_MAX;
-        copy->inbox = inbox;
-        is_quiet &= o->scope == OUTCOME_QUIET;
-    }
-    struct agenda *agenda = (void *)f->agenda.items;
-    if (is_still) agenda->still |= event_bit(f, event);
-    if (is_quiet) agenda->quiet |= event_bit(f, event);
-    return true;
-}
-
-/* NULL: a check has fired, or cannot judge further, or there is no memory. */
-static const struct agenda *learn_agenda(struct successors *f, const struct state *s, node_id id,
-                                         const struct question *q) {
-    static const struct agenda empty;
-    static const uint32_t end = OUTCOME_NONE;
-    struct inboxes *inboxes = &f->performer->scenes.inboxes;
-    f->agenda.count = 0;
-    word_list_add(&f->agenda, &empty, sizeof empty / sizeof end);
-    for (uint32_t i = 0; i < inbox_size(inboxes, q->inbox); i++)
-        performer_expect(f->performer, s, id, inbox_packet(inboxes, q->inbox, i));
-    if (!add_event(f, s, id, 0, 0, q->inbox)) return NULL;
-    for (uint32_t i = 0, event = 1; i < inbox_size(inboxes, q->inbox); event++) {
-        uint32_t packet = inbox_packet(inboxes, q->inbox, i);
-        if (!add_event(f, s, id, event, packet, inbox_remove(inboxes, q->inbox, i))) return NULL;
-        i = inbox_next(inboxes, q->inbox, i);
-    }
-    word_list_add(&f->agenda, &end, 1);
-    word_map_add(&f->agendas, q, q->hash, f->agenda.items, f->agenda.count);
-    return successors_have_failed(f) ? NULL : find_agenda(f, q);
-}
-
-/* ---- events that are asleep ---- */
-
-/* Quiet events of two nodes have the same result in either order. A state p whose events have the
- * order a, b, so that p-a is reached before p-b, leads to the same state by a-b and by b-a:
- *
- *     p --a--> p-a --b--> x
- *     p --b--> p-b --a--> x         need not be tried: a is asleep in p-b
- *
- * So is an event that changes nothing, until something happens to its node. What is asleep stays asleep
- * as long as only quiet events of other nodes happen. Its outcome was judged where it fell asleep: the
- * question would be the same.
- *
- * An event is quiet if it changes only its node, and no check has looked at others. A proposal or a
- * read wakes the moves of all nodes, since the next one has another number. Other bounded moves only
- * take moves away. Each node has `event_bits` bits. */
-static uint32_t bits_of(const struct successors *f, node_id id) {
-    return f->bits_before[id + 1] & ~f->bits_before[id];
-}
-
-/* The events of a node get higher numbers, from that one on. */
-static uint32_t move_events(const struct successors *f, uint32_t asleep, node_id id,
-                            uint32_t event) {
-    if (event == 0 || event >= f->event_bits) return asleep;
-    uint32_t moved = bits_of(f, id) & ~(((f->bits_before[id] + 1) << event) - 1);
-    return (asleep & ~moved) | ((asleep & moved) << 1 & moved);
-}
-
-/* ---- states ---- */
-
-/* The leaders that a world has depend on its nodes: most moves change neither. */
-static void apply_parts(const struct scenes *s, const struct outcome *o, struct state *to) {
-    to->nodes[o->node - 1].part = o->words[0];
-    if (o->scope == OUTCOME_QUIET && !o->elects) return;
-    for (uint32_t i = 0; i < s->nodes && o->scope == OUTCOME_ALL; i++)
-        to->nodes[i].part = o->words[i];
-    to->world = scenes_settle(s, o->world, to->nodes) & WORLD_MAX;
-}
-
-bool successor_apply(const struct successors *f, const struct outcome *o, bool may_add,
-                     struct state *to) {
-    struct scenes *scenes = &f->performer->scenes;
-    const uint32_t *packets = o->words + (o->scope == OUTCOME_ALL ? scenes->nodes : 1);
-    /* Requests about other nodes distinguish all of them. */
+/* Requests about other nodes distinguish all of them. */
+static inline void apply_node(const struct scenes *scenes, const struct outcome *o,
+                              struct state *to) {
+    to->nodes[o->node - 1].part = o->part;
+    to->used += bound_units[o->bound];
+    if (to->touched == scenes->nodes) return;
     bool is_about_others = o->bound == BOUND_CHANGES || o->bound == BOUND_TRANSFERS;
     uint32_t touched = is_about_others ? scenes->nodes : o->node;
     if (to->touched < touched) to->touched = touched & NODE_MAX;
-    to->used += bound_units[o->bound];
-    apply_parts(scenes, o, to);
+}
+
+/* The leaders that a world has depend on its nodes. */
+static void apply_world(const struct scenes *scenes, const struct outcome *o, struct state *to) {
+    for (uint32_t i = 0; o->scope == OUTCOME_ALL && i < scenes->nodes; i++)
+        to->nodes[i].part = o->words[o->sent_count + i];
+    to->world = scenes_settle(scenes, o->world, to->nodes) & WORLD_MAX;
+}
+
+static bool apply_packets(struct scenes *scenes, const struct outcome *o,
+                          struct state_node *nodes) {
+    const uint32_t *packets = o->words;
     for (uint32_t i = 0; i < o->sent_count; i++) {
-        node_id id = packet_target(packets[i]);
-        uint32_t *inbox = &to->nodes[id - 1].inbox;
-        const struct inbox_sum *sum = may_add
-                                          ? inbox_add(&scenes->inboxes, *inbox, packets[i])
-                                          : inbox_find_sum(&scenes->inboxes, *inbox, packets[i]);
+        uint32_t *inbox = &nodes[packet_target(packets[i]) - 1].inbox;
+        const struct inbox_sum *sum = inbox_add(&scenes->inboxes, *inbox, packets[i]);
         if (sum == NULL) return false;
         *inbox = sum->inbox;
-        to->asleep = move_events(f, to->asleep, id, sum->event);
     }
     return true;
 }
 
-/* Where successors come from, and go to. */
-struct source {
-    const struct state_set *set;
-    const struct state *state;
-    uint32_t number;
-    bool performs, may_stay; /* `may_stay`: packets that arrive may stay in flight, too. */
-    struct word_list *out;
-};
-
-static struct source source_of(const struct successors *f, const struct state_set *set,
-                               const struct state *s, uint32_t number, bool performs,
-                               struct word_list *out) {
-    uint32_t most = f->performer->scenes.bounds.most[BOUND_DUPLICATES];
-    bool may_stay = most > 0 && bound_used(s->used, BOUND_DUPLICATES) < most;
-    return (struct source){set, s, number, performs, may_stay, out};
+bool successor_apply(struct scenes *scenes, const struct outcome *o, struct state *to) {
+    apply_node(scenes, o, to);
+    if (o->settles) apply_world(scenes, o, to);
+    return apply_packets(scenes, o, to->nodes);
 }
 
-/* `asleep`: the events that sleep behind it. False: something is not known. If there is no memory, the
- * list says so. */
-static bool add_state(const struct successors *f, const struct source *from,
-                      const struct outcome *o, uint32_t inbox, bool stays, uint32_t asleep) {
-    size_t size = from->set->state_size;
-    uint32_t *arrival = word_list_next(from->out, 1 + size);
-    if (arrival == NULL) return true;
-    struct state *to = arrival_state(arrival);
-    memcpy(to, from->state, size * sizeof arrival[0]);
-    to->parent = from->number;
-    to->asleep = asleep;
-    if (stays) to->used += bound_units[BOUND_DUPLICATES];
-    else to->nodes[o->node - 1].inbox = inbox;
-    if (!successor_apply(f, o, from->performs, to)) return false;
-    arrival_hash(from->set, arrival);
+/* ---- what is not known ---- */
+
+/* `inbox` is what the node has before it sends. */
+static bool learn_move(struct performer *p, const struct state *s, const struct outcome *o,
+                       uint32_t inbox) {
+    struct state_node nodes[NODE_MAX];
+    if (outcome_is_open(o)) o = performer_ask_open(p, s, o);
+    if (o == NULL || o->sent_count == 0) return o != NULL;
+    memcpy(nodes, s->nodes, p->scenes.nodes * sizeof nodes[0]);
+    nodes[o->node - 1].inbox = inbox;
+    return apply_packets(&p->scenes, o, nodes);
+}
+
+static bool learn_event(struct performer *p, const struct state *s, node_id id,
+                        struct inbox_event event) {
+    const struct outcomes *answer = performer_ask(p, s, id, event.packet);
+    if (answer == NULL) return false;
+    const struct outcome *o = (const void *)answer->words;
+    for (uint32_t i = 0; i < answer->count; i++, o = outcome_next(o, p->scenes.nodes)) {
+        if (!learn_move(p, s, o, event.rest)) return false;
+        if (may_stay(&p->scenes, s) && !learn_move(p, s, o, s->nodes[id - 1].inbox)) return false;
+    }
     return true;
 }
 
-/* `asleep`: the events that sleep behind it if it is quiet. */
-static bool add_states(const struct successors *f, const struct source *from,
-                       const struct outcome *o, uint32_t asleep) {
-    uint32_t inbox = o->inbox, event = o->event;
-    if (o->scope != OUTCOME_QUIET) asleep = 0;
-    if (o->bound == BOUND_PROPOSALS || o->bound == BOUND_READS) asleep &= ~f->own_moves;
-    if (outcome_is_open(o)) {
-        o = from->performs ? performer_ask_open(f->performer, from->state, o)
-                           : performer_recall_open(f->performer, from->state, o);
-        if (o == NULL) return false;
-        if (o->scope == OUTCOME_NONE) return true;
-    }
-    return add_state(f, from, o, inbox, false, asleep) &&
-           (event == 0 || !from->may_stay || add_state(f, from, o, inbox, true, asleep));
-}
-
-/* The nodes that something has happened to may move, and one more: see scene.h. */
-static node_id movers_of(const struct successors *f, const struct state *s) {
-    uint32_t nodes = f->performer->scenes.nodes;
-    return (node_id)(s->touched < nodes ? s->touched + 1u : nodes);
-}
-
-/* Adds the successors, by the agendas of the nodes. False: something is not known. */
-static bool add_successors(const struct successors *f, const struct source *from,
-                           const struct agenda *const *agendas) {
-    const struct state *s = from->state;
-    node_id movers = movers_of(f, s);
-    uint32_t still = s->asleep, quiet = 0, nodes = f->performer->scenes.nodes;
-    for (node_id id = 1; id <= movers; id++) {
-        uint32_t unit = f->bits_before[id] + 1; /* The first event of the node. */
-        still |= agendas[id - 1]->still * unit;
-        quiet |= agendas[id - 1]->quiet * unit;
-    }
-    for (node_id id = 1; id <= movers; id++) {
-        uint32_t before = f->bits_before[id], unit = before + 1;
-        uint32_t asleep = (still | (quiet & before)) & ~bits_of(f, id);
-        const struct outcome *o = (const void *)agendas[id - 1]->outcomes;
-        for (; o->scope != OUTCOME_NONE; o = outcome_next(o, nodes))
-            if (!(s->asleep & event_bit(f, o->event) * unit) && !add_states(f, from, o, asleep))
+bool successors_learn(struct performer *p, const struct state *s) {
+    struct sleep_bits bits;
+    sleep_bits_begin(&bits, p->scenes.nodes);
+    for (node_id id = 1; id <= movers_of(&p->scenes, s); id++) {
+        const struct inbox_event own = {.rest = s->nodes[id - 1].inbox};
+        const struct inbox_events *events = inbox_open(&p->scenes.inboxes, own.rest);
+        if (events == NULL) return false;
+        for (uint32_t i = 0, bit = bits.first[id]; i <= events->count;
+             i++, bit = sleep_next(&bits, id, bit))
+            if (!(s->asleep & bit) && !learn_event(p, s, id, i == 0 ? own : events->items[i - 1]))
                 return false;
     }
-    return true;
+    return !performer_has_failed(p);
 }
 
-static struct successor_list list_successors(const struct successors *f, const struct source *from,
-                                             const struct agenda *const *agendas) {
-    size_t begin = from->out->count, stride = 1 + from->set->state_size;
-    if (add_successors(f, from, agendas))
-        return (struct successor_list){(uint32_t)begin,
-                                       (uint32_t)((from->out->count - begin) / stride)};
-    from->out->count = begin;
-    return (struct successor_list){SUCCESSORS_UNKNOWN, 0};
-}
+/* ---- many moves ---- */
 
-/* Writes a question for each node that may move. Returns how many these are. */
-static uint32_t ask(const struct successors *f, const struct state *s, struct question *out) {
-    node_id movers = movers_of(f, s);
-    for (node_id id = 1; id <= movers; id++) {
-        out[id - 1] = question_of(s, id);
-        word_map_expect(&f->agendas, out[id - 1].hash);
+/* A state is copied in pieces of this many words, of which the last one may reach beyond it. */
+enum { PIECE_SIZE = 12 };
+
+/* A state whose successors are asked for. */
+struct source {
+    uint32_t still, quiet; /* Events, as far as they are answered: see sleep_set.h. */
+    uint32_t count;        /* The successors that are written. */
+    bool is_known, may_stay;
+    const struct inbox_events *events[NODE_MAX]; /* By node, from 0; NULL: not known. */
+    uint32_t words[STATE_SIZE_MAX +
+                   PIECE_SIZE]; /* Its parent is its own number, as its successors have it. */
+};
+static struct state *source_state(struct source *from) { return (void *)from->words; }
+
+struct group_event {
+    struct source *from;
+    uint32_t bit, inbox; /* The inbox of its node behind it. */
+};
+
+struct group_move {
+    const struct outcome *outcome;
+    struct source *from;
+    struct state *to;
+    uint32_t asleep, inbox; /* INBOX_SAME: a packet arrives, and stays in flight. */
+};
+#define INBOX_SAME UINT32_MAX
+
+/* The events and the moves that wait for their next step. `questions` and `events` have the same order. */
+struct group {
+    const struct performer *performer;
+    const struct scenes *scenes;
+    const struct state_set *set;
+    struct word_list *out;
+    struct sleep_bits bits;
+    struct question questions[FIND_MAX];
+    struct group_event events[FIND_MAX];
+    struct group_move moves[FIND_MAX];
+};
+
+/* Open outcomes are replaced by their answers. */
+static void close_moves(struct group *g, size_t move_count) {
+    static const struct outcome none = {.scope = OUTCOME_NONE};
+    const struct performer *p = g->performer;
+    struct group_move *open[FIND_MAX];
+    uint32_t keys[FIND_MAX * OPEN_KEY_MAX];
+    const void *answers[FIND_MAX];
+    size_t count = 0, size = p->open.key_size;
+    for (struct group_move *m = g->moves; m < g->moves + move_count; m++) {
+        open[count] = m;
+        count += outcome_is_open(m->outcome);
     }
-    return movers;
+    for (size_t i = 0; i < count; i++)
+        performer_open_key(p, source_state(open[i]->from), open[i]->outcome, &keys[i * size]);
+    word_map_find_all(&p->open, keys, size, count, answers);
+    for (size_t i = 0; i < count; i++) {
+        const struct outcome *o = answers[i];
+        if (o != NULL && outcome_is_open(o))
+            o = performer_find_open(p, source_state(open[i]->from), o);
+        if (o == NULL) open[i]->from->is_known = false;
+        open[i]->outcome = o != NULL ? o : &none;
+    }
 }
 
-/* The agendas of several states are looked up together: while one waits for memory, so do the
- * others. */
-void successors_recall(const struct successors *f, const struct state_set *set, uint32_t first,
-                       uint32_t count, struct word_list *out, struct successor_list *lists) {
-    uint32_t words[RECALL_MAX][STATE_SIZE_MAX], ends[RECALL_MAX], asked = 0;
-    struct question questions[RECALL_MAX * NODE_MAX];
-    for (uint32_t i = 0; i < count; i++)
-        ends[i] = asked += ask(f, state_get(set, first + i, words[i]), &questions[asked]);
-    for (uint32_t i = 0; i < asked; i++) word_map_expect_entry(&f->agendas, questions[i].hash);
-    for (uint32_t i = 0, next = 0; i < count; i++) {
-        const struct source from = source_of(f, set, (const void *)words[i], first + i, false, out);
-        const struct agenda *agendas[NODE_MAX];
-        bool is_known = true;
-        for (uint32_t n = 0; next < ends[i]; n++, next++) {
-            agendas[n] = find_agenda(f, &questions[next]);
-            is_known &= agendas[n] != NULL;
+/* Each move sends its first packet, then those that have one their second, and so on. */
+static void send_packets(const struct group *g, const struct group_move **moves, size_t count) {
+    for (uint32_t sent = 0; count > 0; sent++) {
+        struct sum_key keys[FIND_MAX];
+        const void *sums[FIND_MAX];
+        size_t left = 0;
+        for (size_t i = 0; i < count; i++) {
+            uint32_t packet = moves[i]->outcome->words[sent];
+            keys[i] =
+                (struct sum_key){moves[i]->to->nodes[packet_target(packet) - 1].inbox, packet};
         }
-        lists[i] = is_known ? list_successors(f, &from, agendas)
-                            : (struct successor_list){SUCCESSORS_UNKNOWN, 0};
+        word_map_find_all(&g->scenes->inboxes.sums, keys, SUM_KEY_SIZE, count, sums);
+        for (size_t i = 0; i < count; i++) {
+            const struct group_move *m = moves[i];
+            const struct inbox_sum *sum = sums[i];
+            node_id id = packet_target(keys[i].packet);
+            if (sum == NULL) {
+                m->from->is_known = false;
+                continue;
+            }
+            m->to->nodes[id - 1].inbox = sum->inbox;
+            m->to->asleep = sleep_insert(&g->bits, m->to->asleep, id, sum->event);
+            moves[left] = m;
+            left += sent + 1 < m->outcome->sent_count;
+        }
+        count = left;
     }
 }
 
-bool successors_perform(struct successors *f, const struct state_set *set, uint32_t state,
-                        struct word_list *out, struct successor_list *list) {
-    uint32_t words[STATE_SIZE_MAX];
-    const struct source from = source_of(f, set, state_get(set, state, words), state, true, out);
-    const struct agenda *agendas[NODE_MAX];
-    size_t places[NODE_MAX]; /* A new agenda may move the others. */
-    node_id movers = movers_of(f, from.state);
-    for (node_id id = 1; id <= movers; id++) {
-        struct question q = question_of(from.state, id);
-        const struct agenda *agenda = find_agenda(f, &q);
-        if (agenda == NULL) agenda = learn_agenda(f, from.state, id, &q);
-        if (agenda == NULL) return false;
-        places[id - 1] = (size_t)(&agenda->still - f->agendas.entries.items);
+static void write_state(const struct group *g, const struct group_move *m) {
+    struct state *to = m->to;
+    const uint32_t *from = m->from->words;
+    size_t size = g->set->state_size;
+    memcpy(to, from, PIECE_SIZE * sizeof from[0]);
+    for (size_t i = PIECE_SIZE; i < size; i += PIECE_SIZE)
+        memcpy((uint32_t *)to + i, from + i, PIECE_SIZE * sizeof from[0]);
+    apply_node(g->scenes, m->outcome, to);
+    to->asleep = m->asleep;
+    if (m->inbox == INBOX_SAME) to->used += bound_units[BOUND_DUPLICATES];
+    else to->nodes[m->outcome->node - 1].inbox = m->inbox;
+}
+
+static void write_moves(struct group *g, size_t count) {
+    const struct group_move *settlers[FIND_MAX], *senders[FIND_MAX];
+    size_t settler_count = 0, sender_count = 0, stride = 1 + g->set->state_size;
+    uint32_t *begin = word_list_next(g->out, count * stride + PIECE_SIZE), *end = begin;
+    if (begin == NULL) return;
+    close_moves(g, count);
+    for (struct group_move *m = g->moves; m < g->moves + count; m++) {
+        if (m->outcome->scope == OUTCOME_NONE) continue;
+        settlers[settler_count] = senders[sender_count] = m;
+        settler_count += m->outcome->settles;
+        sender_count += m->outcome->sent_count > 0;
+        m->from->count++;
+        m->to = arrival_state(end);
+        end += stride;
+        write_state(g, m);
     }
-    for (node_id id = 1; id <= movers; id++)
-        agendas[id - 1] = (const void *)&f->agendas.entries.items[places[id - 1]];
-    *list = list_successors(f, &from, agendas);
-    return list->begin != SUCCESSORS_UNKNOWN;
+    for (size_t i = 0; i < settler_count; i++)
+        apply_world(g->scenes, settlers[i]->outcome, settlers[i]->to);
+    send_packets(g, senders, sender_count);
+    for (uint32_t *arrival = begin; arrival < end; arrival += stride) arrival_hash(g->set, arrival);
+    g->out->count = (size_t)(end - g->out->items);
 }
 
-/* ---- memory ---- */
-
-bool successors_begin(struct successors *f, struct performer *performer) {
-    uint32_t nodes = performer->scenes.nodes;
-    *f = (struct successors){.performer = performer, .event_bits = 31 / nodes};
-    for (node_id id = 1; id <= nodes; id++) {
-        f->own_moves |= f->bits_before[id] + 1;
-        f->bits_before[id + 1] = (1u << id * f->event_bits) - 1;
+/* Adds the moves of an event to the `count` that are listed, and returns their new number. */
+static size_t list_moves(struct group *g, size_t count, size_t event,
+                         const struct outcomes *answer) {
+    struct source *from = g->events[event].from;
+    const struct outcome *o = (const void *)answer->words;
+    for (uint32_t left = answer->count;; o = outcome_next(o, g->scenes->nodes)) {
+        uint32_t asleep = sleep_behind(&g->bits, o, from->still, from->quiet);
+        g->moves[count++] = (struct group_move){o, from, NULL, asleep, g->events[event].inbox};
+        if (from->may_stay && g->questions[event].node == 0)
+            g->moves[count++] = (struct group_move){o, from, NULL, asleep, INBOX_SAME};
+        if (count + 2 > FIND_MAX) {
+            write_moves(g, count);
+            count = 0;
+        }
+        if (--left == 0) return count;
     }
-    return word_map_begin(&f->agendas, KEY_SIZE);
 }
 
-void successors_free(struct successors *f) {
-    word_map_free(&f->agendas);
-    word_list_free(&f->agenda);
+static void answer_events(struct group *g, size_t count) {
+    const void *answers[FIND_MAX];
+    size_t lively[FIND_MAX], lively_count = 0, move_count = 0;
+    word_map_find_all(&g->performer->known, g->questions, QUESTION_SIZE, count, answers);
+    for (size_t i = 0; i < count; i++) {
+        const struct outcomes *answer = answers[i];
+        const struct group_event e = g->events[i];
+        if (answer == NULL) {
+            e.from->is_known = false;
+            continue;
+        }
+        e.from->still |= e.bit * (answer->count == 0);
+        e.from->quiet |= e.bit * answer->is_quiet;
+        lively[lively_count] = i;
+        lively_count += answer->count > 0;
+    }
+    for (size_t i = 0; i < lively_count; i++)
+        move_count = list_moves(g, move_count, lively[i], answers[lively[i]]);
+    write_moves(g, move_count);
 }
 
-void successors_share(struct successors *f, struct crew *readers) {
-    struct scenes *scenes = &f->performer->scenes;
-    f->agendas.entries.readers = f->performer->open.entries.readers = readers;
-    scenes->inboxes.sums.entries.readers = scenes->notes.readers = readers;
+/* Adds the events of a node to the `count` that are listed, and returns their new number. */
+static size_t list_node(struct group *g, size_t count, struct source *from, uint32_t id,
+                        const struct inbox_events *events) {
+    const struct state *s = source_state(from);
+    struct question question = question_of_moves(s, id);
+    uint32_t bit = g->bits.first[id], inbox = s->nodes[id - 1].inbox, asleep = s->asleep;
+    for (const struct inbox_event *e = events->items, *end = e + events->count;; e++) {
+        g->questions[count] = question;
+        g->events[count] = (struct group_event){from, bit, inbox};
+        count += !(asleep & bit);
+        if (count == FIND_MAX) {
+            answer_events(g, count);
+            count = 0;
+        }
+        if (e == end) return count;
+        question.node = 0;
+        question.detail = e->packet;
+        inbox = e->rest;
+        bit = sleep_next(&g->bits, id, bit);
+    }
 }
 
-size_t successors_memory(const struct successors *f) { return word_map_memory(&f->agendas); }
+/* The same for a state. Its events are answered together, or in the same parts wherever it is asked: which
+ * of them fall asleep must not depend on the states before it. */
+static size_t list_events(struct group *g, size_t count, struct source *from) {
+    const struct state *s = source_state(from);
+    uint32_t movers = movers_of(g->scenes, s);
+    size_t most = count + movers;
+    for (uint32_t i = 0; i < movers; i++) {
+        if (from->events[i] == NULL) return count;
+        most += from->events[i]->count;
+    }
+    if (most > FIND_MAX) {
+        answer_events(g, count);
+        count = 0;
+    }
+    from->is_known = true;
+    for (uint32_t i = 0; i < movers; i++) count = list_node(g, count, from, i + 1, from->events[i]);
+    return count;
+}
 
-bool successors_have_failed(const struct successors *f) {
-    return f->agendas.has_failed || f->agenda.has_failed || performer_has_failed(f->performer);
+static void open_source(const struct group *g, uint32_t number, struct source *out) {
+    const struct state *s = state_get(g->set, number, out->words);
+    source_state(out)->parent = number;
+    out->still = s->asleep;
+    out->quiet = out->count = 0;
+    out->is_known = false;
+    out->may_stay = may_stay(g->scenes, s);
+    for (uint32_t i = 0; i < g->scenes->nodes; i++) {
+        out->events[i] = inbox_find_events(&g->scenes->inboxes, s->nodes[i].inbox);
+        __builtin_prefetch(out->events[i]);
+    }
+}
+
+void successors_recall(const struct performer *p, const struct state_set *set, uint32_t first,
+                       uint32_t count, struct word_list *out, struct successor_list *lists) {
+    enum { SOURCES_MAX = 28 }; /* With three nodes, their events seldom exceed FIND_MAX. */
+    struct group g = {.performer = p, .scenes = &p->scenes, .set = set, .out = out};
+    sleep_bits_begin(&g.bits, p->scenes.nodes);
+    for (uint32_t i = 0; i < count;) {
+        struct source sources[SOURCES_MAX], *end = sources;
+        size_t events = 0, begin = out->count;
+        for (; i < count && end < sources + SOURCES_MAX; i++)
+            if (lists[i].begin == SUCCESSORS_UNKNOWN) open_source(&g, first + i, end++);
+        for (struct source *from = sources; from < end; from++)
+            events = list_events(&g, events, from);
+        answer_events(&g, events);
+        for (struct source *from = sources; from < end; from++) {
+            if (from->is_known)
+                lists[source_state(from)->parent - first] =
+                    (struct successor_list){(uint32_t)begin, from->count};
+            begin += from->count * (1 + set->state_size);
+        }
+    }
 }

@@ -98,8 +98,8 @@ static bool has_free_slot(struct word_map *m) {
     return slots_double(&m->slots, &m->slot_count);
 }
 
-void word_map_add(struct word_map *m, const void *key, uint32_t hash, const void *value,
-                  size_t value_size) {
+void word_map_add(struct word_map *m, const void *key, const void *value, size_t value_size) {
+    uint32_t hash = words_hash(key, m->key_size);
     size_t place = m->entries.count;
     word_list_add(&m->entries, key, m->key_size);
     word_list_add(&m->entries, value, value_size);

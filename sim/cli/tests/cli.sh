@@ -380,6 +380,7 @@ states_of() { "$raftsim" explore --timeouts 1 --format json "$@" | sed 's/.*"dep
 whole=$(states_of)
 states_of --depth 7 --continue x.search >stopped
 [ "$whole" != "$(cat stopped)" ] || fail "the search has not stopped"
+[ "$(states_of --depth 7 --continue x.search)" = "$(cat stopped)" ] || fail "a search goes on beyond its depth"
 [ "$whole" = "$(states_of --continue x.search)" ] || fail "a search that goes on reaches something else"
 expect 2 'it was saved with "1 timeout", and this search has "2 timeouts"' explore --timeouts 2 --continue x.search
 expect 2 "it was saved with \"node build " explore --timeouts 1 --node mutant:P01 --continue x.search
@@ -390,6 +391,19 @@ cp x.search kept.search
 (trap '' XFSZ; ulimit -f 8; "$raftsim" explore --timeouts 1 --depth 9 --continue x.search) >out 2>err && fail "a full disk is not told"
 grep -q "x.search: File too large" err || fail "a full disk is not told: $(cat err)"
 cmp x.search kept.search || fail "a search that cannot be saved takes the one before with it"
+
+# No state is lost when the system refuses memory: the search gets 1 MB more each time. Sanitizers cannot start with such limits.
+within() { (ulimit -v $(($1 * 1024)) && shift && "$raftsim" "$@"); }
+if within 400 --version >out 2>err; then
+    megabytes=100
+    until within $megabytes explore --nodes 4 --timeouts 1 --crashes 1 --continue short.search >>short 2>&1; do
+        megabytes=$((megabytes + 1))
+        [ $megabytes -le 400 ] || break
+    done
+    grep -q "the memory is full" short || fail "the memory was never full"
+    [ "$(states_of --nodes 4 --crashes 1)" = "$(states_of --nodes 4 --crashes 1 --continue short.search)" ] ||
+        fail "a search without memory loses states"
+fi
 
 # A campaign with --time ends by itself.
 expect 0 "every check held" run --time 1s

@@ -266,6 +266,23 @@ Test(explore, leaves_nothing_out, .timeout = 300) {
     compare_searches(2, &proposal);
 }
 
+/* Goal: nothing is left out in a cluster whose events have no bits in a sleep set. Method: the states are
+ * counted. Any node times out; then its vote becomes durable, or any node times out. */
+Test(explore, tries_all_nodes_of_a_large_cluster, .timeout = 300) {
+    const struct bounds bounds = {.most = {[BOUND_TIMEOUTS] = 2}};
+    struct cluster_config config = config_of(NODE_MAX);
+    struct simulator simulator;
+    struct explorer x;
+    open_simulator(&simulator, &node_raft);
+    reset(&simulator, &config);
+    cr_assert(explore_begin(&x, &simulator, &bounds, false));
+    cr_assert_eq(explore_run(&x, &(struct explore_limits){.depth = 2}), EXPLORE_DEPTH);
+    size_t pairs = NODE_MAX * (NODE_MAX + 1) / 2;
+    cr_expect_eq(x.states.count, 1 + 2 * NODE_MAX + pairs, "%zu states", x.states.count);
+    explore_free(&x);
+    simulator_free(&simulator);
+}
+
 /* ---- threads ---- */
 
 static void step_abort(void *node, const struct node_event *event, struct node_effects *out) {

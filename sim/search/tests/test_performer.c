@@ -43,13 +43,13 @@ static uint32_t list_packets(const struct scenes *s, const struct state *state, 
 /* The same after a move, without the help of any table. */
 static uint32_t change_packets(const struct scenes *s, const struct state *from, uint32_t arrived,
                                const struct outcome *o, uint32_t *out) {
-    uint32_t count = list_packets(s, from, out), parts = o->scope == OUTCOME_ALL ? s->nodes : 1;
+    uint32_t count = list_packets(s, from, out);
     for (uint32_t i = 0; i < count && arrived != 0; i++)
         if (out[i] == arrived) {
             out[i] = out[--count];
             arrived = 0;
         }
-    for (uint32_t i = 0; i < o->sent_count; i++) out[count++] = o->words[parts + i];
+    for (uint32_t i = 0; i < o->sent_count; i++) out[count++] = o->words[i];
     qsort(out, count, sizeof out[0], compare_numbers);
     return count;
 }
@@ -95,10 +95,11 @@ static uint32_t *compare_event(struct explorer *x, const struct state *from, nod
 
 /* All events of the state are awake in a set of its own. */
 static void compare_state(struct explorer *x, const struct state *state) {
-    uint32_t words[1 + STATE_SIZE_MAX], place = 0;
+    uint32_t words[1 + STATE_SIZE_MAX];
+    const uint32_t *arrival = words;
     struct state_set set;
     struct word_list list = {0};
-    struct successor_list found;
+    struct successor_list found = {SUCCESSORS_UNKNOWN, 0};
     struct inboxes *inboxes = &x->performer.scenes.inboxes;
     uint64_t performed = x->performer.scenes.performed;
     memcpy(&words[1], state, x->states.state_size * sizeof words[0]);
@@ -106,9 +107,12 @@ static void compare_state(struct explorer *x, const struct state *state) {
     arrival_hash(&x->states, words);
     cr_assert(state_set_begin(&set, x->performer.scenes.nodes));
     state_set_reserve(&set, 1, state);
-    state_set_add(&set, words, &place, 1);
-    cr_assert(successors_perform(&x->successors, &set, STATE_FIRST, &list, &found));
+    state_set_add(&set, (struct arrivals){&arrival, 1});
+    cr_assert(successors_learn(&x->performer, state));
     cr_assert_eq(x->performer.scenes.performed, performed, "it should be known");
+    cr_assert(successors_learn(&x->performer, arrival_state(words)));
+    successors_recall(&x->performer, &set, STATE_FIRST, 1, &list, &found);
+    cr_assert_eq(found.begin, 0);
     uint32_t *next = list.items;
     for (node_id id = 1; id <= x->performer.scenes.nodes && id <= state->touched + 1; id++) {
         uint32_t inbox = state->nodes[id - 1].inbox;

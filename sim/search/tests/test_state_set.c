@@ -3,65 +3,56 @@
 
 #include <criterion/criterion.h>
 
-/* Goal: states that arrive together are new once, too, also if the table looked free for both. Method:
- * each state arrives twice, 7 places apart, in a list that makes the table grow. */
-Test(state_set, adds_lists) {
-    enum {
-        COUNT = 20 * 1000,
-        APART = 7,
-        WORDS = (sizeof(struct state) + sizeof(struct state_node)) / sizeof(uint32_t)
-    };
-    static uint32_t words[COUNT + APART][1 + WORDS], places[2 * COUNT];
+enum {
+    COUNT = 20 * 1000,
+    WORDS = (sizeof(struct state) + sizeof(struct state_node)) / sizeof(uint32_t)
+};
+
+/* Each state arrives twice, 7 places apart, and so do those of the list before. Three states have each
+ * hash. The sieves work from the last to the first. */
+static void add_lists(uint32_t sieves) {
+    enum { APART = 7 };
+    static uint32_t words[COUNT][1 + WORDS];
+    static const uint32_t *items[2 * COUNT];
     struct state_set set;
-    uint32_t count = 0;
     cr_assert(state_set_begin(&set, 1));
-    for (uint32_t i = 0; i < COUNT + APART; i++) {
-        arrival_state(words[i])->nodes[0].part = i;
-        arrival_hash(&set, words[i]);
-        if (i < COUNT) places[count++] = i * (1 + WORDS);
-        if (i >= APART) places[count++] = (i - APART) * (1 + WORDS);
+    for (uint32_t end = 20; end <= COUNT; end *= 10) {
+        struct arrivals list = {items, 0};
+        for (uint32_t i = 0; i < end; i++) {
+            arrival_state(words[i])->nodes[0].inbox = i / 3;
+            arrival_hash(&set, words[i]);
+            arrival_state(words[i])->nodes[0].inbox = i;
+            items[list.count++] = words[i];
+            if (i >= APART) items[list.count++] = words[i - APART];
+        }
+        state_set_reserve(&set, list.count, arrival_state(words[end - 1]));
+        for (uint32_t i = sieves; i-- > 0;) state_set_sift(&set, list, i, sieves);
+        state_set_commit(&set, list, sieves);
+        cr_assert_eq(set.count, end, "%u sieves: %zu states", sieves, set.count);
     }
-    state_set_reserve(&set, count, arrival_state(words[COUNT - 1]));
-    state_set_add(&set, words[0], places, count);
-    cr_expect_eq(set.count, COUNT, "%zu states", set.count);
     for (uint32_t i = 0; i < COUNT; i++)
         cr_assert_eq(state_set_find(&set, words[i]), STATE_FIRST + i, "state %u", i);
     state_set_free(&set);
 }
 
+/* Goal: each state is new once, and has the same number with any number of sieves, while the table and
+ * the rows grow. */
+Test(state_set, adds_lists) {
+    for (uint32_t sieves = 1; sieves <= SHARD_COUNT; sieves *= 2) add_lists(sieves);
+}
+
 /* Goal: a state is not taken for one whose numbers have the same lower bytes. */
 Test(state_set, does_not_find_greater_numbers) {
     struct state_set set;
-    uint32_t arrival[1 + STATE_SIZE_MAX] = {0}, place = 0;
+    uint32_t arrival[1 + STATE_SIZE_MAX] = {0};
+    const uint32_t *item = arrival;
     struct state *state = arrival_state(arrival);
     cr_assert(state_set_begin(&set, 1));
-    state_set_add(&set, arrival, &place, 1);
+    state->nodes[0].inbox = 1;
+    state_set_reserve(&set, 1, state);
+    state_set_add(&set, (struct arrivals){&item, 1});
     cr_expect_eq(state_set_find(&set, arrival), STATE_FIRST);
-    state->nodes[0].inbox = 1 << 8;
+    state->nodes[0].inbox += 1 << 8;
     cr_expect_eq(state_set_find(&set, arrival), 0);
-    state_set_free(&set);
-}
-
-/* Goal: no state is taken for another one. Method: so many states that several pairs have the same
- * hash of 32 bits; each is new once, and is found where it was put. */
-Test(state_set, tells_states_with_the_same_hash_apart) {
-    enum { COUNT = 400 * 1000 };
-    struct state_set set;
-    uint32_t arrival[1 + STATE_SIZE_MAX] = {0}, place = 0;
-    struct state *state = arrival_state(arrival);
-    cr_assert(state_set_begin(&set, 1));
-    for (int round = 0; round < 2; round++)
-        for (uint32_t i = 0; i < COUNT; i++) {
-            state->nodes[0].part = i;
-            arrival_hash(&set, arrival);
-            state_set_reserve(&set, 1, state);
-            state_set_add(&set, arrival, &place, 1);
-        }
-    cr_expect_eq(set.count, COUNT, "%zu states", set.count);
-    for (uint32_t i = 0; i < COUNT; i++) {
-        state->nodes[0].part = i;
-        arrival_hash(&set, arrival);
-        cr_assert_eq(state_set_find(&set, arrival), STATE_FIRST + i, "state %u", i);
-    }
     state_set_free(&set);
 }

@@ -6,7 +6,6 @@
 #include <time.h>
 
 #include "crew.h"
-#include "hash.h"
 
 enum { HELPERS = 3, KEY_COUNT = 20 * 1000, ROUND_KEYS = 500 };
 
@@ -18,15 +17,13 @@ struct reading {
     bool has_moved[HELPERS]; /* A table did, while the helper read it. */
 };
 
-static uint32_t hash_of(uint32_t key) { return (uint32_t)XXH3_64bits(&key, sizeof key); }
-
 /* The value of a key is the key. Those that are added meanwhile may be there. */
 static void read_keys(void *context, uint32_t item) {
     struct reading *r = context;
     size_t slot_count = r->map.slot_count, capacity = r->map.entries.capacity;
     __atomic_store_n(&r->has_begun, true, __ATOMIC_RELAXED);
     for (uint32_t key = 0; key < r->known + ROUND_KEYS; key++) {
-        const uint32_t *value = word_map_find(&r->map, &key, 1, hash_of(key));
+        const uint32_t *value = word_map_find(&r->map, (uint32_t[2]){key}, 2);
         r->wrong[item] += value != NULL ? *value != key : key < r->known;
     }
     nanosleep(&(struct timespec){.tv_nsec = 2 * 1000 * 1000}, NULL); /* The map wants to grow. */
@@ -38,7 +35,7 @@ static void add_round(struct reading *r, struct crew *crew) {
     crew_start(crew, read_keys, r, HELPERS);
     while (!__atomic_load_n(&r->has_begun, __ATOMIC_RELAXED)) sched_yield();
     for (uint32_t key = r->known; key < r->known + ROUND_KEYS; key++)
-        word_map_add(&r->map, &key, hash_of(key), &key, 1);
+        word_map_add(&r->map, (uint32_t[2]){key}, &key, 1);
     crew_finish(crew);
     r->known += ROUND_KEYS;
 }
@@ -48,7 +45,7 @@ static void add_round(struct reading *r, struct crew *crew) {
 Test(words, are_read_while_others_are_added, .timeout = 300) {
     struct crew crew;
     struct reading r = {.known = 0};
-    cr_assert(word_map_begin(&r.map, 1));
+    cr_assert(word_map_begin(&r.map, 2));
     crew_begin(&crew, HELPERS);
     cr_assert_eq(crew.count, HELPERS);
     r.map.entries.readers = &crew;
@@ -60,4 +57,29 @@ Test(words, are_read_while_others_are_added, .timeout = 300) {
         cr_expect_not(r.has_moved[i]);
     }
     word_map_free(&r.map);
+}
+
+/* Goal: keys that are looked up together get their own values. Method: so many keys that some have the
+ * same hash, of which every second one is in the map. */
+Test(words, are_found_together, .timeout = 300) {
+    enum { COUNT = 1 << 20 };
+    static uint32_t keys[COUNT][2];
+    struct word_map map;
+    uint32_t wrong = 0;
+    cr_assert(word_map_begin(&map, 2));
+    for (uint32_t i = 0; i < COUNT; i++) {
+        keys[i][0] = i;
+        keys[i][1] = i * i;
+        if (i % 2 == 0) word_map_add(&map, keys[i], &i, 1);
+    }
+    for (uint32_t first = 0; first < COUNT; first += FIND_MAX) {
+        const void *values[FIND_MAX];
+        word_map_find_all(&map, keys[first], 2, FIND_MAX, values);
+        for (uint32_t i = 0; i < FIND_MAX; i++) {
+            const uint32_t *value = values[i];
+            wrong += value != NULL ? *value != first + i : i % 2 == 0;
+        }
+    }
+    cr_expect_eq(wrong, 0, "%u keys", wrong);
+    word_map_free(&map);
 }
