@@ -16,6 +16,7 @@ add_project_arguments(
 
 fuzzing_engine = get_option('fuzzing_engine')
 counters = 'inline-8bit-counters,pc-table'
+no_counters = ['-fno-sanitize-coverage=' + counters, '-Wno-unused-command-line-argument']
 if fuzzing_engine == 'libfuzzer'
   # Tracing of comparisons would take most of the instrumentation's time, and find less in the same time. The option
   # -fsanitize=fuzzer-no-link would have it, and calls for memcmp() where the compiler knows better.

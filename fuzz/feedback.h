@@ -15,8 +15,12 @@
 
 #include <stdint.h>
 
+/* libFuzzer reads and clears all marks after each run: a target that tells no states is built with few. */
+#ifndef FEEDBACK_STATES
+#define FEEDBACK_STATES (1 << 14)
+#endif
+
 enum {
-    FEEDBACK_STATES = 1 << 14,
     FEEDBACK_IDS = 128,   /* Quantities. */
     FEEDBACK_VALUES = 32, /* Values of a quantity that are told apart. */
     FEEDBACK_MARKS = FEEDBACK_STATES + FEEDBACK_IDS * FEEDBACK_VALUES

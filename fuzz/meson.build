@@ -12,9 +12,26 @@ else # OSS-Fuzz names its engine, which may be written in C++, in the environmen
   fuzz_args = run_command('sh', '-c', 'echo "$LIB_FUZZING_ENGINE"', check: true).stdout().split()
 endif
 
-fuzz_targets = {}
+# The world and the checks are compiled once more for fuzz_cluster, and inlined across files. The option b_lto would take
+# in files with counters, too, which GNU ld cannot link then.
+step_sources = []
+step_args = []
+step_link_args = []
+lto_args = ['-flto', '-O3', '-Wl,-plugin-opt=-inline-threshold=1000']
+if fuzzing_engine == 'libfuzzer' and cc.links('int main(void) { return 0; }', args: lto_args, name: 'link-time optimization')
+  foreach module : ['base', 'world', 'check', 'run']
+    step_sources += sim_sources[module]
+  endforeach
+  step_args = ['-flto', no_counters]
+  step_link_args = lto_args
+endif
+
+fuzz_targets = {'cluster': executable('fuzz_cluster', 'fuzz_cluster.c', 'behaviour.c', step_sources,
+  mutant_table, mutant_objects, fuzz_driver,
+  include_directories: sim_include, link_with: [sim, reports, adapter], dependencies: zlib,
+  c_args: [step_args, '-DFEEDBACK_STATES=64'], link_args: [fuzz_args, step_link_args], link_language: fuzz_language)}
+
 simulator_targets = {
-  'cluster': ['behaviour.c'],
   'actions': ['action_list.c', 'behaviour.c', 'lines.c'],
   'artefact': [],
   'scenario': ['lines.c'],

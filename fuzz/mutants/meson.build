@@ -100,7 +100,7 @@ fs = import('fs')
 mutant_args = ['-fno-lto', '-DNODE_RAFT_RULES=NODE_IS_MUTANT', sector_args]
 if fuzzing_engine == 'libfuzzer'
   # libFuzzer looks at the counters of all mutants after each run. It finds the bugs as soon without them.
-  mutant_args += '-fno-sanitize-coverage=' + counters
+  mutant_args += no_counters
 endif
 core = raft_sources + storage_source
 unchanged = static_library('raft_unchanged', core, include_directories: raft_include, c_args: mutant_args)

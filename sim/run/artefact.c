@@ -476,3 +476,11 @@ size_t artefact_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max
     assert(config_problem(config) == NULL);
     return size < HEAD_SIZE ? size : HEAD_SIZE;
 }
+
+void artefact_bytes_limit_chunks(uint8_t *bytes, size_t size) {
+    struct cluster_config config = {0};
+    apply_head(bytes, size, &config);
+    if (config.snapshot <= ARTEFACT_CHUNKS_FEW * config.chunk) return;
+    for (size_t i = 0; i < HEAD_SIZE && i < size; i++)
+        if (head_fields[i].offset == FIELD(chunk)) bytes[i] = 0;
+}

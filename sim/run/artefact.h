@@ -78,4 +78,9 @@ size_t artefact_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max
  * length of the line; 0 when there is no such line. */
 size_t artefact_bytes_head(const uint8_t *bytes, size_t size, struct artefact *a);
 
+/* If the snapshots of that configuration have more than ARTEFACT_CHUNKS_FEW chunks, changes one byte so that
+ * the chunks are larger. */
+enum { ARTEFACT_CHUNKS_FEW = 30 };
+void artefact_bytes_limit_chunks(uint8_t *bytes, size_t size);
+
 #endif

@@ -390,9 +390,8 @@ void profile_draw(const struct profile_request *request, uint64_t seed,
         DRAW_ODDS(&random, damage, 2, levels, odds);
     odds->odds[CHOICE_UPGRADE] = profile_percent(20); /* Asked only if there are two builds. */
     odds->odds[CHOICE_OPTION] = profile_percent(50);
-    enum { MACHINE_EVERY = 3 }; /* Of so many seeds, one has a state machine: see profile.h. */
     /* The dice come last: what a seed means does not depend on who needs them. */
-    if (request->has_dice || seed % MACHINE_EVERY == 0)
+    if (request->has_dice || seed % PROFILE_MACHINE_EVERY == 0)
         config->dice = between(&random, 1, UINT32_MAX);
     assert(config_problem(config) == NULL);
 }

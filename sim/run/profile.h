@@ -29,6 +29,9 @@ bool profile_find(const char *name, enum profile *out);
 /* The steps of a run, unless somebody asks for others. */
 enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000 };
 
+/* One in so many runs has a state machine that nobody has asked for: see `has_dice`. */
+enum { PROFILE_MACHINE_EVERY = 3 };
+
 struct profile_request {
     enum profile profile;
     uint32_t nodes_min, nodes_max; /* 1..63 */

@@ -289,6 +289,25 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
     }
 }
 
+/* Goal: any input of the fuzzer can be given snapshots of few chunks, and nothing else changes. */
+Test(artefact, chunks_are_limited) {
+    uint64_t random = 1;
+    unsigned changed = 0;
+    for (unsigned i = 0; i < 2000; i++) {
+        uint64_t bytes[2] = {random_next(&random), i};
+        size_t size = i % (sizeof bytes + 1);
+        struct cluster_config before, after;
+        artefact_bytes_config((uint8_t *)bytes, size, 256, &before);
+        artefact_bytes_limit_chunks((uint8_t *)bytes, size);
+        artefact_bytes_config((uint8_t *)bytes, size, 256, &after);
+        cr_assert_leq(after.snapshot, ARTEFACT_CHUNKS_FEW * after.chunk);
+        changed += before.chunk != after.chunk;
+        if (before.snapshot > ARTEFACT_CHUNKS_FEW * before.chunk) before.chunk = after.chunk;
+        cr_assert_arr_eq(&before, &after, sizeof before);
+    }
+    cr_expect_gt(changed, 100);
+}
+
 /* Goal: a path that cannot be opened or written is an error, and an older file stays. */
 Test(artefact, files_that_cannot_be_are_errors) {
     struct artefact a = sample(), b;
