@@ -81,7 +81,8 @@ static void tell_cut(struct event_source *s, const struct cluster *c, const stru
             if (sent->after > c->processes[f->node].durable) continue;
             if (!network_is_cut(&c->network, f->node, sent->target)) continue;
             struct packet packet = {.source = f->node, .target = sent->target, .size = sent->size};
-            memcpy(packet.bytes, sent->bytes, sent->size);
+            alignas(8) unsigned char bytes[NODE_PACKET_MAX]; /* The node's may lie anywhere. */
+            packet.bytes = memcpy(bytes, sent->bytes, sent->size);
             tell_send(s, c, p, &packet, 0);
             tell_end(s, c, p, &packet, REPORT_LOSE, s->message_count);
         }

@@ -59,6 +59,9 @@ struct node_shadow {
     node_set answered; /* Leader: the peers that have answered since its last heartbeat. */
     uint64_t contact_us;      /* The time of that message, or of that heartbeat. */
     uint32_t calm_heartbeats; /* Leader: see check_pace.c. */
+    uint64_t promised_term;   /* The last vote that left in a packet. */
+    node_id promised_candidate;
+    uint64_t match[NODE_MAX + 1]; /* Leader: what it last knew of each peer. */
     struct log_shadow memory;
     /* The durable state, and the pending writes in a ring, the oldest at `first`. */
     uint64_t term;
@@ -67,9 +70,6 @@ struct node_shadow {
     struct log_shadow disk;
     uint32_t first, pending;
     struct pending_write writes[DISK_WRITES_MAX];
-    uint64_t promised_term; /* The last vote that left in a packet. */
-    node_id promised_candidate;
-    uint64_t match[NODE_MAX + 1]; /* Leader: what it last knew of each peer. */
 };
 
 /* The operations of a client, and the results that it was shown. */

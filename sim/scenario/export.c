@@ -290,7 +290,7 @@ void recorder_end(struct recorder *r, const struct cluster *c, int check) {
 
 void recorder_end_by_death(struct recorder *r, const struct cluster *c) {
     const struct performed last = {.action = &c->unfinished,
-                                   .packet = c->unfinished.slot != 0 ? &c->observed : NULL};
+                                   .packet = c->unfinished.slot != 0 ? &c->observed.packet : NULL};
     if (last.action->type != ACTION_TYPE_COUNT) record(&r->observer, c, &last);
     if (!r->needs_times) drop_times(r->scenario);
     add_line(r->scenario, "%s", "");

@@ -67,7 +67,7 @@ node_id cluster_leader(const struct cluster *c, node_set among) {
 void cluster_add_fate(struct cluster *c, struct action fate, const struct packet *packet) {
     assert(c->fate_count < CLUSTER_FATES_MAX);
     fate.at_us = c->clock_us;
-    if (packet != NULL) c->fate_packets[c->fate_count] = *packet;
+    if (packet != NULL) packet_keep(packet, &c->fate_packets[c->fate_count]);
     c->fates[c->fate_count++] = fate;
 }
 

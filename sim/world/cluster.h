@@ -243,13 +243,13 @@ struct cluster {
     /* For observers: the crash within the current action, and the fates of the packets that left in
      * it. */
     struct action crashed;
-    struct packet observed; /* The packet that the action is about. */
+    struct kept_packet observed; /* The packet that the action is about. */
     /* For observers: the action that is being performed; none if its type is ACTION_TYPE_COUNT.
      * If a node ends the process, this is the last action of the run. */
     struct action unfinished;
     uint32_t fate_count;
     struct action fates[CLUSTER_FATES_MAX];
-    struct packet fate_packets[CLUSTER_FATES_MAX];
+    struct kept_packet fate_packets[CLUSTER_FATES_MAX];
     /* The limit of each node's log; impl->log_max is the smallest one. */
     uint32_t log_max[NODE_MAX + 1];
     size_t stride;

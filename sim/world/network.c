@@ -32,10 +32,12 @@ uint32_t network_put(struct network *n, node_id source, node_id target, const vo
     uint32_t slot = take_slot(n);
     if (slot == 0) return 0;
     struct packet *p = &n->packets[slot];
+    unsigned char *room = size <= NETWORK_SHORT_MAX ? n->short_bytes[slot] : n->long_bytes[slot];
     uint32_t odd = size % 16; /* 0 or 8. Packets are short: one memcpy for all would be slower. */
-    if (odd != 0) memcpy(p->bytes, bytes, 8);
+    if (odd != 0) memcpy(room, bytes, 8);
     for (uint32_t i = odd; i < size; i += 16)
-        memcpy(p->bytes + i, (const unsigned char *)bytes + i, 16);
+        memcpy(room + i, (const unsigned char *)bytes + i, 16);
+    p->bytes = room;
     p->size = size;
     p->source = source;
     p->target = target;
@@ -44,6 +46,11 @@ uint32_t network_put(struct network *n, node_id source, node_id target, const vo
     p->order = 0;
     p->led_term = p->answered_term = 0;
     return slot;
+}
+
+void packet_keep(const struct packet *p, struct kept_packet *out) {
+    out->packet = *p;
+    out->packet.bytes = memcpy(out->bytes, p->bytes, p->size);
 }
 
 void network_free(struct network *n, uint32_t slot) {

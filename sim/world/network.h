@@ -19,8 +19,19 @@ struct packet {
     /* The packet answers one that the target had sent as leader of this term, in which the source
      * follows; 0: it does not. */
     uint64_t answered_term;
+    const unsigned char *bytes; /* Borrowed from the network, until the slot is taken again. */
+};
+
+/* A packet that outlives its slot. */
+struct kept_packet {
+    struct packet packet;
     alignas(8) unsigned char bytes[NODE_PACKET_MAX];
 };
+void packet_keep(const struct packet *p, struct kept_packet *out);
+
+/* Packets of up to so many bytes, as all of raft/ are, lie close together. With room for the longest one,
+ * each would touch a page of memory of its own. */
+enum { NETWORK_SHORT_MAX = 448 };
 
 struct network {
     node_set cut[NODE_MAX + 1]; /* The targets that a source does not reach, by source. */
@@ -30,6 +41,8 @@ struct network {
     uint32_t left_count;       /* Packets that have left in this action: the low part. */
     uint32_t used, free_first; /* Slots 1..used were used, and those in the list are free again. */
     struct packet packets[NETWORK_PACKETS_MAX + 1];
+    alignas(8) unsigned char short_bytes[NETWORK_PACKETS_MAX + 1][NETWORK_SHORT_MAX];
+    alignas(8) unsigned char long_bytes[NETWORK_PACKETS_MAX + 1][NODE_PACKET_MAX];
 };
 
 void network_clear(struct network *n);

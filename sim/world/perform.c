@@ -315,12 +315,12 @@ static void tell_all(const struct cluster *c, const struct action *a, uint32_t f
     if (c->crashed.u.crash.point != CRASH_NONE)
         tell(c, &(struct performed){.action = &c->crashed, .facts = facts});
     tell(c, &(struct performed){.action = a,
-                                .packet = is_about_packet(a->type) ? &c->observed : NULL,
+                                .packet = is_about_packet(a->type) ? &c->observed.packet : NULL,
                                 .facts = facts,
                                 .fact_count = c->record.fact_count - fact_from});
     for (uint32_t i = 0; i < c->fate_count; i++) {
         const struct packet *packet =
-            is_about_packet(c->fates[i].type) ? &c->fate_packets[i] : NULL;
+            is_about_packet(c->fates[i].type) ? &c->fate_packets[i].packet : NULL;
         tell(c, &(struct performed){.action = &c->fates[i], .packet = packet, .facts = facts});
     }
 }
@@ -330,9 +330,9 @@ static void name_action(struct cluster *c, struct action *a, uint32_t slot) {
     a->at_us = c->clock_us;
     a->slot = slot;
     if (slot == 0) return;
-    c->observed = *network_packet(&c->network, slot);
-    a->source = c->observed.source;
-    a->node = c->observed.target;
+    packet_keep(network_packet(&c->network, slot), &c->observed);
+    a->source = c->observed.packet.source;
+    a->node = c->observed.packet.target;
     a->nth = network_age(&c->network, slot);
 }
 

@@ -394,3 +394,22 @@ Test(network, held_packets_are_not_in_flight) {
     network_drop_all(&network);
     cr_assert(network_release(&network, 1, 5) == slot);
 }
+
+/* Goal: packets of all sizes keep their bytes side by side, and one that is kept outlives its slot. */
+Test(network, packets_of_all_sizes_keep_their_bytes) {
+    enum { WORDS = NODE_PACKET_MAX / 8 };
+    static uint64_t words[2 * WORDS + 1];
+    static struct kept_packet kept;
+    for (uint32_t i = 0; i <= 2 * WORDS; i++) words[i] = i;
+    network_clear(&network);
+    for (uint32_t i = 1; i <= WORDS; i++)
+        for (int twice = 0; twice < 2; twice++)
+            network_put(&network, 1, 2, &words[i], (uint16_t)(8 * i));
+    for (uint32_t slot = 2 * WORDS; slot > 0; slot--) {
+        size_t count = (slot + 1) / 2;
+        packet_keep(network_packet(&network, slot), &kept);
+        network_free(&network, slot);
+        cr_assert_eq(network_put(&network, 1, 2, words, kept.packet.size), slot);
+        cr_assert_arr_eq(kept.packet.bytes, &words[count], 8 * count, "%zu words", count);
+    }
+}
