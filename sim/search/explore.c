@@ -74,7 +74,8 @@ static uint32_t gather_run(struct explore_batch *b, uint32_t first, size_t strid
     while (i < b->count && i % CHUNK_STATES != 0 && b->lists[i].begin == begin + count * stride);
     b->arrivals.has_failed |= words->has_failed;
     if (count == 0) return i;
-    const uint32_t **out = (void *)word_list_next(&b->arrivals, count * POINTER_SIZE);
+    void *room = word_list_next(&b->arrivals, count * POINTER_SIZE);
+    const uint32_t **out = (const uint32_t **)room;
     for (size_t j = 0; j < count && out != NULL; j++) out[j] = &words->items[begin + j * stride];
     return i;
 }
@@ -88,7 +89,8 @@ static void gather_batch(struct explorer *x) {
 }
 
 static struct arrivals arrivals_of(const struct explore_batch *b) {
-    return (struct arrivals){(void *)b->arrivals.items, b->arrivals.count / POINTER_SIZE};
+    void *items = b->arrivals.items;
+    return (struct arrivals){(const uint32_t **)items, b->arrivals.count / POINTER_SIZE};
 }
 
 /* The thread that is the last to sift gives the numbers. */
