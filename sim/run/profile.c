@@ -99,10 +99,10 @@ static void set_plain(const struct profile_request *request, uint32_t nodes, uin
  * leader. */
 void profile_uniform(struct choice_odds *odds) {
     static const enum choice_label labels[] = {
-        CHOICE_EVENT,       CHOICE_LATENCY,     CHOICE_TIMEOUT,      CHOICE_SYNC_TIME,
-        CHOICE_CRASH_KEEP,  CHOICE_DOWN_TIME,   CHOICE_PAUSE_TIME,   CHOICE_PARTITION_NODE,
-        CHOICE_CLIENT_TIME, CHOICE_CRASH_POINT, CHOICE_CHANGE_NODE,  CHOICE_DRIFT,
-        CHOICE_HANG_TIME,   CHOICE_OUTSIDE,     CHOICE_OUTSIDE_LINK, CHOICE_VICTIM,
+        CHOICE_EVENT,       CHOICE_LATENCY,      CHOICE_TIMEOUT,     CHOICE_SYNC_TIME,
+        CHOICE_CRASH_KEEP,  CHOICE_DOWN_TIME,    CHOICE_PAUSE_TIME,  CHOICE_PARTITION_NODE,
+        CHOICE_CLIENT_TIME, CHOICE_CRASH_POINT,  CHOICE_CHANGE_NODE, CHOICE_DRIFT,
+        CHOICE_HANG_TIME,   CHOICE_OUTSIDE_LINK, CHOICE_VICTIM,
     };
     *odds = (struct choice_odds){{0}};
     for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
@@ -110,7 +110,10 @@ void profile_uniform(struct choice_odds *odds) {
     odds->odds[CHOICE_STORE] = profile_percent(50);
     odds->odds[CHOICE_TEAR] = profile_percent(50);
     odds->odds[CHOICE_SNAPSHOT_TIME] = profile_percent(50);
-    odds->odds[CHOICE_CORE] = profile_percent(20);
+    /* A bare quorum has no node that could make up for a stuck one, and settles in fewer steps. */
+    odds->odds[CHOICE_CORE] = profile_percent(50);
+    /* In most seeds a node outside is cut off anyway: links need options that all nodes have. */
+    odds->odds[CHOICE_OUTSIDE] = profile_percent(90);
     odds->odds[CHOICE_CLIENT_READ] = profile_percent(50);
     odds->odds[CHOICE_STAY] =
         profile_percent(12); /* Watching a leader takes half as many steps as the fault phase. */
