@@ -11,6 +11,7 @@
 
 #include "bench_checkpoint.h"
 #include "bench_heap.h"
+#include "bench_rounds.h"
 #include "commands.h"
 #include "engine.h"
 #include "worker.h"
@@ -26,8 +27,6 @@ struct measure {
     size_t bytes;
     bool is_settled; /* Nothing disturbed the measurement. */
 };
-
-static double smaller(double a, double b) { return a < b ? a : b; }
 
 /* ---- the heap ---- */
 
@@ -146,24 +145,21 @@ static void measure_instructions(struct simulator *s, struct measure *m) {
     close(fd);
 }
 
-/* Simulator and heap take turns, and the best round of each counts, since a busy machine only adds time.
- * The rounds go on until both have been the best for a while. A machine that has taken the processor away
- * meanwhile may have slowed all rounds. */
+/* Simulator and heap take turns, until neither has become better for a while. A machine that has taken the
+ * processor away meanwhile may have slowed all rounds alike. */
 static void measure_rounds(struct simulator *s, struct measure *m, uint64_t seeds, bool quick) {
-    const uint32_t idle_max = quick ? 2 : 10, rounds_max = quick ? 5 : 100;
-    uint32_t idle = 0, rounds = 0;
+    const uint32_t idle = quick ? 2 : 10, rounds_max = quick ? 5 : 100;
+    struct rounds queue = {0}, step = {0};
     double clock = clock_seconds(), processor = process_seconds(0);
-    m->queue_ns = m->step_ns = 1e9;
-    for (; idle < idle_max && rounds < rounds_max; rounds++) {
-        double queue_ns = measure_heap((m->pending_mean_x100 + 50) / 100);
-        double step_ns = measure_steps(s, m, seeds);
-        bool is_better = queue_ns < m->queue_ns * 0.99 || step_ns < m->step_ns * 0.99;
-        idle = is_better ? 0 : idle + 1;
-        m->queue_ns = smaller(m->queue_ns, queue_ns);
-        m->step_ns = smaller(m->step_ns, step_ns);
+    while ((queue.idle < idle || step.idle < idle) && step.count < rounds_max) {
+        rounds_add(&queue, measure_heap((m->pending_mean_x100 + 50) / 100));
+        rounds_add(&step, measure_steps(s, m, seeds));
     }
     double share = (process_seconds(0) - processor) / (clock_seconds() - clock);
-    m->is_settled = idle == idle_max && share > 0.95;
+    m->queue_ns = queue.best;
+    m->step_ns = step.best;
+    m->is_settled =
+        rounds_are_settled(&queue, idle) && rounds_are_settled(&step, idle) && share > 0.95;
 }
 
 static void measure(struct simulator *s, struct measure *m, uint32_t nodes, bool quick) {

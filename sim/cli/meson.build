@@ -7,7 +7,7 @@ module_sources = files(
   'output.c', 'progress_file.c', 'progress_line.c', 'reducing.c', 'report_events.c', 'report_formats.c',
   'report_gallery.c', 'report_html.c', 'report_play.c', 'report_run.c', 'saved_run.c', 'scenario_report.c',
   'shard.c', 'situation.c', 'command_check_machine.c', 'tracing.c', 'value.c')
-module_tests = {'again': []}
+module_tests = {'bench_rounds': [], 'again': []}
 module_scripts = ['scenario', 'silent', 'texts']
 # These tests do not depend on the limits of the core.
 if get_option('raft_log_max') == 256

@@ -1,0 +1,28 @@
+/* bench_rounds.h - the rounds of a measurement: the best one, and whether it can be trusted.
+ *
+ * A busy machine only adds time, so the best round counts. The neighbours of a virtual machine slow it
+ * without taking the processor away: only rounds that differ show them. */
+#ifndef BENCH_ROUNDS_H
+#define BENCH_ROUNDS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct rounds {
+    double best, sum;
+    uint32_t count;
+    uint32_t idle; /* The rounds since the best one last fell by more than 1 %. */
+};
+
+static inline void rounds_add(struct rounds *r, double time) {
+    r->idle = r->count == 0 || time < r->best * 0.99 ? 0 : r->idle + 1;
+    if (r->count++ == 0 || time < r->best) r->best = time;
+    r->sum += time;
+}
+
+/* The best round has stood for `idle` rounds, and the mean is within 5 % of it. */
+static inline bool rounds_are_settled(const struct rounds *r, uint32_t idle) {
+    return r->idle >= idle && r->sum <= 1.05 * r->best * r->count;
+}
+
+#endif
