@@ -29,10 +29,10 @@ struct session {
     struct simulator simulator;
     struct scenario start; /* The search begins where this scenario ends. */
     struct explorer explorer;
-    struct cluster_place place;         /* The last call of a node. */
-    char assertion[ASSERTION_TEXT_MAX]; /* The assertion that has ended it. */
-    double begin;                       /* The time at which the search began. */
-    char *about;                        /* --continue: all that the states depend on. */
+    struct cluster_place place; /* The last call of a node. */
+    struct crash crash;         /* The crash that has ended it. */
+    double begin;               /* The time at which the search began. */
+    char *about;                /* --continue: all that the states depend on. */
     struct progress_line line;
 };
 
@@ -195,7 +195,7 @@ static struct finding make_finding(const struct session *s, enum explore_end end
     f.kind = x->signal == SIGVTALRM ? FINDING_HUNG : FINDING_ABORTED;
     f.signal = x->signal;
     f.place = s->place;
-    memcpy(f.assertion, s->assertion, sizeof f.assertion);
+    memcpy(f.assertion, s->crash.assertion, sizeof f.assertion);
     return f;
 }
 
@@ -345,10 +345,10 @@ static enum exit_code explore(struct session *s) {
     s->simulator.cluster->place = &s->place;
     s->begin = clock_seconds() - s->explorer.seconds;
     progress_line_begin(&s->line);
-    assertion_keep(s->assertion);
+    crash_keep(&s->crash);
     campaign_catch_signals();
     enum explore_end end = explore_run(&s->explorer, &o->explore_limits);
-    assertion_keep(NULL);
+    crash_keep(NULL);
     double seconds = s->explorer.seconds = clock_seconds() - s->begin;
     progress_line_clear(&s->line);
     code = code_of(end);

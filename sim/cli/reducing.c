@@ -112,8 +112,8 @@ bool reducing_run(const struct reduction *reduction, const char *path, struct re
     take_text(out);
     if (state != GUARD_DONE) /* The best text so far stays. */
         fprintf(stderr, "raftsim: the process that shrinks has died: %s\n",
-                out->state->witness.assertion[0] != 0 ? out->state->witness.assertion
-                                                      : "no reason");
+                out->state->witness.crash.assertion[0] != 0 ? out->state->witness.crash.assertion
+                                                            : "no reason");
     else if (out->text == NULL && out->is_late)
         fprintf(stderr, "raftsim: the run was not repeated in time: it cannot be shrunk\n");
     else if (out->text == NULL && out->state->has_failure && !out->is_interrupted)

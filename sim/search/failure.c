@@ -6,18 +6,22 @@
 #include <stdio.h>
 #include <string.h>
 
-static struct failure death_of(int signal_number, const char *assertion) {
-    struct failure f = {.is_found = true, .signal_number = signal_number};
-    if (assertion[0] != 0) snprintf(f.sentence, sizeof f.sentence, "%s", assertion);
-    else if (signal_number == SIGVTALRM) snprintf(f.sentence, sizeof f.sentence, "a node hangs");
-    else snprintf(f.sentence, sizeof f.sentence, "a node has died: %s", strsignal(signal_number));
+#include "text.h"
+
+static struct failure death_of(int signal_number, const struct crash *crash) {
+    struct failure f = {.is_found = true, .signal_number = signal_number, .crash = *crash};
+    struct text t = text_begin(f.sentence, sizeof f.sentence);
+    if (crash->assertion[0] != 0) text_add(&t, "%s", crash->assertion);
+    else if (signal_number == SIGVTALRM) text_add(&t, "a node hangs");
+    else text_add(&t, "a node has died: %s", strsignal(signal_number));
+    if (crash->assertion[0] == 0 && crash->site[0] != 0) text_add(&t, " in %s", crash->site);
     return f;
 }
 
 struct failure failure_of(const struct simulator *s, const struct violation *violation,
-                          int signal_number, const char *assertion) {
+                          int signal_number, const struct crash *crash) {
     struct failure f = {.is_found = violation->is_found};
-    if (signal_number != 0) return death_of(signal_number, assertion);
+    if (signal_number != 0) return death_of(signal_number, crash);
     if (!f.is_found) return f;
     f.check = violation->check;
     const struct cluster *c = s->cluster;
@@ -70,6 +74,8 @@ static bool has_lines_of(const char *a, const char *b) {
 
 bool failure_is_same(const struct failure *a, const struct failure *b) {
     if (!a->is_found || !b->is_found || a->signal_number != b->signal_number) return false;
+    if (a->signal_number != 0)
+        return strcmp(a->crash.site, b->crash.site) == 0 && a->crash.position == b->crash.position;
     if (a->check != b->check || a->is_stall != b->is_stall) return false;
     if (a->is_stall) return a->reason == b->reason && has_lines_of(a->waits, b->waits);
     bool is_of_machine = (CHECK_OF_MACHINES >> a->check & 1) != 0;

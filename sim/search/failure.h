@@ -3,11 +3,13 @@
 #ifndef FAILURE_H
 #define FAILURE_H
 
+#include "crash.h"
 #include "run.h"
 
 struct failure {
     bool is_found;
     int signal_number;   /* A node has died of it; 0: no node has. */
+    struct crash crash;  /* Where it has died. */
     enum check_id check; /* The check that has fired, if no node has died. */
     bool is_stall;       /* The calm phase has not reached its goal in time. */
     uint32_t reason;     /* A stall: as from describe_reason(). */
@@ -16,10 +18,10 @@ struct failure {
 };
 
 /* The failure of the run that has just ended in that simulator, if it has failed. `signal_number`
- * is that of rescue_call(), `assertion` the text of the assertion that has failed, or empty. */
+ * and `crash` come from rescue_play(). */
 struct failure failure_of(const struct simulator *s, const struct violation *violation,
-                          int signal_number, const char *assertion);
-/* True if a node died of the same assertion or signal, or if the same check has fired with the same
+                          int signal_number, const struct crash *crash);
+/* True if a node died of the same signal at the same site and position, or if the same check has fired with the same
  * sentence but for its numbers. The sentence about a stall says what the nodes did in the end,
  * which differs from run to run: a stall `a` is the same as `b` if both have the same reason, and
  * nothing is waited for in `a` that was not waited for in `b`. */

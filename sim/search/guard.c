@@ -20,8 +20,9 @@ void guard_become_child(void) {
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
     /* The runtime of a library may have handlers, which are of no use here. */
-    static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGPIPE, SIGURG};
-    for (size_t i = 0; i < sizeof signals / sizeof signals[0]; i++) signal(signals[i], SIG_DFL);
+    signal(SIGPIPE, SIG_DFL);
+    signal(SIGURG, SIG_DFL);
+    crash_catch();
     setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
     setvbuf(stdout, NULL, _IONBF, 0);
     libraries_renew();
@@ -46,12 +47,13 @@ void guard_simulator(struct simulator *s, const struct node_impl *impl, uint32_t
     }
     s->beat = &witness->beat;
     s->place = &witness->place;
-    assertion_keep(witness->assertion);
+    crash_keep(&witness->crash);
 }
 
 static _Noreturn void do_work(const struct guard *g) {
     guard_become_child();
     guard_drop_output(g->is_quiet);
+    crash_keep(&g->witness->crash);
     g->work(g->context);
     g->witness->is_done = true;
     _exit(0);

@@ -5,7 +5,7 @@
 #ifndef GUARD_H
 #define GUARD_H
 
-#include "assertion.h"
+#include "crash.h"
 #include "run.h"
 #include "watchdog.h"
 
@@ -16,7 +16,10 @@ struct witness {
     bool has_no_memory;    /* The process could not build its simulator. */
     bool is_done;          /* The work has come to its end. */
     struct cluster_place place;
-    char assertion[ASSERTION_TEXT_MAX];
+    union {
+        struct crash crash;
+        char assertion[ASSERTION_TEXT_MAX]; /* The first member of `crash`. */
+    };
 };
 
 enum guard_state {
@@ -50,8 +53,8 @@ void guard_pause(uint32_t *pause_us);
 
 /* ---- For a process that runs nodes. ---- */
 
-/* The child dies with its parent, leaves Ctrl-C and SIGTERM to the parent, writes no core file, and
- * can call nodes. */
+/* The child dies with its parent, leaves Ctrl-C and SIGTERM to the parent, writes no core file,
+ * records its crash if crash_keep() says where, and can call nodes. */
 void guard_become_child(void);
 /* Sends what nodes print, on either stream, to stderr at once, or drops it. */
 void guard_drop_output(bool is_dropped);

@@ -31,7 +31,7 @@ static void record_once(struct recorded *r, const char *title, const struct clus
                         bool keeps_calm, struct recording *out) {
     struct recorder recorder;
     struct cluster *c = r->simulator->cluster;
-    char assertion[ASSERTION_TEXT_MAX];
+    struct crash crash;
     uint32_t enabled = r->simulator->enabled;
     recorder_begin(&recorder, &out->scenario, title, c->impl->name, config);
     if (r->scenario != NULL) recorder_copy_head(r->scenario, &out->scenario);
@@ -39,10 +39,10 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     check_list_add(&out->scenario, enabled);
     recorder.keeps_calm = keeps_calm;
     c->observer = &recorder.observer;
-    int signal_number = rescue_play(r->simulator, run, r, SECONDS_MAX, assertion);
+    int signal_number = rescue_play(r->simulator, run, r, SECONDS_MAX, &crash);
     c->observer = NULL;
     const struct violation *v = r->scenario != NULL ? &r->played.violation : &r->result.violation;
-    out->failure = failure_of(r->simulator, v, signal_number, assertion);
+    out->failure = failure_of(r->simulator, v, signal_number, &crash);
     if (signal_number != 0) recorder_end_by_death(&recorder, c);
     else recorder_end(&recorder, c, v->is_found ? (int)v->check : -1);
 }
@@ -51,9 +51,9 @@ static bool fails_again(struct simulator *s, const struct recording *recording) 
     struct recorded r = {.simulator = s,
                          .scenario = &recording->scenario,
                          .options = {.seed = setup_seed(&recording->scenario), .is_lenient = true}};
-    char assertion[ASSERTION_TEXT_MAX];
-    int signal_number = rescue_play(s, run, &r, SECONDS_MAX, assertion);
-    struct failure f = failure_of(s, &r.played.violation, signal_number, assertion);
+    struct crash crash;
+    int signal_number = rescue_play(s, run, &r, SECONDS_MAX, &crash);
+    struct failure f = failure_of(s, &r.played.violation, signal_number, &crash);
     return failure_is_same(&f, &recording->failure);
 }
 

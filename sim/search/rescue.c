@@ -13,7 +13,7 @@
 #include "campaign.h"
 #include "guard.h"
 
-static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGVTALRM};
+static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
 enum { SIGNAL_COUNT = sizeof signals / sizeof signals[0] };
 
 static sigjmp_buf way_back;
@@ -21,14 +21,19 @@ static sigjmp_buf way_back;
 /* The stack of the signals: that of the node may be full. */
 static char signal_stack[1 << 16];
 
-static void jump(int signal_number) { siglongjmp(way_back, signal_number); }
+static void jump(int signal_number, siginfo_t *info, void *context) {
+    (void)info;
+    if (signal_number != SIGVTALRM) crash_record(context); /* A loop has no single site. */
+    siglongjmp(way_back, signal_number);
+}
 
 static void set_timer(unsigned seconds) {
     setitimer(ITIMER_VIRTUAL, &(struct itimerval){.it_value.tv_sec = seconds}, NULL);
 }
 
 int rescue_call(void (*work)(void *context), void *context, unsigned seconds) {
-    struct sigaction before[SIGNAL_COUNT], catcher = {.sa_handler = jump, .sa_flags = SA_ONSTACK};
+    struct sigaction before[SIGNAL_COUNT],
+        catcher = {.sa_sigaction = jump, .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
     stack_t stack = {.ss_sp = signal_stack, .ss_size = sizeof signal_stack}, stack_before;
     sigaltstack(&stack, &stack_before);
     for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(signals[i], &catcher, &before[i]);
@@ -47,7 +52,7 @@ int rescue_call(void (*work)(void *context), void *context, unsigned seconds) {
 struct rehearsal {
     uint64_t calls; /* Of a node, up to the one that is in progress. */
     bool is_done;
-    char assertion[ASSERTION_TEXT_MAX];
+    struct crash crash;
 };
 
 /* The implementation whose calls are counted; `fatal` is the one that is not made, because the
@@ -91,7 +96,7 @@ static void count_calls(void) {
 
 /* Returns 0 if the child has lived; else how it has died, with the number of the call. */
 static int rehearse(void (*work)(void *context), void *context, unsigned seconds,
-                    char assertion[ASSERTION_TEXT_MAX]) {
+                    struct crash *crash) {
     static struct rehearsal *shared;
     int status;
     if (shared == NULL) shared = campaign_shared(sizeof *shared);
@@ -106,7 +111,7 @@ static int rehearse(void (*work)(void *context), void *context, unsigned seconds
         guard_become_child();
         count_calls();
         guard_drop_output(true);
-        assertion_keep(shared->assertion);
+        crash_keep(&shared->crash);
         set_timer(seconds);
         work(context);
         shared->is_done = true;
@@ -115,31 +120,31 @@ static int rehearse(void (*work)(void *context), void *context, unsigned seconds
     while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
     if (shared->is_done) return 0;
     counted.fatal = shared->calls;
-    memcpy(assertion, shared->assertion, sizeof shared->assertion);
+    *crash = shared->crash;
     if (WIFSIGNALED(status)) return WTERMSIG(status);
-    snprintf(assertion, ASSERTION_TEXT_MAX, "a node has ended its process with status %d",
-             WEXITSTATUS(status));
+    snprintf(crash->assertion, sizeof crash->assertion,
+             "a node has ended its process with status %d", WEXITSTATUS(status));
     return RESCUE_EXITED;
 }
 
 int rescue_play(struct simulator *s, void (*work)(void *context), void *context, unsigned seconds,
-                char assertion[ASSERTION_TEXT_MAX]) {
+                struct crash *crash) {
     struct cluster *c = s->cluster;
     struct observer *observer = c->observer; /* The work may have added others. */
     const struct node_impl *impl = c->impl;
     uint64_t calls = 0;
-    assertion[0] = 0;
-    char *before = assertion_keep(assertion);
+    *crash = (struct crash){0};
+    struct crash *before = crash_keep(crash);
     if (impl->is_strict) {
         rescue_call(stop_nodes, c, seconds); /* A child may not know nodes of this process. */
         counted.impl = impl;
         count_calls();
         c->impl = &counted.counting;
-        counted.death = rehearse(work, context, seconds, assertion);
+        counted.death = rehearse(work, context, seconds, crash);
         counted.calls = &calls;
     }
     int signal_number = rescue_call(work, context, seconds);
-    assertion_keep(before);
+    crash_keep(before);
     c->impl = impl;
     c->observer = observer;
     if (signal_number != 0) cluster_abandon(c);

@@ -9,7 +9,7 @@
 #ifndef RESCUE_H
 #define RESCUE_H
 
-#include "assertion.h"
+#include "crash.h"
 #include "run.h"
 
 enum { RESCUE_EXITED = 1000 }; /* In place of a signal: a node has ended its process. */
@@ -18,8 +18,8 @@ enum { RESCUE_EXITED = 1000 }; /* In place of a signal: a node has ended its pro
  * is ended by SIGVTALRM. Not to be nested. */
 int rescue_call(void (*work)(void *context), void *context, unsigned seconds);
 /* The same for work with that simulator, which can be used again; for a library, the work is done
- * twice. `assertion` gets the text of the assertion that has failed, or becomes empty. */
+ * twice. `crash` is set to the crash, or becomes empty. */
 int rescue_play(struct simulator *s, void (*work)(void *context), void *context, unsigned seconds,
-                char assertion[ASSERTION_TEXT_MAX]);
+                struct crash *crash);
 
 #endif

@@ -31,7 +31,7 @@ static void play_attempt(void *context) {
 static struct failure play(struct shrinker *k, struct simulator *simulator,
                            const struct scenario *s, struct played *played, size_t *last) {
     enum { SECONDS_MAX = 5, EVENTS_MAX = 10 * 1000 * 1000 };
-    char assertion[ASSERTION_TEXT_MAX];
+    struct crash crash;
     struct attempt a = {
         .shrinker = k,
         .simulator = simulator,
@@ -39,10 +39,10 @@ static struct failure play(struct shrinker *k, struct simulator *simulator,
         .options = {
             .seed = setup_seed(s), .is_lenient = true, .events_max = EVENTS_MAX, .played = played}};
     if (played != NULL) memset(played, 0, s->statement_count * sizeof played[0]);
-    int signal_number = rescue_play(simulator, play_attempt, &a, SECONDS_MAX, assertion);
+    int signal_number = rescue_play(simulator, play_attempt, &a, SECONDS_MAX, &crash);
     k->replays++;
     *last = a.result.statement;
-    return failure_of(simulator, &a.result.violation, signal_number, assertion);
+    return failure_of(simulator, &a.result.violation, signal_number, &crash);
 }
 
 struct failure shrink_replay(struct shrinker *k) {

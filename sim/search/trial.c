@@ -52,10 +52,9 @@ static void play_attempt(void *context) {
 
 /* A death that the scenario expects ends the play, and not the process. */
 static void play_to_death(struct attempt *a) {
-    char assertion[ASSERTION_TEXT_MAX];
+    struct crash crash;
     const struct cluster *c = a->simulator->cluster;
-    int signal_number =
-        rescue_play(a->simulator, play_attempt, a, a->trial->hang_seconds, assertion);
+    int signal_number = rescue_play(a->simulator, play_attempt, a, a->trial->hang_seconds, &crash);
     if (signal_number == 0) return;
     a->result->steps = c->steps;
     a->result->clock_us = c->clock_us;

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "assertion.h"
+#include "crash.h"
 #include "file_list.h"
 #include "nodes.h"
 #include "rescue.h"
@@ -48,8 +48,8 @@ static void play(void *context) {
 /* A node that dies, or hangs, fails the story, too. */
 static bool passes(struct story *s) {
     enum { SECONDS_MAX = 20 };
-    static char assertion[ASSERTION_TEXT_MAX];
-    assertion_keep(assertion); /* Where a rule is broken, it is expected. */
+    static struct crash crash;
+    crash_keep(&crash); /* Where a rule is broken, it is expected. */
     return rescue_call(play, s, SECONDS_MAX) == 0 && s->result.outcome == PLAY_HELD;
 }
 

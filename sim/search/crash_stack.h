@@ -1,0 +1,12 @@
+/* crash_stack.h - finds the faulting function on the stack of a crashing process. */
+#ifndef CRASH_STACK_H
+#define CRASH_STACK_H
+
+#include "crash.h"
+
+/* Sets the site and the position, if it finds the function. Allocates nothing, because the heap may
+ * be corrupt; may fault if the stack is. `context` is the third argument of a signal handler, or
+ * NULL in a function that exit() or a sanitizer has called. */
+void crash_stack_locate(const void *context, struct crash *out);
+
+#endif

@@ -1,0 +1,15 @@
+/* elf_symbol.h - looks up a function in the symbol tables of an ELF file. Unlike dladdr(), this also
+ * finds static and hidden functions, which are only in the file and not in memory. */
+#ifndef ELF_SYMBOL_H
+#define ELF_SYMBOL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* Writes the name of the function that contains `address`, which is relative to the load address of
+ * the file. False: the file is unreadable or malformed, or has no such symbol. Safe in a signal
+ * handler. REQUIRES: size >= 1. */
+bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t size);
+
+#endif
