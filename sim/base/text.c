@@ -30,7 +30,38 @@ void text_add(struct text *t, const char *format, ...) {
     t->length = t->is_cut ? t->size - 1 : t->length + (size_t)count;
 }
 
+bool text_is_unsafe(const char *text, const char *at) {
+    if ((unsigned char)*at < ' ' || *at == 0x7f) return true;
+    if (*at == '[') return at - text >= 2 && at[-1] == '#' && at[-2] == '#';
+    return at[0] == ':' && at[1] == ':' && at == text + strspn(text, " ");
+}
+
+void text_add_printable(struct text *t, const char *text) {
+    for (const char *at = text; *at != 0; at++)
+        if (text_is_unsafe(text, at)) text_add(t, "\\x%02x", (unsigned char)*at);
+        else text_add(t, "%c", *at);
+}
+
+/* Quotes cannot hide an unsafe byte, and not every shell has $'...', so printf writes the word. A
+ * command substitution drops trailing newlines, so those follow in quotes. */
+static void add_substitution(struct text *t, const char *word) {
+    const char *end = word + strlen(word);
+    while (end > word && end[-1] == '\n') end--;
+    text_add(t, "\"$(printf '");
+    for (const char *at = word; at < end; at++)
+        if (text_is_unsafe(word, at) || strchr("'\\%", *at) != NULL || (at == word && *at == '-'))
+            text_add(t, "\\%03o", (unsigned char)*at);
+        else text_add(t, "%c", *at);
+    text_add(t, "')\"");
+    if (*end != 0) text_add(t, "'%s'", end);
+}
+
 void text_add_quoted(struct text *t, const char *word) {
+    for (const char *at = word; *at != 0; at++) {
+        if (!text_is_unsafe(word, at)) continue;
+        add_substitution(t, word);
+        return;
+    }
     if (*word != 0 && word[strspn(word, shell_letters)] == 0) {
         text_add(t, "%s", word);
         return;
@@ -52,10 +83,10 @@ void text_add_file_name(struct text *t, const char *word, size_t max) {
 
 void text_add_json(struct text *t, const char *word) {
     text_add(t, "\"");
-    for (; *word != 0; word++) {
-        unsigned char byte = (unsigned char)*word;
+    for (const char *at = word; *at != 0; at++) {
+        unsigned char byte = (unsigned char)*at;
         if (byte >= 0x7f) text_add(t, "\\ufffd");
-        else if (byte < 0x20) text_add(t, "\\u%04x", byte);
+        else if (text_is_unsafe(word, at)) text_add(t, "\\u%04x", byte);
         else text_add(t, byte == '"' || byte == '\\' ? "\\%c" : "%c", byte);
     }
     text_add(t, "\"");

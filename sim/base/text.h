@@ -17,6 +17,14 @@ struct text text_begin(char *out, size_t size);
 
 __attribute__((format(printf, 2, 3))) void text_add(struct text *t, const char *format, ...);
 
+/* True if the byte `at` of a user's text must be escaped wherever the text is printed. A control
+ * character could start a new line or drive a terminal. GitHub Actions runs a command at "##["
+ * anywhere in a line, and at "::" at the start of one. */
+bool text_is_unsafe(const char *text, const char *at);
+
+/* Adds a user's text as one line, with \xNN for each unsafe byte. */
+void text_add_printable(struct text *t, const char *text);
+
 /* Adds the word as one word for a POSIX shell, quoted if needed. */
 void text_add_quoted(struct text *t, const char *word);
 

@@ -3,6 +3,7 @@
 
 #include "command.h"
 #include "replicas.h"
+#include "text.h"
 
 void check_machine_reset(struct checks *k, const struct cluster_config *config) {
     uint32_t checks = CHECK_OF_MACHINES | 1 << CHECK_CONTRACT;
@@ -45,7 +46,13 @@ static void report_finding(struct checks *k) {
         [REPLICA_SNAPSHOT] = CHECK_MACHINE_SNAPSHOT,   [REPLICA_QUERY] = CHECK_MACHINE_QUERY,
         [REPLICA_INVARIANT] = CHECK_MACHINE_INVARIANT, [REPLICA_CONTRACT] = CHECK_CONTRACT};
     const struct replica_finding *finding = replicas_finding(k->replicas);
-    if (finding != NULL) check_fail(&k->found, checks[finding->fault], "%s", finding->text);
+    if (finding != NULL) {
+        /* The sentence quotes the machine, and becomes one line of scenarios and saved runs. */
+        char line[sizeof k->found.violation.text];
+        struct text t = text_begin(line, sizeof line);
+        text_add_printable(&t, finding->text);
+        check_fail(&k->found, checks[finding->fault], "%s", line);
+    }
     if (replicas_undecided(k->replicas) != NULL)
         k->found.undecided = replicas_undecided(k->replicas);
 }

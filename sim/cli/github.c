@@ -35,7 +35,8 @@ static void write_escaped(FILE *out, const char *text, bool is_property) {
 /* GitHub reads both streams; with JSON, standard output is for another program. */
 static void annotate(const struct options *o, const struct annotation *a) {
     FILE *out = o->format == OUTPUT_JSON ? stderr : stdout;
-    fputs("::error ", out);
+    /* A command must start a line, and a node may have left its last line unterminated. */
+    fputs("\n::error ", out);
     if (a->file != NULL) {
         fputs("file=", out);
         write_escaped(out, a->file, true);
@@ -57,10 +58,27 @@ static FILE *open_summary(void) {
     return path == NULL || path[0] == 0 ? NULL : fopen(path, "a");
 }
 
+/* The fence is longer than any run of backticks in the text, so that the text cannot close it. */
 static void write_block(FILE *out, const char *language, const char *text) {
-    size_t length = strlen(text);
-    fprintf(out, "\n```%s\n%s%s```\n", language, text,
-            length > 0 && text[length - 1] != '\n' ? "\n" : "");
+    size_t length = strlen(text), fence = 3;
+    for (const char *at = strchr(text, '`'); at != NULL; at = strchr(at, '`')) {
+        size_t run = strspn(at, "`");
+        if (run >= fence) fence = run + 1;
+        at += run;
+    }
+    fputc('\n', out);
+    for (size_t i = 0; i < fence; i++) fputc('`', out);
+    fprintf(out, "%s\n%s%s", language, text, length > 0 && text[length - 1] != '\n' ? "\n" : "");
+    for (size_t i = 0; i < fence; i++) fputc('`', out);
+    fputc('\n', out);
+}
+
+/* Characters that Markdown would interpret become character references. */
+static void write_inline(FILE *out, const char *text) {
+    for (; *text != 0; text++)
+        if ((unsigned char)*text < ' ' || strchr("\\`*_~[]<>&$", *text) != NULL)
+            fprintf(out, "&#%d;", *text);
+        else fputc(*text, out);
 }
 
 /* Draws the scenario, unless it is too long. */
@@ -118,7 +136,9 @@ void github_show_scenario(const struct options *o, uint64_t nth,
     if (out == NULL) return;
     t = text_begin(place, sizeof place);
     scenario_place(report, &t);
-    fprintf(out, "\n### %s: %s\n", report->path, scenario_outcome(r));
+    fputs("\n### ", out);
+    write_inline(out, report->path);
+    fprintf(out, ": %s\n", scenario_outcome(r));
     write_block(out, "text", place);
     write_block(out, "text", text);
     draw(out, s, report->trial->impl, r->seed);

@@ -46,27 +46,37 @@ static size_t utf8_length(const unsigned char *text) {
     return length;
 }
 
-static void json_character(FILE *out, const unsigned char *text, size_t length) {
-    if (length == 0) fputs("\\ufffd", out);
-    else if (*text == '"' || *text == '\\') fprintf(out, "\\%c", *text);
-    else if (*text < 0x20 || *text == 0x7f) fprintf(out, "\\u%04x", *text);
-    else fwrite(text, 1, length, out);
-}
-
 void output_json_string(FILE *out, const char *text) {
     fputc('"', out);
-    const unsigned char *at = (const unsigned char *)text;
-    while (*at != 0) {
-        size_t length = utf8_length(at);
-        json_character(out, at, length);
+    for (const char *at = text; *at != 0;) {
+        size_t length = utf8_length((const unsigned char *)at);
+        if (length == 0) fputs("\\ufffd", out);
+        else if (*at == '"' || *at == '\\') fprintf(out, "\\%c", *at);
+        else if (text_is_unsafe(text, at)) fprintf(out, "\\u%04x", (unsigned char)*at);
+        else fwrite(at, 1, length, out);
         at += length > 0 ? length : 1;
     }
     fputc('"', out);
 }
 
+void output_printable(FILE *out, const char *text) {
+    for (const char *at = text; *at != 0; at++)
+        if (text_is_unsafe(text, at)) fprintf(out, "\\x%02x", (unsigned char)*at);
+        else fputc(*at, out);
+}
+
+void output_line(FILE *out, const char *label, const char *text) {
+    if (text == NULL) return;
+    fputs(label, out);
+    output_printable(out, text);
+    fputc('\n', out);
+}
+
 static void xml_character(FILE *out, const unsigned char *text, size_t length) {
     bool is_blank = *text == '\t' || *text == '\n';
-    if (length == 0 || (*text < 0x20 && !is_blank)) fputs("&#xfffd;", out);
+    bool is_excluded = length == 3 && text[0] == 0xef && text[1] == 0xbf && text[2] >= 0xbe;
+    if (length == 0 || (*text < 0x20 && !is_blank) || is_excluded) /* U+FFFE and U+FFFF. */
+        fputs("&#xfffd;", out);
     else if (strchr("<>&\"", *text) != NULL) fprintf(out, "&#%u;", *text);
     else fwrite(text, 1, length, out);
 }
@@ -138,6 +148,7 @@ static void describe_death(struct text *t, const struct finding *f) {
     else text_add(t, "the process exited with status %d ", f->exit_status);
     add_place(t, &f->place);
     if (f->assertion[0] != 0) text_add(t, ": %s", f->assertion);
+    else if (f->site[0] != 0) text_add(t, ", in %s", f->site);
     if (f->is_unrepeated)
         text_add(t, "; %u times, but not when the seed was run once more: from outside?",
                  CAMPAIGN_KILLS_MAX + 1);
@@ -201,7 +212,7 @@ void output_lines(FILE *out, const char *name, const char *lines) {
     if (*lines != 0) fprintf(out, "  %s:\n", name);
     while (*lines != 0) {
         lines = take_line(lines, line, sizeof line);
-        fprintf(out, "    %s\n", line);
+        output_line(out, "    ", line);
     }
 }
 
@@ -215,8 +226,9 @@ static void finding_text(FILE *out, const struct finding *f, const struct output
         fprintf(out, " (%s%s)", is_of_paper ? "Raft " : "", section);
     }
     if (f->result.steps > 0) fprintf(out, " at step %" PRIu64, f->result.steps);
-    fprintf(out, "\n  %s\n  %s, %u nodes, node %s, build %s\n", text, context->origin, f->nodes,
-            context->node, context->build);
+    output_line(out, "\n  ", text);
+    fprintf(out, "  %s, %u nodes, node %s, build %s\n", context->origin, f->nodes, context->node,
+            context->build);
     if (context->artefact != NULL) {
         char replay[OUTPUT_COMMAND_MAX];
         struct text t = text_begin(replay, sizeof replay);
@@ -226,7 +238,7 @@ static void finding_text(FILE *out, const struct finding *f, const struct output
         fprintf(out, "  replay: %s\n", replay);
     }
     if (context->again != NULL) fprintf(out, "  again:  %s\n", context->again);
-    if (context->report != NULL) fprintf(out, "  report: %s\n", context->report);
+    output_line(out, "  report: ", context->report);
     if (has_trace(f, context)) {
         fprintf(out, "  last actions (replay --trace prints all of them):\n");
         trace_ring_print(context->trace, out);
@@ -235,9 +247,9 @@ static void finding_text(FILE *out, const struct finding *f, const struct output
         output_lines(out, "waits for", context->description->waits_for);
         output_lines(out, "state", context->description->state);
     }
-    if (context->scenario != NULL)
-        fprintf(out, "  the same failure, shrunk: %s\n", context->scenario);
+    output_line(out, "  the same failure, shrunk: ", context->scenario);
     if (context->scenario_text != NULL) output_lines(out, "scenario", context->scenario_text);
+    output_line(out, "  shrinking was cut short; continue with: ", context->shrink_again);
 }
 
 void output_json_member(FILE *out, const char *name, const char *value) {
@@ -302,6 +314,7 @@ static void finding_json(FILE *out, const struct finding *f, const struct output
     output_json_member(out, "artefact", context->artefact);
     output_json_member(out, "scenario", context->scenario);
     output_json_member(out, "scenario_text", context->scenario_whole);
+    output_json_member(out, "shrink_again", context->shrink_again);
     output_json_member(out, "report", context->report);
     output_json_member(out, "again", context->again);
     fputs("}\n", out);

@@ -32,7 +32,8 @@ struct output_context {
     const char *scenario;              /* The path of the shrunk scenario; NULL: there is none. */
     const char *scenario_text;  /* The text of the scenario; NULL: it is too long to be printed. */
     const char *scenario_whole; /* The text, however long: for JSON. */
-    const char *again;          /* The command that runs its seed again; NULL: none. */
+    const char *shrink_again; /* The command that continues a shrink that was cut short, or NULL. */
+    const char *again;        /* The command that runs its seed again; NULL: none. */
     const struct description *description; /* The cluster at the end; NULL or empty: none. */
     const struct trace_ring *trace;        /* The last actions; NULL or empty: none. */
 };
@@ -51,6 +52,10 @@ void output_outcome(const struct finding *finding, bool has_finding, char *outco
 const char *output_signal_name(int signal_number);
 /* Prints a JSON string with its quotes. Bytes that are not UTF-8 become U+FFFD. */
 void output_json_string(FILE *out, const char *text);
+/* Prints a user's text as text_add_printable() writes it. */
+void output_printable(FILE *out, const char *text);
+/* Prints the label and a user's text as one line, or nothing if the text is NULL. */
+void output_line(FILE *out, const char *label, const char *text);
 /* Prints a text within XML. Bytes that XML does not allow become U+FFFD. */
 void output_xml(FILE *out, const char *text);
 

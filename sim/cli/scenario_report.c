@@ -99,8 +99,10 @@ static void print_seconds(uint64_t time_us) {
 
 static void print_line(const struct scenario_report *report) {
     const struct batch_result *r = report->result;
-    printf("%s%s%s  %s: ", output_style(stdout, r->failure == NULL ? STYLE_GOOD : STYLE_BAD),
-           r->failure == NULL ? "pass" : "FAIL", output_style(stdout, STYLE_PLAIN), report->path);
+    printf("%s%s%s  ", output_style(stdout, r->failure == NULL ? STYLE_GOOD : STYLE_BAD),
+           r->failure == NULL ? "pass" : "FAIL", output_style(stdout, STYLE_PLAIN));
+    output_printable(stdout, report->path);
+    printf(": ");
     if (report->trial->first != report->trial->last)
         printf("%" PRIu64 " seed%s, ", r->runs, r->runs == 1 ? "" : "s");
     printf("%" PRIu64 " steps, ", r->steps);
@@ -113,11 +115,12 @@ static void print_failure(const struct options *o, const struct scenario_report 
     char line[STATEMENT_MAX];
     struct text t = text_begin(line, sizeof line);
     scenario_place(report, &t);
-    printf("%s\n", line);
+    output_line(stdout, "", line);
     t = text_begin(line, sizeof line);
     scenario_explain(report, &t);
-    printf("  %s\n  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", line, r->seed,
-           report->trial->impl->name, r->play.steps);
+    output_line(stdout, "  ", line);
+    printf("  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", r->seed, report->trial->impl->name,
+           r->play.steps);
     t = text_begin(line, sizeof line);
     scenario_again(o, report, &t);
     printf("  again:  %s\n", line);
@@ -185,7 +188,9 @@ void scenario_skip_print(const struct options *o, const char *path, const char *
         output_json_member(stdout, "node", node);
         puts("}");
     } else if (!o->is_quiet) {
-        printf("skip  %s: needs %s, which %s does not support\n", path, missing, node);
+        printf("skip  ");
+        output_printable(stdout, path);
+        printf(": needs %s, which %s does not support\n", missing, node);
     }
 }
 

@@ -12,7 +12,7 @@
 
 #include <signal.h>
 
-#include "assertion.h"
+#include "crash.h"
 #include "profile.h"
 #include "run.h"
 #include "sequence.h"
@@ -79,6 +79,7 @@ struct finding {
     int signal;                 /* FINDING_ABORTED: the signal that ended the process; 0: none. */
     int exit_status;            /* FINDING_ABORTED without a signal. */
     char assertion[ASSERTION_TEXT_MAX]; /* Empty when no assertion failed. */
+    char site[CRASH_SITE_MAX];          /* FINDING_ABORTED: see crash.h; empty if it is unknown. */
     bool is_unrepeated;                 /* The seed was run once more, without a finding. */
     uint32_t kills; /* How often a guarded run was killed from outside and started again. */
 };

@@ -251,7 +251,9 @@ void witness_report(const struct witness *witness, int status, struct finding *o
     out->result.steps = witness->place.step;
     out->signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     out->exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : 0;
-    memcpy(out->assertion, witness->assertion, sizeof out->assertion);
+    memcpy(out->assertion, witness->crash.assertion, sizeof out->assertion);
+    memcpy(out->site, witness->crash.site, sizeof out->site);
+    out->site[sizeof out->site - 1] = 0;
     out->assertion[sizeof out->assertion - 1] = 0;
 }
 

@@ -21,8 +21,11 @@ const char *const performed_role_names[] = {[NODE_FOLLOWER] = "follower",
 
 static void describe_packet(const struct cluster *c, const void *bytes, uint16_t size, char *text,
                             size_t text_size) {
-    if (c->impl->describe != NULL) c->impl->describe(bytes, size, text, text_size);
-    else snprintf(text, text_size, "packet of %u bytes", size);
+    char words[ACTION_TEXT_MAX] = "";
+    struct text t = text_begin(text, text_size);
+    if (c->impl->describe != NULL) c->impl->describe(bytes, size, words, sizeof words - 1);
+    else snprintf(words, sizeof words, "packet of %u bytes", size);
+    text_add_printable(&t, words);
 }
 
 void performed_text_packet(const struct cluster *c, const struct packet *packet, char *words,
@@ -43,7 +46,10 @@ static void add_machine_text(const struct cluster *c, const struct action *a, ch
     machine_draw(node_machine(c->impl), c->config.dice, a->u.request.command,
                  a->type == ACTION_READ, text);
     size_t length = strlen(words);
-    snprintf(words + length, size - length, " \"%s\"", text);
+    struct text t = text_begin(words + length, size - length);
+    text_add(&t, " \"");
+    text_add_printable(&t, text);
+    text_add(&t, "\"");
 }
 
 void performed_text_alone(const struct operation_names *names, const struct cluster *c,

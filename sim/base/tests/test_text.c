@@ -30,9 +30,11 @@ Test(text, is_cut_at_its_size) {
 /* Goal: a shell reads the quoted word as the word. Method: words with all characters that have a
  * meaning to a shell, through sh and back. */
 Test(text, a_shell_reads_what_was_quoted) {
-    static const char *const words[] = {"",     "plain", "a b",   "it's", "''",       "$(exit 7)",
-                                        "`id`", "\\",    "a\nb.", "*",    "~",        "-n",
-                                        "#",    "x=y;z", "\"",    "!",    "\xff\x80", "a'b'c"};
+    static const char *const words[] = {
+        "",          "plain",    "a b",   "it's",          "''",
+        "$(exit 7)", "`id`",     "\\",    "a\nb.",         "*",
+        "~",         "-n",       "#",     "x=y;z",         "\"",
+        "!",         "\xff\x80", "a'b'c", "-\n::x '%s\\n", "##[x]\n\n"};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         char command[256], back[64] = {0};
         struct text t = text_begin(command, sizeof command);
