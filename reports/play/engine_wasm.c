@@ -43,6 +43,8 @@ bool shared_is_meant(const char *name) {
     return false;
 }
 
+bool shared_exists(const char *name) { return shared_is_meant(name); }
+
 bool shared_open(const char *path, const char *symbol, struct shared_object *out,
                  struct shared_error *error) {
     (void)path, (void)symbol, (void)out, (void)error;

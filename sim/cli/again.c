@@ -36,7 +36,8 @@ void again_node(const struct node_impl *impl, struct text *out) {
     const char *name = impl->name, *folder_end = strrchr(name, '/');
     if (folder_end != NULL) name = folder_end + 1;
     if (strncmp(name, mutant, strlen(mutant)) == 0) name += strlen(mutant);
-    text_add_file_name(out, name, NAME_MAX_LENGTH);
+    size_t length = strcspn(name, "\""); /* A quoted path ends at its closing quote. */
+    text_add_file_name(out, name, length < NAME_MAX_LENGTH ? length : NAME_MAX_LENGTH);
 }
 
 void again_stem(const struct campaign *campaign, const struct finding *finding, struct text *out) {

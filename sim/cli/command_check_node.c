@@ -14,7 +14,7 @@
 #include "situation.h"
 #include "store.h"
 
-enum { TEXT_MAX = 4000 };
+enum { TEXT_MAX = 4000 + NODE_NAME_SIZE };
 
 /* ---- a situation that fails ---- */
 

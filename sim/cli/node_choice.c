@@ -14,7 +14,10 @@ static const struct node_impl *fail(const char *path, const char *name,
 static const struct node_impl *add_machine(const struct options *o, const char *path,
                                            const char *name, const struct node_impl *node) {
     struct node_problem problem;
-    const char *machine = o->machine != NULL ? o->machine : node_machine_name(name);
+    struct node_name parts;
+    const char *machine = o->machine;
+    if (machine == NULL && node_name_parse(name, &parts) && parts.machine[0] != 0)
+        machine = parts.machine;
     bool is_complete = o->machine == NULL && node_has_machine(node);
     if (machine == NULL || is_complete) return node;
     const struct node_impl *impl = node_with_machine(node, machine, &problem);

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "node_mixed.h"
+#include "node_name.h"
 #include "option_set.h"
 
 /* ---- showing, in the command that runs one seed of the campaign again ---- */
@@ -29,22 +29,32 @@ static void again_profile(const struct campaign *c, struct text *out) {
     text_add(out, " --profile %s", profile_table[c->request.profile].name);
 }
 
+/* The parts come from the name alone, because `merge` loads no library. */
+static struct node_name parts_of(const struct campaign *c) {
+    struct node_name parts = {0};
+    node_name_parse(c->impl->name, &parts);
+    return parts;
+}
+
+static void add_part(const char *option, const char *part, struct text *out) {
+    if (part[0] == 0) return;
+    text_add(out, " --%s ", option);
+    text_add_quoted(out, part);
+}
+
 static void again_node(const struct campaign *c, struct text *out) {
-    text_add(out, " --node ");
-    text_add_quoted(out, node_build(c->impl, 0)->name);
+    struct node_name parts = parts_of(c);
+    add_part("node", parts.node, out);
 }
 
 static void again_upgrade(const struct campaign *c, struct text *out) {
-    if (!(c->impl->supports & NODE_HAS_BUILDS)) return;
-    text_add(out, " --upgrade ");
-    text_add_quoted(out, node_build(c->impl, 1)->name);
+    struct node_name parts = parts_of(c);
+    add_part("upgrade", parts.upgrade, out);
 }
 
 static void again_machine(const struct campaign *c, struct text *out) {
-    const char *machine = node_machine_name(c->impl->name);
-    if (machine == NULL) return;
-    text_add(out, " --machine ");
-    text_add_quoted(out, machine);
+    struct node_name parts = parts_of(c);
+    add_part("machine", parts.machine, out);
 }
 
 /* The shorter of two lists: the checks that are enabled, or "all" without the others. */

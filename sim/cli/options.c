@@ -245,7 +245,10 @@ static bool complete(struct options *o) {
         if (c->impl == NULL)
             return fail("--upgrade '%s': %s", o->upgrade->name, o->node_problem.text);
     }
-    if (o->machine != NULL) c->impl = node_with_machine(c->impl, o->machine, &o->node_problem);
+    if (o->machine != NULL) {
+        c->impl = node_with_machine(c->impl, o->machine, &o->node_problem);
+        if (c->impl == NULL) return fail("--machine '%s': %s", o->machine, o->node_problem.text);
+    }
     if ((c->seconds > 0 || c->until_covered > 0) && !o->has_seeds) c->last = UINT64_MAX / 2;
     if (!o->has_checks) c->enabled = CHECK_ALL;
     c->request.log_max = c->impl->log_max;

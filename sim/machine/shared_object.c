@@ -31,15 +31,7 @@ bool shared_is_meant(const char *name) {
            (length >= strlen(end) && strcmp(name + length - strlen(end), end) == 0);
 }
 
-/* Scenarios and artefacts hold the path as one word of a line. */
-static bool check_path(const char *path, struct shared_error *error) {
-    if (strlen(path) >= SHARED_PATH_SIZE)
-        return shared_fail(error, "the path has more than %d bytes", SHARED_PATH_SIZE - 1);
-    for (const char *c = path; *c != 0; c++)
-        if ((unsigned char)*c <= ' ' || *c == '#')
-            return shared_fail(error, "a scenario cannot name a path with a blank or a '#'");
-    return true;
-}
+bool shared_exists(const char *name) { return shared_is_meant(name) && access(name, F_OK) == 0; }
 
 static bool hash_file(const char *path, uint64_t *out, struct shared_error *error) {
     int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -61,6 +53,13 @@ static bool hash_file(const char *path, uint64_t *out, struct shared_error *erro
 static void *load_file(const char *path) {
     char full[SHARED_PATH_SIZE + 2];
     snprintf(full, sizeof full, "%s%s", strchr(path, '/') != NULL ? "" : "./", path);
+    /* dlopen() would expand these names. The descriptor stays open because its number identifies
+     * the library for later calls. */
+    static const char *const tokens[] = {"$ORIGIN", "$LIB", "$PLATFORM", "${"};
+    for (size_t i = 0; i < sizeof tokens / sizeof tokens[0]; i++) {
+        if (strstr(full, tokens[i]) == NULL) continue;
+        snprintf(full, sizeof full, "/proc/self/fd/%d", open(path, O_RDONLY | O_CLOEXEC));
+    }
     return dlopen(full, RTLD_NOW | RTLD_LOCAL);
 }
 
@@ -111,7 +110,9 @@ bool shared_renew(struct shared_object *object, const char *name) {
 bool shared_open(const char *path, const char *symbol, struct shared_object *out,
                  struct shared_error *error) {
     *out = (struct shared_object){0};
-    if (!check_path(path, error) || !hash_file(path, &out->hash, error)) return false;
+    if (strlen(path) >= SHARED_PATH_SIZE)
+        return shared_fail(error, "the path has more than %d bytes", SHARED_PATH_SIZE - 1);
+    if (!hash_file(path, &out->hash, error)) return false;
     uint32_t threads = count_threads();
     void *handle = load_file(path);
     if (handle == NULL) return shared_fail(error, "%s", dlerror());

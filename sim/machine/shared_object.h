@@ -7,8 +7,8 @@
 #include <stdint.h>
 
 enum {
-    SHARED_PATH_SIZE = 256, /* Artefacts hold the path as a name. */
-    SHARED_COPIES = 3       /* The program, a process that it starts, and one that rehearses. */
+    SHARED_PATH_SIZE = 1024, /* A line of a scenario must hold three paths. */
+    SHARED_COPIES = 3        /* The program, a process that it starts, and one that rehearses. */
 };
 
 struct shared_object {
@@ -28,6 +28,8 @@ struct shared_error {
 
 /* True if the name is that of a file: it has a '/', or ends in ".so". */
 bool shared_is_meant(const char *name);
+/* True if the name is that of a file, and the file exists. */
+bool shared_exists(const char *name);
 /* Loads the library, which stays until the process ends: also one that lacks the symbol, since its
  * code may have left something behind. */
 bool shared_open(const char *path, const char *symbol, struct shared_object *out,

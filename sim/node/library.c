@@ -1,6 +1,6 @@
 /* library.c - loads implementations and refuses those that could not work.
  *
- *     path --> hash of the bytes --> dlopen --> raftsim_node --> a copy, whose name is the path */
+ *     path --> hash of the bytes --> dlopen --> raftsim_node --> a copy, named after the path */
 #include "library.h"
 
 #include <inttypes.h>
@@ -17,7 +17,7 @@ enum {
 };
 
 static struct library {
-    char path[SHARED_PATH_SIZE];
+    char path[SHARED_PATH_SIZE], name[NODE_NAME_SIZE];
     char build[64];
     struct shared_object object;
     struct node_impl impl;
@@ -91,7 +91,7 @@ static bool check_impl(const struct node_impl *i, struct library_error *error) {
 
 static void take_impl(struct library *l) {
     memcpy(&l->impl, l->object.symbol, offsetof(struct node_impl, is_strict));
-    l->impl.name = l->path;
+    l->impl.name = l->name;
     l->impl.is_strict = true;
     if (l->impl.stop == NULL) l->impl.stop = stop_nothing;
     if (l->impl.verdict == NULL) l->impl.verdict = execute_always;
@@ -102,6 +102,9 @@ static bool load_library(struct library *l, const char *path, struct library_err
     struct shared_error why;
     if (!shared_open(path, symbol, &l->object, &why)) return fail(error, "%s", why.text);
     if (!check_impl(l->object.symbol, error)) return false;
+    struct node_name parts = {0};
+    snprintf(parts.node, sizeof parts.node, "%s", path);
+    if (!node_name_format(&parts, l->name)) return fail(error, "the path is too long");
     snprintf(l->path, sizeof l->path, "%s", path);
     snprintf(l->build, sizeof l->build, "%s-%016" PRIx64, build_id, l->object.hash);
     take_impl(l);

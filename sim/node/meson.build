@@ -1,6 +1,6 @@
 module_sources = files(
-  'disk.c', 'library.c', 'node_bytes.c', 'node_mixed.c', 'node_naive.c', 'node_pair.c', 'nodes.c',
-  'sectors.c')
+  'disk.c', 'library.c', 'node_bytes.c', 'node_mixed.c', 'node_naive.c', 'node_name.c', 'node_pair.c',
+  'nodes.c', 'sectors.c')
 module_tests = {
   'blocking': [],
   'disk': [],

@@ -15,7 +15,7 @@ enum { MIXTURES_MAX = 32, BUILDS = 2 };
 static struct mixture {
     const struct node_impl *base;
     const struct node_impl *builds[NODE_MAX + 1][BUILDS]; /* Row 0: nodes that have none. */
-    char name[NODE_PAIR_SIZE];                            /* "OLD->NEW"; "": that of `base`. */
+    char name[NODE_NAME_SIZE];                            /* "OLD->NEW"; "": that of `base`. */
     struct node_impl impl;
 } mixtures[MIXTURES_MAX];
 static size_t mixture_count;
@@ -180,22 +180,35 @@ static const char *find_obstacle(const struct node_impl *old, const struct node_
     return mixture_count == MIXTURES_MAX ? "there are too many mixtures of nodes" : NULL;
 }
 
+/* Returns false if the name is too long. */
+static bool name_builds(const struct node_impl *old, const struct node_impl *new,
+                        char name[NODE_NAME_SIZE]) {
+    struct node_name parts, other;
+    if (!node_name_parse(old->name, &parts) || !node_name_parse(new->name, &other)) return false;
+    memcpy(parts.upgrade, other.node, sizeof parts.upgrade);
+    return node_name_format(&parts, name);
+}
+
 const struct node_impl *node_with_upgrade(const struct node_impl *old, const struct node_impl *new,
                                           struct node_problem *problem) {
     const struct node_pair *pair = node_pair_find(old);
     if (pair != NULL) old = pair->node;
+    char name[NODE_NAME_SIZE];
     const char *obstacle = find_obstacle(old, new);
+    if (obstacle == NULL && !name_builds(old, new, name)) obstacle = "the paths are too long";
     if (obstacle != NULL) {
         snprintf(problem->text, sizeof problem->text, "%s", obstacle);
         return NULL;
     }
     struct mixture *mixture = memset(&mixtures[mixture_count], 0, sizeof *mixture);
-    snprintf(mixture->name, sizeof mixture->name, "%s->%s", old->name, new->name);
+    snprintf(mixture->name, sizeof mixture->name, "%s", name);
     mixture->base = old;
     for (node_id id = 0; id <= NODE_MAX; id++)
         mixture->builds[id][0] = old, mixture->builds[id][1] = new;
     const struct node_impl *impl = add_mixture();
-    return pair != NULL ? node_with_machine(impl, node_machine_name(pair->name), problem) : impl;
+    struct node_name parts;
+    if (pair == NULL || !node_name_parse(pair->name, &parts)) return impl;
+    return node_with_machine(impl, parts.machine, problem);
 }
 
 /* ---- questions about implementations ---- */

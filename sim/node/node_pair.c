@@ -22,23 +22,6 @@ const struct machine_impl *node_machine(const struct node_impl *impl) {
 
 bool node_has_machine(const struct node_impl *impl) { return node_pair_find(impl) != NULL; }
 
-/* The '+' before the name of a machine; NULL: the name is that of a node. In "./c++/libraft.so" the
- * '+' belongs to the path. */
-static const char *find_plus(const char *name) {
-    const char *plus = strrchr(name, '+'), *arrow = strstr(name, "->");
-    if (arrow != NULL) name = arrow + 2; /* "A->B+kv" */
-    if (plus == NULL || plus <= name) return NULL;
-    size_t length = (size_t)(plus - name);
-    bool is_path = memchr(name, '/', length) != NULL;
-    bool is_library = length > 3 && strncmp(plus - 3, ".so", 3) == 0;
-    return is_path && !is_library ? NULL : plus;
-}
-
-const char *node_machine_name(const char *name) {
-    const char *plus = find_plus(name);
-    return plus == NULL ? NULL : plus + 1;
-}
-
 /* The functions of a library that was loaded again are others. */
 static const struct node_impl *renew_pair(struct node_pair *pair, const struct node_impl *node) {
     pair->impl = *node;
@@ -53,9 +36,15 @@ void node_pairs_renew(void) {
 const struct node_impl *node_with_machine(const struct node_impl *node, const char *machine,
                                           struct node_problem *problem) {
     struct shared_error error;
-    char name[NODE_PAIR_SIZE];
+    char name[NODE_NAME_SIZE];
+    struct node_name parts;
     if (node_pair_find(node) != NULL) node = node_pair_find(node)->node;
-    snprintf(name, sizeof name, "%s+%s", node->name, machine);
+    bool is_named = node_name_parse(node->name, &parts) && strlen(machine) < sizeof parts.machine;
+    snprintf(parts.machine, sizeof parts.machine, "%s", machine);
+    if (!is_named || !node_name_format(&parts, name)) {
+        snprintf(problem->text, sizeof problem->text, "the paths are too long");
+        return NULL;
+    }
     for (size_t i = 0; i < pair_count; i++)
         if (pairs[i].node == node && strcmp(pairs[i].name, name) == 0)
             return renew_pair(&pairs[i], node);

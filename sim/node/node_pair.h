@@ -5,6 +5,7 @@
 
 #include "machines.h"
 #include "node.h"
+#include "node_name.h"
 
 struct node_problem {
     char text[400]; /* Does not name the node. */
@@ -15,12 +16,9 @@ const struct node_impl *node_with_machine(const struct node_impl *node, const ch
 /* The state machine of the node: the one that was asked for, or kv. */
 const struct machine_impl *node_machine(const struct node_impl *impl);
 bool node_has_machine(const struct node_impl *impl); /* It was asked for. */
-/* The part of a node's name that names its state machine; NULL: there is none. */
-const char *node_machine_name(const char *name);
 
-enum { NODE_PAIR_SIZE = 4 * SHARED_PATH_SIZE };
 struct node_pair {
-    char name[NODE_PAIR_SIZE];
+    char name[NODE_NAME_SIZE];
     char build[128]; /* Filled by node_build_id(). */
     struct node_impl impl;
     const struct node_impl *node;

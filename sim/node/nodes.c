@@ -17,27 +17,7 @@ const struct node_impl *node_find(const char *name) {
     return NULL;
 }
 
-static const struct node_impl *open_pair(const char *name, const char *machine,
-                                         struct node_problem *problem) {
-    char node[NODE_PAIR_SIZE];
-    snprintf(node, sizeof node, "%.*s", (int)(machine - 1 - name), name);
-    const struct node_impl *impl = node_open(node, problem);
-    return impl == NULL ? NULL : node_with_machine(impl, machine, problem);
-}
-
-static const struct node_impl *open_builds(const char *name, const char *arrow,
-                                           struct node_problem *problem) {
-    char old[SHARED_PATH_SIZE];
-    snprintf(old, sizeof old, "%.*s", (int)(arrow - name), name);
-    const struct node_impl *impl = node_open(old, problem);
-    const struct node_impl *new = impl != NULL ? node_open(arrow + 2, problem) : NULL;
-    return new != NULL ? node_with_upgrade(impl, new, problem) : NULL;
-}
-
-const struct node_impl *node_open(const char *name, struct node_problem *problem) {
-    const char *machine = node_machine_name(name), *arrow = strstr(name, "->");
-    if (machine != NULL) return open_pair(name, machine, problem);
-    if (arrow != NULL) return open_builds(name, arrow, problem);
+static const struct node_impl *open_single(const char *name, struct node_problem *problem) {
     struct library_error error;
     bool is_library = shared_is_meant(name);
     const struct node_impl *impl = is_library ? library_open(name, &error) : node_find(name);
@@ -46,6 +26,25 @@ const struct node_impl *node_open(const char *name, struct node_problem *problem
                  is_library ? error.text
                             : "expected one of 'raftsim list nodes', or a shared library");
     return impl;
+}
+
+const struct node_impl *node_open(const char *name, struct node_problem *problem) {
+    struct node_name parts;
+    if (shared_exists(name)) return open_single(name, problem);
+    if (!node_name_parse(name, &parts)) {
+        snprintf(problem->text, sizeof problem->text,
+                 "expected NODE[->UPGRADE][+MACHINE], with at most two builds and paths of at most "
+                 "%d bytes",
+                 SHARED_PATH_SIZE - 1);
+        return NULL;
+    }
+    const struct node_impl *impl = open_single(parts.node, problem);
+    if (impl != NULL && parts.upgrade[0] != 0) {
+        const struct node_impl *upgrade = open_single(parts.upgrade, problem);
+        impl = upgrade != NULL ? node_with_upgrade(impl, upgrade, problem) : NULL;
+    }
+    if (impl == NULL || parts.machine[0] == 0) return impl;
+    return node_with_machine(impl, parts.machine, problem);
 }
 
 /* Valid until the next call. */

@@ -22,9 +22,8 @@ extern const struct node_impl node_naive; /* node_naive.c */
 /* "raft", "naive" or "mutant:ID"; NULL: none of these. */
 const struct node_impl *node_find(const char *name);
 
-/* One of these, or the implementation in a shared library, which the name is the path of (see
- * shared_is_meant). "A->B" are two builds (node_mixed.h). The name of a state machine (machines.h)
- * may follow a '+'. NULL: `problem` has the reason. */
+/* Opens one of these, the shared library at that path (see shared_is_meant), or a combination as
+ * node_name.h describes it. An existing file takes precedence. NULL: `problem` has the reason. */
 const struct node_impl *node_open(const char *name, struct node_problem *problem);
 
 /* The id of the build for runs of that node: two builds with the same id give the same digests. */

@@ -33,15 +33,16 @@
 
 #include "choice.h"
 #include "config.h"
+#include "node_name.h"
 #include "run.h"
 
 enum { ARTEFACT_VERSION = 1, ARTEFACT_BYTES_VERSION = 2 };
 
 struct artefact {
     char build[64];
-    char node[256];   /* Name of the implementation; for a shared library, its path. */
-    char origin[64];  /* The origin of the choices, such as "seed 42, profile swarm". */
-    uint32_t enabled; /* Checks. */
+    char node[NODE_NAME_SIZE]; /* The name of the implementation. */
+    char origin[64];           /* The origin of the choices, such as "seed 42, profile swarm". */
+    uint32_t enabled;          /* Checks. */
     struct cluster_config config;
     char outcome[64]; /* "held", "violation NAME", "stalled progress", "aborted SIGABRT", ... */
     char text[256];   /* One sentence. */

@@ -396,9 +396,15 @@ static bool read_name(struct reader *r, const struct argument *a, struct stateme
     return argument_keep_text(r, r->at, length, FIELD(text_id, a, s));
 }
 
+/* A value is one word, but the name of a node may contain quoted paths (node_name.h). */
 static bool read_value(struct reader *r, const struct argument *a, struct statement *s) {
     reader_skip_blanks(r);
-    size_t length = strcspn(r->at, " \t#");
+    const char *end = r->at;
+    for (; *end != 0 && strchr(" \t#", *end) == NULL; end++) {
+        bool is_quote = *end == '"' && (end == r->at || end[-1] == '+' || end[-1] == '>');
+        if (is_quote && strchr(end + 1, '"') != NULL) end = strchr(end + 1, '"');
+    }
+    size_t length = (size_t)(end - r->at);
     if (length == 0) return reader_expect(r, a->what);
     return argument_keep_text(r, r->at, length, FIELD(text_id, a, s));
 }

@@ -104,7 +104,7 @@ expect 2 "it exports no symbol 'raftsim_node'" run --node ./other.so
 expect 2 "it was built for version 77 of raftsim/node.h; this raftsim has version" run --node ./version.so
 expect 2 "raftsim_node.entry is NULL" run --node ./member.so
 expect 2 "raftsim_node.log_max is 7; expected 8..1024" run --node ./small.so
-expect 2 "a path with a blank" run --node "./a b.so"
+expect 2 "--node './a b.so': No such file or directory" run --node "./a b.so"
 
 # A library with a bug: the finding names it, and its files replay.
 sed 's/(n->vote == 0 || n->vote == source)/true/' "$source/node_naive.c" >double.c
