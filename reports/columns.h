@@ -15,8 +15,9 @@
 
 enum {
     COLUMNS_MAX = 48,
-    COLUMNS_CHUNKS_MAX =
-        8192, /* Chunks of 64 KiB: 512 MiB. Memory that is not used is only reserved. */
+    /* 128 MiB. Unused chunks still count against a limit on address space (ulimit -v), and a
+     * report holds up to four runs. */
+    COLUMNS_CHUNKS_MAX = 2048,
     COLUMNS_CHUNK_SIZE = 65536 - sizeof(uint32_t),
     PHRASES_MAX = 1 << 15, /* A run of a million steps has about 2,000. */
     PHRASE_NUMBERS_MAX = 24,

@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 
 #include "again.h"
@@ -55,18 +56,16 @@ static size_t record_capacity(const struct campaign *c) {
     return choices < most ? choices : most;
 }
 
-/* The record is memory shared with the process of the run, so that it survives that process. The
- * same memory serves all findings. */
-static struct choice_list *record_memory(const struct campaign *c) {
-    static struct choice_list *record;
-    if (record == NULL) {
-        size_t capacity = record_capacity(c);
-        record = campaign_shared(sizeof *record + sizeof(struct choice) * capacity);
-        if (record == NULL) return NULL;
-        record->items = (struct choice *)(record + 1);
-        record->capacity = capacity;
-    }
-    record->count = 0;
+static size_t record_size(const struct campaign *c) {
+    return sizeof(struct choice_list) + sizeof(struct choice) * record_capacity(c);
+}
+
+/* The record is shared with the process of the run, so that it survives that process. */
+static struct choice_list *map_record(const struct campaign *c) {
+    struct choice_list *record = campaign_shared(record_size(c));
+    if (record == NULL) return NULL;
+    record->items = (struct choice *)(record + 1);
+    record->capacity = record_capacity(c);
     return record;
 }
 
@@ -93,7 +92,6 @@ static struct guarded_run draw_again(struct watch *w, const struct campaign *c, 
                               .is_quiet = true,
                               .description = &w->description,
                               .trace = &w->tracing.trace};
-    if (w->tracing.ring != NULL) w->tracing.ring->count = 0;
     campaign_draw(c, seed, record, &run.config, &run.choices);
     return run;
 }
@@ -164,8 +162,7 @@ static bool save_artefact(const struct options *o, const struct finding *finding
                          .choices = *run->choices.record,
                          .actions = actions};
     snprintf(a.build, sizeof a.build, "%s", node_build_id(run->impl));
-    struct text node = text_begin(a.node, sizeof a.node);
-    text_add(&node, "%s", run->impl->name);
+    snprintf(a.node, sizeof a.node, "%s", run->impl->name);
     origin_of(&o->campaign, finding->seed, a.origin, sizeof a.origin);
     output_outcome(finding, true, a.outcome, sizeof a.outcome, a.text, sizeof a.text);
     a.at_step = finding->result.steps;
@@ -173,8 +170,8 @@ static bool save_artefact(const struct options *o, const struct finding *finding
     char stem[256];
     struct text t = text_begin(stem, sizeof stem);
     again_stem(&o->campaign, finding, &t);
-    struct artefact_error error = {"the name of the node is too long for an artefact"};
-    if (!node.is_cut && make_directory(o->out_dir, &error) &&
+    struct artefact_error error;
+    if (make_directory(o->out_dir, &error) &&
         artefact_path(o->out_dir, stem, &a, path, size, &error) && artefact_save(path, &a, &error))
         return true;
     fprintf(stderr, "raftsim: %s\n", error.text);
@@ -182,9 +179,10 @@ static bool save_artefact(const struct options *o, const struct finding *finding
 }
 
 /* Runs the seed again and saves the artefact. `path` is where it was saved, or empty. */
-static void keep_finding(struct watch *w, const struct campaign *c, const struct finding *finding,
-                         struct finding *shown, char *path, size_t size) {
-    struct choice_list *record = record_memory(c);
+static void record_finding(struct watch *w, const struct finding *finding,
+                           struct choice_list *record, struct finding *shown, char *path,
+                           size_t size) {
+    const struct campaign *c = &w->options->campaign;
     struct guarded_run run = {0};
     if (record != NULL) run = draw_again(w, c, finding->seed, record);
     bool has_run = record != NULL && run_again(&run, finding, shown);
@@ -200,6 +198,15 @@ static void keep_finding(struct watch *w, const struct campaign *c, const struct
     if (is_saved) return;
     *path = 0;
     w->code = output_worse(w->code, EXIT_INTERNAL);
+}
+
+/* The record of a long run takes up to 768 MiB of address space, so it is released before the run is
+ * shrunk and reported. */
+static void keep_finding(struct watch *w, const struct campaign *c, const struct finding *finding,
+                         struct finding *shown, char *path, size_t size) {
+    struct choice_list *record = map_record(c);
+    record_finding(w, finding, record, shown, path, size);
+    if (record != NULL) munmap(record, record_size(c));
 }
 
 /* ---- explaining ---- */
@@ -233,7 +240,9 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
     struct text again = text_begin(command, sizeof command);
     again_command(c, w->options->program, finding->seed, &again);
     struct finding shown = *finding;
+    /* A seed that is not run again must not inherit the state and trace of the previous one. */
     w->description.state[0] = 0;
+    if (w->tracing.ring != NULL) w->tracing.ring->count = 0;
     bool is_first = finding_table_add(&w->kinds, finding);
     if (w->artefacts++ < ARTEFACTS_MAX || is_first)
         keep_finding(w, c, finding, &shown, path, sizeof path);

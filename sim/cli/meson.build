@@ -13,7 +13,8 @@ module_scripts = ['scenario', 'silent', 'texts']
 if get_option('raft_log_max') == 256
   module_scripts += ['broken_machines', 'ci', 'cli', 'fuzz', 'gallery', 'json_fields', 'many', 'merge', 'released', 'slurm']
   # Sanitizers would take minutes for these campaigns, and see nothing new.
+  # They also reserve more address space than `long_campaign` allows.
   if get_option('b_sanitize') == 'none'
-    module_scripts += ['docs', 'upgrades']
+    module_scripts += ['docs', 'long_campaign', 'upgrades']
   endif
 endif
