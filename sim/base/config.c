@@ -105,9 +105,6 @@ const char *config_problem(const struct cluster_config *config) {
     if (config->sync_us_min > config->sync_us_max) return "sync-min is above sync-max";
     if (config->election_us_min >= config->election_us_max)
         return "election-min is not below election-max";
-    /* A tenth is left for clocks that run at different rates. */
-    if ((uint64_t)config->heartbeat_us * 11 / 10 >= config->election_us_min)
-        return "heartbeat is not below election-min by a tenth";
     if (config->nodes + config->spares > CONFIG_NODES_MAX)
         return "nodes and spares are more than 63";
     if (config->reserve > config->spares) return "reserve is above spares";
@@ -117,4 +114,13 @@ const char *config_problem(const struct cluster_config *config) {
     if ((uint64_t)config->lease_us * 11 / 10 >= config->election_us_min)
         return "lease is not below election-min by a tenth";
     return NULL;
+}
+
+/* A margin of a tenth covers the greatest drift. A smaller margin is enough if it covers the drift
+ * and the variation of the latency in this configuration. */
+bool config_has_timely_heartbeat(const struct cluster_config *config) {
+    uint64_t heartbeat_us = config->heartbeat_us;
+    uint64_t gap_us = heartbeat_us * (1000 + config->drift) / 1000 + config->latency_us_max -
+                      config->latency_us_min;
+    return heartbeat_us * 11 / 10 < config->election_us_min || gap_us < config->election_us_min;
 }

@@ -92,4 +92,8 @@ bool config_find_word(const struct config_field *field, const char *word, uint32
  * call. */
 const char *config_problem(const struct cluster_config *config);
 
+/* Whether each heartbeat can arrive before the shortest election timeout. Otherwise followers depose
+ * a correct leader: Raft stays safe, but promises no liveness (5.6). */
+bool config_has_timely_heartbeat(const struct cluster_config *config);
+
 #endif

@@ -98,6 +98,8 @@ void checks_reset(struct checks *k, uint32_t enabled, const struct cluster_confi
     check_machine_reset(k, config);
 }
 
+void checks_await(struct checks *k, enum check_id check) { k->found.deferring = ~(1u << check); }
+
 /* ---- steps of nodes ---- */
 
 static bool is_quiet(const struct observation *o) {
@@ -246,6 +248,17 @@ static void observe_fact(struct checks *k, struct observation *o) {
     assert(false);
 }
 
+/* With late heartbeats a correct cluster need not settle, so that a violation of liveness proves
+ * nothing. A scenario that awaits one wants to show exactly that. */
+static void withdraw_if_untimely(struct checks *k, const struct cluster *c) {
+    enum check_id check = k->found.violation.check;
+    bool is_liveness = check == CHECK_STABILITY || check == CHECK_PROGRESS ||
+                       (check == CHECK_TRANSFER && c->goal.stage == GOAL_HANDOVER);
+    if (!is_liveness || k->found.deferring != 0 || config_has_timely_heartbeat(&c->config)) return;
+    k->found.violation = (struct violation){0};
+    k->found.undecided = "heartbeat is too long for election-min, so liveness cannot be checked";
+}
+
 void checks_observe(struct checks *k, const struct cluster *c, const struct step_record *record) {
     struct observation o = {
         .cluster = c, .step = record, .before = record->before, .supports = c->impl->supports};
@@ -258,6 +271,7 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
         observe_fact(k, &o);
         if (k->has_machine && check_machine_follows(&o)) check_machine_fact(k, &o);
     }
+    if (k->found.violation.is_found) withdraw_if_untimely(k, c);
     enum { COMPARE_STEPS = 1024 };
     if (c->steps < k->compare_at || k->found.undecided != NULL) return;
     k->compare_at = c->steps + COMPARE_STEPS;
@@ -282,6 +296,7 @@ void checks_compare(struct checks *k, const struct cluster *c) {
 void checks_stalled(struct checks *k, const struct cluster *c) {
     k->found.step = c->steps;
     check_goal_stalled(k, c);
+    if (k->found.violation.is_found) withdraw_if_untimely(k, c);
 }
 
 enum check_reach checks_reach(struct checks *k) {
@@ -293,5 +308,11 @@ enum check_reach checks_reach(struct checks *k) {
 const struct violation *checks_violation(const struct checks *k) {
     return k->found.violation.is_found ? &k->found.violation : NULL;
 }
+
+const struct violation *checks_deferred(const struct checks *k) {
+    return k->found.deferred.is_found ? &k->found.deferred : NULL;
+}
+
+uint32_t checks_deferred_set(const struct checks *k) { return k->found.deferred_checks; }
 
 const char *checks_undecided(const struct checks *k) { return k->found.undecided; }

@@ -25,6 +25,8 @@ size_t checks_size(void); /* Bytes. */
 
 /* Begins a run. `enabled` has bit i for the check i. */
 void checks_reset(struct checks *k, uint32_t enabled, const struct cluster_config *config);
+/* Until the next reset only this check ends the run. Violations of the others are deferred. */
+void checks_await(struct checks *k, enum check_id check);
 
 /* Gives a command or a question of the run its text, for the state machine. */
 void checks_name(struct checks *k, uint64_t operation, const char *text);
@@ -47,6 +49,9 @@ void checks_stalled(struct checks *k, const struct cluster *c);
 enum check_reach checks_reach(struct checks *k);
 
 const struct violation *checks_violation(const struct checks *k);
+/* The first deferred violation, or NULL; and all checks that had one, as bit i for the check i. */
+const struct violation *checks_deferred(const struct checks *k);
+uint32_t checks_deferred_set(const struct checks *k);
 /* NULL, or why the checks can judge no further: the run ends undecided. */
 const char *checks_undecided(const struct checks *k);
 

@@ -77,12 +77,18 @@ bool check_find(const char *name, enum check_id *out) {
 
 void check_fail(struct findings *f, enum check_id check, const char *format, ...) {
     if (!(f->enabled >> check & 1)) return;
-    if (f->violation.is_found && f->violation.check <= check) return;
-    f->violation.is_found = true;
-    f->violation.check = check;
-    f->violation.step = f->step;
+    struct violation *v = &f->violation;
+    if (f->deferring >> check & 1) {
+        f->deferred_checks |= 1u << check;
+        v = &f->deferred;
+        if (v->is_found && v->step < f->step) return;
+    }
+    if (v->is_found && v->check <= check) return;
+    v->is_found = true;
+    v->check = check;
+    v->step = f->step;
     va_list args;
     va_start(args, format);
-    vsnprintf(f->violation.text, sizeof f->violation.text, format, args);
+    vsnprintf(v->text, sizeof v->text, format, args);
     va_end(args);
 }

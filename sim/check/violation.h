@@ -84,7 +84,11 @@ struct findings {
     uint64_t step;    /* The number of the step that is looked at. */
     uint32_t reach;   /* enum check_reach */
     struct violation violation;
-    const char *undecided; /* NULL, or why the checks can judge no further; a literal. */
+    /* Bit i: a violation of check i does not end the run, because another check is awaited. */
+    uint32_t deferring;
+    uint32_t deferred_checks;  /* Those of them that have fired. */
+    struct violation deferred; /* The first such violation. */
+    const char *undecided;     /* NULL, or why the checks can judge no further; a literal. */
 };
 
 /* Notes a violation, unless the check is off, or a violation of the same check or of an earlier one

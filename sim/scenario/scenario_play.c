@@ -280,6 +280,14 @@ static void fill_disk(struct player *p, const struct statement *s) {
     observe(p);
 }
 
+/* A later release may have a check that finds the same bug sooner, so a scenario that expects a
+ * violation runs on until that very check fires. Returns 1 + the check; 0: there is none. */
+static uint32_t awaited_check(const struct player *p) {
+    if (p->options->is_lenient) return p->options->awaited;
+    const struct statement *last = scenario_find(p->scenario, FORM_VIOLATION);
+    return last != NULL ? last->word : 0;
+}
+
 static void begin(struct player *p) {
     struct simulator *sim = p->simulator;
     struct cluster_config *config = &p->setup.settings.config;
@@ -288,6 +296,8 @@ static void begin(struct player *p) {
     if (config->dice == 0 && has_dice && !p->setup.is_manual)
         config->dice = (uint32_t)p->setup.seed;
     checks_reset(sim->checks, sim->enabled & check_list_read(p->scenario), config);
+    uint32_t awaited = awaited_check(p);
+    if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
     choices_random(&p->choices, p->setup.seed, &p->setup.odds, NULL);
     if (p->setup.is_manual) cluster_reset_manual(sim->cluster, config);
     else cluster_reset(sim->cluster, config, &p->choices);
@@ -321,6 +331,18 @@ static void judge(struct player *p) {
     snprintf(result->text, sizeof result->text, "%s", violation->text);
 }
 
+/* The awaited check has not fired, so the first violation of another check is the failure. The trace
+ * and the nodes are those of the end of the run, and the text says so. */
+static void judge_deferred(struct player *p) {
+    struct play_result *result = p->result;
+    result->violation = *checks_deferred(p->simulator->checks);
+    result->outcome = PLAY_VIOLATED;
+    result->statement = p->deferred_at;
+    snprintf(result->text, sizeof result->text,
+             "%s (at step %llu; the run continued, but %s did not fire)", result->violation.text,
+             (unsigned long long)result->violation.step, check_table[awaited_check(p) - 1].name);
+}
+
 void player_begin(struct player *p, struct simulator *simulator, const struct scenario *scenario,
                   const struct play_options *options, struct play_result *out) {
     *out = (struct play_result){.outcome = PLAY_HELD};
@@ -332,7 +354,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->has_ended = false;
     p->stopped = p->doomed = 0;
     memset(p->held, 0, sizeof p->held);
-    p->next = 0;
+    p->next = p->deferred_at = 0;
     ledger_begin(&p->ledger);
     calm_script_begin(&p->calm, simulator->cluster);
 }
@@ -346,10 +368,12 @@ void scenario_play_begin(struct player *p, struct simulator *simulator,
 
 void scenario_play_to(struct player *p, size_t count) {
     struct play_result *out = p->result;
+    const struct checks *checks = p->simulator->checks;
     while (p->next < count && out->outcome == PLAY_HELD) {
         const struct statement *s = &p->scenario->statements[p->next++];
         if (p->options->played != NULL)
             p->options->played[p->next - 1].since = network_newest(&p->simulator->cluster->network);
+        if (checks_deferred(checks) == NULL) p->deferred_at = p->next - 1;
         if (s->form == FORM_START) fill_disk(p, s);
         if (is_head(s)) continue;
         out->statement = p->next - 1;
@@ -358,6 +382,9 @@ void scenario_play_to(struct player *p, size_t count) {
         if (p->has_ended) break;
     }
     if (p->has_ended && out->outcome == PLAY_HELD) judge(p);
+    out->deferred = checks_deferred_set(checks);
+    bool is_over = out->outcome != PLAY_HELD || p->next == p->scenario->statement_count;
+    if (is_over && out->deferred != 0 && checks_violation(checks) == NULL) judge_deferred(p);
     const struct cluster *c = p->simulator->cluster;
     out->steps = c->steps;
     out->clock_us = c->clock_us;

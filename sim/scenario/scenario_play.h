@@ -27,8 +27,10 @@ struct played {
 
 struct play_options {
     uint64_t seed;
-    bool is_lenient; /* Statements that the state does not allow are passed over, and expectations
+    bool is_lenient;  /* Statements that the state does not allow are passed over, and expectations
                       * are not looked at: only the checks judge. */
+    uint32_t awaited; /* Lenient: 1 + the only check that ends the run; 0: any check ends it. If not
+                       * lenient, the line `expect violation` names that check. */
     struct played *played; /* By statement, all 0 at first. Then packets go by their origin, where
                             * that still is in flight. NULL: by their number. */
     uint64_t events_max;   /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
@@ -41,7 +43,8 @@ struct play_result {
     char text[400];             /* Failed: what was expected, and what is. */
     struct violation violation; /* The violation that was found, even if it was expected. */
     uint64_t steps, clock_us, digest;
-    uint32_t skipped; /* Lenient: so many statements were passed over. */
+    uint32_t skipped;  /* Lenient: so many statements were passed over. */
+    uint32_t deferred; /* Bit i: check i fired while another one was awaited. */
 };
 
 /* The memory of a player. REQUIRES: the simulator has the implementation that is to be tried. */
@@ -54,10 +57,11 @@ struct player {
     struct ledger ledger;
     struct play_result *result;
     struct calm_script calm;
-    size_t next;      /* The statement that comes next. */
-    bool has_ended;   /* By a check, or by the number of events. */
-    node_set stopped; /* By `stop`: the calm phase leaves them down. */
-    node_set doomed;  /* They crash in the first step that gets there, and stay down. */
+    size_t deferred_at; /* The last statement that began without a deferred violation. */
+    size_t next;        /* The statement that comes next. */
+    bool has_ended;     /* By a check, or by the number of events. */
+    node_set stopped;   /* By `stop`: the calm phase leaves them down. */
+    node_set doomed;    /* They crash in the first step that gets there, and stay down. */
     /* By source and target: `settle` leaves the packets up to this `order` (network.h) in flight. */
     uint64_t held[NODE_MAX + 1][NODE_MAX + 1];
 };

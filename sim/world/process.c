@@ -209,6 +209,7 @@ struct node_config process_config(const struct cluster *c, node_id id) {
     const struct cluster_config *config = &c->config;
     enum { PATIENCE_MAX = 255 };
     uint32_t patience = config->election_us_min / config->heartbeat_us;
+    if (patience == 0) patience = 1;
     uint32_t changed = c->processes[id].changed;
     bool has_no_lease_yet = config->lease_us > 0 && (changed >> OPTION_LEASE & 1);
     return (struct node_config){

@@ -429,17 +429,26 @@ Test(config, reversed_ranges_are_told) {
     }
 }
 
-/* Goal: a configuration that would be unsafe, or that lets no leader stay, is refused. Method: a
- * heartbeat and a lease as long as its clocks
- * allow, longer, and with a node that does not wait; as many nodes as there are ids, and more. */
+/* Goal: a configuration that would be unsafe is refused, and a late heartbeat is recognised.
+ * Method: a heartbeat and a lease as long as the clocks allow, longer, and with a node that does not
+ * wait; as many nodes as there are ids, and more. */
 Test(config, times_and_ids_have_their_limits) {
     struct cluster_config config = good_config();
     config.check_quorum = CONFIG_OPTION_ALL;
     config.election_us_min = 110000;
+    config.drift = 0;
+    config.latency_us_max = config.latency_us_min + 1000;
+    config.heartbeat_us = 108999;
+    cr_assert(config_has_timely_heartbeat(&config));
+    config.heartbeat_us = 109000;
+    cr_assert(!config_has_timely_heartbeat(&config));
+    config.drift = 100;
     config.heartbeat_us = 99999;
-    cr_assert(config_problem(&config) == NULL, "%s", config_problem(&config));
+    cr_assert(config_has_timely_heartbeat(&config));
     config.heartbeat_us = 100000;
-    cr_assert(strstr(config_problem(&config), "heartbeat") != NULL);
+    cr_assert(!config_has_timely_heartbeat(&config));
+    config.heartbeat_us = CONFIG_TIME_MAX_US;
+    cr_assert(config_problem(&config) == NULL, "%s", config_problem(&config));
     config.heartbeat_us = 50000;
     config.lease_us = 99999;
     cr_assert(config_problem(&config) == NULL, "%s", config_problem(&config));

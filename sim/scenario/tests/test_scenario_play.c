@@ -138,6 +138,8 @@ Test(scenario_play, conditions_hold_or_not) {
 
 /* ---- how a play ends ---- */
 
+#define DIVERGED "start n1 term 1 log 1/1=\"x=1\"\nstart n2 term 1 log 1/1\nstop n3\nrun 2s\n"
+
 static const struct {
     const char *text;
     struct play_options options;
@@ -166,6 +168,9 @@ static const struct {
      {.seed = 1},
      PLAY_HELD,
      ""},
+    /* log-matching fires at the start. Only later do the nodes apply different commands. */
+    {DIVERGED "expect violation state-machine-safety\n", {.seed = 1}, PLAY_HELD, ""},
+    {DIVERGED "expect violation vote-once\n", {.seed = 1}, PLAY_VIOLATED, ""},
     {"run 1s\nexpect violation log-matching\n", {.seed = 1}, PLAY_UNMET, "every check held"},
     {"run 1s\nexpect violation log-matching\n", {.seed = 1, .is_lenient = true}, PLAY_HELD, ""},
     {"run 1s\nexpect death\n", {.seed = 1}, PLAY_UNMET, "no node has died"},

@@ -303,12 +303,12 @@ Test(cluster, nodes_are_configured) {
     }
 }
 
-/* Goal: `patience` is the number of heartbeats in the shortest election timeout. Method: heartbeat
- * intervals that are a little shorter, and much shorter, than that timeout. */
+/* Goal: `patience` is the number of heartbeats in the shortest election timeout, and at least 1.
+ * Method: heartbeat intervals that are longer, shorter and much shorter than that timeout. */
 Test(cluster, patience_counts_heartbeats) {
     static const struct {
         uint32_t heartbeat_us, patience;
-    } cases[] = {{500, 60}, {27000, 1}, {15001, 1}, {15000, 2}, {100, 255}};
+    } cases[] = {{500, 60}, {100000, 1}, {30000, 1}, {15001, 1}, {15000, 2}, {100, 255}};
     for (uint32_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct cluster_config config = quiet(3);
         config.election_us_min = 30000;
