@@ -57,6 +57,8 @@ if want_tests
   if get_option('raft_log_max') == 256 # The configurations of seeds depend on it.
     test('guide', find_program('../cli/tests/guide.sh'), args: [raftsim, scenarios / 'README.md'],
       suite: 'scenarios', timeout: 120)
+    test('released_scenarios', find_program('../cli/tests/released_scenarios.sh'), args: raftsim, suite: 'scenarios',
+      timeout: 300)
     test('traces', find_program('../cli/tests/traces.sh'),
       args: [raftsim, meson.project_source_root() / 'sim' / 'cli' / 'tests' / 'traces'], suite: 'sim', timeout: 120)
   endif
