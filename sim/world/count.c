@@ -97,3 +97,47 @@ void count_step(struct cluster *c, node_id id, const struct node_view *before) {
     count_roles(c, id, before);
     count_log(c, id, before);
 }
+
+/* ---- attempts ---- */
+
+static struct node_members members_of(struct cluster *c, node_id id) {
+    struct node_members m;
+    c->impl->members(cluster_node(c, id), &m);
+    return m;
+}
+
+/* A leader may refuse a change that alters nothing, and any change while one is uncommitted. */
+static bool is_fair_change(struct cluster *c, node_id id, const struct node_view *before,
+                           const struct node_event *event) {
+    if (before->commit != before->last || before->last_term != before->term) return false;
+    if (!c->effects.refused) return true;
+    struct node_members m = members_of(c, id);
+    return m.outgoing == 0 && m.voters != event->u.change.voters;
+}
+
+/* A leader stays cut off for good only in the liveness phase. The only voter needs neither a
+ * pre-vote nor contact with other nodes. */
+static void count_timeout(struct cluster *c, node_id id, const struct node_view *before) {
+    enum node_role role = cluster_view(c, id)->role;
+    bool is_cut_off = before->role == NODE_LEADER && c->is_calm && !(c->reach >> id & 1) &&
+                      (c->config.check_quorum & CONFIG_OPTION_ALL) == CONFIG_OPTION_ALL;
+    bool starts_election = before->role == NODE_FOLLOWER && c->processes[id].has_pre_vote &&
+                           (role == NODE_PRECANDIDATE || role == NODE_CANDIDATE);
+    if (!is_cut_off && !starts_election) return;
+    if ((members_of(c, id).voters & ~node_bit(id)) == 0) return;
+    cluster_note(c, is_cut_off ? SOMETIMES_TRY_CHECK_QUORUM : SOMETIMES_TRY_PRE_VOTE);
+}
+
+void count_attempt(struct cluster *c, node_id id, const struct node_view *before,
+                   const struct node_event *event) {
+    if (event->type == NODE_TIMEOUT) count_timeout(c, id, before);
+    if (before->role != NODE_LEADER) return;
+    if (event->type == NODE_READ) cluster_note(c, SOMETIMES_TRY_READ);
+    if (event->type == NODE_PROPOSE && event->u.propose.type == NODE_SESSION)
+        cluster_note(c, SOMETIMES_TRY_SESSION);
+    if (event->type == NODE_CHANGE && is_fair_change(c, id, before, event))
+        cluster_note(c, SOMETIMES_TRY_CHANGE);
+    if (event->type == NODE_TRANSFER && event->u.target != id &&
+        (members_of(c, id).voters >> event->u.target & 1))
+        cluster_note(c, SOMETIMES_TRY_TRANSFER);
+}

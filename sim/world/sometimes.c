@@ -96,6 +96,12 @@ static const char *const names[SOMETIMES_COUNT] = {
     [SOMETIMES_OUTSIDE_HUNG] = "calm with a disk that hangs",
     [SOMETIMES_STAY] = "leader stays when all is calm",
     [SOMETIMES_HANDOVER] = "handover when all is calm",
+    [SOMETIMES_TRY_CHANGE] = "idle leader asked for a change",
+    [SOMETIMES_TRY_TRANSFER] = "leader asked to transfer",
+    [SOMETIMES_TRY_READ] = "leader asked for a read",
+    [SOMETIMES_TRY_SESSION] = "leader asked for a session",
+    [SOMETIMES_TRY_PRE_VOTE] = "election timeout with pre-vote",
+    [SOMETIMES_TRY_CHECK_QUORUM] = "leader cut off with check-quorum",
 };
 
 const char *sometimes_name(enum sometimes event) {

@@ -96,6 +96,13 @@ enum sometimes {
     SOMETIMES_OUTSIDE_HUNG,   /* A node outside keeps all links, but its disk hangs. */
     SOMETIMES_STAY,           /* The leader stays until the end of GOAL_STAY. */
     SOMETIMES_HANDOVER,       /* The leader hands over in GOAL_HANDOVER. */
+    /* Attempts to use a capability that a correct node can be expected to honor (capability.h). */
+    SOMETIMES_TRY_CHANGE,
+    SOMETIMES_TRY_TRANSFER,
+    SOMETIMES_TRY_READ,
+    SOMETIMES_TRY_SESSION,
+    SOMETIMES_TRY_PRE_VOTE,
+    SOMETIMES_TRY_CHECK_QUORUM,
     SOMETIMES_COUNT
 };
 
