@@ -16,10 +16,7 @@ struct witness {
     bool has_no_memory;    /* The process could not build its simulator. */
     bool is_done;          /* The work has come to its end. */
     struct cluster_place place;
-    union {
-        struct crash crash;
-        char assertion[ASSERTION_TEXT_MAX]; /* The first member of `crash`. */
-    };
+    struct crash crash;
 };
 
 enum guard_state {

@@ -1,2 +1,0 @@
-/* assertion.h - the size of an assertion's text; see crash.h. */
-#include "crash.h"
