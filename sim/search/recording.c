@@ -104,12 +104,27 @@ static bool is_lenient(const struct scenario *s) {
     return true;
 }
 
+/* The checks that fire before the violation that the scenario expects. The recording turns them off,
+ * because it would otherwise end at the first of them and shrink to another failure. */
+static uint32_t checks_on_the_way(struct recorded probe) {
+    const struct statement *last = scenario_find(probe.scenario, FORM_VIOLATION);
+    struct crash crash;
+    if (last == NULL) return 0;
+    probe.options.awaited = last->word;
+    if (rescue_play(probe.simulator, run, &probe, SECONDS_MAX, &crash) != 0) return 0;
+    const struct violation *v = &probe.played.violation;
+    return v->is_found && v->check + 1 == last->word ? probe.played.deferred : 0;
+}
+
 void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,
                            struct recording *out) {
     struct setup setup = setup_read(scenario, seed);
     const struct statement *title = scenario_find(scenario, FORM_TITLE);
     struct recorded r = {.simulator = s, .scenario = scenario, .options = {.seed = seed}};
     r.options.is_lenient = is_lenient(scenario);
+    uint32_t enabled = s->enabled;
+    s->enabled &= ~checks_on_the_way(r);
     record(&r, title != NULL ? scenario_text(scenario, title->name) : "A recorded scenario",
            &setup.settings.config, out);
+    s->enabled = enabled;
 }

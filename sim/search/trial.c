@@ -68,6 +68,7 @@ static void play_seed(const struct trial *trial, struct simulator *s, struct tri
     struct attempt a = {.trial = trial, .simulator = s, .result = &out->play};
     a.options.seed = out->seed;
     a.options.is_lenient = trial->verdict != TRIAL_AS_WRITTEN;
+    if (trial->verdict == TRIAL_VIOLATED) a.options.awaited = 1 + trial->check;
     if (!a.options.is_lenient && scenario_find(trial->scenario, FORM_DEATH) != NULL)
         play_to_death(&a);
     else play_attempt(&a);
