@@ -192,6 +192,7 @@ void process_step(struct cluster *c, node_id id, struct node_event *event) {
     pass_term(c, p->view.term);
     record_add(c, FACT_STEP, id);
     count_step(c, id, record->before);
+    count_attempt(c, id, record->before, event);
     carry_out(c, id);
     if (event->type == NODE_SAVED && p->is_alive) compact_if_due(c, id);
 }
