@@ -68,7 +68,7 @@ struct violation {
     bool is_found;
     enum check_id check;
     uint64_t step;
-    char text[200]; /* One sentence with the nodes, terms and indexes. */
+    char text[256]; /* One sentence with the nodes, terms and indexes. */
 };
 
 /* The checks judge a step by its node, the entry tree, the committed chain and the leaders. Some look
