@@ -16,34 +16,53 @@
  *
  * A record holds term and vote, term and index of the last log entry, and the new entries. A
  * snapshot, a replaced entry and each start of the server begin a new segment in the other file:
- * its first record holds the snapshot and the whole log. The old segment counts until a mark names
- * the new one, and its file is free when both marks do. So the log is never cut before its snapshot
- * is durable, and nothing is written over what may still be needed.
+ * its first record holds the snapshot and the whole log. So the log is never cut before its snapshot
+ * is durable, and the segment that was read or written last is never written over.
  *
- * What a fault leads to, for sectors of 512 and of 4096 bytes:
+ * Crashes. A kill may leave a write visible but unsynced, and a power loss may leave each unsynced
+ * sector old, new, torn or unreadable. No sequence of the two, during a start or at any other time,
+ * loses anything that was acknowledged. The result is RAFT_STORAGE_GOOD.
  *
- *     in a crash                         to a record                  to a mark
- *     torn, lost, unreadable             The log ends before it:      The other mark counts, and the
- *                                        nobody was told of it.       record, which is durable.
- *     at any other time
- *     flipped bit, lost write, old       The last one is read from    The other mark counts, and the
- *     or foreign record in its place     its mark, if it fits in a    last record: nothing is lost.
- *                                        sector. Otherwise the mark
- *                                        tells that the log was
- *                                        longer: it is damaged.
+ * Corruption, for sectors of 512 and of 4096 bytes. Each record carries a digest of itself and of
+ * all earlier records, so a mark identifies the whole history of the disk.
  *
- * Damage to a segment, however great, is always noticed, and costs neither term nor vote. If both
- * marks are unreadable, the node must not start again. Only damage to both the last record and its
- * mark goes unnoticed: keep file 0 apart from the others, if there is another disk.
+ *     fault                        in a segment                     in one mark
+ *     unreadable, flipped bit,     DAMAGED; the entries before      GOOD: the other mark counts,
+ *     lost write, or a record      the fault are kept. GOOD if the  and the record after it.
+ *     from another place           last record fits in its mark.
+ *
+ *     foreign: written for this    DAMAGED; nothing of the segment  GOOD, or DAMAGED if it names a
+ *     place by another node, by    is kept, because either side of  later record than the disk
+ *     another Raft group, or by    the mismatch may be the foreign  holds.
+ *     an abandoned attempt         one.
+ *
+ * A fault in a sector that holds nothing acknowledged is ignored. No fault of this table takes back
+ * term or vote. If it cannot be decided whether a mark or a record is the foreign one, the node gets
+ * the later term and its vote; two different votes in one term are RAFT_STORAGE_LOST. So are two
+ * unreadable marks.
+ *
+ * These are not detected, or cost term and vote:
+ *   - The last record and its mark are both lost, corrupt or foreign. A mark that a power loss has
+ *     torn counts as lost. Keep file 0 apart from the others, if there is another disk.
+ *   - Both marks are foreign, or all files are an older copy or belong to another group.
+ *   - A foreign record continues this disk's history: the other disk had the same node id and the
+ *     same bytes up to the last record or the one before. It looks like an unacknowledged write.
+ *     Groups differ from their first different record on; a different `state` in the first
+ *     snapshot of each group makes that the first record.
+ *   - The digests have 32 bits and are no defence against forgery.
  *
  * The format: all numbers have 64 bits and are little-endian.
  *
  *     record    header, items, zeros up to the next sector
- *     header    struct raft_storage_header
+ *     header    struct raft_storage_header, with the digests in the upper halves of some numbers
  *     item      numbers; size of the data; data; CRC-32C of these, which continues that of the item
  *               before, or of the header. The first item of a segment is a struct raft_snapshot,
  *               whose data is the state machine; the others are a struct raft_entry each, with the
- *               command as data. */
+ *               command as data.
+ *
+ * Disks of format 1 have no digests. They are read, and the first save writes format 2. Until then a
+ * foreign record is detected only by its node id, by a term or vote that goes back, or because a
+ * mark names another record in its place. */
 #ifndef RAFT_STORAGE_H
 #define RAFT_STORAGE_H
 
@@ -74,7 +93,7 @@ struct raft_contents {
 };
 
 struct raft_storage_header {
-    uint64_t version;      /* The bytes "raftlog1". */
+    uint64_t version;      /* The bytes "raftlog2", or "raftlog1". */
     uint64_t checksum;     /* CRC-32C of the fields below. */
     uint64_t segment;      /* From 1. Odd ones are in file 2, the others in file 1. */
     uint64_t number;       /* The place of the record in its segment, from 1. */
@@ -86,13 +105,13 @@ struct raft_storage_header {
     uint64_t last, last_term, entry_count;
 };
 
-/* The end of what is on the disk. All zero for a disk that holds nothing. */
+/* The end of what is on the disk, private to storage.c. All zero for a disk that holds nothing. */
 struct raft_storage {
     struct raft_storage_header newest;
     uint64_t offset;     /* The place of the next record; 0: it begins a segment. */
     raft_index snapshot; /* In this segment. */
     raft_write written;  /* The newest write that is in a record. */
-    uint32_t mark;       /* 0 or 1: where the next mark goes, which is not where the newest is. */
+    uint32_t mark;       /* 0 or 1: where the next mark goes. */
 };
 
 /* Must be durable before the next one begins. */

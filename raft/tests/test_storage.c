@@ -6,15 +6,11 @@
 #include <string.h>
 
 #include "crc32c.h"
-#include "storage.h"
+#include "storage_support.h"
 #include "support.h"
 
-enum { PART = 512, PARTS = RAFT_SECTOR / PART, FILE_SECTORS = 10, SAVES_MAX = 16 };
-enum { FILE_SIZE = FILE_SECTORS * RAFT_SECTOR, BUFFER_SIZE = 4 * RAFT_SECTOR };
-
-struct disk {
-    uint8_t files[RAFT_STORAGE_FILES][FILE_SIZE];
-};
+enum { PART = 512, PARTS = RAFT_SECTOR / PART, SAVES_MAX = 16 };
+enum { BUFFER_SIZE = 4 * RAFT_SECTOR };
 
 /* A save, its writes, and the disk before it. */
 struct save {
@@ -25,11 +21,6 @@ struct save {
     uint8_t buffer[BUFFER_SIZE];
 };
 
-/* The sectors of all files, in one row. */
-static uint8_t *sector_at(struct disk *d, uint32_t at) {
-    return (uint8_t *)d + (size_t)at * RAFT_SECTOR;
-}
-
 static struct save saves[SAVES_MAX];
 static uint32_t save_count;
 static struct node node;
@@ -37,22 +28,6 @@ static struct raft_storage storage;
 static struct disk disk;
 
 /* ---- what is saved ---- */
-
-/* The bytes that a handle stands for: the long ones take two sectors. */
-static struct raft_data data_of(uint64_t handle) {
-    static uint8_t bytes[2 * RAFT_SECTOR];
-    if (bytes[1] == 0)
-        for (uint32_t i = 0; i < sizeof bytes; i++) bytes[i] = (uint8_t)(i * 7 + i / 251);
-    return (struct raft_data){bytes + handle % 100, handle % 5 == 0 ? 5000 : handle % 50};
-}
-
-static const struct raft_contents *contents_of(const struct raft *r) {
-    static struct raft_contents contents;
-    contents.state = data_of(r->snapshot.state);
-    for (raft_index i = r->snapshot.index + 1; i <= r->last; i++)
-        contents.commands[i % RAFT_LOG_MAX] = data_of(raft_entry_at(r, i)->command);
-    return &contents;
-}
 
 static void put_part(struct disk *d, const struct raft_storage_write *w, uint64_t offset,
                      uint64_t size) {
@@ -101,50 +76,6 @@ static void tell_story(void) {
     receive_and_save(message_append(2, 5, "222333445", 7, 9));
     receive_and_save(message_append(2, 5, "2223334455", 10, 10));
     receive_and_save(message_vote(2, 6, 10, 5));
-}
-
-/* ---- what is found ---- */
-
-static struct raft_stored stored;
-
-static enum raft_storage_state load_disk(const struct disk *d, struct raft_storage *s) {
-    struct raft_data files[RAFT_STORAGE_FILES];
-    for (uint32_t i = 0; i < RAFT_STORAGE_FILES; i++)
-        files[i] = (struct raft_data){d->files[i], FILE_SIZE};
-    return raft_storage_load(s, files, &stored);
-}
-
-static bool is_same_data(struct raft_data a, struct raft_data b) {
-    return a.size == b.size && memcmp(a.start, b.start, a.size) == 0;
-}
-
-/* The first `count` entries of the log are there, with what they stand for. */
-static bool has_entries(const struct raft *r, uint32_t count) {
-    if (count > r->last - r->snapshot.index) return false;
-    for (uint32_t i = 0; i < count; i++) {
-        raft_index index = r->snapshot.index + 1 + i;
-        const struct raft_entry *entry = raft_entry_at(r, index);
-        if (memcmp(&stored.entries[i], entry, sizeof *entry) != 0) return false;
-        if (!is_same_data(stored.contents.commands[index % RAFT_LOG_MAX], data_of(entry->command)))
-            return false;
-    }
-    return true;
-}
-
-static bool has_snapshot(const struct raft *r) {
-    return stored.durable.snapshot != NULL &&
-           memcmp(stored.durable.snapshot, &r->snapshot, sizeof r->snapshot) == 0 &&
-           is_same_data(stored.contents.state, data_of(r->snapshot.state));
-}
-
-static bool has_vote(const struct raft *r) {
-    return stored.durable.term == r->term && stored.durable.vote == r->vote;
-}
-
-static bool has_all(const struct raft *r) {
-    return has_vote(r) && has_snapshot(r) &&
-           stored.durable.entry_count == r->last - r->snapshot.index &&
-           has_entries(r, stored.durable.entry_count);
 }
 
 /* ---- crashes ---- */
@@ -244,10 +175,10 @@ Test(storage, damaged_last_record_is_repaired) {
     cr_assert(has_all(&node.raft));
 }
 
-/* Disks of older servers are read by newer ones, and on any machine. */
+/* Format 2 has the same bytes on any machine. test_storage_released.c reads format 1. */
 Test(storage, format_stays) {
     tell_story();
-    cr_assert_eq(raft_crc32c(0, &disk, sizeof disk), 0x1c53d299, "%x",
+    cr_assert_eq(raft_crc32c(0, &disk, sizeof disk), 0x478a84df, "%x",
                  raft_crc32c(0, &disk, sizeof disk));
 }
 
@@ -257,7 +188,8 @@ static void set_byte_of_marks(size_t offset, uint8_t value) {
         mark[offset] = value;
         enum { CHECKED = offsetof(struct raft_storage_header, segment) };
         uint32_t sum = raft_crc32c(0, mark + CHECKED, sizeof(struct raft_storage_header) - CHECKED);
-        for (uint32_t byte = 0; byte < 4; byte++) mark[8 + byte] = (uint8_t)(sum >> 8 * byte);
+        for (uint32_t byte = 0; byte < 4; byte++) /* Combined with the digest. */
+            mark[8 + byte] = (uint8_t)(sum >> 8 * byte) ^ mark[12 + byte];
     }
 }
 
@@ -275,7 +207,7 @@ Test(storage, unusable_disk_is_refused) {
     tell_story();
     struct disk whole = disk;
     for (uint32_t mark = 0; mark < 2; mark++) disk.files[0][mark * RAFT_SECTOR + 7]++;
-    cr_assert_eq(load_disk(&disk, &found), RAFT_STORAGE_UNFIT, "version 2");
+    cr_assert_eq(load_disk(&disk, &found), RAFT_STORAGE_UNFIT, "format 3");
     for (uint32_t mark = 0; mark < 2; mark++) disk.files[0][mark * RAFT_SECTOR]++;
     cr_assert_eq(load_disk(&disk, &found), RAFT_STORAGE_LOST);
     struct raft_data files[RAFT_STORAGE_FILES] = {{whole.files[0], FILE_SIZE}};
