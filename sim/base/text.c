@@ -49,7 +49,7 @@ static void add_substitution(struct text *t, const char *word) {
     while (end > word && end[-1] == '\n') end--;
     text_add(t, "\"$(printf '");
     for (const char *at = word; at < end; at++)
-        if (text_is_unsafe(word, at) || strchr("'\\%", *at) != NULL || (at == word && *at == '-'))
+        if (text_is_unsafe(word, at) || strchr("'\"\\%", *at) != NULL || (at == word && *at == '-'))
             text_add(t, "\\%03o", (unsigned char)*at);
         else text_add(t, "%c", *at);
     text_add(t, "')\"");

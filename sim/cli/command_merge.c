@@ -10,9 +10,8 @@
 #include "merge.h"
 #include "merge_page.h"
 
-static bool report_error(const char *option, const struct store_error *error) {
-    fprintf(stderr, "raftsim: %s: %s\n", option, error->text);
-    return false;
+static void report_error(struct merge *m, const char *option, const struct store_error *error) {
+    verdict_add(&m->verdict, EXIT_INTERNAL, "output", "%s: %s", option, error->text);
 }
 
 /* The file in the folder of --out. False: the path is too long, or there can be no such folder. */
@@ -25,85 +24,86 @@ static bool path_in(const struct options *o, const char *name, const char *endin
     return false;
 }
 
-/* The finding of a kind that is shown, and its scenario as a file. */
-static bool show_kind(const struct options *o, const struct merged_finding *f, size_t count) {
+/* Shows one finding for a group of `count`, and saves its scenario. */
+static void show_group(const struct options *o, struct merge *m, const struct merged_finding *f,
+                       size_t count) {
     enum { LINES_SHOWN_MAX = 40 };
     char path[PATH_MAX];
     struct store_error error;
-    bool is_text = o->format == OUTPUT_TEXT, has_scenario = f->scenario != NULL;
+    bool is_text = o->format == OUTPUT_TEXT;
     if (is_text) {
-        printf("\n%s%s%s in %zu %s, here seed %" PRIu64 "\n  %s\n", output_style(stdout, STYLE_BAD),
-               f->name, output_style(stdout, STYLE_PLAIN), count, count == 1 ? "run" : "runs",
-               f->finding.seed, f->text != NULL ? f->text : "");
-        if (f->artefact != NULL) printf("  saved:  %s\n", f->artefact);
-        if (f->again != NULL) printf("  again:  %s\n", f->again);
-        if (f->report != NULL) printf("  report: %s\n", f->report);
+        printf("\n%s", output_style(stdout, STYLE_BAD));
+        output_printable(stdout, f->signature);
+        printf("%s in %zu %s, here seed %" PRIu64 "\n", output_style(stdout, STYLE_PLAIN), count,
+               count == 1 ? "run" : "runs", f->finding.seed);
+        output_line(stdout, "  ", f->text);
+        output_line(stdout, "  saved:  ", f->artefact);
+        output_line(stdout, "  again:  ", f->again);
+        output_line(stdout, "  report: ", f->report);
     }
-    if (!has_scenario) return true;
-    if (!path_in(o, f->name, ".scn", path, &error) ||
+    if (f->scenario == NULL) return;
+    if (!path_in(o, f->stem, ".scn", path, &error) ||
         !store_file(path, f->scenario, strlen(f->scenario), &error))
-        return report_error("--out", &error);
-    if (is_text) printf("  the shortest scenario: %s\n", path);
+        report_error(m, "--out", &error);
+    else if (is_text) output_line(stdout, "  the shortest scenario: ", path);
     if (is_text && f->scenario_lines <= LINES_SHOWN_MAX)
         output_lines(stdout, "scenario", f->scenario);
-    return true;
 }
 
-/* The findings, one kind after the other, and a page about them. */
-static bool show_findings(const struct options *o, const struct merge *m) {
+/* Shows the findings group by group, and saves a page about them. */
+static void show_findings(const struct options *o, struct merge *m) {
     const struct merged_finding *shortest;
-    struct finding_table kinds = {0};
+    struct finding_table groups = {0};
     struct store_error error;
     char page[PATH_MAX];
-    bool is_good = true;
+    if (m->finding_count == 0) return;
     for (size_t i = 0, count; i < m->finding_count; i += count) {
         count = merge_kind(m, i, &shortest);
-        is_good = show_kind(o, shortest, count) && is_good;
+        show_group(o, m, shortest, count);
     }
     for (size_t i = 0; i < m->finding_count; i++) {
-        finding_table_add(&kinds, &m->findings[i].finding);
+        finding_table_add(&groups, m->findings[i].signature, m->findings[i].finding.seed);
         if (o->format == OUTPUT_JSON) puts(m->findings[i].line);
     }
-    if (m->finding_count == 0) return true;
-    if (!path_in(o, "", ".html", page, &error) || !merge_page_save(m, page, &error))
-        return report_error("--out", &error);
     if (o->format == OUTPUT_TEXT) {
         putchar('\n');
-        finding_table_print(&kinds, stdout);
-        printf("all of them on one page: %s\n", page);
+        finding_table_print(&groups, stdout);
     }
-    return is_good;
+    finding_table_free(&groups);
+    if (!path_in(o, "", ".html", page, &error) || !merge_page_save(m, page, &error))
+        report_error(m, "--out", &error);
+    else if (o->format == OUTPUT_TEXT) output_line(stdout, "all of them on one page: ", page);
 }
 
-static bool save_junit(const struct options *o, const struct merge *m) {
+/* The file is written for refused input too, or a CI server would show that of an earlier run. */
+static void save_junit(const struct options *o, struct merge *m, bool has_totals) {
     struct junit j;
     struct store_error error = {"no memory"};
-    if (o->junit == NULL) return true;
-    if (!junit_begin(&j, "seeds")) return report_error("--junit", &error);
+    if (o->junit == NULL) return;
+    if (!junit_begin(&j, "seeds")) {
+        report_error(m, "--junit", &error);
+        return;
+    }
     for (size_t i = 0; i < m->finding_count; i++) {
         const struct merged_finding *f = &m->findings[i];
         const char *file = f->report != NULL ? f->report : f->artefact;
-        junit_add_merged(&j, &f->finding, f->text != NULL ? f->text : f->name, f->again, file);
+        junit_add_merged(&j, &f->finding, f->text != NULL ? f->text : f->signature, f->again, file);
     }
-    junit_add_campaign(&j, &m->campaign, &m->result, m->seconds);
-    return junit_end(&j, o->junit, &error) || report_error("--junit", &error);
+    if (has_totals) junit_add_campaign(&j, &m->campaign, &m->result, m->seconds);
+    junit_add_notices(&j, &m->verdict);
+    if (!junit_end(&j, o->junit, &error)) report_error(m, "--junit", &error);
 }
 
 enum exit_code command_merge(const struct options *o) {
     struct merge m;
-    enum exit_code code = EXIT_HELD;
-    if (!merge_read(&m, o->files, o->file_count)) {
-        merge_free(&m);
-        return EXIT_USAGE;
-    }
-    for (size_t i = 0; i < m.finding_count; i++)
-        code = output_worse(code, output_exit_code(m.findings[i].finding.kind));
-    if (m.result.is_interrupted || m.is_uncovered) code = output_worse(code, EXIT_UNREACHED);
-    if (m.is_contradictory) code = output_worse(code, EXIT_NONDETERMINISTIC);
-    bool is_saved = show_findings(o, &m);
-    is_saved = save_junit(o, &m) && is_saved;
-    output_summary(stdout, o->format, &m.campaign, &m.result, m.build, m.seconds,
-                   m.finding_count == 0);
+    bool is_merged = merge_read(&m, o->files, o->file_count);
+    bool has_totals = is_merged && m.part_count > 0;
+    if (has_totals) verdict_check_capabilities(&m.verdict, o, m.node.supports, &m.result.tally);
+    if (is_merged) show_findings(o, &m);
+    save_junit(o, &m, has_totals);
+    struct summary summary = {&m.campaign, &m.result, m.build, m.seconds, m.finding_count == 0};
+    verdict_print(&m.verdict, o, has_totals ? &summary : NULL);
+    enum exit_code code = m.verdict.code;
     merge_free(&m);
-    return is_saved ? code : EXIT_INTERNAL;
+    return code;
 }

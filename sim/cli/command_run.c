@@ -22,6 +22,7 @@
 #include "reducing.h"
 #include "store.h"
 #include "tracing.h"
+#include "verdict.h"
 #include "watchdog.h"
 
 /* A campaign that keeps going saves no more artefacts, but for the first finding of each kind. */
@@ -29,10 +30,10 @@ enum { ARTEFACTS_MAX = 100 };
 
 struct watch {
     const struct options *options;
-    enum exit_code code;
+    struct verdict verdict;
     uint32_t artefacts;
     struct finding_table kinds;
-    uint32_t shrunk_kinds; /* Bit i: a violation of check i; CHECK_COUNT: a node that died. */
+    struct finding_table shrunk; /* The signatures of which a finding was shrunk. */
     struct progress_line line;
     struct description description; /* The end of the run that was repeated last, in words. */
     struct tracing tracing;         /* The trace of that run. */
@@ -197,7 +198,7 @@ static void record_finding(struct watch *w, const struct finding *finding,
     free(actions);
     if (is_saved) return;
     *path = 0;
-    w->code = output_worse(w->code, EXIT_INTERNAL);
+    w->verdict.code = output_worse(w->verdict.code, EXIT_INTERNAL);
 }
 
 /* The record of a long run takes up to 768 MiB of address space, so it is released before the run is
@@ -211,14 +212,17 @@ static void keep_finding(struct watch *w, const struct campaign *c, const struct
 
 /* ---- explaining ---- */
 
-/* True for the first finding of its kind: others are most likely the same bug. */
+static bool add_to_table(struct finding_table *table, const struct finding *finding) {
+    char signature[OUTPUT_SIGNATURE_MAX];
+    output_signature(finding, signature);
+    return finding_table_add(table, signature, finding->seed);
+}
+
+/* True for the first finding with its signature: the others are most likely the same bug. A node's
+ * panic messages could make every signature distinct, hence the limit. */
 static bool is_new_kind(struct watch *w, const struct finding *finding) {
-    const struct violation *v = &finding->result.violation;
-    uint32_t kind = 1u << (v->is_found ? (uint32_t)v->check : (uint32_t)CHECK_COUNT);
-    if (!v->is_found && finding->kind != FINDING_ABORTED) return false;
-    bool is_new = (w->shrunk_kinds & kind) == 0;
-    w->shrunk_kinds |= kind;
-    return is_new;
+    if (!finding->result.violation.is_found && finding->kind != FINDING_ABORTED) return false;
+    return w->shrunk.count < ARTEFACTS_MAX && add_to_table(&w->shrunk, finding);
 }
 
 /* Explains the run of the finding, if it is the first of its kind. */
@@ -243,7 +247,7 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
     /* A seed that is not run again must not inherit the state and trace of the previous one. */
     w->description.state[0] = 0;
     if (w->tracing.ring != NULL) w->tracing.ring->count = 0;
-    bool is_first = finding_table_add(&w->kinds, finding);
+    bool is_first = add_to_table(&w->kinds, finding);
     if (w->artefacts++ < ARTEFACTS_MAX || is_first)
         keep_finding(w, c, finding, &shown, path, sizeof path);
     struct output_context about = {.node = c->impl->name,
@@ -256,7 +260,7 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
                                    .trace = tracing_of_finding(&w->tracing, w->options)};
     struct explanation explanation = {0};
     explain_finding(w, c, &shown, path, &explanation, &about);
-    w->code = output_worse(w->code, output_exit_code(shown.kind));
+    verdict_add_finding(&w->verdict, &shown);
     output_finding(stdout, w->options->format, &shown, &about);
     if (w->options->junit != NULL) junit_add_finding(&w->junit, &shown, &about);
     if (github_is_wanted(w->options)) github_show_finding(w->options, w->artefacts, &shown, &about);
@@ -305,13 +309,6 @@ static void tell_kinds(struct watch *w) {
                (unsigned)ARTEFACTS_MAX, w->options->out_dir);
 }
 
-/* The overrides make the configuration of a seed invalid. */
-static enum exit_code misfit(const struct campaign_result *result) {
-    fprintf(stderr, "raftsim: --set does not go with seed %" PRIu64 ": %s\n", result->misfit_seed,
-            result->misfit);
-    return EXIT_USAGE;
-}
-
 /* Runs the one seed of the campaign with a trace. The campaign judges it after. */
 static bool trace_seed(struct watch *w) {
     const struct campaign *c = &w->options->campaign;
@@ -348,9 +345,41 @@ static void end_junit(struct watch *w, const struct campaign_result *result, dou
     struct store_error error;
     if (w->options->junit == NULL) return;
     junit_add_campaign(&w->junit, &w->options->campaign, result, seconds);
-    if (junit_end(&w->junit, w->options->junit, &error)) return;
-    fprintf(stderr, "raftsim: --junit: %s\n", error.text);
-    w->code = output_worse(w->code, EXIT_INTERNAL);
+    junit_add_notices(&w->junit, &w->verdict);
+    if (!junit_end(&w->junit, w->options->junit, &error))
+        verdict_add(&w->verdict, EXIT_INTERNAL, "output", "--junit: %s", error.text);
+}
+
+/* Adds the reasons, other than findings, for which the campaign does not pass. */
+static void check_result(struct watch *w, const struct campaign_result *r) {
+    const struct campaign *c = &w->options->campaign;
+    struct verdict *v = &w->verdict;
+    bool is_stopped = r->findings > 0 && !c->keep_going;
+    verdict_check_capabilities(v, w->options, c->impl->supports, &r->tally);
+    if (r->is_failed)
+        verdict_add(v, EXIT_INTERNAL, "worker",
+                    "a worker process could not be started, or could not go on");
+    else if (r->is_interrupted)
+        verdict_add(v, EXIT_INTERRUPTED, "interrupted", "the campaign was interrupted");
+    else if (r->has_misfit && !is_stopped)
+        verdict_add(v, EXIT_USAGE, "setting", "--set does not go with seed %" PRIu64 ": %s",
+                    r->misfit_seed, r->misfit);
+    else if (c->until_covered > 0 && !r->is_covered && !is_stopped)
+        verdict_add(
+            v, EXIT_UNREACHED, "coverage",
+            "too few seeds: a coverage point was never hit, or the last seeds added coverage");
+}
+
+static void report_result(struct watch *w, const struct campaign_result *result, double seconds) {
+    const struct options *o = w->options;
+    check_result(w, result);
+    end_junit(w, result, seconds);
+    tell_kinds(w);
+    /* The counts are left out after a trace, and after a finding. */
+    bool has_counts = o->sometimes || (result->findings == 0 && !o->has_trace);
+    struct summary summary = {&o->campaign, result, node_build_id(o->campaign.impl), seconds,
+                              has_counts};
+    verdict_print(&w->verdict, o, result->has_misfit && result->tally.runs == 0 ? NULL : &summary);
 }
 
 enum exit_code command_run(const struct options *given) {
@@ -371,6 +400,10 @@ enum exit_code command_run(const struct options *given) {
         fprintf(stderr, "raftsim: --out: %s\n", error.text);
         return EXIT_USAGE;
     }
+    /* With 2>&1, the workers' nodes write to the same file. A record that fits the buffer is written
+     * by one system call, so that their output cannot land inside it. */
+    static char buffer[1 << 20];
+    if (o->format == OUTPUT_JSON) setvbuf(stdout, buffer, _IOFBF, sizeof buffer);
     struct watch w = {.options = o};
     struct campaign_watcher watcher = {
         .finding = on_finding, .killed = on_killed, .progress = on_progress, .context = &w};
@@ -386,25 +419,12 @@ enum exit_code command_run(const struct options *given) {
     progress_line_begin(&w.line);
     campaign_run(&o->campaign, &watcher, &result);
     progress_line_clear(&w.line);
-    if (!progress_file_end(&progress, &o->campaign, &result)) w.code = EXIT_INTERNAL;
-    if (result.has_misfit && result.tally.runs == 0) return misfit(&result);
-    double seconds = clock_seconds() - start;
-    end_junit(&w, &result, seconds);
-    /* The counts are left out after a trace, and after a finding. */
-    bool has_counts = o->sometimes || (result.findings == 0 && !o->has_trace);
-    tell_kinds(&w);
-    if (!o->is_quiet)
-        output_summary(stdout, o->format, &o->campaign, &result, node_build_id(o->campaign.impl),
-                       seconds, has_counts);
-    if (result.has_misfit && !result.is_failed && !result.is_interrupted) {
-        bool is_ended = result.findings > 0 && !o->campaign.keep_going; /* By an earlier finding. */
-        if (!is_ended) return misfit(&result);
-    }
-    if (result.is_failed) {
-        fprintf(stderr, "raftsim: a worker process could not be started, or could not go on\n");
-        return EXIT_INTERNAL;
-    }
-    if (result.is_interrupted) return EXIT_INTERRUPTED;
-    bool is_uncovered = o->campaign.until_covered > 0 && !result.is_covered;
-    return is_uncovered ? output_worse(w.code, EXIT_UNREACHED) : w.code;
+    if (!progress_file_end(&progress, &o->campaign, &result))
+        verdict_add(&w.verdict, EXIT_INTERNAL, "output", "--continue: the next seed was not saved");
+    report_result(&w, &result, clock_seconds() - start);
+    code = w.verdict.code;
+    verdict_free(&w.verdict);
+    finding_table_free(&w.kinds);
+    finding_table_free(&w.shrunk);
+    return code;
 }

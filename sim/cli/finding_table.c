@@ -1,20 +1,27 @@
-/* finding_table.c - a row for each kind. */
+/* finding_table.c - a row for each signature. */
 #include "finding_table.h"
 
-#include <assert.h>
+#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
-bool finding_table_add(struct finding_table *t, const struct finding *finding) {
-    const char *name = finding_name(finding);
-    for (uint32_t i = 0; i < t->count; i++) {
-        if (strcmp(t->rows[i].name, name) != 0) continue;
+#include "output.h"
+
+bool finding_table_add(struct finding_table *t, const char *signature, uint64_t seed) {
+    for (size_t i = 0; i < t->count; i++) {
+        if (strcmp(t->rows[i].signature, signature) != 0) continue;
         t->rows[i].findings++;
         return false;
     }
-    assert(t->count < sizeof t->rows / sizeof t->rows[0]);
-    t->rows[t->count++] = (struct finding_row){name, 1, finding->seed};
+    struct finding_row row = {strdup(signature), 1, seed};
+    struct finding_row *rows = realloc(t->rows, (t->count + 1) * sizeof row);
+    if (rows == NULL || row.signature == NULL) {
+        fprintf(stderr, "raftsim: %s\n", strerror(ENOMEM));
+        exit(EXIT_INTERNAL);
+    }
+    t->rows = rows;
+    t->rows[t->count++] = row;
     return true;
 }
 
@@ -26,9 +33,21 @@ static int compare_rows(const void *a, const void *b) {
 }
 
 void finding_table_print(struct finding_table *t, FILE *out) {
+    int width = 24; /* Every name of a check fits. */
+    if (t->count == 0) return;
     qsort(t->rows, t->count, sizeof t->rows[0], compare_rows);
-    fprintf(out, "  %-24s %8s  first seed\n", "finding", "seeds");
-    for (uint32_t i = 0; i < t->count; i++)
-        fprintf(out, "  %-24s %8" PRIu64 "  %" PRIu64 "\n", t->rows[i].name, t->rows[i].findings,
-                t->rows[i].first_seed);
+    for (size_t i = 0; i < t->count; i++)
+        if ((int)strlen(t->rows[i].signature) > width) width = (int)strlen(t->rows[i].signature);
+    fprintf(out, "  %-*s %8s  first seed\n", width, "finding", "seeds");
+    for (const struct finding_row *row = t->rows; row < t->rows + t->count; row++) {
+        fputs("  ", out);
+        output_printable(out, row->signature);
+        fprintf(out, "%*s %8" PRIu64 "  %" PRIu64 "\n", width - (int)strlen(row->signature), "",
+                row->findings, row->first_seed);
+    }
+}
+
+void finding_table_free(struct finding_table *t) {
+    for (size_t i = 0; i < t->count; i++) free(t->rows[i].signature);
+    free(t->rows);
 }

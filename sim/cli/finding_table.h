@@ -1,23 +1,24 @@
-/* finding_table.h - the findings of a campaign that keeps going, counted by kind: one bug fails
- * many seeds. */
+/* finding_table.h - findings grouped by signature, because one bug fails many seeds. */
 #ifndef FINDING_TABLE_H
 #define FINDING_TABLE_H
 
+#include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 
-#include "campaign.h"
-
+/* An empty table is all zeros. */
 struct finding_table {
-    uint32_t count;
+    size_t count;
     struct finding_row {
-        const char *name; /* As from finding_name(). */
+        char *signature; /* Owned. */
         uint64_t findings, first_seed;
-    } rows[(int)CHECK_COUNT + (int)FINDING_HUNG + 1];
+    } *rows;
 };
 
-/* True for the first finding of its kind. */
-bool finding_table_add(struct finding_table *t, const struct finding *finding);
-/* The most frequent kind comes first. */
+/* Returns true for the first finding with that signature (see output_signature). */
+bool finding_table_add(struct finding_table *t, const char *signature, uint64_t seed);
+/* Prints the largest group first. */
 void finding_table_print(struct finding_table *t, FILE *out);
+void finding_table_free(struct finding_table *t);
 
 #endif

@@ -20,6 +20,7 @@ struct annotation {
     const char *title, *text;
     const char *file; /* NULL: it is about no file. */
     uint32_t line, column;
+    bool is_warning;
 };
 
 /* Within a property, a colon and a comma have a meaning, too. */
@@ -36,7 +37,7 @@ static void write_escaped(FILE *out, const char *text, bool is_property) {
 static void annotate(const struct options *o, const struct annotation *a) {
     FILE *out = o->format == OUTPUT_JSON ? stderr : stdout;
     /* A command must start a line, and a node may have left its last line unterminated. */
-    fputs("\n::error ", out);
+    fputs(a->is_warning ? "\n::warning " : "\n::error ", out);
     if (a->file != NULL) {
         fputs("file=", out);
         write_escaped(out, a->file, true);
@@ -142,5 +143,16 @@ void github_show_scenario(const struct options *o, uint64_t nth,
     write_block(out, "text", place);
     write_block(out, "text", text);
     draw(out, s, report->trial->impl, r->seed);
+    fclose(out);
+}
+
+void github_show_notice(const struct options *o, const struct notice *notice) {
+    bool is_warning = notice->code == EXIT_HELD;
+    annotate(o, &(struct annotation){
+                    .title = notice->kind, .text = notice->text, .is_warning = is_warning});
+    FILE *out = open_summary();
+    if (out == NULL) return;
+    fprintf(out, "\n### %s: %s\n", is_warning ? "warning" : "error", notice->kind);
+    write_block(out, "text", notice->text);
     fclose(out);
 }

@@ -4,6 +4,7 @@
 #define GITHUB_H
 
 #include "scenario_report.h"
+#include "verdict.h"
 
 /* With --github, and in a step of GitHub Actions. */
 bool github_is_wanted(const struct options *o);
@@ -16,5 +17,6 @@ void github_show_finding(const struct options *o, uint64_t nth, const struct fin
                          const struct output_context *context);
 void github_show_scenario(const struct options *o, uint64_t nth,
                           const struct scenario_report *report);
+void github_show_notice(const struct options *o, const struct notice *notice);
 
 #endif

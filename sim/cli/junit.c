@@ -167,6 +167,22 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
     end_case(j);
 }
 
+void junit_add_notices(struct junit *j, const struct verdict *verdict) {
+    for (size_t i = 0; i < verdict->notice_count; i++) {
+        const struct notice *n = &verdict->notices[i];
+        begin_case(j, "campaign", n->text, 0);
+        if (n->code == EXIT_HELD) {
+            fputs("<skipped message=\"warning: ", j->cases);
+            output_xml(j->cases, n->text);
+            fputs("\"/>", j->cases);
+            j->skipped++;
+        } else {
+            add_failure(j, &(struct failure){.type = n->kind, .message = n->text});
+        }
+        end_case(j);
+    }
+}
+
 /* ---- the document ---- */
 
 static void write_document(const struct junit *j, FILE *out) {

@@ -6,6 +6,7 @@
 
 #include "scenario_report.h"
 #include "store.h"
+#include "verdict.h"
 
 struct junit {
     const char *suite; /* "scenarios", "seeds" or "runs". */
@@ -38,6 +39,8 @@ void junit_add_merged(struct junit *j, const struct finding *finding, const char
  * takes. It has passed unless no seed was run. */
 void junit_add_campaign(struct junit *j, const struct campaign *campaign,
                         const struct campaign_result *result, double seconds);
+/* A test case for each notice. An error fails it; a warning skips it, which CI servers show. */
+void junit_add_notices(struct junit *j, const struct verdict *verdict);
 /* A test case for a saved run, named by its path; NULL: it has held. */
 void junit_add_replay(struct junit *j, const char *path, const struct finding *finding,
                       double seconds);

@@ -1,20 +1,20 @@
-/* merge.c - reads the results of parts, and adds them up. */
+/* merge.c - adds up the results of shards, and verifies that none of them is missing. */
 #include "merge.h"
 
-#include <errno.h>
 #include <inttypes.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "json.h"
+#include "merge_read.h"
+#include "option_set.h"
 #include "option_table.h"
-#include "output.h"
 
-static bool fail(const char *file, const char *what) {
-    fprintf(stderr, "raftsim: %s: %s\n", file, what);
+static const char other_version[] = "a summary of another version of raftsim";
+
+static bool refuse(struct merge *m, const char *file, const char *what) {
+    verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: %s", file, what);
     return false;
 }
 
@@ -28,182 +28,79 @@ static uint64_t number_member(const char *line, const char *name) {
     return number;
 }
 
-/* Makes room for one more item. */
-static void *grow(void *items, size_t count, size_t size) {
-    bool is_full = (count & (count - 1)) == 0; /* The capacity is a power of two. */
-    void *more = is_full ? realloc(items, (count > 0 ? 2 * count : 1) * size) : items;
-    if (more == NULL) {
-        fprintf(stderr, "raftsim: %s\n", strerror(ENOMEM));
-        exit(EXIT_INTERNAL);
-    }
-    return more;
-}
-
-/* ---- lines ---- */
-
-/* A job names its files from its own folder, which often is that of its result. */
-static char *find_file(char *path, const char *result) {
-    char beside[PATH_MAX];
-    const char *slash = strrchr(result, '/');
-    if (path == NULL || path[0] == '/' || slash == NULL) return path;
-    struct text t = text_begin(beside, sizeof beside);
-    text_add(&t, "%.*s/%s", (int)(slash - result), result, path);
-    if (t.is_cut || access(beside, R_OK) != 0) return path;
-    free(path);
-    return strdup(beside);
-}
-
-static bool read_kind(const char *line, struct finding *out) {
-    char *kind = string_member(line, "kind"), *check = string_member(line, "check");
-    bool is_known = false;
-    for (int i = 0; i <= FINDING_HUNG && kind != NULL && check != NULL && !is_known; i++) {
-        out->kind = (enum finding_kind)i;
-        is_known = strcmp(kind, finding_kind_name(out->kind)) == 0;
-    }
-    struct violation *v = &out->result.violation;
-    if (is_known) v->is_found = check_find(check, &v->check);
-    is_known = is_known && strcmp(check, finding_name(out)) == 0;
-    free(kind);
-    free(check);
-    return is_known && json_number(json_member(line, "seed"), &out->seed);
-}
-
-static size_t count_lines(const char *text) {
-    size_t lines = 0;
-    if (text == NULL) return SIZE_MAX;
-    for (; *text != 0; text++) lines += *text == '\n';
-    return lines;
-}
-
-static bool add_finding(struct merge *m, const char *file, char *line) {
-    struct merged_finding f = {.line = line};
-    if (!read_kind(line, &f.finding)) return fail(file, "a finding of another version of raftsim");
-    f.name = finding_name(&f.finding);
-    f.text = string_member(line, "text");
-    f.section = string_member(line, "section");
-    f.again = string_member(line, "again");
-    f.scenario = string_member(line, "scenario_text");
-    f.scenario_lines = count_lines(f.scenario);
-    f.report = find_file(string_member(line, "report"), file);
-    f.artefact = find_file(string_member(line, "artefact"), file);
-    m->findings = grow(m->findings, m->finding_count, sizeof f);
-    m->findings[m->finding_count++] = f;
-    return true;
-}
-
 static bool is_same(const char *a, const char *b) {
     size_t length = (size_t)(json_end(a) - a);
     return length == (size_t)(json_end(b) - b) && memcmp(a, b, length) == 0;
 }
 
-/* All parts of a campaign have the same values here. */
-static bool is_of_campaign(const struct merge *m, const char *file, char *line) {
+/* ---- one campaign ---- */
+
+static bool is_of_campaign(struct merge *m, const struct merged_part *part) {
     static const char *const names[] = {"build", "options", "seed_first", "seed_end", "shards"};
-    const struct merged_part self = {.file = file, .line = line};
-    const struct merged_part *other = m->part_count > 0 ? &m->parts[0] : &self;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        const char *value = json_member(line, names[i]);
-        if (value == NULL) return fail(file, "the summary of another version of raftsim");
-        const char *expected = json_member(other->line, names[i]);
+        const char *value = json_member(part->line, names[i]);
+        const char *expected = json_member(m->parts[0].line, names[i]);
         if (is_same(value, expected)) continue;
-        fprintf(stderr, "raftsim: %s: not of the same campaign: %s is %.*s, but %.*s in %s\n", file,
-                names[i], (int)(json_end(value) - value), value,
-                (int)(json_end(expected) - expected), expected, other->file);
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    "%s: not of the same campaign: %s is %.*s, but %.*s in %s", part->file,
+                    names[i], (int)(json_end(value) - value), value,
+                    (int)(json_end(expected) - expected), expected, m->parts[0].file);
         return false;
     }
     return true;
 }
 
-static bool add_part(struct merge *m, const char *file, char *line) {
-    struct merged_part part = {file, line, number_member(line, "shard"),
-                               number_member(line, "runs")};
-    if (!is_of_campaign(m, file, line)) return false;
-    m->parts = grow(m->parts, m->part_count, sizeof part);
-    m->parts[m->part_count++] = part;
+static bool is_one_campaign(struct merge *m) {
+    for (size_t i = 1; i < m->part_count; i++)
+        if (!is_of_campaign(m, &m->parts[i])) return false;
+    for (size_t i = 0; i < m->finding_count && m->part_count > 0; i++) {
+        const char *build = json_member(m->findings[i].line, "build");
+        if (build != NULL && is_same(build, json_member(m->parts[0].line, "build"))) continue;
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    "seed %" PRIu64 " failed in another build than that of %s",
+                    m->findings[i].finding.seed, m->parts[0].file);
+        return false;
+    }
     return true;
-}
-
-/* Takes the line if it is kept. Lines that are no objects are messages of the job. */
-static bool read_line(struct merge *m, const char *file, unsigned long number, char **line) {
-    const char *end = (*line)[0] == '{' ? json_end(*line) : NULL;
-    if ((*line)[0] != '{') return true;
-    if (end == NULL || end[strspn(end, "\r\n")] != 0) {
-        fprintf(stderr, "raftsim: %s:%lu: the line is cut off or damaged, and does not count\n",
-                file, number);
-        return true;
-    }
-    char *type = string_member(*line, "type"), *taken = *line;
-    taken[end - taken] = 0; /* Without the end of the line. */
-    bool is_finding = type != NULL && strcmp(type, "finding") == 0;
-    bool is_summary = type != NULL && strcmp(type, "summary") == 0;
-    free(type);
-    if (!is_finding && !is_summary) return true;
-    bool is_good = is_finding ? add_finding(m, file, taken) : add_part(m, file, taken);
-    if (is_good) *line = NULL;
-    return is_good;
-}
-
-static bool read_file(struct merge *m, const char *file) {
-    size_t before = m->part_count, size = 0;
-    char *line = NULL;
-    bool is_good = true;
-    FILE *in = fopen(file, "r");
-    if (in == NULL) return fail(file, strerror(errno));
-    for (unsigned long number = 1; is_good && getline(&line, &size, in) >= 0; number++) {
-        is_good = read_line(m, file, number, &line);
-        if (line == NULL) size = 0;
-    }
-    if (is_good && ferror(in)) is_good = fail(file, strerror(errno));
-    free(line);
-    fclose(in);
-    if (is_good && m->part_count == before)
-        fail(file, "no summary: the part is not done, or was run without --format json");
-    return is_good;
 }
 
 /* ---- findings ---- */
 
 static void free_finding(struct merged_finding *f) {
-    free(f->line), free(f->text), free(f->section), free(f->again), free(f->scenario);
+    free(f->line), free(f->text), free(f->signature), free(f->again), free(f->scenario);
     free(f->report), free(f->artefact);
 }
 
-/* By kind and seed; of two reports about a seed, the one with a scenario comes first. */
+/* By signature and seed; of two reports about a seed, the one with a scenario comes first. */
 static int compare_findings(const void *a, const void *b) {
     const struct merged_finding *x = a, *y = b;
-    int order = strcmp(x->name, y->name);
+    int order = strcmp(x->signature, y->signature);
     if (order != 0) return order;
     if (x->finding.seed != y->finding.seed) return x->finding.seed < y->finding.seed ? -1 : 1;
     return (x->scenario_lines > y->scenario_lines) - (x->scenario_lines < y->scenario_lines);
 }
 
-static bool sort_findings(struct merge *m) {
+static void sort_findings(struct merge *m) {
     size_t kept = 0;
-    if (m->finding_count == 0) return true;
+    if (m->finding_count == 0) return;
     qsort(m->findings, m->finding_count, sizeof m->findings[0], compare_findings);
     for (size_t i = 0; i < m->finding_count; i++) {
         struct merged_finding *f = &m->findings[i],
                               *last = kept > 0 ? &m->findings[kept - 1] : NULL;
         bool is_double = last != NULL && last->finding.seed == f->finding.seed &&
-                         strcmp(last->name, f->name) == 0;
+                         strcmp(last->signature, f->signature) == 0;
         if (is_double) free_finding(f);
         else m->findings[kept++] = *f;
     }
     m->finding_count = kept;
-    for (size_t i = 0; i < kept; i++) {
-        const char *build = json_member(m->findings[i].line, "build");
-        if (build != NULL && is_same(build, json_member(m->parts[0].line, "build"))) continue;
-        fprintf(stderr, "raftsim: seed %" PRIu64 " failed in another build than that of %s\n",
-                m->findings[i].finding.seed, m->parts[0].file);
-        return false;
-    }
-    return true;
+    for (size_t i = 0; i < kept; i++) verdict_add_finding(&m->verdict, &m->findings[i].finding);
 }
 
 size_t merge_kind(const struct merge *m, size_t begin, const struct merged_finding **shortest) {
     size_t end = begin;
     *shortest = &m->findings[begin];
-    for (; end < m->finding_count && strcmp(m->findings[end].name, m->findings[begin].name) == 0;
+    for (; end < m->finding_count &&
+           strcmp(m->findings[end].signature, m->findings[begin].signature) == 0;
          end++)
         if (m->findings[end].scenario_lines < (*shortest)->scenario_lines)
             *shortest = &m->findings[end];
@@ -218,32 +115,72 @@ static int compare_parts(const void *a, const void *b) {
     return (x->runs < y->runs) - (x->runs > y->runs);
 }
 
-/* The same seeds give the same digest, wherever they run. */
-static void tell_double(struct merge *m, const struct merged_part *a, const struct merged_part *b) {
-    bool is_equal = a->runs != b->runs ||
-                    is_same(json_member(a->line, "digest"), json_member(b->line, "digest"));
-    fprintf(stderr, "raftsim: part %" PRIu64 " comes twice, in %s and %s: %s\n", a->shard, a->file,
-            b->file,
-            is_equal ? "it counts once" : "with two digests, though its seeds are the same");
-    m->is_contradictory = m->is_contradictory || !is_equal;
+/* A shard counts once, however often it ran. The same seeds give the same digest anywhere. */
+static void check_repeat(struct merge *m, const struct merged_part *a,
+                         const struct merged_part *b) {
+    if (a->runs != b->runs ||
+        is_same(json_member(a->line, "digest"), json_member(b->line, "digest"))) {
+        output_remark("shard %" PRIu64 " comes twice, in %s and %s: it counts once", a->shard,
+                      a->file, b->file);
+        return;
+    }
+    m->result.is_failed = true;
+    verdict_add(&m->verdict, EXIT_NONDETERMINISTIC, "conflicting-digests",
+                "shard %" PRIu64 " comes twice, in %s and %s: with two digests, though its seeds "
+                "are the same",
+                a->shard, a->file, b->file);
 }
 
-static void tell_missing(struct merge *m, uint64_t first, uint64_t end) {
-    uint64_t shards = m->campaign.shards;
+/* Reports the shards from `first` up to, but without, `end`. */
+static void report_missing(struct merge *m, uint64_t first, uint64_t end) {
+    enum { LISTED_MAX = 16 }; /* A longer gap is named as a range. */
+    uint32_t shards = m->campaign.shards;
     if (first >= end) return;
     m->result.is_interrupted = true;
-    fprintf(stderr, "raftsim: part %" PRIu64, first);
-    if (end - first > 1) fprintf(stderr, "..%" PRIu64, end - 1);
-    fprintf(stderr,
-            " of %" PRIu64 " is missing; run it again with --shard %" PRIu64 "/%" PRIu64 "\n",
-            shards, first, shards);
+    if (end - first > LISTED_MAX) {
+        verdict_add(&m->verdict, EXIT_UNREACHED, "missing-shard",
+                    "shards %" PRIu64 "..%" PRIu64 " of %u are missing; run each again with "
+                    "--shard I/%u",
+                    first, end - 1, shards, shards);
+        return;
+    }
+    for (uint64_t shard = first; shard < end; shard++)
+        verdict_add(&m->verdict, EXIT_UNREACHED, "missing-shard",
+                    "shard %" PRIu64 " of %u is missing; run it again with --shard %" PRIu64 "/%u",
+                    shard, shards, shard, shards);
 }
 
-/* False: a name is not known here. */
+/* Each failed run has a finding record. Only the shard's own seeds count, so that the records of
+ * another shard cannot make up for a loss. */
+static void check_records(struct merge *m, const struct merged_part *part) {
+    const struct campaign *c = &m->campaign;
+    uint64_t records = 0;
+    for (size_t i = 0; i < m->finding_count && records < part->failures; i++) {
+        uint64_t seed = m->findings[i].finding.seed;
+        records +=
+            seed >= c->first && seed <= c->last && (seed - c->first) % c->shards == part->shard - 1;
+    }
+    if (records == part->failures) return;
+    verdict_add(&m->verdict, EXIT_VIOLATED, "missing-findings",
+                "%s: finding records are missing: shard %" PRIu64 " of %u counts %" PRIu64
+                " failed runs, but only %" PRIu64 " have a record; merge its complete output",
+                part->file, part->shard, c->shards, part->failures, records);
+}
+
+static void add_capabilities(struct merge *m, const char *line) {
+    const char *declared = json_member(line, "capabilities"); /* Released versions have none. */
+    for (size_t i = 0; i < CAPABILITY_COUNT && declared != NULL; i++) {
+        uint64_t runs;
+        if (!json_number(json_member(declared, capability_table[i].flag_name), &runs)) continue;
+        m->node.supports |= (uint32_t)capability_table[i].flag;
+        m->result.tally.attempted[i] += runs;
+    }
+}
+
+/* Returns false for a name that this version does not know. Earlier versions have fewer counters. */
 static bool add_counts(const char *line, struct tally *t) {
     const char *counts = json_member(line, "sometimes"), *told = json_member(line, "sequences");
     size_t known = 0, names = 0;
-    if (counts == NULL) return false;
     for (const char *at = json_first_name(counts); at != NULL; at = json_next_name(json_value(at)))
         names++;
     for (int i = 0; i < SOMETIMES_COUNT; i++) {
@@ -259,56 +196,79 @@ static bool add_counts(const char *line, struct tally *t) {
         t->told[i] += number_member(sequence, "told");
         if (most > t->most[i]) t->most[i] = most;
     }
-    return names == known && known == SOMETIMES_COUNT;
+    return names == known;
+}
+
+static void check_end(struct merge *m, const struct merged_part *part, const char *ended) {
+    const char *covered = json_member(part->line, "covered");
+    bool is_stopped = strcmp(ended, "finding") == 0;
+    if (is_stopped) m->campaign.keep_going = false;
+    if (!is_stopped && strcmp(ended, "seeds") != 0 && strcmp(ended, "time") != 0 &&
+        strcmp(ended, "covered") != 0) {
+        m->result.is_interrupted = true;
+        verdict_add(&m->verdict, EXIT_UNREACHED, "incomplete-shard",
+                    "%s: shard %" PRIu64 " ended early (%s), after %" PRIu64
+                    " runs; run it again with --shard %" PRIu64 "/%u",
+                    part->file, part->shard, ended, part->runs, part->shard, m->campaign.shards);
+    } else if (!is_stopped && covered != NULL && !json_is_true(covered)) {
+        m->result.is_failed = true;
+        verdict_add(&m->verdict, EXIT_UNREACHED, "coverage",
+                    "%s: shard %" PRIu64 " had too few seeds for --until-covered", part->file,
+                    part->shard);
+    }
 }
 
 static bool add_summary(struct merge *m, const struct merged_part *part) {
     struct campaign_result *r = &m->result;
-    const char *line = part->line, *covered = json_member(line, "covered");
-    const char *seconds = json_member(line, "seconds");
+    const char *line = part->line;
     char *digest = string_member(line, "digest"), *ended = string_member(line, "ended");
-    bool is_whole =
-        digest != NULL && ended != NULL && seconds != NULL && add_counts(line, &r->tally);
+    bool is_whole = digest != NULL && ended != NULL && add_counts(line, &r->tally);
     if (is_whole) {
         r->tally.runs += part->runs;
         r->tally.steps += number_member(line, "steps");
         r->tally.events += number_member(line, "events");
-        r->tally.failures += number_member(line, "failures");
+        r->tally.failures += part->failures;
         r->tally.digest += strtoull(digest, NULL, 16);
         r->kills += number_member(line, "killed");
         uint64_t last = number_member(line, "seed_last");
         if (part->runs > 0 && last > r->seed_last) r->seed_last = last;
-        m->seconds += strtod(seconds, NULL);
+        m->seconds += strtod(json_member(line, "seconds"), NULL);
         if (json_member(line, "sequences") != NULL) m->campaign.has_sequences = true;
-        if (covered != NULL && !json_is_true(covered)) m->is_uncovered = true;
-        if (strcmp(ended, "finding") == 0) m->campaign.keep_going = false;
+        add_capabilities(m, line);
+        check_end(m, part, ended);
     }
-    bool is_cut = is_whole && (strcmp(ended, "interrupted") == 0 || strcmp(ended, "failed") == 0 ||
-                               strcmp(ended, "setting") == 0);
-    if (is_cut)
-        fprintf(stderr,
-                "raftsim: %s: part %" PRIu64
-                " did not come to its end (%s), and counts with %" PRIu64
-                " runs; run it again with --shard %" PRIu64 "/%u\n",
-                part->file, part->shard, ended, part->runs, part->shard, m->campaign.shards);
-    r->is_interrupted = r->is_interrupted || is_cut;
     free(digest);
     free(ended);
-    return is_whole || fail(part->file, "the summary of another version of raftsim");
+    return is_whole || refuse(m, part->file, other_version);
 }
 
-/* The options that the summary names, as the command line has them. The node is only named: a file
- * from elsewhere must not decide which library is loaded. */
+/* Cuts the next shell word off the text, with its quotes. Returns NULL at the end. */
+static char *take_word(char **text) {
+    char *word = *text + strspn(*text, " "), *at = word;
+    for (; *at != 0 && *at != ' '; at++) {
+        char *close = *at == '\'' || *at == '"' ? strchr(at + 1, *at) : NULL;
+        if (close != NULL) at = close;
+        else if (*at == '\\' && at[1] != 0) at++;
+    }
+    *text = at + (*at != 0);
+    *at = 0;
+    return *word != 0 ? word : NULL;
+}
+
+/* Applies the options that the summary names, except those that load a library: a data file must
+ * not run code, and the library need not exist on this machine. */
 static bool read_options(struct merge *m, char *words) {
     struct options o = {.campaign = m->campaign};
-    for (char *word = strtok(words, " "); word != NULL; word = strtok(NULL, " ")) {
+    for (char *word = take_word(&words); word != NULL; word = take_word(&words)) {
         for (size_t i = 0; i < option_count; i++) {
             const struct option_row *row = &option_table[i];
             bool is_it = strncmp(word, "--", 2) == 0 && strcmp(word + 2, row->name) == 0;
-            if (!is_it || !option_is_of(row, COMMAND_RUN) || strcmp(row->name, "node") == 0)
-                continue;
-            const char *value = row->argument != NULL ? strtok(NULL, " ") : NULL;
-            if ((row->argument != NULL && value == NULL) || !row->set(&o, value)) return false;
+            if (!is_it || !option_is_of(row, COMMAND_RUN)) continue;
+            const char *value = row->argument != NULL ? take_word(&words) : NULL;
+            if (row->argument != NULL && value == NULL) return false;
+            bool loads = row->set == set_node || row->set == set_upgrade || row->set == set_machine;
+            if (!loads && !row->set(&o, value)) return false;
+            break;
         }
     }
     m->campaign = o.campaign;
@@ -333,7 +293,7 @@ static bool begin_campaign(struct merge *m) {
     if (c->enabled == 0) c->enabled = CHECK_ALL;
     is_good = is_good && m->node_name != NULL && m->build != NULL && c->first <= c->last &&
               shards >= 1 && shards <= UINT32_MAX;
-    return is_good || fail(file, "the summary of another version of raftsim");
+    return is_good || refuse(m, file, other_version);
 }
 
 static bool add_parts(struct merge *m) {
@@ -343,20 +303,21 @@ static bool add_parts(struct merge *m) {
     for (size_t i = 0; i < m->part_count; i++) {
         const struct merged_part *part = &m->parts[i];
         if (part->shard < 1 || part->shard > m->campaign.shards)
-            return fail(part->file, "the part has a number that its campaign does not have");
+            return refuse(m, part->file, "the shard has a number that its campaign does not have");
+        check_records(m, part);
         if (part->shard < next) {
-            tell_double(m, part - 1, part);
+            check_repeat(m, part - 1, part);
             continue;
         }
-        tell_missing(m, next, part->shard);
+        report_missing(m, next, part->shard);
         next = part->shard + 1;
         if (!add_summary(m, part)) return false;
     }
-    tell_missing(m, next, (uint64_t)m->campaign.shards + 1);
+    report_missing(m, next, (uint64_t)m->campaign.shards + 1);
     m->campaign.shard = m->campaign.shards = 1;
     m->result.findings = m->finding_count;
     if (!m->campaign.keep_going && m->part_count > 1)
-        fprintf(stderr, "raftsim: parts ended at their first finding; with --keep-going the sums "
+        fprintf(stderr, "raftsim: shards ended at their first finding; with --keep-going the sums "
                         "are those of one machine\n");
     return true;
 }
@@ -364,10 +325,13 @@ static bool add_parts(struct merge *m) {
 bool merge_read(struct merge *m, char **files, size_t count) {
     *m = (struct merge){0};
     for (size_t i = 0; i < count; i++)
-        if (!read_file(m, files[i])) return false;
-    if (m->part_count > 0) return sort_findings(m) && add_parts(m);
-    fprintf(stderr, "raftsim: no part has come to its end; nothing is merged\n");
-    return false;
+        if (!merge_read_file(m, files[i])) return false;
+    if (!is_one_campaign(m)) return false;
+    sort_findings(m);
+    if (m->part_count > 0) return add_parts(m);
+    verdict_add(&m->verdict, m->finding_count > 0 ? EXIT_UNREACHED : EXIT_USAGE, "missing-shard",
+                "all shards are missing: no file has a summary");
+    return true;
 }
 
 void merge_free(struct merge *m) {
@@ -377,4 +341,5 @@ void merge_free(struct merge *m) {
     free(m->parts);
     free(m->node_name);
     free(m->build);
+    verdict_free(&m->verdict);
 }

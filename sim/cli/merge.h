@@ -1,7 +1,7 @@
 /* merge.h - the results of all parts of a campaign, read from the files that the jobs have printed
  * with --format json.
  *
- *     lines of files --> findings, by kind and seed; a seed counts once
+ *     lines of files --> findings, by signature and seed; a seed counts once
  *                    --> summaries, by part; of a part that was run again, the one that came further
  *                                  --> one campaign with its result, as one machine has it */
 #ifndef MERGE_H
@@ -9,13 +9,15 @@
 
 #include "campaign.h"
 #include "nodes.h"
+#include "verdict.h"
 
 /* A finding, as the job has told it. The strings are owned; NULL: it has none. */
 struct merged_finding {
     struct finding finding; /* Only the seed, the kind and the check. */
-    const char *name;       /* As from finding_name(). */
+    char *signature;        /* As from output_signature(). */
+    char stem[64];          /* Identifies the signature in file names and HTML ids. */
     char *line;             /* All of it, as JSON. */
-    char *text, *section, *again, *scenario;
+    char *text, *again, *scenario;
     char *report, *artefact; /* Files, found from here. */
     size_t scenario_lines;   /* SIZE_MAX: there is no scenario. */
 };
@@ -23,7 +25,7 @@ struct merged_finding {
 struct merged_part {
     const char *file;
     char *line; /* The summary. */
-    uint64_t shard, runs;
+    uint64_t shard, runs, failures;
 };
 
 struct merge {
@@ -31,21 +33,20 @@ struct merge {
     size_t finding_count;
     struct merged_part *parts;
     size_t part_count;
-    struct node_impl node; /* Only the name: its library is not needed. */
+    struct node_impl node; /* Only the name and the capabilities: its library is not needed. */
     char *node_name, *build;
     struct campaign campaign;
     struct campaign_result result;
-    double seconds;        /* The sum over all parts. */
-    bool is_uncovered;     /* A part with --until-covered has not seen all. */
-    bool is_contradictory; /* A part that was run twice has two results. */
+    double seconds; /* The sum over all parts. */
+    struct verdict verdict;
 };
 
-/* Reads and adds up the files. False: they are no parts of one campaign, which was reported on
- * stderr. What is missing is reported, too; then the result is that of an interrupted campaign. */
+/* Reads and adds up the files. The verdict lists all that is missing or wrong. Returns false if the
+ * files are not from one campaign. If no file has a summary, only the findings are valid. */
 bool merge_read(struct merge *m, char **files, size_t count);
 void merge_free(struct merge *m);
 
-/* The findings of the kind that begins at that index, and the one with the shortest scenario. */
+/* The findings with the signature that begins at that index, and the one with the shortest scenario. */
 size_t merge_kind(const struct merge *m, size_t begin, const struct merged_finding **shortest);
 
 #endif

@@ -31,7 +31,9 @@ static void add_link(FILE *out, const char *page, const char *file, const char *
 }
 
 static void write_kind(FILE *out, const char *page, const struct merged_finding *f, size_t count) {
-    fprintf(out, "<section id=\"%s\"><h2>%s</h2>\n<p>", f->name, f->name);
+    fprintf(out, "<section id=\"%s\"><h2>", f->stem);
+    page_add_html(out, f->signature);
+    fputs("</h2>\n<p>", out);
     page_add_html(out, f->text != NULL ? f->text : "");
     fprintf(out, "</p>\n<p>%zu %s; shown is seed %" PRIu64 ".\n", count,
             count == 1 ? "seed" : "seeds", f->finding.seed);
@@ -45,15 +47,26 @@ static void write_kind(FILE *out, const char *page, const struct merged_finding 
     fputs(f->again != NULL ? "</code></p></section>\n" : "</section>\n", out);
 }
 
-static void write_page(FILE *out, const struct merge *m, const char *page) {
+static void write_totals(FILE *out, const struct merge *m) {
     const struct tally *t = &m->result.tally;
-    const struct merged_finding *shortest;
-    fprintf(out,
-            "%s<main><h1>Runs that failed: %zu</h1>\n<p>%" PRIu64 " runs, seeds %" PRIu64
-            "..%" PRIu64 ", node ",
-            head, m->finding_count, t->runs, m->campaign.first, m->result.seed_last);
+    fprintf(out, "<p>%" PRIu64 " runs, seeds %" PRIu64 "..%" PRIu64 ", node ", t->runs,
+            m->campaign.first, m->result.seed_last);
     page_add_html(out, m->node_name);
-    fprintf(out, ", build %s, digest %016" PRIx64 "</p>\n", m->build, t->digest);
+    fputs(", build ", out);
+    page_add_html(out, m->build);
+    fprintf(out, ", digest %016" PRIx64 "</p>\n", t->digest);
+}
+
+static void write_page(FILE *out, const struct merge *m, const char *page) {
+    const struct merged_finding *shortest;
+    fprintf(out, "%s<main><h1>Runs that failed: %zu</h1>\n", head, m->finding_count);
+    if (m->part_count > 0) write_totals(out, m);
+    for (size_t i = 0; i < m->verdict.notice_count; i++) {
+        const struct notice *n = &m->verdict.notices[i];
+        fprintf(out, "<p><strong>%s:</strong> ", n->code == EXIT_HELD ? "Warning" : "Error");
+        page_add_html(out, n->text);
+        fputs("</p>\n", out);
+    }
     for (size_t i = 0, count; i < m->finding_count; i += count) {
         count = merge_kind(m, i, &shortest);
         write_kind(out, page, shortest, count);

@@ -262,6 +262,11 @@ bool set_github(struct options *o, const char *value) {
     return o->is_github = true;
 }
 
+bool set_warnings_as_errors(struct options *o, const char *value) {
+    (void)value;
+    return o->warnings_are_errors = true;
+}
+
 bool set_quiet(struct options *o, const char *value) {
     (void)value;
     return o->is_quiet = true;

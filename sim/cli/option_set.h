@@ -16,6 +16,6 @@ option_setter set_seed, set_seeds, set_continue, set_time, set_until_covered, se
     set_client, set_shrunk_tries, set_methods, set_written, set_checked, set_check_determinism,
     set_keep_going, set_out, set_output, set_export, set_explain, set_hang_after, set_no_shrink,
     set_sometimes, set_sequences, set_no_fork, set_trace, set_until, set_last, set_quick,
-    set_format, set_report, set_play, set_known_bugs, set_help;
+    set_format, set_report, set_play, set_known_bugs, set_warnings_as_errors, set_help;
 
 #endif

@@ -50,7 +50,7 @@ const struct command_syntax command_table[] = {
     {"merge", COMMAND_MERGE, "RESULT... [OPTION]...", 1, FILES_MAX,
      "Adds up what 'raftsim run --shard I/N --format json' has printed on many machines, to what\n"
      "one machine would have printed. Of each kind of finding it keeps the shortest scenario, and\n"
-     "writes one page about all. Exit code as of 'run'; 3 if a part is missing.\n",
+     "writes one page about all. Exit code as of 'run'; 3 if a shard is missing.\n",
      "  raftsim merge part-*.json --junit seeds.xml\n"},
     {"replay", COMMAND_REPLAY, "[FILE]... [OPTION]...", 0, FILES_MAX,
      "Plays scenarios: files *.scn, or all below a folder. Each passes when its expectations are\n"

@@ -63,6 +63,7 @@ struct options {
     const char *junit;           /* run, replay: the file that gets JUnit XML; NULL: none. */
     bool is_github;              /* run, replay: annotations and a summary for GitHub Actions. */
     bool is_quiet;               /* run, replay: only failures are printed. */
+    bool warnings_are_errors;    /* run, merge */
     bool is_written, is_checked; /* fmt: -w, --check */
     enum output_format format;
     uint32_t explore_nodes;               /* explore: the size of a new cluster. */

@@ -1,14 +1,13 @@
-/* output.c - findings and summaries as text or JSON, one object a line. */
+/* output.c - findings as text or JSON, one object a line. */
 #include "output.h"
 
 #include <inttypes.h>
 #include <signal.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "again.h"
-#include "needs.h"
 #include "text.h"
 
 enum exit_code output_exit_code(enum finding_kind kind) {
@@ -24,9 +23,10 @@ enum exit_code output_exit_code(enum finding_kind kind) {
 }
 
 enum exit_code output_worse(enum exit_code a, enum exit_code b) {
-    static const int rank[] = {
-        [EXIT_HELD] = 0,     [EXIT_UNREACHED] = 1, [EXIT_VIOLATED] = 2, [EXIT_NONDETERMINISTIC] = 3,
-        [EXIT_INTERNAL] = 4, [EXIT_USAGE] = 4};
+    static const int rank[] = {[EXIT_HELD] = 0,       [EXIT_UNREACHED] = 1,
+                               [EXIT_VIOLATED] = 2,   [EXIT_NONDETERMINISTIC] = 3,
+                               [EXIT_INTERNAL] = 4,   [EXIT_USAGE] = 4,
+                               [EXIT_INTERRUPTED] = 5};
     return rank[a] >= rank[b] ? a : b;
 }
 
@@ -70,6 +70,15 @@ void output_line(FILE *out, const char *label, const char *text) {
     fputs(label, out);
     output_printable(out, text);
     fputc('\n', out);
+}
+
+void output_remark(const char *format, ...) {
+    char message[OUTPUT_COMMAND_MAX];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(message, sizeof message, format, args);
+    va_end(args);
+    output_line(stderr, "raftsim: ", message);
 }
 
 static void xml_character(FILE *out, const unsigned char *text, size_t length) {
@@ -185,6 +194,15 @@ void output_outcome(const struct finding *finding, bool has_finding, char *outco
     else if (finding->kind == FINDING_ABORTED) text_add(&o, " exit %d", finding->exit_status);
 }
 
+void output_signature(const struct finding *finding, char signature[OUTPUT_SIGNATURE_MAX]) {
+    char outcome[64], text[OUTPUT_TEXT_MAX];
+    output_outcome(finding, true, outcome, sizeof outcome, text, sizeof text);
+    struct text t = text_begin(signature, OUTPUT_SIGNATURE_MAX);
+    bool is_crash = finding->kind == FINDING_ABORTED;
+    text_add(&t, "%s", is_crash ? outcome : finding_name(finding));
+    if (is_crash && finding->site[0] != 0) text_add(&t, " in %s", finding->site);
+}
+
 /* ---- findings ---- */
 
 /* Two runs that differ have no description. */
@@ -298,6 +316,9 @@ static void finding_json(FILE *out, const struct finding *f, const struct output
     fputs("{\"type\":\"finding\"", out);
     output_json_member(out, "kind", finding_kind_name(f->kind));
     output_json_member(out, "check", finding_name(f));
+    char signature[OUTPUT_SIGNATURE_MAX];
+    output_signature(f, signature);
+    output_json_member(out, "signature", signature);
     output_json_member(out, "section", has_check ? check->section : NULL);
     output_json_member(out, "text", text);
     fprintf(out,
@@ -324,182 +345,5 @@ void output_finding(FILE *out, enum output_format format, const struct finding *
                     const struct output_context *context) {
     if (format == OUTPUT_JSON) finding_json(out, finding, context);
     else finding_text(out, finding, context);
-    fflush(out);
-}
-
-static uint64_t mean_steps(const struct tally *tally) {
-    return tally->failures > 0 ? tally->steps / tally->failures : 0;
-}
-
-static void counts_text(FILE *out, const struct tally *t) {
-    fprintf(out, "\nsometimes\n");
-    for (int i = 0; i < SOMETIMES_COUNT; i++) {
-        fprintf(out, "  %-36s", sometimes_name((enum sometimes)i));
-        if (t->counts[i] == 0) fprintf(out, "%14s\n", "never");
-        else fprintf(out, "%14" PRIu64 "\n", t->counts[i]);
-    }
-}
-
-/* A sequence that never came to its end is a gap: the table tells how far it came, and what was
- * missing. */
-static void sequences_text(FILE *out, const struct tally *t) {
-    fprintf(out, "\nsequences\n");
-    for (int i = 0; i < SEQUENCE_COUNT; i++) {
-        const struct sequence *s = &sequence_table[i];
-        fprintf(out, "  %-42s", s->name);
-        if (t->told[i] > 0) fprintf(out, "%8" PRIu64 "\n", t->told[i]);
-        else
-            fprintf(out, "  %u of %u; never: %s\n", (unsigned)t->most[i], sequence_length(s),
-                    s->situations[t->most[i]].text);
-    }
-}
-
-static void sequences_json(FILE *out, const struct tally *t) {
-    fputs(",\"sequences\":{", out);
-    for (int i = 0; i < SEQUENCE_COUNT; i++) {
-        if (i > 0) fputc(',', out);
-        output_json_string(out, sequence_table[i].name);
-        fprintf(out, ":{\"told\":%" PRIu64 ",\"reached\":%" PRIu64 ",\"of\":%u}", t->told[i],
-                t->most[i], sequence_length(&sequence_table[i]));
-    }
-    fputc('}', out);
-}
-
-/* A campaign that was given both ends with the first of them. */
-static bool is_out_of_seeds(const struct campaign *c, const struct campaign_result *r,
-                            double seconds) {
-    bool is_stopped = r->findings > 0 && !c->keep_going;
-    bool is_complete = r->tally.runs == campaign_seeds(c);
-    return is_complete && !is_stopped && seconds < c->seconds;
-}
-
-/* Tells which abilities the node claims and the campaign never used: of these it shows nothing. */
-static void unused_text(FILE *out, const struct campaign *c, const struct tally *t) {
-    static const struct {
-        enum node_support ability;
-        enum sometimes use;
-        const char *name;
-    } uses[] = {{NODE_HAS_SESSIONS, SOMETIMES_SESSION_OPENED, "sessions of clients"},
-                {NODE_HAS_READS, SOMETIMES_READ_SERVED, "reads"},
-                {NODE_HAS_TRANSFERS, SOMETIMES_TRANSFER, "leadership transfers"},
-                {NODE_HAS_CHANGES, SOMETIMES_CHANGE, "configuration changes"},
-                {NODE_HAS_PRE_VOTE, SOMETIMES_PREVOTE, "pre-vote"}};
-    const char *before = "never used, though the node has it: ";
-    for (size_t i = 0; i < sizeof uses / sizeof uses[0]; i++) {
-        if (!(c->impl->supports & (uint32_t)uses[i].ability) || t->counts[uses[i].use] > 0)
-            continue;
-        fprintf(out, "%s%s", before, uses[i].name);
-        before = ", ";
-    }
-    if (before[0] == ',') fputc('\n', out);
-}
-
-static void summary_text(FILE *out, const struct campaign *c, const struct campaign_result *r,
-                         double seconds) {
-    const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
-    const struct tally *t = &r->tally;
-    fprintf(out, "\n%" PRIu64 " runs, seeds %" PRIu64 "..%" PRIu64, t->runs, c->first,
-            r->seed_last);
-    if (c->shards > 1) fprintf(out, ", shard %u/%u", c->shard, c->shards);
-    fprintf(out, ", profile %s, node %s, %u..%u nodes, ", profile_table[c->request.profile].name,
-            c->impl->name, c->request.nodes_min, c->request.nodes_max);
-    if (c->request.steps_min > 0) fprintf(out, "%u..", c->request.steps_min);
-    fprintf(out, "%u steps and calm", c->request.steps);
-    for (uint32_t i = 0; i < c->override_count; i++)
-        fprintf(out, ", %s %s", c->overrides[i].field->name,
-                config_show(c->overrides[i].field, c->overrides[i].value));
-    for (const struct node_need *need = node_needs; need->field != NULL; need++)
-        if (node_has_need(c->impl, need))
-            fprintf(out, ", %s %s", need->field,
-                    config_show(config_find(need->field), need->value));
-    fputc('\n', out);
-    fprintf(out, "%" PRIu64 " steps in %.1f s, digest %016" PRIx64 "\n", t->steps, seconds,
-            t->digest);
-    if (t->runs > 0) unused_text(out, c, t);
-    if (t->failures > 0)
-        fprintf(out, "%" PRIu64 " of %" PRIu64 " runs failed, one in %" PRIu64 " steps\n",
-                t->failures, t->runs, mean_steps(t));
-    if (r->kills > 0)
-        fprintf(out,
-                "a worker was killed from outside %" PRIu64 " times; its seeds were run again\n",
-                r->kills);
-    if (r->is_covered)
-        fprintf(out, "all that should happen has happened, and %u seeds brought nothing new\n",
-                c->until_covered);
-    else if (c->until_covered > 0)
-        fprintf(out, "too few seeds: something never happened, or the last ones were still new\n");
-    if (is_out_of_seeds(c, r, seconds))
-        fprintf(out,
-                "the seeds were over before the time; with --seeds %" PRIu64 "..%" PRIu64
-                " it goes on until then\n",
-                c->first, c->first + enough);
-    if (r->is_interrupted) fprintf(out, "interrupted\n");
-    else if (r->findings == 0 && t->runs > 0) fprintf(out, "every check held in every run\n");
-    else if (r->findings == 0) fprintf(out, "no seed was run\n");
-}
-
-/* Why the campaign ended, in a word. */
-static const char *end_name(const struct campaign *c, const struct campaign_result *r) {
-    if (r->is_interrupted) return "interrupted";
-    if (r->is_failed) return "failed";
-    if (r->findings > 0 && !c->keep_going) return "finding";
-    if (r->has_misfit) return "setting";
-    if (r->is_covered) return "covered";
-    return r->tally.runs == campaign_seeds(c) ? "seeds" : "time";
-}
-
-/* The members by which `raftsim merge` knows the parts of one campaign. */
-static void part_json(FILE *out, const struct campaign *c, const char *build) {
-    char options[OUTPUT_COMMAND_MAX];
-    struct text t = text_begin(options, sizeof options);
-    again_options(c, &t);
-    output_json_member(out, "build", build);
-    output_json_member(out, "options",
-                       t.is_cut ? NULL : options + 1); /* Without the first blank. */
-    fprintf(out, ",\"shard\":%u,\"shards\":%u,\"seed_end\":%" PRIu64, c->shard, c->shards, c->last);
-}
-
-static void summary_json(FILE *out, const struct campaign *c, const struct campaign_result *r,
-                         const char *build, double seconds) {
-    const struct tally *t = &r->tally;
-    fprintf(out,
-            "{\"type\":\"summary\",\"runs\":%" PRIu64 ",\"seed_first\":%" PRIu64
-            ",\"seed_last\":%" PRIu64 ",\"steps\":%" PRIu64 ",\"events\":%" PRIu64,
-            t->runs, c->first, r->seed_last, t->steps, t->events);
-    fprintf(out,
-            ",\"findings\":%" PRIu64 ",\"failures\":%" PRIu64 ",\"steps_per_failure\":%" PRIu64,
-            r->findings, t->failures, mean_steps(t));
-    fprintf(out, ",\"digest\":\"%016" PRIx64 "\",\"interrupted\":%s,\"seconds\":%.3f", t->digest,
-            r->is_interrupted ? "true" : "false", seconds);
-    fprintf(out, ",\"killed\":%" PRIu64 ",\"out_of_seeds\":%s", r->kills,
-            is_out_of_seeds(c, r, seconds) ? "true" : "false");
-    if (c->until_covered > 0) fprintf(out, ",\"covered\":%s", r->is_covered ? "true" : "false");
-    output_json_member(out, "ended", end_name(c, r));
-    part_json(out, c, build);
-    output_json_member(out, "profile", profile_table[c->request.profile].name);
-    output_json_member(out, "node", c->impl->name);
-    fputs(",\"set\":{", out);
-    for (uint32_t i = 0; i < c->override_count; i++)
-        fprintf(out, "%s\"%s\":%u", i > 0 ? "," : "", c->overrides[i].field->name,
-                c->overrides[i].value);
-    fputs("},\"sometimes\":{", out);
-    for (int i = 0; i < SOMETIMES_COUNT; i++) {
-        if (i > 0) fputc(',', out);
-        output_json_string(out, sometimes_name((enum sometimes)i));
-        fprintf(out, ":%" PRIu64, t->counts[i]);
-    }
-    fputc('}', out);
-    if (c->has_sequences) sequences_json(out, t);
-    fputs("}\n", out);
-}
-
-void output_summary(FILE *out, enum output_format format, const struct campaign *campaign,
-                    const struct campaign_result *result, const char *build, double seconds,
-                    bool has_counts) {
-    bool is_text = format == OUTPUT_TEXT;
-    if (is_text && has_counts) counts_text(out, &result->tally);
-    if (is_text && campaign->has_sequences) sequences_text(out, &result->tally);
-    if (is_text) summary_text(out, campaign, result, seconds);
-    else summary_json(out, campaign, result, build, seconds);
     fflush(out);
 }

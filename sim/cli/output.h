@@ -1,4 +1,4 @@
-/* output.h - findings and summaries, as text for people or as JSON for programs. */
+/* output.h - findings, as text for people or as JSON for programs. */
 #ifndef OUTPUT_H
 #define OUTPUT_H
 
@@ -7,7 +7,11 @@
 #include "campaign.h"
 
 enum output_format { OUTPUT_TEXT, OUTPUT_JSON };
-enum { OUTPUT_TEXT_MAX = 512, OUTPUT_COMMAND_MAX = 16384 };
+enum {
+    OUTPUT_TEXT_MAX = 512,
+    OUTPUT_SIGNATURE_MAX = 64 + CRASH_SITE_MAX,
+    OUTPUT_COMMAND_MAX = 16384
+};
 
 /* The man page explains the exit codes. */
 enum exit_code {
@@ -20,7 +24,7 @@ enum exit_code {
     EXIT_INTERRUPTED = 130
 };
 enum exit_code output_exit_code(enum finding_kind kind);
-/* The more serious of two exit codes: 4 before 1 before 3. */
+/* The more serious of two exit codes: 130 before 2 and 5, then 4, 1, 3. */
 enum exit_code output_worse(enum exit_code a, enum exit_code b);
 
 /* The facts that are printed with a finding. */
@@ -40,14 +44,13 @@ struct output_context {
 
 void output_finding(FILE *out, enum output_format format, const struct finding *finding,
                     const struct output_context *context);
-/* The text has the table of counts if `has_counts`. */
-void output_summary(FILE *out, enum output_format format, const struct campaign *campaign,
-                    const struct campaign_result *result, const char *build, double seconds,
-                    bool has_counts);
 /* Writes the outcome as an artefact has it ("violation commit-quorum", "aborted SIGABRT", "held"),
  * and one sentence about it. */
 void output_outcome(const struct finding *finding, bool has_finding, char *outcome, size_t size,
                     char *text, size_t text_size);
+/* Writes the key by which findings are grouped: finding_name(), or for a crash its signal and site,
+ * as in "aborted SIGSEGV in become_follower". */
+void output_signature(const struct finding *finding, char signature[OUTPUT_SIGNATURE_MAX]);
 /* A name such as "SIGKILL"; valid until the next call. */
 const char *output_signal_name(int signal_number);
 /* Prints a JSON string with its quotes. Bytes that are not UTF-8 become U+FFFD. */
@@ -56,6 +59,8 @@ void output_json_string(FILE *out, const char *text);
 void output_printable(FILE *out, const char *text);
 /* Prints the label and a user's text as one line, or nothing if the text is NULL. */
 void output_line(FILE *out, const char *label, const char *text);
+/* Prints "raftsim: " and the message to stderr, as one printable line. */
+__attribute__((format(printf, 1, 2))) void output_remark(const char *format, ...);
 /* Prints a text within XML. Bytes that XML does not allow become U+FFFD. */
 void output_xml(FILE *out, const char *text);
 

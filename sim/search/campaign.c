@@ -145,6 +145,7 @@ static void add_tally(struct tally *sum, const struct tally *tally) {
     sum->failures += tally->failures;
     sum->steps_to_failure += tally->steps_to_failure;
     for (int i = 0; i < SOMETIMES_COUNT; i++) sum->counts[i] += tally->counts[i];
+    for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
     tally_sequences(sum, tally->told, tally->most);
 }
 

@@ -12,6 +12,7 @@
 
 #include <signal.h>
 
+#include "capability.h"
 #include "crash.h"
 #include "profile.h"
 #include "run.h"
@@ -55,9 +56,10 @@ struct tally {
     uint64_t runs, steps, events;
     uint64_t digest; /* The sum over all runs: the same however the seeds are split. */
     uint64_t counts[SOMETIMES_COUNT];
-    uint64_t told[SEQUENCE_COUNT];       /* How often each sequence came to its end. */
-    uint64_t most[SEQUENCE_COUNT];       /* The most situations of it that came in one run. */
-    uint64_t failures, steps_to_failure; /* Runs that failed, and the sum of their steps. */
+    uint64_t attempted[CAPABILITY_COUNT]; /* Runs without a finding that attempted each. */
+    uint64_t told[SEQUENCE_COUNT];        /* How often each sequence came to its end. */
+    uint64_t most[SEQUENCE_COUNT];        /* The most situations of it that came in one run. */
+    uint64_t failures, steps_to_failure;  /* Runs that failed, and the sum of their steps. */
 };
 
 enum finding_kind {

@@ -13,10 +13,10 @@ documented() {
     sed -n "/^<!-- fields: $1 -->\$/,/^<!-- .*fields/p" "$page" | sed -n 's/^| \(`[^|]*\) |.*/\1/p' | tr -d '` ' | tr ',' '\n' | sort -u
 }
 
-# The fields that objects of a type have. The names in `set`, `sometimes` and `sequences` are not fields, and the actions
+# The fields that objects of a type have. The names in `set`, `sometimes`, `capabilities` and `sequences` are not fields, and the actions
 # within a finding have a table of their own.
 printed() {
-    grep "^{\"type\":\"$1\"" json | sed -e 's/"trace":\[.*\]/"trace":0/' -e 's/"\(set\|sometimes\)":{[^}]*}/"\1":0/g' -e 's/"sequences":{.*}}/"sequences":0}/' \
+    grep "^{\"type\":\"$1\"" json | sed -e 's/"trace":\[.*\]/"trace":0/' -e 's/"\(set\|sometimes\|capabilities\)":{[^}]*}/"\1":0/g' -e 's/"sequences":{.*}}/"sequences":0}/' \
         -e 's/"tries":\[.*\]/"tries":0/' -e 's/"nodes":\[.*\]/"nodes":0/' -e 's/"found":\[.*\]/"found":0/' |
         grep -o '[{,]"[a-z_0-9]*":' | tr -d '{,":' | grep -vx type | sort -u
 }
@@ -31,7 +31,7 @@ printed() {
     "$raftsim" explore --timeouts 1 --proposals 0 --format json
     "$raftsim" detect --mutants P01 --tries 1 --budget 1s --method swarm --format json
 } >json 2>/dev/null || true
-for type in finding action summary scenario situation known-bug exploration detection; do
+for type in finding action error summary scenario situation known-bug exploration detection; do
     documented $type >said
     printed $type >is
     # A process that dies gives a finding more fields, which this run does not have.

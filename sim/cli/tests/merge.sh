@@ -1,23 +1,22 @@
 #!/bin/sh
 # merge.sh RAFTSIM - the results of many machines are added up to that of one, whatever happened to
 # single parts.
-set -u
-raftsim=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cd "$work" || exit 1
-unset GITHUB_ACTIONS GITHUB_STEP_SUMMARY
-failures=0
-fail() { echo "FAILED: $*"; failures=$((failures + 1)); }
+. "$(dirname "$0")/lib.sh"
 
-# merge CODE TEXT FILE... - the exit code, and a text on stdout or stderr.
+# merge CODE TEXT FILE... - checks the exit code and a text, and that JUnit and the last line agree with the code.
 merge() {
     code=$1 text=$2
     shift 2
-    status=0
-    "$raftsim" merge "$@" >out 2>err </dev/null || status=$?
-    [ "$status" -eq "$code" ] || fail "merge $*: exit $status, not $code"
-    grep -qF -e "$text" out err || { fail "merge $*: does not say '$text'"; cat out err; }
+    rm -f verdict.xml
+    expect "$code" "$text" merge --junit verdict.xml "$@"
+    case $* in *--junit* | *--format*) return ;; esac
+    [ -f verdict.xml ] || fail "merge $*: no JUnit file"
+    junit=red line=red expected=red
+    [ "$code" -ne 0 ] || expected=green
+    ! grep -q '<testsuites .* failures="0" errors="0"' verdict.xml || junit=green
+    ! tail -n 1 out | grep -q '^every check held' || line=green
+    [ $junit-$line = $expected-$expected ] || fail "merge $*: exit $code, but JUnit is $junit and the last line $line"
+    ! command -v xmllint >/dev/null || xmllint --noout --schema "$tests/junit.xsd" verdict.xml 2>xml || fail "$(cat xml)"
 }
 # same ONE ALL - two texts of a campaign, up to the seconds.
 same() {
@@ -36,20 +35,26 @@ merge 0 "100 runs, seeds 5..104" 3.json 1.json 2.json
 same one out
 [ ! -s err ] || fail "a word about parts that are all right: $(cat err)"
 [ ! -e raftsim-out ] || fail "files about nothing"
-merge 3 "part 2 of 3 is missing; run it again with --shard 2/3" 1.json 3.json
-merge 3 "part 2..3 of 3 is missing" 1.json
-merge 0 "part 2 comes twice, in 2.json and 2.json: it counts once" 1.json 2.json 3.json 2.json
+merge 3 "shard 2 of 3 is missing; run it again with --shard 2/3" 1.json 3.json
+merge 3 "--shard 2/3" 1.json
+has verdict.xml "--shard 2/3"
+has verdict.xml "--shard 3/3"
+merge 3 '{"type":"error","kind":"missing-shard"' 1.json --format json
+merge 3 "::error title=missing-shard::shard 3 of 3" 1.json --github
+sed 's/"shards":3/"shards":4294967295/' 1.json >other
+merge 3 "shards 2..4294967295 of 4294967295 are missing" other
+merge 0 "shard 2 comes twice, in 2.json and 2.json: it counts once" 1.json 2.json 3.json 2.json
 same one out
 
 # ---- damaged parts ----
 
 : >empty
 merge 3 "empty: no summary" 1.json empty 3.json
-merge 2 "no part has come to its end" empty
+merge 2 "all shards are missing" empty
 merge 2 "nowhere" 1.json nowhere
 head -c 700 2.json >cut-off
 merge 3 "cut-off:1: the line is cut off or damaged" 1.json cut-off 3.json
-grep -q "part 2 of 3 is missing" err || fail "a part that is cut off counts"
+grep -q "shard 2 of 3 is missing" err || fail "a part that is cut off counts"
 merge 0 "cut-off:1: the line is cut off" 1.json cut-off 2.json 3.json # It came again.
 same one out
 { cat cut-off; echo; cat 2.json; } >again # Into the same file.
@@ -57,6 +62,13 @@ merge 0 "100 runs" 1.json again 3.json
 same one out
 sed 's/"digest":"./"digest":"x/' 2.json >other
 merge 4 "with two digests, though its seeds are the same" 1.json 2.json other 3.json
+has out "failed with exit code 4: conflicting-digests"
+sed 's/"ended":"seeds"/"ended":"interrupted"/' 2.json >other
+merge 3 "shard 2 ended early (interrupted)" 1.json other 3.json
+sed 's/"ended"/"covered":false,&/' 2.json >other
+merge 3 "too few seeds" 1.json other 3.json
+sed 's/"failures":0,//' 2.json >other
+merge 2 "another version of raftsim" 1.json other 3.json
 sed 's/"shard":2/"shard":9/' 2.json >other
 merge 2 "a number that its campaign does not have" 1.json other
 sed 's/"build":"[^"]*"/"build":"0"/' 2.json >other
@@ -100,16 +112,50 @@ merge 1 '"type":"summary"' job-1/part.json job-2/part.json --format json
 
 # A part that was killed before its summary has its findings all the same.
 sed '$d' job-2/part.json >killed.json
-merge 1 "part 2 of 2 is missing" job-1/part.json killed.json --format json
+merge 1 "shard 2 of 2 is missing" job-1/part.json killed.json --format json
 [ "$(grep -c '"type":"finding"' out)" -eq "$count" ] || fail "findings of a killed part are lost"
 merge 1 "it counts once" job-1/part.json killed.json job-2/part.json job-2/part.json --format json
 [ "$(grep -c '"type":"finding"' out)" -eq "$count" ] || fail "findings count twice"
 sed 's/"build":"[^"]*"/"build":"0"/' killed.json >other
 merge 2 "failed in another build" job-1/part.json other
 
+# Findings are kept without any summary, and next to a file that cannot be read.
+merge 1 "all shards are missing" killed.json
+[ "$(grep -c 'name="seed=' verdict.xml)" -eq "$(wc -l <killed.json)" ] || fail "findings without a summary are lost"
+merge 2 "nowhere: No such file" job-1/part.json nowhere
+has out " here seed "
+
+# A summary that counts failures fails, whatever became of their records.
+tail -n 1 job-1/part.json >summary.json
+merge 1 "finding records are missing" summary.json job-2/part.json
+sed 1d job-1/part.json >other
+merge 1 "finding records are missing" other job-2/part.json
+"$raftsim" run --node mutant:P01 --no-shrink --format json | tail -n 1 >other
+merge 1 "finding records are missing" other
+"$raftsim" merge other --format json >merged.json 2>err
+merge 1 "finding records are missing" merged.json
+
+# Records are found after the unterminated output of a store, after zero bytes, and after a log prefix.
+store store.so
+COMPLAINT=full CHATTER='{"applying": ' "$raftsim" run --machine ./store.so --seeds 1..40 -j 2 --keep-going --no-shrink \
+    --format json >chatty.json 2>&1
+{ printf 'x\000'; sed 's/^/[pod\/1] /' chatty.json; } >prefixed.json
+for file in chatty.json prefixed.json; do
+    merge 1 "machine-invariant in " $file
+    [ ! -s err ] || fail "$file: $(cat err)"
+done
+
 mkdir closed && : >closed/file
 merge 5 "--out" job-1/part.json job-2/part.json --out closed/file
 merge 5 "--junit" job-1/part.json job-2/part.json --junit nowhere/all.xml
 
-[ "$failures" -eq 0 ] && echo "all good"
-exit "$((failures > 0))"
+# ---- unedited results of a released version ----
+
+released=$tests/released/2ea235f/shards
+merge 0 "40 runs, seeds 1..40" "$released"/held-*.json
+has out "$(cat "$released/held.digest")"
+merge 3 "shard 1 of 2 is missing" "$released/held-2.json"
+merge 1 "promise-durable in " "$released"/failed-*.json
+[ ! -s err ] || fail "released results: $(cat err)"
+
+finish

@@ -1,0 +1,34 @@
+/* verdict.h - the outcome of a campaign: its exit code, and the warnings and errors that are not
+ * findings of a seed. The last line of text, JSON, JUnit and GitHub annotations all derive from it,
+ * so that they cannot disagree. */
+#ifndef VERDICT_H
+#define VERDICT_H
+
+#include "options.h"
+#include "summary.h"
+
+struct notice {
+    const char *kind;    /* A literal from the table in docs/output.md. */
+    enum exit_code code; /* EXIT_HELD: the notice is a warning. */
+    char *text;          /* Owned. */
+};
+
+/* An empty verdict is all zeros. */
+struct verdict {
+    enum exit_code code; /* The worst code of all notices and findings. */
+    struct notice *notices;
+    size_t notice_count;
+};
+
+__attribute__((format(printf, 4, 5))) void verdict_add(struct verdict *v, enum exit_code code,
+                                                       const char *kind, const char *format, ...);
+void verdict_add_finding(struct verdict *v, const struct finding *finding);
+/* Adds a notice for each capability in `supports` that was attempted often and never worked. */
+void verdict_check_capabilities(struct verdict *v, const struct options *o, uint32_t supports,
+                                const struct tally *tally);
+/* Prints the end of the output: the summary, unless it is NULL, the notices, and in text the verdict
+ * as the last line. With --quiet it prints only the notices. */
+void verdict_print(const struct verdict *v, const struct options *o, const struct summary *summary);
+void verdict_free(struct verdict *v);
+
+#endif
