@@ -36,6 +36,45 @@ void finish(struct adapter *a) {
     a->b.out->shut_down = r->state == RAFT_UNAVAILABLE;
 }
 
+/* ---- time ----
+ *
+ * The library asks for a tick in every heartbeat interval, in every role. The heartbeat timer
+ * supplies those of a leader. The one timer of any other node is its election timer, so its ticks
+ * are made up for before its next event. That is equivalent, because such a tick sends and writes
+ * nothing: it only ends a leadership transfer that has expired. */
+
+/* The time at which a tick starts an election; io_random() adds nothing to the timeout. */
+static raft_time election_due_ms(const struct raft *r) {
+    return r->election_timer_start + r->election_timeout;
+}
+
+/* Advances the clock of a follower or a candidate. The clock stops just before the election is
+ * due, because the simulator decides when that timer fires. */
+static void tick_until(struct adapter *a, raft_time until_ms) {
+    raft_time due_ms = election_due_ms(&a->raft);
+    if (until_ms >= due_ms) until_ms = due_ms - 1;
+    while (a->now_ms < until_ms) {
+        raft_time next_ms = a->now_ms - a->now_ms % a->tick_ms + a->tick_ms;
+        a->now_ms = next_ms < until_ms ? next_ms : until_ms;
+        if (a->now_ms == next_ms || a->now_ms == due_ms - 1) a->tick(&a->io);
+    }
+}
+
+static void pass_time(struct adapter *a, uint64_t now_us) {
+    raft_time clock_ms = now_us * HEARTBEAT_MS / a->heartbeat_us;
+    raft_time passed_ms = clock_ms > a->clock_ms ? clock_ms - a->clock_ms : 0;
+    a->clock_ms = clock_ms;
+    if (a->raft.state != RAFT_LEADER) tick_until(a, a->now_ms + passed_ms);
+    a->now_ms++; /* Each step has its own time, so that finish() sees a restart of the timer. */
+}
+
+static void fire_timer(struct adapter *a) {
+    bool is_leader = a->raft.state == RAFT_LEADER;
+    if (!is_leader) tick_until(a, election_due_ms(&a->raft));
+    a->now_ms += is_leader ? a->tick_ms : 1;
+    a->tick(&a->io);
+}
+
 /* ---- one event, one call ---- */
 
 static void receive(struct adapter *a, node_id source, const struct packet *p) {
@@ -120,10 +159,7 @@ static void handle(void *node, const struct node_event *event) {
     struct node_effects *out = a->b.out;
     switch (event->type) {
     case NODE_RECEIVE: receive(a, event->u.packet.source, event->u.packet.bytes); break;
-    case NODE_TIMEOUT:
-        a->now_ms += r->state == RAFT_LEADER ? r->heartbeat_timeout : r->election_timeout;
-        a->tick(&a->io);
-        break;
+    case NODE_TIMEOUT: fire_timer(a); break;
     case NODE_PROPOSE: out->refused = !propose(a, event->u.propose.command); break;
     case NODE_CHANGE:
         out->refused = !change(r, event->u.change.voters, event->u.change.learners);
@@ -139,7 +175,7 @@ static void handle(void *node, const struct node_event *event) {
 static void step(void *node, const struct node_event *event, struct node_effects *out) {
     struct adapter *a = node;
     heap_use(&a->memory);
-    a->now_ms++; /* Shows whether the library restarts its timer. */
+    pass_time(a, event->now_us);
     blocking_step(&a->b, node, event, out, handle);
 }
 
@@ -151,6 +187,7 @@ static void start(void *node, const struct node_config *config, const struct dis
     blocking_start(&a->b, disk->snapshot.index, out);
     a->b.is_background = true;
     a->disk = disk;
+    a->heartbeat_us = config->heartbeat_us;
     a->term = disk->term;
     a->snapshot = disk->snapshot;
     a->size = disk->image.size;

@@ -46,9 +46,12 @@ struct adapter {
     raft_io_tick_cb tick;
     raft_io_recv_cb receive;
     const struct disk *disk; /* During the start. */
-    raft_time now_ms;
-    raft_term term;      /* The term that the library has persisted. */
-    uint64_t vote_write; /* The newest write of a term or vote: no message leaves before it. */
+    raft_time now_ms;        /* The library's clock. */
+    raft_time tick_ms;       /* The interval between ticks that the library asks for. */
+    raft_time clock_ms;      /* The node's clock at its last event, in the library's unit. */
+    uint32_t heartbeat_us;   /* This time of the simulator is HEARTBEAT_MS for the library. */
+    raft_term term;          /* The term that the library has persisted. */
+    uint64_t vote_write;     /* The newest write of a term or vote: no message leaves before it. */
     struct node_snapshot snapshot; /* On the disk, with its size and configuration. */
     uint64_t size;
     struct item members;

@@ -67,7 +67,7 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *vote,
 
 static int io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick,
                     raft_io_recv_cb receive) {
-    (void)msecs;
+    of(io)->tick_ms = msecs;
     of(io)->tick = tick;
     of(io)->receive = receive;
     return 0;
