@@ -1,6 +1,6 @@
 #!/bin/sh
 # adapter.sh RAFTSIM NAME - the adapter builds, check-node finds nothing, and its own test passes. Exit 77 skips it: a package is
-# missing.
+# missing, or the adapter does not support the installed version.
 set -eu
 raftsim=$(realpath "$1") name=$2
 folder=$(dirname "$(realpath "$0")")/$name
@@ -12,6 +12,10 @@ while IFS='=' read -r need package; do
     command -v "$need" >/dev/null || [ -e "$need" ] || { echo "SKIP: $package is missing"; exit 77; }
 done <"$folder/needs"
 
-"$folder/build.sh" "./$name.so"
+# Many users of Go have set a GOPATH of their own, which must not hide Debian's packages.
+code=0
+GOPATH=$work/go "$folder/build.sh" "./$name.so" || code=$?
+[ $code -ne 3 ] || { echo "SKIP: the installed version is not supported"; exit 77; }
+[ $code -eq 0 ] || exit 1
 "$raftsim" check-node "./$name.so" || exit 1
 "$folder/test.sh" "$raftsim" "./$name.so"

@@ -7,4 +7,5 @@ if want_tests and get_option('raft_log_max') == 256 and get_option('b_sanitize')
   foreach name : ['etcd-raft', 'libraft']
     test('adapter_' + name, adapter_test, args: [raftsim, name], suite: 'sim', timeout: 600)
   endforeach
+  test('adapter_libraft_version', find_program('libraft/version.sh'), suite: 'sim')
 endif

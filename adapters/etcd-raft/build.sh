@@ -14,7 +14,7 @@ if [ -n "$module" ]; then
     go mod init adapter
     go get "$module"
 else
-    export GO111MODULE=off GOPATH="${GOPATH:-/usr/share/gocode}"
+    export GO111MODULE=off GOPATH="${GOPATH:+$GOPATH:}/usr/share/gocode"
 fi
 go build -trimpath -buildmode=c-shared -o "$output" .
 rm -f "${output%.so}.h" # Go writes it for callers in C.
