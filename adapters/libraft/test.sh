@@ -1,8 +1,14 @@
 #!/bin/sh
-# test.sh RAFTSIM LIBRARY - two of the bugs of version 0.15 that lose committed entries are found, and runs are repeatable.
+# test.sh RAFTSIM LIBRARY - the findings in ../README.md are reproduced, followers get their ticks, campaigns find two of the bugs that
+# lose committed entries, and runs are repeatable.
 set -eu
+here=$(dirname "$(realpath "$0")")
+"$here/../findings.sh" "$1" "$2" "$here"/findings/*.scn
+"$1" replay "$here/transfer-expires.scn" --node "$2"
+
+# Each check fires in more than one seed of 20. The campaign must get past the library's other bugs.
 for check in match-truth commit-quorum; do
-    if "$1" run --node "$2" --nodes 3 --seeds 1..100 --check $check --keep-going --no-shrink >out; then
+    if "$1" run --node "$2" --nodes 3 --seeds 1..200 --check $check --keep-going --no-shrink >out; then
         echo "FAILED: $check finds nothing"
         exit 1
     fi

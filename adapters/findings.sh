@@ -1,0 +1,17 @@
+#!/bin/sh
+# findings.sh RAFTSIM LIBRARY SCENARIO... - each scenario reproduces its finding, and README.md has the command that replays it.
+set -eu
+raftsim=$1 library=$2 here=$(dirname "$(realpath "$0")")
+shift 2
+for scenario in "$@"; do
+    "$raftsim" replay "$scenario" --node "$library"
+    # `expect death` accepts any crash, so a comment names the one that is meant.
+    if grep -q '^expect death' "$scenario"; then
+        message=$(sed -n 's/^# Dies with: //p' "$scenario")
+        [ -n "$message" ] || { echo "FAILED: $scenario does not name its crash"; exit 1; }
+        "$raftsim" replay "$scenario" --node "$library" --expect held 2>&1 | grep -F "$message" ||
+            { echo "FAILED: $scenario does not die with: $message"; exit 1; }
+    fi
+    command="build/raftsim replay adapters/$(realpath --relative-to="$here" "$scenario")"
+    grep -qF "\`$command\`" "$here/README.md" || { echo "FAILED: README.md lacks: $command"; exit 1; }
+done
