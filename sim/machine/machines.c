@@ -126,3 +126,9 @@ void machine_draw(const struct machine_impl *impl, uint32_t seed, uint64_t opera
     text[0] = text[MACHINE_TEXT_MAX - 1] = 0;
     impl->draw(&dice.dice, is_question, text, MACHINE_TEXT_MAX - 1);
 }
+
+bool machine_is_text(const char *text) {
+    for (const char *c = text; *c != 0; c++)
+        if ((unsigned char)*c < ' ' || *c == 0x7f || *c == '"') return false;
+    return text[0] != 0;
+}

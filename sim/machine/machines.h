@@ -22,6 +22,8 @@ void machines_renew(void);
  * configuration. 0: it is the plainest one. */
 void machine_draw(const struct machine_impl *impl, uint32_t seed, uint64_t operation,
                   bool is_question, char text[MACHINE_TEXT_MAX]);
+/* True if machine.h allows the text as a command or a query. */
+bool machine_is_text(const char *text);
 /* A hash of the library's bytes; 0: the machine is one of this program. */
 uint64_t machine_hash(const struct machine_impl *impl);
 

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "excerpt.h"
 #include "hash.h"
 #include "machines.h"
 
@@ -38,9 +39,9 @@ struct replica {
 
 struct name {
     uint64_t operation;
-    struct span text; /* In the buffer `name_texts`. */
-    bool has_reply;   /* The name is that of a question, which was answered. */
-    char reply[REPLICA_REPLY_SIZE];
+    struct span text;  /* In the buffer `name_texts`. */
+    bool has_reply;    /* The name is that of a question, which was answered. */
+    struct span reply; /* In the buffer `bytes`. */
 };
 
 /* The reference is replica 0. The scratch machine answers for states of the past. */
@@ -158,26 +159,6 @@ const struct replica_finding *replicas_finding(const struct replicas *r) {
 
 const char *replicas_undecided(const struct replicas *r) { return r->undecided; }
 
-/* Bytes as people read them, in quotes and cut where they are long. */
-struct shown {
-    char text[REPLICA_REPLY_SIZE];
-};
-static struct shown show(const void *bytes, size_t size) {
-    struct shown out = {"\""};
-    size_t at = 1;
-    for (size_t i = 0; i < size; i++) {
-        unsigned char c = ((const unsigned char *)bytes)[i];
-        if (at + 8 > sizeof out.text) {
-            at += (size_t)snprintf(out.text + at, 4, "...");
-            break;
-        }
-        if (c >= ' ' && c != 0x7f) out.text[at++] = (char)c;
-        else at += (size_t)snprintf(out.text + at, 5, "\\x%02x", c);
-    }
-    snprintf(out.text + at, 2, "\"");
-    return out;
-}
-
 /* ---- calls of a machine ---- */
 
 /* False: the answer does not fit, which is a finding. */
@@ -214,22 +195,16 @@ static size_t apply_machine(struct replicas *r, uint32_t node, const struct reco
 
 /* ---- the texts of commands and questions ---- */
 
-static bool is_text(const char *text) {
-    for (const char *c = text; *c != 0; c++)
-        if ((unsigned char)*c < ' ' || *c == 0x7f || *c == '"') return false;
-    return text[0] != 0;
-}
-
 const char *replicas_text(struct replicas *r, uint64_t operation, bool is_question) {
     for (uint32_t i = 0; i < r->name_count; i++)
         if (r->names[i].operation == operation)
             return (const char *)r->name_texts.data + r->names[i].text.at;
     machine_draw(r->impl, r->dice, operation, is_question, r->text);
-    if (!is_text(r->text))
+    if (!machine_is_text(r->text))
         note_fault(r, REPLICA_CONTRACT,
                    "draw() writes %s; machine.h says: a line of printable characters without "
                    "quotation marks",
-                   show(r->text, strlen(r->text)).text);
+                   excerpt_of(r->text, strlen(r->text)).text);
     return r->text;
 }
 
@@ -318,34 +293,39 @@ static uint32_t recall(struct replicas *r, uint32_t record) {
 
 /* ---- the checks ---- */
 
-/* The first byte in which the states differ, at a multiple of 4, since most numbers begin there. */
-static size_t find_difference(struct replicas *r, uint32_t node, struct span should) {
+/* The first byte in which `saved` differs from the span, at a multiple of 4, since most numbers begin there. */
+static size_t find_difference(const struct replicas *r, size_t size, struct span should) {
     enum { ALIGNMENT = 4 };
-    size_t size = save_machine(r, node), at = 0;
+    size_t at = 0;
     const unsigned char *bytes = span_data(r, should);
     while (at < size && at < should.size && r->saved[at] == bytes[at]) at++;
     return at - at % ALIGNMENT;
 }
 
-/* A state in the machine's own words or, if it has none, its bytes from `from` on. */
-static struct shown describe(struct replicas *r, uint32_t node, size_t from) {
-    if (r->impl->describe == NULL) {
-        size_t size = save_machine(r, node);
-        return show(r->saved + from, size < from ? 0 : size - from);
-    }
-    size_t size = r->impl->describe(machine_of(r, node), r->text, sizeof r->text);
-    return show(r->text, size < sizeof r->text ? size : sizeof r->text - 1);
+static size_t describe(struct replicas *r, uint32_t node, char text[MACHINE_TEXT_MAX]) {
+    if (r->impl->describe == NULL) return 0;
+    size_t size = r->impl->describe(machine_of(r, node), text, MACHINE_TEXT_MAX);
+    return size < MACHINE_TEXT_MAX ? size : MACHINE_TEXT_MAX - 1;
 }
 
+/* Shows both states in the machine's own words. If those are equal, or it has none, the saved bytes
+ * show the difference. */
 static void __attribute__((cold)) fail_state(struct replicas *r, uint32_t node,
                                              enum replica_fault fault, const char *when) {
-    size_t from = find_difference(r, node, r->records[r->replicas[node].record].bytes);
-    struct shown is = describe(r, node, from);
-    struct shown should = describe(r, recall(r, r->replicas[node].record), from);
-    char where[48] = "";
-    if (r->impl->describe == NULL) snprintf(where, sizeof where, " from byte %zu on", from);
+    char actual[MACHINE_TEXT_MAX], expected[MACHINE_TEXT_MAX], where[48] = "";
+    uint32_t record = r->replicas[node].record;
+    size_t actual_size = describe(r, node, actual);
+    size_t expected_size = describe(r, recall(r, record), expected);
+    struct excerpt_pair states = excerpt_difference(actual, actual_size, expected, expected_size);
+    if (actual_size == expected_size && memcmp(actual, expected, actual_size) == 0) {
+        struct span bytes = r->records[record].bytes;
+        size_t size = save_machine(r, node), from = find_difference(r, size, bytes);
+        states = excerpt_difference(r->saved + from, size - from,
+                                    (const char *)span_data(r, bytes) + from, bytes.size - from);
+        snprintf(where, sizeof where, " from byte %zu on", from);
+    }
     note_fault(r, fault, "n%u %s: its state%s is %s, that of the reference %s", node, when, where,
-               is.text, should.text);
+               states.actual.text, states.expected.text);
 }
 
 static bool has_state_of_record(struct replicas *r, uint32_t node) {
@@ -356,11 +336,12 @@ static bool has_state_of_record(struct replicas *r, uint32_t node) {
 static void check_reply(struct replicas *r, uint32_t node, const struct record *record,
                         const struct replica_entry *entry, size_t size) {
     if (is_same(r, record->reply, r->reply, size)) return;
-    struct shown command = show(span_data(r, record->text), record->text.size - 1);
+    struct excerpt command = excerpt_of(span_data(r, record->text), record->text.size - 1);
+    struct excerpt_pair replies =
+        excerpt_difference(r->reply, size, span_data(r, record->reply), record->reply.size);
     note_fault(r, REPLICA_REPLY, "n%u answers %s at %llu%s with %s, the reference with %s", node,
                command.text, (unsigned long long)entry->index,
-               entry->is_again ? ", sent again," : "", show(r->reply, size).text,
-               show(span_data(r, record->reply), record->reply.size).text);
+               entry->is_again ? ", sent again," : "", replies.actual.text, replies.expected.text);
 }
 
 static void check_state(struct replicas *r, uint32_t node, const struct record *record,
@@ -368,7 +349,7 @@ static void check_state(struct replicas *r, uint32_t node, const struct record *
     char when[100];
     if (has_state_of_record(r, node)) return;
     snprintf(when, sizeof when, "has applied %s at %llu%s",
-             show(span_data(r, record->text), record->text.size - 1).text,
+             excerpt_of(span_data(r, record->text), record->text.size - 1).text,
              (unsigned long long)entry->index, entry->is_again ? " again" : "");
     fail_state(r, node, REPLICA_STATE, when);
 }
@@ -472,22 +453,21 @@ static void note_reply(struct replicas *r, uint64_t operation, size_t size) {
     for (uint32_t i = 0; i < r->name_count; i++) {
         struct name *name = &r->names[i];
         if (name->operation != operation) continue;
-        name->has_reply = true;
-        memcpy(name->reply, show(r->reply, size).text, sizeof name->reply);
+        name->has_reply = keep(r, r->reply, size, &name->reply);
     }
 }
 
 bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]) {
+    struct text t = text_begin(text, REPLICA_REPLY_SIZE);
     for (uint32_t i = 0; i < r->name_count; i++) {
         if (r->names[i].operation != operation || !r->names[i].has_reply) continue;
-        memcpy(text, r->names[i].reply, REPLICA_REPLY_SIZE);
+        excerpt_add_whole(&t, span_data(r, r->names[i].reply), r->names[i].reply.size);
         return true;
     }
     for (uint32_t i = r->record_count; i-- > 1;) {
         const struct record *record = &r->records[i];
         if (record->entry.operation != operation) continue;
-        struct shown reply = show(span_data(r, record->reply), record->reply.size);
-        memcpy(text, reply.text, REPLICA_REPLY_SIZE);
+        excerpt_add_whole(&t, span_data(r, record->reply), record->reply.size);
         return true;
     }
     return false;
@@ -507,10 +487,11 @@ void replicas_query(struct replicas *r, uint32_t node, uint64_t operation) {
         sizes[i] = r->impl->query(machine_of(r, asked[i]), question, answers[i], MACHINE_REPLY_MAX);
         if (!fits(r, "query", sizes[i], MACHINE_REPLY_MAX)) return;
         if (sizes[i] == sizes[0] && memcmp(answers[i], r->reply, sizes[0]) == 0) continue;
-        note_fault(
-            r, i == 1 ? REPLICA_QUERY : REPLICA_CONTRACT, "n%u answers %s with %s, %s with %s",
-            node, show(question, strlen(question)).text, show(r->reply, sizes[0]).text,
-            i == 1 ? "the reference" : "and when asked again", show(answers[i], sizes[i]).text);
+        struct excerpt_pair replies = excerpt_difference(r->reply, sizes[0], answers[i], sizes[i]);
+        note_fault(r, i == 1 ? REPLICA_QUERY : REPLICA_CONTRACT,
+                   "n%u answers %s with %s, %s with %s", node,
+                   excerpt_of(question, strlen(question)).text, replies.actual.text,
+                   i == 1 ? "the reference" : "and when asked again", replies.expected.text);
         return;
     }
     note_reply(r, operation, sizes[0]);

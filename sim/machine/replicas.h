@@ -28,7 +28,7 @@ enum replica_fault {
 
 struct replica_finding {
     enum replica_fault fault;
-    char text[200]; /* One sentence. */
+    char text[256]; /* One sentence. */
 };
 
 /* A command in the log. Its operation names it: a command that is sent again has the same. */
@@ -49,9 +49,9 @@ void replicas_free(struct replicas *r);
 void replicas_reset(struct replicas *r, uint32_t dice);
 /* Gives a command or a question its text, which is copied. */
 void replicas_name(struct replicas *r, uint64_t operation, const char *text);
-enum { REPLICA_REPLY_SIZE = 48 };
-/* Writes the reply that a command or a question with a name got last, as people read it. False:
- * none yet. */
+enum { REPLICA_REPLY_SIZE = 4 * MACHINE_REPLY_MAX + 3 }; /* All bytes escaped, and the quotes. */
+/* Writes the reply that a command or a question with a name got last, whole and in the notation of
+ * excerpt.h. False: none yet. */
 bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]);
 /* The text of the operation, borrowed until the next call. */
 const char *replicas_text(struct replicas *r, uint64_t operation, bool is_question);

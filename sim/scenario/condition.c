@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "argument.h"
+#include "excerpt.h"
 #include "node_table.h"
 #include "packet_type.h"
+#include "replicas.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -247,21 +249,37 @@ static bool has_read(const struct question *q) {
 }
 
 /* The reply is compared as it is shown, with its quotes. */
+/* A scenario may state only a long reply as findings print it: its beginning, and "...". */
+static bool is_abbreviation(const char *expected, const char *reply, size_t size) {
+    enum { DOTS = 3 };
+    size_t length = strlen(expected);
+    return length >= EXCERPT_WIDTH + DOTS && strcmp(expected + length - DOTS, "...") == 0 &&
+           size > length - DOTS && memcmp(reply, expected, length - DOTS) == 0;
+}
+
 static bool is_reply(const struct question *q) {
     const struct player *p = q->player;
     const struct statement *s = q->statement;
     bool is_read = s->form == FORM_REPLY_READ;
-    char reply[80], expected[80];
-    snprintf(expected, sizeof expected, "\"%s\"",
-             scenario_text(p->scenario, is_read ? s->name : s->value));
+    char quoted[REPLICA_REPLY_SIZE];
+    const char *expected = scenario_text(p->scenario, is_read ? s->name : s->value);
     uint64_t operation = ledger_operation(&p->ledger, p->scenario, s->name);
     if (is_read) {
         const struct ledger_read *read = ledger_find_read(&p->ledger, p->scenario, s->value);
         operation = read == NULL ? 0 : read->handle;
     }
-    bool has_reply = checks_reply(p->simulator->checks, operation, reply, sizeof reply);
-    SAY(q, "the state machine has answered %s", has_reply ? reply : "nothing");
-    return has_reply && strcmp(reply, expected) == 0;
+    if (!checks_reply(p->simulator->checks, operation, quoted, sizeof quoted)) {
+        SAY(q, "the state machine has answered nothing");
+        return false;
+    }
+    const char *reply = quoted + 1;
+    size_t size = strlen(reply) - 1, expected_size = strlen(expected);
+    bool is_equal = size == expected_size && memcmp(reply, expected, size) == 0;
+    struct excerpt_pair shown = excerpt_difference(reply, size, expected, expected_size);
+    SAY(q, "the state machine has answered %s", shown.actual.text);
+    if (!is_equal && strncmp(shown.expected.text, "\"...", 4) == 0)
+        SAY(q, " instead of %s", shown.expected.text);
+    return is_equal || is_abbreviation(expected, reply, size);
 }
 
 /* ---- configurations ---- */

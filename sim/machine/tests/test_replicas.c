@@ -49,6 +49,25 @@ static size_t query_writing(void *m, const char *question, char *reply, size_t m
     right->apply(m, &c, reply, max);
     return right->query(m, question, reply, max);
 }
+/* These put a long, constant prefix before the difference. */
+static const char prefix[] = "table=accounts shard=seven replica=west schema=12 ";
+enum { PREFIX_SIZE = sizeof prefix - 1 };
+static size_t describe_long(void *m, char *text, size_t max) {
+    memcpy(text, prefix, PREFIX_SIZE);
+    return PREFIX_SIZE + right->describe(m, text + PREFIX_SIZE, max - PREFIX_SIZE);
+}
+static size_t apply_wordy(void *m, const struct machine_command *c, char *reply, size_t max) {
+    memcpy(reply, prefix, PREFIX_SIZE);
+    return PREFIX_SIZE + apply_by_calls(m, c, reply + PREFIX_SIZE, max - PREFIX_SIZE);
+}
+static size_t query_wordy(void *m, const char *question, char *reply, size_t max) {
+    memcpy(reply, prefix, PREFIX_SIZE);
+    return PREFIX_SIZE + query_old(m, question, reply + PREFIX_SIZE, max - PREFIX_SIZE);
+}
+static size_t describe_constant(void *m, char *text, size_t max) {
+    (void)m;
+    return (size_t)snprintf(text, max, "a store");
+}
 static size_t complain(void *m, char *text, size_t max) {
     (void)m, (void)max;
     memcpy(text, "it is broken", 12);
@@ -164,6 +183,36 @@ Test(replicas, state) {
                           "reference \"a=1 b=2\"");
 }
 
+Test(replicas, long_states_show_their_difference) {
+    wrong.apply = apply_dropping;
+    wrong.describe = describe_long;
+    expect(REPLICA_STATE, "n1 has applied \"put b 2\" at 2: its state is \"...schema=12 a=1 z=9\", "
+                          "that of the reference \"...schema=12 a=1 b=2\"");
+}
+
+Test(replicas, long_replies_show_their_difference) {
+    wrong.apply = apply_wordy;
+    expect(REPLICA_REPLY,
+           "n1 answers \"put b 2\" at 2 with \"...schema=12 !k\", the reference with "
+           "\"...schema=12 ok\"");
+}
+
+Test(replicas, long_answers_to_queries_show_their_difference) {
+    wrong.query = query_wordy;
+    expect(REPLICA_QUERY, "n1 answers \"get a b\" with \"...schema=12 ! -\", the reference with "
+                          "\"...schema=12 3 -\"");
+}
+
+Test(replicas, equal_descriptions_give_way_to_bytes) {
+    wrong.apply = apply_dropping;
+    wrong.describe = describe_constant;
+    struct replicas *r = play(&wrong);
+    const char *text = replicas_finding(r)->text;
+    cr_expect(strstr(text, "its state from byte ") != NULL && strstr(text, "a store") == NULL, "%s",
+              text);
+    replicas_free(r);
+}
+
 Test(replicas, snapshot) {
     wrong.load = load_nothing;
     expect(REPLICA_SNAPSHOT,
@@ -184,8 +233,13 @@ Test(replicas, query_that_differs_when_asked_again) {
 
 Test(replicas, query_that_writes) {
     wrong.query = query_writing;
-    expect(REPLICA_CONTRACT, "n1 has answered a question, which changed its state: its state is "
-                             "\"a=3 q=1\", that of the reference \"a=3 q=1\"");
+    struct replicas *r = play(&wrong);
+    const struct replica_finding *finding = replicas_finding(r);
+    cr_assert_eq(finding->fault, REPLICA_CONTRACT);
+    /* The query has changed the reference, too, so only the saved bytes show the state before it. */
+    cr_expect(strstr(finding->text, "which changed its state: its state from byte 0 on is") != NULL,
+              "%s", finding->text);
+    replicas_free(r);
 }
 
 Test(replicas, invariant) {
