@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node_pair.h"
 #include "text.h"
 
 static struct failure death_of(int signal_number, const struct crash *crash) {
@@ -35,6 +36,10 @@ struct failure failure_of(const struct simulator *s, const struct violation *vio
     }
     snprintf(f.sentence, sizeof f.sentence, "%s", violation->text);
     return f;
+}
+
+bool failure_involves_machine(const struct failure *f, const struct node_impl *impl) {
+    return node_has_machine(impl) || (CHECK_OF_MACHINES >> f->check & 1) != 0;
 }
 
 static bool is_digit(char c) { return isdigit((unsigned char)c) != 0; }

@@ -14,13 +14,16 @@ struct failure {
     bool is_stall;       /* The calm phase has not reached its goal in time. */
     uint32_t reason;     /* A stall: as from describe_reason(). */
     char waits[1000];    /* A stall: what was waited for, one line each. */
-    char sentence[200];  /* For readers. */
+    char sentence[256];  /* For readers. */
 };
 
 /* The failure of the run that has just ended in that simulator, if it has failed. `signal_number`
  * and `crash` come from rescue_play(). */
 struct failure failure_of(const struct simulator *s, const struct violation *violation,
                           int signal_number, const struct crash *crash);
+/* True if the texts of commands may matter to the failure of a run of that implementation: the
+ * user has chosen a state machine, or the default one has failed a check. */
+bool failure_involves_machine(const struct failure *f, const struct node_impl *impl);
 /* True if a node died of the same signal at the same site and position, or if the same check has fired with the same
  * sentence but for its numbers. The sentence about a stall says what the nodes did in the end,
  * which differs from run to run: a stall `a` is the same as `b` if both have the same reason, and

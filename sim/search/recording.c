@@ -5,6 +5,7 @@
 
 #include "check_list.h"
 #include "rescue.h"
+#include "state_machine.h"
 
 enum { SECONDS_MAX = 60 };
 
@@ -19,12 +20,39 @@ struct recorded {
     struct play_result played;
 };
 
+static struct player player;
+
 static void run(void *context) {
-    static struct player player;
     struct recorded *r = context;
     if (r->scenario != NULL)
         scenario_play(&player, r->simulator, r->scenario, &r->options, &r->played);
     else run_execute(r->simulator, r->config, r->choices, &r->result);
+}
+
+/* The name that the played scenario gave a recorded operation, or the recorded name itself. */
+static text_id given_name(const struct scenario *played, text_id recorded, struct scenario *out) {
+    uint64_t operation = ledger_recorded(scenario_text(out, recorded));
+    text_id given = operation != 0 ? ledger_name(&player.ledger, operation) : 0;
+    if (given == 0) return recorded;
+    const char *name = scenario_text(played, given);
+    return scenario_add_text(out, name, strlen(name));
+}
+
+/* The recorder numbers the operations, and a replay would draw new texts for those numbers. This
+ * puts back the commands and the queries that the played scenario sent to its state machine. */
+static void restore_texts(const struct simulator *s, const struct scenario *played,
+                          struct scenario *out) {
+    for (size_t i = 0; i < out->statement_count; i++) {
+        struct statement *line = &out->statements[i];
+        if (line->form == FORM_PROPOSE) line->name = given_name(played, line->name, out);
+        if (line->form == FORM_PROPOSE || line->form == FORM_OPEN)
+            line->value = given_name(played, line->value, out);
+        if (line->form != FORM_READ) continue;
+        char query[MACHINE_TEXT_MAX];
+        uint64_t operation = ledger_recorded(scenario_text(out, line->value));
+        if (checks_text(s->checks, operation, true, query, sizeof query))
+            line->name = scenario_add_text(out, query, strlen(query));
+    }
 }
 
 static void record_once(struct recorded *r, const char *title, const struct cluster_config *config,
@@ -45,6 +73,8 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     out->failure = failure_of(r->simulator, v, signal_number, &crash);
     if (signal_number != 0) recorder_end_by_death(&recorder, c);
     else recorder_end(&recorder, c, v->is_found ? (int)v->check : -1);
+    if (r->scenario != NULL && failure_involves_machine(&out->failure, c->impl))
+        restore_texts(r->simulator, r->scenario, &out->scenario);
 }
 
 static bool fails_again(struct simulator *s, const struct recording *recording) {

@@ -113,19 +113,21 @@ static text_id known_name(const struct scenario *s, const struct names *n, text_
     return 0;
 }
 
-/* A command goes by what it tells the state machine, if that is what fails. */
+/* The name of a command is the text that the state machine gets. If a machine is involved, the text
+ * must therefore stay what it was; otherwise any short name will do. */
 static text_id name_command(struct shrinker *k, struct names *n, text_id recorded) {
     char text[PLAIN_WORDS_SIZE];
     text_id known = known_name(&k->scenario, n, recorded);
     if (known != 0) return known;
-    if (plain_words_command(k, recorded, n->given, n->count, text))
-        return add_name(&k->scenario, n, recorded, text);
-    return new_name(&k->scenario, n, recorded, "\"x=%u\"");
+    if (!shrink_has_machine(k)) return new_name(&k->scenario, n, recorded, "\"x=%u\"");
+    if (!plain_words_command(k, recorded, n->given, n->count, text)) return recorded;
+    return add_name(&k->scenario, n, recorded, text);
 }
 
-static text_id name_question(struct shrinker *k, text_id recorded) {
+static text_id name_question(struct shrinker *k, const struct statement *read) {
     char text[PLAIN_WORDS_SIZE];
-    if (!plain_words_question(k, recorded, text)) return 0;
+    if (!shrink_has_machine(k)) return 0;
+    if (!plain_words_question(k, read->value, text)) return read->name;
     return scenario_add_text(&k->scenario, text, strlen(text));
 }
 
@@ -144,7 +146,7 @@ static void rename_operations(struct shrinker *k) {
         *c = s->statements[i];
         if (c->form == FORM_OPEN) c->value = new_name(s, &sessions, c->value, "s%u");
         if (c->form == FORM_READ) {
-            c->name = name_question(k, c->value);
+            c->name = name_question(k, c);
             c->value = new_name(s, &reads, c->value, "r%u");
         }
         if (c->form != FORM_PROPOSE) continue;
@@ -170,6 +172,8 @@ static void replace_sessions(struct shrinker *k) {
         struct statement *c = &k->candidate[i];
         *c = s->statements[i];
         if (c->form != FORM_OPEN || is_used(s, c->value)) continue;
+        /* Only a recorded operation gets a generated text; "s1" would itself be the command. */
+        if (shrink_has_machine(k) && ledger_recorded(scenario_text(s, c->value)) == 0) continue;
         c->form = FORM_PROPOSE;
         c->name = c->value;
         c->value = 0;
@@ -187,7 +191,7 @@ void retell_names(struct shrinker *k) {
 /* ---- the head and the end ---- */
 
 static void add_text(struct statement *s, struct scenario *scenario, const char *text) {
-    char plain[200];
+    char plain[256];
     size_t length = 0;
     for (; *text != 0 && length + 1 < sizeof plain; text++) /* A title has no quotes in it. */
         plain[length++] = (char)(*text == '"' ? '\'' : *text);

@@ -59,6 +59,10 @@ size_t shrink_length(const struct scenario *s);
 bool shrink_try(struct shrinker *k, size_t count);
 /* Plays the scenario as it is. */
 struct failure shrink_replay(struct shrinker *k);
+/* True if commands and queries must keep texts that the state machine accepts. */
+static inline bool shrink_has_machine(const struct shrinker *k) {
+    return failure_involves_machine(&k->failure, k->simulator->cluster->impl);
+}
 /* The time is over, or Ctrl-C. */
 bool shrink_is_over(const struct shrinker *k);
 
