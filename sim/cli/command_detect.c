@@ -54,6 +54,11 @@ static uint32_t shrink_run(const struct campaign *c, const struct sighting *s) {
     campaign_draw(c, s->seed, NULL, &run.config, &run.choices);
     bool is_shrunk = reducing_run(&run, NULL, &reduced) && reduced.text != NULL;
     uint32_t statements = is_shrunk ? (uint32_t)reduced.state->length : 0;
+    if (reduced.is_cut_short && !reduced.is_interrupted)
+        fprintf(stderr,
+                "raftsim: %s, seed %llu: shrinking was cut short after %d s, so its number of "
+                "statements is an upper bound\n",
+                c->impl->name, (unsigned long long)s->seed, SECONDS_MAX);
     reducing_free(&reduced);
     return statements;
 }

@@ -15,6 +15,9 @@ void explanation_make(struct explanation *e, const struct reduction *run, const 
     if (is_shrunk) about->scenario = e->scenario;
     if (is_shrunk) about->scenario_whole = e->reduced.text;
     if (is_shrunk && e->reduced.lines <= LINES_SHOWN_MAX) about->scenario_text = e->reduced.text;
+    struct text again = text_begin(e->shrink_again, sizeof e->shrink_again);
+    reducing_add_command(&again, program, is_shrunk ? e->scenario : path, e->scenario);
+    if (e->reduced.is_cut_short && !again.is_cut) about->shrink_again = e->shrink_again;
     struct html_report report = {.program = program,
                                  .file = path,
                                  .run = {.run = *run},

@@ -11,6 +11,7 @@
 struct explanation {
     struct reduced reduced;
     char scenario[PATH_MAX], report[PATH_MAX];
+    char shrink_again[OUTPUT_COMMAND_MAX];
 };
 
 /* Shrinks the run for some seconds, saves both files beside `path`, and names them in `about`,

@@ -66,6 +66,8 @@ static enum exit_code show_scenario(const struct options *o, char *path,
     enum exit_code code = command_scenario(&replay);
     if (about.report != NULL) printf("  report: %s\n", about.report);
     output_lines(stdout, "scenario", about.scenario_text != NULL ? about.scenario_text : "");
+    if (about.shrink_again != NULL)
+        printf("  shrinking was cut short; continue with: %s\n", about.shrink_again);
     explanation_free(&explanation);
     return code;
 }

@@ -9,6 +9,7 @@
 
 #include "file_list.h"
 #include "node_choice.h"
+#include "output.h"
 #include "progress_line.h"
 #include "saved_run.h"
 #include "scenario_file.h"
@@ -24,6 +25,20 @@ static void take_text(struct reduced *r) {
     r->size = r->state->sizes[version % 2];
     r->lines = 0;
     for (size_t i = 0; i < r->size; i++) r->lines += r->text[i] == '\n';
+}
+
+/* The note travels with the scenario into saved files, JUnit, merged results and HTML reports.
+ * REQUIRES: the process has exited, so that the text no longer changes. */
+static void note_cut(struct reduced *r, enum guard_state state) {
+    const char *reason = r->is_interrupted     ? "was interrupted"
+                         : state == GUARD_DONE ? "reached its time limit"
+                                               : "failed";
+    uint32_t slot = r->state->version % 2;
+    char *end = r->state->texts[slot] + r->state->sizes[slot];
+    struct text t = text_begin(end, REDUCE_TEXT_MAX - r->state->sizes[slot]);
+    text_add(&t, "# Shrinking %s. To continue, run 'raftsim shrink' on this file.\n", reason);
+    if (t.is_cut) *end = 0;
+    else r->state->sizes[slot] += t.length;
 }
 
 static bool save_text(const struct reduced *r, const char *path) {
@@ -109,18 +124,36 @@ bool reducing_run(const struct reduction *reduction, const char *path, struct re
         return false;
     }
     enum guard_state state = watch(&reducer, path, out);
+    bool has_stopped = out->is_late || out->is_interrupted || out->state->has_failure;
+    out->is_cut_short = !reduction->is_recorded_only && has_stopped && !out->state->is_complete;
+    if (out->is_cut_short && out->state->version != 0) note_cut(out, state);
     take_text(out);
     if (state != GUARD_DONE) /* The best text so far stays. */
         fprintf(stderr, "raftsim: the process that shrinks has died: %s\n",
                 out->state->witness.crash.assertion[0] != 0 ? out->state->witness.crash.assertion
                                                             : "no reason");
     else if (out->text == NULL && out->is_late)
-        fprintf(stderr, "raftsim: the run was not repeated in time: it cannot be shrunk\n");
-    else if (out->text == NULL && out->state->has_failure && !out->is_interrupted)
+        fprintf(stderr, "raftsim: the run was not repeated in time, so it was not shrunk\n");
+    else if (out->text == NULL && out->state->has_failure && !out->is_cut_short)
         fprintf(stderr,
                 "raftsim: the run fails, but its actions, played as a scenario, do not fail "
                 "in the same way: it cannot be shrunk\n");
     return out->text == NULL || path == NULL || save_text(out, path);
+}
+
+void reducing_add_command(struct text *t, const char *program, const char *from, const char *to) {
+    text_add_quoted(t, program);
+    text_add(t, " shrink ");
+    text_add_quoted(t, from);
+    text_add(t, " -o ");
+    text_add_quoted(t, to);
+}
+
+void reducing_report_cut(const char *program, const char *from, const char *to) {
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    reducing_add_command(&t, program, from, to);
+    fprintf(stderr, "raftsim: shrinking was cut short; continue with: %s\n", command);
 }
 
 void reducing_free(struct reduced *r) {

@@ -14,6 +14,7 @@ struct reduced {
     size_t size, lines;
     double seconds;
     bool is_interrupted; /* By Ctrl-C: the text is the best so far. */
+    bool is_cut_short;   /* Shrinking has stopped early; a comment in the text says so. */
     bool is_late;        /* It was ended in a step that did not end. */
     uint64_t beat;       /* The progress of the process when it was looked at last ... */
     double beat_at;      /* ... and the time of the last change. */
@@ -22,6 +23,10 @@ struct reduced {
 /* Saves the text at `path`, unless that is NULL, again and again. False: there is no process or
  * memory, or the file cannot be written, which was reported on stderr. */
 bool reducing_run(const struct reduction *reduction, const char *path, struct reduced *out);
+/* Adds the command that shrinks the file `from`, without a time limit, into the file `to`. */
+void reducing_add_command(struct text *t, const char *program, const char *from, const char *to);
+/* Reports on stderr that shrinking was cut short, with that command. */
+void reducing_report_cut(const char *program, const char *from, const char *to);
 void reducing_free(struct reduced *r);
 
 /* Records the run as a scenario, which goes to the file that --export names. False: as above. */

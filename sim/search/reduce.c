@@ -93,6 +93,7 @@ static void shrink(struct attempt *a, struct recording *recorded) {
         if (cost_of(&s) >= cost) return;
         cost = cost_of(&s);
         if (state->version == 0 || cost <= state->cost) publish(state, &s);
+        if (shrink_is_over(&a->shrinker)) return;
         recording_of_scenario(a->simulator, &s, setup_seed(&s), recorded);
     }
 }
@@ -117,10 +118,12 @@ static void shrink_all_ways(struct reducer *r, struct simulator *simulator,
         a.shrinker.counts_packets = way & 1;
         a.shrinker.goes_forward = way & 2;
         a.shrinker.voters_least = way == WAYS - 1 ? 1 : USUAL_VOTERS;
+        if (shrink_is_over(&a.shrinker)) break;
         record(r, simulator, recorded);
-        if (shrink_is_over(&a.shrinker) || !recorded->failure.is_found) return;
+        if (!recorded->failure.is_found) break;
         shrink(&a, recorded);
     }
+    r->state->is_complete = !shrink_is_over(&a.shrinker);
 }
 
 static void explain(struct simulator *simulator, struct scenario *s) {

@@ -37,6 +37,7 @@ struct reduction_state {
     size_t length_first, length; /* Statements of the recording, and now. */
     size_t cost;                 /* Of the text, for its reader: reduce.c. */
     bool has_failure;
+    bool is_complete; /* No way of shrinking was stopped by the time limit or by `stops`. */
     size_t sizes[2];
     char texts[2][REDUCE_TEXT_MAX];
 };

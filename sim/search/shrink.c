@@ -242,10 +242,10 @@ void shrink_run(struct shrinker *k) {
     simplify_numbers(k);
     k->is_ending = true;
     retell_names(k);
+    k->is_ending = false;
     /* Some of the commands may be alike now, and no longer needed. */
     while (plain_words_run(k) && !shrink_is_over(k)) drop_spans(k);
     retell_story(k);
-    k->is_ending = false;
 }
 
 /* ---- the beginning ---- */
