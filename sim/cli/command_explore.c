@@ -17,6 +17,7 @@
 #include "progress_line.h"
 #include "recording.h"
 #include "reducing.h"
+#include "rescue.h"
 #include "scenario_file.h"
 #include "scenario_parse.h"
 #include "scenario_print.h"
@@ -76,12 +77,36 @@ static enum exit_code open_simulator(struct session *s, const char *name) {
     return EXIT_HELD;
 }
 
+/* The replay of the scenario at whose end the search begins. */
+struct opening {
+    struct session *session;
+    struct play_result result;
+    uint64_t steps, stuck_ticks; /* The steps at the last tick, and the ticks since they changed. */
+};
+
+static void play_start(void *context) {
+    static struct player player;
+    struct opening *opening = context;
+    struct session *s = opening->session;
+    const struct play_options options = {.seed = 1};
+    scenario_play(&player, &s->simulator, &s->start, &options, &opening->result);
+}
+
+static bool is_start_hung(void *context) {
+    struct opening *opening = context;
+    const struct options *o = opening->session->options;
+    uint64_t steps = opening->session->simulator.cluster->steps;
+    opening->stuck_ticks = steps == opening->steps ? opening->stuck_ticks + 1 : 0;
+    opening->steps = steps;
+    double seconds = (double)opening->stuck_ticks / RESCUE_TICKS_PER_SECOND;
+    return seconds > o->campaign.hang_seconds ||
+           (o->explore_limits.seconds > 0 && seconds > o->explore_limits.seconds);
+}
+
 /* Brings the cluster of the simulator to where the search begins. */
 static enum exit_code open_start(struct session *s) {
-    static struct player player;
     const struct options *o = s->options;
-    const struct play_options options = {.seed = 1};
-    struct play_result result;
+    struct opening opening = {.session = s};
     struct scenario file;
     s->impl = o->campaign.impl;
     if (o->file != NULL && !scenario_load(o->file, &file, stderr)) return EXIT_USAGE;
@@ -90,8 +115,14 @@ static enum exit_code open_start(struct session *s) {
     bool is_good = code == EXIT_HELD && (o->file != NULL ? record_start(s, &file) : make_start(s));
     if (o->file != NULL) scenario_free(&file);
     if (code != EXIT_HELD) return code;
-    if (is_good) scenario_play(&player, &s->simulator, &s->start, &options, &result);
-    if (!is_good || result.outcome != PLAY_HELD)
+    int signal_number = is_good ? rescue_watch(play_start, is_start_hung, &opening) : 0;
+    if (signal_number != 0) {
+        cluster_abandon(s->simulator.cluster);
+        return fail(EXIT_VIOLATED, s->impl->name,
+                    signal_number == SIGVTALRM ? "a node hangs before the search begins"
+                                               : "a node crashes before the search begins");
+    }
+    if (!is_good || opening.result.outcome != PLAY_HELD)
         return fail(EXIT_USAGE, o->file != NULL ? o->file : "start", "it fails by itself");
     if (s->simulator.cluster->config.lease_us == 0) return EXIT_HELD;
     return fail(EXIT_USAGE, o->file, "leases need time, which does not pass in a search");
@@ -193,16 +224,19 @@ static struct finding make_finding(const struct session *s, enum explore_end end
         return f;
     }
     f.kind = x->signal == SIGVTALRM ? FINDING_HUNG : FINDING_ABORTED;
-    f.signal = x->signal;
+    if (f.kind == FINDING_ABORTED) f.signal = x->signal;
     f.place = s->place;
     memcpy(f.assertion, s->crash.assertion, sizeof f.assertion);
+    memcpy(f.site, s->crash.site, sizeof f.site);
     return f;
 }
 
 /* The files about a failure: the moves as they were found, and the same failure in few words. */
 struct story {
     char path[PATH_MAX], shrunk_path[PATH_MAX];
+    char *moves; /* The text of the first file; owned. */
     struct reduced shrunk;
+    char shrink_again[OUTPUT_COMMAND_MAX];
 };
 
 static void name_story(const struct session *s, const struct finding *finding, struct story *out) {
@@ -216,17 +250,22 @@ static void name_story(const struct session *s, const struct finding *finding, s
 }
 
 /* Goes on with the scenario that the search began with. */
-static bool save_moves(struct session *s, const char *path) {
-    char *text = NULL;
+static bool save_moves(struct session *s, struct story *story) {
     size_t size = 0;
     struct store_error error = {.text = "no memory"};
-    FILE *file = open_memstream(&text, &size);
+    FILE *file = open_memstream(&story->moves, &size);
+    /* Finding the path calls the nodes again, unwatched. One that has left a lock behind may hang
+     * there, and a signal must then still end the process. */
+    struct sigaction fatal = {.sa_handler = SIG_DFL}, interrupt, terminate;
+    sigaction(SIGINT, &fatal, &interrupt);
+    sigaction(SIGTERM, &fatal, &terminate);
     counterexample_add(&s->explorer, &s->start);
+    sigaction(SIGINT, &interrupt, NULL);
+    sigaction(SIGTERM, &terminate, NULL);
     if (file != NULL) scenario_print(&s->start, file);
     bool is_whole = file != NULL && fclose(file) == 0 && !s->start.has_failed;
     mkdir(s->options->out_dir, 0777); /* If that fails, so does the next line. */
-    bool is_saved = is_whole && store_file(path, text, size, &error);
-    free(text);
+    bool is_saved = is_whole && store_file(story->path, story->moves, size, &error);
     if (!is_saved) fprintf(stderr, "raftsim: %s\n", error.text);
     return is_saved;
 }
@@ -253,20 +292,30 @@ static enum exit_code report_failure(struct session *s, enum explore_end end) {
     description.waits_for[0] = 0;
     snprintf(origin, sizeof origin, "after %u moves of an exploration", s->explorer.depth + 1);
     name_story(s, &finding, &story);
-    bool is_saved = save_moves(s, story.path);
-    bool is_shrunk = is_saved && shrink_moves(s, &story);
+    bool is_saved = save_moves(s, &story);
+    /* Each trial of a hang would wait for its time limit, and the path is a shortest one already. */
+    bool is_shrunk = is_saved && finding.kind != FINDING_HUNG && shrink_moves(s, &story);
+    const char *text = is_shrunk ? story.shrunk.text : story.moves;
+    struct text again = text_begin(story.shrink_again, sizeof story.shrink_again);
+    reducing_add_command(&again, s->options->program, is_shrunk ? story.shrunk_path : story.path,
+                         story.shrunk_path);
     struct output_context about = {.node = s->impl->name,
                                    .build = node_build_id(s->impl),
                                    .origin = origin,
                                    .program = s->options->program,
                                    .artefact = is_saved ? story.path : NULL,
                                    .scenario = is_shrunk ? story.shrunk_path : NULL,
-                                   .scenario_text = story.shrunk.text,
-                                   .scenario_whole = story.shrunk.text,
+                                   .scenario_text = text,
+                                   .scenario_whole = text,
+                                   .shrink_again =
+                                       story.shrunk.is_cut_short ? story.shrink_again : NULL,
                                    .description = &description};
     output_finding(stdout, s->options->format, &finding, &about);
     reducing_free(&story.shrunk);
-    return is_saved ? EXIT_VIOLATED : EXIT_INTERNAL;
+    free(story.moves);
+    if (!is_saved) return EXIT_INTERNAL;
+    bool is_interrupted = finding.kind == FINDING_HUNG && campaign_interrupted;
+    return is_interrupted ? EXIT_INTERRUPTED : EXIT_VIOLATED;
 }
 
 /* ---- a search that is saved ---- */
@@ -347,7 +396,9 @@ static enum exit_code explore(struct session *s) {
     progress_line_begin(&s->line);
     crash_keep(&s->crash);
     campaign_catch_signals();
-    enum explore_end end = explore_run(&s->explorer, &o->explore_limits);
+    struct explore_limits limits = o->explore_limits;
+    limits.hang_seconds = o->campaign.hang_seconds;
+    enum explore_end end = explore_run(&s->explorer, &limits);
     crash_keep(NULL);
     double seconds = s->explorer.seconds = clock_seconds() - s->begin;
     progress_line_clear(&s->line);

@@ -2,6 +2,7 @@
 #include "counterexample.h"
 
 #include <assert.h>
+#include <signal.h>
 #include <stdlib.h>
 
 #include "action_text.h"
@@ -61,6 +62,7 @@ void counterexample_add(struct explorer *x, struct scenario *s) {
     const struct violation *found = checks_violation(x->performer.scenes.simulator->checks);
     struct text t = text_begin(end, sizeof end);
     if (x->signal == 0) text_add(&t, "expect violation %s", check_table[found->check].name);
+    else if (x->signal == SIGVTALRM) text_add(&t, "# The last action does not return.");
     else text_add(&t, "expect death");
     struct explore_step *steps = malloc((x->depth + 1) * sizeof steps[0]);
     if (steps == NULL) {

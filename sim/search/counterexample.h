@@ -7,7 +7,7 @@
 
 /* Adds the moves to the scenario with which the search began, which has no expectation and makes
  * disks wait for `sync`. Replayed, it ends as the search did. REQUIRES: explore_run() has ended
- * with a violation or a death; its simulator is used. */
+ * with a violation, a crash or a hang; its simulator is used. */
 void counterexample_add(struct explorer *x, struct scenario *s);
 
 #endif

@@ -46,6 +46,22 @@ static void take_batch(struct explorer *x) {
     x->asked += b->count;
 }
 
+static bool is_out_of_time(const struct explorer *x) {
+    return x->limits.seconds > 0 && clock_seconds() > x->until;
+}
+
+/* A call of a node takes microseconds. When the search must stop anyway, one second is therefore
+ * enough to call it hung: waiting longer would miss the time limit, and stopping without a finding
+ * would hide the bug. */
+static bool is_hung(void *context) {
+    struct explorer *x = context;
+    uint64_t calls = x->performer.scenes.node_calls;
+    x->stuck_ticks = calls % 2 == 1 && calls == x->node_calls ? x->stuck_ticks + 1 : 0;
+    x->node_calls = calls;
+    uint64_t seconds = campaign_interrupted || is_out_of_time(x) ? 1 : x->limits.hang_seconds;
+    return x->stuck_ticks >= seconds * RESCUE_TICKS_PER_SECOND;
+}
+
 static void perform_batch(void *context) {
     struct explorer *x = context;
     struct explore_batch *b = x->later;
@@ -53,7 +69,10 @@ static void perform_batch(void *context) {
     b->has_failed = true;
     for (b->count = 0; b->count < count; b->count++) {
         uint32_t words[STATE_SIZE_MAX];
-        if (b->lists[b->count].begin == SUCCESSORS_UNKNOWN &&
+        if (b->lists[b->count].begin != SUCCESSORS_UNKNOWN) continue;
+        /* With a slow node, a whole batch may take minutes. */
+        x->is_stopped = campaign_interrupted || is_out_of_time(x);
+        if (x->is_stopped ||
             !successors_learn(&x->performer, state_get(&x->states, b->first + b->count, words)))
             return;
     }
@@ -179,15 +198,19 @@ static bool has_no_memory(const struct explorer *x) {
 static enum explore_end end_of(struct explorer *x) {
     const struct checks *checks = x->performer.scenes.simulator->checks;
     x->step = x->performer.step;
-    if (x->signal != 0) return EXPLORE_DIED;
+    if (x->signal != 0) {
+        cluster_abandon(x->performer.scenes.simulator->cluster);
+        return EXPLORE_DIED;
+    }
+    if (x->is_stopped) return campaign_interrupted ? EXPLORE_INTERRUPTED : EXPLORE_TIME;
     return checks_violation(checks) != NULL ? EXPLORE_VIOLATED : EXPLORE_UNDECIDED;
 }
 
 /* EXPLORE_COMPLETE: the search goes on. */
-static enum explore_end find_limit(const struct explorer *x, double until) {
+static enum explore_end find_limit(const struct explorer *x) {
     if (has_no_memory(x)) return EXPLORE_MEMORY;
     if (campaign_interrupted) return EXPLORE_INTERRUPTED;
-    if (x->limits.seconds > 0 && clock_seconds() > until) return EXPLORE_TIME;
+    if (is_out_of_time(x)) return EXPLORE_TIME;
     return EXPLORE_COMPLETE;
 }
 
@@ -199,13 +222,12 @@ static void work(void *context, uint32_t item) {
 }
 
 static void advance(struct explorer *x) {
-    enum { SECONDS_MAX = 30 }; /* A batch takes milliseconds. */
     explore_reserve(&x->performer.scenes, &x->states, arrivals_of(x->now).count);
     x->sifted = 0;
     take_batch(x);
     crew_start(&x->crew, work, x, x->sieves + chunks_of(x->last));
     if (x->now->has_failed) x->later->count = 0;
-    if (x->later->count > 0) x->signal = rescue_call(perform_batch, x, SECONDS_MAX);
+    if (x->later->count > 0) x->signal = rescue_watch(perform_batch, is_hung, x);
     gather_batch(x);
     crew_finish(&x->crew);
 }
@@ -221,7 +243,7 @@ static uint32_t find_next(const struct explorer *x) {
     return x->later->count > 0 ? x->later->first : x->asked;
 }
 
-static enum explore_end search(struct explorer *x, double until) {
+static enum explore_end search(struct explorer *x) {
     for (;;) {
         if (has_ended(x)) {
             uint32_t end = STATE_FIRST + (uint32_t)x->states.count;
@@ -240,7 +262,7 @@ static enum explore_end search(struct explorer *x, double until) {
         x->next = done->has_failed ? done->first + done->count : find_next(x);
         if (done->has_failed) return end_of(x);
         if (x->progress != NULL) x->progress(x->context, x);
-        enum explore_end end = find_limit(x, until);
+        enum explore_end end = find_limit(x);
         bool has_finding = x->now->has_failed && !performer_has_failed(&x->performer);
         if (end != EXPLORE_COMPLETE && !has_finding) return end;
     }
@@ -248,11 +270,14 @@ static enum explore_end search(struct explorer *x, double until) {
 
 enum explore_end explore_run(struct explorer *x, const struct explore_limits *limits) {
     x->limits = *limits;
+    if (limits->hang_seconds == 0) x->limits.hang_seconds = CAMPAIGN_HANG_SECONDS;
+    x->until = clock_seconds() + limits->seconds;
+    x->is_stopped = false;
     crew_begin(&x->crew, x->threads > 1 ? x->threads - 1 : 0);
     performer_share(&x->performer, &x->crew);
     for (x->sieves = 1; x->sieves < SHARD_COUNT && 2 * x->sieves <= 1 + x->crew.count;)
         x->sieves *= 2;
-    enum explore_end end = search(x, clock_seconds() + limits->seconds);
+    enum explore_end end = search(x);
     performer_share(&x->performer, NULL);
     crew_end(&x->crew);
     return end;

@@ -15,9 +15,10 @@
 enum { EXPLORE_NODES_MAX = 9 };
 
 struct explore_limits {
-    uint32_t depth; /* Moves; 0: no limit. */
-    double seconds; /* 0: no limit. */
-    size_t memory;  /* Bytes; 0: no limit. */
+    uint32_t depth;        /* Moves; 0: no limit. */
+    double seconds;        /* 0: no limit. */
+    size_t memory;         /* Bytes; 0: no limit. */
+    uint32_t hang_seconds; /* A call of a node that takes so long has hung; 0: the default. */
 };
 
 enum explore_end {
@@ -60,7 +61,11 @@ struct explorer {
     uint32_t next;            /* The state whose moves are tried. */
     uint32_t asked;           /* The states before this one are in a batch, or were. */
     struct explore_step step; /* The move that was performed last. */
-    int signal;               /* EXPLORE_DIED: the signal that ended the node. */
+    int signal;               /* EXPLORE_DIED: the node's signal; SIGVTALRM: it hung. */
+    double until;             /* The end of the time limit, as clock_seconds(). */
+    bool is_stopped;          /* A batch was ended early by the time limit or an interrupt. */
+    uint64_t node_calls;      /* That counter of the scenes at the last tick (rescue.h) ... */
+    uint64_t stuck_ticks;     /* ... and the ticks since it changed. */
     double seconds;           /* For the caller: the time that a saved search has taken. */
     void (*progress)(void *context, const struct explorer *); /* Called often; may be NULL. */
     void *context;

@@ -2,6 +2,7 @@
 #include "rescue.h"
 
 #include <errno.h>
+#include <pthread.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdio.h>
@@ -32,8 +33,9 @@ static void set_timer(unsigned seconds) {
 }
 
 int rescue_call(void (*work)(void *context), void *context, unsigned seconds) {
-    struct sigaction before[SIGNAL_COUNT],
-        catcher = {.sa_sigaction = jump, .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
+    struct sigaction before[SIGNAL_COUNT];
+    struct sigaction catcher = {.sa_sigaction = jump,
+                                .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
     stack_t stack = {.ss_sp = signal_stack, .ss_size = sizeof signal_stack}, stack_before;
     sigaltstack(&stack, &stack_before);
     for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(signals[i], &catcher, &before[i]);
@@ -43,6 +45,48 @@ int rescue_call(void (*work)(void *context), void *context, unsigned seconds) {
     set_timer(0);
     for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(signals[i], &before[i], NULL);
     sigaltstack(&stack_before, NULL);
+    return signal_number;
+}
+
+/* ---- work that is watched ---- */
+
+static struct {
+    void (*work)(void *context);
+    bool (*is_hung)(void *context);
+    void *context;
+    pthread_t thread;
+    volatile sig_atomic_t is_working; /* `way_back` is valid. */
+} watched;
+
+/* The run-time system of a library may have threads that accept the signal, too. */
+static void tick(int signal_number) {
+    (void)signal_number;
+    if (!watched.is_working || !pthread_equal(pthread_self(), watched.thread)) return;
+    if (!watched.is_hung(watched.context)) return;
+    watched.is_working = false;
+    siglongjmp(way_back, SIGVTALRM);
+}
+
+static void work_watched(void *context) {
+    watched.is_working = true;
+    watched.work(context);
+    watched.is_working = false;
+}
+
+/* The ticks follow the wall clock, because a node that deadlocks uses no CPU time. */
+int rescue_watch(void (*work)(void *context), bool (*is_hung)(void *context), void *context) {
+    const struct timeval period = {.tv_usec = 1000000 / RESCUE_TICKS_PER_SECOND};
+    struct sigaction before, ticker = {.sa_handler = tick, .sa_flags = SA_RESTART | SA_ONSTACK};
+    watched.work = work;
+    watched.is_hung = is_hung;
+    watched.context = context;
+    watched.thread = pthread_self();
+    sigaction(SIGALRM, &ticker, &before);
+    setitimer(ITIMER_REAL, &(struct itimerval){period, period}, NULL);
+    int signal_number = rescue_call(work_watched, context, 0);
+    watched.is_working = false;
+    setitimer(ITIMER_REAL, &(struct itimerval){0}, NULL);
+    sigaction(SIGALRM, &before, NULL);
     return signal_number;
 }
 
@@ -127,26 +171,33 @@ static int rehearse(void (*work)(void *context), void *context, unsigned seconds
     return RESCUE_EXITED;
 }
 
+int rescue_play_unforked(struct simulator *s, void (*work)(void *context), void *context,
+                         unsigned seconds, struct crash *crash) {
+    struct observer *observer = s->cluster->observer; /* The work may add others. */
+    *crash = (struct crash){0};
+    struct crash *before = crash_keep(crash);
+    int signal_number = rescue_call(work, context, seconds);
+    crash_keep(before);
+    s->cluster->observer = observer;
+    if (signal_number != 0) cluster_abandon(s->cluster);
+    return signal_number;
+}
+
 int rescue_play(struct simulator *s, void (*work)(void *context), void *context, unsigned seconds,
                 struct crash *crash) {
     struct cluster *c = s->cluster;
-    struct observer *observer = c->observer; /* The work may have added others. */
     const struct node_impl *impl = c->impl;
+    if (!impl->is_strict) return rescue_play_unforked(s, work, context, seconds, crash);
+    struct crash rehearsed = {0};
     uint64_t calls = 0;
-    *crash = (struct crash){0};
-    struct crash *before = crash_keep(crash);
-    if (impl->is_strict) {
-        rescue_call(stop_nodes, c, seconds); /* A child may not know nodes of this process. */
-        counted.impl = impl;
-        count_calls();
-        c->impl = &counted.counting;
-        counted.death = rehearse(work, context, seconds, crash);
-        counted.calls = &calls;
-    }
-    int signal_number = rescue_call(work, context, seconds);
-    crash_keep(before);
+    rescue_call(stop_nodes, c, seconds); /* A child may not know nodes of this process. */
+    counted.impl = impl;
+    count_calls();
+    c->impl = &counted.counting;
+    counted.death = rehearse(work, context, seconds, &rehearsed);
+    counted.calls = &calls;
+    int signal_number = rescue_play_unforked(s, work, context, seconds, crash);
     c->impl = impl;
-    c->observer = observer;
-    if (signal_number != 0) cluster_abandon(c);
+    if (counted.death != 0) *crash = rehearsed;
     return signal_number;
 }

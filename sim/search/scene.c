@@ -116,8 +116,10 @@ static void load_node(struct scenes *s, node_id id, uint32_t number) {
     struct cluster *c = s->simulator->cluster;
     struct bytes_reader r =
         bytes_open(byte_set_at(&s->parts, number), byte_set_size(&s->parts, number));
+    s->node_calls++;
     bool is_loaded =
         cluster_load_part(c, id, &r) && checks_load_part(s->simulator->checks, c, id, &r);
+    s->node_calls++;
     assert(is_loaded);
     s->loaded[id] = number;
 }
@@ -159,7 +161,9 @@ static uint32_t take_node(struct scenes *s, node_id id) {
     const struct simulator *sim = s->simulator;
     uint64_t term = checks_electing_term(sim->checks, id);
     struct bytes_writer w = bytes_begin(bytes, sizeof bytes);
+    s->node_calls++;
     cluster_save_part(sim->cluster, id, &w);
+    s->node_calls++;
     checks_save_part(sim->checks, sim->cluster, id, &w);
     bytes_put(&w, term);
     uint32_t number = add_part(s, id, &w);
@@ -285,8 +289,10 @@ bool scenes_perform(struct scenes *s, const struct state *from, node_id id,
     *out = (struct outcome){.node = id, .bound = (uint8_t)move.bound};
     s->performed++;
     checks_reach(sim->checks);
+    s->node_calls++;
     bool is_possible = move_perform(s->simulator, &move);
     if (is_possible) checks_compare_node(sim->checks, sim->cluster, id);
+    s->node_calls++;
     if (checks_violation(sim->checks) != NULL || checks_undecided(sim->checks) != NULL)
         return false;
     s->reach = checks_reach(sim->checks);

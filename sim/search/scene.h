@@ -70,7 +70,9 @@ struct scenes {
     uint32_t
         loaded[NODE_MAX + 1]; /* The parts of the simulator; 0: the world. PART_NONE: unknown. */
     uint64_t performed;       /* Moves. */
-    enum check_reach reach;   /* That of the last move. */
+    /* Grows before and after each call of node code, so it is odd during one. */
+    volatile uint64_t node_calls;
+    enum check_reach reach; /* That of the last move. */
 };
 
 /* Some facts about a part are often asked for. */

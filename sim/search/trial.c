@@ -54,7 +54,8 @@ static void play_attempt(void *context) {
 static void play_to_death(struct attempt *a) {
     struct crash crash;
     const struct cluster *c = a->simulator->cluster;
-    int signal_number = rescue_play(a->simulator, play_attempt, a, a->trial->hang_seconds, &crash);
+    int signal_number = (a->trial->is_unforked ? rescue_play_unforked : rescue_play)(
+        a->simulator, play_attempt, a, a->trial->hang_seconds, &crash);
     if (signal_number == 0) return;
     a->result->steps = c->steps;
     a->result->clock_us = c->clock_us;
@@ -119,7 +120,9 @@ bool trial_unguarded(const struct trial *trial, struct trial_result *out) {
     struct simulator s;
     memset(out, 0, sizeof *out);
     if (!simulator_new(&s, trial->impl, checks_of(trial))) return false;
-    play_seeds(trial, &s, out);
+    struct trial unforked = *trial;
+    unforked.is_unforked = true;
+    play_seeds(&unforked, &s, out);
     simulator_free(&s);
     return true;
 }

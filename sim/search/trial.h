@@ -24,6 +24,7 @@ struct trial {
     uint32_t hang_seconds;
     bool is_quiet;    /* The output of nodes is dropped: an earlier trial has printed it. */
     bool finds_leaks; /* The first seed is played again and again, to see if memory grows. */
+    bool is_unforked; /* Set by trial_unguarded(): not even an expected crash happens in a child. */
     const struct trace *trace; /* Observes the plays; NULL: nobody does. */
     struct observer *observer; /* Observes them instead of a trace (campaign.h); may be NULL. */
 };
