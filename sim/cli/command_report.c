@@ -38,6 +38,12 @@ enum exit_code command_report(const struct options *o) {
     char path[PATH_MAX];
     if (!reducing_open(o, &input, &run.run)) return EXIT_USAGE;
     run.is_lenient = !input.is_scenario;
+    const char *refusal = format->refusal != NULL ? format->refusal(&run) : NULL;
+    if (refusal != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", o->file, refusal);
+        reducing_close(&input);
+        return EXIT_USAGE;
+    }
     if (has_diverged(&run)) {
         fprintf(stderr, "raftsim: %s: this build cannot repeat it, so there is nothing to report\n",
                 o->file);

@@ -8,12 +8,13 @@
 #include "report_play.h"
 
 const struct report_format report_formats[] = {
-    {"html", "a page for a browser, without network or server", ".html", report_html},
-    {"mermaid", "a short run as a sequence diagram, for Markdown", ".mmd", report_mermaid},
-    {"perfetto", "a trace for ui.perfetto.dev", ".pftrace", report_perfetto},
-    {"play", "a page in which the reader goes on with the run", ".play.html", report_play},
-    {"raft-trace", "JSON in the shape of etcd/raft's traces", ".ndjson", report_raft_trace},
-    {"shiviz", "a log with vector clocks, for ShiViz", ".log", report_shiviz},
+    {"html", "a page for a browser, without network or server", ".html", report_html, NULL},
+    {"mermaid", "a short run as a sequence diagram, for Markdown", ".mmd", report_mermaid, NULL},
+    {"perfetto", "a trace for ui.perfetto.dev", ".pftrace", report_perfetto, NULL},
+    {"play", "a page in which the reader goes on with the run", ".play.html", report_play,
+     report_play_refusal},
+    {"raft-trace", "JSON in the shape of etcd/raft's traces", ".ndjson", report_raft_trace, NULL},
+    {"shiviz", "a log with vector clocks, for ShiViz", ".log", report_shiviz, NULL},
 };
 const size_t report_format_count = sizeof report_formats / sizeof report_formats[0];
 

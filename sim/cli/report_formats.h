@@ -12,6 +12,8 @@ struct report_format {
     const char *ending; /* The ending of the file, unless --output names one. */
     /* Writes the report to the file. False: it could not, which was reported on stderr. */
     bool (*write)(const struct options *o, struct report_run *run, const char *path);
+    /* Returns why the format cannot show the run, or NULL if it can. NULL: it can show any run. */
+    const char *(*refusal)(const struct report_run *run);
 };
 
 /* The first one is the default. */

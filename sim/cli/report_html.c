@@ -167,6 +167,19 @@ static bool play_rule(const struct html_report *r, const char *check, struct vie
     return is_played;
 }
 
+/* A mutant differs from the core only by its bug, so the first event in which their runs differ is
+ * the bug at work. Two independent implementations differ in legal ways from their first packet on,
+ * and a fault of the user's state machine is no difference between nodes at all. */
+static bool is_comparable(const struct node_impl *impl, const char *check) {
+    const struct node_pair *pair = node_pair_find(impl);
+    enum check_id id;
+    if (check == NULL || !check_find(check, &id)) return false;
+    if (pair != NULL && (id == CHECK_CONTRACT || (CHECK_OF_MACHINES >> id & 1) != 0)) return false;
+    for (size_t i = 0; i < mutant_count; i++)
+        if (mutant_table[i].impl == (pair != NULL ? pair->node : impl)) return true;
+    return false;
+}
+
 enum { RUNS_MAX = 4 };
 
 /* Adds the run to the page: the reader sees the first one first. */
@@ -193,10 +206,10 @@ bool html_report_save(struct html_report *r, const char *path) {
         add_options(r, original);
         add_run(runs, &count, PAGE_ORIGINAL, original);
         const struct scenario *story = is_shrunk ? &scenario : r->run.run.scenario;
-        bool is_wrong = original->about.check != NULL && story != NULL && correct != NULL;
-        if (is_wrong && play_shrunk(r, story, correct, reference))
-            add_run(runs, &count, PAGE_REFERENCE, reference);
         const char *check = original->about.check;
+        bool is_compared = story != NULL && correct != NULL && is_comparable(impl, check);
+        if (is_compared && play_shrunk(r, story, correct, reference))
+            add_run(runs, &count, PAGE_REFERENCE, reference);
         if (check != NULL && play_rule(r, check, rule)) add_run(runs, &count, PAGE_RULE, rule);
         snprintf(r->outcome, sizeof r->outcome, "%s", check != NULL ? check : "");
         is_saved = save_page(path, runs, count, r->place);
@@ -242,6 +255,7 @@ bool report_html(const struct options *o, struct report_run *run, const char *pa
     report.shrunk = reduced.text;
     report.shrunk_file = find_shrunk(o->file, &reduced, shrunk_file, sizeof shrunk_file);
     bool is_saved = html_report_save(&report, path);
+    if (reduced.is_cut_short) reducing_report_cut(o->program, o->file, "shrunk.scn");
     reducing_free(&reduced);
     return is_saved;
 }

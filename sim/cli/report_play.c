@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node_pair.h"
 #include "play_page.h"
 #include "scenario_print.h"
 #include "store.h"
@@ -54,6 +55,14 @@ static bool play_recording(const struct reduction *run, const char *path) {
                     save_page(path, reduction.title, recorded.text);
     reducing_free(&recorded);
     return is_saved;
+}
+
+/* Only a node that is or includes a shared library is strict, and only such a machine has a hash. */
+const char *report_play_refusal(const struct report_run *run) {
+    const struct node_impl *impl = run->run.impl;
+    if (!impl->is_strict && machine_hash(node_machine(impl)) == 0) return NULL;
+    return "--play runs the simulator in the browser, which cannot load a node or a state machine "
+           "from a shared library; omit --play for an HTML report of this run";
 }
 
 bool report_play(const struct options *o, struct report_run *run, const char *path) {

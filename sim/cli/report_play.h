@@ -7,5 +7,6 @@
 
 /* The format of `raftsim report --format play`. */
 bool report_play(const struct options *o, struct report_run *run, const char *path);
+const char *report_play_refusal(const struct report_run *run);
 
 #endif

@@ -34,6 +34,18 @@ function failingRun(mutant, ...options) {
   return join(folder, readdirSync(folder).find(name => name.endsWith('.run')));
 }
 
+/**
+ * The report of a campaign whose node is another implementation than the core, and forgets its vote in a crash.
+ * @returns {string}
+ */
+function libraryReport() {
+  const root = dirname(scenarios), library = join(work, 'forgetful.so'), folder = join(work, 'forgetful');
+  const input = readFileSync(join(root, 'examples/minimal/minimal.c'), 'utf8').replace('disk->vote', '0');
+  execFileSync('cc', ['-shared', '-fPIC', `-I${root}/include`, '-x', 'c', '-', '-o', library], { input });
+  spawnSync(raftsim, ['run', '--node', library, '--nodes', '3', '--seeds', '1..20000', '--out', folder]);
+  return join(folder, readdirSync(folder).find(name => name.endsWith('.html')));
+}
+
 // ---- the browser ----
 
 const browser = await chromium.launch({ executablePath: process.env.BROWSER, args: flags });
@@ -161,6 +173,18 @@ async function readFailure(file, sentence, grounds) {
   await page.locator('#rule button').click();
   check(await textOf(page, '#outcome') === 'held' && await page.locator('#event .caption, #script .comment').count() > 0, `a story tells the rule: ${await textOf(page, 'h1')}`);
   await close(page, `first-${name}`);
+}
+
+/**
+ * Independent implementations differ from their first packet on, so such a report opens at the failure.
+ * @param {string} file
+ */
+async function readLibraryFailure(file) {
+  const page = await open(file), failed = Number(/at step (\d+)/.exec(await textOf(page, '#place'))[1]);
+  check(await stepOf(page) === failed, `the report of a library opens at its failure, step ${failed}`);
+  check(await page.locator('#parting').isHidden() && !/correct/i.test(await textOf(page, '#runs')), 'and compares it with no other node');
+  check(await page.locator('#why article').count() > 0, 'and shows the facts of the violation');
+  await close(page, 'library');
 }
 
 async function readFacts(file, selector, expected, what) {
@@ -341,6 +365,7 @@ const twice = report(failingRun('CS01', '--nodes', '3'));
 await readFacts(twice, '#parting', /A correct n\d passes over entry \d+: it has executed that command before/, 'a command that is executed twice');
 await readFacts(twice, '#nodes', /^.*sessions /m, 'the sessions that a node knows');
 await readFacts(report(failingRun('P03', '--nodes', '2', '--check', 'commit-quorum')), '#why', /^(?!.*could be elected without it)/s, 'both of two nodes have the entry');
+await readLibraryFailure(libraryReport());
 await judgeAccess(page, 'failure');
 await compareRuns(page);
 await markFaults(report(figure));
