@@ -8,3 +8,6 @@ module_tests = {'batch': [], 'campaign': [], 'detect': [], 'explore': ['mutants'
 if get_option('raft_log_max') == 256 # The recorded failures are of such a core.
   module_tests += {'shrink': ['mutants']}
 endif
+if get_option('raft_log_max') == 256 # Libraries have limits of their own.
+  module_scripts = ['crashes', 'explore_hang', 'library_reports', 'shrinking']
+endif
