@@ -32,6 +32,8 @@ mistake() {
 case $name in
 queue) mistake '^violation machine-' '/(1) \*\/$/d' ;;
 sqlite)
+    cc -Wall -Wextra -Werror "${source%/*}/test.c" sqlite.c -lsqlite3 -o unit
+    ./unit
     mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + random() %% 2)/"
     mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + strftime('%%f', 'now'))/"
     ;;
