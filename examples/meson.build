@@ -2,6 +2,15 @@ foreach name : ['cpp', 'go', 'minimal', 'rust']
   install_subdir(name, install_dir: get_option('datadir') / 'raftsim' / 'examples', install_tag: 'runtime')
 endforeach
 
+# The released directories need a log of 256 entries.
+if want_tests and get_option('raft_log_max') == 256
+  test('server_cases', find_program('server/tests/cases.sh'),
+    args: [executable('cases_server', 'server/server.c', 'server/tests/short_writes.c', include_directories: raft_include,
+        link_with: raft),
+      executable('cases_client', 'server/client.c')],
+    suite: 'raft', timeout: 300)
+endif
+
 # Built by their tests only, as a user builds them.
 if want_tests and find_program('meson', required: false).found()
   if get_option('raft_log_max') == 256

@@ -3,7 +3,8 @@
  *     client PORT... put KEY VALUE...      one after the other; prints each when it is stored
  *     client PORT... get KEY               prints how often the key was put, and its value
  *
- * The result is 1 if no answer came in a minute: a put may still be executed, but never twice. */
+ * The result is 1 if no answer came in a minute: a put may still be executed, but never twice.
+ * It is 2 for invalid arguments, such as a key or a value that is too long: then nothing is sent. */
 #include <arpa/inet.h>
 #include <poll.h>
 #include <stdbool.h>
@@ -37,11 +38,12 @@ static struct reply ask(struct request request) {
         struct pollfd arrival = {.fd = network, .events = POLLIN};
         bool is_ours = false;
         while (!is_ours && poll(&arrival, 1, ANSWER_MS) > 0)
-            is_ours =
-                recv(network, &reply, sizeof reply, 0) == sizeof reply && reply.id == request.id;
-        if (is_ours && reply.status != REPLY_ASK_LEADER) return reply;
-        if (is_ours && reply.leader != 0 && reply.leader != server) {
-            server = reply.leader;
+            is_ours = recv(network, &reply, sizeof reply, 0) == sizeof reply &&
+                      from_le64(reply.id) == from_le64(request.id);
+        if (is_ours && from_le32(reply.status) != REPLY_ASK_LEADER) return reply;
+        uint32_t leader = is_ours ? from_le32(reply.leader) : 0;
+        if (leader != 0 && leader != server) {
+            server = leader;
         } else {
             server++;
             if (is_ours) poll(NULL, 0, PAUSE_MS); /* An election may be under way. */
@@ -52,13 +54,13 @@ static struct reply ask(struct request request) {
 }
 
 static int put_values(struct request request, char **values) {
-    request.type = REQUEST_SESSION;
+    request.type = to_le32(REQUEST_SESSION);
     request.session = ask(request).session;
-    request.type = REQUEST_PUT;
-    for (; *values != NULL; values++) {
-        request.serial++;
+    request.type = to_le32(REQUEST_PUT);
+    for (uint64_t serial = 1; *values != NULL; values++, serial++) {
+        request.serial = to_le64(serial);
         snprintf(request.value, sizeof request.value, "%s", *values);
-        switch (ask(request).status) {
+        switch (from_le32(ask(request).status)) {
         case REPLY_DONE: puts(*values); break;
         case REPLY_FULL: fprintf(stderr, "client: the store is full\n"); return 1;
         default: fprintf(stderr, "client: the session has expired\n"); return 1;
@@ -67,9 +69,16 @@ static int put_values(struct request request, char **values) {
     return 0;
 }
 
+static void check_length(const char *what, const char *text, size_t size) {
+    if (strlen(text) < size) return;
+    fprintf(stderr, "client: the %s has %zu bytes; the limit is %zu\n", what, strlen(text),
+            size - 1);
+    exit(2);
+}
+
 int main(int argc, char **argv) {
-    while (argc > 1 && port_of(argv[1]) > 0 && port_count < 63) {
-        ports[++port_count] = port_of(argv[1]);
+    while (argc > 1 && number_of(argv[1]) > 0 && port_count < 63) {
+        ports[++port_count] = number_of(argv[1]);
         argc--;
         argv++;
     }
@@ -78,12 +87,14 @@ int main(int argc, char **argv) {
         fprintf(stderr, "usage: client PORT... put KEY VALUE...\n       client PORT... get KEY\n");
         return 2;
     }
+    check_length("key", argv[2], KEY_SIZE);
+    for (int i = 3; i < argc; i++) check_length("value", argv[i], VALUE_SIZE);
     network = socket(AF_INET, SOCK_DGRAM, 0);
     if (network < 0) abort();
-    struct request request = {.type = REQUEST_GET};
+    struct request request = {.type = to_le32(REQUEST_GET)};
     snprintf(request.key, sizeof request.key, "%s", argv[2]);
     if (is_put) return put_values(request, argv + 3);
     struct reply reply = ask(request);
-    printf("%llu %s\n", (unsigned long long)reply.version, reply.value);
+    printf("%llu %.*s\n", (unsigned long long)from_le64(reply.version), VALUE_SIZE, reply.value);
     return 0;
 }

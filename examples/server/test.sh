@@ -49,7 +49,7 @@ for ((first = 10000 + RANDOM % 20000; ; first += 3)); do
 done
 [ "$(cat "$work/answer")" = "0 " ]
 
-keys=(apple pear plum)
+keys=(key{1..16})
 for key in "${keys[@]}"; do
     write "$key" >>"$work/log" 2>&1 &
     writers+=($!)
