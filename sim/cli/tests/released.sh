@@ -34,6 +34,18 @@ for name in minimal callbacks; do
     done
 done
 
+# A node and a state machine that were compiled with the headers of 2ea235f.
+tar -xzf "$released/2ea235f/libraries.tar.gz"
+for name in minimal/minimal machine/queue; do
+    ${CC:-cc} -shared -fPIC -O1 -w -I include "examples/$name.c" -o "${name#*/}-3.so" || fail "$name.c does not build"
+done
+expect 0 "every check held in every run" run --node ./minimal-3.so --seeds 1..100
+expect 0 "every check held in every run" run --machine ./queue-3.so --seeds 1..100
+
+# A campaign of 2ea235f ran the seeds 1..20 with --continue.
+cp "$released/2ea235f/continue" .
+expect 0 "seeds 21..40" run --seeds 1..20 --continue continue
+
 # Scenarios.
 for file in "$released"/f9b74b4/*.scn; do
     expect 0 "pass" replay "$file"
@@ -41,7 +53,7 @@ done
 
 # Saved runs and inputs of the fuzzer open, and tell which build they are of. Without actions, they may end otherwise: exit 3.
 for file in "$released"/*/*.run "$released"/*/input; do
-    case $file in */0.2.0/*) continue ;; esac
+    case $file in */0.2.0/* | */2ea235f/*) continue ;; esac
     "$raftsim" replay "$file" >out 2>err
     status=$?
     [ $status -eq 1 ] || [ $status -eq 3 ] || fail "replay $file: exit $status"
@@ -52,6 +64,7 @@ expect 3 "nothing to shrink" shrink "$released/51d4a56/C01.run"
 # Runs with actions end as they did.
 expect 1 "violation promise-durable" replay "$released/0.2.0/P03.run"
 expect 1 "violation promise-durable" replay "$released/0.2.0/P01.run"
+expect 1 "violation promise-durable" replay "$released/2ea235f/P03.run"
 expect 0 "expect violation promise-durable" shrink "$released/0.2.0/P03.run"
 
 # Scripts find each command with its options.

@@ -65,9 +65,11 @@ expect 0 "^all passed" replay $(sed 's/|.*//; s,^,f9b74b4/,' ordered | sort -u)
 # shrinking keeps the expected failure.
 file=f9b74b4/fuzz/mutants/scenarios/L01.scn
 expect 1 "violation contact" replay $file --expect held
+expect 0 "^pass" replay $file --expect stability
 sed 's/^expect violation stability$/expect violation vote-once/' $file >never.scn
 expect 1 "violation contact .*vote-once did not fire" replay never.scn
 expect 1 "^never.scn:15:1: calm steady" replay never.scn
+expect 0 "^expect violation stability" shrink $file
 
 # f9b74b4 accepted any heartbeat interval. If it is too long for a leader to stay, liveness is undecided, and not violated.
 for heartbeat in 140ms 400ms; do printf 'set heartbeat %s\nrun 3s\ncalm steady\n' $heartbeat >$heartbeat.scn; done
