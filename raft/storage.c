@@ -353,7 +353,7 @@ static struct mark choose_mark(const struct raft_data files[RAFT_STORAGE_FILES],
     struct reading at;
     if (is_newest_foreign(files, m, scratch) && !read_segment(&at, files, &m->newest, scratch))
         *m = (struct marks){.newest = m->other, .place = !m->place};
-    struct mark mark = find_later_mark(files, m), next;
+    struct mark mark = find_later_mark(files, m), next = {0};
     if (!find_successor(files, m, &next, scratch) || header_is_newer(&mark.header, &next.header))
         return mark;
     /* An unreadable mark may have named a later record, which the successor then follows. */

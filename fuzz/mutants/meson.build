@@ -73,6 +73,8 @@ mutants = {
   'ST04': 'ST04-record-of-an-older-segment.patch',
   'ST07': 'ST07-gap-reads-as-empty-entries.patch',
   'ST08': 'ST08-lost-snapshot-makes-a-new-node.patch',
+  'ST09': 'ST09-unsynced-mark-is-trusted.patch',
+  'ST10': 'ST10-foreign-record-is-accepted.patch',
   'T01': 'T01-successor-is-refused.patch',
   'T02': 'T02-follower-hands-over.patch',
   'T03': 'T03-transfer-never-ends.patch',

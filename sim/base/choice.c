@@ -57,6 +57,7 @@ static const char *const label_names[CHOICE_LABEL_COUNT] = {
     [CHOICE_DAMAGE] = "damage",
     [CHOICE_UPGRADE] = "upgrade",
     [CHOICE_OPTION] = "option",
+    [CHOICE_INTERRUPT] = "interrupt",
 };
 
 const char *choice_label_name(enum choice_label label) {
@@ -173,6 +174,7 @@ static bool is_fault(enum choice_label label) {
     case CHOICE_TEAR:
     case CHOICE_SNAPSHOT_TIME:
     case CHOICE_OPTION:
+    case CHOICE_INTERRUPT:
     case CHOICE_LABEL_COUNT: return false;
     }
     assert(false);

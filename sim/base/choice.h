@@ -68,6 +68,7 @@ enum choice_label {
     CHOICE_DAMAGE,          /* The record on the disk that a crash damages (none). */
     CHOICE_UPGRADE,         /* The node that ends and starts as its other build (none). */
     CHOICE_OPTION,          /* The option that changes then (none). */
+    CHOICE_INTERRUPT,       /* The write in which a start is killed or loses power (none). */
     CHOICE_LABEL_COUNT
 };
 

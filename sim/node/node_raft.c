@@ -353,23 +353,30 @@ static void describe(const void *bytes, size_t size, char *text, size_t text_siz
 static_assert((int)RAFT_SECTOR == (int)SECTOR_SIZE, "the sectors are those of the simulator");
 static_assert(RAFT_SEGMENT_MAX == SECTORS_MAX * SECTOR_SIZE, "a file holds a segment");
 static_assert(sizeof(struct raft_storage) <= sizeof((struct sectors *)0)->end, "the end fits");
+static_assert((int)RAFT_STORAGE_WRITES_MAX == (int)SECTORS_START_WRITES, "a start does all writes");
 
-/* Each write is one save of a server, whose node is here made from the disk. A node that starts saves
- * all that it has found. */
-static void write_sectors(struct sectors *s, node_id self, const struct disk *disk, uint64_t from) {
+static uint8_t record_buffer[RAFT_SEGMENT_MAX];
+static const struct raft_contents no_contents;
+
+/* The node of a server that holds what the disk holds; valid until the next call. */
+static struct raft *node_of_disk(node_id self, const struct disk *disk) {
     static struct raft raft;
     static struct node_effects effects;
-    static uint8_t buffer[RAFT_SEGMENT_MAX];
-    static const struct raft_contents nothing;
     const struct node_config config = {
         .self = self, .batch_max = 1, .patience = 1, .window = 1, .chunk_max = 1};
+    start(&raft, &config, disk, &effects);
+    return &raft;
+}
+
+/* Each write is one save of a server. A node that starts saves all that it has found. */
+static void write_sectors(struct sectors *s, node_id self, const struct disk *disk, uint64_t from) {
     struct raft_storage *storage = (void *)s->end;
     struct raft_storage_write writes[RAFT_STORAGE_WRITES_MAX];
-    start(&raft, &config, disk, &effects);
-    raft.written = storage->written + 1;
-    for (uint64_t i = from; i != 0 && i <= raft.last; i++)
-        raft.log_write[i - raft.snapshot.index - 1] = raft.written;
-    uint32_t count = raft_storage_save(storage, &raft, &nothing, buffer, writes), i = 0;
+    struct raft *raft = node_of_disk(self, disk);
+    raft->written = storage->written + 1;
+    for (uint64_t i = from; i != 0 && i <= raft->last; i++)
+        raft->log_write[i - raft->snapshot.index - 1] = raft->written;
+    uint32_t count = raft_storage_save(storage, raft, &no_contents, record_buffer, writes), i = 0;
     while (i < count &&
            sectors_write(s, writes[i].file, writes[i].offset, writes[i].size, writes[i].bytes))
         i++;
@@ -401,7 +408,27 @@ static bool read_sectors(struct sectors *s, struct disk *disk) {
     return true;
 }
 
-static const struct node_format format = {.write = write_sectors, .read = read_sectors};
+/* The other group's disk ends just before the place of this one's last record. Its term is not later,
+ * because the checks accept only the term that was saved, and storage.h may take the later one. */
+static void forge_sector(const struct sectors *s, node_id self, const struct disk *disk,
+                         uint8_t *sector) {
+    const struct raft_storage_header *own = &((const struct raft_storage *)s->end)->newest;
+    bool is_first = own->number == 1;
+    struct raft *raft = node_of_disk(self, disk);
+    struct raft_storage other = {
+        .newest = {.segment = own->segment - is_first, .number = own->number - 1},
+        .offset = is_first ? 0 : RAFT_SECTOR,
+        .snapshot = raft->snapshot.index};
+    struct raft_storage_write writes[RAFT_STORAGE_WRITES_MAX];
+    if (raft->term > 0) raft->term--;
+    raft->vote = 0;
+    raft->written = 1;
+    raft_storage_save(&other, raft, &no_contents, record_buffer, writes);
+    memcpy(sector, record_buffer, SECTOR_SIZE);
+}
+
+static const struct node_format format = {
+    .write = write_sectors, .read = read_sectors, .forge = forge_sector};
 
 /* ---- checkpoints ---- */
 

@@ -15,8 +15,13 @@ void sectors_clear(struct sectors *s) {
 bool sectors_write(struct sectors *s, uint32_t file, uint64_t offset, uint64_t size,
                    const void *bytes) {
     enum { HALF = SECTOR_SIZE / 2 };
-    bool is_whole = true;
     assert(file < SECTORS_FILES && offset + size <= sizeof s->files[file]);
+    bool is_killed = s->kill_in > 0 && --s->kill_in == 0;
+    if (is_killed && !s->is_unsynced[file])
+        memcpy(s->synced[file], s->files[file], sizeof s->files[file]);
+    s->is_unsynced[file] = is_killed;
+    s->is_corrupt = false;
+    bool is_whole = !is_killed;
     for (uint64_t at = 0; at < size; at += SECTOR_SIZE, s->torn >>= 1) {
         size_t from = s->torn & 1 ? HALF : 0;
         memcpy(s->files[file][(offset + at) / SECTOR_SIZE] + from,
@@ -26,6 +31,13 @@ bool sectors_write(struct sectors *s, uint32_t file, uint64_t offset, uint64_t s
     uint32_t end = (uint32_t)((offset + size) / SECTOR_SIZE);
     if (end > s->count[file]) s->count[file] = end;
     return is_whole;
+}
+
+void sectors_lose_power(struct sectors *s) {
+    for (uint32_t file = 0; file < SECTORS_FILES; file++) {
+        if (s->is_unsynced[file]) memcpy(s->files[file], s->synced[file], sizeof s->files[file]);
+        s->is_unsynced[file] = false;
+    }
 }
 
 uint32_t sectors_count(const struct sectors *s) { return s->count[0] + s->count[1] + s->count[2]; }
@@ -47,4 +59,10 @@ void sectors_damage(struct sectors *s, uint32_t number, uint32_t from, uint32_t 
     if (from != 0) memmove(sector, sector_at(s, from), SECTOR_SIZE);
     else if (bit != 0) sector[(bit - 1) / 8] ^= (uint8_t)(1 << (bit - 1) % 8);
     else memset(sector, 0, SECTOR_SIZE);
+    s->is_corrupt = true;
+}
+
+void sectors_replace(struct sectors *s, uint32_t number, const uint8_t *bytes) {
+    memcpy(sector_at(s, number), bytes, SECTOR_SIZE);
+    s->is_corrupt = true;
 }

@@ -105,6 +105,13 @@ enum form_kind {
          "with `set disk sectors`: ... cannot read that sector, or finds one bit of it flipped")   \
     FORM(DAMAGE_PLACE, ACTION, "damage NODE sector NTH gets COUNT", "damage n1 sector 3 gets 5",   \
          "... finds there what belongs into the other sector")                                     \
+    FORM(DAMAGE_FOREIGN, ACTION, "damage NODE sector NTH foreign", "damage n1 sector 3 foreign",   \
+         "... finds there its last record as another Raft group wrote it, in an earlier term")     \
+    FORM(KILL, ACTION, "interrupt NODE write NTH kill", "interrupt n1 write 2 kill",               \
+         "with `set disk sectors`: a node that is down starts, and is killed after that write "    \
+         "(1 to 3), which stays visible but unsynced")                                             \
+    FORM(POWER_LOSS, ACTION, "interrupt NODE write NTH power-loss",                                \
+         "interrupt n1 write 2 power-loss", "... loses power there, and all unsynced writes")      \
     FORM(UPGRADE, ACTION, "upgrade NODE [OPTION]", "upgrade n1 pre-vote",                          \
          "a node that is down starts next as the other build of `node A->B`, and with another "    \
          "value of that option")                                                                   \

@@ -40,7 +40,10 @@ static enum action_type type_of(enum form form) {
     case FORM_DAMAGE_VOTE:
     case FORM_DAMAGE_SECTOR:
     case FORM_DAMAGE_PLACE:
+    case FORM_DAMAGE_FOREIGN:
     case FORM_DAMAGE: return ACTION_DAMAGE;
+    case FORM_KILL:
+    case FORM_POWER_LOSS: return ACTION_INTERRUPT;
     case FORM_UPGRADE: return ACTION_UPGRADE;
     case FORM_PAUSE: return ACTION_PAUSE;
     case FORM_RESUME: return ACTION_RESUME;
@@ -99,6 +102,7 @@ static void set_damage(const struct statement *s, struct action *a) {
     if (s->form == FORM_DAMAGE) a->u.index = s->count;
     if (s->form == FORM_DAMAGE_SECTOR) a->u.sector.bit = (uint32_t)s->count;
     if (s->form == FORM_DAMAGE_PLACE) a->u.sector.from = (uint32_t)s->count;
+    if (s->form == FORM_DAMAGE_FOREIGN) a->u.sector.is_foreign = true;
 }
 
 /* Sets what the type needs besides the nodes. NULL, or why the state does not allow it. */
@@ -119,7 +123,13 @@ static const char *set_details(struct player *p, const struct statement *s, stru
     case FORM_DAMAGE_VOTE:
     case FORM_DAMAGE:
     case FORM_DAMAGE_SECTOR:
+    case FORM_DAMAGE_FOREIGN:
     case FORM_DAMAGE_PLACE: set_damage(s, a); return NULL;
+    case FORM_KILL:
+    case FORM_POWER_LOSS:
+        a->nth = s->nth;
+        a->u.is_power_loss = s->form == FORM_POWER_LOSS;
+        return NULL;
     case FORM_SYNC_HANG:
     case FORM_SYNC_FULL:
     case FORM_PAUSE: a->u.until_us = s->time_us == 0 ? UINT64_MAX : s->time_us; return NULL;
@@ -170,9 +180,13 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (p->simulator->cluster->ruined >> a.node & 1) return "its term and vote are lost for good";
     bool is_alive = p->simulator->cluster->processes[a.node].is_alive;
     if (a.type == ACTION_DAMAGE && !is_alive) return "its disk has no such entry or sector";
+    if (a.type == ACTION_INTERRUPT && !is_alive)
+        return "it needs `set disk sectors`, a write from 1 to 3, and a disk with no corrupt "
+               "sector";
     if (s->form == FORM_UPGRADE && !is_alive) return "this cluster needs check-quorum on all nodes";
     bool wants_down = a.type == ACTION_RESTART || a.type == ACTION_STORE || a.type == ACTION_WIPE ||
-                      a.type == ACTION_DAMAGE || a.type == ACTION_UPGRADE;
+                      a.type == ACTION_DAMAGE || a.type == ACTION_UPGRADE ||
+                      a.type == ACTION_INTERRUPT;
     return wants_down ? "the node is not down" : is_down;
 }
 

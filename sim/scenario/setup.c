@@ -44,7 +44,7 @@ static void draw_swarm(const struct cluster_config *config, uint64_t seed,
 static void leave_to_lines(struct choice_odds *odds) {
     static const enum choice_label labels[] = {CHOICE_RETURN, CHOICE_CORE,     CHOICE_OUTSIDE,
                                                CHOICE_STAY,   CHOICE_HANDOVER, CHOICE_SNAPSHOT_TIME,
-                                               CHOICE_TEAR,   CHOICE_STORE};
+                                               CHOICE_TEAR,   CHOICE_STORE,    CHOICE_INTERRUPT};
     for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
         odds->odds[labels[i]] = CHOICE_NEVER;
 }
@@ -135,6 +135,9 @@ uint32_t setup_ability(const struct scenario *s, const struct statement *stateme
     case FORM_TRANSFER: return NODE_HAS_TRANSFERS;
     case FORM_DAMAGE: return NODE_HAS_RECOVERY;
     case FORM_DAMAGE_SECTOR:
+    case FORM_DAMAGE_FOREIGN:
+    case FORM_KILL:
+    case FORM_POWER_LOSS:
     case FORM_DAMAGE_PLACE: return NODE_HAS_FORMAT;
     case FORM_UPGRADE: return NODE_HAS_BUILDS;
     case FORM_CALM: return statement->node != 0 ? NODE_HAS_TRANSFERS : 0;

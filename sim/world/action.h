@@ -64,6 +64,7 @@ enum action_type {
     ACTION_DAMAGE, /* The disk of `node`, which is down, cannot read the entry at `index` any more; 0:
                     * its term and vote. */
     ACTION_UPGRADE, /* `node`, which is down, starts next as its other build; `option` changes, too. */
+    ACTION_INTERRUPT, /* `node`, which is down, is killed or loses power in the nth write of a start. */
     ACTION_TYPE_COUNT
 };
 
@@ -99,6 +100,7 @@ struct action {
         uint64_t jump_us;
         uint64_t until_us; /* UINT64_MAX: for ever. */
         enum node_option option;
+        bool is_power_loss; /* INTERRUPT */
         struct {
             uint32_t kept; /* The number of pending writes, the oldest ones, that survive. */
             enum crash_point point;
@@ -114,9 +116,10 @@ struct action {
             node_set side, other;
         } links;
         struct {
-            uint32_t from; /* The sector holds what belongs into that one; 0: no. */
-            uint32_t bit;  /* This bit of it is flipped, from 1; 0: none. */
-        } sector;          /* DAMAGE. If both are 0, the sector cannot be read. */
+            uint32_t from;   /* The sector holds what belongs into that one; 0: no. */
+            uint32_t bit;    /* This bit of it is flipped, from 1; 0: none. */
+            bool is_foreign; /* It holds a record of another Raft group. */
+        } sector;            /* DAMAGE. If all are 0, the sector cannot be read. */
     } u;
 };
 

@@ -48,6 +48,7 @@ static const char *const names[ACTION_TYPE_COUNT] = {
     [ACTION_FULL] = "disk",
     [ACTION_DAMAGE] = "damage",
     [ACTION_UPGRADE] = "upgrade",
+    [ACTION_INTERRUPT] = "interrupt",
 };
 
 static const char *const point_names[] = {
@@ -122,6 +123,7 @@ static void add_sector(struct text *t, const struct action *a) {
     text_add(t, " n%u sector %u", a->node, a->nth);
     if (a->u.sector.bit != 0) text_add(t, " bit %u", a->u.sector.bit);
     if (a->u.sector.from != 0) text_add(t, " gets %u", a->u.sector.from);
+    if (a->u.sector.is_foreign) text_add(t, " foreign");
 }
 
 static void add_links(struct text *t, const struct action *a, const char *between) {
@@ -166,6 +168,10 @@ static void add_action(struct text *t, const struct action *a, const char *name)
     case ACTION_CRASH_BEFORE: add_point(t, a); return;
     case ACTION_TEAR: text_add(t, " n%u %u", a->node, a->nth); return;
     case ACTION_UPGRADE: text_add(t, " n%u%s", a->node, option_names[a->u.option]); return;
+    case ACTION_INTERRUPT:
+        text_add(t, " n%u write %u %s", a->node, a->nth,
+                 a->u.is_power_loss ? "power-loss" : "kill");
+        return;
     case ACTION_FAIL: text_add(t, " n%u fail", a->node); return;
     case ACTION_PAUSE:
     case ACTION_FULL:

@@ -189,6 +189,26 @@ static void upgrade(struct cluster *c) {
     action_perform(c, &upgrade);
 }
 
+/* With disk=sectors, a node that is down tries to start a few times. Each attempt ends in one of its
+ * writes, by a kill or a power loss. */
+static void interrupt_starts(struct cluster *c) {
+    enum { ATTEMPTS_MAX = 3, CAUSES = 2 };
+    if (c->config.disk != DISK_SECTORS) return;
+    for (node_id id = 1; id <= cluster_count(c); id++) {
+        if (c->processes[id].is_alive || (c->gone >> id & 1)) continue;
+        for (uint32_t attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            uint32_t chosen =
+                choice_take(c->choices, CHOICE_INTERRUPT, id, 1 + CAUSES * SECTORS_START_WRITES);
+            if (chosen == 0) break;
+            struct action interrupt = {.type = ACTION_INTERRUPT,
+                                       .node = id,
+                                       .nth = 1 + (chosen - 1) / CAUSES,
+                                       .u.is_power_loss = chosen % CAUSES == 0};
+            action_perform(c, &interrupt);
+        }
+    }
+}
+
 /* A client that waits for a read asks for it again, under the same number and at any node. */
 static void repeat_read(struct cluster *c) {
     if (!(c->impl->supports & NODE_REPEATS_READS)) return;
@@ -209,6 +229,7 @@ void fault_occasion(struct cluster *c) {
     pause(c);
     hang(c);
     crash(c);
+    interrupt_starts(c);
     upgrade(c);
     start_again(c);
     stop(c);

@@ -174,6 +174,22 @@ static bool damage(struct cluster *c, const struct action *a) {
     return true;
 }
 
+/* The node never takes a step, so the checks compare its disk at its next complete start. A disk with
+ * a corrupt sector is spared, because the two faults together may cost more entries than the checks
+ * were told of. */
+static bool interrupt(struct cluster *c, const struct action *a) {
+    if (c->config.disk != DISK_SECTORS || c->processes[a->node].is_alive) return false;
+    struct sectors *s = &c->sectors[a->node];
+    struct disk *disk = &c->disks[a->node];
+    if (a->nth < 1 || a->nth > SECTORS_START_WRITES) return false;
+    if (sectors_count(s) == 0 || s->is_corrupt || disk->is_damaged) return false;
+    s->kill_in = a->nth;
+    writes_store_again(c, a->node);
+    if (a->u.is_power_loss) sectors_lose_power(s);
+    if (!c->impl->format->read(s, disk)) disk_clear(disk);
+    return true;
+}
+
 /* Leases, and some libraries, need check-quorum on all nodes. */
 static bool upgrade(struct cluster *c, const struct action *a) {
     struct process *p = &c->processes[a->node];
@@ -273,6 +289,7 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_WIPE: return wipe(c, a->node);
     case ACTION_DAMAGE: return damage(c, a);
     case ACTION_UPGRADE: return upgrade(c, a);
+    case ACTION_INTERRUPT: return interrupt(c, a);
     case ACTION_PAUSE: return pause(c, a);
     case ACTION_HANG: return hang(c, a);
     case ACTION_RESUME: return resume(c, a->node);

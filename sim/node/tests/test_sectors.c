@@ -63,3 +63,22 @@ Test(sectors, damage_hits_one_sector) {
     cr_assert_eq(sectors_count(&sectors), 0);
     cr_assert_eq(sectors.files[1][0][0], 0);
 }
+
+/* Goal: the write in which the process is killed is visible until a power loss, and durable once a
+ * later write syncs its file. */
+Test(sectors, killed_write_is_visible_but_unsynced) {
+    begin();
+    sectors.kill_in = 2;
+    cr_assert(put(1, 0, 1, 'b'));
+    cr_assert(!put(0, 0, 1, 'x'));
+    sectors.kill_in = 1;
+    cr_assert(!put(0, 1, 1, 'y'));
+    sectors.kill_in = 1;
+    cr_assert(!put(2, 0, 1, 'k'));
+    cr_assert(put(2, 1, 1, 'l'));
+    cr_assert_str_eq(halves(0), "xxyy");
+    sectors_lose_power(&sectors);
+    cr_assert_str_eq(halves(0), "mmmm");
+    cr_assert_str_eq(halves(1), "bbaaaa");
+    cr_assert_str_eq(halves(2), "kkll");
+}
