@@ -379,7 +379,10 @@ static void report_result(struct watch *w, const struct campaign_result *result,
     bool has_counts = o->sometimes || (result->findings == 0 && !o->has_trace);
     struct summary summary = {&o->campaign, result, node_build_id(o->campaign.impl), seconds,
                               has_counts};
-    verdict_print(&w->verdict, o, result->has_misfit && result->tally.runs == 0 ? NULL : &summary);
+    /* If the first seed already has an invalid setting, the error is all there is to print. */
+    struct options shown = *o;
+    shown.is_quiet = o->is_quiet || (result->has_misfit && result->tally.runs == 0);
+    verdict_print(&w->verdict, &shown, &summary);
 }
 
 enum exit_code command_run(const struct options *given) {

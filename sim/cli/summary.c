@@ -55,7 +55,7 @@ static bool is_out_of_seeds(const struct campaign *c, const struct campaign_resu
 
 /* A campaign shows nothing about a declared capability that it never saw work. */
 static void unused_text(FILE *out, const struct campaign *c, const struct tally *t) {
-    const char *before = "declared but not exercised: ";
+    const char *before = "declared but not observed: ";
     for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
         const struct capability *capability = &capability_table[i];
         if (!(c->impl->supports & (uint32_t)capability->flag)) continue;
@@ -100,7 +100,7 @@ static void summary_text(FILE *out, const struct campaign *c, const struct campa
     fputc('\n', out);
     fprintf(out, "%" PRIu64 " steps in %.1f s, digest %016" PRIx64 "\n", t->steps, seconds,
             t->digest);
-    if (t->runs > 0) unused_text(out, c, t);
+    if (t->runs > 0 && t->failures == 0) unused_text(out, c, t);
     if (r->kills > 0)
         fprintf(out,
                 "a worker was killed from outside %" PRIu64 " times; its seeds were run again\n",

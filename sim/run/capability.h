@@ -12,15 +12,13 @@
 struct capability {
     enum node_support flag;
     const char *name, *flag_name;
-    /* Either counter is evidence. */
-    enum sometimes attempts[2], successes[2];
+    enum sometimes attempt;
+    enum sometimes successes[2]; /* Either counter is evidence. */
 };
 
 enum { CAPABILITY_COUNT = 7 };
 extern const struct capability capability_table[CAPABILITY_COUNT];
 
-/* The counts are those of one run, or the sums over a campaign. */
-bool capability_was_attempted(const struct capability *c, const uint64_t counts[SOMETIMES_COUNT]);
 bool capability_has_worked(const struct capability *c, const uint64_t counts[SOMETIMES_COUNT]);
 
 #endif

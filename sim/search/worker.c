@@ -68,7 +68,7 @@ static void add_run(struct tally *tally, const struct run_result *result, bool h
     for (int i = 0; i < SOMETIMES_COUNT; i++) tally->counts[i] += result->counts[i];
     /* A run that failed may have ended before an attempt could succeed. */
     for (int i = 0; i < CAPABILITY_COUNT && !has_failed; i++)
-        tally->attempted[i] += capability_was_attempted(&capability_table[i], result->counts);
+        tally->attempted[i] += result->counts[capability_table[i].attempt] > 0;
     if (!has_failed) return;
     tally->failures++;
     tally->steps_to_failure += result->steps;

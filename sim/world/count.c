@@ -131,6 +131,10 @@ static void count_timeout(struct cluster *c, node_id id, const struct node_view 
 void count_attempt(struct cluster *c, node_id id, const struct node_view *before,
                    const struct node_event *event) {
     if (event->type == NODE_TIMEOUT) count_timeout(c, id, before);
+    if (event->type == NODE_RECEIVE && before->is_recovering &&
+        c->processes[event->u.packet.source].is_alive &&
+        cluster_view(c, event->u.packet.source)->role == NODE_LEADER)
+        cluster_note(c, SOMETIMES_TRY_RECOVERY);
     if (before->role != NODE_LEADER) return;
     if (event->type == NODE_READ) cluster_note(c, SOMETIMES_TRY_READ);
     if (event->type == NODE_PROPOSE && event->u.propose.type == NODE_SESSION)

@@ -102,6 +102,7 @@ static const char *const names[SOMETIMES_COUNT] = {
     [SOMETIMES_TRY_SESSION] = "leader asked for a session",
     [SOMETIMES_TRY_PRE_VOTE] = "election timeout with pre-vote",
     [SOMETIMES_TRY_CHECK_QUORUM] = "leader cut off with check-quorum",
+    [SOMETIMES_TRY_RECOVERY] = "recovering node hears a leader",
 };
 
 const char *sometimes_name(enum sometimes event) {

@@ -51,10 +51,11 @@ expect 0 '{"type":"warning"' $campaign --format json -q
 
 # ---- no false warnings ----
 
-expect 0 "declared but not exercised: membership changes" $campaign --seeds 1..5 --warnings-as-errors
-expect 0 "declared but not exercised: membership changes" $campaign --set operator=0 --warnings-as-errors
+expect 0 "declared but not observed: membership changes" $campaign --seeds 1..5 --warnings-as-errors
+expect 0 "declared but not observed: membership changes" $campaign --set operator=0 --warnings-as-errors
 for options in "--steps 5" "--steps 60" "--nodes 1 --set spares=0" "--nodes 2 --steps 100" "--profile calm --steps 300" \
-    "--profile crashy --steps 100" "--steps 200 --set pre-vote=0 --set check-quorum=0"; do
+    "--nodes 1 --set spares=0 --profile crashy --set beyond-promise=1" "--profile crashy --steps 100" \
+    "--steps 200 --set pre-vote=0 --set check-quorum=0"; do
     expect 0 "every check held" run --seeds 1..150 --steps 300 --warnings-as-errors $options
 done
 
