@@ -98,7 +98,7 @@ static bool is_start_hung(void *context) {
     uint64_t steps = opening->session->simulator.cluster->steps;
     opening->stuck_ticks = steps == opening->steps ? opening->stuck_ticks + 1 : 0;
     opening->steps = steps;
-    double seconds = (double)opening->stuck_ticks / RESCUE_TICKS_PER_SECOND;
+    double seconds = (double)opening->stuck_ticks / (double)RESCUE_TICKS_PER_SECOND;
     return seconds > o->campaign.hang_seconds ||
            (o->explore_limits.seconds > 0 && seconds > o->explore_limits.seconds);
 }

@@ -24,6 +24,8 @@ void machine_draw(const struct machine_impl *impl, uint32_t seed, uint64_t opera
                   bool is_question, char text[MACHINE_TEXT_MAX]);
 /* True if machine.h allows the text as a command or a query. */
 bool machine_is_text(const char *text);
+/* True for a library without threads of its own, whose machines stay valid in a forked process. */
+bool machine_is_forkable_library(const struct machine_impl *impl);
 /* A hash of the library's bytes; 0: the machine is one of this program. */
 uint64_t machine_hash(const struct machine_impl *impl);
 

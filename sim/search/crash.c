@@ -107,7 +107,7 @@ static void record_signal(int signal_number, siginfo_t *info, void *context) {
 static void record_exit(void) { crash_record(NULL); }
 
 /* NULL without a sanitizer, which has chosen the name. */
-/* NOLINTNEXTLINE(bugprone-reserved-identifier) */
+/* NOLINTNEXTLINE(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 extern void __sanitizer_set_death_callback(void (*callback)(void)) __attribute__((weak));
 
 void crash_catch(void) {

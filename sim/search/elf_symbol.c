@@ -62,7 +62,7 @@ bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t siz
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) return false;
     size_t file_size = fstat(fd, &status) == 0 ? (size_t)status.st_size : 0;
-    void *bytes = mmap(NULL, file_size, PROT_READ, MAP_PRIVATE, fd, 0);
+    void *bytes = file_size > 0 ? mmap(NULL, file_size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
     close(fd);
     if (bytes == MAP_FAILED) return false;
     const char *found = scan_image(&(struct image){bytes, file_size}, address);

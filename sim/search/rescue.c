@@ -13,6 +13,7 @@
 
 #include "campaign.h"
 #include "guard.h"
+#include "node_pair.h"
 
 static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
 enum { SIGNAL_COUNT = sizeof signals / sizeof signals[0] };
@@ -187,7 +188,8 @@ int rescue_play(struct simulator *s, void (*work)(void *context), void *context,
                 struct crash *crash) {
     struct cluster *c = s->cluster;
     const struct node_impl *impl = c->impl;
-    if (!impl->is_strict) return rescue_play_unforked(s, work, context, seconds, crash);
+    if (!impl->is_strict && !machine_is_forkable_library(node_machine(impl)))
+        return rescue_play_unforked(s, work, context, seconds, crash);
     struct crash rehearsed = {0};
     uint64_t calls = 0;
     rescue_call(stop_nodes, c, seconds); /* A child may not know nodes of this process. */

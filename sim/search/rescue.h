@@ -2,10 +2,10 @@
  * or an endless loop in a node comes back as a result. The memory of a flat node is as good as new
  * after the next reset; one with a heap may leak.
  *
- * A node from a library may leave more behind, such as a lock or a runtime that has shut down, and
- * it may call exit(). Its play is therefore rehearsed in a child. If that dies in the 90th call of
- * a node, the play in this process ends just before its 90th call, as if the node had died there.
- */
+ * A node or a state machine from a library may leave more behind, such as a lock or a runtime that
+ * has shut down, and it may exit, as it does after a sanitizer error. Its play is therefore
+ * rehearsed in a child. If that dies in or after the 90th call of a node, the play in this process
+ * ends just before its 90th call, as if the node had died there. */
 #ifndef RESCUE_H
 #define RESCUE_H
 

@@ -39,7 +39,11 @@ static struct failure play(struct shrinker *k, struct simulator *simulator,
         .options = {
             .seed = setup_seed(s), .is_lenient = true, .events_max = EVENTS_MAX, .played = played}};
     if (played != NULL) memset(played, 0, s->statement_count * sizeof played[0]);
-    int signal_number = rescue_play(simulator, play_attempt, &a, SECONDS_MAX, &crash);
+    /* A child per trial is slow. A state machine needs one only if it is expected to crash. */
+    bool is_violation = k->failure.is_found && k->failure.signal_number == 0;
+    bool is_unforked = is_violation && !simulator->cluster->impl->is_strict;
+    int signal_number = (is_unforked ? rescue_play_unforked : rescue_play)(simulator, play_attempt,
+                                                                           &a, SECONDS_MAX, &crash);
     k->replays++;
     *last = a.result.statement;
     return failure_of(simulator, &a.result.violation, signal_number, &crash);
@@ -274,6 +278,7 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     k->simulator = simulator;
     k->reference = reference;
     k->scenario = *scenario;
+    k->failure = (struct failure){0};
     k->replays = 0;
     k->is_ending = false;
     k->line_last = 0;

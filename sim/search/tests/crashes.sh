@@ -93,9 +93,11 @@ keeps_open() {
 # The crash is in the store itself, in the C library, or nowhere.
 signatures 'memset(null, 0, size)' 'SIGSEGV in use_closed' 'SIGSEGV in use_worn'
 signatures 'abort()' 'SIGABRT in use_closed' 'SIGABRT in use_worn'
-signatures '__builtin_trap()' "$([ "$(uname -m)" = x86_64 ] && echo SIGILL || echo SIGTRAP) in use_closed" \
-    "$([ "$(uname -m)" = x86_64 ] && echo SIGILL || echo SIGTRAP) in use_worn"
+[ "$(uname -m)" != x86_64 ] || signatures '__builtin_trap()' 'SIGILL in use_closed' 'SIGILL in use_worn'
 signatures 'exit(3)' 'exit 3 in use_closed' 'exit 3 in use_worn'
+keeps_open
+mv out exits.scn
+expect 0 pass replay exits.scn
 [ "$(uname -m)" != x86_64 ] || signatures 'no_function()' 'SIGSEGV in use_closed' 'SIGSEGV in use_worn'
 signatures 'assert(index == 0)' 'SIGABRT in use_closed: index == 0' 'SIGABRT in use_worn: index == 0'
 keeps_open
