@@ -27,9 +27,11 @@ static uint64_t needed_us(const struct cluster_config *c) {
     return mean > 6 * fastest ? mean : 6 * fastest;
 }
 
-/* An election timeout must exceed heartbeats and leases that are set by a tenth. */
+/* An election timeout must exceed heartbeats and leases that are set by a tenth. A heartbeat that
+ * does not fit below a set election-max does not count: that configuration is valid, though not live. */
 static uint64_t bound_us(const struct cluster_config *c, uint64_t set) {
     uint64_t heartbeat = IS_SET(heartbeat_us) ? c->heartbeat_us : 0;
+    if (IS_SET(election_us_max) && heartbeat * 11 / 10 >= c->election_us_max) heartbeat = 0;
     uint64_t lease = IS_SET(lease_us) ? c->lease_us : 0;
     return (heartbeat > lease ? heartbeat : lease) * 11 / 10;
 }
@@ -42,6 +44,9 @@ static void fit_speed(struct cluster_config *c, uint64_t set) {
     if (!IS_SET(latency_us_max)) limit(&c->latency_us_max, least / 8);
     if (!IS_SET(sync_us_min)) limit(&c->sync_us_min, least / 32);
     if (!IS_SET(sync_us_max)) limit(&c->sync_us_max, least / 8);
+    fit_range(&c->latency_us_min, IS_SET(latency_us_min), &c->latency_us_max,
+              IS_SET(latency_us_max));
+    fit_range(&c->sync_us_min, IS_SET(sync_us_min), &c->sync_us_max, IS_SET(sync_us_max));
 }
 
 /* Longer timeouts are spread further. */

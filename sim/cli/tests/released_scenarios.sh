@@ -77,6 +77,8 @@ expect 0 "^pass" replay 140ms.scn --seeds 1..20
 expect 3 "undecided: heartbeat is too long" replay 400ms.scn
 expect 0 "every check held" run --seeds 1..50 --set heartbeat=140000 --set election-min=150000 --set drift=0 --set latency-max=5000
 expect 3 "heartbeat is too long" run --seeds 1..50 --set heartbeat=400000 --set election-min=150000
+expect 3 "heartbeat is too long" run --seeds 1..50 --set heartbeat=400000 --set election-max=200000
+expect 0 "every check held" run --seed 1 --steps 0 --profile mixed --set election-min=20000 --set sync-min=3000
 echo "expect violation progress" >>400ms.scn
 expect 0 "^pass" replay 400ms.scn
 printf 'node mutant:L01\nset heartbeat 140ms\ncalm steady\nexpect violation stability\n' >mutant.scn
