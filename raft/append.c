@@ -39,8 +39,8 @@ static void reject_append(struct raft *r, const struct raft_message *m, struct r
     reply->index_term = raft_log_term(r, reply->hint);
 }
 
-void raft_accept(struct raft *r, const struct raft_message *m, raft_index index, raft_term term,
-                 struct raft_effects *out) {
+struct raft_message *raft_accept(struct raft *r, const struct raft_message *m, raft_index index,
+                                 raft_term term, struct raft_effects *out) {
     if (r->recovering != 0) raft_recovery_advance(r, m, out);
     raft_write after = r->vote_write, entry_write = raft_log_write(r, index);
     if (entry_write > after && RAFT_MARK(acknowledgement_waits_for_disk)) after = entry_write;
@@ -48,15 +48,15 @@ void raft_accept(struct raft *r, const struct raft_message *m, raft_index index,
     reply->accepted = true;
     reply->index = RAFT_MARK(acknowledgement_is_verified) ? index : r->last;
     reply->index_term = term;
+    return reply;
 }
 
 /* A follower leaves RAFT_TAIL_MAX slots free of client entries, even if the leader, which may have
  * compacted further, sends more. After a restart a node with a full log does not know what is
  * committed, so it can neither compact the log nor start an election. */
 static bool has_room(const struct raft *r, const struct raft_entry *entry, raft_index index) {
-    enum { CLIENTS_MAX = RAFT_LOG_MAX - RAFT_TAIL_MAX };
     bool is_client = entry->type == RAFT_COMMAND || entry->type == RAFT_SESSION;
-    return index - r->snapshot.index <= (is_client ? CLIENTS_MAX : RAFT_LOG_MAX);
+    return raft_log_length(r, index) <= (is_client ? RAFT_FOLLOWER_LENGTH_MAX : RAFT_LOG_MAX);
 }
 
 /* "If an existing entry conflicts with a new one (same index but different terms), delete the
@@ -107,5 +107,6 @@ void raft_receive_append(struct raft *r, const struct raft_message *m, struct ra
     raft_log_commit(r, min_index(m->commit, bound), out);
     raft_term term =
         verified == m->index ? m->index_term : m->entries[verified - m->index - 1].term;
-    raft_accept(r, m, verified, term, out);
+    struct raft_message *reply = raft_accept(r, m, verified, term, out);
+    if (verified < m->index + m->entry_count) reply->hint = r->snapshot.index + 1;
 }

@@ -12,6 +12,7 @@
 static enum raft_refusal propose_refusal(const struct raft *r) {
     if (r->role != RAFT_LEADER) return RAFT_NOT_LEADER;
     if (r->transfer != 0 && RAFT_MARK(transfer_refuses_commands)) return RAFT_TRANSFERRING;
+    if (raft_snapshot_is_throttling(r)) return RAFT_LOG_FULL;
     return raft_log_is_tail_full(r) ? RAFT_LOG_FULL : RAFT_ACCEPTED;
 }
 

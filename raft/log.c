@@ -44,13 +44,20 @@ bool raft_log_matches(const struct raft *r, raft_index index, raft_term term) {
     return raft_log_term(r, index) == term;
 }
 
-bool raft_log_full(const struct raft *r) { return r->last - r->snapshot.index == RAFT_LOG_MAX; }
+/* Compaction makes room only when its snapshot is durable. Where snapshot and log are separate
+ * files, a crash may lose the snapshot and keep entries that were appended after it. The node would
+ * then restart from the old snapshot with more entries than it can hold. */
+raft_index raft_log_length(const struct raft *r, raft_index last) {
+    return last - r->snapshot.index + r->dropped;
+}
+
+bool raft_log_full(const struct raft *r) { return raft_log_length(r, r->last) >= RAFT_LOG_MAX; }
 
 /* Committed entries count, too: after a restart the commit index is unknown, and the next leader
  * needs a free slot for the no-op that establishes it again. */
 bool raft_log_is_tail_full(const struct raft *r) {
-    enum { CLIENTS_MAX = RAFT_LOG_MAX - RAFT_LOG_MAX / 4 };
-    return r->last - r->snapshot.index >= CLIENTS_MAX || r->last - r->commit >= RAFT_TAIL_MAX;
+    return raft_log_length(r, r->last) >= RAFT_LEADER_LENGTH_MAX ||
+           r->last - r->commit >= RAFT_TAIL_MAX;
 }
 
 bool raft_log_is_ready(const struct raft *r) { return raft_log_term(r, r->commit) == r->term; }
@@ -155,7 +162,22 @@ void raft_log_compact(struct raft *r, const struct raft_snapshot *snapshot,
     memmove(r->log, r->log + from, kept * sizeof r->log[0]);
     memmove(r->log_write, r->log_write + from, kept * sizeof r->log_write[0]);
     memmove(r->log_verdict, r->log_verdict + from, kept * sizeof r->log_verdict[0]);
+    r->dropped += from;
     save_snapshot(r, snapshot, out);
+}
+
+/* The server has only one way to receive a snapshot, and that replaces its state machine. Committed
+ * entries above the snapshot are therefore applied again, in the same step. */
+void raft_log_rebase(struct raft *r, const struct raft_snapshot *snapshot,
+                     struct raft_effects *out) {
+    raft_index commit = r->commit;
+    r->commit = snapshot->index;
+    r->applied = 0;
+    memcpy(r->sessions, snapshot->sessions, sizeof r->sessions);
+    raft_log_compact(r, snapshot, out);
+    raft_log_restore_members(r, r->last); /* A node that has just joined may have known none. */
+    out->apply_snapshot = true;
+    if (commit > snapshot->index) raft_log_commit(r, commit, out);
 }
 
 void raft_log_install(struct raft *r, const struct raft_snapshot *snapshot,
@@ -179,5 +201,6 @@ raft_write raft_log_write(const struct raft *r, raft_index index) {
 }
 
 void raft_log_saved(struct raft *r) {
+    if (r->snapshot_write <= r->durable) r->dropped = 0;
     while (r->saved < r->last && raft_log_write(r, r->saved + 1) <= r->durable) r->saved++;
 }

@@ -39,13 +39,19 @@ if want_tests
   support = static_library('raft_support', 'tests/support.c', 'tests/group.c', hammer_source,
     include_directories: raft_include, dependencies: criterion, c_args: test_args)
   foreach name : ['paper_rpcs', 'paper_rules', 'election', 'prevote', 'loyalty', 'deadlock',
-      'hung_disk', 'lost_storage', 'recovery', 'replication', 'commit', 'flow', 'snapshot', 'chunk', 'members', 'joining', 'joint', 'transfer',
-      'read', 'lease', 'session', 'quorum', 'progress', 'robust', 'random', 'storage', 'storage_cluster', 'crc32c']
+      'hung_disk', 'lost_storage', 'recovery', 'replication', 'commit', 'flow', 'snapshot', 'chunk', 'catch_up', 'start', 'members', 'joining', 'joint', 'transfer',
+      'read', 'lease', 'session', 'quorum', 'progress', 'robust', 'random', 'storage', 'storage_cluster', 'storage_crashes',
+      'storage_foreign', 'crc32c']
     test(name,
       executable('test_raft_' + name, 'tests/test_' + name + '.c', include_directories: raft_include,
         link_with: [support, raft], dependencies: criterion, c_args: test_args),
       suite: 'raft', timeout: 300)
   endforeach
+  test('storage_released',
+    executable('test_raft_storage_released', 'tests/test_storage_released.c', include_directories: raft_include,
+      link_with: [support, raft], dependencies: criterion,
+      c_args: [test_args, '-DRELEASED="@0@"'.format(meson.current_source_dir() / 'tests/released')]),
+    suite: 'raft')
   if host_machine.cpu_family() == 'x86_64'
     test('crc32c_processor',
       executable('test_raft_crc32c_processor', 'tests/test_crc32c.c', include_directories: raft_include,

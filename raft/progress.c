@@ -33,6 +33,7 @@ static void begin_probe(struct raft_progress *p, raft_index next) {
 }
 
 void raft_progress_heartbeat(struct raft_progress *p) {
+    if (p->grace > 0) p->grace--;
     if (p->is_paused && RAFT_MARK(heartbeat_repeats_probe)) p->is_paused = false;
     if (p->flow != RAFT_REPLICATE) return;
     if (p->is_quiet && RAFT_MARK(silence_means_loss)) begin_probe(p, p->match + 1);
@@ -75,12 +76,17 @@ void raft_progress_back_off(struct raft_progress *p, raft_index hint) {
 }
 
 void raft_progress_install(struct raft_progress *p, raft_index snapshot) {
-    assert(snapshot > p->match);
     p->flow = RAFT_INSTALL;
     p->snapshot = snapshot;
     p->offset = 0;
-    p->next = snapshot + 1;
+    p->next = (snapshot > p->match ? snapshot : p->match) + 1;
     p->is_paused = false;
+    p->grace = 0;
+    p->chunks = 0;
+}
+
+void raft_progress_installed(struct raft_progress *p, raft_index snapshot) {
+    if (p->flow == RAFT_INSTALL && snapshot >= p->snapshot) begin_probe(p, p->match + 1);
 }
 
 /* A peer that still wants the chunk in flight has lost it, or its reply is a duplicate. The chunk

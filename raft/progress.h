@@ -2,7 +2,8 @@
  *
  *     probe --(accepted)--> replicate        one message at a time | as many as the window holds
  *       ^-(rejected, or no acknowledgement)--/
- *     either --(the log was compacted)--> install --(all chunks have arrived)--> replicate */
+ *     either --(the log was compacted)--> install --(all chunks have arrived)--> replicate
+ *     either --(the peer's log is full)-> install --(the peer has room)--------> probe */
 #ifndef RAFT_PROGRESS_H
 #define RAFT_PROGRESS_H
 
@@ -26,6 +27,8 @@ bool raft_progress_is_rejected(const struct raft_progress *p, raft_index index);
 void raft_progress_back_off(struct raft_progress *p, raft_index hint);
 /* Begins to send the snapshot of that index, from offset 0. */
 void raft_progress_install(struct raft_progress *p, raft_index snapshot);
+/* Ends a transfer whose last reply acknowledged no new entry: it only had to make room. */
+void raft_progress_installed(struct raft_progress *p, raft_index snapshot);
 /* Notes that the peer wants the chunk at `offset` of that snapshot next. */
 void raft_progress_wants(struct raft_progress *p, raft_index snapshot, uint64_t offset);
 

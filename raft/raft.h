@@ -2,6 +2,9 @@
  *
  *     event --> raft_step() --> effects: save | send | timer | apply | answer
  *
+ * Zero-initialise every struct that you pass in (`= {0}`, or designated initialisers), then set its
+ * fields. Later versions add fields, for which 0 selects the earlier behaviour.
+ *
  * The same node and the same event give the same effects everywhere: there is no clock, no
  * randomness, no I/O and no allocation behind this interface. The caller owns all memory. `struct
  * raft` holds no pointers and may be copied with memcpy. How a server embeds it: README.md.
@@ -138,7 +141,9 @@ struct raft_message {
     };
     uint64_t hint; /* Rejected append: the highest entry that may still match. Reply to a chunk
                     * that did not complete the snapshot: the offset of the next chunk. Append: the
-                    * `damages` of the receiver, as far as the leader has heard of them. */
+                    * `damages` of the receiver, as far as the leader has heard of them. Accepted
+                    * append: if the log had no room for all entries, the lowest index of a snapshot
+                    * that would make room; otherwise 0. */
     uint64_t tag;  /* Append, chunk: the leader's round. Pre-vote: the term. Read: its handle. The
                     * reply repeats the tag, except that a round of an older term becomes 0. */
     union {
@@ -167,7 +172,8 @@ enum raft_event_type {
     RAFT_COMPACT   /* The caller has made a snapshot of the state machine durable, as of `index`,
                     * which it has applied: the log may drop the entries up to there. The event is
                     * ignored if those entries are not durable here, while the node knows no
-                    * members, and while a peer receives a snapshot, unless the log is half full. */
+                    * members, and while a peer that is catching up through the current snapshot
+                    * needs them (README.md). Repeat it after more entries have been applied. */
 };
 
 struct raft_event {
@@ -198,7 +204,7 @@ struct raft_event {
 enum raft_refusal {
     RAFT_ACCEPTED,
     RAFT_NOT_LEADER,
-    RAFT_LOG_FULL,     /* Too many entries wait to be committed, or compacted. */
+    RAFT_LOG_FULL,     /* Too many entries wait to be committed, or compacted. Retry later. */
     RAFT_TRANSFERRING, /* A leadership transfer has begun. */
     RAFT_NOT_READY,    /* No entry of the leader's own term is committed yet (D 4.1), or the request
                         * needs the votes of nodes that have lost entries. */
@@ -242,7 +248,9 @@ struct raft_effects {
      */
     enum raft_timer timer;
     /* 4. Apply: first replace the state machine by the snapshot, then apply the entries of the
-     * range. Only commands with the verdict RAFT_EXECUTED change the state machine. */
+     * range. Only commands with the verdict RAFT_EXECUTED change the state machine. A follower with a
+     * full log may install a snapshot that is older than its state machine: the range then repeats
+     * the entries above the snapshot, and save_snapshot means the received bytes, as always. */
     bool apply_snapshot;
     raft_index apply_from, apply_to; /* 0, 0: nothing. */
     /* 5. Answer: the applied entries from `answer_from` on were proposed to this leader, and their
@@ -274,7 +282,8 @@ enum raft_role { RAFT_FOLLOWER, RAFT_PRECANDIDATE, RAFT_CANDIDATE, RAFT_LEADER }
 enum raft_flow {
     RAFT_PROBE,     /* Looks for the last common entry, with one message at a time. */
     RAFT_REPLICATE, /* Sends entries before earlier ones are acknowledged. */
-    RAFT_INSTALL    /* Sends the snapshot in chunks, since the log begins above `next`. */
+    RAFT_INSTALL    /* Sends the snapshot in chunks, since the log begins above `next`, or since the
+                     * peer's log is full. */
 };
 
 /* A peer as its leader sees it. Invariant: match < next. Within a term, match only rises. */
@@ -289,6 +298,10 @@ struct raft_progress {
     bool is_paused;      /* Probe, install: a message is in flight. */
     bool is_quiet;       /* Replicate: none of the entries in flight at the last heartbeat has been
                           * acknowledged since. */
+    /* The peer is catching up through a snapshot, and delays compaction for this many more
+     * heartbeats unless it advances again; 0: it delays nothing. */
+    uint8_t grace;
+    uint32_t chunks; /* Install: the most chunks that the peer has ever confirmed. */
 };
 
 /* The options of a node. With pre_vote and check_quorum on all nodes, a quorum of nodes that can
@@ -344,6 +357,7 @@ struct raft {
     raft_term recovering;  /* It lost entries in this term, and does not vote yet; 0: it votes. */
     uint64_t damages;      /* How often it has lost entries. */
     bool is_damaged;       /* New damage: no write that notes it is durable yet. */
+    uint32_t dropped;      /* Compacted entries whose snapshot is not durable yet. */
     raft_index commit;     /* Invariant: snapshot.index <= commit <= last. Never falls. */
     raft_index applied;    /* The last entry in a durable state machine at the start; 0: none. */
     raft_index last;       /* End of the log. Invariant: last - snapshot.index <= RAFT_LOG_MAX. */
@@ -410,11 +424,12 @@ struct raft {
     uint8_t log_verdict[RAFT_LOG_MAX];   /* enum raft_verdict, of committed entries. */
 };
 
-/* The durable state of a node. It is all zero for a node that joins a running cluster: such a node
- * knows no members and waits until a leader sends it the log. The first members of a new cluster
- * all start with the same snapshot, of index 0, which holds nothing but `members`. An id belongs to
- * one disk forever: a node that lost its disk, or whose disk was emptied after its removal, comes
- * back under an id that was never used. Otherwise the node may vote twice in a term. */
+/* The durable state of a node. Zero-initialise it before you fill it. It is all zero for a node that
+ * joins a running cluster: such a node knows no members and waits until a leader sends it the log.
+ * The first members of a new cluster all start with the same snapshot, of index 0, which holds
+ * nothing but `members`. An id belongs to one disk forever: a node that lost its disk, or whose disk
+ * was emptied after its removal, comes back under an id that was never used. Otherwise the node may
+ * vote twice in a term. */
 struct raft_durable {
     raft_term term;
     raft_id vote;
@@ -438,19 +453,20 @@ struct raft_durable {
     raft_index applied;
 };
 
-/* raft_init() with the size that `struct raft` has for the caller. The size depends on RAFT_LOG_MAX
- * and RAFT_SESSIONS_MAX: a caller that was compiled with other limits than the library would
- * reserve too little memory. Its process ends here. */
-void raft_init_sized(struct raft *r, size_t raft_size, const struct raft_config *config,
-                     const struct raft_durable *durable, struct raft_effects *out);
-
 /* Starts a node from its durable state. REQUIRES: `durable` was written by such a node, and the
  * config is valid. The state machine starts from the snapshot, unless `applied` says that it holds
- * more. The effects only set a timer. */
-static inline void raft_init(struct raft *r, const struct raft_config *config,
-                             const struct raft_durable *durable, struct raft_effects *out) {
-    raft_init_sized(r, sizeof *r, config, durable, out);
-}
+ * more. The effects only set a timer. Values that no node can have stored, such as those of an
+ * uninitialised field, abort the process, even with NDEBUG. */
+void raft_init(struct raft *r, const struct raft_config *config, const struct raft_durable *durable,
+               struct raft_effects *out);
+
+/* raft_init() with the size that `struct raft` has for the caller. The size depends on RAFT_LOG_MAX
+ * and RAFT_SESSIONS_MAX: a caller that was compiled with other limits than the library would
+ * reserve too little memory, so its process aborts. C and C++ get this check through the macro;
+ * bindings in other languages should call this function. */
+void raft_init_sized(struct raft *r, size_t raft_size, const struct raft_config *config,
+                     const struct raft_durable *durable, struct raft_effects *out);
+#define raft_init(r, ...) raft_init_sized((r), sizeof(struct raft), __VA_ARGS__)
 
 /* Handles one event. REQUIRES: the effects of earlier events have been carried out, or are being
  * carried out in order; RAFT_SAVED names writes that were asked for, in order. */

@@ -80,11 +80,60 @@ void raft_replicate_send(struct raft *r, struct raft_effects *out) {
 
 /* ---- replies ---- */
 
+/* A peer that is catching up through a snapshot has advanced, so compaction waits for it for two
+ * more election timeouts (snapshot.c). That outlasts several lost messages in a row, and bounds the
+ * time for which a peer that has failed throttles clients. */
+static void extend_grace(const struct raft *r, struct raft_progress *p) {
+    uint32_t heartbeats = 2u * r->config.patience + 1; /* The first one may be imminent. */
+    p->grace = heartbeats < UINT8_MAX ? (uint8_t)heartbeats : UINT8_MAX;
+}
+
+/* A short transfer can simply be repeated if the leader compacts again: the peer stays close behind,
+ * and no client notices. */
+static bool is_long_transfer(const struct raft *r, const struct raft_progress *p) {
+    enum { SHORT_CHUNKS_MAX = 8 };
+    return p->chunks >= SHORT_CHUNKS_MAX || r->last - r->snapshot.index >= RAFT_LOG_MAX / 2;
+}
+
 static void peer_matches(struct raft *r, const struct raft_message *m) {
     struct raft_progress *p = &r->peers[m->source];
+    bool is_catching_up = p->flow == RAFT_INSTALL ? is_long_transfer(r, p) : p->grace > 0;
     if (!raft_progress_accepted(p, m->index)) return;
     p->round = r->round;
     r->is_news = true;
+    if (is_catching_up && p->match < r->commit) extend_grace(r, p);
+    else p->grace = 0;
+}
+
+/* The peer's log has no room for the next entry, and the peer may be unable to compact it:
+ *   1. B was down while A and C committed entries up to 230 and compacted up to 110. C fails.
+ *   2. A restarts and is elected again. It only knows that the entries up to 110 are committed.
+ *   3. B takes entries until its log is full, at 224. A cannot commit without B.
+ *   4. B has applied too few entries for its server to take a snapshot, or it has a durable state
+ *      machine that is ahead of the commit index. So B waits for a commit, and A waits for B.
+ * A's snapshot breaks the cycle: whatever fits above it in A's log also fits in B's. */
+static void peer_is_full(struct raft *r, const struct raft_message *m) {
+    struct raft_progress *p = &r->peers[m->source];
+    if (p->flow == RAFT_INSTALL || m->index != p->match || m->hint > r->snapshot.index) return;
+    raft_progress_install(p, r->snapshot.index);
+}
+
+static void peer_accepts(struct raft *r, const struct raft_message *m) {
+    peer_matches(r, m);
+    if (m->type == RAFT_CHUNK_REPLY) raft_progress_installed(&r->peers[m->source], m->index);
+    else if (m->hint != 0) peer_is_full(r, m);
+}
+
+/* Only a chunk that the peer never confirmed before counts as an advance. Otherwise a peer that
+ * keeps restarting the transfer would throttle clients for ever. */
+static void peer_wants_chunk(struct raft *r, const struct raft_message *m) {
+    struct raft_progress *p = &r->peers[m->source];
+    if (m->hint >= r->snapshot.size) return;
+    raft_progress_wants(p, m->index, m->hint);
+    uint32_t chunks = (uint32_t)(p->offset / r->config.chunk_max);
+    if (p->flow != RAFT_INSTALL || chunks <= p->chunks) return;
+    p->chunks = chunks;
+    extend_grace(r, p);
 }
 
 /* The peer lacks an entry that it has acknowledged.
@@ -130,8 +179,7 @@ void raft_receive_append_reply(struct raft *r, const struct raft_message *m,
     if (!(raft_peers(r) >> m->source & 1) || raft_recovery_is_late(r, m)) return;
     note_contact(r, m);
     r->open |= raft_set_of(m->source);
-    if (m->accepted) peer_matches(r, m);
+    if (m->accepted) peer_accepts(r, m);
     else if (m->type == RAFT_APPEND_REPLY) peer_conflicts(r, m, out);
-    else if (m->hint < r->snapshot.size)
-        raft_progress_wants(&r->peers[m->source], m->index, m->hint);
+    else peer_wants_chunk(r, m);
 }

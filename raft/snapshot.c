@@ -21,12 +21,41 @@ void raft_snapshot_send(struct raft *r, raft_id target, struct raft_effects *out
     m->chunk.snapshot = r->snapshot;
 }
 
-/* A peer that has received a part of the snapshot needs the rest of the same one: the leader keeps
- * it for the peer, unless the log is half full. */
-static bool is_in_flight(const struct raft *r) {
-    if (r->role != RAFT_LEADER || r->last - r->snapshot.index >= RAFT_LOG_MAX / 2) return false;
-    for (raft_set rest = raft_peers(r); rest != 0; rest &= rest - 1)
-        if (r->peers[__builtin_ctzll(rest)].flow == RAFT_INSTALL) return true;
+/* ---- compaction ----
+ *
+ * A peer that catches up through a snapshot needs all chunks of the same snapshot, and then the
+ * entries above it. If the leader compacted meanwhile, the peer would have to start over, and under
+ * steady writes it would never finish. So the leader delays compaction while such a peer advances.
+ * The log is bounded, so clients may have to slow down:
+ *
+ *     0                  RAFT_LOG_MAX / 2                       RAFT_LEADER_LENGTH_MAX
+ *     |--- full speed ---|--- in step with the confirmed chunks ---|-|
+ *
+ * The last slot stays free. If the peer fails, the leader can then accept another command, and
+ * applying that makes the server offer its snapshot again. */
+
+bool raft_snapshot_is_throttling(const struct raft *r) {
+    enum { HALF = RAFT_LOG_MAX / 2, SLOTS = RAFT_LEADER_LENGTH_MAX - 1 - HALF };
+    raft_index length = r->last - r->snapshot.index;
+    if (length < HALF) return false;
+    uint64_t chunks = r->snapshot.size / r->config.chunk_max + 1;
+    for (raft_set rest = raft_peers(r); rest != 0; rest &= rest - 1) {
+        const struct raft_progress *p = &r->peers[__builtin_ctzll(rest)];
+        uint64_t slots = p->flow == RAFT_INSTALL ? (uint64_t)SLOTS * p->chunks / chunks : SLOTS;
+        if (p->grace > 0 && length >= HALF + slots) return true;
+    }
+    return false;
+}
+
+/* A peer that has not answered yet delays compaction only while that costs clients nothing. */
+static bool is_needed_by_peer(const struct raft *r, raft_index index) {
+    raft_index length = r->last - r->snapshot.index;
+    if (r->role != RAFT_LEADER || length >= RAFT_LEADER_LENGTH_MAX) return false;
+    for (raft_set rest = raft_peers(r); rest != 0; rest &= rest - 1) {
+        const struct raft_progress *p = &r->peers[__builtin_ctzll(rest)];
+        if (p->flow == RAFT_INSTALL && length < RAFT_LOG_MAX / 2) return true;
+        if (p->grace > 0 && (p->flow == RAFT_INSTALL || p->match < index)) return true;
+    }
     return false;
 }
 
@@ -44,7 +73,7 @@ void raft_snapshot_take(struct raft *r, const struct raft_event *event, struct r
     raft_index index = event->u.compact.index;
     assert(event->u.compact.size >= 1);
     if (index <= r->snapshot.index || index > r->commit || index > r->saved) return;
-    if (is_in_flight(r) && RAFT_MARK(snapshot_in_flight_is_kept)) return;
+    if (is_needed_by_peer(r, index) && RAFT_MARK(snapshot_in_flight_is_kept)) return;
     struct raft_snapshot snapshot = {.index = index,
                                      .term = raft_log_term(r, index),
                                      .state = event->u.compact.state,
@@ -54,6 +83,8 @@ void raft_snapshot_take(struct raft *r, const struct raft_event *event, struct r
     sessions_at(r, index, snapshot.sessions);
     raft_log_compact(r, &snapshot, out);
 }
+
+/* ---- receiving ---- */
 
 /* A chunk of the snapshot that is being received continues where the last chunk ended, even if
  * another leader sends it. A chunk of another snapshot discards what was received; the new snapshot
@@ -95,6 +126,14 @@ static void reply_wants(struct raft *r, const struct raft_message *m, struct raf
     reply->hint = RAFT_MARK(receiver_names_next_chunk) ? r->incoming.offset : 0;
 }
 
+/* The log holds the snapshot's last entry, but is too long to accept more, so it needs the snapshot
+ * for compaction (see peer_is_full in replication.c). */
+static bool makes_room(const struct raft *r, const struct raft_message *m) {
+    if (raft_log_length(r, r->last) < RAFT_FOLLOWER_LENGTH_MAX) return false;
+    return m->index > r->snapshot.index && m->index <= r->saved &&
+           raft_log_matches(r, m->index, m->index_term);
+}
+
 /* "If existing log entry has same index and term as snapshot's last included entry, retain log
  * entries following it and reply" (figure 13): the entries up to there are committed, so they are
  * applied from the log. A snapshot at or below the commit index contains nothing new. */
@@ -105,7 +144,13 @@ void raft_receive_chunk(struct raft *r, const struct raft_message *m, struct raf
         return;
     }
     if (!raft_accept_leader(r, m, out)) return;
-    if (m->index > r->commit || !RAFT_MARK(old_snapshot_is_ignored)) {
+    if (makes_room(r, m)) {
+        if (!take_chunk(r, m, out)) {
+            reply_wants(r, m, out);
+            return;
+        }
+        raft_log_rebase(r, &m->chunk.snapshot, out);
+    } else if (m->index > r->commit || !RAFT_MARK(old_snapshot_is_ignored)) {
         bool matches = raft_log_matches(r, m->index, m->index_term);
         if (matches && RAFT_MARK(snapshot_keeps_matching_log)) {
             raft_log_commit(r, m->index, out);

@@ -18,6 +18,15 @@
 #include "members.h"
 #include "raft.h"
 
+/* The lengths of a log, in entries above its snapshot, up to which a node accepts entries of
+ * clients. The rest is reserved for no-ops: after a restart the commit index is unknown, so a node
+ * can compact nothing until a new leader has appended and committed an entry. A follower accepts more
+ * than a leader, because it may have compacted less. */
+enum {
+    RAFT_LEADER_LENGTH_MAX = RAFT_LOG_MAX - RAFT_LOG_MAX / 4,
+    RAFT_FOLLOWER_LENGTH_MAX = RAFT_LOG_MAX - RAFT_TAIL_MAX
+};
+
 /* All members of the configuration in force but this node. */
 static inline raft_set raft_peers(const struct raft *r) {
     return raft_members_all(&r->members) & ~raft_set_of(r->config.self);
@@ -38,6 +47,9 @@ struct raft_message *raft_send(struct raft *r, enum raft_message_type type, raft
 /* The term of an entry or of the snapshot. REQUIRES: snapshot.index <= index <= last. */
 raft_term raft_log_term(const struct raft *r, raft_index index);
 bool raft_log_matches(const struct raft *r, raft_index index, raft_term term);
+/* The number of entries that a crash may leave on the disk if the log ends at `last`. All limits
+ * apply to this number. REQUIRES: snapshot.index <= last. */
+raft_index raft_log_length(const struct raft *r, raft_index last);
 bool raft_log_full(const struct raft *r);
 /* The leader must refuse commands: too many entries are uncommitted, or the log is nearly full. */
 bool raft_log_is_tail_full(const struct raft *r);
@@ -55,6 +67,10 @@ void raft_log_commit(struct raft *r, raft_index index, struct raft_effects *out)
 /* Drops the entries that the snapshot covers. REQUIRES: its last entry is committed and durable. */
 void raft_log_compact(struct raft *r, const struct raft_snapshot *snapshot,
                       struct raft_effects *out);
+/* Compacts the log with a leader's snapshot, which also replaces the state machine. REQUIRES: the
+ * log holds its last entry durably. */
+void raft_log_rebase(struct raft *r, const struct raft_snapshot *snapshot,
+                     struct raft_effects *out);
 /* Replaces the whole log by the snapshot. REQUIRES: the snapshot ends above the commit index. */
 void raft_log_install(struct raft *r, const struct raft_snapshot *snapshot,
                       struct raft_effects *out);
@@ -134,8 +150,8 @@ void raft_receive_vote_reply(struct raft *r, const struct raft_message *m,
 struct raft_message *raft_reply(struct raft *r, const struct raft_message *m, raft_write after,
                                 struct raft_effects *out);
 /* Acknowledges all entries up to `index`, whose term is `term`, as soon as they are durable. */
-void raft_accept(struct raft *r, const struct raft_message *m, raft_index index, raft_term term,
-                 struct raft_effects *out);
+struct raft_message *raft_accept(struct raft *r, const struct raft_message *m, raft_index index,
+                                 raft_term term, struct raft_effects *out);
 void raft_receive_append(struct raft *r, const struct raft_message *m, struct raft_effects *out);
 
 /* ---- change.c: configuration changes (6, D 4) ---- */
@@ -161,6 +177,8 @@ void raft_receive_timeout_now(struct raft *r, const struct raft_message *m,
 /* ---- snapshot.c: snapshots and compaction (7) ---- */
 
 void raft_snapshot_send(struct raft *r, raft_id target, struct raft_effects *out);
+/* The leader must refuse commands for now, to leave room in its log for the rest of a transfer. */
+bool raft_snapshot_is_throttling(const struct raft *r);
 void raft_snapshot_take(struct raft *r, const struct raft_event *event, struct raft_effects *out);
 void raft_receive_chunk(struct raft *r, const struct raft_message *m, struct raft_effects *out);
 

@@ -184,8 +184,12 @@ static const char *wrong_save_and_apply(const struct raft *b, const struct node 
     if (e->save_from != 0 && e->save_from <= b->commit && !e->apply_snapshot)
         return "committed entries are never rewritten";
     if (e->apply_snapshot) {
-        if (e->apply_from != 0 || e->apply_to != 0) return "the snapshot is applied alone";
-        if (r->commit != r->snapshot.index || r->commit <= b->commit) return "a new snapshot";
+        bool is_older = r->snapshot.index < b->commit;
+        if (r->snapshot.index <= b->snapshot.index) return "a new snapshot";
+        if (r->commit != (is_older ? b->commit : r->snapshot.index)) return "it commits no more";
+        if (e->apply_from != (is_older ? r->snapshot.index + 1 : 0) ||
+            e->apply_to != (is_older ? r->commit : 0))
+            return "committed entries above the snapshot are applied again, and no others";
     } else if (r->commit > b->commit) {
         if (e->apply_from != b->commit + 1 || e->apply_to != r->commit) return "applied in order";
     } else if (e->apply_from != 0 || e->apply_to != 0) return "applied twice";

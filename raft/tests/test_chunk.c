@@ -336,12 +336,11 @@ Test(section_7, peer_that_has_the_log_needs_no_snapshot) {
 
 /* ---- compaction ---- */
 
-/* A peer that receives a snapshot needs all of the same one: the leader keeps it until then, unless
- * its log is half full. */
+/* A peer that receives a snapshot needs all of the same one: the leader keeps it until then. For
+ * a peer that has confirmed no chunk, it does so until its log is half full; see test_catch_up.c. */
 Test(section_7, compaction_waits_for_an_installation) {
     struct node n;
     start_sender(&n);
-    node_receive(&n, message_chunk_reply(2, 2, 3, false, 30));
     node_compact(&n, 4);
     assert_no_effects(&n);
     cr_assert_eq(n.raft.snapshot.index, 3);

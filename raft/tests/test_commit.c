@@ -192,6 +192,9 @@ Test(section_7, filled_log_refuses_commands) {
         assert_no_effects(&n);
         node_compact(&n, length - LIMIT + 1);
         node_propose(&n, 77);
+        cr_assert_eq(n.effects.refusal, RAFT_LOG_FULL, "the snapshot is not durable yet");
+        node_save(&n);
+        node_propose(&n, 77);
         cr_assert_eq(n.effects.refusal, RAFT_ACCEPTED);
         cr_assert_eq(n.raft.last, length + 1);
     }

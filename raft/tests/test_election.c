@@ -203,6 +203,7 @@ Test(section_8, full_log_does_not_campaign) {
     heartbeat.commit = 1;
     node_receive(&n, heartbeat);
     node_compact(&n, 1);
+    node_save(&n);
     node_timeout(&n);
     cr_assert_eq(n.raft.role, RAFT_CANDIDATE);
 }

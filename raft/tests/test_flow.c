@@ -175,33 +175,20 @@ Test(section_5_3, restarted_peer_is_brought_up) {
     group_assert_converged(&c);
 }
 
-/* The log keeps its upper half. No snapshot is sent in this story, so that its state is nothing. */
-static void compact_half(struct group *c, raft_id id) {
-    raft_index commit = c->nodes[id].raft.commit;
-    if (commit <= RAFT_LOG_MAX / 2) return;
-    struct raft_event event = {.type = RAFT_COMPACT,
-                               .u.compact = {commit - RAFT_LOG_MAX / 2, 0, SNAPSHOT_SIZE}};
-    group_step(c, id, &event);
-}
-
-/* A peer whose log is full repeats its last acknowledgement. The leader probes it at heartbeats,
- * not at each of its replies, until the peer has compacted (7). */
+/* A peer whose log is full repeats its last acknowledgement. If the leader has no snapshot that would
+ * make room, it probes the peer at heartbeats, not at each of its replies (7). */
 Test(section_5_3, full_peer_is_not_flooded) {
-    static struct group c;
-    group_start(&c, 3, (struct start){0});
-    group_run(&c, 1, 2);
-    for (uint64_t command = 1; command < RAFT_LOG_MAX; command++) {
-        group_propose(&c, 1, command);
-        cr_assert_eq(c.refusal, RAFT_ACCEPTED);
-        group_settle(&c);
-        uint32_t before = c.tail;
-        group_run(&c, 1, 1);
-        cr_assert_leq(c.tail - before, 4, "%u messages by one heartbeat", c.tail - before);
-        for (raft_id id = 1; id <= 2; id++) compact_half(&c, id);
+    struct node n;
+    node_lead(&n, (struct start){.term = 1, .log = "1"});
+    node_propose(&n, 77);
+    struct raft_message full = message_accepted(2, 2, 2);
+    full.hint = 1;
+    unsigned probes = 0;
+    for (int heartbeat = 0; heartbeat < 5; heartbeat++) {
+        node_receive(&n, full);
+        cr_assert_eq(n.effects.message_count, 0);
+        node_timeout(&n);
+        probes += sent_to(&n, RAFT_APPEND, 2)->message.entry_count;
     }
-    cr_assert_lt(c.nodes[3].raft.last, c.nodes[1].raft.last);
-    group_compact(&c, 3);
-    group_run(&c, 1, 3);
-    group_assert_converged(&c);
-    cr_assert_eq(c.chunk_count, 0);
+    cr_assert_geq(probes, 3);
 }

@@ -226,6 +226,7 @@ Test(section_D_4_3, full_log_leaves_it_later) {
     node_change(&n, ids("123"), 0);
     cr_assert_eq(n.effects.refusal, RAFT_BUSY);
     node_compact(&n, 4);
+    node_save(&n);
     assert_members(&n.raft.members, "145", "", "");
     cr_assert_eq(n.raft.last, RAFT_LOG_MAX + 1);
 }

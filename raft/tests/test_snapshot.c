@@ -303,6 +303,9 @@ Test(section_7, full_follower_acknowledges_what_fits) {
     node_save(&n);
     node_compact(&n, 3);
     node_receive(&n, message_append(2, 1, log, CLIENTS_MAX + 1, CLIENTS_MAX + 3));
+    cr_assert_eq(n.raft.last, CLIENTS_MAX, "a crash could still lose the snapshot");
+    node_save(&n);
+    node_receive(&n, message_append(2, 1, log, CLIENTS_MAX + 1, CLIENTS_MAX + 3));
     cr_assert_eq(n.raft.last, CLIENTS_MAX + 3);
     cr_assert_eq(n.raft.last - n.raft.snapshot.index, CLIENTS_MAX);
     cr_assert_eq(sent_alone(&n, RAFT_APPEND_REPLY, 2)->message.index, CLIENTS_MAX + 3);

@@ -52,11 +52,13 @@ bool check_apply_entry(struct checks *k, const struct observation *o) {
 
 /* The snapshot itself was judged when the node adopted it (check_log.c); here all its bytes must
  * have arrived, too. It may replace a state machine that was durable by itself, and is ahead of all
- * that the node knows to be committed. */
+ * that the node knows to be committed. It may also be older than the commit index if the same step
+ * applies the entries in between again, because then no reader sees the older state. */
 void check_apply_snapshot(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     uint64_t index = o->fact->u.restore.snapshot.index;
-    if (index < n->applied && index < o->before->commit)
+    uint64_t commit = o->before->commit;
+    if (index < n->applied && index < commit && o->step->effects->apply_to < commit)
         check_fail(&k->found, CHECK_STATE_MACHINE_SAFETY,
                    "n%u goes back to a snapshot at %llu after applying entry %llu", o->node,
                    (ull)index, (ull)n->applied);

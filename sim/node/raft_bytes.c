@@ -158,18 +158,19 @@ static raft_set peers_of(const struct raft *r) {
 /* A flow sets what belongs to it when it begins (progress.c). */
 static void save_progress(const struct raft_progress *p, struct bytes_writer *w) {
     bool is_flagged = p->flow == RAFT_REPLICATE ? p->is_quiet : p->is_paused;
-    bytes_put(w, p->flow | (uint32_t)is_flagged << 2);
+    bytes_put(w, p->flow | (uint32_t)is_flagged << 2 | (uint32_t)p->grace << 3);
     bytes_put(w, p->next);
     bytes_put(w, p->match);
     bytes_put(w, p->round);
     if (p->flow != RAFT_INSTALL) return;
     bytes_put(w, p->snapshot);
     bytes_put(w, p->offset);
+    bytes_put(w, p->chunks);
 }
 
 static void load_progress(struct raft_progress *p, struct bytes_reader *in) {
-    uint64_t flags = bytes_get(in, RAFT_INSTALL | 4);
-    *p = (struct raft_progress){.flow = flags & 3};
+    uint64_t flags = bytes_get(in, RAFT_INSTALL | 4 | UINT8_MAX << 3);
+    *p = (struct raft_progress){.flow = flags & 3, .grace = (uint8_t)(flags >> 3)};
     if (p->flow > RAFT_INSTALL) bytes_fail(in);
     p->is_quiet = p->flow == RAFT_REPLICATE && (flags & 4);
     p->is_paused = p->flow != RAFT_REPLICATE && (flags & 4);
@@ -179,6 +180,7 @@ static void load_progress(struct raft_progress *p, struct bytes_reader *in) {
     if (p->flow != RAFT_INSTALL) return;
     p->snapshot = bytes_get(in, NODE_BYTES_MAX);
     p->offset = bytes_get(in, UINT64_MAX);
+    p->chunks = (uint32_t)bytes_get(in, UINT32_MAX);
 }
 
 /* Times matter only to leases. */
@@ -286,6 +288,7 @@ void raft_bytes_save(const struct raft *r, struct bytes_writer *w) {
     put_write(r, w, r->written);
     put_write(r, w, r->vote_write);
     put_write(r, w, r->snapshot_write);
+    if (r->snapshot_write > r->durable) bytes_put(w, r->dropped);
     put_write(r, w, r->hung);
     put_snapshot(w, &r->snapshot);
     put_sessions(w, r->sessions);
@@ -318,6 +321,7 @@ bool raft_bytes_load(struct raft *r, const struct raft_config *config, struct by
     r->written = get_write(in);
     r->vote_write = get_write(in);
     r->snapshot_write = get_write(in);
+    if (r->snapshot_write != 0) r->dropped = (uint32_t)bytes_get(in, UINT32_MAX);
     r->hung = get_write(in);
     get_snapshot(in, &r->snapshot);
     get_sessions(in, r->sessions);
