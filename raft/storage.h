@@ -45,10 +45,9 @@
  *   - The last record and its mark are both lost, corrupt or foreign. A mark that a power loss has
  *     torn counts as lost. Keep file 0 apart from the others, if there is another disk.
  *   - Both marks are foreign, or all files are an older copy or belong to another group.
- *   - A foreign record continues this disk's history: the other disk had the same node id and the
- *     same bytes up to the last record or the one before. It looks like an unacknowledged write.
- *     Groups differ from their first different record on; a different `state` in the first
- *     snapshot of each group makes that the first record.
+ *   - Foreign data continues this disk's history: the other disk has the same node id and the same
+ *     bytes up to that place. After the last record it looks like an unacknowledged write. Give the
+ *     first snapshot of each group a different `state`, and no two groups have a common history.
  *   - The digests have 32 bits and are no defence against forgery.
  *
  * The format: all numbers have 64 bits and are little-endian.

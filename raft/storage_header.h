@@ -108,7 +108,8 @@ static inline bool header_is_newer(const struct header *a, const struct header *
 }
 
 static inline bool header_is_same(const struct header *a, const struct header *b) {
-    return a->digest == b->digest && memcmp(&a->fields, &b->fields, HEADER_SIZE) == 0;
+    return a->fields.segment == b->fields.segment && a->fields.number == b->fields.number &&
+           a->fields.checksum == b->fields.checksum && a->digest == b->digest;
 }
 
 /* The digest of the first record of the segment; 0 in format 1. */
