@@ -15,8 +15,8 @@
 
 enum {
     COLUMNS_MAX = 48,
-    /* 128 MiB; the 200,000 steps of a report take 6 MiB with 63 busy nodes. Unused chunks still count against a limit on address space (ulimit -v), and a
-     * report holds up to four runs. */
+    /* 128 MiB. The 200,000 steps of a report took 6 MiB with 63 busy nodes. Unused chunks count
+     * against a limit on address space (ulimit -v), and a report holds up to four runs. */
     COLUMNS_CHUNKS_MAX = 2048,
     COLUMNS_CHUNK_SIZE = 65536 - sizeof(uint32_t),
     PHRASES_MAX = 1 << 15, /* A run of a million steps has about 2,000. */

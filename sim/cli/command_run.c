@@ -201,8 +201,8 @@ static void record_finding(struct watch *w, const struct finding *finding,
     w->verdict.code = output_worse(w->verdict.code, EXIT_INTERNAL);
 }
 
-/* The record of a long run takes up to 768 MiB of address space, so it is released before the run is
- * shrunk and reported. */
+/* The record of a long run takes up to 768 MiB of address space, so it is released before the run
+ * is shrunk and reported. */
 static void keep_finding(struct watch *w, const struct campaign *c, const struct finding *finding,
                          struct finding *shown, char *path, size_t size) {
     struct choice_list *record = map_record(c);
@@ -403,8 +403,8 @@ enum exit_code command_run(const struct options *given) {
         fprintf(stderr, "raftsim: --out: %s\n", error.text);
         return EXIT_USAGE;
     }
-    /* With 2>&1, the workers' nodes write to the same file. A record that fits the buffer is written
-     * by one system call, so that their output cannot land inside it. */
+    /* With 2>&1, the workers' nodes write to the same file. A record that fits the buffer is
+     * written by one system call, so that their output cannot land inside it. */
     static char buffer[1 << 20];
     if (o->format == OUTPUT_JSON) setvbuf(stdout, buffer, _IOFBF, sizeof buffer);
     struct watch w = {.options = o};

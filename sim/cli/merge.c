@@ -177,7 +177,7 @@ static void add_capabilities(struct merge *m, const char *line) {
     }
 }
 
-/* Returns false for a name that this version does not know. Earlier versions have fewer counters. */
+/* Returns false for a name that is unknown here. Earlier versions have fewer counters. */
 static bool add_counts(const char *line, struct tally *t) {
     const char *counts = json_member(line, "sometimes"), *told = json_member(line, "sequences");
     size_t known = 0, names = 0;

@@ -46,7 +46,7 @@ struct merge {
 bool merge_read(struct merge *m, char **files, size_t count);
 void merge_free(struct merge *m);
 
-/* The findings with the signature that begins at that index, and the one with the shortest scenario. */
+/* Counts the group of findings that begins at that index, and finds its shortest scenario. */
 size_t merge_kind(const struct merge *m, size_t begin, const struct merged_finding **shortest);
 
 #endif

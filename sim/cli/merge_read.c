@@ -1,4 +1,4 @@
-/* merge_read.c - finds the records in a shard's output, which may be mixed with that of its nodes. */
+/* merge_read.c - finds the records in a shard's output, among what its nodes print. */
 #include "merge_read.h"
 
 #include <errno.h>

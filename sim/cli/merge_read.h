@@ -1,4 +1,4 @@
-/* merge_read.h - reads the finding and summary records from the output of shards. Part of merge.c. */
+/* merge_read.h - reads the finding and summary records of shards. Part of merge.c. */
 #ifndef MERGE_READ_H
 #define MERGE_READ_H
 

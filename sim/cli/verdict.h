@@ -26,8 +26,8 @@ void verdict_add_finding(struct verdict *v, const struct finding *finding);
 /* Adds a notice for each capability in `supports` that was attempted often and never worked. */
 void verdict_check_capabilities(struct verdict *v, const struct options *o, uint32_t supports,
                                 const struct tally *tally);
-/* Prints the end of the output: the summary, unless it is NULL, the notices, and in text the verdict
- * as the last line. With --quiet it prints only the notices. */
+/* Prints the end of the output: the summary, unless it is NULL, the notices, and in text the
+ * verdict as the last line. With --quiet it prints only the notices. */
 void verdict_print(const struct verdict *v, const struct options *o, const struct summary *summary);
 void verdict_free(struct verdict *v);
 

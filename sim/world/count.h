@@ -6,7 +6,7 @@
 
 /* REQUIRES: the node has taken the step, and its effects are not carried out yet. */
 void count_step(struct cluster *c, node_id id, const struct node_view *before);
-/* Counts the event as an attempt to use a capability, if it is one. REQUIRES: as for count_step(). */
+/* Counts the event as an attempt to use a capability, if it is one. Call it with count_step(). */
 void count_attempt(struct cluster *c, node_id id, const struct node_view *before,
                    const struct node_event *event);
 /* The node has appended the configuration `m` after `before`. */

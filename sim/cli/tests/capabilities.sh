@@ -7,6 +7,9 @@ pretender() {
     sed -e "s/\.supports = /&$1 | /" \
         -e 's/^    case NODE_FAILED: break;.*/    case NODE_FAILED: out->refused = event->type != NODE_READ; return;/' \
         -e 's/^    case NODE_PROPOSE: /&if (event->u.propose.type == NODE_SESSION) out->refused = true; else /' \
+        -e 's/^struct naive {/& bool is_recovering;/; s/^    n->config = \*config;/& n->is_recovering = disk->is_damaged;/' \
+        -e 's/(struct node_view){/&.is_recovering = n->is_recovering, /' \
+        -e 's/^    switch (event->type) {/    if (n->is_recovering) { out->timer = NODE_TIMER_ELECTION; return; }\n&/' \
         "$root/sim/node/node_naive.c" >pretender.c
     library pretender.c "$1.so" -I"$root/sim/node" -Dnode_naive=raftsim_node
 }
@@ -24,6 +27,7 @@ warns NODE_HAS_READS --set clients=0
 warns NODE_HAS_SESSIONS --check all,-progress
 warns NODE_HAS_PRE_VOTE --set pre-vote=255 --check all,-pre-vote
 warns NODE_HAS_CHECK_QUORUM --set check-quorum=255 --seeds 1..1000
+warns NODE_HAS_RECOVERY --profile crashy --check election-safety
 
 # ---- every format ----
 
