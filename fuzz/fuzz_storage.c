@@ -69,7 +69,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct raft_data files[] = {marks, segment, segment};
     enum raft_storage_state state = raft_storage_load(&storage, files, &stored);
     if (state != RAFT_STORAGE_GOOD && state != RAFT_STORAGE_DAMAGED) return 0;
-    bool counts = stored.snapshot.index < UINT64_MAX / 2; /* A correct node gets nowhere near. */
+    /* A correct node gets nowhere near these limits. */
+    bool counts = stored.snapshot.index < UINT64_MAX / 2 && stored.durable.damages < UINT32_MAX;
     if (counts) save_again(&stored);
     return 0;
 }

@@ -79,6 +79,12 @@ static inline void header_put(uint8_t *to, const struct header *h) {
     put_numbers(to, &stored, HEADER_NUMBERS);
 }
 
+/* No node saves other values, and raft_init() would abort on them. */
+static inline bool has_possible_state(const struct raft_storage_header *f) {
+    return f->vote <= RAFT_NODES_MAX && f->recovering <= f->term && f->damages <= UINT32_MAX &&
+           (f->recovering == 0 || f->damages > 0);
+}
+
 /* False if the bytes do not begin with a valid header. */
 static inline bool header_get(struct raft_data bytes, struct header *h) {
     struct raft_storage_header *f = &h->fields;
@@ -97,7 +103,7 @@ static inline bool header_get(struct raft_data bytes, struct header *h) {
         return false;
     }
     return f->checksum == header_checksum(bytes.start) && f->size >= HEADER_SIZE &&
-           f->number >= 1 && f->vote <= RAFT_NODES_MAX && h->first_mark <= 1;
+           f->number >= 1 && h->first_mark <= 1 && has_possible_state(f);
 }
 
 /* ---- links ---- */
