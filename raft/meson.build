@@ -65,10 +65,15 @@ if want_tests
   test('example', executable('example', 'example.c', include_directories: raft_include, link_with: raft),
     suite: 'raft')
   # Three servers of examples/server, killed at random.
+  example_client = executable('example_client', '../examples/server/client.c')
   test('servers', find_program('../examples/server/test.sh'),
     args: [executable('example_server', '../examples/server/server.c', include_directories: raft_include, link_with: raft),
-      executable('example_client', '../examples/server/client.c')],
+      example_client],
     suite: 'raft', timeout: 600)
+  test('power_loss', find_program('tests/power_loss.sh'),
+    args: [executable('example_server_synced', '../examples/server/server.c', 'tests/synced_copy.c',
+        include_directories: raft_include, link_with: raft), example_client],
+    suite: 'raft', timeout: 120)
   # Objects of link-time optimization do not say what they call.
   if not get_option('b_lto')
     layers = find_program('tests/layers.sh')

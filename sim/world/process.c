@@ -349,9 +349,9 @@ static bool may_be_damaged(const struct cluster *c, node_id id) {
     return c->config.beyond_promise != 0 || survey_cluster(c, others).is_quorum;
 }
 
-/* A sector cannot be read, has a flipped bit, or holds what belongs into another one. */
+/* A sector cannot be read, has a flipped bit, holds what belongs into another one, or is foreign. */
 static bool choose_sector(struct cluster *c, node_id id, struct action *damage) {
-    enum { KINDS = 3 };
+    enum { KINDS = 4 };
     uint32_t count = sectors_count(&c->sectors[id]);
     uint32_t chosen = choice_take(c->choices, CHOICE_DAMAGE, id, 1 + count * KINDS * SECTOR_BITS);
     if (chosen == 0) return false;
@@ -359,6 +359,7 @@ static bool choose_sector(struct cluster *c, node_id id, struct action *damage) 
     uint32_t kind = (chosen - 1) / count % KINDS, detail = (chosen - 1) / count / KINDS;
     if (kind == 1) damage->u.sector.bit = 1 + detail;
     if (kind == 2) damage->u.sector.from = 1 + detail % count;
+    if (kind == 3) damage->u.sector.is_foreign = true;
     return true;
 }
 
@@ -423,8 +424,15 @@ void process_wipe(struct cluster *c, node_id id) {
 static bool damage_disk(struct cluster *c, const struct action *a) {
     struct disk *disk = &c->disks[a->node];
     if (a->nth != 0) {
-        sectors_damage(&c->sectors[a->node], a->nth, a->u.sector.from, a->u.sector.bit);
-        return c->impl->format->read(&c->sectors[a->node], disk);
+        struct sectors *s = &c->sectors[a->node];
+        if (a->u.sector.is_foreign) {
+            uint8_t sector[SECTOR_SIZE];
+            c->impl->format->forge(s, a->node, disk, sector);
+            sectors_replace(s, a->nth, sector);
+        } else {
+            sectors_damage(s, a->nth, a->u.sector.from, a->u.sector.bit);
+        }
+        return c->impl->format->read(s, disk);
     }
     if (a->u.index != 0) disk_damage(disk, a->u.index);
     return a->u.index != 0;
