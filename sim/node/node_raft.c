@@ -109,14 +109,12 @@ static struct raft_config convert_config(const struct node_config *config) {
     };
 }
 
-static void start(void *node, const struct node_config *config, const struct disk *disk,
-                  struct node_effects *out) {
-    struct raft_config raft_config = convert_config(config);
-    struct raft_snapshot snapshot = read_snapshot(disk);
-    struct raft_durable durable = {
+static struct raft_durable read_durable(const struct disk *disk,
+                                        const struct raft_snapshot *snapshot) {
+    return (struct raft_durable){
         .term = disk->term,
         .vote = disk->vote,
-        .snapshot = &snapshot,
+        .snapshot = snapshot,
         .entry_count = disk->entry_count,
         .entries = (const struct raft_entry *)(const void *)disk->entries,
         .applied = disk->applied,
@@ -124,6 +122,13 @@ static void start(void *node, const struct node_config *config, const struct dis
         .recovering = disk->words[WORD_RECOVERING],
         .damages = disk->words[WORD_DAMAGES],
     };
+}
+
+static void start(void *node, const struct node_config *config, const struct disk *disk,
+                  struct node_effects *out) {
+    struct raft_config raft_config = convert_config(config);
+    struct raft_snapshot snapshot = read_snapshot(disk);
+    struct raft_durable durable = read_durable(disk, &snapshot);
     raft_init(node, &raft_config, &durable, begin(out));
     convert(begin(out), out);
 }
@@ -358,13 +363,19 @@ static_assert((int)RAFT_STORAGE_WRITES_MAX == (int)SECTORS_START_WRITES, "a star
 static uint8_t record_buffer[RAFT_SEGMENT_MAX];
 static const struct raft_contents no_contents;
 
-/* The node of a server that holds what the disk holds; valid until the next call. */
+/* The node of a server that holds what the disk holds; valid until the next call. Loading a
+ * checkpoint calls this with unchecked numbers, which must not reach the checks of raft_init(). */
 static struct raft *node_of_disk(node_id self, const struct disk *disk) {
     static struct raft raft;
-    static struct node_effects effects;
-    const struct node_config config = {
+    static struct raft_effects effects;
+    const struct raft_config config = {
         .self = self, .batch_max = 1, .patience = 1, .window = 1, .chunk_max = 1};
-    start(&raft, &config, disk, &effects);
+    struct raft_snapshot snapshot = read_snapshot(disk);
+    struct raft_durable durable = read_durable(disk, &snapshot);
+    durable.applied = durable.recovering = durable.damages = 0;
+    raft_init(&raft, &config, &durable, &effects);
+    if (!disk->is_damaged) raft.recovering = disk->words[WORD_RECOVERING];
+    raft.damages += disk->words[WORD_DAMAGES];
     return &raft;
 }
 
