@@ -29,7 +29,17 @@ if want_tests and fuzzing_engine == 'none'
   # RD08: a leader must be cut off as its successor starts.
   # RC03: a node that goes on must have lost entries.
   profiles = {'C10': get_option('raft_log_max') < 64 ? 'lossy' : 'swarm', 'M01': 'changes', 'RC03': 'crashy', 'RD05': 'reads', 'RD08': 'reads'}
+  # The default campaign must find the bugs that released versions of the core had.
+  foreach id : ['S10', 'S11', 'S12', 'ST09', 'ST10']
+    profiles += {id: 'mixed'}
+  endforeach
+  # Campaigns fill a log only to the brim if it has room for many no-ops (draw_load in profile.c). The test mutant_scenarios
+  # shows these two bugs with any log.
+  needs_large_log = ['S10', 'S12']
   foreach id, name : get_option('b_sanitize') == 'none' ? mutants : {}
+    if id in needs_large_log and get_option('raft_log_max') < 256
+      continue
+    endif
     test('mutant_' + id, mutant,
       args: [raftsim, id, '40000', profiles.get(id, 'swarm')], suite: 'fuzz', timeout: 600)
   endforeach

@@ -104,6 +104,7 @@ const SENTENCES = [
   'n{node} leads term {term} and has not learned that n{target} has all its entries at {time} us',
   'no leader but n{node}, whose disk hangs, in the calm phase at {time} us',
   'no leader in the calm phase at {time} us',
+  'n{node} does not advance under load: it has commit {commit}, and the leader n{leader} has commit {last} at {time} us',
   'n{node} leads term {term} with commit {commit} of {last}{task}, but the core has not converged at {time} us',
 ];
 

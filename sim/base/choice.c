@@ -58,6 +58,7 @@ static const char *const label_names[CHOICE_LABEL_COUNT] = {
     [CHOICE_UPGRADE] = "upgrade",
     [CHOICE_OPTION] = "option",
     [CHOICE_INTERRUPT] = "interrupt",
+    [CHOICE_SNAPSHOT_FAULT] = "snapshot-fault",
 };
 
 const char *choice_label_name(enum choice_label label) {
@@ -144,6 +145,7 @@ static bool is_fault(enum choice_label label) {
     case CHOICE_DAMAGE:
     case CHOICE_CLIENT_PAUSE:
     case CHOICE_SUCCESSION:
+    case CHOICE_SNAPSHOT_FAULT:
     case CHOICE_FAIL:
     case CHOICE_UPGRADE:
     case CHOICE_RETURN: return true;

@@ -69,6 +69,7 @@ enum choice_label {
     CHOICE_UPGRADE,         /* The node that ends and starts as its other build (none). */
     CHOICE_OPTION,          /* The option that changes then (none). */
     CHOICE_INTERRUPT,       /* The write in which a start is killed or loses power (none). */
+    CHOICE_SNAPSHOT_FAULT,  /* The fault that hits a node as it writes a snapshot (none). */
     CHOICE_LABEL_COUNT
 };
 

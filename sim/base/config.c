@@ -16,6 +16,7 @@ enum { BYTES_MAX = 1000 * 1000, DRIFT_MAX = 100 };
 
 static const char *const links_words[] = {[LINKS_DATAGRAMS] = "datagrams", [LINKS_TCP] = "tcp"};
 static const char *const ids_words[] = {[IDS_AGAIN] = "again", [IDS_ONCE] = "once"};
+static const char *const switch_words[] = {"off", "on"};
 static const char *const disk_words[] = {[DISK_RECORDS] = "records", [DISK_SECTORS] = "sectors"};
 
 const struct config_field config_fields[CONFIG_FIELD_COUNT] = {
@@ -60,6 +61,8 @@ const struct config_field config_fields[CONFIG_FIELD_COUNT] = {
     FIELD("voters-min", voters_min, 0, CONFIG_NODES_MAX, "in any configuration"),
     WORD_FIELD("disk", disk, disk_words,
                "sectors: `raft` stores in its log format, and sectors are damaged"),
+    WORD_FIELD("liveness-load", liveness_load, switch_words,
+               "on: writes continue after the faults until every member advances"),
 };
 
 uint32_t config_get(const struct cluster_config *config, const struct config_field *field) {

@@ -44,6 +44,7 @@ struct cluster_config {
     uint32_t ids;            /* enum config_ids */
     uint32_t voters_min;     /* The operator asks for no configuration with fewer voters. */
     uint32_t disk;           /* enum config_disk */
+    uint32_t liveness_load;  /* 1: writes continue after the faults until all members advance. */
 };
 
 /* What a packet may suffer on its way. */
@@ -72,7 +73,7 @@ struct config_field {
     const char *const *words; /* The names of the values from 0 to `max`; NULL: a number. */
 };
 enum {
-    CONFIG_FIELD_COUNT = 37,
+    CONFIG_FIELD_COUNT = 38,
     CONFIG_NODES_MAX = 63,
     CONFIG_CLIENTS_MAX = 8,
     CONFIG_TIME_MAX_US = 60 * 1000 * 1000,

@@ -150,6 +150,15 @@ static void check_converged(struct checks *k, const struct cluster *c) {
         return;
     }
     const struct node_view *v = cluster_view(c, leader);
+    node_set behind = c->goal.load_index != 0 ? cluster_behind_load(c, leader) : 0;
+    if (behind != 0 && !(behind >> leader & 1)) {
+        node_id id = (node_id)__builtin_ctzll(behind);
+        check_fail(&k->found, CHECK_PROGRESS,
+                   "n%u does not advance under load: it has commit %llu, and the leader n%u has "
+                   "commit %llu at %llu us",
+                   id, (ull)cluster_view(c, id)->commit, leader, (ull)v->commit, (ull)c->clock_us);
+        return;
+    }
     char task[60];
     describe_task(k, c, leader, task, sizeof task);
     check_fail(

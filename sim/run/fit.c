@@ -79,7 +79,8 @@ void config_fit(struct cluster_config *c, const struct cluster_config *drawn, ui
     fit_range(&c->sync_us_min, IS_SET(sync_us_min), &c->sync_us_max, IS_SET(sync_us_max));
     fit_elections(c, drawn, set);
     if (!IS_SET(client_us)) limit(&c->client_us, c->election_us_max);
-    if (!IS_SET(chunk) && c->chunk < c->snapshot / 100) c->chunk = c->snapshot / 8;
+    if (c->snapshot > drawn->snapshot && !IS_SET(chunk) && c->chunk < c->snapshot / 100)
+        c->chunk = c->snapshot / 8;
     if (!IS_SET(spares) && c->nodes + c->spares > CONFIG_NODES_MAX)
         c->spares = CONFIG_NODES_MAX - c->nodes;
     fit_range(&c->reserve, IS_SET(reserve), &c->spares, IS_SET(spares));

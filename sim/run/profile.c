@@ -12,7 +12,8 @@ const struct profile_info profile_table[PROFILE_COUNT] = {
     [PROFILE_SWARM] = {"swarm", "each seed turns every fault and limit on, off, up or down"},
     [PROFILE_READS] = {"reads", "leaders are cut off from the other nodes, but not from clients"},
     [PROFILE_CHANGES] = {"changes", "members change while leaders come and go"},
-    [PROFILE_MIXED] = {"mixed", "swarm for two seeds, reads for the next, changes for the next"},
+    [PROFILE_LOAD] = {"load", "long runs with fast clients, full logs and large snapshots"},
+    [PROFILE_MIXED] = {"mixed", "of 16 seeds, 7 are swarm, 4 reads, 4 changes and 1 load"},
 };
 
 bool profile_find(const char *name, enum profile *out) {
@@ -109,6 +110,7 @@ void profile_uniform(struct choice_odds *odds) {
         odds->odds[labels[i]] = CHOICE_UNIFORM;
     odds->odds[CHOICE_STORE] = profile_percent(50);
     odds->odds[CHOICE_TEAR] = profile_percent(50);
+    odds->odds[CHOICE_INTERRUPT] = profile_percent(50); /* Asked only with disk=sectors. */
     odds->odds[CHOICE_SNAPSHOT_TIME] = profile_percent(50);
     /* A bare quorum has no node that could make up for a stuck one, and settles in fewer steps. */
     odds->odds[CHOICE_CORE] = profile_percent(50);
@@ -340,22 +342,90 @@ static void draw_changes(uint64_t *random, struct cluster_config *config,
     config->operator_us = between(random, 5 * MS, 80 * MS);
 }
 
-/* Writes fail in one of four seeds, and in another one clients repeat reads. The stream is one of its own, so that the
- * other seeds stay what they were. */
-static void draw_failures(uint64_t seed, struct choice_odds *odds) {
+/* A log fills up only if clients are fast, snapshots are late and slow, and the run is long. The logs
+ * of two nodes then differ by most of their length if one of them loses a snapshot in a crash. A
+ * stall shows only if the liveness phase needs that node, so nearly all have a bare quorum. */
+static void draw_full_logs(uint64_t *random, const struct profile_request *request,
+                           struct cluster_config *config, struct choice_odds *odds) {
+    profile_uniform(odds);
+    odds->odds[CHOICE_SNAPSHOT_TIME] = odds->odds[CHOICE_STORE] = profile_percent(90);
+    odds->odds[CHOICE_SNAPSHOT_FAULT] = profile_percent(between(random, 30, 70));
+    odds->odds[CHOICE_CRASH] = profile_percent(between(random, 15, 40));
+    odds->odds[CHOICE_VICTIM] = profile_percent(80);
+    odds->odds[CHOICE_STOP] = profile_percent(3);
+    odds->odds[CHOICE_TEAR] = profile_percent(10); /* A gap in the log would shorten it again. */
+    odds->odds[CHOICE_CORE] = profile_percent(95);
+    odds->odds[CHOICE_CLIENT_READ] = odds->odds[CHOICE_STAY] = odds->odds[CHOICE_HANDOVER] = 0;
+    config->spares = config->reserve = config->operator_us = config->lease_us = 0;
+    config->clients = between(random, 0, 1);
+    config->client_us = between(random, 200, 600);
+    config->retry_us = 50 * MS;
+    config->window = 64;
+    config->latency_us_min = 100;
+    config->latency_us_max = between(random, 500, 1500);
+    config->compact_after = between(random, request->log_max / 4, request->log_max / 2);
+    config->fault_us = between(random, 20 * MS, 80 * MS);
+    config->down_us_max = 600 * MS;
+    config->hang_us_max = 3000 * MS;
+    if (request->steps_min == PROFILE_STEPS_MIN && request->steps == PROFILE_STEPS_MAX)
+        config->steps *= PROFILE_LOAD_LENGTH;
+}
+
+/* The transfer of a snapshot takes longer than the clients need to make the leader compact again. The
+ * chunks are small, so that `--set chunk=1` still ends in time. */
+static void draw_large_snapshots(uint64_t *random, uint32_t log_max, struct cluster_config *config,
+                                 struct choice_odds *odds) {
+    odds->odds[CHOICE_CRASH] = profile_percent(between(random, 2, 10));
+    odds->odds[CHOICE_LOSS] = profile_percent(between(random, 0, 3));
+    odds->odds[CHOICE_CORE] = profile_percent(10); /* A bare quorum would wait for the transfer. */
+    config->chunk = between(random, 1, 10);
+    config->snapshot = config->chunk * between(random, 100, 400);
+    config->compact_after = scaled(random, 1, log_max < 64 ? log_max / 8 : 8);
+    config->client_us = between(random, 2 * MS, 10 * MS);
+    config->down_us_max = 2000 * MS;
+    config->latency_us_min = between(random, 2 * MS, 6 * MS);
+    config->latency_us_max = 2 * config->latency_us_min;
+}
+
+/* A small log fills up in the other profiles, too. Here the no-ops of so many leaders would use up
+ * its last slots, after which no bounded log can make progress (check_goal.c). */
+static void draw_load(uint64_t *random, const struct profile_request *request,
+                      struct cluster_config *config, struct choice_odds *odds) {
+    config->liveness_load = 1;
+    enum { SMALL_LOG_MAX = 255 };
+    if (between(random, 0, 3) == 0 || request->log_max <= SMALL_LOG_MAX)
+        draw_large_snapshots(random, request->log_max, config, odds);
+    else draw_full_logs(random, request, config, odds);
+}
+
+/* Failing writes, repeated reads and load in the liveness phase are each on in one of four seeds. They
+ * have a random stream of their own, so that they change nothing else in a seed. */
+static void draw_failures(uint64_t seed, struct cluster_config *config, struct choice_odds *odds) {
     uint64_t random = seed ^ 0x6469736bu;
     random_next(&random);
     static const uint32_t levels[] = {1, 1, 3, 10};
     uint32_t level = levels[between(&random, 0, 3)];
     if (between(&random, 0, 3) == 0) odds->odds[CHOICE_FAIL] = profile_percent(level);
     if (between(&random, 0, 3) == 0) odds->odds[CHOICE_REPEAT] = profile_percent(50);
+    config->liveness_load = between(&random, 0, 3) == 0;
+}
+
+/* One seed in eight stores through the node's log format, where a step takes up to twice as long. A
+ * node without a format keeps its disk of records (needs_apply). */
+static void draw_disk(uint64_t seed, struct cluster_config *config) {
+    uint64_t random = seed ^ 0x736563746f7273u;
+    random_next(&random);
+    if (between(&random, 0, 7) == 0) config->disk = DISK_SECTORS;
 }
 
 /* The seeds of PROFILE_MIXED take turns: each is the same run as in the profile that it has. */
 static enum profile profile_of(enum profile asked, uint64_t seed) {
     static const enum profile turns[] = {PROFILE_SWARM, PROFILE_SWARM, PROFILE_READS,
                                          PROFILE_CHANGES};
-    return asked == PROFILE_MIXED ? turns[seed % (sizeof turns / sizeof turns[0])] : asked;
+    enum { LOAD_EVERY = 16, LOAD_TURN = 12 }; /* Its runs are long, so it has fewer of them. */
+    if (asked != PROFILE_MIXED) return asked;
+    if (seed % LOAD_EVERY == LOAD_TURN) return PROFILE_LOAD;
+    return turns[seed % (sizeof turns / sizeof turns[0])];
 }
 
 void profile_draw(const struct profile_request *request, uint64_t seed,
@@ -369,7 +439,8 @@ void profile_draw(const struct profile_request *request, uint64_t seed,
     switch (profile) {
     case PROFILE_CALM:
     case PROFILE_READS:
-    case PROFILE_CHANGES: break;
+    case PROFILE_CHANGES:
+    case PROFILE_LOAD: break;
     case PROFILE_LOSSY: set_lossy(odds); break;
     case PROFILE_SPLIT: set_split(odds); break;
     case PROFILE_CRASHY: set_crashy(odds); break;
@@ -384,9 +455,11 @@ void profile_draw(const struct profile_request *request, uint64_t seed,
     draw_extensions(&random, config);
     if (profile == PROFILE_READS) draw_reads(&random, config, odds);
     if (profile == PROFILE_CHANGES) draw_changes(&random, config, odds);
+    if (profile == PROFILE_LOAD) draw_load(&random, request, config, odds);
     if (profile == PROFILE_SWARM && between(&random, 0, 2) != 0)
         draw_turnover(&random, config, odds);
-    if (profile == PROFILE_SWARM) draw_failures(seed, odds);
+    if (profile == PROFILE_SWARM) draw_failures(seed, config, odds);
+    if (profile == PROFILE_SWARM) draw_disk(seed, config);
     static const enum choice_label damage[] = {CHOICE_DAMAGE}; /* Asked only in crashes. */
     static const uint32_t levels[] = {10, 20, 40, 80};
     if (profile == PROFILE_SWARM || profile == PROFILE_CHANGES)

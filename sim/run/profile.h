@@ -14,6 +14,7 @@ enum profile {
     PROFILE_SWARM,
     PROFILE_READS,
     PROFILE_CHANGES,
+    PROFILE_LOAD,
     PROFILE_MIXED, /* The last one: its runs are those of the others. */
     PROFILE_COUNT,
     PROFILE_DEFAULT = PROFILE_MIXED /* It finds all planted bugs: docs/figures.md. */
@@ -26,8 +27,9 @@ extern const struct profile_info profile_table[PROFILE_COUNT];
 
 bool profile_find(const char *name, enum profile *out);
 
-/* The steps of a run, unless somebody asks for others. */
-enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000 };
+/* The default range of the steps of a run. Within that range, the seeds of the profile `load` that
+ * fill the log run PROFILE_LOAD_LENGTH times as long. Any other request is followed exactly. */
+enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000, PROFILE_LOAD_LENGTH = 4 };
 
 /* One in so many runs has a state machine that nobody has asked for: see `has_dice`. */
 enum { PROFILE_MACHINE_EVERY = 3 };

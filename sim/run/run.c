@@ -84,11 +84,11 @@ static uint64_t calm_events(const struct cluster *c) {
 static void run_calm(struct simulator *s) {
     struct cluster *c = s->cluster;
     if (!c->is_calm) cluster_calm(c);
-    uint64_t events_max = c->events_before_calm + calm_events(c) * cluster_count(c);
+    uint64_t events_max = calm_events(c) * cluster_count(c);
     goal_attend(c);
     while (c->goal.stage != GOAL_REACHED) {
         bool is_late = c->goal.stage != GOAL_STAY && c->clock_us > c->goal.due_us;
-        s->is_storm = c->events > events_max;
+        s->is_storm = c->events > c->excused_events + events_max;
         if (s->is_storm || is_late) {
             give_up(s);
             return;

@@ -29,8 +29,8 @@ struct run_result {
  * need up to 35. */
 enum { RUN_FAULT_EVENTS = 100 };
 
-/* A calm phase may take this many events for each node. A phase that takes more is a storm of
- * messages, which could run for hours before its virtual time is over. Correct nodes take up to 820
+/* The nodes may cause this many events each in the liveness phase, apart from `excused_events`. More
+ * are a storm of messages, which could run for hours before its virtual time is over. Correct nodes take up to 820
  * events (20,000 seeds of 1 to 9 nodes); nodes that stall until their time is over take 11,000
  * (mutant T03). */
 enum { RUN_CALM_EVENTS = 50000 };

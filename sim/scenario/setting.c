@@ -34,6 +34,8 @@ const struct setting setting_table[] = {
     {"reserve", SETTING_NUMBER, "reserve", NULL, "spare nodes, the last ones, that do not run yet"},
     {"fault", SETTING_TIME, "fault", NULL, "between two occasions for a random fault"},
     {"drift", SETTING_NUMBER, "drift", NULL, "per mille by which clocks are slow by chance"},
+    {"liveness-load", SETTING_WORD, "liveness-load", NULL,
+     "on: in `calm` the workload continues until every member advances"},
     {"dice", SETTING_NUMBER, "dice", NULL, "for nodes that draw random numbers themselves"},
     {0},
 };

@@ -19,8 +19,9 @@ for seed in 1 2 3 4; do
     digest $seed crashy 3..7 raft
     digest $seed swarm 3..63 raft
     digest $seed swarm 3..5 naive
+    digest $seed load 3..5 raft
 done >"$out"
-[ "$(wc -l <"$out")" -eq 24 ]
+[ "$(wc -l <"$out")" -eq 28 ]
 if [ "$mode" = --rewrite ]; then
     cp "$out" "$golden"
 else

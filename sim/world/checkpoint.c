@@ -244,6 +244,7 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, g->quiet_us);
     bytes_put(w, g->due_us);
     bytes_put(w, g->term);
+    bytes_put(w, g->load_index);
     bytes_put(w, g->leader);
     bytes_put(w, g->target);
 }
@@ -259,6 +260,7 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->quiet_us = bytes_get(r, UINT64_MAX);
     g->due_us = bytes_get(r, UINT64_MAX);
     g->term = bytes_get(r, NODE_BYTES_MAX);
+    g->load_index = bytes_get(r, NODE_BYTES_MAX);
     g->leader = (node_id)bytes_get(r, cluster_count(c));
     g->target = (node_id)bytes_get(r, cluster_count(c));
 }
@@ -341,7 +343,7 @@ static void save_head(const struct cluster *c, enum checkpoint_detail detail,
     if (detail == CHECKPOINT_STATE) return;
     bytes_put(w, c->steps);
     bytes_put(w, c->events);
-    bytes_put(w, c->events_before_calm);
+    bytes_put(w, c->excused_events);
     bytes_put_word(w, c->digest);
 }
 
@@ -358,11 +360,11 @@ static enum checkpoint_detail load_head(struct cluster *c, struct bytes_reader *
     c->reach = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     c->gone = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     c->ruined = bytes_get(r, UINT64_MAX) & c->gone;
-    c->steps = c->events = c->events_before_calm = c->digest = 0;
+    c->steps = c->events = c->excused_events = c->digest = 0;
     if (detail == CHECKPOINT_STATE) return detail;
     c->steps = bytes_get(r, UINT64_MAX);
     c->events = bytes_get(r, UINT64_MAX);
-    c->events_before_calm = bytes_get(r, c->events);
+    c->excused_events = bytes_get(r, NODE_BYTES_MAX);
     c->digest = bytes_get_word(r);
     return detail;
 }

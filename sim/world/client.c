@@ -50,9 +50,12 @@ static void follow(struct cluster *c, struct client *client, node_id named) {
     client->leader = client->is_named ? named : after(c, client->turn);
 }
 
-/* A log without limit would outgrow the simulator's if clients went on while nothing is committed. */
+/* A log without limit would outgrow the simulator's if clients went on while nothing is committed.
+ * A node that never compacts must keep room for the load of the liveness phase. */
 static bool has_room(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
+    bool is_before_load = c->config.liveness_load != 0 && !c->is_calm;
+    if (is_before_load && v->snapshot.index == 0 && v->last >= c->log_max[id] / 4 * 3) return false;
     return !supports(c, NODE_LOGS_WITHOUT_LIMIT) || v->role != NODE_LEADER ||
            v->last - v->commit <= c->log_max[id] / 4;
 }
@@ -277,6 +280,14 @@ static bool needs_proposal(const struct cluster *c) {
     return is_outside || cluster_view(c, leader)->last_term != cluster_view(c, leader)->term;
 }
 
+/* The additional wait between two commands of the load in the liveness phase. The phase may last 360
+ * election timeouts, and at this rate the checks can still remember all of its entries. */
+static uint64_t load_wait_us(const struct cluster *c) {
+    enum { COMMANDS_PER_TIMEOUT = 32 };
+    uint32_t least_us = c->config.election_us_max / COMMANDS_PER_TIMEOUT;
+    return least_us > c->config.client_us ? least_us - c->config.client_us : 0;
+}
+
 /* All clients pause: client 0, whose turn it is, does so by `more_us`. Clients that never stop
  * writing keep each node that was cut off from winning later, since its log is behind. */
 static void pause_others(struct cluster *c, uint64_t more_us) {
@@ -302,14 +313,16 @@ void client_occasion(struct cluster *c, uint32_t number) {
         schedule(c, 0, more_us);
         return;
     }
-    bool is_asked = number == 0 && c->is_calm && needs_proposal(c);
+    bool is_load = number == 0 && c->goal.load_index != 0;
+    bool is_asked = is_load || (number == 0 && c->is_calm && needs_proposal(c));
     if (!client_is_done(c, number) || is_asked) {
         if (number == 0) propose_next(c);
         else pursue(c, number);
     }
     const struct client *client = &c->clients[number];
     bool is_lost = client->leader != client->turn && !client->is_named;
-    schedule(c, number, is_lost ? (uint64_t)PATIENCE * c->config.client_us : 0);
+    uint64_t more_us = is_lost ? (uint64_t)PATIENCE * c->config.client_us : 0;
+    schedule(c, number, more_us + (is_load ? load_wait_us(c) : 0));
 }
 
 void client_begin(struct cluster *c) {

@@ -92,3 +92,12 @@ bool cluster_has_new_entry(const struct cluster *c, const struct node_view *lead
 uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *leader) {
     return cluster_has_new_entry(c, leader) ? leader->last : leader->commit;
 }
+
+node_set cluster_behind_load(const struct cluster *c, node_id leader) {
+    struct node_members members;
+    c->impl->members(cluster_node_const(c, leader), &members);
+    node_set behind = (c->core & node_members_all(&members)) | node_bit(leader);
+    for (node_id id = 1; id <= cluster_count(c); id++)
+        if (cluster_view(c, id)->commit >= c->goal.load_index) behind &= ~node_bit(id);
+    return behind;
+}

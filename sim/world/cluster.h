@@ -185,6 +185,9 @@ struct goal {
     uint64_t quiet_us;           /* When the quiet time ends. */
     uint64_t due_us;             /* Settle, handover: the deadline of the stage. Stay: its end. */
     uint64_t term; /* Stay, handover: the term of the leader with which the core has settled. */
+    /* Settle: a client keeps writing until every member in the core has committed this index, which
+     * no node had committed when the faults ended; 0: there is no such load, or no longer. */
+    uint64_t load_index;
     node_id leader, target;
 };
 
@@ -212,9 +215,11 @@ struct cluster {
     uint64_t steps;              /* Steps of nodes. */
     uint64_t term_max;           /* The highest term that any node has had. */
     uint64_t events;
-    uint64_t events_before_calm; /* In the calm phase: the events of the fault phase. */
-    uint64_t digest;             /* A hash over all events: equal runs have equal digests. */
-    bool is_manual; /* Only cluster_perform() drives the cluster: it has no queue and takes no
+    /* In the liveness phase, the events that cannot belong to a message storm: those of the fault
+     * phase, those of clients and the operator, and an allowance for each accepted request. */
+    uint64_t excused_events;
+    uint64_t digest; /* A hash over all events: equal runs have equal digests. */
+    bool is_manual;  /* Only cluster_perform() drives the cluster: it has no queue and takes no
                        choice. */
     bool is_calm;
     bool has_changed; /* A configuration was appended to some log. */
@@ -275,6 +280,10 @@ bool cluster_has_new_entry(const struct cluster *c, const struct node_view *lead
 /* The index up to which the core must commit in the calm phase: the last of that leader's log, or
  * its commit index, if that has to stay. */
 uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *leader);
+
+/* The members of that leader's configuration that are in the core and have not committed
+ * goal.load_index yet. The leader counts, too. */
+node_set cluster_behind_load(const struct cluster *c, node_id leader);
 
 /* Counts an event that should happen in some runs. No decision and no check may read a counter. */
 static inline void cluster_note(struct cluster *c, enum sometimes event) { c->counts[event]++; }

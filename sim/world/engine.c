@@ -111,6 +111,15 @@ static void attend_leader(struct cluster *c) {
         schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
+/* The number of requests follows from the configuration, so it says nothing about the nodes. */
+static void excuse_event(struct cluster *c, enum event_type type) {
+    /* Replicating, syncing, committing and compacting one entry takes fewer events for each node. */
+    enum { REQUEST_EVENTS = 16 };
+    if (type != EVENT_CLIENT && type != EVENT_OPERATOR) return;
+    bool is_accepted = c->record.effects != NULL && !c->effects.refused;
+    c->excused_events += 1 + (is_accepted ? REQUEST_EVENTS * cluster_count(c) : 0);
+}
+
 /* A paused node gets the event when it resumes. If it never resumes, the event is lost. */
 static void postpone(struct cluster *c, struct event event) {
     event.due_us = c->processes[event_node(event)].resume_us;
@@ -135,6 +144,7 @@ const struct step_record *cluster_step(struct cluster *c) {
         return &c->record;
     }
     happen(c, event);
+    if (c->is_calm) excuse_event(c, event_type(event));
     if (c->record.has_answers) client_hear(c);
     if (c->record.effects != NULL) {
         attend_leader(c);
@@ -158,7 +168,7 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     c->steps = 0;
     c->term_max = 0;
     c->events = 0;
-    c->events_before_calm = 0;
+    c->excused_events = 0;
     c->digest = 0;
     c->unfinished.type = ACTION_TYPE_COUNT;
     c->is_calm = false;
@@ -223,7 +233,7 @@ const struct step_record *cluster_reset(struct cluster *c, const struct cluster_
 
 void cluster_calm(struct cluster *c) {
     assert(!c->is_calm);
-    c->events_before_calm = c->events;
+    c->excused_events = c->events;
     begin_record(c, 0);
     goal_begin(c);
     calm_begin(c);

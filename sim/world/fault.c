@@ -59,6 +59,15 @@ void fault_pause(struct cluster *c, node_id id) {
     action_perform(c, &pause);
 }
 
+/* A disk that hangs must work again before the next hang; otherwise the only node of a cluster
+ * might never take a step. */
+void fault_hang(struct cluster *c, node_id id) {
+    if (c->processes[id].hung_us > c->clock_us) return;
+    uint32_t more = choice_take(c->choices, CHOICE_HANG_TIME, id, c->config.hang_us_max);
+    struct action hang = {.type = ACTION_HANG, .node = id, .u.until_us = c->clock_us + 1 + more};
+    action_perform(c, &hang);
+}
+
 void fault_isolate(struct cluster *c, node_id id) {
     struct partition p = {.shape = PARTITION_ISOLATE, .first = id, .second = id};
     cluster_note(c, SOMETIMES_ISOLATE);
@@ -114,14 +123,9 @@ static void pause(struct cluster *c) {
     if (id != 0) fault_pause(c, id);
 }
 
-/* A disk that hangs must work again before the next hang; otherwise the only node of a cluster
- * might never take a step. */
 static void hang(struct cluster *c) {
     node_id id = choose_victim(c, CHOICE_HANG);
-    if (id == 0 || c->processes[id].hung_us > c->clock_us) return;
-    uint32_t more = choice_take(c->choices, CHOICE_HANG_TIME, id, c->config.hang_us_max);
-    struct action hang = {.type = ACTION_HANG, .node = id, .u.until_us = c->clock_us + 1 + more};
-    action_perform(c, &hang);
+    if (id != 0) fault_hang(c, id);
 }
 
 /* A node stops for good only if the remaining nodes hold a quorum of every configuration that

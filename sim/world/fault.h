@@ -11,6 +11,7 @@ void fault_occasion(struct cluster *c) __attribute__((cold));
 /* These faults happen at once. A node that is down neither crashes nor pauses. */
 void fault_crash(struct cluster *c, node_id id);
 void fault_pause(struct cluster *c, node_id id);
+void fault_hang(struct cluster *c, node_id id); /* The disk hangs for a chosen time. */
 void fault_isolate(struct cluster *c, node_id id);
 /* Cuts the links of a partition. */
 void fault_partition(struct cluster *c, const struct partition *p);

@@ -43,6 +43,13 @@ static void begin_settle(struct cluster *c) {
                      lateness_us(c);
 }
 
+static uint64_t highest_commit(const struct cluster *c) {
+    uint64_t commit = 0;
+    for (node_id id = 1; id <= cluster_count(c); id++)
+        if (cluster_view(c, id)->commit > commit) commit = cluster_view(c, id)->commit;
+    return commit;
+}
+
 void goal_begin(struct cluster *c) {
     struct goal *g = &c->goal;
     bool has_transfers = (c->impl->supports & NODE_HAS_TRANSFERS) != 0;
@@ -51,6 +58,8 @@ void goal_begin(struct cluster *c) {
     if (has_transfers)
         g->target = (node_id)choice_take(c->choices, CHOICE_HANDOVER, 0, cluster_count(c) + 1);
     g->has_handover = g->target != 0;
+    if (c->config.liveness_load != 0 && c->config.client_us != 0)
+        g->load_index = highest_commit(c) + 1;
     begin_settle(c);
 }
 
@@ -88,11 +97,22 @@ static void begin_stay(struct cluster *c) {
     g->due_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
 }
 
+/* Some nodes only catch up once the writes stop, for example because each new snapshot restarts
+ * their transfer. The load therefore ends only when all have advanced. Settling then gets its full
+ * time again. */
+static void attend_load(struct cluster *c) {
+    node_id leader = cluster_leader(c, c->core);
+    if (leader == 0 || cluster_behind_load(c, leader) != 0) return;
+    c->goal.load_index = 0;
+    begin_settle(c);
+}
+
 /* A core that has settled goes on to the next stage only after a quiet time, in which removed nodes
  * are shut down and late packets arrive. */
 static void attend_settle(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (!calm_is_settled(c)) return;
+    if (g->load_index != 0) attend_load(c);
+    if (g->load_index != 0 || !calm_is_settled(c)) return;
     bool has_more = g->has_stay || g->has_handover;
     if (!has_more) {
         g->stage = GOAL_REACHED;

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "fault.h"
+#include "perform.h"
 
 /* A moment is about one node, and may involve another one. */
 enum moment {
@@ -122,10 +123,26 @@ static void attend_succession(struct cluster *c, node_id id) {
     fault_isolate(c, leader);
 }
 
+/* Compaction is where a log and a snapshot must agree on the disk. While the write of the snapshot is
+ * pending on a hung disk, later writes pile up, and a crash may keep them without it. A node that
+ * crashes at once may restart with a much longer log than its peers. */
+static void attend_snapshot(struct cluster *c, node_id id) {
+    enum { NO_FAULT, HANG, CRASH, FAULT_COUNT };
+    uint32_t fault = choice_take(c->choices, CHOICE_SNAPSHOT_FAULT, id, FAULT_COUNT);
+    if (fault == CRASH) fault_crash(c, id);
+    if (fault != HANG) return;
+    fault_hang(c, id);
+    if (!(c->impl->supports & NODE_SURVIVES_TEARS) || c->config.disk != DISK_RECORDS) return;
+    struct action tear = {.type = ACTION_TEAR, .node = id, .nth = c->disks[id].pending};
+    action_perform(c, &tear);
+}
+
 void moment_attend(struct cluster *c, enum event_type type) {
     node_id id = c->record.node;
     if (!c->processes[id].is_alive) return;
     attend_succession(c, id);
+    if (c->effects.save_snapshot) attend_snapshot(c, id);
+    if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);
     if (moment == MOMENT_NONE) return;
     bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;

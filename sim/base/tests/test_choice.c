@@ -367,6 +367,7 @@ Test(choice, bytes_reach_every_answer) {
                                                CHOICE_UPGRADE,
                                                CHOICE_CLIENT_PAUSE,
                                                CHOICE_SUCCESSION,
+                                               CHOICE_SNAPSHOT_FAULT,
                                                CHOICE_FAIL};
     bool is_fault[CHOICE_LABEL_COUNT] = {false};
     for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) is_fault[faults[i]] = true;

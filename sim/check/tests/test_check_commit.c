@@ -163,6 +163,30 @@ Test(state_machine_safety, snapshot) {
                        speaks(&world));
 }
 
+static void tell_older_snapshot(struct world *w, uint32_t variant) {
+    agree(w, 1);
+    compacts(w, 1);
+    for (uint64_t index = 2; index <= 3; index++) {
+        replicates(w, nodes(1, 2), index, 1);
+        learns(w, 1, 2, index);
+        commits(w, 1, index);
+    }
+    commits(w, 2, 3);
+    receives_snapshot(w, 2, 1);
+    if (variant != FORGED) {
+        puppet(w, 2)->next.apply_from = 2;
+        puppet(w, 2)->next.apply_to = variant == LEGAL ? 3 : 2;
+    }
+    takes_snapshot(w, 2, puppet(w, 1)->view.snapshot);
+}
+
+/* A node may install a snapshot below its commit index only if the same step applies all committed
+ * entries above it again (7). */
+Test(state_machine_safety, older_snapshot) {
+    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_older_snapshot, FORGED_2);
+    cr_assert_not_null(strstr(speaks(&world), "goes back"), "%s", speaks(&world));
+}
+
 static void tell_snapshot_uncommitted(struct world *w, uint32_t variant) {
     if (variant == LEGAL) agree(w, 1);
     else share(w, 1);

@@ -17,8 +17,11 @@ for profile in $("$raftsim" list profiles | cut -d " " -f 1); do
     done
 done
 "$raftsim" run --seeds 1..4 --nodes 40..63 --steps 20000 --profile swarm -j 2 >"$out" || { cat "$out"; exit 1; }
-# With logs of 16 entries, the core stalls in seed 1116: a follower whose log is full cannot compact it.
-case $("$raftsim" --version) in *-log16*) seeds=1117..4116 ;; *) seeds=1..3000 ;; esac
-"$raftsim" run --seeds "$seeds" --nodes 1..7 --profile crashy --set disk=sectors -j 2 >"$out" || { cat "$out"; exit 1; }
+"$raftsim" run --seeds 1..3000 --nodes 1..7 --profile crashy --set disk=sectors -j 2 >"$out" || { cat "$out"; exit 1; }
+# Fast clients and late snapshots fill the log.
+"$raftsim" run --seeds 1..200 --nodes 3 --profile crashy --steps 10000 --set client=1000 --set compact-after=128 -j 2 >"$out" ||
+    { cat "$out"; exit 1; }
+# The requests of fast clients are no message storm.
+"$raftsim" run --seeds 1..500 --nodes 1..3 --set client=200 -j 2 >"$out" || { cat "$out"; exit 1; }
 "$raftsim" run --seeds 1..200 --check-determinism -j 2 >"$out" || { cat "$out"; exit 1; }
 echo "silent"

@@ -1,9 +1,9 @@
 #!/bin/sh
-# upgrades.sh RAFTSIM - nodes change from the core of f9b74b4 to that of today and back, and nothing is found. Builds that work
+# upgrades.sh RAFTSIM - nodes change from the released cores to that of today and back, and nothing is found. Builds that work
 # alone, but not with another build or other options, are found by an upgrade only.
 #
-# `released/f9b74b4/core.tar.gz` has raft/ and its adapter as they were. One mistake of that core was corrected since: it
-# repeats the reply of a later command to a client whose command arrives late (check exactly-once).
+# `released/VERSION/core.tar.gz` has raft/ and its adapter as they were, with their known bugs. That of f9b74b4 repeats the
+# reply of a later command to a client whose command arrives late (check exactly-once). Both stall under load.
 set -eu
 raftsim=$(realpath "$1")
 tests=$(dirname "$(realpath "$0")")
@@ -32,17 +32,32 @@ campaign() {
 
 # finds CODE CHECK OLD NEW - a check fires that neither build violates alone. The saved run shows it, too.
 finds() {
-    campaign 0 --node "$3" --seeds 1..500
-    campaign 0 --node "$4" --seeds 1..500
-    campaign "$1" --node "$3" --upgrade "$4" --seeds 1..60 --keep-going --out "$4-found"
+    campaign 0 --node "$3" --seeds 1..500 --profile swarm --set liveness-load=off
+    campaign 0 --node "$4" --seeds 1..500 --profile swarm --set liveness-load=off
+    campaign "$1" --node "$3" --upgrade "$4" --seeds 1..60 --profile swarm --set liveness-load=off --keep-going --out "$4-found"
     run=$(find "$4-found" -name "*-$2.run" | sort | head -n 1)
     [ -n "$run" ] || { tail out; echo "FAILED: $3 and $4 do not violate $2"; exit 1; }
     "$raftsim" replay "$run" >again || true
     grep -q "^violation $2\|^stalled $2" again || { cat again; echo "FAILED: the saved run is another one"; exit 1; }
 }
 
+# upgrade_from OLD - without load no check fires. Under load the old core stalls by itself, but the upgrade stays safe.
+upgrade_from() {
+    for profile in swarm reads changes; do
+        campaign 0 --node "$1" --upgrade raft --seeds 1..1000 --profile $profile --set liveness-load=off
+    done
+    campaign 3 --node "$1" --seeds 1..200 --profile load
+    campaign 0 --node "$1" --upgrade raft --seeds 1..100 --profile load --set liveness-load=off --check all,-exactly-once,-progress
+}
+
 core ./old.so
-campaign 0 --node ./old.so --upgrade raft --seeds 1..4000
+upgrade_from ./old.so
+mkdir 2ea235f
+tar xzf "$tests/released/2ea235f/core.tar.gz" -C 2ea235f
+# A library may not declare a disk format. Without torn writes, the old core does not fail its assertion at a restart.
+sed -i -e 's/ NODE_HAS_FORMAT |//' -e 's/ NODE_SURVIVES_TEARS |//' 2ea235f/sim/node/node_raft.c
+(cd 2ea235f && core ../later.so -DRAFT_SECTOR=512 -DRAFT_SEGMENT_MAX=65536)
+upgrade_from ./later.so
 campaign 0 --node raft --upgrade raft --seeds 1..1000 # Only options change.
 
 # A build that keeps fewer sessions: they expire at other times.

@@ -64,7 +64,9 @@ Test(profile, every_length_comes) {
         struct cluster_config drawn, fixed;
         struct choice_odds odds;
         profile_draw(&range, seed, &drawn, &odds);
-        cr_assert(drawn.steps >= range.steps_min && drawn.steps <= range.steps);
+        bool is_load = seed % 16 == 12;
+        cr_assert_geq(drawn.steps, range.steps_min);
+        cr_assert_leq(drawn.steps, range.steps * (is_load ? PROFILE_LOAD_LENGTH : 1));
         hits[(drawn.steps >= least[1]) + (drawn.steps >= least[2])]++;
         one.steps = drawn.steps;
         profile_draw(&one, seed, &fixed, &odds);
@@ -133,7 +135,7 @@ Test(profile, faults_are_those_of_the_name) {
                                [PROFILE_LOSSY] = lossy(),
                                [PROFILE_SPLIT] = split(),
                                [PROFILE_CRASHY] = crashy()};
-    const uint64_t all = swarm() | split(),
+    const uint64_t all = swarm() | split() | SET(CHOICE_SNAPSHOT_FAULT),
                    varying =
                        SET(CHOICE_REPEAT, CHOICE_CLIENT_READ, CHOICE_CLIENT_PAUSE) | requests();
     for (uint32_t p = PROFILE_CALM; p <= PROFILE_CRASHY; p++)
@@ -201,8 +203,27 @@ Test(profile, subjects_are_kept) {
     cr_assert(transfers > 250 && transfers < 500, "%u", transfers);
 }
 
+/* Goal: the profile load reaches what the others do not. Method: all of its seeds keep the load on,
+ * many are long and compact late, and many others have snapshots of at least 100 chunks. */
+Test(profile, load_fills_logs_and_sends_large_snapshots) {
+    uint32_t late = 0, large = 0;
+    struct profile_request r = request(PROFILE_LOAD, 3, 5);
+    r.steps_min = PROFILE_STEPS_MIN;
+    r.steps = PROFILE_STEPS_MAX;
+    for (uint32_t seed = 0; seed < 1000; seed++) {
+        struct cluster_config config;
+        struct choice_odds odds;
+        profile_draw(&r, seed, &config, &odds);
+        cr_assert(config.liveness_load);
+        late += config.compact_after >= r.log_max / 4 && config.steps > PROFILE_STEPS_MAX;
+        large += config.snapshot / config.chunk >= 100;
+    }
+    cr_assert(late > 400 && large > 200, "%u, %u", late, large);
+}
+
 /* Goal: a seed of the profile mixed can be told by the profile that it has. Method: each draw is
- * that of swarm for two seeds in four, and once each that of reads and of changes. */
+ * that of swarm for two seeds in four, and once each that of reads and of changes. One seed in 16 is
+ * that of load instead. */
 Test(profile, mixed_takes_turns) {
     static const enum profile turns[] = {PROFILE_SWARM, PROFILE_SWARM, PROFILE_READS,
                                          PROFILE_CHANGES};
@@ -210,7 +231,7 @@ Test(profile, mixed_takes_turns) {
         struct profile_request mixed = request(PROFILE_MIXED, 3, 5), one = mixed;
         struct cluster_config a, b;
         struct choice_odds odds_a, odds_b;
-        one.profile = turns[seed % 4];
+        one.profile = seed % 16 == 12 ? PROFILE_LOAD : turns[seed % 4];
         profile_draw(&mixed, seed, &a, &odds_a);
         profile_draw(&one, seed, &b, &odds_b);
         cr_assert(memcmp(&a, &b, sizeof a) == 0 && memcmp(&odds_a, &odds_b, sizeof odds_a) == 0);
@@ -314,7 +335,7 @@ Test(config, table_covers_the_struct) {
 Test(config, fields_are_the_members_named) {
     const struct cluster_config config = {1,  2,  3,  4,  5,  6,  7,  8,  9,  10, 11, 12, 13,
                                           14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26,
-                                          27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37};
+                                          27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38};
     const struct {
         const char *name;
         uint32_t value;
@@ -356,6 +377,7 @@ Test(config, fields_are_the_members_named) {
         {"ids", config.ids},
         {"voters-min", config.voters_min},
         {"disk", config.disk},
+        {"liveness-load", config.liveness_load},
     };
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++) {
         const struct config_field *f = config_find(members[i].name);

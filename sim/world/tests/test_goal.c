@@ -1,6 +1,7 @@
 /* test_goal.c - the stages of the calm phase, with actors that settle, stay and hand over when the
  * test says so. */
 #include <criterion/criterion.h>
+#include <string.h>
 
 #include "actor.h"
 #include "calm.h"
@@ -296,4 +297,24 @@ Test(cluster, only_the_leader_is_asked) {
     cr_assert_str_eq(occasion(), "");
     cr_assert(!world->goal.is_asked && pending(EVENT_OPERATOR, 0) == 0);
     cr_assert(after(1) == GOAL_HANDOVER);
+}
+
+/* Goal: with liveness-load a client keeps writing until every member has committed a new entry.
+ * Method: the cluster looks settled at the old commit index; then all members but one advance. */
+Test(cluster, load_ends_when_all_members_have_advanced) {
+    struct cluster_config config = quiet(VOTERS);
+    config.liveness_load = 1;
+    stage_begin(config);
+    settle(LEADER, TERM);
+    cluster_calm(world);
+    world->clients[0] = (struct client){.leader = LEADER, .turn = LEADER, .has_written = true};
+    for (node_id id = 1; id <= VOTERS; id++) {
+        cr_assert_eq(after(1), GOAL_SETTLE);
+        cr_assert_not_null(strstr(ask_client(LEADER), "propose"), "n%u has not advanced", id);
+        struct node_view *v = &stages[id].view;
+        v->last = v->commit = world->processes[id].applied = LAST + 1;
+        world->processes[id].view = *v;
+    }
+    cr_assert_eq(after(1), GOAL_REACHED);
+    cr_assert_str_eq(ask_client(LEADER), "");
 }

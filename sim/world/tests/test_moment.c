@@ -331,3 +331,20 @@ Test(cluster, late_packets_reach_a_new_leader) {
         cr_assert(words == (UINT64_C(1) << (3 + COUNT)) - 2);
     }
 }
+
+/* Goal: a fault may hit a node as it writes a snapshot, and at no other write. */
+Test(cluster, fault_hits_a_snapshot_write) {
+    enum { NO_FAULT, HANG, CRASHES };
+    for (uint32_t fault = NO_FAULT; fault <= CRASHES; fault++) {
+        for (int is_snapshot = 0; is_snapshot < 2; is_snapshot++) {
+            begin();
+            forced[CHOICE_SNAPSHOT_FAULT] = fault;
+            order_write(2, 1);
+            stages[2].effects.save_snapshot = is_snapshot;
+            poke(2);
+            const struct process *p = &world->processes[2];
+            cr_assert_eq(p->hung_us > world->clock_us, is_snapshot && fault == HANG);
+            cr_assert_eq(p->is_alive, !is_snapshot || fault != CRASHES);
+        }
+    }
+}
