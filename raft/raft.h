@@ -466,7 +466,9 @@ void raft_init(struct raft *r, const struct raft_config *config, const struct ra
  * bindings in other languages should call this function. */
 void raft_init_sized(struct raft *r, size_t raft_size, const struct raft_config *config,
                      const struct raft_durable *durable, struct raft_effects *out);
+#ifndef raft_init /* A build may have renamed the function. */
 #define raft_init(r, ...) raft_init_sized((r), sizeof(struct raft), __VA_ARGS__)
+#endif
 
 /* Handles one event. REQUIRES: the effects of earlier events have been carried out, or are being
  * carried out in order; RAFT_SAVED names writes that were asked for, in order. */
