@@ -54,9 +54,10 @@ struct raft_message *raft_accept(struct raft *r, const struct raft_message *m, r
 /* A follower leaves RAFT_TAIL_MAX slots free of client entries, even if the leader, which may have
  * compacted further, sends more. After a restart a node with a full log does not know what is
  * committed, so it can neither compact the log nor start an election. */
-static bool has_room(const struct raft *r, const struct raft_entry *entry, raft_index index) {
-    bool is_client = entry->type == RAFT_COMMAND || entry->type == RAFT_SESSION;
-    return raft_log_length(r, index) <= (is_client ? RAFT_FOLLOWER_LENGTH_MAX : RAFT_LOG_MAX);
+static bool has_room(const struct raft *r, const struct raft_message *m, raft_index index) {
+    uint64_t type = m->entries[index - m->index - 1].type;
+    if (type != RAFT_COMMAND && type != RAFT_SESSION) return raft_log_has_reserve(r, index, m->tag);
+    return raft_log_length(r, index) <= RAFT_FOLLOWER_LENGTH_MAX;
 }
 
 /* "If an existing entry conflicts with a new one (same index but different terms), delete the
@@ -72,7 +73,7 @@ static bool append_entries(struct raft *r, const struct raft_message *m, raft_in
         bool matches = raft_log_matches(r, index, m->entries[i].term);
         bool has_it = index <= r->snapshot.index || (matches && RAFT_MARK(matching_entry_stays));
         if (!has_it && index <= r->commit) return false;
-        if (!has_it && !has_room(r, &m->entries[i], index)) return true;
+        if (!has_it && !has_room(r, m, index)) return true;
         if (!has_it) raft_log_put(r, &m->entries[i], index, out);
         *verified = index;
     }

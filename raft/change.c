@@ -36,7 +36,8 @@ void raft_change_begin(struct raft *r, const struct raft_event *event, struct ra
 /* "Once C_old,new has been committed, ... it is now safe for the leader to create a log entry
  * describing C_new" (6). The leader need not be the one that began the change. */
 bool raft_change_is_leave_due(const struct raft *r) {
-    if (r->members.outgoing == 0 || !raft_log_is_ready(r) || raft_log_full(r)) return false;
+    if (r->members.outgoing == 0 || !raft_log_is_ready(r)) return false;
+    if (!raft_log_has_reserve(r, r->last + 1, r->round)) return false;
     if (r->members_index > r->commit && RAFT_MARK(joint_ends_when_committed)) return false;
     return RAFT_MARK(leader_ends_joint);
 }

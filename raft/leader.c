@@ -35,7 +35,8 @@ void raft_leader_propose(struct raft *r, const struct raft_event *event, struct 
  * that the no-op is likely to be committed. Otherwise a series of leaders, each deposed before it
  * commits, would fill the log with no-ops. */
 static bool is_noop_due(const struct raft *r) {
-    if (raft_log_term(r, r->last) == r->term || raft_log_full(r)) return false;
+    if (raft_log_term(r, r->last) == r->term) return false;
+    if (!raft_log_has_reserve(r, r->last + 1, r->round)) return false;
     return r->last - r->snapshot.index < RAFT_LOG_MAX / 2 || raft_commit_quorum(r) == r->last;
 }
 

@@ -53,6 +53,21 @@ raft_index raft_log_length(const struct raft *r, raft_index last) {
 
 bool raft_log_full(const struct raft *r) { return raft_log_length(r, r->last) >= RAFT_LOG_MAX; }
 
+/* A log that is full of no-ops stops the cluster for good, so the last slots are spent slowly.
+ * Failures come in bursts: a leader that a quorum has answered for many election timeouts, at one
+ * round for each heartbeat, will most likely also commit and compact. But no leader may ever last
+ * that long, for example while a removed node keeps deposing it until its removal is committed. So
+ * one leader in many terms may try, too. A follower that waits asks for the leader's snapshot, which
+ * often makes room at once. */
+bool raft_log_has_reserve(const struct raft *r, raft_index index, uint64_t round) {
+    enum { LAST_SLOTS = 2, STABLE_TIMEOUTS = 16, SPARING_TERMS = 64 };
+    raft_index length = raft_log_length(r, index);
+    if (length <= RAFT_LOG_MAX - LAST_SLOTS) return true;
+    if (length > RAFT_LOG_MAX) return false;
+    return round > (uint64_t)STABLE_TIMEOUTS * r->config.patience ||
+           r->term > raft_log_term(r, index - 1) + SPARING_TERMS;
+}
+
 /* Committed entries count, too: after a restart the commit index is unknown, and the next leader
  * needs a free slot for the no-op that establishes it again. */
 bool raft_log_is_tail_full(const struct raft *r) {

@@ -51,6 +51,9 @@ bool raft_log_matches(const struct raft *r, raft_index index, raft_term term);
  * apply to this number. REQUIRES: snapshot.index <= last. */
 raft_index raft_log_length(const struct raft *r, raft_index last);
 bool raft_log_full(const struct raft *r);
+/* The log has room at `index` for an entry that no client sent, from the leader of this term in
+ * that round. REQUIRES: snapshot.index < index <= last + 1. */
+bool raft_log_has_reserve(const struct raft *r, raft_index index, uint64_t round);
 /* The leader must refuse commands: too many entries are uncommitted, or the log is nearly full. */
 bool raft_log_is_tail_full(const struct raft *r);
 /* An entry of the current term is committed, so that a leader knows the commit index (8). */

@@ -185,6 +185,9 @@ void node_agree(struct node *n) {
     do {
         raft_index last = n->raft.last;
         node_save(n);
+        bool is_waiting = last >= n->raft.snapshot.index + RAFT_LOG_MAX - 2 &&
+                          raft_entry_at(&n->raft, last)->term != n->raft.term;
+        if (is_waiting) node_timeout(n); /* The last slots are for a leader that has lasted. */
         for (raft_set rest = others(&n->raft); rest != 0; rest &= rest - 1) {
             struct raft_message m =
                 message_accepted((raft_id)__builtin_ctzll(rest), n->raft.term, last);

@@ -81,6 +81,50 @@ Test(catch_up, log_with_room_declines_the_snapshot) {
     cr_assert(sent_alone(&n, RAFT_CHUNK_REPLY, 2)->message.accepted);
 }
 
+/* Goal: only a leader that a quorum has answered for 16 election timeouts uses the last two slots of a
+ * log, its own or a follower's. A follower asks for a snapshot meanwhile. */
+Test(catch_up, last_slots_wait_for_a_stable_leader) {
+    enum { STABLE_ROUNDS = 16 * 3 };
+    for (unsigned length = RAFT_LOG_MAX - 3; length < RAFT_LOG_MAX; length++) {
+        char log[RAFT_LOG_MAX + 1];
+        struct node leader, follower;
+        log_repeat(log, '1', length);
+        node_start(&leader, (struct start){.term = 1, .log = log});
+        node_start(&follower, (struct start){.term = 1, .log = log});
+        node_elect(&leader);
+        struct raft_message noop = {.type = RAFT_APPEND,
+                                    .source = 2,
+                                    .term = 2,
+                                    .index = length,
+                                    .index_term = 1,
+                                    .entry_count = 1,
+                                    .entries[0].term = 2};
+        for (uint64_t round = 1; round <= STABLE_ROUNDS + 1; round++) {
+            bool has_room = length < RAFT_LOG_MAX - 2 || round > STABLE_ROUNDS;
+            struct raft_message answer = message_accepted(2, 2, length);
+            noop.tag = answer.tag = round;
+            node_receive(&leader, answer);
+            node_receive(&follower, noop);
+            cr_assert_eq(leader.raft.last, length + has_room);
+            cr_assert_eq(follower.raft.last, length + has_room);
+            cr_assert_eq(sent_alone(&follower, RAFT_APPEND_REPLY, 2)->message.hint, !has_room);
+            node_timeout(&leader);
+        }
+    }
+}
+
+/* Goal: if no leader lasts, one in 64 terms may use the last slots. */
+Test(catch_up, last_slots_are_tried_after_many_terms) {
+    for (raft_term term = 64; term <= 65; term++) {
+        char log[RAFT_LOG_MAX + 1];
+        struct node n;
+        node_start(&n, (struct start){.term = term, .log = log_repeat(log, '1', RAFT_LOG_MAX - 1)});
+        node_elect(&n);
+        node_receive(&n, message_accepted(2, term + 1, RAFT_LOG_MAX - 1));
+        cr_assert_eq(n.raft.last, term == 65 ? RAFT_LOG_MAX : RAFT_LOG_MAX - 1);
+    }
+}
+
 /* ---- steady writes ---- */
 
 /* Node 2 needs a snapshot of SNAPSHOT_SIZE chunks; node 3 is up to date. */

@@ -156,10 +156,11 @@ Test(section_8, full_tail_refuses_commands) {
 }
 
 /* A leader whose log is half full appends its no-op (8) when a quorum holds that log, not before:
- * or leaders that fall one after the other would fill it. Below that length, at once. */
+ * or leaders that fall one after the other would fill it. Below that length, at once. The last two
+ * slots are in test_catch_up.c. */
 Test(section_8, half_full_log_comes_before_the_no_op) {
     char log[RAFT_LOG_MAX];
-    for (uint32_t tail = 1; tail < RAFT_LOG_MAX; tail++) {
+    for (uint32_t tail = 1; tail < RAFT_LOG_MAX - 2; tail++) {
         struct node n;
         log_repeat(log, '1', tail);
         node_start(&n, (struct start){.voter_count = 5, .term = 1, .log = log});

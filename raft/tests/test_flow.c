@@ -4,7 +4,7 @@
 
 #include "group.h"
 
-enum { LOG = RAFT_LOG_MAX - 1 };
+enum { LOG = RAFT_LOG_MAX - 3 };
 
 /* A leader in term 2 with a log of LOG entries of term 1 and its no-op, of which node 2 has the
  * first `match`, and node 3 all. */

@@ -81,13 +81,13 @@ static raft_index follow_batches(struct node *n, uint8_t batch_max) {
  */
 Test(section_5_3, batches_are_limited) {
     char log[RAFT_LOG_MAX];
-    log_repeat(log, '1', RAFT_LOG_MAX - 1);
+    log_repeat(log, '1', RAFT_LOG_MAX - 3);
     for (uint8_t batch_max = 1; batch_max <= RAFT_BATCH_MAX; batch_max++) {
         struct node n;
         node_start(&n, (struct start){.term = 1, .log = log, .config.batch_max = batch_max});
         node_elect(&n);
-        node_receive(&n, message_rejected(2, 2, RAFT_LOG_MAX - 1, 0, 0));
-        cr_assert_eq(follow_batches(&n, batch_max), RAFT_LOG_MAX, "with the no-op");
+        node_receive(&n, message_rejected(2, 2, RAFT_LOG_MAX - 3, 0, 0));
+        cr_assert_eq(follow_batches(&n, batch_max), RAFT_LOG_MAX - 2, "with the no-op");
     }
 }
 

@@ -349,6 +349,7 @@ Test(section_8, full_follower_takes_what_clients_did_not_send) {
                                      .term = 1,
                                      .index = index - 1,
                                      .index_term = 1,
+                                     .tag = 1000, /* The leader has lasted. */
                                      .entry_count = 1};
             m.entries[0] = (struct raft_entry){.term = 1, .type = type};
             if (type == RAFT_MEMBERS) m.entries[0].members.voters = ids("1234");

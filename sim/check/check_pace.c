@@ -42,10 +42,12 @@ static bool has_unheard(const struct observation *o, node_set peers) {
     return false;
 }
 
-/* The log of the peer has room for another message. */
+/* The log of the peer has room for another message, apart from its last eighth, which a bounded log
+ * may reserve for no-ops. */
 static bool has_room(const struct cluster *c, node_id peer) {
     const struct node_view *v = cluster_view(c, peer);
-    return v->last - v->snapshot.index + c->config.batch_max <= c->log_max[peer];
+    return v->last - v->snapshot.index + c->config.batch_max <=
+           c->log_max[peer] - c->log_max[peer] / 8;
 }
 
 void check_pace_start(struct checks *k) {

@@ -307,7 +307,8 @@ Test(cluster, load_ends_when_all_members_have_advanced) {
     stage_begin(config);
     settle(LEADER, TERM);
     cluster_calm(world);
-    world->clients[0] = (struct client){.leader = LEADER, .turn = LEADER, .has_written = true};
+    world->clients[0] = (struct client){
+        .leader = LEADER, .turn = LEADER, .retry_us = UINT64_MAX, .has_written = true};
     for (node_id id = 1; id <= VOTERS; id++) {
         cr_assert_eq(after(1), GOAL_SETTLE);
         cr_assert_not_null(strstr(ask_client(LEADER), "propose"), "n%u has not advanced", id);
