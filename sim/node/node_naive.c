@@ -126,7 +126,11 @@ static bool holds_entry(const struct naive *n, uint64_t index, uint64_t term) {
     return index < n->snapshot.index || (index <= n->last && term_at(n, index) == term);
 }
 
-static bool is_full(const struct naive *n) { return n->last - n->snapshot.index == LOG_MAX; }
+/* The last quarter is reserved for no-ops: after a restart the node cannot compact until a new
+ * leader has committed one. */
+static bool has_room(const struct naive *n, uint64_t type) {
+    return n->last - n->snapshot.index < (type == NODE_NOOP ? LOG_MAX : LOG_MAX - LOG_MAX / 4);
+}
 
 /* Makes `item` the last one of the log, at `index`. */
 static void cut_and_put(struct naive *n, uint64_t index, struct item item) {
@@ -310,7 +314,12 @@ static uint64_t take_entries(struct naive *n, const struct message *m) {
     uint64_t index = m->index;
     for (uint64_t i = 0; i < m->count; i++, index++) {
         if (holds_entry(n, index + 1, m->entries[i].term)) continue;
-        if (index < n->commit || (index == n->last && is_full(n))) break;
+        if (index < n->commit) break;
+        if (index == n->last && !has_room(n, m->entries[i].type)) {
+            /* The leader may need this node for its next commit, so the snapshot cannot wait. */
+            n->out->wants_snapshot = n->commit > n->snapshot.index;
+            break;
+        }
         put_entry(n, index + 1, m->entries[i]);
     }
     return index;
@@ -351,7 +360,7 @@ static void receive_leader(struct naive *n, node_id source, const struct message
 /* A node without room for a leader's no-op starts no election; neither does a spare node. */
 static void start_election(struct naive *n) {
     n->out->timer = NODE_TIMER_ELECTION;
-    if (is_full(n) || n->voters == 0) return;
+    if (!has_room(n, NODE_NOOP) || n->voters == 0) return;
     become_follower(n, n->term + 1);
     save_vote(n, n->config.self);
     n->role = NODE_CANDIDATE;
@@ -415,7 +424,8 @@ static void receive_timeout(struct naive *n) {
 static void receive_proposal(struct naive *n, const struct node_event *event) {
     assert(event->u.propose.command != 0);
     n->out->leader = n->leader;
-    n->out->refused = n->role != NODE_LEADER || is_full(n) || n->last - n->commit >= TAIL_MAX;
+    n->out->refused =
+        n->role != NODE_LEADER || !has_room(n, NODE_COMMAND) || n->last - n->commit >= TAIL_MAX;
     if (n->out->refused) return;
     struct node_entry entry = {.term = n->term, .type = event->u.propose.type};
     entry.command = event->u.propose.command;
