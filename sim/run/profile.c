@@ -387,15 +387,15 @@ static void draw_large_snapshots(uint64_t *random, uint32_t log_max, struct clus
     config->latency_us_max = 2 * config->latency_us_min;
 }
 
-/* A small log fills up in the other profiles, too. Here the no-ops of so many leaders would use up
- * its last slots, after which no bounded log can make progress (check_goal.c). */
+/* A small log fills up in the other profiles, too, and a follower can only fall behind among three
+ * voters or more. In the other cases the no-ops of so many leaders would merely use up the log, after
+ * which no bounded log can make progress (check_goal.c). */
 static void draw_load(uint64_t *random, const struct profile_request *request,
                       struct cluster_config *config, struct choice_odds *odds) {
+    bool may_fill = request->log_max >= 256 && config->nodes >= 3;
     config->liveness_load = 1;
-    enum { SMALL_LOG_MAX = 255 };
-    if (between(random, 0, 3) == 0 || request->log_max <= SMALL_LOG_MAX)
-        draw_large_snapshots(random, request->log_max, config, odds);
-    else draw_full_logs(random, request, config, odds);
+    if (between(random, 0, 3) != 0 && may_fill) draw_full_logs(random, request, config, odds);
+    else draw_large_snapshots(random, request->log_max, config, odds);
 }
 
 /* Failing writes, repeated reads and load in the liveness phase are each on in one of four seeds. They
