@@ -47,20 +47,21 @@ const struct machine_impl raftsim_machine = {.version = MACHINE_VERSION, .size =
 END
 
 # generated TEXT OPTION... - a campaign shrinks its finding to a scenario with that text, which shrinks again to the same failure.
+# Only the second shrink is sure to finish, because that of a campaign has a time limit.
 generated() {
     wanted=$1
     shift
     rm -rf found invented
     expect 1 'the same failure, shrunk' run --machine ./store.so --nodes 3 --seeds 1..2000 --out found "$@"
-    lacks out 'cut short'
     has found/*.scn "$wanted"
     expect 0 "$wanted" shrink found/*.scn
     lacks err 'cut short'
+    cp out shortest.scn
     [ ! -e invented ] || fail "$wanted: invented texts: $(sort -u invented | head -n 3)"
 }
 library store.c store.so -DLIMIT=1000000000
 generated 'expect violation' --node mutant:CS01 --check exactly-once
-has found/*.scn '"add 5"'
+has shortest.scn '"add 5"'
 library store.c store.so -DLIMIT=1000000000 -DCRASHES
 generated 'expect death'
 library store.c store.so -DLIMIT=30
