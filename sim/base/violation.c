@@ -40,10 +40,10 @@ bool check_find(const char *name, enum check_id *out) {
     return false;
 }
 
-uint32_t check_group_set(enum check_group group) {
-    uint32_t set = 0;
-    for (int i = 0; i < CHECK_COUNT; i++)
-        if (check_table[i].group == group) set |= 1u << i;
+check_set check_group_set(enum check_group group) {
+    check_set set = 0;
+    for (uint32_t i = 0; i < CHECK_COUNT; i++)
+        if (check_table[i].group == group) set |= check_bit(i);
     return set;
 }
 

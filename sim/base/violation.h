@@ -29,8 +29,10 @@ enum check_id { VIOLATION_TABLE(X, VIOLATION_SKIP) CHECK_COUNT };
 #undef X
 
 /* A set of checks has bit i for check i. */
-static_assert(CHECK_COUNT <= 32, "a set of checks is a uint32_t");
-#define CHECK_ALL (UINT32_MAX >> (32 - CHECK_COUNT))
+typedef uint64_t check_set;
+static_assert(CHECK_COUNT <= 64, "a check_set has a bit for each check");
+#define CHECK_ALL (UINT64_MAX >> (64 - CHECK_COUNT))
+static inline check_set check_bit(uint32_t check) { return (check_set)1 << check; }
 
 enum check_group {
     CHECK_GROUP_INTERNAL, /* A violation shows only in the state of the nodes. */
@@ -49,7 +51,7 @@ extern const struct check check_table[CHECK_COUNT];
 /* Returns false if no check has that name. */
 bool check_find(const char *name, enum check_id *out);
 /* Returns the set of the checks in that group. */
-uint32_t check_group_set(enum check_group group);
+check_set check_group_set(enum check_group group);
 #define CHECK_OF_CLIENTS check_group_set(CHECK_GROUP_CLIENT)
 #define CHECK_OF_MACHINES check_group_set(CHECK_GROUP_MACHINE)
 

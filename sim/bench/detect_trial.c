@@ -70,8 +70,8 @@ static void run_searches(const struct detect_trial *t, struct simulator *s,
 
 static void run_in_child(void *context) {
     const struct detect_trial *t = context;
-    uint32_t enabled = t->plan->campaign.enabled;
-    if (t->oracle == ORACLE_CLIENT) enabled &= (uint32_t)CHECK_OF_CLIENTS;
+    check_set enabled = t->plan->campaign.enabled;
+    if (t->oracle == ORACLE_CLIENT) enabled &= CHECK_OF_CLIENTS;
     struct simulator s;
     supervisor_simulator_new(&s, t->plan->campaign.impl, enabled, &t->shared->place);
     if (t->plan->method == METHOD_EXPLORE) run_searches(t, &s, &t->shared->sample);

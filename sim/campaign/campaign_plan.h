@@ -16,7 +16,7 @@ struct known_list;
 struct campaign {
     const struct node_impl *impl;
     struct profile_request request;
-    uint32_t enabled;       /* Checks. */
+    check_set enabled;      /* Checks. */
     uint64_t first, last;   /* Seeds, both included. */
     uint32_t shard, shards; /* Only every shards-th seed, from the shard-th on; 1, 1: all seeds. */
     uint32_t seconds;       /* The time limit; 0: none. */

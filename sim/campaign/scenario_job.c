@@ -25,8 +25,8 @@ static void expect_violation(const struct scenario_job *job, struct play_result 
     }
 }
 
-static uint32_t checks_of(const struct scenario_job *job) {
-    return job->enabled != 0 ? job->enabled : (uint32_t)CHECK_ALL;
+static check_set checks_of(const struct scenario_job *job) {
+    return job->enabled != 0 ? job->enabled : CHECK_ALL;
 }
 
 /* ---- runs ---- */

@@ -20,7 +20,7 @@ struct scenario_job {
     uint64_t first, last; /* Seeds, both included. */
     enum scenario_job_verdict verdict;
     enum check_id check;
-    uint32_t enabled; /* Checks; 0: all. */
+    check_set enabled; /* Checks; 0: all. */
     uint32_t hang_seconds;
     bool is_quiet;    /* Discards the output of nodes, because an earlier job has printed it. */
     bool finds_leaks; /* Repeats the first seed to see whether the heap grows. */

@@ -10,7 +10,7 @@ struct single_run {
     const struct node_impl *impl;
     struct cluster_config config;
     struct choices choices;
-    uint32_t enabled; /* Checks. */
+    check_set enabled; /* Checks. */
     uint32_t hang_seconds;
     bool is_quiet; /* Discards the output of nodes, because an earlier run has printed it. */
     struct description *description; /* As in struct simulator; may be NULL. */

@@ -10,7 +10,7 @@ bool supervisor_start(struct subprocess *p) {
     return subprocess_start(p);
 }
 
-void supervisor_simulator_new(struct simulator *s, const struct node_impl *impl, uint32_t enabled,
+void supervisor_simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled,
                               struct cluster_place *place) {
     if (!simulator_new(s, impl, enabled)) {
         os_fail_allocation();

@@ -85,7 +85,7 @@ static void reset_node(struct node_shadow *n) {
     n->disk.base_record = TREE_ROOT;
 }
 
-void checks_reset(struct checks *k, uint32_t enabled, const struct cluster_config *config) {
+void checks_reset(struct checks *k, check_set enabled, const struct cluster_config *config) {
     uint64_t terms = k->term_max < CHECK_TERMS_MAX ? k->term_max + 1 : CHECK_TERMS_MAX;
     memset(k->leaders, 0, terms * sizeof k->leaders[0]);
     k->found = (struct findings){.enabled = enabled};
@@ -102,7 +102,7 @@ void checks_reset(struct checks *k, uint32_t enabled, const struct cluster_confi
     check_machine_reset(k, config);
 }
 
-void checks_await(struct checks *k, enum check_id check) { k->found.deferring = ~(1u << check); }
+void checks_await(struct checks *k, enum check_id check) { k->found.deferring = ~check_bit(check); }
 
 /* ---- steps of nodes ---- */
 
@@ -318,6 +318,6 @@ const struct violation *checks_deferred(const struct checks *k) {
     return k->found.deferred.is_found ? &k->found.deferred : NULL;
 }
 
-uint32_t checks_deferred_set(const struct checks *k) { return k->found.deferred_checks; }
+check_set checks_deferred_set(const struct checks *k) { return k->found.deferred_checks; }
 
 const char *checks_undecided(const struct checks *k) { return k->found.undecided; }

@@ -25,7 +25,7 @@ bool checks_add_machine(struct checks *k, const struct machine_impl *machine, bo
 size_t checks_size(void); /* Bytes. */
 
 /* Begins a run. `enabled` has bit i for the check i. */
-void checks_reset(struct checks *k, uint32_t enabled, const struct cluster_config *config);
+void checks_reset(struct checks *k, check_set enabled, const struct cluster_config *config);
 /* Until the next reset only this check ends the run. Violations of the others are deferred. */
 void checks_await(struct checks *k, enum check_id check);
 
@@ -56,7 +56,7 @@ enum check_reach checks_reach(struct checks *k);
 const struct violation *checks_violation(const struct checks *k);
 /* The first deferred violation, or NULL; and all checks that had one, as bit i for the check i. */
 const struct violation *checks_deferred(const struct checks *k);
-uint32_t checks_deferred_set(const struct checks *k);
+check_set checks_deferred_set(const struct checks *k);
 /* NULL, or why the checks can judge no further: the run ends undecided. */
 const char *checks_undecided(const struct checks *k);
 

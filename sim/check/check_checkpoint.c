@@ -410,7 +410,7 @@ void checks_save(const struct checks *k, const struct cluster *c, enum checkpoin
     for (node_id part = 0; part < checks_parts(c); part++) checks_save_part(k, c, part, w);
 }
 
-bool checks_load(struct checks *k, uint32_t enabled, const struct cluster *c,
+bool checks_load(struct checks *k, check_set enabled, const struct cluster *c,
                  struct bytes_reader *r) {
     checks_reset(k, enabled, &c->config);
     k->compare_at = bytes_get(r, UINT64_MAX);

@@ -16,7 +16,7 @@ void checks_save(const struct checks *k, const struct cluster *c, enum checkpoin
 /* Replaces what the checks know. The cluster is the one that was saved with them, loaded before.
  * False: the bytes are not those of checks, which must be reset, or loaded again, before they are
  * used. */
-bool checks_load(struct checks *k, uint32_t enabled, const struct cluster *c,
+bool checks_load(struct checks *k, check_set enabled, const struct cluster *c,
                  struct bytes_reader *r);
 
 /* ---- In parts: see checkpoint.h. ---- */

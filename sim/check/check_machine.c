@@ -5,7 +5,7 @@
 #include "replicas.h"
 
 void check_machine_reset(struct checks *k, const struct cluster_config *config) {
-    uint32_t checks = CHECK_OF_MACHINES | 1u << CHECK_CONTRACT;
+    check_set checks = CHECK_OF_MACHINES | check_bit(CHECK_CONTRACT);
     bool is_wanted = k->has_own_machine || config->dice != 0;
     k->has_machine = k->replicas != NULL && is_wanted && (k->found.enabled & checks) != 0;
     if (k->has_machine) replicas_reset(k->replicas, config->dice);

@@ -8,7 +8,7 @@ static struct violation *claim_slot(struct findings *f, enum check_id check) {
     if (!(f->enabled >> check & 1)) return NULL;
     struct violation *slot = &f->violation;
     if (f->deferring >> check & 1) {
-        f->deferred_checks |= 1u << check;
+        f->deferred_checks |= check_bit(check);
         slot = &f->deferred;
         if (slot->is_found && slot->step < f->step) return NULL;
     }

@@ -13,13 +13,13 @@ enum check_reach {
 };
 
 struct findings {
-    uint32_t enabled; /* Bit i: check i. */
-    uint64_t step;    /* The number of the step that is being checked. */
-    uint32_t reach;   /* enum check_reach */
+    check_set enabled; /* Bit i: check i. */
+    uint64_t step;     /* The number of the step that is being checked. */
+    uint32_t reach;    /* enum check_reach */
     /* Bit i: a violation of check i does not end the run, because another check is awaited. */
-    uint32_t deferring;
-    uint32_t deferred_checks; /* The deferring checks that have failed. */
-    const char *undecided;    /* NULL, or a literal that says why checking cannot continue. */
+    check_set deferring;
+    check_set deferred_checks; /* The deferring checks that have failed. */
+    const char *undecided;     /* NULL, or a literal that says why checking cannot continue. */
     struct violation violation;
     struct violation deferred; /* The first violation of a deferring check. */
     /* The arguments of check_fail(). On the stack they would enlarge the frames of the checks, and

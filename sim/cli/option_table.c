@@ -193,13 +193,13 @@ static void print_machine(const struct campaign *c, struct text *out) {
 /* ---- checks ---- */
 
 /* "NAME", "-NAME", "all" or "-all". */
-static bool add_check(const char *name, bool is_first, uint32_t *enabled) {
+static bool add_check(const char *name, bool is_first, check_set *enabled) {
     bool is_without = *name == '-';
     enum check_id check;
-    uint32_t bits = CHECK_ALL;
+    check_set bits = CHECK_ALL;
     if (strcmp(name + is_without, "all") != 0) {
         if (!check_find(name + is_without, &check)) return false;
-        bits = 1u << check;
+        bits = check_bit(check);
     }
     if (is_without && is_first) *enabled = CHECK_ALL;
     *enabled = is_without ? *enabled & ~bits : *enabled | bits;
@@ -223,7 +223,7 @@ static bool set_check(struct options *o, const char *value) {
 /* The shorter of two lists: the checks that are enabled, or "all" without the others. */
 void option_print_checks(const struct campaign *c, struct text *out) {
     if (c->enabled == CHECK_ALL) return;
-    bool is_most = __builtin_popcount(c->enabled) > CHECK_COUNT / 2;
+    bool is_most = __builtin_popcountll(c->enabled) > CHECK_COUNT / 2;
     const char *before = is_most ? "all,-" : "";
     text_add(out, " --check ");
     for (int i = 0; i < CHECK_COUNT; i++) {

@@ -69,9 +69,9 @@ static void print_unobserved(FILE *out, const struct campaign *c, const struct t
     if (before[0] == ',') fputc('\n', out);
 }
 
-static void print_disabled(FILE *out, uint32_t enabled) {
+static void print_disabled(FILE *out, check_set enabled) {
     /* The shorter of the two lists fits a line. */
-    bool lists_enabled = __builtin_popcount(enabled) <= CHECK_COUNT / 2;
+    bool lists_enabled = __builtin_popcountll(enabled) <= CHECK_COUNT / 2;
     const char *before =
         lists_enabled ? "warning: all checks are disabled except " : "warning: disabled checks: ";
     if (enabled == CHECK_ALL) return;

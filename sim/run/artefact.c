@@ -25,7 +25,7 @@ static const char magic_bytes[] = "raftsim-bytes ";
 
 /* ---- writing ---- */
 
-static void write_checks(gzFile file, uint32_t enabled) {
+static void write_checks(gzFile file, check_set enabled) {
     if (enabled == CHECK_ALL) {
         gzputs(file, "check all\n");
         return;
@@ -263,7 +263,7 @@ static bool read_checks(struct reader *r, struct artefact *a) {
         if (!next_line(r) || !expect_word(r, "check") || !next_word(r, "a check", &name))
             return false;
         if (strcmp(name, "all") == 0) a->enabled = CHECK_ALL;
-        else if (check_find(name, &check)) a->enabled |= 1u << check;
+        else if (check_find(name, &check)) a->enabled |= check_bit(check);
         else return fail(r, "no check '%.40s'; expected one of 'raftsim list checks'", name);
     }
     return true;

@@ -42,7 +42,7 @@ struct artefact {
     char build[64];
     char node[NODE_NAME_SIZE]; /* The name of the implementation. */
     char origin[64];           /* The origin of the choices, such as "seed 42, profile swarm". */
-    uint32_t enabled;          /* Checks. */
+    check_set enabled;         /* Checks. */
     struct cluster_config config;
     char outcome[64]; /* "held", "violation NAME", "stalled progress", "aborted SIGABRT", ... */
     char text[256];   /* One sentence. */

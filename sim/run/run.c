@@ -8,7 +8,7 @@
 #include "goal.h"
 #include "node_pair.h"
 
-bool simulator_new(struct simulator *s, const struct node_impl *impl, uint32_t enabled) {
+bool simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled) {
     *s = (struct simulator){.enabled = enabled};
     s->cluster = cluster_new(impl);
     s->checks = checks_new();

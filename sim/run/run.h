@@ -48,7 +48,7 @@ struct run_watch {
 struct simulator {
     struct cluster *cluster;
     struct checks *checks;
-    uint32_t enabled;            /* Bit i enables check i. */
+    check_set enabled;           /* Bit i enables check i. */
     _Atomic uint64_t *heartbeat; /* Increases during a run; may be NULL. */
     struct run_watch *watch;     /* May be NULL. */
     struct cluster_place *place; /* Gets the last call of a node; may be NULL. */
@@ -57,7 +57,7 @@ struct simulator {
 };
 
 /* False when there is no memory. */
-bool simulator_new(struct simulator *s, const struct node_impl *impl, uint32_t enabled);
+bool simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled);
 void simulator_free(struct simulator *s);
 
 void run_execute(struct simulator *s, const struct cluster_config *config, struct choices *choices,

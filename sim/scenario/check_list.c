@@ -3,21 +3,21 @@
 
 #include "violation.h"
 
-uint32_t check_list_read(const struct scenario *s) {
-    uint32_t named = 0, left_out = 0;
+check_set check_list_read(const struct scenario *s) {
+    check_set named = 0, left_out = 0;
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
-        if (line->form == FORM_CHECK) named |= 1u << (line->word - 1);
-        if (line->form == FORM_CHECK_NOT) left_out |= 1u << (line->word - 1);
+        if (line->form == FORM_CHECK) named |= check_bit(line->word - 1u);
+        if (line->form == FORM_CHECK_NOT) left_out |= check_bit(line->word - 1u);
     }
-    return (named != 0 ? named : (uint32_t)CHECK_ALL) & ~left_out;
+    return (named != 0 ? named : CHECK_ALL) & ~left_out;
 }
 
 /* The shorter of two lists: the checks that judge, or those that do not. A blank line behind the
  * head stays behind it. */
-void check_list_add(struct scenario *s, uint32_t enabled) {
+void check_list_add(struct scenario *s, check_set enabled) {
     const struct statement blank = {.form = FORM_NONE};
-    bool is_most = __builtin_popcount(enabled) > CHECK_COUNT / 2;
+    bool is_most = __builtin_popcountll(enabled) > CHECK_COUNT / 2;
     size_t count = s->statement_count;
     bool has_blank = count > 0 && s->statements[count - 1].form == FORM_NONE;
     s->statement_count -= has_blank;

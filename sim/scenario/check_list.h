@@ -4,10 +4,11 @@
 #define CHECK_LIST_H
 
 #include "scenario.h"
+#include "violation.h"
 
 /* Bit i: check i judges. */
-uint32_t check_list_read(const struct scenario *s);
+check_set check_list_read(const struct scenario *s);
 /* Adds the lines that leave these checks; none for all of them. */
-void check_list_add(struct scenario *s, uint32_t enabled);
+void check_list_add(struct scenario *s, check_set enabled);
 
 #endif

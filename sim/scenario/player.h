@@ -51,8 +51,8 @@ struct play_result {
     char text[400];             /* Failed: what was expected, and what is. */
     struct violation violation; /* The violation that was found, even if it was expected. */
     uint64_t steps, clock_us, digest;
-    uint32_t skipped;  /* Lenient: the number of skipped statements. */
-    uint32_t deferred; /* Bit i: check i fired while another one was awaited. */
+    uint32_t skipped;   /* Lenient: the number of skipped statements. */
+    check_set deferred; /* Bit i: check i fired while another one was awaited. */
 };
 
 /* REQUIRES: the simulator has the implementation under test. */

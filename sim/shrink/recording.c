@@ -60,7 +60,7 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     struct recorder recorder;
     struct cluster *c = r->simulator->cluster;
     struct crash crash;
-    uint32_t enabled = r->simulator->enabled;
+    check_set enabled = r->simulator->enabled;
     recorder_begin(&recorder, &out->scenario, title, c->impl->name, config);
     if (r->scenario != NULL) recorder_copy_head(r->scenario, &out->scenario);
     if (r->scenario != NULL) enabled &= check_list_read(r->scenario);
@@ -136,7 +136,7 @@ static bool is_lenient(const struct scenario *s) {
 
 /* The checks that fire before the violation that the scenario expects. The recording turns them off,
  * because it would otherwise end at the first of them and shrink to another failure. */
-static uint32_t earlier_checks(struct recorded probe) {
+static check_set earlier_checks(struct recorded probe) {
     const struct statement *last = scenario_find(probe.scenario, FORM_VIOLATION);
     struct crash crash;
     if (last == NULL) return 0;
@@ -152,7 +152,7 @@ void recording_of_scenario(struct simulator *s, const struct scenario *scenario,
     const struct statement *title = scenario_find(scenario, FORM_TITLE);
     struct recorded r = {.simulator = s, .scenario = scenario, .options = {.seed = seed}};
     r.options.is_lenient = is_lenient(scenario);
-    uint32_t enabled = s->enabled;
+    check_set enabled = s->enabled;
     s->enabled &= ~earlier_checks(r);
     record(&r, title != NULL ? scenario_text(scenario, title->name) : "A recorded scenario",
            &setup.settings.config, out);

@@ -15,7 +15,7 @@
 struct shrink_input {
     const struct node_impl *impl;
     const struct node_impl *reference; /* A correct implementation, or NULL (shrink.h). */
-    uint32_t enabled;                  /* Checks. */
+    check_set enabled;                 /* Checks. */
     struct cluster_config config;
     struct choices choices;
     const struct scenario *scenario;

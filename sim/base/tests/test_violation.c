@@ -27,8 +27,8 @@ static bool is_identifier(const char *id) {
 }
 
 Test(violation, checks_have_unique_names_and_a_message) {
-    uint32_t with_message = 0;
-    for (int i = 0; i < MESSAGE_COUNT; i++) with_message |= 1u << message_table[i].check;
+    check_set with_message = 0;
+    for (int i = 0; i < MESSAGE_COUNT; i++) with_message |= check_bit(message_table[i].check);
     cr_assert_eq(with_message, CHECK_ALL);
     enum check_id id;
     for (uint32_t i = 0; i < CHECK_COUNT; i++) {

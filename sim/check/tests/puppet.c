@@ -132,7 +132,7 @@ void world_close(struct world *w) {
     checks_free(w->checks);
 }
 
-void world_reset(struct world *w, uint32_t node_count, uint32_t enabled) {
+void world_reset(struct world *w, uint32_t node_count, check_set enabled) {
     const struct cluster_config config = {
         .nodes = node_count,
         .spares = w->spares,

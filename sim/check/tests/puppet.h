@@ -42,7 +42,7 @@ struct world {
 void world_open(struct world *w);
 void world_close(struct world *w);
 /* Begins a run of `node_count` puppets, watched by the checks in `enabled`. */
-void world_reset(struct world *w, uint32_t node_count, uint32_t enabled);
+void world_reset(struct world *w, uint32_t node_count, check_set enabled);
 struct puppet *puppet(struct world *w, node_id id);
 static inline node_set nodes(node_id a, node_id b) { return node_bit(a) | node_bit(b); }
 

@@ -37,7 +37,7 @@ void expect_none(struct world *w, uint32_t variant) {
     cr_assert_null(checks_undecided(w->checks), "variant %u: %s", variant, speaks(w));
 }
 
-void silent_with(uint32_t enabled, uint32_t node_count, story *tell, uint32_t variant) {
+void silent_with(check_set enabled, uint32_t node_count, story *tell, uint32_t variant) {
     world_reset(&world, node_count, enabled);
     tell(&world, variant);
     expect_none(&world, variant);
@@ -47,7 +47,7 @@ void silent(uint32_t node_count, story *tell, uint32_t variant) {
     silent_with(CHECK_ALL, node_count, tell, variant);
 }
 
-void fires_with(uint32_t enabled, enum check_id check, uint32_t node_count, story *tell,
+void fires_with(check_set enabled, enum check_id check, uint32_t node_count, story *tell,
                 uint32_t variant) {
     world_reset(&world, node_count, enabled);
     tell(&world, variant);
@@ -55,7 +55,7 @@ void fires_with(uint32_t enabled, enum check_id check, uint32_t node_count, stor
 }
 
 void fires_alone(enum check_id check, uint32_t node_count, story *tell, uint32_t variant) {
-    fires_with(1u << check, check, node_count, tell, variant);
+    fires_with(check_bit(check), check, node_count, tell, variant);
 }
 
 void judge(enum check_id check, uint32_t node_count, story *tell, uint32_t last) {

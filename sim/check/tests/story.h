@@ -39,10 +39,10 @@ void expect_violation(const struct world *w, enum check_id check, uint32_t varia
 /* No check fires, not even in the comparison at the end of a run. */
 void expect_none(struct world *w, uint32_t variant);
 /* Tells the story; none of the enabled checks fires, or no check at all. */
-void silent_with(uint32_t enabled, uint32_t node_count, story *tell, uint32_t variant);
+void silent_with(check_set enabled, uint32_t node_count, story *tell, uint32_t variant);
 void silent(uint32_t node_count, story *tell, uint32_t variant);
 /* Tells the story; the check fires among the enabled ones, or alone. */
-void fires_with(uint32_t enabled, enum check_id check, uint32_t node_count, story *tell,
+void fires_with(check_set enabled, enum check_id check, uint32_t node_count, story *tell,
                 uint32_t variant);
 void fires_alone(enum check_id check, uint32_t node_count, story *tell, uint32_t variant);
 /* The check fires in the forged variants up to `last`, and not in the legal one. */

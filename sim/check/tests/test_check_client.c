@@ -138,7 +138,7 @@ enum { NUMBERS = 200, STEPS = 150 };
 /* Executes the numbers one after the other. True if the check fires, which must be at the last
  * one. */
 static bool is_judged(const uint64_t *numbers, uint32_t count, enum check_id check) {
-    world_reset(&world, 3, 1u << check);
+    world_reset(&world, 3, check_bit(check));
     elects(&world, 1, 1, nodes(1, 2));
     for (uint32_t i = 0; i < count; i++) executes(&world, i + 1, 1, numbers[i]);
     cr_assert_eq(world.ignored, 0, "not at the last one: %s", speaks(&world));

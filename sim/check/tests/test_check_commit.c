@@ -392,6 +392,6 @@ static void tell_expired_answer(struct world *w, uint32_t variant) {
  * executed before is an acknowledgement (D 6.3). The apply itself is wrong, but is judged by
  * another check. */
 Test(acknowledged, expired) {
-    silent_with(1u << CHECK_ACKNOWLEDGED, 3, tell_expired_answer, LEGAL);
+    silent_with(check_bit(CHECK_ACKNOWLEDGED), 3, tell_expired_answer, LEGAL);
     fires_alone(CHECK_ACKNOWLEDGED, 3, tell_expired_answer, FORGED);
 }

@@ -90,7 +90,7 @@ static void tell_another_change(struct world *w, uint32_t variant) {
 /* The configuration that n1 has is not committed if another configuration is committed at its
  * index (D 4.1). */
 Test(configuration, another_is_committed) {
-    silent_with(1u << CHECK_CONFIGURATION, 3, tell_another_change, LEGAL);
+    silent_with(check_bit(CHECK_CONFIGURATION), 3, tell_another_change, LEGAL);
     fires_alone(CHECK_CONFIGURATION, 3, tell_another_change, FORGED);
 }
 
@@ -180,7 +180,7 @@ static bool quorums_meet(struct node_members a, struct node_members b) {
 }
 
 static bool is_judged_to_meet(struct node_members next) {
-    world_reset(&world, 3, 1u << CHECK_CONFIGURATION);
+    world_reset(&world, 3, check_bit(CHECK_CONFIGURATION));
     reconfigures(&world, 1, 1, 1, next);
     return checks_violation(world.checks) == NULL;
 }
@@ -367,7 +367,7 @@ static void tell_late_apply(struct world *w, uint32_t variant) {
 /* A node that has not applied a configuration yet may still learn that it is committed: it is not
  * said to win by an earlier one. */
 Test(configuration, late_apply, .init = open_world_that_applies) {
-    silent_with(1u << CHECK_COMMITTED_DURABILITY, 3, tell_late_apply, LEGAL);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_late_apply, LEGAL);
 }
 
 /* n2 has the configuration at 3/1 in memory, and acts on the one before. */

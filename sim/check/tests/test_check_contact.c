@@ -37,7 +37,7 @@ static void tell_free_follower(struct world *w, uint32_t variant) {
  * does not lead, one that is as old as the shortest timeout, and a timer that was set later. */
 Test(contact, follower_may_stand) {
     for (uint32_t variant = 0; variant < 4; variant++)
-        silent_with(1u << CHECK_CONTACT, 3, tell_free_follower, variant);
+        silent_with(check_bit(CHECK_CONTACT), 3, tell_free_follower, variant);
 }
 
 /* n1 leads term 1 and sends a heartbeat; n2 answers, and n1 steps down at its next heartbeat. */
@@ -72,7 +72,7 @@ static void tell_late_answer(struct world *w, uint32_t variant) {
 
 /* Goal: a leader may ignore the answer that a node gave before it lost entries. */
 Test(contact, late_answer_may_be_ignored) {
-    silent_with(1u << CHECK_CONTACT, 3, tell_late_answer, LEGAL);
+    silent_with(check_bit(CHECK_CONTACT), 3, tell_late_answer, LEGAL);
 }
 
 /* A node serves a read by its lease: n1, which leads term 1, or n2. */

@@ -48,7 +48,7 @@ Test(contract, promise) { judge(CHECK_CONTRACT, 3, tell_promise, FORGED_3); }
 
 /* If the check is off, a breach is still not accepted: the run ends undecided. */
 Test(contract, undecided_without_the_check) {
-    world_reset(&world, 3, CHECK_ALL & ~(1u << CHECK_CONTRACT));
+    world_reset(&world, 3, CHECK_ALL & ~check_bit(CHECK_CONTRACT));
     tell_reads(&world, FORGED);
     cr_assert_null(checks_violation(world.checks));
     cr_assert_not_null(checks_undecided(world.checks));

@@ -116,7 +116,8 @@ static void tell_unknown_peer(struct world *w, uint32_t variant) {
 /* A leader need not know anything of a node that is none of its peers: its progress would be
  * noise, and is not read. */
 Test(peers, that_the_leader_does_not_have) {
-    silent_with(1u << CHECK_MATCH_TRUTH | 1u << CHECK_MONOTONIC, 3, tell_unknown_peer, LEGAL);
+    silent_with(check_bit(CHECK_MATCH_TRUTH) | check_bit(CHECK_MONOTONIC), 3, tell_unknown_peer,
+                LEGAL);
     fires_alone(CHECK_MATCH_TRUTH, 3, tell_unknown_peer, FORGED);
 }
 
@@ -235,7 +236,7 @@ static void tell_dead_leader(struct world *w, uint32_t variant) {
 /* A crashed leader has no match index. That the peer forgets an entry is wrong, but is judged by
  * another check. */
 Test(match_truth, dead_leader) {
-    silent_with(1u << CHECK_MATCH_TRUTH, 3, tell_dead_leader, LEGAL);
+    silent_with(check_bit(CHECK_MATCH_TRUTH), 3, tell_dead_leader, LEGAL);
     fires_alone(CHECK_MATCH_TRUTH, 3, tell_dead_leader, FORGED);
 }
 

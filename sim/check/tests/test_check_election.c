@@ -58,7 +58,7 @@ static void tell_unseen_leader(struct world *w, uint32_t variant) {
 
 /* A leadership that nobody has heard of ends with the crash that takes back its vote (5.2). */
 Test(election_safety, unseen) {
-    silent_with(1u << CHECK_ELECTION_SAFETY, 2, tell_unseen_leader, LEGAL);
+    silent_with(check_bit(CHECK_ELECTION_SAFETY), 2, tell_unseen_leader, LEGAL);
     fires_alone(CHECK_ELECTION_SAFETY, 2, tell_unseen_leader, FORGED);
     fires_alone(CHECK_ELECTION_SAFETY, 2, tell_unseen_leader, FORGED_2);
 }
@@ -133,7 +133,7 @@ static void tell_own_term(struct world *w, uint32_t variant) {
 /* A leader need not have had an entry that is committed in its own term (5.4). That the term has
  * two leaders is wrong, but is judged by another check. */
 Test(leader_completeness, own_term) {
-    silent_with(1u << CHECK_LEADER_COMPLETENESS, 3, tell_own_term, LEGAL);
+    silent_with(check_bit(CHECK_LEADER_COMPLETENESS), 3, tell_own_term, LEGAL);
     fires_alone(CHECK_LEADER_COMPLETENESS, 3, tell_own_term, FORGED);
 }
 

@@ -62,7 +62,7 @@ Test(goal, other_stages_are_not_quiet) {
         for (uint32_t variant = FORGED; variant <= FORGED_5; variant++) {
             stage = stages[i];
             hero = 2;
-            silent_with(1u << CHECK_STABILITY, 5, tell_disturbance, variant);
+            silent_with(check_bit(CHECK_STABILITY), 5, tell_disturbance, variant);
         }
 }
 
@@ -75,7 +75,7 @@ static void tell_outsider(struct world *w, uint32_t variant) {
 /* Goal: a node outside the core is not judged. Method: as before, for n5, which is not in the
  * core; for n4, which is in the core, the check fires. */
 Test(goal, outsiders_do_as_they_like) {
-    const uint32_t checks = 1u << CHECK_STABILITY | 1u << CHECK_TRANSFER;
+    const check_set checks = check_bit(CHECK_STABILITY) | check_bit(CHECK_TRANSFER);
     const enum goal_stage stages[] = {GOAL_STAY, GOAL_HANDOVER};
     for (uint32_t i = 0; i < 2; i++)
         for (uint32_t variant = FORGED; variant <= FORGED_5; variant++) {

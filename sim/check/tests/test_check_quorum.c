@@ -336,7 +336,7 @@ static void tell_outgrown_rival(struct world *w, uint32_t variant) {
 /* The durable logs at present, not those at the commit, decide which log a quorum would elect
  * (5.4.1). The log itself is wrong either way, but is judged by another check. */
 Test(committed_durability, now) {
-    silent_with(1u << CHECK_COMMITTED_DURABILITY, 3, tell_outgrown_rival, LEGAL);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_outgrown_rival, LEGAL);
     fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_outgrown_rival, FORGED);
 }
 
@@ -353,7 +353,7 @@ static void tell_half_of_four(struct world *w, uint32_t variant) {
 /* Two of four voters cannot elect a leader, three can (5.4.1). That the rival log exists is
  * wrong either way. */
 Test(committed_durability, half) {
-    silent_with(1u << CHECK_COMMITTED_DURABILITY, 4, tell_half_of_four, LEGAL);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 4, tell_half_of_four, LEGAL);
     fires_alone(CHECK_COMMITTED_DURABILITY, 4, tell_half_of_four, FORGED);
 }
 
@@ -384,7 +384,7 @@ static void tell_change_before_own_term(struct world *w, uint32_t variant) {
 Test(durability_of_changes, change_before_own_term) {
     silent(4, tell_change_before_own_term, LEGAL);
     fires_alone(CHECK_COMMITTED_DURABILITY, 4, tell_change_before_own_term, FORGED);
-    fires_with(CHECK_ALL & ~(1u << CHECK_CONFIGURATION), CHECK_COMMITTED_DURABILITY, 4,
+    fires_with(CHECK_ALL & ~check_bit(CHECK_CONFIGURATION), CHECK_COMMITTED_DURABILITY, 4,
                tell_change_before_own_term, FORGED);
 }
 
@@ -399,7 +399,7 @@ static void tell_own_configuration(struct world *w, uint32_t variant) {
 /* A candidate uses the configuration in its own log, whether it is a member or not (6): without
  * a configuration it cannot be elected; with one, voters with no better log can elect it. */
 Test(durability_of_changes, own_configuration) {
-    silent_with(1u << CHECK_COMMITTED_DURABILITY, 3, tell_own_configuration, LEGAL);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_own_configuration, LEGAL);
     fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_own_configuration, FORGED);
     fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_own_configuration, FORGED_2);
 }
@@ -414,7 +414,7 @@ static void tell_old_majority(struct world *w, uint32_t variant) {
 /* A candidate in a joint configuration needs both majorities: the outgoing voters have better
  * logs, or they do not (D 4.3). */
 Test(durability_of_changes, joint) {
-    silent_with(1u << CHECK_COMMITTED_DURABILITY, 3, tell_old_majority, LEGAL);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_old_majority, LEGAL);
     fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_old_majority, FORGED);
 }
 
@@ -426,6 +426,6 @@ static void tell_missing_voter(struct world *w, uint32_t variant) {
 
 /* A voter that does not exist grants no vote; a voter with an empty log would. */
 Test(durability_of_changes, missing_voter) {
-    silent_with(1u << CHECK_COMMITTED_DURABILITY, 3, tell_missing_voter, LEGAL);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_missing_voter, LEGAL);
     fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_missing_voter, FORGED);
 }

@@ -11,7 +11,7 @@
 
 TestSuite(progress, .init = open_world, .fini = close_world);
 
-static void stall(uint32_t enabled, node_set core) {
+static void stall(check_set enabled, node_set core) {
     world_reset(&world, 3, enabled);
     elects(&world, 1, 1, nodes(1, 2));
     world.cluster->core = core;
@@ -28,19 +28,19 @@ static void expect_signature(const char *expected) {
 /* The calm phase has not reached its goal, with a leader in the core or without; only the check
  * of progress fires (5.2). */
 Test(progress, stalled) {
-    stall(CHECK_ALL & ~(1u << CHECK_PROGRESS), nodes(1, 2));
+    stall(CHECK_ALL & ~check_bit(CHECK_PROGRESS), nodes(1, 2));
     expect_none(&world, LEGAL);
-    stall(1u << CHECK_PROGRESS, nodes(1, 2));
+    stall(check_bit(CHECK_PROGRESS), nodes(1, 2));
     expect_violation(&world, CHECK_PROGRESS, FORGED);
     expect_signature("progress/not-converged/clients");
-    stall(1u << CHECK_PROGRESS, nodes(2, 3));
+    stall(check_bit(CHECK_PROGRESS), nodes(2, 3));
     expect_violation(&world, CHECK_PROGRESS, FORGED_2);
     expect_signature("progress/no-leader/election");
 }
 
 /* A leader outside the core, whose disk hangs, may be the reason. */
 Test(progress, stalled_by_a_disk_that_hangs) {
-    world_reset(&world, 3, 1u << CHECK_PROGRESS);
+    world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     elects(&world, 1, 1, nodes(1, 2));
     world.cluster->core = nodes(2, 3);
     world.cluster->processes[1].hung_us = UINT64_MAX;
@@ -50,11 +50,11 @@ Test(progress, stalled_by_a_disk_that_hangs) {
 
 /* The signature names the task of the leader. */
 Test(progress, stalled_in_a_change) {
-    world_reset(&world, 3, 1u << CHECK_PROGRESS);
+    world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     begin_change(&world, joint(three(1, 2, 3), three(1, 2, 3)));
     checks_stalled(world.checks, world.cluster);
     expect_signature("progress/not-converged/membership-change");
-    world_reset(&world, 3, 1u << CHECK_PROGRESS);
+    world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     agree(&world, 1);
     puppet(&world, 1)->view.transfer = 2;
     steps(&world, 1);
@@ -100,7 +100,7 @@ static void tell_havoc(struct world *w, uint32_t variant) {
     steps(w, 2);
 }
 
-static const struct violation *judge_havoc(uint32_t enabled) {
+static const struct violation *judge_havoc(check_set enabled) {
     world_reset(&world, 3, enabled);
     tell_havoc(&world, FORGED);
     return checks_violation(world.checks);
@@ -109,16 +109,16 @@ static const struct violation *judge_havoc(uint32_t enabled) {
 /* The first in the table of several violations in one step is reported; with that check off, the
  * next one; and each check fires alone. */
 Test(table, ties) {
-    uint32_t found = 0, enabled = CHECK_ALL;
+    check_set found = 0, enabled = CHECK_ALL;
     for (const struct violation *v; (v = judge_havoc(enabled)) != NULL;) {
         cr_assert_eq(found >> v->check, 0, "%s came late", v->text);
         cr_assert_eq(v->step, world.cluster->steps);
-        found |= 1u << v->check;
-        enabled &= ~(1u << v->check);
+        found |= check_bit(v->check);
+        enabled &= ~check_bit(v->check);
     }
     cr_assert_geq(__builtin_popcount(found), 6, "only %x", found);
     for (uint32_t check = 0; check < CHECK_COUNT; check++) {
-        const struct violation *v = judge_havoc(1u << check);
+        const struct violation *v = judge_havoc(check_bit(check));
         cr_assert_eq(v != NULL, found >> check & 1, "%s alone", check_table[check].name);
         if (v != NULL) cr_assert_eq(v->check, check);
     }

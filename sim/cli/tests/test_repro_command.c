@@ -41,7 +41,7 @@ Test(again, tells_what_has_a_part_in_the_result) {
         "build/raftsim run --seed 42 --nodes 3 --steps 300 --profile mixed --node raft");
     c.request.nodes_max = 7;
     c.request.steps_min = 100;
-    c.enabled = 1u << CHECK_RECOVERY | 1u << CHECK_VOTE_ONCE;
+    c.enabled = check_bit(CHECK_RECOVERY) | check_bit(CHECK_VOTE_ONCE);
     c.overrides[c.override_count++] = (struct campaign_override){config_find("lease"), 1000};
     c.overrides[c.override_count++] = (struct campaign_override){config_find("spares"), 0};
     c.check_determinism = true;
@@ -51,7 +51,7 @@ Test(again, tells_what_has_a_part_in_the_result) {
         "'./a b/raftsim' run --seed 42 --nodes 3..7 --steps 100..300 --profile mixed --node "
         "raft --check vote-once,recovery --set lease=1ms --set spares=0 "
         "--check-determinism --hang-after 7s");
-    c.enabled = CHECK_ALL & ~(1u << CHECK_PROGRESS) & ~(1u << CHECK_MONOTONIC);
+    c.enabled = CHECK_ALL & ~check_bit(CHECK_PROGRESS) & ~check_bit(CHECK_MONOTONIC);
     cr_expect(strstr(command(&c, "x", 42), "--check all,-monotonic,-progress --set") != NULL);
 }
 
@@ -66,12 +66,12 @@ Test(again, is_cut_where_it_does_not_fit) {
     struct node_impl impl = node_raft;
     impl.name = name;
     struct campaign c = plain(&impl);
-    c.enabled = CHECK_ALL & ~1u;
+    c.enabled = CHECK_ALL & ~check_bit(CHECK_CONTRACT);
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
         c.overrides[c.override_count++] =
             (struct campaign_override){&config_fields[i], config_fields[i].max};
     cr_expect(strstr(command(&c, name, 42), name) != NULL);
-    for (int i = 0; i < CHECK_COUNT; i += 2) c.enabled &= ~(1u << i);
+    for (uint32_t i = 0; i < CHECK_COUNT; i += 2) c.enabled &= ~check_bit(i);
     for (size_t size = 1; size < 12000; size += 97) {
         static char out[12000];
         memset(out, '#', sizeof out);

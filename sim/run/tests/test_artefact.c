@@ -55,7 +55,7 @@ static struct artefact sample(void) {
     struct artefact a = {.build = "abc-log256",
                          .node = "raft",
                          .origin = "seed 42, profile swarm",
-                         .enabled = 1u << CHECK_RECOVERY | 1u << CHECK_PROGRESS,
+                         .enabled = check_bit(CHECK_RECOVERY) | check_bit(CHECK_PROGRESS),
                          .outcome = "violation recovery",
                          .text = "n1 reads back what it had not saved",
                          .at_step = UINT64_MAX,

@@ -29,7 +29,7 @@ static uint32_t roll(uint64_t *random, uint32_t bound) {
 
 static void open_simulators(const struct node_impl *impl) {
     /* A checkpoint does not say which signs of life there were: see shadow.h. */
-    const uint32_t checks = CHECK_ALL & ~(1u << CHECK_CONTACT);
+    const check_set checks = CHECK_ALL & ~check_bit(CHECK_CONTACT);
     cr_assert(simulator_new(&saved, impl, checks));
     cr_assert(simulator_new(&loaded, impl, checks));
 }

@@ -251,7 +251,7 @@ Test(run, a_storm_of_messages_is_bounded) {
     struct setup calm = {PROFILE_CALM, 3, 100};
     struct simulator s;
     struct run_result result;
-    cr_assert(simulator_new(&s, &impl, 1u << CHECK_PROGRESS));
+    cr_assert(simulator_new(&s, &impl, check_bit(CHECK_PROGRESS)));
     struct cluster_config config;
     struct choice_odds odds;
     struct choices choices;
