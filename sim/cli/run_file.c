@@ -29,11 +29,11 @@ static bool read_actions(struct run_file *file, const char *path) {
                       errors.items[0].text);
     if (source != SAVED_RUN_CHOICES)
         output_remark("%s was saved by build %s, this is %s: %s", path,
-                      a->build[0] != 0 ? a->build : "51d4a56, f9b74b4 or one between them",
+                      a->build[0] != 0 ? a->build : "0.1.0",
                       saved_run_build(a, file->run.impl),
                       source == SAVED_RUN_ACTIONS
-                          ? "its actions are played, not its choices"
-                          : "it has no actions, and its choices may mean another run");
+                          ? "replaying its actions instead of its choices"
+                          : "it has no actions, and its choices may produce a different run");
     return source == SAVED_RUN_ACTIONS;
 }
 
