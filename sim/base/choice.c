@@ -46,14 +46,35 @@ static uint32_t next_random(struct choices *c, enum choice_label label, uint16_t
     return mask & (least + scale(low, bound - least));
 }
 
+static void set_odds(struct choices *c, uint32_t label, uint32_t odds) {
+    assert(label < CHOICE_LABEL_COUNT);
+    uint64_t bit = (uint64_t)1 << label % 64;
+    c->u.random.odds.odds[label] = odds;
+    c->defaults[label / 64] &= ~bit;
+    if (odds == CHOICE_NEVER && c->record == NULL) c->defaults[label / 64] |= bit;
+}
+
 void choices_random(struct choices *c, uint64_t seed, const struct choice_odds *odds,
                     struct choice_list *record) {
     *c = (struct choices){.next = next_random, .record = record};
     c->u.random.state = seed;
     c->u.random.odds = *odds;
-    if (record != NULL) return;
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++)
-        if (odds->odds[i] == CHOICE_NEVER) c->defaults |= (uint64_t)1 << i;
+    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) set_odds(c, i, odds->odds[i]);
+    assert(odds->phase_count <= CHOICE_PHASES_MAX);
+    c->phases_left = odds->phase_count;
+    if (c->phases_left != 0) c->phase_step = odds->phases[0].step;
+}
+
+void choices_enter_phase(struct choices *c) {
+    assert(c->next == next_random && c->phases_left != 0);
+    const struct choice_odds *odds = &c->u.random.odds;
+    const struct choice_phase *phase = &odds->phases[odds->phase_count - c->phases_left];
+    /* The state is scrambled, because otherwise the phase would repeat the start of that seed's run. */
+    uint64_t seed = phase->seed;
+    c->u.random.state = random_next(&seed);
+    for (uint32_t i = 0; i < phase->change_count; i++)
+        set_odds(c, phase->changes[i].label, phase->changes[i].odds);
+    if (--c->phases_left != 0) c->phase_step = phase[1].step;
 }
 
 static uint32_t next_replay(struct choices *c, enum choice_label label, uint16_t subject,
@@ -131,7 +152,7 @@ bool choices_all_next(struct choices *c) {
     c->u.all.values[i - 1]++;
     c->u.all.depth = i;
     c->u.all.used = 0;
-    c->defaults = 0;
+    choice_ask_all(c);
     c->is_exhausted = false;
     return true;
 }

@@ -36,19 +36,35 @@ struct choice_list {
  * other than 0. */
 enum { CHOICE_NEVER = 0 };
 #define CHOICE_UNIFORM UINT32_MAX /* All answers, including 0, are equally likely. */
+
+/* A phase of a random source begins once the nodes have taken `step` steps. The source then restarts
+ * from the phase's seed, and the listed probabilities replace the earlier ones. Nothing before that
+ * step depends on the phase. */
+enum { CHOICE_PHASES_MAX = 24, CHOICE_PHASE_CHANGES_MAX = 6 };
+struct choice_phase {
+    uint32_t step, seed, change_count;
+    struct choice_change {
+        uint32_t label, odds;
+    } changes[CHOICE_PHASE_CHANGES_MAX];
+};
+
 struct choice_odds {
-    uint32_t odds[CHOICE_LABEL_COUNT];
+    uint32_t odds[CHOICE_LABEL_COUNT]; /* At the start of the run. */
+    uint32_t phase_count;
+    struct choice_phase phases[CHOICE_PHASES_MAX]; /* They are entered in this order. */
 };
 
 enum { CHOICE_ALL_DEPTH_MAX = 64 };
 
-static_assert((int)CHOICE_LABEL_COUNT <= 64, "a set of labels is one word");
+enum { CHOICE_LABELS_MAX = 128 };
+static_assert((int)CHOICE_LABEL_COUNT <= (int)CHOICE_LABELS_MAX, "a set of labels is two words");
 
 /* A source of answers. It is a plain value; the arrays that it points to must outlive it. */
 struct choices {
     uint32_t (*next)(struct choices *, enum choice_label, uint16_t subject, uint32_t bound);
-    uint64_t defaults; /* Bit i: label i takes its default answer, and the source is not
-                        * asked. */
+    /* Bit i: label i takes its default answer, and the source is not asked. */
+    uint64_t defaults[CHOICE_LABELS_MAX / 64];
+    uint32_t phases_left, phase_step; /* Random: the phases to come; the step of the first one. */
     bool is_exhausted; /* Replay, bytes, all: the source has run out; its answers are 0. */
     bool has_diverged; /* Replay: the run asked for another choice than the recorded one. */
     struct choice_list *record; /* The list that records each choice; NULL: none. */
@@ -72,14 +88,33 @@ struct choices {
     } u;
 };
 
+/* The initialiser of a source whose every answer is 0. */
+#define CHOICES_NONE                                                                               \
+    {                                                                                              \
+        .defaults = { UINT64_MAX, UINT64_MAX }                                                     \
+    }
+
 /* From here on every answer is 0. */
-static inline void choice_calm(struct choices *c) { c->defaults = UINT64_MAX; }
+static inline void choice_calm(struct choices *c) {
+    c->defaults[0] = c->defaults[1] = UINT64_MAX;
+    c->phases_left = 0;
+}
+
+/* Undoes choice_calm(): the source is asked about every label. */
+static inline void choice_ask_all(struct choices *c) { c->defaults[0] = c->defaults[1] = 0; }
+
+void choices_enter_phase(struct choices *c);
+
+/* Enters the phases that begin at this number of steps or earlier. */
+static inline void choices_reach(struct choices *c, uint64_t steps) {
+    while (c->phases_left != 0 && steps >= c->phase_step) choices_enter_phase(c);
+}
 
 /* Answers in [0, bound). If only one answer is possible, the source is not asked and nothing is
  * recorded. */
 static inline uint32_t choice_take(struct choices *c, enum choice_label label, uint16_t subject,
                                    uint32_t bound) {
-    if (bound <= 1 || (c->defaults >> label & 1)) return 0;
+    if (bound <= 1 || (c->defaults[label / 64] >> label % 64 & 1)) return 0;
     uint32_t value = c->next(c, label, subject, bound);
     if (c->record != NULL) {
         if (c->record->count < c->record->capacity)

@@ -98,6 +98,7 @@ static void set_plain(const struct profile_request *request, uint32_t nodes, uin
 
 /* The probabilities that the rows of choice_table give to a profile, without their ranges. */
 static void set_fixed(enum profile profile, struct choice_odds *odds) {
+    *odds = (struct choice_odds){0};
     for (int i = 0; i < CHOICE_LABEL_COUNT; i++) {
         const struct choice_row *row = &choice_table[i];
         uint32_t percent = profile == PROFILE_LOSSY    ? row->lossy

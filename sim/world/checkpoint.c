@@ -420,7 +420,7 @@ static void load_all(struct cluster *c, struct bytes_reader *r) {
 
 bool cluster_load(struct cluster *c, const struct cluster_config *config, struct choices *choices,
                   struct bytes_reader *r) {
-    static struct choices none = {.defaults = UINT64_MAX};
+    static struct choices none = CHOICES_NONE;
     assert(cluster_has_checkpoints(c));
     assert(config_problem(config) == NULL);
     cluster_stop(c);

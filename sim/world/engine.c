@@ -133,6 +133,7 @@ static void postpone(struct cluster *c, struct event event) {
 }
 
 const struct step_record *cluster_step(struct cluster *c) {
+    choices_reach(c->choices, c->steps);
     uint32_t within = queue_within(&c->queue, c->config.slack_us);
     assert(within > 0);
     struct event event = queue_take(&c->queue, choice_take(c->choices, CHOICE_EVENT, 0, within));
@@ -243,7 +244,7 @@ void cluster_calm(struct cluster *c) {
 
 const struct step_record *cluster_reset_manual(struct cluster *c,
                                                const struct cluster_config *config) {
-    static struct choices none = {.defaults = UINT64_MAX};
+    static struct choices none = CHOICES_NONE;
     c->is_manual = true;
     clear(c, config, &none);
     for (node_id id = 1; id <= cluster_count(c); id++) boot(c, id);

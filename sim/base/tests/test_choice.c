@@ -10,14 +10,14 @@ static uint32_t roll(uint64_t *random, uint32_t bound) {
 
 /* The same odds for all labels. */
 static struct choice_odds all_odds(uint32_t odds) {
-    struct choice_odds result;
+    struct choice_odds result = {0};
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) result.odds[i] = odds;
     return result;
 }
 
 /* A third of the labels has no odds, a third is uniform, a third has random odds. */
 static struct choice_odds mixed_odds(uint64_t *random) {
-    struct choice_odds result;
+    struct choice_odds result = {0};
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
         uint32_t kind = roll(random, 3), fraction = 1 + roll(random, UINT32_MAX - 1);
         result.odds[i] = kind == 0 ? CHOICE_NEVER : kind == 1 ? CHOICE_UNIFORM : fraction;
@@ -235,11 +235,36 @@ Test(choice, calm_and_default_labels_are_not_asked) {
     choice_calm(&calm);
     for (uint32_t label = 0; label < CHOICE_LABEL_COUNT; label++) {
         cr_assert(choice_take(&calm, (enum choice_label)label, 0, 9) == 0, "label %u", label);
-        struct choices c = {.next = next_counted, .defaults = (uint64_t)1 << label};
+        struct choices c = {.next = next_counted};
+        c.defaults[label / 64] = (uint64_t)1 << label % 64;
         for (uint32_t other = 0; other < CHOICE_LABEL_COUNT; other++)
             cr_assert(choice_take(&c, (enum choice_label)other, 0, 9) == (other == label ? 0 : 8));
     }
     cr_assert(times_asked == CHOICE_LABEL_COUNT * (CHOICE_LABEL_COUNT - 1) && list.count == 0);
+}
+
+/* Goal: a phase changes the probabilities from its step on, with and without a record, and never
+ * after the faults have ended. Method: loss is certain only in the first of two phases. */
+Test(choice, phases_change_probabilities_at_their_steps) {
+    struct choice_odds odds = all_odds(CHOICE_NEVER);
+    odds.phase_count = 2;
+    odds.phases[0] = (struct choice_phase){10, 1, 1, {{CHOICE_LOSS, UINT32_MAX - 1}}};
+    odds.phases[1] = (struct choice_phase){20, 2, 1, {{CHOICE_LOSS, CHOICE_NEVER}}};
+    for (int has_record = 0; has_record < 2; has_record++) {
+        struct choice_list list = {0};
+        struct choices c;
+        choices_random(&c, 7, &odds, has_record ? &list : NULL);
+        for (uint32_t step = 0; step < 30; step++) {
+            choices_reach(&c, step);
+            cr_assert(choice_take(&c, CHOICE_LOSS, 0, 2) == (step / 10 == 1), "step %u", step);
+        }
+        cr_assert(list.count == (has_record ? 30 : 0));
+    }
+    struct choices calm;
+    choices_random(&calm, 7, &odds, NULL);
+    choice_calm(&calm);
+    choices_reach(&calm, 15);
+    cr_assert(choice_take(&calm, CHOICE_LOSS, 0, 2) == 0);
 }
 
 /* ---- replay ---- */
@@ -279,7 +304,7 @@ Test(choice, replay_answers_as_recorded) {
         for (uint32_t i = 0; i < REPLAYED; i++) bytes[i] = (uint8_t)roll(&random, 256);
         struct choices c;
         choices_random(&c, seed, &odds, NULL);
-        c.defaults = 0; /* A source that records asks for every label, too. */
+        choice_ask_all(&c); /* A source that records asks for every label, too. */
         record_some(&c, seed, items);
         check_replay(items, "random");
         choices_bytes(&c, bytes, sizeof bytes);

@@ -121,9 +121,12 @@ static uint64_t requests(void) {
                CHOICE_CLIENT_STAY, CHOICE_RENEW);
 }
 
+/* The sets of this file hold the first 64 labels, which include all that it names. */
+enum { SET_LABELS = CHOICE_LABEL_COUNT < 64 ? CHOICE_LABEL_COUNT : 64 };
+
 static uint64_t labels_on(const struct choice_odds *odds) {
     uint64_t set = 0;
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++)
+    for (uint32_t i = 0; i < SET_LABELS; i++)
         if (odds->odds[i] != CHOICE_NEVER) set |= (uint64_t)1 << i;
     return set;
 }
@@ -136,9 +139,6 @@ Test(profile, faults_are_those_of_the_name) {
                                [PROFILE_SPLIT] = split(),
                                [PROFILE_CRASHY] = crashy()};
     const uint64_t all = swarm() | split() | SET(CHOICE_SNAPSHOT_FAULT);
-    uint64_t varying = 0;
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++)
-        if (choice_table[i].range.one_in != 0) varying |= (uint64_t)1 << i;
     for (uint32_t p = PROFILE_CALM; p <= PROFILE_CRASHY; p++)
         for (uint32_t seed = 0; seed < 1000; seed++) {
             struct profile_request r = request((enum profile)p, 1, 9);
@@ -147,9 +147,12 @@ Test(profile, faults_are_those_of_the_name) {
             profile_draw(&r, seed, &config, &odds);
             uint64_t on = labels_on(&odds);
             cr_assert((on & all) == faults[p], "%s", profile_table[p].name);
-            cr_assert((on | all | varying) == ((uint64_t)1 << CHOICE_LABEL_COUNT) - 1);
-            for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++)
-                if (all >> i & 1) cr_assert(odds.odds[i] <= 1u << 31, "label %u", i);
+            for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
+                if (i < SET_LABELS && (all >> i & 1))
+                    cr_assert(odds.odds[i] <= 1u << 31, "label %u", i);
+                else if (choice_table[i].range.one_in == 0)
+                    cr_assert(odds.odds[i] != CHOICE_NEVER, "label %u", i);
+            }
         }
 }
 
@@ -252,14 +255,14 @@ Test(profile, swarm_turns_each_fault_on_and_off) {
         profile_draw(&r, seed, &config, &odds);
         uint64_t on = labels_on(&odds);
         cr_assert(on >> CHOICE_HEAL & 1, "without healing, all partitions stay");
-        for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
+        for (uint32_t i = 0; i < SET_LABELS; i++) {
             for (uint32_t j = 0; j < i; j++) pairs[i][j][(on >> i & 1) * 2 + (on >> j & 1)]++;
             uint32_t of_100 = (uint32_t)(((uint64_t)odds.odds[i] * 100 + (1u << 31)) >> 32);
             levels[i][of_100 > 20 ? 3 : of_100 > 6 ? 2 : of_100 > 2 ? 1 : 0]++;
         }
     }
     const uint64_t set = (swarm() | requests()) & ~SET(CHOICE_PARTITION);
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
+    for (uint32_t i = 0; i < SET_LABELS; i++) {
         if (!(set >> i & 1)) continue;
         uint32_t level_count = 0;
         for (uint32_t k = 0; k < 4; k++) level_count += levels[i][k] > SEEDS / 16;

@@ -112,7 +112,7 @@ static void begin_occasion(struct twin *t, uint64_t seed) {
  * disks hang. If there is a leader, half of the faults are aimed at it. */
 Test(cluster, faults_hit_as_chosen) {
     struct choice items[128];
-    struct choice_odds odds;
+    struct choice_odds odds = {0};
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) odds.odds[i] = CHOICE_UNIFORM;
     odds.odds[CHOICE_STOP] = odds.odds[CHOICE_DAMAGE] = CHOICE_NEVER;
     for (uint64_t seed = 0; seed < 3000; seed++) {

@@ -152,7 +152,7 @@ Test(cluster, nobody_hands_over_who_cannot) {
     struct cluster *naive = cluster_new(&node_naive);
     cr_assert(naive != NULL);
     begin(1, 3); /* Sets the choices for the naive nodes. */
-    stage_choices.defaults = 0;
+    choice_ask_all(&stage_choices);
     struct cluster_config config = quiet(3);
     cluster_reset(naive, &config, &stage_choices);
     asked[CHOICE_STAY] = asked[CHOICE_HANDOVER] = 0;

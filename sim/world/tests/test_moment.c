@@ -204,7 +204,7 @@ static void sync_does_not_end(void) {
 
 static void append_in_calm_phase(void) {
     cluster_calm(world);
-    stage_choices.defaults = 0; /* The test answers again. */
+    choice_ask_all(&stage_choices); /* The test answers again. */
     append();
 }
 

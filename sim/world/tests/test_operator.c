@@ -65,7 +65,7 @@ Test(cluster, operator_asks_for_what_it_chose) {
  * random choices. Each kind occurs, also sets of voters that differ in more than two nodes, and no
  * set is empty. */
 Test(cluster, operator_never_asks_for_nobody) {
-    struct choice_odds odds = {{0}};
+    struct choice_odds odds = {0};
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) odds.odds[i] = CHOICE_NEVER;
     odds.odds[CHOICE_CHANGE] = odds.odds[CHOICE_CHANGE_NODE] = CHOICE_UNIFORM;
     uint32_t changes = 0, joint = 0, far = 0;
