@@ -66,7 +66,7 @@ subdir('sim')
 subdir('fuzz/mutants')
 subdir('reports/play')
 
-raftsim = executable('raftsim', main_source, play_engine, dependencies: simulator,
+raftsim = executable('raftsim', main_source, play_engine, dependencies: simulator, link_args: sancov_exports, link_depends: sancov_list,
   c_args: '-DRAFTSIM_VERSION="@0@"'.format(meson.project_version()), install: true)
 
 meson.add_install_script('tools/install_data.py', get_option('prefix') / get_option('datadir') / 'raftsim', install_tag: 'runtime')

@@ -34,7 +34,9 @@ sector_args = ['-DRAFT_SECTOR=512', '-DRAFT_SEGMENT_MAX=65536']
 adapter = static_library('node_raft', 'node/node_raft.c', 'node/raft_bytes.c', storage_source,
   include_directories: [adapter_include, raft_include], c_args: [mark_args, sector_args], link_with: simulated_raft)
 adapter_source = files('node/node_raft.c')
-main_source = files('cli/main.c')
+main_source = files('cli/main.c', 'cli/sancov.c')
+sancov_list = files('cli/sancov.list')
+sancov_exports = '-Wl,--dynamic-list=' + meson.current_source_dir() / 'cli' / 'sancov.list'
 
 # What a node that comes as a shared library is built against.
 install_subdir('../include/raftsim', install_dir: get_option('includedir'), install_tag: 'devel')

@@ -26,6 +26,7 @@ module_sources = files(
   'option_value.c',
   'repro_command.c',
   'run_file.c',
+  'run_record.c',
   'shard.c',
   'tracing.c',
 )

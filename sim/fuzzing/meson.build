@@ -1,4 +1,5 @@
 module_sources = files(
   'corpus.c',
+  'counters.c',
   'fuzzer.c',
 )

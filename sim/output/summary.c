@@ -69,7 +69,7 @@ static void print_unobserved(FILE *out, const struct campaign *c, const struct t
     if (before[0] == ',') fputc('\n', out);
 }
 
-static void print_disabled(FILE *out, check_set enabled) {
+void summary_print_disabled(FILE *out, check_set enabled) {
     /* The shorter of the two lists fits a line. */
     bool lists_enabled = __builtin_popcountll(enabled) <= CHECK_COUNT / 2;
     const char *before =
@@ -131,7 +131,7 @@ static void print_totals(FILE *out, const struct summary *s) {
                     setting_show(config_find(need->field), need->value));
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
     summary_print_known(c->known);
-    print_disabled(out, c->enabled);
+    summary_print_disabled(out, c->enabled);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
     if (r->kills > 0)
         fprintf(out, "note: %" PRIu64 " worker%s killed from outside; those seeds were run again\n",

@@ -25,6 +25,9 @@ struct summary_options {
 /* Sorts the table, and prints it on stdout after an empty line. */
 void summary_print_groups(struct finding_table *table);
 
+/* Prints a warning unless all checks are enabled. */
+void summary_print_disabled(FILE *out, check_set enabled);
+
 /* Prints how many runs each entry has accepted, and the entries that matched nothing. */
 void summary_print_known(const struct known_list *list);
 

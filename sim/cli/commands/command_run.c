@@ -25,7 +25,7 @@
 #include "repro_command.h"
 #include "resume_file.h"
 #include "run_file.h"
-#include "shared_memory.h"
+#include "run_record.h"
 #include "single_run.h"
 #include "store.h"
 #include "summary.h"
@@ -51,29 +51,11 @@ static void origin_of(const struct campaign *c, uint64_t seed, char *text, size_
              profile_table[c->request.profile].name);
 }
 
-/* More choices than a run of the campaign can take. Memory that is not used is only reserved. */
-static size_t record_capacity(const struct campaign *c) {
-    const size_t most = (size_t)1 << 26; /* The limit of the reader of saved runs. */
+static struct choice_list *new_record(const struct campaign *c) {
     struct cluster_config largest = {.nodes = c->request.nodes_max, .steps = c->request.steps};
     for (uint32_t i = 0; i < c->override_count; i++)
         config_set(&largest, c->overrides[i].field, c->overrides[i].value);
-    enum { CALM_STEPS = 100000, STEP_CHOICES = 16, NODE_CHOICES = 8 }; /* Generous guesses. */
-    size_t steps = (size_t)largest.steps + CALM_STEPS;
-    size_t choices = steps * (STEP_CHOICES + NODE_CHOICES * (size_t)largest.nodes);
-    return choices < most ? choices : most;
-}
-
-static size_t record_size(const struct campaign *c) {
-    return sizeof(struct choice_list) + sizeof(struct choice) * record_capacity(c);
-}
-
-/* The record is shared with the process of the run, so that it survives that process. */
-static struct choice_list *map_record(const struct campaign *c) {
-    struct choice_list *record = shared_memory_new(record_size(c));
-    if (record == NULL) return NULL;
-    record->items = (struct choice *)(record + 1);
-    record->capacity = record_capacity(c);
-    return record;
+    return run_record_new(largest.nodes, largest.steps);
 }
 
 /* The repetition had another outcome than the run. */
@@ -150,44 +132,21 @@ static struct shrink_input shrink_input_of(const struct campaign *c, uint64_t se
     return run;
 }
 
-/* The run as a scenario, by which other builds replay it; to be freed. NULL: it is too long, or has
- * no end to which its actions could lead. */
-static char *record_actions(const struct campaign *c, const struct finding *finding) {
-    struct shrink_input run = shrink_input_of(c, finding->seed);
-    struct shrink_result recorded;
-    if (finding->kind == FINDING_HUNG || finding->kind == FINDING_NONDETERMINISTIC) return NULL;
-    run.is_recorded_only = run.has_released_spelling = true;
-    shrink_and_save(&run, NULL, &recorded);
-    char *text = recorded.text != NULL ? strdup(recorded.text) : NULL;
-    shrink_result_free(&recorded);
-    return text;
-}
-
-/* REQUIRES: the run has a record. `actions` may be NULL. */
 static bool save_run(const struct options *o, const struct finding *finding,
-                     const struct single_run *run, char *actions, char *path, size_t size) {
-    struct artefact a = {.enabled = run->enabled,
-                         .config = run->config,
-                         .choices = *run->choices.record,
-                         .actions = actions};
-    snprintf(a.build, sizeof a.build, "%s", node_build_id(run->impl));
-    snprintf(a.node, sizeof a.node, "%s", run->impl->name);
-    origin_of(&o->campaign, finding->seed, a.origin, sizeof a.origin);
-    struct finding_text text = finding_describe(finding);
-    snprintf(a.outcome, sizeof a.outcome, "%s", text.outcome);
-    struct text message = text_begin(a.text, sizeof a.text);
-    text_add(&message, "%s", text.message);
-    a.at_step = finding->result.steps;
-    a.digest = finding->result.digest;
-    char stem[256];
+                     const struct choice_list *record, char *path, size_t size) {
+    struct shrink_input run = shrink_input_of(&o->campaign, finding->seed);
+    struct artefact a;
+    char origin[sizeof a.origin], stem[256];
+    origin_of(&o->campaign, finding->seed, origin, sizeof origin);
+    if (!run_record_describe(record, &run, finding, origin, &a)) return false;
     struct text t = text_begin(stem, sizeof stem);
     repro_file_stem(&o->campaign, finding, &t);
     struct artefact_error error;
-    if (make_directory(o->out_dir, &error) &&
-        artefact_path(o->out_dir, stem, &a, path, size, &error) && artefact_save(path, &a, &error))
-        return true;
-    output_remark("%s", error.text);
-    return false;
+    bool is_saved = make_directory(o->out_dir, &error) &&
+                    artefact_path(o->out_dir, stem, &a, path, size, &error) &&
+                    artefact_save(path, &a, &error);
+    free(a.actions);
+    return is_saved || output_fail("%s", error.text);
 }
 
 /* Runs the seed again and saves the run. `path` is where it was saved, or empty. */
@@ -201,12 +160,7 @@ static void record_finding(struct session *s, const struct finding *finding,
     if (!has_run) *shown = *finding;
     if (!has_run) os_error_print("run the seed again");
     if (has_run && shown->is_unrepeated) return; /* No run that ends like this can be saved. */
-    bool is_whole = has_run && record->count <= record->capacity;
-    if (has_run && !is_whole) fprintf(stderr, "raftsim: cannot save the run: too many choices\n");
-    char *actions = is_whole ? record_actions(c, shown) : NULL;
-    bool is_saved = is_whole && save_run(s->options, shown, &run, actions, path, size);
-    free(actions);
-    if (is_saved) return;
+    if (has_run && save_run(s->options, shown, record, path, size)) return;
     *path = 0;
     s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
 }
@@ -215,9 +169,9 @@ static void record_finding(struct session *s, const struct finding *finding,
  * is shrunk and reported. */
 static void keep_finding(struct session *s, const struct campaign *c, const struct finding *finding,
                          struct finding *shown, char *path, size_t size) {
-    struct choice_list *record = map_record(c);
+    struct choice_list *record = new_record(c);
     record_finding(s, finding, record, shown, path, size);
-    shared_memory_free(record, record_size(c));
+    run_record_free(record);
 }
 
 /* ---- shrinking and printing ---- */
