@@ -323,6 +323,7 @@ static bool read_seed(struct play *p, const char *request, struct seed *out) {
     bool is_same = p->simulator.cluster != NULL && p->simulator.cluster->impl == impl;
     if (!is_same && !use_node(p, impl)) return false;
     r.log_max = p->simulator.cluster->impl->log_max;
+    r.has_fixed_members = !(p->simulator.cluster->impl->supports & NODE_HAS_CHANGES);
     profile_draw(&r, out->seed, &out->config, &out->odds);
     snprintf(out->title, sizeof out->title, "Seed %llu, profile %s", out->seed, profile);
     return true;

@@ -37,6 +37,11 @@ struct choice_list {
 enum { CHOICE_NEVER = 0 };
 #define CHOICE_UNIFORM UINT32_MAX /* All answers, including 0, are equally likely. */
 
+/* Converts a percentage. 100 % is not UINT32_MAX, which has the meaning above. */
+static inline uint32_t choice_percent(uint32_t percent) {
+    return percent < 100 ? (uint32_t)(((uint64_t)percent << 32) / 100) : UINT32_MAX - 1;
+}
+
 /* A phase of a random source begins once the nodes have taken `step` steps. The source then restarts
  * from the phase's seed, and the listed probabilities replace the earlier ones. Nothing before that
  * step depends on the phase. */

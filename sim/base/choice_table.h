@@ -147,7 +147,13 @@ struct choice_row {
     /* With disk=sectors, the write in which a start is killed or loses power (none). */           \
     ROW(INTERRUPT, "interrupt", PARAMETER, .percent = 50, .is_scripted = true)                     \
     /* The fault that hits a node as it writes a snapshot (none). */                               \
-    ROW(SNAPSHOT_FAULT, "snapshot-fault", DISTURBANCE)
+    ROW(SNAPSHOT_FAULT, "snapshot-fault", DISTURBANCE)                                             \
+    /* 1: a node crashes as it becomes leader. */                                                  \
+    ROW(TOPPLE, "topple", DISTURBANCE)                                                             \
+    /* The next corruption of a corrupt disk, which delays its node's restart (none). */           \
+    ROW(DAMAGE_AGAIN, "corrupt-again", DISTURBANCE, .range = {2, {10, 20, 40, 60}})                \
+    /* The effect of its first step before which a node with a corrupt disk crashes (none). */     \
+    ROW(RELAPSE, "relapse", DISTURBANCE, .range = {2, {20, 40, 60, 80}})
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -46,7 +46,7 @@
         "Maximum time until a node restarts after a random crash") \
     ROW("pause-max", pause_us_max, TIME(1, CONFIG_TIME_MAX_US), 400 * MS, \
         "Maximum length of a random pause of a node") \
-    ROW("spares", spares, NUMBER(0, 56), 0, \
+    ROW("spares", spares, NUMBER(0, CONFIG_NODES_MAX - 1), 0, \
         "Nodes with empty disks, numbered after the voters, that membership changes may add") \
     ROW("window", window, NUMBER(1, 512), 32, \
         "Maximum number of entries in flight to one peer") \

@@ -9,10 +9,11 @@ uint64_t campaign_seeds(const struct campaign *c) {
     return seeds > before ? (seeds - before - 1) / c->shards + 1 : 0;
 }
 
-void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
-                   struct cluster_config *config, struct choices *choices) {
+void campaign_expand(const struct campaign *campaign, const struct plan *plan,
+                     struct choice_list *record, struct cluster_config *config,
+                     struct choices *choices) {
     struct choice_odds odds;
-    profile_draw(&campaign->request, seed, config, &odds);
+    profile_expand(&campaign->request, plan, config, &odds);
     const struct cluster_config drawn = *config;
     uint64_t set = 0;
     for (uint32_t i = 0; i < campaign->override_count; i++) {
@@ -22,5 +23,12 @@ void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice
     config_fit(config, &drawn, set);
     needs_apply(campaign->impl, config);
     if (config->nodes < config->voters_min) config->nodes = config->voters_min;
-    choices_random(choices, seed, &odds, record);
+    choices_random(choices, plan->seed, &odds, record);
+}
+
+void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
+                   struct cluster_config *config, struct choices *choices) {
+    struct plan plan;
+    profile_plan(&campaign->request, seed, &plan);
+    campaign_expand(campaign, &plan, record, config, choices);
 }

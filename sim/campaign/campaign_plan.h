@@ -41,6 +41,11 @@ enum {
 /* Returns the number of seeds in the campaign's shard. */
 uint64_t campaign_seeds(const struct campaign *campaign);
 
+/* Computes the configuration and the choices of a plan, with the campaign's settings and the needs
+ * of its node. */
+void campaign_expand(const struct campaign *campaign, const struct plan *plan,
+                     struct choice_list *record, struct cluster_config *config,
+                     struct choices *choices);
 /* Draws the configuration and the choices of a seed. */
 void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
                    struct cluster_config *config, struct choices *choices);

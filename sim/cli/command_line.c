@@ -139,6 +139,7 @@ static bool complete(struct options *o) {
     if (!o->has_checks) c->enabled = CHECK_ALL;
     c->request.log_max = c->impl->log_max;
     c->request.has_dice = c->impl->is_strict || node_has_machine(c->impl);
+    c->request.has_fixed_members = !(c->impl->supports & NODE_HAS_CHANGES);
     if (c->enabled == 0) return fail("--check: all checks are disabled");
     if (!check_settings(c)) return false;
     if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0) o->has_trace = true;

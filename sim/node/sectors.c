@@ -20,7 +20,8 @@ bool sectors_write(struct sectors *s, uint32_t file, uint64_t offset, uint64_t s
     if (is_killed && !s->is_unsynced[file])
         memcpy(s->synced[file], s->files[file], sizeof s->files[file]);
     s->is_unsynced[file] = is_killed;
-    s->is_corrupt = false;
+    s->is_corrupt = s->is_ambiguous = false;
+    if (file != 0) s->newest = (uint32_t)(offset / SECTOR_SIZE);
     bool is_whole = !is_killed;
     for (uint64_t at = 0; at < size; at += SECTOR_SIZE, s->torn >>= 1) {
         size_t from = s->torn & 1 ? HALF : 0;
@@ -42,6 +43,8 @@ void sectors_lose_power(struct sectors *s) {
 
 uint32_t sectors_count(const struct sectors *s) { return s->count[0] + s->count[1] + s->count[2]; }
 
+uint32_t sectors_newest(const struct sectors *s) { return s->count[0] + s->newest + 1; }
+
 static uint8_t *sector_at(struct sectors *s, uint32_t number) {
     const uint32_t files[SECTORS_FILES] = {0, s->log, 3 - s->log};
     assert(number >= 1);
@@ -60,9 +63,10 @@ void sectors_damage(struct sectors *s, uint32_t number, uint32_t from, uint32_t 
     else if (bit != 0) sector[(bit - 1) / 8] ^= (uint8_t)(1 << (bit - 1) % 8);
     else memset(sector, 0, SECTOR_SIZE);
     s->is_corrupt = true;
+    if (from != 0 || number <= s->count[0]) s->is_ambiguous = true;
 }
 
 void sectors_replace(struct sectors *s, uint32_t number, const uint8_t *bytes) {
     memcpy(sector_at(s, number), bytes, SECTOR_SIZE);
-    s->is_corrupt = true;
+    s->is_corrupt = s->is_ambiguous = true;
 }

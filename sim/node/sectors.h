@@ -30,7 +30,9 @@ struct sectors {
     uint32_t count[SECTORS_FILES]; /* Sectors that were ever written. */
     uint32_t kill_in;              /* The process is killed in this write from now; 0: in none. */
     bool is_unsynced[SECTORS_FILES];
-    bool is_corrupt; /* A sector was damaged since the last write. */
+    bool is_corrupt;   /* A sector was damaged since the last write. */
+    bool is_ambiguous; /* One of these is a mark, or holds data from another place. */
+    uint32_t newest;   /* Where the last write to a log file began, in sectors from its start. */
     uint8_t files[SECTORS_FILES][SECTORS_MAX][SECTOR_SIZE];
     uint8_t synced[SECTORS_FILES][SECTORS_MAX][SECTOR_SIZE]; /* Valid if is_unsynced. */
 };
@@ -56,6 +58,8 @@ void sectors_lose_power(struct sectors *s);
 /* The number of sectors. They are counted from 1: the marks, then the file of the log, then the
  * other one. */
 uint32_t sectors_count(const struct sectors *s);
+/* The number of the sector at which the last write to the log began. */
+uint32_t sectors_newest(const struct sectors *s);
 /* The sector holds what belongs into the sector `from`, or has a flipped bit, counted from 1, or
  * cannot be read, if both are 0. REQUIRES: there are such sectors. */
 void sectors_damage(struct sectors *s, uint32_t number, uint32_t from, uint32_t bit);

@@ -13,7 +13,9 @@ const struct profile_info profile_table[PROFILE_COUNT] = {
     [PROFILE_READS] = {"reads", "leaders are cut off from the other nodes, but not from clients"},
     [PROFILE_CHANGES] = {"changes", "membership changes with frequent leader changes"},
     [PROFILE_LOAD] = {"load", "long runs with fast clients, full logs and large snapshots"},
-    [PROFILE_MIXED] = {"mixed", "of 16 seeds, 7 are swarm, 4 reads, 4 changes and 1 load"},
+    [PROFILE_INDEPENDENT] = {"independent", "all settings and fault rates vary independently"},
+    [PROFILE_MIXED] = {"mixed",
+                       "4/16 swarm, 4/16 reads, 3/16 changes, 3/16 independent, 2/16 load"},
 };
 
 bool profile_find(const char *name, enum profile *out) {
@@ -25,12 +27,7 @@ bool profile_find(const char *name, enum profile *out) {
     return false;
 }
 
-enum { MS = 1000 };
-
-/* UINT32_MAX would mean that all answers are equally likely. */
-uint32_t profile_percent(uint32_t p) {
-    return p < 100 ? (uint32_t)(((uint64_t)p << 32) / 100) : UINT32_MAX - 1;
-}
+enum { MS = 1000, SPARES_MAX = 3 };
 
 /* A number in [low, high]. */
 static uint32_t between(uint64_t *random, uint32_t low, uint32_t high) {
@@ -106,7 +103,7 @@ static void set_fixed(enum profile profile, struct choice_odds *odds) {
                            : profile == PROFILE_CRASHY ? row->crashy
                                                        : 0;
         if (percent == 0) percent = row->percent;
-        odds->odds[i] = row->is_uniform ? CHOICE_UNIFORM : profile_percent(percent);
+        odds->odds[i] = row->is_uniform ? CHOICE_UNIFORM : choice_percent(percent);
     }
 }
 
@@ -118,7 +115,7 @@ static bool draw_is_on(uint64_t *random, enum choice_label label) {
 }
 
 static uint32_t draw_level(uint64_t *random, enum choice_label label) {
-    return profile_percent(choice_table[label].range.levels[between(random, 0, CHOICE_LEVELS - 1)]);
+    return choice_percent(choice_table[label].range.levels[between(random, 0, CHOICE_LEVELS - 1)]);
 }
 
 static uint32_t draw_range(uint64_t *random, enum choice_label label) {
@@ -142,22 +139,13 @@ static void draw_requests(uint64_t *random, struct choice_odds *odds) {
         CHOICE_CLIENT_STAY, CHOICE_RENEW,    CHOICE_CLIENT_READ,     CHOICE_CLIENT_PAUSE};
     for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
         odds->odds[labels[i]] = draw_range(random, labels[i]);
-    odds->odds[CHOICE_CLIENT_AHEAD] = profile_percent(5);
+    odds->odds[CHOICE_CLIENT_AHEAD] = choice_percent(5);
 }
 
-/* Every row with a range gets a probability. The labels that this file names are then drawn again
- * from a stream that they share, because the digests depend on that order of draws. A new label
- * needs no entry here. */
 static void draw_swarm_odds(uint64_t seed, uint64_t *random, struct choice_odds *odds) {
-    static const enum choice_label labels[] = {
-        CHOICE_LOSS,  CHOICE_DUPLICATE,  CHOICE_DELAY,    CHOICE_SYNC_LEFT, CHOICE_CLIENT_TARGET,
-        CHOICE_CRASH, CHOICE_PAUSE,      CHOICE_MOMENT,   CHOICE_HANG,      CHOICE_STOP,
-        CHOICE_LATE,  CHOICE_SUCCESSION, CHOICE_PARTITION};
     profile_draw_ranges(seed, odds);
-    for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
-        odds->odds[labels[i]] = draw_range(random, labels[i]);
-    odds->odds[CHOICE_HEAL] = profile_percent(between(random, 5, 40));
-    if (coin(random)) odds->odds[CHOICE_EVENT] = profile_percent(20);
+    odds->odds[CHOICE_HEAL] = choice_percent(between(random, 5, 40));
+    if (coin(random)) odds->odds[CHOICE_EVENT] = choice_percent(20);
 }
 
 static uint32_t draw_slack(uint64_t *random) {
@@ -221,7 +209,7 @@ static void draw_lease(uint64_t *random, struct cluster_config *config) {
 
 /* Draws the values of everything beyond the basic Raft. */
 static void draw_extensions(uint64_t *random, struct cluster_config *config) {
-    enum { SPARES_MAX = 3, CHUNKS_MAX = 8 };
+    enum { CHUNKS_MAX = 8 };
     uint32_t room = CONFIG_NODES_MAX - config->nodes;
     config->spares = between(random, 0, room < SPARES_MAX ? room : SPARES_MAX);
     config->reserve = between(random, 0, config->spares);
@@ -247,11 +235,11 @@ static void draw_turnover(uint64_t *random, struct cluster_config *config,
                           struct choice_odds *odds) {
     if (coin(random))
         odds->odds[CHOICE_LOSS] = odds->odds[CHOICE_CRASH] = odds->odds[CHOICE_PAUSE] = 0;
-    odds->odds[CHOICE_DELAY] = profile_percent(between(random, 10, 30));
-    odds->odds[CHOICE_LATE] = profile_percent(between(random, 20, 50));
-    odds->odds[CHOICE_PARTITION] = profile_percent(between(random, 20, 40));
-    odds->odds[CHOICE_HEAL] = profile_percent(between(random, 20, 40));
-    odds->odds[CHOICE_TRANSFER] = profile_percent(40);
+    odds->odds[CHOICE_DELAY] = choice_percent(between(random, 10, 30));
+    odds->odds[CHOICE_LATE] = choice_percent(between(random, 20, 50));
+    odds->odds[CHOICE_PARTITION] = choice_percent(between(random, 20, 40));
+    odds->odds[CHOICE_HEAL] = choice_percent(between(random, 20, 40));
+    odds->odds[CHOICE_TRANSFER] = choice_percent(40);
     config->delay_us_max = scaled(random, 100 * MS, 20000 * MS);
     config->latency_us_min = scaled(random, 10, 1 * MS);
     config->latency_us_max = scaled(random, 1 * MS, 8 * MS);
@@ -264,10 +252,10 @@ static void draw_turnover(uint64_t *random, struct cluster_config *config,
 static void draw_reads(uint64_t *random, struct cluster_config *config, struct choice_odds *odds) {
     uint32_t spread = config->nodes * 10 * MS;
     profile_uniform(odds);
-    odds->odds[CHOICE_PARTITION] = profile_percent(between(random, 20, 60));
-    odds->odds[CHOICE_HEAL] = profile_percent(between(random, 5, 30));
-    odds->odds[CHOICE_CLIENT_READ] = profile_percent(between(random, 60, 95));
-    odds->odds[CHOICE_CLIENT_STAY] = profile_percent(between(random, 10, 80));
+    odds->odds[CHOICE_PARTITION] = choice_percent(between(random, 20, 60));
+    odds->odds[CHOICE_HEAL] = choice_percent(between(random, 5, 30));
+    odds->odds[CHOICE_CLIENT_READ] = choice_percent(between(random, 60, 95));
+    odds->odds[CHOICE_CLIENT_STAY] = choice_percent(between(random, 10, 80));
     config->pre_vote = coin(random) ? CONFIG_OPTION_ALL : 0;
     config->check_quorum = CONFIG_OPTION_ALL;
     config->election_us_min = between(random, 100 * MS, 300 * MS);
@@ -282,10 +270,10 @@ static void draw_reads(uint64_t *random, struct cluster_config *config, struct c
     config->clients = between(random, 2, 4);
     config->spares = config->reserve = 0;
     config->operator_us = 0;
-    odds->odds[CHOICE_CLIENT_PAUSE] = profile_percent(between(random, 0, 3));
+    odds->odds[CHOICE_CLIENT_PAUSE] = choice_percent(between(random, 0, 3));
     if (between(random, 0, 2) != 0) return;
     config->operator_us = between(random, 50 * MS, 400 * MS);
-    odds->odds[CHOICE_TRANSFER] = odds->odds[CHOICE_SUCCESSION] = profile_percent(80);
+    odds->odds[CHOICE_TRANSFER] = odds->odds[CHOICE_SUCCESSION] = choice_percent(80);
 }
 
 /* Bugs of configuration changes need several leaders that each begin a change and are cut off
@@ -293,12 +281,12 @@ static void draw_reads(uint64_t *random, struct cluster_config *config, struct c
 static void draw_changes(uint64_t *random, struct cluster_config *config,
                          struct choice_odds *odds) {
     profile_uniform(odds);
-    odds->odds[CHOICE_MOMENT] = profile_percent(between(random, 10, 60));
-    odds->odds[CHOICE_PARTITION] = profile_percent(between(random, 0, 40));
-    odds->odds[CHOICE_HEAL] = profile_percent(between(random, 20, 80));
-    odds->odds[CHOICE_CHANGE] = profile_percent(between(random, 40, 95));
-    odds->odds[CHOICE_TRANSFER] = profile_percent(coin(random) ? between(random, 5, 40) : 0);
-    odds->odds[CHOICE_OPERATOR_TARGET] = profile_percent(coin(random) ? between(random, 5, 40) : 0);
+    odds->odds[CHOICE_MOMENT] = choice_percent(between(random, 10, 60));
+    odds->odds[CHOICE_PARTITION] = choice_percent(between(random, 0, 40));
+    odds->odds[CHOICE_HEAL] = choice_percent(between(random, 20, 80));
+    odds->odds[CHOICE_CHANGE] = choice_percent(between(random, 40, 95));
+    odds->odds[CHOICE_TRANSFER] = choice_percent(coin(random) ? between(random, 5, 40) : 0);
+    odds->odds[CHOICE_OPERATOR_TARGET] = choice_percent(coin(random) ? between(random, 5, 40) : 0);
     config->pre_vote = config->check_quorum = 0;
     config->lease_us = 0;
     config->heartbeat_us = 75 * MS;
@@ -315,13 +303,13 @@ static void draw_changes(uint64_t *random, struct cluster_config *config,
 static void draw_full_logs(uint64_t *random, const struct profile_request *request,
                            struct cluster_config *config, struct choice_odds *odds) {
     profile_uniform(odds);
-    odds->odds[CHOICE_SNAPSHOT_TIME] = odds->odds[CHOICE_STORE] = profile_percent(90);
-    odds->odds[CHOICE_SNAPSHOT_FAULT] = profile_percent(between(random, 30, 70));
-    odds->odds[CHOICE_CRASH] = profile_percent(between(random, 15, 40));
-    odds->odds[CHOICE_VICTIM] = profile_percent(80);
-    odds->odds[CHOICE_STOP] = profile_percent(3);
-    odds->odds[CHOICE_TEAR] = profile_percent(10); /* A gap in the log would shorten it again. */
-    odds->odds[CHOICE_CORE] = profile_percent(95);
+    odds->odds[CHOICE_SNAPSHOT_TIME] = odds->odds[CHOICE_STORE] = choice_percent(90);
+    odds->odds[CHOICE_SNAPSHOT_FAULT] = choice_percent(between(random, 30, 70));
+    odds->odds[CHOICE_CRASH] = choice_percent(between(random, 15, 40));
+    odds->odds[CHOICE_VICTIM] = choice_percent(80);
+    odds->odds[CHOICE_STOP] = choice_percent(3);
+    odds->odds[CHOICE_TEAR] = choice_percent(10); /* A gap in the log would shorten it again. */
+    odds->odds[CHOICE_CORE] = choice_percent(95);
     odds->odds[CHOICE_CLIENT_READ] = odds->odds[CHOICE_STAY] = odds->odds[CHOICE_HANDOVER] = 0;
     config->spares = config->reserve = config->operator_us = config->lease_us = 0;
     config->clients = between(random, 0, 1);
@@ -342,9 +330,9 @@ static void draw_full_logs(uint64_t *random, const struct profile_request *reque
  * chunks are small, so that `--set chunk=1` still ends in time. */
 static void draw_large_snapshots(uint64_t *random, uint32_t log_max, struct cluster_config *config,
                                  struct choice_odds *odds) {
-    odds->odds[CHOICE_CRASH] = profile_percent(between(random, 2, 10));
-    odds->odds[CHOICE_LOSS] = profile_percent(between(random, 0, 3));
-    odds->odds[CHOICE_CORE] = profile_percent(10); /* A bare quorum would wait for the transfer. */
+    odds->odds[CHOICE_CRASH] = choice_percent(between(random, 2, 10));
+    odds->odds[CHOICE_LOSS] = choice_percent(between(random, 0, 3));
+    odds->odds[CHOICE_CORE] = choice_percent(10); /* A bare quorum would wait for the transfer. */
     config->chunk = between(random, 1, 10);
     config->snapshot = config->chunk * between(random, 100, 400);
     config->compact_after = scaled(random, 1, log_max < 64 ? log_max / 8 : 8);
@@ -365,39 +353,25 @@ static void draw_load(uint64_t *random, const struct profile_request *request,
     else draw_large_snapshots(random, request->log_max, config, odds);
 }
 
-/* Failing writes, repeated reads and load in the liveness phase are each on in one of four seeds. They
- * have a random stream of their own, so that they change nothing else in a seed. */
-static void draw_failures(uint64_t seed, struct cluster_config *config, struct choice_odds *odds) {
-    uint64_t random = seed ^ 0x6469736bu;
-    random_next(&random);
-    uint32_t level = draw_level(&random, CHOICE_FAIL);
-    odds->odds[CHOICE_FAIL] = draw_is_on(&random, CHOICE_FAIL) ? level : CHOICE_NEVER;
-    level = profile_percent(choice_table[CHOICE_REPEAT].range.levels[0]);
-    odds->odds[CHOICE_REPEAT] = draw_is_on(&random, CHOICE_REPEAT) ? level : CHOICE_NEVER;
-    config->liveness_load = between(&random, 0, 3) == 0;
-}
-
 /* One seed in eight stores through the node's log format, where a step takes up to twice as long. A
  * node without a format keeps its disk of records (needs_apply). */
-static void draw_disk(uint64_t seed, struct cluster_config *config) {
-    uint64_t random = seed ^ 0x736563746f7273u;
-    random_next(&random);
-    if (between(&random, 0, 7) == 0) config->disk = DISK_SECTORS;
+static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
+                             struct choice_odds *odds) {
+    if (between(random, 0, 2) != 0) draw_turnover(random, config, odds);
+    config->liveness_load = between(random, 0, 3) == 0;
+    if (between(random, 0, 7) == 0) config->disk = DISK_SECTORS;
 }
 
-/* The seeds of PROFILE_MIXED take turns: each is the same run as in the profile that it has. */
-static enum profile profile_of(enum profile asked, uint64_t seed) {
-    static const enum profile turns[] = {PROFILE_SWARM, PROFILE_SWARM, PROFILE_READS,
-                                         PROFILE_CHANGES};
-    enum { LOAD_EVERY = 16, LOAD_TURN = 12 }; /* Its runs are long, so it has fewer of them. */
-    if (asked != PROFILE_MIXED) return asked;
-    if (seed % LOAD_EVERY == LOAD_TURN) return PROFILE_LOAD;
-    return turns[seed % (sizeof turns / sizeof turns[0])];
+static void draw_corruption(uint64_t *random, struct choice_odds *odds) {
+    static const enum choice_label labels[] = {CHOICE_DAMAGE, CHOICE_DAMAGE_AGAIN, CHOICE_RELAPSE};
+    for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
+        odds->odds[labels[i]] = draw_range(random, labels[i]);
 }
 
-void profile_draw(const struct profile_request *request, uint64_t seed,
-                  struct cluster_config *config, struct choice_odds *odds) {
-    enum profile profile = profile_of(request->profile, seed);
+/* What a profile draws before the knobs of a plan apply. The knobs of the profile `independent`
+ * replace nearly all of it. */
+static void draw_base(const struct profile_request *request, enum profile profile, uint64_t seed,
+                      struct cluster_config *config, struct choice_odds *odds) {
     assert(profile < PROFILE_MIXED);
     assert(request->nodes_min >= 1 && request->nodes_min <= request->nodes_max);
     uint64_t random = seed ^ 0x70726f66696c65u; /* A stream other than that of the choices. */
@@ -412,17 +386,67 @@ void profile_draw(const struct profile_request *request, uint64_t seed,
     draw_extensions(&random, config);
     if (profile == PROFILE_READS) draw_reads(&random, config, odds);
     if (profile == PROFILE_CHANGES) draw_changes(&random, config, odds);
+    if (profile == PROFILE_CHANGES) draw_corruption(&random, odds);
     if (profile == PROFILE_LOAD) draw_load(&random, request, config, odds);
-    if (profile == PROFILE_SWARM && between(&random, 0, 2) != 0)
-        draw_turnover(&random, config, odds);
-    if (profile == PROFILE_SWARM) draw_failures(seed, config, odds);
-    if (profile == PROFILE_SWARM) draw_disk(seed, config);
-    if (profile == PROFILE_SWARM || profile == PROFILE_CHANGES)
-        odds->odds[CHOICE_DAMAGE] = draw_range(&random, CHOICE_DAMAGE);
-    odds->odds[CHOICE_UPGRADE] = profile_percent(20); /* Asked only if there are two builds. */
-    odds->odds[CHOICE_OPTION] = profile_percent(50);
+    if (profile == PROFILE_SWARM) draw_swarm_modes(&random, config, odds);
+    odds->odds[CHOICE_UPGRADE] = choice_percent(20); /* Asked only if there are two builds. */
+    odds->odds[CHOICE_OPTION] = choice_percent(50);
     /* The dice come last: what a seed means does not depend on who needs them. */
     if (request->has_dice || seed % PROFILE_MACHINE_EVERY == 0)
         config->dice = between(&random, 1, UINT32_MAX);
+}
+
+/* ---- plans ---- */
+
+/* The seeds of PROFILE_MIXED take turns: each is the same run as in the profile that it has. */
+static enum profile profile_of(enum profile asked, uint64_t seed) {
+    static const enum profile turns[] = {
+        PROFILE_SWARM, PROFILE_INDEPENDENT, PROFILE_READS, PROFILE_CHANGES,
+        PROFILE_LOAD,  PROFILE_SWARM,       PROFILE_READS, PROFILE_CHANGES,
+        PROFILE_SWARM, PROFILE_INDEPENDENT, PROFILE_READS, PROFILE_CHANGES,
+        PROFILE_LOAD,  PROFILE_SWARM,       PROFILE_READS, PROFILE_INDEPENDENT};
+    return asked == PROFILE_MIXED ? turns[seed % (sizeof turns / sizeof turns[0])] : asked;
+}
+
+/* A state that one mix of faults builds up, such as a long log on an isolated node, often breaks
+ * something only under another mix. Each phase begins in an equal share of the run. */
+static void draw_phases(uint64_t *random, struct plan *plan) {
+    enum { PHASES_MAX = 3 };
+    uint32_t count = between(random, 1, PHASES_MAX), share = plan->steps / (count + 1);
+    for (uint32_t i = 0; i < count && share > 0; i++) {
+        uint32_t step = share / 2 + i * share + between(random, 0, share - 1);
+        plan_add_phase(plan, step, CHOICE_PHASE_CHANGES_MAX, random);
+    }
+}
+
+void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan) {
+    enum profile profile = profile_of(request->profile, seed);
+    struct cluster_config config;
+    struct choice_odds odds;
+    draw_base(request, profile, seed, &config, &odds); /* The length depends on the profile. */
+    *plan = (struct plan){.seed = seed, .profile = profile, .steps = config.steps};
+    uint64_t random = seed ^ 0x706c616eu;
+    random_next(&random);
+    if (profile == PROFILE_INDEPENDENT) plan_draw_knobs(plan, &random);
+    uint32_t quarters = profile == PROFILE_INDEPENDENT ? 3 : profile == PROFILE_SWARM ? 1 : 0;
+    if (between(&random, 0, 3) < quarters) draw_phases(&random, plan);
+}
+
+void profile_expand(const struct profile_request *request, const struct plan *plan,
+                    struct cluster_config *config, struct choice_odds *odds) {
+    struct plan_limits limits = {.nodes_min = request->nodes_min,
+                                 .nodes_max = request->nodes_max,
+                                 .spares_max =
+                                     request->has_fixed_members ? SPARES_MAX : CONFIG_NODES_MAX,
+                                 .log_max = request->log_max};
+    draw_base(request, (enum profile)plan->profile, plan->seed, config, odds);
+    plan_apply(plan, &limits, config, odds);
     assert(config_problem(config) == NULL);
+}
+
+void profile_draw(const struct profile_request *request, uint64_t seed,
+                  struct cluster_config *config, struct choice_odds *odds) {
+    struct plan plan;
+    profile_plan(request, seed, &plan);
+    profile_expand(request, &plan, config, odds);
 }

@@ -5,6 +5,7 @@
 
 #include "choice.h"
 #include "config.h"
+#include "plan.h"
 
 enum profile {
     PROFILE_CALM,
@@ -15,6 +16,7 @@ enum profile {
     PROFILE_READS,
     PROFILE_CHANGES,
     PROFILE_LOAD,
+    PROFILE_INDEPENDENT,
     PROFILE_MIXED, /* The last one: its runs are those of the others. */
     PROFILE_COUNT,
     PROFILE_DEFAULT = PROFILE_MIXED /* It finds all planted bugs: docs/benchmarks.md. */
@@ -43,9 +45,16 @@ struct profile_request {
      * three seeds has dice, and with them the machine kv: it costs 9 % of a step
      * (docs/benchmarks.md). */
     bool has_dice;
+    bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
 };
 
-/* REQUIRES: nodes_min <= nodes_max. The result is valid (config.h). */
+/* Draws the plan that a seed stands for. REQUIRES: nodes_min <= nodes_max. */
+void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan);
+/* Computes the configuration, which is valid (config.h), and the probabilities of a plan. The plan's
+ * profile and length take the place of those in the request. */
+void profile_expand(const struct profile_request *request, const struct plan *plan,
+                    struct cluster_config *config, struct choice_odds *odds);
+/* profile_plan(), then profile_expand(). */
 void profile_draw(const struct profile_request *request, uint64_t seed,
                   struct cluster_config *config, struct choice_odds *odds);
 
@@ -54,7 +63,5 @@ void profile_uniform(struct choice_odds *odds);
 /* Draws the probability of each label whose row has a range, and leaves the others. Each label has a
  * random stream of its own, so a new row changes no other value that a seed draws. */
 void profile_draw_ranges(uint64_t seed, struct choice_odds *odds);
-/* Converts a percentage to a probability of struct choice_odds. */
-uint32_t profile_percent(uint32_t percent);
 
 #endif

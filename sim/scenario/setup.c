@@ -15,7 +15,7 @@ static void set_shares(const struct scenario *scenario, const struct statement *
     for (uint32_t i = 0; i < s->item_count; i++) {
         enum choice_label label = choice_label_find(scenario_text(scenario, items[i].name));
         assert(label < CHOICE_LABEL_COUNT); /* The parser has checked the name. */
-        odds->odds[label] = profile_percent((uint32_t)items[i].count);
+        odds->odds[label] = choice_percent((uint32_t)items[i].count);
     }
 }
 

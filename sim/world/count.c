@@ -30,6 +30,19 @@ static bool is_outsider(struct cluster *c, node_id id) {
     return !((m.voters | m.outgoing) >> id & 1);
 }
 
+/* True if the last entries of the node each have another term, and no node knows of their commit. */
+static bool follows_fallen_leaders(struct cluster *c, node_id id) {
+    enum { SERIES = 8 };
+    uint64_t last = cluster_view(c, id)->last;
+    for (node_id i = 1; i <= cluster_count(c); i++)
+        if (cluster_view(c, i)->commit + SERIES >= last) return false;
+    const void *node = cluster_node(c, id);
+    if (cluster_view(c, id)->snapshot.index + SERIES >= last) return false;
+    for (uint64_t i = last - SERIES; i < last; i++)
+        if (c->impl->entry(node, i).term == c->impl->entry(node, i + 1).term) return false;
+    return true;
+}
+
 static void count_role(struct cluster *c, node_id id, enum node_role role) {
     switch (role) {
     case NODE_FOLLOWER: return;
@@ -38,6 +51,8 @@ static void count_role(struct cluster *c, node_id id, enum node_role role) {
     case NODE_LEADER:
         cluster_note(c, SOMETIMES_ELECTION);
         if (other_leads(c, id)) cluster_note(c, SOMETIMES_TWO_LEADERS);
+        if (id > 31) cluster_note(c, SOMETIMES_HIGH_ID);
+        if (follows_fallen_leaders(c, id)) cluster_note(c, SOMETIMES_FALLEN_LEADERS);
         return;
     }
     if (is_outsider(c, id)) cluster_note(c, SOMETIMES_OUTSIDER_CANDIDATE);
@@ -85,6 +100,8 @@ static void count_log(struct cluster *c, node_id id, const struct node_view *bef
     const struct node_effects *e = &c->effects;
     const struct node_view *after = cluster_view(c, id);
     if (e->save_from != 0 && e->save_from <= before->last) cluster_note(c, SOMETIMES_TRUNCATED);
+    if (e->save_from != 0 && after->last - after->snapshot.index > c->log_max[id] / 4 * 3)
+        cluster_note(c, SOMETIMES_LOG_NEARLY_FULL);
     if (e->save_snapshot && !e->apply_snapshot) cluster_note(c, SOMETIMES_SNAPSHOT_TAKEN);
     if (after->role != NODE_LEADER || after->commit == before->commit) return;
     cluster_note(c, SOMETIMES_COMMIT);

@@ -55,7 +55,7 @@ static void happen(struct cluster *c, struct event event) {
                 id);
         return;
     case EVENT_SYNC: end_sync(c, id); return;
-    case EVENT_RESTART: perform(c, ACTION_RESTART, id); return;
+    case EVENT_RESTART: fault_restart(c, id); return;
     case EVENT_COMPACT: perform(c, ACTION_SNAPSHOT, id); return;
     case EVENT_CONTINUE: perform(c, ACTION_CONTINUE, id); return;
     case EVENT_CLIENT: client_occasion(c, event.item); return;

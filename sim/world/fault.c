@@ -12,7 +12,10 @@
 #include "partition.h"
 #include "perform.h"
 #include "process.h"
+#include "schedule.h"
 #include "survey.h"
+
+enum { CRASH_POINTS = 8 };
 
 /* ---- the faults ---- */
 
@@ -92,6 +95,23 @@ bool fault_sync(struct cluster *c, node_id id) {
     return false;
 }
 
+/* Each corruption is an event of its own, because the checks compare the disk after each one. */
+void fault_restart(struct cluster *c, node_id id) {
+    enum { AGAIN_US = 1000 };
+    bool is_corrupt =
+        c->config.disk == DISK_SECTORS ? c->sectors[id].is_corrupt : c->disks[id].is_damaged;
+    struct action damage = {.type = ACTION_DAMAGE, .node = id};
+    if (is_corrupt && process_choose_damage(c, CHOICE_DAMAGE_AGAIN, &damage)) {
+        cluster_note(c, SOMETIMES_DAMAGED_AGAIN);
+        action_perform(c, &damage);
+        if (!(c->gone >> id & 1)) schedule_event(c, id, EVENT_RESTART, AGAIN_US);
+        return;
+    }
+    action_perform(c, &(struct action){.type = ACTION_RESTART, .node = id});
+    if (is_corrupt && c->processes[id].is_alive)
+        c->processes[id].crash_before = choice_take(c->choices, CHOICE_RELAPSE, id, CRASH_POINTS);
+}
+
 /* ---- the node that a fault hits ---- */
 
 /* Faults that hit the newest leader find more bugs than those that hit any node. */
@@ -113,10 +133,9 @@ static node_id choose_victim(struct cluster *c, enum choice_label label) {
 /* A crash happens at once, or before a chosen effect of the node's next step, for example between
  * its write and its packets: see carry_out() in process.c. */
 static void crash(struct cluster *c) {
-    enum { POINTS_MAX = 8 };
     node_id id = choose_victim(c, CHOICE_CRASH);
     if (id == 0) return;
-    c->processes[id].crash_before = choice_take(c->choices, CHOICE_CRASH_POINT, id, POINTS_MAX);
+    c->processes[id].crash_before = choice_take(c->choices, CHOICE_CRASH_POINT, id, CRASH_POINTS);
     if (c->processes[id].crash_before == 0) fault_crash(c, id);
     else tear(c, id);
 }

@@ -18,6 +18,9 @@ void fault_partition(struct cluster *c, const struct partition *p);
 /* The node stops for good: it crashes if it is alive, and does not restart by itself. */
 void fault_stop(struct cluster *c, node_id id);
 
+/* The node is due to restart. If its disk is corrupt, it may be corrupted again first, or the node
+ * may crash in its first step. */
+void fault_restart(struct cluster *c, node_id id) __attribute__((cold));
 /* A sync of the node ends. True: a write has failed, and none becomes durable. */
 bool fault_sync(struct cluster *c, node_id id);
 

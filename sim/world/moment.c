@@ -145,6 +145,11 @@ void moment_attend(struct cluster *c, enum event_type type) {
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);
     if (moment == MOMENT_NONE) return;
+    /* The new leader's first entry is on its way to the followers, but it cannot commit it. */
+    if (moment == MOMENT_OFFICE && choice_take(c->choices, CHOICE_TOPPLE, id, 2) != 0) {
+        hurt_at(c, moment, HURT_CRASH, id);
+        return;
+    }
     bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;
     if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) hasten_packets(c, id);
     uint32_t hurt = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, HURT_COUNT);

@@ -360,27 +360,48 @@ static bool choose_sector(struct cluster *c, node_id id, struct action *damage) 
     if (kind == 1) damage->u.sector.bit = 1 + detail;
     if (kind == 2) damage->u.sector.from = 1 + detail % count;
     if (kind == 3) damage->u.sector.is_foreign = true;
+    /* A foreign sector is only mistaken for a record in the place for which it was written. */
+    if (kind == 3 && detail % 4 != 0) damage->nth = sectors_newest(&c->sectors[id]);
     return true;
+}
+
+/* A further corruption makes a sector of the log unreadable. It follows only corruptions that cut the
+ * log short, because storage.h does not promise to detect the loss of a record along with its mark,
+ * and because a lost sector could hide a misplaced one. */
+static bool choose_further_sector(struct cluster *c, node_id id, struct action *damage) {
+    const struct sectors *s = &c->sectors[id];
+    if (s->is_ambiguous) return false;
+    uint32_t chosen = choice_take(c->choices, CHOICE_DAMAGE_AGAIN, id, 1 + s->count[s->log]);
+    damage->nth = s->count[0] + chosen;
+    return chosen != 0;
 }
 
 /* A crash may damage one record: term and vote, or one of the last entries, of which it is not
  * known yet whether they are committed, or the snapshot before them. A node that cannot recover is
  * lost either way. */
-static bool choose_record(struct cluster *c, node_id id, struct action *damage) {
+static bool choose_record(struct cluster *c, enum choice_label label, node_id id,
+                          struct action *damage) {
     enum { VOTE = 1, ENTRIES_MAX = 8 };
     const struct disk *disk = &c->disks[id];
-    uint32_t chosen = choice_take(c->choices, CHOICE_DAMAGE, id, VOTE + ENTRIES_MAX + 1);
+    uint32_t chosen = choice_take(c->choices, label, id, VOTE + ENTRIES_MAX + 1);
     if (chosen <= VOTE || !(c->impl->supports & NODE_HAS_RECOVERY)) return chosen > 0;
     uint32_t nth = chosen - VOTE;
     damage->u.index = nth <= disk->entry_count ? disk_last(disk) + 1 - nth : disk->snapshot.index;
     return damage->u.index != 0;
 }
 
+bool process_choose_damage(struct cluster *c, enum choice_label label, struct action *damage) {
+    node_id id = damage->node;
+    bool is_chosen = c->config.disk != DISK_SECTORS ? choose_record(c, label, id, damage)
+                     : label == CHOICE_DAMAGE       ? choose_sector(c, id, damage)
+                                                    : choose_further_sector(c, id, damage);
+    return is_chosen && may_be_damaged(c, id);
+}
+
 static void damage_if_chosen(struct cluster *c, node_id id) {
     struct action damage = {.type = ACTION_DAMAGE, .node = id};
-    bool has_sectors = c->config.disk == DISK_SECTORS;
-    bool is_chosen = has_sectors ? choose_sector(c, id, &damage) : choose_record(c, id, &damage);
-    if (!is_chosen || !may_be_damaged(c, id)) return;
+    if (!process_choose_damage(c, CHOICE_DAMAGE, &damage)) return;
+    if (c->disks[id].is_damaged) cluster_note(c, SOMETIMES_DAMAGED_UNWRITTEN);
     process_damage(c, &damage);
     if (c->observer != NULL) cluster_add_fate(c, damage, NULL);
 }

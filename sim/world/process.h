@@ -21,6 +21,10 @@ uint32_t process_choose_kept(struct cluster *c, node_id id) __attribute__((cold)
 void process_store(struct cluster *c, node_id id) __attribute__((cold));
 /* Empties the disk of a node that is down. */
 void process_wipe(struct cluster *c, node_id id) __attribute__((cold));
+/* Chooses a corruption for the node of the action, which is down, with CHOICE_DAMAGE or
+ * CHOICE_DAMAGE_AGAIN. Returns false if none was chosen, or if Raft would not survive it. */
+bool process_choose_damage(struct cluster *c, enum choice_label label, struct action *damage)
+    __attribute__((cold));
 /* The disk of a node that is down is damaged as the action says. It loses entries, or the node is gone
  * for good; damage to a sector may also cost nothing. */
 void process_damage(struct cluster *c, const struct action *damage) __attribute__((cold));

@@ -99,6 +99,13 @@
     ROW(OUTSIDE_HUNG, "calm with a disk that hangs")                                               \
     ROW(STAY, "leader stays when all is calm") /* The end of GOAL_STAY. */                         \
     ROW(HANDOVER, "handover when all is calm") /* The end of GOAL_HANDOVER. */                     \
+    /* States at the limits. */                                                                    \
+    ROW(LOG_NEARLY_FULL, "log more than 3/4 full")                                                 \
+    ROW(FALLEN_LEADERS, "8 leaders in a row without a commit")                                     \
+    ROW(HIGH_ID, "leader with an id above 31")                                                     \
+    ROW(DAMAGED_AGAIN, "several corruptions of one disk")                                          \
+    ROW(DAMAGED_UNWRITTEN,                                                                         \
+        "corruption before a first write") /* After a restart from corruption. */                  \
     /* Attempts to use a capability that a correct node should honor (capability.h). */            \
     ROW(TRY_CHANGE, "idle leader asked for a change")                                              \
     ROW(TRY_TRANSFER, "leader asked to transfer")                                                  \

@@ -1,10 +1,10 @@
 #!/bin/sh
-# coverage_points.sh RAFTSIM - a swarm campaign passes and hits every coverage point.
+# coverage_points.sh RAFTSIM - the default campaign passes and hits every coverage point.
 # also: tiny
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 
-exits 0 run --seeds 1..5000 --nodes 3..7 --profile swarm --sometimes
+exits 0 run --seeds 1..5000 --nodes 3..7 --sometimes
 has out "election won"
 ! grep -w never out || fail "the campaign misses coverage points"
 finish

@@ -24,7 +24,7 @@ static struct detect_plan plan_of(const struct node_impl *impl, uint32_t method)
     return (struct detect_plan){
         .method = method,
         .campaign = {.impl = impl,
-                     .request = {PROFILE_SWARM, 3, 5, 300, 0, impl->log_max, false},
+                     .request = {PROFILE_SWARM, 3, 5, 300, 0, impl->log_max, false, false},
                      .enabled = CHECK_ALL,
                      .seconds = 1,
                      .hang_seconds = 30}};

@@ -64,7 +64,7 @@ Test(profile, every_length_comes) {
         struct cluster_config drawn, fixed;
         struct choice_odds odds;
         profile_draw(&range, seed, &drawn, &odds);
-        bool is_load = seed % 16 == 12;
+        bool is_load = seed % 8 == 4;
         cr_assert_geq(drawn.steps, range.steps_min);
         cr_assert_leq(drawn.steps, range.steps * (is_load ? PROFILE_LOAD_LENGTH : 1));
         hits[(drawn.steps >= least[1]) + (drawn.steps >= least[2])]++;
@@ -138,7 +138,7 @@ Test(profile, faults_are_those_of_the_name) {
                                [PROFILE_LOSSY] = lossy(),
                                [PROFILE_SPLIT] = split(),
                                [PROFILE_CRASHY] = crashy()};
-    const uint64_t all = swarm() | split() | SET(CHOICE_SNAPSHOT_FAULT);
+    const uint64_t all = swarm() | split() | SET(CHOICE_SNAPSHOT_FAULT, CHOICE_TOPPLE);
     for (uint32_t p = PROFILE_CALM; p <= PROFILE_CRASHY; p++)
         for (uint32_t seed = 0; seed < 1000; seed++) {
             struct profile_request r = request((enum profile)p, 1, 9);
@@ -225,21 +225,28 @@ Test(profile, load_fills_logs_and_sends_large_snapshots) {
     cr_assert(late > 400 && large > 200, "%u, %u", late, large);
 }
 
-/* Goal: a seed of the profile mixed can be told by the profile that it has. Method: each draw is
- * that of swarm for two seeds in four, and once each that of reads and of changes. One seed in 16 is
- * that of load instead. */
+/* Goal: a seed of the profile mixed is the same run in the profile that it has. Method: the plan names
+ * that profile, the draws are equal, and the shares are those of the help text. */
 Test(profile, mixed_takes_turns) {
-    static const enum profile turns[] = {PROFILE_SWARM, PROFILE_SWARM, PROFILE_READS,
-                                         PROFILE_CHANGES};
-    for (uint32_t seed = 0; seed < 1000; seed++) {
+    static const uint32_t shares[PROFILE_COUNT] = {[PROFILE_SWARM] = 4,
+                                                   [PROFILE_READS] = 4,
+                                                   [PROFILE_CHANGES] = 3,
+                                                   [PROFILE_INDEPENDENT] = 3,
+                                                   [PROFILE_LOAD] = 2};
+    uint32_t counts[PROFILE_COUNT] = {0};
+    for (uint32_t seed = 0; seed < 1600; seed++) {
         struct profile_request mixed = request(PROFILE_MIXED, 3, 5), one = mixed;
         struct cluster_config a, b;
         struct choice_odds odds_a, odds_b;
-        one.profile = seed % 16 == 12 ? PROFILE_LOAD : turns[seed % 4];
+        struct plan plan;
+        profile_plan(&mixed, seed, &plan);
+        one.profile = (enum profile)plan.profile;
+        counts[plan.profile]++;
         profile_draw(&mixed, seed, &a, &odds_a);
         profile_draw(&one, seed, &b, &odds_b);
         cr_assert(memcmp(&a, &b, sizeof a) == 0 && memcmp(&odds_a, &odds_b, sizeof odds_a) == 0);
     }
+    for (uint32_t p = 0; p < PROFILE_COUNT; p++) cr_assert_eq(counts[p], 100 * shares[p]);
 }
 
 /* Goal: in swarm, a fault that is off lets other faults go far. Method: over all seeds, each fault
@@ -276,7 +283,7 @@ Test(profile, swarm_turns_each_fault_on_and_off) {
 
 static bool is_level(const struct choice_range *range, uint32_t probability) {
     for (int i = 0; i < CHOICE_LEVELS; i++)
-        if (probability == profile_percent(range->levels[i])) return true;
+        if (probability == choice_percent(range->levels[i])) return true;
     return false;
 }
 
