@@ -56,6 +56,9 @@ bool check_commit_step(struct checks *k, const struct observation *o) {
         return false;
     }
     chain_extend(&k->chain, log, after->commit, before->term);
+    /* The chain does not grow if the leader's log conflicts with it. */
+    if (after->commit > k->chain.last)
+        check_fail(&k->found, MESSAGE_COMMIT_WRONG_ENTRY, .node = o->node, .index = k->chain.last);
     return true;
 }
 

@@ -73,6 +73,22 @@ Test(state_machine_safety, other_entry) {
     judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_other_commit, FORGED_2);
 }
 
+/* n3 is elected without the committed entry 1, and commits two entries of its own. */
+static void tell_leader_conflict(struct world *w, uint32_t variant) {
+    agree(w, 1);
+    elects(w, 3, 2, nodes(2, 3));
+    replicates(w, node_bit(3), 1, 2);
+    replicates(w, node_bit(3), 2, 2);
+    shows_commit(w, 3, 2);
+}
+
+/* A leader decides what is committed, so it is never ahead of one: its log is the cause. */
+Test(state_machine_safety, leader_conflicts_with_the_chain) {
+    fires_alone(CHECK_STATE_MACHINE_SAFETY, 3, tell_leader_conflict, FORGED);
+    cr_expect(strstr(speaks(&world), "n3 treats index 1 as committed") != NULL, "%s",
+              speaks(&world));
+}
+
 static void tell_second_chain(struct world *w, uint32_t variant) {
     agree(w, 1);
     uint64_t term = variant == LEGAL ? 1 : 2;
