@@ -22,7 +22,7 @@ static const char *target_problem(const char *path) {
     struct stat status;
     if (stat(path, &status) != 0) return errno == ENOENT ? NULL : strerror(errno);
     if (S_ISDIR(status.st_mode)) return "it is a directory";
-    if (!S_ISREG(status.st_mode)) return "it is no regular file";
+    if (!S_ISREG(status.st_mode)) return "it is not a regular file";
     return access(path, W_OK) == 0 ? NULL : strerror(errno);
 }
 
@@ -87,7 +87,7 @@ static void sync_directory(const char *path) {
 void store_abandon(struct store *s, int why, struct store_error *error) {
     if (s->fd >= 0) close(s->fd);
     unlink(s->temporary);
-    fail(error, s->path, why != 0 ? strerror(why) : "cannot be written");
+    fail(error, s->path, why != 0 ? strerror(why) : "the write failed");
 }
 
 bool store_commit(struct store *s, struct store_error *error) {

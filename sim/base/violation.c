@@ -103,15 +103,11 @@ static void store_field(struct rendering *r, uint32_t name) {
     v->fields[v->field_count++] = (struct violation_field){name, value};
 }
 
-/* A time gets its unit. A command that includes its client, in the bits from 48 on (command.h), is
- * written as in a trace. */
+/* A time gets its unit. */
 static void render_number(struct rendering *r, uint32_t name) {
-    enum { CLIENT_SHIFT = 48 };
-    uint64_t value = number_of(r, name), client = value >> CLIENT_SHIFT;
-    size_t offset = field_table[name].offset;
-    if (offset == offsetof(struct violation_fields, time_us)) text_add_seconds(&r->line, value);
-    else if (offset == offsetof(struct violation_fields, command) && client != 0)
-        text_add(&r->line, "c%" PRIu64 ".%" PRIu64, client, value - (client << CLIENT_SHIFT));
+    uint64_t value = number_of(r, name);
+    bool is_time = field_table[name].offset == offsetof(struct violation_fields, time_us);
+    if (is_time) text_add_seconds(&r->line, value);
     else text_add(&r->line, "%" PRIu64, value);
 }
 

@@ -145,7 +145,7 @@ MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", \
     "{node} advanced its commit index to {index}, but no leader has committed beyond {leader_commit}") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_WRONG_ENTRY, "commit-wrong-entry", \
-    "{node} has commit index {index}, but its log does not contain the committed entry at that index") \
+    "{node} treats index {index} as committed, but its log lacks the entry that was committed there") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AT_START, "commit-at-start", \
     "{node} started with commit index {index}, beyond its snapshot at index {snapshot}") \
 MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_ROLLBACK, "snapshot-rollback", \
@@ -239,7 +239,7 @@ MESSAGE(RECOVERY, DISK_DIFFERS, "disk-differs", \
 CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, "replication/majority.scn", \
     "a command is committed before it is acknowledged to its client") \
 MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", \
-    "{node} acknowledged command {command} at index {index}, where it is not committed") \
+    "{node} acknowledged the command at index {index} of its log, which is not committed") \
 \
 CHECK(CLIENT_ORDER, "client-order", "D 6.3", CLIENT, "session/overtaken.scn", \
     "a client's commands are executed in the order in which it sent them") \

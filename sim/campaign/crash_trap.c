@@ -159,8 +159,8 @@ static int dry_run(void (*work)(void *context), void *context, unsigned seconds,
     counted.fatal = shared->calls;
     *crash = shared->progress.crash;
     if (child.signal != 0) return child.signal;
-    snprintf(crash->assertion, sizeof crash->assertion,
-             "a node has ended its process with status %d", child.exit_status);
+    snprintf(crash->assertion, sizeof crash->assertion, "a node exited with status %d",
+             child.exit_status);
     return CRASH_TRAP_EXITED;
 }
 

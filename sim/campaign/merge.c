@@ -8,7 +8,7 @@
 #include "json_reader.h"
 #include "merge_read.h"
 
-static const char other_version[] = "a summary of another version of raftsim";
+static const char other_version[] = "the summary is from an incompatible version of raftsim";
 
 static bool refuse(struct merge *m, const char *file, const char *what) {
     verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: %s", file, what);
@@ -35,7 +35,7 @@ static bool is_of_campaign(struct merge *m, const struct merged_shard *summary) 
         const char *expected = json_member(m->shards[0].line, names[i]);
         if (is_same(value, expected)) continue;
         verdict_add(&m->verdict, EXIT_USAGE, "input",
-                    "%s: not of the same campaign: %s is %.*s, but %.*s in %s", summary->file,
+                    "%s: belongs to another campaign: %s is %.*s, but %.*s in %s", summary->file,
                     names[i], (int)(json_end(value) - value), value,
                     (int)(json_end(expected) - expected), expected, m->shards[0].file);
         return false;
@@ -50,7 +50,7 @@ static bool is_one_campaign(struct merge *m) {
         const char *build = json_member(m->findings[i].line, "build");
         if (build != NULL && is_same(build, json_member(m->shards[0].line, "build"))) continue;
         verdict_add(&m->verdict, EXIT_USAGE, "input",
-                    "seed %" PRIu64 " failed in another build than that of %s",
+                    "seed %" PRIu64 " failed in a different build than the one that wrote %s",
                     m->findings[i].finding.seed, m->shards[0].file);
         return false;
     }
@@ -147,14 +147,14 @@ static void check_repeat(struct merge *m, const struct merged_shard *a,
                          const struct merged_shard *b) {
     if (a->runs != b->runs ||
         is_same(json_member(a->line, "digest"), json_member(b->line, "digest"))) {
-        m->input->warn("shard %" PRIu64 " comes twice, in %s and %s: it counts once", a->shard,
-                       a->file, b->file);
+        m->input->warn("shard %" PRIu64 " appears twice, in %s and %s; it is counted once",
+                       a->shard, a->file, b->file);
         return;
     }
     m->result.is_failed = true;
     verdict_add(&m->verdict, EXIT_NONDETERMINISTIC, "conflicting-digests",
-                "shard %" PRIu64 " comes twice, in %s and %s: with two digests, though its seeds "
-                "are the same",
+                "shard %" PRIu64
+                " appears twice, in %s and %s, with the same seeds but different digests",
                 a->shard, a->file, b->file);
 }
 
@@ -318,8 +318,7 @@ static bool add_shards(struct merge *m) {
     for (size_t i = 0; i < m->shard_count; i++) {
         const struct merged_shard *summary = &m->shards[i];
         if (summary->shard < 1 || summary->shard > m->campaign.shards)
-            return refuse(m, summary->file,
-                          "the shard has a number that its campaign does not have");
+            return refuse(m, summary->file, "the shard number is out of range for this campaign");
         check_records(m, summary);
         if (summary->shard < next) {
             check_repeat(m, summary - 1, summary);
@@ -332,8 +331,8 @@ static bool add_shards(struct merge *m) {
     report_missing(m, next, (uint64_t)m->campaign.shards + 1);
     m->campaign.shard = m->campaign.shards = 1;
     if (!m->campaign.keep_going && m->shard_count > 1)
-        m->input->warn("shards ended at their first finding; with --keep-going the sums "
-                       "are those of one machine");
+        m->input->warn("each shard stopped at its first finding; use --keep-going for totals that "
+                       "do not depend on sharding");
     return true;
 }
 

@@ -104,8 +104,8 @@ static bool add_record(struct merge *m, const char *file, const char *record) {
     if (type != NULL && strcmp(type, "finding") == 0) is_known = add_finding(m, file, record);
     if (type != NULL && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
     if (!is_known)
-        verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: a %s of another version of raftsim",
-                    file, type);
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    "%s: the %s is from an incompatible version of raftsim", file, type);
     free(type);
     return is_known;
 }
@@ -127,8 +127,7 @@ static bool read_line(struct merge *m, const char *file, unsigned long number, c
         if (end == NULL && strncmp(at, marker, strlen(marker)) == 0) is_corrupt = true;
         at = end != NULL ? end : at + 1;
     }
-    if (is_corrupt)
-        m->input->warn("%s:%lu: the line is cut off or damaged, and does not count", file, number);
+    if (is_corrupt) m->input->warn("%s:%lu: ignoring a truncated or malformed line", file, number);
     return true;
 }
 

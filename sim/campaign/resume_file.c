@@ -37,7 +37,7 @@ static bool take_lock(struct resume_file *f) {
             int cause = errno;
             close(f->lock);
             return fail(f, f->path,
-                        cause == EWOULDBLOCK ? "another run goes on from it at this moment"
+                        cause == EWOULDBLOCK ? "locked by another running campaign"
                                              : strerror(cause));
         }
         if (is_still_linked(f->running, f->lock)) return true;
@@ -59,7 +59,7 @@ static bool read_next_seed(struct resume_file *f, const char *path, uint64_t *ne
     fclose(in);
     const char *end = parse_number(text, seed_max, next);
     if (end != NULL && strcmp(end, "\n") == 0 && length == strlen(text)) return true;
-    return fail(f, path, "expected the number of a seed, alone on a line");
+    return fail(f, path, "expected one line with a seed number");
 }
 
 bool resume_file_begin(struct resume_file *f, const char *path, struct campaign *c) {
@@ -71,7 +71,7 @@ bool resume_file_begin(struct resume_file *f, const char *path, struct campaign 
     if (path == NULL) return true;
     text_add(&running, "%s.running", path);
     if (running.is_cut) return fail(f, path, strerror(ENAMETOOLONG));
-    if (!store_probe_file(path, &error)) return fail(f, error.text, "no place can be saved there");
+    if (!store_probe_file(path, &error)) return fail(f, error.text, "cannot save the next seed");
     if (!take_lock(f)) return false;
     if (!read_next_seed(f, path, &next)) {
         release_lock(f);

@@ -68,6 +68,5 @@ void check_apply_snapshot(struct checks *k, const struct observation *o) {
 void check_apply_answer(struct checks *k, const struct observation *o) {
     const struct fact *fact = o->fact;
     if (fact->u.applied.verdict == NODE_EXPIRED || is_of_chain(k, fact)) return;
-    check_fail(&k->found, MESSAGE_ACK_UNCOMMITTED, .node = o->node,
-               .command = fact->u.applied.entry.command, .index = fact->u.applied.index);
+    check_fail(&k->found, MESSAGE_ACK_UNCOMMITTED, .node = o->node, .index = fact->u.applied.index);
 }

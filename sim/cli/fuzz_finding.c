@@ -51,7 +51,7 @@ static enum exit_code show_scenario(const struct options *o, char *path,
     replay.file_count = 1;
     enum exit_code code = command_scenario(&replay);
     output_line(stdout, "  report:    ", about.report);
-    output_lines(stdout, "scenario", about.scenario_text);
+    finding_print_scenario(about.scenario_text);
     if (about.shrink_again != NULL)
         printf("  shrinking was cut short; continue with: %s\n", about.shrink_again);
     failure_files_free(&files);
@@ -68,7 +68,7 @@ enum exit_code fuzz_finding_show(const struct options *o, char *path) {
     run_file_close(&file);
     if (code != EXIT_HELD) return code;
     /* The run took too much time or memory, or only a sanitizer objects to it. */
-    printf("%s: the fuzz target has failed, but no check fires when it is run again\n", path);
+    printf("%s: the fuzz target failed, but no check fires when the input is replayed\n", path);
     return EXIT_VIOLATED;
 }
 

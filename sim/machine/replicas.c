@@ -87,7 +87,7 @@ static bool keep(struct replicas *r, const void *data, size_t size, struct span 
     enum { ALIGNMENT = 16 };
     r->bytes.size = (r->bytes.size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     if (r->bytes.size + size > RECORDS_BYTES_MAX || !reserve(&r->bytes, r->bytes.size + size)) {
-        r->undecided = "the states of the machine take too much memory";
+        r->undecided = "the saved states of the state machine exceed the memory limit";
         return false;
     }
     *out = (struct span){r->bytes.size, size};
@@ -205,7 +205,7 @@ void replicas_name(struct replicas *r, uint64_t operation, const char *text) {
         if (names != NULL) r->name_capacity = capacity;
     }
     if (r->name_count == r->name_capacity || !reserve(&r->name_texts, at + size)) {
-        r->undecided = "there is no memory for the names of commands";
+        r->undecided = "cannot store the text of a command: out of memory";
         return;
     }
     memcpy(r->name_texts.data + at, text, size);
@@ -220,7 +220,7 @@ static bool add_record(struct replicas *r, struct record *record) {
     if (r->record_count == r->record_capacity) {
         uint32_t capacity = r->record_capacity == 0 ? 256 : 2 * r->record_capacity;
         struct record *records = realloc(r->records, capacity * sizeof *records);
-        if (records == NULL) r->undecided = "there is no memory for the records of the machine";
+        if (records == NULL) r->undecided = "cannot record the state machine: out of memory";
         if (records == NULL) return false;
         r->records = records;
         r->record_capacity = capacity;
@@ -430,7 +430,7 @@ void replicas_stage(struct replicas *r, uint32_t node, uint64_t state, uint64_t 
     struct span bytes = r->records[record].bytes;
     size_t from = bytes.size * offset / size, to = bytes.size * (offset + length) / size;
     if (!reserve(staged, bytes.size)) {
-        r->undecided = "there is no memory for a snapshot";
+        r->undecided = "cannot store a snapshot: out of memory";
         return;
     }
     if (offset == 0) memset(staged->data, 0, bytes.size);

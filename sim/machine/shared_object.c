@@ -41,7 +41,7 @@ static bool hash_file(const char *path, uint64_t *out, struct shared_error *erro
     bool is_file = fstat(fd, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
     void *bytes =
         is_file ? mmap(NULL, (size_t)status.st_size, PROT_READ, MAP_PRIVATE, fd, 0) : NULL;
-    if (!is_file) shared_fail(error, "it is no shared library");
+    if (!is_file) shared_fail(error, "it is not a shared library");
     else if (bytes == MAP_FAILED) shared_fail(error, "%s", strerror(errno));
     close(fd);
     if (!is_file || bytes == MAP_FAILED) return false;
@@ -102,7 +102,7 @@ bool shared_renew(struct shared_object *object, const char *name) {
     void *handle = dlopen(path, RTLD_NOW | RTLD_LOCAL);
     object->symbol = handle == NULL ? NULL : dlsym(handle, name);
     if (object->symbol != NULL) return true;
-    fprintf(stderr, "raftsim: the library cannot be loaded again: %s\n", dlerror());
+    fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
     abort();
 }
 
@@ -121,5 +121,5 @@ bool shared_open(const char *path, const char *symbol, struct shared_object *out
     if (out->symbol == NULL) return shared_fail(error, "it exports no symbol '%s'", symbol);
     gcov_register(handle);
     return count_threads() == threads || make_copies(out, path) ||
-           shared_fail(error, "there is no memory for copies of it");
+           shared_fail(error, "cannot copy it into memory: %s", strerror(errno));
 }

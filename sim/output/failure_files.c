@@ -13,10 +13,11 @@ void failure_files_save(struct failure_files *files, const struct shrink_input *
     path_beside(path, ".html", files->report, sizeof files->report);
     bool is_shrunk =
         shrink_and_save(&shrunk, files->scenario, &files->result) && files->result.text != NULL;
-    if (is_shrunk) about->scenario = files->scenario;
-    if (is_shrunk) about->scenario_whole = files->result.text;
-    if (is_shrunk && files->result.lines <= FINDING_SCENARIO_LINES_MAX)
+    if (is_shrunk) {
+        about->scenario = files->scenario;
         about->scenario_text = files->result.text;
+        about->scenario_message = files->result.message;
+    }
     struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);
     shrink_add_command(&again, program, is_shrunk ? files->scenario : path, files->scenario);
     if (files->result.is_cut_short && !again.is_cut) about->shrink_again = files->shrink_again;

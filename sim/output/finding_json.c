@@ -42,7 +42,7 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     json_put_string(&w, "build", context->build);
     json_put_string(&w, "artefact", context->saved_run);
     json_put_string(&w, "scenario", context->scenario);
-    json_put_string(&w, "scenario_text", context->scenario_whole);
+    json_put_string(&w, "scenario_text", context->scenario_text);
     json_put_string(&w, "shrink_again", context->shrink_again);
     json_put_string(&w, "report", context->report);
     json_put_string(&w, "again", context->again);

@@ -6,8 +6,6 @@
 #include "output.h"
 #include "trace.h"
 
-enum { FINDING_SCENARIO_LINES_MAX = 40 }; /* The text form omits a longer scenario. */
-
 /* The facts that accompany a finding. All are borrowed, and NULL means that there is none. */
 struct finding_context {
     const char *node, *build;              /* Required. */
@@ -16,8 +14,8 @@ struct finding_context {
     const char *saved_run;                 /* The path of the saved run. */
     const char *report;                    /* The path of the HTML report. */
     const char *scenario;                  /* The path of the shrunk scenario. */
-    const char *scenario_text;             /* Its text, if it is short enough for a terminal. */
-    const char *scenario_whole;            /* Its text at any length, for JSON. */
+    const char *scenario_text;             /* Its text. */
+    const char *scenario_message;          /* Its failure, with its node numbers and indexes. */
     const char *shrink_again;              /* The command that resumes an unfinished shrink. */
     const char *again;                     /* The command that reproduces the run from its seed. */
     const struct description *description; /* The final state of the cluster; may be empty. */
@@ -28,6 +26,10 @@ struct finding_context {
 /* Prints the finding on stdout, and flushes it. */
 void finding_print(enum output_format format, const struct finding *finding,
                    const struct finding_context *context);
+/* Returns a copy of the scenario, to be freed, in which a comment replaces the middle of a long one. */
+char *finding_abridge(const char *scenario);
+/* Prints the abridged scenario on stdout. NULL prints nothing. */
+void finding_print_scenario(const char *scenario);
 /* Prints the line that a user pastes into a file of known findings, if there can be one. */
 void finding_print_known_line(const char *signature);
 /* The JSON half of finding_print(). REQUIRES: description and trace are NULL if they are empty. */

@@ -37,7 +37,7 @@ static void describe_death(struct text *t, const struct finding *f) {
     if (f->assertion[0] != 0) text_add(t, ": %s", f->assertion);
     else if (f->site[0] != 0) text_add(t, ", in %s", f->site);
     if (f->is_unrepeated)
-        text_add(t, "; %u times, but not when the seed was run once more: from outside?",
+        text_add(t, "; this happened %u times but did not reproduce, so the signal may be external",
                  CAMPAIGN_KILLS_MAX + 1);
 }
 
@@ -49,7 +49,7 @@ static void describe(const struct finding *finding, struct text *t) {
     case FINDING_NONDETERMINISTIC: text_add(t, "%s", finding->result.reason); return;
     case FINDING_ABORTED: describe_death(t, finding); return;
     case FINDING_HUNG:
-        text_add(t, "a step does not come to an end ");
+        text_add(t, "a step does not return ");
         add_place(t, &finding->place);
         return;
     }
@@ -76,8 +76,33 @@ void finding_print_known_line(const char *signature) {
     if (known_suggest(signature, &t)) output_line(stdout, "  to accept, add to --known: ", line);
 }
 
+static const char *skip_lines(const char *text, size_t count) {
+    for (; count > 0; count--) text = strchr(text, '\n') + 1;
+    return text;
+}
+
+/* The head has the settings, and the last actions cause the failure. */
+char *finding_abridge(const char *scenario) {
+    enum { LINES_MAX = 40, FIRST = 15, LAST = LINES_MAX - FIRST - 1 };
+    size_t lines = 0;
+    for (const char *c = scenario; *c != 0; c++) lines += *c == '\n';
+    if (lines <= LINES_MAX) return exit_if_null(strdup(scenario));
+    char *abridged;
+    int size = asprintf(&abridged, "%.*s# ... %zu lines omitted; the file has all of them ...\n%s",
+                        (int)(skip_lines(scenario, FIRST) - scenario), scenario,
+                        lines - FIRST - LAST, skip_lines(scenario, lines - LAST));
+    return exit_if_null(size < 0 ? NULL : abridged);
+}
+
+void finding_print_scenario(const char *scenario) {
+    if (scenario == NULL) return;
+    char *abridged = finding_abridge(scenario);
+    output_lines(stdout, "shrunk scenario", abridged);
+    free(abridged);
+}
+
 /* Leaves out blank lines, and those that repeat the finding. */
-static void print_scenario(FILE *out, const char *scenario) {
+static void print_actions(const char *scenario) {
     static const char *const omitted[] = {"\n", "title ", "reference ", "node ",
                                           "expect violation "};
     char *kept = exit_if_null(calloc(strlen(scenario) + 1, 1)), *end = kept;
@@ -90,7 +115,7 @@ static void print_scenario(FILE *out, const char *scenario) {
         if (!is_omitted) end = mempcpy(end, line, length);
         line += length;
     }
-    output_lines(out, "shrunk scenario", kept);
+    finding_print_scenario(kept);
     free(kept);
 }
 
@@ -118,9 +143,13 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
         fprintf(out, " (%s%s)", is_of_paper ? "Raft " : "", section);
     }
     if (f->result.steps > 0) fprintf(out, " at step %" PRIu64, f->result.steps);
-    output_line(out, "\n  ", text.message);
-    fprintf(out, "  %s, %u node%s, node %s, build %s\n", context->origin, f->nodes,
-            plural(f->nodes), context->node, context->build);
+    /* Shrinking changes node numbers and indexes, so each run comes with its own message. */
+    bool is_shrunk = context->scenario_message != NULL;
+    output_line(out, "\n  ", is_shrunk ? context->scenario_message : text.message);
+    if (is_shrunk) print_actions(context->scenario_text);
+    fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? "before shrinking: " : "",
+            context->origin, f->nodes, plural(f->nodes), context->node, context->build);
+    if (is_shrunk) output_line(out, "    ", text.message);
     if (context->is_verbose && context->trace != NULL) {
         fprintf(out, "  last actions (replay --trace prints all of them):\n");
         trace_ring_print(context->trace, out);
@@ -129,7 +158,7 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
         output_lines(out, "waits for", context->description->waits_for);
         if (context->is_verbose) output_lines(out, "state", context->description->state);
     }
-    if (context->scenario_text != NULL) print_scenario(out, context->scenario_text);
+    if (!is_shrunk && context->scenario_text != NULL) print_actions(context->scenario_text);
     output_line(out, "  shrinking was cut short; continue with: ", context->shrink_again);
     output_line(out, "  scenario:  ", context->scenario);
     output_line(out, "  report:    ", context->report);

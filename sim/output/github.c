@@ -115,7 +115,10 @@ void github_show_finding(enum output_format format, uint64_t nth, const struct f
     fprintf(out, "\n### %s\n", title);
     write_block(out, "text", words);
     if (context->scenario != NULL) draw_file(out, context->scenario, impl);
-    if (context->scenario_text != NULL) write_block(out, "text", context->scenario_text);
+    char *abridged =
+        context->scenario_text != NULL ? finding_abridge(context->scenario_text) : NULL;
+    if (abridged != NULL) write_block(out, "text", abridged);
+    free(abridged);
     fclose(out);
 }
 

@@ -66,7 +66,7 @@ void scenario_explain(const struct scenario_report *report, struct text *out) {
     switch (r->play.outcome) {
     case PLAY_HELD: return;
     case PLAY_UNMET: explain_unmet(report, out); return;
-    case PLAY_IMPOSSIBLE: text_add(out, "this cannot happen here: %s", r->play.text); return;
+    case PLAY_IMPOSSIBLE: text_add(out, "the action is not possible: %s", r->play.text); return;
     case PLAY_VIOLATED:
         text_add(out, "violation %s (%s): %s", check_table[r->play.violation.check].name,
                  check_table[r->play.violation.check].section, r->play.text);
@@ -118,12 +118,12 @@ static void print_failure(const struct scenario_report *report) {
     printf("  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", r->seed, report->job->impl->name,
            r->play.steps);
     printf("  reproduce: %s\n", report->again);
-    if (report->trace != NULL && report->trace->count > 0) {
+    if (report->is_verbose && report->trace != NULL && report->trace->count > 0) {
         printf("  last actions (--trace prints all of them):\n");
         trace_ring_print(report->trace, stdout);
     }
     if (scenario_job_has_stalled(r)) output_lines(stdout, "waits for", r->description.waits_for);
-    output_lines(stdout, "nodes", r->table);
+    if (report->is_verbose) output_lines(stdout, "nodes", r->table);
 }
 
 bool scenario_finding(const struct scenario_job_result *r, struct finding *out) {

@@ -10,6 +10,7 @@
 
 struct watch {
     const char *path;
+    uint32_t limit_seconds; /* 0: none. */
     struct progress_line line;
     uint32_t saved_version;
     double saved_at;
@@ -20,14 +21,22 @@ static bool save_text(const struct shrink_result *r, const char *path) {
     return store_file(path, r->text, r->size, &error) || output_fail("%s", error.text);
 }
 
+/* The number of replays is not known in advance, so only a time limit bounds the remaining time. */
+static void show_progress(struct watch *w, const struct shrink_result *r) {
+    char words[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(words, sizeof words);
+    uint64_t replays = r->state->replays;
+    text_add(&t, "shrinking: %zu of %zu statements, %" PRIu64 " replays, %.0f/s", r->state->length,
+             r->state->length_first, replays, r->seconds > 0 ? (double)replays / r->seconds : 0);
+    if (w->limit_seconds > r->seconds)
+        text_add(&t, ", at most %.0f s left", w->limit_seconds - r->seconds);
+    progress_line_show(&w->line, "%s", words);
+}
+
 /* A better text is saved at most once a second, so that little is lost if raftsim is killed. */
 static void on_progress(void *context, const struct shrink_result *r) {
     struct watch *w = context;
-    uint64_t replays = r->state->replays;
-    if (progress_line_is_due(&w->line))
-        progress_line_show(&w->line, "%zu of %zu statements, %" PRIu64 " replays, %.0f/s",
-                           r->state->length, r->state->length_first, replays,
-                           r->seconds > 0 ? (double)replays / r->seconds : 0);
+    if (progress_line_is_due(&w->line)) show_progress(w, r);
     if (w->path == NULL || r->version == w->saved_version || r->seconds <= w->saved_at + 1) return;
     w->saved_version = r->version;
     w->saved_at = r->seconds;
@@ -37,18 +46,17 @@ static void on_progress(void *context, const struct shrink_result *r) {
 static void print_problem(const struct shrink_result *r) {
     const char *assertion = r->state->progress.crash.assertion;
     if (r->has_died) /* The best text so far remains valid. */
-        output_remark("the process that shrinks has died: %s",
-                      assertion[0] != 0 ? assertion : "no reason");
+        output_remark("the shrinker crashed: %s", assertion[0] != 0 ? assertion : "unknown cause");
     else if (r->text == NULL && r->is_late)
-        output_remark("the run was not repeated in time, so it was not shrunk");
+        output_remark("cannot shrink the run: its replay exceeded the time limit");
     else if (r->text == NULL && r->state->has_failure && !r->is_cut_short)
-        output_remark("the run fails, but its actions, played as a scenario, do not fail in the "
-                      "same way: it cannot be shrunk");
+        output_remark(
+            "cannot shrink the run: its actions do not reproduce the failure as a scenario");
 }
 
 bool shrink_and_save(const struct shrink_input *input, const char *path,
                      struct shrink_result *out) {
-    struct watch w = {.path = path};
+    struct watch w = {.path = path, .limit_seconds = input->seconds};
     progress_line_begin(&w.line);
     bool has_run = shrink_driver_run(input, on_progress, &w, out);
     progress_line_clear(&w.line);

@@ -111,8 +111,8 @@ bool artefact_path(const char *directory, const char *stem, const struct artefac
         if (t.is_cut) break;
         if (lstat(path, &status) != 0 || is_same_run(path, a)) return true;
     }
-    snprintf(error->text, sizeof error->text, "%.200s: no name is left for '%.80s'", directory,
-             stem);
+    snprintf(error->text, sizeof error->text, "%.200s: cannot find an unused file name for '%.80s'",
+             directory, stem);
     return false;
 }
 
@@ -166,7 +166,7 @@ static bool slurp(struct reader *r) {
         r->text[r->size] = 0;
         return true;
     }
-    snprintf(r->error->text, sizeof r->error->text, "%s: cannot be read: %s", r->path,
+    snprintf(r->error->text, sizeof r->error->text, "cannot read %s: %s", r->path,
              r->text == NULL || r->size >= limit ? "it is too large"
              : errno == EISDIR                   ? "it is a directory"
                                                  : "corrupt or truncated");
@@ -313,7 +313,8 @@ static bool read_choices(struct reader *r, struct artefact *a) {
     uint64_t count = 0;
     if (!read_number(r, "choices", r->size, 10, &count)) return false;
     a->choices.items = malloc((count + 1) * sizeof a->choices.items[0]);
-    if (a->choices.items == NULL) return fail(r, "no memory for %" PRIu64 " choices", count);
+    if (a->choices.items == NULL)
+        return fail(r, "cannot read %" PRIu64 " choices: out of memory", count);
     a->choices.count = a->choices.capacity = (size_t)count;
     for (size_t i = 0; i < count; i++)
         if (!read_choice(r, &a->choices.items[i])) return false;
@@ -327,7 +328,7 @@ static bool read_actions(struct reader *r, struct artefact *a) {
     if (size > r->size - r->position)
         return fail(r, "the file is truncated; expected more actions");
     a->actions = strndup(r->text + r->position, (size_t)size);
-    if (a->actions == NULL) return fail(r, "no memory for the actions");
+    if (a->actions == NULL) return fail(r, "cannot read the actions: out of memory");
     r->position += (size_t)size;
     for (const char *c = a->actions; *c != 0; c++) r->line += *c == '\n';
     return true;
@@ -335,7 +336,7 @@ static bool read_actions(struct reader *r, struct artefact *a) {
 
 static bool read_end(struct reader *r) {
     return next_line(r) && expect_word(r, "end") && end_of_line(r) &&
-           (r->position == r->size || fail(r, "something follows; expected the end of the file"));
+           (r->position == r->size || fail(r, "unexpected text; expected the end of the file"));
 }
 
 static bool read_run(struct reader *r, struct artefact *a) {
@@ -357,12 +358,12 @@ static bool read_bytes(struct reader *r, struct artefact *a) {
     size_t head = artefact_bytes_head((uint8_t *)r->text, r->size, a);
     r->line = 1;
     if (head == 0)
-        return fail(r, "not a line of the fuzzer; expected 'raftsim-bytes 2 BUILD NODE'");
+        return fail(r, "not the header of a fuzz input; expected 'raftsim-bytes 2 BUILD NODE'");
     a->is_bytes = true;
     a->enabled = CHECK_ALL;
     a->size = r->size - head;
     a->bytes = malloc(a->size + 1);
-    if (a->bytes == NULL) return fail(r, "no memory");
+    if (a->bytes == NULL) return fail(r, "cannot read the input: out of memory");
     memcpy(a->bytes, r->text + head, a->size);
     return true;
 }

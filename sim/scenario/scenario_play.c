@@ -75,8 +75,9 @@ static void run_calm(struct player *p, const struct statement *s) {
     c->observer = observer.observer.next;
     p->has_ended = result.outcome != RUN_HELD;
     if (s->time_us == 0 || result.calm_us <= s->time_us || p->has_ended) return;
-    snprintf(p->result->text, sizeof p->result->text, "it took %llu us",
-             (unsigned long long)result.calm_us);
+    struct text t = text_begin(p->result->text, sizeof p->result->text);
+    text_add(&t, "it took ");
+    text_add_seconds(&t, result.calm_us);
     p->result->outcome = PLAY_UNMET;
 }
 
@@ -103,7 +104,7 @@ static void expect(struct player *p, const struct statement *s) {
     fail(p, PLAY_UNMET, is);
 }
 
-/* False: that time is over. */
+/* False: that time has already passed. */
 static bool pass_time(struct player *p, const struct statement *s) {
     if (s->clause != CLAUSE_AT && s->clause != CLAUSE_AFTER) return true;
     uint64_t until_us = s->clause == CLAUSE_AT ? s->clause_us : now_us(p) + s->clause_us;
@@ -128,7 +129,7 @@ static void play(struct player *p, const struct statement *s) {
     struct cluster *c = p->simulator->cluster;
     uint64_t before_us = now_us(p);
     if (!pass_time(p, s)) {
-        fail(p, PLAY_IMPOSSIBLE, "that time is over");
+        fail(p, PLAY_IMPOSSIBLE, "that time has already passed");
         return;
     }
     if (p->has_ended || s->form == FORM_NONE) return;

@@ -271,6 +271,7 @@ void annotate_scenario(struct shrinker *k) {
     k->simulator->cluster->observer = NULL;
     narrator_end(&narrator);
     fault_summary_end(&faults, k->simulator->cluster);
+    snprintf(k->message, sizeof k->message, "%s", failure.sentence);
     if (!failure.is_found) return; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,
              failure.signal_number != 0 ? NULL : check_table[failure.check].section);

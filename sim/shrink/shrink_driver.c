@@ -34,7 +34,7 @@ static size_t cost_of(const struct scenario *s) {
 }
 
 /* Double buffering: writes the buffer that the parent is not reading, then makes it current. */
-static void publish(struct shrink_state *state, const struct scenario *s) {
+static void publish(struct shrink_state *state, const struct scenario *s, const char *message) {
     uint32_t next = state->version + 1;
     FILE *out = fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w");
     if (out == NULL) return;
@@ -44,6 +44,7 @@ static void publish(struct shrink_state *state, const struct scenario *s) {
     fclose(out);
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
+    snprintf(state->messages[next % 2], sizeof state->messages[0], "%s", message);
     state->length = shrink_length(s);
     state->cost = cost_of(s);
     state->version = next;
@@ -58,7 +59,7 @@ static void report_progress(struct shrinker *k) {
     bool is_better = state->version == 0 || cost_of(&k->scenario) < state->cost;
     if (!is_better || clock_seconds() < published + pause) return;
     published = clock_seconds();
-    publish(state, &k->scenario);
+    publish(state, &k->scenario, "");
 }
 
 /* ---- the child ---- */
@@ -106,7 +107,7 @@ static void shrink(struct session *a, struct recording *recorded) {
         struct scenario s = recorded->scenario;
         if (cost_of(&s) >= cost) return;
         cost = cost_of(&s);
-        if (state->version == 0 || cost <= state->cost) publish(state, &s);
+        if (state->version == 0 || cost <= state->cost) publish(state, &s, a->shrinker.message);
         if (shrink_is_over(&a->shrinker)) return;
         recording_of_scenario(a->simulator, &s, setup_seed(&s), recorded);
     }
@@ -163,7 +164,7 @@ static void run_in_child(void *context) {
     r->state->has_failure = recording.failure.is_found;
     if (r->input.is_explained) explain(&simulator, &recording.scenario);
     recording.scenario.has_released_spelling = r->input.has_released_spelling;
-    if (r->input.is_recorded_only) publish(r->state, &recording.scenario);
+    if (r->input.is_recorded_only) publish(r->state, &recording.scenario, "");
     else if (recording.failure.is_found) shrink_with_all_strategies(r, &simulator, &recording);
 }
 
@@ -185,8 +186,8 @@ static void take_text(struct shrink_result *r) {
     r->version = version;
     r->text = r->state->texts[version % 2];
     r->size = r->state->sizes[version % 2];
-    r->lines = 0;
-    for (size_t i = 0; i < r->size; i++) r->lines += r->text[i] == '\n';
+    r->message = r->state->messages[version % 2];
+    if (r->message[0] == 0) r->message = NULL;
 }
 
 /* The note travels with the scenario into saved files, JUnit, merged results and HTML reports.

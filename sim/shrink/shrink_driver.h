@@ -44,14 +44,16 @@ struct shrink_state {
     bool has_failure;
     bool is_complete; /* No strategy was stopped by the time limit or by `stops`. */
     size_t sizes[2];
+    char messages[2][VIOLATION_TEXT_SIZE];
     char texts[2][SHRINK_TEXT_MAX];
 };
 
 /* The text is borrowed from `state` until shrink_result_free(). */
 struct shrink_result {
     struct shrink_state *state;
-    const char *text; /* The best scenario so far, with a final 0; NULL: there is none. */
-    size_t size, lines;
+    const char *text;    /* The best scenario so far, with a final 0; NULL: there is none. */
+    const char *message; /* The failure of that scenario; NULL: unknown. */
+    size_t size;
     uint32_t version; /* Of that text; it grows with each better one. */
     double seconds;
     bool is_interrupted; /* By Ctrl-C. */

@@ -44,10 +44,10 @@ resumes_at 51
 has err "seeds from 51 on"
 
 echo "12 monkeys" >nightly
-refused "expected the number of a seed"
+refused "expected one line with a seed number"
 equal "$(cat nightly)" "12 monkeys" "a file that raftsim did not write"
 : >nightly
-refused "expected the number of a seed"
+refused "expected one line with a seed number"
 expect 2 "its own --seeds" run --continue nightly --shard 1/2
 expect 2 "nowhere/nightly" run --continue nowhere/nightly
 finish

@@ -52,13 +52,13 @@ explores() {
     prints "$text"
 }
 
-explores spin 1 'does not come to an end in n1' --timeouts 1 --time 1s
+explores spin 1 'does not return in n1' --timeouts 1 --time 1s
 has out 'deliver n2 -> n1 vote-reply'
 printf 'expect leader n1\n' | cat spin/*-hung.scn - >path.scn
 FAULT=none "$raftsim" replay path.scn >out || fail "the saved path does not lead to the hang: $(cat out)"
 explores sleep 1 hung --timeouts 1 --hang-after 1s -j 2 --format json
 holds 'finding.kind == "hung"'
-explores terminate 130 'does not come to an end in n1' --timeouts 1 -j 2
+explores terminate 130 'does not return in n1' --timeouts 1 -j 2
 explores start 1 'hangs before the search begins' --time 1s
 
 # A slow node is not hung. The search stops within a batch of states, and can be resumed from there.

@@ -20,7 +20,11 @@ prints "Execution:" "Cluster:" "Checks:" "Output:" "Debugging:"
 lacks out "--sometimes"
 exits 0 explore --help
 lacks out "--damages"
-equal "$("$raftsim" list sometimes)" "$("$raftsim" list coverage)" "the alias of the list"
+# Coverage points have two names: `list sometimes` prints the released keys of the JSON summary.
+expect 0 "recovered from corruption" list coverage
+points=$(wc -l <out)
+expect 0 "recovered from damage" list sometimes
+equal "$(wc -l <out)" "$points" "the number of coverage points"
 
 for command in run merge detect explore fuzz replay shrink report bench check-node check-machine new-node adapters fmt list; do
     expect 0 "  $command " --help

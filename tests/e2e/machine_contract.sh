@@ -31,5 +31,5 @@ broken "s/$empty/    if (q->count == 0) *(volatile int *)0 = 1;/"
 expect 1 'executes "pop"' check-machine ./copy.so
 campaign 1 ", its state machine"
 broken "s/$empty/    while (q->count == 0) continue;/"
-campaign 1 "does not come to an end in n" --hang-after 1s
+campaign 1 "does not return in n" --hang-after 1s
 finish

@@ -54,38 +54,38 @@ merge 3 "empty: no summary" 1.json empty 3.json
 merge 2 "all shards are missing" empty
 merge 2 "nowhere" 1.json nowhere
 head -c 700 2.json >truncated
-merge 3 "truncated:1: the line is cut off" 1.json truncated 3.json
+merge 3 "truncated:1: ignoring a truncated" 1.json truncated 3.json
 has err "shard 2 of 3 is missing"
 # The shard was run again, into another file or into the same one.
-merge 0 "truncated:1: the line is cut off" 1.json truncated 2.json 3.json
+merge 0 "truncated:1: ignoring a truncated" 1.json truncated 2.json 3.json
 same one out
 { cat truncated; echo; cat 2.json; } >again
 merge 0 "seeds 5..104" 1.json again 3.json
 same one out
 change 2.json '.digest |= "x" + .[1:]'
-merge 4 "two digests" 1.json 2.json other 3.json
+merge 4 "different digests" 1.json 2.json other 3.json
 has out " 0 failed, 1 error ("
 change 2.json '.ended = "interrupted"'
 merge 3 "shard 2 ended early (interrupted)" 1.json other 3.json
 change 2.json '.covered = false'
 merge 3 "too few seeds" 1.json other 3.json
 change 2.json 'del(.failures)'
-merge 2 "another version" 1.json other 3.json
+merge 2 "incompatible version" 1.json other 3.json
 change 2.json '.shard = 9'
-merge 2 "a number that its campaign does not have" 1.json other
+merge 2 "shard number is out of range" 1.json other
 change 2.json '.build = "0"'
-merge 2 'other: not of the same campaign: build is "0"' 1.json other
+merge 2 'other: belongs to another campaign: build is "0"' 1.json other
 campaign --nodes 3 --shard 2/3 --format json >other
 merge 2 'options is "--nodes 3 ' 1.json other
 campaign --seeds 5..105 --shard 2/3 --format json >other
 merge 2 "seed_end is 105, but 104 in 1.json" 1.json other
 change 1.json 'del(.options)'
-merge 2 "another version" other
+merge 2 "incompatible version" other
 change 1.json '.sometimes = {"a new thing": 1} + .sometimes'
-merge 2 "another version" other
+merge 2 "incompatible version" other
 printf '{"type":"summary"' >other
 for _ in $(seq 200); do printf ',"a":['; done >>other
-merge 2 "cut off" other
+merge 2 "truncated or malformed" other
 
 # ---- findings ----
 
@@ -95,7 +95,7 @@ mkdir job-1 job-2
 (cd job-2 && buggy --shard 2/2 --format json >part.json)
 count=$(cat job-?/part.json | query 'findings | length' /dev/stdin)
 [ "$count" -gt 2 ] || fail "only $count findings"
-merge 1 "report: job-" job-1/part.json job-2/part.json
+merge 1 "report:    job-" job-1/part.json job-2/part.json
 buggy --no-shrink | sed -n '/^seeds 1..22,/,$p' >one.sum
 sed -n '/^seeds 1..22,/,$p' out >all.sum
 has all.sum digest
@@ -116,15 +116,15 @@ sed '$d' job-2/part.json >killed.json
 expect_json 1 "$all_findings" merge job-1/part.json killed.json
 prints "shard 2 of 2 is missing"
 expect_json 1 "$all_findings" merge job-1/part.json killed.json job-2/part.json job-2/part.json
-prints "counts once"
+prints "counted once"
 change killed.json '.build = "0"'
-merge 2 "another build" job-1/part.json other
+merge 2 "a different build" job-1/part.json other
 
 # Findings are kept without any summary, and next to an unreadable file.
 merge 1 "all shards are missing" killed.json
 equal "$(grep -c 'name="seed=' verdict.xml)" "$(wc -l <killed.json)" "the findings without a summary"
 merge 2 "nowhere: No such file" job-1/part.json nowhere
-has out " here seed "
+has out " such as seed "
 
 # A summary that counts failures fails the merge even if their records are lost.
 tail -n 1 job-1/part.json >summary.json

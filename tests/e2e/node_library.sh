@@ -73,8 +73,8 @@ mv double.so moved.so
 expect 2 "node './double.so': No such file" replay found/*.run
 expect_json 1 'finding.check == "vote-once"' replay found/*.run --node ./moved.so
 cp libnaive.so double.so
-expect 3 "no longer applies" replay found/*.run
-expect 2 "are for scenarios" replay found/*.run --node naive
+expect 3 "this build does not reproduce the run" replay found/*.run
+expect 2 "apply only to scenarios" replay found/*.run --node naive
 
 naive dies 's/^static void receive_proposal.*/&\n    assert(n->last < 9);/'
 expect 1 "assertion 'n->last < 9' failed" run --node ./dies.so --seeds 1..20 --no-shrink

@@ -20,8 +20,8 @@ expect 0 "2 passed, 0 failed (" replay tree
 expect 0 "pass  tree/b/good.scn: " replay tree/b/good.scn
 equal "$(wc -l <out)" 2 "the lines about one scenario"
 
-# A failure shows its place, the expected and the actual state, the actions, the nodes and a command that repeats it.
-expect 1 "bad.scn:5:10: expect leader n2" replay tree bad.scn
+# With -v, a failure shows its place, the expected and the actual state, the actions, the nodes and a command that repeats it.
+expect 1 "bad.scn:5:10: expect leader n2" replay tree bad.scn -v
 prints "FAIL  bad.scn: " "expected leader n2, but n1 leads term 1" 'propose n1 "x=1" =>' "1 failed"
 matches out '^ +n1 +leader +1 +n1 +n1 +1 +1 +1/1\.\.1/2'
 command_exits 1 sh -c "$(sed -n 's/^  reproduce: *//p' out)"

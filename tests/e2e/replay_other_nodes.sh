@@ -14,6 +14,12 @@ for node in ./template.so naive; do
 done
 expect 0 "needs log compaction on request" replay "$root/scenarios/conformance/compaction.scn" --node ./template.so
 
+# The template ignores pre-vote. Its own recording is replayed, but a scenario that is about pre-vote is skipped.
+exits 0 run --node ./template.so --seed 1 --set pre-vote=on --export recorded.scn
+expect_json 0 '.[0].outcome == "held"' replay recorded.scn
+printf 'set pre-vote on\nrun 1s\n' >pre-vote.scn
+expect 0 "needs pre-vote" replay pre-vote.scn --node ./template.so
+
 cat >unmet.scn <<'END'
 assumes "<two> terms"
 mode manual

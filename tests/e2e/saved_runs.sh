@@ -46,5 +46,5 @@ expect 0 "expect violation promise-durable" shrink build
 expect 0 "other.html" report build -o other.html
 has other.html "violation promise-durable"
 edit build choices '/^actions /,/^end$/{/^end$/!d;}'
-expect 3 "no longer applies" replay choices
+expect 3 "this build does not reproduce the run" replay choices
 finish

@@ -2,6 +2,7 @@
 # short_output.sh RAFTSIM - the default output is short, details are opt-in, and the last line has one shape.
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
+require jq
 
 # ends_in COUNTS - the last line of the last command.
 ends_in() {
@@ -26,6 +27,9 @@ has_at_most 30
 lacks out "last actions"
 ends_in "[0-9]+ passed, 1 failed"
 equal "$(grep -c 'reproduce:' out)" 1 "the number of commands"
+# The first message is that of the scenario, whose nodes and indexes differ from those of the run.
+equal "$(sed -n '/^violation/{n;s/^  //p;}' out)" "$(sed -n 's/^title "\(.*\)"$/\1/p' a/b/*.scn)" "the message"
+matches out "^  before shrinking: seed [0-9]+, "
 expect 1 "last actions" "$@" -v --no-shrink
 prints "state:"
 
@@ -35,6 +39,18 @@ exits 1 replay a/b/*.run
 ends_in "0 passed, 1 failed"
 exits 0 replay a/b/*.scn --node raft --expect held
 lacks out reproduced
+exits 1 replay a/b/*.scn --expect pass
+has_at_most 7
+expect 1 "last actions" replay a/b/*.scn --expect pass -v
+prints "nodes:"
+
+# The middle of a long scenario is left out.
+exits 1 run --node mutant:P01 --format json --shard 1/1
+jq -c 'if .type == "finding" then .scenario_text = ([range(1; 101) | "# line \(.)\n"] | add) else . end' out >long.json
+expect 1 "61 lines omitted" merge long.json
+prints "# line 15" "# line 77" "# line 100"
+lacks out "# line 16"
+
 exits 0 check-node naive
 ends_in "[0-9]+ passed, 0 failed, [0-9]+ skipped"
 exits 0 check-machine kv

@@ -7,5 +7,5 @@
 naive hanging '/^static void receive_timeout/,/^}/s/^    send_all(n);/    while (n->term > 2) continue;\n&/'
 exits 1 run --node ./hanging.so --hang-after 1 --no-shrink
 command_exits 3 timeout -k 1 20 "$raftsim" shrink --time 1s raftsim-out/*-hung.run
-has err "not repeated in time"
+has err "replay exceeded the time limit"
 finish

@@ -28,8 +28,8 @@ printf 'cluster 3..5\nrun until leader any within 5s\n' >open.scn
 expect 0 "timeout n1 => becomes candidate" replay good.scn --trace
 expect 0 "timeout n1 => becomes candidate" replay good.scn --until 1
 exits 0 replay good.scn --last 2 --node n1
-expect 2 "one scenario and one seed" replay good.scn open.scn --trace
-expect 2 "one scenario and one seed" replay open.scn --trace --seeds 1..2
+expect 2 "a single scenario and a single seed" replay good.scn open.scn --trace
+expect 2 "a single scenario and a single seed" replay open.scn --trace --seeds 1..2
 
 # refuses REASON STATEMENTS [NODE]
 refuses() {

@@ -191,7 +191,7 @@ static void explain_bug(const struct options *o, struct known_bug *bug) {
     struct job_pool_result result = {.failure = &r->played};
     struct scenario_report report = {.path = bug->path, .job = &r->job, .result = &result};
     if (r->missing != NULL) text_add(&reason, "the node does not declare %s", r->missing);
-    if (r->is_early) text_add(&reason, "something else comes first: ");
+    if (r->is_early) text_add(&reason, "an earlier failure intervened: ");
     if (r->missing == NULL) scenario_explain(&report, &reason);
     text_add_quoted(&command, o->program);
     text_add(&command, " replay ");

@@ -72,6 +72,11 @@ static void list_config(void) { list_setting_rows(false); }
 static void list_settings(void) { list_setting_rows(true); }
 
 static void list_coverage(void) {
+    for (int i = 0; i < SOMETIMES_COUNT; i++) puts(sometimes_label((enum sometimes)i));
+}
+
+/* The keys of the JSON member "sometimes", which keep their released spelling. */
+static void list_coverage_keys(void) {
     for (int i = 0; i < SOMETIMES_COUNT; i++) puts(sometimes_name((enum sometimes)i));
 }
 
@@ -170,10 +175,11 @@ static const struct topic topics[] = {
 };
 enum { TOPIC_COUNT = sizeof topics / sizeof topics[0] };
 
-/* The help omits these: a released alias, and the files that sim/manual/meson.build generates. */
+/* The help omits these: the keys of the JSON summary, and the files that sim/manual/meson.build generates. */
 static const struct topic unlisted[] = {
-    {"sometimes", list_coverage},  {"manual", list_manual},         {"completions-bash", list_bash},
-    {"completions-zsh", list_zsh}, {"completions-fish", list_fish},
+    {"sometimes", list_coverage_keys}, {"manual", list_manual},
+    {"completions-bash", list_bash},   {"completions-zsh", list_zsh},
+    {"completions-fish", list_fish},
 };
 enum { UNLISTED_COUNT = sizeof unlisted / sizeof unlisted[0] };
 

@@ -1,4 +1,5 @@
 /* command_merge.c - raftsim merge: prints a sharded campaign as one machine would have printed it. */
+#include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <string.h>
@@ -23,7 +24,8 @@ static bool path_in(const struct options *o, const char *name, const char *endin
     struct text t = text_begin(path, PATH_MAX);
     text_add(&t, "%s/merged%s%s%s", o->out_dir, name[0] != 0 ? "-" : "", name, ending);
     if (!t.is_cut && store_make_directories(path)) return true;
-    snprintf(error->text, sizeof error->text, "%.200s: no folder can be made", o->out_dir);
+    snprintf(error->text, sizeof error->text, "cannot create %.200s: %s", o->out_dir,
+             strerror(t.is_cut ? ENAMETOOLONG : errno));
     return false;
 }
 
@@ -36,21 +38,20 @@ static void show_group(const struct options *o, struct merge *m, const struct me
     if (is_text) {
         printf("\n%s", output_style(stdout, STYLE_BAD));
         output_printable(stdout, f->signature);
-        printf("%s in %zu %s, here seed %" PRIu64 "\n", output_style(stdout, STYLE_PLAIN), count,
+        printf("%s in %zu %s, such as seed %" PRIu64 "\n", output_style(stdout, STYLE_PLAIN), count,
                count == 1 ? "run" : "runs", f->finding.seed);
         output_line(stdout, "  ", f->text);
-        output_line(stdout, "  saved:  ", f->saved_run);
-        output_line(stdout, "  again:  ", f->again);
-        output_line(stdout, "  report: ", f->report);
+        output_line(stdout, "  saved run: ", f->saved_run);
+        output_line(stdout, "  reproduce: ", f->again);
+        output_line(stdout, "  report:    ", f->report);
         finding_print_known_line(f->signature);
     }
     if (f->scenario == NULL) return;
     if (!path_in(o, f->stem, ".scn", path, &error) ||
         !store_file(path, f->scenario, strlen(f->scenario), &error))
         report_error(m, "--out", &error);
-    else if (is_text) output_line(stdout, "  the shortest scenario: ", path);
-    if (is_text && f->scenario_lines <= FINDING_SCENARIO_LINES_MAX)
-        output_lines(stdout, "scenario", f->scenario);
+    else if (is_text) output_line(stdout, "  scenario:  ", path);
+    if (is_text) finding_print_scenario(f->scenario);
 }
 
 /* Shows the findings group by group, and saves a page about them. */
@@ -72,7 +73,7 @@ static void show_findings(const struct options *o, struct merge *m) {
     finding_table_free(&groups);
     if (!path_in(o, "", ".html", page, &error) || !merge_page_save(m, page, &error))
         report_error(m, "--out", &error);
-    else if (o->format == OUTPUT_TEXT) output_line(stdout, "all of them on one page: ", page);
+    else if (o->format == OUTPUT_TEXT) output_line(stdout, "report of all findings: ", page);
 }
 
 /* The file is written for refused input too, or a CI server would show that of an earlier run. */

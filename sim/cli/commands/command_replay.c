@@ -90,11 +90,9 @@ static bool is_same(const struct replay *r, const char *outcome) {
 static void print_advice(const struct replay *r) {
     char scenario[PATH_MAX];
     path_beside(r->options->file, ".scn", scenario, sizeof scenario);
-    fputs("another build, on which this run no longer applies; ", stderr);
-    if (access(scenario, R_OK) == 0) fprintf(stderr, "its scenario may: %s\n", scenario);
-    else
-        fputs("the build that saved it replays it, and 'raftsim run' may find the same anew\n",
-              stderr);
+    fputs("this build does not reproduce the run; ", stderr);
+    if (access(scenario, R_OK) == 0) fprintf(stderr, "try its scenario: %s\n", scenario);
+    else fputs("use the build that saved it, or search again with 'raftsim run'\n", stderr);
 }
 
 static enum exit_code report_mismatch(const struct replay *r, const char *outcome) {
@@ -103,15 +101,15 @@ static enum exit_code report_mismatch(const struct replay *r, const char *outcom
     bool is_same_build = strcmp(a->build, saved_run_build(a, r->run->impl)) == 0;
     fprintf(stderr, "raftsim: %s: ", r->options->file);
     if (!a->is_bytes)
-        fprintf(stderr, "saved was '%s' at step %" PRIu64 ", digest %016" PRIx64 "; ", a->outcome,
+        fprintf(stderr, "saved as '%s' at step %" PRIu64 ", digest %016" PRIx64 "; ", a->outcome,
                 a->at_step, a->digest);
     if (r->has_finding && r->finding.kind == FINDING_NONDETERMINISTIC)
-        fprintf(stderr, "now %s at step %" PRIu64, now->reason, now->steps);
+        fprintf(stderr, "in the replay, %s at step %" PRIu64, now->reason, now->steps);
     else
-        fprintf(stderr, "now it is '%s' at step %" PRIu64 ", digest %016" PRIx64, outcome,
+        fprintf(stderr, "replayed as '%s' at step %" PRIu64 ", digest %016" PRIx64, outcome,
                 now->steps, now->digest);
     fputs(": ", stderr);
-    if (is_same_build) fputs("the same build gave two results, a bug\n", stderr);
+    if (is_same_build) fputs("nondeterminism: the same build gave two results\n", stderr);
     else print_advice(r);
     return is_same_build ? EXIT_NONDETERMINISTIC : EXIT_UNREACHED;
 }
@@ -151,7 +149,8 @@ static bool save_junit(const struct options *o, const struct finding *finding, d
 
 static enum exit_code report_outcome(const struct replay *r, double seconds) {
     struct finding_text text = finding_describe(r->has_finding ? &r->finding : NULL);
-    if (r->finding.kills > 0) fprintf(stderr, "raftsim: killed from outside; it was run again\n");
+    if (r->finding.kills > 0)
+        fprintf(stderr, "raftsim: the run was killed externally, and restarted\n");
     if (!is_same(r, text.outcome)) return report_mismatch(r, text.outcome);
     show(r);
     bool is_saved = save_junit(r->options, r->has_finding ? &r->finding : NULL, seconds);
@@ -184,10 +183,11 @@ static bool is_scenario(const char *path) {
 
 /* Options that a saved run does not take. NULL: none is given. */
 static const char *problem_of(const struct options *o) {
-    if (o->file_count > 1) return "one saved run at a time";
+    if (o->file_count > 1) return "only one saved run can be replayed at a time";
     bool has_built_in = o->has_node && !shared_is_meant(o->campaign.impl->name);
     bool has_more = o->has_seeds || has_built_in || o->verdict != JOB_AS_WRITTEN;
-    return has_more ? "--seed, --seeds, --node NAME and --expect are for scenarios (*.scn)" : NULL;
+    return has_more ? "--seed, --seeds, --node NAME and --expect apply only to scenarios (*.scn)"
+                    : NULL;
 }
 
 static bool export_file(const struct options *o) {

@@ -58,7 +58,7 @@ static bool read_scenario(struct session *s, const char *path, struct scenario *
     char *errors = NULL;
     size_t size;
     FILE *out = open_memstream(&errors, &size);
-    if (out == NULL) return output_fail("%s: no memory", path);
+    if (out == NULL) return output_fail("cannot read %s: out of memory", path);
     bool is_read = scenario_load(path, scenario, out), is_good = is_read;
     fclose(out);
     fputs(errors, stderr);
@@ -66,7 +66,7 @@ static bool read_scenario(struct session *s, const char *path, struct scenario *
         scenario_free(scenario);
         is_good = false;
     }
-    const char *problem = is_read ? "its implementation is not known" : errors;
+    const char *problem = is_read ? "unknown implementation" : errors;
     if (!is_good && s->options->junit != NULL) junit_add_unreadable(&s->junit, path, problem);
     s->totals.unreadable += !is_good;
     free(errors);
@@ -81,9 +81,14 @@ static void report_skip(struct session *s, const char *path, const struct scenar
     s->totals.skipped++;
 }
 
-/* A scenario that needs a capability says nothing about a node that does not declare it. */
+/* A scenario that needs a capability says nothing about a node that does not declare it.
+ * Campaigns pass pre-vote and check-quorum to every node, though, so the recording of a run may set
+ * them for a node that ignores them. Such a scenario names its node. */
 static bool is_skipped(struct session *s, const char *path, const struct scenario_job *job) {
-    const char *missing = setup_missing(job->scenario, job->impl->supports);
+    uint32_t supports = job->impl->supports;
+    if (strcmp(setup_node(job->scenario), job->impl->name) == 0)
+        supports |= NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM;
+    const char *missing = setup_missing(job->scenario, supports);
     if (missing == NULL || job->verdict != JOB_AS_WRITTEN) return false;
     report_skip(s, path, job, missing);
     return true;
@@ -94,7 +99,8 @@ static bool read_files(struct session *s) {
     size_t count = s->files.count, kept = 0;
     s->scenarios = calloc(count, sizeof *s->scenarios);
     s->jobs = calloc(count, sizeof *s->jobs);
-    if (s->scenarios == NULL || s->jobs == NULL) return output_fail("scenarios: no memory");
+    if (s->scenarios == NULL || s->jobs == NULL)
+        return output_fail("cannot read the scenarios: out of memory");
     for (size_t i = 0; i < count; i++) {
         char *path = s->files.paths[i];
         bool is_read = read_scenario(s, path, &s->scenarios[kept], &s->jobs[kept]);
@@ -128,7 +134,7 @@ static void trace_again(struct session *s, const struct scenario_job *job,
     bool is_done = s->options->no_fork ? scenario_job_run_unforked(&one, &again)
                                        : scenario_job_run(&one, &again);
     if (!is_done || is_same(failure, &again)) return;
-    fprintf(stderr, "raftsim: the same scenario and seed gave two results, a bug\n");
+    fprintf(stderr, "raftsim: nondeterminism: the same scenario and seed gave two results\n");
     s->code = EXIT_NONDETERMINISTIC;
 }
 
@@ -152,7 +158,7 @@ static void add_repro(const struct options *o, const struct scenario_report *rep
     if (o->has_node) text_add_quoted(out, job->impl->name);
     if (o->has_seeds) text_add(out, " --seed %" PRIu64, report->result->failure->seed);
     option_print_checks(&o->campaign, out);
-    if (job->verdict == JOB_HELD) text_add(out, " --expect held");
+    if (job->verdict == JOB_HELD) text_add(out, " --expect pass");
     if (job->verdict == JOB_VIOLATED) text_add(out, " --expect %s", check_table[job->check].name);
 }
 
@@ -170,8 +176,10 @@ static const char *unmet_assumption(const struct options *o, const struct scenar
 static void on_finished(void *context, size_t job, const struct job_pool_result *result) {
     struct session *s = context;
     const struct options *o = s->options;
-    struct scenario_report report = {
-        .path = s->files.paths[job], .job = &s->jobs[job], .result = result};
+    struct scenario_report report = {.path = s->files.paths[job],
+                                     .job = &s->jobs[job],
+                                     .result = result,
+                                     .is_verbose = o->is_verbose};
     const char *assumption = unmet_assumption(o, report.job, result->failure);
     if (assumption != NULL) {
         if (o->has_trace) tracing_end(&s->tracing, o);
@@ -245,7 +253,7 @@ static enum exit_code run_session(struct session *s) {
     if (s->totals.unreadable > 0) s->code = EXIT_USAGE;
     bool is_one = s->files.count == 1 && s->jobs[0].first == s->jobs[0].last;
     if (o->has_trace && s->files.count > 0 && !is_one) {
-        output_remark("--trace: a trace is of one scenario and one seed");
+        output_remark("--trace needs a single scenario and a single seed");
         return EXIT_USAGE;
     }
     return run_files(s);

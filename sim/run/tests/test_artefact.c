@@ -322,7 +322,7 @@ Test(artefact, files_that_cannot_be_are_errors) {
     cr_assert_eq(rmdir(path), 0);
     cr_assert_eq(mkfifo(path, 0777), 0);
     cr_expect(!artefact_save(path, &a, &error));
-    cr_expect(strstr(error.text, "no regular file") != NULL, "%s", error.text);
+    cr_expect(strstr(error.text, "not a regular file") != NULL, "%s", error.text);
     struct stat status;
     cr_expect(stat(path, &status) == 0 && S_ISFIFO(status.st_mode));
     cr_expect_eq(each_file(NULL), 1);

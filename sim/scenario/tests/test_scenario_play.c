@@ -205,7 +205,7 @@ static const struct {
      PLAY_HELD,
      ""},
     {"mode manual\nhold n1 -> n2\n", {.seed = 1}, PLAY_IMPOSSIBLE, "no such packet"},
-    {"run 2s\nat 1s heal\n", {.seed = 1}, PLAY_IMPOSSIBLE, "that time is over"},
+    {"run 2s\nat 1s heal\n", {.seed = 1}, PLAY_IMPOSSIBLE, "that time has already passed"},
     {"run 10s\n", {.seed = 1, .events_max = 9}, PLAY_UNDECIDED, "the run takes too many events"},
     {"run until leader any within 2s\n", {.seed = 1}, PLAY_HELD, ""},
     {"run until leader any within 1ms\n", {.seed = 1}, PLAY_UNMET, "no live node leads"},
