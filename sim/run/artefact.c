@@ -111,8 +111,8 @@ bool artefact_path(const char *directory, const char *stem, const struct artefac
         if (t.is_cut) break;
         if (lstat(path, &status) != 0 || is_same_run(path, a)) return true;
     }
-    snprintf(error->text, sizeof error->text, "%.200s: cannot find an unused file name for '%.80s'",
-             directory, stem);
+    snprintf(error->text, sizeof error->text, "%.200s: no unused file name for '%.80s'", directory,
+             stem);
     return false;
 }
 
