@@ -13,7 +13,7 @@
 
 static bool fail(struct store_error *error, const char *path, const char *what) {
     struct text t = text_begin(error->text, sizeof error->text);
-    text_add(&t, "%s: %s", path, what);
+    text_add(&t, "cannot write %s: %s", path, what);
     return false;
 }
 

@@ -71,7 +71,7 @@ bool resume_file_begin(struct resume_file *f, const char *path, struct campaign 
     if (path == NULL) return true;
     text_add(&running, "%s.running", path);
     if (running.is_cut) return fail(f, path, strerror(ENAMETOOLONG));
-    if (!store_probe_file(path, &error)) return fail(f, error.text, "cannot save the next seed");
+    if (!store_probe_file(path, &error)) return fail(f, "cannot save the next seed", error.text);
     if (!take_lock(f)) return false;
     if (!read_next_seed(f, path, &next)) {
         release_lock(f);

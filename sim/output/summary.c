@@ -134,7 +134,7 @@ static void print_totals(FILE *out, const struct summary *s) {
     summary_print_disabled(out, c->enabled);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
     if (r->kills > 0)
-        fprintf(out, "note: %" PRIu64 " worker%s killed from outside; those seeds were run again\n",
+        fprintf(out, "note: %" PRIu64 " worker%s killed externally; those seeds were run again\n",
                 r->kills, r->kills == 1 ? " was" : "s were");
     if (r->is_covered)
         fprintf(out, "note: every coverage point was hit, and %u more seed%s added no coverage\n",

@@ -29,7 +29,7 @@ kill -KILL "$pid"
 ends_with 137
 for worker in $workers; do wait_for is_dead "$worker"; done
 resumes_at 31
-has err "seeds from 31 on"
+has err "restarting at seed 31"
 resumes_at 41
 is_empty err
 
@@ -41,13 +41,13 @@ ends_with 130
 has err "at seed 51"
 rmdir nightly && mv kept nightly
 resumes_at 51
-has err "seeds from 51 on"
+has err "restarting at seed 51"
 
 echo "12 monkeys" >nightly
 refused "expected one line with a seed number"
 equal "$(cat nightly)" "12 monkeys" "a file that raftsim did not write"
 : >nightly
 refused "expected one line with a seed number"
-expect 2 "its own --seeds" run --continue nightly --shard 1/2
+expect 2 "cannot be used with --shard" run --continue nightly --shard 1/2
 expect 2 "nowhere/nightly" run --continue nowhere/nightly
 finish

@@ -41,6 +41,6 @@ exits 0 replay good.scn pre-vote.scn --node naive --junit skipped.xml
 valid_junit skipped.xml
 has skipped.xml 'tests="2" failures="0" errors="0" skipped="1"'
 
-expect 2 '--junit: no/such/place.xml: No such file' run --junit no/such/place.xml
-expect 2 '--junit: no/such/place.xml: No such file' replay good.scn --junit no/such/place.xml
+expect 2 '--junit: cannot write no/such/place.xml: No such file' run --junit no/such/place.xml
+expect 2 '--junit: cannot write no/such/place.xml: No such file' replay good.scn --junit no/such/place.xml
 finish

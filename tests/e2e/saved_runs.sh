@@ -13,7 +13,7 @@ expect_json 1 "$violation" replay saved.run
 expect_json 1 "$violation" replay saved.run --no-fork
 expect 0 "page.html" report saved.run -o page.html
 has page.html "violation promise-durable"
-rejects "--output: no/such/page.html" report saved.run -o no/such/page.html
+rejects "--output: cannot write no/such/page.html" report saved.run -o no/such/page.html
 
 # The name does not decide the format, and compression is optional.
 cp saved.run saved.bin

@@ -50,8 +50,8 @@ exits 0 "$@" --format json
 digest=$(query summary.digest)
 
 command_exits 0 env SIGNAL=KILL "$raftsim" "$@"
-has err "killed by SIGKILL"
-has out "killed from outside"
+has err "killed externally by SIGKILL"
+has out "killed externally"
 has out "$digest"
 
 # The time during which a campaign is stopped does not count towards --hang-after. The test has to let that time pass.

@@ -6,7 +6,7 @@
 . "$(dirname "$0")/lib.sh"
 require jq
 
-rejects "one seed" run --trace
+rejects "needs a single seed" run --trace
 rejects "--last '0'" run --seed 1 --last 0
 rejects "--until '0'" run --seed 1 --until 0
 rejects "--node 'n0'" run --seed 1 --node n0

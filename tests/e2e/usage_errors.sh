@@ -56,10 +56,10 @@ rejects "naive: cannot explore this node: the model checker needs save() and loa
 
 # Paths.
 : >file
-rejects "--out: file: " run --out file
+rejects "--out: cannot write file: " run --out file
 prints "directory"
-rejects "--out: file/x: Not a directory" run --out file/x
-rejects "--out: /proc/no/such/place: " run --out /proc/no/such/place
+rejects "--out: cannot write file/x: Not a directory" run --out file/x
+rejects "--out: cannot write /proc/no/such/place: " run --out /proc/no/such/place
 rejects "No such file" explore nosuch.scn
 rejects "no/such/file: No such file" replay no/such/file
 rejects "file:1:1: not a" replay file

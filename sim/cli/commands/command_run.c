@@ -95,7 +95,7 @@ static bool rerun(const struct single_run *run, const struct finding *finding,
     bool has_finding;
     if (!single_run_execute(run, again, &has_finding)) return false;
     if (again->kills > 0)
-        fprintf(stderr, "raftsim: seed %" PRIu64 ": killed from outside; it was run again\n",
+        fprintf(stderr, "raftsim: seed %" PRIu64 ": the run was killed externally, and restarted\n",
                 finding->seed);
     again->seed = finding->seed;
     if (finding->kind == FINDING_NONDETERMINISTIC) {
@@ -236,8 +236,7 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
 static void on_killed(void *context, uint64_t seed, int signal_number) {
     progress_line_clear(&((struct session *)context)->line);
     fprintf(stderr,
-            "raftsim: seed %" PRIu64
-            ": its worker was killed by %s from outside; it is run again\n",
+            "raftsim: seed %" PRIu64 ": its worker was killed externally by %s; restarting it\n",
             seed, finding_signal_name(signal_number));
 }
 
@@ -326,7 +325,7 @@ static void check_result(struct session *s, const struct campaign_result *r) {
     else if (r->is_interrupted)
         verdict_add(v, EXIT_INTERRUPTED, "interrupted", "the campaign was interrupted");
     else if (r->has_misfit && !is_stopped)
-        verdict_add(v, EXIT_USAGE, "setting", "--set does not go with seed %" PRIu64 ": %s",
+        verdict_add(v, EXIT_USAGE, "setting", "--set conflicts with seed %" PRIu64 ": %s",
                     r->misfit_seed, r->misfit);
     else if (c->until_covered > 0 && !r->is_covered && !is_stopped)
         verdict_add(
@@ -356,8 +355,8 @@ static bool begin_resume(struct resume_file *f, const char *path, struct campaig
     if (!is_ok) fprintf(stderr, "raftsim: --continue: %s\n", f->error);
     else if (f->was_killed)
         fprintf(stderr,
-                "raftsim: --continue: the last run ended without saving its place; its seeds from "
-                "%" PRIu64 " on are run again\n",
+                "raftsim: --continue: the previous campaign exited without saving its next seed; "
+                "restarting at seed %" PRIu64 "\n",
                 c->first);
     return is_ok;
 }
@@ -365,13 +364,13 @@ static bool begin_resume(struct resume_file *f, const char *path, struct campaig
 static enum exit_code run_campaign(struct options options) {
     const struct options *o = &options;
     if ((o->has_trace || o->export != NULL) && o->campaign.first != o->campaign.last) {
-        fprintf(stderr, "raftsim: %s: that is of one seed; give --seed\n",
+        fprintf(stderr, "raftsim: %s needs a single seed; use --seed\n",
                 o->has_trace ? "--trace" : "--export");
         return EXIT_USAGE;
     }
     if (o->progress != NULL && o->campaign.shards > 1) {
-        fprintf(stderr, "raftsim: --continue: parts end at different seeds; give each night its "
-                        "own --seeds\n");
+        fprintf(stderr, "raftsim: --continue cannot be used with --shard, because shards stop at "
+                        "different seeds; use --seeds instead\n");
         return EXIT_USAGE;
     }
     struct store_error error;
@@ -398,7 +397,8 @@ static enum exit_code run_campaign(struct options options) {
     campaign_run(&o->campaign, &watcher, &result);
     progress_line_clear(&s.line);
     if (!resume_file_end(&resume, &o->campaign, &result)) {
-        fprintf(stderr, "raftsim: --continue: %s; the next run begins at seed %" PRIu64 " again\n",
+        fprintf(stderr,
+                "raftsim: --continue: %s; the next campaign starts at seed %" PRIu64 " again\n",
                 resume.error, o->campaign.first);
         verdict_add(&s.verdict, EXIT_INTERNAL, "output", "--continue: the next seed was not saved");
     }
