@@ -55,7 +55,7 @@ endforeach
 
 foreach line : globbed
   words = line.split()
-  if not words[0].endswith('.sh')
+  if not words[0].endswith('.sh') or line.startswith('sdk/')
     continue
   endif
   suites = [words[0].split('/')[1]]
@@ -89,6 +89,18 @@ test('scenarios_format', raftsim, args: ['fmt', '--check', scenarios], suite: 's
 if not is_plain
   subdir_done()
 endif
+
+# ---- SDKs: sdk/LANGUAGE/tests/run.sh ----
+
+foreach path : globbed
+  if path.startswith('sdk/')
+    name = 'sdk_' + path.split('/')[1]
+    test(name, files(source_root / path), args: raftsim.full_path(), depends: raftsim, env: compiler_env,
+      suite: ['sdk', 'long'], timeout: 600, priority: 1)
+    test(name + '_full', files(source_root / path), args: [raftsim.full_path(), '--full'], depends: raftsim, env: compiler_env,
+      suite: ['sdk', 'full'], timeout: 1800, priority: 1)
+  endif
+endforeach
 
 # ---- the source tree ----
 

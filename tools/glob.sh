@@ -11,6 +11,7 @@ export LC_ALL=C
 
 list() {
     printf '%s\n' fuzz/*mutants/*.patch sim/*/tests/*.c reports/tests/*.c
+    find sdk -path 'sdk/*/tests/run.sh' | sort
     awk 'FNR == 1 { printf "%s%s", separator, FILENAME; separator = "\n" }
         /^# (suite|also): / { printf " %s%s", $2, $3 }
         END { print "" }' tests/e2e/*.sh tests/compat/*.sh tests/docs/*.sh | grep -v '/lib\.sh'

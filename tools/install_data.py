@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""install_data.py DIRECTORY - installs the manual, scenarios, examples and adapters; `meson install` runs it.
+"""install_data.py DIRECTORY - installs the manual, scenarios, examples, SDKs and adapters; `meson install` runs it.
 
 DIRECTORY gets the layout of the checkout, and every file that a page links to or uses in a command, so relative links work
 unchanged. The pages show commands for the root of a built checkout. They are rewritten for the installed program, so that they
@@ -14,15 +14,17 @@ from pathlib import Path
 from urllib.parse import unquote
 
 ROOT = Path(__file__).resolve().parents[1]
-CONTENTS = ["README.md", "docs", "scenarios", "examples", "adapters", "include", "raft"]
-OMITTED = re.compile(r"\..*|meson\.build|tests|target|raftsim-out|.*\.so|(test|kit|store|embedding|adapter|findings|version)\.sh")
+CONTENTS = ["README.md", "docs", "scenarios", "examples", "adapters", "sdk", "include", "raft"]
+OMITTED = re.compile(r"\..*|meson\.build|tests|target|build|__pycache__|raftsim-out|.*\.(o|so|egg-info)|"
+                     r"(test|kit|store|embedding|adapter|findings|version)\.sh")
 # The commands of these pages need a checkout, or run in a project that `raftsim new-node` has created.
 VERBATIM = re.compile(r"ARCHITECTURE\.md|CHANGELOG\.md|CONTRIBUTING\.md|"
-                      r"docs/(installing|recipes|fuzzing|benchmarks)\.md|examples/(cpp|go|minimal|rust)/README\.md")
+                      r"docs/(installing|recipes|fuzzing|benchmarks)\.md|examples/(cpp|go|minimal|rust)/README\.md|"
+                      r"sdk/\w+/template/README\.md")
 
 LINK = re.compile(r"""(?:\]\(<?|^ *\[[^\]^]+\]: +<?|\b(?:href|src)=")([^)>"\s#]+)""", re.MULTILINE)
 CODE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$|`([^`]+)`", re.MULTILINE | re.DOTALL)
-PATH = re.compile(r"(?:(?<=-I)|(?<![\w./-]))(?:\.\./)?((?:adapters|examples|fuzz|include|raft|scenarios|sim)/[\w./*\[\]-]+)")
+PATH = re.compile(r"(?:(?<=-I)|(?<![\w./-]))(?:\.\./)?((?:adapters|examples|fuzz|include|raft|scenarios|sdk|sim)/[\w./*\[\]-]+)")
 # Without a slash, these words name a directory only in these positions.
 BARE_PATH = re.compile(r"(?:(?<=-I)(?:\.\./)?|(?<=raftsim replay )|(?<=raftsim report ))(include|scenarios)/?(?![\w./-])")
 
@@ -43,7 +45,7 @@ class Installer:
         if source.is_dir():
             target.mkdir(exist_ok=True)
             for child in source.iterdir():
-                if not OMITTED.fullmatch(child.name):
+                if not OMITTED.fullmatch(child.name) or child.match("template/tests") or child.match("template/test.sh"):
                     self.install(child)
         elif source.suffix == ".md":
             text = source.read_text(encoding="utf-8")

@@ -8,8 +8,7 @@ tidy=$1 build=$2 analyzer=shallow
 [ "${3:-}" != --deep ] || analyzer=deep
 root=$PWD work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-# The code that users build themselves.
-outside=$(find . -maxdepth 1 -name adapters -o -name examples -o -name sdk | cut -c3-)
+outside="adapters examples" # The code that users build themselves. Each SDK has its own script, for all but its shell scripts.
 
 # sources PATTERN DIRECTORY... - the files with such names, except the fixtures of earlier releases.
 sources() {
@@ -62,7 +61,7 @@ lint_outside() {
 lint_javascript() { sources '*.js' reports $outside | xargs reports/tests/lint/run.sh; }
 
 lint_shell() {
-    { sources '*.sh' .clusterfuzzlite fuzz raft reports sim tests tools $outside && echo dev .ci/run; } |
+    { sources '*.sh' .clusterfuzzlite fuzz raft reports sdk sim tests tools $outside && echo dev .ci/run; } |
         xargs -n 16 -P "$(nproc)" shellcheck -x
 }
 
@@ -90,8 +89,17 @@ lint_rust() {
     done
 }
 
+lint_sdk() {
+    ninja -C "$build" --quiet raftsim || return 1
+    code=0
+    for script in $(sources lint.sh sdk); do
+        CLANG_TIDY=$tidy "$script" "$build/raftsim" >"$work/log" 2>&1 || { echo "$script:"; cat "$work/log"; code=1; }
+    done
+    return $code
+}
+
 failed=
-for language in c outside javascript shell python go rust; do
+for language in c outside javascript shell python go rust sdk; do
     "lint_$language" || failed="$failed $language"
 done
 [ -z "$failed" ] || { echo "lint failed:$failed"; exit 1; }

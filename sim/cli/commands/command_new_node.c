@@ -1,7 +1,16 @@
-/* command_new_node.c - raftsim new-node: copies a project template and the headers that it needs, and prints the commands of its README. */
+/* command_new_node.c - raftsim new-node: creates a project from sdk/LANGUAGE/template and prints
+ * the commands of its README.
+ *
+ * The project also gets a copy of the SDK, so that it builds offline. Each line of
+ * sdk/LANGUAGE/manifest is a comment or one of
+ *
+ *   copy SOURCE TARGET        a file or directory, from the root of the checkout to the project
+ *   ignore PATTERN            a line of the project's .gitignore
+ *   require PROGRAM PACKAGE   a tool that the project needs, and its Debian package */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,24 +23,32 @@
 #include "path.h"
 #include "store.h"
 
-static const struct template {
-    const char *language, *directory;
-    const char *compiler, *package; /* The package of Debian that has the compiler. */
-}
-templates[] = {
-    {"go", "examples/go", "go", "golang-go"},
-    {"rust", "examples/rust", "cargo", "cargo"},
-    {"cpp", "examples/cpp", "c++", "g++"},
+static const struct language {
+    const char *name, *example, *compiler, *package;
+} languages[] = {
     {"c", "examples/minimal", "cc", "gcc"},
+    {"cpp", "examples/cpp", "c++", "g++"},
+    {"rust", "examples/rust", "cargo", "cargo"},
+    {"go", "examples/go", "go", "golang-go"},
+    {"python", NULL, NULL, NULL},
+    {"java", NULL, NULL, NULL},
 };
-enum { TEMPLATE_COUNT = sizeof templates / sizeof templates[0] };
+enum { LANGUAGE_COUNT = sizeof languages / sizeof languages[0] };
 
 /* ---- copying ---- */
 
-/* No file is overwritten. */
+static bool join(char path[PATH_MAX], const char *directory, const char *name) {
+    return snprintf(path, PATH_MAX, "%s/%s", directory, name) < PATH_MAX ||
+           output_fail("%s: %s", directory, strerror(ENAMETOOLONG));
+}
+
+/* No file is overwritten, and an executable file stays executable. */
 static bool copy_file(const char *from, const char *to) {
-    int in = open(from, O_RDONLY | O_CLOEXEC);
-    int out = in < 0 ? -1 : open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    struct stat status;
+    int in = open(from, O_RDONLY | O_CLOEXEC), out = -1;
+    if (in >= 0 && fstat(in, &status) == 0)
+        out = open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
+                   (status.st_mode & S_IXUSR) != 0 ? 0777 : 0666);
     ssize_t size = out < 0 ? -1 : 1;
     while (size > 0) size = sendfile(out, in, NULL, 1 << 30);
     if (size < 0) output_remark("cannot copy %s to %s: %s", from, to, strerror(errno));
@@ -40,57 +57,104 @@ static bool copy_file(const char *from, const char *to) {
     return size == 0;
 }
 
-static int is_visible(const struct dirent *entry) { return entry->d_name[0] != '.'; }
-
-static bool copy_directory(const char *from, const char *to);
-
-static bool copy_entry(const char *from, const char *to, const char *name) {
-    char source[PATH_MAX], target[PATH_MAX];
-    if (snprintf(source, sizeof source, "%s/%s", from, name) >= PATH_MAX ||
-        snprintf(target, sizeof target, "%s/%s", to, name) >= PATH_MAX)
-        return output_fail("%s: %s", to, strerror(ENAMETOOLONG));
-    return path_is_directory(source) ? copy_directory(source, target) : copy_file(source, target);
+/* A checkout may contain the output of a build, which does not belong in a new project. */
+static int is_source(const struct dirent *entry) {
+    static const char *const omitted[] = {".*",          "*.o",   "*.so",        "*.egg-info",
+                                          "__pycache__", "build", "raftsim-out", "target"};
+    for (size_t i = 0; i < sizeof omitted / sizeof omitted[0]; i++)
+        if (fnmatch(omitted[i], entry->d_name, 0) == 0) return false;
+    return true;
 }
 
-/* Makes the directory, which must be new. */
-static bool copy_directory(const char *from, const char *to) {
+/* Copies a file, or the contents of a directory, and creates the directories above them. */
+static bool copy(const char *from, char *to) {
+    if (!path_is_directory(from)) {
+        if (!store_make_directories(to))
+            return output_fail("cannot create %s: %s", to, strerror(errno));
+        return copy_file(from, to);
+    }
     struct dirent **entries;
-    if (mkdir(to, 0777) != 0) return output_fail("cannot create %s: %s", to, strerror(errno));
-    int count = scandir(from, &entries, is_visible, alphasort);
+    int count = scandir(from, &entries, is_source, alphasort);
     if (count < 0) return output_fail("cannot read %s: %s", from, strerror(errno));
     bool is_done = true;
     for (int i = 0; i < count; i++) {
-        is_done = is_done && copy_entry(from, to, entries[i]->d_name);
+        char source[PATH_MAX], target[PATH_MAX];
+        is_done = is_done && join(source, from, entries[i]->d_name) &&
+                  join(target, to, entries[i]->d_name) && copy(source, target);
         free(entries[i]);
     }
     free((void *)entries);
     return is_done;
 }
 
-/* The headers are copied, too: the directory then needs nothing but a compiler. */
-static bool copy_template(const struct template *template, const char *to) {
-    static const char headers[] = "include/raftsim";
-    char path[PATH_MAX];
-    if (installed_directory(headers) == NULL)
-        return output_fail("raftsim/node.h: not installed; Debian: apt install raftsim-dev");
-    const char *from = installed_directory(template->directory);
-    if (from == NULL)
-        return output_fail("cannot find the template %s: it is not installed", template->directory);
-    if (!copy_directory(from, to)) return false;
-    if (snprintf(path, sizeof path, "%s/%s", to, headers) >= PATH_MAX)
-        return output_fail("%s: %s", to, strerror(ENAMETOOLONG));
-    if (!store_make_directories(path))
-        return output_fail("cannot create %s: %s", path, strerror(errno));
-    return copy_directory(installed_directory(headers), path);
+static bool copy_installed(const char *source, const char *project, const char *target) {
+    char root[PATH_MAX], from[PATH_MAX], to[PATH_MAX];
+    return join(root, installed_directory("sdk"), "..") && join(from, root, source) &&
+           join(to, project, target) && copy(from, to);
 }
 
-/* ---- what comes next ---- */
+/* ---- the manifest ---- */
 
-/* The commands of the README, as they are typed in the new directory. */
-static void print_commands(const char *directory, const char *program) {
+static bool ignore(const char *project, const char *pattern) {
+    char path[PATH_MAX];
+    if (!join(path, project, ".gitignore")) return false;
+    FILE *file = fopen(path, "ae");
+    if (file != NULL) fprintf(file, "%s\n", pattern);
+    return (file != NULL && fclose(file) == 0) ||
+           output_fail("cannot write %s: %s", path, strerror(errno));
+}
+
+static bool follow_line(const char *line, const char *project) {
+    char first[256], second[256];
+    if (line[0] == '#' || line[0] == '\n') return true;
+    if (sscanf(line, "copy %255s %255s", first, second) == 2)
+        return copy_installed(first, project, second);
+    if (sscanf(line, "ignore %255s", first) == 1) return ignore(project, first);
+    if (sscanf(line, "require %255s %255s", first, second) != 2)
+        return output_fail("invalid line in the manifest: %.*s", (int)strcspn(line, "\n"), line);
+    if (!command_is_installed(first))
+        printf("missing: %s (Debian: apt install %s)\n", first, second);
+    return true;
+}
+
+static bool create_project(const struct language *language, const char *project) {
+    char path[PATH_MAX], line[1024];
+    const char *sdks = installed_directory("sdk");
+    if (sdks == NULL) return output_fail("cannot find the directory sdk: it is not installed");
+    snprintf(path, sizeof path, "%s/%s/manifest", sdks, language->name);
+    FILE *manifest = fopen(path, "re");
+    if (manifest == NULL && language->example != NULL) {
+        snprintf(line, sizeof line, "require %s %s", language->compiler, language->package);
+        return (mkdir(project, 0777) == 0 ||
+                output_fail("cannot create %s: %s", project, strerror(errno))) &&
+               copy_installed(language->example, project, ".") &&
+               copy_installed("include/raftsim", project, "include/raftsim") &&
+               follow_line(line, project);
+    }
+    if (manifest == NULL) return output_fail("cannot read %s: %s", path, strerror(errno));
+    snprintf(path, sizeof path, "sdk/%s/template", language->name);
+    bool is_done = (mkdir(project, 0777) == 0 ||
+                    output_fail("cannot create %s: %s", project, strerror(errno))) &&
+                   copy_installed(path, project, ".") && ignore(project, "raftsim-out/");
+    while (is_done && fgets(line, sizeof line, manifest) != NULL)
+        is_done = follow_line(line, project);
+    fclose(manifest);
+    return is_done;
+}
+
+/* ---- the next steps ---- */
+
+/* Prints the commands of the README, as they are typed in the new directory. A project's test finds
+ * a program that is not on the PATH through the variable RAFTSIM. */
+static void print_commands(const char *project, const char *program) {
     static const char own[] = "$ raftsim ";
-    char line[PATH_MAX];
-    snprintf(line, sizeof line, "%s/README.md", directory);
+    char line[PATH_MAX], path[PATH_MAX];
+    printf("next:\n  cd %s\n", project);
+    if (strchr(program, '/') != NULL && realpath(program, path) != NULL) {
+        program = path;
+        printf("  export RAFTSIM=%s\n", program);
+    }
+    snprintf(line, sizeof line, "%s/README.md", project);
     FILE *file = fopen(line, "re");
     while (file != NULL && fgets(line, sizeof line, file) != NULL) {
         if (strncmp(line, own, strlen(own)) == 0) printf("  %s %s", program, line + strlen(own));
@@ -100,19 +164,12 @@ static void print_commands(const char *directory, const char *program) {
 }
 
 enum exit_code command_new_node(const struct options *o) {
-    const struct template *template = templates;
-    char program[PATH_MAX];
-    while (template <templates + TEMPLATE_COUNT &&strcmp(template->language, o->files[0]) != 0)
-        template ++;
-    if (template == templates + TEMPLATE_COUNT) {
-        output_remark("unknown language '%s': expected go, rust, cpp or c", o->files[0]);
-        return EXIT_USAGE;
+    for (size_t i = 0; i < LANGUAGE_COUNT; i++) {
+        if (strcmp(languages[i].name, o->files[0]) != 0) continue;
+        if (!create_project(&languages[i], o->files[1])) return EXIT_USAGE;
+        print_commands(o->files[1], o->program);
+        return EXIT_HELD;
     }
-    if (!copy_template(template, o->files[1])) return EXIT_USAGE;
-    bool is_path = strchr(o->program, '/') != NULL && realpath(o->program, program) != NULL;
-    printf("next:\n  cd %s\n", o->files[1]);
-    print_commands(o->files[1], is_path ? program : o->program);
-    if (!command_is_installed(template->compiler))
-        printf("missing: %s (Debian: apt install %s)\n", template->compiler, template->package);
-    return EXIT_HELD;
+    output_remark("unknown language '%s': expected c, cpp, rust, go, python or java", o->files[0]);
+    return EXIT_USAGE;
 }

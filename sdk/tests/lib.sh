@@ -1,0 +1,106 @@
+# lib.sh - the acceptance test of a template, shared by sdk/*/tests/run.sh and lint.sh. Both are called as `SCRIPT RAFTSIM [--full]`.
+# It adds to tests/e2e/lib.sh, and puts the program on the PATH. Before it calls the functions below, a script defines
+#
+#   node=PATH           the argument of --node, relative to the project
+#   source=PATH         the file of the project that sdk/LANGUAGE/tests/{vote,sync,commit}.sed edit
+#   build=COMMAND       builds the node; empty if there is nothing to build
+#   runner=COMMAND      runs the project's own test
+#
+# Variables: $language, $sdk (sdk/LANGUAGE in the checkout), $is_full (true or false).
+# shellcheck shell=sh disable=SC2034,SC2154
+sdk=$(dirname "$(dirname "$(realpath "$0")")")
+language=${sdk##*/}
+case $#:${2:-} in
+1:) is_full=false ;;
+2:--full) is_full=true ;;
+*) echo "usage: $0 RAFTSIM [--full]" >&2 && exit 2 ;;
+esac
+# shellcheck source=tests/e2e/lib.sh
+. "$sdk/../../tests/e2e/lib.sh"
+PATH=${raftsim%/*}:$PATH
+unset RAFTSIM RAFTSIM_SEEDS
+
+# succeeds COMMAND... - ends the test, with the command's output, if the command fails.
+succeeds() {
+    "$@" >out 2>err </dev/null && return
+    fail "$*: exit $?"
+    tail -n 60 out err >&2
+    exit 1
+}
+
+# generate [DIRECTORY] - creates a project in $work, and changes to it.
+generate() {
+    cd "$work" || exit 1
+    succeeds "$raftsim" new-node "$language" "${1:-project}"
+    cd "${1:-project}" || exit 1
+}
+
+# builds - the project builds without a warning.
+builds() {
+    succeeds sh -c "$build"
+    ! grep -i warning out err >&2 || fail "$build: prints a warning"
+}
+
+# passes_seeds COUNT [OPTION]... - a campaign has no finding.
+passes_seeds() {
+    _count=$1
+    shift
+    exits 0 run --node "$node" --seeds "1..$_count" -j 1 --no-shrink "$@"
+}
+
+# conforms - the node passes the conformance tests, and is deterministic.
+conforms() {
+    exits 0 check-node "$node"
+    passes_seeds 5 --check-determinism
+}
+
+# passes_scenarios - the node passes each scenario of the library that applies to it.
+passes_scenarios() { exits 0 replay --node "$node" "$root/scenarios"; }
+
+# detects BUG... - with each bug injected, the project's test fails within a minute, and shows raftsim's finding. Nothing else
+# rebuilds the node, so this also shows that the test does.
+detects() {
+    cp "$source" "$work/correct"
+    for _bug; do
+        sed -f "$sdk/tests/$_bug.sed" "$work/correct" >"$source"
+        ! cmp -s "$source" "$work/correct" || fail "$_bug.sed does not change $source"
+        timeout 60 sh -c "$runner" >out 2>err </dev/null
+        case $? in
+        0) fail "$runner: passes with $_bug.sed" ;;
+        124) fail "$runner: takes more than a minute with $_bug.sed" ;;
+        *) grep -qE '[0-9] passed, [1-9][0-9]* failed.* s\)' out err ||
+            { fail "$runner: fails without raftsim's last line with $_bug.sed"; tail -n 30 out err >&2; } ;;
+        esac
+    done
+    cat "$work/correct" >"$source"
+}
+
+# obeys_environment - the project's test uses RAFTSIM, RAFTSIM_SEEDS and known.txt.
+obeys_environment() {
+    printf '#!/bin/sh\necho "$*" >>"%s"\n' "$work/calls" >"$work/recorder"
+    chmod +x "$work/recorder"
+    : >known.txt
+    succeeds env RAFTSIM="$work/recorder" RAFTSIM_SEEDS=71..73 sh -c "$runner"
+    matches "$work/calls" '^replay .*scenarios'
+    matches "$work/calls" '^run .*--seeds[ =]71\.\.73'
+    matches "$work/calls" '^run .*--known[ =].*known\.txt'
+    rm known.txt
+}
+
+# accept_template - generates the project, runs the acceptance test, and stays in the project, whose node is correct and built.
+accept_template() {
+    generate project
+    builds
+    succeeds sh -c "$runner"
+    conforms
+    if $is_full; then
+        passes_seeds 2000
+        passes_scenarios
+        obeys_environment
+        detects vote sync commit
+        check_pages "$sdk/template/README.md"
+    else
+        detects sync
+    fi
+    builds
+}
