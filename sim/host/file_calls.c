@@ -1,0 +1,261 @@
+/* file_calls.c - the file calls of host.h. Each checks its arguments as POSIX does, and then adds at most
+ * one operation to the journal, so a call that fails changes nothing. */
+#include "inodes.h"
+
+#include <raftsim/host.h>
+
+#include <errno.h>
+#include <string.h>
+
+/* ---- paths ---- */
+
+struct place {
+    uint32_t inode;        /* INODE_NONE: the last component does not exist. */
+    struct file_name name; /* It has no parent if the last component is ".". */
+};
+
+static uint32_t nth_child(const struct files *f, uint32_t parent, const char *from, uint32_t nth) {
+    const uint32_t first = inodes_search(f, parent, from);
+    if (nth >= f->name_count - first) return INODE_NONE;
+    const uint32_t inode = f->sorted[first + nth];
+    return f->inodes[inode].names[IMAGE_CURRENT].parent == parent ? inode : INODE_NONE;
+}
+
+static uint32_t look_up(const struct files *f, const struct file_name *name) {
+    const uint32_t inode = nth_child(f, name->parent, name->text, 0);
+    return strcmp(f->inodes[inode].names[IMAGE_CURRENT].text, name->text) == 0 ? inode : INODE_NONE;
+}
+
+/* A component is not empty, is not "..", and has no control character. */
+static int check_path(const char *path) {
+    if (!path) return -EINVAL;
+    if (strnlen(path, FILES_PATH_MAX + 1) > FILES_PATH_MAX) return -ENAMETOOLONG;
+    for (const char *start = path, *c = path;; c++) {
+        if (*c == '/' || *c == '\0') {
+            if (c == start || (c == start + 2 && start[0] == '.' && start[1] == '.'))
+                return -EINVAL;
+            if (*c == '\0') return 0;
+            start = c + 1;
+        } else if ((unsigned char)*c < ' ' || *c == '\x7f') {
+            return -EINVAL;
+        }
+    }
+}
+
+static int resolve(const struct files *f, const char *path, struct place *out) {
+    const int error = check_path(path);
+    if (error < 0) return error;
+    out->inode = INODE_ROOT;
+    for (;; path++) {
+        if (out->inode == INODE_NONE) return -ENOENT;
+        if (!f->inodes[out->inode].is_directory) return -ENOTDIR;
+        const size_t size = strcspn(path, "/");
+        out->name.parent = size == 1 && path[0] == '.' ? INODE_NONE : out->inode;
+        memcpy(out->name.text, path, size);
+        out->name.text[size] = '\0';
+        if (out->name.parent != INODE_NONE) out->inode = look_up(f, &out->name);
+        path += size;
+        if (*path == '\0') return 0;
+    }
+}
+
+/* Returns the inode of a directory, or a negated errno. */
+static int resolve_directory(const struct files *f, const char *path) {
+    struct place place;
+    const int error = resolve(f, path, &place);
+    if (error < 0) return error;
+    if (place.inode == INODE_NONE) return -ENOENT;
+    return f->inodes[place.inode].is_directory ? (int)place.inode : -ENOTDIR;
+}
+
+/* ---- names ---- */
+
+static int give_name(struct files *f, uint32_t inode, const struct place *place) {
+    const struct file_operation operation = {.change = FILE_NAME,
+                                             .inode = inode,
+                                             .parent = place->name.parent,
+                                             .replaced = place->inode,
+                                             .size = (uint32_t)strlen(place->name.text) + 1};
+    return journal_add(f, operation, place->name.text);
+}
+
+static int create(struct files *f, struct place *place, bool is_directory) {
+    if (f->name_count == FILES_NAMES_MAX) return -ENOSPC;
+    const uint32_t inode = inodes_find_free(f);
+    if (inode == INODE_NONE) return -ENOMEM;
+    f->inodes[inode].is_directory = is_directory;
+    const int error = give_name(f, inode, place);
+    place->inode = inode;
+    return error;
+}
+
+int files_mkdir(struct files *f, const char *path) {
+    struct place place;
+    const int error = resolve(f, path, &place);
+    if (error < 0) return error;
+    return place.inode == INODE_NONE ? create(f, &place, true) : -EEXIST;
+}
+
+static bool has_children(const struct files *f, uint32_t inode) {
+    return nth_child(f, inode, "", 0) != INODE_NONE;
+}
+
+int files_unlink(struct files *f, const char *path) {
+    struct place place;
+    const int error = resolve(f, path, &place);
+    if (error < 0) return error;
+    if (place.inode == INODE_NONE) return -ENOENT;
+    if (place.name.parent == INODE_NONE) return -EINVAL;
+    if (has_children(f, place.inode)) return -ENOTEMPTY;
+    return journal_add(f, (struct file_operation){.change = FILE_NAME, .inode = place.inode}, NULL);
+}
+
+int files_rename(struct files *f, const char *from, const char *to) {
+    struct place source, target;
+    int error = resolve(f, from, &source);
+    if (error == 0) error = resolve(f, to, &target);
+    if (error < 0) return error;
+    if (source.inode == INODE_NONE) return -ENOENT;
+    if (source.name.parent == INODE_NONE || target.name.parent == INODE_NONE) return -EINVAL;
+    if (source.inode == target.inode) return 0;
+    for (uint32_t i = target.name.parent; i != INODE_ROOT;
+         i = f->inodes[i].names[IMAGE_CURRENT].parent)
+        if (i == source.inode) return -EINVAL; /* A directory cannot move into itself. */
+    if (target.inode != INODE_NONE) {
+        const bool is_directory = f->inodes[source.inode].is_directory;
+        if (is_directory != f->inodes[target.inode].is_directory)
+            return is_directory ? -ENOTDIR : -EISDIR;
+        if (has_children(f, target.inode)) return -ENOTEMPTY;
+    }
+    return give_name(f, source.inode, &target);
+}
+
+int files_list(struct files *f, const char *path, uint32_t nth, char *name, size_t size) {
+    const int directory = resolve_directory(f, path);
+    if (directory < 0) return directory;
+    const uint32_t inode = nth_child(f, (uint32_t)directory, "", nth);
+    if (inode == INODE_NONE) return 0;
+    const char *text = f->inodes[inode].names[IMAGE_CURRENT].text;
+    const size_t length = strlen(text);
+    if (!name || length >= size) return -ERANGE;
+    memcpy(name, text, length + 1);
+    return (int)length;
+}
+
+/* ---- open files ---- */
+
+static int resize(struct files *f, uint32_t inode, uint64_t size) {
+    if (size > FILES_BYTES_MAX) return -EFBIG;
+    if (size == f->inodes[inode].contents[IMAGE_CURRENT].size) return 0;
+    const struct file_operation operation = {
+        .change = FILE_RESIZE, .inode = inode, .offset = (uint32_t)size};
+    return journal_add(f, operation, NULL);
+}
+
+int files_open(struct files *f, const char *path, uint32_t flags) {
+    if (flags & ~(uint32_t)(HOST_CREATE | HOST_EXCLUSIVE | HOST_TRUNCATE | HOST_APPEND))
+        return -EINVAL;
+    struct place place;
+    int error = resolve(f, path, &place);
+    if (error < 0) return error;
+    uint32_t slot = 0;
+    while (slot < f->open_count && f->open[slot].inode != INODE_NONE) slot++;
+    if (slot == FILES_OPEN_MAX) return -EMFILE;
+
+    if (place.inode == INODE_NONE) error = flags & HOST_CREATE ? create(f, &place, false) : -ENOENT;
+    else if ((flags & HOST_CREATE) && (flags & HOST_EXCLUSIVE)) error = -EEXIST;
+    else if (f->inodes[place.inode].is_directory) error = -EISDIR;
+    else if (flags & HOST_TRUNCATE) error = resize(f, place.inode, 0);
+    if (error < 0) return error;
+
+    if (slot == f->open_count) f->open_count++;
+    f->open[slot] = (struct open_file){.inode = place.inode, .is_append = flags & HOST_APPEND};
+    f->inodes[place.inode].references++;
+    return (int)slot + 1;
+}
+
+static uint32_t inode_of(const struct files *f, int file) {
+    return file > 0 && (uint32_t)file <= f->open_count ? f->open[file - 1].inode : INODE_NONE;
+}
+
+int files_close(struct files *f, int file) {
+    const uint32_t inode = inode_of(f, file);
+    if (inode == INODE_NONE) return -EBADF;
+    if (f->inodes[inode].locked_by == file) f->inodes[inode].locked_by = 0;
+    f->open[file - 1].inode = INODE_NONE;
+    while (f->open_count > 0 && f->open[f->open_count - 1].inode == INODE_NONE) f->open_count--;
+    inodes_release(f, inode);
+    return 0;
+}
+
+int files_lock(struct files *f, int file) {
+    const uint32_t inode = inode_of(f, file);
+    if (inode == INODE_NONE) return -EBADF;
+    struct inode *n = &f->inodes[inode];
+    if (n->locked_by != 0 && n->locked_by != file) return -EAGAIN;
+    n->locked_by = file;
+    return 0;
+}
+
+int64_t files_size(struct files *f, int file) {
+    const uint32_t inode = inode_of(f, file);
+    return inode == INODE_NONE ? -EBADF : (int64_t)f->inodes[inode].contents[IMAGE_CURRENT].size;
+}
+
+int64_t files_pread(struct files *f, int file, void *bytes, size_t size, uint64_t offset) {
+    const uint32_t inode = inode_of(f, file);
+    if (inode == INODE_NONE) return -EBADF;
+    if (offset > INT64_MAX || size > SIZE_MAX / 2) return -EINVAL;
+    const struct file_bytes *contents = &f->inodes[inode].contents[IMAGE_CURRENT];
+    if (size == 0 || offset >= contents->size) return 0;
+    if (!bytes) return -EFAULT;
+    if (size > contents->size - offset) size = contents->size - (size_t)offset;
+    memcpy(bytes, contents->bytes + offset, size);
+    return (int64_t)size;
+}
+
+int64_t files_pwrite(struct files *f, int file, const void *bytes, size_t size, uint64_t offset) {
+    const uint32_t inode = inode_of(f, file);
+    if (inode == INODE_NONE) return -EBADF;
+    if (f->open[file - 1].is_append) offset = f->inodes[inode].contents[IMAGE_CURRENT].size;
+    if (offset > FILES_BYTES_MAX || size > FILES_BYTES_MAX - offset) return -EFBIG;
+    if (size == 0) return 0;
+    if (!bytes) return -EFAULT;
+    const struct file_operation operation = {
+        .change = FILE_WRITE, .inode = inode, .offset = (uint32_t)offset, .size = (uint32_t)size};
+    const int error = journal_add(f, operation, bytes);
+    return error < 0 ? error : (int64_t)size;
+}
+
+int files_truncate(struct files *f, int file, uint64_t size) {
+    const uint32_t inode = inode_of(f, file);
+    return inode == INODE_NONE ? -EBADF : resize(f, inode, size);
+}
+
+int files_allocate(struct files *f, int file, uint64_t size) {
+    const uint32_t inode = inode_of(f, file);
+    if (inode == INODE_NONE) return -EBADF;
+    return size > f->inodes[inode].contents[IMAGE_CURRENT].size ? resize(f, inode, size) : 0;
+}
+
+/* ---- syncs ---- */
+
+static bool has_queued(const struct files *f, uint32_t inode, uint64_t last) {
+    const uint32_t first = f->inodes[inode].first;
+    return first != 0 && f->operations[first].number <= last;
+}
+
+int files_sync_file(struct files *f, int file, struct files_sync *out) {
+    const uint32_t inode = inode_of(f, file);
+    if (inode == INODE_NONE) return -EBADF;
+    *out = (struct files_sync){
+        .last = f->last, .last_name = f->inodes[inode].named_by, .inode = inode};
+    return has_queued(f, inode, out->last) || has_queued(f, INODE_NAMES, out->last_name);
+}
+
+int files_sync_directory(struct files *f, const char *path, struct files_sync *out) {
+    const int directory = resolve_directory(f, path);
+    if (directory < 0) return directory;
+    *out = (struct files_sync){.last = f->last, .last_name = f->last};
+    return has_queued(f, INODE_NAMES, out->last_name);
+}

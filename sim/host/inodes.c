@@ -1,0 +1,208 @@
+/* inodes.c - the storage of a simulated file system: its inodes, their contents and their names. */
+#include "inodes.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+bool file_bytes_reserve(struct file_bytes *b, size_t capacity) {
+    if (capacity <= b->capacity) return true;
+    if (capacity < 2 * b->capacity) capacity = 2 * b->capacity;
+    uint8_t *bytes = realloc(b->bytes, capacity);
+    if (!bytes) return false;
+    b->bytes = bytes;
+    b->capacity = capacity;
+    return true;
+}
+
+static bool grow_inodes(struct files *f, uint32_t count) {
+    if (count <= f->inode_capacity) return true;
+    struct inode *inodes = realloc(f->inodes, 2 * sizeof *inodes * count);
+    if (!inodes) return false;
+    memset(inodes + f->inode_capacity, 0, (2 * count - f->inode_capacity) * sizeof *inodes);
+    f->inodes = inodes;
+    f->inode_capacity = 2 * count;
+    return true;
+}
+
+static void reset_inode(struct inode *n) {
+    for (int image = 0; image < IMAGE_COUNT; image++) {
+        n->contents[image].size = 0;
+        n->names[image].parent = INODE_NONE;
+        n->names[image].text[0] = '\0';
+    }
+    n->queued.size = n->queued_start = n->peak = 0;
+    n->named_by = 0;
+    n->first = n->last = n->references = 0;
+    n->locked_by = 0;
+    n->is_directory = n->is_stale = false;
+}
+
+struct files *files_new(void) {
+    struct files *f = calloc(1, sizeof *f);
+    if (!f) return NULL;
+    f->operation_capacity = 16;
+    f->operations = malloc(f->operation_capacity * sizeof *f->operations);
+    if (!f->operations || !grow_inodes(f, INODE_ROOT + 1)) {
+        files_free(f);
+        return NULL;
+    }
+    files_clear(f);
+    return f;
+}
+
+void files_free(struct files *f) {
+    if (!f) return;
+    for (uint32_t i = 0; i < f->inode_capacity; i++) {
+        for (int image = 0; image < IMAGE_COUNT; image++) free(f->inodes[i].contents[image].bytes);
+        free(f->inodes[i].queued.bytes);
+    }
+    free(f->inodes);
+    free(f->operations);
+    free(f);
+}
+
+void files_clear(struct files *f) {
+    reset_inode(&f->inodes[INODE_NAMES]);
+    reset_inode(&f->inodes[INODE_ROOT]);
+    f->inodes[INODE_ROOT].is_directory = true;
+    f->inode_count = INODE_ROOT + 1;
+    f->operations[0] = (struct file_operation){0};
+    f->operation_count = 1;
+    f->free_operation = f->journal_count = f->open_count = f->name_count = 0;
+    f->used_bytes = 0;
+    f->last = f->digest = 0;
+    f->durable_version++;
+}
+
+static bool copy_inode(struct inode *to, const struct inode *from, enum image source) {
+    const struct file_bytes *contents = &from->contents[source];
+    for (int image = 0; image < IMAGE_COUNT; image++) {
+        if (!file_bytes_reserve(&to->contents[image], contents->size)) return false;
+        if (contents->size > 0) memcpy(to->contents[image].bytes, contents->bytes, contents->size);
+        to->contents[image].size = contents->size;
+        to->names[image] = from->names[source];
+    }
+    to->peak = contents->size;
+    to->is_directory = from->is_directory;
+    return true;
+}
+
+bool files_copy(struct files *to, const struct files *from, bool is_durable) {
+    assert(to != from);
+    const enum image source = is_durable ? IMAGE_DURABLE : IMAGE_CURRENT;
+    files_clear(to);
+    if (!grow_inodes(to, from->inode_count)) return false;
+    for (uint32_t i = INODE_ROOT + 1; i < from->inode_count; i++) {
+        reset_inode(&to->inodes[i]);
+        if (from->inodes[i].names[source].parent == INODE_NONE) continue;
+        if (!copy_inode(&to->inodes[i], &from->inodes[i], source)) {
+            files_clear(to);
+            return false;
+        }
+        to->used_bytes += to->inodes[i].peak;
+    }
+    to->inode_count = from->inode_count;
+    inodes_sort(to);
+    return true;
+}
+
+static bool is_free(const struct inode *n) {
+    return n->references == 0 && n->names[IMAGE_CURRENT].parent == INODE_NONE &&
+           n->names[IMAGE_DURABLE].parent == INODE_NONE;
+}
+
+uint32_t inodes_find_free(struct files *f) {
+    uint32_t i = INODE_ROOT + 1;
+    while (i < f->inode_count && !is_free(&f->inodes[i])) i++;
+    if (i == f->inode_count) {
+        if (!grow_inodes(f, i + 1)) return INODE_NONE;
+        f->inode_count++;
+    }
+    reset_inode(&f->inodes[i]);
+    return i;
+}
+
+void inodes_release(struct files *f, uint32_t inode) {
+    struct inode *n = &f->inodes[inode];
+    assert(n->references > 0);
+    n->references--;
+    if (!is_free(n)) return;
+    f->used_bytes -= n->peak;
+    reset_inode(n);
+}
+
+uint32_t inodes_search(const struct files *f, uint32_t parent, const char *text) {
+    uint32_t low = 0, high = f->name_count;
+    while (low < high) {
+        const uint32_t middle = (low + high) / 2;
+        const struct file_name *name = &f->inodes[f->sorted[middle]].names[IMAGE_CURRENT];
+        const bool is_less =
+            name->parent == parent ? strcmp(name->text, text) < 0 : name->parent < parent;
+        if (is_less) low = middle + 1;
+        else high = middle;
+    }
+    return low;
+}
+
+static void insert_name(struct files *f, uint32_t inode) {
+    const struct file_name *name = &f->inodes[inode].names[IMAGE_CURRENT];
+    if (name->parent == INODE_NONE) return;
+    assert(f->name_count < FILES_NAMES_MAX);
+    const uint32_t at = inodes_search(f, name->parent, name->text);
+    memmove(f->sorted + at + 1, f->sorted + at, (f->name_count++ - at) * sizeof *f->sorted);
+    f->sorted[at] = inode;
+}
+
+void inodes_sort(struct files *f) {
+    f->name_count = 0;
+    for (uint32_t i = INODE_ROOT + 1; i < f->inode_count; i++) insert_name(f, i);
+}
+
+static void remove_name(struct files *f, enum image image, uint32_t inode) {
+    struct file_name *name = &f->inodes[inode].names[image];
+    if (image == IMAGE_CURRENT && name->parent != INODE_NONE) {
+        const uint32_t at = inodes_search(f, name->parent, name->text);
+        assert(f->sorted[at] == inode);
+        memmove(f->sorted + at, f->sorted + at + 1, (--f->name_count - at) * sizeof *f->sorted);
+    }
+    name->parent = INODE_NONE;
+}
+
+static void extend(struct file_bytes *b, size_t size) {
+    assert(size <= b->capacity);
+    if (size <= b->size) return;
+    memset(b->bytes + b->size, 0, size - b->size);
+    b->size = size;
+}
+
+void inodes_apply(struct files *f, enum image image, const struct file_operation *operation,
+                  const uint8_t *data) {
+    struct inode *n = &f->inodes[operation->inode];
+    struct file_bytes *contents = &n->contents[image];
+    const size_t end = (size_t)operation->offset + operation->size;
+    switch (operation->change) {
+    case FILE_WRITE:
+        assert(end <= contents->capacity);
+        extend(contents, operation->offset);
+        memcpy(contents->bytes + operation->offset, data, operation->size);
+        if (end > contents->size) contents->size = end;
+        return;
+    case FILE_RESIZE:
+        extend(contents, end);
+        contents->size = end;
+        return;
+    case FILE_NAME:
+        remove_name(f, image, operation->replaced);
+        remove_name(f, image, operation->inode);
+        if (operation->parent == INODE_NONE) return;
+        n->names[image].parent = operation->parent;
+        memcpy(n->names[image].text, data, operation->size);
+        if (image == IMAGE_CURRENT) {
+            n->named_by = operation->number;
+            insert_name(f, operation->inode);
+        }
+        return;
+    }
+    assert(false);
+}

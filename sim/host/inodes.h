@@ -1,0 +1,94 @@
+/* inodes.h - the data of a simulated file system, shared by file_calls.c (the calls), journal.c
+ * (durability) and inodes.c (storage and names).
+ *
+ * There are no hard links, so an inode holds its own name. It holds its name and its contents once
+ * for each image. Every operation is in two lists: the journal, and the queue of its inode. A sync
+ * therefore touches only what it covers. Changes of names share the queue of INODE_NAMES. */
+#ifndef INODES_H
+#define INODES_H
+
+#include "files.h"
+
+enum { INODE_NONE = 0, INODE_NAMES = 0, INODE_ROOT = 1 };
+enum image { IMAGE_CURRENT, IMAGE_DURABLE, IMAGE_COUNT };
+
+struct file_bytes {
+    uint8_t *bytes;
+    size_t size, capacity;
+};
+
+struct file_name {
+    uint32_t parent; /* INODE_NONE: the inode has no name. */
+    char text[FILES_PATH_MAX + 1];
+};
+
+/* An inode is free if it has no reference and no name in either image. */
+struct inode {
+    struct file_bytes contents[IMAGE_COUNT]; /* Both have room for `peak` bytes. */
+    struct file_bytes queued;                /* The data of its queue, from `queued_start`. */
+    size_t queued_start;
+    size_t peak;          /* Its largest size since the queue was last empty. */
+    uint64_t named_by;    /* The operation that gave it its current name, or 0. */
+    uint32_t first, last; /* Its queue, as indexes of operations; 0 is none. */
+    uint32_t references;  /* Open files, and operations in the journal. */
+    int locked_by;        /* An open file, or 0. */
+    bool is_directory;
+    bool is_stale; /* During a crash: an operation of its queue has been undone. */
+    struct file_name names[IMAGE_COUNT];
+};
+
+enum file_change { FILE_WRITE, FILE_RESIZE, FILE_NAME };
+
+struct file_operation {
+    enum file_change change;
+    uint32_t inode;
+    uint32_t parent,
+        replaced;    /* FILE_NAME: the new directory, and the inode that loses the name. */
+    uint32_t offset; /* Of a write, or the new size. */
+    uint32_t size;   /* Of the data: the written bytes, or the name with its terminator. */
+    uint64_t number;
+    uint32_t older, newer, next_in_queue;
+};
+
+struct open_file {
+    uint32_t inode; /* INODE_NONE: closed. */
+    bool is_append;
+};
+
+struct files {
+    struct inode *inodes; /* Those from `inode_count` on only keep their buffers. */
+    uint32_t inode_count, inode_capacity;
+    /* Operation 0 is the head of the circular journal. Free ones are linked by `newer`. */
+    struct file_operation *operations;
+    uint32_t operation_count, operation_capacity, free_operation;
+    uint32_t journal_count;
+    size_t used_bytes; /* The peaks of all inodes, and the written bytes in the journal. */
+    uint64_t last, digest, durable_version;
+    uint32_t open_count, name_count;
+    struct open_file open[FILES_OPEN_MAX]; /* File n is open[n - 1]; valid below `open_count`. */
+    uint32_t sorted[FILES_NAMES_MAX];      /* The current names, by directory and then text. */
+};
+
+/* ---- inodes.c ---- */
+
+bool file_bytes_reserve(struct file_bytes *b, size_t capacity);
+
+/* Returns a free inode, or INODE_NONE if there is no memory. Pointers to inodes become invalid. */
+uint32_t inodes_find_free(struct files *f);
+/* Drops a reference. */
+void inodes_release(struct files *f, uint32_t inode);
+/* Carries out an operation on one image. It cannot fail, because journal_add() has made room. */
+void inodes_apply(struct files *f, enum image image, const struct file_operation *operation,
+                  const uint8_t *data);
+/* Returns the position in `sorted` of the first name that is not less than this one. */
+uint32_t inodes_search(const struct files *f, uint32_t parent, const char *text);
+/* Rebuilds `sorted`. */
+void inodes_sort(struct files *f);
+
+/* ---- journal.c ---- */
+
+/* Numbers the operation, records it, and applies it to the current image. Returns 0, or a negated
+ * errno after no change. */
+int journal_add(struct files *f, struct file_operation operation, const void *data);
+
+#endif

@@ -1,0 +1,1 @@
+module_sources = files('file_calls.c', 'inodes.c', 'journal.c')

@@ -1,0 +1,192 @@
+/* test_files.c - the results of the file calls, their limits, and what a crash keeps. */
+#include <criterion/criterion.h>
+#include <errno.h>
+#include <raftsim/host.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "inodes.h"
+
+static struct files *f;
+
+static void set_up(void) { cr_assert_not_null(f = files_new()); }
+static void tear_down(void) { files_free(f); }
+
+TestSuite(files, .init = set_up, .fini = tear_down);
+
+static int create(const char *path, const char *text) {
+    const int file = files_open(f, path, HOST_CREATE | HOST_TRUNCATE);
+    cr_assert_gt(file, 0);
+    cr_assert_eq(files_pwrite(f, file, text, strlen(text), 0), (int64_t)strlen(text));
+    return file;
+}
+
+static const char *text_of(const char *path) {
+    static char text[64];
+    const int file = files_open(f, path, 0);
+    if (file < 0) return "(none)";
+    text[files_pread(f, file, text, sizeof text - 1, 0)] = '\0';
+    files_close(f, file);
+    return text;
+}
+
+static void sync_file(int file) {
+    struct files_sync sync;
+    cr_assert_eq(files_sync_file(f, file, &sync), 1);
+    files_complete(f, &sync);
+    cr_assert_eq(files_sync_file(f, file, &sync), 0);
+}
+
+static void lose_power(void) { files_crash(f, files_last(f), 0); }
+
+Test(files, bad_paths_are_refused) {
+    const char *paths[] = {NULL, "", "/a", "..", "../a", "d/../a", "d//a", "d/", "a\n"};
+    cr_assert_eq(files_mkdir(f, "d"), 0);
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++)
+        cr_expect_eq(files_open(f, paths[i], HOST_CREATE), -EINVAL, "path %zu", i);
+    char path[FILES_PATH_MAX + 2] = {0};
+    memset(path, 'a', FILES_PATH_MAX);
+    cr_expect_gt(files_open(f, path, HOST_CREATE), 0);
+    path[FILES_PATH_MAX] = 'a';
+    cr_expect_eq(files_open(f, path, HOST_CREATE), -ENAMETOOLONG);
+    create("./d/./..a", "x");
+    cr_expect_str_eq(text_of("d/..a"), "x");
+}
+
+Test(files, errors_are_those_of_posix) {
+    files_mkdir(f, "d");
+    files_mkdir(f, "e");
+    create("d/a", "x");
+    const uint64_t last = files_last(f);
+    char name[2];
+    cr_expect_eq(files_open(f, "b", 0), -ENOENT);
+    cr_expect_eq(files_open(f, "b/a", HOST_CREATE), -ENOENT);
+    cr_expect_eq(files_open(f, "d/a/b", HOST_CREATE), -ENOTDIR);
+    cr_expect_eq(files_open(f, "d/a", HOST_CREATE | HOST_EXCLUSIVE), -EEXIST);
+    cr_expect_eq(files_open(f, "d", 0), -EISDIR);
+    cr_expect_eq(files_open(f, "d/a", 1 << 20), -EINVAL);
+    cr_expect_eq(files_mkdir(f, "d"), -EEXIST);
+    cr_expect_eq(files_unlink(f, "d"), -ENOTEMPTY);
+    cr_expect_eq(files_unlink(f, "."), -EINVAL);
+    cr_expect_eq(files_rename(f, "d", "d/b"), -EINVAL);
+    cr_expect_eq(files_rename(f, "e", "d"), -ENOTEMPTY);
+    cr_expect_eq(files_rename(f, "e", "d/a"), -ENOTDIR);
+    cr_expect_eq(files_rename(f, "d/a", "e"), -EISDIR);
+    cr_expect_eq(files_rename(f, "d/a", "d/a"), 0);
+    cr_expect_eq(files_list(f, "d/a", 0, name, sizeof name), -ENOTDIR);
+    cr_expect_eq(files_list(f, "d", 0, name, 1), -ERANGE);
+    cr_expect_eq(files_list(f, "d", UINT32_MAX, name, sizeof name), 0);
+    for (int file = -1; file <= 2; file++)
+        if (file != 1) cr_expect_eq(files_size(f, file), -EBADF);
+    cr_expect_eq(files_last(f), last);
+}
+
+Test(files, huge_offsets_and_sizes_are_refused) {
+    const int file = create("a", "x");
+    char byte;
+    cr_expect_eq(files_pwrite(f, file, "x", 1, UINT64_MAX), -EFBIG);
+    cr_expect_eq(files_pwrite(f, file, "x", SIZE_MAX, 1), -EFBIG);
+    cr_expect_eq(files_pwrite(f, file, "x", 1, FILES_BYTES_MAX - 1), -ENOSPC);
+    cr_expect_eq(files_truncate(f, file, UINT64_MAX), -EFBIG);
+    cr_expect_eq(files_allocate(f, file, FILES_BYTES_MAX + 1), -EFBIG);
+    cr_expect_eq(files_pread(f, file, &byte, 1, UINT64_MAX), -EINVAL);
+    cr_expect_eq(files_pread(f, file, &byte, 1, INT64_MAX), 0);
+    cr_expect_str_eq(text_of("a"), "x");
+}
+
+Test(files, names_and_open_files_are_limited) {
+    for (int i = 0; i < FILES_OPEN_MAX; i++) cr_assert_eq(files_open(f, "a", HOST_CREATE), i + 1);
+    cr_expect_eq(files_open(f, "a", 0), -EMFILE);
+    for (int i = 1; i <= FILES_NAMES_MAX; i++) {
+        char name[16];
+        snprintf(name, sizeof name, "%d", i);
+        cr_assert_eq(files_mkdir(f, name), i < FILES_NAMES_MAX ? 0 : -ENOSPC);
+    }
+}
+
+Test(files, an_unlinked_file_stays_usable_and_append_ignores_the_offset) {
+    create("a", "one");
+    const int file = files_open(f, "a", HOST_APPEND);
+    cr_assert_eq(files_unlink(f, "a"), 0);
+    files_write_back(f, files_last(f));
+    create("a", "other");
+    char text[8] = {0};
+    cr_expect_eq(files_pwrite(f, file, "two", 3, UINT64_MAX), 3);
+    cr_expect_eq(files_pread(f, file, text, sizeof text, 0), 6);
+    cr_expect_str_eq(text, "onetwo");
+}
+
+Test(files, a_lock_ends_with_close_or_a_crash) {
+    const int one = create("a", ""), two = create("a", "");
+    cr_expect_eq(files_lock(f, one), 0);
+    cr_expect_eq(files_lock(f, two), -EAGAIN);
+    files_close(f, one);
+    cr_expect_eq(files_lock(f, two), 0);
+    files_crash(f, files_last(f), UINT32_MAX);
+    cr_expect_eq(files_size(f, two), -EBADF);
+    cr_expect_eq(files_lock(f, create("a", "")), 0);
+}
+
+Test(files, a_rename_needs_both_syncs) {
+    sync_file(create("a", "old"));
+    sync_file(create("new", "new"));
+    files_rename(f, "new", "a");
+    lose_power();
+    cr_expect_str_eq(text_of("a"), "old");
+
+    create("other", "unsynced");
+    files_rename(f, "other", "a");
+    struct files_sync sync;
+    cr_assert_eq(files_sync_directory(f, ".", &sync), 1);
+    files_complete(f, &sync);
+    lose_power();
+    cr_expect_str_eq(text_of("a"), "");
+}
+
+Test(files, power_loss_takes_what_a_process_crash_has_left) {
+    const int file = create("a", "one");
+    sync_file(file);
+    files_pwrite(f, file, "two", 3, 3);
+    const uint64_t issued = files_last(f);
+    files_pwrite(f, file, "three", 5, 6);
+    files_crash(f, issued, 1);
+    cr_expect_str_eq(text_of("a"), "onetwo");
+    lose_power();
+    cr_expect_str_eq(text_of("a"), "one");
+}
+
+Test(files, the_digest_covers_the_bytes) {
+    uint64_t digests[3];
+    for (int i = 0; i < 3; i++) {
+        files_clear(f);
+        create("a", i == 2 ? "y" : "x");
+        digests[i] = files_digest(f);
+    }
+    cr_expect_eq(digests[0], digests[1]);
+    cr_expect_neq(digests[0], digests[2]);
+}
+
+static size_t capacity(void) {
+    size_t sum = f->inode_capacity + f->operation_capacity;
+    for (uint32_t i = 0; i < f->inode_capacity; i++)
+        sum += f->inodes[i].queued.capacity + f->inodes[i].contents[IMAGE_CURRENT].capacity;
+    return sum;
+}
+
+/* Method: a node that never syncs overwrites one file, and keeps replacing another. */
+Test(files, memory_is_bounded_and_space_is_returned) {
+    const int file = create("a", "");
+    size_t warm = 0;
+    for (int i = 0; i < 20000; i++) {
+        files_pwrite(f, file, "12345678", 8, 0);
+        files_close(f, create("new", "text"));
+        files_rename(f, "new", "b");
+        files_limit(f, files_last(f));
+        if (i == 5000) warm = capacity();
+    }
+    cr_expect_eq(files_unsynced(f, files_last(f)), FILES_UNSYNCED_MAX);
+    cr_expect_eq(capacity(), warm);
+    files_truncate(f, file, 1);
+    files_write_back(f, files_last(f));
+    cr_expect_eq(f->used_bytes, 1 + strlen("text"));
+}

@@ -1,0 +1,256 @@
+/* test_files_twin.c - random calls, syncs and crashes have the same results in the file system and
+ * in a naive twin. The twin keeps one list of all operations, marks those that are durable, and
+ * builds each image by replaying the list. It never reuses the number of a file. */
+#include <criterion/criterion.h>
+#include <errno.h>
+#include <raftsim/host.h>
+#include <string.h>
+
+#include "inodes.h"
+
+enum { RUNS = 400, STEPS = 200, SIZE = 48, PATHS = 6, HANDLES = 4, SYNCS = 3 };
+
+/* Paths 0 and 1 are directories. Path p + 2 is in directory p, and the others are in the root. */
+static const char *const paths[PATHS] = {"d", "e", "d/a", "e/a", "a", "b"};
+
+struct twin_image {
+    int named[PATHS]; /* The file or directory, or 0. */
+    uint64_t named_by[STEPS + 1];
+    size_t size[STEPS + 1];
+    uint8_t bytes[STEPS + 1][SIZE];
+};
+
+static struct twin {
+    struct twin_operation {
+        enum file_change change;
+        int file, from, to; /* Paths; -1 is none. */
+        size_t offset, size;
+        uint8_t byte;
+        bool is_durable, is_undone;
+    } operations[STEPS + 1];
+    uint64_t last, issued;
+    int open[HANDLES + 1];
+    struct twin_image now;
+    struct {
+        struct files_sync real;
+        uint64_t last, last_name;
+        int file;
+    } syncs[SYNCS];
+    int sync_count;
+} t;
+
+static struct files *f, *copy;
+static uint64_t state;
+
+static uint32_t below(uint64_t limit) {
+    state = state * 6364136223846793005u + 1442695040888963407u;
+    return (uint32_t)((state >> 33) % limit);
+}
+
+/* Criterion's assertions are too slow for inner loops. */
+#define SAME(a, b)                                                                                 \
+    do {                                                                                           \
+        if ((int64_t)(a) != (int64_t)(b)) cr_assert_fail("%s != %s", #a, #b);                      \
+    } while (0)
+
+static void apply(struct twin_image *image, uint64_t number) {
+    const struct twin_operation *o = &t.operations[number];
+    if (o->change == FILE_NAME) {
+        if (o->from >= 0) image->named[o->from] = 0;
+        if (o->to < 0) return;
+        image->named[o->to] = o->file;
+        image->named_by[o->file] = number;
+        if (o->to < 2 && o->from >= 0) {
+            image->named[o->to + 2] = image->named[o->from + 2];
+            image->named[o->from + 2] = 0;
+        }
+    } else if (o->change == FILE_RESIZE) {
+        memset(image->bytes[o->file] + o->size, 0, SIZE - o->size);
+        image->size[o->file] = o->size;
+    } else {
+        memset(image->bytes[o->file] + o->offset, o->byte, o->size);
+        if (o->offset + o->size > image->size[o->file]) image->size[o->file] = o->offset + o->size;
+    }
+}
+
+static void build(struct twin_image *image, bool is_durable) {
+    memset(image, 0, sizeof *image);
+    for (uint64_t i = 1; i <= t.last; i++)
+        if (is_durable ? t.operations[i].is_durable : !t.operations[i].is_undone) apply(image, i);
+}
+
+static void add(struct twin_operation operation) {
+    t.operations[++t.last] = operation;
+    apply(&t.now, t.last);
+}
+
+static void add_name(int file, int from, int to) {
+    add((struct twin_operation){.change = FILE_NAME, .file = file, .from = from, .to = to});
+}
+
+static bool has_parent(int path) { return path < 2 || path > 3 || t.now.named[path - 2] != 0; }
+static bool is_full(int path) { return path < 2 && t.now.named[path + 2] != 0; }
+static bool is_pending(uint64_t i) {
+    return !t.operations[i].is_durable && !t.operations[i].is_undone;
+}
+
+static void change_name(void) {
+    const int path = (int)below(PATHS), file = t.now.named[path];
+    if (below(3) == 0) {
+        SAME(files_unlink(f, paths[path]), !file ? -ENOENT : is_full(path) ? -ENOTEMPTY : 0);
+        if (file && !is_full(path)) add_name(file, path, -1);
+    } else if (path < 2 && !file) {
+        SAME(files_mkdir(f, paths[path]), 0);
+        add_name((int)t.last + 1, -1, path);
+    } else {
+        const int to = path < 2 ? 1 - path : 2 + (int)below(PATHS - 2);
+        const int result = !file || !has_parent(to) ? -ENOENT : is_full(to) ? -ENOTEMPTY : 0;
+        SAME(files_rename(f, paths[path], paths[to]), result);
+        if (result == 0 && to != path) add_name(file, path, to);
+    }
+}
+
+static void use_handle(int handle) {
+    const int file = t.open[handle];
+    const size_t offset = below(SIZE / 2), size = 1 + below(SIZE / 2);
+    if (!file) {
+        SAME(files_size(f, handle), -EBADF);
+        const int path = 2 + (int)below(PATHS - 2);
+        for (handle = 1; t.open[handle];) handle++;
+        SAME(files_open(f, paths[path], HOST_CREATE), has_parent(path) ? handle : -ENOENT);
+        if (has_parent(path) && !t.now.named[path]) add_name((int)t.last + 1, -1, path);
+        t.open[handle] = t.now.named[path];
+    } else if (below(8) == 0) {
+        SAME(files_close(f, handle), 0);
+        t.open[handle] = 0;
+    } else if (below(4) == 0) {
+        const bool is_allocate = below(2);
+        SAME((is_allocate ? files_allocate : files_truncate)(f, handle, offset), 0);
+        if (is_allocate ? offset > t.now.size[file] : offset != t.now.size[file])
+            add((struct twin_operation){.change = FILE_RESIZE, .file = file, .size = offset});
+    } else {
+        uint8_t bytes[SIZE];
+        memset(bytes, (int)below(256), sizeof bytes);
+        SAME(files_pwrite(f, handle, bytes, size, offset), size);
+        add((struct twin_operation){
+            .change = FILE_WRITE, .file = file, .offset = offset, .size = size, .byte = bytes[0]});
+    }
+}
+
+static bool is_covered(int sync, uint64_t i) {
+    if (t.operations[i].change == FILE_NAME) return is_pending(i) && i <= t.syncs[sync].last_name;
+    return is_pending(i) && t.operations[i].file == t.syncs[sync].file && i <= t.syncs[sync].last;
+}
+
+static void request_sync(int handle) {
+    const int sync = t.sync_count++, file = t.open[handle];
+    t.syncs[sync].file = file;
+    t.syncs[sync].last = t.last;
+    t.syncs[sync].last_name = file ? t.now.named_by[file] : t.last;
+    bool has_work = false;
+    for (uint64_t i = 1; i <= t.last; i++) has_work |= is_covered(sync, i);
+    struct files_sync *real = &t.syncs[sync].real;
+    SAME(file ? files_sync_file(f, handle, real) : files_sync_directory(f, ".", real), has_work);
+}
+
+static void complete_sync(void) {
+    if (t.issued < t.syncs[0].last) t.issued = t.syncs[0].last;
+    files_complete(f, &t.syncs[0].real);
+    for (uint64_t i = 1; i <= t.last; i++) t.operations[i].is_durable |= is_covered(0, i);
+    memmove(t.syncs, t.syncs + 1, (size_t)--t.sync_count * sizeof *t.syncs);
+}
+
+static uint32_t unsynced(void) {
+    uint32_t count = 0;
+    for (uint64_t i = 1; i <= t.issued; i++) count += is_pending(i);
+    return count;
+}
+
+static void persist(uint32_t count) {
+    for (uint64_t i = 1; count > 0; i++) {
+        if (!is_pending(i)) continue;
+        t.operations[i].is_durable = true;
+        count--;
+    }
+}
+
+static void crash(void) {
+    const bool is_power_loss = unsynced() > 0 && below(2);
+    const uint32_t kept = is_power_loss ? below(unsynced()) : unsynced();
+    files_crash(f, t.issued, kept);
+    if (is_power_loss) persist(kept);
+    for (uint64_t i = is_power_loss ? 1 : t.issued + 1; i <= t.last; i++)
+        t.operations[i].is_undone |= is_pending(i);
+    memset(t.open, 0, sizeof t.open);
+    t.sync_count = 0;
+    build(&t.now, false);
+}
+
+static void compare_file(struct files *files, int handle, const struct twin_image *image,
+                         int file) {
+    uint8_t bytes[SIZE];
+    SAME(files_pread(files, handle, bytes, sizeof bytes, 0), image->size[file]);
+    SAME(memcmp(bytes, image->bytes[file], image->size[file]), 0);
+}
+
+static void compare(struct files *files, const struct twin_image *image) {
+    static const int root[] = {4, 5, 0, 1}; /* In sorted order. */
+    char name[8];
+    uint32_t nth = 0;
+    for (int i = 0; i < 4; i++) {
+        if (!image->named[root[i]]) continue;
+        SAME(files_list(files, ".", nth++, name, sizeof name), 1);
+        SAME(strcmp(name, paths[root[i]]), 0);
+    }
+    SAME(files_list(files, ".", nth, name, sizeof name), 0);
+    for (int path = 2; path < PATHS; path++) {
+        const int handle = files_open(files, paths[path], 0);
+        SAME(handle == -ENOENT, !image->named[path]);
+        if (handle < 0) continue;
+        compare_file(files, handle, image, image->named[path]);
+        files_close(files, handle);
+    }
+}
+
+static void step(void) {
+    const uint32_t choice = below(40);
+    const int handle = 1 + (int)below(HANDLES);
+    if (choice < 20) use_handle(handle);
+    else if (choice < 29) change_name();
+    else if (choice < 32 && t.sync_count < SYNCS) request_sync(handle);
+    else if (choice < 35 && t.sync_count > 0) complete_sync();
+    else if (choice < 38) t.issued += below(t.last - t.issued + 1);
+    else if (below(4) > 0) crash();
+    else {
+        files_write_back(f, t.issued);
+        persist(unsynced());
+    }
+}
+
+Test(files, agree_with_a_naive_twin) {
+    static struct twin_image durable;
+    f = files_new();
+    copy = files_new();
+    for (int run = 0; run < RUNS; run++) {
+        files_clear(f);
+        memset(&t, 0, sizeof t);
+        for (int i = 0; i < STEPS; i++) {
+            const uint64_t version = files_durable_version(f);
+            step();
+            SAME(files_last(f), t.last);
+            SAME(files_unsynced(f, t.issued), unsynced());
+            compare(f, &t.now);
+            for (int handle = 1; handle <= HANDLES; handle++)
+                if (t.open[handle]) compare_file(f, handle, &t.now, t.open[handle]);
+            if (i == 0 || files_durable_version(f) != version) build(&durable, true);
+            const bool is_durable = below(4) > 0;
+            SAME(files_copy(copy, f, is_durable), true);
+            compare(copy, is_durable ? &durable : &t.now);
+        }
+        files_crash(f, t.issued, 0);
+        files_copy(copy, f, true);
+        SAME(f->used_bytes, copy->used_bytes); /* No space has leaked. */
+    }
+    files_free(copy);
+    files_free(f);
+}
