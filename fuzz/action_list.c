@@ -1,11 +1,12 @@
 /* action_list.c - makes and changes lists of actions. */
 #include "action_list.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "choice.h"
 #include "lines.h"
+#include "node_name.h"
+#include "text.h"
 
 /* ---- the parts of a list ---- */
 
@@ -21,9 +22,13 @@ static size_t find_body(const uint8_t *data, size_t size) {
     return has_tail && body + TAIL_SIZE <= size ? body : 0;
 }
 
-/* Every list has the nodes n1 to n4, so that an action has a meaning in all of them. */
-static size_t make_head(char *out, size_t size, const char *node, uint64_t *random) {
-    static const char *const clusters[] = {"cluster 3\nspare n4\n", "cluster 4\n", "cluster 5\n"};
+/* Actions name only the nodes that every list has, so that they keep their meaning in all of them: the
+ * voters of the smallest cluster and one more, which is a spare there. An id has one digit. */
+static uint32_t count_ids(const struct campaign *c) {
+    return c->request.nodes_min < 9 ? c->request.nodes_min + 1 : 9;
+}
+
+static size_t make_head(char *out, size_t size, const struct campaign *c, uint64_t *random) {
     static const char *const settings[] = {"",
                                            "set pre-vote on\n",
                                            "set check-quorum on\n",
@@ -31,9 +36,13 @@ static size_t make_head(char *out, size_t size, const char *node, uint64_t *rand
                                            "set disk manual\n",
                                            "set pre-vote on\nset disk manual\n",
                                            "set batch-max 1\nset window 2\n"};
-    return (size_t)snprintf(out, size, "%snode %s\nmode manual\n%s\n",
-                            clusters[random_next(random) % 3], node,
-                            settings[random_next(random) % 7]);
+    uint32_t sizes = c->request.nodes_max - c->request.nodes_min + 1;
+    uint32_t nodes = c->request.nodes_min + (uint32_t)(random_next(random) % sizes);
+    struct text t = text_begin(out, size);
+    text_add(&t, "cluster %u\n", nodes);
+    if (nodes < count_ids(c)) text_add(&t, "spare n%u\n", nodes + 1);
+    text_add(&t, "node %s\nmode manual\n%s\n", c->impl->name, settings[random_next(random) % 7]);
+    return t.length;
 }
 
 /* ---- new lines ---- */
@@ -74,13 +83,15 @@ static const char *const actions[] = {"timeout n#",
                                       "read n# r%%"};
 enum { ACTION_COUNT = sizeof actions / sizeof actions[0], ACTION_SIZE_MAX = 64 };
 
-static char random_node(uint64_t *random) { return (char)('1' + random_next(random) % 4); }
+static char random_node(uint32_t ids, uint64_t *random) {
+    return (char)('1' + random_next(random) % ids);
+}
 static char random_digit(uint64_t *random) { return (char)('0' + random_next(random) % 10); }
 
-static size_t make_action(char *out, uint64_t *random) {
+static size_t make_action(char *out, uint32_t ids, uint64_t *random) {
     size_t size = 0;
     for (const char *c = actions[random_next(random) % ACTION_COUNT]; *c != 0; c++) {
-        if (*c == '#') out[size++] = random_node(random);
+        if (*c == '#') out[size++] = random_node(ids, random);
         else if (*c == '%') out[size++] = random_digit(random);
         else out[size++] = *c;
     }
@@ -94,6 +105,7 @@ static size_t make_action(char *out, uint64_t *random) {
 struct body {
     uint8_t *data;
     size_t size, size_max;
+    uint32_t ids; /* New actions name the nodes 1 to `ids`. */
 };
 
 /* Some consecutive lines. */
@@ -114,8 +126,8 @@ static void retarget_line(struct body *b, uint64_t *random) {
     size_t at = line_find(b->data, b->size, random_next(random));
     size_t end = at + line_length(b->data, b->size, at);
     for (size_t i = at + 1; i < end; i++)
-        if (b->data[i - 1] == 'n' && b->data[i] >= '1' && b->data[i] <= '5')
-            b->data[i] = (uint8_t)random_node(random);
+        if (b->data[i - 1] == 'n' && b->data[i] >= '1' && b->data[i] <= '9')
+            b->data[i] = (uint8_t)random_node(b->ids, random);
 }
 
 static void insert_actions(struct body *b, uint64_t *random) {
@@ -123,7 +135,7 @@ static void insert_actions(struct body *b, uint64_t *random) {
     char text[ACTIONS_MAX * ACTION_SIZE_MAX];
     size_t length = 0, at = line_find(b->data, b->size + 1, random_next(random));
     uint64_t count = 1 + random_next(random) % ACTIONS_MAX;
-    for (uint64_t i = 0; i < count; i++) length += make_action(text + length, random);
+    for (uint64_t i = 0; i < count; i++) length += make_action(text + length, b->ids, random);
     b->size = line_insert(b->data, b->size, b->size_max, at, text, length);
 }
 
@@ -153,12 +165,12 @@ static void name_reads(struct body *b) {
     }
 }
 
-size_t action_list_mutate(uint8_t *data, size_t size, size_t size_max, const char *node,
-                          uint64_t random) {
-    char head[400];
+size_t action_list_mutate(uint8_t *data, size_t size, size_t size_max,
+                          const struct campaign *campaign, uint64_t random) {
+    char head[NODE_NAME_SIZE + 128];
     size_t body = find_body(data, size);
     if (body == 0 || random_next(&random) % 64 == 0) {
-        size_t length = make_head(head, sizeof head, node, &random);
+        size_t length = make_head(head, sizeof head, campaign, &random);
         size_t kept = body == 0 ? 0 : size - body - TAIL_SIZE;
         if (length + kept + TAIL_SIZE > size_max) return size;
         memmove(data + length, data + body, kept);
@@ -166,7 +178,8 @@ size_t action_list_mutate(uint8_t *data, size_t size, size_t size_max, const cha
         body = length;
         size = length + kept + TAIL_SIZE;
     }
-    struct body b = {data + body, size - body - TAIL_SIZE, size_max - body - TAIL_SIZE};
+    struct body b = {data + body, size - body - TAIL_SIZE, size_max - body - TAIL_SIZE,
+                     count_ids(campaign)};
     uint64_t count = 1 + random_next(&random) % 3;
     for (uint64_t i = 0; i < count; i++) change_body(&b, &random);
     name_reads(&b);
@@ -183,7 +196,7 @@ size_t action_list_splice(const uint8_t *front, size_t front_size, const uint8_t
     if (end + back_size - from > size_max) return 0;
     memcpy(out, front, end);
     memcpy(out + end, back + from, back_size - from);
-    struct body b = {out + body, end - body + back_size - from - TAIL_SIZE, 0};
+    struct body b = {.data = out + body, .size = end - body + back_size - from - TAIL_SIZE};
     name_reads(&b);
     return end + back_size - from;
 }

@@ -10,13 +10,12 @@
 #ifndef ACTION_LIST_H
 #define ACTION_LIST_H
 
-#include <stddef.h>
-#include <stdint.h>
+#include "campaign_plan.h"
 
-/* Makes a few changes: new lines, and lines that are left out, repeated or about other nodes. What
- * is no such list becomes one. Returns the new size. */
-size_t action_list_mutate(uint8_t *data, size_t size, size_t size_max, const char *node,
-                          uint64_t random);
+/* Inserts, removes, repeats or redirects a few actions. Data that is not a list becomes one, with the
+ * node and a cluster size of the campaign. Returns the new size. */
+size_t action_list_mutate(uint8_t *data, size_t size, size_t size_max,
+                          const struct campaign *campaign, uint64_t random);
 /* Writes the front of one list and the back of another one, of `size_max` bytes at most. Returns
  * the size; 0: the data are no lists. */
 size_t action_list_splice(const uint8_t *front, size_t front_size, const uint8_t *back,

@@ -44,6 +44,8 @@ static uint32_t hash_survey(const struct survey *s) {
     return bits | bits_of((s->tail_max + 1) / 2) << 12 | (uint32_t)s->has_snapshot << 14;
 }
 
+void behaviour_note_input(void) { feedback_state(0); }
+
 void behaviour_note(const struct cluster *c) {
     struct survey s = survey_nodes(c);
     feedback_state(hash_survey(&s));

@@ -4,6 +4,8 @@
 
 #include "cluster.h"
 
+/* Reports that an input has begun. libFuzzer 14 exits if its first input has no coverage at all. */
+void behaviour_note_input(void);
 /* Tells the present state: few bits about roles, terms, logs and faults. Which node is which does
  * not matter. */
 void behaviour_note(const struct cluster *c);

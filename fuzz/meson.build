@@ -5,7 +5,7 @@ fuzz_language = 'c'
 if fuzzing_engine == 'none'
   fuzz_driver = files('run_files.c')
 elif fuzzing_engine == 'libfuzzer'
-  fuzz_args = ['-fsanitize=fuzzer']
+  fuzz_args = ['-fsanitize=fuzzer', sancov_exports]
 else # OSS-Fuzz names its engine, which may be written in C++, in the environment (.clusterfuzzlite/build.sh).
   add_languages('cpp', native: false)
   fuzz_language = 'cpp'
@@ -26,18 +26,21 @@ if fuzzing_engine == 'libfuzzer' and cc.links('int main(void) { return 0; }', ar
   step_link_args = lto_args
 endif
 
-fuzz_targets = {'cluster': executable('fuzz_cluster', 'fuzz_cluster.c', 'behaviour.c', step_sources, fuzz_driver,
-  dependencies: simulator,
+# `raftsim fuzz` looks for its two targets there (sim/fuzzing/fuzzer.c). `meson install --tags fuzz` installs nothing else.
+installed = {'install': fuzzing_engine == 'libfuzzer', 'install_dir': 'libexec/raftsim', 'install_tag': 'fuzz'}
+
+fuzz_targets = {'cluster': executable('fuzz_cluster', 'fuzz_cluster.c', 'behaviour.c', 'target.c', step_sources, fuzz_driver,
+  dependencies: simulator, kwargs: installed,
   c_args: [step_args, '-DFEEDBACK_STATES=64'], link_args: [fuzz_args, step_link_args], link_language: fuzz_language)}
 
 simulator_targets = {
-  'actions': ['action_list.c', 'behaviour.c', 'lines.c'],
+  'actions': ['action_list.c', 'behaviour.c', 'lines.c', 'target.c'],
   'artefact': [],
   'scenario': ['lines.c'],
 }
 foreach name, more : simulator_targets
   target = executable('fuzz_' + name, 'fuzz_' + name + '.c', more, fuzz_driver, dependencies: simulator,
-    link_args: fuzz_args, link_language: fuzz_language)
+    kwargs: name == 'actions' ? installed : {}, link_args: fuzz_args, link_language: fuzz_language)
   fuzz_targets += {name: target}
 endforeach
 

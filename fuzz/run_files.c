@@ -28,30 +28,36 @@ static int run_file(const char *path) {
     int has_failed = ferror(file);
     fclose(file);
     if (has_failed) {
-        fprintf(stderr, "%s: cannot be read\n", path);
+        fprintf(stderr, "cannot read %s\n", path);
         return EXIT_IO;
     }
     LLVMFuzzerTestOneInput(input, size);
     return 0;
 }
 
-/* The options of libFuzzer begin with a '-'. */
+/* The options of libFuzzer begin with one dash, and those of target.h with two. */
 static int has_options(int argc, char **argv) {
     for (int i = 1; i < argc; i++)
-        if (argv[i][0] == '-') return 1;
+        if (argv[i][0] == '-' && argv[i][1] != '-') return 1;
     return 0;
 }
 
 int main(int argc, char **argv) {
     if (has_options(argc, argv)) {
-        fprintf(stderr, "%s is built without libFuzzer; './dev fuzz' builds it anew\n", argv[0]);
+        fprintf(stderr,
+                "%s was built without libFuzzer; run './dev fuzz'"
+                " and use build-fuzz/raftsim\n",
+                argv[0]);
         return EXIT_USAGE;
     }
     LLVMFuzzerInitialize(&argc, &argv);
+    int count = 0;
     for (int i = 1; i < argc; i++) {
+        if (argv[i][0] == '-') continue;
+        count++;
         int code = run_file(argv[i]);
         if (code != 0) return code;
     }
-    printf("%d inputs ran\n", argc - 1);
+    printf("%d inputs ran\n", count);
     return 0;
 }

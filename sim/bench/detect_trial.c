@@ -173,8 +173,7 @@ bool detect_trial_start(struct detect_trial *t, const struct detect_plan *plan, 
     t->has_client = has_client && is_campaign;
     t->oracle = ORACLE_ANY;
     t->shared->sample = (struct detect_sample){.seed = number + 1};
-    if (plan->method == METHOD_FUZZ)
-        return fuzz_trial_start(&t->fuzz, plan->campaign.impl->name, number + 1);
+    if (plan->method == METHOD_FUZZ) return fuzz_trial_start(&t->fuzz, &plan->campaign, number + 1);
     if (is_campaign) t->shared->sample.seed <<= SEEDS_SHIFT;
     return start_child(t);
 }

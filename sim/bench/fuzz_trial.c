@@ -1,4 +1,4 @@
-/* fuzz_trial.c - starts and stops two fuzzers together. */
+/* fuzz_trial.c - starts, polls and stops the fuzzers of a trial. */
 #include "fuzz_trial.h"
 
 #include <ftw.h>
@@ -18,24 +18,24 @@ static int remove_entry(const char *path, const struct stat *status, int type, s
     return remove(path);
 }
 
-bool fuzz_trial_start(struct fuzz_trial *t, const char *node, uint32_t seed) {
-    *t = (struct fuzz_trial){.directory = ""};
-    bool is_started = make_directory(t->directory);
-    for (int i = 0; i < FUZZER_TARGETS && is_started; i++) {
-        struct fuzzer_options options = {.target = (enum fuzzer_target)i,
-                                         .node = node,
-                                         .corpus = t->directory,
-                                         .out = t->directory,
-                                         .seed = seed};
-        is_started = fuzzer_start(&t->fuzzers[i], &options);
-    }
-    return is_started;
+static bool start_target(struct fuzz_trial *t, enum fuzzer_target target) {
+    t->options.target = target;
+    return fuzzer_start(&t->fuzzers[target], &t->options);
+}
+
+bool fuzz_trial_start(struct fuzz_trial *t, const struct campaign *campaign, uint32_t seed) {
+    *t = (struct fuzz_trial){
+        .options = {.campaign = campaign, .corpus = t->directory, .seed = seed}};
+    return make_directory(t->directory) && start_target(t, FUZZER_PLANS);
 }
 
 bool fuzz_trial_poll(struct fuzz_trial *t) {
     bool is_running = true;
+    if (t->options.target == FUZZER_PLANS && t->cpu_seconds > FUZZER_HEAD_START_SECONDS &&
+        !start_target(t, FUZZER_ACTIONS))
+        return false;
     t->cpu_seconds = 0;
-    for (int i = 0; i < FUZZER_TARGETS; i++) {
+    for (int i = 0; i <= (int)t->options.target; i++) {
         const struct fuzzer *f = &t->fuzzers[i];
         is_running &= fuzzer_poll(&t->fuzzers[i]);
         t->cpu_seconds += subprocess_cpu_seconds(&f->process);

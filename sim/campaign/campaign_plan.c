@@ -3,6 +3,14 @@
 
 #include "fit.h"
 #include "needs.h"
+#include "node_pair.h"
+
+void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
+    c->impl = impl;
+    c->request.log_max = impl->log_max;
+    c->request.has_dice = impl->is_strict || node_has_machine(impl);
+    c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
+}
 
 uint64_t campaign_seeds(const struct campaign *c) {
     uint64_t before = c->shard - 1, seeds = c->last - c->first + 1;

@@ -38,6 +38,9 @@ enum {
     CAMPAIGN_KILLS_MAX = 2      /* A run that is killed more often is blamed for it. */
 };
 
+/* Sets the node, and the fields of the request that depend on it. */
+void campaign_set_node(struct campaign *campaign, const struct node_impl *impl);
+
 /* Returns the number of seeds in the campaign's shard. */
 uint64_t campaign_seeds(const struct campaign *campaign);
 

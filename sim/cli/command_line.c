@@ -137,9 +137,7 @@ static bool complete(struct options *o) {
     }
     if ((c->seconds > 0 || c->until_covered > 0) && !o->has_seeds) c->last = UINT64_MAX / 2;
     if (!o->has_checks) c->enabled = CHECK_ALL;
-    c->request.log_max = c->impl->log_max;
-    c->request.has_dice = c->impl->is_strict || node_has_machine(c->impl);
-    c->request.has_fixed_members = !(c->impl->supports & NODE_HAS_CHANGES);
+    campaign_set_node(c, c->impl);
     if (c->enabled == 0) return fail("--check: all checks are disabled");
     if (!check_settings(c)) return false;
     if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0) o->has_trace = true;

@@ -43,12 +43,14 @@ const struct command_row command_table[] = {
      "  raftsim explore --timeouts 3 --time 8h --continue night.search\n"},
     {"fuzz", command_fuzz, "[CORPUS] [OPTION]...", 0, 1, NULL,
      "run coverage-guided simulations with libFuzzer",
-     "Fuzz a cluster with libFuzzer. With -j N, N processes mutate the choices of timed runs, and\n"
-     "N more mutate lists of actions. The directory CORPUS keeps the inputs. A finding is saved,\n"
-     "replayed and shrunk. This command needs the fuzz targets, which './dev fuzz' builds in a\n"
-     "source checkout.\n",
-     "  build-fuzz/raftsim fuzz --time 10m -j 2\n"
-     "  build-fuzz/raftsim fuzz --node ./libmine.so my-corpus\n"},
+     "Fuzz a cluster with libFuzzer. With -j N, N processes mutate the plans of timed runs and,\n"
+     "unless --set is given, N more mutate lists of actions. The directory CORPUS keeps the\n"
+     "inputs. A finding is saved and shrunk. A library guides the fuzzer if it is built with\n"
+     "clang -fsanitize-coverage=inline-8bit-counters,pc-table.\n"
+     "\n"
+     "In a source checkout, './dev fuzz' builds the fuzzer as build-fuzz/raftsim.\n",
+     "  raftsim fuzz --time 10m -j 2\n"
+     "  raftsim fuzz --node ./libmine.so --keep-going my-corpus\n"},
 
     {"replay", command_replay, "[FILE]... [OPTION]...", 0, FILES_MAX, "Reproduce and debug",
      "run scenarios, or reproduce a saved run",

@@ -1,102 +1,166 @@
-/* fuzz_finding.c - replays, shrinks and prints a failing input of the fuzzer. */
+/* fuzz_finding.c - turns a failing plan into a saved run, and a failing list of actions into a
+ * scenario. From there on both are treated like the finding of a campaign. */
 #include "fuzz_finding.h"
 
-#include "commands.h"
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
 #include "failure_files.h"
-#include "os_error.h"
-#include "run_file.h"
+#include "option_table.h"
+#include "repro_command.h"
+#include "run_record.h"
+#include "scenario_file.h"
 #include "scenario_report.h"
-#include "single_run.h"
-#include "tracing.h"
+#include "setup.h"
+#include "shared_memory.h"
+#include "store.h"
 
-static enum exit_code show_run(const struct options *o, const char *path,
-                               const struct shrink_input *input) {
-    struct finding finding;
-    bool has_finding;
-    struct description description = {0};
-    struct tracing tracing;
-    tracing_begin(&tracing, o);
-    struct single_run run = shrink_input_run(input);
-    run.description = &description;
-    run.trace = &tracing.trace;
-    if (!single_run_execute(&run, &finding, &has_finding)) {
-        os_error_print("replay %s", path);
-        return EXIT_INTERNAL;
-    }
-    if (!has_finding) return EXIT_HELD;
-    struct failure_files files = {0};
-    struct finding_context about = {.node = input->impl->name,
-                                    .is_verbose = o->is_verbose,
-                                    .build = node_build_id(input->impl),
-                                    .origin = "an input of the fuzzer",
-                                    .program = o->program,
-                                    .saved_run = path,
-                                    .description = &description,
-                                    .trace = tracing_of_finding(&tracing, o)};
-    if (!o->no_shrink) failure_files_save(&files, input, o->program, path, &about);
-    finding_print(o->format, &finding, &about);
-    failure_files_free(&files);
-    return exit_code_of(finding.kind);
+/* ---- replaying ---- */
+
+static bool replay_plan(struct fuzz_finding *f, bool *has_finding) {
+    struct single_run run = shrink_input_run(&f->file.run);
+    f->record = run_record_new(run.config.nodes, run.config.steps);
+    if (f->record == NULL) return false;
+    run_file_draw_input(&f->file, f->record, &run.config, &run.choices);
+    run.description = &f->description;
+    run.trace = &f->tracing.trace;
+    return single_run_execute(&run, &f->finding, has_finding);
 }
 
-/* The shrunk scenario takes the place of the input. */
-static enum exit_code show_scenario(const struct options *o, char *path,
-                                    const struct shrink_input *run) {
-    struct failure_files files = {0};
-    struct finding_context about = {0};
-    struct options replay = *o;
-    if (!o->no_shrink) failure_files_save(&files, run, o->program, path, &about);
-    replay.verdict = JOB_HELD; /* Impossible statements are skipped. */
-    replay.files = &path;
-    replay.file_count = 1;
-    enum exit_code code = command_scenario(&replay);
-    output_line(stdout, "  report:    ", about.report);
-    finding_print_scenario(about.scenario_text);
-    if (about.shrink_again != NULL)
-        printf("  shrinking was cut short; continue with: %s\n", about.shrink_again);
-    failure_files_free(&files);
-    return code;
-}
-
-enum exit_code fuzz_finding_show(const struct options *o, char *path) {
-    struct options named = *o;
-    struct run_file file;
-    named.has_node = false; /* The input names its node. */
-    if (!run_file_open(&file, &named, path)) return EXIT_INTERNAL;
-    enum exit_code code = file.is_scenario ? show_scenario(&named, path, &file.run)
-                                           : show_run(&named, path, &file.run);
-    run_file_close(&file);
-    if (code != EXIT_HELD) return code;
-    /* The run took too much time or memory, or only a sanitizer objects to it. */
-    printf("%s: the fuzz target failed, but no check fires when the input is replayed\n", path);
-    return EXIT_VIOLATED;
-}
-
-static bool reproduce(const struct shrink_input *input, struct finding *out) {
+/* Impossible actions are skipped, as in the target. */
+static bool replay_actions(struct fuzz_finding *f, bool *has_finding) {
     static struct scenario_job_result result;
-    bool has_finding;
-    if (input->scenario == NULL) {
-        struct single_run run = shrink_input_run(input);
-        return single_run_execute(&run, out, &has_finding) && has_finding;
-    }
-    struct scenario_job job = {.scenario = input->scenario,
-                               .impl = input->impl,
-                               .first = input->seed,
-                               .last = input->seed,
+    const struct shrink_input *run = &f->file.run;
+    struct scenario_job job = {.scenario = run->scenario,
+                               .impl = run->impl,
+                               .first = run->seed,
+                               .last = run->seed,
                                .verdict = JOB_HELD,
+                               .enabled = run->enabled,
                                .hang_seconds = CAMPAIGN_HANG_SECONDS,
-                               .is_quiet = true};
-    return scenario_job_run(&job, &result) && scenario_finding(&result, out);
+                               .is_quiet = true,
+                               .trace = &f->tracing.trace};
+    if (!scenario_job_run(&job, &result)) return false;
+    *has_finding = scenario_finding(&result, &f->finding);
+    f->finding.nodes = setup_read(run->scenario, run->seed).settings.config.nodes;
+    if (!result.has_died) f->finding.result.steps = result.play.steps;
+    f->description = result.description;
+    return true;
 }
 
-struct known_entry *fuzz_finding_known(const struct options *o, const char *path,
-                                       const struct known_list *known) {
+enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct options *o,
+                                     enum fuzzer_target target, const char *path) {
     struct options named = *o;
-    struct run_file file;
-    struct finding finding;
-    named.has_node = false;
-    if (!run_file_open(&file, &named, path)) return NULL;
-    bool has_finding = reproduce(&file.run, &finding);
-    run_file_close(&file);
-    return has_finding ? known_find(known, &finding) : NULL;
+    named.has_node = false; /* The input names its node, with the upgrade and the state machine. */
+    named.machine = NULL;
+    *f = (struct fuzz_finding){.path = path};
+    tracing_begin(&f->tracing, o);
+    bool is_plan = target == FUZZER_PLANS, has_finding = false;
+    bool is_open = is_plan
+                       ? run_file_open(&f->file, &named, path)
+                       : scenario_load(path, &f->file.scenario, stderr) &&
+                             run_file_use_scenario(&named, path, &f->file.scenario, &f->file.run);
+    if (!is_open) return FUZZ_REPLAY_FAILED;
+    if (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, &has_finding))
+        return has_finding ? FUZZ_REPRODUCED : FUZZ_NOT_REPRODUCED;
+    os_error_print("replay %s", path);
+    return FUZZ_REPLAY_FAILED;
+}
+
+void fuzz_finding_close(struct fuzz_finding *f) {
+    struct trace_ring *ring = f->tracing.ring;
+    if (ring != NULL) shared_memory_free(ring, trace_ring_size(ring->capacity));
+    run_record_free(f->record);
+    run_file_close(&f->file);
+}
+
+/* ---- saving ---- */
+
+static bool exists(const char *stem, const char *suffix) {
+    char path[PATH_MAX + 8];
+    struct stat status;
+    snprintf(path, sizeof path, "%s%s", stem, suffix);
+    return lstat(path, &status) == 0;
+}
+
+/* Chooses a name such as "C01-fuzz-commit-quorum.run". A number is added if that name is taken,
+ * because no seed could recreate the earlier finding. */
+static bool choose_path(const struct fuzz_finding *f, const struct options *o,
+                        char path[PATH_MAX]) {
+    for (uint32_t number = 1;; number++) {
+        struct text t = text_begin(path, PATH_MAX);
+        text_add(&t, "%s/", o->out_dir);
+        repro_node_name(o->campaign.impl, &t);
+        text_add(&t, "-fuzz-%s", finding_name(&f->finding));
+        if (number > 1) text_add(&t, "-%u", number);
+        if (!t.is_cut && (exists(path, ".run") || exists(path, ".scn"))) continue;
+        text_add(&t, "%s", f->record != NULL ? ".run" : ".scn");
+        if (t.is_cut) return output_fail("--out: the path is too long");
+        return store_make_directories(path) ||
+               output_fail("cannot create %s: %s", path, strerror(errno));
+    }
+}
+
+static bool save_run(const struct fuzz_finding *f, const char *origin, const char *path) {
+    struct artefact a;
+    struct artefact_error error;
+    if (!run_record_describe(f->record, &f->file.run, &f->finding, origin, &a)) return false;
+    bool is_saved = artefact_save(path, &a, &error);
+    free(a.actions);
+    return is_saved || output_fail("%s", error.text);
+}
+
+/* The shrunk scenario later replaces this copy. */
+static bool save_actions(const struct fuzz_finding *f, const char *path) {
+    struct store store;
+    struct store_error error;
+    FILE *from = fopen(f->path, "rb");
+    if (from == NULL) return output_fail("cannot read %s: %s", f->path, strerror(errno));
+    FILE *to = store_open(&store, path, &error);
+    for (int byte; to != NULL && (byte = getc(from)) != EOF;) putc(byte, to);
+    bool is_saved = to != NULL && store_close(&store, to, !ferror(from), &error);
+    fclose(from);
+    return is_saved || output_fail("%s", error.text);
+}
+
+/* ---- printing ---- */
+
+/* Only --expect makes `replay` skip impossible actions and exit with the status of the failure. */
+static void add_replay_command(const struct options *o, const char *scenario, struct text *out) {
+    text_add_quoted(out, o->program);
+    text_add(out, " replay ");
+    text_add_quoted(out, scenario);
+    text_add(out, " --expect pass");
+    option_print_checks(&o->campaign, out);
+}
+
+bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o) {
+    bool is_plan = f->record != NULL;
+    char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
+    struct finding_context about = {.node = o->campaign.impl->name,
+                                    .is_verbose = o->is_verbose,
+                                    .build = node_build_id(f->file.run.impl),
+                                    .origin = is_plan ? "a fuzzed plan" : "fuzzed actions",
+                                    .program = o->program,
+                                    .description = &f->description,
+                                    .trace = tracing_of_finding(&f->tracing, o)};
+    bool is_saved = choose_path(f, o, path) &&
+                    (is_plan ? save_run(f, about.origin, path) : save_actions(f, path));
+    struct text again = text_begin(command, sizeof command);
+    if (is_plan) {
+        about.saved_run = is_saved ? path : f->path;
+    } else if (is_saved) {
+        add_replay_command(o, path, &again);
+        about.scenario = path;
+        about.again = again.is_cut ? NULL : command;
+    }
+    struct failure_files files = {0};
+    bool can_shrink = f->finding.result.violation.is_found || f->finding.kind == FINDING_ABORTED;
+    if (is_saved && can_shrink && !o->no_shrink)
+        failure_files_save(&files, &f->file.run, o->program, path, &about);
+    finding_print(o->format, &f->finding, &about);
+    failure_files_free(&files);
+    return is_saved;
 }

@@ -1,14 +1,33 @@
-/* fuzz_finding.h - replays, shrinks and prints a failing input of the fuzzer. */
+/* fuzz_finding.h - replays, saves, shrinks and prints a failing input of the fuzzer. */
 #ifndef FUZZ_FINDING_H
 #define FUZZ_FINDING_H
 
-#include "known.h"
-#include "options.h"
+#include "fuzzer.h"
+#include "run_file.h"
+#include "tracing.h"
 
-/* The input is a scenario if `path` ends in .scn, and otherwise the bytes of choices. */
-enum exit_code fuzz_finding_show(const struct options *o, char *path);
-/* Replays the input, and returns the entry that accepts its failure, or NULL. */
-struct known_entry *fuzz_finding_known(const struct options *o, const char *path,
-                                       const struct known_list *known);
+struct fuzz_finding {
+    struct finding finding;
+    /* Private. */
+    const char *path; /* Borrowed. */
+    struct run_file file;
+    struct choice_list *record; /* NULL for a list of actions. */
+    struct description description;
+    struct tracing tracing;
+};
+
+enum fuzz_replay {
+    FUZZ_REPRODUCED,
+    FUZZ_NOT_REPRODUCED,
+    FUZZ_REPLAY_FAILED /* The cause was printed, unless it is an interrupt. */
+};
+
+/* Replays an input of that target. Call fuzz_finding_close() whatever the result is. */
+enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct options *o,
+                                     enum fuzzer_target target, const char *path);
+/* Saves a reproduced finding in the directory of --out, shrinks it, and prints it. Returns false,
+ * after printing why, if it cannot be saved. */
+bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o);
+void fuzz_finding_close(struct fuzz_finding *f);
 
 #endif

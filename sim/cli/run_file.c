@@ -2,6 +2,7 @@
 #include "run_file.h"
 
 #include "file_list.h"
+#include "input.h"
 #include "node_choice.h"
 #include "saved_run.h"
 #include "scenario_file.h"
@@ -29,12 +30,20 @@ static bool read_actions(struct run_file *file, const char *path) {
                       errors.items[0].text);
     if (source != SAVED_RUN_CHOICES)
         output_remark("%s was saved by build %s, this is %s: %s", path,
-                      a->build[0] != 0 ? a->build : "0.1.0",
-                      saved_run_build(a, file->run.impl),
+                      a->build[0] != 0 ? a->build : "0.1.0", saved_run_build(a, file->run.impl),
                       source == SAVED_RUN_ACTIONS
                           ? "replaying its actions instead of its choices"
                           : "it has no actions, and its choices may produce a different run");
     return source == SAVED_RUN_ACTIONS;
+}
+
+const char *run_file_draw_input(const struct run_file *file, struct choice_list *record,
+                                struct cluster_config *config, struct choices *choices) {
+    const struct artefact *a = &file->artefact;
+    struct input input;
+    if (!input_split(a->bytes_version, a->bytes, a->size, &input))
+        return "the file is truncated; expected a line with a range of nodes";
+    return input_draw(&input, file->run.impl, record, config, choices);
 }
 
 static bool open_saved_run(struct run_file *file, const struct options *o, const char *path) {
@@ -52,8 +61,8 @@ static bool open_saved_run(struct run_file *file, const struct options *o, const
         run->scenario = &file->scenario;
         run->seed = setup_seed(&file->scenario);
     } else if (a->is_bytes) {
-        size_t head = artefact_bytes_config(a->bytes, a->size, run->impl->log_max, &run->config);
-        choices_bytes(&run->choices, a->bytes + head, a->size - head);
+        const char *problem = run_file_draw_input(file, NULL, &run->config, &run->choices);
+        if (problem != NULL) return output_fail("%s:2:1: %s", path, problem);
     } else {
         choices_replay(&run->choices, a->choices.items, a->choices.count);
     }

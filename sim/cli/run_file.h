@@ -17,6 +17,10 @@ struct run_file {
 bool run_file_open(struct run_file *file, const struct options *o, const char *path);
 void run_file_close(struct run_file *file);
 
+/* Sets up the run of a fuzz input again, with a record or NULL. Returns NULL, or why it is invalid. */
+const char *run_file_draw_input(const struct run_file *file, struct choice_list *record,
+                                struct cluster_config *config, struct choices *choices);
+
 /* Sets up a run of a scenario that was loaded from `path`. Returns false as above. */
 bool run_file_use_scenario(const struct options *o, const char *path,
                            const struct scenario *scenario, struct shrink_input *run);

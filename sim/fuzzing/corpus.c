@@ -1,4 +1,4 @@
-/* corpus.c - migrates an old corpus, and removes empty inputs. */
+/* corpus.c - migrates an old corpus, and removes empty and failing inputs. */
 #include "corpus.h"
 
 #include <dirent.h>
@@ -70,24 +70,52 @@ bool corpus_adopt(const char *directory, uint32_t *count) {
     return is_done;
 }
 
-/* ---- empty inputs ---- */
+/* ---- removing inputs ---- */
 
-static bool remove_empty(void *context, const char *path, const char *name) {
-    uint32_t *count = context;
+struct removal {
+    const char *original; /* The file whose copies are removed; NULL: empty files are. */
+    off_t size;
+    uint32_t count;
+};
+
+static bool have_same_bytes(const char *path, const char *other_path) {
+    FILE *file = fopen(path, "rb"), *other = fopen(other_path, "rb");
+    bool is_same = file != NULL && other != NULL;
+    for (int byte = 0; is_same && byte != EOF;) {
+        byte = getc(file);
+        is_same = byte == getc(other);
+    }
+    if (file != NULL) fclose(file);
+    if (other != NULL) fclose(other);
+    return is_same;
+}
+
+static bool remove_file(void *context, const char *path, const char *name) {
+    struct removal *r = context;
     struct stat status;
     (void)name;
-    if (stat(path, &status) == 0 && status.st_size == 0 && unlink(path) == 0) ++*count;
+    if (stat(path, &status) != 0 || status.st_size != r->size) return true;
+    if (r->original == NULL || have_same_bytes(path, r->original)) r->count += unlink(path) == 0;
     return true;
 }
 
-uint32_t corpus_clean(const char *directory) {
+static uint32_t remove_files(const char *directory, struct removal removal) {
     static const char *const subdirectories[] = {"choices", "actions"};
-    uint32_t count = 0;
     for (size_t i = 0; i < sizeof subdirectories / sizeof subdirectories[0]; i++) {
         char path[PATH_MAX];
         struct text t = text_begin(path, sizeof path);
         text_add(&t, "%s/%s", directory, subdirectories[i]);
-        for_each_file(path, remove_empty, &count);
+        for_each_file(path, remove_file, &removal);
     }
-    return count;
+    return removal.count;
+}
+
+bool corpus_remove_copies(const char *directory, const char *failing) {
+    struct stat status;
+    return stat(failing, &status) == 0 &&
+           remove_files(directory, (struct removal){failing, status.st_size, 0}) > 0;
+}
+
+uint32_t corpus_clean(const char *directory) {
+    return remove_files(directory, (struct removal){0});
 }

@@ -2,8 +2,9 @@
  *
  *     CORPUS/choices/   inputs of fuzz_cluster
  *     CORPUS/actions/   inputs of fuzz_actions
+ *     CORPUS/failing/   inputs at which a fuzzer exited; no fuzzer reads them
  *
- * Release 51d4a56 kept the inputs of fuzz_cluster in CORPUS itself. */
+ * The first release kept the inputs of fuzz_cluster in CORPUS itself. */
 #ifndef CORPUS_H
 #define CORPUS_H
 
@@ -13,6 +14,9 @@
 /* Links the inputs in the directory itself into `choices`, and counts them. Returns false, with errno
  * set, if one cannot be linked. */
 bool corpus_adopt(const char *directory, uint32_t *count);
+/* Removes the inputs that are copies of the file `failing`, because a fuzzer that restarts would fail
+ * at them again. Returns true if there was one. */
+bool corpus_remove_copies(const char *directory, const char *failing);
 /* Removes empty inputs and returns their number. They are left by a full disk, which libFuzzer does
  * not notice, or by a fuzzer that was killed while it wrote one. */
 uint32_t corpus_clean(const char *directory);

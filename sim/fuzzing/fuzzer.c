@@ -1,68 +1,130 @@
 /* fuzzer.c - builds the command line of a libFuzzer target, and parses its output. */
 #include "fuzzer.h"
 
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "clock.h"
 #include "executable.h"
+#include "exit_code.h"
+#include "input.h"
 #include "store.h"
 
 /* The file name of each target, and its subdirectory of the corpus. */
 static const struct {
     const char *program, *corpus;
 } targets[FUZZER_TARGETS] = {
-    [FUZZER_CHOICES] = {"fuzz_cluster", "choices"}, [FUZZER_ACTIONS] = {"fuzz_actions", "actions"}};
+    [FUZZER_PLANS] = {"fuzz_cluster", "choices"}, [FUZZER_ACTIONS] = {"fuzz_actions", "actions"}};
 
 /* ---- starting ---- */
 
-bool fuzzer_has_targets(void) {
-    char directory[PATH_MAX];
-    return executable_relative_path(directory, "fuzz") && access(directory, X_OK) == 0;
-}
-
 static bool find_target(enum fuzzer_target target, char path[PATH_MAX]) {
-    return executable_relative_path(path, "fuzz/%s", targets[target].program);
+    const char *program = targets[target].program;
+    if (executable_relative_path(path, "fuzz/%s", program) && access(path, X_OK) == 0) return true;
+    return executable_relative_path(path, "../libexec/raftsim/%s", program) &&
+           (access(path, X_OK) == 0 || os_fail("%s", path));
 }
 
-/* A target that was built without libFuzzer rejects all options. */
+bool fuzzer_has_targets(void) {
+    char path[PATH_MAX];
+    return find_target(FUZZER_PLANS, path) && find_target(FUZZER_ACTIONS, path);
+}
+
+/* A target that was built without libFuzzer rejects its options. */
 bool fuzzer_is_built(void) {
     char path[PATH_MAX];
     struct subprocess_program program = {.arguments = (const char *[]){path, "-help=1", NULL}};
     struct subprocess child;
-    return find_target(FUZZER_CHOICES, path) && subprocess_start_program(&child, program, NULL) &&
+    return find_target(FUZZER_PLANS, path) && subprocess_start_program(&child, program, NULL) &&
            subprocess_wait(&child) == SUBPROCESS_DONE;
 }
 
-bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
-    enum { ARGUMENT_SIZE = PATH_MAX + 64 }; /* A path with an option or a subdirectory. */
-    char path[PATH_MAX], corpus[ARGUMENT_SIZE], out[ARGUMENT_SIZE], seconds[48], seed[48];
-    snprintf(corpus, sizeof corpus, "%s/%s/", options->corpus, targets[options->target].corpus);
-    snprintf(out, sizeof out, "-artifact_prefix=%s/", options->out);
-    snprintf(seconds, sizeof seconds, "-max_total_time=%u", options->seconds);
-    snprintf(seed, sizeof seed, "-seed=%u", options->seed);
-    char *out_directory = strchr(out, '=') + 1;
-    *f = (struct fuzzer){.check = CHECK_COUNT};
-    if (!find_target(options->target, path)) return false;
-    if (!store_make_directories(corpus)) return os_fail("mkdir %s", corpus);
-    if (!store_make_directories(out_directory)) return os_fail("mkdir %s", out_directory);
-    const char *const arguments[] = {
-        path, corpus, out, seconds, seed,
+/* A list of owned strings that ends with NULL. */
+struct arguments {
+    char **items;
+    size_t count;
+};
+
+__attribute__((format(printf, 2, 3))) static void add(struct arguments *a, const char *format,
+                                                      ...) {
+    char *item = NULL;
+    va_list values;
+    va_start(values, format);
+    int length = vasprintf(&item, format, values);
+    va_end(values);
+    a->items = (char **)exit_if_null(reallocarray((void *)a->items, a->count + 2, sizeof item));
+    a->items[a->count++] = exit_if_null(length >= 0 ? item : NULL);
+    a->items[a->count] = NULL;
+}
+
+static void add_libfuzzer_options(struct arguments *a, const struct fuzzer_options *options) {
+    static const char *const fixed[] = {
         /* Long inputs are allowed from the start, because a short input is a short run. */
-        "-max_len=3000", "-len_control=0",
+        "-len_control=0",
         /* Without the entropic power schedule, mutants are found twice as fast. */
         "-entropic=0",
         /* The parent handles Ctrl-C and SIGTERM. */
         "-handle_int=0", "-handle_term=0",
-        /* The targets limit the time per input themselves (run_limit.h). libFuzzer would count the
-         * time in which it was stopped, and wrongly save an input as slow. */
-        "-timeout=0", "-report_slow_units=1000000000", NULL};
-    struct subprocess_program program = {arguments, "RAFTSIM_NODE", options->node};
-    return subprocess_start_program(&f->process, program, &f->output);
+        /* The targets limit the time per input themselves (target.c). libFuzzer would count the time
+         * in which it was stopped, and wrongly save an input as slow. */
+        "-timeout=0", "-report_slow_units=1000000000",
+        /* Resolving the names of new functions would start llvm-symbolizer. */
+        "-print_funcs=0"};
+    enum { BODY_SIZE_MAX = 3000 }; /* About 200 actions. */
+    for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++) add(a, "%s", fixed[i]);
+    add(a, "-max_len=%zu", BODY_SIZE_MAX + strlen(options->campaign->impl->name));
+    add(a, "-seed=%u", options->seed);
+}
+
+static void add_target_options(struct arguments *a, const struct fuzzer_options *options) {
+    char request[INPUT_REQUEST_SIZE];
+    input_request_format(options->campaign, request);
+    add(a, "--node=%s", options->campaign->impl->name);
+    add(a, "--request=%s", request);
+    for (int i = 0; i < CHECK_COUNT && options->campaign->enabled != CHECK_ALL; i++)
+        if (options->campaign->enabled >> i & 1) add(a, "--check=%s", check_table[i].name);
+    for (size_t i = 0; i < options->accepted_count; i++)
+        add(a, "--accept=%s", options->accepted[i]);
+}
+
+static bool make_directory(char *path) {
+    return store_make_directories(path) || os_fail("mkdir %s", path);
+}
+
+bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
+    *f = (struct fuzzer){.totals_time = clock_seconds(),
+                         .check = CHECK_COUNT,
+                         .on_accepted = options->on_accepted,
+                         .context = options->context};
+    char path[PATH_MAX];
+    if (!find_target(options->target, path)) return false;
+    const char *prefix = options->corpus[0] == '-' ? "./" : ""; /* It must not look like a flag. */
+    struct arguments a = {0};
+    add(&a, "%s", path);
+    add(&a, "%s%s/%s/", prefix, options->corpus, targets[options->target].corpus);
+    add(&a, "-artifact_prefix=%s%s/failing/", prefix, options->corpus);
+    add_libfuzzer_options(&a, options);
+    add_target_options(&a, options);
+    /* The stack trace of a failure is not shown, because the replay locates a crash. */
+    struct subprocess_program program = {(const char *const *)a.items, "UBSAN_OPTIONS",
+                                         "symbolize=0"};
+    bool is_started = make_directory(a.items[1]) && make_directory(strchr(a.items[2], '=') + 1) &&
+                      subprocess_start_program(&f->process, program, &f->output);
+    for (size_t i = 0; i < a.count; i++) free(a.items[i]);
+    free((void *)a.items);
+    return is_started;
 }
 
 /* ---- parsing ---- */
+
+/* Returns the text after the marker, or NULL. A node may have printed an unfinished line before it. */
+static const char *after(const struct fuzzer *f, const char *marker) {
+    const char *found = strstr(f->line, marker);
+    return found != NULL ? found + strlen(marker) : NULL;
+}
 
 /* A violation is printed as "CHECK: message". */
 static void read_check(struct fuzzer *f) {
@@ -73,23 +135,32 @@ static void read_check(struct fuzzer *f) {
     }
 }
 
+static void read_totals(struct fuzzer *f, const char *text) {
+    char *rest;
+    f->totals.passed = strtoull(text, &rest, 10);
+    f->totals.undecided = strtoull(rest, &rest, 10);
+    f->totals.steps = strtoull(rest, &rest, 10);
+    f->totals_time = clock_seconds();
+}
+
 static void read_line(struct fuzzer *f) {
-    static const char written[] = "Test unit written to ";
-    const char *inputs = strstr(f->line, " corp: "), *finding = strstr(f->line, written);
-    if (f->line[0] == '#' && inputs != NULL) {
-        f->runs = strtoull(f->line + 1, NULL, 10);
-        f->inputs = strtoull(inputs + strlen(" corp: "), NULL, 10);
-    }
+    const char *inputs = after(f, " corp: "), *totals = after(f, "raftsim-totals ");
+    const char *accepted = after(f, "raftsim-accepted ");
+    const char *finding = after(f, "Test unit written to ");
+    if (inputs != NULL && f->line[0] == '#') f->inputs = strtoull(inputs, NULL, 10);
+    if (totals != NULL) read_totals(f, totals);
+    if (accepted != NULL && f->on_accepted != NULL) f->on_accepted(f->context, accepted);
+    if (finding != NULL) snprintf(f->finding, sizeof f->finding, "%s", finding);
     read_check(f);
-    if (finding != NULL) snprintf(f->finding, sizeof f->finding, "%s", finding + strlen(written));
 }
 
 /* A line that is too long is truncated. */
 static void take_text(struct fuzzer *f, const char *text, size_t size) {
     for (size_t i = 0; i < size; i++) {
         if (text[i] == '\n') {
+            if (f->length == 0) continue;
             f->line[f->length] = 0;
-            if (f->length > 0) read_line(f);
+            read_line(f);
             f->length = 0;
         } else if (f->length + 1 < sizeof f->line) {
             f->line[f->length++] = text[i];
@@ -97,11 +168,14 @@ static void take_text(struct fuzzer *f, const char *text, size_t size) {
     }
 }
 
-/* The pipe is closed once the process has ended. */
+/* The pipe is closed once the process has ended. The limit keeps a node that prints without pause from
+ * blocking the caller; it is above the capacity of a pipe. */
 static void read_output(struct fuzzer *f) {
+    enum { READS_MAX = 512 };
     char text[4096];
     ssize_t count;
-    while ((count = read(f->output, text, sizeof text)) > 0) take_text(f, text, (size_t)count);
+    for (int i = 0; i < READS_MAX && (count = read(f->output, text, sizeof text)) > 0; i++)
+        take_text(f, text, (size_t)count);
     if (f->process.state != SUBPROCESS_RUNNING) close(f->output);
 }
 

@@ -1,51 +1,68 @@
-/* fuzzer.h - runs a libFuzzer target in a child process and parses its output.
+/* fuzzer.h - runs a libFuzzer target in a child process and parses its output. fuzz/target.h describes
+ * the other side.
  *
- *     #4096 pulse  cov: 1874 ft: 8540 corp: 698/270Kb ...     --> runs, inputs
+ *     #4096 pulse  cov: 1874 ft: 8540 corp: 698/270Kb ...     --> inputs
+ *     raftsim-totals 4090 2 5120345 2.816                      --> totals
+ *     raftsim-accepted vote-once/second-vote                   --> on_accepted
  *     vote-once: n2 votes for n3 in term 4, after n1           --> check
- *     Test unit written to raftsim-out/crash-0f3a...           --> finding */
+ *     Test unit written to corpus/failing/crash-0f3a...        --> finding */
 #ifndef FUZZER_H
 #define FUZZER_H
 
 #include <limits.h>
-#include <stdbool.h>
-#include <stdint.h>
 
+#include "campaign_plan.h"
 #include "subprocess.h"
-#include "violation.h"
 
 /* The fuzz targets find different bugs. */
 enum fuzzer_target {
-    FUZZER_CHOICES, /* An input is the choices of a timed run. */
+    FUZZER_PLANS,   /* An input is the plan of a timed run. */
     FUZZER_ACTIONS, /* An input is a list of actions. */
     FUZZER_TARGETS
 };
 
+/* FUZZER_ACTIONS starts this much later, because plans find most bugs within that time. */
+#define FUZZER_HEAD_START_SECONDS 0.5
+
 struct fuzzer_options {
     enum fuzzer_target target;
-    const char *node;
-    const char *corpus; /* A directory that fuzzers may share, with a subdirectory per target. */
-    const char *out;    /* The directory for failing inputs. */
-    uint32_t seconds;   /* 0: no limit. */
-    uint32_t seed;      /* 0: libFuzzer picks one. */
+    const struct campaign *campaign; /* Supplies the node, the checks, --nodes and --set. */
+    const char *corpus;              /* Fuzzers may share it; see corpus.h. */
+    uint32_t seed;                   /* 0: libFuzzer picks one. */
+    /* The fuzzer continues after a violation whose signature matches one of these patterns (known.h),
+     * and fuzzer_poll() passes the signature to `on_accepted`. */
+    const char *const *accepted;
+    size_t accepted_count;
+    void (*on_accepted)(void *context, const char *signature);
+    void *context;
+};
+
+struct fuzzer_totals {
+    uint64_t passed, undecided; /* Runs. */
+    uint64_t steps;
 };
 
 struct fuzzer {
     struct subprocess process;
-    int output; /* A pipe from the process, open while it runs. */
-    uint64_t runs;
+    struct fuzzer_totals totals;
+    double totals_time;      /* When it started, or last reported its totals. */
     uint64_t inputs;         /* The size of its corpus. */
     enum check_id check;     /* The check that fired; CHECK_COUNT: none. */
     char finding[PATH_MAX];  /* The path of the failing input; "": none. */
     char line[3 * PATH_MAX]; /* The current or last line of its output. */
+    /* Private. */
     size_t length;
+    int output; /* A pipe from the process, open while it runs. */
+    void (*on_accepted)(void *context, const char *signature);
+    void *context;
 };
 
-/* Returns true if the directory of the fuzz targets exists next to this program. */
+/* Returns true if the fuzz targets exist, in a build directory or installed. */
 bool fuzzer_has_targets(void);
 /* Returns true if the targets exist and were built with libFuzzer. */
 bool fuzzer_is_built(void);
 
-/* Creates the directories and starts the target. Returns false, with os_error set, on failure. */
+/* Creates the directories and starts the target, which has no time limit. Returns false, with os_error set, on failure. */
 bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options);
 /* Parses new output without blocking. Returns true while the fuzzer is running. */
 bool fuzzer_poll(struct fuzzer *f);

@@ -2,4 +2,6 @@ module_sources = files(
   'corpus.c',
   'counters.c',
   'fuzzer.c',
+  'input.c',
+  'mutation.c',
 )

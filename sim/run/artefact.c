@@ -358,7 +358,7 @@ static bool read_bytes(struct reader *r, struct artefact *a) {
     size_t head = artefact_bytes_head((uint8_t *)r->text, r->size, a);
     r->line = 1;
     if (head == 0)
-        return fail(r, "not the header of a fuzz input; expected 'raftsim-bytes 2 BUILD NODE'");
+        return fail(r, "not the header of a fuzz input; expected 'raftsim-bytes 3 BUILD NODE'");
     a->is_bytes = true;
     a->enabled = CHECK_ALL;
     a->size = r->size - head;
@@ -401,15 +401,17 @@ size_t artefact_bytes_head(const uint8_t *bytes, size_t size, struct artefact *a
     if (length <= prefix || memchr(bytes, 0, length) != NULL) return 0;
     memcpy(line, bytes, length);
     line[length] = 0;
-    bool has_build = strncmp(line + magic, "2 ", 2) == 0;
-    if (memcmp(line, magic_bytes, magic) != 0) return 0;
-    if (!has_build && strncmp(line + magic, "1 ", 2) != 0) return 0;
+    uint32_t version = (uint32_t)(line[magic] - '0');
+    if (memcmp(line, magic_bytes, magic) != 0 || line[magic + 1] != ' ') return 0;
+    if (version < 1 || version > ARTEFACT_BYTES_VERSION) return 0;
+    bool has_build = version > 1;
     size_t build = has_build ? strcspn(line + prefix, " ") : 0;
     const char *node = line + prefix + build + has_build;
     if (build >= sizeof a->build || node >= line + length) return 0;
     if (strlen(node) >= sizeof a->node) return 0;
     memcpy(a->build, line + prefix, build);
     a->build[build] = 0;
+    a->bytes_version = version;
     memcpy(a->node, node, strlen(node) + 1);
     return length + 1;
 }
@@ -474,12 +476,4 @@ size_t artefact_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max
     if (config->compact_after > compact_max) config->compact_after = compact_max;
     assert(config_problem(config) == NULL);
     return size < HEAD_SIZE ? size : HEAD_SIZE;
-}
-
-void artefact_bytes_limit_chunks(uint8_t *bytes, size_t size) {
-    struct cluster_config config = {0};
-    apply_head(bytes, size, &config);
-    if (config.snapshot <= ARTEFACT_CHUNKS_FEW * config.chunk) return;
-    for (size_t i = 0; i < HEAD_SIZE && i < size; i++)
-        if (head_fields[i].offset == FIELD(chunk)) bytes[i] = 0;
 }

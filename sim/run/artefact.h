@@ -23,10 +23,10 @@
  * which runs of the commits 51d4a56 and f9b74b4 do not have. A field of the configuration that is
  * missing, because the build did not have it, gets its least value.
  *
- * An input of the fuzzer is an artefact, too: one line, then bytes, which answer the choices. Those
- * two commits wrote `raftsim-bytes 1 NODE`, without the build.
+ * An input of the fuzzer is an artefact, too: one line, then bytes, which sim/fuzzing/input.h describes.
+ * Format 1 has no build in that line.
  *
- *     raftsim-bytes 2 1f0c9a7be2d4-log256 raft
+ *     raftsim-bytes 3 1f0c9a7be2d4-log256 raft
  *     ... */
 #ifndef ARTEFACT_H
 #define ARTEFACT_H
@@ -36,7 +36,7 @@
 #include "node_name.h"
 #include "run.h"
 
-enum { ARTEFACT_VERSION = 1, ARTEFACT_BYTES_VERSION = 2 };
+enum { ARTEFACT_VERSION = 1, ARTEFACT_BYTES_VERSION = 3 };
 
 struct artefact {
     char build[64];
@@ -51,6 +51,7 @@ struct artefact {
     char *actions;              /* Text; NULL: it has none. Owned after artefact_load. */
     bool is_bytes;              /* It has bytes instead of choices; outcome and digest are unknown,
                                  * and the build may be "". */
+    uint32_t bytes_version;     /* The format of the bytes. */
     uint8_t *bytes;             /* Owned after artefact_load. */
     size_t size;
 };
@@ -70,18 +71,13 @@ bool artefact_path(const char *directory, const char *stem, const struct artefac
 bool artefact_load(const char *path, struct artefact *a, struct artefact_error *error);
 void artefact_free(struct artefact *a);
 
-/* Draws the configuration of a run from an input of the fuzzer: each of the first bytes chooses a
+/* Draws the configuration of a run from an input of format 1 or 2: each of the first bytes chooses a
  * field, and the number of bytes decides how long the run is. `log_max` is that of the node.
  * Returns how many bytes at the front were used. */
 size_t artefact_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max,
                              struct cluster_config *config);
-/* Copies build and node from the line "raftsim-bytes 2 BUILD NODE\n" at the front, and returns the
+/* Copies format, build and node from the line "raftsim-bytes 3 BUILD NODE\n" at the front, and returns the
  * length of the line; 0 when there is no such line. */
 size_t artefact_bytes_head(const uint8_t *bytes, size_t size, struct artefact *a);
-
-/* If the snapshots of that configuration have more than ARTEFACT_CHUNKS_FEW chunks, changes one byte so that
- * the chunks are larger. */
-enum { ARTEFACT_CHUNKS_FEW = 30 };
-void artefact_bytes_limit_chunks(uint8_t *bytes, size_t size);
 
 #endif

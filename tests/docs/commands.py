@@ -27,6 +27,7 @@ from markdown import ROOT, all_pages, code_blocks, page_name, prose, read_lines
 GROUPS = {
     "introduction": ["README.md", "docs/tutorial.md", "scenarios/README.md"],
     "templates": ["examples/cpp/README.md", "examples/go/README.md", "examples/rust/README.md"],
+    "fuzzing": ["docs/fuzzing.md"],
     "adapters": ["adapters/etcd-raft/README.md", "adapters/libraft/README.md"],
 }
 # These pages are not read in the root of the checkout.

@@ -26,23 +26,28 @@ target() {
         'report() { echo "artifact_prefix=x; Test unit written to $prefix$1"; exit 77; }' "$@" >"fuzz/$name"
     chmod +x "fuzz/$name"
 }
-pulse='echo "#64 pulse  cov: 9 ft: 9 corp: 7/1Kb exec/s: 9"' idle='exec sleep 60'
+# passes RUNS INPUTS - prints the line of a target that reports its progress.
+passes() { echo "echo '#64 pulse  cov: 9 ft: 9 corp: $2/1Kb exec/s: 9'; echo 'raftsim-totals $1 0 100 0.1'"; }
+pulse=$(passes 64 7) idle='exec sleep 60'
 
-target fuzz_cluster "$pulse"
-target fuzz_actions 'echo "#32 DONE   cov: 9 ft: 9 corp: 4/1Kb exec/s: 9"'
-expect 0 "96 runs of node raft" fuzz --time 9s
-prints "11 inputs in raftsim-out/corpus/raft"
+# Each target gets the options. Lists of actions cannot obey --set.
+target fuzz_cluster "$pulse" 'echo "$*" >plans'
+target fuzz_actions "$(passes 32 4)" 'echo "$*" >lists'
+expect 0 "96 passed, 0 failed (200 steps" fuzz --time 9s --nodes 4..6 --check vote-once,progress
+prints "node raft, 4..6 nodes, 11 inputs in raftsim-out/corpus/raft" "warning: all checks are disabled except"
+for file in plans lists; do has $file "--node=raft --request=4..6 --check=vote-once --check=progress"; done
+expect 0 "64 passed" fuzz --time 9s --set heartbeat=20ms --machine bank
+has plans "--node=raft+bank --request=3..5 heartbeat=20000"
+rejects "--set: " fuzz --set election-min=2s --set election-max=1s
 
-# The inputs of a corpus in the layout of 51d4a56 count. Other files do not, nor inputs that a full disk has left empty.
+# The inputs of a corpus in the first release's layout count. Other files do not, nor inputs that a full disk has left empty.
 cp -r "$root/tests/compat/released/51d4a56/corpus" old
 echo words >old/README
 target fuzz_actions ':'
-expect 0 "2 inputs directly in old" fuzz --time 9s old
-prints "old/choices"
+expect 0 "linked 2 inputs of an older corpus into old/choices" fuzz --time 9s old
 equal "$(cd old/choices && echo *)" "any-order random" "the inputs"
 target fuzz_cluster "$pulse" ': >"$1/lost"'
-expect 0 "64 runs" fuzz --time 9s old
-prints "6 inputs in old"
+expect 0 "6 inputs in old" fuzz --time 9s old
 [ ! -e old/choices/lost ] || fail "an empty input was kept"
 
 # A limit on the size of files stands for a disk that becomes full.
@@ -51,21 +56,46 @@ target fuzz_cluster ': >"$1/lost"' 'prlimit --pid $PPID --fsize=0'
 has out "old: File too large: 1 input"
 has out "exit 5"
 target fuzz_cluster ': >"${prefix}crash-0"' 'echo "vote-once: n1 votes twice"' 'report crash-0'
-expect 5 "crash-0: empty" fuzz --time 9s old
+expect 5 "crash-0: it is empty" fuzz --time 9s old
 prints "vote-once"
 
-# Reading a large corpus may use up all the time.
+# Zero runs are no pass.
 target fuzz_cluster "$idle"
-expect 0 "0 runs of node" fuzz --time 1s
+expect 3 "inconclusive: no run was completed" fuzz --time 1s
+prints "0 passed, 0 failed, 1 error"
 
+target fuzz_cluster ':'
 target fuzz_actions 'echo "out of luck"; exit 2'
 expect 2 "out of luck" fuzz --time 9s
 
-# The shortest of all inputs shows this bug.
+# The shortest input of each format shows this bug, and becomes a saved run that overwrites no other.
 target fuzz_actions "$idle"
-target fuzz_cluster 'echo "raftsim-bytes 1 mutant:P03" >"${prefix}crash-1"' 'report crash-1'
-expect 1 "violation " fuzz --time 9s --no-shrink
-prints "input of the fuzzer" "replay raftsim-out/crash-1"
+saved="raftsim-out/P03-fuzz-promise-durable"
+for input in "1 mutant:P03:$saved" "2 abc mutant:P03:$saved-2" "3 abc mutant:P03\n3..5:$saved-3"; do
+    target fuzz_cluster "printf 'raftsim-bytes ${input%:*}\n' >\"\${prefix}crash-1\"" 'report crash-1'
+    expect 1 "replay ${input##*:}.run" fuzz --time 9s --no-shrink --node mutant:P03
+    expect 1 "violation promise-durable" replay "${input##*:}.run"
+done
+printf 'raftsim-bytes 3 abc raft\n5..3\n' >wrong
+expect 2 "wrong:2:1: expected a range of nodes" replay wrong
+
+# A library that is instrumented for libFuzzer loads without it. Others cause a warning.
+target fuzz_cluster "$pulse"
+target fuzz_actions ':'
+library "$root/examples/minimal/minimal.c" plain.so -O0
+expect 0 "warning: ./plain.so has no coverage counters" fuzz --node ./plain.so
+cat >counters.c <<'END'
+extern __thread unsigned long __sancov_lowest_stack;
+void __sanitizer_cov_8bit_counters_init(char *, char *), __sanitizer_cov_pcs_init(void *, void *);
+static char counters[8];
+__attribute__((constructor)) static void init(void) {
+    __sanitizer_cov_8bit_counters_init(counters, counters + 8);
+    __sanitizer_cov_pcs_init(counters, counters + __sancov_lowest_stack * 0);
+}
+END
+library "$root/examples/minimal/minimal.c" counted.so -O0 counters.c
+exits 0 fuzz --node ./counted.so
+is_empty err
 
 # n1 is not down, so its restart is skipped, and shrinking removes it.
 cat >actions <<'END'
@@ -85,42 +115,58 @@ heartbeat n2
 settle
 calm
 END
-target fuzz_cluster "$idle"
+set -- fuzz --time 9s --node mutant:M06
 target fuzz_actions 'cp actions "${prefix}crash-2"' 'report crash-2'
-expect 1 "violation configuration" fuzz --time 9s
-prints "raftsim-out/crash-2.scn" "    expect violation configuration"
+expect 1 "violation configuration" "$@"
+prints "replay raftsim-out/M06-fuzz-configuration.scn --expect pass" "64 passed, 1 failed"
+lacks raftsim-out/M06-fuzz-configuration.scn restart
+expect 1 "violation configuration" replay raftsim-out/M06-fuzz-configuration.scn --expect pass
 
-# After a known finding the fuzzer restarts, until it finds a new one.
+# After a known finding the fuzzer restarts, without the copy of that input in its corpus.
 echo "configuration/* | accepted" >known
-target fuzz_actions '[ ! -e twice ] || exit 0' '[ ! -e once ] || : >twice' ': >once' 'cp actions "${prefix}crash-3"' 'report crash-3'
-target fuzz_cluster ':'
-expect 3 "every run ended in a known finding" fuzz --time 9s --known known
-rm once twice
-target fuzz_cluster "$pulse"
-expect 0 "64 passed, 0 failed, 2 known" fuzz --time 9s --known known
-[ ! -e raftsim-out/crash-3 ] || fail "the input of a known finding was kept"
-target fuzz_actions 'cp actions "${prefix}crash-2"' 'report crash-2'
+target fuzz_actions 'echo "$*" >lists' '[ -e "$1/bad" ] || exit 0' 'cp "$1/bad" "${prefix}crash-3"' 'report crash-3'
+cp actions old/actions/bad
+expect 0 "64 passed, 0 failed, 1 known" "$@" --known known old
+has lists "--accept=configuration/*"
+cmp actions old/failing/crash-3 || fail "an input of the corpus was lost"
+target fuzz_cluster 'echo "raftsim-accepted configuration/any"'
+expect 3 "inconclusive: every run ended in a known finding" "$@" --known known old
 echo "vote-once/* | another bug" >known
-expect 1 "violation configuration" fuzz --time 9s --known known --no-shrink
+cp actions old/actions/bad
+target fuzz_cluster "$pulse"
+expect 1 "violation configuration" "$@" --known known --no-shrink old
+
+# With --keep-going it also restarts after a new finding, which is reported once.
+target fuzz_actions 'echo "$*" >lists' '[ ! -e twice ] || exit 0' '[ ! -e once ] || : >twice' ': >once' 'cp actions "${prefix}crash-4"' \
+    'report crash-4'
+expect 1 "64 passed, 2 failed" "$@" --keep-going --no-shrink
+prints "failed: 2 x configuration/"
+equal "$(grep -c '^violation' out)" 1 "the reports"
+has lists "--accept=configuration/"
+equal "$(ls raftsim-out/corpus/mutant-M06/failing)" "" "the failing inputs"
+
 sed -i 's/mutant:M06/raft/' actions
-expect 1 "no check fires" fuzz --time 9s
+rm once twice
+expect 1 "crash-4: not reproduced" fuzz --time 9s
 
 # Each trial starts with an empty corpus and its own seed, and leaves no file and no process.
 mkdir temporary
 export TMPDIR="$work/temporary"
 set -- detect --method fuzz --mutants P03 --tries 2 --budget 1s -q
-target fuzz_cluster 'echo $$ >>processes' "$idle"
-target fuzz_actions 'echo "$*" | grep -o "seed=[1-9]*" >>seeds' 'ls "$1" >>inputs' 'echo >"$1/input"' \
+busy='while :; do :; done'
+target fuzz_cluster 'echo "$*" | grep -o "seed=[1-9]*" >>seeds' 'ls "$1" >>inputs' 'echo >"$1/input"' \
     'echo "vote-once: n1 votes twice"' 'report crash-3'
 expect 0 "vote-once 2" "$@"
 matches out '\| fuzz +\| +2 of 2 +\| +- \|'
 equal "$(sort -u seeds | wc -l)" 2 "the distinct seeds"
 is_empty inputs
-target fuzz_actions 'while :; do :; done'
+target fuzz_cluster 'echo $$ >>processes' "$busy"
+target fuzz_actions 'echo $$ >>processes' "$idle"
 expect 3 "0 of 1" "$@" --tries 1
-target fuzz_actions 'exit 1'
+equal "$(wc -l <processes)" 2 "the targets that started"
+target fuzz_cluster 'exit 1'
 expect 5 "a fuzz target exited" "$@"
-target fuzz_actions 'kill -INT $PPID' "$idle"
+target fuzz_cluster 'echo $$ >>processes' 'kill -INT $PPID' "$idle"
 expect 130 "| detected " "$@"
 equal "$(ls temporary)" "" "the temporary files"
 while read -r process; do

@@ -1,7 +1,13 @@
-/* command_fuzz.c - raftsim fuzz: coverage-guided runs, by the fuzz targets beside this program. */
+/* command_fuzz.c - raftsim fuzz: runs the fuzz targets, and reports their findings.
+ *
+ * libFuzzer exits at a failure and leaves the input in a file. handle_exit() replays that file to get
+ * the signature, and reports the finding if it is neither known nor a repeat. If fuzzing continues,
+ * the target restarts from its corpus with a list of the signatures that were accepted or reported.
+ * It counts such violations without exiting, so only crashes cause repeated restarts. */
 #include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -9,33 +15,42 @@
 #include "clock.h"
 #include "commands.h"
 #include "corpus.h"
+#include "counters.h"
 #include "fuzz_finding.h"
-#include "fuzzer.h"
 #include "interrupt.h"
 #include "known_option.h"
 #include "last_line.h"
 #include "progress_line.h"
+#include "setting.h"
 #include "store.h"
 #include "summary.h"
 
-enum { SECONDS_DEFAULT = 60 };
+enum {
+    SECONDS_DEFAULT = 60,
+    SIGNATURES_MAX = 100 /* A node's panic messages could make every signature distinct. */
+};
 
 struct fuzzing {
     const struct options *options;
+    char corpus[PATH_MAX];
     uint32_t seconds;
-    uint32_t count; /* The fuzzer i has the target i % FUZZER_TARGETS. */
+    double begin;
+    /* The first `workers` fuzzers mutate plans, and the others lists of actions. */
     struct fuzzer fuzzers[FUZZER_TARGETS * CAMPAIGN_WORKERS_MAX];
-    char corpus[PATH_MAX]; /* A directory. */
-    uint32_t lost;         /* Inputs that were left empty. */
+    uint32_t started;
+    bool is_stopping;
+    struct progress_line line;
+
+    enum exit_code code;
+    struct fuzzer_totals earlier; /* The totals of the processes that were replaced. */
     struct known_list known;
-    uint64_t known_runs;   /* Inputs that ended in a known finding. */
-    uint64_t earlier_runs; /* The runs of the fuzzers that have been restarted. */
-    bool has_failed_restart;
+    struct finding_table groups;
+    uint64_t failed, known_runs, errors;
 };
 
-/* ---- places ---- */
+/* ---- before fuzzing ---- */
 
-/* An input names its node: each node has a corpus of its own. */
+/* An input names its node, so each node has its own corpus. */
 static void name_corpus(const struct options *o, struct text *out) {
     if (o->file != NULL) {
         text_add(out, "%s", o->file);
@@ -46,197 +61,326 @@ static void name_corpus(const struct options *o, struct text *out) {
         text_add(out, "%c", isalnum((unsigned char)*c) ? *c : '-');
 }
 
-static bool choose_paths(struct fuzzing *f) {
-    if (!fuzzer_has_targets()) {
-        fprintf(stderr, "raftsim: there are no fuzz targets beside this program; './dev fuzz' "
-                        "builds them\n");
-        return false;
-    }
+static bool prepare_corpus(struct fuzzing *f) {
     struct text corpus = text_begin(f->corpus, sizeof f->corpus);
-    struct store_error error = {"the path of the corpus is too long"};
+    struct store_error error;
+    uint32_t count;
     name_corpus(f->options, &corpus);
-    if (!corpus.is_cut && store_probe(f->options->out_dir, &error)) return true;
-    fprintf(stderr, "raftsim: %s\n", error.text);
-    return false;
+    if (corpus.is_cut) return output_fail("the path of the corpus is too long");
+    if (!store_probe(f->options->out_dir, &error)) return output_fail("--out: %s", error.text);
+    if (!corpus_adopt(f->corpus, &count))
+        return output_fail("cannot link inputs into %s/choices: %s", f->corpus, strerror(errno));
+    if (count > 0)
+        output_remark("linked %u input%s of an older corpus into %s/choices", count, plural(count),
+                      f->corpus);
+    return true;
 }
 
-/* The inputs of an older corpus count, too. */
-static bool adopt_inputs(const struct fuzzing *f) {
-    uint32_t count;
-    bool is_done = corpus_adopt(f->corpus, &count);
-    if (!is_done) fprintf(stderr, "raftsim: %s/choices: %s\n", f->corpus, strerror(errno));
-    else if (count > 0)
-        fprintf(stderr,
-                "raftsim: %u inputs directly in %s, as older builds kept them, are now in "
-                "%s/choices, too\n",
-                count, f->corpus, f->corpus);
-    return is_done;
+/* The target skips a plan that conflicts with --set. That is an error only if all plans do. */
+static bool check_settings(const struct campaign *c) {
+    enum { SEEDS = 100 };
+    const char *problem = NULL;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct cluster_config config;
+        struct choices choices;
+        campaign_draw(c, seed, NULL, &config, &choices);
+        problem = config_problem(&config);
+        if (problem == NULL) return true;
+    }
+    return output_fail("--set: %s", problem);
+}
+
+static void warn_without_counters(const struct node_impl *impl) {
+    struct node_name parts;
+    if (!node_name_parse(impl->name, &parts)) return;
+    const char *const paths[] = {parts.node, parts.upgrade, parts.machine};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
+        if (shared_is_meant(paths[i]) && !counters_are_in(paths[i]))
+            output_remark("warning: %s has no coverage counters, so its code does not guide the "
+                          "fuzzer; docs/fuzzing.md lists the compiler flags",
+                          paths[i]);
+}
+
+/* ---- counting ---- */
+
+static void add_totals(struct fuzzer_totals *sum, const struct fuzzer_totals *totals) {
+    sum->passed += totals->passed;
+    sum->undecided += totals->undecided;
+    sum->steps += totals->steps;
+}
+
+static struct fuzzer_totals count_totals(const struct fuzzing *f) {
+    struct fuzzer_totals sum = f->earlier;
+    for (uint32_t i = 0; i < f->started; i++) add_totals(&sum, &f->fuzzers[i].totals);
+    return sum;
+}
+
+static enum fuzzer_target target_of(const struct fuzzing *f, uint32_t index) {
+    return index < f->options->campaign.workers ? FUZZER_PLANS : FUZZER_ACTIONS;
+}
+
+/* Fuzzers with the same target share a corpus, which each of them reloads from time to time. */
+static uint64_t count_inputs(const struct fuzzing *f) {
+    uint64_t inputs[FUZZER_TARGETS] = {0};
+    for (uint32_t i = 0; i < f->started; i++) {
+        uint64_t *most = &inputs[target_of(f, i)];
+        if (f->fuzzers[i].inputs > *most) *most = f->fuzzers[i].inputs;
+    }
+    return inputs[FUZZER_PLANS] + inputs[FUZZER_ACTIONS];
+}
+
+/* Counts a failed run, as known if `entry` is not NULL. Returns true if it must be reported. */
+static bool count_failure(struct fuzzing *f, const char *signature, struct known_entry *entry) {
+    if (entry != NULL) {
+        entry->count++;
+        f->known_runs++;
+        return false;
+    }
+    return finding_table_add(&f->groups, signature, f->failed++);
+}
+
+static void on_accepted(void *context, const char *signature) {
+    struct fuzzing *f = context;
+    count_failure(f, signature, known_find_signature(&f->known, signature));
 }
 
 /* ---- fuzzing ---- */
 
-/* Returns false, with os_error set, on failure. */
-static bool start_fuzzer(struct fuzzing *f, uint32_t i) {
-    struct fuzzer_options options = {.target = (enum fuzzer_target)(i % FUZZER_TARGETS),
-                                     .node = f->options->campaign.impl->name,
+static void stop_with_error(struct fuzzing *f, enum exit_code code) {
+    f->code = exit_code_worse(f->code, code);
+    f->errors++;
+    f->is_stopping = true;
+}
+
+static double seconds_left(const struct fuzzing *f) {
+    return f->begin + f->seconds - clock_seconds();
+}
+
+static void start_fuzzer(struct fuzzing *f, uint32_t index) {
+    const char *accepted[KNOWN_ENTRIES_MAX + SIGNATURES_MAX];
+    size_t count = 0;
+    for (size_t i = 0; i < f->known.count; i++) accepted[count++] = f->known.entries[i].pattern;
+    for (size_t i = 0; i < f->groups.count && i < SIGNATURES_MAX; i++)
+        accepted[count++] = f->groups.rows[i].signature;
+    struct fuzzer_options options = {.target = target_of(f, index),
+                                     .campaign = &f->options->campaign,
                                      .corpus = f->corpus,
-                                     .out = f->options->out_dir,
-                                     .seconds = f->seconds};
-    return fuzzer_start(&f->fuzzers[i], &options);
+                                     .accepted = accepted,
+                                     .accepted_count = count,
+                                     .on_accepted = on_accepted,
+                                     .context = f};
+    add_totals(&f->earlier, &f->fuzzers[index].totals);
+    if (fuzzer_start(&f->fuzzers[index], &options)) return;
+    os_error_print("start the fuzzer");
+    stop_with_error(f, EXIT_INTERNAL);
 }
 
-static uint64_t count_runs(const struct fuzzing *f) {
-    uint64_t runs = f->earlier_runs;
-    for (uint32_t i = 0; i < f->count; i++) runs += f->fuzzers[i].runs;
-    return runs;
+static void stop_fuzzers(struct fuzzing *f) {
+    f->is_stopping = true;
+    for (uint32_t i = 0; i < f->started; i++) fuzzer_stop(&f->fuzzers[i]);
 }
 
-/* Fuzzers with the same target share a corpus, which each of them reads again from time to time. */
-static uint64_t count_inputs(const struct fuzzing *f) {
-    uint64_t inputs[FUZZER_TARGETS] = {0}, sum = 0;
-    for (uint32_t i = 0; i < f->count; i++) {
-        uint64_t *most = &inputs[i % FUZZER_TARGETS];
-        if (f->fuzzers[i].inputs > *most) *most = f->fuzzers[i].inputs;
+/* The failing input is deleted if a report or an earlier finding stands for it. An input of the corpus
+ * stays in `failing`. */
+static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const char *path) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(&found->finding, signature);
+    struct known_entry *entry = known_find(&f->known, &found->finding);
+    bool is_new = count_failure(f, signature, entry) && f->groups.count <= SIGNATURES_MAX;
+    if (entry == NULL) f->code = exit_code_worse(f->code, exit_code_of(found->finding.kind));
+    if (entry == NULL && !f->options->campaign.keep_going) stop_fuzzers(f);
+    if (is_new) progress_line_clear(&f->line);
+    if (is_new && !fuzz_finding_report(found, f->options)) stop_with_error(f, EXIT_INTERNAL);
+    else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) unlink(path);
+}
+
+static void handle_unreproduced(struct fuzzing *f, const char *path) {
+    progress_line_clear(&f->line);
+    output_printable(stdout, path);
+    puts(": not reproduced: the fuzz target failed at this input, but its replay passed. The node "
+         "may be nondeterministic, or use too much memory or time.");
+    f->failed++;
+    f->code = exit_code_worse(f->code, EXIT_VIOLATED);
+    if (!f->options->campaign.keep_going) f->is_stopping = true;
+}
+
+static void handle_input(struct fuzzing *f, uint32_t index) {
+    static struct fuzz_finding found;
+    const struct fuzzer *fuzzer = &f->fuzzers[index];
+    struct stat status;
+    if (stat(fuzzer->finding, &status) == 0 && status.st_size == 0) {
+        output_remark("cannot replay %s: it is empty, perhaps because the disk is full; failed "
+                      "check: %s",
+                      fuzzer->finding,
+                      fuzzer->check < CHECK_COUNT ? check_table[fuzzer->check].name : "none");
+        stop_with_error(f, EXIT_INTERNAL);
+        return;
     }
-    for (uint32_t i = 0; i < FUZZER_TARGETS; i++) sum += inputs[i];
-    return sum > f->lost ? sum - f->lost : 0;
+    switch (fuzz_finding_replay(&found, f->options, target_of(f, index), fuzzer->finding)) {
+    case FUZZ_REPRODUCED: handle_finding(f, &found, fuzzer->finding); break;
+    case FUZZ_NOT_REPRODUCED: handle_unreproduced(f, fuzzer->finding); break;
+    case FUZZ_REPLAY_FAILED:
+        if (!interrupt_signal) stop_with_error(f, EXIT_INTERNAL);
+        break;
+    }
+    fuzz_finding_close(&found);
 }
 
-static void show_progress(const struct fuzzing *f, double seconds, struct progress_line *line) {
-    double left = (double)f->seconds - seconds;
-    progress_line_show(line, "%" PRIu64 " runs, %.0f/s, %" PRIu64 " inputs, %.0f s left",
-                       count_runs(f), (double)count_runs(f) / seconds, count_inputs(f),
-                       left > 0 ? left : 0);
+static void handle_exit(struct fuzzing *f, uint32_t index) {
+    struct fuzzer *fuzzer = &f->fuzzers[index];
+    if (fuzzer->finding[0] != 0) {
+        handle_input(f, index);
+        fuzzer->finding[0] = 0;
+        if (!f->is_stopping && !interrupt_signal && seconds_left(f) > 0) start_fuzzer(f, index);
+    } else if (fuzzer->process.state == SUBPROCESS_DIED && !interrupt_signal) {
+        progress_line_clear(&f->line);
+        if (fuzzer->process.signal != 0)
+            output_remark("the fuzz target was killed by %s",
+                          finding_signal_name(fuzzer->process.signal));
+        else
+            output_remark("the fuzz target exited with status %d: %s", fuzzer->process.exit_status,
+                          fuzzer->line[0] != 0 ? fuzzer->line : "no output");
+        stop_with_error(f, fuzzer->process.exit_status == EXIT_USAGE ? EXIT_USAGE : EXIT_INTERNAL);
+    }
 }
 
-/* libFuzzer exits at any failure, and a crash has a signature only when it is replayed. After a
- * known finding the fuzzer therefore restarts from its corpus, which lacks the failing input. */
-static bool skip_known(struct fuzzing *f, uint32_t i) {
-    struct fuzzer *fuzzer = &f->fuzzers[i];
-    if (f->known.count == 0 || fuzzer->finding[0] == 0) return false;
-    struct known_entry *entry = fuzz_finding_known(f->options, fuzzer->finding, &f->known);
-    if (entry == NULL) return false;
-    entry->count++;
-    f->known_runs++;
-    f->earlier_runs += fuzzer->runs;
-    unlink(fuzzer->finding);
-    f->has_failed_restart = !start_fuzzer(f, i);
-    return !f->has_failed_restart;
-}
-
-/* False: one of them has found something new or failed, or the time of all is over. */
+/* Returns true if a fuzzer is running. */
 static bool poll_fuzzers(struct fuzzing *f) {
     bool is_running = false;
-    for (uint32_t i = 0; i < f->count; i++) {
-        if (fuzzer_poll(&f->fuzzers[i]) || skip_known(f, i)) is_running = true;
-        else if (f->has_failed_restart || f->fuzzers[i].process.state == SUBPROCESS_DIED)
-            return false;
+    for (uint32_t i = 0; i < f->started && !f->is_stopping; i++) {
+        if (f->fuzzers[i].process.state != SUBPROCESS_RUNNING) continue;
+        if (!fuzzer_poll(&f->fuzzers[i])) handle_exit(f, i);
+        is_running |= f->fuzzers[i].process.state == SUBPROCESS_RUNNING;
     }
     return is_running;
 }
 
-/* Returns the time that it took. A fuzzer looks at the time only when it has read its corpus. */
-static double watch_fuzzers(struct fuzzing *f) {
-    enum { POLL_US = 50 * 1000 };
-    const double grace_seconds = 1;
-    struct progress_line line;
-    double begin = clock_seconds();
-    progress_line_begin(&line);
-    while (poll_fuzzers(f) && !interrupt_signal) {
-        if (clock_seconds() > begin + f->seconds + grace_seconds) break;
-        if (!f->options->is_quiet && progress_line_is_due(&line))
-            show_progress(f, clock_seconds() - begin, &line);
+static void show_progress(struct fuzzing *f) {
+    char words[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(words, sizeof words);
+    struct fuzzer_totals totals = count_totals(f);
+    uint64_t runs = totals.passed + totals.undecided + f->failed + f->known_runs;
+    text_add(&t, "%" PRIu64 " runs, %.0f/s, %" PRIu64 " inputs", runs,
+             (double)runs / (clock_seconds() - f->begin), count_inputs(f));
+    if (f->failed > 0) text_add(&t, ", %" PRIu64 " failed", f->failed);
+    if (f->known_runs > 0) text_add(&t, ", %" PRIu64 " known", f->known_runs);
+    progress_line_show(&f->line, "%s, %.0f s left", words,
+                       seconds_left(f) > 0 ? seconds_left(f) : 0);
+}
+
+/* An input that hangs near the end must not pass unnoticed, so its target gets the time to reach its
+ * own limit. */
+static bool has_time(const struct fuzzing *f) {
+    const double silence_seconds = 2;
+    if (seconds_left(f) > 0) return true;
+    if (seconds_left(f) < -((double)CAMPAIGN_HANG_SECONDS + silence_seconds)) return false;
+    for (const struct fuzzer *fuzzer = f->fuzzers; fuzzer < f->fuzzers + f->started; fuzzer++)
+        if (fuzzer->process.state == SUBPROCESS_RUNNING &&
+            clock_seconds() > fuzzer->totals_time + silence_seconds)
+            return true;
+    return false;
+}
+
+static void run_fuzzers(struct fuzzing *f) {
+    enum { POLL_US = 10 * 1000 };
+    const struct campaign *c = &f->options->campaign;
+    /* Lists of actions cannot obey --set, because most settings govern timers and random faults. */
+    const uint32_t all = c->override_count > 0 ? c->workers : FUZZER_TARGETS * c->workers;
+    uint32_t wanted = c->workers;
+    progress_line_begin(&f->line);
+    while (!f->is_stopping && !interrupt_signal && has_time(f)) {
+        while (f->started < wanted && !f->is_stopping) start_fuzzer(f, f->started++);
         usleep(POLL_US);
+        bool is_running = poll_fuzzers(f);
+        if (!is_running && f->started == all) break;
+        if (!is_running || clock_seconds() > f->begin + FUZZER_HEAD_START_SECONDS) wanted = all;
+        if (!f->options->is_quiet && progress_line_is_due(&f->line)) show_progress(f);
     }
-    progress_line_clear(&line);
-    return clock_seconds() - begin;
+    stop_fuzzers(f);
+    /* A fuzzer may have failed just before it was stopped. */
+    for (uint32_t i = 0; i < f->started && !interrupt_signal && f->errors == 0; i++) {
+        bool is_wanted = f->failed == 0 || f->options->campaign.keep_going;
+        if (is_wanted && f->fuzzers[i].finding[0] != 0) handle_input(f, i);
+    }
+    progress_line_clear(&f->line);
 }
 
-/* ---- the end ---- */
+/* ---- the result ---- */
 
-/* A fuzzer has ended by itself, and neither its time is over nor has it found anything. */
-static enum exit_code report_failure(const struct fuzzer *fuzzer) {
-    fprintf(stderr, "raftsim: the fuzz target has ended: %s\n",
-            fuzzer->line[0] != 0 ? fuzzer->line : "it said nothing");
-    bool is_usage = fuzzer->process.exit_status == EXIT_USAGE;
-    return is_usage ? EXIT_USAGE : EXIT_INTERNAL;
-}
-
-/* The name of a scenario ends in .scn. */
-static enum exit_code report_finding(const struct fuzzing *f, uint32_t i) {
-    const struct fuzzer *fuzzer = &f->fuzzers[i];
-    const char *saved = fuzzer->finding;
-    char path[PATH_MAX + 8];
-    bool is_scenario = i % FUZZER_TARGETS == FUZZER_ACTIONS;
-    struct stat status;
-    if (stat(saved, &status) == 0 && status.st_size == 0) {
-        fprintf(stderr,
-                "raftsim: %s: empty, perhaps since the disk is full; a check has fired: %s\n",
-                saved, fuzzer->check < CHECK_COUNT ? check_table[fuzzer->check].name : "none");
-        return EXIT_INTERNAL;
-    }
-    snprintf(path, sizeof path, "%s%s", saved, is_scenario ? ".scn" : "");
-    if (rename(saved, path) == 0) return fuzz_finding_show(f->options, path);
-    fprintf(stderr, "raftsim: %s: %s\n", saved, strerror(errno));
-    return EXIT_INTERNAL;
-}
-
-static enum exit_code report_fuzzers(const struct fuzzing *f) {
-    for (uint32_t i = 0; i < f->count; i++) {
-        const char *path = f->fuzzers[i].finding;
-        /* A fuzzer may have hit a known finding just as it was stopped. */
-        if (path[0] != 0 &&
-            (f->known.count == 0 || fuzz_finding_known(f->options, path, &f->known) == NULL))
-            return report_finding(f, i);
-    }
-    if (interrupt_signal) return EXIT_INTERRUPTED;
-    for (uint32_t i = 0; i < f->count; i++)
-        if (f->fuzzers[i].process.state == SUBPROCESS_DIED) return report_failure(&f->fuzzers[i]);
-    if (f->known_runs > 0 && count_runs(f) == 0) {
-        output_remark(
-            "every run ended in a known finding; if %s has such an input, use a new corpus",
-            f->corpus);
-        return EXIT_UNREACHED;
-    }
+/* Adds the reasons, other than findings, for which fuzzing does not pass. */
+static void check_result(struct fuzzing *f, uint32_t lost) {
     struct store_error error;
-    if (f->lost == 0 || store_probe(f->corpus, &error)) return EXIT_HELD;
-    fprintf(stderr, "raftsim: %s: %u inputs are lost\n", error.text, f->lost);
-    return EXIT_INTERNAL;
+    if (lost > 0 && !store_probe(f->corpus, &error)) {
+        output_remark("%s: %u input%s lost", error.text, lost, plural(lost));
+        stop_with_error(f, EXIT_INTERNAL);
+    }
+    if (interrupt_signal) {
+        output_remark("fuzzing was interrupted");
+        stop_with_error(f, EXIT_INTERRUPTED);
+    }
+    if (f->code != EXIT_HELD || count_totals(f).passed > 0) return;
+    output_remark("inconclusive: %s", f->known_runs > 0
+                                          ? "every run ended in a known finding"
+                                          : "no run was completed; try a longer --time");
+    stop_with_error(f, EXIT_UNREACHED);
 }
 
-static void print_summary(const struct fuzzing *f, enum exit_code code, double seconds) {
-    bool has_failed = code == EXIT_VIOLATED || (code == EXIT_UNREACHED && f->known_runs == 0);
-    uint64_t runs = count_runs(f), inputs = count_inputs(f);
-    printf("%" PRIu64 " run%s of node %s; %" PRIu64 " input%s in %s\n", runs, plural(runs),
-           f->options->campaign.impl->name, inputs, plural(inputs), f->corpus);
+static void print_summary(struct fuzzing *f, uint32_t lost) {
+    const struct campaign *c = &f->options->campaign;
+    struct fuzzer_totals totals = count_totals(f);
+    uint64_t inputs = count_inputs(f) > lost ? count_inputs(f) - lost : 0;
+    if (f->failed > 0) putchar('\n');
+    finding_table_sort(&f->groups);
+    for (size_t i = 0; i < f->groups.count && f->failed > 1; i++) {
+        printf("failed: %" PRIu64 " x", f->groups.rows[i].findings);
+        output_line(stdout, " ", f->groups.rows[i].signature);
+    }
+    fputs("node ", stdout);
+    output_printable(stdout, c->impl->name);
+    printf(", %u", c->request.nodes_min);
+    if (c->request.nodes_max > c->request.nodes_min) printf("..%u", c->request.nodes_max);
+    printf(" node%s", plural(c->request.nodes_max));
+    for (const struct campaign_override *set = c->overrides; set < c->overrides + c->override_count;
+         set++)
+        printf(", %s=%s", set->field->name, setting_show(set->field, set->value));
+    printf(", %" PRIu64 " input%s", inputs, plural(inputs));
+    output_line(stdout, " in ", f->corpus);
+    summary_print_disabled(stdout, c->enabled);
     summary_print_known(&f->known);
-    /* libFuzzer's counts do not include the inputs that failed. */
-    last_line_print(&(struct last_line){.passed = runs,
-                                        .failed = has_failed,
+    last_line_print(&(struct last_line){.passed = totals.passed,
+                                        .failed = f->failed,
                                         .known = f->known_runs,
-                                        .errors = code != EXIT_HELD && !has_failed,
-                                        .seconds = seconds});
+                                        .skipped = totals.undecided,
+                                        .errors = f->errors,
+                                        .steps = totals.steps,
+                                        .seconds = clock_seconds() - f->begin});
+}
+
+static enum exit_code fuzz(struct fuzzing *f) {
+    const struct options *o = f->options;
+    warn_without_counters(o->campaign.impl);
+    f->seconds = o->campaign.seconds > 0 ? o->campaign.seconds : SECONDS_DEFAULT;
+    f->begin = clock_seconds();
+    run_fuzzers(f);
+    uint32_t lost = corpus_clean(f->corpus);
+    check_result(f, lost);
+    if (f->code != EXIT_USAGE && !o->is_quiet) print_summary(f, lost);
+    return f->code;
 }
 
 enum exit_code command_fuzz(const struct options *o) {
     static struct fuzzing f;
     f.options = o;
-    f.seconds = o->campaign.seconds > 0 ? o->campaign.seconds : SECONDS_DEFAULT;
-    if (!choose_paths(&f) || !adopt_inputs(&f)) return EXIT_USAGE;
+    if (!fuzzer_has_targets()) {
+        output_remark("this build has no fuzz targets; install the package, or run './dev fuzz' in "
+                      "a checkout");
+        return EXIT_USAGE;
+    }
+    if (!check_settings(&o->campaign) || !prepare_corpus(&f)) return EXIT_USAGE;
     interrupt_catch();
     enum exit_code code = known_option_load(o, o->campaign.impl, &f.known);
-    if (code != EXIT_HELD) return code;
-    bool is_started = true;
-    while (is_started && f.count < FUZZER_TARGETS * o->campaign.workers)
-        is_started = start_fuzzer(&f, f.count++);
-    double seconds = is_started ? watch_fuzzers(&f) : 0;
-    for (uint32_t i = 0; i < f.count; i++) fuzzer_stop(&f.fuzzers[i]);
-    if (!is_started || f.has_failed_restart) {
-        os_error_print("start the fuzzer");
-        return EXIT_INTERNAL;
-    }
-    f.lost = corpus_clean(f.corpus);
-    code = report_fuzzers(&f);
-    if (code != EXIT_USAGE && !o->is_quiet) print_summary(&f, code, seconds);
+    if (code == EXIT_HELD) code = fuzz(&f);
+    known_free(&f.known);
+    finding_table_free(&f.groups);
     return code;
 }

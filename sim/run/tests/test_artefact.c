@@ -62,7 +62,7 @@ static struct artefact sample(void) {
                          .digest = 0x0123456789abcdefu,
                          .choices = {three, 3, 3},
                          .actions = actions};
-    struct profile_request request = {PROFILE_SWARM, 3, 7, 500, 0, 256, false};
+    struct profile_request request = {PROFILE_SWARM, 3, 7, 500, 0, 256, false, false};
     struct choice_odds odds;
     profile_draw(&request, 42, &a.config, &odds);
     return a;
@@ -251,7 +251,7 @@ Test(artefact, fuzzer_inputs_are_artefacts) {
         artefact_free(&a);
     }
     static const char *const wrong[] = {"raftsim-bytes 2 raft\nab", "raftsim-bytes 2 abc \nab",
-                                        "raftsim-bytes 1 \nab", "raftsim-bytes 3 abc raft\nab",
+                                        "raftsim-bytes 1 \nab", "raftsim-bytes 4 abc raft\nab",
                                         "raftsim-bytes 1 raft"};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         write_plain(wrong[i], strlen(wrong[i]));
@@ -287,25 +287,6 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
             is_fixed |= strcmp(fixed[n], config_fields[k].name) == 0;
         cr_expect(is_fixed || changes[k] > 100, "%s: %u", config_fields[k].name, changes[k]);
     }
-}
-
-/* Goal: any input of the fuzzer can be given snapshots of few chunks, and nothing else changes. */
-Test(artefact, chunks_are_limited) {
-    uint64_t random = 1;
-    unsigned changed = 0;
-    for (unsigned i = 0; i < 2000; i++) {
-        uint64_t bytes[2] = {random_next(&random), i};
-        size_t size = i % (sizeof bytes + 1);
-        struct cluster_config before, after;
-        artefact_bytes_config((uint8_t *)bytes, size, 256, &before);
-        artefact_bytes_limit_chunks((uint8_t *)bytes, size);
-        artefact_bytes_config((uint8_t *)bytes, size, 256, &after);
-        cr_assert_leq(after.snapshot, ARTEFACT_CHUNKS_FEW * after.chunk);
-        changed += before.chunk != after.chunk;
-        if (before.snapshot > ARTEFACT_CHUNKS_FEW * before.chunk) before.chunk = after.chunk;
-        cr_assert_arr_eq(&before, &after, sizeof before);
-    }
-    cr_expect_gt(changed, 100);
 }
 
 /* Goal: a path that cannot be opened or written is an error, and an older file stays. */

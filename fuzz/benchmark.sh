@@ -1,0 +1,82 @@
+#!/bin/sh
+# benchmark.sh - the comparisons of the fuzzer in docs/benchmarks.md. Run it in the root of the checkout. It needs jq.
+#
+#   benchmark.sh means FILE...
+#       prints the geometric means of the median times in the JSON of `raftsim detect --method mixed,fuzz`
+#   benchmark.sh trials SECONDS FIRST LAST MUTANT...
+#       runs the trials FIRST to LAST of guided and unguided fuzzing with the checks that a client could make. Each starts from an
+#       empty corpus, and ends at a finding or after SECONDS of CPU time. It needs the targets of `./dev fuzz`.
+#   benchmark.sh table FILE...
+#       sums up the lines that `trials` has printed
+set -eu
+
+# A mutant that more than half of the trials missed counts with the time of its longest trial.
+means() {
+    jq -rs 'def mean: map(log) | add / length | exp;
+        map(select(.type == "detection" and .seen_by == "any" and .node != "raft")) | group_by(.method)[]
+        | "\(.[0].method): \(length) mutants, \(map(.found) | add) of \(map(.of) | add) trials detected, geometric mean "
+          + "\(map(.cpu_seconds_median // (.tries | map(.cpu_seconds) | max)) | mean * 10000 | round / 10) ms"' "$@"
+}
+
+# library MUTANT - builds the mutant as a user's instrumented library, because the built-in copies have no counters.
+library() {
+    dir=build-fuzz/benchmark/$1
+    [ ! -e "$dir/node.so" ] || [ -n "$(find build-fuzz/fuzz/fuzz_cluster -newer "$dir/node.so")" ] || return 0
+    rm -rf "$dir"
+    mkdir -p "$dir"
+    cp --parents raft/*.c sim/node/node_raft.c "$dir"
+    rm "$dir/raft/example.c"
+    cat fuzz/mutants/"$1"-*.patch | patch --quiet --strip=1 --directory="$dir"
+    "${CLANG:-clang-19}" -O2 -fsanitize-coverage=inline-8bit-counters,pc-table -shared -fPIC -Wl,-Bsymbolic -fno-semantic-interposition \
+        -Iraft -Iinclude -Isim/node -Isim/base -DNODE_RAFT=raftsim_node "-DNODE_RAFT_NAME=\"$1\"" -DRAFT_SECTOR=512 \
+        -DRAFT_SEGMENT_MAX=65536 "$dir"/raft/*.c "$dir/sim/node/node_raft.c" sim/node/raft_bytes.c sim/node/node_bytes.c \
+        sim/node/disk.c sim/node/sectors.c sim/base/text.c -o "$dir/node.so"
+}
+
+# trial SECONDS NUMBER MUTANT METHOD - prints the mutant, the method, the number, the outcome, the CPU time and the runs. A crash of the
+# node ends a trial without a detection.
+trial() {
+    checks=$(sed -n 's/^CHECK([A-Z_]*, \("[a-z-]*"\), "[^"]*", CLIENT,.*/--check=\1/p' sim/base/violation_table.h | tr -d '"')
+    # shellcheck disable=SC2086 # The checks are words.
+    UBSAN_OPTIONS=symbolize=0 prlimit --cpu="$1" build-fuzz/fuzz/fuzz_cluster -len_control=0 -entropic=0 -print_funcs=0 -seed="$2" \
+        -exact_artifact_path=build-fuzz/benchmark/input "--node=build-fuzz/benchmark/$3/node.so" $checks "--$4" 2>&1 |
+        awk -v head="$3 $4 $2" -v checks="$checks" '
+            $1 == "raftsim-totals" { runs = $2 + $3; seconds = $5 }
+            /deadly signal/ && outcome == "" { outcome = "crashed" }
+            $1 ~ /^[a-z-]+:$/ && index(checks, "=" substr($1, 1, length($1) - 1)) { outcome = "detected" }
+            END { print head, outcome == "" ? "missed" : outcome, seconds, runs; exit runs == "" }'
+}
+
+trials() {
+    seconds=$1 first=$2 last=$3
+    shift 3
+    for mutant; do library "$mutant"; done
+    for number in $(seq "$first" "$last"); do
+        for mutant; do
+            trial "$seconds" "$number" "$mutant" guided
+            trial "$seconds" "$number" "$mutant" unguided
+        done
+    done
+}
+
+table() {
+    awk '
+        function add(key) { trials[key, $2]++; found[key, $2] += $4 == "detected"; seconds[key, $2] += $5 }
+        function cells(key, method) {
+            return sprintf(" %d of %d | %.0f | %s |", found[key, method], trials[key, method], seconds[key, method],
+                found[key, method] ? sprintf("%.1f", seconds[key, method] / found[key, method]) : "-")
+        }
+        !($1 in seen) { seen[$1]; order[++count] = $1 }
+        { add($1); add("all") }
+        END {
+            print "| mutant | guided: detected | CPU s | s per detection | unguided: detected | CPU s | s per detection |"
+            print "|---|---:|---:|---:|---:|---:|---:|"
+            order[++count] = "all"
+            for (i = 1; i <= count; i++) print "| " order[i] " |" cells(order[i], "guided") cells(order[i], "unguided")
+        }' "$@"
+}
+
+case ${1:-} in
+means | trials | table) "$@" ;;
+*) sed -n '2,/^set /s/^# \{0,1\}//p' "$0" >&2 && exit 2 ;;
+esac

@@ -1,0 +1,139 @@
+/* target.c - parses the options of a fuzz target, limits the time of an input, and counts runs. */
+#include "target.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "behaviour.h"
+#include "clock.h"
+#include "exit_code.h"
+#include "fuzzer.h"
+#include "known.h"
+#include "nodes.h"
+
+struct target target;
+
+static struct known_entry *accepted;
+static size_t accepted_count;
+static struct fuzzer_totals totals;
+
+/* ---- the time limit of an input ---- */
+
+/* libFuzzer's own limit counts the time in which the process was stopped (Ctrl-Z, a suspended
+ * machine). This timer ticks once a second, and all ticks during a stop count as one. */
+static volatile sig_atomic_t ticks; /* Since the input began. */
+
+static void tick(int signal_number) {
+    static const char message[] = "the input exceeded its time limit\n";
+    (void)signal_number;
+    if (++ticks <= CAMPAIGN_HANG_SECONDS) return;
+    ssize_t written = write(STDERR_FILENO, message, sizeof message - 1);
+    (void)written;
+    abort();
+}
+
+/* The runtime of a Go library requires SA_ONSTACK. */
+static void start_timer(void) {
+    timer_t timer;
+    struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGVTALRM};
+    const struct itimerspec second = {.it_interval.tv_sec = 1, .it_value.tv_sec = 1};
+    struct sigaction action = {.sa_handler = tick, .sa_flags = SA_RESTART | SA_ONSTACK};
+    sigaction(SIGVTALRM, &action, NULL);
+    if (timer_create(CLOCK_MONOTONIC, &event, &timer) == 0) timer_settime(timer, 0, &second, NULL);
+}
+
+/* ---- options ---- */
+
+static _Noreturn void reject(const char *what, const char *value, const char *problem) {
+    fprintf(stderr, "%s '%s': %s\n", what, value, problem);
+    exit(EXIT_USAGE);
+}
+
+/* Returns the text after the prefix, or NULL. */
+static char *value_of(char *argument, const char *prefix) {
+    return strncmp(argument, prefix, strlen(prefix)) == 0 ? argument + strlen(prefix) : NULL;
+}
+
+static void parse_option(char *argument, check_set *checks) {
+    char *node = value_of(argument, "--node="), *request = value_of(argument, "--request=");
+    char *check = value_of(argument, "--check="), *pattern = value_of(argument, "--accept=");
+    enum check_id id;
+    if (node != NULL) target.node = node;
+    if (request != NULL) target.request = request;
+    if (check != NULL && !check_find(check, &id))
+        reject("check", check, "expected one of 'raftsim list checks'");
+    if (check != NULL) *checks |= (check_set)1 << id;
+    if (pattern != NULL) accepted[accepted_count++].pattern = pattern;
+    if (strcmp(argument, "--unguided") == 0) target.is_unguided = true;
+}
+
+/* The last field is the CPU time of the process. */
+static void print_totals(void) {
+    fprintf(stderr, "raftsim-totals %" PRIu64 " %" PRIu64 " %" PRIu64 " %.3f\n", totals.passed,
+            totals.undecided, totals.steps, clock_cpu_seconds(0));
+}
+
+void target_initialize(int argc, char **argv) {
+    const char *variable = getenv("RAFTSIM_NODE");
+    check_set checks = 0;
+    target.node = variable != NULL ? variable : "raft";
+    target.request = INPUT_REQUEST_DEFAULT;
+    accepted = exit_if_null(calloc((size_t)argc + 1, sizeof *accepted));
+    for (int i = 1; i < argc; i++) parse_option(argv[i], &checks);
+    struct node_problem problem;
+    const struct node_impl *impl = node_open(target.node, &problem);
+    if (impl == NULL) reject("node", target.node, problem.text);
+    if (!input_request_parse(target.request, impl, &target.campaign))
+        reject("request", target.request, "expected text such as '3..5 lease=0'");
+    if (!simulator_new(&target.simulator, impl, checks != 0 ? checks : CHECK_ALL))
+        reject("node", target.node, "cannot allocate the simulator");
+    atexit(print_totals);
+}
+
+/* ---- runs ---- */
+
+void target_begin_input(void) {
+    static bool has_timer; /* A fork server would not inherit a timer from the initialisation. */
+    ticks = 0;
+    if (!has_timer) start_timer();
+    has_timer = true;
+    behaviour_note_input();
+}
+
+static bool is_accepted(const struct violation *violation) {
+    char signature[FINDING_SIGNATURE_MAX];
+    struct text t = text_begin(signature, sizeof signature);
+    violation_add_signature(&t, violation);
+    for (size_t i = 0; i < accepted_count; i++) {
+        if (!known_matches(&accepted[i], signature)) continue;
+        fprintf(stderr, "raftsim-accepted %s\n", signature);
+        return true;
+    }
+    return false;
+}
+
+int target_end_run(const struct violation *violation, bool is_undecided, uint64_t steps) {
+    const double report_seconds = 0.05;
+    static double report_due;
+    totals.steps += steps;
+    if (violation->is_found && !is_accepted(violation)) {
+        print_totals();
+        fprintf(stderr, "\n%s: %s\n", check_table[violation->check].name, violation->text);
+        abort();
+    }
+    /* The mutations of a failing input would mostly repeat its violation. */
+    int result = violation->is_found ? REJECTED : 0;
+    if (!violation->is_found) {
+        ++*(is_undecided ? &totals.undecided : &totals.passed);
+        behaviour_note_counts(target.simulator.cluster);
+    }
+    if (clock_seconds() < report_due) return result;
+    report_due = clock_seconds() + report_seconds;
+    print_totals();
+    return result;
+}

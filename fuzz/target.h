@@ -1,0 +1,36 @@
+/* target.h - what fuzz_cluster and fuzz_actions share: their options, and the lines that they print for
+ * `raftsim fuzz` (sim/fuzzing/fuzzer.h). libFuzzer ignores options that start with two dashes:
+ *
+ *     --node=NAME        the node, as in a saved run (default: $RAFTSIM_NODE, or raft)
+ *     --request=TEXT     the values of --nodes and --set, as in input.h
+ *     --check=NAME       enables only the named checks; may be repeated
+ *     --accept=PATTERN   counts a violation with such a signature, and continues; may be repeated
+ *     --unguided         fuzz_cluster generates every input, as the control of a benchmark */
+#ifndef TARGET_H
+#define TARGET_H
+
+#include "input.h"
+
+/* The result for an input that libFuzzer should keep out of the corpus; before version 15 it ignores
+ * the result. Honggfuzz exits at any result but 0, which .clusterfuzzlite/build.sh therefore sets. */
+#ifndef REJECTED
+#define REJECTED (-1)
+#endif
+
+struct target {
+    const char *node, *request;
+    struct campaign campaign;
+    struct simulator simulator;
+    bool is_unguided;
+};
+extern struct target target;
+
+/* Exits with status 2 if an option is invalid. */
+void target_initialize(int argc, char **argv);
+/* Must be called first for every input. */
+void target_begin_input(void);
+/* Counts the run, and returns the result for libFuzzer. Aborts at a violation that is not accepted,
+ * so that libFuzzer saves the input. */
+int target_end_run(const struct violation *violation, bool is_undecided, uint64_t steps);
+
+#endif
