@@ -108,6 +108,8 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
     add(&a, "-artifact_prefix=%s%s/failing/", prefix, options->corpus);
     add_libfuzzer_options(&a, options);
     add_target_options(&a, options);
+    /* Most of libFuzzer's start-up is page faults in its tables, and huge pages halve that time. */
+    setenv("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1", false);
     /* The stack trace of a failure is not shown, because the replay locates a crash. */
     struct subprocess_program program = {(const char *const *)a.items, "UBSAN_OPTIONS",
                                          "symbolize=0"};
