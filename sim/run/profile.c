@@ -322,6 +322,9 @@ static void draw_full_logs(uint64_t *random, const struct profile_request *reque
     config->fault_us = between(random, 20 * MS, 80 * MS);
     config->down_us_max = 600 * MS;
     config->hang_us_max = 3000 * MS;
+    /* Commands fill three quarters of a log, and the no-ops of falling leaders some of the rest. */
+    if (between(random, 0, 3) == 0)
+        odds->odds[CHOICE_TOPPLE] = choice_percent(between(random, 40, 80));
     if (request->steps_min == PROFILE_STEPS_MIN && request->steps == PROFILE_STEPS_MAX)
         config->steps *= PROFILE_LOAD_LENGTH;
 }
@@ -353,11 +356,23 @@ static void draw_load(uint64_t *random, const struct profile_request *request,
     else draw_large_snapshots(random, request->log_max, config, odds);
 }
 
+/* Bugs of recovery need a node that loses entries which it has acknowledged, and that is back while
+ * the same leader still leads. Therefore crashes are frequent and short, and mostly hit followers. */
+static void draw_recoveries(uint64_t *random, struct cluster_config *config,
+                            struct choice_odds *odds) {
+    odds->odds[CHOICE_CRASH] = choice_percent(between(random, 20, 50));
+    odds->odds[CHOICE_DAMAGE] = choice_percent(between(random, 40, 80));
+    odds->odds[CHOICE_VICTIM] = choice_percent(20);
+    config->down_us_max = scaled(random, 5 * MS, 160 * MS);
+}
+
 /* One seed in eight stores through the node's log format, where a step takes up to twice as long. A
  * node without a format keeps its disk of records (needs_apply). */
 static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
                              struct choice_odds *odds) {
-    if (between(random, 0, 2) != 0) draw_turnover(random, config, odds);
+    uint32_t mode = between(random, 0, 7);
+    if (mode < 5) draw_turnover(random, config, odds);
+    if (mode == 5) draw_recoveries(random, config, odds);
     config->liveness_load = between(random, 0, 3) == 0;
     if (between(random, 0, 7) == 0) config->disk = DISK_SECTORS;
 }

@@ -7,6 +7,7 @@
 #include "client.h"
 #include "fault.h"
 #include "perform.h"
+#include "process.h"
 #include "schedule.h"
 #include "survey.h"
 
@@ -143,6 +144,39 @@ void calm_retire_others(struct cluster *c) {
     struct node_members m;
     c->impl->members(cluster_node_const(c, cluster_leader(c, c->core)), &m);
     retire_all(c, c->core & ~node_members_all(&m));
+}
+
+/* ---- check-quorum on only some nodes ---- */
+
+static bool has_check_quorum(const struct cluster *c, node_id id) {
+    return (c->impl->supports & NODE_HAS_CHECK_QUORUM) != 0 && process_config(c, id).check_quorum;
+}
+
+static bool has_sticky_follower(const struct cluster *c, node_id leader) {
+    for (node_set rest = c->core; rest != 0; rest &= rest - 1) {
+        node_id id = (node_id)__builtin_ctzll(rest);
+        if (cluster_view(c, id)->leader == leader && has_check_quorum(c, id)) return true;
+    }
+    return false;
+}
+
+/* Leader stickiness (D 4.2.3) is live only if a leader without a quorum steps down (D 6.2):
+ *   1. A, which lacks check-quorum, leads A to E. It appends the removal of C, which nobody gets.
+ *   2. B is elected by C and D, and commits an entry on them. Then B and D become unreachable.
+ *   3. A, C and E are a quorum, in which only C can win. But A keeps sending heartbeats to E, which
+ *      has check-quorum, and so refuses C's pre-votes. A never writes to C, and learns no new term.
+ * No node breaks a rule, so only the operator can help. */
+node_id calm_blocking_leader(const struct cluster *c) {
+    for (node_set rest = c->core; rest != 0; rest &= rest - 1) {
+        node_id id = (node_id)__builtin_ctzll(rest);
+        if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) continue;
+        if (has_check_quorum(c, id) || !has_sticky_follower(c, id)) continue;
+        struct node_members m;
+        c->impl->members(cluster_node_const(c, id), &m);
+        bool has_outgoing = m.outgoing == 0 || node_is_majority(m.outgoing, m.outgoing & c->core);
+        if (!has_outgoing || !node_is_majority(m.voters, m.voters & c->core)) return id;
+    }
+    return 0;
 }
 
 /* ---- the end ---- */

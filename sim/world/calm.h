@@ -27,4 +27,8 @@ void calm_retire(struct cluster *c);
  * settled. */
 void calm_retire_others(struct cluster *c);
 
+/* A leader in the core that lacks both check-quorum and a quorum, while a follower with check-quorum
+ * refuses all other candidates for its sake; 0: there is none. */
+node_id calm_blocking_leader(const struct cluster *c);
+
 #endif

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "calm.h"
+#include "fault.h"
 #include "perform.h"
 #include "schedule.h"
 
@@ -25,7 +26,7 @@ enum { STAY_ELECTIONS = 8, HANDOVER_ELECTIONS = 2 };
 /* Slow clocks and their timers take longer by up to `drift` per mille. */
 static uint64_t elections_us(const struct cluster *c, uint32_t count) {
     enum { PER_MILLE = 1000 };
-    return (uint64_t)count * c->config.election_us_max * (PER_MILLE + c->config.drift) / PER_MILLE;
+    return count * schedule_longest_election_us(c) * (PER_MILLE + c->config.drift) / PER_MILLE;
 }
 
 /* The longest delay of an event from before the calm phase: its node was paused or blocked by its
@@ -111,6 +112,10 @@ static void attend_load(struct cluster *c) {
  * are shut down and late packets arrive. */
 static void attend_settle(struct cluster *c) {
     struct goal *g = &c->goal;
+    if (c->clock_us > g->due_us && calm_blocking_leader(c) != 0) {
+        begin_settle(c);
+        schedule_again(c, 0, EVENT_OPERATOR, 0); /* The operator restarts that leader. */
+    }
     if (g->load_index != 0) attend_load(c);
     if (g->load_index != 0 || !calm_is_settled(c)) return;
     bool has_more = g->has_stay || g->has_handover;
@@ -164,6 +169,8 @@ static void ask_for_handover(struct cluster *c) {
 void goal_occasion(struct cluster *c) {
     if (c->goal.stage == GOAL_HANDOVER && !c->goal.is_asked) ask_for_handover(c);
     if (c->goal.stage != GOAL_SETTLE) return;
+    node_id blocking = calm_blocking_leader(c);
+    if (blocking != 0) fault_crash(c, blocking);
     if (calm_is_settled(c)) calm_retire_others(c);
     else c->goal.has_settled = false; /* A core that was disturbed needs another quiet time. */
 }

@@ -28,13 +28,32 @@ void schedule_again(struct cluster *c, node_id id, enum event_type type, uint64_
     assert(has_room);
 }
 
+/* Raft elects a leader only if timeouts are random enough (5.2). In a narrow range the nodes time out
+ * in the same order for hundreds of terms, so a node that cannot win may keep the one that can from
+ * winning. The liveness phase therefore adds this much to the range: it is then at least half as wide
+ * as the shortest timeout is long, and wider with more than 16 nodes. */
+static uint32_t widening_us(const struct cluster *c) {
+    uint32_t count = cluster_count(c) > 16 ? cluster_count(c) : 16;
+    uint32_t least = c->config.election_us_min / 32 * count;
+    uint32_t range = c->config.election_us_max - c->config.election_us_min;
+    return least > range ? least - range : 0;
+}
+
+uint64_t schedule_longest_election_us(const struct cluster *c) {
+    return (uint64_t)c->config.election_us_max + widening_us(c);
+}
+
+static uint32_t scatter(const struct cluster *c, node_id id, uint32_t range) {
+    uint64_t words[] = {c->clock_us, id};
+    return (uint32_t)(hash_words(0, words, sizeof words / sizeof words[0]) % range);
+}
+
 /* The default election timeout is an offset that is unique to the node. In the calm phase every
  * choice takes its default, so the offset must vary over time: otherwise a node that cannot win
  * could time out first in every term, and keep deposing the node that can. */
 static uint32_t default_offset(const struct cluster *c, node_id id, uint32_t range) {
     if (!c->is_calm) return (uint32_t)((uint64_t)range * (id - 1u) / cluster_count(c));
-    uint64_t words[] = {c->clock_us, id};
-    return (uint32_t)(hash_words(0, words, sizeof words / sizeof words[0]) % range);
+    return scatter(c, id, range + widening_us(c));
 }
 
 static uint64_t election_us(struct cluster *c, node_id id) {
@@ -50,6 +69,8 @@ void schedule_timer(struct cluster *c, node_id id, enum node_timer timer, uint64
     uint64_t length_us = own_us;
     if (own_us == 0 && timer == NODE_TIMER_HEARTBEAT) length_us = c->config.heartbeat_us;
     else if (own_us == 0) length_us = election_us(c, id);
+    else if (c->is_calm && timer == NODE_TIMER_ELECTION && own_us >= c->config.election_us_min)
+        length_us += scatter(c, id, widening_us(c) + 1); /* A shorter timer is only a tick. */
     c->processes[id].timer = timer;
     c->processes[id].timer_us = own_us;
     length_us = length_us * (uint64_t)(PER_MILLE + c->slowness[id]) / PER_MILLE;

@@ -16,4 +16,7 @@ void schedule_again(struct cluster *c, node_id id, enum event_type type, uint64_
  * is then 0, that of an election timeout is chosen here, by CHOICE_TIMEOUT. */
 void schedule_timer(struct cluster *c, node_id id, enum node_timer timer, uint64_t own_us);
 
+/* The longest election timeout of the liveness phase, in which a narrow range is widened. */
+uint64_t schedule_longest_election_us(const struct cluster *c);
+
 #endif
