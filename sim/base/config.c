@@ -90,9 +90,37 @@ const char *config_problem(const struct cluster_config *config) {
 
 /* A margin of a tenth covers the greatest drift. A smaller margin is enough if it covers the drift
  * and the variation of the latency in this configuration. */
-bool config_has_timely_heartbeat(const struct cluster_config *config) {
+static bool has_timely_heartbeat(const struct cluster_config *config) {
     uint64_t heartbeat_us = config->heartbeat_us;
     uint64_t gap_us = heartbeat_us * (1000 + config->drift) / 1000 + config->latency_us_max -
                       config->latency_us_min;
     return heartbeat_us * 11 / 10 < config->election_us_min || gap_us < config->election_us_min;
+}
+
+/* A vote or an entry crosses the network, reaches a disk on both sides, and is acknowledged. An election
+ * timeout is longer than that takes in the mean, and than six of the fastest ones. */
+uint64_t config_least_election_us(const struct cluster_config *c) {
+    uint64_t fastest = 2 * ((uint64_t)c->latency_us_min + c->sync_us_min);
+    uint64_t mean =
+        (uint64_t)c->latency_us_min + c->latency_us_max + c->sync_us_min + c->sync_us_max;
+    return mean > 6 * fastest ? mean : 6 * fastest;
+}
+
+/* A snapshot may need a round trip for each chunk, and several attempts. With these bounds one attempt
+ * takes a small part of the time (goal.c) and of the events (run.h) that the liveness phase has. */
+static bool has_timely_snapshots(const struct cluster_config *c) {
+    enum { CHUNKS_MAX = 2000, ELECTIONS_MAX = 100 };
+    uint64_t chunks = c->snapshot / c->chunk,
+             trip_us = 2 * (uint64_t)c->latency_us_max + c->sync_us_max;
+    return chunks <= CHUNKS_MAX && chunks * trip_us <= (uint64_t)ELECTIONS_MAX * c->election_us_max;
+}
+
+const char *config_liveness_problem(const struct cluster_config *config) {
+    if (!has_timely_heartbeat(config))
+        return "heartbeat is too long for election-min, so liveness cannot be checked";
+    if (config->election_us_min < config_least_election_us(config))
+        return "latency or sync is too slow for election-min, so liveness cannot be checked";
+    if (!has_timely_snapshots(config))
+        return "a snapshot has too many chunks, so liveness cannot be checked";
+    return NULL;
 }

@@ -81,8 +81,12 @@ static inline uint64_t config_bit(const struct config_field *field) {
  * the next call. */
 const char *config_problem(const struct cluster_config *config);
 
-/* Whether each heartbeat can arrive before the shortest election timeout. Otherwise followers depose
- * a correct leader: Raft stays safe, but promises no liveness (5.6). */
-bool config_has_timely_heartbeat(const struct cluster_config *config);
+/* The shortest election timeout that the latency and the disks allow. */
+uint64_t config_least_election_us(const struct cluster_config *c);
+
+/* Returns NULL if a correct cluster with this configuration must make progress. Otherwise it returns
+ * the reason, a literal: Raft stays safe with any timing, but is live only if heartbeats and round
+ * trips are short compared with the election timeout (5.6). */
+const char *config_liveness_problem(const struct cluster_config *config);
 
 #endif

@@ -257,9 +257,11 @@ static void withdraw_if_untimely(struct checks *k, const struct cluster *c) {
     enum check_id check = k->found.violation.check;
     bool is_liveness = check == CHECK_STABILITY || check == CHECK_PROGRESS ||
                        (check == CHECK_TRANSFER && c->goal.stage == GOAL_HANDOVER);
-    if (!is_liveness || k->found.deferring != 0 || config_has_timely_heartbeat(&c->config)) return;
+    if (!is_liveness || k->found.deferring != 0) return;
+    const char *problem = config_liveness_problem(&c->config);
+    if (problem == NULL) return;
     k->found.violation = (struct violation){0};
-    k->found.undecided = "heartbeat is too long for election-min, so liveness cannot be checked";
+    k->found.undecided = problem;
 }
 
 void checks_observe(struct checks *k, const struct cluster *c, const struct step_record *record) {

@@ -18,15 +18,6 @@ static void fit_range(uint32_t *min, bool is_min_set, uint32_t *max, bool is_max
     else if (!is_max_set) *max = *min;
 }
 
-/* A vote or an entry crosses the network, reaches a disk on both sides, and is acknowledged. An election
- * timeout is longer than that takes in the mean, and than six of the fastest ones. */
-static uint64_t needed_us(const struct cluster_config *c) {
-    uint64_t fastest = 2 * ((uint64_t)c->latency_us_min + c->sync_us_min);
-    uint64_t mean =
-        (uint64_t)c->latency_us_min + c->latency_us_max + c->sync_us_min + c->sync_us_max;
-    return mean > 6 * fastest ? mean : 6 * fastest;
-}
-
 /* An election timeout must exceed heartbeats and leases that are set by a tenth. A heartbeat that
  * does not fit below a set election-max does not count: that configuration is valid, though not live. */
 static uint64_t bound_us(const struct cluster_config *c, uint64_t set) {
@@ -39,7 +30,7 @@ static uint64_t bound_us(const struct cluster_config *c, uint64_t set) {
 /* The network and the disks are fast enough for timeouts that are set. */
 static void fit_speed(struct cluster_config *c, uint64_t set) {
     uint32_t least = c->election_us_min;
-    if (least >= needed_us(c)) return;
+    if (least >= config_least_election_us(c)) return;
     if (!IS_SET(latency_us_min)) limit(&c->latency_us_min, least / 32);
     if (!IS_SET(latency_us_max)) limit(&c->latency_us_max, least / 8);
     if (!IS_SET(sync_us_min)) limit(&c->sync_us_min, least / 32);
@@ -59,7 +50,7 @@ static void fit_elections(struct cluster_config *c, const struct cluster_config 
         if (*max < drawn->election_us_max) limit(min, *max / 2);
         if (*min <= bound) *min = limited((bound + *max) / 2, *max);
     } else if (!IS_SET(election_us_min)) {
-        uint64_t least = *min > bound ? *min : 2 * bound, needed = needed_us(c);
+        uint64_t least = *min > bound ? *min : 2 * bound, needed = config_least_election_us(c);
         *min = limited(least > needed ? least : needed, LEAST_MAX_US);
     }
     if (!IS_SET(election_us_max) && *min > drawn->election_us_min)

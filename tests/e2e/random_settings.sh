@@ -49,6 +49,10 @@ election-timeout 1ms..2ms 150ms..150001us 150ms..155ms 283ms..299ms 100ms..5s 20
 latency 0..0 1ms..1ms 50ms..50ms 0..500ms
 sync-time 0..0 1ms..1ms 50ms..50ms 0..500ms
 END
+# These values cannot work together, so a stall says nothing about the node.
+expect 3 "too slow for election-min" run --seeds 1..40 --set election-max=151ms --set latency=50ms..50ms --no-shrink -j 1
+expect 3 "too many chunks" run --seeds 1..40 --set snapshot=1MB --set chunk=1 --nodes 3 --no-shrink -j 1
+
 exits 0 list config
 for name in $(cut -d ' ' -f 1 out | grep -v -x -e wipe-same-id -e excess-corruption); do
     grep -q "^$name " values || fail "the setting $name has no values here"

@@ -39,7 +39,7 @@ Test(plan, any_bytes_give_a_valid_configuration) {
         profile_expand(&r, &plan, &config, &odds);
         cr_assert_null(config_problem(&config), "plan %u", i);
         cr_assert(config.nodes >= r.nodes_min && config.nodes <= r.nodes_max, "plan %u", i);
-        cr_assert(config_has_timely_heartbeat(&config), "plan %u", i);
+        cr_assert_null(config_liveness_problem(&config), "plan %u", i);
         cr_assert(odds.phases[0].changes[0].label < CHOICE_LABEL_COUNT);
     }
 }

@@ -449,14 +449,14 @@ Test(config, times_and_ids_have_their_limits) {
     config.drift = 0;
     config.latency_us_max = config.latency_us_min + 1000;
     config.heartbeat_us = 108999;
-    cr_assert(config_has_timely_heartbeat(&config));
+    cr_assert_null(config_liveness_problem(&config));
     config.heartbeat_us = 109000;
-    cr_assert(!config_has_timely_heartbeat(&config));
+    cr_assert_not_null(config_liveness_problem(&config));
     config.drift = 100;
     config.heartbeat_us = 99999;
-    cr_assert(config_has_timely_heartbeat(&config));
+    cr_assert_null(config_liveness_problem(&config));
     config.heartbeat_us = 100000;
-    cr_assert(!config_has_timely_heartbeat(&config));
+    cr_assert_not_null(config_liveness_problem(&config));
     config.heartbeat_us = CONFIG_TIME_MAX_US;
     cr_assert(config_problem(&config) == NULL, "%s", config_problem(&config));
     config.heartbeat_us = 50000;
