@@ -102,17 +102,29 @@ static char *add_character(char *out, unsigned long code) {
     }
     if (code < 0x800) *out++ = (char)(0xc0 | code >> 6);
     else {
-        *out++ = (char)(0xe0 | code >> 12);
+        if (code >= 0x10000) *out++ = (char)(0xf0 | code >> 18);
+        *out++ = (char)(code < 0x10000 ? 0xe0 | code >> 12 : 0x80 | (code >> 12 & 0x3f));
         *out++ = (char)(0x80 | (code >> 6 & 0x3f));
     }
     *out++ = (char)(0x80 | (code & 0x3f));
     return out;
 }
 
-char *json_string(const char *value) {
-    if (value == NULL || *value != '"') return NULL;
-    char *text = malloc((size_t)(string_end(value) - value)), *out = text;
-    if (text == NULL) return NULL;
+/* Reads the four digits after "\u", and a second escape if the two are a pair of surrogates. `*at`
+ * moves from the 'u' to the last digit. */
+static unsigned long read_escape(const char **at) {
+    char digits[5] = {0};
+    unsigned long high = strtoul(memcpy(digits, *at + 1, 4), NULL, 16);
+    *at += 4;
+    if (high < 0xd800 || high >= 0xdc00 || strncmp(*at + 1, "\\u", 2) != 0) return high;
+    unsigned long low = strtoul(memcpy(digits, *at + 3, 4), NULL, 16);
+    if (low < 0xdc00 || low >= 0xe000) return high;
+    *at += 6;
+    return 0x10000 + ((high - 0xd800) << 10) + (low - 0xdc00);
+}
+
+size_t json_decode_string(const char *value, char *text) {
+    char *out = text;
     for (const char *at = value + 1; *at != '"'; at++) {
         static const char letters[] = "bfnrt", meanings[] = "\b\f\n\r\t";
         if (*at != '\\') {
@@ -120,13 +132,17 @@ char *json_string(const char *value) {
             continue;
         }
         const char *letter = strchr(letters, *++at);
-        if (*at == 'u') {
-            char digits[5] = {at[1], at[2], at[3], at[4], 0};
-            out = add_character(out, strtoul(digits, NULL, 16));
-            at += 4;
-        } else *out++ = *(letter != NULL ? &meanings[letter - letters] : at);
+        if (*at == 'u') out = add_character(out, read_escape(&at));
+        else *out++ = *(letter != NULL ? &meanings[letter - letters] : at);
     }
     *out = 0;
+    return (size_t)(out - text);
+}
+
+char *json_string(const char *value) {
+    if (value == NULL || *value != '"') return NULL;
+    char *text = malloc((size_t)(string_end(value) - value));
+    if (text != NULL) json_decode_string(value, text);
     return text;
 }
 

@@ -6,6 +6,7 @@
 #define JSON_READER_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 /* Returns the end of the value, or NULL if the text is malformed or truncated. */
@@ -22,6 +23,8 @@ const char *json_value(const char *name);
 bool json_number(const char *value, uint64_t *out);
 /* Returns a copy that the caller frees. NULL: the value is NULL or not a string, or malloc failed. */
 char *json_string(const char *value);
+/* Writes the text of a string and a 0, and returns its length. It is shorter than the JSON value. */
+size_t json_decode_string(const char *value, char *text);
 /* Returns json_string() of the member with that name. */
 char *json_member_string(const char *object, const char *name);
 bool json_is_true(const char *value);

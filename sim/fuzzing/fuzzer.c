@@ -111,8 +111,9 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
     /* Most of libFuzzer's start-up is page faults in its tables, and huge pages halve that time. */
     setenv("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1", false);
     /* The stack trace of a failure is not shown, because the replay locates a crash. */
-    struct subprocess_program program = {(const char *const *)a.items, "UBSAN_OPTIONS",
-                                         "symbolize=0"};
+    struct subprocess_program program = {.arguments = (const char *const *)a.items,
+                                         .variable = "UBSAN_OPTIONS",
+                                         .value = "symbolize=0"};
     bool is_started = make_directory(a.items[1]) && make_directory(strchr(a.items[2], '=') + 1) &&
                       subprocess_start_program(&f->process, program, &f->output);
     for (size_t i = 0; i < a.count; i++) free(a.items[i]);

@@ -11,6 +11,7 @@ module_sources = files(
   'leak_check.c',
   'os_error.c',
   'path.c',
+  'process_group.c',
   'shared_memory.c',
   'subprocess.c',
   'thread_pool.c',

@@ -79,6 +79,7 @@ bool subprocess_start_program(struct subprocess *p, struct subprocess_program pr
         if (output != NULL) redirect_output(ends[1]);
         else subprocess_set_quiet(true);
         if (program.variable != NULL) setenv(program.variable, program.value, 1);
+        if (program.prepare != NULL) program.prepare(program.context);
         char *const *arguments; /* execv() does not modify them, but its type lacks the const. */
         memcpy((void *)&arguments, (const void *)&program.arguments, sizeof arguments);
         execv(arguments[0], arguments);
@@ -99,6 +100,10 @@ bool subprocess_start_program(struct subprocess *p, struct subprocess_program pr
 _Atomic uint64_t *subprocess_heartbeat(void) {
     assert(own_progress != NULL);
     return &own_progress->heartbeat;
+}
+
+void subprocess_beat(void) {
+    if (own_progress != NULL) own_progress->heartbeat++;
 }
 
 _Noreturn void subprocess_fail(void) {

@@ -67,8 +67,10 @@ struct subprocess {
 bool subprocess_start(struct subprocess *p);
 
 struct subprocess_program {
-    const char *const *arguments; /* The path comes first, and NULL last. */
-    const char *variable, *value; /* An environment variable to set; NULL: none. */
+    const char *const *arguments;   /* The path comes first, and NULL last. */
+    const char *variable, *value;   /* An environment variable to set; NULL: none. */
+    void (*prepare)(void *context); /* Called in the child just before exec; may be NULL. */
+    void *context;
 };
 /* Initializes `p` and executes a program in a new child. `output` receives a non-blocking pipe with
  * the program's stdout and stderr, which the caller closes; if it is NULL, they are discarded. A
@@ -94,6 +96,8 @@ double subprocess_cpu_seconds(const struct subprocess *p);
 
 /* Returns the heartbeat of this child. */
 _Atomic uint64_t *subprocess_heartbeat(void);
+/* Increments that heartbeat. It does nothing in a process that is not a child. */
+void subprocess_beat(void);
 /* Exits because a resource is unavailable, and passes os_error to the parent. */
 _Noreturn void subprocess_fail(void);
 /* Discards stdout and stderr, or sends both unbuffered to the parent's stderr. The code under test

@@ -168,7 +168,9 @@ Test(subprocess, a_program_reports_output_and_status) {
     struct subprocess p;
     char text[100];
     const char *const script[] = {"/bin/sh", "-c", "echo $WORD; echo two >&2; exit 2", NULL};
-    run_program(&p, (struct subprocess_program){script, "WORD", "one"}, text);
+    run_program(
+        &p, (struct subprocess_program){.arguments = script, .variable = "WORD", .value = "one"},
+        text);
     cr_expect(p.state == SUBPROCESS_DIED && p.exit_status == 2);
     cr_expect_str_eq(text, "one\ntwo\n");
 

@@ -1,0 +1,180 @@
+/* process_group.c - starts, measures and kills a process group. */
+#include "process_group.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <link.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "clock.h"
+
+static struct process_group *running;
+static double stopped_cpu_seconds;
+
+/* ---- recognising a program ---- */
+
+static bool read_at(int file, void *bytes, size_t size, uint64_t offset) {
+    return pread(file, bytes, size, (off_t)offset) == (ssize_t)size;
+}
+
+static bool has_pie_flag(int file, const ElfW(Phdr) * segment) {
+    ElfW(Dyn) entry;
+    for (uint64_t at = 0; at < segment->p_filesz; at += sizeof entry) {
+        if (!read_at(file, &entry, sizeof entry, segment->p_offset + at)) break;
+        if (entry.d_tag == DT_FLAGS_1) return entry.d_un.d_val & DF_1_PIE;
+    }
+    return false;
+}
+
+/* A position-independent program has the same ELF type as a shared library, and compilers make both
+ * executable. It differs in that it names a dynamic linker or, if it is static, has a flag. */
+static bool is_elf_program(int file) {
+    ElfW(Ehdr) header;
+    ElfW(Phdr) segment;
+    if (!read_at(file, &header, sizeof header, 0) || memcmp(header.e_ident, ELFMAG, SELFMAG) != 0)
+        return false;
+    for (uint32_t i = 0; i < header.e_phnum && header.e_type == ET_DYN; i++) {
+        if (!read_at(file, &segment, sizeof segment, header.e_phoff + i * sizeof segment)) break;
+        if (segment.p_type == PT_INTERP) return true;
+        if (segment.p_type == PT_DYNAMIC && has_pie_flag(file, &segment)) return true;
+    }
+    return header.e_type == ET_EXEC;
+}
+
+bool process_group_can_run(const char *path) {
+    char magic[2];
+    int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK); /* Opening a FIFO must not block. */
+    if (file < 0) return false;
+    bool is_script = read_at(file, magic, sizeof magic, 0) && memcmp(magic, "#!", 2) == 0;
+    bool is_program = is_script || is_elf_program(file);
+    close(file);
+    return is_program;
+}
+
+/* ---- starting and stopping ---- */
+
+enum { READER, WRITER };
+
+struct setup {
+    int requests[2], replies[2], lifeline[2];
+    const char *const *defaults;
+};
+
+static void prepare_child(void *context) {
+    enum { SPARE_FIRST = 10 }; /* A shell script may use the descriptors up to 9. */
+    const struct setup *s = context;
+    setpgid(0, 0);
+    int lifeline = fcntl(s->lifeline[READER], F_DUPFD, SPARE_FIRST);
+    fcntl(lifeline, F_SETOWN, -getpid());
+    fcntl(lifeline, F_SETSIG, SIGKILL);
+    fcntl(lifeline, F_SETFL, O_ASYNC);
+    /* The pipes are moved twice, because either may occupy the other's place. */
+    int requests = fcntl(s->requests[READER], F_DUPFD_CLOEXEC, SPARE_FIRST);
+    int replies = fcntl(s->replies[WRITER], F_DUPFD_CLOEXEC, SPARE_FIRST);
+    dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    dup2(requests, 3);
+    dup2(replies, 4);
+    sigset_t none;
+    sigemptyset(&none);
+    pthread_sigmask(SIG_SETMASK, &none, NULL);
+    for (int number = 1; number < NSIG; number++) signal(number, SIG_DFL);
+    for (const char *const *pair = s->defaults; *pair != NULL; pair += 2)
+        setenv(pair[0], pair[1], 0);
+}
+
+static void close_valid(int file) {
+    if (file >= 0) close(file);
+}
+
+static void close_pipes(struct process_group *g) {
+    const int files[] = {g->requests, g->replies, g->output, g->requests_reader, g->lifeline};
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) close_valid(files[i]);
+    g->is_running = false;
+}
+
+bool process_group_start(struct process_group *g, const char *path, const char *const *defaults) {
+    struct setup s = {{-1, -1}, {-1, -1}, {-1, -1}, defaults};
+    struct subprocess_program program = {
+        .arguments = (const char *[]){path, NULL}, .prepare = prepare_child, .context = &s};
+    *g = (struct process_group){.output = -1};
+    bool has_pipes = (pipe2(s.requests, O_CLOEXEC) == 0 && pipe2(s.replies, O_CLOEXEC) == 0 &&
+                      pipe2(s.lifeline, O_CLOEXEC) == 0) ||
+                     os_fail("pipe");
+    g->is_running = has_pipes && subprocess_start_program(&g->leader, program, &g->output);
+    close_valid(s.replies[WRITER]);
+    close_valid(s.lifeline[READER]);
+    g->requests = s.requests[WRITER];
+    g->requests_reader = s.requests[READER];
+    g->replies = s.replies[READER];
+    g->lifeline = s.lifeline[WRITER];
+    if (!g->is_running) {
+        close_pipes(g);
+        return false;
+    }
+    setpgid(g->leader.pid, g->leader.pid); /* The child does the same, but perhaps later. */
+    fcntl(g->requests, F_SETFL, O_NONBLOCK);
+    fcntl(g->replies, F_SETFL, O_NONBLOCK);
+    g->next = running;
+    running = g;
+    return true;
+}
+
+void process_group_stop(struct process_group *g) {
+    if (!g->is_running) return;
+    stopped_cpu_seconds += process_group_usage(g).cpu_seconds;
+    kill(-g->leader.pid, SIGKILL);
+    subprocess_kill(&g->leader);
+    close_pipes(g);
+    struct process_group **link = &running;
+    while (*link != g) link = &(*link)->next;
+    *link = g->next;
+}
+
+void process_groups_disown(void) {
+    for (; running != NULL; running = running->next) close_pipes(running);
+    stopped_cpu_seconds = 0;
+}
+
+/* ---- measuring ---- */
+
+/* The numbers of the fields are those of proc_pid_stat(5). */
+static void add_process(pid_t pid, struct process_group_usage *sum) {
+    enum { NAME = 2, TIME_FIRST = 14, TIME_LAST = 17, RESIDENT_PAGES = 24 };
+    char path[64], line[1024];
+    snprintf(path, sizeof path, "/proc/%ld/stat", (long)pid);
+    int file = open(path, O_RDONLY | O_CLOEXEC);
+    ssize_t size = file >= 0 ? read(file, line, sizeof line - 1) : 0;
+    close_valid(file);
+    line[size > 0 ? size : 0] = 0;
+    const char *at = strrchr(line, ')'); /* The name of the program may contain any byte. */
+    for (int field = NAME + 1; at != NULL && field <= RESIDENT_PAGES; field++) {
+        at = strchr(at + 1, ' ');
+        uint64_t value = at != NULL ? strtoull(at, NULL, 10) : 0;
+        if (field >= TIME_FIRST && field <= TIME_LAST)
+            sum->cpu_seconds += (double)value / (double)sysconf(_SC_CLK_TCK);
+        if (field == RESIDENT_PAGES) sum->resident_bytes += value * (uint64_t)getpagesize();
+    }
+}
+
+struct process_group_usage process_group_usage(const struct process_group *g) {
+    struct process_group_usage sum = {0};
+    DIR *processes = opendir("/proc");
+    if (processes == NULL) return sum;
+    for (const struct dirent *entry; (entry = readdir(processes)) != NULL;) {
+        pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
+        if (pid > 0 && getpgid(pid) == g->leader.pid) add_process(pid, &sum);
+    }
+    closedir(processes);
+    return sum;
+}
+
+double process_groups_cpu_seconds(void) {
+    double seconds = stopped_cpu_seconds + clock_cpu_seconds(0);
+    for (const struct process_group *g = running; g != NULL; g = g->next)
+        seconds += process_group_usage(g).cpu_seconds;
+    return seconds;
+}

@@ -1,0 +1,46 @@
+/* process_group.h - runs a foreign program and its descendants as one process group, which is
+ * connected to this process by pipes, and never outlives it.
+ *
+ * The signal on the parent's death (subprocess.h) reaches only the program itself, and not, for
+ * example, a JVM that a script has started. The group therefore also inherits a *lifeline*: the read
+ * end of a pipe to which nobody writes. It is set up so that the kernel sends SIGKILL to the whole
+ * group when the write end is closed, which happens however this process ends. */
+#ifndef PROCESS_GROUP_H
+#define PROCESS_GROUP_H
+
+#include "subprocess.h"
+
+struct process_group {
+    struct subprocess leader;
+    /* Non-blocking pipes to its descriptor 3, from its descriptor 4, and from its stdout and stderr.
+     * Writing never raises SIGPIPE. */
+    int requests, replies, output;
+
+    /* Private. */
+    int requests_reader, lifeline;
+    struct process_group *next; /* In the list of running groups. */
+    bool is_running;
+};
+
+/* True if the file is a script or a binary, and not a shared library. Its mode is not checked. */
+bool process_group_can_run(const char *path);
+
+/* Executes the program without arguments and with default signal handling. It adds the variables in
+ * `defaults`, which are names and values up to a NULL, unless they are set. On failure, returns false
+ * and sets os_error. `g` is borrowed until process_group_stop(). */
+bool process_group_start(struct process_group *g, const char *path, const char *const *defaults);
+/* Kills the group, if it is running, and closes the pipes. */
+void process_group_stop(struct process_group *g);
+/* For a forked process: lets go of the groups of its parent, which keep running. */
+void process_groups_disown(void);
+
+struct process_group_usage {
+    uint64_t resident_bytes; /* Unlike the address space, it omits what a runtime only reserves. */
+    double cpu_seconds;
+};
+/* Sums over the members of the group. It scans /proc, which takes up to a millisecond. */
+struct process_group_usage process_group_usage(const struct process_group *g);
+/* The CPU time of this process and of all groups that it has started. */
+double process_groups_cpu_seconds(void);
+
+#endif
