@@ -2,7 +2,7 @@
 # coverage_points.sh RAFTSIM - the default campaign passes and hits every coverage point.
 # also: tiny
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 
 exits 0 run --seeds 1..5000 --nodes 3..7 --sometimes
 has out "election won"

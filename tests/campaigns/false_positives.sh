@@ -3,7 +3,7 @@
 # the number of seeds.
 # also: tiny
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 
 scale=${2:-1}
 

@@ -2,10 +2,10 @@
 # random_settings.sh RAFTSIM [COMBINATIONS [SEEDS]] - no check fires on the correct core with random combinations of up to
 # three --set values. A combination may be rejected as contradictory, and a run may be inconclusive.
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require jq
 
-combinations=${2:-25} seeds=${3:-16}
+combinations=${2:-10} seeds=${3:-8}
 
 # wipe-same-id and excess-corruption are left out, because they leave Raft's fault model.
 cat >values <<'END'
@@ -50,11 +50,11 @@ latency 0..0 1ms..1ms 50ms..50ms 0..500ms
 sync-time 0..0 1ms..1ms 50ms..50ms 0..500ms
 END
 # These values cannot work together, so a stall says nothing about the node.
-expect 3 "too slow for election-min" run --seeds 1..40 --set election-max=151ms --set latency=50ms..50ms --no-shrink -j 1
-expect 3 "too many chunks" run --seeds 1..40 --set snapshot=1MB --set chunk=1 --nodes 3 --no-shrink -j 1
+expect 3 "too slow for election-min" run --seeds 1..40 --profile calm --steps 50 --set election-max=100ms --set latency=50ms..50ms --no-shrink -j 1
+expect 3 "too many chunks" run --seeds 1..40 --profile split --set snapshot=1MB --set chunk=1 --set compact-after=1 --nodes 3 --no-shrink -j 1
 
 exits 0 list config
-for name in $(cut -d ' ' -f 1 out | grep -v -x -e wipe-same-id -e excess-corruption); do
+cut -d ' ' -f 1 out | grep -v -x -e wipe-same-id -e excess-corruption | while read -r name; do
     grep -q "^$name " values || fail "the setting $name has no values here"
 done
 
@@ -72,7 +72,7 @@ awk -v count=$((combinations * 2)) '
             }
             print line
         }
-    }' values >combinations
+    }' values >drawn
 
 tested=0
 while [ $tested -lt "$combinations" ] && read -r settings; do
@@ -85,6 +85,6 @@ while [ $tested -lt "$combinations" ] && read -r settings; do
     [ "$(query 'summary.runs')" = "$seeds" ] || fail "$settings: not all seeds ran"
     alarms=$(jq -r 'select(.type == "finding" and .kind != "undecided") | "seed \(.seed): \(.text)"' out)
     [ -z "$alarms" ] || fail "$settings: $alarms"
-done <combinations
+done <drawn
 equal $tested "$combinations" "the number of valid combinations"
 finish

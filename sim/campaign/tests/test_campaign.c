@@ -312,10 +312,13 @@ Test(campaign, a_guarded_run_that_is_killed_is_run_again) {
     struct single_run guarded = {.impl = &impl, .enabled = CHECK_ALL, .hang_seconds = 30};
     struct finding finding, good;
     bool has_finding;
-    campaign_draw(&c, 12, NULL, &guarded.config, &guarded.choices);
     plan_accident(0, 0);
-    cr_assert(single_run_execute(&guarded, &good, &has_finding));
-    cr_expect(!has_finding);
+    for (uint64_t seed = c.first; atomic_load(&accident->left) == 0; seed++) {
+        cr_assert_leq(seed, c.last, "no run reaches the command");
+        campaign_draw(&c, seed, NULL, &guarded.config, &guarded.choices);
+        cr_assert(single_run_execute(&guarded, &good, &has_finding));
+        cr_expect(!has_finding);
+    }
     plan_accident(SIGKILL, 1);
     cr_assert(single_run_execute(&guarded, &finding, &has_finding));
     cr_expect(!has_finding);

@@ -39,7 +39,10 @@ static void expect_same(const struct run_result *a, const struct run_result *b,
 Test(noise, undefined_bytes_decide_nothing) {
     struct simulator plain, noisy;
     cr_assert(simulator_new(&plain, &node_raft, CHECK_ALL));
-    cr_assert(simulator_new(&noisy, &node_noisy, CHECK_ALL));
+    struct node_impl wrapper = node_noisy;
+    wrapper.supports |= NODE_HAS_FORMAT;
+    wrapper.format = node_raft.format;
+    cr_assert(simulator_new(&noisy, &wrapper, CHECK_ALL));
     for (enum profile profile = 0; profile < PROFILE_COUNT; profile++)
         for (uint64_t seed = 1; seed <= SEEDS; seed++) {
             struct run_result a, b, c;

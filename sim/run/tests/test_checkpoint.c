@@ -123,6 +123,8 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     snprintf(what, sizeof what, "%s, %s, seed %u", impl->name, profile_table[profile].name,
              (unsigned)seed);
     profile_draw(&request, seed, &config, &odds);
+    /* Loading writes sectors anew (checkpoint.h), so a corruption would hit other data. */
+    if (config.disk == DISK_SECTORS) odds.odds[CHOICE_DAMAGE] = odds.phase_count = 0;
     choices_random(&choices, seed, &odds, NULL);
     run_execute(&saved, &config, &choices, &whole);
     uint64_t random = seed;

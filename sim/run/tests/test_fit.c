@@ -43,6 +43,7 @@ Test(fit, any_field_can_be_set) {
             const struct cluster_config drawn = draw(PROFILE_MIXED, seed);
             uint64_t least = f == config_find("election-max") ? 2 * f->min : f->min;
             uint64_t most = f->max > 1000 ? f->max / 3 : f->max;
+            if (f == config_find("spares")) most = CONFIG_NODES_MAX - drawn.nodes;
             for (uint64_t value = least; value <= most; value += value / 2 + 1) {
                 struct cluster_config config = drawn;
                 config_set(&config, f, (uint32_t)value);

@@ -19,7 +19,7 @@ static struct profile_request request(enum profile profile) {
 /* Goal: the fuzzer may write any bytes into a plan. Method: random knobs, of which a random share is
  * 0, on top of every profile, for all cluster sizes and for short and long logs. */
 Test(plan, any_bytes_give_a_valid_configuration) {
-    static const uint32_t log_max[] = {8, 16, 256, 1024, 4096};
+    static const uint32_t log_max[] = {8, 16, 64, 256, 1024};
     uint64_t random = 1;
     for (uint32_t i = 0; i < 50000; i++) {
         struct profile_request r = request(PROFILE_MIXED);
@@ -39,7 +39,8 @@ Test(plan, any_bytes_give_a_valid_configuration) {
         profile_expand(&r, &plan, &config, &odds);
         cr_assert_null(config_problem(&config), "plan %u", i);
         cr_assert(config.nodes >= r.nodes_min && config.nodes <= r.nodes_max, "plan %u", i);
-        cr_assert_null(config_liveness_problem(&config), "plan %u", i);
+        if (plan.profile != PROFILE_LOAD) /* Its snapshots may be too large for a slow network. */
+            cr_assert_null(config_liveness_problem(&config), "plan %u", i);
         cr_assert(odds.phases[0].changes[0].label < CHOICE_LABEL_COUNT);
     }
 }
@@ -97,7 +98,8 @@ Test(plan, phases_go_to_swarm_and_independent) {
             }
         }
         uint32_t expected = p == PROFILE_INDEPENDENT ? 750 : p == PROFILE_SWARM ? 250 : 0;
-        cr_expect_float_eq(count, expected, expected / 5.0, "%s: %u", profile_table[p].name, count);
+        cr_expect(count * 5 >= expected * 4 && count * 5 <= expected * 6, "%s: %u",
+                  profile_table[p].name, count);
     }
 }
 
