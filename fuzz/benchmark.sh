@@ -3,9 +3,9 @@
 #
 #   benchmark.sh means FILE...
 #       prints the geometric means of the median times in the JSON of `raftsim detect --method mixed,fuzz`
-#   benchmark.sh trials SECONDS FIRST LAST MUTANT...
-#       runs the trials FIRST to LAST of guided and unguided fuzzing with the checks that a client could make. Each starts from an
-#       empty corpus, and ends at a finding or after SECONDS of CPU time. It needs the targets of `./dev fuzz`.
+#   benchmark.sh trials SECONDS ROUND MUTANT...
+#       gives guided and unguided fuzzing SECONDS of CPU time for each mutant, with the checks that a client could make. After each
+#       finding a new trial starts from an empty corpus. Each ROUND has other seeds. It needs the targets of `./dev fuzz`.
 #   benchmark.sh table FILE...
 #       sums up the lines that `trials` has printed
 set -eu
@@ -15,7 +15,8 @@ means() {
     jq -rs 'def mean: map(log) | add / length | exp;
         map(select(.type == "detection" and .seen_by == "any" and .node != "raft")) | group_by(.method)[]
         | "\(.[0].method): \(length) mutants, \(map(.found) | add) of \(map(.of) | add) trials detected, geometric mean "
-          + "\(map(.cpu_seconds_median // (.tries | map(.cpu_seconds) | max)) | mean * 10000 | round / 10) ms"' "$@"
+          + "\(map(.cpu_seconds_median // (.tries | map(.cpu_seconds) | max)) | mean * 10000 | round / 10) ms, "
+          + "fastest trial \(map(.tries[].cpu_seconds) | min * 1000) ms"' "$@"
 }
 
 # library MUTANT - builds the mutant as a user's instrumented library, because the built-in copies have no counters.
@@ -48,13 +49,18 @@ trial() {
 }
 
 trials() {
-    seconds=$1 first=$2 last=$3
-    shift 3
-    for mutant; do library "$mutant"; done
-    for number in $(seq "$first" "$last"); do
-        for mutant; do
-            trial "$seconds" "$number" "$mutant" guided
-            trial "$seconds" "$number" "$mutant" unguided
+    budget=$1 round=$2
+    shift 2
+    for mutant; do
+        library "$mutant"
+        for method in guided unguided; do
+            number=$((round * 10000)) left=$((budget * 1000))
+            while [ $left -ge 500 ]; do
+                number=$((number + 1))
+                line=$(trial $(((left + 500) / 1000)) $number "$mutant" $method)
+                echo "$line"
+                left=$(echo "$line" | awk -v left=$left '{ printf "%d", left - $5 * 1000 }')
+            done
         done
     done
 }

@@ -42,12 +42,17 @@ matches out '^[0-9]+ passed, [1-9][0-9]+ failed'
 equal "$(grep -c 'to accept' out)" "$(grep -c '^failed: ' out)" "the reported findings"
 [ "$(grep -c '^failed: ' out)" -gt 1 ] || fail "--keep-going found only one signature"
 
-# The unedited inputs of the released formats run, and their corpus grows.
-cp -r "$root/tests/compat/released/51d4a56/corpus" old
-exits 0 fuzz --time 1s old
-head -qn 1 old/choices/* >heads
-has heads "raftsim-bytes 1 raft"
-has heads "raftsim-bytes 3 "
+# The unedited corpus of each release runs, and grows by plans.
+for release in 51d4a56 f9b74b4 2ea235f; do
+    cp -r "$root/tests/compat/released/$release/corpus" $release
+    # shellcheck disable=SC2046 # The names are words.
+    command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_cluster" $(find $release -type f ! -path '*/actions/*')
+    has err "raftsim-totals 2 0 "
+    exits 0 fuzz --time 1s $release
+    head -qn 1 $release/choices/* >heads
+    matches heads "^raftsim-bytes [12] "
+    matches heads "^raftsim-bytes 3 "
+done
 
 # is_guided LIBRARY - the program loads the library without a warning, and libFuzzer gets its counters.
 is_guided() {
