@@ -55,11 +55,11 @@ trials() {
         library "$mutant"
         for method in guided unguided; do
             number=$((round * 10000)) left=$((budget * 1000))
-            while [ $left -ge 500 ]; do
+            while [ "$left" -ge 500 ]; do
                 number=$((number + 1))
                 line=$(trial $(((left + 500) / 1000)) $number "$mutant" $method)
                 echo "$line"
-                left=$(echo "$line" | awk -v left=$left '{ printf "%d", left - $5 * 1000 }')
+                left=$(echo "$line" | awk -v left="$left" '{ printf "%d", left - $5 * 1000 }')
             done
         done
     done
