@@ -1,3 +1,7 @@
+# The core as a node of host.h. Tests find it beside the program, as examples/libcore.so.
+hosted_core = shared_module('core', 'core/core.c', raft_sources, gnu_symbol_visibility: 'hidden',
+  include_directories: [public_include, raft_include, include_directories('../sdk/c/include')])
+
 # The released directories need a log of 256 entries.
 if want_tests and get_option('raft_log_max') == 256
   test('server_cases', find_program('server/tests/cases.sh'),

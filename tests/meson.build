@@ -67,7 +67,7 @@ foreach line : globbed
   endforeach
   if (get_option('raft_log_max') == 256 or 'also:tiny' in words) and (not is_sanitized or 'also:sanitizers' in words)
     # Scripts take longer than most tests, and should not be the last to start.
-    test(fs.stem(words[0]), files(source_root / words[0]), args: raftsim.full_path(), depends: raftsim, env: compiler_env,
+    test(fs.stem(words[0]), files(source_root / words[0]), args: raftsim.full_path(), depends: [raftsim, hosted_core], env: compiler_env,
       suite: suites, timeout: 600, priority: 1)
   endif
 endforeach
