@@ -28,6 +28,7 @@ library() {
     cp --parents raft/*.c sim/node/node_raft.c "$dir"
     rm "$dir/raft/example.c"
     cat fuzz/mutants/"$1"-*.patch | patch --quiet --strip=1 --directory="$dir"
+    sed -i 's/ NODE_HAS_FORMAT |//; s/ | NODE_HAS_FORMAT//' "$dir/sim/node/node_raft.c" # Only built-in nodes may declare it.
     "${CLANG:-clang-19}" -O2 -fsanitize-coverage=inline-8bit-counters,pc-table -shared -fPIC -Wl,-Bsymbolic -fno-semantic-interposition \
         -Iraft -Iinclude -Isim/node -Isim/base -DNODE_RAFT=raftsim_node "-DNODE_RAFT_NAME=\"$1\"" -DRAFT_SECTOR=512 \
         -DRAFT_SEGMENT_MAX=65536 "$dir"/raft/*.c "$dir/sim/node/node_raft.c" sim/node/raft_bytes.c sim/node/node_bytes.c \
@@ -39,13 +40,17 @@ library() {
 trial() {
     checks=$(sed -n 's/^CHECK([A-Z_]*, \("[a-z-]*"\), "[^"]*", CLIENT,.*/--check=\1/p' sim/base/violation_table.h | tr -d '"')
     # shellcheck disable=SC2086 # The checks are words.
-    UBSAN_OPTIONS=symbolize=0 prlimit --cpu="$1" build-fuzz/fuzz/fuzz_cluster -len_control=0 -entropic=0 -print_funcs=0 -seed="$2" \
-        -exact_artifact_path=build-fuzz/benchmark/input "--node=build-fuzz/benchmark/$3/node.so" $checks "--$4" 2>&1 |
+    { UBSAN_OPTIONS=symbolize=0 prlimit --cpu="$1" build-fuzz/fuzz/fuzz_cluster -len_control=0 -entropic=0 -print_funcs=0 -seed="$2" \
+        -exact_artifact_path=build-fuzz/benchmark/input "--node=build-fuzz/benchmark/$3/node.so" $checks "--$4" || true; } 2>&1 |
         awk -v head="$3 $4 $2" -v checks="$checks" '
             $1 == "raftsim-totals" { runs = $2 + $3; seconds = $5 }
             /deadly signal/ && outcome == "" { outcome = "crashed" }
             $1 ~ /^[a-z-]+:$/ && index(checks, "=" substr($1, 1, length($1) - 1)) { outcome = "detected" }
-            END { print head, outcome == "" ? "missed" : outcome, seconds, runs; exit runs == "" }'
+            { last = $0 }
+            END {
+                if (runs == "") { print last >"/dev/stderr"; exit 1 }
+                print head, outcome == "" ? "missed" : outcome, seconds, runs
+            }'
 }
 
 trials() {
