@@ -30,11 +30,11 @@ static void tell_send(struct event_source *s, const struct cluster *c, const str
                       const struct packet *packet, uint32_t slot) {
     struct report_event event = begin(REPORT_SEND, c, p);
     event.slot = slot;
-    if (slot != 0 && network_is_copy(packet)) event.original = find_original(&c->network, packet);
+    if (slot != 0 && packet->is_copy) event.original = find_original(&c->network, packet);
     event.node = packet->source;
     event.peer = packet->target;
     event.message = ++s->message_count;
-    event.is_copy = network_is_copy(packet);
+    event.is_copy = packet->is_copy;
     performed_text_packet(c, packet, event.words, sizeof event.words);
     s->tell(s->context, c, &event);
 }
@@ -46,7 +46,7 @@ static void tell_end(struct event_source *s, const struct cluster *c, const stru
     event.peer = packet->source;
     event.message = message;
     event.slot = packet == p->packet ? p->action->slot : 0;
-    event.is_copy = network_is_copy(packet);
+    event.is_copy = packet->is_copy;
     performed_text_packet(c, packet, event.words, sizeof event.words);
     s->tell(s->context, c, &event);
 }

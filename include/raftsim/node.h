@@ -72,6 +72,19 @@
  * A leader's snapshot replaces the state machine even if the state machine is ahead of it; the
  * entries after the snapshot are then applied again.
  *
+ * Reads. A node that declares NODE_HAS_READS ends each NODE_READ by serving or refusing it, in that
+ * step or a later one. The checks named in parentheses enforce these rules (D 6.4):
+ *   - Without a lease, a quorum must have replied to packets that a leader sent after the read began.
+ *     Another node serves the read only after it has heard from that leader (read-quorum).
+ *   - A leader serves a read with `is_lease` only if lease_us is set, a quorum has replied to packets
+ *     that it sent within the last election_us_min, and no node has started an election at its
+ *     request in this term (leader-lease).
+ *   - If the implementation uses leases, a node that has replied to its leader grants no other node a
+ *     vote or a pre-vote for lease_us, even if it restarts in between. A leadership transfer or the
+ *     node's own election timeout ends this promise (lease-promise).
+ *   - A read may be lost to a fault or a change of leader. Otherwise it ends within four times
+ *     election_us_max, also at a follower or a learner (read-completion).
+ *
  * Spare nodes. A node with an empty disk belongs to no configuration: image.members has no voters.
  * It sets its timer and responds to a leader that adds it, but starts no election.
  *
@@ -424,6 +437,10 @@ enum node_support {
      * vote until it has caught up. Without this flag, such a node is not restarted. */
     NODE_HAS_RECOVERY = 32768,
     /* Deviations from the paper, since version 3. */
+    /* A leader may be confirmed without a direct round trip to each voter of the quorum, for example
+     * by heartbeats that followers relay. The checks then require no such round trips for reads and
+     * leases. */
+    NODE_RELAYS_HEARTBEATS = 1 << 19,
     NODE_LOGS_FIRST_MEMBERS = 1 << 20, /* The initial configuration is also entry 1, of term 1. Its
                                         * members' disks hold that entry and that term. */
     NODE_LOGS_WITHOUT_LIMIT = 1 << 21, /* The log is unbounded. Clients wait while their leader has

@@ -153,7 +153,11 @@ struct choice_row {
     /* The next corruption of a corrupt disk, which delays its node's restart (none). */           \
     ROW(DAMAGE_AGAIN, "corrupt-again", DISTURBANCE, .range = {2, {10, 20, 40, 60}})                \
     /* The effect of its first step before which a node with a corrupt disk crashes (none). */     \
-    ROW(RELAPSE, "relapse", DISTURBANCE, .range = {2, {20, 40, 60, 80}})
+    ROW(RELAPSE, "relapse", DISTURBANCE, .range = {2, {20, 40, 60, 80}})                           \
+    /* 1: the followers of a live leader restart as another node starts an election. */            \
+    ROW(RESTART_VOTERS, "restart-voters", DISTURBANCE, .range = {2, {50, 50, 50, 50}})             \
+    /* 1: a leader gets a read, and its packets of earlier terms are duplicated. */                \
+    ROW(ECHO, "echo", DISTURBANCE, .range = {1, {90, 90, 90, 90}})
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

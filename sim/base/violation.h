@@ -54,6 +54,10 @@ bool check_find(const char *name, enum check_id *out);
 check_set check_group_set(enum check_group group);
 #define CHECK_OF_CLIENTS check_group_set(CHECK_GROUP_CLIENT)
 #define CHECK_OF_MACHINES check_group_set(CHECK_GROUP_MACHINE)
+/* These checks follow the history of a run's packets and reads, which a checkpoint does not hold. */
+#define CHECK_OF_READ_HISTORY                                                                      \
+    (check_bit(CHECK_READ_QUORUM) | check_bit(CHECK_LEADER_LEASE) |                                \
+     check_bit(CHECK_LEASE_PROMISE) | check_bit(CHECK_READ_COMPLETION))
 
 /* ---- messages ---- */
 

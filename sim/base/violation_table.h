@@ -345,7 +345,35 @@ MESSAGE(PROGRESS, STARVED, "starved-under-load", \
 MESSAGE(PROGRESS, NOT_CONVERGED, "not-converged", \
     "the live quorum has not converged at {time_us} (waiting for {waiting_for}); leader {node} of term {term} has committed {commit} of {last} entries") \
 MESSAGE(PROGRESS, STORM, "message-storm", \
-    "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})")
+    "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})") \
+\
+CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.scn", \
+    "a read without a lease needs a round trip to a quorum that began after the read") \
+MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", \
+    "leader {node} of term {term} served a read of client {client}, but only {count} of {size} {group} have confirmed its leadership since the read began") \
+MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", \
+    "{node} served a read of client {client} in term {term}, but is not the leader and has heard from no leader that a quorum confirmed since the read began") \
+\
+CHECK(LEADER_LEASE, "leader-lease", "D 6.4.1", INTERNAL, "read/lease.scn", \
+    "a lease needs a recent round trip to a quorum, and ends with a leadership transfer") \
+MESSAGE(LEADER_LEASE, LEASE_EXPIRED, "expired", \
+    "leader {node} of term {term} served a read under its lease, but no quorum has replied to a message that it sent in the last {time_us}") \
+MESSAGE(LEADER_LEASE, LEASE_AFTER_TRANSFER, "used-after-transfer", \
+    "leader {node} of term {term} served a read under its lease after {target} started an election at its request") \
+MESSAGE(LEADER_LEASE, LEASE_DISABLED, "leases-disabled", \
+    "leader {node} of term {term} served a read under a lease, but node_config.lease_us is 0") \
+\
+CHECK(LEASE_PROMISE, "lease-promise", "D 6.4.1", INTERNAL, "read/lease-restart.scn", \
+    "a node supports no other candidate while its leader's lease may last, even after a restart") \
+MESSAGE(LEASE_PROMISE, VOTE_WITHIN_LEASE, "vote-within-lease", \
+    "{node} voted for {candidate} in term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \
+MESSAGE(LEASE_PROMISE, PREVOTE_WITHIN_LEASE, "pre-vote-within-lease", \
+    "{node} granted {candidate} a pre-vote for term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \
+\
+CHECK(READ_COMPLETION, "read-completion", "D 6.4", INTERNAL, "read/follower-read.scn", \
+    "liveness: without faults, every member serves or refuses a read") \
+MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", \
+    "{node} has neither served nor refused a read after {time_us}, although {leader} is a healthy leader in term {term}")
 /* clang-format on */
 
 #endif

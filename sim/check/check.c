@@ -22,6 +22,7 @@
 #include "check_pace.h"
 #include "check_prevote.h"
 #include "check_promise.h"
+#include "check_read.h"
 #include "replicas.h"
 
 struct checks *checks_new(void) { return calloc(1, sizeof(struct checks)); }
@@ -99,6 +100,7 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     tree_reset(&k->tree, &(struct node_members){.voters = cluster_first(config->nodes)});
     chain_reset(&k->chain);
     for (node_id id = 1; id <= k->node_count; id++) reset_node(&k->nodes[id]);
+    check_read_reset(k);
     check_machine_reset(k, config);
 }
 
@@ -154,6 +156,7 @@ static void observe_step(struct checks *k, struct observation *o) {
     check_election_send(k, o);
     check_pace_step(k, o);
     check_contact_step(k, o);
+    if (o->cluster->has_stamps) check_read_step(k, o);
     check_goal_step(k, o);
     if (o->is_quiet) return;
     observe_commit(k, o);
@@ -231,16 +234,23 @@ static void observe_fact(struct checks *k, struct observation *o) {
     case FACT_GONE:
     case FACT_DURABLE: observe_durable(k, o); return;
     case FACT_LEAVE: check_promise_leave(k, o); return;
-    case FACT_PREVOTE: check_prevote_grant(k, o); return;
+    case FACT_PREVOTE:
+        check_prevote_grant(k, o);
+        check_read_prevote(k, o);
+        return;
     case FACT_RESTORE: check_apply_snapshot(k, o); return;
     case FACT_APPLY:
         if (check_apply_entry(k, o)) check_client_apply(k, o);
         return;
     case FACT_ANSWER: observe_answer(k, o); return;
-    case FACT_READ: check_client_read(k, o); return;
+    case FACT_READ:
+        check_client_read(k, o);
+        check_read_begin(k, o);
+        return;
     case FACT_SERVE:
         check_contact_serve(k, o);
         check_client_serve(k, o);
+        check_read_serve(k, o);
         return;
     case FACT_CRASH: observe_crash(k, o); return;
     case FACT_FILL: check_log_fill(k, o); return;
@@ -256,6 +266,7 @@ static void observe_fact(struct checks *k, struct observation *o) {
 static void withdraw_if_untimely(struct checks *k, const struct cluster *c) {
     enum check_id check = k->found.violation.check;
     bool is_liveness = check == CHECK_STABILITY || check == CHECK_PROGRESS ||
+                       check == CHECK_READ_COMPLETION ||
                        (check == CHECK_TRANSFER && c->goal.stage == GOAL_HANDOVER);
     if (!is_liveness || k->found.deferring != 0) return;
     const char *problem = config_liveness_problem(&c->config);

@@ -2,7 +2,8 @@
  *
  * The bytes are canonical, as those of the cluster are (checkpoint.h). They hold what a check may
  * still ask for: records of the entry tree above its base, the committed chain there, the leaders
- * of terms in which somebody can still be elected. What only saves time is found anew. */
+ * of terms in which somebody can still be elected. What only saves time is found anew. They do not hold
+ * the state of CHECK_OF_READ_HISTORY, so loading disables those checks until the next reset. */
 #ifndef CHECK_CHECKPOINT_H
 #define CHECK_CHECKPOINT_H
 

@@ -20,20 +20,13 @@ void check_contact_start(struct checks *k, const struct observation *o) {
     k->nodes[o->node].answered = 0;
 }
 
-static bool has_replied(const struct observation *o) {
-    const struct node_effects *e = o->step->effects;
-    for (uint32_t i = 0; i < e->packet_count; i++)
-        if (e->packets[i].target == o->step->source) return true;
-    return false;
-}
-
 static void note_packet(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     const struct node_view *v = o->after;
     bool is_led = v->role == NODE_FOLLOWER && v->term > 0 && o->step->led_term == v->term;
     if (o->step->effects->timer != NODE_TIMER_KEEP) {
         n->unheeded = 0;
-    } else if (is_led && has_replied(o)) {
+    } else if (is_led && observed_reply(o)) {
         n->unheeded = o->step->source;
         n->contact_us = o->cluster->clock_us;
     }

@@ -22,5 +22,12 @@ static inline const void *observed_node(const struct observation *o) {
 static inline struct node_entry observed_entry(const struct observation *o, uint64_t index) {
     return o->cluster->impl->entry(observed_node(o), index);
 }
+/* True if the step sends a packet to the node whose packet it has received. */
+static inline bool observed_reply(const struct observation *o) {
+    const struct node_effects *e = o->step->effects;
+    for (uint32_t i = 0; i < e->packet_count; i++)
+        if (e->packets[i].target == o->step->source) return true;
+    return false;
+}
 
 #endif

@@ -36,6 +36,22 @@ struct prevote_shadow {
     uint64_t handed; /* The last term whose leader has handed over to the node, or may have. */
 };
 
+/* What check_read.c knows of a node. It outlasts restarts, and is not in checkpoints. */
+struct read_shadow {
+    uint64_t confirmed; /* As leader, it is confirmed since this stamp; 0: it never was. */
+    uint64_t licensed;  /* It may serve the reads that began up to this stamp. */
+    node_set ahead;     /* The peers whose echo is above `confirmed`. */
+    node_set no_quorum; /* This set is no quorum of its configuration; it only saves time. */
+    /* Its last reply to a leader, by its own clock. Term 0: it has promised nothing. */
+    uint64_t replied_term, replied_us;
+    uint64_t requested_term; /* The last term in which it started an election on request. */
+    uint64_t transfer_term;  /* The last term in which it led and began a transfer. */
+    uint64_t succeeded_term; /* The last one in which `successor` started an election for that. */
+    node_id successor;
+    uint64_t awaited, awaited_us; /* Its pending read of the stage GOAL_STAY; 0: none. */
+    uint64_t echo[NODE_MAX + 1];  /* The newest of its stamps that each peer has echoed. */
+};
+
 struct node_shadow {
     bool is_alive;
     bool is_wiped; /* Its disk was emptied: the first configuration is not known to it. */
@@ -52,6 +68,7 @@ struct node_shadow {
                             * was durable; 0: none. */
     uint64_t unseen_until; /* The first packets since then left when this write was durable. */
     struct prevote_shadow prevote;
+    struct read_shadow read;
     /* What check_contact.c knows: it is not in checkpoints, and a node that was loaded has none. */
     node_id unheeded;  /* Follower: the leader whose message did not restart the timer; 0: none. */
     node_set answered; /* Leader: the peers that have answered since its last heartbeat. */
@@ -78,6 +95,12 @@ struct client_shadow {
     uint64_t floor;    /* The highest index that any client had been shown when `read` began. */
 };
 
+/* A read, and the stamp of its first request. */
+struct read_record {
+    uint64_t handle, stamp;
+};
+enum { CHECK_READS_MAX = 16 }; /* A read is not checked once its client is this far ahead. */
+
 /* The leader of a term, with the log that it had when elected. */
 struct leader_record {
     uint64_t term, last;
@@ -101,6 +124,8 @@ struct checks {
     struct node_members electable_in;
     uint64_t shown; /* The highest index that an acknowledgement or a read has shown. */
     struct client_shadow clients[CONFIG_CLIENTS_MAX + 1];
+    struct read_record reads[CONFIG_CLIENTS_MAX + 1][CHECK_READS_MAX];
+    bool has_lease_read; /* A leader has served a read under its lease. */
     struct entry_tree tree;
     struct chain chain;
     struct leader_record leaders[CHECK_TERMS_MAX]; /* By term modulo CHECK_TERMS_MAX. */

@@ -7,7 +7,8 @@
 /* These statements can run on any node, but they test nothing unless it declares the capability. */
 static const char *missing_capability(const struct statement *s, uint32_t supports) {
     bool is_check = s->form == FORM_CHECK;
-    if (is_check && s->word == CHECK_CONTACT + 1 && !(supports & NODE_IS_PROMPT))
+    bool needs_prompt = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
+    if (is_check && needs_prompt && !(supports & NODE_IS_PROMPT))
         return "prompt handling of packets (NODE_IS_PROMPT)";
     if (is_check && s->word == CHECK_NEXT_ABOVE_MATCH + 1 && !(supports & NODE_HAS_NEXT))
         return "that `next` is above `match` (NODE_HAS_NEXT)";

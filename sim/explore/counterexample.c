@@ -68,7 +68,11 @@ static void add_steps(struct explorer *x, const struct explore_step *steps, uint
     const struct play_options options = {.seed = 1};
     struct play_result result;
     struct simulator *simulator = x->cache.codec.simulator;
+    /* The search has run without these checks, so they must not end its path early. */
+    check_set enabled = simulator->enabled;
+    simulator->enabled &= ~CHECK_OF_READ_HISTORY;
     scenario_play(&player, simulator, s, &options, &result);
+    simulator->enabled = enabled;
     for (uint32_t i = 0; i < count; i++) {
         struct transition transition = explore_transition(x, &steps[i]);
         add_transition(s, simulator->cluster, &transition);

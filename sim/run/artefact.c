@@ -23,12 +23,16 @@
 static const char magic_run[] = "raftsim-run ";
 static const char magic_bytes[] = "raftsim-bytes ";
 
+/* The line "check all" stands for the checks of version 0.2.0, and later ones have lines of their own.
+ * A new check would otherwise end an old run before the failure that it was saved for. */
+#define CHECKS_OF_ALL_LINE (((check_set)2 << CHECK_PROGRESS) - 1)
+
 /* ---- writing ---- */
 
 static void write_checks(gzFile file, check_set enabled) {
-    if (enabled == CHECK_ALL) {
+    if ((enabled & CHECKS_OF_ALL_LINE) == CHECKS_OF_ALL_LINE) {
         gzputs(file, "check all\n");
-        return;
+        enabled &= ~CHECKS_OF_ALL_LINE;
     }
     for (int i = 0; i < CHECK_COUNT; i++)
         if (enabled >> i & 1) gzprintf(file, "check %s\n", check_table[i].name);
@@ -262,7 +266,7 @@ static bool read_checks(struct reader *r, struct artefact *a) {
         enum check_id check;
         if (!next_line(r) || !expect_word(r, "check") || !next_word(r, "a check", &name))
             return false;
-        if (strcmp(name, "all") == 0) a->enabled = CHECK_ALL;
+        if (strcmp(name, "all") == 0) a->enabled |= CHECKS_OF_ALL_LINE;
         else if (check_find(name, &check)) a->enabled |= check_bit(check);
         else return fail(r, "no check '%.40s'; expected one of 'raftsim list checks'", name);
     }

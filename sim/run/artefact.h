@@ -3,7 +3,8 @@
  *     raftsim-run 1                         text, compressed with gzip; plain text is read as well
  *     build 1f0c9a7be2d4-log256
  *     node mutant:C01
- *     check all
+ *     check all                             the checks of version 0.2.0
+ *     check read-quorum                     and each later one
  *     origin seed 42, profile swarm
  *     nodes 5                               each field of the configuration (config.h)
  *     ...

@@ -276,6 +276,44 @@ static void draw_reads(uint64_t *random, struct cluster_config *config, struct c
     odds->odds[CHOICE_TRANSFER] = odds->odds[CHOICE_SUCCESSION] = choice_percent(80);
 }
 
+/* Each read needs a round trip here, while requests and replies come late or twice, even from an
+ * earlier term of the same leader. Frequent snapshots put chunks among those packets. */
+static void draw_late_replies(uint64_t *random, struct cluster_config *config,
+                              struct choice_odds *odds) {
+    config->lease_us = 0;
+    config->operator_us = between(random, 20 * MS, 100 * MS);
+    config->latency_us_max = between(random, 1 * MS, 3 * MS);
+    config->delay_us_max = 10000 * MS;
+    config->compact_after = 1;
+    config->snapshot = 3 * config->chunk;
+    odds->odds[CHOICE_TRANSFER] = odds->odds[CHOICE_ECHO] = choice_percent(90);
+    odds->odds[CHOICE_SUCCESSION] = odds->odds[CHOICE_SNAPSHOT_TIME] = CHOICE_NEVER;
+    odds->odds[CHOICE_DELAY] = choice_percent(between(random, 20, 35));
+    odds->odds[CHOICE_DUPLICATE] = choice_percent(between(random, 0, 10));
+    odds->odds[CHOICE_CLIENT_READ] = odds->odds[CHOICE_REPEAT] = choice_percent(50);
+    if (coin(random)) odds->odds[CHOICE_PARTITION] = CHOICE_NEVER;
+}
+
+/* Three of four seeds of the profile `reads` aim at a further cause of stale reads. The draws have a
+ * stream of their own, so that they change nothing else in a seed. */
+static void draw_read_faults(uint64_t seed, struct cluster_config *config,
+                             struct choice_odds *odds) {
+    enum { STEP_DOWN, LATE_REPLIES, RESTARTS, PLAIN };
+    uint64_t random = seed ^ 0x61696d6564u;
+    random_next(&random);
+    uint32_t aim = between(&random, 0, PLAIN);
+    if (aim == STEP_DOWN) { /* A leader that removes itself steps down while its lease is valid. */
+        config->operator_us = between(&random, 20 * MS, 100 * MS);
+        odds->odds[CHOICE_CHANGE] = choice_percent(80);
+    } else if (aim == LATE_REPLIES) {
+        draw_late_replies(&random, config, odds);
+    } else if (aim == RESTARTS) { /* Slow clients leave more of the steps to elections. */
+        config->client_us = between(&random, 20 * MS, 50 * MS);
+        config->fault_us = config->election_us_min / 2;
+        odds->odds[CHOICE_RESTART_VOTERS] = choice_percent(90);
+    }
+}
+
 /* Bugs of configuration changes need several leaders that each begin a change and are cut off
  * before it is committed. Steps for clients and heartbeats would be wasted. */
 static void draw_changes(uint64_t *random, struct cluster_config *config,
@@ -400,6 +438,7 @@ static void draw_base(const struct profile_request *request, enum profile profil
     draw_requests(&random, odds);
     draw_extensions(&random, config);
     if (profile == PROFILE_READS) draw_reads(&random, config, odds);
+    if (profile == PROFILE_READS) draw_read_faults(seed, config, odds);
     if (profile == PROFILE_CHANGES) draw_changes(&random, config, odds);
     if (profile == PROFILE_CHANGES) draw_corruption(&random, odds);
     if (profile == PROFILE_LOAD) draw_load(&random, request, config, odds);

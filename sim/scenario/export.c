@@ -258,7 +258,7 @@ static void end_with_calm(struct recorder *r, const struct cluster *c) {
 /* Only the check `transfer` also judges the nodes apart from the goals of that phase. */
 static bool is_goal(const struct cluster *c, int check) {
     if (check == CHECK_TRANSFER) return c->goal.stage == GOAL_HANDOVER;
-    return check == CHECK_STABILITY || check == CHECK_PROGRESS;
+    return check == CHECK_STABILITY || check == CHECK_PROGRESS || check == CHECK_READ_COMPLETION;
 }
 
 /* The dice of a node of this program decide nothing but the commands for its state machine. */

@@ -249,6 +249,7 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, g->due_us);
     bytes_put(w, g->term);
     bytes_put(w, g->load_index);
+    bytes_put(w, g->unread);
     bytes_put(w, g->leader);
     bytes_put(w, g->target);
 }
@@ -265,6 +266,7 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->due_us = bytes_get(r, UINT64_MAX);
     g->term = bytes_get(r, NODE_BYTES_MAX);
     g->load_index = bytes_get(r, NODE_BYTES_MAX);
+    g->unread = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     g->leader = (node_id)bytes_get(r, cluster_count(c));
     g->target = (node_id)bytes_get(r, cluster_count(c));
 }

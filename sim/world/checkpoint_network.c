@@ -40,7 +40,9 @@ static void find_order(const struct network *n, struct packet_order *order) {
 
 /* ---- a packet ---- */
 
-static void save_packet(const struct packet *p, struct bytes_writer *w) {
+/* Random faults look for the packets of former leaders (moment.c). A manual cluster has no such
+ * faults, and the model checker must not tell its states apart by those fields. */
+static void save_packet(const struct cluster *c, const struct packet *p, struct bytes_writer *w) {
     bytes_put(w, p->target);
     bytes_put(w, p->size / 8u);
     for (uint32_t i = 0; i < p->size; i += 8) {
@@ -48,6 +50,9 @@ static void save_packet(const struct packet *p, struct bytes_writer *w) {
         memcpy(&word, p->bytes + i, sizeof word);
         bytes_put(w, word);
     }
+    if (c->is_manual) return;
+    bytes_put(w, p->led_term);
+    bytes_put(w, p->is_copy);
 }
 
 static bool is_node(const struct cluster *c, uint64_t id) {
@@ -67,6 +72,10 @@ static uint32_t load_packet(struct cluster *c, uint64_t source, struct bytes_rea
         network_put(&c->network, (node_id)source, (node_id)target, words, (uint16_t)(count * 8));
     if (slot == 0) return (uint32_t)bytes_fail(r);
     struct packet *p = network_packet(&c->network, slot);
+    if (!c->is_manual) {
+        p->led_term = bytes_get(r, UINT64_MAX);
+        p->is_copy = bytes_get(r, 1) != 0;
+    }
     struct contract_breach breach;
     p->has_promise = c->impl->promise(p->bytes, p->size, &p->promise);
     if (p->has_promise && !contract_promise(c, &p->promise, &breach)) bytes_fail(r);
@@ -83,7 +92,7 @@ void network_save_flying(const struct cluster *c, struct packet_order *order,
     for (uint32_t i = 1; i <= order->count; i++) {
         const struct packet *p = &n->packets[order->slots[i]];
         bytes_put(w, p->source);
-        save_packet(p, w);
+        save_packet(c, p, w);
     }
 }
 
@@ -109,7 +118,7 @@ void network_save_held(const struct cluster *c, node_id id, struct bytes_writer 
     uint32_t slot = n->held_first[id];
     for (uint32_t i = 0; i < n->held_count[id]; i++, slot = n->packets[slot].next) {
         bytes_put(w, n->packets[slot].after - c->processes[id].reported);
-        save_packet(&n->packets[slot], w);
+        save_packet(c, &n->packets[slot], w);
     }
 }
 

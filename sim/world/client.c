@@ -101,7 +101,8 @@ static uint64_t patience_us(const struct cluster *c) {
 
 /* ---- client 0 ---- */
 
-/* Client 0 reads, too, if no other client does. It needs no answer. */
+/* Client 0 reads, too, if no other client does. It does not wait for the answer, but its last
+ * read counts as pending until it ends, so that it can be repeated (fault.c). */
 static bool reads_alone(struct cluster *c) {
     if (c->is_calm || client_last(c) > 0 || !supports(c, NODE_HAS_READS)) return false;
     return choice_take(c->choices, CHOICE_CLIENT_READ, 0, 2) != 0;
@@ -115,7 +116,9 @@ static void propose_next(struct cluster *c) {
     }
     struct action request = {.type = reads_alone(c) ? ACTION_READ : ACTION_PROPOSE};
     request.u.request.command = command_of(0, ++client->number);
+    client->wait = CLIENT_IDLE;
     if (!find_target(c, 0, &request.node)) return;
+    if (request.type == ACTION_READ) client->wait = CLIENT_READ;
     send_request(c, client, &request);
 }
 
@@ -249,6 +252,10 @@ static void hear_read_end(struct cluster *c, node_id id, const struct node_read 
     if (number > CONFIG_CLIENTS_MAX) return; /* A node made it up. */
     struct client *client = &c->clients[number];
     if (client->wait != CLIENT_READ || client->number != number_of(read->handle)) return;
+    if (number == 0) {
+        client->wait = CLIENT_IDLE;
+        return;
+    }
     stop_waiting(client);
     if (read->is_served) client->has_read = c->is_calm;
     else follow(c, client, cluster_view(c, id)->leader);

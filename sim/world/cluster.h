@@ -82,6 +82,7 @@ struct step_record {
     node_id source;                     /* FACT_STEP: the sender of the packet; 0: no packet. */
     const struct promise *received;     /* The promise of that packet; NULL: none. */
     uint64_t led_term, answered_term;   /* As in that packet; undefined without one. */
+    uint64_t stamp, echo;               /* Likewise, if the cluster has stamps. */
     uint32_t fact_count;
     uint32_t prevote_count; /* The number of facts that are FACT_PREVOTE. */
     bool has_answers;       /* FACT_STEP: clients are answered, and reads have ended. */
@@ -191,6 +192,7 @@ struct goal {
      * no node had committed when the faults ended; 0: there is no such load, or no longer. */
     uint64_t load_index;
     node_id leader, target;
+    node_set unread; /* Stay: the members that have yet to be asked for a read. */
 };
 
 /* The call of a node that is in progress, or the last one. It is all that is known of a run whose
@@ -238,6 +240,10 @@ struct cluster {
     int32_t slowness[NODE_MAX + 1];
     /* An offset of each node's clock, modulo 2^64, after jumps and changes of the rate. */
     uint64_t ahead_us[NODE_MAX + 1];
+    /* Packets carry stamps from the first read on, or from the start if nodes have leases. Only
+     * check_read.c reads them, and they are not in checkpoints. */
+    bool has_stamps;
+    uint64_t read_count; /* Requests for reads so far. */
     struct process processes[NODE_MAX + 1];
     struct queue queue;
     struct network network;
@@ -257,6 +263,8 @@ struct cluster {
     uint32_t fate_count;
     struct action fates[CLUSTER_FATES_MAX];
     struct kept_packet fate_packets[CLUSTER_FATES_MAX];
+    /* By target and source: the newest stamp that has arrived. It is valid if `has_stamps`. */
+    uint64_t newest_stamp[NODE_MAX + 1][NODE_MAX + 1];
     /* The limit of each node's log; impl->log_max is the smallest one. */
     uint32_t log_max[NODE_MAX + 1];
     size_t stride;
@@ -307,6 +315,21 @@ static inline bool cluster_listens(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     return (c->reach >> id & 1) && p->is_alive && p->resume_us <= c->clock_us;
 }
+
+/* The node's own clock, which started with the cluster's. */
+static inline uint64_t cluster_node_us(const struct cluster *c, node_id id) {
+    enum { PER_MILLE = 1000 };
+    if (c->slowness[id] == 0) return c->clock_us + c->ahead_us[id];
+    return c->clock_us * PER_MILLE / (uint64_t)(PER_MILLE + c->slowness[id]) + c->ahead_us[id];
+}
+
+/* A stamp never decreases, and grows with each read, so it tells whether a packet was sent before a
+ * read or after it. With leases its high bits also hold the time. No stamp is 0. */
+enum { STAMP_SHIFT = 16 };
+static inline uint64_t cluster_stamp(const struct cluster *c) {
+    return 1 + c->read_count + (c->config.lease_us > 0 ? c->clock_us << STAMP_SHIFT : 0);
+}
+static inline uint64_t stamp_us(uint64_t stamp) { return stamp >> STAMP_SHIFT; }
 
 static inline void *cluster_node(struct cluster *c, node_id id) {
     return c->memory + c->stride * id;

@@ -182,6 +182,9 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     memset(c->slowness, 0, sizeof c->slowness);
     memset(c->ahead_us, 0, sizeof c->ahead_us);
     memset(c->counts, 0, sizeof c->counts);
+    c->read_count = 0;
+    c->has_stamps = false;
+    if (c->config.lease_us > 0 && (c->impl->supports & NODE_HAS_READS)) transport_begin_stamps(c);
     queue_clear(&c->queue);
     network_clear(&c->network);
     begin_record(c, 0);

@@ -7,6 +7,7 @@
 
 #include <assert.h>
 
+#include "client.h"
 #include "command.h"
 #include "node_mixed.h"
 #include "partition.h"
@@ -238,9 +239,11 @@ static void interrupt_starts(struct cluster *c) {
 /* A client that waits for a read asks for it again, under the same number and at any node. */
 static void repeat_read(struct cluster *c) {
     if (!(c->impl->supports & NODE_REPEATS_READS)) return;
-    uint32_t number = choice_take(c->choices, CHOICE_REPEAT, 0, c->config.clients + 1);
+    uint32_t last = client_last(c);
+    uint32_t chosen = choice_take(c->choices, CHOICE_REPEAT, 0, 1 + (last > 0 ? last : 1));
+    uint32_t number = last > 0 ? chosen : 0; /* Client 0 reads only if it is the only client. */
     const struct client *client = &c->clients[number];
-    if (number == 0 || client->wait != CLIENT_READ || client->retry_us == 0) return;
+    if (chosen == 0 || client->wait != CLIENT_READ || client->retry_us == 0) return;
     struct action read = {.type = ACTION_READ, .node = choose_node(c, 3)};
     read.u.request.command = command_of(number, client->number);
     if (!cluster_listens(c, read.node)) return;

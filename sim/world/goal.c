@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "calm.h"
+#include "command.h"
 #include "fault.h"
 #include "perform.h"
 #include "schedule.h"
@@ -96,6 +97,11 @@ static void begin_stay(struct cluster *c) {
     }
     g->stage = GOAL_STAY;
     g->due_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
+    if (!(c->impl->supports & NODE_HAS_READS) || c->config.client_us == 0) return;
+    struct node_members m;
+    c->impl->members(cluster_node_const(c, g->leader), &m);
+    g->unread = c->core & node_members_all(&m);
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
 /* Some nodes only catch up once the writes stop, for example because each new snapshot restarts
@@ -166,7 +172,19 @@ static void ask_for_handover(struct cluster *c) {
     g->is_refused = action_perform(c, &transfer) && c->effects.refused;
 }
 
+/* Clients read where they have written, at the leader. While the leader stays, each member therefore
+ * gets one read. They come one by one, because an event has room for only one step. */
+static void ask_for_read(struct cluster *c) {
+    struct goal *g = &c->goal;
+    struct action read = {.type = ACTION_READ, .node = (node_id)__builtin_ctzll(g->unread)};
+    read.u.request.command = command_of(0, ++c->clients[0].number);
+    g->unread &= g->unread - 1;
+    if (g->unread != 0) schedule_event(c, 0, EVENT_OPERATOR, c->config.latency_us_max);
+    action_perform(c, &read);
+}
+
 void goal_occasion(struct cluster *c) {
+    if (c->goal.stage == GOAL_STAY && c->goal.unread != 0) ask_for_read(c);
     if (c->goal.stage == GOAL_HANDOVER && !c->goal.is_asked) ask_for_handover(c);
     if (c->goal.stage != GOAL_SETTLE) return;
     node_id blocking = calm_blocking_leader(c);

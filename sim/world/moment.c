@@ -5,6 +5,7 @@
 
 #include "fault.h"
 #include "perform.h"
+#include "schedule.h"
 
 /* A moment is about one node, and may involve another one. */
 enum moment {
@@ -137,10 +138,51 @@ static void attend_snapshot(struct cluster *c, node_id id) {
     action_perform(c, &tear);
 }
 
+/* A voter must keep its promise to the leader across a restart (D 6.4.1). A broken promise shows only
+ * if the voter is asked for its vote before the leader's next heartbeat arrives, so the voters that
+ * both nodes reach restart while the requests are in flight. */
+static void attend_election(struct cluster *c, node_id id) {
+    enum node_role role = cluster_view(c, id)->role;
+    if (role != NODE_PRECANDIDATE && role != NODE_CANDIDATE) return;
+    node_id leader = cluster_leader(c, cluster_ids(c));
+    if (leader == 0 || choice_take(c->choices, CHOICE_RESTART_VOTERS, id, 2) == 0) return;
+    for (node_id voter = 1; voter <= cluster_count(c); voter++) {
+        if (voter == id || voter == leader || !c->processes[voter].is_alive) continue;
+        if (network_is_cut(&c->network, leader, voter) || network_is_cut(&c->network, id, voter))
+            continue;
+        cluster_note(c, SOMETIMES_RESTART_VOTERS);
+        fault_crash(c, voter);
+        if (!(c->gone >> voter & 1)) schedule_again(c, voter, EVENT_RESTART, 0);
+    }
+}
+
+/* The reply to a packet of an earlier term must not confirm a read. A late packet arrives only once,
+ * and seldom in the round of heartbeats that has its number. Copies of it arrive in many rounds. */
+static void attend_read(struct cluster *c, node_id id) {
+    enum { COPIES_MAX = 8 };
+    const struct node_view *v = cluster_view(c, id);
+    if (v->role != NODE_LEADER || c->effects.packet_count == 0) return;
+    if (c->config.links == LINKS_TCP) return;
+    uint32_t slots[COPIES_MAX], count = 0;
+    for (uint32_t position = 0; position < c->queue.count && count < COPIES_MAX; position++) {
+        struct event event = queue_at(&c->queue, position);
+        if (event_type(event) != EVENT_PACKET) continue;
+        const struct packet *p = network_packet(&c->network, event.item);
+        bool is_old = p->source == id && p->led_term != 0 && p->led_term < v->term;
+        if (is_old && !p->is_copy) slots[count++] = event.item;
+    }
+    if (count == 0 || choice_take(c->choices, CHOICE_ECHO, id, 2) == 0) return;
+    cluster_note(c, SOMETIMES_ECHO);
+    for (uint32_t i = 0; i < count; i++)
+        action_perform(c, &(struct action){.type = ACTION_DUPLICATE, .slot = slots[i]});
+}
+
 void moment_attend(struct cluster *c, enum event_type type) {
     node_id id = c->record.node;
     if (!c->processes[id].is_alive) return;
     attend_succession(c, id);
+    if (type == EVENT_TIMER && c->config.lease_us > 0) attend_election(c, id);
+    if (c->record.facts[0].type == FACT_READ) attend_read(c, id);
     if (c->effects.save_snapshot) attend_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);

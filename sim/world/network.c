@@ -41,10 +41,11 @@ uint32_t network_put(struct network *n, node_id source, node_id target, const vo
     p->size = size;
     p->source = source;
     p->target = target;
+    p->is_copy = false;
     p->next = 0;
     p->after = 0;
     p->order = 0;
-    p->led_term = p->answered_term = 0;
+    p->led_term = p->answered_term = p->stamp = p->echo = 0;
     return slot;
 }
 
@@ -101,12 +102,13 @@ uint32_t network_copy(struct network *n, uint32_t slot) {
     n->packets[copy].promise = p->promise;
     n->packets[copy].led_term = p->led_term;
     n->packets[copy].answered_term = p->answered_term;
+    n->packets[copy].stamp = p->stamp;
+    n->packets[copy].echo = p->echo;
+    n->packets[copy].is_copy = true;
     network_fly(n, copy);
     n->packets[copy].order |= COPY;
     return copy;
 }
-
-bool network_is_copy(const struct packet *p) { return (p->order & COPY) != 0; }
 
 static bool is_on_link(const struct packet *p, node_id source, node_id target) {
     return p->order != 0 && p->source == source && p->target == target;

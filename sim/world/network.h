@@ -13,12 +13,16 @@ struct packet {
     uint32_t next;  /* The next in the list of free or of held packets; 0: none. */
     uint16_t size;
     node_id source, target;
+    bool is_copy;           /* network_copy() has made it. */
     bool has_promise;       /* The packet makes the promise `promise`. */
     struct promise promise; /* The promise, as asked when the packet was sent. */
     uint64_t led_term;      /* The term that the source led when it sent the packet; 0: none. */
     /* The packet answers one that the target had sent as leader of this term, in which the source
      * follows; 0: it does not. */
     uint64_t answered_term;
+    /* The stamp of the step that sent it, and the newest stamp that the source had received from the
+     * target by then (check_read.c); 0: none. */
+    uint64_t stamp, echo;
     const unsigned char *bytes; /* Borrowed from the network, until the slot is taken again. */
 };
 
@@ -91,8 +95,6 @@ static inline void network_fly(struct network *n, uint32_t slot) {
 /* A copy of a packet in flight, younger than all packets that leave in this action; 0: there is no
  * slot for it. */
 uint32_t network_copy(struct network *n, uint32_t slot);
-/* True if the packet in flight is such a copy. */
-bool network_is_copy(const struct packet *p);
 /* The age of a packet in flight: 1 for the oldest on its link. */
 uint32_t network_age(const struct network *n, uint32_t slot);
 /* The packet in flight of that age on that link; 0: there is none. */

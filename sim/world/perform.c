@@ -85,6 +85,8 @@ static bool read(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_READ};
     event.u.read = a->u.request.command;
     if (!c->processes[a->node].is_alive) return false;
+    if (!c->has_stamps) transport_begin_stamps(c);
+    c->read_count++;
     record_add(c, FACT_READ, 0)->u.read.handle = a->u.request.command;
     return step_node(c, a->node, &event);
 }

@@ -118,18 +118,11 @@ static void carry_out(struct cluster *c, node_id id) {
     else if (e->apply_to != 0 || e->apply_snapshot) compact_if_due(c, id);
 }
 
-/* The node's own clock, which started with the cluster's. */
-static uint64_t now_us(const struct cluster *c, node_id id) {
-    enum { PER_MILLE = 1000 };
-    if (c->slowness[id] == 0) return c->clock_us + c->ahead_us[id];
-    return c->clock_us * PER_MILLE / (uint64_t)(PER_MILLE + c->slowness[id]) + c->ahead_us[id];
-}
-
 /* A new rate does not change the present time of the clock. */
 void process_set_clock(struct cluster *c, node_id id, int32_t slowness, uint64_t jump_us) {
-    uint64_t before_us = now_us(c, id);
+    uint64_t before_us = cluster_node_us(c, id);
     c->slowness[id] = slowness;
-    c->ahead_us[id] += before_us - now_us(c, id) + jump_us;
+    c->ahead_us[id] += before_us - cluster_node_us(c, id) + jump_us;
 }
 
 static void note_place(const struct cluster *c, uint64_t step, node_id id, uint8_t event) {
@@ -171,7 +164,7 @@ static bool is_judged(const struct cluster *c) {
 void process_step(struct cluster *c, node_id id, struct node_event *event) {
     struct process *p = &c->processes[id];
     assert(p->is_alive);
-    event->now_us = now_us(c, id);
+    event->now_us = cluster_node_us(c, id);
     struct step_record *record = &c->record;
     record->node = id;
     c->before = p->view;

@@ -93,6 +93,8 @@
     ROW(MOMENT_MINORITY, "fault as an entry is appended")                                          \
     ROW(MOMENT_SYNCED, "fault as a follower has synced")                                           \
     ROW(SUCCESSION, "leader is cut off as its successor starts")                                   \
+    ROW(RESTART_VOTERS, "voters restart during an election")                                       \
+    ROW(ECHO, "old packet duplicated during a read")                                               \
     ROW(HASTENED, "late packet at a new leader")                                                   \
     ROW(CORE_PART, "calm with nodes outside the core")                                             \
     ROW(OUTSIDE_LINKED, "calm with a node on one link")                                            \

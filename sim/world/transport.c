@@ -2,6 +2,7 @@
 #include "transport.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "contract.h"
 #include "schedule.h"
@@ -114,6 +115,25 @@ static void leave(struct cluster *c, uint32_t slot) {
     if (choice_take(c->choices, CHOICE_DUPLICATE, link, 2) != 0) duplicate(c, slot);
 }
 
+/* ---- stamps ---- */
+
+void transport_begin_stamps(struct cluster *c) {
+    c->has_stamps = true;
+    memset(c->newest_stamp, 0, (cluster_count(c) + 1) * sizeof c->newest_stamp[0]);
+}
+
+static void write_stamps(const struct cluster *c, struct packet *p) {
+    p->stamp = cluster_stamp(c);
+    p->echo = c->newest_stamp[p->source][p->target];
+}
+
+static void read_stamps(struct cluster *c, const struct packet *p) {
+    uint64_t *newest = &c->newest_stamp[p->target][p->source];
+    if (*newest < p->stamp) *newest = p->stamp;
+    c->record.stamp = p->stamp;
+    c->record.echo = p->echo;
+}
+
 /* ---- sending ---- */
 
 /* Holds the packet back. The limit keeps a node whose disk hangs from filling the network with
@@ -145,10 +165,10 @@ static void note_prevote(struct cluster *c, node_id id, const struct packet *p) 
 
 /* Notes what the packet shows of a leader and its follower: see check_contact.c. */
 static void note_contact(const struct cluster *c, struct packet *p) {
-    if (!(c->impl->supports & NODE_IS_PROMPT)) return;
     const struct node_view *v = cluster_view(c, p->source);
-    bool is_answer = c->record.source == p->target && c->record.led_term == v->term;
     if (v->role == NODE_LEADER) p->led_term = v->term;
+    if (!(c->impl->supports & NODE_IS_PROMPT)) return;
+    bool is_answer = c->record.source == p->target && c->record.led_term == v->term;
     if (v->role == NODE_FOLLOWER && is_answer) p->answered_term = v->term;
 }
 
@@ -164,6 +184,7 @@ bool transport_send(struct cluster *c, node_id id, const struct node_packet *pac
     }
     note_prevote(c, id, network_packet(&c->network, slot));
     note_contact(c, network_packet(&c->network, slot));
+    if (c->has_stamps) write_stamps(c, network_packet(&c->network, slot));
     if (packet->after > c->processes[id].durable) hold(c, id, slot, packet->after);
     else leave(c, slot);
     return true;
@@ -212,5 +233,6 @@ bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out) 
     c->record.received = p->has_promise ? &p->promise : NULL;
     c->record.led_term = p->led_term;
     c->record.answered_term = p->answered_term;
+    if (c->has_stamps) read_stamps(c, p);
     return true;
 }

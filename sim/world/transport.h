@@ -28,5 +28,7 @@ void transport_connect(struct cluster *c, node_id id);
 bool transport_duplicate(struct cluster *c, uint32_t slot);
 /* Chooses when each packet in flight arrives. A manual cluster has no such times. */
 void transport_schedule(struct cluster *c);
+/* From now on, packets carry stamps (cluster.h). */
+void transport_begin_stamps(struct cluster *c);
 
 #endif

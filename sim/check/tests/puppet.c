@@ -351,6 +351,17 @@ void crashes_before(struct world *w, node_id id, uint32_t effect) {
 
 void restarts(struct world *w, node_id id) { happens(w, EVENT_RESTART, id); }
 
+void performs(struct world *w, struct action action) {
+    if (w->is_over) {
+        w->ignored++;
+        return;
+    }
+    action.at_us = w->cluster->clock_us;
+    bool is_possible = cluster_perform(w->cluster, &action);
+    assert(is_possible);
+    watch(w, &w->cluster->record);
+}
+
 void begins_read(struct world *w, uint64_t handle) {
     static struct step_record record;
     record.fact_count = 1;

@@ -93,6 +93,8 @@ void loses(struct world *w, node_id id, uint32_t count);
 /* The node crashes in its next step, before that effect, counted from 1. */
 void crashes_before(struct world *w, node_id id, uint32_t effect);
 void restarts(struct world *w, node_id id);
+/* The cluster performs the action, which must be possible, without advancing its clock. */
+void performs(struct world *w, struct action action);
 /* A client begins a read; the fact is about no node. */
 void begins_read(struct world *w, uint64_t handle);
 

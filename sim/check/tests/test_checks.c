@@ -116,7 +116,7 @@ Test(table, ties) {
         found |= check_bit(v->check);
         enabled &= ~check_bit(v->check);
     }
-    cr_assert_geq(__builtin_popcount(found), 6, "only %x", found);
+    cr_assert_geq(__builtin_popcountll(found), 6, "only %llx", (unsigned long long)found);
     for (uint32_t check = 0; check < CHECK_COUNT; check++) {
         const struct violation *v = judge_havoc(check_bit(check));
         cr_assert_eq(v != NULL, found >> check & 1, "%s alone", check_table[check].name);

@@ -46,6 +46,10 @@ static enum exit_code open_simulator(struct session *s, const char *name) {
         return fail(EXIT_USAGE, name,
                     "cannot explore this node: the model checker needs save() and load() of "
                     "node.h, which it does not implement; use 'raftsim run' instead");
+    if ((s->options->campaign.enabled & ~CHECK_OF_READ_HISTORY) == 0)
+        return fail(EXIT_USAGE, "--check",
+                    "the model checker cannot run these checks, because its states do not hold the "
+                    "history of packets; use 'raftsim run' instead");
     if (!simulator_new(&s->simulator, s->impl, s->options->campaign.enabled))
         return fail(EXIT_INTERNAL, name, "cannot allocate the simulator: out of memory");
     return EXIT_HELD;

@@ -115,6 +115,24 @@ Test(artefact, what_is_saved_is_loaded) {
     artefact_free(&b);
 }
 
+/* Goal: a run is replayed with the checks that it was saved with. Method: the line "check all" alone,
+ * which is what version 0.2.0 wrote, does not enable the later checks. */
+Test(artefact, later_checks_have_lines_of_their_own) {
+    const check_set sets[] = {CHECK_ALL & ~CHECK_OF_READ_HISTORY, CHECK_ALL};
+    for (size_t i = 0; i < 2; i++) {
+        struct artefact a = sample(), b;
+        struct artefact_error error;
+        size_t size;
+        a.enabled = sets[i];
+        cr_assert(artefact_save(path, &a, &error), "%s", error.text);
+        const char *lines = i == 0 ? "\ncheck all\norigin " : "\ncheck all\ncheck read-quorum\n";
+        cr_assert_not_null(strstr(slurp(&size), lines));
+        cr_assert(artefact_load(path, &b, &error), "%s", error.text);
+        cr_assert_eq(b.enabled, sets[i]);
+        artefact_free(&b);
+    }
+}
+
 /* Goal: a run of a build that had fewer fields, and saved no actions, is read. */
 Test(artefact, what_an_older_build_did_not_save_has_a_default) {
     struct artefact a = sample(), b;

@@ -28,8 +28,8 @@ static uint32_t roll(uint64_t *random, uint32_t bound) {
 }
 
 static void open_simulators(const struct node_impl *impl) {
-    /* A checkpoint does not say which signs of life there were: see shadow.h. */
-    const check_set checks = CHECK_ALL & ~check_bit(CHECK_CONTACT);
+    /* A checkpoint does not say which signs of life and round trips there were: see shadow.h. */
+    const check_set checks = CHECK_ALL & ~check_bit(CHECK_CONTACT) & ~CHECK_OF_READ_HISTORY;
     cr_assert(simulator_new(&saved, impl, checks));
     cr_assert(simulator_new(&loaded, impl, checks));
 }

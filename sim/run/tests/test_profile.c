@@ -183,11 +183,12 @@ Test(profile, general_profiles_try_the_whole_core) {
     }
 }
 
-/* Goal: a profile with a subject keeps to it. Method: in every seed, reads has leases and
- * partitions, and in some an operator who only asks for transfers; changes has an operator who asks
- * for changes, and no leases; both have no faults of packets. */
+/* Goal: a profile with a subject keeps to it. Method: reads has leases and partitions, and no faults
+ * of packets, except in the quarter of its seeds that has late packets instead; another quarter has
+ * membership changes, and another restarts voters. changes has an operator who asks for changes, and
+ * neither leases nor faults of packets. */
 Test(profile, subjects_are_kept) {
-    uint32_t transfers = 0;
+    uint32_t transfers = 0, late = 0, changes = 0, restarts = 0, duplicates = 0;
     for (uint32_t seed = 0; seed < 1000; seed++) {
         struct profile_request r = request(PROFILE_READS, 1, 63);
         struct cluster_config config;
@@ -195,16 +196,24 @@ Test(profile, subjects_are_kept) {
         profile_draw(&r, seed, &config, &odds);
         uint64_t on = labels_on(&odds);
         bool has_transfers = (on & SET(CHOICE_TRANSFER)) != 0;
-        cr_assert(config.lease_us > 0 && config.clients >= 2);
-        cr_assert((config.operator_us > 0) == has_transfers && (on & SET(CHOICE_CHANGE)) == 0);
-        cr_assert(odds.odds[CHOICE_PARTITION] > 0 && (on & lossy()) == 0);
-        transfers += has_transfers;
+        bool has_changes = (on & SET(CHOICE_CHANGE)) != 0, is_late = odds.odds[CHOICE_ECHO] > 0;
+        cr_assert((config.lease_us > 0) == !is_late && config.clients >= 2);
+        cr_assert((config.operator_us > 0) == (has_transfers || has_changes));
+        if (is_late) cr_assert(has_transfers && odds.odds[CHOICE_DELAY] > 0);
+        else cr_assert(odds.odds[CHOICE_PARTITION] > 0 && (on & lossy()) == 0);
+        transfers += has_transfers && !is_late;
+        late += is_late;
+        changes += has_changes;
+        restarts += odds.odds[CHOICE_RESTART_VOTERS] > 0;
+        duplicates += odds.odds[CHOICE_DUPLICATE] > 0;
         r.profile = PROFILE_CHANGES;
         profile_draw(&r, seed, &config, &odds);
         cr_assert(config.lease_us == 0 && config.operator_us > 0);
         cr_assert(odds.odds[CHOICE_CHANGE] > 1u << 30 && (labels_on(&odds) & lossy()) == 0);
     }
-    cr_assert(transfers > 250 && transfers < 500, "%u", transfers);
+    cr_assert(transfers > 190 && transfers < 375, "%u", transfers);
+    cr_assert(late > 200 && changes > 200 && restarts > 200 && late + changes + restarts < 800);
+    cr_assert(duplicates > 150, "%u", duplicates);
 }
 
 /* Goal: the profile load reaches what the others do not. Method: all of its seeds keep the load on,

@@ -40,7 +40,8 @@ static void load(const char *mutant, struct scenario *out) {
     snprintf(path, sizeof path, "%s/%s.scn", RECORDED, mutant);
     snprintf(node, sizeof node, "mutant:%s", mutant);
     cr_assert(scenario_load(path, out, stderr));
-    cr_assert(simulator_new(&faulty, node_find(node), CHECK_ALL));
+    /* The recordings of stale reads are shrunk to that failure, not to its earlier cause. */
+    cr_assert(simulator_new(&faulty, node_find(node), CHECK_ALL & ~CHECK_OF_READ_HISTORY));
     cr_assert(simulator_new(&correct, node_find("raft"), CHECK_ALL));
 }
 

@@ -224,6 +224,27 @@ Test(cluster, reads_are_given_up) {
     cr_assert(client()->wait == CLIENT_READ && world->counts[SOMETIMES_READ_SERVED] == 1);
 }
 
+/* Goal: the only client of a node without sessions repeats its read. Method: the fault is chosen
+ * before the read, while it is pending, and after it has ended. */
+Test(cluster, read_is_repeated_without_sessions) {
+    static struct node_impl plain;
+    plain = *world->impl;
+    plain.supports = NODE_HAS_READS | NODE_REPEATS_READS;
+    world->impl = &plain;
+    begin();
+    forced[CHOICE_CLIENT_READ] = forced[CHOICE_REPEAT] = 1;
+    fault_now();
+    cr_assert(heard_count == 0);
+    cr_assert_str_eq(ask_client(1), "read:1");
+    heard_count = 0;
+    fault_now();
+    cr_assert(heard_count == 1 && heard[0].type == NODE_READ && heard[0].value == 1);
+    end_read(1, 1, true, false);
+    poke(1);
+    fault_now();
+    cr_assert(world->counts[SOMETIMES_READ_REPEATED] == 1);
+}
+
 /* Goal: clients find the leader, whatever other nodes answer. Method: two nodes always name each
  * other, or themselves, as the leader. The client still asks the third node, and then stays with
  * it. */

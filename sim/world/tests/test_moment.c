@@ -4,6 +4,7 @@
 
 #include "actor.h"
 #include "acts.h"
+#include "moment.h"
 #include "process.h"
 
 /* The moments, in the order of their counters. */
@@ -346,5 +347,44 @@ Test(cluster, fault_hits_a_snapshot_write) {
             cr_assert_eq(p->hung_us > world->clock_us, is_snapshot && fault == HANG);
             cr_assert_eq(p->is_alive, !is_snapshot || fault != CRASHES);
         }
+    }
+}
+
+/* ---- faults that aim at reads ---- */
+
+/* Goal: voters restart as a node starts an election against a leader with a lease. Method: n2 times
+ * out, and n4 cannot hear the leader. Without leases or without the choice, nobody crashes. */
+Test(cluster, voters_restart_during_an_election) {
+    for (uint32_t bits = 0; bits < 4; bits++) {
+        stage_begin(quiet(NODES));
+        world->config.lease_us = bits & 1;
+        forced[CHOICE_RESTART_VOTERS] = bits >> 1;
+        leads(1, 4);
+        network_cut(&world->network, node_bit(1), node_bit(4));
+        stages[2].view.role = NODE_PRECANDIDATE;
+        poke(2);
+        for (node_id id = 1; id <= NODES; id++)
+            cr_assert(world->processes[id].is_alive == (id != 3 || bits != 3), "n%u", id);
+        run_for(1);
+        cr_assert(world->processes[3].is_alive);
+    }
+}
+
+/* Goal: a read at a leader duplicates the packets that it sent in earlier terms. Method: one such
+ * packet, and two reads that each send a new one. Neither those nor the copy are duplicated. */
+Test(cluster, old_packets_echo_during_a_read) {
+    stage_begin(quiet(NODES));
+    forced[CHOICE_ECHO] = 1;
+    leads(1, 4);
+    order_packet(1, 2, 1, 0);
+    poke(1);
+    leads(1, 6);
+    for (uint32_t reads = 1; reads <= 2; reads++) {
+        struct action read = {.type = ACTION_READ, .node = 1, .at_us = world->clock_us};
+        order_packet(1, 3, 1 + reads, 0);
+        cr_assert(cluster_perform(world, &read));
+        moment_attend(world, EVENT_CLIENT);
+        cr_assert(slots_in_use(&world->network) == 1 + 2 * reads);
+        cr_assert(network_find(&world->network, 1, 2, 1 + reads) != 0);
     }
 }
