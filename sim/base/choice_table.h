@@ -157,7 +157,9 @@ struct choice_row {
     /* 1: the followers of a live leader restart as another node starts an election. */            \
     ROW(RESTART_VOTERS, "restart-voters", DISTURBANCE, .range = {2, {50, 50, 50, 50}})             \
     /* 1: a leader gets a read, and its packets of earlier terms are duplicated. */                \
-    ROW(ECHO, "echo", DISTURBANCE, .range = {1, {90, 90, 90, 90}})
+    ROW(ECHO, "echo", DISTURBANCE, .range = {1, {90, 90, 90, 90}})                                 \
+    /* 1: a leader gets a read, and the packets long in flight to it arrive now. */                \
+    ROW(LATE_AT_READ, "late-at-read", DISTURBANCE)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -292,6 +292,11 @@ static void draw_late_replies(uint64_t *random, struct cluster_config *config,
     odds->odds[CHOICE_DUPLICATE] = choice_percent(between(random, 0, 10));
     odds->odds[CHOICE_CLIENT_READ] = odds->odds[CHOICE_REPEAT] = choice_percent(50);
     if (coin(random)) odds->odds[CHOICE_PARTITION] = CHOICE_NEVER;
+    if (between(random, 0, 2) != 0) return;
+    /* Followers forward many reads, and the late copies of those requests meet newer reads. */
+    odds->odds[CHOICE_CLIENT_TARGET] = choice_percent(50);
+    odds->odds[CHOICE_DUPLICATE] = odds->odds[CHOICE_LATE_AT_READ] = choice_percent(30);
+    odds->odds[CHOICE_TRANSFER] = choice_percent(10);
 }
 
 /* Three of four seeds of the profile `reads` aim at a further cause of stale reads. The draws have a

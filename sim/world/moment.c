@@ -158,11 +158,9 @@ static void attend_election(struct cluster *c, node_id id) {
 
 /* The reply to a packet of an earlier term must not confirm a read. A late packet arrives only once,
  * and seldom in the round of heartbeats that has its number. Copies of it arrive in many rounds. */
-static void attend_read(struct cluster *c, node_id id) {
+static void echo_old_packets(struct cluster *c, node_id id) {
     enum { COPIES_MAX = 8 };
     const struct node_view *v = cluster_view(c, id);
-    if (v->role != NODE_LEADER || c->effects.packet_count == 0) return;
-    if (c->config.links == LINKS_TCP) return;
     uint32_t slots[COPIES_MAX], count = 0;
     for (uint32_t position = 0; position < c->queue.count && count < COPIES_MAX; position++) {
         struct event event = queue_at(&c->queue, position);
@@ -175,6 +173,14 @@ static void attend_read(struct cluster *c, node_id id) {
     cluster_note(c, SOMETIMES_ECHO);
     for (uint32_t i = 0; i < count; i++)
         action_perform(c, &(struct action){.type = ACTION_DUPLICATE, .slot = slots[i]});
+}
+
+/* A late request of a follower, or a late reply, is dangerous only while a newer read is waiting for
+ * its round of heartbeats. */
+static void attend_read(struct cluster *c, node_id id) {
+    if (cluster_view(c, id)->role != NODE_LEADER || c->effects.packet_count == 0) return;
+    if (c->config.links != LINKS_TCP) echo_old_packets(c, id);
+    if (choice_take(c->choices, CHOICE_LATE_AT_READ, id, 2) != 0) hasten_packets(c, id);
 }
 
 void moment_attend(struct cluster *c, enum event_type type) {

@@ -123,6 +123,8 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     snprintf(what, sizeof what, "%s, %s, seed %u", impl->name, profile_table[profile].name,
              (unsigned)seed);
     profile_draw(&request, seed, &config, &odds);
+    /* A mutant of the log format leaves traces in the sectors, which loading would remove. */
+    if (impl->supports & NODE_IS_MUTANT) config.disk = DISK_RECORDS;
     /* Loading writes sectors anew (checkpoint.h), so a corruption would hit other data. */
     if (config.disk == DISK_SECTORS) odds.odds[CHOICE_DAMAGE] = odds.phase_count = 0;
     choices_random(&choices, seed, &odds, NULL);

@@ -255,8 +255,8 @@ Test(shrink, stall_that_needs_its_timers) {
     struct choices choices;
     struct recording r;
     cr_assert(simulator_new(&faulty, node_find("mutant:L03"), CHECK_ALL));
-    profile_draw(&request, 992, &config, &odds);
-    choices_random(&choices, 992, &odds, NULL);
+    profile_draw(&request, 482, &config, &odds);
+    choices_random(&choices, 482, &odds, NULL);
     recording_of_run(&faulty, &config, &choices, "A run", &r);
     cr_assert(r.failure.is_found && r.failure.check == CHECK_PROGRESS);
     cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
@@ -352,7 +352,7 @@ Test(shrink, three_voters_are_better_than_two) {
         const char *node, *cluster;
     } cases[] = {{"mutant:C01", "cluster 3\n"}, {"mutant:C10", "cluster 1\n"}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct shrink_result r = shrink_seed(cases[i].node, i == 0 ? 2 : 31);
+        struct shrink_result r = shrink_seed(cases[i].node, i == 0 ? 2 : 35);
         cr_expect(strstr(r.text, cases[i].cluster) != NULL, "%s", r.text);
         shrink_result_free(&r);
     }

@@ -388,3 +388,22 @@ Test(cluster, old_packets_echo_during_a_read) {
         cr_assert(network_find(&world->network, 1, 2, 1 + reads) != 0);
     }
 }
+
+/* Goal: a read at a leader lets a delayed packet arrive within the usual latency, if that is chosen. */
+Test(cluster, late_packets_arrive_during_a_read) {
+    for (uint32_t is_chosen = 0; is_chosen < 2; is_chosen++) {
+        struct cluster_config config = quiet(NODES);
+        config.delay_us_max = QUIET_US;
+        stage_begin(config);
+        leads(1, 4);
+        forced[CHOICE_DELAY] = QUIET_US;
+        order_packet(2, 1, 1, 0);
+        poke(2);
+        forced[CHOICE_LATE_AT_READ] = is_chosen;
+        order_packet(1, 3, 2, 0);
+        struct action read = {.type = ACTION_READ, .node = 1, .at_us = world->clock_us};
+        cr_assert(cluster_perform(world, &read));
+        moment_attend(world, EVENT_CLIENT);
+        cr_assert((pending(EVENT_PACKET, 1) <= world->clock_us + LATENCY_US) == is_chosen);
+    }
+}
