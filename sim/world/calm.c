@@ -146,7 +146,18 @@ void calm_retire_others(struct cluster *c) {
     retire_all(c, c->core & ~node_members_all(&m));
 }
 
-/* ---- check-quorum on only some nodes ---- */
+/* ---- stalls in which no node breaks a rule ---- */
+
+static struct node_members members_of(const struct cluster *c, node_id id) {
+    struct node_members m;
+    c->impl->members(cluster_node_const(c, id), &m);
+    return m;
+}
+
+static bool is_quorum_of(const struct node_members *m, node_set set) {
+    return node_is_majority(m->voters, m->voters & set) &&
+           (m->outgoing == 0 || node_is_majority(m->outgoing, m->outgoing & set));
+}
 
 static bool has_check_quorum(const struct cluster *c, node_id id) {
     return (c->impl->supports & NODE_HAS_CHECK_QUORUM) != 0 && process_config(c, id).check_quorum;
@@ -164,19 +175,54 @@ static bool has_sticky_follower(const struct cluster *c, node_id leader) {
  *   1. A, which lacks check-quorum, leads A to E. It appends the removal of C, which nobody gets.
  *   2. B is elected by C and D, and commits an entry on them. Then B and D become unreachable.
  *   3. A, C and E are a quorum, in which only C can win. But A keeps sending heartbeats to E, which
- *      has check-quorum, and so refuses C's pre-votes. A never writes to C, and learns no new term.
- * No node breaks a rule, so only the operator can help. */
-node_id calm_blocking_leader(const struct cluster *c) {
+ *      has check-quorum, and so refuses C's pre-votes. A never writes to C, and learns no new term. */
+static node_id find_blocking_leader(const struct cluster *c) {
     for (node_set rest = c->core; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) continue;
         if (has_check_quorum(c, id) || !has_sticky_follower(c, id)) continue;
-        struct node_members m;
-        c->impl->members(cluster_node_const(c, id), &m);
-        bool has_outgoing = m.outgoing == 0 || node_is_majority(m.outgoing, m.outgoing & c->core);
-        if (!has_outgoing || !node_is_majority(m.voters, m.voters & c->core)) return id;
+        struct node_members m = members_of(c, id);
+        if (!is_quorum_of(&m, c->core)) return id;
     }
     return 0;
+}
+
+/* A node whose removal is not committed yet may depose every leader, since none writes to it (D 4.2.3).
+ * Entries still spread from term to term. But a snapshot of many chunks may never arrive, because the
+ * next leader starts again with its own. Returns such nodes if a snapshot is needed, and if the node
+ * with the best log can be elected without them. */
+static node_set find_disruptors(const struct cluster *c) {
+    if (!c->has_changed || c->config.snapshot <= c->config.chunk) return 0;
+    node_id best = 0;
+    uint64_t shortest = UINT64_MAX, compacted = 0;
+    for (node_set rest = c->core; rest != 0; rest &= rest - 1) {
+        node_id id = (node_id)__builtin_ctzll(rest);
+        const struct node_view *v = cluster_view(c, id), *b = cluster_view(c, best);
+        if (!c->processes[id].is_alive) continue;
+        if (v->snapshot.index > compacted) compacted = v->snapshot.index;
+        if (best == 0 || v->last_term > b->last_term ||
+            (v->last_term == b->last_term && v->last > b->last))
+            best = id;
+    }
+    if (best == 0) return 0;
+    struct node_members m = members_of(c, best);
+    node_set kept = c->core & (node_members_all(&m) | node_bit(best));
+    for (node_set rest = kept; rest != 0; rest &= rest - 1) {
+        uint64_t last = cluster_view(c, (node_id)__builtin_ctzll(rest))->last;
+        if (last < shortest) shortest = last;
+    }
+    return shortest < compacted && is_quorum_of(&m, kept & cluster_electors(c)) ? c->core & ~kept
+                                                                                : 0;
+}
+
+bool calm_is_blocked(const struct cluster *c) {
+    return find_blocking_leader(c) != 0 || find_disruptors(c) != 0;
+}
+
+void calm_unblock(struct cluster *c) {
+    node_id leader = find_blocking_leader(c);
+    if (leader != 0) fault_crash(c, leader);
+    else retire_all(c, find_disruptors(c));
 }
 
 /* ---- the end ---- */

@@ -27,8 +27,9 @@ void calm_retire(struct cluster *c);
  * settled. */
 void calm_retire_others(struct cluster *c);
 
-/* A leader in the core that lacks both check-quorum and a quorum, while a follower with check-quorum
- * refuses all other candidates for its sake; 0: there is none. */
-node_id calm_blocking_leader(const struct cluster *c);
+/* Whether a node keeps the core from settling in a way that Raft allows, so that only the operator can
+ * help. calm_unblock() then restarts or shuts down that node. */
+bool calm_is_blocked(const struct cluster *c);
+void calm_unblock(struct cluster *c);
 
 #endif

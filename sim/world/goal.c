@@ -5,17 +5,15 @@
 
 #include "calm.h"
 #include "command.h"
-#include "fault.h"
 #include "perform.h"
 #include "schedule.h"
 
 /* How long the calm phase may take. The core must settle within this many of the longest election
  * timeouts and of the times after which clients retry: for a session, a command and a read. The
  * first number is high because a node with an outdated configuration and no pre-vote may start
- * elections again and again, and depose the only node that can win. In `raftsim run --seed 9573
- * --nodes 3..7`, built at the parent of commit d591e9c, the latter had a chance of 7 % in each
- * timeout. It needs more than 30 timeouts in 11 % of such cases, more than 120 in 0.02 %, which is too
- * often (`--seed 7431 --nodes 5` at commit 8991fb5), and more than 360 in none that will ever run. */
+ * elections again and again, and depose the only node that can win. In one such run, the latter had
+ * a chance of 7 % in each timeout. It then needs more than 120 timeouts in 0.02 % of the cases, which
+ * is too often, and more than 360 in none that will ever run. */
 enum { SETTLE_ELECTIONS = 360, SETTLE_RETRIES = 4 };
 /* Clients that ask more seldom than this may need so many of their pauses for each node until they have
  * found the leader, and their answer. */
@@ -118,9 +116,9 @@ static void attend_load(struct cluster *c) {
  * are shut down and late packets arrive. */
 static void attend_settle(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (c->clock_us > g->due_us && calm_blocking_leader(c) != 0) {
+    if (c->clock_us > g->due_us && calm_is_blocked(c)) {
         begin_settle(c);
-        schedule_again(c, 0, EVENT_OPERATOR, 0); /* The operator restarts that leader. */
+        schedule_again(c, 0, EVENT_OPERATOR, 0); /* See goal_occasion(). */
     }
     if (g->load_index != 0) attend_load(c);
     if (g->load_index != 0 || !calm_is_settled(c)) return;
@@ -187,8 +185,7 @@ void goal_occasion(struct cluster *c) {
     if (c->goal.stage == GOAL_STAY && c->goal.unread != 0) ask_for_read(c);
     if (c->goal.stage == GOAL_HANDOVER && !c->goal.is_asked) ask_for_handover(c);
     if (c->goal.stage != GOAL_SETTLE) return;
-    node_id blocking = calm_blocking_leader(c);
-    if (blocking != 0) fault_crash(c, blocking);
+    calm_unblock(c);
     if (calm_is_settled(c)) calm_retire_others(c);
     else c->goal.has_settled = false; /* A core that was disturbed needs another quiet time. */
 }
