@@ -118,6 +118,7 @@
 #include <stdint.h>
 
 struct disk;
+struct host_impl;
 struct node_format;
 struct bytes_writer;
 struct bytes_reader;
@@ -521,6 +522,8 @@ struct node_impl {
     bool is_strict;
     /* The sector format of a built-in node's disk; NULL in a library. */
     const struct node_format *format;
+    /* Set by the simulator for a node of host.h. */
+    const struct host_impl *host;
 };
 
 /* The symbol that `raftsim run --node ./libmine.so` loads. The library's path becomes the node's

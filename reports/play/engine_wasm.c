@@ -45,14 +45,14 @@ bool shared_is_meant(const char *name) {
 
 bool shared_exists(const char *name) { return shared_is_meant(name); }
 
-bool shared_open(const char *path, const char *symbol, struct shared_object *out,
+bool shared_open(const char *path, const char *symbol, const char *alternative, struct shared_object *out,
                  struct shared_error *error) {
-    (void)path, (void)symbol, (void)out, (void)error;
+    (void)path, (void)symbol, (void)alternative, (void)out, (void)error;
     return false;
 }
 
-bool shared_renew(struct shared_object *object, const char *name) {
-    (void)object, (void)name;
+bool shared_renew(struct shared_object *object) {
+    (void)object;
     return false;
 }
 

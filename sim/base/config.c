@@ -13,6 +13,10 @@ enum { MS = 1000 };
 
 static const char *const links_words[] = {[LINKS_DATAGRAMS] = "datagrams", [LINKS_TCP] = "tcp"};
 static const char *const ids_words[] = {[IDS_AGAIN] = "again", [IDS_ONCE] = "once"};
+static const char *const observe_words[] = {[OBSERVE_ALL] = "all",
+                                            [OBSERVE_CALLS] = "calls",
+                                            [OBSERVE_ROLE] = "role",
+                                            [OBSERVE_LOG] = "log"};
 static const char *const switch_words[] = {"off", "on"};
 static const char *const disk_words[] = {[DISK_RECORDS] = "records", [DISK_SECTORS] = "sectors"};
 

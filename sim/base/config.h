@@ -27,6 +27,9 @@ enum config_ids {
     IDS_ONCE   /* Only nodes that were never members. */
 };
 
+/* Each value after the first limits the checks to the level that is one less. */
+enum { OBSERVE_ALL, OBSERVE_CALLS, OBSERVE_ROLE, OBSERVE_LOG };
+
 /* The units in which a disk stores data. */
 enum config_disk {
     DISK_RECORDS, /* Whole writes and entries. */

@@ -87,7 +87,11 @@
     ROW("disk", disk, DISK(disk_words), DISK_RECORDS, \
         "Disk model; sectors can be corrupted; manual syncs only on `sync`, in manual mode") \
     ROW("liveness-load", liveness_load, WORDS(switch_words), 0, \
-        "Keep writing in the liveness phase until every member advances")
+        "Keep writing in the liveness phase until every member advances") \
+    ROW("observe", observe, WORDS(observe_words), OBSERVE_ALL, \
+        "What the checks see of a node: all, or only its calls, role or log (levels 0, 1 and 2)") \
+    ROW("command-size", command_size, SIZE(0, CONFIG_BYTES_MAX), 0, \
+        "Size of each command for a node of host.h, at least 24; 0 varies it")
 /* clang-format on */
 
 #endif

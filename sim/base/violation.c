@@ -1,6 +1,7 @@
 /* violation.c - expands the table of checks, and renders violations from its templates. */
 #include "violation.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stddef.h>
 #include <string.h>
@@ -10,8 +11,8 @@
 
 /* ---- the tables ---- */
 
-#define X(id, name, section, group, example, property)                                             \
-    {name, section, CHECK_GROUP_##group, example, property},
+#define X(id, name, section, group, level, example, property)                                      \
+    {name, section, CHECK_GROUP_##group, LEVEL_##level, example, property},
 const struct check check_table[CHECK_COUNT] = {VIOLATION_TABLE(X, VIOLATION_SKIP)};
 #undef X
 
@@ -38,6 +39,13 @@ bool check_find(const char *name, enum check_id *out) {
         return true;
     }
     return false;
+}
+
+check_set check_level_set(enum level level) {
+    check_set set = 0;
+    for (uint32_t i = 0; i < CHECK_COUNT; i++)
+        if (check_table[i].level <= level) set |= check_bit(i);
+    return set;
 }
 
 check_set check_group_set(enum check_group group) {
@@ -145,17 +153,32 @@ struct violation violation_make(enum message_id message, uint64_t step,
 
 /* ---- signature and JSON ---- */
 
-const char *violation_waiting_for(const struct violation *v) {
+static const char *find_text(const struct violation *v, size_t offset) {
     for (const struct violation_field *f = v->fields; f < v->fields + v->field_count; f++)
-        if (field_table[f->name].offset == offsetof(struct violation_fields, waiting_for))
-            return v->strings + f->value;
+        if (field_table[f->name].offset == offset) return v->strings + f->value;
     return NULL;
+}
+
+const char *violation_waiting_for(const struct violation *v) {
+    return find_text(v, offsetof(struct violation_fields, waiting_for));
+}
+
+/* A signature is one word of a known-findings file, so it has no spaces, slashes or wildcards. */
+static void add_kind(struct text *t, const char *kind) {
+    enum { KIND_MAX = 80 };
+    text_add(t, "/");
+    for (size_t i = 0; kind[i] != 0 && i < KIND_MAX; i++) {
+        bool is_plain = isalnum((unsigned char)kind[i]) || strchr("_.:-", kind[i]) != NULL;
+        text_add(t, "%c", is_plain ? kind[i] : '-');
+    }
 }
 
 void violation_add_signature(struct text *t, const struct violation *v) {
     const char *waiting_for = violation_waiting_for(v);
     text_add(t, "%s/%s", check_table[v->check].name, message_table[v->message].id);
     if (waiting_for != NULL) text_add(t, "/%s", waiting_for);
+    const char *kind = find_text(v, offsetof(struct violation_fields, kind));
+    if (kind != NULL && kind[0] != 0) add_kind(t, kind);
 }
 
 void violation_put_fields(struct json_writer *w, const char *key, const struct violation *v) {

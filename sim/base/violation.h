@@ -40,9 +40,13 @@ enum check_group {
     CHECK_GROUP_MACHINE   /* It depends on the commands and the state of a state machine. */
 };
 
+/* How much a node reveals: the levels 0 to 3 of host.h, and the structured disk and timer of node.h. */
+enum level { LEVEL_CALLS, LEVEL_ROLE, LEVEL_LOG, LEVEL_REPLICATION, LEVEL_NODE_H };
+
 struct check {
     const char *name, *section;
     enum check_group group;
+    enum level level;
     const char *example;
     const char *holds; /* The property, as one sentence. */
 };
@@ -50,6 +54,8 @@ extern const struct check check_table[CHECK_COUNT];
 
 /* Returns false if no check has that name. */
 bool check_find(const char *name, enum check_id *out);
+/* Returns the set of the checks that are active at that level. */
+check_set check_level_set(enum level level);
 /* Returns the set of the checks in that group. */
 check_set check_group_set(enum check_group group);
 #define CHECK_OF_CLIENTS check_group_set(CHECK_GROUP_CLIENT)
@@ -104,7 +110,7 @@ struct violation violation_make(enum message_id message, uint64_t step,
 
 /* Returns what a stalled cluster is waiting for, or NULL if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
-/* Adds CHECK/MESSAGE, or CHECK/MESSAGE/WAITING-FOR for a stall. */
+/* Adds CHECK/MESSAGE, or CHECK/MESSAGE/WAITING-FOR for a stall, or CHECK/MESSAGE/KIND for a panic. */
 void violation_add_signature(struct text *t, const struct violation *v);
 
 /* Writes the fields as an object, which is empty if no violation was found. Nodes are numbers. */

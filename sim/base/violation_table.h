@@ -1,8 +1,9 @@
 /* violation_table.h - every check, the messages that it can report, and the fields of the messages.
  *
- * CHECK(ID, name, section, group, example, property)
+ * CHECK(ID, name, section, group, level, example, property)
  *   section   of the Raft paper; "D 4.1" is a section of the dissertation, "node.h" a header
  *   group     an enum check_group, without its prefix
+ *   level     the lowest enum level at which it is active, without its prefix
  *   example   a file below scenarios/ that shows correct behaviour in the HTML report, or NULL
  *
  * MESSAGE(CHECK, ID, id, template)
@@ -28,14 +29,16 @@
     NUMBER(value) \
     TEXT(actual) TEXT(event) TEXT(expected) TEXT(field) TEXT(function) TEXT(group) TEXT(reason) \
     TEXT(request) TEXT(role) \
+    TEXT(kind) /* Only panics have it. It is the third part of their signature. */ \
     TEXT(waiting_for) /* Only stalls have it. It is the third part of their signature. */
 
-/* The message for a rule of node.h. */
+/* The messages for a rule of node.h, and of host.h. */
 #define BREACH(rule) "{node} returned {field} = {value}, but node.h requires " rule
+#define HOST_BREACH(rule) "{node} gave {field} = {value}, but host.h requires " rule
 
 #define VIOLATION_TABLE(CHECK, MESSAGE) \
-CHECK(CONTRACT, "contract", "node.h", INTERNAL, NULL, \
-    "nodes and state machines return only what node.h and machine.h allow") \
+CHECK(CONTRACT, "contract", "node.h", INTERNAL, CALLS, NULL, \
+    "nodes and state machines do only what node.h, host.h and machine.h allow") \
 MESSAGE(CONTRACT, INVALID_ROLE, "invalid-role", BREACH("an enum node_role")) \
 MESSAGE(CONTRACT, INVALID_VOTE, "invalid-vote", BREACH("a node id or 0")) \
 MESSAGE(CONTRACT, INVALID_LEADER, "invalid-leader", BREACH("a node id or 0")) \
@@ -105,27 +108,57 @@ MESSAGE(CONTRACT, QUERY_UNSTABLE, "machine-query-not-repeatable", \
     "{node} answered query \"{request}\" first with \"{expected}\" and then with \"{actual}\"") \
 MESSAGE(CONTRACT, QUERY_WRITES, "machine-query-changed-state", \
     "a query changed the state of {node} from \"{expected}\" to \"{actual}\" (output of {function}()[ from byte {offset}])") \
+MESSAGE(CONTRACT, HOST_INVALID_ENUM, "host-invalid-enum", \
+    HOST_BREACH("a value of its enum")) \
+MESSAGE(CONTRACT, HOST_INVALID_NODE, "host-invalid-node", \
+    HOST_BREACH("the id of a node")) \
+MESSAGE(CONTRACT, HOST_INVALID_PEER, "host-invalid-peer", \
+    HOST_BREACH("the id of another node")) \
+MESSAGE(CONTRACT, HOST_INVALID_MEMBERS, "host-invalid-members", \
+    HOST_BREACH("sets of node ids, in which bit 0 is clear")) \
+MESSAGE(CONTRACT, HOST_INVALID_LAST, "host-invalid-last", \
+    HOST_BREACH("at least status.base")) \
+MESSAGE(CONTRACT, HOST_INVALID_REQUEST, "host-invalid-request", \
+    HOST_BREACH("the id of a request")) \
+MESSAGE(CONTRACT, HOST_INVALID_OUTCOME, "host-invalid-outcome", \
+    HOST_BREACH("an outcome that this kind of request can have")) \
+MESSAGE(CONTRACT, HOST_INVALID_SESSION, "host-invalid-session", \
+    HOST_BREACH("the id of the new session, which is not 0")) \
+MESSAGE(CONTRACT, HOST_PACKET_TOO_LONG, "host-packet-too-long", \
+    HOST_BREACH("at most 1 MiB")) \
+MESSAGE(CONTRACT, HOST_INVALID_COMMAND, "host-invalid-command", \
+    "{node} applied {value} bytes that no client has proposed") \
+MESSAGE(CONTRACT, HOST_TOO_MANY_TIMERS, "host-too-many-timers", \
+    "{node} has set {value} timers at once, more than raftsim can hold") \
+MESSAGE(CONTRACT, HOST_FLOOD, "host-flood", \
+    "{node} made more calls in one event than raftsim can hold ({value}), probably in an endless loop") \
+MESSAGE(CONTRACT, HOST_CALL_IN_STATUS, "host-call-in-status", \
+    "{node} called {field}() outside of an event") \
+MESSAGE(CONTRACT, HOST_NO_SYNCED, "host-no-synced", \
+    "{node} called sync_async(), but has no function synced()") \
+MESSAGE(CONTRACT, HOST_NO_NODE, "host-no-node", \
+    "start() returned no node for {node}") \
 \
-CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
+CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, ROLE, "paper/figure-3-election-safety.scn", \
     "each term has at most one leader, which a quorum elected") \
 MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", \
     "{other} and {node} were both elected leader in term {term}") \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", \
     "{node} became leader in term {term} with votes from only {count} of {size} {group}") \
 \
-CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, "paper/figure-3-leader-append-only.scn", \
+CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, LOG, "paper/figure-3-leader-append-only.scn", \
     "a leader never overwrites or deletes entries in its log") \
 MESSAGE(LEADER_APPEND_ONLY, LOG_TRUNCATED, "log-truncated", \
     "leader {node} of term {term} truncated its log from index {index} to {last}") \
 MESSAGE(LEADER_APPEND_ONLY, ENTRY_OVERWRITTEN, "entry-overwritten", \
     "leader {node} of term {term} overwrote its entry {index}") \
 \
-CHECK(LOG_MATCHING, "log-matching", "5.3", INTERNAL, "paper/figure-3-log-matching.scn", \
+CHECK(LOG_MATCHING, "log-matching", "5.3", INTERNAL, LOG, "paper/figure-3-log-matching.scn", \
     "logs with an entry of the same index and term are identical up to that entry") \
 MESSAGE(LOG_MATCHING, LOGS_DIFFER, "logs-differ", \
     "{node} and another log both have entry {index} of term {entry_term}, but differ in it or before it") \
 \
-CHECK(LEADER_COMPLETENESS, "leader-completeness", "5.4", INTERNAL, "paper/figure-3-leader-completeness.scn", \
+CHECK(LEADER_COMPLETENESS, "leader-completeness", "5.4", INTERNAL, LOG, "paper/figure-3-leader-completeness.scn", \
     "a leader's log contains every entry that was committed in an earlier term") \
 MESSAGE(LEADER_COMPLETENESS, LEADER_LACKS_ENTRY, "elected-without-entry", \
     "{node} became leader in term {term} without entry {index}, which was committed in term {commit_term}") \
@@ -134,7 +167,7 @@ MESSAGE(LEADER_COMPLETENESS, LATE_COMMIT, "commit-after-election", \
 MESSAGE(LEADER_COMPLETENESS, VOTE_FOR_STALE_LOG, "vote-for-stale-log", \
     "in term {term}, {node} voted for {candidate}, whose log (last entry {last} of term {last_term}) is less up-to-date than its own") \
 \
-CHECK(STATE_MACHINE_SAFETY, "state-machine-safety", "5.4.3", CLIENT, "paper/figure-3-state-machine-safety.scn", \
+CHECK(STATE_MACHINE_SAFETY, "state-machine-safety", "5.4.3", CLIENT, CALLS, "paper/figure-3-state-machine-safety.scn", \
     "all nodes commit and apply the same entries, in order and without gaps") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_RESULT, "apply-result-differs", \
     "{node} applied entry {index} as {actual}, but another node applied it as {expected}") \
@@ -158,20 +191,28 @@ MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_UNCOMMITTED, "snapshot-wrong-state", \
     "{node} has a snapshot at index {index} of term {entry_term} that does not match the committed log") \
 MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_LOG_CONFLICT, "snapshot-conflicts-with-log", \
     "{node} has a snapshot at index {index} of term {entry_term}, but kept a log that does not contain that entry") \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_BEFORE_COMMIT, "applied-uncommitted-command", \
+    "{node} applied a command at index {index} that is not the committed entry there") \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_DIFFERENT, "applied-different-command", \
+    "{node} executed a command at index {index} that another node did not execute there") \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_SKIPPED, "skipped-command", \
+    "{node} applied index {index} after {previous}, and skipped the command at index {last}") \
+MESSAGE(STATE_MACHINE_SAFETY, RESTORE_WRONG, "restored-wrong-state", \
+    "{node} restored a snapshot for index {index} that does not hold the commands up to there") \
 \
-CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, "commit/old-term-waits.scn", \
+CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, LOG, "commit/old-term-waits.scn", \
     "a leader commits an entry only if it is of the current term and durable on a quorum") \
 MESSAGE(COMMIT_QUORUM, OLD_TERM_ENTRY, "old-term-entry", \
     "leader {node} of term {term} committed up to entry {index}, which is from term {entry_term}") \
 MESSAGE(COMMIT_QUORUM, TOO_FEW_COPIES, "too-few-copies", \
     "leader {node} of term {term} committed entry {index}, which is durable on only {count} of {size} {group}") \
 \
-CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, "paper/figure-8-safe.scn", \
+CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, LOG, "paper/figure-8-safe.scn", \
     "a node that lacks a committed entry cannot win an election") \
 MESSAGE(COMMITTED_DURABILITY, ELECTABLE, "electable-without-entry", \
     "{node} lacks committed entry {index}, but could win an election with its log (last entry {last} of term {last_term})") \
 \
-CHECK(VOTE_ONCE, "vote-once", "5.2", INTERNAL, "election/double-vote.scn", \
+CHECK(VOTE_ONCE, "vote-once", "5.2", INTERNAL, ROLE, "election/double-vote.scn", \
     "a node votes for at most one candidate per term, and remembers its vote") \
 MESSAGE(VOTE_ONCE, VOTE_OVERWRITTEN, "vote-overwritten", \
     "{node} voted for {previous_vote} in term {term}, then overwrote that vote on disk with {vote}") \
@@ -179,8 +220,10 @@ MESSAGE(VOTE_ONCE, SECOND_VOTE_SENT, "second-vote-sent", \
     "{node} sent a vote for {vote} in term {term} after sending one for {previous_vote}") \
 MESSAGE(VOTE_ONCE, VOTE_FORGOTTEN, "vote-forgotten", \
     "{node} forgot its vote for {previous_vote} in term {term}") \
+MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", \
+    "{node} changed its vote in term {term} from {previous_vote} to {vote}") \
 \
-CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, "storage/vote-is-durable.scn", \
+CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, ROLE, "storage/vote-is-durable.scn", \
     "a node sends a vote or acknowledges a leader's entry only after it is durable") \
 MESSAGE(PROMISE_DURABLE, VOTE_NOT_DURABLE, "vote-not-durable", \
     "{node} sent a vote for {candidate} in term {term} before the vote was durable") \
@@ -190,8 +233,10 @@ MESSAGE(PROMISE_DURABLE, ENTRY_NOT_DURABLE, "entry-not-durable", \
     "{node} acknowledged entry {index} of term {entry_term} in term {term} before the entry was durable") \
 MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", \
     "{node} acknowledged entry {index} of term {entry_term}, which the leader of term {term} does not have") \
+MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", \
+    "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash") \
 \
-CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, "paper/figure-3-state-machine-safety.scn", \
+CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, ROLE, "paper/figure-3-state-machine-safety.scn", \
     "terms, commit indexes and match indexes never decrease") \
 MESSAGE(MONOTONIC, TERM_DECREASED, "term-decreased", \
     "the term of {node} decreased from {previous} to {value}") \
@@ -204,17 +249,17 @@ MESSAGE(MONOTONIC, MATCH_DECREASED, "match-decreased", \
 MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", \
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
 \
-CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, "replication/inaccurate-ack.scn", \
+CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, NODE_H, "replication/inaccurate-ack.scn", \
     "a leader's next index for a peer exceeds its match index (with NODE_HAS_NEXT)") \
 MESSAGE(NEXT_ABOVE_MATCH, NEXT_TOO_LOW, "next-too-low", \
     "{node} has next index {next} for {peer}, which does not exceed match index {match}") \
 \
-CHECK(MATCH_TRUTH, "match-truth", "5.3", INTERNAL, "replication/late-acknowledgement.scn", \
+CHECK(MATCH_TRUTH, "match-truth", "5.3", INTERNAL, REPLICATION, "replication/late-acknowledgement.scn", \
     "a peer's durable log matches the leader's log up to the match index") \
 MESSAGE(MATCH_TRUTH, MATCH_NOT_DURABLE, "match-not-durable", \
     "leader {node} of term {term} has match index {index} for {peer}, but that entry is not durable on {peer}") \
 \
-CHECK(CONFIGURATION, "configuration", "D 4.1", INTERNAL, "membership/one-at-a-time.scn", \
+CHECK(CONFIGURATION, "configuration", "D 4.1", INTERNAL, LOG, "membership/one-at-a-time.scn", \
     "membership changes happen one at a time, keep quorums overlapping, and follow the log") \
 MESSAGE(CONFIGURATION, CONCURRENT_CHANGE, "concurrent-change", \
     "{node} appended a configuration at index {index} before the one at index {previous} was committed") \
@@ -229,81 +274,85 @@ MESSAGE(CONFIGURATION, MEMBERS_NOT_OF_LOG, "differs-from-log", \
 MESSAGE(CONFIGURATION, MEMBERS_NOT_APPLIED, "differs-from-applied", \
     "{node} uses a configuration that differs from the latest one that it applied up to index {index}") \
 \
-CHECK(RECOVERY, "recovery", "5.1", INTERNAL, "storage/vote-survives.scn", \
+CHECK(RECOVERY, "recovery", "5.1", INTERNAL, NODE_H, "storage/vote-survives.scn", \
     "a restart recovers all synced writes and a prefix of the pending ones") \
 MESSAGE(RECOVERY, RECOVERED_WRONG, "wrong-state-recovered", \
     "{node} recovered term {term}, vote {vote} and a log up to index {last}, which is not what it wrote") \
 MESSAGE(RECOVERY, DISK_DIFFERS, "disk-differs", \
     "the disk of {node} differs from its synced writes") \
 \
-CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, "replication/majority.scn", \
+CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, CALLS, "replication/majority.scn", \
     "a command is committed before it is acknowledged to its client") \
 MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", \
     "{node} acknowledged the command at index {index} of its log, which is not committed") \
+MESSAGE(ACKNOWLEDGED, ACK_UNEXECUTED, "acknowledged-unexecuted", \
+    "{node} acknowledged a command that no node has executed") \
+MESSAGE(ACKNOWLEDGED, REFUSED_EXECUTED, "refused-but-executed", \
+    "{node} refused a command, but it was executed at index {index}") \
 \
-CHECK(CLIENT_ORDER, "client-order", "D 6.3", CLIENT, "session/overtaken.scn", \
+CHECK(CLIENT_ORDER, "client-order", "D 6.3", CLIENT, CALLS, "session/overtaken.scn", \
     "a client's commands are executed in the order in which it sent them") \
 MESSAGE(CLIENT_ORDER, COMMAND_REORDERED, "out-of-order", \
     "{node} executed command {command} of client {client} at index {index}, after its command {previous}") \
 \
-CHECK(EXACTLY_ONCE, "exactly-once", "D 6.3", CLIENT, "session/retry.scn", \
+CHECK(EXACTLY_ONCE, "exactly-once", "D 6.3", CLIENT, CALLS, "session/retry.scn", \
     "no command is executed twice, and only an executed command counts as a duplicate") \
 MESSAGE(EXACTLY_ONCE, EXECUTED_TWICE, "executed-twice", \
     "{node} executed command {command} of client {client} a second time at index {index}") \
 MESSAGE(EXACTLY_ONCE, FALSE_DUPLICATE, "false-duplicate", \
     "{node} skipped command {command} of client {client} at index {index} as a duplicate, but it was never executed") \
 \
-CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-index-partition.scn", \
+CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, CALLS, "read/read-index-partition.scn", \
     "a read reflects every write that a client observed before the read began") \
 MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", \
     "{node} served client {client} a stale read at index {index}: a client had observed index {observed} before the read began") \
 \
-CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
+CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, REPLICATION, "election/pre-vote.scn", \
     "an election needs pre-votes from a quorum, and a node grants one only if it would vote") \
 MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", \
     "{node} started an election in term {term} with valid pre-votes from only {count} of {size} {group}") \
 MESSAGE(PREVOTE, VOTE_REFUSED, "vote-refused", \
     "{node} refused {candidate} its vote in term {term} directly after granting the pre-vote") \
 \
-CHECK(SHADOW, "shadow", "5.3", INTERNAL, "replication/divergence.scn", \
+CHECK(SHADOW, "shadow", "5.3", INTERNAL, NODE_H, "replication/divergence.scn", \
     "a node's log changes only as its effects declare") \
 MESSAGE(SHADOW, UNDECLARED_RANGE, "log-range-differs", \
     "{node} has log {first}..{last}, but its effects declared {declared_first}..{declared_last}") \
 MESSAGE(SHADOW, UNDECLARED_CONTENT, "log-content-differs", \
     "the log of {node} differs from the log that its effects declared ({first}..{last})") \
 \
-CHECK(MACHINE_REPLY, "machine-reply", "machine.h", MACHINE, "machines/retry.scn", \
+CHECK(MACHINE_REPLY, "machine-reply", "machine.h", MACHINE, CALLS, "machines/retry.scn", \
     "a command gets the same reply as from a reference state machine that never crashes") \
 MESSAGE(MACHINE_REPLY, WRONG_REPLY, "wrong-reply", \
     "{node} answered \"{request}\" at index {index} with \"{actual}\", but the reference with \"{expected}\"") \
 MESSAGE(MACHINE_REPLY, WRONG_RETRY_REPLY, "wrong-reply-to-retry", \
     "{node} answered the retry of \"{request}\" at index {index} with \"{actual}\", but the original with \"{expected}\"") \
 \
-CHECK(MACHINE_STATE, "machine-state", "machine.h", MACHINE, "machines/upload.scn", \
+CHECK(MACHINE_STATE, "machine-state", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
     "state machines that executed the same commands save the same bytes") \
 MESSAGE(MACHINE_STATE, STATE_DIVERGED, "diverged", \
     "after \"{request}\" at index {index}, {node} has state \"{actual}\", but the reference has \"{expected}\" (output of {function}()[ from byte {offset}])") \
 MESSAGE(MACHINE_STATE, RETRY_WRITES, "changed-by-retry", \
     "the retry of \"{request}\" at index {index} changed the state of {node} from \"{expected}\" to \"{actual}\" (output of {function}()[ from byte {offset}])") \
 \
-CHECK(MACHINE_SNAPSHOT, "machine-snapshot", "machine.h", MACHINE, "machines/snapshot.scn", \
+CHECK(MACHINE_SNAPSHOT, "machine-snapshot", "machine.h", MACHINE, CALLS, "machines/snapshot.scn", \
     "loading a snapshot restores the state that was saved") \
 MESSAGE(MACHINE_SNAPSHOT, LOAD_FAILED, "load-failed", \
     "load() failed for the state at index {index} during {event}[ on {node}]") \
 MESSAGE(MACHINE_SNAPSHOT, LOAD_DIFFERS, "wrong-state-loaded", \
     "during {event}[ on {node}], load() restored \"{actual}\" instead of \"{expected}\", the state at index {index} (output of {function}()[ from byte {offset}])") \
 \
-CHECK(MACHINE_QUERY, "machine-query", "machine.h", MACHINE, "machines/upload.scn", \
+CHECK(MACHINE_QUERY, "machine-query", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
     "a query gets the same reply as from the reference state machine in the same state") \
 MESSAGE(MACHINE_QUERY, WRONG_QUERY_REPLY, "wrong-reply", \
     "{node} answered query \"{request}\" with \"{actual}\", but the reference with \"{expected}\"") \
 \
-CHECK(MACHINE_INVARIANT, "machine-invariant", "machine.h", MACHINE, "machines/upload.scn", \
+CHECK(MACHINE_INVARIANT, "machine-invariant", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
     "a state machine's own invariant holds after every command") \
 MESSAGE(MACHINE_INVARIANT, INVARIANT_FAILED, "failed", \
     "the state machine invariant failed on {node} after entry {index}: {reason}") \
 \
-CHECK(CONTACT, "contact", "5.2", INTERNAL, NULL, \
+CHECK(CONTACT, "contact", "5.2", INTERNAL, NODE_H, NULL, \
     "messages from a leader and replies to it reset timeouts, and no lease outlasts an election") \
 MESSAGE(CONTACT, TIMER_NOT_RESET, "election-timer-not-reset", \
     "{node} timed out in term {term}, although a message from leader {leader} should have reset its election timer") \
@@ -312,7 +361,7 @@ MESSAGE(CONTACT, NEEDLESS_STEP_DOWN, "step-down-despite-quorum", \
 MESSAGE(CONTACT, STALE_LEASE, "stale-lease", \
     "{node} served a read under its lease from term {term} after {leader} became leader in term {new_term}") \
 \
-CHECK(TRANSFER, "transfer", "D 3.10", INTERNAL, "transfer/ok.scn", \
+CHECK(TRANSFER, "transfer", "D 3.10", INTERNAL, ROLE, "transfer/ok.scn", \
     "only a leader transfers leadership, and without faults the target wins the next term") \
 MESSAGE(TRANSFER, TRANSFER_REFUSED, "refused", \
     "leader {node} of term {term} refused to transfer leadership to {target}, whose log is up to date") \
@@ -325,12 +374,12 @@ MESSAGE(TRANSFER, TRANSFER_TO_NON_VOTER, "target-not-voter", \
 MESSAGE(TRANSFER, TRANSFER_TIMED_OUT, "timed-out", \
     "leader {node} of term {term} was asked to transfer leadership to {target}, whose log is up to date, but {target} is not leader at {time_us}") \
 \
-CHECK(STABILITY, "stability", "5.2", INTERNAL, "election/heartbeats.scn", \
+CHECK(STABILITY, "stability", "5.2", INTERNAL, ROLE, "election/heartbeats.scn", \
     "without faults, a converged cluster keeps its leader") \
 MESSAGE(STABILITY, LEADER_DISRUPTED, "leader-disrupted", \
     "{node} became {role} in term {term}, although {leader} was a healthy leader in term {leader_term}") \
 \
-CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \
+CHECK(PROGRESS, "progress", "5.2", INTERNAL, CALLS, "liveness/partial-partition.scn", \
     "liveness: once faults stop, the cluster elects a leader, commits and converges") \
 MESSAGE(PROGRESS, REPLICATION_IDLE, "replication-waits-for-heartbeat", \
     "leader {node} of term {term} has entries up to {last}, but waits for a heartbeat to send them to {target}, which has acknowledged {match}") \
@@ -346,15 +395,17 @@ MESSAGE(PROGRESS, NOT_CONVERGED, "not-converged", \
     "the live quorum has not converged at {time_us} (waiting for {waiting_for}); leader {node} of term {term} has committed {commit} of {last} entries") \
 MESSAGE(PROGRESS, STORM, "message-storm", \
     "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})") \
+MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", \
+    "at {time_us}, long after the last fault, the cluster is still waiting for {waiting_for}") \
 \
-CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.scn", \
+CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, LOG, "read/read-index-partition.scn", \
     "a read without a lease needs a round trip to a quorum that began after the read") \
 MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", \
     "leader {node} of term {term} served a read of client {client}, but only {count} of {size} {group} have confirmed its leadership since the read began") \
 MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", \
     "{node} served a read of client {client} in term {term}, but is not the leader and has heard from no leader that a quorum confirmed since the read began") \
 \
-CHECK(LEADER_LEASE, "leader-lease", "D 6.4.1", INTERNAL, "read/lease.scn", \
+CHECK(LEADER_LEASE, "leader-lease", "D 6.4.1", INTERNAL, LOG, "read/lease.scn", \
     "a lease needs a recent round trip to a quorum, and ends with a leadership transfer") \
 MESSAGE(LEADER_LEASE, LEASE_EXPIRED, "expired", \
     "leader {node} of term {term} served a read under its lease, but no quorum has replied to a message that it sent in the last {time_us}") \
@@ -363,17 +414,24 @@ MESSAGE(LEADER_LEASE, LEASE_AFTER_TRANSFER, "used-after-transfer", \
 MESSAGE(LEADER_LEASE, LEASE_DISABLED, "leases-disabled", \
     "leader {node} of term {term} served a read under a lease, but node_config.lease_us is 0") \
 \
-CHECK(LEASE_PROMISE, "lease-promise", "D 6.4.1", INTERNAL, "read/lease-restart.scn", \
+CHECK(LEASE_PROMISE, "lease-promise", "D 6.4.1", INTERNAL, NODE_H, "read/lease-restart.scn", \
     "a node supports no other candidate while its leader's lease may last, even after a restart") \
 MESSAGE(LEASE_PROMISE, VOTE_WITHIN_LEASE, "vote-within-lease", \
     "{node} voted for {candidate} in term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \
 MESSAGE(LEASE_PROMISE, PREVOTE_WITHIN_LEASE, "pre-vote-within-lease", \
     "{node} granted {candidate} a pre-vote for term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \
 \
-CHECK(READ_COMPLETION, "read-completion", "D 6.4", INTERNAL, "read/follower-read.scn", \
+CHECK(READ_COMPLETION, "read-completion", "D 6.4", INTERNAL, ROLE, "read/follower-read.scn", \
     "liveness: without faults, every member serves or refuses a read") \
 MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", \
-    "{node} has neither served nor refused a read after {time_us}, although {leader} is a healthy leader in term {term}")
+    "{node} has neither served nor refused a read after {time_us}, although {leader} is a healthy leader in term {term}") \
+\
+CHECK(PANIC, "panic", "host.h", CLIENT, CALLS, NULL, \
+    "a node raises no exception and fails no assertion") \
+MESSAGE(PANIC, PANICKED, "panicked", \
+    "{node} panicked with {kind}: {reason}") \
+MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", \
+    "{node} would panic after a power loss, with {kind}: {reason}")
 /* clang-format on */
 
 #endif

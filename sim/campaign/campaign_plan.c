@@ -22,6 +22,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
                      struct choices *choices) {
     struct choice_odds odds;
     profile_expand(&campaign->request, plan, config, &odds);
+    needs_scale(campaign->impl, config);
     const struct cluster_config drawn = *config;
     uint64_t set = 0;
     for (uint32_t i = 0; i < campaign->override_count; i++) {

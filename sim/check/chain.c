@@ -26,18 +26,25 @@ void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t in
         return;
     }
     if (!chain_is_held(chain, log, chain->last)) return;
-    for (uint64_t i = chain->last + 1; i <= index; i++)
-        *entry_at(chain, i) = (struct chain_entry){.record = shadow_at(log, i), .term = term};
+    for (uint64_t i = chain->last + 1; i <= index; i++) {
+        entry_at(chain, i)->record = shadow_at(log, i);
+        entry_at(chain, i)->term = term;
+    }
     chain->last = index;
 }
 
 void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_verdict verdict) {
-    assert(chain->applied < chain->last);
     bool is_executed = entry->type == NODE_COMMAND && verdict == NODE_EXECUTED;
-    uint64_t state = chain_at(chain, chain->applied)->state;
+    const struct chain_entry *before = chain_at(chain, chain->applied);
     struct chain_entry *e = entry_at(chain, ++chain->applied);
     e->verdict = (uint8_t)verdict;
-    e->state = is_executed ? hash_apply(state, entry->term, entry->command) : state;
+    e->state = is_executed ? hash_apply(before->state, entry->term, entry->command) : before->state;
+    e->command = is_executed ? entry->command : 0;
+    e->executed_at = is_executed ? chain->applied : before->executed_at;
+}
+
+void chain_skip(struct chain *chain, uint64_t index) {
+    while (chain->applied < index) chain_apply(chain, &(struct node_entry){0}, NODE_EXPIRED);
 }
 
 uint64_t chain_committed_before(const struct chain *chain, uint64_t base, uint64_t term) {

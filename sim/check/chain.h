@@ -1,7 +1,8 @@
 /* chain.h - the committed chain: every entry that any leader has committed, by index.
  *
  * Only a leader that advances its commit index extends the chain. A commit index, a snapshot or an
- * applied entry of any node must agree with it, at any time and across compaction. Like the entry
+ * applied entry of any node must agree with it, at any time and across compaction. Nodes that report
+ * little have no known commit index, so `applied` may exceed `last` for them. Like the entry
  * tree, the chain forgets what is below the tree's base. */
 #ifndef CHAIN_H
 #define CHAIN_H
@@ -13,6 +14,9 @@ struct chain_entry {
     uint8_t verdict; /* Up to `applied`: enum node_verdict, as the first node to apply it said. */
     uint64_t term;   /* The lowest term in which this entry, or a later one, was committed. */
     uint64_t state;  /* Up to `applied`: the state machine after it. */
+    /* Up to `applied`: the command that was executed here, or 0, and the last index up to here that
+     * has one. Checkpoints lack both, because only nodes that report need them. */
+    uint64_t command, executed_at;
 };
 
 struct chain {
@@ -46,6 +50,8 @@ void chain_reset(struct chain *chain);
 void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t index, uint64_t term);
 /* The entry after `applied` is applied for the first time. */
 void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_verdict verdict);
+/* Nothing is executed up to `index`, if that is above `applied`. */
+void chain_skip(struct chain *chain, uint64_t index);
 /* The highest index, down to `base`, that was committed in a term below `term`. */
 uint64_t chain_committed_before(const struct chain *chain, uint64_t base, uint64_t term);
 

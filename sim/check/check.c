@@ -63,7 +63,7 @@ bool checks_add_machine(struct checks *k, const struct machine_impl *machine, bo
 size_t checks_size(void) { return sizeof(struct checks); }
 
 static void reset_node(struct node_shadow *n) {
-    n->is_alive = false;
+    n->is_alive = n->is_current = n->has_reported = false;
     n->is_wiped = false;
     n->is_recovering = false;
     n->damaged_in = 0;
@@ -96,6 +96,8 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     k->term_max = 0;
     k->electable_in = (struct node_members){0};
     k->shown = 0;
+    if (k->has_refusals) memset(k->refusals, 0, sizeof k->refusals);
+    k->has_refusals = false;
     memset(k->clients, 0, sizeof k->clients);
     tree_reset(&k->tree, &(struct node_members){.voters = cluster_first(config->nodes)});
     chain_reset(&k->chain);
@@ -110,8 +112,7 @@ void checks_await(struct checks *k, enum check_id check) { k->found.deferring = 
 
 static bool is_quiet(const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
-    return o->step->effects->save_from == 0 && !o->step->effects->save_snapshot &&
-           before->term == after->term && before->vote == after->vote &&
+    return o->changed_from == 0 && before->term == after->term && before->vote == after->vote &&
            before->role == after->role && before->commit == after->commit &&
            before->last == after->last && before->snapshot.index == after->snapshot.index;
 }
@@ -131,7 +132,7 @@ static void observe_leader(struct checks *k, const struct observation *o) {
         check_election_won(k, o);
         check_match_reset(k, o);
     }
-    check_match_step(k, o);
+    if (o->cluster->level >= LEVEL_REPLICATION) check_match_step(k, o);
 }
 
 static void observe_commit(struct checks *k, const struct observation *o) {
@@ -142,12 +143,14 @@ static void observe_commit(struct checks *k, const struct observation *o) {
     if (k->chain.last > last) check_durability_all(k);
     if (is_decided) check_election_commit(k, o);
     check_commit_prefix(k, o);
-    bool has_new_log = o->step->effects->save_from != 0 || o->step->effects->save_snapshot;
+    bool has_new_log =
+        o->changed_from != 0 || o->after->snapshot.index != o->before->snapshot.index;
     if (has_new_log) check_durability_memory(k, o);
 }
 
 static void observe_step(struct checks *k, struct observation *o) {
-    o->is_quiet = is_quiet(o);
+    o->changed_from = o->step->effects->save_from;
+    o->is_quiet = is_quiet(o) && !o->step->effects->save_snapshot;
     if (!o->is_quiet) check_log_step(k, o);
     note_applied(k, o);
     check_prevote_step(k, o);
@@ -161,6 +164,89 @@ static void observe_step(struct checks *k, struct observation *o) {
     if (o->is_quiet) return;
     observe_commit(k, o);
     check_config_step(k, o);
+}
+
+/* ---- nodes that report ---- */
+
+/* The counterpart of observe_step(): the same checks, as far as the level allows. */
+static void observe_report(struct checks *k, struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    enum level level = o->cluster->level;
+    bool is_first = !n->is_alive; /* In this incarnation. */
+    n->was_current = n->is_current;
+    n->is_current = !o->cluster->processes[o->node].is_behind;
+    if (level == LEVEL_CALLS) return;
+    o->is_quiet = !n->is_current || (is_quiet(o) && !is_first);
+    n->is_alive = n->is_alive || n->is_current;
+    n->is_recovering = o->after->is_recovering;
+    if (level >= LEVEL_LOG && n->is_current) {
+        if (!o->is_quiet) check_log_report(k, o);
+        if (k->found.undecided != NULL) return;
+        if (n->acts_at != UINT64_MAX && check_config_follow(k, o)) o->is_quiet = false;
+    }
+    if (level >= LEVEL_REPLICATION) check_prevote_step(k, o);
+    else if (level == LEVEL_LOG && !o->is_quiet) check_prevote_note_campaign(k, o);
+    if (o->fact->type == FACT_STEP && o->cluster->has_stamps) check_read_step(k, o);
+    if (!n->is_current) return;
+    if (!o->is_quiet) check_election_step(k, o);
+    if (o->after->role == NODE_LEADER) observe_leader(k, o);
+    if (o->fact->type == FACT_STEP) check_election_send(k, o);
+    check_goal_step(k, o);
+    if (level >= LEVEL_LOG && !o->is_quiet) {
+        observe_commit(k, o);
+        check_config_step(k, o);
+        if (is_first && k->found.undecided == NULL) check_durability_all(k);
+        if (o->after->snapshot.index > o->before->snapshot.index) check_disk_forget_compacted(k);
+    }
+    n->has_reported = true;
+}
+
+/* A start is a step from a view in which the node knows nothing. */
+static void observe_reported_start(struct checks *k, struct observation *o) {
+    static const struct node_view nothing = {0};
+    struct node_shadow *n = &k->nodes[o->node];
+    const struct process *p = &o->cluster->processes[o->node];
+    n->memory.base = n->memory.last = 0;
+    n->memory.base_record = TREE_ROOT;
+    bool applies = (o->supports & NODE_APPLIES_MEMBERS) && o->cluster->level >= LEVEL_LOG;
+    n->acts_at = applies ? 0 : UINT64_MAX;
+    check_prevote_start(k, o);
+    check_apply_state(k, o->node, p->applied, p->state);
+    o->before = &nothing;
+    o->changed_from = 0;
+    observe_report(k, o);
+    o->before = o->step->before;
+}
+
+/* Returns false if the fact is checked as that of any other node. */
+static bool observe_reported_fact(struct checks *k, struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    enum level level = o->cluster->level;
+    switch (o->fact->type) {
+    case FACT_START: observe_reported_start(k, o); return true;
+    case FACT_STEP:
+        o->changed_from = o->step->effects->save_from;
+        observe_report(k, o);
+        return true;
+    case FACT_CRASH:
+        n->is_alive = n->is_current = false;
+        check_election_crash(k, o);
+        return true;
+    case FACT_WIPE: check_disk_wiped(k, o); return true;
+    case FACT_SERVE:
+        check_client_serve(k, o);
+        /* A read in an event of several steps was not decided by this view, or at this time. */
+        if (level >= LEVEL_LOG && n->is_current && n->was_current) check_read_serve(k, o);
+        return true;
+    case FACT_LEAVE:
+    case FACT_PREVOTE: return level < LEVEL_REPLICATION;
+    case FACT_FILL: return level < LEVEL_LOG;
+    case FACT_WRITE:
+    case FACT_DURABLE:
+    case FACT_GONE:
+    case FACT_DAMAGE: return true;
+    default: return false;
+    }
 }
 
 /* ---- disks ---- */
@@ -218,12 +304,16 @@ static void check_contract(struct checks *k, const struct observation *o) {
         return;
     }
     check_fail(&k->found, b->rule, .node = o->node, .field = b->field, .value = b->value);
-    k->found.undecided = "a node that breaks the contract of node.h";
+    k->found.undecided = "a node that breaks the contract of its interface";
 }
 
-static void observe_answer(struct checks *k, const struct observation *o) {
-    check_apply_answer(k, o);
-    check_client_answer(k, o);
+static void check_panic(struct checks *k, const struct observation *o) {
+    const char *text = o->fact->u.panic.text;
+    char reason[VIOLATION_TEXT_SIZE];
+    snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
+    check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
+               .reason = reason);
+    k->found.undecided = "a node that has panicked";
 }
 
 static void observe_fact(struct checks *k, struct observation *o) {
@@ -242,7 +332,10 @@ static void observe_fact(struct checks *k, struct observation *o) {
     case FACT_APPLY:
         if (check_apply_entry(k, o)) check_client_apply(k, o);
         return;
-    case FACT_ANSWER: observe_answer(k, o); return;
+    case FACT_ANSWER: check_client_show(k, check_apply_answer(k, o)); return;
+    case FACT_REFUSE: check_client_refusal(k, o); return;
+    case FACT_LOG: return;
+    case FACT_PANIC: check_panic(k, o); return;
     case FACT_READ:
         check_client_read(k, o);
         check_read_begin(k, o);
@@ -279,12 +372,14 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
     struct observation o = {
         .cluster = c, .step = record, .before = record->before, .supports = c->impl->supports};
     k->found.step = c->steps;
+    k->cluster = c;
+    k->is_reported = cluster_is_reported(c);
     const struct fact *fact = record->facts, *end = fact + record->fact_count;
     for (; fact < end && k->found.undecided == NULL; fact++) {
         o.fact = fact;
         o.node = fact->node;
         o.after = cluster_view(c, fact->node);
-        observe_fact(k, &o);
+        if (!k->is_reported || !observe_reported_fact(k, &o)) observe_fact(k, &o);
         if (k->has_machine && check_machine_follows(&o)) check_machine_fact(k, &o);
     }
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
@@ -299,7 +394,7 @@ void checks_compare_node(struct checks *k, const struct cluster *c, node_id id) 
     struct observation o = {
         .cluster = c, .node = id, .after = cluster_view(c, id), .supports = c->impl->supports};
     k->found.step = c->steps;
-    if (!k->nodes[id].is_alive) return;
+    if (!k->nodes[id].is_alive || cluster_is_reported(c)) return;
     check_log_compare(k, &o);
     check_disk_compare(k, &o);
     check_config_compare(k, &o);

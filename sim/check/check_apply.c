@@ -35,7 +35,85 @@ static bool check_verdict(struct checks *k, const struct fact *fact) {
     return false;
 }
 
+/* ---- nodes that report only the commands that they apply ---- */
+
+/* False: the chain does not reach that far, in either direction. */
+static bool is_in_reach(struct checks *k, uint64_t index) {
+    enum { REACH = TREE_INDEXES_MAX / 2 };
+    uint64_t applied = k->chain.applied;
+    if (index > applied ? index - applied < REACH : applied - index < REACH) return true;
+    k->found.undecided = "an applied index that is too far from the others";
+    return false;
+}
+
+/* A hosted node gives neither the term of an entry that it applies, nor the session of one in its log. */
+static bool is_committed_command(const struct checks *k, const struct observation *o,
+                                 uint64_t index, struct node_entry entry) {
+    if (index > k->chain.last) return false;
+    if (index <= k->tree.base) return true;
+    tree_id record = chain_at(&k->chain, index)->record;
+    if (o->cluster->impl->host != NULL) {
+        entry.term = record_of(k, record)->term;
+        entry.session = entry.serial = 0;
+    }
+    return tree_is_entry(&k->tree, record, &entry);
+}
+
+/* The first node that applies an index decides what is there, including the gap before it. */
+static bool check_command(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    const struct node_entry *entry = &o->fact->u.applied.entry;
+    enum node_verdict verdict = o->fact->u.applied.verdict;
+    uint64_t index = o->fact->u.applied.index, previous = n->applied;
+    if (entry->type != NODE_COMMAND || !is_in_reach(k, index)) return false;
+    n->applied = index;
+    if (index <= previous) {
+        check_fail(&k->found, MESSAGE_APPLY_ORDER, .node = o->node, .index = index,
+                   .previous = previous);
+        return false;
+    }
+    if (o->cluster->level >= LEVEL_LOG && n->is_current &&
+        !is_committed_command(k, o, index, *entry))
+        check_fail(&k->found, MESSAGE_APPLY_BEFORE_COMMIT, .node = o->node, .index = index);
+    bool is_first = index > k->chain.applied;
+    chain_skip(&k->chain, index - 1);
+    uint64_t skipped = chain_at(&k->chain, index - 1)->executed_at;
+    if (skipped > previous)
+        check_fail(&k->found, MESSAGE_APPLY_SKIPPED, .node = o->node, .index = index,
+                   .previous = previous, .last = skipped);
+    if (is_first) chain_apply(&k->chain, entry, verdict);
+    const struct chain_entry *e = chain_at(&k->chain, index);
+    if (verdict == NODE_EXECUTED && e->command != entry->command)
+        check_fail(&k->found, MESSAGE_APPLY_DIFFERENT, .node = o->node, .index = index);
+    if (verdict != NODE_EXECUTED && e->command != 0)
+        check_fail(&k->found, MESSAGE_APPLY_RESULT, .node = o->node, .index = index,
+                   .actual = verdict_name(verdict), .expected = verdict_name(NODE_EXECUTED));
+    return is_first;
+}
+
+void check_apply_state(struct checks *k, node_id id, uint64_t index, uint64_t state) {
+    k->nodes[id].applied = index;
+    if (index == 0 ? state == 0 : !is_in_reach(k, index)) return;
+    chain_skip(&k->chain, index);
+    if (index == 0 || chain_at(&k->chain, index)->state != state)
+        check_fail(&k->found, MESSAGE_RESTORE_WRONG, .node = id, .index = index);
+}
+
+/* A node may reply as soon as the command is committed, but only level 2 shows that. */
+static uint64_t find_command(const struct checks *k, const struct observation *o) {
+    const struct node_entry *entry = &o->fact->u.applied.entry;
+    uint64_t applied = k->chain.applied;
+    for (uint64_t i = applied; i > 0 && applied - i < TREE_INDEXES_MAX / 2; i--)
+        if (chain_at(&k->chain, i)->command == entry->command) return i;
+    for (uint64_t i = applied + 1; i <= k->chain.last; i++)
+        if (is_committed_command(k, o, i, *entry)) return i;
+    return 0;
+}
+
+/* ---- all nodes ---- */
+
 bool check_apply_entry(struct checks *k, const struct observation *o) {
+    if (k->is_reported) return check_command(k, o);
     struct node_shadow *n = &k->nodes[o->node];
     uint64_t index = o->fact->u.applied.index;
     if (index != n->applied + 1)
@@ -55,18 +133,29 @@ bool check_apply_entry(struct checks *k, const struct observation *o) {
 void check_apply_snapshot(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     uint64_t index = o->fact->u.restore.snapshot.index;
-    uint64_t commit = o->before->commit;
+    uint64_t commit = k->is_reported ? 0 : o->before->commit;
     if (index < n->applied && index < commit && o->step->effects->apply_to < commit)
         check_fail(&k->found, MESSAGE_SNAPSHOT_ROLLBACK, .node = o->node, .index = index,
                    .previous = n->applied);
     if (!o->fact->u.restore.is_whole)
         check_fail(&k->found, MESSAGE_SNAPSHOT_INCOMPLETE, .node = o->node, .index = index);
+    else if (k->is_reported)
+        check_apply_state(k, o->node, index, o->fact->u.restore.snapshot.state);
     n->applied = index;
 }
 
 /* An expired command is not executed, and the answer acknowledges nothing. */
-void check_apply_answer(struct checks *k, const struct observation *o) {
+uint64_t check_apply_answer(struct checks *k, const struct observation *o) {
     const struct fact *fact = o->fact;
-    if (fact->u.applied.verdict == NODE_EXPIRED || is_of_chain(k, fact)) return;
-    check_fail(&k->found, MESSAGE_ACK_UNCOMMITTED, .node = o->node, .index = fact->u.applied.index);
+    if (fact->u.applied.verdict == NODE_EXPIRED) return 0;
+    if (!k->is_reported) {
+        uint64_t index = fact->u.applied.index;
+        if (!is_of_chain(k, fact))
+            check_fail(&k->found, MESSAGE_ACK_UNCOMMITTED, .node = o->node, .index = index);
+        return index;
+    }
+    if (fact->u.applied.entry.type != NODE_COMMAND) return 0;
+    uint64_t index = find_command(k, o);
+    if (index == 0) check_fail(&k->found, MESSAGE_ACK_UNEXECUTED, .node = o->node);
+    return index;
 }

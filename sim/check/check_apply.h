@@ -10,7 +10,9 @@
 bool check_apply_entry(struct checks *k, const struct observation *o);
 /* FACT_RESTORE */
 void check_apply_snapshot(struct checks *k, const struct observation *o);
-/* FACT_ANSWER */
-void check_apply_answer(struct checks *k, const struct observation *o);
+/* FACT_ANSWER. Returns the index that the answer shows to its client; 0: none. */
+uint64_t check_apply_answer(struct checks *k, const struct observation *o);
+/* The state machine of a node that reports has become `state`, which should be that of `index`. */
+void check_apply_state(struct checks *k, node_id id, uint64_t index, uint64_t state);
 
 #endif

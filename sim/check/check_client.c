@@ -32,12 +32,14 @@ static void note_executed(struct client_shadow *s, uint64_t number) {
  * proposes copies of a command only before the next one. When a leader appends an entry, all
  * entries that come before it in any log that will ever hold it are there already (5.3): every log
  * has its entries in the order in which they were proposed. */
-static void check_executed(struct checks *k, const struct fact *fact) {
+static void check_executed(struct checks *k, const struct fact *fact, bool is_forwarded) {
     uint64_t command = fact->u.applied.entry.command, number = number_of(command);
     struct client_shadow *s = &k->clients[client_of(command)];
     bool is_old = number <= s->number, is_again = may_be_executed(s, number);
     bool is_far = is_old && s->number - number >= WINDOW;
-    if (is_old && (is_far || !is_again))
+    /* The network reorders and duplicates forwarded proposals; only a session can tell. */
+    if (is_forwarded) is_again = is_again && !is_far && fact->u.applied.entry.session != 0;
+    else if (is_old && (is_far || !is_again))
         check_fail(&k->found, MESSAGE_COMMAND_REORDERED, .node = fact->node, .command = number,
                    .client = client_of(command), .index = fact->u.applied.index,
                    .previous = s->number);
@@ -54,11 +56,42 @@ static void check_duplicate(struct checks *k, const struct fact *fact) {
                .client = client_of(command), .index = fact->u.applied.index);
 }
 
+/* ---- refusals ---- */
+
+/* Only a client without a session never sends a command twice. A scenario's commands have no client. */
+void check_client_refusal(struct checks *k, const struct observation *o) {
+    enum { RECENT = 64 }; /* An older command is not searched for. */
+    const struct refusal *refusal = &o->fact->u.refusal;
+    uint32_t client = client_of(refusal->operation);
+    if (!refusal->is_definite || (client != 0 && client != CONFIG_CLIENTS_MAX + 1)) return;
+    k->refusals[number_of(refusal->operation) % CHECK_REFUSALS_MAX] =
+        (struct command_refusal){refusal->operation, o->node};
+    k->has_refusals = true;
+    uint64_t applied = k->chain.applied;
+    for (uint64_t i = applied; refusal->is_late && i > 0 && applied - i < RECENT; i--)
+        if (chain_at(&k->chain, i)->command == refusal->operation)
+            check_fail(&k->found, MESSAGE_REFUSED_EXECUTED, .node = o->node, .index = i);
+}
+
+static void check_not_refused(struct checks *k, const struct fact *fact) {
+    uint64_t command = fact->u.applied.entry.command;
+    const struct command_refusal *r = &k->refusals[number_of(command) % CHECK_REFUSALS_MAX];
+    if (r->command != command || fact->u.applied.verdict != NODE_EXECUTED) return;
+    check_fail(&k->found, MESSAGE_REFUSED_EXECUTED, .node = r->node,
+               .index = fact->u.applied.index);
+}
+
+/* ---- both ---- */
+
 void check_client_apply(struct checks *k, const struct observation *o) {
     const struct node_entry *entry = &o->fact->u.applied.entry;
+    const struct host_impl *host = o->cluster->impl->host;
+    if (k->has_refusals) check_not_refused(k, o->fact);
     if (entry->type != NODE_COMMAND || client_of(entry->command) > CONFIG_CLIENTS_MAX) return;
     switch (o->fact->u.applied.verdict) {
-    case NODE_EXECUTED: check_executed(k, o->fact); return;
+    case NODE_EXECUTED:
+        check_executed(k, o->fact, host != NULL && (host->variations & HOST_FORWARDS));
+        return;
     case NODE_DUPLICATE: check_duplicate(k, o->fact); return;
     case NODE_EXPIRED: return;
     }
@@ -67,13 +100,8 @@ void check_client_apply(struct checks *k, const struct observation *o) {
 
 /* ---- reads ---- */
 
-static void show_index(struct checks *k, uint64_t index) {
+void check_client_show(struct checks *k, uint64_t index) {
     if (k->shown < index) k->shown = index;
-}
-
-void check_client_answer(struct checks *k, const struct observation *o) {
-    const struct fact *fact = o->fact;
-    if (fact->u.applied.verdict != NODE_EXPIRED) show_index(k, fact->u.applied.index);
 }
 
 /* A client has at most one pending read: the last one that it has begun. */
@@ -94,7 +122,11 @@ void check_client_serve(struct checks *k, const struct observation *o) {
     struct client_shadow *s = &k->clients[client_of(handle)];
     if (s->read != handle) return;
     s->read = 0;
-    show_index(k, index);
+    /* Nodes that report may skip other entries than commands, so those do not count. */
+    if (k->is_reported)
+        index =
+            chain_at(&k->chain, index < k->chain.applied ? index : k->chain.applied)->executed_at;
+    check_client_show(k, index);
     if (index >= s->floor) return;
     check_fail(&k->found, MESSAGE_STALE_READ, .node = o->node, .client = client_of(handle),
                .index = index, .observed = s->floor);

@@ -8,8 +8,10 @@
 
 /* FACT_APPLY, where no state machine has applied the entry before. */
 void check_client_apply(struct checks *k, const struct observation *o);
-/* FACT_ANSWER */
-void check_client_answer(struct checks *k, const struct observation *o);
+/* A client has learned that the log is applied up to `index`. */
+void check_client_show(struct checks *k, uint64_t index);
+/* FACT_REFUSE */
+void check_client_refusal(struct checks *k, const struct observation *o);
 /* FACT_READ */
 void check_client_read(struct checks *k, const struct observation *o);
 /* FACT_SERVE */

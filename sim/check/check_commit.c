@@ -1,6 +1,8 @@
 /* check_commit.c - a leader commits by a quorum, any other node by what leaders have committed. */
 #include "check_commit.h"
 
+#include "durable.h"
+
 static bool has_durable(const struct checks *k, node_id id, uint64_t index, tree_id record) {
     const struct log_shadow *disk = &k->nodes[id].disk;
     return chain_record_in(&k->chain, disk, index) == record;
@@ -14,16 +16,45 @@ static node_set durable_on(const struct checks *k, uint64_t index, tree_id recor
     return set;
 }
 
+/* The first commits of each leader, and then one in many, insist on probes. Nodes whose views have
+ * the entry are asked first, and only as many as a quorum needs. */
+static node_set probed_on(struct checks *k, const struct observation *o, tree_id record) {
+    enum { FIRST_COMMITS = 2, ENTRIES_PER_PROBE = 32 };
+    uint64_t index = o->after->commit, term = record_of(k, record)->term;
+    bool is_due = ++k->nodes[o->node].commit_count <= FIRST_COMMITS ||
+                  index / ENTRIES_PER_PROBE != o->before->commit / ENTRIES_PER_PROBE;
+    node_set set = durable_excused(k, o->cluster), likely = 0;
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (chain_record_in(&k->chain, &k->nodes[id].memory, index) == record)
+            likely |= node_bit(id);
+    node_set synced = durable_synced(o->cluster, likely, index);
+    const node_set turns[] = {synced, likely & ~synced, cluster_ids(o->cluster) & ~likely};
+    for (size_t i = 0; i < sizeof turns / sizeof turns[0]; i++)
+        for (node_set rest = turns[i] & ~set; rest != 0; rest &= rest - 1) {
+            node_id id = (node_id)__builtin_ctzll(rest);
+            if (durable_has_entry(k, o->cluster, id, index, term,
+                                  is_due ? EVIDENCE_PROBE : EVIDENCE_ANY))
+                set |= node_bit(id);
+            if (shadow_is_quorum(k, o, QUORUM_COMMIT, set)) return set;
+        }
+    return set;
+}
+
+/* A node that reports may be elected and commit in one event. */
+static uint64_t term_of_commit(const struct observation *o) {
+    return o->after->role == NODE_LEADER ? o->after->term : o->before->term;
+}
+
 static void check_quorum(struct checks *k, const struct observation *o) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
-    uint64_t term = o->before->term, index = o->after->commit;
+    uint64_t term = term_of_commit(o), index = o->after->commit;
     tree_id record = shadow_at(log, index);
     k->found.reach |= REACH_PROJECTIONS;
     if (record_of(k, record)->term != term)
         check_fail(&k->found, MESSAGE_OLD_TERM_ENTRY, .node = o->node, .term = term, .index = index,
                    .entry_term = record_of(k, record)->term);
-    node_set durable = durable_on(k, index, record);
-    if (shadow_is_quorum(k, o, durable)) return;
+    node_set durable = k->is_reported ? probed_on(k, o, record) : durable_on(k, index, record);
+    if (shadow_is_quorum(k, o, QUORUM_COMMIT, durable)) return;
     struct minority lacking = shadow_minority(shadow_acting(k, o->node), durable);
     check_fail(&k->found, MESSAGE_TOO_FEW_COPIES, .node = o->node, .term = term, .index = index,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind);
@@ -35,12 +66,22 @@ static void check_quorum(struct checks *k, const struct observation *o) {
  * decided itself. A node that installs a snapshot learns what is committed, and decides nothing. */
 static bool has_decided(const struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
-    if (after->commit <= before->commit || o->step->effects->apply_snapshot) return false;
+    if (after->commit <= before->commit) return false;
+    if (o->fact->type == FACT_STEP && o->step->effects->apply_snapshot) return false;
     if (!shadow_holds(&k->nodes[o->node].memory, after->commit)) return false;
     if (before->role == NODE_LEADER && before->term == after->term) return true;
+    if (k->is_reported && after->role == NODE_LEADER) return after->commit > k->chain.last;
     const struct leader_record *r = leader_of(k, before->term);
     bool has_led = after->role != NODE_LEADER && r != NULL && r->leader == o->node;
     return has_led && after->commit > k->chain.last;
+}
+
+static void extend_by_unseen(struct checks *k, const struct observation *o) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    uint64_t index = o->after->commit, term;
+    if (index > k->chain.last && shadow_holds(log, index) &&
+        shadow_is_unseen_commit(k, o, index, &term))
+        chain_extend(&k->chain, log, index, term);
 }
 
 bool check_commit_step(struct checks *k, const struct observation *o) {
@@ -49,13 +90,16 @@ bool check_commit_step(struct checks *k, const struct observation *o) {
         check_fail(&k->found, MESSAGE_COMMIT_DECREASED, .node = o->node, .previous = before->commit,
                    .value = after->commit);
     const struct log_shadow *log = &k->nodes[o->node].memory;
-    if (!has_decided(k, o)) return false;
+    if (!has_decided(k, o)) {
+        if (k->is_reported) extend_by_unseen(k, o);
+        return false;
+    }
     check_quorum(k, o);
     if (after->commit - k->tree.base >= TREE_INDEXES_MAX) {
         k->found.undecided = "the committed chain is full";
         return false;
     }
-    chain_extend(&k->chain, log, after->commit, before->term);
+    chain_extend(&k->chain, log, after->commit, term_of_commit(o));
     /* The chain does not grow if the leader's log conflicts with it. */
     if (after->commit > k->chain.last)
         check_fail(&k->found, MESSAGE_COMMIT_WRONG_ENTRY, .node = o->node, .index = k->chain.last);
@@ -63,7 +107,7 @@ bool check_commit_step(struct checks *k, const struct observation *o) {
 }
 
 void check_commit_prefix(struct checks *k, const struct observation *o) {
-    uint64_t index = o->after->commit, from = o->step->effects->save_from;
+    uint64_t index = o->after->commit, from = o->changed_from;
     bool is_rewritten = from != 0 && from <= index;
     if (index <= o->before->commit && !is_rewritten) return;
     if (index > k->chain.last)

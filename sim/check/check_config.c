@@ -78,14 +78,17 @@ static void check_right_to_change(struct checks *k, const struct observation *o,
  * back. */
 static void check_changes(struct checks *k, const struct observation *o) {
     node_id id = o->node;
-    uint64_t from = o->step->effects->save_from;
+    uint64_t from = o->changed_from;
     struct node_shadow *n = &k->nodes[id];
     const struct log_shadow *log = &n->memory;
     uint64_t index = record_of(k, shadow_at(log, log->last))->members_index;
     while (index >= from) {
         uint64_t past = record_of(k, shadow_at(log, index - 1))->members_index;
-        check_change(k, id, index, past);
-        check_right_to_change(k, o, index);
+        /* A cluster that reports may be born with configurations that no leader has appended. */
+        if (!k->is_reported || !is_committed(k, log, index)) {
+            check_change(k, id, index, past);
+            check_right_to_change(k, o, index);
+        }
         forget_peers(n, &record_of(k, shadow_at(log, index))->members);
         index = past;
     }
@@ -101,7 +104,8 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     const struct node_members *members = shadow_acting(k, o->node);
     uint64_t acts_at = shadow_acts_at(&k->nodes[o->node]);
     uint64_t index = record_of(k, shadow_at(log, acts_at))->members_index;
-    if (o->step->effects->shut_down) return; /* That ends its leadership, too. */
+    if (o->fact->type == FACT_STEP && o->step->effects->shut_down)
+        return; /* That ends its leadership, too. */
     if ((members->voters | members->outgoing) >> o->node & 1) return;
     if (!shadow_holds(log, view->commit)) return;
     bool is_ready = record_of(k, shadow_at(log, view->commit))->term == view->term;
@@ -126,12 +130,44 @@ static const struct node_members *shadow_stored(const struct checks *k, node_id 
     return shadow_members_at(k, id, log, index > log->base ? index : log->base);
 }
 
+/* Until its log has a configuration, a library may know the first one or none. */
+static bool may_lack_members(const struct checks *k, const struct observation *o) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    tree_id record = shadow_at(log, shadow_acts_at(&k->nodes[o->node]));
+    struct node_members members;
+    o->cluster->impl->members(observed_node(o), &members);
+    return record_of(k, record)->members_index == 0 &&
+           (members.voters == 0 || same_members(&members, &record_of(k, record)->members));
+}
+
+bool check_config_follow(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    const struct log_shadow *log = &n->memory;
+    struct node_members members;
+    o->cluster->impl->members(observed_node(o), &members);
+    if (n->acts_at < log->base) n->acts_at = log->base;
+    n->acted_at = n->reached = n->acts_at;
+    if (same_members(&members, shadow_acting(k, o->node))) return false;
+    uint64_t index = o->after->commit < log->last ? o->after->commit : log->last;
+    while (index >= log->base) {
+        const struct tree_record *r = record_of(k, shadow_at(log, index));
+        if (same_members(&members, &r->members)) {
+            n->acts_at = n->reached = r->members_index > log->base ? r->members_index : log->base;
+            break;
+        }
+        if (r->members_index <= log->base) break;
+        index = r->members_index - 1;
+    }
+    return true;
+}
+
 void check_config_compare(struct checks *k, const struct observation *o) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     if (k->found.undecided != NULL) return;
     struct node_members members;
     o->cluster->impl->members(observed_node(o), &members);
     if (same_members(&members, shadow_acting(k, o->node))) return;
+    if (k->is_reported && (stores_members(o) || may_lack_members(k, o))) return;
     if (stores_members(o) && same_members(&members, shadow_stored(k, o->node))) return;
     if (k->nodes[o->node].acts_at != UINT64_MAX)
         check_fail(&k->found, MESSAGE_MEMBERS_NOT_APPLIED, .node = o->node,
@@ -149,11 +185,11 @@ static bool is_promoted(const struct node_view *before, const struct node_view *
 }
 
 void check_config_step(struct checks *k, const struct observation *o) {
-    const struct node_effects *e = o->step->effects;
     if (k->found.undecided != NULL) return;
-    if (e->save_from != 0) check_changes(k, o);
-    bool is_applied = e->apply_to != 0 && k->nodes[o->node].acts_at != UINT64_MAX;
-    bool is_due = e->save_from != 0 || e->save_snapshot || is_applied;
+    if (o->changed_from != 0) check_changes(k, o);
+    const struct node_effects *e = o->step->effects;
+    bool is_due = k->is_reported || o->changed_from != 0 || e->save_snapshot ||
+                  (e->apply_to != 0 && k->nodes[o->node].acts_at != UINT64_MAX);
     if (is_due || is_promoted(o->before, o->after)) check_config_compare(k, o);
     check_outsider(k, o);
 }

@@ -11,5 +11,8 @@
 void check_config_step(struct checks *k, const struct observation *o);
 /* The node acts on the configuration that its log says. */
 void check_config_compare(struct checks *k, const struct observation *o);
+/* Finds the index of the configuration that a node with NODE_APPLIES_MEMBERS reports to be in force.
+ * Returns true if that is another one than before. */
+bool check_config_follow(struct checks *k, const struct observation *o);
 
 #endif

@@ -65,21 +65,23 @@ void check_disk_write(struct checks *k, const struct observation *o) {
     if (w->has_vote) check_vote(k, o->node, w);
 }
 
-static bool is_empty(const struct node_shadow *n) {
+static bool is_empty(const struct checks *k, const struct node_shadow *n) {
+    if (k->is_reported) return n->memory.last == 0;
     return n->disk.last == 0 && n->pending == 0 && (!n->is_alive || n->memory.last == 0);
 }
 
 /* The entry tree keeps what the logs of all nodes hold, and recent entries: a node that is empty, or
  * will lose its log, gets a snapshot that has been under way for a while. If older entries do reach
  * it, the run ends undecided. */
-static void forget_compacted(struct checks *k) {
+void check_disk_forget_compacted(struct checks *k) {
     enum { RECENT = TREE_INDEXES_MAX / 2 };
     if (k->tree.top <= RECENT) return;
     uint64_t base = k->tree.top - RECENT;
     k->found.reach |= REACH_PARTS;
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct node_shadow *n = &k->nodes[id];
-        if (!is_empty(n) && n->disk.base < base) base = n->disk.base;
+        uint64_t its_base = k->is_reported ? n->memory.base : n->disk.base;
+        if (!is_empty(k, n) && its_base < base) base = its_base;
     }
     if (base > k->tree.base) tree_forget(&k->tree, base);
 }
@@ -109,7 +111,7 @@ static void store_write(struct checks *k, const struct observation *o,
     }
     if (w->has_snapshot) write_snapshot(n, w);
     if (w->from != 0) write_log(&n->disk, w);
-    if (w->has_snapshot) forget_compacted(k);
+    if (w->has_snapshot) check_disk_forget_compacted(k);
 }
 
 struct disk_change check_disk_durable(struct checks *k, const struct observation *o) {

@@ -27,5 +27,7 @@ void check_disk_damaged(struct checks *k, const struct observation *o);
 /* FACT_WIPE */
 void check_disk_wiped(struct checks *k, const struct observation *o);
 void check_disk_compare(struct checks *k, const struct observation *o);
+/* Lets the entry tree forget what all nodes have compacted long ago. */
+void check_disk_forget_compacted(struct checks *k);
 
 #endif

@@ -1,6 +1,13 @@
 /* check_durability.c - elections that the durable logs would allow. */
 #include "check_durability.h"
 
+/* The disk of a node that reports is unknown, but it votes by the log of a current view. */
+static const struct log_shadow *log_of_voter(const struct checks *k, node_id id) {
+    const struct node_shadow *n = &k->nodes[id];
+    if (n->is_recovering) return NULL;
+    return !k->is_reported ? &n->disk : n->is_current ? &n->memory : NULL;
+}
+
 /* The least up-to-date log for which a majority of those voters would vote, judged by their durable
  * logs: the key of the majority-th voter in order (5.4.1). A voter that does not exist, or that has
  * lost entries, votes for nobody. REQUIRES: there are voters. */
@@ -10,13 +17,13 @@ static struct log_key electable_by(const struct checks *k, node_set voters) {
     for (node_set rest = voters; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         struct log_key key = {UINT64_MAX, UINT64_MAX};
-        if (id <= k->node_count && !k->nodes[id].is_recovering)
-            key = shadow_key(&k->tree, &k->nodes[id].disk);
+        const struct log_shadow *log = id <= k->node_count ? log_of_voter(k, id) : NULL;
+        if (log != NULL) key = shadow_key(&k->tree, log);
         uint32_t i = count++;
         for (; i > 0 && is_below(key, keys[i - 1]); i--) keys[i] = keys[i - 1];
         keys[i] = key;
     }
-    return keys[count / 2];
+    return keys[cluster_quorum_size(k->cluster, QUORUM_ELECTION, voters) - 1];
 }
 
 /* The least up-to-date log that could win: a joint configuration needs both majorities (D 4.3). */
@@ -66,8 +73,9 @@ void check_durability_all(struct checks *k) {
     k->found.reach |= REACH_PROJECTIONS;
     k->electable_in = (struct node_members){0}; /* None: `electable` may be too high now. */
     for (node_id id = 1; id <= k->node_count; id++) {
-        check_candidate(k, id, &k->nodes[id].disk);
-        if (k->nodes[id].is_alive) check_candidate(k, id, &k->nodes[id].memory);
+        if (!k->is_reported) check_candidate(k, id, &k->nodes[id].disk);
+        if (k->is_reported ? k->nodes[id].is_current : k->nodes[id].is_alive)
+            check_candidate(k, id, &k->nodes[id].memory);
     }
 }
 

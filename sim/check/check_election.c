@@ -1,6 +1,8 @@
 /* check_election.c - one leader for each term, which has all that was committed before. */
 #include "check_election.h"
 
+#include "durable.h"
+
 static bool knows_members(const struct checks *k, node_id id) {
     const struct node_shadow *n = &k->nodes[id];
     return shadow_members(k, id, &n->disk)->voters != 0 ||
@@ -66,16 +68,45 @@ static void check_votes(struct checks *k, const struct observation *o) {
         are_told |= n->promised_term != 0 && n->promised_candidate != id;
         if (is_for_it || n->promised_term > term) votes |= node_bit(id);
     }
-    if (!are_told || shadow_is_quorum(k, o, votes)) return;
+    if (!are_told || shadow_is_quorum(k, o, QUORUM_ELECTION, votes)) return;
     struct minority lacking = shadow_minority(shadow_acting(k, o->node), votes);
     check_fail(&k->found, MESSAGE_TOO_FEW_VOTES, .node = o->node, .term = term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind);
 }
 
+/* The same by the views of nodes that report, and by what they would remember after a crash. A view
+ * that is behind may hide a vote. An only voter may lead before its vote is durable. */
+static void check_reported_votes(struct checks *k, const struct observation *o) {
+    const struct cluster *c = o->cluster;
+    const struct node_members *m = shadow_acting(k, o->node);
+    uint64_t term = o->after->term;
+    node_set shown = node_bit(o->node), durable = durable_excused(k, c);
+    if (c->level < LEVEL_LOG && c->has_changed) return; /* The voters are unknown. */
+    if (shadow_is_quorum(k, o, QUORUM_ELECTION, shown)) return;
+    for (node_id id = 1; id <= k->node_count; id++) {
+        const struct node_view *v = cluster_view(c, id);
+        bool may_have_voted = v->term > term || (v->term == term && v->vote == o->node);
+        if (may_have_voted || !k->nodes[id].is_current) shown |= node_bit(id);
+    }
+    for (node_set rest = shown & ~durable; rest != 0; rest &= rest - 1) {
+        node_id id = (node_id)__builtin_ctzll(rest);
+        if (durable_has_vote(k, c, id, term, o->node, EVIDENCE_PROBE)) durable |= node_bit(id);
+        if (shadow_is_quorum(k, o, QUORUM_ELECTION, durable)) return;
+    }
+    bool is_elected = shadow_is_quorum(k, o, QUORUM_ELECTION, shown | durable);
+    if (shadow_is_quorum(k, o, QUORUM_ELECTION, durable)) return;
+    struct minority lacking = shadow_minority(m, is_elected ? durable : shown);
+    check_fail(&k->found, is_elected ? MESSAGE_VOTES_NOT_DURABLE : MESSAGE_TOO_FEW_VOTES,
+               .node = o->node, .term = term, .count = lacking.count, .size = lacking.size,
+               .group = lacking.kind);
+}
+
 void check_election_won(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     note_leader(k, o);
+    n->commit_count = 0;
     check_votes(k, o);
+    if (k->is_reported) check_reported_votes(k, o);
     check_completeness(k, o);
     const struct node_members *m = shadow_acting(k, o->node);
     bool is_alone = m->voters == node_bit(o->node) && m->outgoing == 0;
@@ -106,7 +137,8 @@ void check_election_crash(struct checks *k, const struct observation *o) {
 /* A stale leader may commit late, when leaders of later terms are elected already: the entry must
  * be in the logs that they had then (5.4). */
 void check_election_commit(struct checks *k, const struct observation *o) {
-    uint64_t index = o->after->commit, term = o->before->term;
+    uint64_t index = o->after->commit;
+    uint64_t term = o->after->role == NODE_LEADER ? o->after->term : o->before->term;
     tree_id committed = shadow_at(&k->nodes[o->node].memory, index);
     for (uint64_t t = term + 1; t <= k->term_max; t++) {
         const struct leader_record *r = leader_of(k, t);
@@ -140,5 +172,11 @@ void check_election_step(struct checks *k, const struct observation *o) {
         check_fail(&k->found, MESSAGE_VOTE_FORGOTTEN, .node = o->node,
                    .previous_vote = before->vote, .term = after->term);
     bool has_voted = after->vote != before->vote || after->term != before->term;
-    if (has_voted && after->vote != 0 && after->vote != o->node) check_restriction(k, o);
+    if (!has_voted || after->vote == 0) return;
+    const struct leader_record *r = k->is_reported ? leader_of(k, after->term) : NULL;
+    if (r != NULL && r->leader == after->vote) return; /* Some record the leader as their vote. */
+    if (k->is_reported && after->term == before->term && before->vote != 0)
+        check_fail(&k->found, MESSAGE_VOTE_CHANGED, .node = o->node, .term = after->term,
+                   .previous_vote = before->vote, .vote = after->vote);
+    if (after->vote != o->node && o->cluster->level >= LEVEL_LOG) check_restriction(k, o);
 }

@@ -56,7 +56,7 @@ static void check_transfer(struct checks *k, const struct observation *o) {
 
 void check_goal_step(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
-    if (o->after->transfer != 0) check_transfer(k, o);
+    if (o->after->transfer != 0 && o->cluster->level >= LEVEL_REPLICATION) check_transfer(k, o);
     switch (g->stage) {
     case GOAL_STAY: check_stability(k, o); return;
     case GOAL_HANDOVER:
@@ -126,12 +126,17 @@ static void check_led(struct checks *k, const struct cluster *c) {
 
 static void check_converged(struct checks *k, const struct cluster *c) {
     node_id leader = cluster_leader(c, c->core);
+    if (c->level == LEVEL_CALLS || (c->level == LEVEL_ROLE && leader != 0)) {
+        check_fail(&k->found, MESSAGE_NOT_APPLIED, .time_us = c->clock_us,
+                   .waiting_for = describe_waiting_for(c));
+        return;
+    }
     if (leader == 0) {
         check_led(k, c);
         return;
     }
     const struct node_view *v = cluster_view(c, leader);
-    node_set behind = c->goal.load_index != 0 ? cluster_behind_load(c, leader) : 0;
+    node_set behind = c->goal.load_index != 0 ? cluster_behind_load(c) : 0;
     if (behind != 0 && !(behind >> leader & 1)) {
         node_id id = (node_id)__builtin_ctzll(behind);
         check_fail(&k->found, MESSAGE_STARVED, .node = id, .commit = cluster_view(c, id)->commit,

@@ -26,7 +26,7 @@ static tree_id add_record(struct checks *k, node_id id, tree_id parent,
 static void check_append_only(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     const struct log_shadow *log = &k->nodes[o->node].memory;
-    uint64_t from = o->step->effects->save_from;
+    uint64_t from = o->changed_from;
     if (after->last < before->last)
         check_fail(&k->found, MESSAGE_LOG_TRUNCATED, .node = o->node, .term = after->term,
                    .index = before->last, .last = after->last);
@@ -90,7 +90,7 @@ static void rebase_log(struct checks *k, const struct observation *o) {
 
 static void append_entries(struct checks *k, const struct observation *o) {
     struct log_shadow *log = &k->nodes[o->node].memory;
-    uint64_t from = o->step->effects->save_from, last = o->after->last;
+    uint64_t from = o->changed_from, last = o->after->last;
     assert(from > log->base && from <= log->last + 1); /* The contract of node.h. */
     tree_id parent = shadow_at(log, from - 1);
     for (uint64_t i = from; i <= last && k->found.undecided == NULL; i++) {
@@ -116,6 +116,79 @@ void check_log_step(struct checks *k, const struct observation *o) {
                .declared_first = log->base + 1, .declared_last = log->last);
     k->found.undecided = "a log that is not what its node declared";
 }
+
+/* ---- logs that are reported, not declared ---- */
+
+/* A node may commit and compact in one event, so that its snapshot covers entries which the chain
+ * lacks, and which may never have been in its view. */
+static void commit_compacted(struct checks *k, const struct observation *o) {
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    const struct node_view *leader = o->after->role == NODE_LEADER ? o->after : o->before;
+    struct log_shadow *log = &k->nodes[o->node].memory;
+    uint64_t term = leader->term, from = k->chain.last;
+    if (leader->role != NODE_LEADER && !shadow_is_unseen_commit(k, o, snapshot->index, &term))
+        return;
+    if (snapshot->index - from > NODE_LOG_MAX) {
+        k->found.undecided = "a snapshot of more unseen entries than the checks can hold";
+        return;
+    }
+    struct node_members members;
+    o->cluster->impl->members(observed_node(o), &members);
+    tree_id first = chain_at(&k->chain, from)->record;
+    tree_id record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
+    if (record == 0) {
+        k->found.undecided = "the entry tree is full";
+        return;
+    }
+    *log = (struct log_shadow){.base = from, .last = snapshot->index, .base_record = first};
+    for (uint64_t i = log->last; i > from; i--, record = record_of(k, record)->parent)
+        log->records[i % NODE_LOG_MAX] = record;
+    chain_extend(&k->chain, log, log->last, term);
+}
+
+/* Entries that stay behind a snapshot of another log get new records, which shows the mismatch. */
+static void follow_base(struct checks *k, const struct observation *o) {
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    struct log_shadow *log = &k->nodes[o->node].memory;
+    if (snapshot->index > k->chain.last) commit_compacted(k, o);
+    if (snapshot->index != 0 && snapshot->index < k->tree.base)
+        k->found.undecided = "a snapshot that is older than the entry tree";
+    if (k->found.undecided != NULL) return;
+    tree_id record = snapshot->index == 0 ? TREE_ROOT
+                     : snapshot->index <= k->chain.last
+                         ? chain_at(&k->chain, snapshot->index)->record
+                         : 0;
+    if (record == 0 || record_of(k, record)->term != snapshot->term) {
+        check_fail(&k->found, MESSAGE_SNAPSHOT_UNCOMMITTED, .node = o->node,
+                   .index = snapshot->index, .entry_term = snapshot->term);
+        k->found.undecided = "a snapshot of what was never committed";
+        return;
+    }
+    if (!shadow_holds(log, snapshot->index) || shadow_at(log, snapshot->index) != record)
+        log->last = snapshot->index;
+    log->base = snapshot->index;
+    log->base_record = record;
+}
+
+void check_log_report(struct checks *k, struct observation *o) {
+    const struct node_view *before = o->before, *after = o->after;
+    struct log_shadow *log = &k->nodes[o->node].memory;
+    if (after->snapshot.index != log->base) follow_base(k, o);
+    if (k->found.undecided != NULL) return;
+    uint64_t same = log->last < after->last ? log->last : after->last;
+    if (o->changed_from != 0 && o->changed_from <= same)
+        same = o->changed_from > log->base ? o->changed_from - 1 : log->base;
+    for (; same > log->base; same--) {
+        struct node_entry entry = observed_entry(o, same);
+        if (tree_is_entry(&k->tree, shadow_at(log, same), &entry)) break;
+    }
+    o->changed_from = same < log->last || same < after->last ? same + 1 : 0;
+    if (before->role == NODE_LEADER && after->role == NODE_LEADER && before->term == after->term)
+        check_append_only(k, o);
+    if (o->changed_from != 0) append_entries(k, o);
+}
+
+/* ---- starts and comparisons ---- */
 
 void check_log_fill(struct checks *k, const struct observation *o) {
     const struct disk *d = &o->cluster->disks[o->node];

@@ -8,6 +8,8 @@
 
 /* A step that is not quiet: carries its declared changes over to the shadow of the memory log. */
 void check_log_step(struct checks *k, const struct observation *o);
+/* The same for a node that reports its log. o->changed_from is a hint, which this corrects. */
+void check_log_report(struct checks *k, struct observation *o);
 /* The shadow of the memory log becomes a copy of the durable one. */
 void check_log_start(struct checks *k, const struct observation *o);
 /* A script has filled the disk of a node that has not taken a step. */

@@ -33,6 +33,13 @@ static void apply_entry(struct checks *k, const struct observation *o) {
                    });
 }
 
+/* A hosted node passes a snapshot on as a whole. */
+static void restore_machine(struct checks *k, const struct observation *o) {
+    uint64_t state = o->fact->u.restore.snapshot.state;
+    if (o->cluster->impl->host != NULL) replicas_stage(k->replicas, o->node, state, 1, 0, 1);
+    replicas_restore(k->replicas, o->node, state);
+}
+
 /* A machine may end the process, or never return. */
 static void note_place(const struct observation *o) {
     *o->cluster->place = (struct cluster_place){
@@ -53,8 +60,7 @@ void check_machine_fact(struct checks *k, const struct observation *o) {
     if (fact->type == FACT_START) start_machine(k, o);
     else if (fact->type == FACT_APPLY) apply_entry(k, o);
     else if (fact->type == FACT_SERVE) replicas_query(k->replicas, o->node, fact->u.read.handle);
-    else if (fact->type == FACT_RESTORE)
-        replicas_restore(k->replicas, o->node, fact->u.restore.snapshot.state);
+    else if (fact->type == FACT_RESTORE) restore_machine(k, o);
     else
         replicas_stage(k->replicas, o->node, e->chunk.state, e->chunk.size, e->chunk.offset,
                        e->chunk.length);

@@ -1,6 +1,18 @@
 /* check_match.c - a leader's match and next of a peer against the peer's durable log. */
 #include "check_match.h"
 
+#include "durable.h"
+
+static bool is_probed_match(struct checks *k, const struct cluster *c, node_id id, node_id peer,
+                            uint64_t match) {
+    if ((c->ruined >> peer & 1) || match <= k->tree.base) return true;
+    tree_id record = chain_record_in(&k->chain, &k->nodes[id].memory, match);
+    if (record != 0 &&
+        durable_has_entry(k, c, peer, match, record_of(k, record)->term, EVIDENCE_ANY))
+        return true;
+    return durable_has_term(k, c, peer, cluster_view(c, id)->term + 1);
+}
+
 /* The match index of a peer never exceeds the durable prefix that the peer's log shares with the
  * leader's. A peer that has gone on to a later term is not judged: it may have replaced what it
  * acknowledged to the old leader. Nor is a peer that has lost what it acknowledged in this term. */
@@ -9,6 +21,7 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
     const struct node_shadow *leader = &k->nodes[id], *n = &k->nodes[peer];
     k->found.reach |= REACH_PROJECTIONS;
     if (peer > k->node_count || n->term > cluster_view(c, id)->term) return;
+    if (k->is_reported && is_probed_match(k, c, id, peer, match)) return;
     if (n->is_recovering && n->damaged_in == cluster_view(c, id)->term) return;
     if (match <= n->disk.last && match <= k->tree.base) return; /* All have compacted it. */
     tree_id record = chain_record_in(&k->chain, &n->disk, match);
@@ -52,11 +65,9 @@ static void check_lowered(struct checks *k, const struct observation *o, node_id
                .previous = k->nodes[o->node].match[peer], .value = match);
 }
 
-/* The progress of a peer can change only when a packet of the peer arrives. */
-void check_match_step(struct checks *k, const struct observation *o) {
+static void check_peer(struct checks *k, const struct observation *o, node_id peer) {
     const struct node_impl *impl = o->cluster->impl;
-    node_id id = o->node, peer = o->step->source;
-    if (peer == 0 || !is_peer(k, o, peer)) return;
+    node_id id = o->node;
     struct node_progress p = impl->progress(observed_node(o), peer);
     uint64_t *match = &k->nodes[id].match[peer];
     if (p.next <= p.match && (impl->supports & NODE_HAS_NEXT))
@@ -65,4 +76,20 @@ void check_match_step(struct checks *k, const struct observation *o) {
     if (p.match < *match) check_lowered(k, o, peer, p.match);
     if (p.match > *match) check_match(k, o->cluster, id, peer, p.match);
     *match = p.match;
+}
+
+/* The progress of a peer can change only when a packet of the peer arrives. A hosted node may handle
+ * that packet, or show the result, in a later step. */
+void check_match_step(struct checks *k, const struct observation *o) {
+    if (!k->is_reported) {
+        if (o->step->source != 0 && is_peer(k, o, o->step->source))
+            check_peer(k, o, o->step->source);
+        return;
+    }
+    const uint64_t *known = k->nodes[o->node].match;
+    for (node_id peer = 1; peer <= k->node_count; peer++)
+        if (peer != o->node &&
+            o->cluster->impl->progress(observed_node(o), peer).match != known[peer] &&
+            is_peer(k, o, peer))
+            check_peer(k, o, peer);
 }

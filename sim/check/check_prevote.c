@@ -31,7 +31,8 @@ static void note_asker(struct checks *k, const struct observation *o) {
     p->term = term;
 }
 
-static void note_campaign(struct checks *k, const struct observation *o) {
+void check_prevote_note_campaign(struct checks *k, const struct observation *o) {
+    if (o->after->role != NODE_CANDIDATE || o->after->term <= o->before->term) return;
     struct prevote_shadow *p = &k->nodes[o->node].prevote;
     p->campaign = o->after->term;
     p->entry = memory_key(k, o->node);
@@ -87,7 +88,7 @@ static void check_campaign(struct checks *k, const struct observation *o) {
     const struct node_members *members = shadow_acting(k, o->node);
     node_set set = p->term == o->before->term ? p->granted & p->received : 0;
     set |= node_bit(o->node);
-    if (node_is_quorum(members, set)) return;
+    if (cluster_is_quorum(o->cluster, QUORUM_ELECTION, members, set)) return;
     struct minority lacking = shadow_minority(members, set);
     check_fail(&k->found, MESSAGE_TOO_FEW_PREVOTES, .node = o->node, .term = o->after->term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind);
@@ -150,7 +151,7 @@ void check_prevote_step(struct checks *k, const struct observation *o) {
     if (o->is_quiet) return;
     if (needs_prevotes(k, o)) check_campaign(k, o);
     if (o->after->role == NODE_PRECANDIDATE) note_asker(k, o);
-    if (o->after->role == NODE_CANDIDATE && o->after->term > o->before->term) note_campaign(k, o);
+    check_prevote_note_campaign(k, o);
 }
 
 /* The memory of the incarnation before is gone. */

@@ -11,5 +11,7 @@ void check_prevote_step(struct checks *k, const struct observation *o);
 void check_prevote_grant(struct checks *k, const struct observation *o);
 /* An incarnation begins. */
 void check_prevote_start(struct checks *k, const struct observation *o);
+/* The part of check_prevote_step() that the check of votes needs too: the log of a new candidate. */
+void check_prevote_note_campaign(struct checks *k, const struct observation *o);
 
 #endif

@@ -75,7 +75,7 @@ static void confirm(struct checks *k, const struct observation *o, uint64_t now)
     bool has_same_members = o->is_quiet && e->apply_to == 0 && !e->apply_snapshot;
     if (!has_same_members) r->no_quorum = 0;
     if (r->confirmed == now || r->no_quorum == (r->ahead | self)) return;
-    while (shadow_is_quorum(k, o, r->ahead | self)) {
+    while (shadow_is_quorum(k, o, QUORUM_COMMIT, r->ahead | self)) {
         uint64_t oldest = now;
         node_set at_oldest = 0;
         for (node_set rest = r->ahead; rest != 0; rest &= rest - 1) {
@@ -244,6 +244,7 @@ void check_read_step(struct checks *k, const struct observation *o) {
     if (!is_enabled(k) || k->found.undecided != NULL) return;
     if (o->step->source != 0) note_packet(k, o);
     if (o->after->role == NODE_LEADER || o->before->role == NODE_LEADER) note_leader(k, o);
-    if (o->cluster->config.lease_us > 0 && (o->supports & NODE_IS_PROMPT)) observe_voter(k, o);
+    if (o->cluster->config.lease_us > 0 && (o->supports & NODE_IS_PROMPT) && !k->is_reported)
+        observe_voter(k, o);
     if (k->nodes[o->node].read.awaited != 0) check_completion(k, o);
 }

@@ -53,7 +53,7 @@ tree_id tree_add(struct entry_tree *t, tree_id parent, const struct node_entry *
         const struct tree_record *r = &t->records[id];
         assert(r->index == index);
         if (r->term != entry->term) continue;
-        if (r->parent == parent && r->body == body) return id;
+        if (r->parent == parent && (r->body == body || r->body == TREE_UNKNOWN)) return id;
         *rival = id;
     }
     tree_id id = new_record(t);
@@ -62,6 +62,35 @@ tree_id tree_add(struct entry_tree *t, tree_id parent, const struct node_entry *
     t->records[id].next = *first;
     *first = id;
     if (t->top < index) t->top = index;
+    return id;
+}
+
+static tree_id find_newest(struct entry_tree *t, tree_id ancestor, uint64_t index, uint64_t term) {
+    tree_id best = ancestor;
+    uint64_t from = t->records[ancestor].index;
+    for (uint64_t i = from + 1; i <= index && i <= t->top; i++)
+        for (tree_id id = *bucket(t, i); id != 0; id = t->records[id].next) {
+            uint64_t its_term = t->records[id].term;
+            bool fits = i == index ? its_term == term : its_term <= term;
+            if (fits && its_term >= t->records[best].term && tree_ancestor(t, id, from) == ancestor)
+                best = id;
+        }
+    return best;
+}
+
+tree_id tree_reach(struct entry_tree *t, tree_id ancestor, uint64_t index, uint64_t term,
+                   const struct node_members *members) {
+    tree_id id = find_newest(t, ancestor, index, term), rival;
+    while (id != 0 && t->records[id].index < index) {
+        struct node_entry entry = {.term = term, .type = NODE_NOOP};
+        bool is_change = memcmp(members, &t->records[id].members, sizeof *members) != 0;
+        if (t->records[id].index + 1 == index && is_change && members->voters != 0) {
+            entry.type = NODE_MEMBERS;
+            entry.members = *members;
+        }
+        id = tree_add(t, id, &entry, &rival);
+        if (id != 0) t->records[id].body = TREE_UNKNOWN;
+    }
     return id;
 }
 

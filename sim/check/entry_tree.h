@@ -53,11 +53,15 @@ static inline uint64_t tree_body(const struct node_entry *entry) {
 }
 static_assert(sizeof(struct node_entry) == 5 * sizeof(uint64_t), "tree_body() sees all of it");
 
+/* The body of an entry that a node has appended, committed and compacted in one event, so that only
+ * its term is known. It equals any other body. */
+#define TREE_UNKNOWN UINT64_MAX
+
 /* True if the record is of that entry. */
 static inline bool tree_is_entry(const struct entry_tree *t, tree_id id,
                                  const struct node_entry *entry) {
     const struct tree_record *r = &t->records[id];
-    return r->term == entry->term && r->body == tree_body(entry);
+    return r->term == entry->term && (r->body == tree_body(entry) || r->body == TREE_UNKNOWN);
 }
 
 /* Leaves only the root, of index 0 and term 0, where the configuration `first` is in force. The
@@ -68,6 +72,11 @@ void tree_reset(struct entry_tree *t, const struct node_members *first);
  * body, which Log Matching forbids (5.3). REQUIRES: `parent` is not forgotten. */
 tree_id tree_add(struct entry_tree *t, tree_id parent, const struct node_entry *entry,
                  tree_id *rival);
+/* Returns a record at `index` of that term which descends from `ancestor`, or 0 if the tree is full.
+ * Its path follows the newest records that fit, and has unknown entries after them, the last of which
+ * leaves `members` in force. REQUIRES: `ancestor` is not forgotten, and is below `index`. */
+tree_id tree_reach(struct entry_tree *t, tree_id ancestor, uint64_t index, uint64_t term,
+                   const struct node_members *members);
 /* Forgets all records below `base`, which never falls. REQUIRES: base <= top. */
 void tree_forget(struct entry_tree *t, uint64_t base);
 /* The record at `index` on the path from `id` to the root; 0: the path is shorter.

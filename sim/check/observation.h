@@ -12,6 +12,7 @@ struct observation {
     const struct node_view *after;  /* The node as it is now. */
     uint32_t supports;              /* The abilities of the implementation: enum node_support. */
     node_id node;                   /* 0: the fact is about no node. */
+    uint64_t changed_from;          /* FACT_STEP: the first entry that has changed; 0: none. */
     bool is_quiet; /* FACT_STEP: nothing that checks look at has changed, except perhaps what a
                     * leader knows of a peer. Most steps are quiet. */
 };

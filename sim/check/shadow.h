@@ -60,6 +60,12 @@ struct node_shadow {
     bool is_recovering;
     uint64_t damaged_in; /* 0: it never has. */
     uint64_t applied;
+    /* Of a node that reports: its view is that of the end of its last event; it has shown a view in
+     * this run; the number of times that it has advanced its commit index in the term that it leads. */
+    bool is_current, has_reported;
+    bool was_current; /* Before its step. */
+    uint32_t commit_count;
+    uint64_t acted_at; /* Of such a node: `acts_at` before its step. */
     /* With NODE_APPLIES_MEMBERS the configuration in force is the one at this index; else it is
      * UINT64_MAX: the last one of the log is in force. */
     uint64_t acts_at;
@@ -108,14 +114,16 @@ struct leader_record {
     node_id leader;
 };
 
-enum { CHECK_TERMS_MAX = 65536 };
+enum { CHECK_TERMS_MAX = 65536, CHECK_REFUSALS_MAX = 1024 };
 
 struct checks {
     struct findings found;
-    struct replicas *replicas; /* The state machines; NULL: the nodes have none. */
-    bool has_own_machine;      /* The machine was asked for, and is in every run. */
-    bool has_machine;          /* It is in this run. */
-    uint64_t compare_at;       /* The step of the next comparison of all logs. */
+    const struct cluster *cluster; /* The one that is being observed. */
+    struct replicas *replicas;     /* The state machines; NULL: the nodes have none. */
+    bool has_own_machine;          /* The machine was asked for, and is in every run. */
+    bool has_machine;              /* It is in this run. */
+    bool is_reported;              /* cluster_is_reported(): there are no shadows of disks. */
+    uint64_t compare_at;           /* The step of the next comparison of all logs. */
     node_id node_count;
     node_id first_count;      /* The members of the first configuration are 1..first_count. */
     uint64_t term_max;        /* The highest term that had a leader. */
@@ -126,6 +134,11 @@ struct checks {
     struct client_shadow clients[CONFIG_CLIENTS_MAX + 1];
     struct read_record reads[CONFIG_CLIENTS_MAX + 1][CHECK_READS_MAX];
     bool has_lease_read; /* A leader has served a read under its lease. */
+    bool has_refusals;
+    struct command_refusal {
+        uint64_t command;
+        node_id node;
+    } refusals[CHECK_REFUSALS_MAX]; /* Recent commands that must never be executed, by number. */
     struct entry_tree tree;
     struct chain chain;
     struct leader_record leaders[CHECK_TERMS_MAX]; /* By term modulo CHECK_TERMS_MAX. */
@@ -169,14 +182,24 @@ static inline const struct node_members *shadow_acting(const struct checks *k, n
 /* A node decides by the configuration that it acts on. If the step has appended or applied another
  * one, the node may have decided before that, by the configuration before. */
 static inline bool shadow_is_quorum(const struct checks *k, const struct observation *o,
-                                    node_set set) {
+                                    enum quorum kind, node_set set) {
     const struct node_shadow *n = &k->nodes[o->node];
     const struct log_shadow *log = &n->memory;
     bool applies = n->acts_at != UINT64_MAX;
-    uint64_t past = applies ? n->applied : o->before->last;
-    if (node_is_quorum(shadow_acting(k, o->node), set)) return true;
-    return shadow_holds(log, past) && (applies || o->after->commit <= past) &&
-           node_is_quorum(shadow_members_at(k, o->node, log, past), set);
+    uint64_t past = !applies ? o->before->last : k->is_reported ? n->acted_at : n->applied;
+    if (cluster_is_quorum(o->cluster, kind, shadow_acting(k, o->node), set)) return true;
+    return shadow_holds(log, past) && (applies || o->after->commit <= past || k->is_reported) &&
+           cluster_is_quorum(o->cluster, kind, shadow_members_at(k, o->node, log, past), set);
+}
+
+/* The term in which the node has committed `index` although no leader's view shows that, in `term`.
+ * A new cluster may begin with committed entries, and the view of a leader may be behind. False: it
+ * has no such excuse. */
+static inline bool shadow_is_unseen_commit(const struct checks *k, const struct observation *o,
+                                           uint64_t index, uint64_t *term) {
+    bool is_born_with_it = !k->nodes[o->node].has_reported && k->term_max == 0;
+    *term = is_born_with_it ? 0 : o->cluster->unreported_term;
+    return is_born_with_it || index <= o->cluster->unreported_commit;
 }
 
 /* The voters of whom too few are in the set, for a message: if the new voters of a joint configuration

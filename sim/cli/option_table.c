@@ -113,6 +113,14 @@ static bool set_override(struct options *o, const char *value) {
     return true;
 }
 
+/* Level 3 is all that a hosted node can report, and a node of node.h reveals more. */
+static bool set_level(struct options *o, const char *value) {
+    if (value[0] < '0' || value[0] > '3' || value[1] != 0) return false;
+    uint32_t observe = value[0] == '3' ? OBSERVE_ALL : OBSERVE_CALLS + (uint32_t)(value[0] - '0');
+    add_override(&o->campaign, config_find("observe"), observe);
+    return true;
+}
+
 static void print_overrides(const struct campaign *c, struct text *out) {
     for (uint32_t i = 0; i < c->override_count; i++)
         text_add(out, " --set %s=%s", c->overrides[i].field->name,
@@ -442,6 +450,9 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "check", "replay shrink report",
            "enable only these checks; a scenario may disable more",
            CUSTOM("A,B  all,-A", set_check, a_check_list)),
+    OPTION(CHECKS, "level", "run fuzz",
+           "check only what a node of this level reports (sets 'observe')",
+           CUSTOM("N", set_level, "0, 1, 2 or 3")),
     OPTION(CLUSTER, "set", "run fuzz", "override a setting from 'raftsim list config' for all runs",
            CUSTOM("NAME=VALUE", set_override,
                   "NAME=VALUE with a name and a value of 'raftsim list config'"),

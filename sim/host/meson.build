@@ -1,1 +1,2 @@
-module_sources = files('file_calls.c', 'inodes.c', 'journal.c')
+module_sources = files('calls.c', 'file_calls.c', 'inodes.c', 'instance.c', 'journal.c', 'payload.c',
+  'status.c', 'timers.c')

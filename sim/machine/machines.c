@@ -69,7 +69,7 @@ static void take_impl(struct library *l) {
 
 void machines_renew(void) {
     for (size_t i = 0; i < library_count; i++)
-        if (shared_renew(&libraries[i].object, "raftsim_machine")) take_impl(&libraries[i]);
+        if (shared_renew(&libraries[i].object)) take_impl(&libraries[i]);
 }
 
 static const struct machine_impl *open_library(const char *path, struct shared_error *error) {
@@ -80,7 +80,7 @@ static const struct machine_impl *open_library(const char *path, struct shared_e
         shared_fail(error, "%d libraries are loaded already", LIBRARIES_MAX);
         return NULL;
     }
-    if (!shared_open(path, "raftsim_machine", &object, error)) return NULL;
+    if (!shared_open(path, "raftsim_machine", NULL, &object, error)) return NULL;
     if (!check_impl(object.symbol, error)) return NULL;
     struct library *l = &libraries[library_count++];
     snprintf(l->path, sizeof l->path, "%s", path);

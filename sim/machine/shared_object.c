@@ -94,13 +94,13 @@ static bool make_copies(struct shared_object *object, const char *path) {
     return true;
 }
 
-bool shared_renew(struct shared_object *object, const char *name) {
+bool shared_renew(struct shared_object *object) {
     char path[32];
     if (object->copy_count == 0) return false;
     int copy = object->copies[--object->copy_count];
     snprintf(path, sizeof path, "/proc/self/fd/%d", copy);
     void *handle = dlopen(path, RTLD_NOW | RTLD_LOCAL);
-    object->symbol = handle == NULL ? NULL : dlsym(handle, name);
+    object->symbol = handle == NULL ? NULL : dlsym(handle, object->name);
     if (object->symbol != NULL) return true;
     fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
     abort();
@@ -108,8 +108,8 @@ bool shared_renew(struct shared_object *object, const char *name) {
 
 /* ---- all of them ---- */
 
-bool shared_open(const char *path, const char *symbol, struct shared_object *out,
-                 struct shared_error *error) {
+bool shared_open(const char *path, const char *symbol, const char *alternative,
+                 struct shared_object *out, struct shared_error *error) {
     *out = (struct shared_object){0};
     if (strlen(path) >= SHARED_PATH_SIZE)
         return shared_fail(error, "the path has more than %d bytes", SHARED_PATH_SIZE - 1);
@@ -117,7 +117,10 @@ bool shared_open(const char *path, const char *symbol, struct shared_object *out
     uint32_t threads = count_threads();
     void *handle = load_file(path);
     if (handle == NULL) return shared_fail(error, "%s", dlerror());
-    out->symbol = dlsym(handle, symbol);
+    out->name = alternative != NULL && dlsym(handle, symbol) == NULL ? alternative : symbol;
+    out->symbol = dlsym(handle, out->name);
+    if (out->symbol == NULL && alternative != NULL)
+        return shared_fail(error, "it exports no symbol '%s' or '%s'", symbol, alternative);
     if (out->symbol == NULL) return shared_fail(error, "it exports no symbol '%s'", symbol);
     gcov_register(handle);
     return count_threads() == threads || make_copies(out, path) ||

@@ -1,6 +1,6 @@
 /* library.c - loads implementations and refuses those that could not work.
  *
- *     path --> hash of the bytes --> dlopen --> raftsim_node --> a copy, named after the path */
+ *     path --> hash of the bytes --> dlopen --> raftsim_node or raftsim_host --> a copy, named after the path */
 #include "library.h"
 
 #include <inttypes.h>
@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "build_id.h"
+#include "node_hosted.h"
 #include "node_pair.h"
 
 enum {
@@ -23,7 +24,7 @@ static struct library {
     struct node_impl impl;
 } libraries[LIBRARIES_MAX];
 static size_t library_count;
-static const char symbol[] = "raftsim_node";
+static const char node_symbol[] = "raftsim_node", host_symbol[] = "raftsim_host";
 
 __attribute__((format(printf, 2, 3))) static bool fail(struct library_error *error,
                                                        const char *format, ...) {
@@ -89,8 +90,16 @@ static bool check_impl(const struct node_impl *i, struct library_error *error) {
     return true;
 }
 
+static bool is_hosted(const struct library *l) { return l->object.name == host_symbol; }
+
+static bool check_host(struct library *l, struct library_error *error) {
+    const char *problem = node_hosted_make(l->object.symbol, &l->impl);
+    return problem == NULL || fail(error, "%s", problem);
+}
+
 static void take_impl(struct library *l) {
-    memcpy(&l->impl, l->object.symbol, offsetof(struct node_impl, is_strict));
+    if (is_hosted(l)) node_hosted_make(l->object.symbol, &l->impl);
+    else memcpy(&l->impl, l->object.symbol, offsetof(struct node_impl, is_strict));
     l->impl.name = l->name;
     l->impl.is_strict = true;
     if (l->impl.stop == NULL) l->impl.stop = stop_nothing;
@@ -100,8 +109,9 @@ static void take_impl(struct library *l) {
 /* A library that is refused stays loaded, since its code may have left something behind. */
 static bool load_library(struct library *l, const char *path, struct library_error *error) {
     struct shared_error why;
-    if (!shared_open(path, symbol, &l->object, &why)) return fail(error, "%s", why.text);
-    if (!check_impl(l->object.symbol, error)) return false;
+    if (!shared_open(path, node_symbol, host_symbol, &l->object, &why))
+        return fail(error, "%s", why.text);
+    if (!(is_hosted(l) ? check_host(l, error) : check_impl(l->object.symbol, error))) return false;
     struct node_name parts = {0};
     snprintf(parts.node, sizeof parts.node, "%s", path);
     if (!node_name_format(&parts, l->name)) return fail(error, "the path is too long");
@@ -127,7 +137,7 @@ const struct node_impl *library_open(const char *path, struct library_error *err
 void libraries_renew(void) {
     machines_renew();
     for (size_t i = 0; i < library_count; i++)
-        if (shared_renew(&libraries[i].object, symbol)) take_impl(&libraries[i]);
+        if (shared_renew(&libraries[i].object)) take_impl(&libraries[i]);
     node_pairs_renew();
 }
 

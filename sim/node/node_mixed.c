@@ -10,6 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "raftsim/host.h"
+
 enum { MIXTURES_MAX = 32, BUILDS = 2 };
 
 static struct mixture {
@@ -155,9 +157,25 @@ static const struct node_impl *add_mixture(void) {
     return impl;
 }
 
+/* The world reads the declarations of host.h from the first of them. */
+static bool have_same_interface(const struct node_impl *a, const struct node_impl *b) {
+    if (a->host == NULL || b->host == NULL) return a->host == b->host;
+    return memcmp(a->host, b->host, offsetof(struct host_impl, start)) == 0;
+}
+static const char other_interface[] =
+    "a node of host.h can only be combined with another one that declares the same";
+
 const struct node_impl *node_mix(const struct node_impl *base,
-                                 const struct node_impl *const by_id[NODE_MAX + 1]) {
-    if (mixture_count == MIXTURES_MAX) return NULL;
+                                 const struct node_impl *const by_id[NODE_MAX + 1],
+                                 struct node_problem *problem) {
+    const char *obstacle =
+        mixture_count == MIXTURES_MAX ? "there are too many mixed clusters" : NULL;
+    for (node_id id = 1; id <= NODE_MAX; id++)
+        if (by_id[id] != NULL && !have_same_interface(base, by_id[id])) obstacle = other_interface;
+    if (obstacle != NULL) {
+        snprintf(problem->text, sizeof problem->text, "%s", obstacle);
+        return NULL;
+    }
     struct mixture *new = memset(&mixtures[mixture_count], 0, sizeof *new);
     const struct mixture *inner = find_mixture(base);
     new->base = base;
@@ -174,6 +192,7 @@ static const char *find_obstacle(const struct node_impl *old, const struct node_
     const uint32_t ways = NODE_APPLIES_MEMBERS | NODE_LOGS_FIRST_MEMBERS;
     if ((old->supports | new->supports) & NODE_HAS_BUILDS) return "there are more than two builds";
     if (node_has_machine(new)) return "an upgrade keeps the state machine; expected only a node";
+    if (!have_same_interface(old, new)) return other_interface;
     if (old->log_max != new->log_max) return "its log has another limit (log_max)";
     if ((old->supports ^ new->supports) & ways)
         return "only one of the builds has NODE_APPLIES_MEMBERS or NODE_LOGS_FIRST_MEMBERS";
@@ -218,6 +237,11 @@ const struct node_impl *node_build(const struct node_impl *impl, uint32_t build)
     const struct node_pair *pair = node_pair_find(impl);
     if (mixture != NULL) return mixture->builds[0][build];
     return pair != NULL ? pair->node : impl;
+}
+
+const struct host_impl *node_host(const struct node_impl *impl, node_id id, uint32_t build) {
+    const struct mixture *mixture = find_mixture(impl);
+    return (mixture != NULL ? mixture->builds[id][build] : impl)->host;
 }
 
 void node_prepare(const struct node_impl *impl, node_id id, void *node) {

@@ -50,12 +50,14 @@ static bool advance(struct simulator *s, const struct step_record *record) {
 static bool begin_run(struct simulator *s, const struct cluster_config *config,
                       struct choices *choices) {
     checks_reset(s->checks, s->enabled, config);
+    s->cluster->is_scripted = false;
     return advance(s, cluster_reset(s->cluster, config, choices));
 }
 
 static bool run_faults(struct simulator *s) {
     uint64_t steps_max = s->cluster->config.steps, events_max = RUN_FAULT_EVENTS * steps_max;
-    while (s->cluster->steps < steps_max && s->cluster->events < events_max)
+    const struct cluster *c = s->cluster;
+    while (c->steps - c->idle_steps < steps_max && c->events < events_max)
         if (!advance(s, cluster_step(s->cluster))) return false;
     return true;
 }
@@ -79,11 +81,11 @@ static uint64_t calm_events(const struct cluster *c) {
 static void run_calm(struct simulator *s) {
     struct cluster *c = s->cluster;
     if (!c->is_calm) cluster_calm(c);
-    uint64_t events_max = calm_events(c) * cluster_count(c);
+    uint64_t events_max = calm_events(c) * cluster_count(c), idle_steps = c->idle_steps;
     goal_attend(c);
     while (c->goal.stage != GOAL_REACHED) {
         bool is_late = c->goal.stage != GOAL_STAY && c->clock_us > c->goal.due_us;
-        bool is_storm = c->events > c->excused_events + events_max;
+        bool is_storm = c->events - (c->idle_steps - idle_steps) > c->excused_events + events_max;
         if (is_storm || is_late) {
             if (is_storm) checks_stalled_by_storm(s->checks, c, calm_events(c));
             else checks_stalled(s->checks, c);

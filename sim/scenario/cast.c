@@ -1,8 +1,6 @@
 /* cast.c - finds the implementations by their names. */
 #include "cast.h"
 
-#include <stdio.h>
-
 #include "node_mixed.h"
 #include "setup.h"
 
@@ -22,6 +20,5 @@ const struct node_impl *cast_impl(const struct scenario *s, struct cast_error *e
         if (by_id[line->source] == NULL) return NULL;
     }
     if (!is_mixed || base == NULL) return base;
-    snprintf(error->problem.text, sizeof error->problem.text, "there are too many mixed clusters");
-    return node_mix(base, by_id);
+    return node_mix(base, by_id, &error->problem);
 }

@@ -59,6 +59,8 @@ enum form_kind {
                                                                                                    \
     FORM(TIMEOUT, DOES(TIMEOUT), "timeout NODE", "timeout n1", "fire the election timer")          \
     FORM(HEARTBEAT, DOES(HEARTBEAT), "heartbeat NODE", "heartbeat n1", "fire the heartbeat timer") \
+    FORM(TIMER, DOES(TIMER), "timer NODE", "timer n1",                                             \
+         "fire the next timer, even if it does nothing")                                           \
     FORM(DELIVER, DOES(DELIVER), "deliver SOURCE -> NODE [TYPE] [nth NTH]",                        \
          "deliver n1 -> n2 append", "deliver the oldest packet on the link, or the nth")           \
     FORM(DELIVER_LINK, DOES(DELIVER), "deliver SOURCE -> NODE [TYPE] all", "deliver n1 -> n2 all", \

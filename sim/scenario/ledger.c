@@ -263,7 +263,9 @@ static void note_applied(struct ledger *l, const struct fact *fact) {
     for (uint32_t i = 0; i < l->command_count; i++) {
         struct ledger_command *command = &l->commands[i];
         bool is_it = entry->type == NODE_COMMAND && entry->command == command->command;
-        if (command->index == index) command->is_lost = !is_it || entry->term != command->term;
+        bool is_other_term =
+            entry->term != command->term && entry->term != 0; /* 0: not reported. */
+        if (command->index == index) command->is_lost = !is_it || is_other_term;
         if (is_it && fact->u.applied.verdict == NODE_EXPIRED) command->is_expired = true;
         if (is_it && fact->u.applied.verdict == NODE_EXECUTED)
             note_executed(l, index, command->name);

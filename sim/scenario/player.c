@@ -76,16 +76,23 @@ static bool perform(struct player *p, struct action *a) {
     return is_possible;
 }
 
-/* Without a manual disk, writes become durable as soon as a step has issued them. */
-static void sync_disks(struct player *p) {
+/* Performs one sync, or one further step of a hosted node. False: the node needs neither. */
+static bool finish_step(struct player *p, node_id id) {
     const struct cluster *c = p->simulator->cluster;
+    const struct process *process = &c->processes[id];
+    struct action a = {.type = ACTION_SYNC, .node = id, .u.count = c->disks[id].pending};
+    if (a.u.count == 0 || process->hung_us > c->clock_us) {
+        if (c->impl->host == NULL || !process->has_more) return false;
+        a = (struct action){.type = ACTION_CONTINUE, .node = id};
+    }
+    return process->is_alive && perform(p, &a);
+}
+
+void player_finish_events(struct player *p) {
+    const struct cluster *c = p->simulator->cluster;
+    if (!c->is_manual || p->setup.settings.is_disk_manual) return;
     for (node_id id = 1; id <= cluster_count(c); id++)
-        while (c->processes[id].is_alive && c->processes[id].hung_us <= c->clock_us &&
-               c->disks[id].pending > 0 && !p->has_ended) {
-            struct action sync = {.type = ACTION_SYNC, .node = id};
-            sync.u.count = c->disks[id].pending;
-            perform(p, &sync);
-        }
+        while (!p->has_ended && finish_step(p, id)) continue;
 }
 
 /* In mode timed a node that the scenario crashes stays down until the scenario restarts it. */
@@ -108,7 +115,7 @@ bool player_act(struct player *p, struct action *a) {
     }
     bool is_possible = perform(p, a);
     if (a->type == ACTION_CRASH_BEFORE && is_possible) p->doomed |= node_bit(a->node);
-    if (c->is_manual && !p->setup.settings.is_disk_manual) sync_disks(p);
+    player_finish_events(p);
     return is_possible;
 }
 

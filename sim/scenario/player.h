@@ -89,6 +89,9 @@ void player_name(struct player *p, uint64_t operation, text_id name);
 void player_observe(struct player *p);
 /* Performs the action now. Returns false if it is not enabled. */
 bool player_act(struct player *p, struct action *a);
+/* In manual mode without a manual disk, makes all writes durable, and lets hosted nodes finish their
+ * events. player_act() does this after each action. */
+void player_finish_events(struct player *p);
 /* Mode timed: runs one event. Returns false if the run has ended, or if no event is due by
  * `until_us`, in which case the clock advances to that time. */
 bool player_run_event(struct player *p, uint64_t until_us);

@@ -174,6 +174,11 @@ static void fill_disk(struct player *p, const struct statement *s) {
         for (uint64_t index = items[i].index; index <= items[i].index_last; index++)
             entries[count++] = entry_of(p, &items[i], index);
     if (s->node > cluster_count(c)) return;
+    if (c->impl->host != NULL) {
+        p->result->statement = p->next - 1;
+        fail(p, PLAY_IMPOSSIBLE, "a scenario cannot write the files of a node of host.h");
+        return;
+    }
     cluster_fill(c, s->node, s->count, s->source, entries, count);
     player_observe(p);
 }
@@ -197,9 +202,11 @@ static void begin(struct player *p) {
     uint32_t awaited = awaited_check(p);
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
     choices_random(&p->choices, p->setup.seed, &p->setup.odds, NULL);
+    sim->cluster->is_scripted = true;
     if (p->setup.is_manual) cluster_reset_manual(sim->cluster, config);
     else cluster_reset(sim->cluster, config, &p->choices);
     player_observe(p);
+    player_finish_events(p);
 }
 
 static bool is_head(const struct statement *s) {

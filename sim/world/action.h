@@ -84,7 +84,9 @@ struct packet;
     /* The node starts next as its other build; `option` changes, too. */                          \
     ROW(UPGRADE, "upgrade NODE", OPTION, .needs_down = true, .fault = FAULT_UPGRADE)               \
     /* The node is killed or loses power in the nth write of a start. */                           \
-    ROW(INTERRUPT, "interrupt NODE write", INTERRUPT, .needs_down = true)
+    ROW(INTERRUPT, "interrupt NODE write", INTERRUPT, .needs_down = true)                          \
+    /* The next timer of a hosted node fires. */                                                   \
+    ROW(TIMER, "timer NODE", NONE)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };

@@ -6,8 +6,9 @@
 
 #include "client.h"
 #include "fault.h"
+#include "node_options.h"
 #include "perform.h"
-#include "process.h"
+
 #include "schedule.h"
 #include "survey.h"
 
@@ -160,7 +161,7 @@ static bool is_quorum_of(const struct node_members *m, node_set set) {
 }
 
 static bool has_check_quorum(const struct cluster *c, node_id id) {
-    return (c->impl->supports & NODE_HAS_CHECK_QUORUM) != 0 && process_config(c, id).check_quorum;
+    return (c->impl->supports & NODE_HAS_CHECK_QUORUM) != 0 && node_options(c, id).check_quorum;
 }
 
 static bool has_sticky_follower(const struct cluster *c, node_id leader) {
@@ -242,16 +243,34 @@ static bool has_converged(const struct cluster *c, node_id id, const struct node
     uint64_t commit = cluster_final_commit(c, leader);
     if (v->is_recovering && cluster_has_new_entry(c, leader)) return false;
     return p->is_alive && v->term == leader->term && has_log(c, v, leader) && v->commit == commit &&
-           p->applied == commit;
+           (p->applied == commit || cluster_is_reported(c));
+}
+
+/* A node that reports its commands may skip other entries, so states are compared, not indexes. Below
+ * level 2 a restarted node is only known to catch up if a client writes. */
+static bool have_same_state(const struct cluster *c) {
+    node_set members = cluster_live_members(c);
+    if (members == 0) return false;
+    bool must_agree = c->level >= LEVEL_LOG || c->config.client_us != 0;
+    const struct process *first = &c->processes[__builtin_ctzll(members)];
+    for (node_set rest = members; rest != 0; rest &= rest - 1) {
+        const struct process *p = &c->processes[__builtin_ctzll(rest)];
+        if (!p->is_alive || (must_agree && p->state != first->state)) return false;
+        if (c->level >= LEVEL_ROLE && p->view.term != first->view.term) return false;
+    }
+    return true;
 }
 
 bool calm_is_settled(const struct cluster *c) {
     if (!client_all_are_done(c)) return false;
+    if (cluster_is_reported(c) && !have_same_state(c)) return false;
+    if (c->level < LEVEL_LOG && !c->has_changed) return true;
     node_id leader = cluster_leader(c, c->core);
     if (leader == 0 || cluster_view(c, leader)->transfer != 0) return false;
     struct node_members m;
     c->impl->members(cluster_node_const(c, leader), &m);
     if (m.outgoing != 0 || !(m.voters >> leader & 1)) return false;
+    if (c->level < LEVEL_LOG) return true;
     for (node_set rest = c->core & node_members_all(&m); rest != 0; rest &= rest - 1)
         if (!has_converged(c, (node_id)__builtin_ctzll(rest), cluster_view(c, leader)))
             return false;

@@ -9,7 +9,7 @@
 #include "client.h"
 #include "contract.h"
 #include "node_bytes.h"
-#include "process.h"
+#include "node_options.h"
 #include "writes.h"
 
 bool cluster_has_checkpoints(const struct cluster *c) {
@@ -116,7 +116,7 @@ static void save_alive(const struct cluster *c, node_id id, struct bytes_writer 
 
 static void load_node(struct cluster *c, node_id id, struct bytes_reader *r) {
     struct process *p = &c->processes[id];
-    struct node_config config = process_config(c, id);
+    struct node_config config = node_options(c, id);
     p->has_pre_vote = config.pre_vote;
     if (!c->impl->load(cluster_node(c, id), &config, r)) bytes_fail(r);
     if (r->has_failed) return;
@@ -401,7 +401,7 @@ static void clear_state(struct cluster *c) {
     c->record.effects = NULL;
     c->record.source = 0;
     c->record.received = NULL;
-    c->record.fact_count = c->record.prevote_count = 0;
+    c->record.fact_count = c->record.unhashed_count = 0;
     c->record.has_answers = false;
     c->crashed.u.crash.point = CRASH_NONE;
     c->fate_count = 0;

@@ -51,8 +51,11 @@ static void follow(struct cluster *c, struct client *client, node_id named) {
 }
 
 /* A log without limit would outgrow the simulator's if clients went on while nothing is committed.
- * A node that never compacts must keep room for the load of the liveness phase. */
+ * A node that never compacts must keep room for the load of the liveness phase. Clients also wait for
+ * a hosted node that is slower than they are, because its heartbeats queue up behind their requests. */
 static bool has_room(const struct cluster *c, node_id id) {
+    enum { BACKLOG_MAX = 4 };
+    if (c->impl->host != NULL && cluster_backlog(c, id) > BACKLOG_MAX) return false;
     const struct node_view *v = cluster_view(c, id);
     bool is_before_load = c->config.liveness_load != 0 && !c->is_calm;
     if (is_before_load && v->snapshot.index == 0 && v->last >= c->log_max[id] / 4 * 3) return false;
@@ -236,6 +239,7 @@ static void hear_answer(struct cluster *c, const struct fact *fact) {
     uint64_t command = fact->u.applied.entry.command;
     uint32_t number = client_of(command);
     if (fact->u.applied.verdict != NODE_EXPIRED) cluster_note(c, SOMETIMES_ACKNOWLEDGED);
+    c->answerer = fact->node;
     if (number > CONFIG_CLIENTS_MAX) return; /* A node made it up. */
     struct client *client = &c->clients[number];
     bool is_awaited = client->wait != CLIENT_IDLE && client->wait != CLIENT_READ;
@@ -245,6 +249,21 @@ static void hear_answer(struct cluster *c, const struct fact *fact) {
     } else if (is_awaited && client->number == number_of(command)) {
         finish(c, client, fact);
     }
+}
+
+/* The client has moved on if it asks another node, or waits for another operation. */
+static void hear_refusal(struct cluster *c, const struct fact *fact) {
+    const struct refusal *refusal = &fact->u.refusal;
+    uint32_t number = client_of(refusal->operation);
+    if (!refusal->is_late || number > CONFIG_CLIENTS_MAX) return;
+    struct client *client = &c->clients[number];
+    if (client->leader != fact->node) return;
+    if (number != 0 &&
+        (client->wait == CLIENT_IDLE || client->number != number_of(refusal->operation)))
+        return;
+    cluster_note(c, SOMETIMES_REFUSED);
+    follow(c, client, refusal->leader);
+    if (number != 0) client->retry_us = 0;
 }
 
 static void hear_read_end(struct cluster *c, node_id id, const struct node_read *read) {
@@ -265,6 +284,7 @@ void client_hear(struct cluster *c) {
     const struct fact *fact = c->record.facts, *end = fact + c->record.fact_count;
     for (; fact < end; fact++)
         if (fact->type == FACT_ANSWER) hear_answer(c, fact);
+        else if (fact->type == FACT_REFUSE) hear_refusal(c, fact);
     for (uint32_t i = 0; i < c->effects.read_count; i++)
         hear_read_end(c, c->record.node, &c->effects.reads[i]);
 }
@@ -281,10 +301,20 @@ static void schedule(struct cluster *c, uint32_t number, uint64_t more_us) {
  * of an earlier term, so that nothing can be committed before there is another entry (5.4.2); or
  * the leader is the node outside the core whose disk hangs, which shows only when it writes. */
 static bool needs_proposal(const struct cluster *c) {
+    if (c->level < LEVEL_LOG) return false;
     node_id leader = cluster_leader(c, c->reach);
     if (leader == 0) return false;
     bool is_outside = !(c->core >> leader & 1);
     return is_outside || cluster_view(c, leader)->last_term != cluster_view(c, leader)->term;
+}
+
+/* Without the logs, it is not known whether the leader has an entry of its term. So client 0 writes
+ * again if the nodes have not converged long after its last command. */
+static void write_again_if_unsettled(struct cluster *c) {
+    enum { PATIENCES = 3 };
+    struct client *client = &c->clients[0];
+    if (c->goal.stage != GOAL_SETTLE || c->goal.has_settled || !client->has_written) return;
+    if (c->clock_us > client->retry_us + PATIENCES * patience_us(c)) client->has_written = false;
 }
 
 /* The additional wait between two commands of the load in the liveness phase. The phase may last 360
@@ -320,6 +350,7 @@ void client_occasion(struct cluster *c, uint32_t number) {
         schedule(c, 0, more_us);
         return;
     }
+    if (c->level < LEVEL_LOG) write_again_if_unsettled(c);
     bool is_load = number == 0 && c->goal.load_index != 0;
     bool is_asked = is_load || (number == 0 && c->is_calm && needs_proposal(c));
     if (!client_is_done(c, number) || is_asked) {

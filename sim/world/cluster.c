@@ -1,35 +1,9 @@
-/* cluster.c - the memory of a cluster, and questions about its state. */
+/* cluster.c - questions about the state of a cluster. */
 #include "cluster.h"
 
 #include <assert.h>
-#include <stdlib.h>
 
-#include "node_mixed.h"
-
-/* The distance between two nodes in memory is a number of whole pages and 21 cache lines. With
- * whole pages alone, the same field of all nodes would compete for the same set of the processor's
- * cache. */
-static size_t stride_of(size_t size) {
-    enum { PAGE = 4096, BIT = 21 * 64 };
-    return (size + PAGE - 1) / PAGE * PAGE + BIT;
-}
-
-struct cluster *cluster_new(const struct node_impl *impl) {
-    struct cluster *c = calloc(1, sizeof *c);
-    if (c == NULL) return NULL;
-    assert(impl->log_max >= NODE_LOG_MIN && impl->log_max <= NODE_LOG_MAX);
-    c->impl = impl;
-    for (node_id id = 1; id <= NODE_MAX; id++) c->log_max[id] = node_log_max(impl, id);
-    c->stride = stride_of(impl->size);
-    c->memory = aligned_alloc(64, c->stride * (NODE_MAX + 1));
-    c->sectors = calloc(NODE_MAX + 1, sizeof c->sectors[0]); /* Untouched pages cost nothing. */
-    if (c->memory == NULL || c->sectors == NULL) {
-        cluster_free(c);
-        return NULL;
-    }
-    for (node_id id = 1; id <= NODE_MAX; id++) node_prepare(impl, id, cluster_node(c, id));
-    return c;
-}
+#include "instance.h"
 
 void cluster_stop(struct cluster *c) {
     for (node_id id = 1; id <= NODE_MAX; id++) {
@@ -46,14 +20,6 @@ void cluster_abandon(struct cluster *c) {
         if (c->record.node == 0 || c->record.node == id) c->processes[id].has_memory = false;
 }
 
-void cluster_free(struct cluster *c) {
-    if (c == NULL) return;
-    cluster_stop(c);
-    free(c->memory);
-    free(c->sectors);
-    free(c);
-}
-
 node_id cluster_leader(const struct cluster *c, node_set among) {
     node_id leader = 0;
     for (node_set rest = among & cluster_ids(c); rest != 0; rest &= rest - 1) {
@@ -64,6 +30,35 @@ node_id cluster_leader(const struct cluster *c, node_set among) {
     return leader;
 }
 
+node_id cluster_presumed_leader(const struct cluster *c, node_set among) {
+    if (c->level >= LEVEL_ROLE) return cluster_leader(c, among);
+    return (among >> c->answerer & 1) && c->processes[c->answerer].is_alive ? c->answerer : 0;
+}
+
+/* A node that can change its members reveals them, even if the checks are limited to less. */
+node_set cluster_live_members(const struct cluster *c) {
+    if (c->level == LEVEL_CALLS && !c->has_changed) return c->core & cluster_voters(c);
+    node_id leader = cluster_leader(c, c->core);
+    if (leader == 0) return 0;
+    struct node_members members;
+    c->impl->members(cluster_node_const(c, leader), &members);
+    return (c->core & node_members_all(&members)) | node_bit(leader);
+}
+
+uint64_t cluster_progress(const struct cluster *c, node_id id) {
+    return c->level >= LEVEL_LOG ? cluster_view(c, id)->commit : c->processes[id].applied;
+}
+
+uint32_t cluster_backlog(const struct cluster *c, node_id id) {
+    const struct instance *in = c->disks[id].instance;
+    return in != NULL && c->processes[id].is_alive ? in->is_in_event + in->inbox_count : 0;
+}
+
+uint32_t cluster_unsynced(const struct cluster *c, node_id id) {
+    const struct instance *in = c->disks[id].instance;
+    return in != NULL ? files_unsynced(in->calls.files, in->issued) : c->disks[id].pending;
+}
+
 void cluster_add_fate(struct cluster *c, struct action fate, const struct packet *packet) {
     assert(c->fate_count < CLUSTER_FATES_MAX);
     fate.at_us = c->clock_us;
@@ -72,6 +67,7 @@ void cluster_add_fate(struct cluster *c, struct action fate, const struct packet
 }
 
 uint32_t cluster_sent(const struct cluster *c) {
+    if (c->impl->host != NULL) return c->effects.packet_count;
     switch (c->crashed.u.crash.point) {
     case CRASH_SAVE: return 0;
     case CRASH_SEND: return c->crashed.nth - 1;
@@ -93,11 +89,9 @@ uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *l
     return cluster_has_new_entry(c, leader) ? leader->last : leader->commit;
 }
 
-node_set cluster_behind_load(const struct cluster *c, node_id leader) {
-    struct node_members members;
-    c->impl->members(cluster_node_const(c, leader), &members);
-    node_set behind = (c->core & node_members_all(&members)) | node_bit(leader);
+node_set cluster_behind_load(const struct cluster *c) {
+    node_set behind = cluster_live_members(c);
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if (cluster_view(c, id)->commit >= c->goal.load_index) behind &= ~node_bit(id);
+        if (cluster_progress(c, id) >= c->goal.load_index) behind &= ~node_bit(id);
     return behind;
 }

@@ -14,6 +14,7 @@
 #include "network.h"
 #include "queue.h"
 #include "raftsim/disk.h"
+#include "raftsim/host.h"
 #include "sectors.h"
 #include "sometimes.h"
 #include "violation.h"
@@ -38,6 +39,9 @@ enum fact_type {
     FACT_GONE, /* The write `u.write`, which had failed, is reported as durable: the disk lacks it. */
     FACT_DAMAGE, /* The disk of the node, which is down, has lost the entries from `u.damaged` on; 0:
                   * it has lost term and vote, and the node never starts again. */
+    FACT_REFUSE,  /* A hosted node ends a request without success, as `u.refusal` says. */
+    FACT_LOG,     /* A hosted node logs `u.text`, which is borrowed until its next step. */
+    FACT_PANIC,   /* A hosted node reports the exception `u.panic`, and the run must end. */
     FACT_CONTRACT /* The node breaks the rule of node.h that `u.breach` names. Its remaining effects
                      are not carried out, and the run must end. */
 };
@@ -50,6 +54,13 @@ struct contract_breach {
     bool is_full; /* The log is longer than the simulator allows. */
 };
 
+struct refusal {
+    uint64_t operation;
+    node_id leader;   /* The leader to ask; 0: unknown. */
+    bool is_definite; /* The operation will never take effect. */
+    bool is_late;     /* It was requested in an earlier step, so the effects do not show this. */
+};
+
 struct fact {
     enum fact_type type;
     node_id node;
@@ -57,6 +68,11 @@ struct fact {
         uint64_t write, damaged;
         struct promise promise;
         struct contract_breach breach;
+        struct refusal refusal;
+        const char *text;
+        struct {
+            const char *kind, *text;
+        } panic;
         struct {
             struct node_snapshot snapshot;
             bool is_whole; /* Every byte of that state has arrived, in order. */
@@ -84,8 +100,8 @@ struct step_record {
     uint64_t led_term, answered_term;   /* As in that packet; undefined without one. */
     uint64_t stamp, echo;               /* Likewise, if the cluster has stamps. */
     uint32_t fact_count;
-    uint32_t prevote_count; /* The number of facts that are FACT_PREVOTE. */
-    bool has_answers;       /* FACT_STEP: clients are answered, and reads have ended. */
+    uint32_t unhashed_count; /* The number of FACT_PREVOTE and FACT_LOG, which digests leave out. */
+    bool has_answers;        /* FACT_STEP: clients are answered, and reads have ended. */
     struct fact facts[RECORD_FACTS_MAX];
 };
 
@@ -149,6 +165,12 @@ struct process {
     uint64_t handed_term;  /* The last term in which the node started an election because a leader
                              handed over to it. */
     struct node_view view; /* After its last step. */
+    /* Of a hosted node. */
+    bool is_behind;        /* It is in the midst of an event, and `view` is from before. */
+    bool has_started;      /* The event of its start is over. */
+    bool wants_exit;       /* It stops at the end of its event. */
+    uint64_t timer_due_us; /* The timer in the queue, on its own clock; UINT64_MAX: none. */
+    uint64_t compacted;    /* `applied` at its last snapshot, or the last offer of one. */
 };
 
 /* The operation that a client waits for. */
@@ -212,11 +234,15 @@ enum { CLUSTER_FATES_MAX = 2 * NETWORK_PACKETS_MAX + 1 };
 
 struct cluster {
     const struct node_impl *impl;
+    const struct node_impl *origin; /* `impl` without the wrapper of crash_trap.h. */
     struct cluster_config config;
+    enum level level;            /* What checks and faults may see of the nodes. */
+    bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
     struct choices *choices;     /* Borrowed from reset to reset. */
     struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */
     uint64_t clock_us;           /* Never goes back. */
     uint64_t steps;              /* Steps of nodes. */
+    uint64_t idle_steps;         /* Those in which a hosted node did nothing. */
     uint64_t term_max;           /* The highest term that any node has had. */
     uint64_t events;
     /* In the liveness phase, the events that cannot belong to a message storm: those of the fault
@@ -231,6 +257,13 @@ struct cluster {
     node_set reach;   /* The nodes that requests of clients reach. */
     node_set gone;    /* Nodes that are down and do not restart. */
     node_set ruined;  /* Those of them that never can, since their term and vote are lost. */
+    node_id answerer; /* The node that has acknowledged a command last. */
+    /* Of hosted nodes: the highest commit index in the event of a leader whose view was behind, and
+     * that leader's term; the configuration at `commit_max`, the highest commit index of any view; and
+     * the last membership change that was not refused at once, as a joint configuration. */
+    uint64_t unreported_commit, unreported_term, commit_max;
+    struct node_members committed_members, requested_members;
+    struct probes *probes; /* A cache, which even a const cluster may fill (probe.h). */
     struct goal goal;
     struct client clients[CONFIG_CLIENTS_MAX + 1];
     struct action operator_wish; /* The configuration change that the operator asks for. */
@@ -271,7 +304,7 @@ struct cluster {
     unsigned char *memory; /* The memory of the nodes, `stride` bytes each. */
 };
 
-/* A cluster of nodes of that implementation; NULL: no memory. Nothing is allocated later. */
+/* A cluster of nodes of that implementation; NULL: no memory. Later, only hosted nodes allocate. */
 struct cluster *cluster_new(const struct node_impl *impl);
 void cluster_free(struct cluster *c);
 /* Forgets the memory of a node that was interrupted for good within a call, by a signal: nothing in
@@ -283,6 +316,19 @@ void cluster_stop(struct cluster *c);
 /* The live leader of the newest term among those nodes; 0: none of them leads. */
 node_id cluster_leader(const struct cluster *c, node_set among);
 
+/* The node among those that faults and requests aim at as the leader. If the nodes do not reveal
+ * their roles, it is the one that has acknowledged a command last. 0: there is none. */
+node_id cluster_presumed_leader(const struct cluster *c, node_set among);
+/* The nodes that must converge in the liveness phase: the members in the core, and their leader. The
+ * set is empty if that needs a leader, and there is none. */
+node_set cluster_live_members(const struct cluster *c);
+/* How far the node has come: its commit index or, if it does not reveal that, its applied index. */
+uint64_t cluster_progress(const struct cluster *c, node_id id);
+/* The number of events that a hosted node has not finished, including one that blocks it. */
+uint32_t cluster_backlog(const struct cluster *c, node_id id);
+/* The number of the node's writes that a crash may lose: file operations, for a hosted node. */
+uint32_t cluster_unsynced(const struct cluster *c, node_id id);
+
 /* True if the leader has an entry of its own term in the calm phase, or will have one. Without such
  * an entry a leader commits nothing (5.4.2), and no node removes what it has in excess. A leader
  * that appends none by itself gets none when there are no clients. */
@@ -291,9 +337,8 @@ bool cluster_has_new_entry(const struct cluster *c, const struct node_view *lead
  * its commit index, if that has to stay. */
 uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *leader);
 
-/* The members of that leader's configuration that are in the core and have not committed
- * goal.load_index yet. The leader counts, too. */
-node_set cluster_behind_load(const struct cluster *c, node_id leader);
+/* The live members that have not reached goal.load_index yet. */
+node_set cluster_behind_load(const struct cluster *c);
 
 /* Counts an event that should happen in some runs. No decision and no check may read a counter. */
 static inline void cluster_note(struct cluster *c, enum sometimes event) { c->counts[event]++; }
@@ -343,7 +388,7 @@ static inline const struct node_view *cluster_view(const struct cluster *c, node
 /* False: the state machine was durable by itself, and the node does not know yet that all of it is
  * committed: it cannot take a snapshot. */
 static inline bool cluster_may_compact(const struct cluster *c, node_id id) {
-    return c->processes[id].applied <= cluster_view(c, id)->commit;
+    return c->processes[id].applied <= cluster_view(c, id)->commit || c->impl->host != NULL;
 }
 /* The number of nodes, whose ids start at 1. */
 static inline uint32_t cluster_count(const struct cluster *c) {
@@ -363,6 +408,28 @@ static inline node_set cluster_electors(const struct cluster *c) {
         if (c->disks[id].is_recovering) set &= ~node_bit(id);
     return set;
 }
+/* True if the checks cannot see the writes of the nodes, and have only their reports and probes. */
+static inline bool cluster_is_reported(const struct cluster *c) { return c->level < LEVEL_NODE_H; }
+
+enum quorum { QUORUM_ELECTION, QUORUM_COMMIT };
+/* A majority of these voters, unless a hosted node declares another size. */
+static inline uint32_t cluster_quorum_size(const struct cluster *c, enum quorum kind,
+                                           node_set voters) {
+    const struct host_impl *host = c->impl->host;
+    uint32_t count = (uint32_t)__builtin_popcountll(voters), declared = 0;
+    if (host != NULL)
+        declared = (kind == QUORUM_COMMIT ? host->commit_quorum : host->election_quorum)[count];
+    return declared != 0 ? declared : count / 2 + 1;
+}
+static inline bool cluster_is_quorum(const struct cluster *c, enum quorum kind,
+                                     const struct node_members *m, node_set set) {
+    if (c->impl->host == NULL) return node_is_quorum(m, set);
+    uint32_t voters = (uint32_t)__builtin_popcountll(m->voters & set);
+    uint32_t outgoing = (uint32_t)__builtin_popcountll(m->outgoing & set);
+    return voters >= cluster_quorum_size(c, kind, m->voters) &&
+           (m->outgoing == 0 || outgoing >= cluster_quorum_size(c, kind, m->outgoing));
+}
+
 /* The voters of the first configuration. */
 static inline node_set cluster_voters(const struct cluster *c) {
     return cluster_first(c->config.nodes);

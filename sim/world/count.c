@@ -102,7 +102,8 @@ static void count_log(struct cluster *c, node_id id, const struct node_view *bef
     if (e->save_from != 0 && e->save_from <= before->last) cluster_note(c, SOMETIMES_TRUNCATED);
     if (e->save_from != 0 && after->last - after->snapshot.index > c->log_max[id] / 4 * 3)
         cluster_note(c, SOMETIMES_LOG_NEARLY_FULL);
-    if (e->save_snapshot && !e->apply_snapshot) cluster_note(c, SOMETIMES_SNAPSHOT_TAKEN);
+    if (e->save_snapshot && !e->apply_snapshot && c->impl->host == NULL)
+        cluster_note(c, SOMETIMES_SNAPSHOT_TAKEN);
     if (after->role != NODE_LEADER || after->commit == before->commit) return;
     cluster_note(c, SOMETIMES_COMMIT);
     if (e->apply_to != 0 && e->answer_from != e->apply_from) cluster_note(c, SOMETIMES_OLD_TERM);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "client.h"
+#include "node_hosted.h"
 #include "text.h"
 
 typedef unsigned long long ull;
@@ -82,10 +83,17 @@ static void add_alive(struct text *t, const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     struct node_members members;
     c->impl->members(cluster_node_const(c, id), &members);
-    add_role(t, v);
+    enum level level = node_level(c->impl);
+    if (level >= LEVEL_ROLE) add_role(t, v);
+    else text_add(t, "is up");
     if (p->resume_us > c->clock_us) add_until(t, "paused", p->resume_us);
     if (p->hung_us > c->clock_us) add_until(t, "its disk hangs", p->hung_us);
-    add_vote(t, v->vote);
+    if (p->is_behind && c->disks[id].pending > 0) text_add(t, ", waits for a sync");
+    if (level >= LEVEL_ROLE) add_vote(t, v->vote);
+    if (level < LEVEL_LOG) {
+        text_add(t, ", applied %llu", (ull)p->applied);
+        return;
+    }
     if (v->is_recovering) text_add(t, ", recovering lost entries");
     text_add(t, ", commit %llu, applied %llu", (ull)v->commit, (ull)p->applied);
     add_log(t, v->last, v->last_term, &v->snapshot);
@@ -96,10 +104,11 @@ static void add_down(struct text *t, const struct cluster *c, node_id id) {
     const struct disk *d = &c->disks[id];
     bool has_entries = d->entry_count > 0;
     uint64_t last_term = has_entries ? d->entries[d->entry_count - 1].term : d->snapshot.term;
-    text_add(t, "is down%s, term %llu on its disk", c->gone >> id & 1 ? " permanently" : "",
-             (ull)d->term);
+    text_add(t, "is down%s", c->gone >> id & 1 ? " permanently" : "");
+    if (node_level(c->impl) < LEVEL_ROLE) return;
+    text_add(t, ", term %llu on its disk", (ull)d->term);
     add_vote(t, d->vote);
-    add_log(t, disk_last(d), last_term, &d->snapshot);
+    if (node_level(c->impl) >= LEVEL_LOG) add_log(t, disk_last(d), last_term, &d->snapshot);
 }
 
 static void add_links(struct text *t, const struct cluster *c, node_id id) {
@@ -193,7 +202,7 @@ static bool is_log_full(const struct cluster *c, node_id id) {
 
 static void wait_for_leader(struct scene *s, struct text *t) {
     const struct cluster *c = s->c;
-    if (s->leader != 0) return;
+    if (s->leader != 0 || c->level == LEVEL_CALLS) return;
     node_id outside = cluster_leader(c, cluster_ids(c) & ~c->core);
     if (c->core == cluster_ids(c)) ADD_WAIT(s, t, WAIT_LEADER, "nobody leads");
     else ADD_WAIT(s, t, WAIT_LEADER_IN_CORE, "the live quorum has no leader");
@@ -226,7 +235,7 @@ static void wait_for_members(struct scene *s, struct text *t) {
 }
 
 static void wait_for_proposal(struct scene *s, struct text *t) {
-    if (s->leader == 0 || s->view->last_term == s->view->term) return;
+    if (s->leader == 0 || s->c->level < LEVEL_LOG || s->view->last_term == s->view->term) return;
     if (!cluster_has_new_entry(s->c, s->view)) return; /* Nobody will propose. */
     ADD_WAIT(s, t, WAIT_PROPOSAL,
              "the last entry is of term %llu, and nobody has proposed since in term %llu\n",
@@ -255,17 +264,41 @@ static void wait_for_node(struct scene *s, node_id id, struct text *t) {
     else if (v->commit != commit)
         ADD_WAIT(s, t, WAIT_COMMIT, "n%u has committed %llu of %llu\n", id, (ull)v->commit,
                  (ull)commit);
-    else if (p->applied != commit)
+    else if (p->applied != commit && !cluster_is_reported(s->c))
         ADD_WAIT(s, t, WAIT_APPLY, "n%u has applied %llu of %llu\n", id, (ull)p->applied,
                  (ull)commit);
     else if (v->is_recovering && cluster_has_new_entry(s->c, leader))
         ADD_WAIT(s, t, WAIT_RECOVERY, "n%u has all entries again, and still does not vote\n", id);
 }
 
-static void wait_for_nodes(struct scene *s, struct text *t) {
-    if (s->leader == 0) return;
+/* Compares each live member with the one that has applied most. */
+static void wait_for_states(struct scene *s, struct text *t) {
+    const struct process *all = s->c->processes, *ahead = NULL;
+    node_set members = cluster_live_members(s->c);
+    for (node_set rest = members; rest != 0; rest &= rest - 1)
+        if (ahead == NULL || all[__builtin_ctzll(rest)].applied > ahead->applied)
+            ahead = &all[__builtin_ctzll(rest)];
+    for (node_set rest = members; rest != 0; rest &= rest - 1) {
+        node_id id = (node_id)__builtin_ctzll(rest);
+        if (!all[id].is_alive) ADD_WAIT(s, t, WAIT_RESTART, "n%u is down\n", id);
+        else if (s->c->level >= LEVEL_ROLE && all[id].view.term != s->view->term)
+            ADD_WAIT(s, t, WAIT_TERM, "n%u is in term %llu, and n%u leads term %llu\n", id,
+                     (ull)all[id].view.term, s->leader, (ull)s->view->term);
+        else if (all[id].state != ahead->state)
+            ADD_WAIT(s, t, WAIT_APPLY, "n%u has applied %llu of %llu\n", id, (ull)all[id].applied,
+                     (ull)ahead->applied);
+    }
+}
+
+static void wait_for_logs(struct scene *s, struct text *t) {
     for (node_set rest = s->c->core & node_members_all(&s->members); rest != 0; rest &= rest - 1)
         wait_for_node(s, (node_id)__builtin_ctzll(rest), t);
+}
+
+static void wait_for_nodes(struct scene *s, struct text *t) {
+    uint32_t before = s->waits;
+    if (s->leader != 0 && s->c->level >= LEVEL_LOG) wait_for_logs(s, t);
+    if (cluster_is_reported(s->c) && s->waits == before) wait_for_states(s, t);
 }
 
 /* Adds what the stages after settling wait for. */

@@ -9,11 +9,13 @@
 #include "fault.h"
 #include "goal.h"
 #include "hash.h"
+#include "instance.h"
 #include "invariant.h"
 #include "moment.h"
 #include "needs.h"
 #include "operator.h"
 #include "perform.h"
+#include "probe.h"
 #include "process.h"
 #include "schedule.h"
 #include "transport.h"
@@ -45,15 +47,16 @@ static void attend_operator(struct cluster *c) {
     schedule_event(c, 0, EVENT_OPERATOR, c->config.operator_us);
 }
 
+static enum action_type timer_action(const struct cluster *c, node_id id) {
+    if (c->impl->host != NULL) return ACTION_TIMER;
+    return c->processes[id].timer == NODE_TIMER_HEARTBEAT ? ACTION_HEARTBEAT : ACTION_TIMEOUT;
+}
+
 static void happen(struct cluster *c, struct event event) {
     node_id id = event_node(event);
     switch (event_type(event)) {
     case EVENT_PACKET: arrive(c, event.item); return;
-    case EVENT_TIMER:
-        perform(c,
-                c->processes[id].timer == NODE_TIMER_HEARTBEAT ? ACTION_HEARTBEAT : ACTION_TIMEOUT,
-                id);
-        return;
+    case EVENT_TIMER: perform(c, timer_action(c, id), id); return;
     case EVENT_SYNC: end_sync(c, id); return;
     case EVENT_RESTART: fault_restart(c, id); return;
     case EVENT_COMPACT: perform(c, ACTION_SNAPSHOT, id); return;
@@ -69,12 +72,12 @@ static void happen(struct cluster *c, struct event event) {
 }
 
 /* Adds the result of the event to the digest: only a few words, because every event pays for them.
- * Facts about pre-votes are not counted, because only a check needs them. */
+ * Pre-votes and log lines are not counted, because only a check or an observer needs them. */
 static void digest_event(struct cluster *c, uint8_t event) {
     node_id id = c->record.node;
     const struct process *p = &c->processes[id];
     const struct node_view *v = cluster_view(c, id);
-    uint32_t fact_count = c->record.fact_count - c->record.prevote_count;
+    uint32_t fact_count = c->record.fact_count - c->record.unhashed_count;
     uint64_t words[] = {
         c->clock_us ^ c->steps << 40,
         (uint64_t)event << 56 | (uint64_t)id << 48 | (uint64_t)v->vote << 40 |
@@ -89,7 +92,7 @@ static void digest_event(struct cluster *c, uint8_t event) {
 static void begin_record(struct cluster *c, node_id id) {
     c->record.node = id;
     c->record.fact_count = 0;
-    c->record.prevote_count = 0;
+    c->record.unhashed_count = 0;
     c->record.has_answers = false;
     c->record.effects = NULL;
     c->record.source = 0;
@@ -107,8 +110,8 @@ static void attend_leader(struct cluster *c) {
     const struct node_view *before = c->record.before, *after = cluster_view(c, c->record.node);
     bool has_led = before->role == NODE_LEADER;
     if (c->is_calm && has_led && after->commit > before->commit) calm_retire(c);
-    if (!c->is_calm && !has_led && after->role == NODE_LEADER && has_operator(c))
-        schedule_again(c, 0, EVENT_OPERATOR, 0);
+    bool is_elected = !has_led && after->role == NODE_LEADER && c->level >= LEVEL_ROLE;
+    if (!c->is_calm && is_elected && has_operator(c)) schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
 /* The number of requests follows from the configuration, so it says nothing about the nodes. */
@@ -164,9 +167,10 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     cluster_stop(c);
     c->config = *config;
     needs_apply(c->impl, &c->config);
+    c->level = needs_level(c->impl, config);
     c->choices = choices;
     c->clock_us = 0;
-    c->steps = 0;
+    c->steps = c->idle_steps = 0;
     c->term_max = 0;
     c->events = 0;
     c->excused_events = 0;
@@ -177,6 +181,11 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     c->core = cluster_ids(c);
     c->reach = c->core;
     c->gone = c->ruined = 0;
+    c->answerer = 0;
+    c->unreported_commit = c->commit_max = 0;
+    c->committed_members = c->requested_members =
+        (struct node_members){.voters = cluster_voters(c)};
+    probes_clear(c);
     c->goal = (struct goal){0};
     c->operator_tries = 0;
     memset(c->slowness, 0, sizeof c->slowness);
@@ -200,6 +209,10 @@ static void choose_clock(struct cluster *c, node_id id) {
 static void boot_disk(struct cluster *c, node_id id) {
     struct disk *disk = &c->disks[id];
     if (c->config.disk == DISK_SECTORS) sectors_clear(&c->sectors[id]);
+    if (disk->instance != NULL) {
+        instance_wipe(disk->instance);
+        disk->instance->ahead_us = 0;
+    }
     if (id > c->config.nodes) {
         disk_clear(disk);
         return;
@@ -304,7 +317,7 @@ void cluster_release(struct cluster *c, struct choices *choices) {
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct process *p = &c->processes[id];
         if (!p->is_alive) continue;
-        schedule_timer(c, id, p->timer, p->timer_us);
+        if (p->timer != NODE_TIMER_KEEP) schedule_timer(c, id, p->timer, p->timer_us);
         if (p->is_syncing) schedule_event(c, id, EVENT_SYNC, c->config.sync_us_min);
         if (p->is_compacting) schedule_event(c, id, EVENT_COMPACT, 0);
         if (p->has_more) schedule_event(c, id, EVENT_CONTINUE, 0);

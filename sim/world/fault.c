@@ -117,7 +117,7 @@ void fault_restart(struct cluster *c, node_id id) {
 
 /* Faults that hit the newest leader find more bugs than those that hit any node. */
 static node_id aim(struct cluster *c, node_id chosen) {
-    node_id leader = cluster_leader(c, cluster_ids(c));
+    node_id leader = cluster_presumed_leader(c, cluster_ids(c));
     if (leader == 0 || choice_take(c->choices, CHOICE_VICTIM, chosen, 2) == 0) return chosen;
     return leader;
 }

@@ -46,7 +46,7 @@ static void begin_settle(struct cluster *c) {
 static uint64_t highest_commit(const struct cluster *c) {
     uint64_t commit = 0;
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if (cluster_view(c, id)->commit > commit) commit = cluster_view(c, id)->commit;
+        if (cluster_progress(c, id) > commit) commit = cluster_progress(c, id);
     return commit;
 }
 
@@ -57,6 +57,7 @@ void goal_begin(struct cluster *c) {
     g->has_stay = choice_take(c->choices, CHOICE_STAY, 0, 2) != 0;
     if (has_transfers)
         g->target = (node_id)choice_take(c->choices, CHOICE_HANDOVER, 0, cluster_count(c) + 1);
+    if (c->level == LEVEL_CALLS) *g = (struct goal){0}; /* Both stages are about roles. */
     g->has_handover = g->target != 0;
     if (c->config.liveness_load != 0 && c->config.client_us != 0)
         g->load_index = highest_commit(c) + 1;
@@ -106,8 +107,7 @@ static void begin_stay(struct cluster *c) {
  * their transfer. The load therefore ends only when all have advanced. Settling then gets its full
  * time again. */
 static void attend_load(struct cluster *c) {
-    node_id leader = cluster_leader(c, c->core);
-    if (leader == 0 || cluster_behind_load(c, leader) != 0) return;
+    if (cluster_live_members(c) == 0 || cluster_behind_load(c) != 0) return;
     c->goal.load_index = 0;
     begin_settle(c);
 }
@@ -160,7 +160,8 @@ static void ask_for_handover(struct cluster *c) {
     const struct node_view *v = cluster_view(c, g->leader);
     const void *node = cluster_node_const(c, g->leader);
     if (v->role != NODE_LEADER) return; /* The check `stability` reports that. */
-    if (c->impl->progress(node, g->target).match < v->last) {
+    bool reveals_match = c->impl->host == NULL || c->impl->host->level >= LEVEL_REPLICATION;
+    if (reveals_match && c->impl->progress(node, g->target).match < v->last) {
         schedule_event(c, 0, EVENT_OPERATOR, c->config.heartbeat_us);
         return;
     }

@@ -69,9 +69,13 @@ static uint64_t entries_kept(const struct cluster *c) {
  * ignore the offer while the entries are not durable; then the next sync repeats it. */
 void machine_compact_if_due(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];
-    uint64_t base = cluster_view(c, id)->snapshot.index;
+    const struct host_impl *host = c->impl->host;
+    uint64_t base = host != NULL ? p->compacted : cluster_view(c, id)->snapshot.index;
     if (p->is_compacting || p->applied < base + entries_kept(c)) return;
-    uint32_t write_us = choice_take(c->choices, CHOICE_SNAPSHOT_TIME, id, SNAPSHOT_US_MAX);
+    if (host != NULL && (host->compact == NULL || !(host->capabilities & HOST_SNAPSHOTS))) return;
+    p->compacted = p->applied;
+    uint32_t write_us = 0; /* A hosted node takes the snapshot itself, when it gets the offer. */
+    if (host == NULL) write_us = choice_take(c->choices, CHOICE_SNAPSHOT_TIME, id, SNAPSHOT_US_MAX);
     p->is_compacting = true;
     schedule_event(c, id, EVENT_COMPACT, write_us);
     if (write_us == 0) return;
@@ -128,25 +132,23 @@ static void answer_clients(struct cluster *c, node_id id) {
     }
 }
 
-static void end_reads(struct cluster *c, node_id id) {
-    for (uint32_t i = 0; i < c->effects.read_count; i++) {
-        const struct node_read *read = &c->effects.reads[i];
-        if (!read->is_served) {
-            cluster_note(c, SOMETIMES_READ_REFUSED);
-            continue;
-        }
-        struct fact *fact = record_add(c, FACT_SERVE, id);
-        fact->u.read.handle = read->handle;
-        fact->u.read.index = c->processes[id].applied;
-        fact->u.read.is_lease = read->is_lease;
-        cluster_note(c, SOMETIMES_READ_SERVED);
-        if (read->is_lease) cluster_note(c, SOMETIMES_READ_LEASE);
-        if (cluster_view(c, id)->role != NODE_LEADER) cluster_note(c, SOMETIMES_READ_FOLLOWER);
+void machine_end_read(struct cluster *c, node_id id, const struct node_read *read) {
+    if (!read->is_served) {
+        cluster_note(c, SOMETIMES_READ_REFUSED);
+        return;
     }
+    struct fact *fact = record_add(c, FACT_SERVE, id);
+    fact->u.read.handle = read->handle;
+    fact->u.read.index = c->processes[id].applied;
+    fact->u.read.is_lease = read->is_lease;
+    cluster_note(c, SOMETIMES_READ_SERVED);
+    if (read->is_lease) cluster_note(c, SOMETIMES_READ_LEASE);
+    if (cluster_view(c, id)->role != NODE_LEADER) cluster_note(c, SOMETIMES_READ_FOLLOWER);
 }
 
 void machine_answer(struct cluster *c, node_id id) {
     if (c->effects.answer_from != 0) answer_clients(c, id);
-    end_reads(c, id);
+    for (uint32_t i = 0; i < c->effects.read_count; i++)
+        machine_end_read(c, id, &c->effects.reads[i]);
     c->record.has_answers = true;
 }

@@ -10,6 +10,8 @@ void machine_stage_chunk(struct cluster *c, node_id id); /* A chunk of a snapsho
 void machine_restore(struct cluster *c, node_id id); /* A snapshot replaces the state machine. */
 void machine_apply(struct cluster *c, node_id id);   /* Entries are applied. */
 void machine_answer(struct cluster *c, node_id id);  /* Clients are answered; reads end. */
+/* One read is served from the state machine as it is now, or refused. */
+void machine_end_read(struct cluster *c, node_id id, const struct node_read *read);
 /* Schedules a snapshot of the state machine if enough entries were applied since the last one.
  * Called after a step that applied entries or reported a durable write. */
 void machine_compact_if_due(struct cluster *c, node_id id);

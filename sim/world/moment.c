@@ -40,6 +40,9 @@ static enum moment moment_of_leader(const struct cluster *c, node_id id) {
 }
 
 static enum moment moment_of(const struct cluster *c, node_id id, enum event_type type) {
+    if (type == EVENT_CLIENT && c->effects.write != 0 && cluster_is_reported(c))
+        return MOMENT_MINORITY;
+    if (c->level == LEVEL_CALLS) return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
     if (cluster_view(c, id)->role == NODE_LEADER) return moment_of_leader(c, id);
     if (c->effects.save_chunk) return MOMENT_INSTALL;
     return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
@@ -49,7 +52,7 @@ static enum moment moment_of(const struct cluster *c, node_id id, enum event_typ
 static node_id other_node(struct cluster *c, enum moment moment, node_id id) {
     switch (moment) {
     case MOMENT_OFFICE:
-    case MOMENT_SYNCED: return cluster_leader(c, cluster_ids(c) & ~node_bit(id));
+    case MOMENT_SYNCED: return cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(id));
     case MOMENT_TRANSFER: return cluster_view(c, id)->transfer;
     case MOMENT_CHANGE: return newcomer(c, id);
     case MOMENT_INSTALL: return c->record.source;
@@ -186,9 +189,11 @@ static void attend_read(struct cluster *c, node_id id) {
 void moment_attend(struct cluster *c, enum event_type type) {
     node_id id = c->record.node;
     if (!c->processes[id].is_alive) return;
-    attend_succession(c, id);
-    if (type == EVENT_TIMER && c->config.lease_us > 0) attend_election(c, id);
-    if (c->record.facts[0].type == FACT_READ) attend_read(c, id);
+    if (c->level >= LEVEL_ROLE) {
+        attend_succession(c, id);
+        if (type == EVENT_TIMER && c->config.lease_us > 0) attend_election(c, id);
+        if (c->record.facts[0].type == FACT_READ) attend_read(c, id);
+    }
     if (c->effects.save_snapshot) attend_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);

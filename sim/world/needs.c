@@ -1,6 +1,9 @@
 /* needs.c - the flags of node.h that stand for settings. */
 #include "needs.h"
 
+#include "node_hosted.h"
+#include "raftsim/host.h"
+
 const struct node_need node_needs[] = {
     {NODE_NEEDS_TCP, "links", LINKS_TCP},
     {NODE_NEEDS_NEW_IDS, "ids", IDS_ONCE},
@@ -10,6 +13,38 @@ const struct node_need node_needs[] = {
     {0},
 };
 
+enum level needs_level(const struct node_impl *impl, const struct cluster_config *config) {
+    enum level level = node_level(impl), limit = (enum level)(config->observe - OBSERVE_CALLS);
+    return config->observe != OBSERVE_ALL && limit < level ? limit : level;
+}
+
+static bool has_own_timeouts(const struct node_impl *impl) {
+    return impl->host != NULL && impl->host->election_min_us != 0;
+}
+
+/* A lease ends a tenth before an election can begin (config.c). */
+static void set_timeouts(const struct host_impl *host, struct cluster_config *config) {
+    config->election_us_min = (uint32_t)host->election_min_us;
+    config->election_us_max = (uint32_t)host->election_max_us;
+    config->heartbeat_us = (uint32_t)host->heartbeat_us;
+    if ((uint64_t)config->lease_us * 11 / 10 >= config->election_us_min)
+        config->lease_us = config->election_us_min / 2;
+}
+
+void needs_scale(const struct node_impl *impl, struct cluster_config *config) {
+    if (!has_own_timeouts(impl)) return;
+    uint64_t drawn_us = config->election_us_min;
+    for (const struct config_field *f = config_fields; f < config_fields + CONFIG_FIELD_COUNT;
+         f++) {
+        uint64_t us = config_get(config, f);
+        if (f->kind != CONFIG_TIME || us == 0) continue;
+        us = us * impl->host->election_min_us / drawn_us;
+        uint32_t least = f->min > 0 ? f->min : 1;
+        config_set(config, f, us < least ? least : us > f->max ? f->max : (uint32_t)us);
+    }
+    set_timeouts(impl->host, config);
+}
+
 void needs_apply(const struct node_impl *impl, struct cluster_config *config) {
     for (const struct node_need *need = node_needs; need->field != NULL; need++) {
         if (!node_has_need(impl, need)) continue;
@@ -17,4 +52,7 @@ void needs_apply(const struct node_impl *impl, struct cluster_config *config) {
         if (config_get(config, field) < need->value) config_set(config, field, need->value);
     }
     if (!(impl->supports & NODE_HAS_FORMAT)) config->disk = DISK_RECORDS;
+    if (has_own_timeouts(impl)) set_timeouts(impl->host, config);
+    if (impl->host != NULL && !(impl->supports & NODE_HAS_CHANGES))
+        config->spares = config->reserve = 0;
 }

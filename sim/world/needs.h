@@ -4,6 +4,7 @@
 
 #include "config.h"
 #include "raftsim/node.h"
+#include "violation.h"
 
 struct node_need {
     enum node_support flag;
@@ -18,5 +19,9 @@ static inline bool node_has_need(const struct node_impl *impl, const struct node
 }
 /* Raises the settings to what the node needs, and leaves out what it cannot do. */
 void needs_apply(const struct node_impl *impl, struct cluster_config *config);
+/* Scales all times of a drawn configuration to the timeouts that a hosted node declares. */
+void needs_scale(const struct node_impl *impl, struct cluster_config *config);
+/* The level of a run: that of the node, unless the setting `observe` lowers it. */
+enum level needs_level(const struct node_impl *impl, const struct cluster_config *config);
 
 #endif

@@ -2,9 +2,20 @@
 #include "network.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
-void network_clear(struct network *n) { memset(n, 0, offsetof(struct network, packets)); }
+static void __attribute__((cold)) free_large(struct network *n, struct packet *p) {
+    free((void *)(uintptr_t)p->bytes);
+    n->large_size -= p->whole_size;
+    p->whole_size = 0;
+}
+
+void network_clear(struct network *n) {
+    for (uint32_t i = 1; i <= n->used && n->large_size > 0; i++)
+        if (n->packets[i].whole_size > NODE_PACKET_MAX) free_large(n, &n->packets[i]);
+    memset(n, 0, offsetof(struct network, packets));
+}
 
 void network_cut(struct network *n, node_set side, node_set other) {
     for (node_set rest = side; rest != 0; rest &= rest - 1) n->cut[__builtin_ctzll(rest)] |= other;
@@ -26,19 +37,35 @@ static uint32_t take_slot(struct network *n) {
     return n->used < NETWORK_PACKETS_MAX ? ++n->used : 0;
 }
 
+/* NULL: the large packets in flight take too much memory. */
+static unsigned char *__attribute__((cold)) take_large(struct network *n, uint32_t size) {
+    enum { LARGE_SIZE_MAX = 256 << 20 };
+    unsigned char *room = n->large_size + size <= LARGE_SIZE_MAX ? malloc(size) : NULL;
+    if (room != NULL) n->large_size += size;
+    return room;
+}
+
 uint32_t network_put(struct network *n, node_id source, node_id target, const void *bytes,
-                     uint16_t size) {
-    assert(size <= NODE_PACKET_MAX && size % 8 == 0);
+                     uint32_t size) {
+    assert(size % 8 == 0);
     uint32_t slot = take_slot(n);
     if (slot == 0) return 0;
     struct packet *p = &n->packets[slot];
-    unsigned char *room = size <= NETWORK_SHORT_MAX ? n->short_bytes[slot] : n->long_bytes[slot];
+    unsigned char *room = size <= NETWORK_SHORT_MAX ? n->short_bytes[slot]
+                          : size <= NODE_PACKET_MAX ? n->long_bytes[slot]
+                                                    : take_large(n, size);
+    if (room == NULL) {
+        p->whole_size = 0;
+        network_free(n, slot);
+        return 0;
+    }
     uint32_t odd = size % 16; /* 0 or 8. Packets are short: one memcpy for all would be slower. */
     if (odd != 0) memcpy(room, bytes, 8);
     for (uint32_t i = odd; i < size; i += 16)
         memcpy(room + i, (const unsigned char *)bytes + i, 16);
     p->bytes = room;
-    p->size = size;
+    p->size = size < NODE_PACKET_MAX ? (uint16_t)size : NODE_PACKET_MAX;
+    p->whole_size = size;
     p->source = source;
     p->target = target;
     p->is_copy = false;
@@ -56,6 +83,7 @@ void packet_keep(const struct packet *p, struct kept_packet *out) {
 
 void network_free(struct network *n, uint32_t slot) {
     assert(slot >= 1 && slot <= n->used);
+    if (n->packets[slot].whole_size > NODE_PACKET_MAX) free_large(n, &n->packets[slot]);
     n->packets[slot].order = 0;
     n->packets[slot].next = n->free_first;
     n->free_first = slot;
@@ -96,7 +124,7 @@ static const uint64_t COPY = 1u << 31;
 uint32_t network_copy(struct network *n, uint32_t slot) {
     const struct packet *p = &n->packets[slot];
     assert(p->order != 0);
-    uint32_t copy = network_put(n, p->source, p->target, p->bytes, p->size);
+    uint32_t copy = network_put(n, p->source, p->target, p->bytes, p->whole_size);
     if (copy == 0) return 0;
     n->packets[copy].has_promise = p->has_promise;
     n->packets[copy].promise = p->promise;

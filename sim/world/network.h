@@ -11,7 +11,8 @@ struct packet {
     uint64_t after; /* Held back until this write of the source is durable. */
     uint64_t order; /* In flight: lower than that of any packet that left later; else 0. */
     uint32_t next;  /* The next in the list of free or of held packets; 0: none. */
-    uint16_t size;
+    uint16_t size;  /* At most NODE_PACKET_MAX, which is all that observers see of a larger one. */
+    uint32_t whole_size;
     node_id source, target;
     bool is_copy;           /* network_copy() has made it. */
     bool has_promise;       /* The packet makes the promise `promise`. */
@@ -44,6 +45,7 @@ struct network {
     uint64_t action_count;     /* Actions since the beginning: the high part of `order`. */
     uint32_t left_count;       /* Packets that have left in this action: the low part. */
     uint32_t used, free_first; /* Slots 1..used were used, and those in the list are free again. */
+    size_t large_size; /* The bytes of the packets above NODE_PACKET_MAX, which are on the heap. */
     struct packet packets[NETWORK_PACKETS_MAX + 1];
     alignas(8) unsigned char short_bytes[NETWORK_PACKETS_MAX + 1][NETWORK_SHORT_MAX];
     alignas(8) unsigned char long_bytes[NETWORK_PACKETS_MAX + 1][NODE_PACKET_MAX];
@@ -64,9 +66,9 @@ void network_cut(struct network *n, node_set side, node_set other);
 void network_join(struct network *n, node_id a, node_id b);
 void network_heal(struct network *n);
 
-/* Puts a packet into a slot; 0: all slots are taken. */
+/* Puts a packet into a slot; 0: the network is full. */
 uint32_t network_put(struct network *n, node_id source, node_id target, const void *bytes,
-                     uint16_t size);
+                     uint32_t size);
 void network_free(struct network *n, uint32_t slot);
 
 void network_hold(struct network *n, uint32_t slot, uint64_t after);

@@ -89,9 +89,9 @@ static node_id choose_leader(struct cluster *c) {
     uint32_t chosen = choice_take(c->choices, CHOICE_OPERATOR_TARGET, 0, cluster_count(c) + 1);
     node_set listening = 0;
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if (cluster_listens(c, id)) listening |= node_bit(id);
+        if (cluster_listens(c, id) && cluster_backlog(c, id) == 0) listening |= node_bit(id);
     if (chosen != 0) return listening >> chosen & 1 ? (node_id)chosen : 0;
-    return cluster_leader(c, listening);
+    return cluster_presumed_leader(c, listening);
 }
 
 /* The nodes that have taken part: their disks have a term. */
@@ -106,7 +106,10 @@ static node_set find_used(const struct cluster *c) {
  * `ids` and `voters-min` forbid. */
 static bool is_allowed(const struct cluster *c, node_id leader, const struct action *wish) {
     node_set voters = wish->u.wanted.voters;
-    if (!node_is_majority(voters, voters & cluster_electors(c))) return false;
+    struct node_members wanted = {.voters = voters};
+    if (!cluster_is_quorum(c, QUORUM_ELECTION, &wanted, cluster_electors(c)) ||
+        !cluster_is_quorum(c, QUORUM_COMMIT, &wanted, cluster_electors(c)))
+        return false;
     if ((uint32_t)__builtin_popcountll(voters) < c->config.voters_min) return false;
     if (c->config.ids != IDS_ONCE) return true;
     struct node_members m;

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "instance.h"
 #include "machine.h"
 #include "node_mixed.h"
 #include "process.h"
@@ -25,6 +26,12 @@ static bool deliver(struct cluster *c, uint32_t slot) {
         process_step(c, network_packet(&c->network, slot)->target, &event);
     network_free(&c->network, slot);
     return true;
+}
+
+static bool fire_timer(struct cluster *c, node_id id, enum firing firing) {
+    struct node_event event = {.type = NODE_TIMEOUT};
+    if (c->impl->host != NULL) c->disks[id].instance->firing = firing;
+    return step_node(c, id, &event);
 }
 
 /* Most nodes are not told of the failure: their process ends. */
@@ -52,6 +59,7 @@ static bool sync(struct cluster *c, const struct action *a) {
 
 static bool begin_snapshot(struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
+    if (c->impl->host != NULL) return p->is_alive; /* It has no separate beginning. */
     if (!p->is_alive || p->applied <= p->view.snapshot.index || !cluster_may_compact(c, id))
         return false;
     machine_begin_snapshot(c, id);
@@ -114,10 +122,17 @@ static bool restart(struct cluster *c, node_id id) {
     return true;
 }
 
+/* The file operations of a hosted node are too many to count in a scenario, so any higher number
+ * means all of them. */
+static uint32_t count_kept(const struct cluster *c, const struct action *a) {
+    uint32_t unsynced = cluster_unsynced(c, a->node);
+    return c->impl->host != NULL && a->u.crash.kept > unsynced ? unsynced : a->u.crash.kept;
+}
+
 static bool crash(struct cluster *c, const struct action *a) {
-    if (!c->processes[a->node].is_alive || a->u.crash.kept > c->disks[a->node].pending)
+    if (!c->processes[a->node].is_alive || count_kept(c, a) > cluster_unsynced(c, a->node))
         return false;
-    process_crash(c, a->node, a->u.crash.kept);
+    process_crash(c, a->node, count_kept(c, a));
     return true;
 }
 
@@ -129,10 +144,10 @@ static bool plan_crash(struct cluster *c, const struct action *a) {
 
 static bool stop(struct cluster *c, const struct action *a) {
     bool is_alive = c->processes[a->node].is_alive;
-    if (is_alive && a->u.crash.kept > c->disks[a->node].pending) return false;
+    if (is_alive && count_kept(c, a) > cluster_unsynced(c, a->node)) return false;
     c->gone |= node_bit(a->node);
     queue_remove(&c->queue, event_key(EVENT_RESTART, a->node));
-    if (is_alive) process_crash(c, a->node, a->u.crash.kept);
+    if (is_alive) process_crash(c, a->node, count_kept(c, a));
     return true;
 }
 
@@ -266,11 +281,11 @@ static bool calm(struct cluster *c) {
 /* ---- all of them ---- */
 
 static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
-    struct node_event timeout = {.type = NODE_TIMEOUT};
     switch (a->type) {
     case ACTION_DELIVER: return deliver(c, slot);
     case ACTION_TIMEOUT:
-    case ACTION_HEARTBEAT: return step_node(c, a->node, &timeout);
+    case ACTION_HEARTBEAT: return fire_timer(c, a->node, FIRE_ACTIVE);
+    case ACTION_TIMER: return fire_timer(c, a->node, FIRE_NEXT);
     case ACTION_SYNC: return sync(c, a);
     case ACTION_FAIL: return fail(c, a->node);
     case ACTION_FULL: return fill(c, a);

@@ -8,6 +8,7 @@
 
 #include "action_text.h"
 #include "command.h"
+#include "node_hosted.h"
 #include "node_pair.h"
 
 typedef unsigned long long ull; /* For printf. */
@@ -220,13 +221,21 @@ static void add_command(struct list *l, const char *word, uint64_t command) {
     ADD(l, "%s c%u.%llu", word, client_of(command), (ull)number_of(command));
 }
 
+static void add_quoted(struct list *l, const char *word, const char *text) {
+    ADD(l, "%s \"", word);
+    text_add_printable(l->text, text);
+    text_add(l->text, "\"");
+}
+
 static void add_fact(struct list *l, const struct cluster *c, const struct fact *f) {
     switch (f->type) {
     case FACT_START: {
         const struct node_view *v = cluster_view(c, f->node);
-        ADD(l, "n%u starts%s in term %llu with last %llu/%llu", f->node,
-            c->processes[f->node].changed & 1 ? " upgraded" : "", (ull)v->term, (ull)v->last_term,
-            (ull)v->last);
+        enum level level = c->processes[f->node].is_behind ? LEVEL_CALLS : node_level(c->impl);
+        ADD(l, "n%u starts%s", f->node, c->processes[f->node].changed & 1 ? " upgraded" : "");
+        if (level >= LEVEL_ROLE) text_add(l->text, " in term %llu", (ull)v->term);
+        if (level >= LEVEL_LOG)
+            text_add(l->text, " with last %llu/%llu", (ull)v->last_term, (ull)v->last);
         return;
     }
     case FACT_STEP: add_step(l, c, f->node); return;
@@ -244,7 +253,16 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
         return;
     case FACT_CONTRACT: ADD(l, "breaks the contract: %s", f->u.breach.field); return;
     case FACT_GONE: ADD(l, "reported as durable, but lost: write %llu", (ull)f->u.write); return;
+    case FACT_REFUSE:
+        if (f->u.refusal.is_late)
+            add_command(l, f->u.refusal.is_definite ? "refuses" : "gives up on",
+                        f->u.refusal.operation);
+        return;
+    case FACT_LOG: add_quoted(l, "logs", f->u.text); return;
+    case FACT_PANIC: add_quoted(l, "panics with", f->u.panic.text); return;
     case FACT_WRITE:
+        if (c->impl->host != NULL) ADD(l, "begins sync %llu", (ull)f->u.write);
+        return;
     case FACT_DURABLE:
     case FACT_LEAVE:
     case FACT_PREVOTE:
@@ -276,12 +294,14 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     }
     if (p->action->type == ACTION_DELIVER && p->fact_count == 0)
         ADD(l, "is dropped: the target is down, or the link is cut");
-    add_range(l, "durable: write", durable_from, durable_to);
+    add_range(l, c->impl->host != NULL ? "durable: sync" : "durable: write", durable_from,
+              durable_to);
     bool is_sync = p->action->type == ACTION_SYNC || p->action->type == ACTION_FAIL;
     if (is_sync && p->facts[0].type != FACT_DURABLE && p->facts[0].type != FACT_GONE)
         ADD(l, "the write fails");
     if (has_step && is_request(p->action->type) && c->effects.refused) ADD(l, "refuses");
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) add_fact(l, c, f);
-    if (has_step && p->action->type == ACTION_DELIVER) add_refusal(l, c, p->packet);
+    if (has_step && p->action->type == ACTION_DELIVER && c->impl->host == NULL)
+        add_refusal(l, c, p->packet);
     add_range(l, "applies", applied_from, applied_to);
 }

@@ -6,8 +6,11 @@
 
 #include "contract.h"
 #include "count.h"
-#include "hash.h"
+#include "hosted.h"
+#include "instance.h"
 #include "machine.h"
+#include "node_options.h"
+#include "probe.h"
 #include "schedule.h"
 #include "survey.h"
 #include "transport.h"
@@ -44,8 +47,8 @@ static void __attribute__((cold)) crash_at(struct cluster *c, node_id id, enum s
     c->crashed.node = id;
     c->crashed.at_us = c->clock_us;
     if (c->processes[id].crash_before > 0) c->crashed.u.crash.kept = process_choose_kept(c, id);
-    if (c->crashed.u.crash.kept > c->disks[id].pending)
-        c->crashed.u.crash.kept = c->disks[id].pending; /* All of them survive. */
+    if (c->crashed.u.crash.kept > cluster_unsynced(c, id))
+        c->crashed.u.crash.kept = cluster_unsynced(c, id); /* All of them survive. */
     cluster_note(c, event);
     process_crash(c, id, c->crashed.u.crash.kept);
 }
@@ -99,7 +102,7 @@ static void carry_out(struct cluster *c, node_id id) {
     }
     for (uint32_t i = 0; i < e->packet_count; i++) {
         if (crashes(c, id, CRASH_SEND, i + 1, crash_count_before_send(e, i))) return;
-        if (!transport_send(c, id, &e->packets[i])) return;
+        if (!transport_send(c, id, &e->packets[i], e->packets[i].size)) return;
     }
     if (e->timer != NODE_TIMER_KEEP) schedule_timer(c, id, e->timer, e->timer_us);
     if (e->apply_snapshot || e->apply_to != 0) {
@@ -161,6 +164,29 @@ static bool is_judged(const struct cluster *c) {
     return !is_known || c->steps % CONTRACT_STEPS == 0;
 }
 
+static enum sometimes crash_count(enum crash_point point) {
+    return point == CRASH_SAVE    ? SOMETIMES_CRASH_BEFORE_SAVE
+           : point == CRASH_SEND  ? SOMETIMES_CRASH_BEFORE_SEND
+           : point == CRASH_APPLY ? SOMETIMES_CRASH_BEFORE_APPLY
+                                  : SOMETIMES_CRASH_BEFORE_ANSWER;
+}
+
+static void step_hosted(struct cluster *c, node_id id, const struct node_event *event) {
+    struct process *p = &c->processes[id];
+    bool was_busy = cluster_backlog(c, id) > 0;
+    c->impl->step(cluster_node(c, id), event, &c->effects);
+    bool is_whole = hosted_step(c, id, event, was_busy);
+    c->steps++;
+    if (!is_whole) {
+        crash_at(c, id, crash_count(p->crash_plan.u.crash.point));
+        return;
+    }
+    if (c->effects.shut_down) plan_end(p);
+    if (crashes(c, id, CRASH_END, 1, SOMETIMES_CRASH_AFTER_STEP)) return;
+    if (c->effects.has_more) go_on_later(c, id);
+    if (c->effects.apply_to != 0) machine_compact_if_due(c, id);
+}
+
 void process_step(struct cluster *c, node_id id, struct node_event *event) {
     struct process *p = &c->processes[id];
     assert(p->is_alive);
@@ -172,7 +198,13 @@ void process_step(struct cluster *c, node_id id, struct node_event *event) {
     record->effects = &c->effects;
     record->source = event->type == NODE_RECEIVE ? event->u.packet.source : 0;
     note_place(c, c->steps + 1, id, (uint8_t)event->type);
-    if (c->impl->is_strict) fill_effects(c);
+    if (c->impl->is_strict) {
+        if (c->impl->host != NULL) {
+            step_hosted(c, id, event);
+            return;
+        }
+        fill_effects(c);
+    }
     c->effects.wants_snapshot = false;
     c->impl->step(cluster_node(c, id), event, &c->effects);
     c->impl->view(cluster_node(c, id), &p->view);
@@ -192,37 +224,14 @@ void process_step(struct cluster *c, node_id id, struct node_event *event) {
 
 /* ---- starts ---- */
 
-/* The disk tells one incarnation from the next, in a scenario as well as in a seeded run. */
-static uint64_t node_seed(const struct cluster *c, node_id id) {
-    const struct disk *disk = &c->disks[id];
-    uint64_t words[] = {c->config.dice, id, disk->term, disk_last(disk)};
-    return hash_words(0, words, sizeof words / sizeof words[0]);
-}
-
-struct node_config process_config(const struct cluster *c, node_id id) {
-    const struct cluster_config *config = &c->config;
-    enum { PATIENCE_MAX = 255 };
-    uint32_t patience = config->election_us_min / config->heartbeat_us;
-    if (patience == 0) patience = 1;
-    uint32_t changed = c->processes[id].changed;
-    bool has_no_lease_yet = config->lease_us > 0 && (changed >> OPTION_LEASE & 1);
-    return (struct node_config){
-        .self = id,
-        .voters = cluster_voters(c),
-        .batch_max = changed >> OPTION_BATCH & 1 ? 1 : config->batch_max,
-        .window = config->window,
-        .chunk_max = config->chunk,
-        .patience = patience < PATIENCE_MAX ? patience : PATIENCE_MAX,
-        .pre_vote = (config->pre_vote >> id % 8 ^ changed >> OPTION_PRE_VOTE) & 1,
-        .check_quorum = (config->check_quorum >> id % 8 ^ changed >> OPTION_CHECK_QUORUM) & 1,
-        .lease_us = has_no_lease_yet ? 1 : config->lease_us,
-        .election_us_min = config->election_us_min,
-        .election_us_max = config->election_us_max,
-        .heartbeat_us = config->heartbeat_us,
-        .seed = node_seed(c, id),
-        .start_count = c->processes[id].start_count,
-        .build = changed & 1,
-    };
+/* The state machine is empty, whatever c->disks says of the files. */
+static void start_hosted(struct cluster *c, node_id id, const struct node_config *config) {
+    struct process *p = &c->processes[id];
+    p->applied = p->state = 0;
+    node_options_set_instance(c, config, c->disks[id].instance);
+    c->impl->start(cluster_node(c, id), config, &c->disks[id], &c->effects);
+    hosted_start(c, id);
+    if (c->effects.has_more) go_on_later(c, id);
 }
 
 void process_start(struct cluster *c, node_id id) {
@@ -240,9 +249,13 @@ void process_start(struct cluster *c, node_id id) {
     bool has_more = disk->applied > disk->snapshot.index;
     p->applied = has_more ? disk->applied : disk->snapshot.index;
     p->state = has_more ? disk->applied_state : disk->snapshot.state;
-    struct node_config config = process_config(c, id);
+    struct node_config config = node_options(c, id);
     p->has_pre_vote = config.pre_vote;
     note_place(c, c->steps, id, CLUSTER_PLACE_START);
+    if (c->impl->host != NULL) {
+        start_hosted(c, id, &config);
+        return;
+    }
     writes_store_again(c, id);
     if (c->impl->is_strict) fill_effects(c);
     c->impl->start(node, &config, disk, &c->effects);
@@ -263,7 +276,7 @@ void process_start(struct cluster *c, node_id id) {
 /* ---- crashes ---- */
 
 uint32_t process_choose_kept(struct cluster *c, node_id id) {
-    return choice_take(c->choices, CHOICE_CRASH_KEEP, id, c->disks[id].pending + 1);
+    return choice_take(c->choices, CHOICE_CRASH_KEEP, id, cluster_unsynced(c, id) + 1);
 }
 
 /* Facts tell which writes survive, since it need not be the first few. */
@@ -289,11 +302,24 @@ static void interrupt_write(struct cluster *c, node_id id, uint32_t kept) {
     c->sectors[id].torn = 0;
 }
 
+static void crash_files(struct cluster *c, node_id id, uint32_t kept) {
+    struct instance *in = c->disks[id].instance;
+    files_crash(in->calls.files, in->issued, kept);
+    in->issued = files_last(in->calls.files);
+    disk_lose(&c->disks[id]);
+    if (c->impl->host->level >= LEVEL_ROLE) probe_fill_disk(c, id);
+}
+
 static void crash_disk(struct cluster *c, node_id id, uint32_t kept) {
     struct disk *disk = &c->disks[id];
-    assert(kept <= disk->pending);
+    uint32_t unsynced = cluster_unsynced(c, id);
+    assert(kept <= unsynced);
     if (kept > 0) cluster_note(c, SOMETIMES_WRITE_KEPT);
-    if (kept < disk->pending) cluster_note(c, SOMETIMES_WRITE_LOST);
+    if (kept < unsynced) cluster_note(c, SOMETIMES_WRITE_LOST);
+    if (disk->instance != NULL) {
+        crash_files(c, id, kept);
+        return;
+    }
     if (c->config.disk == DISK_SECTORS) interrupt_write(c, id, kept);
     else if (c->processes[id].torn != 0) keep_some(c, id, kept);
     else
@@ -403,7 +429,7 @@ void process_crash(struct cluster *c, node_id id, uint32_t kept) {
     struct process *p = &c->processes[id];
     assert(p->is_alive);
     cluster_note(c, SOMETIMES_CRASH);
-    uint32_t lost = c->disks[id].pending - kept;
+    uint32_t lost = cluster_unsynced(c, id) - kept;
     crash_disk(c, id, kept);
     if (network_forget(&c->network, id) > 0) cluster_note(c, SOMETIMES_HELD_LOST);
     queue_remove(&c->queue, event_key(EVENT_TIMER, id));
@@ -430,6 +456,7 @@ void process_wipe(struct cluster *c, node_id id) {
     assert(!c->processes[id].is_alive);
     disk_clear(&c->disks[id]);
     if (c->config.disk == DISK_SECTORS) sectors_clear(&c->sectors[id]);
+    if (c->impl->host != NULL) instance_wipe(c->disks[id].instance);
     c->ruined &= ~node_bit(id);
     record_add(c, FACT_WIPE, id);
 }

@@ -7,8 +7,6 @@
 
 /* Begins an incarnation of the node from what its disk holds. */
 void process_start(struct cluster *c, node_id id) __attribute__((cold));
-/* The options with which the node starts. */
-struct node_config process_config(const struct cluster *c, node_id id);
 /* Ends the incarnation. The oldest `kept` pending writes become durable, the others are lost. The
  * node restarts after a time, unless it has stopped for good. */
 void process_crash(struct cluster *c, node_id id, uint32_t kept) __attribute__((cold));

@@ -30,6 +30,8 @@ static struct node_members base_members(const struct cluster *c, node_id id) {
         c->impl->image(cluster_node_const(c, id), &image);
         members = image.members;
     }
+    if (c->impl->host != NULL && !(c->impl->supports & NODE_APPLIES_MEMBERS))
+        members = c->committed_members;
     if (members.voters == 0) members.voters = cluster_voters(c);
     return members;
 }
@@ -44,13 +46,26 @@ static struct node_members members_at(const struct cluster *c, node_id id, uint6
 
 /* ---- the survey ---- */
 
-static void survey_members(struct survey *s, const struct node_members *m) {
-    bool is_quorum = node_is_quorum(m, s->set);
+static bool can_act(const struct cluster *c, const struct node_members *m, node_set set) {
+    return cluster_is_quorum(c, QUORUM_ELECTION, m, set) ||
+           cluster_is_quorum(c, QUORUM_COMMIT, m, set);
+}
+
+static void survey_members(const struct cluster *c, struct survey *s,
+                           const struct node_members *m) {
     s->named |= node_members_all(m);
-    s->is_quorum = s->is_quorum && is_quorum;
+    s->is_quorum = s->is_quorum && cluster_is_quorum(c, QUORUM_ELECTION, m, s->set) &&
+                   cluster_is_quorum(c, QUORUM_COMMIT, m, s->set);
     struct node_members next = *m; /* The leader may leave a joint configuration at any time. */
     next.outgoing = 0;
-    s->is_any_quorum = s->is_any_quorum || is_quorum || node_is_quorum(&next, s->set);
+    s->is_any_quorum = s->is_any_quorum || can_act(c, &next, s->set);
+}
+
+/* A hosted node that is busy may hold a configuration that its view does not show yet. */
+static void survey_hosted(const struct cluster *c, struct survey *s) {
+    survey_members(c, s, &c->committed_members);
+    for (node_id id = 1; id <= cluster_count(c); id++)
+        if (cluster_backlog(c, id) > 0) survey_members(c, s, &c->requested_members);
 }
 
 /* A node that applies configurations campaigns by an earlier one until it knows that the last one is
@@ -59,7 +74,7 @@ static void survey_acting(const struct cluster *c, uint64_t commit, struct surve
     for (node_id id = 1; id <= cluster_count(c); id++) {
         if (last_of(c, id) < commit) continue;
         struct node_members acting = members_at(c, id, commit_of(c, id));
-        survey_members(s, &acting);
+        survey_members(c, s, &acting);
     }
 }
 
@@ -70,12 +85,13 @@ struct survey survey_cluster(const struct cluster *c, node_set set) {
         if (commit_of(c, id) > commit_of(c, ahead)) ahead = id;
     uint64_t commit = commit_of(c, ahead);
     struct node_members committed = members_at(c, ahead, commit);
-    survey_members(&s, &committed);
+    survey_members(c, &s, &committed);
     for (node_id id = 1; id <= cluster_count(c); id++)
         for (uint64_t i = commit + 1; i <= last_of(c, id); i++) {
             struct node_entry entry = entry_of(c, id, i);
-            if (entry.type == NODE_MEMBERS) survey_members(&s, &entry.members);
+            if (entry.type == NODE_MEMBERS) survey_members(c, &s, &entry.members);
         }
     if ((c->impl->supports & NODE_APPLIES_MEMBERS) != 0) survey_acting(c, commit, &s);
+    if (c->impl->host != NULL) survey_hosted(c, &s);
     return s;
 }

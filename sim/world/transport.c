@@ -160,7 +160,7 @@ static bool ask_promise(struct cluster *c, node_id id, struct packet *p) {
 static void note_prevote(struct cluster *c, node_id id, const struct packet *p) {
     if (!p->has_promise || p->promise.type != PROMISE_PREVOTE) return;
     record_add(c, FACT_PREVOTE, id)->u.promise = p->promise;
-    c->record.prevote_count++;
+    c->record.unhashed_count++;
 }
 
 /* Notes what the packet shows of a leader and its follower: see check_contact.c. */
@@ -172,8 +172,9 @@ static void note_contact(const struct cluster *c, struct packet *p) {
     if (v->role == NODE_FOLLOWER && is_answer) p->answered_term = v->term;
 }
 
-bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet) {
-    uint32_t slot = network_put(&c->network, id, packet->target, packet->bytes, packet->size);
+bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet,
+                    uint32_t size) {
+    uint32_t slot = network_put(&c->network, id, packet->target, packet->bytes, size);
     if (slot == 0) { /* The network is full. */
         cluster_note(c, SOMETIMES_LOSS);
         return true;

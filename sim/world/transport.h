@@ -8,8 +8,8 @@
 #include "cluster.h"
 
 /* The node sends the packet: it leaves at once, or is held back until the write that it names is
- * durable. False: the promise of the packet breaks the contract. */
-bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet);
+ * durable. `size` exceeds packet->size for a large packet of a hosted node. False: the promise of the packet breaks the contract. */
+bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet, uint32_t size);
 /* Lets the packets leave that wait for the write, which is durable now, in the order in which they
  * were sent. */
 void transport_release(struct cluster *c, node_id id, uint64_t write);

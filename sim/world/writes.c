@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "count.h"
+#include "instance.h"
 #include "schedule.h"
 #include "transport.h"
 
@@ -30,6 +31,7 @@ static void make_durable(struct cluster *c, node_id id) {
     uint64_t sequence = (is_gone ? disk_skip(disk) : writes_store(c, id))->sequence;
     assert(sequence == p->durable + 1);
     p->durable = sequence;
+    if (disk->instance != NULL) instance_complete_sync(disk->instance);
     record_add(c, is_gone ? FACT_GONE : FACT_DURABLE, id)->u.write = sequence;
     transport_release(c, id, sequence);
 }
@@ -128,15 +130,27 @@ static void note_members(struct cluster *c, node_id id, uint64_t index,
     c->processes[id].members_index = index;
 }
 
+static void roll_back_members(struct cluster *c, node_id id, uint64_t from) {
+    if (from > c->processes[id].members_index) return;
+    cluster_note(c, SOMETIMES_CHANGE_ROLLED_BACK);
+    find_members(c, id, from - 1);
+}
+
+void writes_note_members(struct cluster *c, node_id id, uint64_t from) {
+    if (!(c->impl->supports & NODE_HAS_CHANGES)) return;
+    roll_back_members(c, id, from);
+    for (uint64_t i = from; i <= cluster_view(c, id)->last; i++) {
+        struct node_entry entry = c->impl->entry(cluster_node(c, id), i);
+        if (entry.type == NODE_MEMBERS) note_members(c, id, i, &entry.members);
+    }
+}
+
 /* ---- writes are issued ---- */
 
 static void copy_entries(struct cluster *c, node_id id, uint64_t from, struct disk_write *w) {
     uint64_t last = cluster_view(c, id)->last;
     assert(from <= last + 1 && last + 1 - from <= NODE_WRITE_MAX);
-    if (from <= c->processes[id].members_index) {
-        cluster_note(c, SOMETIMES_CHANGE_ROLLED_BACK);
-        find_members(c, id, from - 1);
-    }
+    roll_back_members(c, id, from);
     w->entry_count = (uint32_t)(last + 1 - from);
     for (uint32_t i = 0; i < w->entry_count; i++) {
         w->entries[i] = c->impl->entry(cluster_node(c, id), from + i);
@@ -145,9 +159,12 @@ static void copy_entries(struct cluster *c, node_id id, uint64_t from, struct di
     }
 }
 
-/* A slot for a write; the node waits for the disk if all are in use. */
-static struct disk_write *take_write(struct cluster *c, node_id id, uint64_t sequence) {
+void writes_make_room(struct cluster *c, node_id id) {
     if (c->disks[id].pending == DISK_WRITES_MAX) make_durable(c, id);
+}
+
+static struct disk_write *take_write(struct cluster *c, node_id id, uint64_t sequence) {
+    writes_make_room(c, id);
     struct disk_write *w = disk_write(&c->disks[id]);
     w->sequence = sequence;
     w->entry_count = 0;
@@ -187,6 +204,14 @@ void writes_issue(struct cluster *c, node_id id) {
     if (e->save_words) memcpy(w->words, e->words, sizeof w->words);
     w->from = e->save_from;
     if (e->save_from != 0) copy_entries(c, id, e->save_from, w);
+    if (!c->processes[id].is_syncing) start_sync(c, id);
+    block_if_full(c, id);
+}
+
+void writes_issue_sync(struct cluster *c, node_id id, uint64_t sequence) {
+    struct disk_write *w = take_write(c, id, sequence);
+    w->has_vote = w->has_snapshot = false;
+    w->from = 0;
     if (!c->processes[id].is_syncing) start_sync(c, id);
     block_if_full(c, id);
 }

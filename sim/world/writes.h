@@ -7,6 +7,10 @@
 
 /* Issues the write that the effects of the node's step announce. */
 void writes_issue(struct cluster *c, node_id id);
+/* Issues an empty write, which stands for a sync of a hosted node. */
+void writes_issue_sync(struct cluster *c, node_id id, uint64_t sequence);
+/* If the limit of pending writes is reached, the node waits for the oldest one. */
+void writes_make_room(struct cluster *c, node_id id);
 /* The oldest `count` pending writes become durable, and packets that waited for them leave.
  * REQUIRES: at least `count` writes are pending. */
 void writes_sync(struct cluster *c, node_id id, uint32_t count);
@@ -24,6 +28,8 @@ void writes_hang(struct cluster *c, node_id id, uint64_t until_us) __attribute__
 const struct disk_write *writes_store(struct cluster *c, node_id id);
 /* With disk=sectors: a node that starts stores all that it has found on its disk. */
 void writes_store_again(struct cluster *c, node_id id);
+/* Notes the configurations among the entries from that index on, which a hosted node has changed. */
+void writes_note_members(struct cluster *c, node_id id, uint64_t from);
 /* Finds the last configuration of the log after a start. */
 void writes_find_members(struct cluster *c, node_id id);
 

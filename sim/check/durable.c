@@ -1,0 +1,72 @@
+/* durable.c - answers by the shadow of a disk, or by a probe. */
+#include "durable.h"
+
+#include "probe.h"
+
+node_set durable_excused(const struct checks *k, const struct cluster *c) {
+    node_set set = c->ruined;
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (k->nodes[id].is_recovering || c->disks[id].is_recovering) set |= node_bit(id);
+    return set;
+}
+
+node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index) {
+    for (node_set rest = nodes; rest != 0; rest &= rest - 1)
+        if (!probe_is_synced(c, (node_id)__builtin_ctzll(rest), index)) nodes &= ~(rest & -rest);
+    return nodes;
+}
+
+/* A power loss may happen at any time, so a node that could not start from it has a bug. */
+static const struct probe *ask_probe(struct checks *k, const struct cluster *c, node_id id) {
+    const struct probe *p = probe_durable(c, id);
+    if (!p->has_failed) return p;
+    check_fail(&k->found, MESSAGE_PROBE_PANICKED, .node = id, .kind = p->kind, .reason = p->reason);
+    k->found.undecided = "a node that cannot start from its durable files";
+    return p;
+}
+
+uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id) {
+    return k->is_reported ? ask_probe(k, c, id)->view.term : k->nodes[id].term;
+}
+
+bool durable_has_term(struct checks *k, const struct cluster *c, node_id id, uint64_t term) {
+    if (k->is_reported && cluster_view(c, id)->term >= term && probe_is_synced(c, id, 0))
+        return true;
+    return durable_term(k, c, id) >= term;
+}
+
+static bool is_vote(uint64_t its_term, node_id its_vote, uint64_t term, node_id candidate) {
+    return its_term > term || (its_term == term && its_vote == candidate);
+}
+
+bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uint64_t term,
+                      node_id candidate, enum evidence evidence) {
+    if (!k->is_reported) return is_vote(k->nodes[id].term, k->nodes[id].vote, term, candidate);
+    const struct node_view *v = cluster_view(c, id);
+    if (evidence == EVIDENCE_ANY && is_vote(v->term, v->vote, term, candidate) &&
+        probe_is_synced(c, id, 0))
+        return true;
+    v = &ask_probe(k, c, id)->view;
+    return is_vote(v->term, v->vote, term, candidate);
+}
+
+static bool log_has_entry(const struct checks *k, const struct log_shadow *log, uint64_t index,
+                          uint64_t term) {
+    if (index > log->last) return false;
+    if (index <= k->tree.base) return true;
+    tree_id record = chain_record_in(&k->chain, log, index);
+    return record != 0 && record_of(k, record)->term == term;
+}
+
+bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
+                       uint64_t term, enum evidence evidence) {
+    const struct node_shadow *n = &k->nodes[id];
+    if (!k->is_reported) return log_has_entry(k, &n->disk, index, term);
+    if (index == 0) return true;
+    if (evidence == EVIDENCE_ANY && log_has_entry(k, &n->memory, index, term) &&
+        probe_is_synced(c, id, index))
+        return true;
+    const struct probe *p = ask_probe(k, c, id);
+    uint64_t base = p->view.snapshot.index;
+    return index <= base || (index <= p->view.last && p->entries[index - base - 1].term == term);
+}

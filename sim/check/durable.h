@@ -1,0 +1,29 @@
+/* durable.h - what a node would still have after a power loss.
+ *
+ * For a node of node.h, the shadow of its disk has the answer. Otherwise a probe has it (probe.h).
+ * Probes are slow, so a node is believed if its view has the data and it has synced all that it had
+ * written by then. That misses data which is never written, or not read back, so some questions
+ * insist on a probe. A negative answer always comes from one. */
+#ifndef DURABLE_H
+#define DURABLE_H
+
+#include "shadow.h"
+
+enum evidence { EVIDENCE_ANY, EVIDENCE_PROBE };
+
+/* The nodes whose disks the world has corrupted. They count as if they had lost nothing. */
+node_set durable_excused(const struct checks *k, const struct cluster *c);
+/* Those of the nodes that have synced what they wrote along with their entry at `index`. */
+node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index);
+/* True if the node's durable term is at least `term`. */
+bool durable_has_term(struct checks *k, const struct cluster *c, node_id id, uint64_t term);
+/* True if it has that vote, or a later term, since it never votes in an earlier one again. */
+bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uint64_t term,
+                      node_id candidate, enum evidence evidence);
+/* True if it has an entry of `term` at `index`, or a snapshot that covers such an entry. */
+bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
+                       uint64_t term, enum evidence evidence);
+/* The durable term, for a message. */
+uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id);
+
+#endif

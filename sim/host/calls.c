@@ -1,0 +1,359 @@
+/* calls.c - validates and records what a node asks of its host. */
+#include "calls.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "hash.h"
+
+enum {
+    CALLS_MAX = 1 << 20, /* In one event. A node that makes more is in an endless loop. */
+    TEXT_MAX = 1 << 16   /* Longer log lines and backtraces are cut. */
+};
+
+/* ---- the list ---- */
+
+static bool grow(struct calls *c) {
+    uint32_t capacity = c->capacity == 0 ? 64 : 2 * c->capacity;
+    struct call *items = capacity <= CALLS_MAX ? realloc(c->items, capacity * sizeof *items) : NULL;
+    if (items == NULL) return false;
+    c->items = items;
+    c->capacity = capacity;
+    return true;
+}
+
+/* The last place of the list is kept free for this call. */
+void calls_breach(struct calls *c, const char *field, uint64_t value, enum message_id rule) {
+    if (c->mode == CALLS_IGNORED) return;
+    c->items[c->count++] = (struct call){.type = CALL_BREACH, .u.breach = {field, rule, value}};
+    c->mode = CALLS_IGNORED;
+}
+
+/* The earlier calls are dropped, because carrying out a million of them would hide the cause. */
+static void overflow(struct calls *c) {
+    uint32_t count = c->count;
+    c->count = 0;
+    calls_breach(c, "calls", count, MESSAGE_HOST_FLOOD);
+}
+
+static struct call *add(struct calls *c, enum call_type type) {
+    if (c->count + 1 >= c->capacity && !grow(c)) {
+        overflow(c);
+        return NULL;
+    }
+    c->items[c->count].type = type;
+    return &c->items[c->count++];
+}
+
+static void *add_data(struct calls *c, size_t size, uint32_t *at) {
+    *at = (uint32_t)c->data.size;
+    void *room = arena_add(&c->data, size);
+    if (room == NULL) overflow(c);
+    return room;
+}
+
+static bool add_text(struct calls *c, const char *text, uint32_t *at) {
+    size_t length = text == NULL ? 0 : strnlen(text, TEXT_MAX);
+    char *room = add_data(c, length + 1, at);
+    if (room == NULL) return false;
+    if (length > 0) memcpy(room, text, length);
+    room[length] = 0;
+    return true;
+}
+
+/* Returns NULL if the node may not make the call now. */
+static struct calls *enter(struct host *host, const char *function) {
+    struct calls *c = (struct calls *)host;
+    if (c->mode == CALLS_STATUS) calls_breach(c, function, 0, MESSAGE_HOST_CALL_IN_STATUS);
+    return c->mode == CALLS_EVENT ? c : NULL;
+}
+
+static bool require(struct calls *c, bool holds, const char *field, uint64_t value,
+                    enum message_id rule) {
+    if (!holds) calls_breach(c, field, value, rule);
+    return holds;
+}
+
+/* ---- packets and timers ---- */
+
+static bool is_node(const struct calls *c, uint64_t id) { return id >= 1 && id <= c->node_count; }
+
+static bool check_promise(struct calls *c, const struct host_promise *p) {
+    return require(c, p->type <= HOST_PROMISE_PRE_VOTE, "promise.type", p->type,
+                   MESSAGE_HOST_INVALID_ENUM) &&
+           require(c, p->type == HOST_PROMISE_APPEND || is_node(c, p->candidate),
+                   "promise.candidate", p->candidate, MESSAGE_HOST_INVALID_NODE);
+}
+
+static void send(struct host *host, uint32_t to, const void *bytes, size_t size, const char *label,
+                 const struct host_promise *promise) {
+    struct calls *c = enter(host, "send");
+    if (c == NULL || (promise != NULL && !check_promise(c, promise))) return;
+    if (!require(c, is_node(c, to) && to != c->id, "send.to", to, MESSAGE_HOST_INVALID_PEER) ||
+        !require(c, size <= HOST_BYTES_MAX, "send.size", size, MESSAGE_HOST_PACKET_TOO_LONG))
+        return;
+    size_t label_length = label != NULL && c->is_tracing ? strnlen(label, LABEL_SIZE_MAX - 1) : 0;
+    struct envelope e = {.size = (uint32_t)size,
+                         .promise_size = promise != NULL ? sizeof(struct promise) : 0,
+                         .label_size =
+                             label_length > 0 ? (uint16_t)arena_aligned(label_length + 1) : 0};
+    uint32_t at, total = (uint32_t)(sizeof e + e.promise_size + e.label_size + arena_aligned(size));
+    unsigned char *room = add_data(c, total, &at);
+    if (room == NULL) return;
+    memcpy(room, &e, sizeof e);
+    room += sizeof e;
+    if (promise != NULL)
+        *(struct promise *)room =
+            (struct promise){(enum promise_type)promise->type, (node_id)promise->candidate,
+                             promise->term, promise->index, promise->index_term};
+    room += e.promise_size;
+    if (label_length > 0) strncpy((char *)room, label, e.label_size - 1u)[e.label_size - 1] = 0;
+    if (size > 0) memcpy(room + e.label_size, bytes, size);
+    struct call *call = add(c, CALL_SEND);
+    if (call == NULL) return;
+    call->u.send.target = (node_id)to;
+    call->u.send.at = at;
+    call->u.send.size = total;
+}
+
+/* The lower bound lets time pass while a node polls. The upper one prevents overflows. */
+static void set_timer(struct host *host, uint64_t timer, uint64_t delay_us) {
+    const uint64_t never_us = (uint64_t)1 << 48;
+    struct calls *c = enter(host, "set_timer");
+    if (c == NULL) return;
+    if (delay_us < NODE_TIMER_US_MIN) delay_us = NODE_TIMER_US_MIN;
+    if (delay_us >= never_us) timers_cancel(&c->timers, timer);
+    else if (!timers_set(&c->timers, timer, host->now_us + delay_us))
+        calls_breach(c, "timers", TIMERS_MAX + 1, MESSAGE_HOST_TOO_MANY_TIMERS);
+}
+
+static void cancel_timer(struct host *host, uint64_t timer) {
+    struct calls *c = enter(host, "cancel_timer");
+    if (c != NULL) timers_cancel(&c->timers, timer);
+}
+
+/* ---- the state machine and clients ---- */
+
+static void apply(struct host *host, uint64_t index, const void *command, size_t size,
+                  enum host_verdict verdict) {
+    struct calls *c = enter(host, "apply");
+    struct node_entry entry;
+    if (c == NULL) return;
+    if (!require(c, verdict <= HOST_EXPIRED, "apply.verdict", verdict, MESSAGE_HOST_INVALID_ENUM) ||
+        !require(c, payload_get_command(&c->sizes, command, size, &entry), "apply.size", size,
+                 MESSAGE_HOST_INVALID_COMMAND))
+        return;
+    if (verdict == HOST_EXECUTED) c->state = hash_apply(c->state, entry.term, entry.command);
+    struct call *call = add(c, CALL_APPLY);
+    if (call == NULL) return;
+    call->u.apply.index = index;
+    call->u.apply.verdict = (enum node_verdict)verdict;
+    call->u.apply.entry = entry;
+}
+
+/* A node may use the result without checking it, so even an ignored call returns valid bytes. */
+static const void *snapshot(struct host *host, size_t *size) {
+    struct calls *c = (struct calls *)host;
+    if (enter(host, "snapshot") != NULL) add(c, CALL_SNAPSHOT);
+    c->snapshot.size = 0;
+    void *room = arena_add(&c->snapshot, c->sizes.snapshot);
+    *size = room != NULL ? c->sizes.snapshot : 0;
+    if (room != NULL) payload_put_snapshot(&c->sizes, c->state, room);
+    return room != NULL ? room : "";
+}
+
+static void restore(struct host *host, uint64_t index, const void *bytes, size_t size) {
+    struct calls *c = enter(host, "restore");
+    struct call *call = c != NULL ? add(c, CALL_RESTORE) : NULL;
+    if (call == NULL) return;
+    call->u.restore.is_whole = payload_get_snapshot(&c->sizes, bytes, size, &c->state);
+    call->u.restore.index = index;
+    call->u.restore.state = c->state;
+}
+
+static bool fits_request(uint64_t request, enum host_outcome outcome) {
+    if (outcome == HOST_BY_LEASE) return request_type(request) == REQUEST_READ;
+    if (outcome == HOST_NO_SESSION) return request_type(request) == REQUEST_COMMAND;
+    return outcome <= HOST_UNKNOWN;
+}
+
+static void reply(struct host *host, uint64_t request, enum host_outcome outcome, uint64_t value) {
+    struct calls *c = enter(host, "reply");
+    if (c == NULL ||
+        !require(c, request_is_valid(request), "reply.request", request,
+                 MESSAGE_HOST_INVALID_REQUEST) ||
+        !require(c, fits_request(request, outcome), "reply.outcome", outcome,
+                 MESSAGE_HOST_INVALID_OUTCOME))
+        return;
+    bool is_opened = outcome == HOST_OK && request_type(request) == REQUEST_SESSION;
+    if (!require(c, outcome != HOST_REFUSED || value <= c->node_count, "reply.value", value,
+                 MESSAGE_HOST_INVALID_NODE) ||
+        !require(c, !is_opened || value != 0, "reply.value", value, MESSAGE_HOST_INVALID_SESSION))
+        return;
+    struct call *call = add(c, CALL_REPLY);
+    if (call == NULL) return;
+    call->u.reply.request = request;
+    call->u.reply.outcome = outcome;
+    call->u.reply.value = value;
+}
+
+/* ---- the process ---- */
+
+static void log_text(struct host *host, const char *text) {
+    struct calls *c = (struct calls *)host;
+    uint32_t at;
+    if (c->mode != CALLS_EVENT || !c->is_tracing || !add_text(c, text, &at)) return;
+    struct call *call = add(c, CALL_LOG);
+    if (call != NULL) call->u.text.at = at;
+}
+
+static void panic(struct host *host, const char *kind, const char *text) {
+    struct calls *c = (struct calls *)host;
+    struct call call = {.type = CALL_PANIC};
+    if (c->mode == CALLS_IGNORED) return;
+    if (!add_text(c, kind, &call.u.text.kind_at) || !add_text(c, text, &call.u.text.at)) return;
+    c->items[c->count++] = call;
+    c->mode = CALLS_IGNORED;
+}
+
+static void exit_process(struct host *host) {
+    struct calls *c = enter(host, "exit");
+    if (c != NULL) add(c, CALL_EXIT);
+}
+
+/* ---- files ---- */
+
+/* Records the operations that a call of the file system has added, and returns its result. */
+static int64_t note_file(struct calls *c, int64_t result) {
+    uint64_t last = files_last(c->files);
+    struct call *call = last != c->recorded ? add(c, CALL_FILE) : NULL;
+    if (call != NULL) call->u.file = last;
+    c->recorded = last;
+    return result;
+}
+
+/* Reading is allowed at any time, because status() and entry() may need it. */
+static struct files *files_of(struct host *host) { return ((struct calls *)host)->files; }
+
+static int file_open(struct host *host, const char *path, uint32_t flags) {
+    struct calls *c = flags == 0 ? (struct calls *)host : enter(host, "open");
+    return c == NULL ? -EIO : (int)note_file(c, files_open(c->files, path, flags));
+}
+
+/* After a crash, the number may be that of no file, but never that of the next incarnation's. */
+static int file_close(struct host *host, int file) { return files_close(files_of(host), file); }
+
+static int64_t file_pread(struct host *host, int file, void *bytes, size_t size, uint64_t offset) {
+    return files_pread(files_of(host), file, bytes, size, offset);
+}
+
+static int64_t file_pwrite(struct host *host, int file, const void *bytes, size_t size,
+                           uint64_t offset) {
+    struct calls *c = enter(host, "pwrite");
+    return c == NULL ? -EIO : note_file(c, files_pwrite(c->files, file, bytes, size, offset));
+}
+
+static int64_t file_size(struct host *host, int file) { return files_size(files_of(host), file); }
+
+static int file_truncate(struct host *host, int file, uint64_t size) {
+    struct calls *c = enter(host, "truncate");
+    return c == NULL ? -EIO : (int)note_file(c, files_truncate(c->files, file, size));
+}
+
+static int file_allocate(struct host *host, int file, uint64_t size) {
+    struct calls *c = enter(host, "allocate");
+    return c == NULL ? -EIO : (int)note_file(c, files_allocate(c->files, file, size));
+}
+
+/* `found` is the result of describing the sync. One that blocks takes no time if it has no work. */
+static int add_sync(struct calls *c, int found, const struct sync_request *sync) {
+    if (found < 0 || (found == 0 && sync->is_blocking)) return found;
+    struct call *call = add(c, CALL_SYNC);
+    if (call != NULL) call->u.sync = *sync;
+    return 0;
+}
+
+static int file_sync(struct host *host, int file) {
+    struct calls *c = enter(host, "sync");
+    struct sync_request sync = {.is_blocking = true};
+    return c == NULL ? -EIO : add_sync(c, files_sync_file(c->files, file, &sync.what), &sync);
+}
+
+static int file_sync_async(struct host *host, int file, uint64_t token) {
+    struct calls *c = enter(host, "sync_async");
+    struct sync_request sync = {.token = token};
+    if (c == NULL || !require(c, c->has_synced, "sync_async", token, MESSAGE_HOST_NO_SYNCED))
+        return -EIO;
+    return add_sync(c, files_sync_file(c->files, file, &sync.what), &sync);
+}
+
+static int file_sync_directory(struct host *host, const char *path) {
+    struct calls *c = enter(host, "sync_directory");
+    struct sync_request sync = {.is_blocking = true};
+    return c == NULL ? -EIO : add_sync(c, files_sync_directory(c->files, path, &sync.what), &sync);
+}
+
+static int file_rename(struct host *host, const char *from, const char *to) {
+    struct calls *c = enter(host, "rename");
+    return c == NULL ? -EIO : (int)note_file(c, files_rename(c->files, from, to));
+}
+
+static int file_unlink(struct host *host, const char *path) {
+    struct calls *c = enter(host, "unlink");
+    return c == NULL ? -EIO : (int)note_file(c, files_unlink(c->files, path));
+}
+
+static int file_mkdir(struct host *host, const char *path) {
+    struct calls *c = enter(host, "mkdir");
+    return c == NULL ? -EIO : (int)note_file(c, files_mkdir(c->files, path));
+}
+
+static int file_list(struct host *host, const char *path, uint32_t nth, char *name, size_t size) {
+    return files_list(files_of(host), path, nth, name, size);
+}
+
+static int file_lock(struct host *host, int file) { return files_lock(files_of(host), file); }
+
+/* ---- all of them ---- */
+
+bool calls_init(struct calls *c) {
+    c->host = (struct host){.send = send,
+                            .set_timer = set_timer,
+                            .cancel_timer = cancel_timer,
+                            .apply = apply,
+                            .snapshot = snapshot,
+                            .restore = restore,
+                            .reply = reply,
+                            .log = log_text,
+                            .panic = panic,
+                            .exit = exit_process,
+                            .open = file_open,
+                            .close = file_close,
+                            .pread = file_pread,
+                            .pwrite = file_pwrite,
+                            .size = file_size,
+                            .truncate = file_truncate,
+                            .allocate = file_allocate,
+                            .sync = file_sync,
+                            .sync_async = file_sync_async,
+                            .sync_directory = file_sync_directory,
+                            .rename = file_rename,
+                            .unlink = file_unlink,
+                            .mkdir = file_mkdir,
+                            .list = file_list,
+                            .lock = file_lock};
+    c->files = files_new();
+    return c->files != NULL && grow(c);
+}
+
+void calls_free(struct calls *c) {
+    files_free(c->files);
+    free(c->items);
+    free(c->data.bytes);
+    free(c->snapshot.bytes);
+}
+
+void calls_clear(struct calls *c) {
+    c->count = 0;
+    c->data.size = 0;
+}

@@ -1,0 +1,133 @@
+/* status.c - reads the status of a node, and finds the changes of its log. */
+#include "status.h"
+
+#include <string.h>
+
+void status_reset(struct status *r, const struct host_config *config) {
+    r->view = (struct node_view){0};
+    r->members = (struct node_members){.voters = config->voters};
+    r->changed_from = r->vote_written = 0;
+    memset(&r->given, 0, sizeof r->given);
+    memset(r->match, 0, sizeof r->match);
+}
+
+/* ---- the status ---- */
+
+static bool breaks(struct calls *calls, const char *field, uint64_t value, enum message_id rule) {
+    calls_breach(calls, field, value, rule);
+    return false;
+}
+
+static bool check_node(struct calls *calls, const char *field, uint32_t id) {
+    return id <= calls->node_count || breaks(calls, field, id, MESSAGE_HOST_INVALID_NODE);
+}
+
+static bool check_members(struct calls *calls, const char *field, const struct host_members *m) {
+    uint64_t all = m->voters | m->outgoing | m->learners;
+    bool is_valid = !(all & 1) && all >> calls->node_count >> 1 == 0;
+    return is_valid || breaks(calls, field, all, MESSAGE_HOST_INVALID_MEMBERS);
+}
+
+static bool check_log(struct calls *calls, const struct host_status *s) {
+    if (s->last < s->base) return breaks(calls, "status.last", s->last, MESSAGE_HOST_INVALID_LAST);
+    if (s->last - s->base > NODE_LOG_MAX)
+        return breaks(calls, "status.last", s->last, MESSAGE_LOG_TOO_LONG);
+    return check_members(calls, "status.members", &s->members);
+}
+
+/* Fields above the node's level are ignored. */
+bool status_read(struct status *r, const struct host_impl *impl, void *node, struct calls *calls) {
+    struct host_status *s = &r->given;
+    if (impl->level == 0) return true;
+    memset(s, 0, offsetof(struct host_status, match) + (calls->node_count + 1) * sizeof(uint64_t));
+    impl->status(node, s);
+    if (calls->mode == CALLS_IGNORED) return false;
+    if (impl->level < 3) s->transfer = 0;
+    if (impl->level < 2) s->commit = s->base = s->base_term = s->last = 0;
+    if (!(impl->capabilities & HOST_MEMBERSHIP))
+        s->members = (struct host_members){.voters = r->members.voters};
+    if (s->role > HOST_LEADER)
+        return breaks(calls, "status.role", s->role, MESSAGE_HOST_INVALID_ENUM);
+    return check_node(calls, "status.vote", s->vote) &&
+           check_node(calls, "status.leader", s->leader) &&
+           check_node(calls, "status.transfer", s->transfer) && check_log(calls, s);
+}
+
+/* ---- the log ---- */
+
+struct reader {
+    const struct host_impl *impl;
+    void *node;
+    struct calls *calls;
+};
+
+static struct node_entry read_entry(const struct reader *reader, uint64_t index) {
+    struct host_entry e = {0};
+    reader->impl->entry(reader->node, index, &e);
+    struct node_entry entry = {.term = e.term, .type = NODE_NOOP};
+    if (e.command != 0) {
+        entry.type = NODE_COMMAND;
+        entry.command = request_operation(e.command);
+    } else if (e.members.voters != 0 && check_members(reader->calls, "entry.members", &e.members)) {
+        entry.type = NODE_MEMBERS;
+        entry.members =
+            (struct node_members){e.members.voters, e.members.outgoing, e.members.learners};
+    }
+    return entry;
+}
+
+static bool is_unchanged(const struct status *r, const struct reader *reader, uint64_t index) {
+    struct node_entry entry = read_entry(reader, index);
+    return memcmp(&entry, status_entry(r, index), sizeof entry) == 0;
+}
+
+/* Returns the first index at which the log differs from the last report. By Log Matching (5.3), an
+ * unchanged entry has an unchanged prefix, so it is enough to scan back to one. A bug can break that
+ * rule where entries are replaced, so all uncommitted entries are compared if a follower has written.
+ */
+static uint64_t find_change(const struct status *r, const struct reader *reader, bool has_written) {
+    const struct host_status *s = &r->given;
+    if (s->base < r->view.snapshot.index || s->base > r->view.last) return s->base + 1;
+    uint64_t same = s->last < r->view.last ? s->last : r->view.last;
+    while (same > s->base && !is_unchanged(r, reader, same)) same--;
+    if (!has_written || s->role == HOST_LEADER) return same + 1;
+    uint64_t index = (r->view.commit > s->base ? r->view.commit : s->base) + 1;
+    while (index < same && is_unchanged(r, reader, index)) index++;
+    return index < same ? index : same + 1;
+}
+
+static void update_log(struct status *r, const struct reader *reader, bool has_written) {
+    const struct host_status *s = &r->given;
+    uint64_t from = find_change(r, reader, has_written);
+    if (from > s->last && s->last >= r->view.last) return;
+    r->changed_from = from;
+    for (uint64_t i = from; i <= s->last && reader->calls->mode != CALLS_IGNORED; i++) {
+        r->entries[i % NODE_LOG_MAX] = read_entry(reader, i);
+        r->written[i % NODE_LOG_MAX] = reader->calls->recorded;
+    }
+}
+
+/* What a snapshot covers is committed, even if the node keeps no commit index across a restart. */
+bool status_update(struct status *r, const struct host_impl *impl, void *node, struct calls *calls,
+                   bool has_written) {
+    const struct host_status *s = &r->given;
+    r->changed_from = 0;
+    if (impl->level == 0) return true;
+    if (impl->level >= 2) update_log(r, &(struct reader){impl, node, calls}, has_written);
+    if (calls->mode == CALLS_IGNORED) return false;
+    if (s->term != r->view.term || s->vote != r->view.vote) r->vote_written = calls->recorded;
+    if (impl->level == 3) memcpy(r->match, s->match, (calls->node_count + 1) * sizeof r->match[0]);
+    r->members = (struct node_members){s->members.voters, s->members.outgoing, s->members.learners};
+    r->view = (struct node_view){
+        .role = (enum node_role)s->role,
+        .vote = (node_id)s->vote,
+        .leader = (node_id)s->leader,
+        .transfer = (node_id)s->transfer,
+        .term = s->term,
+        .commit = s->commit > s->base ? s->commit : s->base,
+        .last = s->last,
+        .last_term = s->last > s->base ? status_entry(r, s->last)->term : s->base_term,
+        .snapshot = {.index = s->base, .term = s->base_term},
+    };
+    return true;
+}

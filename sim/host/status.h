@@ -1,0 +1,31 @@
+/* status.h - what a hosted node has reported of itself, in the terms of node.h. */
+#ifndef STATUS_H
+#define STATUS_H
+
+#include "calls.h"
+
+struct status {
+    struct node_view view;
+    struct node_members members;
+    uint64_t match[NODE_MAX + 1];
+    uint64_t changed_from; /* The first entry that the last update changed; 0: none. */
+    /* The last file operation of the event in which the term or vote, or an entry, first appeared. */
+    uint64_t vote_written, written[NODE_LOG_MAX];
+    struct node_entry entries[NODE_LOG_MAX]; /* By index modulo NODE_LOG_MAX, as is `written`. */
+    struct host_status given; /* As the node gave it, which may be ahead of the rest. */
+};
+
+/* Makes the report that of a node which has revealed nothing. */
+void status_reset(struct status *r, const struct host_config *config);
+/* Reads r->given from the node. False: the node has panicked, or has broken a rule of host.h. */
+bool status_read(struct status *r, const struct host_impl *impl, void *node, struct calls *calls);
+/* Updates the rest from that status and from the node's log. `has_written`: the event has changed a
+ * file. False: as above, and the view is unchanged. */
+bool status_update(struct status *r, const struct host_impl *impl, void *node, struct calls *calls,
+                   bool has_written);
+
+static inline const struct node_entry *status_entry(const struct status *r, uint64_t index) {
+    return &r->entries[index % NODE_LOG_MAX];
+}
+
+#endif

@@ -1,0 +1,154 @@
+/* node_hosted.c - passes the calls of node.h on to an instance, which the disk of the node names.
+ * The effects stay unused: the world reads the recorded calls from the instance. */
+#include "node_hosted.h"
+
+#include "config.h"
+#include "instance.h"
+
+/* ---- calls ---- */
+
+static struct instance *instance_of(const void *node) { return *(struct instance *const *)node; }
+
+static void start(void *node, const struct node_config *config, const struct disk *disk,
+                  struct node_effects *out) {
+    (void)config, (void)out;
+    *(struct instance **)node = disk->instance;
+    instance_start(disk->instance);
+}
+
+static void step(void *node, const struct node_event *event, struct node_effects *out) {
+    (void)out;
+    instance_step(instance_of(node), event);
+}
+
+static void stop(void *node) { instance_stop(instance_of(node)); }
+
+static void view(const void *node, struct node_view *out) { *out = instance_of(node)->status.view; }
+
+static struct node_entry entry(const void *node, uint64_t index) {
+    return *status_entry(&instance_of(node)->status, index);
+}
+
+static void members(const void *node, struct node_members *out) {
+    *out = instance_of(node)->status.members;
+}
+
+/* A hosted node does not report the configuration of its snapshot. */
+static void image(const void *node, struct node_image *out) {
+    *out = (struct node_image){.members = instance_of(node)->status.members};
+}
+
+static struct node_progress progress(const void *node, node_id peer) {
+    return (struct node_progress){.match = instance_of(node)->status.match[peer]};
+}
+
+/* ---- declarations ---- */
+
+struct flag {
+    uint32_t host, node;
+};
+
+static const struct flag capabilities[] = {{HOST_SNAPSHOTS, 0},
+                                           {HOST_MEMBERSHIP, NODE_HAS_CHANGES},
+                                           {HOST_READS, NODE_HAS_READS},
+                                           {HOST_TRANSFERS, NODE_HAS_TRANSFERS},
+                                           {HOST_SESSIONS, NODE_HAS_SESSIONS},
+                                           {HOST_PRE_VOTE, NODE_HAS_PRE_VOTE},
+                                           {HOST_CHECK_QUORUM, NODE_HAS_CHECK_QUORUM},
+                                           {HOST_REPEATED_READS, NODE_REPEATS_READS},
+                                           {0}};
+static const struct flag requirements[] = {{HOST_ORDERED_LINKS, NODE_NEEDS_TCP},
+                                           {HOST_FRESH_IDS, NODE_NEEDS_NEW_IDS},
+                                           {HOST_TWO_VOTERS, NODE_NEEDS_TWO_VOTERS},
+                                           {HOST_EQUAL_OPTIONS, NODE_NEEDS_EQUAL_OPTIONS},
+                                           {HOST_NO_POWER_LOSS, 0},
+                                           {0}};
+static const struct flag variations[] = {{HOST_MEMBERS_ON_APPLY, NODE_APPLIES_MEMBERS},
+                                         {HOST_FORWARDS, 0},
+                                         {HOST_RELAYS, NODE_RELAYS_HEARTBEATS},
+                                         {0}};
+
+/* False: `set` has an unknown flag. */
+static bool translate(const struct flag *flags, uint32_t set, uint32_t *supports) {
+    for (const struct flag *flag = flags; flag->host != 0; flag++) {
+        if (set & flag->host) *supports |= flag->node;
+        set &= ~flag->host;
+    }
+    return set == 0;
+}
+
+static const char *check_functions(const struct host_impl *h) {
+    if (!h->start || !h->stop || !h->receive || !h->timer || !h->propose)
+        return "it lacks one of start, stop, receive, timer and propose";
+    if (h->level >= 1 && !h->status) return "it declares level 1 or higher, but has no status";
+    if (h->level >= 2 && !h->entry) return "it declares level 2 or higher, but has no entry";
+    if ((h->capabilities & HOST_READS) && !h->read) return "it declares reads, but has no read";
+    if ((h->capabilities & HOST_SESSIONS) && !h->open_session)
+        return "it declares sessions, but has no open_session";
+    if ((h->capabilities & HOST_TRANSFERS) && !h->transfer)
+        return "it declares leadership transfers, but has no transfer";
+    if (!(h->capabilities & HOST_MEMBERSHIP)) return NULL;
+    if (!h->change) return "it declares membership changes, but has no change";
+    return h->level < 2 ? "it declares membership changes, which need level 2" : NULL;
+}
+
+static const char *check_timeouts(const struct host_impl *h) {
+    if (h->election_min_us == 0 && h->election_max_us == 0 && h->heartbeat_us == 0) return NULL;
+    bool is_valid = h->heartbeat_us >= NODE_TIMER_US_MIN && h->heartbeat_us < h->election_min_us &&
+                    h->election_min_us >= 1000 && h->election_min_us < h->election_max_us &&
+                    h->election_max_us <= CONFIG_TIME_MAX_US;
+    return is_valid ? NULL
+                    : "its timeouts must all be 0, or be heartbeat < election_min < election_max, "
+                      "with at least 100 us, at least 1 ms and at most 60 s";
+}
+
+/* Two elections in a term must share a voter, and so must an election and a commit. */
+static const char *check_quorums(const struct host_impl *h) {
+    for (uint32_t voters = 1; voters <= HOST_NODE_MAX; voters++) {
+        uint32_t majority = voters / 2 + 1;
+        uint32_t election = h->election_quorum[voters] != 0 ? h->election_quorum[voters] : majority;
+        uint32_t commit = h->commit_quorum[voters] != 0 ? h->commit_quorum[voters] : majority;
+        if (election > voters || commit > voters) return "it declares a quorum above all voters";
+        if (election < majority || election + commit <= voters)
+            return "it declares quorums that do not intersect";
+    }
+    return NULL;
+}
+
+const char *node_hosted_make(const struct host_impl *host, struct node_impl *out) {
+    if (host->version != HOST_VERSION)
+        return "it was built for another version of raftsim/host.h; this raftsim has version 1";
+    if (host->level > 3) return "it declares a level above 3";
+    uint32_t supports = NODE_LOGS_WITHOUT_LIMIT;
+    if (!translate(capabilities, host->capabilities, &supports) ||
+        !translate(requirements, host->requirements, &supports) ||
+        !translate(variations, host->variations, &supports))
+        return "it declares an unknown capability, requirement or variation";
+    if (host->command_max > HOST_BYTES_MAX ||
+        (host->command_max != 0 && host->command_max < COMMAND_SIZE_MIN))
+        return "its command_max must be 0, or from 24 bytes to 1 MiB";
+    const char *problem = check_functions(host);
+    if (problem == NULL) problem = check_timeouts(host);
+    if (problem == NULL) problem = check_quorums(host);
+    *out = (struct node_impl){.version = NODE_VERSION,
+                              .size = sizeof(struct instance *),
+                              .log_max = NODE_LOG_MAX,
+                              .supports = supports,
+                              .start = start,
+                              .step = step,
+                              .stop = stop,
+                              .view = view,
+                              .entry = entry,
+                              .members = members,
+                              .image = image,
+                              .progress = progress,
+                              .promise = envelope_promise,
+                              .describe = envelope_describe,
+                              .is_strict = true,
+                              .host = host};
+    return problem;
+}
+
+enum level node_level(const struct node_impl *impl) {
+    return impl->host != NULL ? (enum level)impl->host->level : LEVEL_NODE_H;
+}

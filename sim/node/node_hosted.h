@@ -1,0 +1,16 @@
+/* node_hosted.h - presents an implementation of host.h to the world as a struct node_impl. */
+#ifndef NODE_HOSTED_H
+#define NODE_HOSTED_H
+
+#include "raftsim/host.h"
+#include "raftsim/node.h"
+#include "violation.h"
+
+/* Fills `out`, except for its name. Returns NULL, or what is wrong with the declarations of `host`,
+ * which is borrowed as long as `out` is used. */
+const char *node_hosted_make(const struct host_impl *host, struct node_impl *out);
+
+/* The highest level of checks that the implementation can have. */
+enum level node_level(const struct node_impl *impl);
+
+#endif

@@ -1,0 +1,12 @@
+/* node_options.h - the options with which a node starts. */
+#ifndef NODE_OPTIONS_H
+#define NODE_OPTIONS_H
+
+#include "cluster.h"
+
+struct node_config node_options(const struct cluster *c, node_id id);
+/* Prepares the instance of a hosted node for a start with these options. */
+void node_options_set_instance(const struct cluster *c, const struct node_config *options,
+                               struct instance *in);
+
+#endif

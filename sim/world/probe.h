@@ -1,0 +1,30 @@
+/* probe.h - finds out what a node would know after a restart, by starting a throw-away copy of it.
+ * The checks need this for a node whose writes are opaque. A probe has no influence on the run. */
+#ifndef PROBE_H
+#define PROBE_H
+
+#include "cluster.h"
+
+struct probe {
+    struct node_view view;
+    struct node_members members;
+    struct node_entry entries[NODE_LOG_MAX]; /* From view.snapshot.index + 1 on. */
+    bool has_failed;                         /* The copy has panicked, and the rest is empty. */
+    char kind[64], reason[200];
+};
+
+/* Returns false if there is no memory. */
+bool probes_new(struct cluster *c);
+void probes_free(struct cluster *c);
+/* Forgets the results of the last run. */
+void probes_clear(struct cluster *c);
+
+/* The node after a power loss that keeps only what is durable now. Borrowed until the next call. */
+const struct probe *probe_durable(const struct cluster *c, node_id id);
+/* True if the live node has synced all that it had written when it first reported its entry at
+ * `index`, or its term and vote for index 0. That suggests the result of a probe, at no cost. */
+bool probe_is_synced(const struct cluster *c, node_id id, uint64_t index);
+/* Fills c->disks[id] with what a hosted node that has crashed will start from. */
+void probe_fill_disk(struct cluster *c, node_id id);
+
+#endif
