@@ -68,10 +68,16 @@ static void run_searches(const struct detect_trial *t, struct simulator *s,
 
 /* ---- the child of either method ---- */
 
+/* The built-in node's assertions, and the contract of node.h, see more than a lower level does. */
+static bool sees_internals(const struct detect_trial *t) {
+    return t->oracle == ORACLE_ANY && campaign_level(&t->plan->campaign) == LEVEL_NODE_H;
+}
+
 static void run_in_child(void *context) {
     const struct detect_trial *t = context;
     check_set enabled = t->plan->campaign.enabled;
     if (t->oracle == ORACLE_CLIENT) enabled &= CHECK_OF_CLIENTS;
+    if (!sees_internals(t)) enabled &= ~check_bit(CHECK_CONTRACT);
     struct simulator s;
     supervisor_simulator_new(&s, t->plan->campaign.impl, enabled, &t->shared->place);
     if (t->plan->method == METHOD_EXPLORE) run_searches(t, &s, &t->shared->sample);
@@ -90,14 +96,13 @@ static bool start_child(struct detect_trial *t) {
     return supervisor_start(&t->child);
 }
 
-/* The client oracle does not detect the crash of a node. If the child was killed from outside, its
- * seed is run again. */
+/* If the child was killed from outside, its seed is run again. */
 static void record_crash(struct detect_trial *t) {
     struct detect_sample *s = &t->shared->sample;
     s->seconds = t->seconds_before + subprocess_cpu_seconds(&t->child);
     if (supervisor_was_killed_externally(&t->child)) return;
     add_run(s, t->shared->place.step);
-    s->is_detected = t->oracle == ORACLE_ANY;
+    s->is_detected = sees_internals(t);
     s->check = CHECK_COUNT;
     if (!s->is_detected) s->seed++;
 }

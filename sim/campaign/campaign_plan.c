@@ -12,6 +12,13 @@ void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
 }
 
+enum level campaign_level(const struct campaign *c) {
+    struct cluster_config config = {0};
+    for (uint32_t i = 0; i < c->override_count; i++)
+        config_set(&config, c->overrides[i].field, c->overrides[i].value);
+    return needs_level(c->impl, &config);
+}
+
 uint64_t campaign_seeds(const struct campaign *c) {
     uint64_t before = c->shard - 1, seeds = c->last - c->first + 1;
     return seeds > before ? (seeds - before - 1) / c->shards + 1 : 0;

@@ -41,6 +41,9 @@ enum {
 /* Sets the node, and the fields of the request that depend on it. */
 void campaign_set_node(struct campaign *campaign, const struct node_impl *impl);
 
+/* The level of its runs: that of the node, unless a setting lowers it. */
+enum level campaign_level(const struct campaign *campaign);
+
 /* Returns the number of seeds in the campaign's shard. */
 uint64_t campaign_seeds(const struct campaign *campaign);
 

@@ -301,6 +301,11 @@ static bool begin_campaign(struct merge *m) {
     m->node_name = json_member_string(line, "node");
     m->build = json_member_string(line, "build");
     m->node.name = m->node_name;
+    uint64_t level;
+    if (json_number(json_member(line, "level"), &level) && level < LEVEL_NODE_H) {
+        m->host.level = (uint32_t)level;
+        m->node.host = &m->host;
+    }
     c->impl = &m->node;
     c->shards = (uint32_t)shards;
     c->first = m->result.seed_last = number_member(line, "seed_first");

@@ -450,7 +450,7 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "check", "replay shrink report",
            "enable only these checks; a scenario may disable more",
            CUSTOM("A,B  all,-A", set_check, a_check_list)),
-    OPTION(CHECKS, "level", "run fuzz",
+    OPTION(CHECKS, "level", "run fuzz detect",
            "check only what a node of this level reports (sets 'observe')",
            CUSTOM("N", set_level, "0, 1, 2 or 3")),
     OPTION(CLUSTER, "set", "run fuzz", "override a setting from 'raftsim list config' for all runs",

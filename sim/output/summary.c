@@ -69,6 +69,25 @@ static void print_unobserved(FILE *out, const struct campaign *c, const struct t
     if (before[0] == ',') fputc('\n', out);
 }
 
+void summary_print_level(FILE *out, enum level level) {
+    static const char *const needs[] = {[LEVEL_ROLE] = "level 1",
+                                        [LEVEL_LOG] = "level 2",
+                                        [LEVEL_REPLICATION] = "level 3",
+                                        [LEVEL_NODE_H] = "node.h"};
+    if (level == LEVEL_NODE_H) return;
+    fprintf(out, "level %d; checks that are off:", level);
+    for (enum level next = level + 1; next <= LEVEL_NODE_H; next++) {
+        const char *before = next == level + 1 ? " " : "; ";
+        for (int i = 0; i < CHECK_COUNT; i++) {
+            if (check_table[i].level != next) continue;
+            fprintf(out, "%s%s", before, check_table[i].name);
+            before = ", ";
+        }
+        fprintf(out, " (need %s)", needs[next]);
+    }
+    fputc('\n', out);
+}
+
 void summary_print_disabled(FILE *out, check_set enabled) {
     /* The shorter of the two lists fits a line. */
     bool lists_enabled = __builtin_popcountll(enabled) <= CHECK_COUNT / 2;
@@ -130,6 +149,7 @@ static void print_totals(FILE *out, const struct summary *s) {
             fprintf(out, ", %s %s", need->field,
                     setting_show(config_find(need->field), need->value));
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
+    summary_print_level(out, campaign_level(c));
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);

@@ -25,6 +25,9 @@ struct summary_options {
 /* Sorts the table, and prints it on stdout after an empty line. */
 void summary_print_groups(struct finding_table *table);
 
+/* Names the level and the checks that it leaves off, unless the node reveals everything. */
+void summary_print_level(FILE *out, enum level level);
+
 /* Prints a warning unless all checks are enabled. */
 void summary_print_disabled(FILE *out, check_set enabled);
 

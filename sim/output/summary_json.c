@@ -47,6 +47,15 @@ static void put_known(struct json_writer *w, const struct known_list *list, uint
     json_close(w);
 }
 
+static void put_level(struct json_writer *w, enum level level) {
+    if (level == LEVEL_NODE_H) return;
+    json_put_uint(w, "level", level);
+    json_begin_array(w, "checks_off");
+    for (int i = 0; i < CHECK_COUNT; i++)
+        if (check_table[i].level > level) json_put_string(w, NULL, check_table[i].name);
+    json_close(w);
+}
+
 void summary_print_json(const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
@@ -79,6 +88,7 @@ void summary_print_json(const struct summary *s) {
     for (uint32_t i = 0; i < c->override_count; i++)
         json_put_uint(&w, spelling_released(c->overrides[i].field->name), c->overrides[i].value);
     json_close(&w);
+    put_level(&w, campaign_level(c));
     put_coverage(&w, c, t);
     json_end_line(&w);
 }

@@ -14,9 +14,10 @@
 #include "setting.h"
 
 static void list_checks(void) {
+    static const char *const levels[] = {"level 0", "level 1", "level 2", "level 3", "node.h"};
     for (int i = 0; i < CHECK_COUNT; i++)
-        printf("%-22s %-7s %s\n", check_table[i].name, check_table[i].section,
-               check_table[i].holds);
+        printf("%-22s %-9s %-8s %s\n", check_table[i].name, check_table[i].section,
+               levels[check_table[i].level], check_table[i].holds);
 }
 
 static void list_signatures(void) {
