@@ -1,0 +1,167 @@
+//! The events of `host.h` as C functions. None of them lets a panic unwind into raftsim.
+//!
+//! Their safety rests on that header: `node` is what `start` returned, one event runs at a time,
+//! and the other pointers are valid during the call.
+use crate::{ffi, panic, Config, Entry, Host, Members, Node, Status, NODE_MAX};
+use std::os::raw::c_void;
+use std::time::Duration;
+
+/// Defines the symbol `raftsim_host` for a type that implements [`Node`].
+#[macro_export]
+macro_rules! export {
+    ($node:ty) => {
+        const _: () = {
+            #[export_name = "raftsim_host"]
+            static RAFTSIM_HOST: $crate::Impl = $crate::implementation::<$node>();
+        };
+    };
+}
+
+/// Iterators are not available in constants.
+macro_rules! bits {
+    ($flags:expr) => {{
+        let (mut bits, mut i) = (0, 0);
+        while i < $flags.len() {
+            bits |= $flags[i] as u32;
+            i += 1;
+        }
+        bits
+    }};
+}
+
+const fn quorums(sizes: &[u8]) -> [u8; NODE_MAX + 1] {
+    assert!(sizes.len() <= NODE_MAX + 1, "a list of quorums has at most 64 elements");
+    let (mut all, mut i) = ([0; NODE_MAX + 1], 0);
+    while i < sizes.len() {
+        all[i] = sizes[i];
+        i += 1;
+    }
+    all
+}
+
+/// The value of `raftsim_host`.
+pub const fn implementation<N: Node>() -> ffi::Impl {
+    let declared = N::DECLARATION;
+    assert!(declared.level <= 3, "the level is 0, 1, 2 or 3");
+    ffi::Impl {
+        version: ffi::VERSION,
+        level: declared.level,
+        capabilities: bits!(declared.capabilities),
+        requirements: bits!(declared.requirements),
+        variations: bits!(declared.variations),
+        command_max: declared.command_max,
+        election_min_us: declared.election_min.as_micros() as u64,
+        election_max_us: declared.election_max.as_micros() as u64,
+        heartbeat_us: declared.heartbeat.as_micros() as u64,
+        election_quorum: quorums(declared.election_quorum),
+        commit_quorum: quorums(declared.commit_quorum),
+        start: start::<N>,
+        stop: stop::<N>,
+        receive: receive::<N>,
+        timer: timer::<N>,
+        propose: propose::<N>,
+        status: if declared.level >= 1 { Some(status::<N>) } else { None },
+        entry: if declared.level >= 2 { Some(entry::<N>) } else { None },
+        synced: synced::<N>,
+        compact: compact::<N>,
+        read: read::<N>,
+        open_session: open_session::<N>,
+        change: change::<N>,
+        transfer: transfer::<N>,
+    }
+}
+
+struct Instance<N> {
+    host: Host,
+    node: Option<N>, // None if it panicked while starting.
+    /// The node's invariants may be broken, so it gets no further event.
+    has_panicked: bool,
+}
+
+unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Config) -> *mut c_void {
+    let raw = unsafe { &*raw };
+    let config = Config {
+        id: raw.id,
+        node_count: raw.node_count,
+        voters: raw.voters,
+        seed: raw.seed,
+        election_min: Duration::from_micros(raw.election_min_us),
+        election_max: Duration::from_micros(raw.election_max_us),
+        heartbeat: Duration::from_micros(raw.heartbeat_us),
+        lease: Duration::from_micros(raw.lease_us),
+        batch_max: raw.batch_max,
+        window: raw.window,
+        chunk_max: raw.chunk_max,
+        compact_after: raw.compact_after,
+        pre_vote: raw.pre_vote,
+        check_quorum: raw.check_quorum,
+        is_tracing: raw.is_tracing,
+        is_probe: raw.is_probe,
+    };
+    let host = unsafe { Host::attach(host, &config) };
+    panic::install_hook();
+    let node = panic::catch(&host, || N::start(host.clone(), &config));
+    Box::into_raw(Box::new(Instance { host, has_panicked: node.is_none(), node })).cast()
+}
+
+unsafe extern "C" fn stop<N: Node>(node: *mut c_void) {
+    let Instance { host, node, .. } = *unsafe { Box::from_raw(node.cast::<Instance<N>>()) };
+    host.detach();
+    panic::catch(&host, || drop(node));
+}
+
+unsafe fn handle<N: Node>(node: *mut c_void, event: impl FnOnce(&mut N)) {
+    let instance = unsafe { &mut *node.cast::<Instance<N>>() };
+    if let (Some(node), false) = (&mut instance.node, instance.has_panicked) {
+        instance.has_panicked = panic::catch(&instance.host, || event(node)).is_none();
+    }
+}
+
+unsafe extern "C" fn receive<N: Node>(node: *mut c_void, from: u32, bytes: *const u8, size: usize) {
+    unsafe { handle(node, |node: &mut N| node.receive(from, ffi::slice(bytes, size))) }
+}
+
+unsafe extern "C" fn timer<N: Node>(node: *mut c_void, timer: u64) {
+    unsafe { handle(node, |node: &mut N| node.timer(timer)) }
+}
+
+unsafe extern "C" fn propose<N: Node>(node: *mut c_void, id: u64, bytes: *const u8, size: usize) {
+    unsafe { handle(node, |node: &mut N| node.propose(id, ffi::slice(bytes, size))) }
+}
+
+unsafe extern "C" fn status<N: Node>(node: *mut c_void, out: *mut Status) {
+    unsafe { handle(node, |node: &mut N| out.write(node.status())) }
+}
+
+unsafe extern "C" fn entry<N: Node>(node: *mut c_void, index: u64, out: *mut Entry) {
+    unsafe { handle(node, |node: &mut N| out.write(node.entry(index))) }
+}
+
+unsafe extern "C" fn synced<N: Node>(node: *mut c_void, token: u64) {
+    unsafe { handle(node, |node: &mut N| node.synced(token)) }
+}
+
+unsafe extern "C" fn compact<N: Node>(node: *mut c_void) {
+    unsafe { handle(node, N::compact) }
+}
+
+unsafe extern "C" fn read<N: Node>(node: *mut c_void, request: u64) {
+    unsafe { handle(node, |node: &mut N| node.read(request)) }
+}
+
+unsafe extern "C" fn open_session<N: Node>(node: *mut c_void, request: u64) {
+    unsafe { handle(node, |node: &mut N| node.open_session(request)) }
+}
+
+unsafe extern "C" fn change<N: Node>(
+    node: *mut c_void,
+    request: u64,
+    wanted: *const Members,
+    is_joint: bool,
+) {
+    unsafe { handle(node, |node: &mut N| node.change(request, *wanted, is_joint)) }
+}
+
+unsafe extern "C" fn transfer<N: Node>(node: *mut c_void, request: u64, target: u32) {
+    unsafe { handle(node, |node: &mut N| node.transfer(request, target)) }
+}

@@ -1,0 +1,178 @@
+//! The simulated files of a node.
+use crate::host::{call, Host};
+use std::ffi::{CString, OsStr};
+use std::io::{self, Read, Seek, SeekFrom, Write};
+use std::os::raw::c_int;
+use std::os::unix::{ffi::OsStrExt, fs::FileExt};
+use std::path::{Path, PathBuf};
+
+/// An option of [`Host::open`]. Every file can be read and written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Open {
+    /// Creates the file if it does not exist.
+    Create = 1,
+    /// With `Create`: fails if the file exists.
+    Exclusive = 2,
+    /// Empties the file.
+    Truncate = 4,
+    /// Every write goes to the end of the file.
+    Append = 8,
+}
+
+/// An open file, which is closed when it is dropped. Unsynced changes may be lost in a crash, and
+/// [`Write::flush`] does not sync. [`FileExt`] has the calls `pread` and `pwrite`.
+#[derive(Debug)]
+pub struct File {
+    host: Host,
+    file: c_int,
+    position: u64,
+    is_appending: bool,
+}
+
+fn checked(result: Option<impl Into<i64>>) -> io::Result<u64> {
+    const EIO: i64 = 5;
+    let result = result.map_or(-EIO, Into::into);
+    result.try_into().map_err(|_| io::Error::from_raw_os_error(-result as i32))
+}
+
+fn c_path(path: impl AsRef<Path>) -> io::Result<CString> {
+    Ok(CString::new(path.as_ref().as_os_str().as_bytes())?)
+}
+
+/// Paths are relative to the node's own directory, which is `"."`.
+impl Host {
+    /// Opens a file.
+    pub fn open(&self, path: impl AsRef<Path>, options: &[Open]) -> io::Result<File> {
+        let path = c_path(path)?;
+        let flags = options.iter().fold(0, |flags, &option| flags | option as u32);
+        let file = checked(call!(self, open, path.as_ptr(), flags))? as c_int;
+        let is_appending = options.contains(&Open::Append);
+        Ok(File { host: self.clone(), file, position: 0, is_appending })
+    }
+
+    /// Renames a file or directory atomically. That does not sync its contents.
+    pub fn rename(&self, from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
+        let (from, to) = (c_path(from)?, c_path(to)?);
+        checked(call!(self, rename, from.as_ptr(), to.as_ptr())).map(drop)
+    }
+
+    /// Removes a file, or an empty directory.
+    pub fn unlink(&self, path: impl AsRef<Path>) -> io::Result<()> {
+        let path = c_path(path)?;
+        checked(call!(self, unlink, path.as_ptr())).map(drop)
+    }
+
+    /// Creates a directory.
+    pub fn mkdir(&self, path: impl AsRef<Path>) -> io::Result<()> {
+        let path = c_path(path)?;
+        checked(call!(self, mkdir, path.as_ptr())).map(drop)
+    }
+
+    /// Returns the sorted names in a directory.
+    pub fn list(&self, path: impl AsRef<Path>) -> io::Result<Vec<PathBuf>> {
+        let path = c_path(path)?;
+        let mut names = Vec::new();
+        let mut name = [0; 256]; // A path has at most 255 bytes.
+        loop {
+            let nth = names.len() as u32;
+            match checked(call!(self, list, path.as_ptr(), nth, name.as_mut_ptr(), name.len()))? {
+                0 => return Ok(names),
+                length => names.push(OsStr::from_bytes(&name[..length as usize]).into()),
+            }
+        }
+    }
+
+    /// Makes the names in a directory durable. It blocks like [`File::sync`].
+    pub fn sync_directory(&self, path: impl AsRef<Path>) -> io::Result<()> {
+        let path = c_path(path)?;
+        checked(call!(self, sync_directory, path.as_ptr())).map(drop)
+    }
+}
+
+impl File {
+    /// Returns the size in bytes.
+    pub fn size(&self) -> io::Result<u64> {
+        checked(call!(self.host, size, self.file))
+    }
+
+    /// Sets the size.
+    pub fn truncate(&self, size: u64) -> io::Result<()> {
+        checked(call!(self.host, truncate, self.file, size)).map(drop)
+    }
+
+    /// Extends the file with zeros, if it is shorter.
+    pub fn allocate(&self, size: u64) -> io::Result<()> {
+        checked(call!(self.host, allocate, self.file, size)).map(drop)
+    }
+
+    /// Blocks in simulated time: later calls take effect, and events arrive, once the file and its
+    /// name are durable.
+    pub fn sync(&self) -> io::Result<()> {
+        checked(call!(self.host, sync, self.file)).map(drop)
+    }
+
+    /// Starts a sync, whose end is the event [`Node::synced`](crate::Node::synced) with this token.
+    /// Syncs complete in the order of the calls.
+    pub fn sync_async(&self, token: u64) -> io::Result<()> {
+        checked(call!(self.host, sync_async, self.file, token)).map(drop)
+    }
+
+    /// Takes an exclusive lock, which lasts until the file is closed or the node crashes.
+    pub fn lock(&self) -> io::Result<()> {
+        checked(call!(self.host, lock, self.file)).map(drop)
+    }
+}
+
+impl FileExt for File {
+    fn read_at(&self, bytes: &mut [u8], offset: u64) -> io::Result<usize> {
+        let count = call!(self.host, pread, self.file, bytes.as_mut_ptr(), bytes.len(), offset);
+        Ok(checked(count)? as usize)
+    }
+
+    fn write_at(&self, bytes: &[u8], offset: u64) -> io::Result<usize> {
+        let count = call!(self.host, pwrite, self.file, bytes.as_ptr(), bytes.len(), offset);
+        Ok(checked(count)? as usize)
+    }
+}
+
+impl Read for File {
+    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
+        let count = self.read_at(bytes, self.position)?;
+        self.position += count as u64;
+        Ok(count)
+    }
+}
+
+impl Write for File {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        if self.is_appending {
+            self.position = self.size()?;
+        }
+        let count = self.write_at(bytes, self.position)?;
+        self.position += count as u64;
+        Ok(count)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+impl Seek for File {
+    fn seek(&mut self, target: SeekFrom) -> io::Result<u64> {
+        let (origin, offset) = match target {
+            SeekFrom::Start(position) => (position, 0),
+            SeekFrom::Current(offset) => (self.position, offset),
+            SeekFrom::End(offset) => (self.size()?, offset),
+        };
+        let position = i128::from(origin) + i128::from(offset);
+        self.position = position.try_into().map_err(|_| io::ErrorKind::InvalidInput)?;
+        Ok(self.position)
+    }
+}
+
+impl Drop for File {
+    fn drop(&mut self) {
+        call!(self.host, close, self.file);
+    }
+}

@@ -1,0 +1,280 @@
+//! The trait of a node, and what a node declares and reports.
+use crate::{Host, Members, NodeId, NodeSet, NODE_MAX};
+use std::time::Duration;
+
+/// A Raft node. A panic in any method is a finding.
+///
+/// A node may crash between any two calls to its host. It is then dropped, during which the host
+/// ignores all calls, and a new one is started on the files that survived.
+#[allow(unused_variables)]
+pub trait Node: Sized + 'static {
+    /// What the node reports, supports and requires.
+    const DECLARATION: Declaration;
+
+    /// Recovers from the node's files. The state machine is empty.
+    fn start(host: Host, config: &Config) -> Self;
+    /// Handles a packet.
+    fn receive(&mut self, from: NodeId, packet: &[u8]);
+    /// Handles a timer of [`Host::set_timer`].
+    fn timer(&mut self, timer: u64);
+    /// Replicates a command, which starts with a [`CommandHeader`] whose id is `request`.
+    fn propose(&mut self, request: u64, command: &[u8]);
+
+    /// From level 1: returns the state in memory. It is called after every event.
+    fn status(&self) -> Status {
+        unimplemented!("the declared level needs Node::status")
+    }
+    /// From level 2: returns an entry between `base + 1` and `last` of the status.
+    fn entry(&self, index: u64) -> Entry {
+        unimplemented!("the declared level needs Node::entry")
+    }
+    /// This [`File::sync_async`](crate::File::sync_async) and all earlier ones are complete.
+    fn synced(&mut self, token: u64) {
+        unimplemented!("sync_async needs Node::synced")
+    }
+    /// [`Capability::Snapshots`]: takes a snapshot now, if that is possible.
+    fn compact(&mut self) {}
+    /// [`Capability::Reads`]: starts a linearizable read.
+    fn read(&mut self, request: u64) {
+        unimplemented!("Capability::Reads needs Node::read")
+    }
+    /// [`Capability::Sessions`]: opens a client session.
+    fn open_session(&mut self, request: u64) {
+        unimplemented!("Capability::Sessions needs Node::open_session")
+    }
+    /// [`Capability::Membership`]: starts a membership change. Only a refusal needs a reply.
+    fn change(&mut self, request: u64, wanted: Members, is_joint: bool) {
+        unimplemented!("Capability::Membership needs Node::change")
+    }
+    /// [`Capability::Transfers`]: starts a leadership transfer. Only a refusal needs a reply.
+    fn transfer(&mut self, request: u64, target: NodeId) {
+        unimplemented!("Capability::Transfers needs Node::transfer")
+    }
+}
+
+/// What a node declares. Start from [`Declaration::level`].
+#[derive(Clone, Copy, Debug)]
+pub struct Declaration {
+    /// What it reports: 0 only its calls, 1 its role, 2 its log, 3 replication and promises.
+    pub level: u32,
+    /// What it supports.
+    pub capabilities: &'static [Capability],
+    /// What it assumes of its environment.
+    pub requirements: &'static [Requirement],
+    /// Where it differs from the paper.
+    pub variations: &'static [Variation],
+    /// The size of the largest command to propose; 0: 64 bytes.
+    pub command_max: u32,
+    /// A node with fixed timeouts declares them, and faults are scaled to fit. Zero: it uses those
+    /// of its [`Config`].
+    pub election_min: Duration,
+    /// See `election_min`.
+    pub election_max: Duration,
+    /// See `election_min`.
+    pub heartbeat: Duration,
+    /// Element `n` is the quorum of an election among `n` voters; 0 or missing: a majority.
+    pub election_quorum: &'static [u8],
+    /// The same for committing an entry.
+    pub commit_quorum: &'static [u8],
+}
+
+impl Declaration {
+    /// Declares a level, and nothing else.
+    pub const fn level(level: u32) -> Self {
+        Self {
+            level,
+            capabilities: &[],
+            requirements: &[],
+            variations: &[],
+            command_max: 0,
+            election_min: Duration::ZERO,
+            election_max: Duration::ZERO,
+            heartbeat: Duration::ZERO,
+            election_quorum: &[],
+            commit_quorum: &[],
+        }
+    }
+}
+
+/// An optional feature of Raft.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Capability {
+    /// Log compaction.
+    Snapshots = 1,
+    /// Membership changes. They need level 2.
+    Membership = 2,
+    /// Linearizable reads.
+    Reads = 4,
+    /// Leadership transfers.
+    Transfers = 8,
+    /// Client sessions (D 6.3).
+    Sessions = 16,
+    /// The node obeys [`Config::pre_vote`].
+    PreVote = 32,
+    /// The node obeys [`Config::check_quorum`].
+    CheckQuorum = 64,
+    /// A pending read may be requested again, also at another node.
+    RepeatedReads = 128,
+}
+
+/// A limit on the faults and requests that a node gets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Requirement {
+    /// Packets are neither reordered nor duplicated, as with TCP.
+    OrderedLinks = 1,
+    /// A removed node never rejoins under its id.
+    FreshIds = 2,
+    /// The cluster never has a single voter.
+    TwoVoters = 4,
+    /// [`Config::check_quorum`] is on everywhere.
+    EqualOptions = 8,
+    /// Only processes crash, so unsynced writes survive.
+    NoPowerLoss = 16,
+}
+
+/// A design that the checks must allow for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Variation {
+    /// A configuration takes effect when it is applied, not when it is appended.
+    MembersOnApply = 1,
+    /// Proposals travel between nodes, and may be reordered or duplicated.
+    Forwards = 2,
+    /// Heartbeats travel through followers.
+    Relays = 4,
+}
+
+/// The settings of one start of a node.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Config {
+    /// The node's own id.
+    pub id: NodeId,
+    /// Ids are `1..=node_count`.
+    pub node_count: u32,
+    /// The first configuration. Other nodes wait until they are added.
+    pub voters: NodeSet,
+    /// It differs for each run, node and restart, and seeds [`Host::random`].
+    pub seed: u64,
+    /// The shortest election timeout.
+    pub election_min: Duration,
+    /// The longest election timeout.
+    pub election_max: Duration,
+    /// The interval of heartbeats.
+    pub heartbeat: Duration,
+    /// The leader's lease; zero: no lease.
+    pub lease: Duration,
+    /// A hint: the most entries in a packet.
+    pub batch_max: u32,
+    /// A hint: the most entries in flight.
+    pub window: u32,
+    /// A hint: the most bytes in a chunk of a snapshot.
+    pub chunk_max: u32,
+    /// A hint for a node that compacts by itself.
+    pub compact_after: u32,
+    /// See [`Capability::PreVote`].
+    pub pre_vote: bool,
+    /// See [`Capability::CheckQuorum`].
+    pub check_quorum: bool,
+    /// If false, labels and log lines are dropped without being formatted.
+    pub is_tracing: bool,
+    /// The node is a throw-away copy on the durable files, and only reports its status and entries.
+    pub is_probe: bool,
+}
+
+/// The role of a node.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[repr(C)]
+#[allow(missing_docs)]
+pub enum Role {
+    #[default]
+    Follower,
+    PreCandidate,
+    Candidate,
+    Leader,
+}
+
+/// The state of a node in memory. Fields above the declared level keep their defaults.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[repr(C)]
+pub struct Status {
+    /// Level 1.
+    pub role: Role,
+    /// Level 1: the vote in this term, or 0.
+    pub vote: NodeId,
+    /// Level 1: the leader of this term, or 0.
+    pub leader: NodeId,
+    /// Level 1.
+    pub term: u64,
+    /// Level 2: the commit index.
+    pub commit: u64,
+    /// Level 2: the index before the first entry of the log.
+    pub base: u64,
+    /// Level 2: the term of the entry `base`.
+    pub base_term: u64,
+    /// Level 2: the index of the last entry.
+    pub last: u64,
+    /// The configuration in force; needed only with [`Capability::Membership`].
+    pub members: Members,
+    /// Level 3: the target of a leadership transfer, or 0.
+    pub transfer: NodeId,
+    /// Level 3: a leader's match index of each peer, by id.
+    pub match_index: [u64; NODE_MAX + 1],
+}
+
+impl Default for Status {
+    fn default() -> Self {
+        Self {
+            role: Role::Follower,
+            vote: 0,
+            leader: 0,
+            term: 0,
+            commit: 0,
+            base: 0,
+            base_term: 0,
+            last: 0,
+            members: Members::default(),
+            transfer: 0,
+            match_index: [0; NODE_MAX + 1],
+        }
+    }
+}
+
+/// An entry of the log. One with neither a command nor voters is a no-op, or anything else that is
+/// not applied.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[repr(C)]
+pub struct Entry {
+    /// The term in which it was created.
+    pub term: u64,
+    /// The [id](CommandHeader::id) of its command, or 0.
+    pub command: u64,
+    /// The configuration that results from a membership change.
+    pub members: Members,
+}
+
+impl Entry {
+    /// Describes an entry that holds this command, or a no-op if `command` is empty.
+    pub fn new(term: u64, command: &[u8]) -> Self {
+        let command = CommandHeader::parse(command).map_or(0, |header| header.id);
+        Self { term, command, members: Members::default() }
+    }
+}
+
+/// The first 24 bytes of every command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CommandHeader {
+    /// The id of the command, and of the request that proposed it.
+    pub id: u64,
+    /// Its session, or 0.
+    pub session: u64,
+    /// Its serial number in that session.
+    pub serial: u64,
+}
+
+impl CommandHeader {
+    /// Returns `None` if the bytes are too short to be a command.
+    pub fn parse(command: &[u8]) -> Option<Self> {
+        let word = |at: usize| Some(u64::from_le_bytes(command.get(at..at + 8)?.try_into().ok()?));
+        Some(Self { id: word(0)?, session: word(8)?, serial: word(16)? })
+    }
+}

@@ -1,0 +1,116 @@
+//! A file of records. Each is its length, a CRC-32 of that length and the payload, and the payload.
+//! Both numbers are 32 bits wide and little-endian. The checksum of zeros is not zero, so unwritten
+//! space is no record.
+use crate::{File, Host, Open};
+use std::io;
+use std::os::unix::fs::FileExt;
+use std::path::{Path, PathBuf};
+
+const HEADER_SIZE: usize = 8;
+
+/// A write-ahead log of opaque records. A crash keeps those that were synced, and a prefix of the
+/// others.
+#[derive(Debug)]
+pub struct RecordLog {
+    host: Host,
+    path: PathBuf,
+    file: File,
+    end: u64,
+}
+
+impl RecordLog {
+    /// Opens or creates a log, and returns it with its records. It cuts off a torn tail, and syncs,
+    /// because what a crashed process has left may not be durable yet.
+    pub fn open(host: &Host, path: impl AsRef<Path>) -> io::Result<(Self, Vec<Vec<u8>>)> {
+        let file = host.open(&path, &[Open::Create])?;
+        let mut bytes = vec![0; file.size()? as usize];
+        file.read_exact_at(&mut bytes, 0)?;
+        let (mut records, mut end) = (Vec::new(), 0);
+        while let Some(record) = decode(&bytes[end..]) {
+            records.push(record.to_vec());
+            end += HEADER_SIZE + record.len();
+        }
+        if end < bytes.len() {
+            file.truncate(end as u64)?;
+        }
+        file.sync()?;
+        Ok((
+            Self { host: host.clone(), path: path.as_ref().into(), file, end: end as u64 },
+            records,
+        ))
+    }
+
+    /// Writes a record, without a sync.
+    pub fn append(&mut self, record: &[u8]) -> io::Result<()> {
+        let mut bytes = Vec::with_capacity(HEADER_SIZE + record.len());
+        encode(record, &mut bytes)?;
+        self.file.write_all_at(&bytes, self.end)?;
+        self.end += bytes.len() as u64;
+        Ok(())
+    }
+
+    /// Makes all records durable; see [`File::sync`].
+    pub fn sync(&self) -> io::Result<()> {
+        self.file.sync()
+    }
+
+    /// Starts to make all records durable; see [`File::sync_async`].
+    pub fn sync_async(&self, token: u64) -> io::Result<()> {
+        self.file.sync_async(token)
+    }
+
+    /// Replaces all records, atomically and durably, through the file `PATH.tmp`.
+    pub fn rewrite(
+        &mut self,
+        records: impl IntoIterator<Item = impl AsRef<[u8]>>,
+    ) -> io::Result<()> {
+        let mut bytes = Vec::new();
+        for record in records {
+            encode(record.as_ref(), &mut bytes)?;
+        }
+        let mut temporary = self.path.clone().into_os_string();
+        temporary.push(".tmp");
+        let file = self.host.open(&temporary, &[Open::Create, Open::Truncate])?;
+        file.write_all_at(&bytes, 0)?;
+        file.sync()?;
+        self.host.rename(&temporary, &self.path)?;
+        (self.file, self.end) = (file, bytes.len() as u64);
+        let directory = self.path.parent().filter(|parent| *parent != Path::new(""));
+        self.host.sync_directory(directory.unwrap_or_else(|| Path::new(".")))
+    }
+}
+
+fn encode(record: &[u8], bytes: &mut Vec<u8>) -> io::Result<()> {
+    let length = u32::try_from(record.len()).map_err(|_| io::ErrorKind::InvalidInput)?;
+    bytes.extend(length.to_le_bytes());
+    bytes.extend(checksum(length, record).to_le_bytes());
+    bytes.extend(record);
+    Ok(())
+}
+
+fn decode(bytes: &[u8]) -> Option<&[u8]> {
+    let number = |at: usize| Some(u32::from_le_bytes(bytes.get(at..at + 4)?.try_into().ok()?));
+    let (length, sum) = (number(0)?, number(4)?);
+    bytes[HEADER_SIZE..].get(..length as usize).filter(|record| checksum(length, record) == sum)
+}
+
+fn checksum(length: u32, record: &[u8]) -> u32 {
+    let add = |crc: u32, &byte: &u8| CRC_TABLE[usize::from(crc as u8 ^ byte)] ^ (crc >> 8);
+    !length.to_le_bytes().iter().chain(record).fold(!0, add)
+}
+
+/// The CRC-32 of IEEE 802.3 and zlib, a byte at a time.
+static CRC_TABLE: [u32; 256] = {
+    const POLYNOMIAL: u32 = 0xedb8_8320;
+    let (mut table, mut byte) = ([0; 256], 0);
+    while byte < 256 {
+        let (mut crc, mut bit) = (byte as u32, 0);
+        while bit < 8 {
+            crc = (crc >> 1) ^ ((crc & 1) * POLYNOMIAL);
+            bit += 1;
+        }
+        table[byte] = crc;
+        byte += 1;
+    }
+    table
+};

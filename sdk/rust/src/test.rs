@@ -1,0 +1,90 @@
+//! Runs raftsim from `cargo test`.
+use std::env;
+use std::path::Path;
+use std::process::Command;
+
+/// The test of a package whose library is a node.
+///
+/// ```no_run
+/// raftsim::Test { options: &["--nodes", "3..5"], ..Default::default() }.run();
+/// ```
+#[derive(Clone, Copy, Debug)]
+pub struct Test<'a> {
+    /// The argument of `--seeds`, unless the variable `RAFTSIM_SEEDS` is set.
+    pub seeds: &'a str,
+    /// More arguments for `raftsim run`.
+    pub options: &'a [&'a str],
+    /// More arguments for `cargo build`, such as features.
+    pub build_options: &'a [&'a str],
+}
+
+impl Default for Test<'_> {
+    fn default() -> Self {
+        Self { seeds: "1..200", options: &[], build_options: &[] }
+    }
+}
+
+impl Test<'_> {
+    /// Builds the library, replays the directory `scenarios`, and runs the seeds with the known
+    /// findings of `known.txt`. The package need not have those two. The program is `$RAFTSIM`, or
+    /// `raftsim` on the `PATH`.
+    ///
+    /// # Panics
+    /// If a command fails; the message has its output.
+    #[track_caller]
+    pub fn run(&self) {
+        let library = self.build();
+        let raftsim = |command| {
+            let mut raftsim = Command::new(variable("RAFTSIM", "raftsim"));
+            raftsim.args([command, "--node", &library]);
+            raftsim
+        };
+        if Path::new("scenarios").is_dir() {
+            print!("{}", output_of(raftsim("replay").arg("scenarios")));
+        }
+        let mut run = raftsim("run");
+        run.args(["--seeds", &variable("RAFTSIM_SEEDS", self.seeds)]).args(self.options);
+        if Path::new("known.txt").exists() {
+            run.args(["--known", "known.txt"]);
+        }
+        print!("{}", output_of(&mut run));
+    }
+
+    /// `cargo test` does not build a `cdylib`, because no test can link to it. Returns its path.
+    #[track_caller]
+    fn build(&self) -> String {
+        let mut cargo = Command::new(variable("CARGO", "cargo"));
+        cargo.args(["build", "--lib", "--message-format=json-render-diagnostics"]);
+        if !cfg!(debug_assertions) {
+            cargo.arg("--release");
+        }
+        let messages = output_of(cargo.args(self.build_options));
+        // The package is built after its dependencies.
+        let library = messages.lines().rev().find_map(library_of);
+        library.expect("the package needs crate-type = [\"cdylib\"] in the [lib] of its Cargo.toml")
+    }
+}
+
+/// Finds the shared library in a JSON message of Cargo.
+fn library_of(message: &str) -> Option<String> {
+    let (target, files) = message.split_once(r#""filenames":[""#)?;
+    let (files, _) = files.split_once(r#""],""#)?;
+    let library = files.split(r#"",""#).find(|file| file.ends_with(".so"))?;
+    target.contains(r#""cdylib""#).then(|| library.replace(r#"\""#, "\"").replace(r"\\", r"\"))
+}
+
+fn variable(name: &str, default: &str) -> String {
+    env::var(name).ok().filter(|value| !value.is_empty()).unwrap_or_else(|| default.into())
+}
+
+#[track_caller]
+fn output_of(command: &mut Command) -> String {
+    let output = match command.output() {
+        Ok(output) => output,
+        Err(error) => panic!("cannot run {command:?}: {error}; set RAFTSIM or the PATH"),
+    };
+    let (out, err) =
+        (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    assert!(output.status.success(), "{command:?}: {}\n{err}{out}", output.status);
+    out.into()
+}

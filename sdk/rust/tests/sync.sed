@@ -1,0 +1,2 @@
+# Entries are acknowledged without a sync.
+/cannot sync the entries/d
