@@ -1,0 +1,108 @@
+package raftsim;
+
+import java.time.Duration;
+import java.util.List;
+
+/** What a node reports, supports and requires. Each method returns this declaration. */
+public final class Declaration {
+    /** An optional feature of Raft. */
+    public enum Capability {
+        /** Log compaction. */
+        SNAPSHOTS,
+        /** Membership changes. They need level 2. */
+        MEMBERSHIP,
+        /** Linearizable reads. */
+        READS,
+        /** Leadership transfers. */
+        TRANSFERS,
+        /** Client sessions (D 6.3). */
+        SESSIONS,
+        /** The node obeys {@link Config#preVote}. */
+        PRE_VOTE,
+        /** The node obeys {@link Config#checkQuorum}. */
+        CHECK_QUORUM,
+        /** A pending read may be requested again, also at another node. */
+        REPEATED_READS
+    }
+
+    /** A limit on the faults and requests that a node gets. */
+    public enum Requirement {
+        /** Packets are neither reordered nor duplicated, as with TCP. */
+        ORDERED_LINKS,
+        /** A removed node never rejoins under its id. */
+        FRESH_IDS,
+        /** The cluster never has a single voter. */
+        TWO_VOTERS,
+        /** {@link Config#checkQuorum} is on everywhere. */
+        EQUAL_OPTIONS,
+        /** Only processes crash, so unsynced writes survive. */
+        NO_POWER_LOSS
+    }
+
+    /** A design that the checks must allow for. */
+    public enum Variation {
+        /** A configuration takes effect when it is applied, not when it is appended. */
+        MEMBERS_ON_APPLY,
+        /** Proposals travel between nodes, and may be reordered or duplicated. */
+        FORWARDS,
+        /** Heartbeats travel through followers. */
+        RELAYS
+    }
+
+    private static final int PROTOCOL_VERSION = 1;
+
+    final int level;
+    final JsonObject hello;
+
+    private Declaration(int level) {
+        this.level = level;
+        hello = JsonObject.call("hello").put("version", PROTOCOL_VERSION).put("level", level);
+    }
+
+    /** What it reports: 0 only its calls, 1 its role, 2 its log, 3 replication and promises. */
+    public static Declaration level(int level) {
+        return new Declaration(level);
+    }
+
+    /** Sets what the node supports. */
+    public Declaration capabilities(Capability... capabilities) {
+        return put("capabilities", List.of(capabilities));
+    }
+
+    /** Sets what it assumes of its environment. */
+    public Declaration requirements(Requirement... requirements) {
+        return put("requirements", List.of(requirements));
+    }
+
+    /** Sets where it differs from the paper. */
+    public Declaration variations(Variation... variations) {
+        return put("variations", List.of(variations));
+    }
+
+    /** Sets the size of the largest command to propose; 64 bytes by default. */
+    public Declaration commandMax(int size) {
+        return put("command_max", size);
+    }
+
+    /** Declares that the node has fixed timeouts of its own. Faults are scaled to fit. */
+    public Declaration timeouts(Duration electionMin, Duration electionMax, Duration heartbeat) {
+        return put("election_min_us", electionMin)
+                .put("election_max_us", electionMax)
+                .put("heartbeat_us", heartbeat);
+    }
+
+    /** Element n is the quorum of an election among n voters; 0 or missing: a majority. */
+    public Declaration electionQuorum(Integer... sizes) {
+        return put("election_quorum", List.of(sizes));
+    }
+
+    /** Element n is the quorum that commits among n voters; 0 or missing: a majority. */
+    public Declaration commitQuorum(Integer... sizes) {
+        return put("commit_quorum", List.of(sizes));
+    }
+
+    private Declaration put(String name, Object value) {
+        hello.put(name, value);
+        return this;
+    }
+}

@@ -1,0 +1,280 @@
+package raftsim;
+
+import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * The host of one node: its network, timers, clock, random source, state machine and files.
+ *
+ * <p>Only the thread that runs an event of that node may call it. Once the node has stopped, all
+ * calls are ignored, and those on files fail. Paths are relative to the node's own directory, which
+ * is {@code "."}.
+ */
+public final class Host {
+    private static final ThreadLocal<Host> CURRENT = new ThreadLocal<>();
+    private static final int FREE_CLOCK_READS = 1000;
+    private static final JsonObject IO_ERROR = new JsonObject().put("result", -5L);
+
+    private final Pipe pipe;
+    private final boolean isTracing;
+    private final Random random;
+    private long nowMicros;
+    private long clockReads; // In this event.
+    private boolean isStopped;
+    private boolean hasPanicked;
+
+    Host(Pipe pipe, Config config) {
+        this.pipe = pipe;
+        isTracing = config.isTracing();
+        random = new Random(config.seed());
+    }
+
+    /** Returns the host of the running event, for code that cannot be given one; or null. */
+    public static Host current() {
+        return CURRENT.get();
+    }
+
+    /**
+     * Returns the node's monotonic clock. It stands still during an event, except that each reading
+     * after the 1,000th adds a microsecond, so that a loop that waits for it ends.
+     */
+    public Duration now() {
+        if (++clockReads > FREE_CLOCK_READS) {
+            nowMicros++;
+        }
+        return Duration.of(nowMicros, ChronoUnit.MICROS);
+    }
+
+    /** Returns a clock that shows {@link #now} as the time since the epoch. */
+    public Clock clock() {
+        return new HostClock(ZoneOffset.UTC);
+    }
+
+    /** Returns the node's random source, which {@link Config#seed} seeds. */
+    public Random random() {
+        return random;
+    }
+
+    /**
+     * Sends a packet. The label, which may be null, describes it in traces, and starts with its
+     * type as one word. Its {@code toString} is called only for a trace.
+     */
+    public void send(int to, byte[] packet, Object label) {
+        send(to, packet, label, null);
+    }
+
+    /** Level 3: sends a packet with what the receiver will rely on, or null. */
+    public void send(int to, byte[] packet, Object label, Promise promise) {
+        call(JsonObject.call("send").put("to", to).put("bytes", packet)
+                .put("label", isTracing && label != null ? label.toString() : null)
+                .put("promise", promise == null ? null : promise.json));
+    }
+
+    /**
+     * Starts or restarts a timer, which fires once. The node chooses the ids of its timers. The
+     * delay is rounded up to microseconds.
+     */
+    public void setTimer(long timer, Duration delay) {
+        call(JsonObject.call("set_timer").put("timer", timer).put("delay_us", delay));
+    }
+
+    /** Stops a timer, if it is running. */
+    public void cancelTimer(long timer) {
+        call(JsonObject.call("cancel_timer").put("timer", timer));
+    }
+
+    /** Executes a committed command. Apply commands in log order, and skip other entries. */
+    public void apply(long index, byte[] command) {
+        apply(index, command, Verdict.EXECUTED);
+    }
+
+    /** Applies a command in a node with sessions. */
+    public void apply(long index, byte[] command, Verdict verdict) {
+        call(JsonObject.call("apply").put("index", index).put("command", command)
+                .put("verdict", verdict));
+    }
+
+    /** Returns the present state of the state machine. */
+    public byte[] snapshot() {
+        return ask(JsonObject.call("snapshot")).bytes("bytes");
+    }
+
+    /** Replaces the state machine by a snapshot, from any node, of the log up to the index. */
+    public void restore(long index, byte[] snapshot) {
+        call(JsonObject.call("restore").put("index", index).put("bytes", snapshot));
+    }
+
+    /** Ends a request, in the event that brought it or in a later one. */
+    public void reply(long request, Outcome outcome) {
+        reply(request, outcome, 0);
+    }
+
+    /**
+     * Ends a request with a value: the leader to ask for {@code REFUSED}, or the new session, which
+     * is not 0, for {@code OK} after {@link Node#openSession}.
+     */
+    public void reply(long request, Outcome outcome, long value) {
+        call(JsonObject.call("reply").put("request", request).put("outcome", outcome)
+                .put("value", value));
+    }
+
+    /** Adds a line to traces and reports. Its {@code toString} is called only for them. */
+    public void log(Object text) {
+        if (isTracing) {
+            call(JsonObject.call("log").put("text", String.valueOf(text)));
+        }
+    }
+
+    /** Reports an exception that a library has caught, as if the event had thrown it. */
+    public void panic(Throwable error) {
+        panic(Panic.kind(error), Panic.text(error));
+    }
+
+    /** Reports an error. The kind is part of the finding's signature, so it should not vary. */
+    public void panic(String kind, String text) {
+        hasPanicked = true;
+        call(JsonObject.call("panic").put("kind", kind).put("text", text));
+    }
+
+    /** Stops the node after this event. It is restarted later. */
+    public void exit() {
+        call(JsonObject.call("exit"));
+    }
+
+    // ---- files ----
+
+    /** Opens a file for reading and writing. */
+    public HostFile open(String path, HostFile.Open... options) throws IOException {
+        List<HostFile.Open> flags = List.of(options);
+        JsonObject answer = onFile(path, onPath("open", path).put("flags", flags));
+        boolean isAppending = flags.contains(HostFile.Open.APPEND);
+        return new HostFile(this, path, answer.number("result"), isAppending);
+    }
+
+    /** Renames a file or directory atomically. That does not sync its contents. */
+    public void rename(String from, String to) throws IOException {
+        onFile(from, JsonObject.call("rename").put("from", from).put("to", to));
+    }
+
+    /** Removes a file, or an empty directory. */
+    public void unlink(String path) throws IOException {
+        onFile(path, onPath("unlink", path));
+    }
+
+    /** Creates a directory. */
+    public void mkdir(String path) throws IOException {
+        onFile(path, onPath("mkdir", path));
+    }
+
+    /** Returns the sorted names in a directory. */
+    public List<String> list(String path) throws IOException {
+        List<?> names = onFile(path, onPath("list", path)).list("names");
+        return names.stream().map(String.class::cast).toList();
+    }
+
+    /** Makes the names in a directory durable. It blocks like {@link HostFile#sync}. */
+    public void syncDirectory(String path) throws IOException {
+        onFile(path, onPath("sync_directory", path));
+    }
+
+    private static JsonObject onPath(String call, String path) {
+        return JsonObject.call(call).put("path", path);
+    }
+
+    /** Returns the answer to a call, or throws the exception for its errno of Linux. */
+    JsonObject onFile(String path, JsonObject call) throws IOException {
+        JsonObject answer = ask(call);
+        long result = answer.number("result");
+        if (result >= 0) {
+            return answer;
+        }
+        throw switch ((int) -result) {
+            case 2 -> new NoSuchFileException(path);
+            case 17 -> new FileAlreadyExistsException(path);
+            case 20 -> new NotDirectoryException(path);
+            case 39 -> new DirectoryNotEmptyException(path);
+            default -> new FileSystemException(
+                    path, null, call.text("call") + " failed: " + errorText((int) -result));
+        };
+    }
+
+    private static String errorText(int errno) {
+        return switch (errno) {
+            case 5 -> "Input/output error";
+            case 11 -> "Resource temporarily unavailable";
+            case 21 -> "Is a directory";
+            case 22 -> "Invalid argument";
+            case 24 -> "Too many open files";
+            case 28 -> "No space left on device";
+            case 36 -> "File name too long";
+            default -> "errno " + errno;
+        };
+    }
+
+    // ---- the pipe ----
+
+    void beginEvent(long micros) {
+        nowMicros = Math.max(nowMicros, micros);
+        clockReads = 0;
+        CURRENT.set(this);
+    }
+
+    void stop() {
+        isStopped = true;
+    }
+
+    boolean hasPanicked() {
+        return hasPanicked;
+    }
+
+    /** The protocol attributes a call to the node of the current event, so others must not call. */
+    void call(JsonObject call) {
+        if (isStopped) {
+            return;
+        }
+        if (current() != this) {
+            throw new IllegalStateException("a host is called outside the events of its node");
+        }
+        pipe.write(call);
+    }
+
+    private JsonObject ask(JsonObject call) {
+        call(call);
+        return isStopped ? IO_ERROR : pipe.read();
+    }
+
+    private final class HostClock extends Clock {
+        private final ZoneId zone;
+
+        HostClock(ZoneId zone) {
+            this.zone = zone;
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return zone;
+        }
+
+        @Override
+        public Clock withZone(ZoneId other) {
+            return new HostClock(other);
+        }
+
+        @Override
+        public Instant instant() {
+            return Instant.EPOCH.plus(now());
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package raftsim;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs raftsim from a test. It does not depend on a test framework. */
+public final class Simulation {
+    private Simulation() {}
+
+    /**
+     * Replays the directory {@code scenarios}, and runs the seeds with the known findings of {@code
+     * known.txt}. The project need not have those two. The program is {@code $RAFTSIM}, or {@code
+     * raftsim} on the {@code PATH}.
+     *
+     * @param node the launcher of the node, which the build tool has compiled before the test
+     * @param seeds the argument of {@code --seeds}, unless {@code RAFTSIM_SEEDS} is set
+     * @param options more arguments for {@code raftsim run}
+     * @throws AssertionError with raftsim's output, if it fails
+     */
+    public static void run(String node, String seeds, String... options)
+            throws IOException, InterruptedException {
+        String raftsim = variable("RAFTSIM", "raftsim");
+        if (Files.isDirectory(Path.of("scenarios"))) {
+            execute(List.of(raftsim, "replay", "--node", node, "scenarios"));
+        }
+        List<String> run = new ArrayList<>(List.of(raftsim, "run", "--node", node));
+        run.addAll(List.of("--seeds", variable("RAFTSIM_SEEDS", seeds)));
+        run.addAll(List.of(options));
+        if (Files.exists(Path.of("known.txt"))) {
+            run.addAll(List.of("--known", "known.txt"));
+        }
+        execute(run);
+    }
+
+    private static String variable(String name, String fallback) {
+        String value = System.getenv(name);
+        return value == null || value.isEmpty() ? fallback : value;
+    }
+
+    private static void execute(List<String> command) throws IOException, InterruptedException {
+        Process process;
+        try {
+            process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "; set RAFTSIM or the PATH", e);
+        }
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        int status = process.waitFor();
+        if (status != 0) {
+            throw new AssertionError(
+                    String.join(" ", command) + ": exit status " + status + "\n" + output);
+        }
+        System.out.print(output);
+    }
+}

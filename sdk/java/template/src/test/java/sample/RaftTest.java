@@ -1,0 +1,12 @@
+package sample;
+
+import org.junit.jupiter.api.Test;
+import raftsim.Simulation;
+
+class RaftTest {
+    /** Replays scenarios/, and runs the seeds that RAFTSIM_SEEDS names. */
+    @Test
+    void simulation() throws Exception {
+        Simulation.run("./node.sh", "1..50");
+    }
+}

@@ -1,0 +1,144 @@
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import raftsim.CommandHeader;
+import raftsim.Config;
+import raftsim.Declaration;
+import raftsim.Entry;
+import raftsim.Host;
+import raftsim.HostFile;
+import raftsim.Members;
+import raftsim.Node;
+import raftsim.Outcome;
+import raftsim.Promise;
+import raftsim.Raftsim;
+import raftsim.Role;
+import raftsim.Status;
+import raftsim.Verdict;
+
+/** A node that makes every call of the protocol, for transcript.txt. */
+final class Calls implements Node {
+    private static Host first;
+
+    private final Host host;
+    private final List<Entry> log = new ArrayList<>();
+    private Status status = new Status();
+    private int base;
+
+    public static void main(String[] arguments) throws IOException {
+        Duration micro = Duration.ofNanos(1000);
+        Raftsim.serve(Declaration.level(3)
+                .capabilities(Declaration.Capability.values())
+                .requirements(Declaration.Requirement.values())
+                .variations(Declaration.Variation.values())
+                .commandMax(100)
+                .timeouts(micro.multipliedBy(1000), micro.multipliedBy(2000), micro.multipliedBy(3))
+                .electionQuorum(0, 0, 0, 0, 3)
+                .commitQuorum(0, 0, 0, 0, 2), Calls::new);
+    }
+
+    private Calls(Host host, Config config) {
+        this.host = host;
+        first = first == null ? host : first;
+        assert !config.isProbe() : "probe 7\n  fails";
+        host.log(config + " at " + host.clock().instant() + ", " + host.random().nextInt());
+    }
+
+    @Override
+    public void receive(int from, byte[] packet) {
+        Host.current().send(from, packet, "echo \"\\\t\0 at " + host.now());
+        if (packet.length > 0) {
+            host.send(1, packet, null, Promise.vote(31, 32));
+            host.send(1, packet, null, Promise.append(33, 34, 35));
+            host.send(1, packet, null, Promise.preVote(36, 37));
+        }
+    }
+
+    @Override
+    public void propose(long request, byte[] command) {
+        host.log(CommandHeader.parse(command));
+        host.apply(41, new byte[] {1});
+        host.apply(42, new byte[] {2}, Verdict.DUPLICATE);
+        host.apply(43, new byte[] {3}, Verdict.EXPIRED);
+        host.reply(request, Outcome.OK);
+        host.reply(request, Outcome.NO_SESSION);
+        log.add(Entry.of(1, new byte[0]));
+        log.add(Entry.of(1, command));
+    }
+
+    @Override
+    public void synced(long token) {
+        host.setTimer(token, Duration.ofNanos(44_001));
+        host.cancelTimer(45);
+    }
+
+    @Override
+    public void compact() {
+        host.restore(46, host.snapshot());
+        base = 1;
+    }
+
+    @Override
+    public void read(long request) {
+        host.reply(request, Outcome.BY_LEASE);
+        log.set(1, new Entry(2, 0, Members.NONE));
+    }
+
+    @Override
+    public void openSession(long request) {
+        host.reply(request, Outcome.OK, 47);
+        base = 0;
+    }
+
+    @Override
+    public void change(long request, Members wanted, boolean isJoint) {
+        host.reply(request, isJoint ? Outcome.UNKNOWN : Outcome.OK);
+        log.add(new Entry(2, 0, new Members(wanted.voters(), Set.of(5), wanted.learners())));
+    }
+
+    @Override
+    public void transfer(long request, int target) {
+        host.reply(request, Outcome.REFUSED, target);
+        host.exit();
+        status.role(Role.PRE_CANDIDATE).vote(51).leader(52).term(53).commit(54)
+                .members(log.remove(2).members()).transfer(58).match(3, 61).match(1, 60);
+    }
+
+    @Override
+    public void timer(long timer) throws IOException {
+        if (timer == 0) {
+            Duration deadline = host.now().plusNanos(5000);
+            while (host.now().compareTo(deadline) < 0) {
+                Thread.onSpinWait();
+            }
+            HostFile file = host.open("f", HostFile.Open.values());
+            file.sync();
+            file.syncAsync(81);
+            host.syncDirectory(".");
+            host.log(host.list("."));
+            file.write(ByteBuffer.allocate(1), 7);
+        } else {
+            first.cancelTimer(timer);
+        }
+    }
+
+    @Override
+    public Status status() {
+        Status result = status.base(base, base).last(log.size());
+        status = new Status();
+        return result;
+    }
+
+    @Override
+    public Entry entry(long index) {
+        return log.get((int) index - 1);
+    }
+
+    @Override
+    public void stop() {
+        host.send(1, new byte[0], "after stop");
+    }
+}

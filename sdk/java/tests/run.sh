@@ -1,0 +1,43 @@
+#!/bin/sh
+# run.sh RAFTSIM [--full] - the Java template passes its acceptance test, and every event and call crosses the SDK intact.
+# Maven is slow, so it runs only with --full.
+# shellcheck source=sdk/tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
+require javac java
+javac='javac -J-XX:TieredStopAtLevel=1 -cp target/classes -d target/classes'
+node=./node.sh source=src/main/java/sample/Raft.java build="$javac src/main/java/*/*.java" runner='mvn --batch-mode --quiet test'
+if $is_full; then
+    require mvn
+    export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1"
+    accept_template
+    cp -R "$sdk" "$work/sdk"
+    succeeds mvn --batch-mode --quiet --file "$work/sdk/pom.xml" package
+    [ -f "$work/sdk/target/raftsim-$("$raftsim" --version | cut -d ' ' -f 2).jar" ] || fail "the JAR file lacks raftsim's version"
+else
+    generate
+    builds
+    exits 0 replay --node $node scenarios
+    passes_seeds 20
+    runner="$javac $source && raftsim run --node $node --seeds 1..50 --no-shrink"
+    detects sync
+fi
+
+# shellcheck disable=SC2086 # The command has several words.
+succeeds $javac "$sdk/tests/Calls.java" "$sdk/tests/Storage.java"
+for class in Calls Storage; do
+    edit $node $class.sh "s/sample\.Raft/$class/"
+    chmod +x $class.sh
+done
+
+expect 1 'IllegalStateException: all storage tests have passed' run --node ./Storage.sh --seeds 1..1 --no-shrink
+matches out 'add to --known: panic/.*Storage.main \|'
+
+# Line numbers and the hash of the classes vary.
+sed -n 's/^> //p' "$sdk/tests/transcript.txt" >events
+sed -n 's/^< //p' "$sdk/tests/transcript.txt" >expected
+succeeds env RAFTSIM_PIPE=1 ./Calls.sh 3<events 4>calls
+sed -e 's/\.java:[0-9]*/.java/g' -e 's/"build":"[0-9a-f]*"/"build":""/' calls | diff expected - ||
+    fail "the calls differ from transcript.txt"
+command_exits 2 ./Calls.sh
+prints 'raftsim run --node'
+finish

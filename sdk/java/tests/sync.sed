@@ -1,0 +1,2 @@
+# Entries are acknowledged without a sync.
+/void saveEntries/,/^    }/{/disk.sync/d;}

@@ -1,0 +1,2 @@
+# A restart forgets the vote.
+/vote = saved.vote();/d
