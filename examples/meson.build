@@ -23,11 +23,6 @@ if want_tests
       test('example_' + fs.name(path), store_test, args: [meson.project_build_root(), path], suite: ['sim', 'long'], timeout: 600)
     endforeach
   endif
-  # Neither exceptions of C++ nor the runtime of Go work in a process with sanitizers that does not know them.
-  kit_test = find_program('kit.sh')
-  foreach name : is_plain ? ['c', 'cpp', 'go', 'rust'] : []
-    test('kit_' + name, kit_test, args: [meson.project_build_root(), name], suite: name == 'c' ? 'sim' : ['sim', 'long'], timeout: 600)
-  endforeach
   # A server would need the libraries of the sanitizer, too.
   if not is_sanitized and not get_option('b_coverage')
     test('embedding', find_program('embedding.sh'), args: [meson.project_build_root(), meson.project_source_root()],

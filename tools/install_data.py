@@ -16,11 +16,10 @@ from urllib.parse import unquote
 ROOT = Path(__file__).resolve().parents[1]
 CONTENTS = ["README.md", "docs", "scenarios", "examples", "adapters", "sdk", "include", "raft"]
 OMITTED = re.compile(r"\..*|meson\.build|tests|target|build|__pycache__|raftsim-out|.*\.(o|so|egg-info)|"
-                     r"(test|kit|store|embedding|adapter|findings|version)\.sh")
+                     r"(test|store|embedding|adapter|findings|version)\.sh")
 # The commands of these pages need a checkout, or run in a project that `raftsim new-node` has created.
 VERBATIM = re.compile(r"ARCHITECTURE\.md|CHANGELOG\.md|CONTRIBUTING\.md|"
-                      r"docs/(installing|recipes|fuzzing|benchmarks)\.md|examples/(cpp|go|minimal|rust)/README\.md|"
-                      r"sdk/\w+/template/README\.md")
+                      r"docs/(installing|recipes|fuzzing|benchmarks)\.md|sdk/\w+/template/README\.md")
 
 LINK = re.compile(r"""(?:\]\(<?|^ *\[[^\]^]+\]: +<?|\b(?:href|src)=")([^)>"\s#]+)""", re.MULTILINE)
 CODE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$|`([^`]+)`", re.MULTILINE | re.DOTALL)

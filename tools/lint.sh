@@ -81,14 +81,6 @@ lint_go() {
     (cd adapters/etcd-raft && GO111MODULE=off GOPATH=/usr/share/gocode go vet .)
 }
 
-# Cargo writes a lock file, so it works in a copy.
-lint_rust() {
-    for manifest in $(sources Cargo.toml $outside); do
-        cp -R --parents "${manifest%/*}" "$work" &&
-            (cd "$work/${manifest%/*}" && cargo fmt --check && cargo clippy --quiet -- -D warnings) || return 1
-    done
-}
-
 lint_sdk() {
     ninja -C "$build" --quiet raftsim || return 1
     code=0
@@ -99,7 +91,7 @@ lint_sdk() {
 }
 
 failed=
-for language in c outside javascript shell python go rust sdk; do
+for language in c outside javascript shell python go sdk; do
     "lint_$language" || failed="$failed $language"
 done
 [ -z "$failed" ] || { echo "lint failed:$failed"; exit 1; }

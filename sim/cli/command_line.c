@@ -232,7 +232,8 @@ static bool parse_command(struct options *o, int argc, char **argv) {
         o->file_count = 1;
     }
     if (is_missing && strcmp(command->name, "new-node") == 0)
-        return fail("new-node needs a language (go, rust, cpp or c) and a new directory");
+        return fail("new-node needs a language (c, cpp, rust, go, python or java) and a new "
+                    "directory");
     if (is_missing)
         return fail("%s needs a file; see 'raftsim %s --help'", command->name, command->name);
     if (arguments > 0) {

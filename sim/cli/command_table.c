@@ -93,9 +93,9 @@ const struct command_row command_table[] = {
      "  raftsim fmt --check scenarios\n"},
 
     {"new-node", command_new_node, "LANGUAGE DIR", 2, 2, "Test your own code",
-     "create a project with a sample Raft in Go, Rust, C++ or C",
-     "Create the directory DIR with a sample Raft and the headers that it needs. LANGUAGE is go,\n"
-     "rust, cpp or c. The sample passes all checks; replace it with your own Raft.\n",
+     "create a project with a sample Raft and its test",
+     "Create the directory DIR with a sample Raft, its test and a copy of the SDK. LANGUAGE is c,\n"
+     "cpp, rust, go, python or java. The sample passes all checks; replace it with your own Raft.\n",
      "  raftsim new-node rust mine\n"},
     {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, NULL,
      "run the conformance tests against a Raft implementation",

@@ -23,22 +23,20 @@ from pathlib import Path
 import excerpt
 from markdown import ROOT, all_pages, code_blocks, page_name, prose, read_lines
 
+TEMPLATES = {str(page.relative_to(ROOT)): page.parts[-3] for page in sorted(ROOT.glob("sdk/*/template/README.md"))}
 # Any other page with commands belongs to the group "manual".
 GROUPS = {
     "introduction": ["README.md", "docs/tutorial.md", "scenarios/README.md"],
-    "templates": ["examples/cpp/README.md", "examples/go/README.md", "examples/rust/README.md"],
+    "templates": list(TEMPLATES),
     "fuzzing": ["docs/fuzzing.md"],
     "adapters": ["adapters/etcd-raft/README.md", "adapters/libraft/README.md"],
 }
 # These pages are not read in the root of the checkout.
 SETUP = {
     "examples/README.md": "mkdir mine && cd mine",
-    "examples/minimal/README.md": "raftsim new-node c mine && cd mine",
-    "examples/cpp/README.md": "raftsim new-node cpp mine && cd mine",
-    "examples/go/README.md": "raftsim new-node go mine && cd mine",
-    "examples/rust/README.md": "raftsim new-node rust mine && cd mine",
+    **{page: f"raftsim new-node {language} mine && cd mine" for page, language in TEMPLATES.items()},
 }
-SOURCES = ["adapters", "examples", "fuzz", "include", "raft", "scenarios", "sim"]
+SOURCES = ["adapters", "examples", "fuzz", "include", "raft", "scenarios", "sdk", "sim"]
 STAND_INS = Path(__file__).resolve().parent / "stand-ins"
 
 

@@ -66,7 +66,7 @@ is_guided ./usual.so
 exits 0 new-node rust rust
 sed -n '/^export RUSTFLAGS/,/^cargo/p' "$root/docs/fuzzing.md" >rust/build.sh
 (cd rust && sh -e build.sh 2>log) || fail "the documented Rust build fails: $(cat rust/log)"
-is_guided rust/target/debug/libnode.so
+is_guided rust/target/*/debug/libnode.so
 
 # A library without counters gets a warning, and its crash is a finding.
 edit "$root/examples/minimal/minimal.c" dying.c 's/^static void commit_to(.*/&\n    if (index > 1) __builtin_trap();/'

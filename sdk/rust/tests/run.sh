@@ -15,6 +15,7 @@ matches out 'add to --known: panic/[^0-9]*subtract[^0-9]* \|'
 
 cp "$sdk/tests/calls/lib.rs" $source
 builds
+# shellcheck disable=SC2086 # CC may have several words.
 succeeds ${CC:-cc} -w -D_GNU_SOURCE -I"$root/include" -I"$root/sim/host" -I"$root/sim/base" "$sdk/tests/calls/driver.c" \
     "$root/sim/host/file_calls.c" "$root/sim/host/inodes.c" "$root/sim/host/journal.c" "$PWD/$node" -o driver
 succeeds ./driver
