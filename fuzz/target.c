@@ -15,6 +15,7 @@
 #include "fuzzer.h"
 #include "known.h"
 #include "nodes.h"
+#include "process_group.h"
 
 struct target target;
 
@@ -72,10 +73,10 @@ static void parse_option(char *argument, check_set *checks) {
     if (strcmp(argument, "--unguided") == 0) target.is_unguided = true;
 }
 
-/* The last field is the CPU time of the process. */
+/* The last field is the CPU time of the process, and of a node's program. */
 static void print_totals(void) {
     fprintf(stderr, "raftsim-totals %" PRIu64 " %" PRIu64 " %" PRIu64 " %.3f\n", totals.passed,
-            totals.undecided, totals.steps, clock_cpu_seconds(0));
+            totals.undecided, totals.steps, process_groups_cpu_seconds());
 }
 
 void target_initialize(int argc, char **argv) {
@@ -86,7 +87,7 @@ void target_initialize(int argc, char **argv) {
     accepted = exit_if_null(calloc((size_t)argc + 1, sizeof *accepted));
     for (int i = 1; i < argc; i++) parse_option(argv[i], &checks);
     struct node_problem problem;
-    const struct node_impl *impl = node_open(target.node, &problem);
+    const struct node_impl *impl = node_open_argument(target.node, &problem);
     if (impl == NULL) reject("node", target.node, problem.text);
     if (!input_request_parse(target.request, impl, &target.campaign))
         reject("request", target.request, "expected text such as '3..5 lease=0'");

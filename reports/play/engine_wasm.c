@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "play.h"
+#include "programs.h"
 #include "shared_object.h"
 
 #define EXPORT(type, name, ...)                                                                    \
@@ -45,8 +46,8 @@ bool shared_is_meant(const char *name) {
 
 bool shared_exists(const char *name) { return shared_is_meant(name); }
 
-bool shared_open(const char *path, const char *symbol, const char *alternative, struct shared_object *out,
-                 struct shared_error *error) {
+bool shared_open(const char *path, const char *symbol, const char *alternative,
+                 struct shared_object *out, struct shared_error *error) {
     (void)path, (void)symbol, (void)alternative, (void)out, (void)error;
     return false;
 }
@@ -59,4 +60,18 @@ bool shared_renew(struct shared_object *object) {
 bool shared_fail(struct shared_error *error, const char *format, ...) {
     (void)error, (void)format;
     return false;
+}
+
+/* Nor has it programs. */
+bool program_is_meant(const char *path) { return shared_is_meant(path); }
+
+const struct node_impl *program_open(const char *path, bool is_on_command_line,
+                                     struct node_problem *problem) {
+    (void)path, (void)is_on_command_line, (void)problem;
+    return NULL;
+}
+
+const char *program_build(const struct node_impl *impl) {
+    (void)impl;
+    return NULL;
 }

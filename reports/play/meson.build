@@ -15,7 +15,8 @@ if has_wasm
   foreach module : ['base', 'machine', 'host', 'node', 'world', 'check', 'run', 'scenario']
     includes += '-I' + meson.project_source_root() / 'sim' / module
     foreach source : sim_sources[module]
-      if fs.name(source) not in ['store.c', 'shared_object.c', 'artefact.c', 'file_list.c', 'scenario_file.c', 'saved_run.c']
+      if not fs.name(source).startswith('pipe') and fs.name(source) not in [
+          'programs.c', 'store.c', 'shared_object.c', 'artefact.c', 'file_list.c', 'scenario_file.c', 'saved_run.c']
         sources += source
       endif
     endforeach

@@ -10,6 +10,7 @@
 #include "clock.h"
 #include "engine.h"
 #include "instruction_counter.h"
+#include "process_group.h"
 #include "profile.h"
 
 enum { STEPS_LONG = 20000, STEPS_SHORT = 500 };
@@ -25,7 +26,7 @@ static double measure_heap(uint32_t pending) {
     heap.count = 0;
     for (uint32_t i = 0; i < pending; i++)
         heap_push(&heap, (struct heap_item){random_next(&random) % SPREAD, sequence++, i});
-    double start = clock_cpu_seconds(0);
+    double start = process_groups_cpu_seconds();
     for (uint32_t i = 0; i < ROUNDS; i++) {
         struct heap_item top = heap_pop(&heap);
         sum += top.payload;
@@ -35,7 +36,7 @@ static double measure_heap(uint32_t pending) {
     }
     static volatile uint64_t sink;
     sink = sum + sink;
-    return (clock_cpu_seconds(0) - start) * 1e9 / (double)ROUNDS;
+    return (process_groups_cpu_seconds() - start) * 1e9 / (double)ROUNDS;
 }
 
 /* ---- the simulator ---- */
@@ -64,14 +65,14 @@ static void run_seed(struct simulator *s, uint32_t nodes, uint32_t steps, uint64
 static double measure_steps(struct simulator *s, struct step_measure *m, uint64_t seeds) {
     struct run_result result;
     uint64_t steps = 0, commits = 0;
-    double start = clock_cpu_seconds(0);
+    double start = process_groups_cpu_seconds();
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         run_seed(s, m->nodes, STEPS_LONG, seed, &result);
         steps += result.steps;
         commits += result.counts[SOMETIMES_COMMIT];
     }
     m->commits_per_1000 = (double)commits * 1000 / (double)steps;
-    return (clock_cpu_seconds(0) - start) * 1e9 / (double)steps;
+    return (process_groups_cpu_seconds() - start) * 1e9 / (double)steps;
 }
 
 static void measure_pending(struct simulator *s, struct step_measure *m, uint64_t seeds) {
@@ -93,18 +94,18 @@ static void measure_pending(struct simulator *s, struct step_measure *m, uint64_
 /* The cost of a reset after a short run, in steps, and the rate of short runs. */
 static void measure_short(struct simulator *s, struct step_measure *m, uint64_t seeds) {
     struct run_result result;
-    double reset = 0, start = clock_cpu_seconds(0);
+    double reset = 0, start = process_groups_cpu_seconds();
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         run_seed(s, m->nodes, STEPS_SHORT, seed, &result);
         struct cluster_config config;
         struct choices choices;
         draw(s, m->nodes, STEPS_SHORT, seed, &config, &choices);
-        double before = clock_cpu_seconds(0);
+        double before = process_groups_cpu_seconds();
         checks_reset(s->checks, CHECK_ALL, &config);
         checks_observe(s->checks, s->cluster, cluster_reset(s->cluster, &config, &choices));
-        reset += clock_cpu_seconds(0) - before;
+        reset += process_groups_cpu_seconds() - before;
     }
-    m->runs_per_second = (double)seeds / (clock_cpu_seconds(0) - start - reset);
+    m->runs_per_second = (double)seeds / (process_groups_cpu_seconds() - start - reset);
     m->reset_steps = reset * 1e9 / (double)seeds / m->step_ns;
 }
 
@@ -122,12 +123,12 @@ static void measure_rounds(struct simulator *s, struct step_measure *m, uint64_t
                            bool quick) {
     const uint32_t idle = quick ? 2 : 10, rounds_max = quick ? 5 : 100;
     struct rounds queue = {0}, step = {0};
-    double clock = clock_seconds(), cpu = clock_cpu_seconds(0);
+    double clock = clock_seconds(), cpu = process_groups_cpu_seconds();
     while ((queue.idle < idle || step.idle < idle) && step.count < rounds_max) {
         rounds_add(&queue, measure_heap((m->pending_mean_x100 + 50) / 100));
         rounds_add(&step, measure_steps(s, m, seeds));
     }
-    double share = (clock_cpu_seconds(0) - cpu) / (clock_seconds() - clock);
+    double share = (process_groups_cpu_seconds() - cpu) / (clock_seconds() - clock);
     m->queue_ns = queue.best;
     m->step_ns = step.best;
     m->is_settled =
@@ -149,13 +150,13 @@ double step_measure_copy(size_t size) {
     enum { ROUNDS = 20000, NODES = 16 };
     unsigned char *nodes = calloc(NODES, size);
     if (nodes == NULL) return 0;
-    double start = clock_cpu_seconds(0);
+    double start = process_groups_cpu_seconds();
     for (uint32_t i = 0; i < ROUNDS; i++) {
         memcpy(nodes + size * (i % NODES), nodes + size * ((i + 1) % NODES), size);
         /* Keeps the compiler from skipping copies. */
         __asm__ volatile("" : : "r"(nodes) : "memory");
     }
-    double ns = (clock_cpu_seconds(0) - start) * 1e9 / (double)ROUNDS;
+    double ns = (process_groups_cpu_seconds() - start) * 1e9 / (double)ROUNDS;
     free(nodes);
     return ns;
 }

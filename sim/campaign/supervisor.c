@@ -4,9 +4,16 @@
 #include <stdio.h>
 
 #include "library.h"
+#include "process_group.h"
+
+/* A child needs its own programs, and its own copies of some libraries. */
+static void renew(void) {
+    process_groups_disown();
+    libraries_renew();
+}
 
 bool supervisor_start(struct subprocess *p) {
-    p->prepare = libraries_renew;
+    p->prepare = renew;
     return subprocess_start(p);
 }
 

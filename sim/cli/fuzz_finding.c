@@ -9,6 +9,7 @@
 
 #include "failure_files.h"
 #include "option_table.h"
+#include "programs.h"
 #include "repro_command.h"
 #include "run_record.h"
 #include "scenario_file.h"
@@ -132,6 +133,7 @@ static void add_replay_command(const struct options *o, const char *scenario, st
     text_add_quoted(out, o->program);
     text_add(out, " replay ");
     text_add_quoted(out, scenario);
+    program_add_option(out);
     text_add(out, " --expect pass");
     option_print_checks(&o->campaign, out);
 }

@@ -141,6 +141,8 @@ void libraries_renew(void) {
     node_pairs_renew();
 }
 
+bool libraries_are_loaded(void) { return library_count > 0; }
+
 const char *library_build(const struct node_impl *impl) {
     for (size_t i = 0; i < library_count; i++)
         if (&libraries[i].impl == impl) return libraries[i].build;

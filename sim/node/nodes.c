@@ -8,6 +8,7 @@
 #include "hash.h"
 #include "library.h"
 #include "node_mixed.h"
+#include "programs.h"
 
 const struct node_impl *node_find(const char *name) {
     if (strcmp(name, node_raft.name) == 0) return &node_raft;
@@ -17,20 +18,25 @@ const struct node_impl *node_find(const char *name) {
     return NULL;
 }
 
-static const struct node_impl *open_single(const char *name, struct node_problem *problem) {
+static const struct node_impl *open_single(const char *name, bool is_on_command_line,
+                                           struct node_problem *problem) {
     struct library_error error;
     bool is_library = shared_is_meant(name);
+    if (is_library && program_is_meant(name))
+        return program_open(name, is_on_command_line, problem);
     const struct node_impl *impl = is_library ? library_open(name, &error) : node_find(name);
     if (impl == NULL)
         snprintf(problem->text, sizeof problem->text, "%s",
                  is_library ? error.text
-                            : "expected one of 'raftsim list nodes', or a shared library");
+                            : "expected one of 'raftsim list nodes', or the path of a shared "
+                              "library or program");
     return impl;
 }
 
-const struct node_impl *node_open(const char *name, struct node_problem *problem) {
+static const struct node_impl *open_name(const char *name, bool is_on_command_line,
+                                         struct node_problem *problem) {
     struct node_name parts;
-    if (shared_exists(name)) return open_single(name, problem);
+    if (shared_exists(name)) return open_single(name, is_on_command_line, problem);
     if (!node_name_parse(name, &parts)) {
         snprintf(problem->text, sizeof problem->text,
                  "expected NODE[->UPGRADE][+MACHINE], with at most two builds and paths of at most "
@@ -38,13 +44,21 @@ const struct node_impl *node_open(const char *name, struct node_problem *problem
                  SHARED_PATH_SIZE - 1);
         return NULL;
     }
-    const struct node_impl *impl = open_single(parts.node, problem);
+    const struct node_impl *impl = open_single(parts.node, is_on_command_line, problem);
     if (impl != NULL && parts.upgrade[0] != 0) {
-        const struct node_impl *upgrade = open_single(parts.upgrade, problem);
+        const struct node_impl *upgrade = open_single(parts.upgrade, is_on_command_line, problem);
         impl = upgrade != NULL ? node_with_upgrade(impl, upgrade, problem) : NULL;
     }
     if (impl == NULL || parts.machine[0] == 0) return impl;
     return node_with_machine(impl, parts.machine, problem);
+}
+
+const struct node_impl *node_open(const char *name, struct node_problem *problem) {
+    return open_name(name, false, problem);
+}
+
+const struct node_impl *node_open_argument(const char *name, struct node_problem *problem) {
+    return open_name(name, true, problem);
 }
 
 /* Valid until the next call. */
@@ -68,6 +82,7 @@ const char *node_build_id(const struct node_impl *impl) {
     }
     if (impl->supports & NODE_HAS_BUILDS) return hash_builds(impl);
     const char *build = library_build(impl);
+    if (build == NULL) build = program_build(impl);
     if (build != NULL) return build;
     for (size_t i = 0; i < mutant_count; i++)
         if (mutant_table[i].impl == impl) return mutant_table[i].build;

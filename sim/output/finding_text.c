@@ -7,6 +7,7 @@
 #include "finding_output.h"
 #include "known.h"
 #include "last_line.h"
+#include "programs.h"
 
 const char *finding_event_name(const struct cluster_place *place) {
     static const char *const names[] = {
@@ -128,6 +129,7 @@ static void print_reproduction(FILE *out, const struct finding_context *context)
         text_add_quoted(&t, context->program);
         text_add(&t, " replay ");
         text_add_quoted(&t, context->saved_run);
+        program_add_option(&t);
     }
     fprintf(out, "  reproduce: %s\n", context->again != NULL ? context->again : replay);
 }

@@ -13,6 +13,7 @@
 #include "os_error.h"
 #include "output.h"
 #include "page.h"
+#include "programs.h"
 #include "scenario_file.h"
 #include "scenario_parse.h"
 #include "scenario_print.h"
@@ -90,6 +91,7 @@ static void set_replay(const char *program, const char *file, struct view *view)
     text_add_quoted(&replay, program);
     text_add(&replay, " replay ");
     text_add_quoted(&replay, file);
+    program_add_option(&replay);
     view->about.file = file;
     view->about.replay = view->replay;
 }
@@ -98,8 +100,9 @@ static void set_replay(const char *program, const char *file, struct view *view)
 static void add_options(const struct html_report *r, struct view *view) {
     size_t length = strlen(view->replay);
     struct text replay = text_begin(view->replay + length, sizeof view->replay - length);
-    if (r->run.has_node) text_add(&replay, " --node ");
-    if (r->run.has_node) text_add_quoted(&replay, r->run.run.impl->name);
+    bool needs_node = r->run.has_node && program_build(r->run.run.impl) == NULL;
+    if (needs_node) text_add(&replay, " --node ");
+    if (needs_node) text_add_quoted(&replay, r->run.run.impl->name);
     if (r->run.has_seed) text_add(&replay, " --seed %llu", (unsigned long long)r->run.run.seed);
 }
 

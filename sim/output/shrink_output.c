@@ -5,6 +5,7 @@
 
 #include "os_error.h"
 #include "output.h"
+#include "programs.h"
 #include "progress_line.h"
 #include "store.h"
 
@@ -74,6 +75,7 @@ void shrink_add_command(struct text *t, const char *program, const char *from, c
     text_add_quoted(t, from);
     text_add(t, " -o ");
     text_add_quoted(t, to);
+    program_add_option(t);
 }
 
 void shrink_print_resume(const char *program, const char *from, const char *to) {

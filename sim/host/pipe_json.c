@@ -1,0 +1,294 @@
+/* pipe_json.c - typed members of JSON objects, and base64 (RFC 4648). */
+#include "pipe_json.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "json_reader.h"
+#include "parse.h"
+
+static const char base64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+
+char *pipe_reserve(struct pipe_buffer *b, size_t size) {
+    if (b->bytes == NULL || b->capacity - b->size < size) {
+        b->capacity = 2 * (b->size + size) + 1;
+        b->bytes = realloc(b->bytes, b->capacity);
+    }
+    if (b->bytes != NULL) return b->bytes + b->size;
+    fprintf(stderr, "raftsim: cannot allocate a buffer for the program: out of memory\n");
+    abort();
+}
+
+/* ---- objects ---- */
+
+static const char *skip_blanks(const char *at) {
+    while (*at == ' ' || *at == '\t' || *at == '\r') at++;
+    return at;
+}
+
+void pipe_reject(struct pipe_reader *r, const char *format, ...) {
+    if (r->problem[0] != 0) return;
+    va_list args;
+    va_start(args, format);
+    vsnprintf(r->problem, sizeof r->problem, format, args);
+    va_end(args);
+}
+
+/* The length of a name without its '?'. */
+static int length_of(const char *name) { return (int)strcspn(name, "?"); }
+
+static void expect(struct pipe_reader *r, const char *name, const char *what) {
+    pipe_reject(r, "'%.*s' must be %s", length_of(name), name, what);
+}
+
+void pipe_line_open(struct pipe_reader *r, const char *line, size_t length,
+                    struct pipe_object *out) {
+    const char *first = skip_blanks(line), *end = *first == '{' ? json_end(first) : NULL;
+    r->problem[0] = 0;
+    r->decoded.size = 0;
+    /* Decoding only shortens, so the buffer does not move while the line is read. */
+    pipe_reserve(&r->decoded, length);
+    if (end == NULL || skip_blanks(end) != line + length) pipe_reject(r, "it is not a JSON object");
+    pipe_object_open(r, "line", first, out);
+}
+
+void pipe_object_open(struct pipe_reader *r, const char *name, const char *value,
+                      struct pipe_object *out) {
+    out->reader = r;
+    out->count = out->unread = 0;
+    if (value == NULL || r->problem[0] != 0) return;
+    if (*value != '{') expect(r, name, "an object");
+    for (const char *at = json_first_name(value); at != NULL; at = json_next_name(value)) {
+        if (out->count == PIPE_MEMBERS_MAX) {
+            pipe_reject(r, "an object has more than %d members", PIPE_MEMBERS_MAX);
+            return;
+        }
+        value = json_value(at);
+        out->names[out->count] = at + 1;
+        out->values[out->count] = value;
+        out->unread |= 1U << out->count++;
+    }
+}
+
+bool pipe_object_close(struct pipe_object *o) {
+    if (o->unread != 0) {
+        const char *name = o->names[__builtin_ctz(o->unread)];
+        pipe_reject(o->reader, "the member '%.*s' is unknown or repeated", (int)strcspn(name, "\""),
+                    name);
+    }
+    return o->reader->problem[0] == 0;
+}
+
+/* ---- members ---- */
+
+const char *pipe_value(struct pipe_object *o, const char *name) {
+    size_t length = (size_t)length_of(name);
+    if (o->reader->problem[0] != 0) return NULL;
+    for (uint32_t i = 0; i < o->count; i++) {
+        const char *other = o->names[i];
+        if (*other != *name || strncmp(other, name, length) != 0 || other[length] != '"') continue;
+        o->unread &= ~(1U << i);
+        if (*o->values[i] != 'n') return o->values[i];
+        break;
+    }
+    if (name[length] != '?') pipe_reject(o->reader, "the member '%s' is missing", name);
+    return NULL;
+}
+
+bool pipe_bool(struct pipe_object *o, const char *name) {
+    const char *value = pipe_value(o, name);
+    if (value != NULL && *value != 't' && *value != 'f') expect(o->reader, name, "true or false");
+    return json_is_true(value);
+}
+
+static uint64_t number_of(struct pipe_reader *r, const char *name, const char *value,
+                          uint64_t max) {
+    uint64_t number = 0;
+    if (value == NULL) return 0;
+    bool is_string = *value == '"';
+    const char *end = parse_number(value + is_string, max, &number);
+    if (end != NULL && end + is_string == json_end(value)) return number;
+    pipe_reject(r, "'%.*s' needs integers from 0 to %llu", length_of(name), name,
+                (unsigned long long)max);
+    return 0;
+}
+
+uint64_t pipe_number(struct pipe_object *o, const char *name) {
+    return number_of(o->reader, name, pipe_value(o, name), UINT64_MAX);
+}
+
+uint32_t pipe_number32(struct pipe_object *o, const char *name) {
+    return (uint32_t)number_of(o->reader, name, pipe_value(o, name), UINT32_MAX);
+}
+
+static char *decode_string(struct pipe_object *o, const char *name) {
+    const char *value = pipe_value(o, name);
+    if (value != NULL && *value != '"') expect(o->reader, name, "a string");
+    if (value == NULL || *value != '"') return NULL;
+    struct pipe_buffer *decoded = &o->reader->decoded;
+    char *text = decoded->bytes + decoded->size;
+    decoded->size += json_decode_string(value, text) + 1;
+    return text;
+}
+
+const char *pipe_string(struct pipe_object *o, const char *name) { return decode_string(o, name); }
+
+/* Decodes in place. Returns false if the text is not base64 with padding. */
+static bool decode_base64(char *text, size_t *size) {
+    static uint8_t digits[256]; /* The value of a character plus 1; 0: it is not a digit. */
+    if (digits['A'] == 0)
+        for (uint8_t i = 0; i < 64; i++) digits[(uint8_t)base64[i]] = i + 1;
+    uint32_t bits = 0, bit_count = 0;
+    const char *at = text;
+    for (; digits[(uint8_t)*at] != 0; at++) {
+        bits = (bits << 6 | (digits[(uint8_t)*at] - 1U)) & 0xffff;
+        bit_count += 6;
+        if (bit_count < 8) continue;
+        bit_count -= 8;
+        text[(*size)++] = (char)(bits >> bit_count);
+    }
+    return bit_count != 6 && strcmp(at, bit_count == 0 ? "" : bit_count == 2 ? "=" : "==") == 0;
+}
+
+const void *pipe_bytes(struct pipe_object *o, const char *name, size_t *size) {
+    char *text = decode_string(o, name);
+    *size = 0;
+    if (text != NULL && !decode_base64(text, size)) expect(o->reader, name, "base64 with padding");
+    return text;
+}
+
+static uint32_t word_of(struct pipe_reader *r, const char *name, const char *value,
+                        const char *const *words) {
+    enum { SHOWN_MAX = 40 };
+    if (value == NULL) return 0;
+    size_t length = (size_t)(json_end(value) - value);
+    for (uint32_t i = 0; *value == '"' && words[i] != NULL; i++)
+        if (strncmp(words[i], value + 1, length - 2) == 0 && words[i][length - 2] == 0) return i;
+    pipe_reject(r, "'%.*s' has the unknown value %.*s", length_of(name), name,
+                (int)(length < SHOWN_MAX ? length : SHOWN_MAX), value);
+    return 0;
+}
+
+uint32_t pipe_word(struct pipe_object *o, const char *name, const char *const *words) {
+    return word_of(o->reader, name, pipe_value(o, name), words);
+}
+
+/* ---- arrays ---- */
+
+const char *pipe_first(struct pipe_object *o, const char *name) {
+    const char *value = pipe_value(o, name);
+    if (value != NULL && *value != '[') expect(o->reader, name, "an array");
+    if (value == NULL || *value != '[') return NULL;
+    const char *first = skip_blanks(value + 1);
+    return *first != ']' ? first : NULL;
+}
+
+const char *pipe_next(const char *element) {
+    const char *end = skip_blanks(json_end(element));
+    return *end == ',' ? skip_blanks(end + 1) : NULL;
+}
+
+uint32_t pipe_flags(struct pipe_object *o, const char *name, const char *const *words) {
+    uint32_t flags = 0;
+    for (const char *at = pipe_first(o, name); at != NULL; at = pipe_next(at))
+        flags |= 1U << word_of(o->reader, name, at, words);
+    return flags;
+}
+
+uint32_t pipe_numbers(struct pipe_object *o, const char *name, uint64_t max,
+                      uint64_t out[HOST_NODE_MAX + 1]) {
+    uint32_t count = 0;
+    const char *at = pipe_first(o, name);
+    for (; at != NULL && count <= HOST_NODE_MAX; at = pipe_next(at))
+        out[count++] = number_of(o->reader, name, at, max);
+    if (at != NULL) expect(o->reader, name, "an array of at most 64 numbers");
+    return count;
+}
+
+static uint64_t read_set(struct pipe_object *o, const char *name) {
+    uint64_t set = 0;
+    for (const char *at = pipe_first(o, name); at != NULL; at = pipe_next(at))
+        set |= UINT64_C(1) << number_of(o->reader, name, at, HOST_NODE_MAX);
+    return set;
+}
+
+struct host_members pipe_members(struct pipe_object *o, const char *name) {
+    struct pipe_object sets;
+    struct host_members members;
+    pipe_object_open(o->reader, name, pipe_value(o, name), &sets);
+    members.voters = read_set(&sets, "voters?");
+    members.outgoing = read_set(&sets, "outgoing?");
+    members.learners = read_set(&sets, "learners?");
+    pipe_object_close(&sets);
+    return members;
+}
+
+/* ---- writing ---- */
+
+static void put(struct pipe_buffer *b, const void *bytes, size_t size) {
+    memcpy(pipe_reserve(b, size), bytes, size);
+    b->size += size;
+}
+
+void pipe_put_text(struct pipe_buffer *b, const char *text) { put(b, text, strlen(text)); }
+
+void pipe_put_name(struct pipe_buffer *b, const char *name) {
+    char last = b->bytes[b->size - 1];
+    if (last != '{' && last != '[') put(b, ",", 1);
+    if (name == NULL) return;
+    put(b, "\"", 1);
+    pipe_put_text(b, name);
+    put(b, "\":", 2);
+}
+
+void pipe_put_number(struct pipe_buffer *b, const char *name, uint64_t number) {
+    char digits[24], *end = digits + sizeof digits, *at = end;
+    bool is_string = number >> 53 != 0;
+    if (is_string) *--at = '"';
+    do *--at = (char)('0' + number % 10);
+    while ((number /= 10) != 0);
+    if (is_string) *--at = '"';
+    pipe_put_name(b, name);
+    put(b, at, (size_t)(end - at));
+}
+
+void pipe_put_bool(struct pipe_buffer *b, const char *name, bool value) {
+    pipe_put_name(b, name);
+    pipe_put_text(b, value ? "true" : "false");
+}
+
+/* The strings are file names, which must come back exactly as the program has sent them. */
+void pipe_put_string(struct pipe_buffer *b, const char *name, const char *string) {
+    pipe_put_name(b, name);
+    put(b, "\"", 1);
+    for (const char *at = string; *at != 0; at++) {
+        char escape[8];
+        if ((uint8_t)*at >= ' ' && *at != '"' && *at != '\\') put(b, at, 1);
+        else put(b, escape, (size_t)snprintf(escape, sizeof escape, "\\u%04x", (unsigned)*at));
+    }
+    put(b, "\"", 1);
+}
+
+void pipe_put_bytes(struct pipe_buffer *b, const char *name, const void *bytes, size_t size) {
+    const uint8_t *in = bytes;
+    pipe_put_name(b, name);
+    put(b, "\"", 1);
+    char *out = pipe_reserve(b, size / 3 * 4 + 4);
+    for (size_t i = 0; i < size; i += 3, out += 4) {
+        uint32_t bits = 0;
+        for (size_t k = 0; k < 3; k++) bits = bits << 8 | (i + k < size ? in[i + k] : 0);
+        for (size_t k = 0; k < 4; k++)
+            out[k] = (char)(i + k <= size ? base64[bits >> (18 - 6 * k) & 63] : '=');
+    }
+    b->size = (size_t)(out - b->bytes);
+    put(b, "\"", 1);
+}
+
+void pipe_put_set(struct pipe_buffer *b, const char *name, uint64_t set) {
+    pipe_put_name(b, name);
+    put(b, "[", 1);
+    for (; set != 0; set &= set - 1) pipe_put_number(b, NULL, (uint64_t)__builtin_ctzll(set));
+    put(b, "]", 1);
+}
