@@ -24,7 +24,7 @@ repeats "--set clients=3 --hang-after 9s" --set clients=3 --hang-after 9s
 repeats "--check all,-promise-durable" --check all,-promise-durable
 holds 'finding.check != "promise-durable"'
 
-expect 1 "    check not commit-quorum" run --node mutant:C01 --nodes 3..5 --seeds 700..5000 --check all,-commit-quorum --out narrow
+expect 1 "    check not commit-quorum" run --node mutant:C05 --nodes 3..5 --seeds 1..5000 --check all,-commit-quorum --out narrow
 exits 0 replay narrow/*.scn
 expect_json 1 'finding | .kind == "violation" and .check != "commit-quorum"' replay narrow/*.run
 expect_json 1 'finding.check == "commit-quorum"' replay narrow/*.run --check commit-quorum

@@ -38,7 +38,7 @@ expect 2 "expected NODE[->UPGRADE][+MACHINE]" run --node '"./my dir/node.so'
 expect 2 "the path has more than 1023 bytes" run --machine "./$long/$long/$long/store.so"
 
 # Shards merge where their libraries do not exist.
-"$raftsim" run --seed 1 --no-shrink --format json --node './my dir/node.so' --upgrade ./node.so --machine 'a b.so' >part.json
+"$raftsim" run --seed 1 --nodes 1 --profile calm --no-shrink --format json --node './my dir/node.so' --upgrade ./node.so --machine 'a b.so' >part.json
 mkdir elsewhere && cd elsewhere || exit 1
 expect 1 "machine-invariant" merge ../part.json
 prints " in 1 run"

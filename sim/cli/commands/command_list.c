@@ -50,7 +50,7 @@ static void list_mutants(void) {
 
 static void list_profiles(void) {
     for (int i = 0; i < PROFILE_COUNT; i++)
-        printf("%-8s %s\n", profile_table[i].name, profile_table[i].help);
+        printf("%-11s %s\n", profile_table[i].name, profile_table[i].help);
 }
 
 static void list_choices(void) {
