@@ -21,6 +21,7 @@ struct scenario_job {
     enum scenario_job_verdict verdict;
     enum check_id check;
     check_set enabled; /* Checks; 0: all. */
+    uint32_t observe;  /* As in struct play_options. */
     uint32_t hang_seconds;
     bool is_quiet;    /* Discards the output of nodes, because an earlier job has printed it. */
     bool finds_leaks; /* Repeats the first seed to see whether the heap grows. */

@@ -118,7 +118,12 @@ static bool set_level(struct options *o, const char *value) {
     if (value[0] < '0' || value[0] > '3' || value[1] != 0) return false;
     uint32_t observe = value[0] == '3' ? OBSERVE_ALL : OBSERVE_CALLS + (uint32_t)(value[0] - '0');
     add_override(&o->campaign, config_find("observe"), observe);
+    o->observe = observe;
     return true;
+}
+
+void option_print_level(const struct options *o, struct text *out) {
+    if (o->observe != OBSERVE_ALL) text_add(out, " --level %u", o->observe - OBSERVE_CALLS);
 }
 
 static void print_overrides(const struct campaign *c, struct text *out) {
@@ -450,7 +455,7 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "check", "replay shrink report",
            "enable only these checks; a scenario may disable more",
            CUSTOM("A,B  all,-A", set_check, a_check_list)),
-    OPTION(CHECKS, "level", "run fuzz detect",
+    OPTION(CHECKS, "level", "run fuzz detect replay check-node",
            "check only what a node of this level reports (sets 'observe')",
            CUSTOM("N", set_level, "0, 1, 2 or 3")),
     OPTION(CLUSTER, "set", "run fuzz", "override a setting from 'raftsim list config' for all runs",

@@ -75,5 +75,7 @@ void option_print_repro(const struct campaign *c, struct text *out);
 bool option_read_repro(char *words, struct campaign *c);
 /* Appends a space and --check, unless all checks are enabled. */
 void option_print_checks(const struct campaign *c, struct text *out);
+/* Adds --level, if it lowers the level. */
+void option_print_level(const struct options *o, struct text *out);
 
 #endif

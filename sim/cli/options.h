@@ -23,6 +23,7 @@ struct options {
     bool has_mutants, mutants[OPTIONS_MUTANTS_MAX];
     uint32_t methods;      /* detect: bit i: method i of detect_trial.h. */
     uint32_t tries;        /* detect */
+    uint32_t observe;      /* --level, as a value of the setting `observe`. */
     bool has_client;       /* detect */
     uint32_t shrunk_tries; /* detect: so many runs of each row are shrunk. */
     const char *out_dir;

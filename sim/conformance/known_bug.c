@@ -1,8 +1,6 @@
 /* known_bug.c - runs the scenario of a bug, and decides whether a violation in it is that bug. */
 #include "known_bug.h"
 
-#include "requirement.h"
-
 static bool is_expectation(const struct statement *s) {
     return s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE || s->clause == CLAUSE_UNTIL;
 }
@@ -24,15 +22,16 @@ static bool is_critical(const struct scenario *s, size_t statement) {
     return true;
 }
 
-bool known_bug_play(const struct scenario *scenario, const struct node_impl *impl,
+bool known_bug_play(const struct scenario *scenario, const struct subject *node,
                     struct known_bug_result *out) {
     const struct play_result *play = &out->played.play;
     out->verdict = BUG_INCONCLUSIVE;
     out->is_early = out->played.has_died = false;
-    out->missing = requirement_missing(scenario, impl->supports);
+    out->missing = requirement_missing(scenario, node);
     if (out->missing != NULL) return true;
     out->job = (struct scenario_job){.scenario = scenario,
-                                     .impl = impl,
+                                     .impl = node->impl,
+                                     .observe = node->observe,
                                      .first = setup_seed(scenario),
                                      .last = setup_seed(scenario),
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS,

@@ -1,6 +1,6 @@
 /* known_bug.h - tests whether a node has a bug that was found in other implementations.
  *
- * Each bug has a scenario in scenarios/bugs that relies only on node.h. Its head names the checks
+ * Each bug has a scenario in scenarios/bugs that fits any implementation. Its head names the checks
  * that detect the bug (`check`) and the affected systems (`found`). The order of the other
  * statements decides the verdict:
  *
@@ -9,17 +9,18 @@
  *     expect term n3 2        the remaining expectations prove that the node handled the case
  *
  * The verdict is inconclusive if the node never reaches the precondition, because it sends other
- * messages or lacks a capability. */
+ * messages, lacks a capability, or has too low a level. */
 #ifndef KNOWN_BUG_H
 #define KNOWN_BUG_H
 
+#include "requirement.h"
 #include "scenario_job.h"
 
 enum known_bug_verdict { BUG_NOT_REPRODUCED, BUG_REPRODUCED, BUG_INCONCLUSIVE, BUG_VERDICT_COUNT };
 
 struct known_bug_result {
     enum known_bug_verdict verdict;
-    /* The missing capability (requirement.h), or NULL if the scenario was run. */
+    /* What the node lacks (requirement.h), or NULL if the scenario was run. */
     const char *missing;
     bool is_early; /* BUG_INCONCLUSIVE: a check fired before the precondition was reached. */
     struct scenario_job job;
@@ -27,7 +28,7 @@ struct known_bug_result {
 };
 
 /* Returns false after Ctrl-C, or with os_error set. `out` borrows the scenario. */
-bool known_bug_play(const struct scenario *scenario, const struct node_impl *impl,
+bool known_bug_play(const struct scenario *scenario, const struct subject *node,
                     struct known_bug_result *out);
 
 #endif

@@ -2,17 +2,18 @@
 node_suite_pairs = []
 node_suite_files = []
 foreach test_name : ['election', 'one-vote', 'late-vote', 'lost-packets', 'command', 'late-entry', 'old-log', 'conflict', 'restart',
-                     'compaction', 'behind', 'session', 'read', 'transfer', 'spare', 'slow-snapshot', 'failed-write', 'torn-writes',
-                     'own-store', 'repeated-read', 'lost-entries', 'lost-snapshot', 'faults', 'memory']
+                     'compaction', 'behind', 'own-snapshot', 'session', 'read', 'transfer', 'spare', 'slow-snapshot',
+                     'failed-write', 'torn-writes', 'own-store', 'repeated-read', 'lost-entries', 'lost-snapshot', 'faults', 'memory']
   test_file = meson.project_source_root() / 'scenarios' / 'conformance' / test_name + '.scn'
   node_suite_pairs += test_name + '=' + test_file
   node_suite_files += test_file
 endforeach
 
 module_sources = files(
+  'diagnosis.c',
+  'guide.c',
   'known_bug.c',
   'machine_suite.c',
   'node_suite.c',
-  'requirement.c',
 ) + custom_target('node_suite_texts.c', output: 'node_suite_texts.c', depend_files: node_suite_files,
   command: [find_program('../base/embed.sh'), '@OUTPUT@', 'node_suite', node_suite_pairs])

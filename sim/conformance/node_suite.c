@@ -7,9 +7,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "diagnosis.h"
 #include "os_error.h"
-#include "requirement.h"
 #include "scenario_parse.h"
+#include "shared_memory.h"
 #include "store.h"
 
 static const char title_prefix[] = "A node that ";
@@ -34,24 +35,49 @@ static bool parse_test(const struct embedded_text *source, const char *node,
     return true;
 }
 
-bool node_test_run(const struct embedded_text *source, const struct node_impl *impl,
+/* Runs the failed test again, with an observer. A panic or a crash explains itself. */
+static bool diagnose(struct node_test *test) {
+    static struct scenario_job_result again;
+    const struct host_impl *host = test->job.impl->host;
+    const struct violation *v = &test->result.play.violation;
+    if (host == NULL || test->result.has_died || (v->is_found && v->check == CHECK_PANIC))
+        return true;
+    struct evidence *evidence = shared_memory_new(sizeof *evidence);
+    if (evidence == NULL) return false;
+    evidence_begin(evidence);
+    struct scenario_job job = test->job;
+    job.observer = &evidence->observer;
+    job.is_quiet = true;
+    bool is_done = scenario_job_run(&job, &again);
+    test->hint = diagnosis_find(evidence, host);
+    shared_memory_free(evidence, sizeof *evidence);
+    return is_done;
+}
+
+bool node_test_run(const struct embedded_text *source, const struct subject *node,
                    struct node_test *out) {
     out->name = source->name;
     out->verdict = NODE_TEST_UNSUPPORTED;
-    if (!parse_test(source, impl->name, out)) return false;
-    if (requirement_missing(&out->scenario, impl->supports) != NULL) return true;
+    out->hint = NULL;
+    if (!parse_test(source, node->impl->name, out)) return false;
+    out->missing = requirement_missing(&out->scenario, node);
+    if (out->missing != NULL) return true;
     out->job = (struct scenario_job){.scenario = &out->scenario,
-                                     .impl = impl,
+                                     .impl = node->impl,
+                                     .observe = node->observe,
                                      .first = 1,
                                      .last = 1,
                                      .finds_leaks = strcmp(out->name, "memory") == 0,
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS};
     if (!scenario_job_run(&out->job, &out->result)) return false;
-    if (!out->result.has_died && scenario_unmet_assumption(&out->scenario, &out->result.play))
-        return true;
-    bool has_failed = scenario_job_has_failed(&out->result) || out->result.leaked_bytes > 0;
-    out->verdict = has_failed ? NODE_TEST_FAILED : NODE_TEST_PASSED;
-    return true;
+    if (!out->result.has_died)
+        out->missing = requirement_unmet(&out->scenario, node, &out->result.play);
+    if (out->missing != NULL) return true;
+    bool has_failed = scenario_job_has_failed(&out->result);
+    out->verdict = has_failed || out->result.leaked_bytes > 0 ? NODE_TEST_FAILED : NODE_TEST_PASSED;
+    bool is_random =
+        scenario_find(&out->scenario, FORM_FAULTS) != NULL; /* It shows no single cause. */
+    return !has_failed || is_random || diagnose(out);
 }
 
 bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size) {

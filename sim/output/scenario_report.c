@@ -199,7 +199,7 @@ void scenario_skip_print(enum output_format format, const char *path, const char
         output_printable(stdout, path);
         printf(": needs ");
         output_printable(stdout, missing);
-        printf(", which %s does not support\n", node);
+        putchar('\n');
     }
 }
 

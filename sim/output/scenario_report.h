@@ -30,7 +30,7 @@ void scenario_put_signature(struct json_writer *w, const struct scenario_job_res
 
 void scenario_report_print(enum output_format format, const struct scenario_report *report);
 
-/* Reports a scenario that was skipped because the node lacks the capability `missing`. */
+/* Reports a scenario that was skipped because the node lacks `missing` (requirement.h). */
 void scenario_skip_print(enum output_format format, const char *path, const char *node,
                          const char *missing);
 

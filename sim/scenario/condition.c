@@ -328,9 +328,30 @@ static bool has_lost_disk(const struct question *q) {
     return is_lost;
 }
 
+/* Without their logs, nodes are compared by their state machines and, from level 1, their terms. */
+static bool have_same_state(const struct question *q) {
+    const struct cluster *c = q->cluster;
+    node_id first = 0;
+    for (node_set rest = cluster_live_members(c); rest != 0; rest &= rest - 1) {
+        node_id id = (node_id)__builtin_ctzll(rest);
+        const struct process *p = &c->processes[id], *other = &c->processes[first];
+        if (!p->is_alive) continue;
+        bool has_other_term = c->level >= LEVEL_ROLE && p->view.term != other->view.term;
+        if (first == 0) first = id;
+        else if (p->state != other->state || has_other_term) {
+            SAY(q, "n%u and n%u %s", first, id,
+                has_other_term ? "are in different terms" : "have applied different commands");
+            return false;
+        }
+    }
+    if (first == 0) SAY(q, "no live node leads");
+    return first != 0;
+}
+
 /* The members are those of the leader's configuration. */
 static bool has_converged(const struct question *q) {
     const struct cluster *c = q->cluster;
+    if (c->level < LEVEL_LOG) return have_same_state(q);
     node_id leader = cluster_leader(c, cluster_ids(c));
     if (leader == 0) {
         SAY(q, "no live node leads");

@@ -60,8 +60,9 @@ static void add_setting(struct scenario *s, const struct cluster_config *config,
 /* The settings that a manual cluster reads. */
 static void add_settings(struct scenario *s, const struct cluster_config *config) {
     static const char *const names[] = {
-        "election-timeout", "heartbeat", "pre-vote", "check-quorum", "lease", "batch-max", "window",
-        "snapshot",         "chunk",     "reserve",  "node-seed",    "links", "disk"};
+        "election-timeout", "heartbeat", "pre-vote", "check-quorum", "lease",
+        "batch-max",        "window",    "snapshot", "chunk",        "reserve",
+        "node-seed",        "links",     "disk",     "observe",      "command-size"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
 }
@@ -209,10 +210,15 @@ static void expect_node(struct scenario *s, const struct cluster *c, node_id id)
         add_line(s, "expect down n%u", id);
         return;
     }
+    if (c->level < LEVEL_ROLE) {
+        add_line(s, "expect alive n%u", id);
+        return;
+    }
     add_line(s, "expect role n%u %s", id, argument_roles[v->role + 1]);
     add_line(s, "expect term n%u %llu", id, (ull)v->term);
     if (v->vote == 0) add_line(s, "expect vote n%u none", id);
     else add_line(s, "expect vote n%u n%u", id, v->vote);
+    if (c->level < LEVEL_LOG) return;
     add_line(s, "expect commit n%u %llu", id, (ull)v->commit);
     expect_log(s, c, id);
 }

@@ -180,7 +180,8 @@ const char *ledger_open(struct ledger *l, const struct scenario *s,
 /* The checks judge the reads of as many clients as there are; each has one pending read. */
 const char *ledger_read(struct ledger *l, const struct scenario *s,
                         const struct statement *statement, struct action *out) {
-    const uint64_t first = (uint64_t)1 << 32; /* Above the numbers of all other operations. */
+    /* It is above the numbers of all other operations, and fits the id of a hosted request. */
+    const uint64_t first = (uint64_t)1 << 31;
     out->u.request.command = ledger_recorded(scenario_text(s, statement->value));
     if (out->u.request.command != 0) return NULL;
     if (l->read_count == LEDGER_READS_MAX) return "there are too many named reads";
@@ -248,6 +249,26 @@ void ledger_note_request(struct ledger *l, const struct cluster *c, const struct
     if (a->type == ACTION_TRANSFER) l->is_transfer_refused = is_refused;
 }
 
+/* A hosted node may show the entry of a command several steps after the request. */
+static void note_appended(struct ledger *l, const struct cluster *c, node_id id) {
+    const struct node_view *v = cluster_view(c, id);
+    uint64_t from = c->record.effects->save_from;
+    if (c->impl->host == NULL || from == 0 || v->role != NODE_LEADER) return;
+    for (uint64_t index = from; index <= v->last && index > v->snapshot.index; index++) {
+        struct node_entry entry = c->impl->entry(cluster_node_const(c, id), index);
+        struct ledger_command *command = command_of_number(l, entry.command);
+        if (entry.type != NODE_COMMAND || command == NULL) continue;
+        command->term = entry.term;
+        command->index = index;
+        command->is_lost = index <= l->applied;
+    }
+}
+
+static void note_late_refusal(struct ledger *l, const struct refusal *refusal) {
+    struct ledger_command *command = command_of_number(l, refusal->operation);
+    if (command != NULL && refusal->is_late && refusal->is_definite) command->is_refused = true;
+}
+
 static void note_executed(struct ledger *l, uint64_t index, text_id name) {
     if (l->executed_count == LEDGER_EXECUTED_MAX) return;
     l->executed[l->executed_count].index = index;
@@ -259,6 +280,7 @@ static void note_applied(struct ledger *l, const struct fact *fact) {
     const struct node_entry *entry = &fact->u.applied.entry;
     uint64_t index = fact->u.applied.index;
     if (index <= l->applied) return;
+    uint64_t skipped_from = l->applied + 1; /* A hosted node applies only commands. */
     l->applied = index;
     for (uint32_t i = 0; i < l->command_count; i++) {
         struct ledger_command *command = &l->commands[i];
@@ -266,6 +288,8 @@ static void note_applied(struct ledger *l, const struct fact *fact) {
         bool is_other_term =
             entry->term != command->term && entry->term != 0; /* 0: not reported. */
         if (command->index == index) command->is_lost = !is_it || is_other_term;
+        if (command->index >= skipped_from && command->index < index && entry->term == 0)
+            command->is_lost = true;
         if (is_it && fact->u.applied.verdict == NODE_EXPIRED) command->is_expired = true;
         if (is_it && fact->u.applied.verdict == NODE_EXECUTED)
             note_executed(l, index, command->name);
@@ -313,6 +337,8 @@ void ledger_observe(struct ledger *l, const struct cluster *c) {
     const struct step_record *record = &c->record;
     for (uint32_t i = 0; i < record->fact_count; i++) {
         const struct fact *fact = &record->facts[i];
+        if (fact->type == FACT_STEP) note_appended(l, c, fact->node);
+        if (fact->type == FACT_REFUSE) note_late_refusal(l, &fact->u.refusal);
         if (fact->type == FACT_APPLY) note_applied(l, fact);
         if (fact->type == FACT_ANSWER) note_answer(l, fact);
         if (fact->type == FACT_SERVE) note_served(l, fact);

@@ -17,6 +17,7 @@ module_sources = files(
   'player.c',
   'player_action.c',
   'reader.c',
+  'requirement.c',
   'saved_run.c',
   'scenario.c',
   'scenario_file.c',

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "engine.h"
+#include "needs.h"
 #include "raftsim/machine.h"
 
 void player_begin(struct player *p, struct simulator *simulator, const struct scenario *scenario,
@@ -15,6 +16,10 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->scenario = scenario;
     p->options = options;
     p->setup = setup_read(scenario, options->seed);
+    struct cluster_config *config = &p->setup.settings.config;
+    if (options->observe != OBSERVE_ALL) config->observe = options->observe;
+    p->written_us = config->election_us_min;
+    needs_scale(simulator->cluster->impl, config);
     p->result = out;
     p->has_ended = false;
     p->stopped = p->doomed = 0;
@@ -37,6 +42,11 @@ node_set player_set(const struct player *p, node_set set) {
     node_set all = cluster_ids(c);
     if (set == SCENARIO_FOLLOWERS) return all & ~node_bit(cluster_leader(c, all));
     return set & all;
+}
+
+uint64_t player_us(const struct player *p, uint64_t us) {
+    uint64_t own_us = p->setup.settings.config.election_us_min;
+    return us / p->written_us * own_us + us % p->written_us * own_us / p->written_us;
 }
 
 void player_name(struct player *p, uint64_t operation, text_id name) {

@@ -42,6 +42,7 @@ struct play_options {
         *played;         /* By statement, all 0 at first. Packets are then found by their origin, if
                             * it is still in flight. NULL: they are found by their number. */
     uint64_t events_max; /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
+    uint32_t observe;    /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
 };
 enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
 
@@ -61,6 +62,8 @@ struct player {
     const struct scenario *scenario;
     const struct play_options *options;
     struct setup setup;
+    uint32_t
+        written_us; /* The election timeout for which the times of the scenario were written. */
     struct choices choices;
     struct ledger ledger;
     struct play_result *result;
@@ -81,6 +84,9 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
 /* Resolves a node that a statement names. Returns 0 for `leader` if no node leads. */
 node_id player_node(const struct player *p, node_id id);
 node_set player_set(const struct player *p, node_set set);
+/* Converts a time of the scenario. All times stretch with the election timeout of a node that declares
+ * its own. */
+uint64_t player_us(const struct player *p, uint64_t us);
 /* Gives the state machine the text of a command or a query, without the suffix that distinguishes
  * equal texts ("put a 1 #2"). A recorded operation, such as c1.3, already has a text. */
 void player_name(struct player *p, uint64_t operation, text_id name);

@@ -27,6 +27,15 @@ static const char *set_sync(const struct player *p, const struct statement *s, s
     return pending == 0 || s->count > pending ? "the node has too few pending writes" : NULL;
 }
 
+/* A scenario with assumptions was written for another node, whose links may reorder. A recording
+ * passes over older packets only if they are lost. */
+static bool overtakes(const struct player *p, const struct action *a) {
+    const struct cluster *c = p->simulator->cluster;
+    if (!(c->impl->supports & NODE_NEEDS_TCP) || scenario_find(p->scenario, FORM_ASSUMES) == NULL)
+        return false;
+    return a->slot != packet_find(c, &(struct packet_name){a->source, a->node, 0, 1});
+}
+
 static const char *set_packet(struct player *p, const struct statement *s, struct action *a) {
     const struct cluster *c = p->simulator->cluster;
     struct packet_name name = {a->source, a->node, s->word, s->nth == 0 ? 1 : s->nth};
@@ -34,6 +43,8 @@ static const char *set_packet(struct player *p, const struct statement *s, struc
     if (is_noted && s->origin.line != 0) a->slot = origin_find(p, &name, s->origin);
     if (a->slot == 0) a->slot = packet_find(c, &name);
     if (a->slot == 0) return no_packet;
+    if (a->type == ACTION_DELIVER && overtakes(p, a))
+        return "with links=tcp packets arrive in order";
     if (is_noted) origin_note(p, &name, &c->network.packets[a->slot]);
     return NULL;
 }
@@ -75,7 +86,9 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     case OPERAND_PACKET: return set_packet(p, s, a);
     case OPERAND_NTH: a->nth = s->nth; return NULL;
     case OPERAND_COUNT: a->u.count = (uint32_t)s->count; return NULL;
-    case OPERAND_UNTIL: a->u.until_us = s->time_us == 0 ? UINT64_MAX : s->time_us; return NULL;
+    case OPERAND_UNTIL:
+        a->u.until_us = s->time_us == 0 ? UINT64_MAX : player_us(p, s->time_us);
+        return NULL;
     case OPERAND_REQUEST: return set_request(p, s, a);
     case OPERAND_MEMBERS:
         a->u.wanted.voters = player_set(p, s->set);
@@ -91,7 +104,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     case OPERAND_RATE:
         a->u.slow = s->form == FORM_CLOCK_FAST ? -(int32_t)s->count : (int32_t)s->count;
         return NULL;
-    case OPERAND_JUMP: a->u.jump_us = s->time_us; return NULL;
+    case OPERAND_JUMP: a->u.jump_us = player_us(p, s->time_us); return NULL;
     case OPERAND_LINKS: set_links(p, s, a); return NULL;
     case OPERAND_CORRUPTION: set_damage(s, a); return NULL;
     case OPERAND_OPTION: a->u.option = (enum node_option)s->word; return NULL;

@@ -16,6 +16,7 @@
 /* ---- time ---- */
 
 static uint64_t now_us(const struct player *p) { return p->simulator->cluster->clock_us; }
+static uint64_t after(const struct player *p, uint64_t us) { return now_us(p) + player_us(p, us); }
 
 /* True if the condition has come to hold by then or, in mode manual, before nothing waits any more.
  */
@@ -74,7 +75,7 @@ static void run_calm(struct player *p, const struct statement *s) {
     run_resume(p->simulator, &result);
     c->observer = observer.observer.next;
     p->has_ended = result.outcome != RUN_HELD;
-    if (s->time_us == 0 || result.calm_us <= s->time_us || p->has_ended) return;
+    if (s->time_us == 0 || result.calm_us <= player_us(p, s->time_us) || p->has_ended) return;
     struct text t = text_begin(p->result->text, sizeof p->result->text);
     text_add(&t, "it took ");
     text_add_seconds(&t, result.calm_us);
@@ -98,7 +99,7 @@ static void expect(struct player *p, const struct statement *s) {
     struct text text = text_begin(is, sizeof is);
     if (p->options->is_lenient) return;
     bool has_time = s->clause_us != 0 && !p->simulator->cluster->is_manual;
-    bool holds = has_time ? run_until(p, s, now_us(p) + s->clause_us) : condition_holds(p, s, NULL);
+    bool holds = has_time ? run_until(p, s, after(p, s->clause_us)) : condition_holds(p, s, NULL);
     if (p->has_ended || holds == (s->clause != CLAUSE_REFUTE)) return;
     condition_holds(p, s, &text);
     fail(p, PLAY_UNMET, is);
@@ -107,7 +108,8 @@ static void expect(struct player *p, const struct statement *s) {
 /* False: that time has already passed. */
 static bool pass_time(struct player *p, const struct statement *s) {
     if (s->clause != CLAUSE_AT && s->clause != CLAUSE_AFTER) return true;
-    uint64_t until_us = s->clause == CLAUSE_AT ? s->clause_us : now_us(p) + s->clause_us;
+    uint64_t until_us =
+        s->clause == CLAUSE_AT ? player_us(p, s->clause_us) : after(p, s->clause_us);
     if (until_us < now_us(p)) return false;
     player_run(p, until_us);
     return true;
@@ -121,7 +123,7 @@ static void play(struct player *p, const struct statement *s) {
     if (s->clause == CLAUSE_UNTIL) {
         char is[300] = "";
         struct text text = text_begin(is, sizeof is);
-        if (run_until(p, s, now_us(p) + s->clause_us) || p->has_ended) return;
+        if (run_until(p, s, after(p, s->clause_us)) || p->has_ended) return;
         condition_holds(p, s, &text);
         fail(p, PLAY_UNMET, is);
         return;
@@ -134,7 +136,7 @@ static void play(struct player *p, const struct statement *s) {
     }
     if (p->has_ended || s->form == FORM_NONE) return;
     if (s->form == FORM_RUN) {
-        player_run(p, now_us(p) + s->time_us);
+        player_run(p, after(p, s->time_us));
     } else if (s->form == FORM_CALM) {
         run_calm(p, s);
     } else {
@@ -284,10 +286,4 @@ void scenario_play(struct player *p, struct simulator *simulator, const struct s
                    const struct play_options *options, struct play_result *out) {
     scenario_play_begin(p, simulator, scenario, options, out);
     scenario_play_to(p, scenario->statement_count);
-}
-
-const char *scenario_unmet_assumption(const struct scenario *s, const struct play_result *result) {
-    const struct statement *assumes = scenario_find(s, FORM_ASSUMES);
-    bool has_diverged = result->outcome == PLAY_UNMET || result->outcome == PLAY_IMPOSSIBLE;
-    return assumes != NULL && has_diverged ? scenario_text(s, assumes->name) : NULL;
 }

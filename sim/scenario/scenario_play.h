@@ -14,8 +14,4 @@ void scenario_play_begin(struct player *p, struct simulator *simulator,
                          struct play_result *out);
 void scenario_play_to(struct player *p, size_t count);
 
-/* Returns the text of the line `assumes` if the run ended at an unmet expectation or an impossible
- * action, which that assumption may explain. Otherwise returns NULL: none excuses a violation. */
-const char *scenario_unmet_assumption(const struct scenario *s, const struct play_result *result);
-
 #endif

@@ -120,25 +120,3 @@ uint32_t setup_ability(const struct scenario *s, const struct statement *stateme
     default: return grammar_table[statement->form].capability;
     }
 }
-
-const char *setup_missing(const struct scenario *s, uint32_t supports) {
-    for (size_t i = 0; i < s->statement_count; i++) {
-        switch (setup_ability(s, &s->statements[i]) & ~supports) {
-        case 0: break;
-        case NODE_HAS_SESSIONS: return "client sessions";
-        case NODE_HAS_READS: return "reads";
-        case NODE_REPEATS_READS: return "retried reads";
-        case NODE_HAS_STORE: return "a durable state machine";
-        case NODE_SURVIVES_TEARS: return "torn writes";
-        case NODE_HAS_TRANSFERS: return "leadership transfers";
-        case NODE_HAS_CHANGES: return "configuration changes";
-        case NODE_HAS_PRE_VOTE: return "pre-vote";
-        case NODE_HAS_CHECK_QUORUM: return "check-quorum";
-        case NODE_HAS_FORMAT: return "a sector format";
-        case NODE_HAS_RECOVERY: return "recovery from corruption";
-        case NODE_HAS_BUILDS: return "a second build, as in 'node A->B'";
-        default: assert(false);
-        }
-    }
-    return NULL;
-}

@@ -22,8 +22,6 @@ uint64_t setup_seed(const struct scenario *s);
 bool setup_is_open(const struct scenario *s);
 /* The ability that the statement asks of a node, of enum node_support; 0: none. */
 uint32_t setup_ability(const struct scenario *s, const struct statement *statement);
-/* What the scenario needs and a node with those abilities has not, in words; NULL: nothing. */
-const char *setup_missing(const struct scenario *s, uint32_t supports);
 /* The name of the implementation that the file names, or "raft". */
 const char *setup_node(const struct scenario *s);
 

@@ -5,6 +5,7 @@
 
 #include "check_list.h"
 #include "crash_trap.h"
+#include "needs.h"
 #include "raftsim/machine.h"
 
 enum { SECONDS_MAX = 60 };
@@ -149,6 +150,8 @@ static check_set earlier_checks(struct recorded probe) {
 void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,
                            struct recording *out) {
     struct setup setup = setup_read(scenario, seed);
+    needs_scale(s->cluster->impl,
+                &setup.settings.config); /* The recorded times are the real ones. */
     const struct statement *title = scenario_find(scenario, FORM_TITLE);
     struct recorded r = {.simulator = s, .scenario = scenario, .options = {.seed = seed}};
     r.options.is_lenient = is_lenient(scenario);

@@ -7,18 +7,25 @@
 #include "commands.h"
 #include "file_list.h"
 #include "finding_output.h"
+#include "guide.h"
 #include "interrupt.h"
 #include "json_writer.h"
 #include "known_bug.h"
 #include "known_option.h"
 #include "last_line.h"
+#include "needs.h"
 #include "node_suite.h"
+#include "option_table.h"
 #include "os_error.h"
 #include "scenario_file.h"
 #include "scenario_report.h"
 #include "summary.h"
 
 enum { TEXT_MAX = 4000 + NODE_NAME_SIZE };
+
+static struct subject subject_of(const struct options *o, const struct node_impl *impl) {
+    return (struct subject){.impl = impl, .observe = o->observe, .must_be_tested = true};
+}
 
 /* Counts the failure if it is a known finding, and returns its entry; otherwise NULL. */
 static const struct known_entry *accept_known(const struct options *o,
@@ -59,8 +66,7 @@ static void explain_failure(const struct options *o, const struct node_test *tes
     struct text command = text_begin(out->command, sizeof out->command);
     if (!scenario_job_has_failed(r)) {
         text_add(&reason,
-                 "each run leaves %llu bytes allocated; node.h says of stop: frees the memory that "
-                 "the node allocated",
+                 "each run leaves %llu bytes allocated; stop() must free all memory of the node",
                  (unsigned long long)r->leaked_bytes);
         return;
     }
@@ -74,6 +80,7 @@ static void explain_failure(const struct options *o, const struct node_test *tes
     text_add_quoted(&command, o->program);
     text_add(&command, " replay ");
     text_add_quoted(&command, out->path);
+    option_print_level(o, &command);
     text_add(&command, " --trace");
 }
 
@@ -84,9 +91,11 @@ static void print_failure(const struct node_test *test, const struct test_failur
         printf("      as above\n");
         return;
     }
+    bool is_first = totals->last_reason[0] == 0;
     memcpy(totals->last_reason, f->reason, sizeof f->reason);
     if (f->place[0] != 0) printf("      %s\n", f->place);
     printf("      %s\n", f->reason);
+    if (is_first && test->hint != NULL) printf("      hint: %s\n", test->hint);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
     print_known_line(&test->result);
 }
@@ -112,6 +121,8 @@ static void report_test(const struct options *o, const struct node_test *test,
         json_put_string(&w, "shows", test->description);
         json_put_string(&w, "answer", verdicts[test->verdict].json);
         json_put_string(&w, "reason", has_failed ? f.reason : NULL);
+        json_put_string(&w, "needs", test->missing);
+        json_put_string(&w, "hint", totals->line.failed == 1 ? test->hint : NULL);
         scenario_put_signature(&w, has_failed ? &test->result : NULL);
         json_put_string(&w, "known", known != NULL ? known->reason : NULL);
         json_put_string(&w, "again", has_failed && f.command[0] != 0 ? f.command : NULL);
@@ -122,8 +133,10 @@ static void report_test(const struct options *o, const struct node_test *test,
         printf("known %s\n", test->description);
         return;
     }
-    printf("%s%-4s%s  %s\n", output_style(stdout, verdicts[test->verdict].style),
+    printf("%s%-4s%s  %s", output_style(stdout, verdicts[test->verdict].style),
            verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
+    if (test->missing != NULL) printf(": needs %s", test->missing);
+    putchar('\n');
     if (has_failed) print_failure(test, &f, totals);
 }
 
@@ -134,10 +147,10 @@ static void print_totals(const struct options *o, const struct node_impl *impl,
     text_add_quoted(&t, o->program);
     text_add(&t, " run --node ");
     text_add_quoted(&t, impl->name);
+    option_print_level(o, &t);
     putchar('\n');
     summary_print_known(o->campaign.known);
-    if (totals->line.skipped > 0)
-        puts("Skipped tests need a capability that the node does not declare.");
+    guide_print(stdout, impl, needs_level(impl, &(struct cluster_config){.observe = o->observe}));
     if (totals->line.failed == 0) printf("next: %s\n", line);
     else puts("The first failure often explains the others.");
     last_line_print(&totals->line);
@@ -145,10 +158,11 @@ static void print_totals(const struct options *o, const struct node_impl *impl,
 
 static enum exit_code check_conformance(const struct options *o, const struct node_impl *impl) {
     static struct node_test test;
+    const struct subject node = subject_of(o, impl);
     struct test_totals totals = {0};
     double start = clock_seconds();
     for (const struct embedded_text *source = node_suite; source->name != NULL; source++) {
-        bool is_done = node_test_run(source, impl, &test);
+        bool is_done = node_test_run(source, &node, &test);
         if (is_done) report_test(o, &test, &totals);
         else os_error_print("run the conformance test");
         fflush(stdout);
@@ -190,7 +204,7 @@ static void explain_bug(const struct options *o, struct known_bug *bug) {
     struct text command = text_begin(bug->command, sizeof bug->command);
     struct job_pool_result result = {.failure = &r->played};
     struct scenario_report report = {.path = bug->path, .job = &r->job, .result = &result};
-    if (r->missing != NULL) text_add(&reason, "the node does not declare %s", r->missing);
+    if (r->missing != NULL) text_add(&reason, "needs %s", r->missing);
     if (r->is_early) text_add(&reason, "an earlier failure intervened: ");
     if (r->missing == NULL) scenario_explain(&report, &reason);
     text_add_quoted(&command, o->program);
@@ -198,6 +212,7 @@ static void explain_bug(const struct options *o, struct known_bug *bug) {
     text_add_quoted(&command, bug->path);
     text_add(&command, " --node ");
     text_add_quoted(&command, o->file);
+    option_print_level(o, &command);
     text_add(&command, " --trace");
 }
 
@@ -251,7 +266,8 @@ static void print_bug_json(const struct options *o, const struct known_bug *bug)
 /* Returns false after Ctrl-C, or with os_error set. */
 static bool report_bug(const struct options *o, const struct node_impl *impl,
                        struct known_bug *bug) {
-    if (!known_bug_play(&bug->scenario, impl, &bug->result)) return false;
+    const struct subject node = subject_of(o, impl);
+    if (!known_bug_play(&bug->scenario, &node, &bug->result)) return false;
     bug->known = fails(bug) ? accept_known(o, &bug->result.played) : NULL;
     explain_bug(o, bug);
     if (o->format == OUTPUT_JSON) print_bug_json(o, bug);

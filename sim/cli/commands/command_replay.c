@@ -184,6 +184,7 @@ static bool is_scenario(const char *path) {
 /* Options that a saved run does not take. NULL: none is given. */
 static const char *problem_of(const struct options *o) {
     if (o->file_count > 1) return "only one saved run can be replayed at a time";
+    if (o->observe != OBSERVE_ALL) return "--level applies only to scenarios (*.scn)";
     bool has_built_in = o->has_node && !shared_is_meant(o->campaign.impl->name);
     bool has_more = o->has_seeds || has_built_in || o->verdict != JOB_AS_WRITTEN;
     return has_more ? "--seed, --seeds, --node NAME and --expect apply only to scenarios (*.scn)"

@@ -13,6 +13,7 @@
 #include "node_choice.h"
 #include "option_table.h"
 #include "os_error.h"
+#include "requirement.h"
 #include "scenario_file.h"
 #include "scenario_report.h"
 #include "tracing.h"
@@ -47,6 +48,7 @@ static const struct node_impl *make_job(const struct options *o, const char *pat
                                  .verdict = o->verdict,
                                  .check = o->verdict_check,
                                  .enabled = o->campaign.enabled,
+                                 .observe = o->observe,
                                  .hang_seconds = CAMPAIGN_HANG_SECONDS};
     set_seeds(o, job);
     return job->impl;
@@ -81,14 +83,13 @@ static void report_skip(struct session *s, const char *path, const struct scenar
     s->totals.skipped++;
 }
 
-/* A scenario that needs a capability says nothing about a node that does not declare it.
- * Campaigns pass pre-vote and check-quorum to every node, though, so the recording of a run may set
- * them for a node that ignores them. Such a scenario names its node. */
+static struct subject subject_of(const struct scenario_job *job) {
+    return (struct subject){.impl = job->impl, .observe = job->observe};
+}
+
 static bool is_skipped(struct session *s, const char *path, const struct scenario_job *job) {
-    uint32_t supports = job->impl->supports;
-    if (strcmp(setup_node(job->scenario), job->impl->name) == 0)
-        supports |= NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM;
-    const char *missing = setup_missing(job->scenario, supports);
+    const struct subject node = subject_of(job);
+    const char *missing = requirement_missing(job->scenario, &node);
     if (missing == NULL || job->verdict != JOB_AS_WRITTEN) return false;
     report_skip(s, path, job, missing);
     return true;
@@ -158,6 +159,7 @@ static void add_repro(const struct options *o, const struct scenario_report *rep
     if (o->has_node) text_add_quoted(out, job->impl->name);
     if (o->has_seeds) text_add(out, " --seed %" PRIu64, report->result->failure->seed);
     option_print_checks(&o->campaign, out);
+    option_print_level(o, out);
     if (job->verdict == JOB_HELD) text_add(out, " --expect pass");
     if (job->verdict == JOB_VIOLATED) text_add(out, " --expect %s", check_table[job->check].name);
 }
@@ -170,7 +172,8 @@ static const char *unmet_assumption(const struct options *o, const struct scenar
     bool is_core = strcmp(name, "raft") == 0 || strncmp(name, "mutant:", strlen("mutant:")) == 0;
     if (!o->has_node || is_core || job->verdict != JOB_AS_WRITTEN) return NULL;
     if (failure == NULL || failure->has_died) return NULL;
-    return scenario_unmet_assumption(job->scenario, &failure->play);
+    const struct subject node = subject_of(job);
+    return requirement_unmet(job->scenario, &node, &failure->play);
 }
 
 static void on_finished(void *context, size_t job, const struct job_pool_result *result) {

@@ -12,7 +12,8 @@ static enum node_test_verdict run_test(const char *name, const struct node_impl 
     const struct embedded_text *source = node_suite;
     while (source->name != NULL && strcmp(source->name, name) != 0) source++;
     cr_assert_not_null(source->name, "no test %s", name);
-    cr_assert(node_test_run(source, impl, &test));
+    cr_assert(
+        node_test_run(source, &(struct subject){.impl = impl, .must_be_tested = true}, &test));
     scenario_free(&test.scenario);
     return test.verdict;
 }

@@ -1,0 +1,60 @@
+/* guide.c - the advice at the end of `raftsim check-node`. */
+#include "guide.h"
+
+#include <string.h>
+
+#include "node_hosted.h"
+
+enum { WIDTH = 100 };
+
+/* Prints the items that `set` selects after the title, in indented lines. */
+static void print_list(FILE *out, const char *title, const char *const *items, uint64_t set) {
+    if (set == 0) return;
+    size_t column = (size_t)fprintf(out, "  %s", title);
+    for (; set != 0; set &= set - 1) {
+        const char *item = items[__builtin_ctzll(set)];
+        if (column + strlen(item) + 2 > WIDTH) column = (size_t)fprintf(out, "\n   ") - 1;
+        column += (size_t)fprintf(out, " %s%s", item, (set & (set - 1)) != 0 ? "," : "\n");
+    }
+}
+
+static void print_checks(FILE *out, const char *title, check_set set) {
+    const char *names[CHECK_COUNT];
+    for (int i = 0; i < CHECK_COUNT; i++) names[i] = check_table[i].name;
+    print_list(out, title, names, set);
+}
+
+static void print_undeclared(FILE *out, const struct host_impl *host) {
+    /* In the order of the bits of enum host_capability. */
+    static const char *const names[] = {"HOST_SNAPSHOTS",    "HOST_MEMBERSHIP",    "HOST_READS",
+                                        "HOST_TRANSFERS",    "HOST_SESSIONS",      "HOST_PRE_VOTE",
+                                        "HOST_CHECK_QUORUM", "HOST_REPEATED_READS"};
+    uint32_t all = (1u << sizeof names / sizeof names[0]) - 1;
+    print_list(out, "not declared, so not tested:", names, all & ~host->capabilities);
+}
+
+void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
+    static const struct {
+        const char *reveals, *needs;
+    } levels[] = {
+        [LEVEL_CALLS] = {"only its calls", NULL},
+        [LEVEL_ROLE] = {"its role", "report role, term, vote and leader in status()"},
+        [LEVEL_LOG] = {"its role and log",
+                       "report commit, base, base_term and last in status(), and add entry()"},
+        [LEVEL_REPLICATION] =
+            {"its role, log and replication",
+             "report match and transfer in status(), and pass promises to send()"},
+    };
+    if (level == LEVEL_NODE_H) return;
+    bool is_lowered = level < node_level(impl);
+    fprintf(out, "level %d%s: the checks see %s\n", (int)level, is_lowered ? " (lowered)" : "",
+            levels[level].reveals);
+    print_checks(out, "checks that are off:", CHECK_ALL & ~check_level_set(level));
+    if (impl->host == NULL) return;
+    if (!is_lowered && level < LEVEL_REPLICATION) {
+        enum level next = level + 1;
+        fprintf(out, "  for level %d: %s\n", (int)next, levels[next].needs);
+        print_checks(out, "that adds:", check_level_set(next) & ~check_level_set(level));
+    }
+    print_undeclared(out, impl->host);
+}

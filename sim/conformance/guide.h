@@ -1,0 +1,14 @@
+/* guide.h - tells the author of an adapter what raftsim cannot check yet, and what would enable it. */
+#ifndef GUIDE_H
+#define GUIDE_H
+
+#include <stdio.h>
+
+#include "raftsim/node.h"
+#include "violation.h"
+
+/* Prints the level of the run, the checks that it leaves off, and what the node could report or
+ * declare next. Prints nothing for a node of node.h with all its checks. */
+void guide_print(FILE *out, const struct node_impl *impl, enum level level);
+
+#endif

@@ -1,0 +1,176 @@
+/* requirement.c - compares each statement with the declarations and the level of a node. */
+#include "requirement.h"
+
+#include <string.h>
+
+#include "needs.h"
+#include "node_mixed.h"
+
+/* ---- capabilities ---- */
+
+static const char *name_capability(uint32_t flag) {
+    switch (flag) {
+    case 0: return NULL;
+    case NODE_HAS_SESSIONS: return "client sessions";
+    case NODE_HAS_READS: return "reads";
+    case NODE_REPEATS_READS: return "retried reads";
+    case NODE_HAS_STORE: return "a durable state machine";
+    case NODE_SURVIVES_TEARS: return "torn writes";
+    case NODE_HAS_TRANSFERS: return "leadership transfers";
+    case NODE_HAS_CHANGES: return "membership changes";
+    case NODE_HAS_PRE_VOTE: return "pre-vote";
+    case NODE_HAS_CHECK_QUORUM: return "check-quorum";
+    case NODE_HAS_FORMAT: return "a sector format";
+    case NODE_HAS_RECOVERY: return "recovery from corruption";
+    case NODE_HAS_BUILDS: return "a second build, as in 'node A->B'";
+    default: assert(false); return NULL;
+    }
+}
+
+/* These statements can run on any node, but they test nothing unless it declares the capability. */
+static const char *missing_effect(const struct statement *s, uint32_t supports) {
+    bool is_check = s->form == FORM_CHECK;
+    bool needs_prompt = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
+    if (is_check && needs_prompt && !(supports & NODE_IS_PROMPT))
+        return "prompt handling of packets (NODE_IS_PROMPT)";
+    if (is_check && s->word == CHECK_NEXT_ABOVE_MATCH + 1 && !(supports & NODE_HAS_NEXT))
+        return "a `next` that is above `match` (NODE_HAS_NEXT)";
+    if (s->form == FORM_OUTSIDE_HUNG && !(supports & NODE_HAS_PENDING_WRITES))
+        return "asynchronous disk writes (NODE_HAS_PENDING_WRITES)";
+    bool is_failure = s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL;
+    if (is_failure && !(supports & NODE_HEARS_FAILURES)) /* Otherwise its process just exits. */
+        return "handling of failed writes (NODE_HEARS_FAILURES)";
+    return NULL;
+}
+
+/* ---- what a node rules out ---- */
+
+static const char *ruled_out_by_host(const struct statement *s, const struct node_impl *impl) {
+    switch (s->form) {
+    case FORM_START: return "a prepared disk (`start`)";
+    case FORM_SPARE: return name_capability(NODE_HAS_CHANGES & ~impl->supports);
+    case FORM_SYNC_HANG:
+    case FORM_SYNC_FULL:
+    case FORM_SYNC_FAIL:
+        return impl->host->requirements & HOST_NO_POWER_LOSS ? "synced writes" : NULL;
+    default: return NULL;
+    }
+}
+
+/* The statement would break a promise that raftsim makes to the node. */
+static const char *ruled_out(const struct statement *s, const struct node_impl *impl) {
+    bool has_one_voter = (s->form == FORM_CLUSTER && s->count == 1) ||
+                         (s->form == FORM_RECONFIGURE && __builtin_popcountll(s->set) == 1);
+    if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
+    if (impl->host != NULL) return ruled_out_by_host(s, impl);
+    if (s->form == FORM_START && (impl->supports & NODE_LOGS_FIRST_MEMBERS))
+        return "a log that does not begin with a configuration";
+    return NULL;
+}
+
+/* ---- levels ---- */
+
+static enum level level_of_statement(const struct statement *s) {
+    switch (s->form) {
+    case FORM_VIOLATION: return check_table[s->word - 1].level;
+    case FORM_NEXT:
+    case FORM_LOST_DISK: return LEVEL_NODE_H;
+    case FORM_MATCH: return LEVEL_REPLICATION;
+    case FORM_COMMIT_LEAST:
+    case FORM_COMMIT:
+    case FORM_LAST:
+    case FORM_LOG_SAME:
+    case FORM_LOG_EMPTY:
+    case FORM_LOG:
+    case FORM_SNAPSHOT_AT:
+    case FORM_LOST:
+    case FORM_CONFIG_JOINT:
+    case FORM_CONFIG:
+    case FORM_LEARNERS:
+    case FORM_ADD_LEARNER: /* These four start from the node's present configuration. */
+    case FORM_ADD:
+    case FORM_PROMOTE:
+    case FORM_REMOVE: return LEVEL_LOG;
+    case FORM_LEADER_ANY:
+    case FORM_LEADER_NONE:
+    case FORM_LEADER:
+    case FORM_ROLE:
+    case FORM_TERM:
+    case FORM_VOTE_NONE:
+    case FORM_VOTE: return LEVEL_ROLE;
+    default: break;
+    }
+    bool names_leader = s->node == SCENARIO_LEADER || s->source == SCENARIO_LEADER ||
+                        s->set == SCENARIO_FOLLOWERS || s->other == SCENARIO_FOLLOWERS ||
+                        (s->form == FORM_RECONFIGURE && s->source == 0);
+    return names_leader ? LEVEL_ROLE : LEVEL_CALLS;
+}
+
+/* Of the checks that the lines `check` name, one is enough. */
+static enum level level_of_scenario(const struct scenario *s) {
+    enum level most = LEVEL_CALLS, least_check = LEVEL_NODE_H;
+    for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
+         line++) {
+        if (level_of_statement(line) > most) most = level_of_statement(line);
+        if (line->form == FORM_CHECK && check_table[line->word - 1].level < least_check)
+            least_check = check_table[line->word - 1].level;
+    }
+    return scenario_find(s, FORM_CHECK) != NULL && least_check > most ? least_check : most;
+}
+
+static enum level level_of_run(const struct scenario *s, const struct subject *node) {
+    struct cluster_config config = setup_read(s, setup_seed(s)).settings.config;
+    if (node->observe != OBSERVE_ALL) config.observe = node->observe;
+    return needs_level(node->impl, &config);
+}
+
+/* ---- whole scenarios ---- */
+
+static bool has_larger_commands(const struct scenario *s, const struct host_impl *host) {
+    enum { COMMAND_MAX_DEFAULT = 64 };
+    uint32_t max = host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT;
+    return setup_read(s, setup_seed(s)).settings.config.command_size > max;
+}
+
+/* The recording of a run names its node. It may hold whatever a campaign does to every node, such as
+ * options that the node ignores. */
+const char *requirement_missing(const struct scenario *s, const struct subject *node) {
+    static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
+                                         [LEVEL_LOG] = "level 2",
+                                         [LEVEL_REPLICATION] = "level 3",
+                                         [LEVEL_NODE_H] = "all state of a node of node.h"};
+    const struct node_impl *impl = node->impl;
+    bool is_named = strcmp(setup_node(s), impl->name) == 0 && !node->must_be_tested;
+    uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
+    for (size_t i = 0; i < s->statement_count; i++) {
+        const struct statement *line = &s->statements[i];
+        const char *missing = name_capability(setup_ability(s, line) & ~supports);
+        if (missing == NULL && !is_named) missing = ruled_out(line, impl);
+        if (missing == NULL && node->must_be_tested) missing = missing_effect(line, supports);
+        if (missing != NULL) return missing;
+    }
+    if (!is_named && impl->host != NULL && has_larger_commands(s, impl->host))
+        return "commands above `command_max`";
+    enum level needed = level_of_scenario(s);
+    return needed > level_of_run(s, node) ? levels[needed] : NULL;
+}
+
+static bool has_other_quorums(const struct scenario *s, const struct host_impl *host) {
+    const struct cluster_config config = setup_read(s, setup_seed(s)).settings.config;
+    for (uint32_t voters = config.nodes; voters <= config.nodes + config.spares; voters++)
+        if (host->election_quorum[voters] > voters / 2 + 1 ||
+            host->commit_quorum[voters] > voters / 2 + 1)
+            return true;
+    return false;
+}
+
+/* A scenario that was not written for this node presumes that its quorums are majorities. */
+const char *requirement_unmet(const struct scenario *s, const struct subject *node,
+                              const struct play_result *result) {
+    const struct statement *assumes = scenario_find(s, FORM_ASSUMES);
+    if (result->outcome != PLAY_UNMET && result->outcome != PLAY_IMPOSSIBLE) return NULL;
+    if (assumes != NULL) return scenario_text(s, assumes->name);
+    const struct host_impl *host = node->impl->host;
+    bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
+    return is_generic && host != NULL && has_other_quorums(s, host) ? "majority quorums" : NULL;
+}

@@ -1,0 +1,25 @@
+/* requirement.h - decides whether a scenario says anything about a node. One that does not is
+ * skipped, because it must never fail a correct implementation. */
+#ifndef REQUIREMENT_H
+#define REQUIREMENT_H
+
+#include "scenario_play.h"
+
+/* The node that is to run a scenario. */
+struct subject {
+    const struct node_impl *impl;
+    uint32_t observe; /* A limit of its level, as in struct play_options. */
+    /* Also reject a scenario that could run, but whose checks or faults would have no effect. */
+    bool must_be_tested;
+};
+
+/* Before a run: returns the first thing that the scenario needs and the node lacks, as a literal
+ * that completes "needs ...". NULL: the scenario applies. */
+const char *requirement_missing(const struct scenario *s, const struct subject *node);
+
+/* After a run that ended at an unmet expectation or an impossible action: returns the assumption
+ * that may explain this, in the same form, or NULL. No assumption excuses a violation. */
+const char *requirement_unmet(const struct scenario *s, const struct subject *node,
+                              const struct play_result *result);
+
+#endif
