@@ -136,7 +136,7 @@ static void print_overrides(const struct campaign *c, struct text *out) {
 
 static bool set_node(struct options *o, const char *value) {
     o->has_node = true;
-    o->campaign.impl = node_open(value, &o->node_problem);
+    o->campaign.impl = node_open_argument(value, &o->node_problem);
     return o->campaign.impl != NULL;
 }
 
@@ -163,7 +163,7 @@ static bool set_node_or_trace(struct options *o, const char *value) {
 
 /* --node may follow, so command_line.c combines the two builds after the last option. */
 static bool set_upgrade(struct options *o, const char *value) {
-    o->upgrade = node_open(value, &o->node_problem);
+    o->upgrade = node_open_argument(value, &o->node_problem);
     return o->upgrade != NULL;
 }
 

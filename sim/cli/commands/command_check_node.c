@@ -17,6 +17,7 @@
 #include "node_suite.h"
 #include "option_table.h"
 #include "os_error.h"
+#include "programs.h"
 #include "scenario_file.h"
 #include "scenario_report.h"
 #include "summary.h"
@@ -80,6 +81,7 @@ static void explain_failure(const struct options *o, const struct node_test *tes
     text_add_quoted(&command, o->program);
     text_add(&command, " replay ");
     text_add_quoted(&command, out->path);
+    program_add_option(&command);
     option_print_level(o, &command);
     text_add(&command, " --trace");
 }
@@ -324,7 +326,7 @@ static enum exit_code check_known_bugs(const struct options *o, const struct nod
 
 enum exit_code command_check_node(const struct options *o) {
     struct node_problem problem;
-    const struct node_impl *impl = node_open(o->file, &problem);
+    const struct node_impl *impl = node_open_argument(o->file, &problem);
     if (impl == NULL) {
         fprintf(stderr, "raftsim: node '%s': %s\n", o->file, problem.text);
         return EXIT_USAGE;
