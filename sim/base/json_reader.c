@@ -7,7 +7,10 @@
 
 #include "parse.h"
 
-static const char *skip_blanks(const char *at) { return at + strspn(at, " \t\r\n"); }
+static const char *skip_blanks(const char *at) {
+    while (*at == ' ' || *at == '\t' || *at == '\r' || *at == '\n') at++;
+    return at;
+}
 
 static bool is_hex(const char *at, int digits) {
     for (int i = 0; i < digits; i++)
@@ -28,10 +31,14 @@ static const char *string_end(const char *at) {
 
 static const char *word_end(const char *at) {
     static const char *const words[] = {"true", "false", "null"};
+    const char *end = at;
+    while ((*end >= '0' && *end <= '9') || *end == '+' || *end == '-' || *end == '.' ||
+           *end == 'e' || *end == 'E')
+        end++;
+    if (end > at) return end;
     for (int i = 0; i < 3; i++)
         if (strncmp(at, words[i], strlen(words[i])) == 0) return at + strlen(words[i]);
-    size_t length = strspn(at, "+-.0123456789eE");
-    return length > 0 ? at + length : NULL;
+    return NULL;
 }
 
 /* `depth`: so many arrays and objects may be inside each other. */

@@ -31,6 +31,7 @@ struct node {
     struct program *program;
     struct host *host;
     uint64_t incarnation, handle;
+    bool is_tracing;
     struct pipe_mirror mirror;
 };
 
@@ -94,7 +95,7 @@ static bool start_program(struct program *p) {
         return pipe_child_fail(&p->child, "changed",
                                "the program's hello has changed since raftsim started");
     p->child.is_starting = false;
-    return pipe_child_end_event(&p->child);
+    return pipe_child_read_output(&p->child) && pipe_child_end_event(&p->child);
 }
 
 /* ---- an event ---- */
@@ -121,9 +122,13 @@ static bool is_panic(struct pipe_object *line) {
     return call != NULL && strncmp(call, "\"panic\"", strlen("\"panic\"")) == 0;
 }
 
-static void log_output(struct node *n) {
+/* Without a trace, it is enough that waiting for a line drains the output. */
+static bool log_output(struct node *n) {
+    if (!n->is_tracing) return true;
+    if (!pipe_child_read_output(&n->program->child)) return false;
     const char *output = pipe_child_output(&n->program->child);
     if (output != NULL) n->host->log(n->host, output);
+    return true;
 }
 
 static bool exchange(struct node *n) {
@@ -135,16 +140,11 @@ static bool exchange(struct node *n) {
         const char *line = pipe_child_send(child) ? pipe_child_receive(child, &length) : NULL;
         if (line == NULL) return false;
         pipe_line_open(&p->reader, line, length, &call);
-        if (is_panic(&call)) {
-            if (!pipe_child_read_output(child)) return false;
-            log_output(n);
-        }
+        if (is_panic(&call) && !log_output(n)) return false;
         result = pipe_call(&call, n->host, &n->mirror, &child->request);
         if (result == PIPE_MALFORMED) return fail_malformed(p, line);
     }
-    if (!pipe_child_end_event(child)) return false;
-    log_output(n);
-    return true;
+    return log_output(n) && pipe_child_end_event(child);
 }
 
 /* A node whose process has gone reports the failure of that process. */
@@ -191,8 +191,11 @@ static void *start(struct host *host, const struct host_config *config) {
     struct node *n = calloc(1, sizeof *n);
     if (n == NULL) return NULL;
     if (!p->child.group.is_running || p->is_in_event) start_program(p);
-    *n = (struct node){
-        .program = p, .host = host, .incarnation = p->incarnation, .handle = ++p->last_handle};
+    *n = (struct node){.program = p,
+                       .host = host,
+                       .incarnation = p->incarnation,
+                       .handle = ++p->last_handle,
+                       .is_tracing = config->is_tracing};
     put_config(begin(n, "start"), config);
     finish(n);
     return n;

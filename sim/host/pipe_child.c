@@ -233,5 +233,5 @@ bool pipe_child_end_event(struct pipe_child *c) {
     subprocess_beat();
     if (c->input_read < c->input.size)
         return pipe_child_fail(c, "protocol", "the program wrote to descriptor 4 between events");
-    return pipe_child_read_output(c) && sample(c);
+    return sample(c);
 }

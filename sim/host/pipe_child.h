@@ -45,7 +45,7 @@ bool pipe_child_send(struct pipe_child *c);
 const char *pipe_child_receive(struct pipe_child *c, size_t *length);
 /* Reads what the program has printed so far. */
 bool pipe_child_read_output(struct pipe_child *c);
-/* Reads the rest of the event's output, and rejects lines after its end. */
+/* Rejects lines after the end of the event, and checks the limits. */
 bool pipe_child_end_event(struct pipe_child *c);
 /* Returns the output of the event, or its end if it is long. NULL: there is none. */
 const char *pipe_child_output(struct pipe_child *c);

@@ -83,17 +83,22 @@ bool pipe_object_close(struct pipe_object *o) {
 
 /* ---- members ---- */
 
+/* `quoted` follows the opening quote of a string. */
+static bool is_named(const char *quoted, const char *name) {
+    for (; *name != 0 && *name != '?'; name++, quoted++)
+        if (*quoted != *name) return false;
+    return *quoted == '"';
+}
+
 const char *pipe_value(struct pipe_object *o, const char *name) {
-    size_t length = (size_t)length_of(name);
     if (o->reader->problem[0] != 0) return NULL;
     for (uint32_t i = 0; i < o->count; i++) {
-        const char *other = o->names[i];
-        if (*other != *name || strncmp(other, name, length) != 0 || other[length] != '"') continue;
+        if (!is_named(o->names[i], name)) continue;
         o->unread &= ~(1U << i);
         if (*o->values[i] != 'n') return o->values[i];
         break;
     }
-    if (name[length] != '?') pipe_reject(o->reader, "the member '%s' is missing", name);
+    if (strchr(name, '?') == NULL) pipe_reject(o->reader, "the member '%s' is missing", name);
     return NULL;
 }
 
@@ -163,9 +168,9 @@ static uint32_t word_of(struct pipe_reader *r, const char *name, const char *val
                         const char *const *words) {
     enum { SHOWN_MAX = 40 };
     if (value == NULL) return 0;
-    size_t length = (size_t)(json_end(value) - value);
     for (uint32_t i = 0; *value == '"' && words[i] != NULL; i++)
-        if (strncmp(words[i], value + 1, length - 2) == 0 && words[i][length - 2] == 0) return i;
+        if (is_named(value + 1, words[i])) return i;
+    size_t length = (size_t)(json_end(value) - value);
     pipe_reject(r, "'%.*s' has the unknown value %.*s", length_of(name), name,
                 (int)(length < SHOWN_MAX ? length : SHOWN_MAX), value);
     return 0;
