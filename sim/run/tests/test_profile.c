@@ -138,7 +138,8 @@ Test(profile, faults_are_those_of_the_name) {
                                [PROFILE_LOSSY] = lossy(),
                                [PROFILE_SPLIT] = split(),
                                [PROFILE_CRASHY] = crashy()};
-    const uint64_t all = swarm() | split() | SET(CHOICE_SNAPSHOT_FAULT, CHOICE_TOPPLE);
+    const uint64_t all =
+        swarm() | split() | SET(CHOICE_SNAPSHOT_FAULT, CHOICE_TOPPLE, CHOICE_LATE_AT_READ);
     for (uint32_t p = PROFILE_CALM; p <= PROFILE_CRASHY; p++)
         for (uint32_t seed = 0; seed < 1000; seed++) {
             struct profile_request r = request((enum profile)p, 1, 9);

@@ -404,6 +404,7 @@ Test(cluster, late_packets_arrive_during_a_read) {
         struct action read = {.type = ACTION_READ, .node = 1, .at_us = world->clock_us};
         cr_assert(cluster_perform(world, &read));
         moment_attend(world, EVENT_CLIENT);
-        cr_assert((pending(EVENT_PACKET, 1) <= world->clock_us + LATENCY_US) == is_chosen);
+        cr_assert((pending(EVENT_PACKET, 1) <= world->clock_us + config.latency_us_max) ==
+                  is_chosen);
     }
 }
