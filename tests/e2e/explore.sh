@@ -17,6 +17,9 @@ expect 0 "1 corruption" explore --timeouts 1 --proposals 0 --corruptions 1
 expect_json 0 "$result"' | .["damaged entries"] == 1 and .end == "every check held in every state within these bounds"' \
     explore --timeouts 1 --proposals 0 --damages 1
 
+# States do not hold the history that these checks need, so a search with them alone would test nothing.
+expect 2 "cannot run these checks" explore --check read-quorum,leader-lease
+
 expect 1 "violation promise-durable" explore --node mutant:P01 -j 3 --out found
 prints "at depth 3"
 expect 1 "promise-durable" replay found/P01-explored-promise-durable.scn --expect pass
