@@ -113,7 +113,7 @@ int files_unlink(struct files *f, const char *path) {
 int files_rename(struct files *f, const char *from, const char *to) {
     struct place source, target;
     int error = resolve(f, from, &source);
-    if (error == 0) error = resolve(f, to, &target);
+    if (error >= 0) error = resolve(f, to, &target);
     if (error < 0) return error;
     if (source.inode == INODE_NONE) return -ENOENT;
     if (source.name.parent == INODE_NONE || target.name.parent == INODE_NONE) return -EINVAL;

@@ -48,8 +48,6 @@ int files_lock(struct files *f, int file);
 
 /* The number of the last operation; it never decreases, except in files_clear(). */
 uint64_t files_last(const struct files *f);
-/* A hash of all operations since files_clear(), for digests. */
-uint64_t files_digest(const struct files *f);
 
 /* The operations up to `last` that change the contents of one file, and all changes of names up to
  * the one that gave the file its name. A directory sync covers all changes of names up to `last`. */

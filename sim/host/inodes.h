@@ -63,7 +63,7 @@ struct files {
     uint32_t operation_count, operation_capacity, free_operation;
     uint32_t journal_count;
     size_t used_bytes; /* The peaks of all inodes, and the written bytes in the journal. */
-    uint64_t last, digest, durable_version;
+    uint64_t last, durable_version;
     uint32_t open_count, name_count;
     struct open_file open[FILES_OPEN_MAX]; /* File n is open[n - 1]; valid below `open_count`. */
     uint32_t sorted[FILES_NAMES_MAX];      /* The current names, by directory and then text. */

@@ -2,8 +2,6 @@
  * crashes that end them. */
 #include "inodes.h"
 
-#include "hash.h"
-
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -90,16 +88,10 @@ int journal_add(struct files *f, struct file_operation operation, const void *da
     if (operation.size > 0) memcpy(copy, data, operation.size);
     queued->size += operation.size;
     inodes_apply(f, IMAGE_CURRENT, &operation, copy);
-
-    uint64_t words[] = {(uint64_t)operation.change << 32 | operation.inode,
-                        (uint64_t)operation.parent << 32 | operation.offset,
-                        XXH3_64bits(copy, operation.size)};
-    f->digest = hash_words(f->digest, words, 3);
     return 0;
 }
 
 uint64_t files_last(const struct files *f) { return f->last; }
-uint64_t files_digest(const struct files *f) { return f->digest; }
 uint64_t files_durable_version(const struct files *f) { return f->durable_version; }
 
 /* ---- making durable ---- */

@@ -155,17 +155,6 @@ Test(files, power_loss_takes_what_a_process_crash_has_left) {
     cr_expect_str_eq(text_of("a"), "one");
 }
 
-Test(files, the_digest_covers_the_bytes) {
-    uint64_t digests[3];
-    for (int i = 0; i < 3; i++) {
-        files_clear(f);
-        create("a", i == 2 ? "y" : "x");
-        digests[i] = files_digest(f);
-    }
-    cr_expect_eq(digests[0], digests[1]);
-    cr_expect_neq(digests[0], digests[2]);
-}
-
 static size_t capacity(void) {
     size_t sum = f->inode_capacity + f->operation_capacity;
     for (uint32_t i = 0; i < f->inode_capacity; i++)
