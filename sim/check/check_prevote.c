@@ -137,7 +137,10 @@ void check_prevote_grant(struct checks *k, const struct observation *o) {
     voter->is_bound = o->after->term <= promise->term;
     voter->asker = promise->candidate;
     voter->asked = promise->term;
-    if (promise->term == asker->term && is_willing(o->before, promise, asker->best))
+    /* A hosted node holds its own packets until a sync completes, and may have changed since it
+     * created the grant. */
+    bool may_be_old = o->cluster->impl->host != NULL && o->step->source == 0;
+    if (promise->term == asker->term && (may_be_old || is_willing(o->before, promise, asker->best)))
         asker->granted |= node_bit(o->node);
 }
 
