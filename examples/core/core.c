@@ -40,6 +40,7 @@ struct node {
     struct write_header saved; /* The term and vote of the last write. */
     raft_index applied;
     raft_index offered; /* The index of `offer`, a snapshot that the core has not accepted yet. */
+    uint64_t offer_hash;
     struct raftsim_buffer snapshot, incoming, offer, held, scratch;
     /* start() leaves the large fields from here on uninitialised. */
     struct raft raft;
@@ -232,6 +233,33 @@ static void step(struct node *n, struct raft_event *event, const uint8_t *attach
     carry_out(n);
 }
 
+/* The core ignores a snapshot until its entries are durable, and while a peer needs them. */
+static void offer_snapshot(struct node *n) {
+    if (n->offered <= n->raft.snapshot.index) return;
+    struct raft_event event = {.type = RAFT_COMPACT,
+                               .u.compact = {n->offered, n->offer_hash, n->offer.size}};
+    step(n, &event, NULL, 0);
+}
+
+static void compact(void *node) {
+    struct node *n = node;
+    size_t size;
+    const void *bytes = n->sim.host->snapshot(n->sim.host, &size);
+    raftsim_buffer_set(&n->offer, bytes, size);
+    n->offered = n->applied;
+    n->offer_hash = record_crc(0, bytes, size);
+    offer_snapshot(n);
+}
+
+/* The log is bounded, so the node cannot always wait for the host to call compact(). An offer that
+ * the core has ignored is repeated first, because a newer one might never be durable in time. */
+static void compact_if_due(struct node *n) {
+    offer_snapshot(n);
+    if (n->applied >= n->raft.snapshot.index + RAFT_LOG_MAX / 2 &&
+        n->offered <= n->raft.snapshot.index)
+        compact(n);
+}
+
 static void request(struct node *n, uint64_t id, struct raft_event *event,
                     const struct command *command) {
     step(n, event, (const uint8_t *)command, command ? 1u + command->size : 0);
@@ -297,11 +325,13 @@ static void receive(void *node, uint32_t from, const void *bytes, size_t size) {
     assert(m.source == from && head <= size);
     step(node, &(struct raft_event){.type = RAFT_RECEIVE, .u.message = &m},
          (const uint8_t *)bytes + head, size - head);
+    if (((struct node *)node)->effects.apply_to != 0) compact_if_due(node);
 }
 
 static void timer(void *node, uint64_t id) {
     assert(id == TIMER);
     step(node, &(struct raft_event){.type = RAFT_TIMEOUT}, NULL, 0);
+    compact_if_due(node);
 }
 
 static void propose(void *node, uint64_t id, const void *bytes, size_t size) {
@@ -334,28 +364,10 @@ static void transfer(void *node, uint64_t id, uint32_t target) {
             NULL);
 }
 
-/* The core ignores a snapshot until its entries are durable, so each sync offers it again. */
-static void offer_snapshot(struct node *n) {
-    if (n->offered <= n->raft.snapshot.index) return;
-    const uint64_t state = record_crc(0, n->offer.bytes, n->offer.size);
-    struct raft_event event = {.type = RAFT_COMPACT,
-                               .u.compact = {n->offered, state, n->offer.size}};
-    step(n, &event, NULL, 0);
-}
-
-static void compact(void *node) {
-    struct node *n = node;
-    size_t size;
-    const void *bytes = n->sim.host->snapshot(n->sim.host, &size);
-    raftsim_buffer_set(&n->offer, bytes, size);
-    n->offered = n->applied;
-    offer_snapshot(n);
-}
-
 static void synced(void *node, uint64_t token) {
     release_packets(node, token);
     step(node, &(struct raft_event){.type = RAFT_SAVED, .u.saved = token}, NULL, 0);
-    offer_snapshot(node);
+    compact_if_due(node);
 }
 
 static struct host_members convert_members(const struct raft_members *m) {
