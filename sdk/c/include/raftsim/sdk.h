@@ -31,8 +31,9 @@ static inline unsigned char *raftsim_buffer_extend(struct raftsim_buffer *b, siz
     if (!b->bytes || size > b->capacity - b->size) {
         if (size > SIZE_MAX / 4 - b->size) abort();
         b->capacity = 2 * (b->size + size) + 256;
-        b->bytes = (unsigned char *)realloc(b->bytes, b->capacity);
-        if (!b->bytes) abort();
+        void *grown = realloc(b->bytes, b->capacity);
+        if (!grown) abort();
+        b->bytes = (unsigned char *)grown;
     }
     b->size += size;
     return b->bytes + b->size - size;

@@ -1,0 +1,12 @@
+CFLAGS ?= -O2 -g -Wall -Wextra
+
+libnode.so: node.c $(wildcard include/raftsim/*.h)
+	$(CC) -std=c11 -shared -fPIC -fvisibility=hidden -Iinclude $(CPPFLAGS) $(CFLAGS) node.c $(LDFLAGS) -o $@
+
+test: libnode.so
+	./raftsim-test ./libnode.so
+
+clean:
+	rm -rf libnode.so raftsim-out
+
+.PHONY: test clean

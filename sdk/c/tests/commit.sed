@@ -1,0 +1,1 @@
+/Never by counting replicas/d

@@ -1,0 +1,23 @@
+#!/bin/sh
+# run.sh RAFTSIM [--full] - tests the C SDK and its template. tests/e2e/hosted_core.sh covers the rest of host.h in C.
+# shellcheck source=sdk/tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
+require make
+node=./libnode.so source=node.c build=make runner='make test'
+
+# shellcheck disable=SC2086 # CC may have several words.
+succeeds ${CC:-cc} -D_GNU_SOURCE -I"$root/include" -I"$sdk/include" -I"$root/sim/host" -o test_sdk \
+    "$sdk/tests/test_sdk.c" "$sdk/tests/fake_host.c" "$root/sim/host/file_calls.c" "$root/sim/host/inodes.c" "$root/sim/host/journal.c"
+succeeds ./test_sdk
+
+accept_template
+
+succeeds make -C "$sdk" install PREFIX="$work/installed prefix"
+edit node.c panic.c 's/^static void compact(void \*node) {$/&\n    raftsim_panic(node, "commit is %d", 7);/'
+# shellcheck disable=SC2086
+succeeds ${CC:-cc} -shared -fPIC -I"$work/installed prefix/include" panic.c -o panic.so
+command_exits 1 "$work/installed prefix/bin/raftsim-test" ./panic.so --no-shrink
+prints "commit is 7"
+exits 1 replay --trace raftsim-out/panic.so-*.run
+prints 'commit is 7' 'panic.so(+0x'
+finish

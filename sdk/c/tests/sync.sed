@@ -1,0 +1,1 @@
+/record_log_sync(&n->wal)/d

@@ -1,0 +1,116 @@
+/* test_sdk.c - the helpers and the record log, on a fake host. */
+#include <raftsim/record_log.h>
+
+#include <assert.h>
+
+#include "fake_host.h"
+
+static void lose_power(void) { files_crash(fake_files, files_last(fake_files), 0); }
+
+/* Opens the log, and checks its records, each of which is followed by a comma in `expected`. */
+static void open_log(struct record_log *log, const char *path, const char *expected) {
+    assert(record_log_open(log, &fake_host, path) == 0);
+    for (struct record r; record_log_next(log, &r); expected += r.size + 1)
+        assert(strcspn(expected, ",") == r.size && *expected && !memcmp(expected, r.bytes, r.size));
+    assert(*expected == '\0');
+}
+
+static void test_helpers(void) {
+    struct raftsim_context sim;
+    const struct host_config config = {.election_min_us = 5, .election_max_us = 7};
+    raftsim_init(&sim, &fake_host, &config);
+    assert(raftsim_now(&sim) == 1234);
+    assert(raftsim_random(&sim) == 0xe220a8397b1dcdaf); /* SplitMix64 of the seed 0. */
+    uint64_t seen = 0;
+    for (int i = 0; i < 100; i++) seen |= 1u << raftsim_election_timeout(&sim);
+    assert(seen == (1 << 5 | 1 << 6 | 1 << 7));
+
+    for (int i = 0; i < 2; i++, sim.config.is_tracing = true) {
+        raftsim_send(&sim, 2, "abc", 3, "vote %d", 7);
+        raftsim_log(&sim, "%s", "100%");
+    }
+    fake_expect("send 2 abc '(none)'\nsend 2 abc 'vote 7'\nlog 100%\n");
+    assert(raftsim_check(&sim, 0, "read") && !raftsim_check(&sim, -ENOSPC, "write"));
+    assert(strstr(fake_calls(), "cannot write: No space left on device\n"));
+
+    const unsigned char command[24] = {1, 2, [8] = 3, [23] = 4};
+    const struct raftsim_command c = raftsim_command_header(command);
+    assert(c.id == 0x201 && c.session == 3 && c.serial == 4ull << 56);
+}
+
+static void test_crashes(void) {
+    struct record_log log;
+    open_log(&log, "wal", "");
+    assert(record_log_append(&log, "one", 3) == 0 && record_log_sync(&log) == 0);
+    assert(record_log_append(&log, NULL, 0) == 0 && record_log_sync_async(&log, 9) == 0);
+    assert(record_log_append(&log, "lost", 4) == 0);
+    fake_expect("sync\nsync\nsync_async 9\n");
+    lose_power();
+    record_log_close(&log);
+
+    /* What a start has read after a process crash survives a later power loss. */
+    open_log(&log, "wal", "one,,");
+    assert(record_log_append(&log, "read", 4) == 0);
+    record_log_close(&log);
+    open_log(&log, "wal", "one,,read,");
+    lose_power();
+    record_log_close(&log);
+    open_log(&log, "wal", "one,,read,");
+    record_log_close(&log);
+}
+
+/* Method: each byte of the second record is flipped, or is the first of zeros, or of nothing. */
+static void test_torn_tails(void) {
+    enum { FIRST = RECORD_HEADER_SIZE + 3, BOTH = FIRST + RECORD_HEADER_SIZE + 11 };
+    assert(record_crc(0, "123456789", 9) == 0xcbf43926);
+    for (uint64_t at = FIRST; at < BOTH; at++) {
+        for (int damage = 0; damage < 3; damage++) {
+            struct record_log log;
+            fake_reset();
+            open_log(&log, "wal", "");
+            record_log_append(&log, "one", 3);
+            record_log_append(&log, "longer than", 11);
+            unsigned char byte;
+            files_pread(fake_files, log.file, &byte, 1, at);
+            byte ^= 0x80;
+            if (damage == 0) files_pwrite(fake_files, log.file, &byte, 1, at);
+            else files_truncate(fake_files, log.file, at);
+            if (damage == 1) files_allocate(fake_files, log.file, 100);
+            record_log_close(&log);
+            open_log(&log, "wal", "one,");
+            assert(files_size(fake_files, log.file) == FIRST);
+            record_log_append(&log, "two", 3);
+            record_log_close(&log);
+            open_log(&log, "wal", "one,two,");
+            record_log_close(&log);
+        }
+    }
+}
+
+static void test_rewrite(void) {
+    struct record_log log;
+    assert(record_log_open(&log, &fake_host, "d/wal") == -ENOENT);
+    record_log_close(&log);
+    files_mkdir(fake_files, "d");
+    open_log(&log, "d/wal", "");
+    record_log_append(&log, "old", 3);
+    assert(record_log_rewrite(&log, (struct record[]){{"a", 1}, {"b", 1}}, 2) == 0);
+    fake_expect("sync\nsync\nrename d/wal.tmp d/wal\nsync_directory d\n");
+    record_log_append(&log, "c", 1);
+    record_log_close(&log);
+    open_log(&log, "d/wal", "a,b,c,");
+    assert(record_log_rewrite(&log, NULL, 0) == 0);
+    lose_power();
+    record_log_close(&log);
+    open_log(&log, "d/wal", "");
+    record_log_close(&log);
+}
+
+int main(void) {
+    void (*const tests[])(void) = {test_helpers, test_crashes, test_torn_tails, test_rewrite};
+    for (size_t i = 0; i < sizeof tests / sizeof *tests; i++) {
+        fake_reset();
+        tests[i]();
+    }
+    return 0;
+}

@@ -1,0 +1,1 @@
+/^            n->vote = saved.vote;$/d

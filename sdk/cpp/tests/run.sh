@@ -1,0 +1,38 @@
+#!/bin/sh
+# run.sh RAFTSIM [--full] - tests the C++ SDK and its template.
+# shellcheck source=sdk/tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
+require c++ make
+node=./libnode.so source=node.cpp build=make runner='make test'
+
+succeeds cc -c -D_GNU_SOURCE -I"$root/include" -I"$root/sim/host" \
+    "$root/sdk/c/tests/fake_host.c" "$root/sim/host/file_calls.c" "$root/sim/host/inodes.c" "$root/sim/host/journal.c"
+succeeds c++ -std=c++17 -I"$root/include" -I"$root/sdk/c/include" -I"$sdk/include" -I"$root/sdk/c/tests" -I"$root/sim/host" \
+    "$sdk/tests/test_sdk.cpp" ./*.o -ldl -o test_sdk
+succeeds ./test_sdk
+
+accept_template
+
+# An exception of the standard library has the backtrace of its throw, which starts in that library.
+edit node.cpp panic.cpp 's/^    void compact() override {$/&\n        at(last() + 1);/'
+succeeds c++ -std=c++17 -shared -fPIC -Iinclude panic.cpp -ldl -o panic.so
+exits 1 run --node ./panic.so --no-shrink
+exits 1 replay --trace raftsim-out/panic.so-*.run
+prints 'std::out_of_range' 'libstdc++.so' 'panic.so(+0x'
+
+if $is_full; then
+    require cmake
+    succeeds cmake -S "$sdk" -B "$work/sdk" -DCMAKE_INSTALL_PREFIX="$work/prefix"
+    succeeds cmake --install "$work/sdk"
+    cat >CMakeLists.txt <<'END'
+cmake_minimum_required(VERSION 3.16)
+project(node LANGUAGES CXX)
+find_package(raftsim_sdk REQUIRED)
+add_library(node MODULE node.cpp)
+target_link_libraries(node PRIVATE raftsim::sdk)
+END
+    succeeds cmake -B build -DCMAKE_PREFIX_PATH="$work/prefix"
+    succeeds cmake --build build
+    succeeds env RAFTSIM_SEEDS=1..5 "$work/prefix/bin/raftsim-test" build/libnode.so
+fi
+finish

@@ -1,0 +1,168 @@
+// test_sdk.cpp - every event of host.h reaches a node, and every call reaches a fake host.
+#include <raftsim/sdk.hpp>
+
+#include <cassert>
+#include <random>
+
+#include "fake_host.h"
+
+namespace {
+
+using namespace std::chrono_literals;
+using raftsim::Bytes;
+
+class Echo : public raftsim::Node {
+  public:
+    static raftsim::Declaration declaration() {
+        raftsim::Declaration d{};
+        d.level = 3;
+        d.commit_quorum[4] = 2;
+        return d;
+    }
+    explicit Echo(raftsim::Host &host) : host_(host) {
+        if (host.config().id == 2) throw std::runtime_error("no start");
+        host.log("start at ", host.now().count());
+    }
+    ~Echo() override { host_.log("stop"); }
+
+    void receive(uint32_t from, Bytes packet) override {
+        const raftsim::Promise promise{HOST_PROMISE_APPEND, 0, 1, 8, 1};
+        host_.send(from, packet, host_.label("echo ", from), &promise);
+    }
+    void timer(uint64_t timer) override {
+        if (timer == 0) throw std::string("text");
+        if (timer == 1) return host_.panic("kind", "message");
+        host_.set_timer(timer, 2ms);
+        host_.set_timer(timer, -2ms);
+        host_.cancel_timer(timer);
+        host_.exit();
+    }
+    void propose(uint64_t request, Bytes command) override {
+        host_.apply(request, command, HOST_DUPLICATE);
+    }
+    void status(raftsim::Status &out) const override { out.match[HOST_NODE_MAX] = 5; }
+    raftsim::Entry entry(uint64_t index) const override { return {index, 6, {1, 2, 3}}; }
+    void synced(uint64_t token) override { host_.log("synced ", token); }
+    void compact() override { host_.restore(3, host_.snapshot()); }
+    void read(uint64_t request) override { host_.reply(request, HOST_BY_LEASE); }
+    void open_session(uint64_t request) override { host_.reply(request, HOST_OK, 77); }
+    void change(uint64_t request, const raftsim::Members &wanted, bool is_joint) override {
+        host_.log("change ", request, " ", wanted.learners, " ", is_joint);
+    }
+    void transfer(uint64_t request, uint32_t target) override {
+        host_.reply(request, HOST_REFUSED, target);
+    }
+
+  private:
+    raftsim::Host &host_;
+};
+
+raftsim::Config config(uint32_t id) {
+    raftsim::Config c{};
+    c.id = id;
+    c.is_tracing = true;
+    return c;
+}
+
+void expect_panic(const char *start) { assert(std::string(fake_calls()).rfind(start, 0) == 0); }
+
+void test_events() {
+    const host_impl &impl = raftsim_host;
+    assert(impl.version == HOST_VERSION && impl.level == 3 && impl.commit_quorum[4] == 2);
+    const raftsim::Config good = config(1), bad = config(2);
+    const raftsim::Members wanted{2, 0, 4};
+    void *node = impl.start(&fake_host, &good);
+    impl.receive(node, 3, "abc", 2);
+    impl.timer(node, 9);
+    impl.propose(node, 10, "xyz", 3);
+    impl.synced(node, 11);
+    impl.compact(node);
+    impl.read(node, 12);
+    impl.open_session(node, 13);
+    impl.change(node, 14, &wanted, true);
+    impl.transfer(node, 15, 2);
+    fake_expect("log start at 1234\nsend 3 ab 'echo 3' promise 1 8\n"
+                "set_timer 9 2000\nset_timer 9 0\ncancel_timer 9\nexit\n"
+                "apply 10 xyz 1\nlog synced 11\nrestore 3 state\nreply 12 3 0\nreply 13 0 77\n"
+                "log change 14 4 1\nreply 15 1 2\n");
+    raftsim::Status status{};
+    raftsim::Entry entry{};
+    impl.status(node, &status);
+    impl.entry(node, 4, &entry);
+    assert(status.match[HOST_NODE_MAX] == 5 && entry.term == 4 && entry.members.learners == 3);
+
+    impl.timer(node, 0);
+    assert(strstr(fake_calls(), "which is no std::exception\n"));
+    impl.timer(node, 1);
+    expect_panic("panic 'kind' message\n");
+    impl.stop(node);
+    fake_expect("log stop\n");
+
+    node = impl.start(&fake_host, &bad);
+    expect_panic("panic 'std::runtime_error in start' std::runtime_error: no start\n");
+    impl.timer(node, 9);
+    impl.stop(node);
+    fake_expect("");
+}
+
+template <class Call> void expect_error(std::errc error, Call call) {
+    try {
+        call();
+        assert(false);
+    } catch (const std::system_error &e) {
+        assert(e.code() == error);
+    }
+}
+
+void test_files(raftsim::Host &host) {
+    host.mkdir("d");
+    raftsim::File file = host.open("d/b", HOST_CREATE | HOST_EXCLUSIVE);
+    file.lock();
+    expect_error(std::errc::resource_unavailable_try_again, [&] { host.open("d/b").lock(); });
+    file.pwrite("abcdef", 0);
+    file.truncate(4);
+    file.allocate(5);
+    assert(file.size() == 5 && file.pread(9, 2) == std::string("cd\0", 3));
+    file.sync();
+    file.sync_async(4);
+    file = host.open("d/c", HOST_CREATE);
+    host.open("d/b").lock(); // The assignment has closed the first file.
+    host.rename("d/c", "d/a");
+    host.sync_directory("d");
+    assert((host.list("d") == std::vector<std::string>{"a", "b"}));
+    host.unlink("d/a");
+    expect_error(std::errc::no_such_file_or_directory, [&] { host.open("d/a"); });
+    fake_expect("sync\nsync_async 4\nrename d/c d/a\nsync_directory d\n");
+}
+
+void test_record_log(raftsim::Host &host) {
+    expect_error(std::errc::no_such_file_or_directory, [&] { raftsim::RecordLog(host, "x/wal"); });
+    {
+        raftsim::RecordLog log(host, "wal");
+        log.append("old");
+        log.sync();
+        log.rewrite({"a", "b"});
+        log.append("c");
+        log.sync_async(6);
+        fake_expect("sync\nsync\nsync\nrename wal.tmp wal\nsync_directory .\nsync_async 6\n");
+    }
+    assert((raftsim::RecordLog(host, "wal").records() == std::vector<Bytes>{"a", "b", "c"}));
+}
+
+} // namespace
+
+RAFTSIM_EXPORT(Echo);
+
+int main() try {
+    fake_reset();
+    test_events();
+    raftsim::Host host(&fake_host, config(1));
+    assert(host.random()() == 0xe220a8397b1dcdaf); // SplitMix64 of the seed 0.
+    assert(std::uniform_int_distribution(3, 3)(host.random()) == 3);
+    test_files(host);
+    test_record_log(host);
+    return 0;
+} catch (const std::exception &e) {
+    fprintf(stderr, "%s\n", e.what());
+    return 1;
+}

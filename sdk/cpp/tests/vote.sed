@@ -1,0 +1,1 @@
+/vote_ = saved.vote;/d
