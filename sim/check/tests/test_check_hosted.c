@@ -1,0 +1,388 @@
+/* Each check that only nodes of host.h need fires on a scripted bug, and is silent on the legal
+ * behaviour that resembles it. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "command.h"
+#include "scripted.h"
+
+#define EXPECT(signature) cr_assert_str_eq(finding(), signature)
+
+static void begin_at(uint32_t level) {
+    declare(level);
+    begin(3);
+}
+
+/* ---- level 0 ---- */
+
+Test(calls, nodes_agree_on_commands_and_may_skip_other_entries) {
+    begin_at(0);
+    EVENT(1, APPLY(2, 1), APPLY(5, 2));
+    EVENT(2, APPLY(2, 1), APPLY(5, 2), APPLY(6, 3));
+    EXPECT("");
+    EVENT(3, APPLY(2, 2));
+    EXPECT("state-machine-safety/applied-different-command");
+}
+
+Test(calls, no_command_is_applied_in_a_gap) {
+    begin_at(0);
+    EVENT(1, APPLY(2, 1));
+    EVENT(2, APPLY(1, 1));
+    EXPECT("state-machine-safety/applied-different-command");
+}
+
+Test(calls, no_command_is_skipped) {
+    begin_at(0);
+    EVENT(1, APPLY(1, 1), APPLY(2, 2));
+    EVENT(2, APPLY(2, 2));
+    EXPECT("state-machine-safety/skipped-command");
+}
+
+Test(calls, a_command_is_applied_again_only_after_a_restart) {
+    begin_at(0);
+    EVENT(1, APPLY(1, 1));
+    crash(1, 0);
+    restart(1);
+    EVENT(1, APPLY(1, 1));
+    EXPECT("");
+    EVENT(1, APPLY(1, 1));
+    cr_assert(strstr(finding(), "state-machine-safety/") != NULL);
+}
+
+Test(calls, a_snapshot_holds_the_commands_up_to_its_index) {
+    begin_at(0);
+    EVENT(1, APPLY(1, 1), SNAPSHOT, APPLY(4, 2));
+    EVENT(2, RESTORE(3), APPLY(4, 2));
+    EXPECT("");
+    EVENT(3, RESTORE(4));
+    EXPECT("state-machine-safety/restored-wrong-state");
+}
+
+Test(calls, a_snapshot_arrives_whole) {
+    begin_at(0);
+    EVENT(1, APPLY(1, 1), SNAPSHOT);
+    EVENT(2, RESTORE_CUT(1));
+    cr_assert(strstr(finding(), "/snapshot-incomplete") != NULL, "%s", finding());
+}
+
+Test(calls, only_an_executed_command_is_acknowledged) {
+    begin_at(0);
+    EVENT(2, APPLY(1, 1));
+    EVENT(1, REPLY(1, HOST_OK), REPLY(2, HOST_UNKNOWN));
+    EXPECT("");
+    EVENT(1, REPLY(2, HOST_OK));
+    EXPECT("acknowledged/acknowledged-unexecuted");
+}
+
+Test(calls, a_refused_command_is_not_executed_later) {
+    begin_at(0);
+    EVENT(1, REPLY(1, HOST_UNKNOWN), REPLY(2, HOST_REFUSED));
+    EVENT(2, APPLY(1, 1));
+    EXPECT("");
+    EVENT(2, APPLY(2, 2));
+    EXPECT("acknowledged/refused-but-executed");
+}
+
+Test(calls, an_executed_command_is_not_refused_later) {
+    begin_at(0);
+    EVENT(2, APPLY(1, 1));
+    EVENT(1, REPLY(1, HOST_REFUSED));
+    EXPECT("acknowledged/refused-but-executed");
+}
+
+Test(calls, only_forwarded_commands_are_reordered_or_duplicated) {
+    declare(0)->variations = HOST_FORWARDS;
+    begin(3);
+    EVENT(1, APPLY(1, 2), APPLY(2, 1), APPLY(3, 1));
+    EXPECT("");
+    begin_at(0);
+    EVENT(1, APPLY(1, 2), APPLY(2, 1));
+    cr_assert(strstr(finding(), "client-order/") != NULL);
+    begin_at(0);
+    EVENT(1, APPLY(1, 1), APPLY(2, 1));
+    cr_assert(strstr(finding(), "exactly-once/") != NULL);
+}
+
+static void read_at(node_id id, uint64_t number) {
+    struct action read = {.type = ACTION_READ, .node = id};
+    read.u.request.command = command_of(1, number);
+    perform_with(read, OPS(SERVE));
+}
+
+/* The snapshot of n2 is of a higher index than n1 has applied, but of the same commands. */
+Test(calls, a_read_sees_the_acknowledged_commands) {
+    begin_at(0);
+    EVENT(1, APPLY(1, 1), SNAPSHOT, REPLY(1, HOST_OK));
+    EVENT(2, RESTORE(3));
+    read_at(2, 1);
+    read_at(1, 2);
+    EXPECT("");
+    read_at(3, 3);
+    cr_assert(strstr(finding(), "linearizable-reads/") != NULL);
+}
+
+Test(calls, a_panic_has_its_kind_in_the_signature) {
+    begin_at(0);
+    EVENT(1, PANIC, APPLY(1, 1));
+    EXPECT("panic/panicked/Key-Error");
+    cr_assert_eq(cluster->processes[1].applied, 0);
+}
+
+Test(calls, invalid_arguments_break_the_contract) {
+    const struct {
+        struct op op;
+        const char *signature;
+    } cases[] = {{SEND(1), "contract/host-invalid-peer"},
+                 {SEND(4), "contract/host-invalid-peer"},
+                 {SEND_BYTES(2, HOST_BYTES_MAX + 1), "contract/host-packet-too-long"},
+                 {APPLY_CUT(1, 1), "contract/host-invalid-command"},
+                 {REPLY(UINT64_MAX, HOST_OK), "contract/host-invalid-request"},
+                 {REPLY(1, HOST_BY_LEASE), "contract/host-invalid-outcome"}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        begin_at(0);
+        EVENT(1, cases[i].op);
+        EXPECT(cases[i].signature);
+    }
+    begin_at(2);
+    node(1)->status.base = 1;
+    EVENT(1, NOTHING);
+    EXPECT("contract/host-invalid-last");
+    begin_at(1);
+    node(1)->status.vote = 4;
+    EVENT(1, NOTHING);
+    EXPECT("contract/host-invalid-node");
+    declare(0)->synced = NULL;
+    begin(3);
+    EVENT(1, SYNC_ASYNC(1));
+    EXPECT("contract/host-no-synced");
+}
+
+/* ---- level 1 ---- */
+
+static void vote(node_id id, uint64_t term, node_id candidate) {
+    node(id)->status.term = term;
+    node(id)->status.vote = candidate;
+    node(id)->status.role = id == candidate ? HOST_CANDIDATE : HOST_FOLLOWER;
+}
+
+static void lead(node_id id) {
+    node(id)->status.role = HOST_LEADER;
+    EVENT(id, NOTHING);
+}
+
+/* n1 wins term 1 with the votes of the nodes up to `voters`. */
+static void elect(node_id voters) {
+    for (node_id id = 1; id <= voters; id++) {
+        vote(id, 1, 1);
+        store(id);
+    }
+    lead(1);
+}
+
+Test(role, a_leader_needs_a_quorum) {
+    begin_at(1);
+    elect(2);
+    EXPECT("");
+    begin_at(1);
+    elect(1);
+    EXPECT("election-safety/too-few-votes");
+}
+
+static void elect_by_unsynced_vote(void) {
+    vote(1, 1, 1);
+    store(1);
+    vote(2, 1, 1);
+    EVENT(2, SAVE);
+    lead(1);
+}
+
+Test(role, votes_are_synced_unless_only_processes_crash) {
+    begin_at(1);
+    elect_by_unsynced_vote();
+    EXPECT("promise-durable/elected-by-volatile-votes");
+    declare(1)->requirements = HOST_NO_POWER_LOSS;
+    begin(3);
+    elect_by_unsynced_vote();
+    EXPECT("");
+}
+
+Test(role, votes_are_read_back) {
+    begin_at(1);
+    has_forgetful_start = true;
+    elect(2);
+    EXPECT("promise-durable/elected-by-volatile-votes");
+}
+
+Test(role, a_node_can_start_from_its_durable_files) {
+    begin_at(1);
+    has_panicking_probe = true;
+    elect(2);
+    EXPECT("panic/after-power-loss/Corrupt");
+}
+
+/* n2 has synced and sent its vote, but its event ends only after a second sync. */
+Test(role, a_vote_counts_while_the_view_is_behind) {
+    begin_at(1);
+    vote(1, 1, 1);
+    store(1);
+    vote(2, 1, 1);
+    EVENT(2, SAVE, SYNC, SEND(1), SAVE, SYNC);
+    complete(2);
+    cr_assert_eq(cluster_view(cluster, 2)->term, 0);
+    lead(1);
+    EXPECT("");
+}
+
+Test(role, a_vote_changes_only_to_the_elected_leader) {
+    begin_at(1);
+    vote(3, 1, 2);
+    store(3);
+    elect(2);
+    vote(3, 1, 1);
+    store(3);
+    EXPECT("");
+    vote(2, 1, 3);
+    store(2);
+    EXPECT("vote-once/vote-changed");
+}
+
+/* ---- level 2 ---- */
+
+static void append(node_id id, uint64_t command) {
+    struct scripted *n = node(id);
+    n->log[++n->status.last] = (struct host_entry){.term = 1, .command = command};
+}
+
+static void commit(uint64_t index) {
+    node(1)->status.commit = index;
+    EVENT(1, NOTHING);
+}
+
+static void replicate(node_id nodes, uint64_t command) {
+    for (node_id id = 1; id <= nodes; id++) {
+        append(id, command);
+        store(id);
+    }
+}
+
+Test(log, a_committed_entry_is_synced_on_a_quorum) {
+    begin_at(2);
+    elect(2);
+    for (uint64_t index = 1; index <= 4; index++) {
+        replicate(2, 0);
+        commit(index);
+    }
+    EXPECT("");
+    replicate(1, 0);
+    append(2, 0);
+    EVENT(2, SAVE);
+    commit(5);
+    cr_assert(strstr(finding(), "commit-quorum/") != NULL);
+}
+
+Test(log, a_committed_entry_is_written) {
+    begin_at(2);
+    elect(2);
+    replicate(1, 1);
+    append(2, 1);
+    EVENT(2, NOTHING);
+    commit(1);
+    cr_assert(strstr(finding(), "commit-quorum/") != NULL);
+}
+
+Test(log, two_of_four_commit_if_the_node_declares_it) {
+    for (uint8_t declared = 0; declared <= 2; declared += 2) {
+        declare(2)->commit_quorum[4] = declared;
+        begin(4);
+        elect(3);
+        replicate(2, 1);
+        commit(1);
+        cr_assert_eq(finding()[0] == 0, declared == 2, "%s", finding());
+    }
+}
+
+Test(log, only_the_committed_command_is_applied) {
+    begin_at(2);
+    elect(2);
+    replicate(2, 1);
+    replicate(2, 2);
+    commit(1);
+    EVENT(1, APPLY(1, 1));
+    EXPECT("");
+    EVENT(1, APPLY(2, 2));
+    EXPECT("state-machine-safety/applied-uncommitted-command");
+}
+
+Test(log, a_follower_may_commit_before_the_view_of_its_blocked_leader) {
+    for (int is_committed = 0; is_committed <= 1; is_committed++) {
+        begin_at(2);
+        elect(2);
+        replicate(2, 1);
+        node(1)->status.commit = (uint64_t)is_committed;
+        EVENT(1, SEND(2), SAVE, SYNC);
+        crash(1, 0);
+        node(2)->status.commit = 1;
+        EVENT(2, NOTHING);
+        cr_assert_eq(finding()[0] == 0, is_committed, "%s", finding());
+    }
+}
+
+Test(log, a_follower_has_no_snapshot_of_uncommitted_entries) {
+    begin_at(2);
+    elect(2);
+    node(2)->status.base = node(2)->status.last = node(2)->status.base_term = 1;
+    EVENT(2, NOTHING);
+    cr_assert(strstr(finding(), "state-machine-safety/") != NULL, "%s", finding());
+}
+
+Test(log, an_only_voter_may_append_commit_and_compact_in_one_event) {
+    declare(2);
+    begin(1);
+    elect(1);
+    node(1)->status.base = node(1)->status.last = node(1)->status.commit = 2;
+    node(1)->status.base_term = 1;
+    EVENT(1, SAVE, SYNC, APPLY(2, 1), REPLY(1, HOST_OK));
+    complete(1);
+    replicate(1, 2);
+    commit(3);
+    EXPECT("");
+}
+
+/* The last entry is unchanged, so a scan from the end would miss the difference. */
+Test(log, an_entry_is_not_replaced_below_one_that_stays) {
+    begin_at(2);
+    elect(2);
+    replicate(2, 1);
+    replicate(2, 2);
+    node(2)->log[1].command = 3;
+    store(2);
+    EXPECT("log-matching/logs-differ");
+}
+
+/* ---- level 3 ---- */
+
+Test(replication, an_acknowledgement_follows_the_sync) {
+    begin_at(3);
+    elect(2);
+    replicate(1, 1);
+    append(2, 1);
+    EVENT(2, SAVE, SYNC, ACK(1, 1, 1));
+    complete(2);
+    EXPECT("");
+    replicate(1, 2);
+    append(2, 2);
+    EVENT(2, SAVE, ACK(1, 2, 1), SYNC);
+    cr_assert(strstr(finding(), "promise-durable/") != NULL);
+}
+
+Test(replication, a_match_index_is_durable_on_the_peer) {
+    begin_at(3);
+    elect(2);
+    replicate(2, 1);
+    node(1)->status.match[2] = 1;
+    EVENT(1, NOTHING);
+    EXPECT("");
+    node(1)->status.match[3] = 1;
+    EVENT(1, NOTHING);
+    cr_assert(strstr(finding(), "match-truth/") != NULL);
+}
