@@ -16,17 +16,24 @@ node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index)
     return nodes;
 }
 
-/* A power loss may happen at any time, so a node that could not start from it has a bug. */
-static const struct probe *ask_probe(struct checks *k, const struct cluster *c, node_id id) {
+struct answer {
+    const struct node_view *view;
+    const struct node_entry *entries;
+};
+
+/* A power loss may happen at any time, so a node that could not start from it has a bug. It
+ * then counts as having everything, so that no other check reports a consequence. */
+static struct answer ask_probe(struct checks *k, const struct cluster *c, node_id id) {
     const struct probe *p = probe_durable(c, id);
-    if (!p->has_failed) return p;
+    static const struct node_view everything = {.term = UINT64_MAX, .snapshot.index = UINT64_MAX};
+    if (!p->has_failed) return (struct answer){&p->view, p->entries};
     check_fail(&k->found, MESSAGE_PROBE_PANICKED, .node = id, .kind = p->kind, .reason = p->reason);
     k->found.undecided = "a node that cannot start from its durable files";
-    return p;
+    return (struct answer){&everything, NULL};
 }
 
 uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id) {
-    return k->is_reported ? ask_probe(k, c, id)->view.term : k->nodes[id].term;
+    return k->is_reported ? ask_probe(k, c, id).view->term : k->nodes[id].term;
 }
 
 bool durable_has_term(struct checks *k, const struct cluster *c, node_id id, uint64_t term) {
@@ -46,7 +53,7 @@ bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uin
     if (evidence == EVIDENCE_ANY && is_vote(v->term, v->vote, term, candidate) &&
         probe_is_synced(c, id, 0))
         return true;
-    v = &ask_probe(k, c, id)->view;
+    v = ask_probe(k, c, id).view;
     return is_vote(v->term, v->vote, term, candidate);
 }
 
@@ -66,7 +73,7 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
     if (evidence == EVIDENCE_ANY && log_has_entry(k, &n->memory, index, term) &&
         probe_is_synced(c, id, index))
         return true;
-    const struct probe *p = ask_probe(k, c, id);
-    uint64_t base = p->view.snapshot.index;
-    return index <= base || (index <= p->view.last && p->entries[index - base - 1].term == term);
+    struct answer a = ask_probe(k, c, id);
+    uint64_t base = a.view->snapshot.index;
+    return index <= base || (index <= a.view->last && a.entries[index - base - 1].term == term);
 }

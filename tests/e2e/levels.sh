@@ -1,0 +1,33 @@
+#!/bin/sh
+# levels.sh RAFTSIM - each level passes the correct core, finds a bug that needs it, and is named in every summary.
+# also: tiny
+# also: sanitizers
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/lib.sh"
+
+for level in 0 1 2; do
+    exits 0 run --level "$level" --seeds 1..200 --nodes 1..7
+    prints "level $level; checks that are off: " "(need level 3)"
+done
+exits 0 run --level 3 --seeds 1..5
+lacks out "checks that are off"
+exits 2 run --level 4
+
+# found LEVEL MUTANT SIGNATURE - the level finds the mutant, and the saved run and the shrunk scenario reproduce the finding.
+found() {
+    rm -rf found
+    exits 1 run --level "$1" --node "mutant:$2" --seeds 1..5000 --nodes 3 --check all,-contract --out found
+    has out "$3"
+    exits 1 replay found/*.run
+    exits 0 replay found/*.scn
+}
+found 0 RD01 linearizable-reads/
+found 1 P01 promise-durable/elected-by-volatile-votes
+found 2 P03 commit-quorum/
+
+exits 0 run --level 1 --seeds 1..4 --format json
+has out '"level":1,"checks_off":["leader-append-only",'
+mv out shard.json
+exits 0 merge shard.json
+has out "level 1; checks that are off: leader-append-only"
+finish
