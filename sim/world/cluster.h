@@ -304,9 +304,6 @@ struct cluster {
     unsigned char *memory; /* The memory of the nodes, `stride` bytes each. */
 };
 
-/* A cluster of nodes of that implementation; NULL: no memory. Later, only hosted nodes allocate. */
-struct cluster *cluster_new(const struct node_impl *impl);
-void cluster_free(struct cluster *c);
 /* Forgets the memory of a node that was interrupted for good within a call, by a signal: nothing in
  * it can be relied on, and it is not given back. */
 void cluster_abandon(struct cluster *c);

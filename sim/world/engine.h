@@ -8,7 +8,7 @@
 #ifndef ENGINE_H
 #define ENGINE_H
 
-#include "cluster.h"
+#include "lifetime.h"
 
 /* Begins a run: the voters start as the first members, the spares with empty disks. The step record
  * holds their starts. REQUIRES: the config is valid (config.h). */

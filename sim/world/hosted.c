@@ -17,12 +17,14 @@
 
 /* ---- the calls of one step ---- */
 
-/* Returns the end of the calls that one step carries out. */
+/* Returns the end of the calls that one step carries out. Log lines do not count, because a traced
+ * run must take the same steps. */
 static uint32_t find_end(const struct instance *in) {
     enum { STEP_CALLS_MAX = NODE_LOG_MAX }; /* Their facts fit into a step record. */
-    uint32_t end = in->next, packets = 0, replies = 0;
-    while (end < in->calls.count && end - in->next < STEP_CALLS_MAX) {
+    uint32_t end = in->next, calls = 0, packets = 0, replies = 0;
+    while (end < in->calls.count) {
         const struct call *call = &in->calls.items[end];
+        if (call->type != CALL_LOG && ++calls > STEP_CALLS_MAX) break;
         if (call->type == CALL_SEND && ++packets > NODE_PACKETS_MAX) break;
         if (call->type == CALL_REPLY && request_type(call->u.reply.request) == REQUEST_READ &&
             ++replies > NODE_READS_MAX)
@@ -105,9 +107,8 @@ static void show_view(struct cluster *c, node_id id, struct instance *in) {
 static void hold_view(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct host_status *s = &in->status.given;
-    bool is_first_step = in->next == 0;
     p->is_behind = true;
-    if (!is_first_step || c->level < 2 || !instance_read_status(in)) return;
+    if (c->level < LEVEL_LOG || !instance_read_status(in)) return;
     uint64_t commit = s->commit > s->base ? s->commit : s->base;
     if (commit <= c->unreported_commit || (s->role != HOST_LEADER && p->view.role != NODE_LEADER))
         return;

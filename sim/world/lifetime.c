@@ -1,8 +1,9 @@
-/* lifetime.c - allocates and frees a cluster. */
+/* lifetime.c - the memory of a cluster, its nodes and its probes. */
+#include "lifetime.h"
+
 #include <assert.h>
 #include <stdlib.h>
 
-#include "cluster.h"
 #include "instance.h"
 #include "node_mixed.h"
 #include "probe.h"

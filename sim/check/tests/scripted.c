@@ -173,8 +173,8 @@ void complete(node_id id) {
 }
 
 void crash(node_id id, uint32_t kept) {
-    cr_assert(
-        perform_with((struct action){.type = ACTION_CRASH, .node = id, .u.crash.kept = kept}, NULL));
+    cr_assert(perform_with((struct action){.type = ACTION_CRASH, .node = id, .u.crash.kept = kept},
+                           NULL));
 }
 
 void restart(node_id id) {

@@ -73,7 +73,8 @@ struct scripted *node(node_id id);
 /* Performs the action, in which the node makes these calls if it handles an event. */
 bool perform_with(struct action action, const struct op *ops);
 #define OPS(...) ((const struct op[]){__VA_ARGS__, NOTHING})
-#define ACT(kind, id, ...) perform_with((struct action){.type = ACTION_##kind, .node = (id)}, OPS(__VA_ARGS__))
+#define ACT(kind, id, ...)                                                                         \
+    perform_with((struct action){.type = ACTION_##kind, .node = (id)}, OPS(__VA_ARGS__))
 #define EVENT(id, ...) ACT(SNAPSHOT, id, __VA_ARGS__)
 /* Completes the node's oldest sync. */
 void complete(node_id id);

@@ -361,6 +361,9 @@ static uint64_t fact_value(const struct fact *fact) {
     case FACT_CRASH:
     case FACT_FILL:
     case FACT_WIPE:
+    case FACT_REFUSE:
+    case FACT_LOG:
+    case FACT_PANIC:
     case FACT_CONTRACT: return 0;
     case FACT_DAMAGE: return fact->u.damaged;
     }
