@@ -20,18 +20,17 @@ bool sectors_write(struct sectors *s, uint32_t file, uint64_t offset, uint64_t s
     if (is_killed && !s->is_unsynced[file])
         memcpy(s->synced[file], s->files[file], sizeof s->files[file]);
     s->is_unsynced[file] = is_killed;
-    s->is_corrupt = s->is_ambiguous = false;
+    s->is_corrupt = s->is_ambiguous = s->is_torn = false;
     if (file != 0) s->newest = (uint32_t)(offset / SECTOR_SIZE);
-    bool is_whole = !is_killed;
     for (uint64_t at = 0; at < size; at += SECTOR_SIZE, s->torn >>= 1) {
         size_t from = s->torn & 1 ? HALF : 0;
         memcpy(s->files[file][(offset + at) / SECTOR_SIZE] + from,
                (const uint8_t *)bytes + at + from, SECTOR_SIZE - from);
-        is_whole = is_whole && from == 0;
+        s->is_torn |= from != 0;
     }
     uint32_t end = (uint32_t)((offset + size) / SECTOR_SIZE);
     if (end > s->count[file]) s->count[file] = end;
-    return is_whole;
+    return !is_killed && !s->is_torn;
 }
 
 void sectors_lose_power(struct sectors *s) {

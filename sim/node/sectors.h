@@ -32,6 +32,7 @@ struct sectors {
     bool is_unsynced[SECTORS_FILES];
     bool is_corrupt;   /* A sector was damaged since the last write. */
     bool is_ambiguous; /* One of these is a mark, or holds data from another place. */
+    bool is_torn;      /* The last write lost a sector. */
     uint32_t newest;   /* Where the last write to a log file began, in sectors from its start. */
     uint8_t files[SECTORS_FILES][SECTORS_MAX][SECTOR_SIZE];
     uint8_t synced[SECTORS_FILES][SECTORS_MAX][SECTOR_SIZE]; /* Valid if is_unsynced. */

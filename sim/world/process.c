@@ -386,13 +386,14 @@ static bool choose_sector(struct cluster *c, node_id id, struct action *damage) 
 
 /* A further corruption makes a sector of the log unreadable. It follows only corruptions that cut the
  * log short, because storage.h does not promise to detect the loss of a record along with its mark,
- * and because a lost sector could hide a misplaced one. */
+ * and because a lost sector could hide a misplaced one. A torn write also leaves the last record
+ * without its mark, so that record is spared. */
 static bool choose_further_sector(struct cluster *c, node_id id, struct action *damage) {
     const struct sectors *s = &c->sectors[id];
     if (s->is_ambiguous) return false;
     uint32_t chosen = choice_take(c->choices, CHOICE_DAMAGE_AGAIN, id, 1 + s->count[s->log]);
     damage->nth = s->count[0] + chosen;
-    return chosen != 0;
+    return chosen != 0 && !(s->is_torn && damage->nth >= sectors_newest(s));
 }
 
 /* A crash may damage one record: term and vote, or one of the last entries, of which it is not

@@ -6,6 +6,9 @@
 
 #include "actor.h"
 #include "acts.h"
+#include "nodes.h"
+#include "process.h"
+#include "sectors.h"
 
 /* What CHOICE_DAMAGE asks for; from ENTRY on, the last entry, the one before it, and so on. */
 enum { NOTHING, VOTE, ENTRY };
@@ -135,4 +138,29 @@ Test(cluster, recovering_node_promises_no_vote) {
         if (admits) cr_assert_str_eq(record->facts[1].u.breach.field, "promise.type");
         stages[1].at_start = NULL;
     }
+}
+
+/* Goal: a further corruption spares the last record if its mark is torn, because the node would lose a
+ * term that the first corruption had left readable. Method: every answer, on a disk of three records. */
+Test(further_corruption, spares_a_record_whose_mark_is_torn) {
+    static const uint8_t sector[SECTOR_SIZE];
+    struct cluster *c = cluster_new(&node_raft);
+    struct sectors *s = &c->sectors[1];
+    struct choices choices;
+    c->config = (struct cluster_config){.disk = DISK_SECTORS, .beyond_promise = 1};
+    c->choices = &choices;
+    for (uint32_t torn = 0; torn <= 1; torn++) {
+        sectors_clear(s);
+        for (uint64_t i = 0; i < 3; i++) sectors_write(s, 1, i * SECTOR_SIZE, SECTOR_SIZE, sector);
+        s->torn = torn;
+        sectors_write(s, 0, 0, SECTOR_SIZE, sector);
+        uint32_t hit = 0; /* Bit i: sector i, where the mark is the first. */
+        choices_all(&choices, 1);
+        do {
+            struct action damage = {.type = ACTION_DAMAGE, .node = 1};
+            if (process_choose_damage(c, CHOICE_DAMAGE_AGAIN, &damage)) hit |= 1u << damage.nth;
+        } while (choices_all_next(&choices));
+        cr_expect_eq(hit, torn ? 0x0c : 0x1c);
+    }
+    cluster_free(c);
 }
