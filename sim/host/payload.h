@@ -11,13 +11,17 @@
 
 enum request_type { REQUEST_COMMAND, REQUEST_READ, REQUEST_SESSION, REQUEST_OPERATOR };
 
-/* An operation has its client in the top 16 bits. The id of a request must fit a double. */
+/* An operation has its client in the top 16 bits. The id of a request must fit a double, so it keeps
+ * 33 bits of the operation's number: the named reads of a scenario are numbered from 2^32. */
+#define REQUEST_NUMBER_MASK (((uint64_t)1 << 33) - 1)
 static inline uint64_t request_id(enum request_type type, uint64_t operation) {
-    return (uint64_t)type << 48 | operation >> 48 << 32 | (uint32_t)operation;
+    return (uint64_t)type << 49 | operation >> 48 << 33 | (operation & REQUEST_NUMBER_MASK);
 }
-static inline uint64_t request_operation(uint64_t id) { return id >> 32 << 48 | (uint32_t)id; }
-static inline bool request_is_valid(uint64_t id) { return id >> 48 <= REQUEST_OPERATOR; }
-static inline enum request_type request_type(uint64_t id) { return (enum request_type)(id >> 48); }
+static inline uint64_t request_operation(uint64_t id) {
+    return id >> 33 << 48 | (id & REQUEST_NUMBER_MASK);
+}
+static inline bool request_is_valid(uint64_t id) { return id >> 49 <= REQUEST_OPERATOR; }
+static inline enum request_type request_type(uint64_t id) { return (enum request_type)(id >> 49); }
 
 /* ---- commands and snapshots ---- */
 
