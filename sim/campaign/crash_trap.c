@@ -7,8 +7,10 @@
 #include <stdio.h>
 #include <sys/time.h>
 
+#include "library.h"
 #include "node_pair.h"
 #include "shared_memory.h"
+#include "shared_object.h"
 #include "supervisor.h"
 
 static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
@@ -29,13 +31,21 @@ static void set_timer(unsigned seconds) {
     setitimer(ITIMER_VIRTUAL, &(struct itimerval){.it_value.tv_sec = seconds}, NULL);
 }
 
+/* Go turns a nil dereference into a panic, which its node reports. A jump out of the fault would
+ * instead corrupt the runtime. */
+static bool is_left_to_runtime(int signal_number) {
+    return shared_runtime_handles_faults() &&
+           (signal_number == SIGSEGV || signal_number == SIGBUS || signal_number == SIGFPE);
+}
+
 int crash_trap_call(void (*work)(void *context), void *context, unsigned seconds) {
     struct sigaction before[SIGNAL_COUNT];
     struct sigaction catcher = {.sa_sigaction = jump,
                                 .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
     stack_t stack = {.ss_sp = signal_stack, .ss_size = sizeof signal_stack}, stack_before;
     sigaltstack(&stack, &stack_before);
-    for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(signals[i], &catcher, &before[i]);
+    for (int i = 0; i < SIGNAL_COUNT; i++)
+        sigaction(signals[i], is_left_to_runtime(signals[i]) ? NULL : &catcher, &before[i]);
     set_timer(seconds);
     int signal_number = sigsetjmp(trap, 1);
     if (signal_number == 0) work(context);
@@ -180,7 +190,9 @@ int crash_trap_play(struct simulator *s, void (*work)(void *context), void *cont
                     unsigned seconds, struct crash *crash) {
     struct cluster *c = s->cluster;
     const struct node_impl *impl = c->impl;
-    if (!impl->is_strict && !machine_is_forkable_library(node_machine(impl)))
+    /* A program cannot harm this process, and a dry run would start it again. */
+    bool has_library = impl->is_strict && libraries_are_loaded();
+    if (!has_library && !machine_is_forkable_library(node_machine(impl)))
         return crash_trap_play_unforked(s, work, context, seconds, crash);
     struct crash dry_run_crash = {0};
     uint64_t calls = 0;

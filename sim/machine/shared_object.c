@@ -5,6 +5,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -66,6 +67,16 @@ static void *load_file(const char *path) {
 
 /* ---- libraries with a runtime ---- */
 
+static bool runtime_handles_faults;
+
+bool shared_runtime_handles_faults(void) { return runtime_handles_faults; }
+
+static uintptr_t fault_handler(void) {
+    struct sigaction action = {0};
+    sigaction(SIGSEGV, NULL, &action);
+    return (uintptr_t)action.sa_handler;
+}
+
 static uint32_t count_threads(void) {
     uint32_t count = 0;
     DIR *threads = opendir("/proc/self/task");
@@ -115,6 +126,7 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
         return shared_fail(error, "the path has more than %d bytes", SHARED_PATH_SIZE - 1);
     if (!hash_file(path, &out->hash, error)) return false;
     uint32_t threads = count_threads();
+    uintptr_t handler = fault_handler();
     void *handle = load_file(path);
     if (handle == NULL) return shared_fail(error, "%s", dlerror());
     out->name = alternative != NULL && dlsym(handle, symbol) == NULL ? alternative : symbol;
@@ -123,6 +135,8 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
         return shared_fail(error, "it exports no symbol '%s' or '%s'", symbol, alternative);
     if (out->symbol == NULL) return shared_fail(error, "it exports no symbol '%s'", symbol);
     gcov_register(handle);
-    return count_threads() == threads || make_copies(out, path) ||
+    if (count_threads() == threads) return true;
+    if (fault_handler() != handler) runtime_handles_faults = true;
+    return make_copies(out, path) ||
            shared_fail(error, "cannot copy it into memory: %s", strerror(errno));
 }

@@ -38,6 +38,8 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
                  struct shared_object *out, struct shared_error *error);
 /* For a process that was forked: true if the library was loaded again, and `symbol` is another one. */
 bool shared_renew(struct shared_object *object);
+/* True if a library with a runtime is loaded, and has installed its own handler of SIGSEGV. */
+bool shared_runtime_handles_faults(void);
 /* Notes the text. Returns false. */
 __attribute__((format(printf, 2, 3))) bool shared_fail(struct shared_error *error,
                                                        const char *format, ...);
