@@ -29,7 +29,7 @@ static const struct language {
     {"c", "examples/minimal", "cc", "gcc"},
     {"cpp", "examples/cpp", "c++", "g++"},
     {"rust", "examples/rust", "cargo", "cargo"},
-    {"go", "examples/go", "go", "golang-go"},
+    {"go", NULL, NULL, NULL},
     {"python", NULL, NULL, NULL},
     {"java", NULL, NULL, NULL},
 };

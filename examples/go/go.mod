@@ -1,3 +1,0 @@
-module node
-
-go 1.19

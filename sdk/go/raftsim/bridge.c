@@ -1,0 +1,69 @@
+/* bridge.c - defines raftsim_host, whose functions call those that bridge.go exports. C may not keep
+ * a Go pointer, so a node is an index into a table in Go. */
+#include "bridge.h"
+
+#include <link.h>
+#include <stdio.h>
+#include <sys/auxv.h>
+
+#include "_cgo_export.h"
+
+static void *start(struct host *host, const struct host_config *config) {
+    return (void *)raftsimStart(host, (struct host_config *)config);
+}
+static void stop(void *node) { raftsimStop((uintptr_t)node); }
+static void receive(void *node, uint32_t from, const void *bytes, size_t size) {
+    raftsimReceive((uintptr_t)node, from, (void *)bytes, size);
+}
+static void timer(void *node, uint64_t id) { raftsimTimer((uintptr_t)node, id); }
+static void propose(void *node, uint64_t request, const void *command, size_t size) {
+    raftsimPropose((uintptr_t)node, request, (void *)command, size);
+}
+static void status(void *node, struct host_status *out) { raftsimStatus((uintptr_t)node, out); }
+static void entry(void *node, uint64_t index, struct host_entry *out) {
+    raftsimEntry((uintptr_t)node, index, out);
+}
+static void synced(void *node, uint64_t token) { raftsimSynced((uintptr_t)node, token); }
+static void compact(void *node) { raftsimCompact((uintptr_t)node); }
+static void begin_read(void *node, uint64_t request) { raftsimRead((uintptr_t)node, request); }
+static void open_session(void *node, uint64_t request) {
+    raftsimOpenSession((uintptr_t)node, request);
+}
+static void change(void *node, uint64_t request, const struct host_members *wanted, bool is_joint) {
+    raftsimChange((uintptr_t)node, request, (struct host_members *)wanted, is_joint);
+}
+static void transfer(void *node, uint64_t request, uint32_t target) {
+    raftsimTransfer((uintptr_t)node, request, target);
+}
+
+/* raftsim_host is constant for its readers, but Go fills it in while the library is loaded. */
+static struct host_impl table = {.version = HOST_VERSION};
+extern const struct host_impl raftsim_host __attribute__((alias("table")));
+
+void bridge_export(const struct host_impl *declaration, struct bridge_events events) {
+    table = *declaration;
+    table.version = HOST_VERSION;
+    table.start = start;
+    table.stop = stop;
+    table.receive = receive;
+    table.timer = timer;
+    table.propose = propose;
+    table.status = events.status ? status : NULL;
+    table.entry = events.entry ? entry : NULL;
+    table.synced = events.synced ? synced : NULL;
+    table.compact = events.compact ? compact : NULL;
+    table.read = events.read ? begin_read : NULL;
+    table.open_session = events.open_session ? open_session : NULL;
+    table.change = events.change ? change : NULL;
+    table.transfer = events.transfer ? transfer : NULL;
+}
+
+extern const ElfW(Ehdr) __ehdr_start __attribute__((visibility("hidden")));
+
+/* In a shared library, Go runs its init functions on another thread, and any call of Go waits for
+ * them. In an executable, such as that of `go test`, they run after this constructor, so the call
+ * would never return. */
+__attribute__((constructor)) static void await_registration(void) {
+    if ((uintptr_t)&__ehdr_start + __ehdr_start.e_phoff == getauxval(AT_PHDR)) return;
+    if (!raftsimIsRegistered()) fputs("raftsim: no init function calls raftsim.Register\n", stderr);
+}

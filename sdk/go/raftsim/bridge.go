@@ -1,0 +1,341 @@
+package raftsim
+
+// This file, bridge.c and bridge.h are the cgo layer. They translate between host.h and the types of
+// this package, and no other file sees C. host.h is a copy, because a Go module must be complete.
+
+// #include "bridge.h"
+import "C"
+
+import (
+	"reflect"
+	"time"
+	"unsafe"
+)
+
+// The map has a duplicate key, and does not compile, if a constant differs from that of host.h.
+var _ = map[bool]struct{}{false: {}, NodeMax == C.HOST_NODE_MAX && BytesMax == C.HOST_BYTES_MAX &&
+	Snapshots == C.HOST_SNAPSHOTS && Membership == C.HOST_MEMBERSHIP && Reads == C.HOST_READS &&
+	Transfers == C.HOST_TRANSFERS && Sessions == C.HOST_SESSIONS && PreVote == C.HOST_PRE_VOTE &&
+	CheckQuorum == C.HOST_CHECK_QUORUM && RepeatedReads == C.HOST_REPEATED_READS &&
+	OrderedLinks == C.HOST_ORDERED_LINKS && FreshIDs == C.HOST_FRESH_IDS &&
+	TwoVoters == C.HOST_TWO_VOTERS && EqualOptions == C.HOST_EQUAL_OPTIONS &&
+	NoPowerLoss == C.HOST_NO_POWER_LOSS &&
+	MembersOnApply == C.HOST_MEMBERS_ON_APPLY && Forwards == C.HOST_FORWARDS && Relays == C.HOST_RELAYS &&
+	Follower == C.HOST_FOLLOWER && PreCandidate == C.HOST_PRE_CANDIDATE &&
+	Candidate == C.HOST_CANDIDATE && Leader == C.HOST_LEADER &&
+	PromiseVote-1 == C.HOST_PROMISE_VOTE && PromiseAppend-1 == C.HOST_PROMISE_APPEND &&
+	PromisePreVote-1 == C.HOST_PROMISE_PRE_VOTE &&
+	Executed == C.HOST_EXECUTED && Duplicate == C.HOST_DUPLICATE && Expired == C.HOST_EXPIRED &&
+	OK == C.HOST_OK && Refused == C.HOST_REFUSED && Unknown == C.HOST_UNKNOWN &&
+	ByLease == C.HOST_BY_LEASE && NoSession == C.HOST_NO_SESSION &&
+	Create == C.HOST_CREATE && Exclusive == C.HOST_EXCLUSIVE && Truncate == C.HOST_TRUNCATE &&
+	Append == C.HOST_APPEND: {}}
+
+// ---- conversions ----
+
+// microseconds rounds up, so that a timer never fires early.
+func microseconds(d time.Duration) C.uint64_t {
+	if d <= 0 {
+		return 0
+	}
+	return C.uint64_t((d-1)/time.Microsecond + 1)
+}
+
+func duration(us C.uint64_t) time.Duration { return time.Duration(us) * time.Microsecond }
+
+// cID maps an id that does not fit to another invalid id, which the host then reports.
+func cID(id ID) C.uint32_t {
+	if id != ID(uint32(id)) {
+		return ^C.uint32_t(0)
+	}
+	return C.uint32_t(id)
+}
+
+func cMembers(m Members) C.struct_host_members {
+	return C.struct_host_members{
+		voters: C.uint64_t(m.Voters), outgoing: C.uint64_t(m.Outgoing), learners: C.uint64_t(m.Learners),
+	}
+}
+
+// cBytes never returns nil, which C's memcpy does not accept even for 0 bytes.
+func cBytes(data []byte) unsafe.Pointer {
+	if len(data) == 0 {
+		return unsafe.Pointer(new(byte))
+	}
+	return unsafe.Pointer(&data[0])
+}
+
+func cString(s string) *C.char {
+	terminated := make([]byte, len(s)+1)
+	copy(terminated, s)
+	return (*C.char)(unsafe.Pointer(&terminated[0]))
+}
+
+// ---- registration ----
+
+var startNode func(*Host, Config) Node
+
+func implements[I any](node reflect.Type) C.bool {
+	return C.bool(node.Implements(reflect.TypeOf((*I)(nil)).Elem()))
+}
+
+func export(d Declaration, node reflect.Type, start func(*Host, Config) Node) {
+	if startNode != nil {
+		panic("raftsim.Register is called twice")
+	}
+	startNode = start
+	impl := C.struct_host_impl{
+		level:           C.uint32_t(d.Level),
+		capabilities:    C.uint32_t(d.Capabilities),
+		requirements:    C.uint32_t(d.Requirements),
+		variations:      C.uint32_t(d.Variations),
+		command_max:     C.uint32_t(d.CommandMax),
+		election_min_us: microseconds(d.ElectionMin),
+		election_max_us: microseconds(d.ElectionMax),
+		heartbeat_us:    microseconds(d.Heartbeat),
+	}
+	for voters := 1; voters <= NodeMax; voters++ {
+		if d.ElectionQuorum != nil {
+			impl.election_quorum[voters] = C.uint8_t(d.ElectionQuorum(voters))
+		}
+		if d.CommitQuorum != nil {
+			impl.commit_quorum[voters] = C.uint8_t(d.CommitQuorum(voters))
+		}
+	}
+	C.bridge_export(&impl, C.struct_bridge_events{
+		status:       implements[StatusReporter](node),
+		entry:        implements[EntryReporter](node),
+		synced:       implements[SyncWaiter](node),
+		compact:      implements[Compactor](node),
+		read:         implements[Reader](node),
+		open_session: implements[SessionOpener](node),
+		change:       implements[Changer](node),
+		transfer:     implements[Transferrer](node),
+	})
+}
+
+//export raftsimIsRegistered
+func raftsimIsRegistered() C.bool { return startNode != nil }
+
+// ---- events ----
+
+// instance is a slot of the table of nodes. The slot is free if it has no host.
+type instance struct {
+	host bridge
+	node Node // It is nil after a panic, because its state may be inconsistent.
+}
+
+// instances needs no lock, because raftsim calls one node at a time. Slot 0 would be NULL in C.
+var instances = []*instance{nil}
+
+func newInstance(host *C.struct_host) C.uintptr_t {
+	handle := 1
+	for handle < len(instances) && instances[handle].host.c != nil {
+		handle++
+	}
+	if handle == len(instances) {
+		instances = append(instances, &instance{})
+	}
+	instances[handle].host = bridge{host}
+	return C.uintptr_t(handle)
+}
+
+// catch is deferred in every call from C, through which a panic must not unwind.
+func (i *instance) catch() {
+	if value := recover(); value != nil {
+		i.node = nil
+		kind, text := describePanic(value)
+		C.host_panic(i.host.c, cString(kind), cString(text))
+	}
+}
+
+// call calls the node, as the interface that the event needs.
+func call[I any](handle C.uintptr_t, event func(I)) {
+	i := instances[handle]
+	defer i.catch()
+	if node, ok := i.node.(I); ok {
+		event(node)
+	}
+}
+
+//export raftsimStart
+func raftsimStart(host *C.struct_host, c *C.struct_host_config) (handle C.uintptr_t) {
+	handle = newInstance(host)
+	i := instances[handle]
+	defer i.catch()
+	config := Config{
+		ID: ID(c.id), NodeCount: int(c.node_count), Voters: Set(c.voters), Seed: uint64(c.seed),
+		ElectionMin: duration(c.election_min_us), ElectionMax: duration(c.election_max_us),
+		Heartbeat: duration(c.heartbeat_us), Lease: duration(c.lease_us),
+		BatchMax: int(c.batch_max), Window: int(c.window), ChunkMax: int(c.chunk_max),
+		CompactAfter: int(c.compact_after), PreVote: bool(c.pre_vote), CheckQuorum: bool(c.check_quorum),
+		IsTracing: bool(c.is_tracing), IsProbe: bool(c.is_probe),
+	}
+	i.node = startNode(newHost(i.host, config), config)
+	return handle
+}
+
+//export raftsimStop
+func raftsimStop(handle C.uintptr_t) {
+	call(handle, func(n Stopper) { n.Stop() })
+	*instances[handle] = instance{}
+}
+
+//export raftsimReceive
+func raftsimReceive(handle C.uintptr_t, from C.uint32_t, bytes unsafe.Pointer, size C.size_t) {
+	call(handle, func(n Node) { n.Receive(ID(from), C.GoBytes(bytes, C.int(size))) })
+}
+
+//export raftsimTimer
+func raftsimTimer(handle C.uintptr_t, timer C.uint64_t) {
+	call(handle, func(n Node) { n.Timer(uint64(timer)) })
+}
+
+//export raftsimPropose
+func raftsimPropose(handle C.uintptr_t, request C.uint64_t, bytes unsafe.Pointer, size C.size_t) {
+	call(handle, func(n Node) { n.Propose(uint64(request), C.GoBytes(bytes, C.int(size))) })
+}
+
+//export raftsimStatus
+func raftsimStatus(handle C.uintptr_t, out *C.struct_host_status) {
+	call(handle, func(n StatusReporter) {
+		s := n.Status()
+		out.role, out.term = uint32(s.Role), C.uint64_t(s.Term)
+		out.vote, out.leader, out.transfer = cID(s.Vote), cID(s.Leader), cID(s.Transfer)
+		out.commit, out.last = C.uint64_t(s.Commit), C.uint64_t(s.Last)
+		out.base, out.base_term = C.uint64_t(s.Base), C.uint64_t(s.BaseTerm)
+		out.members = cMembers(s.Members)
+		for id := range s.Match {
+			out.match[id] = C.uint64_t(s.Match[id])
+		}
+	})
+}
+
+//export raftsimEntry
+func raftsimEntry(handle C.uintptr_t, index C.uint64_t, out *C.struct_host_entry) {
+	call(handle, func(n EntryReporter) {
+		e := n.Entry(uint64(index))
+		out.term, out.command, out.members = C.uint64_t(e.Term), C.uint64_t(e.Command), cMembers(e.Members)
+	})
+}
+
+//export raftsimSynced
+func raftsimSynced(handle C.uintptr_t, token C.uint64_t) {
+	call(handle, func(n SyncWaiter) { n.Synced(uint64(token)) })
+}
+
+//export raftsimCompact
+func raftsimCompact(handle C.uintptr_t) {
+	call(handle, func(n Compactor) { n.Compact() })
+}
+
+//export raftsimRead
+func raftsimRead(handle C.uintptr_t, request C.uint64_t) {
+	call(handle, func(n Reader) { n.Read(uint64(request)) })
+}
+
+//export raftsimOpenSession
+func raftsimOpenSession(handle C.uintptr_t, request C.uint64_t) {
+	call(handle, func(n SessionOpener) { n.OpenSession(uint64(request)) })
+}
+
+//export raftsimChange
+func raftsimChange(handle C.uintptr_t, request C.uint64_t, m *C.struct_host_members, isJoint C.bool) {
+	wanted := Members{Set(m.voters), Set(m.outgoing), Set(m.learners)}
+	call(handle, func(n Changer) { n.Change(uint64(request), wanted, bool(isJoint)) })
+}
+
+//export raftsimTransfer
+func raftsimTransfer(handle C.uintptr_t, request C.uint64_t, target C.uint32_t) {
+	call(handle, func(n Transferrer) { n.Transfer(uint64(request), ID(target)) })
+}
+
+// ---- calls of the host ----
+
+// bridge has one method for each member of struct host, with Go's types and the host's results.
+type bridge struct{ c *C.struct_host }
+
+func (b bridge) now() time.Duration { return duration(b.c.now_us) }
+
+func (b bridge) send(to ID, packet []byte, label string, p Promise) {
+	var text *C.char
+	if label != "" {
+		text = cString(label)
+	}
+	C.host_send(b.c, cID(to), cBytes(packet), C.size_t(len(packet)), text, p.Type != NoPromise,
+		C.struct_host_promise{
+			_type: uint32(p.Type - 1), candidate: cID(p.Candidate), term: C.uint64_t(p.Term),
+			index: C.uint64_t(p.Index), index_term: C.uint64_t(p.IndexTerm),
+		})
+}
+
+func (b bridge) setTimer(timer uint64, delay time.Duration) {
+	C.host_set_timer(b.c, C.uint64_t(timer), microseconds(delay))
+}
+
+func (b bridge) cancelTimer(timer uint64) { C.host_cancel_timer(b.c, C.uint64_t(timer)) }
+
+func (b bridge) apply(index uint64, command []byte, verdict Verdict) {
+	C.host_apply(b.c, C.uint64_t(index), cBytes(command), C.size_t(len(command)), uint32(verdict))
+}
+
+func (b bridge) snapshot() []byte {
+	var size C.size_t
+	state := C.host_snapshot(b.c, &size)
+	return C.GoBytes(state, C.int(size))
+}
+
+func (b bridge) restore(index uint64, state []byte) {
+	C.host_restore(b.c, C.uint64_t(index), cBytes(state), C.size_t(len(state)))
+}
+
+func (b bridge) reply(request uint64, outcome Outcome, value uint64) {
+	C.host_reply(b.c, C.uint64_t(request), uint32(outcome), C.uint64_t(value))
+}
+
+func (b bridge) log(text string) { C.host_log(b.c, cString(text)) }
+func (b bridge) exit()           { C.host_exit(b.c) }
+
+func (b bridge) open(path string, flags OpenFlag) int64 {
+	return int64(C.host_open(b.c, cString(path), C.uint32_t(flags)))
+}
+
+func (b bridge) close(file int) int64 { return int64(C.host_close(b.c, C.int(file))) }
+func (b bridge) size(file int) int64  { return int64(C.host_size(b.c, C.int(file))) }
+func (b bridge) sync(file int) int64  { return int64(C.host_sync(b.c, C.int(file))) }
+func (b bridge) lock(file int) int64  { return int64(C.host_lock(b.c, C.int(file))) }
+
+func (b bridge) pread(file int, data []byte, offset int64) int64 {
+	return int64(C.host_pread(b.c, C.int(file), cBytes(data), C.size_t(len(data)), C.uint64_t(offset)))
+}
+
+func (b bridge) pwrite(file int, data []byte, offset int64) int64 {
+	return int64(C.host_pwrite(b.c, C.int(file), cBytes(data), C.size_t(len(data)), C.uint64_t(offset)))
+}
+
+func (b bridge) truncate(file int, size int64) int64 {
+	return int64(C.host_truncate(b.c, C.int(file), C.uint64_t(size)))
+}
+
+func (b bridge) allocate(file int, size int64) int64 {
+	return int64(C.host_allocate(b.c, C.int(file), C.uint64_t(size)))
+}
+
+func (b bridge) syncAsync(file int, token uint64) int64 {
+	return int64(C.host_sync_async(b.c, C.int(file), C.uint64_t(token)))
+}
+
+func (b bridge) syncDirectory(path string) int64 {
+	return int64(C.host_sync_directory(b.c, cString(path)))
+}
+
+func (b bridge) rename(from, to string) int64 {
+	return int64(C.host_rename(b.c, cString(from), cString(to)))
+}
+
+func (b bridge) unlink(path string) int64 { return int64(C.host_unlink(b.c, cString(path))) }
+func (b bridge) mkdir(path string) int64  { return int64(C.host_mkdir(b.c, cString(path))) }
+
+func (b bridge) list(path string, nth int, name []byte) int64 {
+	return int64(C.host_list(b.c, cString(path), C.uint32_t(nth), cBytes(name), C.size_t(len(name))))
+}

@@ -1,0 +1,82 @@
+/* bridge.h - the part of the cgo layer that Go cannot express: calls through function pointers. */
+#ifndef RAFTSIM_BRIDGE_H
+#define RAFTSIM_BRIDGE_H
+
+#include "host.h"
+
+/* The optional events that the node's type implements. */
+struct bridge_events {
+    bool status, entry, synced, compact, read, open_session, change, transfer;
+};
+
+/* Completes the declaration with the functions of bridge.go, and stores it as raftsim_host. */
+__attribute__((visibility("hidden"))) void bridge_export(const struct host_impl *declaration,
+                                                         struct bridge_events events);
+
+/* Numbers are passed by value, because a pointer would move Go's variable to the heap. */
+static inline void host_send(struct host *h, uint32_t to, const void *bytes, size_t size,
+                             const char *label, bool has_promise, struct host_promise promise) {
+    h->send(h, to, bytes, size, label, has_promise ? &promise : NULL);
+}
+static inline void host_set_timer(struct host *h, uint64_t timer, uint64_t delay_us) {
+    h->set_timer(h, timer, delay_us);
+}
+static inline void host_cancel_timer(struct host *h, uint64_t timer) { h->cancel_timer(h, timer); }
+static inline void host_apply(struct host *h, uint64_t index, const void *command, size_t size,
+                              enum host_verdict verdict) {
+    h->apply(h, index, command, size, verdict);
+}
+static inline const void *host_snapshot(struct host *h, size_t *size) {
+    return h->snapshot(h, size);
+}
+static inline void host_restore(struct host *h, uint64_t index, const void *bytes, size_t size) {
+    h->restore(h, index, bytes, size);
+}
+static inline void host_reply(struct host *h, uint64_t request, enum host_outcome outcome,
+                              uint64_t value) {
+    h->reply(h, request, outcome, value);
+}
+static inline void host_log(struct host *h, const char *text) { h->log(h, text); }
+static inline void host_panic(struct host *h, const char *kind, const char *text) {
+    h->panic(h, kind, text);
+}
+static inline void host_exit(struct host *h) { h->exit(h); }
+
+static inline int host_open(struct host *h, const char *path, uint32_t flags) {
+    return h->open(h, path, flags);
+}
+static inline int host_close(struct host *h, int file) { return h->close(h, file); }
+static inline int64_t host_pread(struct host *h, int file, void *bytes, size_t size,
+                                 uint64_t offset) {
+    return h->pread(h, file, bytes, size, offset);
+}
+static inline int64_t host_pwrite(struct host *h, int file, const void *bytes, size_t size,
+                                  uint64_t offset) {
+    return h->pwrite(h, file, bytes, size, offset);
+}
+static inline int64_t host_size(struct host *h, int file) { return h->size(h, file); }
+static inline int host_truncate(struct host *h, int file, uint64_t size) {
+    return h->truncate(h, file, size);
+}
+static inline int host_allocate(struct host *h, int file, uint64_t size) {
+    return h->allocate(h, file, size);
+}
+static inline int host_sync(struct host *h, int file) { return h->sync(h, file); }
+static inline int host_sync_async(struct host *h, int file, uint64_t token) {
+    return h->sync_async(h, file, token);
+}
+static inline int host_sync_directory(struct host *h, const char *path) {
+    return h->sync_directory(h, path);
+}
+static inline int host_rename(struct host *h, const char *from, const char *to) {
+    return h->rename(h, from, to);
+}
+static inline int host_unlink(struct host *h, const char *path) { return h->unlink(h, path); }
+static inline int host_mkdir(struct host *h, const char *path) { return h->mkdir(h, path); }
+static inline int host_list(struct host *h, const char *path, uint32_t nth, void *name,
+                            size_t size) {
+    return h->list(h, path, nth, name, size);
+}
+static inline int host_lock(struct host *h, int file) { return h->lock(h, file); }
+
+#endif

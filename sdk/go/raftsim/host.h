@@ -1,0 +1,193 @@
+/* host.h - connects a Raft implementation to raftsim. The SDKs and the pipe protocol mirror it.
+ *
+ * A shared library defines `raftsim_host`. The host calls the node with one event at a time, and
+ * the node calls the host for all I/O. A node uses no threads, sockets, real files or real clocks,
+ * derives random numbers from config.seed, and keeps no state outside its own object, because one
+ * process runs many nodes. Pointers are borrowed for the call, unless a comment says otherwise.
+ *
+ * A node may crash between any two calls. It then gets stop(), and later start() with the files
+ * that survived. "D 6.3" is a section of Ongaro's dissertation. */
+#ifndef RAFTSIM_HOST_H
+#define RAFTSIM_HOST_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+enum { HOST_VERSION = 1, HOST_NODE_MAX = 63, HOST_BYTES_MAX = 1 << 20 /* A packet or command. */ };
+
+/* Sets of nodes: bit i is the node with id i. Ids start at 1, and 0 means none. `outgoing` holds
+ * the old voters of a joint configuration. */
+struct host_members {
+    uint64_t voters, outgoing, learners;
+};
+
+struct host_config {
+    const struct host_impl *impl;
+    uint32_t id, node_count; /* Ids are 1..node_count. */
+    uint64_t voters;         /* The first configuration. Other nodes wait until they are added. */
+    uint64_t seed;           /* Differs for each run, node and restart. */
+    uint64_t election_min_us, election_max_us, heartbeat_us, lease_us; /* lease_us 0: no lease. */
+    uint32_t batch_max, window, chunk_max; /* Hints: entries in a packet, in flight; chunk bytes. */
+    uint32_t compact_after;                /* A hint for a node that compacts by itself. */
+    bool pre_vote, check_quorum;
+    bool is_tracing; /* If false, labels and log lines are dropped, and need not be formatted. */
+    bool is_probe; /* A throw-away copy on the durable files: it only gets status() and entry(). */
+};
+
+enum host_verdict { HOST_EXECUTED, HOST_DUPLICATE, HOST_EXPIRED }; /* With sessions (D 6.3). */
+
+enum host_outcome {
+    HOST_OK,       /* A command was applied; a read sees all that this node has applied now. */
+    HOST_REFUSED,  /* The request has not taken effect, and never will. */
+    HOST_UNKNOWN,  /* It may still take effect. Never replying means the same. */
+    HOST_BY_LEASE, /* HOST_OK for a read that relied on the leader's lease (D 6.4.1). */
+    HOST_NO_SESSION
+};
+
+/* Level 3: what the receiver of a packet will rely on. A vote request promises a vote for the
+ * sender. A pre-vote has the term of its candidate, not the next one. */
+enum host_promise_type { HOST_PROMISE_VOTE, HOST_PROMISE_APPEND, HOST_PROMISE_PRE_VOTE };
+struct host_promise {
+    enum host_promise_type type;
+    uint32_t candidate;               /* Of a vote or pre-vote. */
+    uint64_t term, index, index_term; /* An append acknowledges the entry (index, index_term). */
+};
+
+enum host_open { HOST_CREATE = 1, HOST_EXCLUSIVE = 2, HOST_TRUNCATE = 4, HOST_APPEND = 8 };
+
+/* The host of one node, valid from start() until stop(), in which it ignores all calls. */
+struct host {
+    uint64_t now_us; /* The node's monotonic clock at the start of the event. */
+    /* `label` describes the packet in traces, and starts with its type as one word. It and
+     * `promise` may be NULL. */
+    void (*send)(struct host *, uint32_t to, const void *bytes, size_t size, const char *label,
+                 const struct host_promise *promise);
+    /* The node chooses the ids of its timers. A timer fires once; setting it again restarts it. */
+    void (*set_timer)(struct host *, uint64_t timer, uint64_t delay_us);
+    void (*cancel_timer)(struct host *, uint64_t timer);
+
+    /* The host owns the state machine, which is empty after a start. Apply commands in log order,
+     * one for each index, and skip other entries. */
+    void (*apply)(struct host *, uint64_t index, const void *command, size_t size,
+                  enum host_verdict);
+    /* Returns the present state of the state machine, borrowed until the next snapshot(). */
+    const void *(*snapshot)(struct host *, size_t *size);
+    /* Replaces the state machine by a snapshot, from any node, of the log up to `index`. */
+    void (*restore)(struct host *, uint64_t index, const void *bytes, size_t size);
+    /* Ends a request, in any later event. `value` is the leader to ask (or 0) for HOST_REFUSED, and
+     * the new session (not 0) for HOST_OK of open_session(). */
+    void (*reply)(struct host *, uint64_t request, enum host_outcome, uint64_t value);
+
+    void (*log)(struct host *, const char *text); /* Lines for traces and reports. */
+    /* Reports an exception or a failed assertion; the node then returns. `kind` identifies it
+     * without line numbers, and `text` has the message and, from its second line, the backtrace. */
+    void (*panic)(struct host *, const char *kind, const char *text);
+    void (*exit)(struct host *); /* The node stops after this event, and is restarted later. */
+
+    /* Files. Paths are relative to the node's own directory. A result below 0 is a negated errno.
+     * Unsynced changes may be lost in a crash. */
+    int (*open)(struct host *, const char *path, uint32_t flags); /* enum host_open */
+    int (*close)(struct host *, int file);
+    int64_t (*pread)(struct host *, int file, void *bytes, size_t size, uint64_t offset);
+    int64_t (*pwrite)(struct host *, int file, const void *bytes, size_t size, uint64_t offset);
+    int64_t (*size)(struct host *, int file);
+    int (*truncate)(struct host *, int file, uint64_t size);
+    int (*allocate)(struct host *, int file, uint64_t size); /* Extends the file with zeros. */
+    /* Blocks: later calls take effect, and events arrive, once the file and its name are durable. */
+    int (*sync)(struct host *, int file);
+    /* Does not block: synced(token) follows. Syncs complete in the order of the calls. */
+    int (*sync_async)(struct host *, int file, uint64_t token);
+    int (*sync_directory)(struct host *, const char *path); /* Blocks; "." is the node's own. */
+    int (*rename)(struct host *, const char *from, const char *to);
+    int (*unlink)(struct host *, const char *path); /* A file, or an empty directory. */
+    int (*mkdir)(struct host *, const char *path);
+    /* Copies the nth name (from 0, sorted) of a directory. Returns its length, or 0 at the end. */
+    int (*list)(struct host *, const char *path, uint32_t nth, char *name, size_t size);
+    int (*lock)(struct host *, int file); /* Exclusive, until close() or a crash. */
+};
+
+enum host_role { HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER };
+
+/* The node's state in memory. It is all 0 on entry; fill in the fields up to the declared level. */
+struct host_status {
+    enum host_role role; /* Level 1, up to `term`. */
+    uint32_t vote, leader;
+    uint64_t term;
+    uint64_t commit, base, base_term, last; /* Level 2: the log holds the entries base + 1..last. */
+    struct host_members members;            /* In force; needed only with HOST_MEMBERSHIP. */
+    uint32_t transfer;                      /* Level 3: the target of a leadership transfer. */
+    uint64_t match[HOST_NODE_MAX + 1];      /* Level 3: a leader's match index of each peer. */
+};
+
+/* An entry with neither a command nor voters is a no-op, or anything else that is not applied. */
+struct host_entry {
+    uint64_t term;
+    uint64_t command;            /* The id of the command. */
+    struct host_members members; /* The configuration that results from a membership change. */
+};
+
+enum host_capability {
+    HOST_SNAPSHOTS = 1,
+    HOST_MEMBERSHIP = 2, /* Needs level 2. */
+    HOST_READS = 4,
+    HOST_TRANSFERS = 8,
+    HOST_SESSIONS = 16,
+    HOST_PRE_VOTE = 32,       /* It obeys config.pre_vote, */
+    HOST_CHECK_QUORUM = 64,   /* and config.check_quorum. */
+    HOST_REPEATED_READS = 128 /* A pending read may be requested again, also at another node. */
+};
+enum host_requirement {
+    HOST_ORDERED_LINKS = 1, /* Packets are neither reordered nor duplicated, as with TCP. */
+    HOST_FRESH_IDS = 2,     /* A removed node never rejoins under its id. */
+    HOST_TWO_VOTERS = 4,    /* The cluster never has a single voter. */
+    HOST_EQUAL_OPTIONS = 8, /* check_quorum is on everywhere. */
+    HOST_NO_POWER_LOSS = 16 /* Only processes crash, so unsynced writes survive. */
+};
+enum host_variation {
+    HOST_MEMBERS_ON_APPLY = 1, /* A configuration takes effect when applied, not when appended. */
+    HOST_FORWARDS = 2, /* Proposals travel between nodes, and may be reordered or duplicated. */
+    HOST_RELAYS = 4    /* Heartbeats travel through followers. */
+};
+
+struct host_impl {
+    uint32_t version; /* HOST_VERSION */
+    uint32_t level;   /* Reported: 0 only the calls above, 1 the role, 2 the log, 3 replication. */
+    uint32_t capabilities, requirements, variations;
+    uint32_t command_max; /* The size of the largest command to propose; 0: 64 bytes. */
+    /* A node with fixed timeouts declares them, and faults are scaled to fit. 0: it uses config. */
+    uint64_t election_min_us, election_max_us, heartbeat_us;
+    /* Quorum sizes by the number of voters; 0: a majority. */
+    uint8_t election_quorum[HOST_NODE_MAX + 1], commit_quorum[HOST_NODE_MAX + 1];
+
+    void *(*start)(struct host *, const struct host_config *); /* Returns the node. */
+    void (*stop)(void *node);                                  /* Frees it. */
+    void (*receive)(void *node, uint32_t from, const void *bytes, size_t size);
+    void (*timer)(void *node, uint64_t timer);
+    /* A command starts with three little-endian 64-bit numbers: its id, which is also that of the
+     * request and is below 2^53; its session, or 0; and its serial number in that session. */
+    void (*propose)(void *node, uint64_t request, const void *command, size_t size);
+
+    /* The others may be NULL, unless the level, a capability or sync_async() needs them. */
+    void (*status)(void *node, struct host_status *out); /* Level 1; called after every event. */
+    void (*entry)(void *node, uint64_t index, struct host_entry *out); /* Level 2. */
+    void (*synced)(void *node, uint64_t token); /* This sync and all earlier ones are complete. */
+    void (*compact)(void *node); /* HOST_SNAPSHOTS: take a snapshot now, if that is possible. */
+    void (*read)(void *node, uint64_t request);
+    void (*open_session)(void *node, uint64_t request);
+    /* These two need a reply only if they are refused. `wanted` has no outgoing voters. */
+    void (*change)(void *node, uint64_t request, const struct host_members *wanted, bool is_joint);
+    void (*transfer)(void *node, uint64_t request, uint32_t target);
+};
+
+extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif

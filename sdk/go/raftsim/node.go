@@ -1,0 +1,230 @@
+// Package raftsim connects a Raft implementation to the simulator raftsim. It mirrors host.h.
+//
+// A main package calls [Register] from its init function, and is built with -buildmode=c-shared.
+// The simulator then calls a [Node] with one event at a time, and the node uses its [Host] for all
+// I/O. One process runs many nodes, and every run must be reproducible. A node therefore uses no
+// goroutines, sockets, real files, real clocks or mutable package variables, and nothing may depend
+// on the iteration order of a map.
+//
+// A node may crash between any two calls of its host. A new node is then started on the files that
+// survived. A panic is reported as a finding, with its backtrace.
+//
+// "D 6.3" is a section of Ongaro's dissertation.
+package raftsim
+
+import (
+	"encoding/binary"
+	"math/bits"
+	"reflect"
+	"time"
+)
+
+// Node receives the events that every implementation handles. The other interfaces of this package
+// are optional. A node may keep the slices that it is given.
+type Node interface {
+	Receive(from ID, packet []byte)
+	Timer(timer uint64)
+	// Propose asks the node to replicate a command, and to reply to the request.
+	Propose(request uint64, command Command)
+}
+
+// StatusReporter is required from level 1. Status is called after every event.
+type StatusReporter interface{ Status() Status }
+
+// EntryReporter is required from level 2. The index is between Status.Base+1 and Status.Last.
+type EntryReporter interface{ Entry(index uint64) Entry }
+
+// SyncWaiter is required by [File.SyncAsync]. Synced means that this sync and all earlier ones are
+// complete.
+type SyncWaiter interface{ Synced(token uint64) }
+
+// Compactor is required by [Snapshots]. Compact takes a snapshot now, if that is possible.
+type Compactor interface{ Compact() }
+
+// Reader is required by [Reads]. The node replies once it has applied all that the read must see.
+type Reader interface{ Read(request uint64) }
+
+// SessionOpener is required by [Sessions]. The node replies with [Host.ReplySession].
+type SessionOpener interface{ OpenSession(request uint64) }
+
+// Changer is required by [Membership]. Only a refusal needs a reply. The wanted configuration has
+// no outgoing voters.
+type Changer interface {
+	Change(request uint64, wanted Members, isJoint bool)
+}
+
+// Transferrer is required by [Transfers]. Only a refusal needs a reply.
+type Transferrer interface {
+	Transfer(request uint64, target ID)
+}
+
+// Stopper is told of a crash, and of the end of a run. Its host ignores all calls by then.
+type Stopper interface{ Stop() }
+
+// Register makes start the constructor of this library's nodes. Call it once, from an init function.
+// The methods of N determine which optional events exist, and raftsim refuses a library that lacks
+// one which its declaration requires.
+//
+// The function start recovers the node from its files, and may make any call of the host.
+func Register[N Node](declaration Declaration, start func(*Host, Config) N) {
+	export(declaration, reflect.TypeOf((*N)(nil)).Elem(), func(h *Host, c Config) Node {
+		return start(h, c)
+	})
+}
+
+// Declaration describes an implementation to raftsim.
+type Declaration struct {
+	// Level is what the node reports: 0 only its calls of the host, 1 its role, 2 its log, 3 its
+	// replication state and promises. Each level enables more checks.
+	Level        int
+	Capabilities Capability
+	Requirements Requirement
+	Variations   Variation
+	// CommandMax is the size of the largest command to propose. The default is 64 bytes.
+	CommandMax int
+	// A node with fixed timeouts declares them, and faults are scaled to fit. Others use Config.
+	ElectionMin, ElectionMax, Heartbeat time.Duration
+	// These return the size of a quorum for a number of voters. The default is a majority.
+	ElectionQuorum, CommitQuorum func(voters int) int
+}
+
+// Capability is a set of features beyond elections and replication.
+type Capability uint32
+
+// The capabilities.
+const (
+	Snapshots     Capability = 1 << iota // The node is a Compactor.
+	Membership                           // The node is a Changer, at level 2 or above.
+	Reads                                // The node is a Reader.
+	Transfers                            // The node is a Transferrer.
+	Sessions                             // The node is a SessionOpener.
+	PreVote                              // The node obeys Config.PreVote.
+	CheckQuorum                          // The node obeys Config.CheckQuorum.
+	RepeatedReads                        // A pending read may be requested again, at any node.
+)
+
+// Requirement is a set of restrictions on the simulated environment.
+type Requirement uint32
+
+// The requirements.
+const (
+	OrderedLinks Requirement = 1 << iota // Packets are neither reordered nor duplicated.
+	FreshIDs                             // A removed node never rejoins under its id.
+	TwoVoters                            // The cluster never has a single voter.
+	EqualOptions                         // Config.CheckQuorum is set on all nodes.
+	NoPowerLoss                          // Only processes crash, so unsynced writes survive.
+)
+
+// Variation is a set of legal deviations from the Raft paper.
+type Variation uint32
+
+// The variations.
+const (
+	MembersOnApply Variation = 1 << iota // A configuration takes effect when it is applied.
+	Forwards                             // Proposals travel between nodes.
+	Relays                               // Heartbeats travel through followers.
+)
+
+// Config holds the settings of one node.
+type Config struct {
+	ID        ID
+	NodeCount int    // The ids are 1..NodeCount.
+	Voters    Set    // The first configuration. Other nodes wait until they are added.
+	Seed      uint64 // It differs for each run, node and restart, and seeds Host.Rand.
+
+	ElectionMin, ElectionMax, Heartbeat time.Duration
+	Lease                               time.Duration // 0 means that there is no lease.
+
+	BatchMax     int // A hint: entries in a packet.
+	Window       int // A hint: packets in flight to one peer.
+	ChunkMax     int // A hint: bytes in a chunk of a snapshot.
+	CompactAfter int // A hint for a node that compacts by itself.
+
+	PreVote, CheckQuorum bool
+	IsTracing            bool // If false, labels and log lines are dropped.
+	IsProbe              bool // The node is a throw-away copy, which only reports its state.
+}
+
+// ID identifies a node. Ids are 1..NodeMax, and 0 means none.
+type ID = uint64
+
+// The limits.
+const (
+	NodeMax  = 63
+	BytesMax = 1 << 20 // Of a packet or a command.
+)
+
+// Set is a set of nodes, in which bit i is the node with id i.
+type Set uint64
+
+// SetOf returns the set of these nodes.
+func SetOf(ids ...ID) (s Set) {
+	for _, id := range ids {
+		s |= 1 << id
+	}
+	return s
+}
+
+// Has reports whether the node is in the set.
+func (s Set) Has(id ID) bool { return s>>id&1 != 0 }
+
+// Len returns the number of nodes.
+func (s Set) Len() int { return bits.OnesCount64(uint64(s)) }
+
+// IDs returns the nodes in ascending order.
+func (s Set) IDs() (ids []ID) {
+	for ; s != 0; s &= s - 1 {
+		ids = append(ids, ID(bits.TrailingZeros64(uint64(s))))
+	}
+	return ids
+}
+
+// Members is a configuration. Outgoing holds the old voters of a joint configuration.
+type Members struct{ Voters, Outgoing, Learners Set }
+
+// Command is a client's command. It has at least 24 bytes, all of which must reach [Host.Apply].
+type Command []byte
+
+// ID returns the id of the command, which is also that of its request.
+func (c Command) ID() uint64 { return binary.LittleEndian.Uint64(c) }
+
+// Session returns the client's session, or 0.
+func (c Command) Session() uint64 { return binary.LittleEndian.Uint64(c[8:]) }
+
+// Serial returns the number of the command in its session.
+func (c Command) Serial() uint64 { return binary.LittleEndian.Uint64(c[16:]) }
+
+// Role is the role of a node in its term.
+type Role int
+
+// The roles.
+const (
+	Follower Role = iota
+	PreCandidate
+	Candidate
+	Leader
+)
+
+// Status is the state of a node in memory. Only the fields up to the declared level are read.
+type Status struct {
+	// Level 1.
+	Role         Role
+	Term         uint64
+	Vote, Leader ID
+
+	// Level 2. The log holds the entries Base+1..Last.
+	Commit, Base, BaseTerm, Last uint64
+	Members                      Members // The configuration in force; only with Membership.
+
+	// Level 3.
+	Transfer ID                  // The target of a leadership transfer.
+	Match    [NodeMax + 1]uint64 // A leader's match index of each peer.
+}
+
+// Entry describes an entry of the log. With neither a command nor voters it is a no-op, or anything
+// else that is not applied.
+type Entry struct {
+	Term    uint64
+	Command uint64  // The result of Command.ID.
+	Members Members // The configuration that results from a membership change.
+}

@@ -1,0 +1,39 @@
+#!/bin/sh
+# run.sh RAFTSIM [--full] - the Go template passes its acceptance test, and the SDK translates all of host.h.
+# shellcheck source=sdk/tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
+require go cc
+node=./libnode.so source=node.go build='go build -buildmode=c-shared -o libnode.so' runner='go test .'
+export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+
+cmp "$root/include/raftsim/host.h" "$sdk/raftsim/host.h" || fail "copy include/raftsim/host.h to sdk/go/raftsim"
+accept_template
+
+# `go test .` caches results, and cannot see that raftsim reads the scenarios.
+if $is_full; then
+    succeeds go test .
+    printf 'cluster 3\nmode manual\nexpect leader n1\n' >scenarios/wrong.scn
+    command_exits 1 go test .
+    prints wrong.scn
+    command_exits 1 env RAFTSIM=no-such-program go test .
+    prints 'cannot run raftsim' 'set RAFTSIM'
+fi
+
+rm ./*.go
+cp "$sdk"/tests/probe/*.go .
+builds
+succeeds cc -I"$root/include" "$sdk/tests/mock_host.c" -o mock_host -ldl
+succeeds ./mock_host $node
+sed 's/ ([^ ]*\/\([a-z]*\.go\):[1-9][0-9]*)$/ (\1:LINE)/' out | diff "$sdk/tests/mock_host.txt" - || fail "the calls differ"
+
+command_exits 0 env PROBE=files "$raftsim" replay "$sdk/tests/files.scn" --node $node --trace
+prints 'synced 42' 'recovered ["rewritten" "synced"]'
+command_exits 1 env PROBE=fault "$raftsim" run --node $node --seed 1
+prints 'panic/panicked/startFaulty:-invalid-memory-address' 'scenario: '
+command_exits 1 env PROBE=fault "$raftsim" replay "$sdk/tests/files.scn" --node $node --trace
+prints 'violation panic' 'main.startFaulty'
+command_exits 2 env PROBE=no-reader "$raftsim" run --node $node
+prints 'declares reads, but has no read'
+command_exits 2 env PROBE=unregistered "$raftsim" run --node $node
+prints 'no init function calls raftsim.Register'
+finish

@@ -1,0 +1,2 @@
+# Records are written but not synced.
+/must(n\.disk\.Sync())/d
