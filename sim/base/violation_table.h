@@ -230,7 +230,7 @@ MESSAGE(PROMISE_DURABLE, VOTE_NOT_DURABLE, "vote-not-durable", \
 MESSAGE(PROMISE_DURABLE, TERM_NOT_DURABLE, "term-not-durable", \
     "{node} acknowledged entries in term {term} while its durable term was {disk_term}") \
 MESSAGE(PROMISE_DURABLE, ENTRY_NOT_DURABLE, "entry-not-durable", \
-    "{node} acknowledged entry {index} of term {entry_term} in term {term} before the entry was durable") \
+    "{node} acknowledged entry {index} of term {entry_term} to the leader of term {term} before the entry was durable") \
 MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", \
     "{node} acknowledged entry {index} of term {entry_term}, which the leader of term {term} does not have") \
 MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", \
