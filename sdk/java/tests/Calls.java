@@ -110,7 +110,7 @@ final class Calls implements Node {
     @Override
     public void timer(long timer) throws IOException {
         if (timer == 0) {
-            Duration deadline = host.now().plusNanos(5000);
+            Duration deadline = host.now().plusMillis(5);
             while (host.now().compareTo(deadline) < 0) {
                 Thread.onSpinWait();
             }

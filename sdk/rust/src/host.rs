@@ -18,8 +18,9 @@ struct Shared {
     raw: Cell<*mut ffi::Host>, // Null after the node has stopped.
     is_tracing: bool,
     random: Cell<u64>,
-    now_us: Cell<u64>,      // The last reading of the clock.
-    clock_reads: Cell<u32>, // In this event.
+    event_us: Cell<u64>,
+    ahead_us: Cell<u64>,
+    clock_reads: Cell<u64>, // In this event.
 }
 
 thread_local! {
@@ -90,7 +91,8 @@ impl Host {
             raw: Cell::new(raw),
             is_tracing: config.is_tracing,
             random: Cell::new(config.seed),
-            now_us: Cell::new(0),
+            event_us: Cell::new(0),
+            ahead_us: Cell::new(0),
             clock_reads: Cell::new(0),
         }))
     }
@@ -105,6 +107,10 @@ impl Host {
 
     /// Runs one event of this host's node. `event` does not unwind.
     pub(crate) fn enter<T>(&self, event: impl FnOnce() -> T) -> T {
+        if let Some(raw) = self.raw() {
+            // SAFETY: the pointer is valid until `detach`.
+            self.0.event_us.set(unsafe { (*raw).now_us });
+        }
         self.0.clock_reads.set(0);
         let outer = CURRENT.with(|current| current.replace(Some(self.clone())));
         let result = event();
@@ -119,16 +125,16 @@ impl Host {
     }
 
     /// Returns the node's monotonic clock. It stands still during an event, except that each
-    /// reading after the 1,000th adds a microsecond, so that a loop that waits for it ends.
+    /// reading after the 1,000th moves it ahead by a millisecond, for good, so that a loop that
+    /// waits for it ends.
     pub fn now(&self) -> Duration {
-        const FREE_READS: u32 = 1000;
-        let shared = &*self.0;
-        shared.clock_reads.set(shared.clock_reads.get().saturating_add(1));
-        // SAFETY: the pointer is valid until `detach`.
-        let start = self.raw().map_or(0, |raw| unsafe { (*raw).now_us });
-        let step = u64::from(shared.clock_reads.get() > FREE_READS);
-        shared.now_us.set(shared.now_us.get().max(start) + step);
-        Duration::from_micros(shared.now_us.get())
+        const FREE_READS: u64 = 1000;
+        let Shared { event_us, ahead_us, clock_reads, .. } = &*self.0;
+        clock_reads.set(clock_reads.get() + 1);
+        if clock_reads.get() > FREE_READS {
+            ahead_us.set(ahead_us.get() + 1000);
+        }
+        Duration::from_micros(event_us.get() + ahead_us.get())
     }
 
     /// Returns the next number of a random source (SplitMix64) that [`Config::seed`] seeds.

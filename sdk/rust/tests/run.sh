@@ -7,11 +7,14 @@ unset CARGO_TARGET_DIR
 node=target/debug/libnode.so source=src/lib.rs build='cargo build' runner='cargo test'
 accept_template
 
-# A panic is a finding whose signature has no numbers.
-edit "$sdk/template/$source" $source 's/^    fn start_election(.*/& let _ = 1 - self.term;/'
-builds
-expect 1 'attempt to subtract with overflow (src/lib.rs:' run --node $node --seeds 1..20 --no-shrink
-matches out 'add to --known: panic/[^0-9]*subtract[^0-9]* \|'
+if $is_full; then
+    succeeds cargo test -p raftsim --doc
+    # A panic is a finding whose signature has no numbers.
+    edit "$sdk/template/$source" $source 's/^    fn start_election(.*/& let _ = 1 - self.term;/'
+    builds
+    expect 1 'attempt to subtract with overflow (src/lib.rs:' run --node $node --seeds 1..20 --no-shrink
+    matches out 'add to --known: panic/[^0-9]*subtract[^0-9]* \|'
+fi
 
 cp "$sdk/tests/calls/lib.rs" $source
 builds
@@ -26,6 +29,4 @@ if ! grep -q 'a backtrace needs Rust 1.65' err; then
     matches err '^node::out_of_bounds \(\./src/lib\.rs:[0-9]+:[0-9]+\)$'
     lacks err 'raftsim::panic'
 fi
-
-if $is_full; then succeeds cargo test -p raftsim --doc; fi
 finish

@@ -124,7 +124,7 @@ impl Node for Calls {
 
     fn timer(&mut self, timer: u64) {
         match timer {
-            0 => while self.0.now() < Duration::from_micros(2005) {},
+            0 => assert_eq!((0..).find(|_| self.0.now() >= Duration::from_millis(5)), Some(1002)),
             1 => files(&self.0).unwrap(),
             2 => record_log(&self.0).unwrap(),
             3 => out_of_bounds(timer),

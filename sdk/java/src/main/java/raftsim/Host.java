@@ -30,7 +30,8 @@ public final class Host {
     private final Pipe pipe;
     private final boolean isTracing;
     private final Random random;
-    private long nowMicros;
+    private long eventMicros;
+    private long aheadMicros;
     private long clockReads; // In this event.
     private boolean isStopped;
     private boolean hasPanicked;
@@ -48,13 +49,14 @@ public final class Host {
 
     /**
      * Returns the node's monotonic clock. It stands still during an event, except that each reading
-     * after the 1,000th adds a microsecond, so that a loop that waits for it ends.
+     * after the 1,000th moves it ahead by a millisecond, for good, so that a loop that waits for it
+     * ends.
      */
     public Duration now() {
         if (++clockReads > FREE_CLOCK_READS) {
-            nowMicros++;
+            aheadMicros += 1000;
         }
-        return Duration.of(nowMicros, ChronoUnit.MICROS);
+        return Duration.of(eventMicros + aheadMicros, ChronoUnit.MICROS);
     }
 
     /** Returns a clock that shows {@link #now} as the time since the epoch. */
@@ -226,7 +228,7 @@ public final class Host {
     // ---- the pipe ----
 
     void beginEvent(long micros) {
-        nowMicros = Math.max(nowMicros, micros);
+        eventMicros = micros;
         clockReads = 0;
         CURRENT.set(this);
     }
