@@ -23,16 +23,7 @@
 #include "path.h"
 #include "store.h"
 
-static const struct language {
-    const char *name, *example, *compiler, *package;
-} languages[] = {
-    {"c", "examples/minimal", "cc", "gcc"},
-    {"cpp", "examples/cpp", "c++", "g++"},
-    {"rust", "examples/rust", "cargo", "cargo"},
-    {"go", NULL, NULL, NULL},
-    {"python", NULL, NULL, NULL},
-    {"java", NULL, NULL, NULL},
-};
+static const char *const languages[] = {"c", "cpp", "rust", "go", "python", "java"};
 enum { LANGUAGE_COUNT = sizeof languages / sizeof languages[0] };
 
 /* ---- copying ---- */
@@ -117,22 +108,14 @@ static bool follow_line(const char *line, const char *project) {
     return true;
 }
 
-static bool create_project(const struct language *language, const char *project) {
+static bool create_project(const char *language, const char *project) {
     char path[PATH_MAX], line[1024];
     const char *sdks = installed_directory("sdk");
     if (sdks == NULL) return output_fail("cannot find the directory sdk: it is not installed");
-    snprintf(path, sizeof path, "%s/%s/manifest", sdks, language->name);
+    snprintf(path, sizeof path, "%s/%s/manifest", sdks, language);
     FILE *manifest = fopen(path, "re");
-    if (manifest == NULL && language->example != NULL) {
-        snprintf(line, sizeof line, "require %s %s", language->compiler, language->package);
-        return (mkdir(project, 0777) == 0 ||
-                output_fail("cannot create %s: %s", project, strerror(errno))) &&
-               copy_installed(language->example, project, ".") &&
-               copy_installed("include/raftsim", project, "include/raftsim") &&
-               follow_line(line, project);
-    }
     if (manifest == NULL) return output_fail("cannot read %s: %s", path, strerror(errno));
-    snprintf(path, sizeof path, "sdk/%s/template", language->name);
+    snprintf(path, sizeof path, "sdk/%s/template", language);
     bool is_done = (mkdir(project, 0777) == 0 ||
                     output_fail("cannot create %s: %s", project, strerror(errno))) &&
                    copy_installed(path, project, ".") && ignore(project, "raftsim-out/");
@@ -165,8 +148,8 @@ static void print_commands(const char *project, const char *program) {
 
 enum exit_code command_new_node(const struct options *o) {
     for (size_t i = 0; i < LANGUAGE_COUNT; i++) {
-        if (strcmp(languages[i].name, o->files[0]) != 0) continue;
-        if (!create_project(&languages[i], o->files[1])) return EXIT_USAGE;
+        if (strcmp(languages[i], o->files[0]) != 0) continue;
+        if (!create_project(languages[i], o->files[1])) return EXIT_USAGE;
         print_commands(o->files[1], o->program);
         return EXIT_HELD;
     }
