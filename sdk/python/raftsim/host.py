@@ -1,0 +1,209 @@
+"""The calls of a node, encoded as docs/pipe-protocol.md describes. The lines are formatted directly, which is faster than json.dumps()."""
+import os
+import random
+from binascii import a2b_base64, b2a_base64
+from functools import cached_property
+from json import dumps
+from typing import Any, Callable, ClassVar
+
+from .values import Config, OpenFlag, Outcome, Promise, Verdict
+
+# A simulated file's number is no valid descriptor, so that passing it to the os module by mistake fails with EBADF.
+_FILE_OFFSET = 1 << 30
+_NO_REPLY = ',"no_reply":true}\n'
+
+
+def _base64(data: bytes) -> str:
+    return b2a_base64(data, newline=False).decode()
+
+
+def _number(number: int) -> int | str:
+    return number if number < 1 << 53 else f'"{number}"'
+
+
+class Host:
+    """The only way in which a node reaches the outside.
+
+    File calls raise OSError. close(), pwrite(), truncate(), allocate() and the syncs of a file do not wait for their result, so
+    raftsim reports their failure as a finding instead; set `waits_for_results` to get the exception.
+    """
+
+    active: ClassVar["Host | None"] = None  # The host whose node is handling an event.
+
+    def __init__(self, config: Config, exchange: Callable[[list[str]], dict[str, Any]]) -> None:
+        self.config = config
+        self.waits_for_results = False
+        self.free_clock_reads = 100
+        self.calls: list[str] = []  # The lines that are not yet written.
+        self.has_written = False  # A file was changed in this event.
+        self._exchange = exchange
+        self._event_us = self._ahead_us = self._clock_reads = 0
+
+    def begin_event(self, now_us: int) -> None:
+        """For the SDK's event loop."""
+        Host.active = self
+        self._event_us = now_us
+        self._clock_reads = 0
+        self.has_written = False
+
+    # ---- time and randomness ----
+
+    def now_us(self) -> int:
+        """Returns the node's monotonic clock.
+
+        It stands still within an event, so a loop that waits for it would never end. After `free_clock_reads` reads in one event,
+        each further read therefore moves it ahead by a millisecond, for good.
+        """
+        self._clock_reads += 1
+        if self._clock_reads > self.free_clock_reads:
+            self._ahead_us += 1000
+        return self._event_us + self._ahead_us
+
+    def now(self) -> float:
+        """Returns the same clock in seconds, in place of time.monotonic()."""
+        return self.now_us() / 1e6
+
+    @cached_property
+    def random(self) -> random.Random:
+        """A random source that differs for each run, node and restart."""
+        return random.Random(self.config.seed)
+
+    def set_timer(self, timer: int, delay_us: int) -> None:
+        """Starts or restarts a timer, which fires once. The node chooses its id."""
+        self.calls.append(f'{{"call":"set_timer","timer":{_number(timer)},"delay_us":{_number(delay_us)}}}\n')
+
+    def cancel_timer(self, timer: int) -> None:
+        self.calls.append(f'{{"call":"cancel_timer","timer":{_number(timer)}}}\n')
+
+    # ---- packets and clients ----
+
+    def send(self, to: int, packet: bytes, label: str = "", promise: Promise | None = None) -> None:
+        """`label` describes the packet in traces, and starts with its type as one word."""
+        more = f',"label":{dumps(label)}' if label and self.config.is_tracing else ""
+        if promise is not None:
+            more += (f',"promise":{{"type":"{promise.type}","candidate":{promise.candidate},"term":{_number(promise.term)},'
+                     f'"index":{_number(promise.last)},"index_term":{_number(promise.last_term)}}}')
+        self.calls.append(f'{{"call":"send","to":{to},"bytes":"{_base64(packet)}"{more}}}\n')
+
+    def apply(self, index: int, command: bytes, verdict: Verdict = "executed") -> None:
+        """Applies a command to the host's state machine, which is empty after a start."""
+        self.calls.append(f'{{"call":"apply","index":{_number(index)},"command":"{_base64(command)}","verdict":"{verdict}"}}\n')
+
+    def snapshot(self) -> bytes:
+        """Returns the present state of the state machine."""
+        return a2b_base64(self._ask('{"call":"snapshot"')["bytes"])
+
+    def restore(self, index: int, snapshot: bytes) -> None:
+        """Replaces the state machine by a snapshot, from any node, of the log up to `index`."""
+        self.calls.append(f'{{"call":"restore","index":{_number(index)},"bytes":"{_base64(snapshot)}"}}\n')
+
+    def reply(self, request: int, outcome: Outcome = "ok", value: int = 0) -> None:
+        """Ends a request. `value` is the leader to ask if it is refused, and the session for open_session()."""
+        self.calls.append(f'{{"call":"reply","request":{_number(request)},"outcome":"{outcome}","value":{_number(value)}}}\n')
+
+    # ---- the process ----
+
+    def log(self, text: str) -> None:
+        """Adds lines to traces and reports, as print() and the logging module do."""
+        if self.config.is_tracing:
+            self.calls.append(f'{{"call":"log","text":{dumps(text)}}}\n')
+
+    def panic(self, kind: str, text: str) -> None:
+        """Reports a failure. `kind` identifies it without line numbers."""
+        self.calls.append(f'{{"call":"panic","kind":{dumps(kind)},"text":{dumps(text)}}}\n')
+
+    def exit(self) -> None:
+        """Stops the node after this event. It is restarted later."""
+        self.calls.append('{"call":"exit"}\n')
+
+    # ---- files; paths are relative to the node's own directory ----
+
+    def open(self, path: str, *flags: OpenFlag) -> int:
+        """Returns the number of the file. raftsim.open() returns a file object instead."""
+        file: int = self._ask(f'{{"call":"open","path":{dumps(path)},"flags":{dumps(flags)}', path)["result"]
+        return file + _FILE_OFFSET
+
+    def close(self, file: int) -> None:
+        self._tell(self._on("close", file))
+
+    def pread(self, file: int, size: int, offset: int) -> bytes:
+        return a2b_base64(self._ask(f'{self._on("pread", file)},"size":{_number(size)},"offset":{_number(offset)}')["bytes"])
+
+    def pwrite(self, file: int, data: bytes, offset: int) -> None:
+        self.has_written = True
+        self._tell(f'{self._on("pwrite", file)},"offset":{_number(offset)},"bytes":"{_base64(data)}"')
+
+    def size(self, file: int) -> int:
+        return int(self._ask(self._on("size", file))["result"])
+
+    def truncate(self, file: int, size: int) -> None:
+        self.has_written = True
+        self._tell(f'{self._on("truncate", file)},"size":{_number(size)}')
+
+    def allocate(self, file: int, size: int) -> None:
+        """Extends the file with zeros."""
+        self._tell(f'{self._on("allocate", file)},"size":{_number(size)}')
+
+    def sync(self, file: int) -> None:
+        """Later calls take effect, and events arrive, once the file and its name are durable."""
+        self._tell(self._on("sync", file))
+
+    def sync_async(self, file: int, token: int) -> None:
+        """Starts a sync; the event synced(token) follows."""
+        self._tell(f'{self._on("sync_async", file)},"token":{_number(token)}')
+
+    def lock(self, file: int) -> None:
+        """Takes an exclusive lock, until close() or a crash."""
+        self._ask(self._on("lock", file))
+
+    def sync_directory(self, path: str = ".") -> None:
+        self._ask(f'{{"call":"sync_directory","path":{dumps(path)}', path)
+
+    def rename(self, source: str, target: str) -> None:
+        self._ask(f'{{"call":"rename","from":{dumps(source)},"to":{dumps(target)}', source)
+
+    def unlink(self, path: str) -> None:
+        """Removes a file or an empty directory."""
+        self._ask(f'{{"call":"unlink","path":{dumps(path)}', path)
+
+    def mkdir(self, path: str) -> None:
+        self._ask(f'{{"call":"mkdir","path":{dumps(path)}', path)
+
+    def listdir(self, path: str = ".") -> list[str]:
+        return list(self._ask(f'{{"call":"list","path":{dumps(path)}', path)["names"])
+
+    def exists(self, path: str) -> bool:
+        directory, name = os.path.split(os.path.normpath(path))
+        try:
+            return name == "." or name in self.listdir(directory or ".")
+        except (FileNotFoundError, NotADirectoryError):
+            return False
+
+    # ---- each `call` is a JSON object without its closing brace ----
+
+    @staticmethod
+    def _on(name: str, file: int) -> str:
+        return f'{{"call":"{name}","file":{file - _FILE_OFFSET if file >= _FILE_OFFSET else _FILE_OFFSET}'
+
+    def _tell(self, call: str) -> None:
+        # The garbage collector may close a file during the event of another node. The call then waits for this node's next event.
+        if self.waits_for_results and Host.active is self:
+            self._ask(call)
+        else:
+            self.calls.append(call + _NO_REPLY)
+
+    def _ask(self, call: str, path: str | None = None) -> dict[str, Any]:
+        if Host.active is not self:
+            raise RuntimeError("a host was used outside the events of its node")
+        self.calls.append(call + "}\n")
+        answer = self._exchange(self.calls)
+        if answer["result"] < 0:
+            raise OSError(-answer["result"], os.strerror(-answer["result"]), path)
+        return answer
+
+
+def current() -> Host:
+    """Returns the host of the node that is handling an event. It serves to replace a library's global clock, files and random source."""
+    if Host.active is None:
+        raise RuntimeError("no node is handling an event")
+    return Host.active

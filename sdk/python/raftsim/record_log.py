@@ -1,0 +1,59 @@
+"""An append-only file of records. Each has a 32-bit length, a CRC-32 of that length and the payload, and the payload."""
+import os
+import struct
+from typing import Iterable
+from zlib import crc32
+
+from .host import Host
+
+_HEADER = struct.Struct("<II")
+
+
+class RecordLog:
+    def __init__(self, host: Host, path: str, file: int, size: int) -> None:
+        """Use open()."""
+        self._host, self._path, self._file, self._size = host, path, file, size
+
+    @staticmethod
+    def open(host: Host, path: str) -> tuple["RecordLog", list[bytes]]:
+        """Opens or creates the log, and returns it with all its records. It cuts off a torn tail, and makes the rest durable."""
+        file = host.open(path, "create")
+        data = host.pread(file, 1 << 40, 0)
+        records, size, total = [], 0, len(data)
+        while (start := size + 8) <= total:
+            length, checksum = _HEADER.unpack_from(data, size)
+            record = data[start:start + length]
+            if start + length > total or crc32(record, crc32(data[size:size + 4])) != checksum:
+                break
+            records.append(record)
+            size = start + length
+        if size < total:
+            host.truncate(file, size)
+        host.sync(file)  # After a process crash, a power loss could still take what was just read.
+        return RecordLog(host, path, file, size), records
+
+    def append(self, record: bytes) -> None:
+        """Adds a record, which is not durable until a sync."""
+        framed = _HEADER.pack(len(record), crc32(record, crc32(len(record).to_bytes(4, "little")))) + record
+        self._host.pwrite(self._file, framed, self._size)
+        self._size += len(framed)
+
+    def sync(self) -> None:
+        """Blocks until all records are durable."""
+        self._host.sync(self._file)
+
+    def sync_async(self, token: int) -> None:
+        """Starts a sync; the event synced(token) follows."""
+        self._host.sync_async(self._file, token)
+
+    def rewrite(self, records: Iterable[bytes]) -> None:
+        """Replaces all records, atomically and durably."""
+        host, temporary = self._host, self._path + ".tmp"
+        new = RecordLog(host, temporary, host.open(temporary, "create", "truncate"), 0)
+        for record in records:
+            new.append(record)
+        new.sync()
+        host.rename(temporary, self._path)
+        host.sync_directory(os.path.dirname(self._path) or ".")
+        host.close(self._file)
+        self._file, self._size = new._file, new._size

@@ -1,0 +1,197 @@
+"""The event loop, which holds all nodes of one raftsim process."""
+import gc
+import io
+import json
+import os
+import sys
+import zlib
+from binascii import a2b_base64
+from typing import Any, Mapping
+
+from .host import Host
+from .node import Node
+from .values import Config, Declaration, Entry, Members, Status
+
+_decode = json.JSONDecoder().raw_decode
+_REQUESTS, _REPLIES = 3, 4
+_END = '{"call":"end"}\n'
+
+
+def _by_id(numbers: Mapping[int, int]) -> list[int]:
+    return [numbers.get(i, 0) for i in range(max(numbers, default=-1) + 1)]
+
+
+def _members(members: Members | None) -> str:
+    if members is None:
+        return ""
+    return f',"members":{{"voters":{sorted(members.voters)},"outgoing":{sorted(members.outgoing)},"learners":{sorted(members.learners)}}}'
+
+
+class _Report:
+    """Finds what has changed in a node's status and log since its last event."""
+
+    def __init__(self) -> None:
+        self.status: Status | None = None
+        self.base = self.commit = 0
+        self.log: list[Entry] = []  # The entries after `base`.
+
+    def end(self, node: Node, host: Host, level: int) -> str:
+        s = node.status()
+        entries = self.update_log(node, s, host.has_written) if level >= 2 else ""
+        if s == self.status and not entries:
+            return _END
+        self.status = s if s.members is None and s.match is None else None  # The node may change these two in place.
+        status = f'"role":"{s.role}","term":{s.term},"vote":{s.vote},"leader":{s.leader}'
+        if level >= 2:
+            status += f',"commit":{s.commit},"base":{s.base},"base_term":{s.base_term},"last":{s.last}{_members(s.members)}'
+        if level >= 3:
+            status += f',"transfer":{s.transfer},"match":{_by_id(s.match or {})}'
+        return f'{{"call":"end","status":{{{status}}}{entries}}}\n'
+
+    def update_log(self, node: Node, s: Status, has_written: bool) -> str:
+        log, base = self.log, s.base
+        if base != self.base:
+            del log[:base - self.base if base > self.base else None]
+            self.base = base
+        # By Log Matching (Raft 5.3), an unchanged entry has an unchanged prefix. A bug can break that rule where entries are
+        # replaced, so all uncommitted entries are compared if a follower has written.
+        same = max(min(len(log), s.last - base), 0)
+        while same > 0 and node.entry(base + same) != log[same - 1]:
+            same -= 1
+        if has_written and s.role != "leader":
+            same = next((i for i in range(max(self.commit - base, 0), same - 1) if node.entry(base + i + 1) != log[i]), same)
+        self.commit = s.commit
+        del log[same:]
+        if base + same >= s.last:
+            return ""
+        log.extend(map(node.entry, range(base + same + 1, s.last + 1)))
+        entries = ",".join([f'{{"term":{term},"command":{command}{_members(members) if members else ""}}}'
+                            for term, command, members in log[same:]])
+        return f',"first":{base + same + 1},"entries":[{entries}]'
+
+
+def _hash_sources() -> str:
+    """Hashes the loaded modules outside the standard library, so that a saved run notices a change of the code."""
+    checksum = 0
+    for name, module in sorted(sys.modules.items()):
+        path = getattr(module, "__file__", None)
+        if name.partition(".")[0] not in sys.stdlib_module_names and isinstance(path, str) and os.path.isfile(path):
+            with open(path, "rb") as source:
+                checksum = zlib.crc32(source.read(), checksum)
+    return f"{checksum:08x}"
+
+
+def _hello(declaration: Declaration) -> str:
+    hello = {"call": "hello", "version": 1, "build": _hash_sources(), **declaration._asdict()}
+    for name in ("capabilities", "requirements", "variations"):
+        hello[name] = sorted(getattr(declaration, name))
+    for name in ("election_quorum", "commit_quorum"):
+        hello[name] = _by_id(getattr(declaration, name))
+    return json.dumps(hello) + "\n"
+
+
+def _report_exception(host: Host, error: Exception) -> None:
+    import traceback  # Importing it takes as long as many events.
+
+    first = error.__traceback__
+    while first is not None and first.tb_next is not None and first.tb_frame.f_code.co_filename == __file__:
+        first = first.tb_next  # The frames of this loop are the same in every traceback.
+    frames = traceback.extract_tb(first)
+    own = [frame for frame in frames if os.path.dirname(frame.filename) != os.path.dirname(__file__)] or frames
+    name = type(error).__name__
+    message = str(error).partition("\n")[0]
+    backtrace = "".join(traceback.format_exception(type(error), error, first)).rstrip()
+    host.panic(f"{name}-in-{own[-1].name}", f"{message or name}\n{backtrace}")
+
+
+def _dispatch(node: Node, name: str, event: dict[str, Any]) -> None:
+    if name == "receive":
+        node.receive(event["from"], a2b_base64(event["bytes"]))
+    elif name == "timer":
+        node.timer(int(event["timer"]))
+    elif name == "propose":
+        node.propose(int(event["request"]), a2b_base64(event["command"]))
+    elif name == "synced":
+        node.synced(int(event["token"]))
+    elif name == "compact":
+        node.compact()
+    elif name == "read":
+        node.read(int(event["request"]))
+    elif name == "open_session":
+        node.open_session(int(event["request"]))
+    elif name == "change":
+        wanted = Members(*(frozenset(event["wanted"][field]) for field in Members._fields))
+        node.change(int(event["request"]), wanted, event["is_joint"])
+    elif name == "transfer":
+        node.transfer(int(event["request"]), event["target"])
+    else:
+        raise ValueError(f"unknown event '{name}'")
+
+
+class _Server:
+    def __init__(self, node_class: type[Node]) -> None:
+        self.node_class = node_class
+        self.level = node_class.declaration.level
+        self.requests = open(_REQUESTS, "rb", 1 << 16)
+        self.hosts: dict[int, tuple[Host, _Report]] = {}
+        self.nodes: dict[int, Node] = {}  # It lacks a node whose constructor has failed.
+
+    def exchange(self, calls: list[str]) -> dict[str, Any]:
+        """Writes the calls, and returns the next line: a result or an event."""
+        sys.stdout.flush()
+        sys.stderr.flush()
+        data = "".join(calls).encode()
+        while data:
+            data = data[os.write(_REPLIES, data):]
+        calls.clear()
+        line = self.requests.readline()
+        if not line:
+            os._exit(0)  # raftsim has gone. An exception could be caught by the node.
+        message: dict[str, Any] = _decode(line.decode())[0]
+        return message
+
+    def handle(self, event: dict[str, Any]) -> list[str]:
+        name, handle = event["event"], event["node"]
+        if name == "start":
+            fields = event["config"]
+            fields["voters"] = frozenset(fields["voters"])
+            self.hosts[handle] = Host(Config._make([fields[field] for field in Config._fields]), self.exchange), _Report()
+        host, report = self.hosts[handle]
+        host.begin_event(int(event["now_us"]))
+        end = _END
+        try:
+            if name == "stop":
+                del self.hosts[handle]
+                if handle in self.nodes:
+                    self.nodes.pop(handle).stop()
+            else:
+                self.run(name, handle, host, event)
+                if self.level > 0 and handle in self.nodes:
+                    end = report.end(self.nodes[handle], host, self.level)
+        except Exception as error:
+            _report_exception(host, error)
+        Host.active = None
+        host.calls.append(end)
+        return host.calls
+
+    def run(self, name: str, handle: int, host: Host, event: dict[str, Any]) -> None:
+        try:
+            if name == "start":
+                self.nodes[handle] = self.node_class(host, host.config)
+            else:
+                _dispatch(self.nodes[handle], name, event)
+        except SystemExit:
+            host.exit()
+
+
+def serve(node_class: type[Node]) -> None:
+    """Runs nodes of that class for raftsim, and never returns."""
+    if "RAFTSIM_PIPE" not in os.environ:
+        sys.exit(f"This program is a node for raftsim. Use: raftsim run --node {os.path.join('.', os.path.normpath(sys.argv[0]))}")
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(line_buffering=True)  # Its lines then keep their order with those of stderr.
+    server = _Server(node_class)
+    calls = [_hello(node_class.declaration)]
+    gc.freeze()  # The collector need not visit the loaded modules again.
+    while True:
+        calls = server.handle(server.exchange(calls))

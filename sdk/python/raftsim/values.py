@@ -1,0 +1,103 @@
+"""The values that a node and its host exchange. include/raftsim/host.h defines their meaning."""
+from typing import Collection, Literal, Mapping, NamedTuple
+
+Role = Literal["follower", "pre_candidate", "candidate", "leader"]
+Verdict = Literal["executed", "duplicate", "expired"]
+Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
+Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads"]
+Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss"]
+Variation = Literal["members_on_apply", "forwards", "relays"]
+OpenFlag = Literal["create", "exclusive", "truncate", "append"]
+
+
+class Declaration(NamedTuple):
+    """What an implementation reports, supports and needs."""
+
+    level: int = 0  # 0: only calls of the host, 1: the role, 2: the log, 3: replication.
+    capabilities: Collection[Capability] = ()
+    requirements: Collection[Requirement] = ()
+    variations: Collection[Variation] = ()
+    command_max: int = 0
+    # A node with fixed timeouts declares all three. 0: it uses those of Config.
+    election_min_us: int = 0
+    election_max_us: int = 0
+    heartbeat_us: int = 0
+    # Quorum sizes by the number of voters, where they are not a majority.
+    election_quorum: Mapping[int, int] = {}
+    commit_quorum: Mapping[int, int] = {}
+
+
+class Config(NamedTuple):
+    id: int
+    node_count: int  # Ids are 1..node_count.
+    voters: frozenset[int]  # The first configuration. Other nodes wait until they are added.
+    seed: int
+    election_min_us: int
+    election_max_us: int
+    heartbeat_us: int
+    lease_us: int  # 0: no lease.
+    batch_max: int
+    window: int
+    chunk_max: int
+    compact_after: int
+    pre_vote: bool
+    check_quorum: bool
+    is_tracing: bool  # If false, labels and log lines are dropped.
+    is_probe: bool  # A throw-away copy on the durable files, which only reports its state.
+
+
+class Members(NamedTuple):
+    voters: Collection[int] = ()
+    outgoing: Collection[int] = ()  # The old voters of a joint configuration.
+    learners: Collection[int] = ()
+
+
+class Status(NamedTuple):
+    """A node's state in memory. Fill in the fields up to the declared level; 0 stands for no node."""
+
+    role: Role = "follower"  # Level 1.
+    term: int = 0
+    vote: int = 0
+    leader: int = 0
+    commit: int = 0  # Level 2: the log holds the entries base + 1..last.
+    base: int = 0
+    base_term: int = 0
+    last: int = 0
+    members: Members | None = None  # Only with the capability "membership".
+    transfer: int = 0  # Level 3.
+    match: Mapping[int, int] | None = None  # A leader's match index of each peer.
+
+
+class Entry(NamedTuple):
+    """An entry with neither a command nor members is a no-op, or anything else that is not applied."""
+
+    term: int
+    command: int = 0  # The id of the command.
+    members: Members | None = None
+
+
+class Promise(NamedTuple):
+    """Level 3: what the receiver of a packet will rely on."""
+
+    type: Literal["vote", "append", "pre_vote"]
+    term: int
+    candidate: int = 0
+    last: int = 0  # An append acknowledges the entry at this index, which has the term `last_term`.
+    last_term: int = 0
+
+
+class Command(NamedTuple):
+    """The header of a command. A node otherwise treats commands as opaque bytes."""
+
+    id: int  # Also the id of the request.
+    session: int
+    serial: int
+
+    @staticmethod
+    def of(command: bytes) -> "Command":
+        return Command(*(int.from_bytes(command[at:at + 8], "little") for at in (0, 8, 16)))
+
+    @staticmethod
+    def id_of(command: bytes) -> int:
+        """Returns the id alone, or 0 for empty bytes."""
+        return int.from_bytes(command[:8], "little")

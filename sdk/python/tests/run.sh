@@ -1,0 +1,26 @@
+#!/bin/sh
+# run.sh RAFTSIM [--full] - the Python template passes its acceptance test, and the rest of the SDK reaches the host.
+# shellcheck source=sdk/tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
+require python3 pytest jq
+node=./node.py source=node.py build='' runner='pytest -q'
+accept_template
+
+command_exits 1 ./node.py
+prints 'raftsim run --node ./node.py'
+
+# The build id follows the modules that the node imports.
+exits 0 run --node ./node.py --seed 1 --steps 10 --format json
+before=$(query summary.build)
+echo '# changed' >>raftsim/values.py
+expect_json 0 "summary.build != \"$before\"" run --node ./node.py --seed 1 --steps 10
+
+# shellcheck source=sdk/python/tests/everything.sh
+. "$sdk/tests/everything.sh"
+
+if $is_full; then
+    cp -r "$sdk" "$work/source"
+    succeeds python3 -m pip install --no-deps --target "$work/installed" "$work/source"
+    [ -f "$work/installed/raftsim/py.typed" ] || fail "the installed package lacks py.typed"
+fi
+finish

@@ -1,0 +1,1 @@
+/^        self.disk.sync()$/d

@@ -1,0 +1,1 @@
+s/self.term, self.vote = term, vote/self.term, self.vote = term, 0/
