@@ -6,7 +6,6 @@
 #ifndef PIPE_CHILD_H
 #define PIPE_CHILD_H
 
-#include "pipe.h"
 #include "pipe_json.h"
 #include "process_group.h"
 

@@ -16,6 +16,7 @@ enum { PROGRAMS_MAX = 8 }; /* --node and --upgrade name two, unless they are rep
 static struct program {
     char name[NODE_NAME_SIZE], build[64];
     struct stat file;
+    const struct host_impl *host; /* It stays allocated even if it is refused. */
     struct node_impl impl;
 } programs[PROGRAMS_MAX];
 static size_t program_count;
@@ -48,9 +49,9 @@ static const struct node_impl *load(struct program *p, const char *path,
     snprintf(parts.node, sizeof parts.node, "%s", path);
     if (strlen(path) >= sizeof parts.node || !node_name_format(&parts, p->name))
         return fail(problem, "the path is too long");
-    const struct host_impl *host = pipe_open(path, &hash, reason);
-    if (host == NULL) return fail_with_output(problem, reason);
-    const char *declared = node_hosted_make(host, &p->impl);
+    p->host = pipe_open(path, &hash, reason);
+    if (p->host == NULL) return fail_with_output(problem, reason);
+    const char *declared = node_hosted_make(p->host, &p->impl);
     if (declared != NULL) return fail(problem, declared);
     p->impl.name = p->name;
     snprintf(p->build, sizeof p->build, "%s-%016" PRIx64, build_id, hash);
