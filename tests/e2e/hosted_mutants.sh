@@ -14,7 +14,7 @@ mkdir correct && cd correct || exit 1
 compile "$root/examples/core/core.c" "$root"/raft/*.c
 rm example.o storage.o
 
-# detects MUTANT LEVEL CHECK
+# detects MUTANT LEVEL CHECK [EXIT_CODE]
 detects() {
     cp -r "$work/correct" "$work/$1-$2" && cd "$work/$1-$2" || exit 1
     patch=$(echo "$root/fuzz/mutants/$1"-*.patch)
@@ -22,22 +22,22 @@ detects() {
     # shellcheck disable=SC2086 # One word for each file.
     "$root/fuzz/mutants/apply.sh" "$root" "$patch" $sources && compile $sources
     ${CC:-cc} -shared ./*.o -o mutant.so || fail "cannot link $1"
-    expect_json 1 "finding.check == \"$3\"" run --node ./mutant.so --level "$2" --check "$3" --seeds 1..5000 --no-shrink
+    expect_json "${4:-1}" "finding.check == \"$3\"" run --node ./mutant.so --level "$2" --check "$3" --seeds 1..5000 --no-shrink
 }
 
 detects E08 0 state-machine-safety
 detects CS01 0 exactly-once
 detects RD01 0 linearizable-reads
-detects L03 0 progress
+detects L03 0 progress 3
 detects E02 1 election-safety
 detects E03 1 vote-once
-detects T02 1 transfer
 detects C01 2 commit-quorum
 detects E01 2 leader-completeness
 detects R20 2 log-matching
 detects M06 2 configuration
 detects R08 3 match-truth
 detects PV1 3 pre-vote
+detects T02 3 transfer
 # Only a probe of the durable files shows these.
 detects P01 1 promise-durable
 detects C15 2 commit-quorum
