@@ -12,9 +12,8 @@
 enum { PIPE_OUTPUT_KEPT = 64 << 10 };
 
 struct pipe_failure {
-    char kind[48]; /* For the signature of the finding. */
-    char text
-        [PIPE_PROBLEM_SIZE]; /* The cause and, from the second line, the end of the program's output. */
+    char kind[48];   /* For the signature of the finding. */
+    char text[4096]; /* The cause and, from the second line, the end of the program's output. */
 };
 
 struct pipe_child {
