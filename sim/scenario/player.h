@@ -25,8 +25,9 @@ enum play_outcome {
 
 /* The record of one executed statement. */
 struct played {
-    bool is_skipped; /* Lenient: it was skipped. */
-    uint64_t since;  /* Packets that it sent have a higher `order` (network.h). */
+    bool is_skipped;       /* Lenient: it was skipped. */
+    uint64_t since;        /* Packets that it sent have a higher `order` (network.h). */
+    bool is_idle, has_led; /* TIMER: the hosted node did nothing; it was a leader before. */
     /* DELIVER, DROP, DUPLICATE: the two names of its packet. */
     uint32_t nth;
     struct packet_origin origin;

@@ -122,6 +122,18 @@ static node_id asked_node(const struct player *p, const struct statement *s) {
     return player_node(p, s->source == 0 ? SCENARIO_LEADER : s->source);
 }
 
+/* Notes for the shrinker what the timer has done. */
+static const char *fire_noted(struct player *p, struct action *a) {
+    const struct cluster *c = p->simulator->cluster;
+    struct played *played = &p->options->played[p->result->statement];
+    uint64_t idle_steps = c->idle_steps;
+    bool was_busy = cluster_backlog(c, a->node) > 0; /* Then the timer waits, and may act later. */
+    played->has_led = cluster_view(c, a->node)->role == NODE_LEADER;
+    if (!player_act(p, a)) return is_down;
+    played->is_idle = c->idle_steps > idle_steps && !was_busy;
+    return NULL;
+}
+
 static const char *do_action(struct player *p, const struct statement *s) {
     struct action a = {.type = grammar_table[s->form].action,
                        .node = player_node(p, s->node),
@@ -136,6 +148,7 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (problem != NULL) return problem;
     if (s->form == FORM_PROPOSE || s->form == FORM_READ)
         player_name(p, a.u.request.command, s->name);
+    if (s->form == FORM_TIMER && p->options->played != NULL) return fire_noted(p, &a);
     if (player_act(p, &a)) return NULL;
     if (s->form == FORM_SYNC_FAIL) return "it has no pending write";
     if (s->form == FORM_CONTINUE) return "the node has nothing more to do";

@@ -112,6 +112,7 @@ static void drop_pairs(struct shrinker *k) {
 
 void shrink_run(struct shrinker *k) {
     size_t before;
+    simplify_hosted(k);
     drop_kinds(k);
     do {
         before = simplify_weight(&k->scenario);

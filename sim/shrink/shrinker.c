@@ -51,6 +51,11 @@ struct signature shrink_replay(struct shrinker *k) {
     return play(k, k->simulator, &k->scenario, NULL, &last);
 }
 
+void shrink_observe(struct shrinker *k) {
+    size_t last;
+    play(k, k->simulator, &k->scenario, k->played, &last);
+}
+
 /* ---- candidates ---- */
 
 bool shrink_is_over(const struct shrinker *k) {

@@ -51,6 +51,8 @@ struct scenario shrink_end(struct shrinker *k);
 bool shrink_try(struct shrinker *k, size_t count);
 /* Replays the current scenario. */
 struct signature shrink_replay(struct shrinker *k);
+/* Replays the current scenario, and fills in `played`. */
+void shrink_observe(struct shrinker *k);
 /* True if commands and queries must keep texts that the state machine accepts. */
 static inline bool shrink_has_machine(const struct shrinker *k) {
     return signature_involves_machine(&k->failure, k->simulator->cluster->impl);

@@ -48,18 +48,67 @@ static void halve_times(struct shrinker *k, size_t first, size_t count) {
 
 void simplify_times(struct shrinker *k) { halve_times(k, 0, k->scenario.statement_count); }
 
-/* Writes become durable by themselves. */
+/* Writes become durable by themselves, and hosted nodes finish their events. */
 static void drop_syncs(struct shrinker *k) {
     size_t count = copy_all(k);
-    bool is_manual = false;
+    bool is_manual = false, is_hosted = k->simulator->cluster->impl->host != NULL;
     for (size_t i = 0; i < count; i++) {
         struct statement *s = &k->candidate[i];
         bool is_disk =
             s->form == FORM_SET && strcmp(scenario_text(&k->scenario, s->name), "disk") == 0;
         is_manual = is_manual || is_disk;
-        if (is_disk || s->form == FORM_SYNC) s->form = FORM_COUNT;
+        if (is_disk || s->form == FORM_SYNC || (is_hosted && s->form == FORM_CONTINUE))
+            s->form = FORM_COUNT;
     }
     if (is_manual) shrink_try(k, pack(k, count));
+}
+
+/* ---- timers of hosted nodes ---- */
+
+/* Returns true if the node's next timer after statement `i` that does something is before `end`. */
+static bool is_followed(const struct shrinker *k, size_t i, size_t end) {
+    const struct statement *s = k->scenario.statements;
+    for (size_t j = i + 1; j < end; j++)
+        if (s[j].form == FORM_TIMER && s[j].node == s[i].node && !k->played[j].is_idle) return true;
+    return false;
+}
+
+/* In the span, `timeout` or `heartbeat` replaces each timer that does something, along
+ * with the idle ticks before it. Returns true if nothing is left to do there. */
+static bool try_named_timers(struct shrinker *k, size_t first, size_t end) {
+    size_t all = copy_all(k), timers = 0;
+    for (size_t i = first; i < end; i++) timers += k->candidate[i].form == FORM_TIMER;
+    if (timers == 0 || shrink_is_over(k)) return true;
+    shrink_observe(k);
+    bool has_changed = false;
+    for (size_t i = 0; i < end; i++) {
+        struct statement *s = &k->candidate[i];
+        if (s->form != FORM_TIMER) continue;
+        bool is_idle = k->played[i].is_idle;
+        if (i < first && (!is_idle || is_followed(k, i, first) || !is_followed(k, i, end)))
+            continue;
+        s->form = is_idle ? FORM_COUNT : k->played[i].has_led ? FORM_HEARTBEAT : FORM_TIMEOUT;
+        has_changed = true;
+    }
+    return !has_changed || shrink_try(k, pack(k, all));
+}
+
+/* As halve_times(), but success may also remove earlier statements, so the limits are checked. */
+static void halve_timers(struct shrinker *k, size_t first, size_t end) {
+    if (end > k->scenario.statement_count) end = k->scenario.statement_count;
+    if (first >= end || try_named_timers(k, first, end) || end - first == 1) return;
+    halve_timers(k, first + (end - first) / 2, end);
+    halve_timers(k, first, first + (end - first) / 2);
+}
+
+/* A long scenario gets only one attempt, because removing spans is faster there. */
+void simplify_hosted(struct shrinker *k) {
+    enum { STATEMENTS_MAX = 300 };
+    if (k->simulator->cluster->impl->host == NULL) return;
+    if (k->scenario.statement_count > STATEMENTS_MAX)
+        try_named_timers(k, 0, k->scenario.statement_count);
+    else halve_timers(k, 0, k->scenario.statement_count);
+    drop_syncs(k);
 }
 
 /* ---- fewer nodes ---- */
@@ -120,7 +169,7 @@ static void drop_nodes(struct shrinker *k) {
 static bool is_passive(const struct statement *s) {
     return s->form == FORM_DELIVER || s->form == FORM_SYNC || s->form == FORM_DROP ||
            s->form == FORM_DELIVER_ALL || s->form == FORM_DELIVER_LINK ||
-           s->form == FORM_DELIVER_TO || s->form == FORM_SETTLE;
+           s->form == FORM_DELIVER_TO || s->form == FORM_SETTLE || s->form == FORM_CONTINUE;
 }
 
 /* One statement of that form stands for `count` statements from `first` on. */
@@ -280,6 +329,7 @@ size_t simplify_weight(const struct scenario *s) {
 }
 
 void simplify_run(struct shrinker *k) {
+    simplify_hosted(k);
     lower_compaction(k);
     drop_times_of(k, 0, k->scenario.statement_count);
     drop_syncs(k);

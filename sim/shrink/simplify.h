@@ -13,5 +13,8 @@ void simplify_times(struct shrinker *k);
 void simplify_numbers(struct shrinker *k);
 /* The measure of progress: mainly the number of statements, and then their optional arguments. */
 size_t simplify_weight(const struct scenario *s);
+/* For a hosted node, replaces its ticks by `timeout` and `heartbeat`, and its syncs by a disk that
+ * needs none. simplify_run() includes it. */
+void simplify_hosted(struct shrinker *k);
 
 #endif
