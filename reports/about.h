@@ -22,6 +22,7 @@ struct report_about {
     struct violation violation;
     uint32_t crashed_node; /* The node in whose call the process died or hung, or 0. */
     char waits[4096];      /* Lines: what a run that has stalled waits for. */
+    char backtrace[8192];  /* Lines: those of a panic. */
     uint64_t step;         /* The last one. */
     uint64_t digest;
     /* If the caller sets this to shared memory, a replay fills it in. */

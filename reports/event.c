@@ -4,6 +4,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "node_hosted.h"
+
 static struct report_event begin(enum report_kind kind, const struct cluster *c,
                                  const struct performed *p) {
     return (struct report_event){
@@ -125,13 +127,14 @@ node_id event_host(const struct report_event *e) {
     return e->performed->action->type == ACTION_JOIN ? 0 : e->node;
 }
 
-static struct node_state state_of_view(const struct node_view *v) {
-    return (struct node_state){performed_role_names[v->role], v->term, v->commit, v->last};
+static struct node_state state_of_view(const struct cluster *c, const struct node_view *v) {
+    const char *role = node_level(c->impl) >= LEVEL_ROLE ? performed_role_names[v->role] : "up";
+    return (struct node_state){role, v->term, v->commit, v->last};
 }
 
 struct node_state event_node_state(const struct cluster *c, node_id id) {
     const struct disk *d = &c->disks[id];
-    if (c->processes[id].is_alive) return state_of_view(cluster_view(c, id));
+    if (c->processes[id].is_alive) return state_of_view(c, cluster_view(c, id));
     return (struct node_state){"down", d->term, d->snapshot.index, disk_last(d)};
 }
 
@@ -139,7 +142,7 @@ struct node_state event_node_before(const struct cluster *c, const struct report
                                     node_id id) {
     for (uint32_t i = 0; i < event->performed->fact_count; i++) {
         const struct fact *f = &event->performed->facts[i];
-        if (f->type == FACT_STEP && f->node == id) return state_of_view(c->record.before);
+        if (f->type == FACT_STEP && f->node == id) return state_of_view(c, c->record.before);
     }
     return event_node_state(c, id);
 }

@@ -53,9 +53,14 @@ void event_source_begin(struct event_source *s,
 /* The node that the event happens at; 0: it is about the network, or about all nodes. */
 node_id event_host(const struct report_event *event);
 
+/* False for the packets that an action sends or loses, which share its facts. */
+static inline bool event_is_step(const struct report_event *event) {
+    return event->kind == REPORT_ACTION || event->kind == REPORT_RECEIVE;
+}
+
 /* The part of a node that reports show. */
 struct node_state {
-    const char *role; /* "follower", "leader", ...; "down". */
+    const char *role; /* "follower", "leader", ...; "down"; at level 0, "up". */
     uint64_t term, commit, last;
 };
 struct node_state event_node_state(const struct cluster *c, node_id id);

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node_hosted.h"
 #include "text.h"
 
 void mermaid_begin(struct mermaid *m, FILE *out) { *m = (struct mermaid){.out = out}; }
@@ -27,6 +28,16 @@ struct note {
 static void note_line(struct note *n, const char *words) {
     if (n->text.length > 0) text_add(&n->text, "<br/>");
     add_escaped(&n->text, words);
+}
+
+static void note_logs(struct note *n, const struct performed *p) {
+    char lines[NOTE_MAX / 2];
+    struct text text = text_begin(lines, sizeof lines);
+    performed_text_logs(p, &text);
+    for (char *at = lines, *end; (end = strchr(at, '\n')) != NULL; at = end + 1) {
+        *end = 0;
+        note_line(n, at);
+    }
 }
 
 static void write_note(struct mermaid *m, node_id first, node_id last, const char *words) {
@@ -59,8 +70,9 @@ static void write_head(struct mermaid *m, const struct cluster *c, const struct 
     for (node_id id = 1; id <= cluster_count(c); id++) {
         const struct node_state *s = &m->states[id];
         char words[96];
-        snprintf(words, sizeof words, "%s of term %" PRIu64 ", log up to %" PRIu64, s->role,
-                 s->term, s->last);
+        struct text t = text_begin(words, sizeof words);
+        text_add(&t, "%s of term %" PRIu64, s->role, s->term);
+        if (node_level(c->impl) >= LEVEL_LOG) text_add(&t, ", log up to %" PRIu64, s->last);
         if (s->term > 0) write_note(m, id, id, words);
     }
 }
@@ -72,6 +84,8 @@ static bool is_told(const struct cluster *c, const struct report_event *e) {
     switch (e->performed->action->type) {
     case ACTION_HEARTBEAT:
     case ACTION_SYNC: return false;
+    case ACTION_CONTINUE: return c->impl->host == NULL;
+    case ACTION_TIMER: return c->impl->host == NULL || cluster_sent(c) > 0;
     case ACTION_PROPOSE:
     case ACTION_OPEN: return !c->effects.refused;
     default: return true;
@@ -89,12 +103,13 @@ static void tell_node(struct mermaid *m, const struct cluster *c, const struct r
     m->states[id] = is;
     if (strcmp(was.role, is.role) != 0 || was.term != is.term) {
         snprintf(words, sizeof words, "%s of term %" PRIu64, is.role, is.term);
-        note_line(&note, words);
+        note_line(&note, node_level(c->impl) >= LEVEL_ROLE ? words : is.role);
     }
     if (is.commit > was.commit) {
         snprintf(words, sizeof words, "commits up to %" PRIu64, is.commit);
         note_line(&note, words);
     }
+    if (event_host(e) == id && event_is_step(e)) note_logs(&note, e->performed);
     if (note.text.length > 0) write_note(m, id, id, note.words);
 }
 

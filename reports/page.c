@@ -82,6 +82,7 @@ static void write_summary(FILE *out, const struct page_run *run) {
     page_add_html(out, a->replay);
     if (a->replay != NULL) fputs("</code>\n", out);
     write_block(out, "Waiting for:", a->waits);
+    write_block(out, "Backtrace:", a->backtrace);
     write_block(out, "Scenario:", a->scenario);
     write_lines(out, run->timeline);
     fputs("</section>\n", out);
@@ -139,6 +140,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     put_text(w, "outcome", outcome_of(a));
     put_text(w, "text", a->text);
     put_text(w, "waits", a->waits);
+    put_text(w, "backtrace", a->backtrace);
     put_text(w, "check", a->check);
     write_violation(w, &a->violation);
     write_machines(w, a->machines);
@@ -147,6 +149,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     json_put_uint(w, "step", a->step);
     json_put_digest(w, "digest", a->digest);
     json_put_uint(w, "nodes", t->node_count);
+    json_put_uint(w, "level", t->level);
     json_put_uint(w, "calmRow", t->calm_row);
     json_put_uint(w, "gapRow", t->gap_row);
     json_put_bool(w, "isCut", t->columns.is_full);

@@ -5,6 +5,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "node_hosted.h"
+
 /* ---- protobuf ---- */
 
 /* The numbers of the fields in perfetto_trace.proto. */
@@ -186,8 +188,9 @@ static void show_node(struct perfetto *p, const struct cluster *c, node_id id) {
     char text[PERFETTO_NAME_SIZE];
     show(p, id, TRACK_ROLE, state.role);
     snprintf(text, sizeof text, "term %llu", (unsigned long long)state.term);
-    show(p, id, TRACK_TERM, text);
-    snprintf(text, sizeof text, "%u write%s pending", pending, pending == 1 ? "" : "s");
+    if (node_level(c->impl) >= LEVEL_ROLE) show(p, id, TRACK_TERM, text);
+    snprintf(text, sizeof text, "%u %s%s pending", pending,
+             c->impl->host != NULL ? "sync" : "write", pending == 1 ? "" : "s");
     show(p, id, TRACK_DISK, pending > 0 ? text : "");
 }
 
@@ -209,6 +212,10 @@ static void write_instant(struct perfetto *p, const struct report_event *e) {
     put_name(p, &packet, &event, name);
     put_annotation(&event, "step", NULL, e->step);
     put_annotation(&event, "words", e->words, 0);
+    char lines[sizeof event.bytes / 2];
+    struct text logged = text_begin(lines, sizeof lines);
+    if (event_is_step(e)) performed_text_logs(e->performed, &logged);
+    if (lines[0] != 0) put_annotation(&event, "log", lines, 0);
     if (e->is_copy) put_annotation(&event, "copy", "made by the network", 0);
     if (e->message != 0)
         put_fixed64(&event, e->kind == REPORT_SEND ? EVENT_FLOW_IDS : EVENT_TERMINATING_FLOW_IDS,
@@ -233,7 +240,9 @@ static void write_tracks(struct perfetto *p, const struct cluster *c) {
         char name[8];
         snprintf(name, sizeof name, "n%u", id);
         write_track(p, id, TRACK_NODE, name);
-        for (int i = 0; i < TRACK_COUNT; i++) write_track(p, id, i, names[i]);
+        for (int i = 0; i < TRACK_COUNT; i++)
+            if (i != TRACK_TERM || node_level(c->impl) >= LEVEL_ROLE)
+                write_track(p, id, i, names[i]);
     }
 }
 

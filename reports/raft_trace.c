@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "json_writer.h"
+#include "node_hosted.h"
 
 void raft_trace_begin(struct raft_trace *t, FILE *out) { *t = (struct raft_trace){.out = out}; }
 
@@ -138,24 +139,28 @@ static void tell_message(struct raft_trace *t, const struct cluster *c,
     struct json_writer w = begin_line(t, c, name, e->node, v);
     json_begin_object(&w, "msg");
     json_put_string(&w, "type", type->type);
-    json_put_uint(&w, "term", m.term);
+    /* A hosted node chooses its labels, so a number that they lack is unknown, and not 0. */
+    bool is_known = c->impl->host == NULL, has_entry = is_known || strchr(e->words, '/') != NULL;
+    if (is_known || strstr(e->words, " term ") != NULL) json_put_uint(&w, "term", m.term);
     put_id(&w, "from", from);
     put_id(&w, "to", to);
-    json_put_uint(&w, "entries", m.entries);
-    json_put_uint(&w, "logTerm", m.log_term);
-    json_put_uint(&w, "index", m.index);
-    json_put_uint(&w, "commit", m.commit);
+    if (has_entry) {
+        json_put_uint(&w, "entries", m.entries);
+        json_put_uint(&w, "logTerm", m.log_term);
+        json_put_uint(&w, "index", m.index);
+    }
+    if (is_known || strstr(e->words, " commit ") != NULL) json_put_uint(&w, "commit", m.commit);
     put_id(&w, "vote", 0);
     json_put_bool(&w, "reject", m.is_rejected);
-    json_put_uint(&w, "rejectHint", m.hint);
+    if (has_entry) json_put_uint(&w, "rejectHint", m.hint);
     json_close(&w);
     bool has_progress = is_sent && strcmp(type->type, "MsgApp") == 0 && v->role == NODE_LEADER &&
-                        c->processes[from].is_alive;
+                        c->processes[from].is_alive && node_level(c->impl) >= LEVEL_REPLICATION;
     if (has_progress) {
         struct node_progress p = c->impl->progress(cluster_node_const(c, e->node), e->peer);
         json_begin_object(&w, "prop");
         json_put_uint(&w, "match", p.match);
-        json_put_uint(&w, "next", p.next);
+        if (is_known) json_put_uint(&w, "next", p.next);
     }
     json_end_line(&w);
 }

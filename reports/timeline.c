@@ -6,6 +6,8 @@
 
 #include "action_text.h"
 #include "command.h"
+#include "node_hosted.h"
+#include "probe.h"
 
 #define NAME_OF(name) #name,
 const char *const timeline_column_names[] = {TIMELINE_COLUMNS(NAME_OF)};
@@ -18,9 +20,19 @@ static_assert((int)TIMELINE_COLUMN_COUNT <= (int)COLUMNS_MAX, "");
 
 /* ---- nodes ---- */
 
+/* The files of a hosted node are opaque, so an entry counts as durable once all that the node had
+ * written when it reported the entry is synced. */
+static uint64_t synced_last(const struct cluster *c, node_id id) {
+    const struct node_view *v = cluster_view(c, id);
+    uint64_t last = v->last;
+    while (last > v->snapshot.index && !probe_is_synced(c, id, last)) last--;
+    return last;
+}
+
 /* The last entry of the log that the disk holds in the same form: pending writes may rewrite some
  * of what is durable. */
 static uint64_t durable_last(const struct cluster *c, node_id id) {
+    if (c->impl->host != NULL) return synced_last(c, id);
     const struct disk *d = &c->disks[id];
     uint64_t last = disk_last(d), log_last = cluster_view(c, id)->last;
     for (uint32_t i = 0; i < d->pending; i++) {
@@ -199,7 +211,8 @@ static void note_node(struct timeline *t, const struct cluster *c, const struct 
         compare_log(t, c, id, base, known_base, known_last);
     else if (is_step && c->effects.save_from != 0)
         note_log(t, c, id, c->effects.save_from, (uint64_t)now[TIMELINE_FIELD_last]);
-    if (is_step && now[TIMELINE_FIELD_role] == NODE_LEADER) note_progress(t, c, id);
+    if (is_step && now[TIMELINE_FIELD_role] == NODE_LEADER && t->level >= LEVEL_REPLICATION)
+        note_progress(t, c, id);
 }
 
 /* A command that was executed before, or whose session has expired, changes nothing. */
@@ -217,6 +230,15 @@ static void note_loads(struct timeline *t, const struct performed *p) {
         CHANGE(t, load_row, t->row_count);
         ADD(t, load_node, (unsigned)f->node << 1 | (f->type == FACT_RESTORE));
     }
+}
+
+static void note_printed(struct timeline *t, const struct performed *p) {
+    char lines[PERFORMED_LOGS_MAX];
+    struct text text = text_begin(lines, sizeof lines);
+    performed_text_logs(p, &text);
+    column_add_bytes(&t->columns, TIMELINE_printed_text, lines, strlen(lines));
+    for (const char *at = lines; (at = strchr(at, '\n')) != NULL; at++)
+        CHANGE(t, printed_row, t->row_count);
 }
 
 static void note_cuts(struct timeline *t, const struct cluster *c) {
@@ -263,6 +285,7 @@ static void note_row(struct timeline *t, const struct cluster *c, const struct r
     for (node_id id = 1; id <= t->node_count && !is_before; id++) note_node(t, c, e->performed, id);
     if (!is_before && !is_lost) note_passes(t, e->performed);
     if (!is_before && !is_lost) note_loads(t, e->performed);
+    if (!is_before && !is_lost) note_printed(t, e->performed);
     if (!is_before) note_cuts(t, c);
     if (!is_before) t->is_resuming = false;
     t->last_step = e->step;
@@ -280,7 +303,8 @@ static void note_message(struct timeline *t, const struct report_event *e) {
 
 static void note_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct timeline *t = context;
-    if (t->row_count == 0) t->node_count = cluster_count(c);
+    t->node_count = cluster_count(c);
+    t->level = node_level(c->impl);
     if (e->step >= t->gap_from && e->step <= t->gap_to && t->gap_to != 0) {
         t->is_resuming = true;
         return;

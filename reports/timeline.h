@@ -57,6 +57,8 @@
     X(cut_row)                                                                                     \
     X(cut_source)                                                                                  \
     X(cut_targets)                                                                                 \
+    X(printed_row)  /* A node has logged a line. */                                                \
+    X(printed_text) /* Each with a '\n' at its end. */                                             \
     X(name_client)                                                                                 \
     X(name_number)                                                                                 \
     X(name_text) /* Each with a '\n' at its end. */
@@ -102,6 +104,7 @@ struct timeline {
     uint64_t calm_row; /* The row in which the calm phase begins, from 1; 0: none. */
     uint64_t last_step, last_time_us;
     uint32_t node_count;
+    enum level level; /* What the nodes reveal. */
     bool is_resuming; /* Rows were left out just before. */
     int64_t cells[NODE_MAX + 1][TIMELINE_FIELD_COUNT];
     struct node_progress progress[NODE_MAX + 1][NODE_MAX + 1]; /* By leader and peer. */

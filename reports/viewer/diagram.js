@@ -464,7 +464,7 @@ class Diagram {
   }
 
   drawSign(x, y, state) {
-    const { pen, ink } = this, text = state.letter + state.term;
+    const { pen, ink } = this, text = state.sign;
     pen.font = `600 11px ${FONT}`;
     const width = Math.max(20, pen.measureText(text).width + 9), isLeader = state.role === 3 && state.alive;
     pen.beginPath();

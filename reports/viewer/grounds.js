@@ -101,6 +101,7 @@ function changeGrounds(run, row, node, before) {
 /** @param {Run} run @param {number} row */
 function groundsOf(run, row) {
   const node = run.node[row];
+  if (run.about.level < LEVEL_NODE_H) return []; // The reasons rely on the labels of packets, and on one step for each event.
   if (node === 0 || row === 0 || run.isLost(row)) return [];
   const now = run.state(node, row), before = run.state(node, row - 1), [action] = run.action.get(row).split(' ');
   if (!now.alive || !before.alive) return [];

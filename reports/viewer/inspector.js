@@ -10,6 +10,7 @@ function showEvent(run, row, turns) {
   parts.push(make('p', { class: 'words' }, run.words(row)));
   const items = run.items(row);
   if (items.length > 0) parts.push(make('ul', { class: 'caused' }, items.map(item => make('li', {}, item))));
+  if (run.logged(row).length > 0) parts.push(make('pre', { class: 'logged', tabindex: 0 }, run.logged(row).join('\n')));
   parts.push(...groundsOf(run, row).map(line => make('p', { class: 'grounds' }, line)));
   const links = [];
   if (cause >= 0) links.push(make('span', {}, message >= 0 ? 'Caused by ' : `Previous event on n${run.node[row]}: `, jump(cause, `step ${run.step[cause]}: ${short(run.words(cause))}`)));
@@ -63,7 +64,8 @@ function showFlying(run, row, diagram) {
 
 // ---- nodes ----
 
-const FIELDS = [['term', 'term'], ['vote', 'vote'], ['commit', 'commit'], ['applied', 'applied'], ['last', 'last entry'], ['durable', 'durable']];
+// Each field with its heading, and the level that reveals it.
+const FIELDS = [['term', 'term', 1], ['vote', 'vote', 1], ['commit', 'commit', 2], ['applied', 'applied', 0], ['last', 'last entry', 2], ['durable', 'durable', 2]];
 
 // What is wrong with a node, beside a crash.
 function troublesOf(state) {
@@ -82,16 +84,17 @@ function cutLine(run, row) {
 
 // `selected`: the node that the reader follows; 0: none.
 function showNodes(run, row, selected) {
-  const head = make('tr', {}, make('th', {}, 'node'), make('th', {}, 'role'), FIELDS.map(([, name]) => make('th', {}, name)));
+  const fields = FIELDS.filter(([, , level]) => Number(level) <= run.about.level);
+  const head = make('tr', {}, make('th', {}, 'node'), make('th', {}, run.about.level >= LEVEL_ROLE ? 'role' : 'state'), fields.map(([, name]) => make('th', {}, name)));
   const lines = run.nodes.map(node => {
     const now = run.state(node, row), before = row > 0 ? run.state(node, row - 1) : now;
-    const role = [now.alive ? ROLES[now.role] : 'down', ...troublesOf(now)].join(', ');
+    const role = [now.roleText, ...troublesOf(now)].join(', ');
     const cell = (text, isNew) => make('td', { class: isNew && 'new' }, isNew ? make('b', {}, text) : text);
     return make('tr', { class: run.node[row] === node && 'now' },
       make('th', { scope: 'row' }, make('button', { type: 'button', class: 'node', 'data-node': node, 'aria-pressed': String(node === selected),
         title: 'Follow this node' }, 'n' + node)),
       cell(role, before && (before.role !== now.role || before.alive !== now.alive)),
-      FIELDS.map(([field]) => cell(fieldText(now, field), before && fieldText(before, field) !== fieldText(now, field))));
+      fields.map(([field]) => cell(fieldText(now, field), before && fieldText(before, field) !== fieldText(now, field))));
   });
   byId('nodes').replaceChildren(make('h2', {}, 'Nodes', make('small', {}, ' after this event; changes in bold')), make('table', {}, head, lines),
     cutLine(run, row) ?? '', ...groupLines(run, row, configurationText), ...groupLines(run, row, sessionsText), ...progressLines(run, row).filter(Boolean));
@@ -123,7 +126,7 @@ function progressLines(run, row) {
   return run.nodes.filter(node => run.state(node, row).role === 3).map(leader => {
     const state = run.state(leader, row), peers = idsOf(state.voters).concat(idsOf(state.learners)).filter(peer => peer !== leader);
     const known = peers.map(peer => [peer, run.progress(leader, peer, row)]).filter(([, progress]) => progress);
-    const text = known.map(([peer, { match, next }]) => `n${peer} match ${match}, next ${next}`).join('; ');
+    const text = known.map(([peer, { match, next }]) => `n${peer} match ${match}${run.about.level >= LEVEL_NODE_H ? `, next ${next}` : ''}`).join('; ');
     const target = state.transfer ? ` It is transferring leadership to n${state.transfer}.` : '';
     return (text || target) && make('p', { class: 'quiet' }, `Leader n${leader} tracks ${text || 'no peer yet'}.${target}`);
   });
@@ -148,6 +151,7 @@ function usualTerm(logs, index) {
 }
 
 function showLogs(run, row) {
+  byId('logs').hidden = run.about.level < LEVEL_LOG;
   const states = run.nodes.map(node => run.state(node, row)), logs = run.nodes.map(node => run.log(node, row));
   // The columns end where the longest log does, or somewhat behind the log of the node of this event.
   const end = Math.max(0, ...states.map(state => state.last)), own = states[run.node[row] - 1]?.last ?? end;

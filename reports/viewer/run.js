@@ -5,6 +5,7 @@
 
 const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const LETTERS = ['F', 'P', 'C', 'L'];
+const LEVEL_ROLE = 1, LEVEL_LOG = 2, LEVEL_NODE_H = 4; // What the nodes reveal (sim/base/violation.h).
 const INTERVAL_COLUMNS = 4;
 const FAULTS = { crash: 'crash', stop: 'crash', restart: 'crash', upgrade: 'crash', wipe: 'disk', corrupt: 'disk', pause: 'clock', resume: 'clock',
   clock: 'clock', drop: 'loss', duplicate: 'loss', partition: 'partition', cut: 'partition', heal: 'partition' };
@@ -41,6 +42,7 @@ class Run {
     this.readCuts(columns);
     this.passes = { rows: columns.changes('pass_row'), entries: columns.numbers('pass_entry') };
     this.loads = { rows: columns.changes('load_row'), nodes: columns.numbers('load_node') };
+    this.printed = { rows: columns.changes('printed_row'), lines: columns.lines('printed_text') };
     this.nodes = Array.from({ length: about.nodes }, (_, i) => i + 1);
   }
 
@@ -175,8 +177,13 @@ class Run {
     const values = this.cells[node].values[at], state = {};
     this.about.fields.forEach((name, i) => { state[name] = values[i]; });
     state.letter = state.alive ? LETTERS[state.role] : '-';
+    state.roleText = !state.alive ? 'down' : this.about.level >= LEVEL_ROLE ? ROLES[state.role] : 'up';
+    state.sign = this.about.level >= LEVEL_ROLE ? state.letter + state.term : state.roleText;
     return state;
   }
+
+  /** The lines that the node has logged in the row. @param {number} row @returns {string[]} */
+  logged(row) { return this.printed.lines.slice(lastUpTo(this.printed.rows, row - 1) + 1, lastUpTo(this.printed.rows, row) + 1); }
 
   // { match, next } of the peer at that leader after the row; null: there was no such leader.
   progress(leader, peer, row) {

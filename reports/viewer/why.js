@@ -100,9 +100,9 @@ function entryCard(run, row, index, term, title) {
 
 function nodeCard(run, node, row, title) {
   const state = run.state(node, row);
-  const role = state.alive ? ROLES[state.role] : 'down', troubles = troublesOf(state).join(', ');
-  return card(title || 'n' + node, `${role} in term ${state.term}, ${state.vote ? 'voted for n' + state.vote : 'no vote'}`,
-    `Commit ${state.commit}, last entry ${state.last ? lastOf(state) : 'none'}`, troubles && make('span', { class: 'wrong' }, troubles));
+  const { level } = run.about, role = state.roleText, troubles = troublesOf(state).join(', ');
+  return card(title || 'n' + node, level < LEVEL_ROLE ? role : `${role} in term ${state.term}, ${state.vote ? 'voted for n' + state.vote : 'no vote'}`,
+    level < LEVEL_LOG ? `Applied ${state.applied}` : `Commit ${state.commit}, last entry ${state.last ? lastOf(state) : 'none'}`, troubles && make('span', { class: 'wrong' }, troubles));
 }
 
 // Its log around the index, entry by entry.
@@ -139,7 +139,7 @@ function sinceText(run, from, to) {
 // For each check, the cards for the fields and the message id of a violation.
 const WHY = {
   'contract': (run, row, { node, field, value }) => field && [
-    card(`n${node} returns`, `${field} = ${value}`, 'The adapter or the library violates the contract of node.h.'), ...beforeAndAfter(run, row, node), eventCard(run, row)],
+    card(`n${node} returns`, `${field} = ${value}`, 'The adapter or the library violates the contract of its interface.'), ...beforeAndAfter(run, row, node), eventCard(run, row)],
 
   'election-safety': (run, row, { other: first, node, term, count, size, group }) => {
     const votes = votesOf(run, term);
@@ -428,12 +428,14 @@ function showWhy(run, isTold) {
   if (byId('explanation').hidden) return;
   let cards;
   try {
-    cards = WHY[check]?.(run, row, violation.fields, violation.message);
+    cards = run.about.level < LEVEL_LOG ? null : WHY[check]?.(run, row, violation.fields, violation.message);
   } catch (error) {
     console.warn('why:', error); // The general form says less, but always something.
   }
   const waits = run.about.waits && card('Waiting for', ...run.about.waits.trim().split('\n').slice(0, 6));
-  const shown = [...(cards ?? generalWhy(run, row)), waits].filter(Boolean);
+  const backtrace = run.about.backtrace && make('article', { class: 'backtrace' }, make('h3', {}, 'Backtrace'),
+    make('pre', { class: 'logged', tabindex: 0 }, run.about.backtrace));
+  const shown = [backtrace, ...(cards ?? generalWhy(run, row)), waits].filter(Boolean);
   // The event is in the picture, too: it gives way to facts that are not.
   const event = shown.findIndex(item => item.querySelector('h3').textContent === 'Failing event');
   if ((isTold || shown.length > CARDS_MAX) && event >= 0) shown.splice(event, 1);

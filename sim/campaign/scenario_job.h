@@ -45,7 +45,7 @@ struct scenario_job_result {
     struct play_result play;  /* The result of the last seed. */
     bool has_died;            /* The process crashed or hung; see `finding`. */
     struct finding finding;
-    struct description description; /* The nodes at the end of a failed run. */
+    struct description description; /* The nodes after a failure, or an expected violation. */
     char table[8192];               /* The same as a table (node_table.h). */
 };
 

@@ -35,7 +35,7 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
                                 bool is_error) {
     for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
         const struct capability *c = &capability_table[i];
-        if (!(supports & (uint32_t)c->flag) || tally->attempted[i] < ATTEMPTED_RUNS_MIN) continue;
+        if (!(supports & c->flag) || tally->attempted[i] < ATTEMPTED_RUNS_MIN) continue;
         if (capability_has_worked(c, tally->counts)) continue;
         verdict_add(v, is_error ? EXIT_UNREACHED : EXIT_HELD, "capability",
                     "%s never worked: the node declares %s, and %" PRIu64 " runs attempted it",

@@ -61,12 +61,18 @@ static const char *find_in_files(const struct evidence *e, const struct host_imp
            "HOST_NO_POWER_LOSS";
 }
 
-const char *diagnosis_find(const struct evidence *e, const struct host_impl *impl) {
+const char *diagnosis_find(const struct evidence *e, const struct host_impl *impl,
+                           const struct violation *v) {
     if (!e->has_sent)
         return "the node never calls send(): start() must set a timer that leads to an election";
     const char *mistake = find_in_status(e, impl->level);
     if (mistake == NULL) mistake = find_in_files(e, impl);
     if (mistake != NULL) return mistake;
+    if (v->is_found &&
+        (v->check == CHECK_PROMISE_DURABLE || v->check == CHECK_COMMITTED_DURABILITY))
+        return "a copy of the node, started on its synced files, lacks this: sync before send(), "
+               "and "
+               "read everything back in start()";
     if (e->has_applied && !e->has_replied)
         return "the node never calls reply(): answer HOST_OK once it has applied the command";
     if (e->has_commit && !e->has_applied)

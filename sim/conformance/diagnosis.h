@@ -22,8 +22,9 @@ struct evidence {
 /* `e` must be in shared memory if the run is in a child process. */
 void evidence_begin(struct evidence *e);
 
-/* Returns the likely mistake as a literal sentence, or NULL. It assumes that the run has failed, and
- * that all earlier tests have passed. */
-const char *diagnosis_find(const struct evidence *e, const struct host_impl *impl);
+/* Returns the likely mistake as a literal sentence, or NULL. It assumes that the run has failed, with
+ * that violation or without one, and that all earlier tests have passed. */
+const char *diagnosis_find(const struct evidence *e, const struct host_impl *impl,
+                           const struct violation *v);
 
 #endif

@@ -49,7 +49,7 @@ static bool diagnose(struct node_test *test) {
     job.observer = &evidence->observer;
     job.is_quiet = true;
     bool is_done = scenario_job_run(&job, &again);
-    test->hint = diagnosis_find(evidence, host);
+    test->hint = diagnosis_find(evidence, host, v);
     shared_memory_free(evidence, sizeof *evidence);
     return is_done;
 }

@@ -48,4 +48,8 @@ void finding_put_signature(struct json_writer *w, const struct finding *finding)
 /* Returns the name of the event that the node was handling. */
 const char *finding_event_name(const struct cluster_place *place);
 
+/* Prints the lines of a panic's backtrace on stdout, if it has any. A long one is abridged, unless
+ * `is_verbose`. */
+void finding_print_backtrace(const char *backtrace, bool is_verbose);
+
 #endif

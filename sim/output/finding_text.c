@@ -120,6 +120,23 @@ static void print_actions(const char *scenario) {
     free(kept);
 }
 
+/* Languages differ in which end of a backtrace is the innermost call, so both ends are kept. */
+void finding_print_backtrace(const char *backtrace, bool is_verbose) {
+    enum { END = 6 };
+    size_t lines = 0;
+    for (const char *c = backtrace; *c != 0; c++) lines += *c == '\n';
+    if (is_verbose || lines <= 2 * END + 1) {
+        output_lines(stdout, "backtrace", backtrace);
+        return;
+    }
+    char *abridged;
+    int size = asprintf(&abridged, "%.*s... %zu lines omitted; -v prints them ...\n%s",
+                        (int)(skip_lines(backtrace, END) - backtrace), backtrace, lines - END - END,
+                        skip_lines(backtrace, lines - END));
+    output_lines(stdout, "backtrace", exit_if_null(size < 0 ? NULL : abridged));
+    free(abridged);
+}
+
 /* A seed reproduces the run without any file, so its command comes first. */
 static void print_reproduction(FILE *out, const struct finding_context *context) {
     char replay[OUTPUT_COMMAND_MAX];
@@ -152,6 +169,8 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? "before shrinking: " : "",
             context->origin, f->nodes, plural(f->nodes), context->node, context->build);
     if (is_shrunk) output_line(out, "    ", text.message);
+    if (context->description != NULL)
+        finding_print_backtrace(context->description->backtrace, context->is_verbose);
     if (context->is_verbose && context->trace != NULL) {
         fprintf(out, "  last actions (replay --trace prints all of them):\n");
         trace_ring_print(context->trace, out);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "mermaid.h"
+#include "node_hosted.h"
 #include "os_error.h"
 #include "output.h"
 #include "perfetto.h"
@@ -139,6 +140,11 @@ bool report_shiviz(struct report_run *run, const char *path) {
 bool report_perfetto(struct report_run *run, const char *path) {
     static const struct event_format format = {begin_perfetto, perfetto_tell, end_perfetto};
     return save_events(&format, run, path);
+}
+const char *report_raft_trace_refusal(const struct report_run *run) {
+    return node_level(run->run.impl) >= LEVEL_LOG
+               ? NULL
+               : "each line of raft-trace has the node's log and commit index, which needs level 2";
 }
 bool report_raft_trace(struct report_run *run, const char *path) {
     static const struct event_format format = {begin_raft_trace, raft_trace_tell, NULL};

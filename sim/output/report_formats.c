@@ -14,7 +14,7 @@ const struct report_format report_formats[] = {
     {"play", "an interactive page that contains the simulator", ".play.html", report_play,
      report_play_refusal},
     {"raft-trace", "JSON lines in the format of etcd/raft's traces", ".ndjson", report_raft_trace,
-     NULL},
+     report_raft_trace_refusal},
     {"shiviz", "a log with vector clocks, for ShiViz", ".log", report_shiviz, NULL},
 };
 const size_t report_format_count = sizeof report_formats / sizeof report_formats[0];

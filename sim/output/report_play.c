@@ -45,7 +45,7 @@ const char *report_play_refusal(const struct report_run *run) {
     const struct node_impl *impl = run->run.impl;
     if (!impl->is_strict && machine_hash(node_machine(impl)) == 0) return NULL;
     return "--play runs the simulator in the browser, which cannot load a node or a state machine "
-           "from a shared library; omit --play for an HTML report of this run";
+           "from a shared library or a program; omit --play for an HTML report of this run";
 }
 
 bool report_play(struct report_run *run, const char *path) {

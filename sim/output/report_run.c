@@ -34,6 +34,7 @@ static bool replay_choices(const struct shrink_input *run, struct observer *obse
     bool has_died = finding.kind == FINDING_ABORTED || finding.kind == FINDING_HUNG;
     if (about->has_failed && has_died) about->crashed_node = finding.place.node;
     snprintf(about->waits, sizeof about->waits, "%s", description.waits_for);
+    snprintf(about->backtrace, sizeof about->backtrace, "%s", description.backtrace);
     about->step = finding.result.steps;
     about->digest = finding.result.digest;
     return true;
@@ -50,6 +51,7 @@ static void describe_scenario(const struct scenario_job *job, struct scenario_jo
     struct text text = text_begin(about->text, sizeof about->text);
     about->has_failed = has_failed;
     snprintf(about->waits, sizeof about->waits, "%s", waits);
+    snprintf(about->backtrace, sizeof about->backtrace, "%s", result->description.backtrace);
     about->step = result->play.steps;
     about->digest = result->play.digest;
     name_check(&result->play.violation, about);

@@ -61,7 +61,7 @@ static void print_unobserved(FILE *out, const struct campaign *c, const struct t
     const char *before = "warning: declared but never exercised: ";
     for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
         const struct capability *capability = &capability_table[i];
-        if (!(c->impl->supports & (uint32_t)capability->flag)) continue;
+        if (!(capability_declared(c->impl) & capability->flag)) continue;
         if (capability_has_worked(capability, t->counts)) continue;
         fprintf(out, "%s%s", before, capability->name);
         before = ", ";

@@ -1,6 +1,8 @@
 /* capability.c - the evidence of an attempt and of a success, for each capability. */
 #include "capability.h"
 
+#include "raftsim/host.h"
+
 #define FLAG(flag, name) flag, name, #flag
 #define ONLY(counter) {counter, counter}
 
@@ -17,7 +19,14 @@ const struct capability capability_table[CAPABILITY_COUNT] = {
      ONLY(SOMETIMES_QUORUM_LOST)},
     {FLAG(NODE_HAS_RECOVERY, "recovery from corruption"), SOMETIMES_TRY_RECOVERY,
      ONLY(SOMETIMES_RECOVERED)},
+    {CAPABILITY_SNAPSHOTS, "snapshots", "HOST_SNAPSHOTS", SOMETIMES_TRY_SNAPSHOT,
+     ONLY(SOMETIMES_SNAPSHOT_TAKEN)},
 };
+
+uint32_t capability_declared(const struct node_impl *impl) {
+    bool has_snapshots = impl->host != NULL && (impl->host->capabilities & HOST_SNAPSHOTS) != 0;
+    return impl->supports | (has_snapshots ? CAPABILITY_SNAPSHOTS : 0);
+}
 
 bool capability_has_worked(const struct capability *c, const uint64_t counts[SOMETIMES_COUNT]) {
     return counts[c->successes[0]] > 0 || counts[c->successes[1]] > 0;

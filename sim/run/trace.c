@@ -4,6 +4,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "node_hosted.h"
+
 typedef unsigned long long ull; /* For printf. */
 
 /* Five nodes fit into a line, and so do most actions with what they caused. */
@@ -15,8 +17,8 @@ static struct trace_cell state_of(const struct cluster *c, node_id id) {
     const struct disk *d = &c->disks[id];
     const struct node_view *v = cluster_view(c, id);
     if (c->processes[id].is_alive)
-        return (struct trace_cell){true,      v->role, v->vote,     v->term,
-                                   v->commit, v->last, v->last_term};
+        return (struct trace_cell){true,      v->role, v->vote,      v->term,
+                                   v->commit, v->last, v->last_term, c->processes[id].applied};
     uint64_t last_term =
         d->entry_count > 0 ? d->entries[d->entry_count - 1].term : d->snapshot.term;
     return (struct trace_cell){.vote = d->vote,
@@ -47,6 +49,7 @@ static char role_letter(const struct trace_cell *cell) {
 /* The lines of nodes that are being written. */
 struct cells {
     struct text *text;
+    enum level level;
     bool is_color;
     bool has_changed; /* A value that was added differs from that before the action. */
     int width;        /* The visible characters of the cell so far. */
@@ -64,12 +67,18 @@ static void add_cell(struct cells *cells, node_id id, const struct trace_cell *w
     char value[64];
     text_add(cells->text, "n%u", id);
     cells->width = id < 10 ? 2 : 3;
-    snprintf(value, sizeof value, "%c%llu", role_letter(is), (ull)is->term);
+    if (cells->level == LEVEL_CALLS) snprintf(value, sizeof value, is->is_alive ? "up" : "down");
+    else snprintf(value, sizeof value, "%c%llu", role_letter(is), (ull)is->term);
     add_value(cells,
               was->is_alive != is->is_alive || was->role != is->role || was->term != is->term,
               value);
     snprintf(value, sizeof value, "v%u", is->vote);
-    add_value(cells, was->vote != is->vote, value);
+    if (cells->level >= LEVEL_ROLE) add_value(cells, was->vote != is->vote, value);
+    if (cells->level < LEVEL_LOG) {
+        snprintf(value, sizeof value, "a%llu", (ull)is->applied);
+        if (is->is_alive) add_value(cells, was->applied != is->applied, value);
+        return;
+    }
     snprintf(value, sizeof value, "c%llu", (ull)is->commit);
     add_value(cells, was->commit != is->commit, value);
     snprintf(value, sizeof value, "%llu/%llu", (ull)is->last_term, (ull)is->last);
@@ -90,7 +99,8 @@ static void add_gap(struct cells *cells, uint32_t count) {
 /* Adds the lines of the nodes after the action; true if a value has changed. */
 static bool add_nodes(struct trace *t, const struct cluster *c, const struct performed *p,
                       struct text *lines) {
-    struct cells cells = {.text = lines, .is_color = t->format == TRACE_COLOR};
+    struct cells cells = {
+        .text = lines, .level = node_level(c->impl), .is_color = t->format == TRACE_COLOR};
     uint32_t count = 0;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct trace_cell cell = cell_of(t, c, p, id);
@@ -133,17 +143,30 @@ static void add_line(const struct trace *t, const struct cluster *c, const struc
     add_wrapped(line, words, &column);
     if (column + caused.length > LINE_WIDTH) column = LINE_WIDTH;
     add_wrapped(line, effects, &column);
+    char logs[PERFORMED_LOGS_MAX];
+    struct text logged = text_begin(logs, sizeof logs);
+    performed_text_logs(p, &logged);
+    for (const char *at = logs; *at != 0; at = strchr(at, '\n') + 1)
+        text_add(line, "\n%*s| %.*s", LINE_INDENT + 2, "", (int)strcspn(at, "\n"), at);
 }
 
-static void put_node(struct json_writer *w, node_id id, const struct trace_cell *cell) {
+static void put_node(struct json_writer *w, enum level level, node_id id,
+                     const struct trace_cell *cell) {
+    const char *role = level >= LEVEL_ROLE ? performed_role_names[cell->role] : "up";
     json_begin_object(w, NULL);
     json_put_uint(w, "node", id);
-    json_put_string(w, "role", cell->is_alive ? performed_role_names[cell->role] : "down");
-    json_put_uint(w, "term", cell->term);
-    json_put_uint(w, "vote", cell->vote);
-    json_put_uint(w, "commit", cell->commit);
-    json_put_uint(w, "last_term", cell->last_term);
-    json_put_uint(w, "last", cell->last);
+    json_put_string(w, "role", cell->is_alive ? role : "down");
+    if (level >= LEVEL_ROLE) {
+        json_put_uint(w, "term", cell->term);
+        json_put_uint(w, "vote", cell->vote);
+    }
+    if (level >= LEVEL_LOG) {
+        json_put_uint(w, "commit", cell->commit);
+        json_put_uint(w, "last_term", cell->last_term);
+        json_put_uint(w, "last", cell->last);
+    } else {
+        json_put_uint(w, "applied", cell->applied);
+    }
     json_close(w);
 }
 
@@ -164,10 +187,14 @@ static void add_json(struct trace *t, const struct cluster *c, const struct perf
     struct text caused = text_begin(words, sizeof words);
     performed_text_caused(&t->names, c, p, "", &caused);
     json_put_string(&w, "caused", words);
+    char logs[PERFORMED_LOGS_MAX];
+    struct text logged = text_begin(logs, sizeof logs);
+    performed_text_logs(p, &logged);
+    if (logs[0] != 0) json_put_lines(&w, "log", logs);
     json_begin_array(&w, "nodes");
     for (node_id id = 1; id <= cluster_count(c); id++) {
         t->cells[id] = cell_of(t, c, p, id);
-        if (has_column(t, id)) put_node(&w, id, &t->cells[id]);
+        if (has_column(t, id)) put_node(&w, node_level(c->impl), id, &t->cells[id]);
     }
     json_close(&w);
     json_close(&w);
@@ -199,7 +226,8 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     if (!is_about(t, c, p->action)) return;
     bool is_first = !t->has_begun;
     if (is_first) begin(t, c);
-    struct trace_entry entry = {.has_changed = false};
+    struct trace_entry entry;
+    entry.has_changed = false;
     struct text line = text_begin(entry.line, sizeof entry.line);
     struct text nodes = text_begin(entry.nodes, sizeof entry.nodes);
     if (t->format == TRACE_JSON) add_json(t, c, p, &line);

@@ -5,7 +5,8 @@
  *                      n1 L2 v1 c3 2/4    n2 F2 v1 c3 *2/4
  *
  * The nodes follow if a value of theirs has changed: role and term, vote, commit index, last log
- * entry as term/index. The trace is an observer of the cluster and changes nothing. To see more of
+ * entry as term/index. Below level 2 the applied index replaces what the node does not reveal. The
+ * log lines of a hosted node follow its action, after a `|`. The trace is an observer of the cluster and changes nothing. To see more of
  * a run, run it again. */
 #ifndef TRACE_H
 #define TRACE_H
@@ -26,7 +27,8 @@ enum trace_format {
 
 /* An action with what it caused, and the nodes after it. */
 struct trace_entry {
-    char line[TRACE_LINE_MAX];  /* More than one line if it is long; JSON: an object. */
+    /* The action and the log lines of its node, which may grow by escapes; JSON: an object. */
+    char line[TRACE_LINE_MAX + 3 * PERFORMED_LOGS_MAX];
     char nodes[TRACE_LINE_MAX]; /* Each line begins with a '\n'; JSON: "". */
     bool has_changed;           /* A node has changed; otherwise `nodes` need not be printed. */
 };
@@ -56,7 +58,7 @@ struct trace {
         bool is_alive;
         enum node_role role;
         node_id vote;
-        uint64_t term, commit, last, last_term;
+        uint64_t term, commit, last, last_term, applied;
     } cells[NODE_MAX + 1];
 };
 

@@ -284,8 +284,16 @@ static bool needs_dice(const struct cluster *c, int check) {
     return c->impl->is_strict || node_has_machine(c->impl) || is_of_machine;
 }
 
+/* A hosted node may compact by itself, even in manual mode. */
+static void add_host_settings(struct recorder *r, const struct cluster *c) {
+    size_t first = r->scenario->statement_count;
+    if (c->impl->host != NULL) add_setting(r->scenario, &r->config, "compact-after");
+    move_to_head(r->scenario, first);
+}
+
 void recorder_end(struct recorder *r, const struct cluster *c, int check) {
     if (is_goal(c, check) && r->calm_from > 0) end_with_calm(r, c);
+    else add_host_settings(r, c);
     if (!needs_dice(c, check)) drop_dice(r->scenario);
     if (!r->needs_times) drop_times(r->scenario);
     add_line(r->scenario, "%s", "");
@@ -300,6 +308,7 @@ void recorder_end_by_death(struct recorder *r, const struct cluster *c) {
     const struct performed last = {.action = &c->unfinished,
                                    .packet = c->unfinished.slot != 0 ? &c->observed.packet : NULL};
     if (last.action->type != ACTION_TYPE_COUNT) record(&r->observer, c, &last);
+    add_host_settings(r, c);
     if (!r->needs_times) drop_times(r->scenario);
     add_line(r->scenario, "%s", "");
     add_line(r->scenario, "expect death");

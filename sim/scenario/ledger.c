@@ -10,7 +10,7 @@
 
 void ledger_begin(struct ledger *l) {
     l->command_count = l->session_count = l->read_count = l->executed_count = 0;
-    l->applied = 0;
+    l->applied = l->retry_count = 0;
     l->is_change_refused = l->is_transfer_refused = false;
     l->lost_disks = 0;
     memset(l->recorded, 0, sizeof l->recorded);
@@ -130,6 +130,10 @@ static const char *propose_named(struct ledger *l, const struct scenario *s,
         *command = (struct ledger_command){.name = statement->name};
         command->command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count + 1);
     }
+    /* A refused request must never take effect, so another attempt is another request. */
+    if (command->is_refused && command->session == 0)
+        command->command =
+            command_of(CONFIG_CLIENTS_MAX + 1, LEDGER_COMMANDS_MAX + ++l->retry_count);
     if (statement->value != 0 && session == NULL) return "the session was never opened";
     const char *problem =
         session == NULL ? NULL : propose_in_session(l, session, command, is_new, statement->count);

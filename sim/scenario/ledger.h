@@ -37,6 +37,7 @@ struct ledger_read {
 };
 
 struct ledger {
+    uint32_t retry_count; /* Of refused commands without a session. */
     uint32_t command_count, session_count, read_count, executed_count;
     struct ledger_command commands[LEDGER_COMMANDS_MAX];
     struct ledger_session sessions[LEDGER_SESSIONS_MAX];

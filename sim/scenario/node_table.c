@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "node_hosted.h"
+
 typedef unsigned long long ull; /* For printf. */
 
 /* ---- logs ---- */
@@ -82,24 +84,40 @@ static void add_cuts(struct text *out, const struct cluster *c, node_id id) {
     if (before[0] == 0) text_add(out, ")");
 }
 
-static void add_node(struct text *out, const struct cluster *c, node_id id) {
+static void add_number(struct text *out, int width, bool is_known, uint64_t number) {
+    if (is_known) text_add(out, "%*llu", width, (ull)number);
+    else text_add(out, "%*s", width, "-");
+}
+
+static void add_node(struct text *out, const struct cluster *c, node_id id, enum level level) {
     enum { RUNS_SHOWN = 6 };
     const struct process *p = &c->processes[id];
     const struct node_view *v = cluster_view(c, id);
-    text_add(out, "n%-4u %-13s %5llu", id, role_of(c, id),
-             (ull)(p->is_alive ? v->term : c->disks[id].term));
-    add_id(out, p->is_alive ? v->vote : c->disks[id].vote);
-    add_id(out, p->is_alive ? v->leader : 0);
-    if (p->is_alive) text_add(out, "%6llu  %7llu ", (ull)v->commit, (ull)p->applied);
-    else text_add(out, "%6s  %7s ", "-", "-");
-    size_t length = out->length;
-    node_table_log(c, id, RUNS_SHOWN, out);
-    if (out->length == length) text_add(out, " -");
+    if (level == LEVEL_CALLS) {
+        text_add(out, "n%-4u %-5s", id, p->is_alive ? "up" : "down");
+    } else {
+        text_add(out, "n%-4u %-13s %5llu", id, role_of(c, id),
+                 (ull)(p->is_alive ? v->term : c->disks[id].term));
+        add_id(out, p->is_alive ? v->vote : c->disks[id].vote);
+        add_id(out, p->is_alive ? v->leader : 0);
+    }
+    if (level >= LEVEL_LOG) add_number(out, 6, p->is_alive, v->commit);
+    add_number(out, 9, p->is_alive, p->applied);
+    if (level >= LEVEL_LOG) {
+        text_add(out, " ");
+        size_t length = out->length;
+        node_table_log(c, id, RUNS_SHOWN, out);
+        if (out->length == length) text_add(out, " -");
+    }
     add_cuts(out, c, id);
     text_add(out, "\n");
 }
 
+/* A column that the level of the node does not reveal is left out. */
 void node_table(const struct cluster *c, struct text *out) {
-    text_add(out, "node  role           term  vote    leader  commit  applied  log\n");
-    for (node_id id = 1; id <= cluster_count(c); id++) add_node(out, c, id);
+    enum level level = node_level(c->impl);
+    text_add(out, "node  %s%s  applied%s\n",
+             level >= LEVEL_ROLE ? "role           term  vote    leader" : "state",
+             level >= LEVEL_LOG ? "  commit" : "", level >= LEVEL_LOG ? "  log" : "");
+    for (node_id id = 1; id <= cluster_count(c); id++) add_node(out, c, id, level);
 }

@@ -148,6 +148,7 @@ static void count_timeout(struct cluster *c, node_id id, const struct node_view 
 
 void count_attempt(struct cluster *c, node_id id, const struct node_view *before,
                    const struct node_event *event) {
+    if (event->type == NODE_COMPACT) cluster_note(c, SOMETIMES_TRY_SNAPSHOT);
     if (event->type == NODE_TIMEOUT) count_timeout(c, id, before);
     if (event->type == NODE_RECEIVE && before->is_recovering &&
         c->processes[event->u.packet.source].is_alive &&

@@ -15,6 +15,19 @@ static void end_lines(struct text *t) {
     if (t->is_cut) memcpy(t->out + t->size - sizeof mark, mark, sizeof mark);
 }
 
+void describe_lines(const char *text, struct text *out) {
+    char line[sizeof(struct description){0}.backtrace];
+    for (size_t length; *text != 0 && !out->is_cut; text += length + (text[length] != 0)) {
+        length = strcspn(text, "\n");
+        size_t kept = length < sizeof line ? length : sizeof line - 1;
+        for (size_t i = 0; i < kept; i++) line[i] = (char)(text[i] == '\t' ? ' ' : text[i]);
+        line[kept] = 0;
+        text_add_printable(out, line);
+        text_add(out, "\n");
+    }
+    end_lines(out);
+}
+
 /* ---- a node ---- */
 
 /* "{n1 n2 n5..n9}" */
@@ -390,7 +403,17 @@ static void describe_nodes(const struct cluster *c, char *text, size_t size) {
     end_lines(&t);
 }
 
+static void describe_panic(const struct cluster *c, char *text, size_t size) {
+    struct text t = text_begin(text, size);
+    for (uint32_t i = 0; i < c->record.fact_count; i++) {
+        const struct fact *fact = &c->record.facts[i];
+        const char *end = fact->type == FACT_PANIC ? strchr(fact->u.panic.text, '\n') : NULL;
+        if (end != NULL) describe_lines(end + 1, &t);
+    }
+}
+
 void describe_cluster(const struct cluster *c, struct description *out) {
+    describe_panic(c, out->backtrace, sizeof out->backtrace);
     describe_nodes(c, out->state, sizeof out->state);
     describe_goal(c, out->waits_for, sizeof out->waits_for);
 }

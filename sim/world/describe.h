@@ -10,7 +10,13 @@
 struct description {
     char state[16384];    /* A line for each node. */
     char waits_for[4096]; /* A line for each thing that keeps the calm phase from its goal. */
+    char backtrace[8192]; /* The text of a panic in the last step, after its first line. */
 };
+
+struct text;
+/* Adds the text of a node as printable lines, each with its end. If `out` is full, its last line
+ * ends with "...". */
+void describe_lines(const char *text, struct text *out);
 
 /* Describes the cluster as it is now. */
 void describe_cluster(const struct cluster *c, struct description *out);

@@ -8,6 +8,7 @@
 
 #include "action_text.h"
 #include "command.h"
+#include "describe.h"
 #include "node_hosted.h"
 #include "node_pair.h"
 
@@ -221,12 +222,6 @@ static void add_command(struct list *l, const char *word, uint64_t command) {
     ADD(l, "%s c%u.%llu", word, client_of(command), (ull)number_of(command));
 }
 
-static void add_quoted(struct list *l, const char *word, const char *text) {
-    ADD(l, "%s \"", word);
-    text_add_printable(l->text, text);
-    text_add(l->text, "\"");
-}
-
 static void add_fact(struct list *l, const struct cluster *c, const struct fact *f) {
     switch (f->type) {
     case FACT_START: {
@@ -258,11 +253,11 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
             add_command(l, f->u.refusal.is_definite ? "refuses" : "gives up on",
                         f->u.refusal.operation);
         return;
-    case FACT_LOG: add_quoted(l, "logs", f->u.text); return;
-    case FACT_PANIC: add_quoted(l, "panics with", f->u.panic.text); return;
+    case FACT_PANIC: ADD(l, "panics"); return;
     case FACT_WRITE:
         if (c->impl->host != NULL) ADD(l, "begins sync %llu", (ull)f->u.write);
         return;
+    case FACT_LOG:
     case FACT_DURABLE:
     case FACT_LEAVE:
     case FACT_PREVOTE:
@@ -304,4 +299,13 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     if (has_step && p->action->type == ACTION_DELIVER && c->impl->host == NULL)
         add_refusal(l, c, p->packet);
     add_range(l, "applies", applied_from, applied_to);
+}
+
+/* ---- what the nodes printed ---- */
+
+void performed_text_logs(const struct performed *p, struct text *out) {
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
+        if (f->type == FACT_LOG) describe_lines(f->u.text, out);
+        if (f->type == FACT_PANIC) describe_lines(f->u.panic.text, out);
+    }
 }

@@ -29,4 +29,10 @@ void performed_text_action(const struct operation_names *names, const struct clu
 void performed_text_caused(const struct operation_names *names, const struct cluster *c,
                            const struct performed *p, const char *separator, struct text *out);
 
+/* The size of a buffer for the lines of one action. */
+enum { PERFORMED_LOGS_MAX = 8192 };
+/* Adds the lines that a hosted node has logged in the action, and those of its panic, as
+ * describe_lines() does. */
+void performed_text_logs(const struct performed *p, struct text *out);
+
 #endif

@@ -115,6 +115,7 @@
     ROW(TRY_SESSION, "leader asked for a session")                                                 \
     ROW(TRY_PRE_VOTE, "election timeout with pre-vote")                                            \
     ROW(TRY_CHECK_QUORUM, "leader cut off with check-quorum")                                      \
+    ROW(TRY_SNAPSHOT, "node asked for a snapshot")                                                 \
     ROW(TRY_RECOVERY, "recovering node hears a leader")
 
 #define SOMETIMES_ID(point, name) SOMETIMES_##point,

@@ -191,6 +191,15 @@ naive() {
     library "$_name.c" "$_name.so" -O0 -Dnode_naive=raftsim_node
 }
 
+# variant NAME [SCRIPT]... - builds NAME.so from the C template, edited by the sed scripts, behind the filter of data/variant.c.
+variant() {
+    _name=$1
+    shift
+    mkdir "$_name.d"
+    edit "$root/sdk/c/template/node.c" "$_name.d/node.c" "$@"
+    library "$data/variant.c" "$_name.so" -I"$_name.d" -I"$root/sdk/c/include"
+}
+
 # store OUTPUT - builds a queue that prints $CHATTER without a newline, and whose invariant reports $COMPLAINT once it holds
 # two jobs.
 store() {

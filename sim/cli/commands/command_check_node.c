@@ -97,6 +97,7 @@ static void print_failure(const struct node_test *test, const struct test_failur
     memcpy(totals->last_reason, f->reason, sizeof f->reason);
     if (f->place[0] != 0) printf("      %s\n", f->place);
     printf("      %s\n", f->reason);
+    if (is_first) finding_print_backtrace(test->result.description.backtrace, false);
     if (is_first && test->hint != NULL) printf("      hint: %s\n", test->hint);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
     print_known_line(&test->result);

@@ -42,6 +42,11 @@ static enum exit_code fail(enum exit_code code, const char *what, const char *wh
 /* ---- the initial state ---- */
 
 static enum exit_code open_simulator(struct session *s, const char *name) {
+    if (s->impl->host != NULL)
+        return fail(
+            EXIT_USAGE, name,
+            "cannot explore a node of host.h, because the model checker must copy the state "
+            "of a node; use 'raftsim run' instead");
     if (s->impl->save == NULL || s->impl->load == NULL)
         return fail(EXIT_USAGE, name,
                     "cannot explore this node: the model checker needs save() and load() of "
@@ -63,6 +68,11 @@ static enum exit_code open_start(struct session *s) {
     if (o->file != NULL && !scenario_load(o->file, &file, stderr)) return EXIT_USAGE;
     if (o->file != NULL) s->impl = node_of_scenario(o, o->file, &file);
     enum exit_code code = s->impl == NULL ? EXIT_USAGE : open_simulator(s, s->impl->name);
+    if (code == EXIT_HELD && o->file != NULL &&
+        setup_read(&file, 1).settings.config.observe != OBSERVE_ALL)
+        code = fail(EXIT_USAGE, o->file,
+                    "cannot explore at a lowered level, because the model checker's states do not "
+                    "hold what those checks remember; remove `set observe`");
     bool is_good =
         code == EXIT_HELD &&
         (o->file != NULL ? initial_state_record(&s->simulator, &file, &s->start)

@@ -317,7 +317,8 @@ static void check_result(struct session *s, const struct campaign_result *r) {
     const struct campaign *c = &s->options->campaign;
     struct verdict *v = &s->verdict;
     bool is_stopped = r->findings > 0 && !c->keep_going;
-    verdict_check_capabilities(v, c->impl->supports, &r->tally, s->options->warnings_are_errors);
+    verdict_check_capabilities(v, capability_declared(c->impl), &r->tally,
+                               s->options->warnings_are_errors);
     verdict_check_known(v, r);
     if (r->is_failed)
         verdict_add(v, EXIT_INTERNAL, "worker", "cannot start worker: %s: %s", r->error.operation,
