@@ -10,13 +10,17 @@
 #       sums up the lines that `trials` has printed
 set -eu
 
-# A mutant that more than half of the trials missed counts with the time of its longest trial.
+# A mutant that more than half of the trials missed counts with the time of its longest trial. The second row leaves out the mutants
+# for which libFuzzer's start-up is most of the time.
 means() {
-    jq -rs 'def mean: map(log) | add / length | exp;
-        map(select(.type == "detection" and .seen_by == "any" and .node != "raft")) | group_by(.method)[]
-        | "\(.[0].method): \(length) mutants, \(map(.found) | add) of \(map(.of) | add) trials detected, geometric mean "
-          + "\(map(.cpu_seconds_median // (.tries | map(.cpu_seconds) | max)) | mean * 10000 | round / 10) ms, "
-          + "fastest trial \(map(.tries[].cpu_seconds) | min * 1000) ms"' "$@"
+    jq -rs 'def median: .cpu_seconds_median // (.tries | map(.cpu_seconds) | max);
+        def mean: map(median | log) | add / length | exp;
+        def cell: "\(mean * 10000 | round / 10) ms, \(map(.found) | add) of \(map(.of) | add) trials";
+        def row(name): "| \(name) | \(length) | \(map(.mixed) | cell) | \(map(.fuzz) | cell) "
+            + "| \((map(.fuzz) | mean) / (map(.mixed) | mean) * 10 | round / 10) |";
+        map(select(.type == "detection" and .seen_by == "any" and .node != "raft")) | group_by(.node) | map(INDEX(.method))
+        | "| mutants | count | campaign | fuzzer | ratio |", "|---|---:|---|---|---:|", row("all"),
+          (map(select(.mixed | median >= 0.02)) | select(length > 0) | row("those that take the campaign 20 ms or more"))' "$@"
 }
 
 # library MUTANT - builds the mutant as a user's instrumented library, because the built-in copies have no counters.
