@@ -110,7 +110,7 @@ void checks_await(struct checks *k, enum check_id check) { k->found.deferring = 
 
 /* ---- steps of nodes ---- */
 
-static bool is_quiet(const struct observation *o) {
+static inline __attribute__((always_inline)) bool is_quiet(const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     return o->changed_from == 0 && before->term == after->term && before->vote == after->vote &&
            before->role == after->role && before->commit == after->commit &&
@@ -127,7 +127,7 @@ static void note_applied(struct checks *k, const struct observation *o) {
     if (n->acts_at > n->reached) n->reached = n->acts_at;
 }
 
-static void observe_leader(struct checks *k, const struct observation *o) {
+static inline __attribute__((always_inline)) void observe_leader(struct checks *k, const struct observation *o) {
     if (o->before->role != NODE_LEADER || o->before->term != o->after->term) {
         check_election_won(k, o);
         check_match_reset(k, o);
@@ -153,14 +153,14 @@ static void observe_step(struct checks *k, struct observation *o) {
     o->is_quiet = is_quiet(o) && !o->step->effects->save_snapshot;
     if (!o->is_quiet) check_log_step(k, o);
     note_applied(k, o);
-    check_prevote_step(k, o);
+    if (!check_prevote_is_routine(k, o)) check_prevote_step(k, o);
     if (!o->is_quiet) check_election_step(k, o);
     if (o->after->role == NODE_LEADER && k->found.undecided == NULL) observe_leader(k, o);
-    check_election_send(k, o);
+    if (k->nodes[o->node].unseen_term != 0) check_election_send(k, o);
     check_pace_step(k, o);
     check_contact_step(k, o);
     if (o->cluster->has_stamps) check_read_step(k, o);
-    check_goal_step(k, o);
+    if (check_goal_is_due(o)) check_goal_step(k, o);
     if (o->is_quiet) return;
     observe_commit(k, o);
     check_config_step(k, o);
@@ -219,7 +219,7 @@ static void observe_reported_start(struct checks *k, struct observation *o) {
 }
 
 /* Returns false if the fact is checked as that of any other node. */
-static bool observe_reported_fact(struct checks *k, struct observation *o) {
+static bool __attribute__((noinline)) observe_reported_fact(struct checks *k, struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     enum level level = o->cluster->level;
     switch (o->fact->type) {

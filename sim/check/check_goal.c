@@ -136,7 +136,7 @@ static void check_converged(struct checks *k, const struct cluster *c) {
         return;
     }
     const struct node_view *v = cluster_view(c, leader);
-    node_set behind = c->goal.load_index != 0 ? cluster_behind_load(c) : 0;
+    node_set behind = c->goal.load_index != 0 ? cluster_behind_load(c, cluster_live_members(c)) : 0;
     if (behind != 0 && !(behind >> leader & 1)) {
         node_id id = (node_id)__builtin_ctzll(behind);
         check_fail(&k->found, MESSAGE_STARVED, .node = id, .commit = cluster_view(c, id)->commit,

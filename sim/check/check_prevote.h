@@ -7,6 +7,12 @@
 
 /* After the log of the step. */
 void check_prevote_step(struct checks *k, const struct observation *o);
+/* True if check_prevote_step() would do nothing, as in most steps. */
+static inline bool check_prevote_is_routine(const struct checks *k, const struct observation *o) {
+    const struct promise *received = o->step->received;
+    return o->is_quiet && (received == NULL || received->type == PROMISE_APPEND) &&
+           (o->supports & NODE_IS_PROMPT) && !k->nodes[o->node].prevote.is_bound;
+}
 /* FACT_PREVOTE */
 void check_prevote_grant(struct checks *k, const struct observation *o);
 /* An incarnation begins. */

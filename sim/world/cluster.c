@@ -89,9 +89,9 @@ uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *l
     return cluster_has_new_entry(c, leader) ? leader->last : leader->commit;
 }
 
-node_set cluster_behind_load(const struct cluster *c) {
-    node_set behind = cluster_live_members(c);
-    for (node_id id = 1; id <= cluster_count(c); id++)
-        if (cluster_progress(c, id) >= c->goal.load_index) behind &= ~node_bit(id);
-    return behind;
+node_set cluster_behind_load(const struct cluster *c, node_set members) {
+    for (node_set rest = members; rest != 0; rest &= rest - 1)
+        if (cluster_progress(c, (node_id)__builtin_ctzll(rest)) >= c->goal.load_index)
+            members &= ~(rest & -rest);
+    return members;
 }

@@ -334,8 +334,8 @@ bool cluster_has_new_entry(const struct cluster *c, const struct node_view *lead
  * its commit index, if that has to stay. */
 uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *leader);
 
-/* The live members that have not reached goal.load_index yet. */
-node_set cluster_behind_load(const struct cluster *c);
+/* Those of the members that have not reached goal.load_index yet. */
+node_set cluster_behind_load(const struct cluster *c, node_set members);
 
 /* Counts an event that should happen in some runs. No decision and no check may read a counter. */
 static inline void cluster_note(struct cluster *c, enum sometimes event) { c->counts[event]++; }

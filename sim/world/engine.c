@@ -110,8 +110,8 @@ static void attend_leader(struct cluster *c) {
     const struct node_view *before = c->record.before, *after = cluster_view(c, c->record.node);
     bool has_led = before->role == NODE_LEADER;
     if (c->is_calm && has_led && after->commit > before->commit) calm_retire(c);
-    bool is_elected = !has_led && after->role == NODE_LEADER && c->level >= LEVEL_ROLE;
-    if (!c->is_calm && is_elected && has_operator(c)) schedule_again(c, 0, EVENT_OPERATOR, 0);
+    if (has_led || after->role != NODE_LEADER) return;
+    if (!c->is_calm && c->level >= LEVEL_ROLE && has_operator(c)) schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
 /* The number of requests follows from the configuration, so it says nothing about the nodes. */

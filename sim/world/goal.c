@@ -107,7 +107,8 @@ static void begin_stay(struct cluster *c) {
  * their transfer. The load therefore ends only when all have advanced. Settling then gets its full
  * time again. */
 static void attend_load(struct cluster *c) {
-    if (cluster_live_members(c) == 0 || cluster_behind_load(c) != 0) return;
+    node_set members = cluster_live_members(c);
+    if (members == 0 || cluster_behind_load(c, members) != 0) return;
     c->goal.load_index = 0;
     begin_settle(c);
 }

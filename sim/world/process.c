@@ -164,6 +164,14 @@ static bool is_judged(const struct cluster *c) {
     return !is_known || c->steps % CONTRACT_STEPS == 0;
 }
 
+/* Most steps change nothing that a coverage point counts. */
+static bool has_changed(const struct cluster *c, const struct node_view *after) {
+    const struct node_view *before = &c->before;
+    return c->effects.write != 0 || before->commit != after->commit || before->role != after->role ||
+           before->term != after->term || before->transfer != after->transfer ||
+           before->is_recovering;
+}
+
 static enum sometimes crash_count(enum crash_point point) {
     return point == CRASH_SAVE    ? SOMETIMES_CRASH_BEFORE_SAVE
            : point == CRASH_SEND  ? SOMETIMES_CRASH_BEFORE_SEND
@@ -171,7 +179,7 @@ static enum sometimes crash_count(enum crash_point point) {
                                   : SOMETIMES_CRASH_BEFORE_ANSWER;
 }
 
-static void step_hosted(struct cluster *c, node_id id, const struct node_event *event) {
+static void __attribute__((noinline)) step_hosted(struct cluster *c, node_id id, const struct node_event *event) {
     struct process *p = &c->processes[id];
     bool was_busy = cluster_backlog(c, id) > 0;
     c->impl->step(cluster_node(c, id), event, &c->effects);
@@ -216,8 +224,9 @@ void process_step(struct cluster *c, node_id id, struct node_event *event) {
     }
     pass_term(c, p->view.term);
     record_add(c, FACT_STEP, id);
-    count_step(c, id, record->before);
-    count_attempt(c, id, record->before, event);
+    if (has_changed(c, &p->view)) count_step(c, id, record->before);
+    bool is_routine = event->type == NODE_RECEIVE || event->type == NODE_SAVED;
+    if (!is_routine || c->before.is_recovering) count_attempt(c, id, record->before, event);
     carry_out(c, id);
     if (event->type == NODE_SAVED && p->is_alive) compact_if_due(c, id);
 }
