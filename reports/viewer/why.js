@@ -419,6 +419,10 @@ function generalWhy(run, row) {
     eventCard(run, row, run.about.check ? 'Failing event' : 'Last event before the failure')];
 }
 
+// These violations are found in what a node applies, replies or reads back, and lack the fields of their check's cards.
+const GENERAL_MESSAGES = ['applied-uncommitted-command', 'applied-different-command', 'skipped-command', 'restored-wrong-state',
+  'elected-by-volatile-votes', 'acknowledged-unexecuted', 'refused-but-executed', 'not-applied'];
+
 const CARDS_MAX = 4;
 
 // `isTold`: the sentence above the facts is about the last event.
@@ -428,7 +432,7 @@ function showWhy(run, isTold) {
   if (byId('explanation').hidden) return;
   let cards;
   try {
-    cards = run.about.level < LEVEL_LOG ? null : WHY[check]?.(run, row, violation.fields, violation.message);
+    cards = run.about.level < LEVEL_LOG || GENERAL_MESSAGES.includes(violation.message) ? null : WHY[check]?.(run, row, violation.fields, violation.message);
   } catch (error) {
     console.warn('why:', error); // The general form says less, but always something.
   }

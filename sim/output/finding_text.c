@@ -7,6 +7,7 @@
 #include "finding_output.h"
 #include "known.h"
 #include "last_line.h"
+#include "nodes.h"
 #include "programs.h"
 
 const char *finding_event_name(const struct cluster_place *place) {
@@ -74,7 +75,8 @@ struct finding_text finding_describe(const struct finding *finding) {
 void finding_print_known_line(const char *signature) {
     char line[OUTPUT_TEXT_MAX];
     struct text t = text_begin(line, sizeof line);
-    if (known_suggest(signature, &t)) output_line(stdout, "  to accept, add to --known: ", line);
+    if (known_suggest(signature, &t))
+        output_line(stdout, "  to accept it, add this line to a --known file: ", line);
 }
 
 static const char *skip_lines(const char *text, size_t count) {
@@ -161,14 +163,22 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
         bool is_of_paper = strstr(section, ".h") == NULL;
         fprintf(out, " (%s%s)", is_of_paper ? "Raft " : "", section);
     }
-    if (f->result.steps > 0) fprintf(out, " at step %" PRIu64, f->result.steps);
     /* Shrinking changes node numbers and indexes, so each run comes with its own message. */
     bool is_shrunk = context->scenario_message != NULL;
+    if (f->result.steps > 0 && !is_shrunk) fprintf(out, " at step %" PRIu64, f->result.steps);
     output_line(out, "\n  ", is_shrunk ? context->scenario_message : text.message);
     if (is_shrunk) print_actions(context->scenario_text);
-    fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? "before shrinking: " : "",
-            context->origin, f->nodes, plural(f->nodes), context->node, context->build);
-    if (is_shrunk) output_line(out, "    ", text.message);
+    fprintf(out, "  %s%s, %u node%s, node %s, build %s\n",
+            is_shrunk ? "before shrinking (other node numbers): " : "", context->origin, f->nodes,
+            plural(f->nodes), context->node, context->build);
+    if (is_shrunk) {
+        fputs("    ", out);
+        if (f->result.steps > 0) fprintf(out, "step %" PRIu64 ": ", f->result.steps);
+        output_line(out, "", text.message);
+    }
+    for (size_t i = 0; i < mutant_count; i++)
+        if (strcmp(mutant_table[i].impl->name, context->node) == 0)
+            output_line(out, "  injected bug: ", mutant_table[i].title);
     if (context->description != NULL)
         finding_print_backtrace(context->description->backtrace, context->is_verbose);
     if (context->is_verbose && context->trace != NULL) {

@@ -201,7 +201,7 @@ void scenario_skip_print(enum output_format format, const char *path, const char
         output_printable(stdout, path);
         printf(": needs ");
         output_printable(stdout, missing);
-        putchar('\n');
+        printf(" (node %s)\n", node);
     }
 }
 

@@ -67,12 +67,12 @@ static void add_list(uint32_t set, struct text *out) {
 
 void fault_summary_describe(uint32_t has, uint32_t had, struct text *out) {
     uint32_t removed = had & ~has;
-    text_add(out, "Faults: ");
+    text_add(out, "Faults needed: ");
     if (has == 0) text_add(out, "none");
     add_list(has, out);
     text_add(out, ".");
     if (removed == 0) return;
-    text_add(out, " Removed by shrinking: ");
+    text_add(out, " The original run also had: ");
     add_list(removed, out);
     text_add(out, ".");
 }

@@ -23,6 +23,8 @@ expect 0 "reproduced the expected violation of panic" replay "$shrunk"
 expect_json 1 ".[0] | .signature == \"$signature\" and (.backtrace | length) == 30" replay "$shrunk" --expect pass
 expect 1 "at frame15 <main>" replay "${shrunk%.scn}.run" -v
 
+expect_json 1 '(finding.backtrace | length) == 30 and summary.level == 2 and summary.checks_off != []' "$@" --seed 1 --no-shrink
+
 for shard in 1 2; do "$raftsim" "$@" --seeds 1..4 --shard $shard/2 --keep-going --no-shrink --format json >shard-$shard.json; done
 expect 1 "$signature" merge shard-1.json shard-2.json
 echo "$signature | a test" >known.txt

@@ -33,6 +33,12 @@ for type in finding action error summary scenario situation known-bug exploratio
         query "records(\"$type\")[] | keys[] | select(. != \"type\")" all.json
         # Only the finding of a process that dies has these fields.
         [ $type != finding ] || printf '%s\n' signal exit at_node at_event assertion
+        # These belong to a node of host.h, and hosted_findings.sh checks them.
+        case $type in
+        finding | scenario) echo backtrace ;;
+        action) echo log ;;
+        summary) printf '%s\n' level checks_off ;;
+        esac
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"
 done

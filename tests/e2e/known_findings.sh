@@ -13,7 +13,7 @@ old=$(query 'findings | map(select(.signature == "commit-quorum/old-term-entry")
 [ "$old" -gt 1 ] || fail "the campaign has only $old findings"
 
 # The printed line accepts the finding, once it has a reason.
-expect 1 "to accept, add to --known: commit-quorum/old-term-entry | REASON" run "$@"
+expect 1 "to accept it, add this line to a --known file: commit-quorum/old-term-entry | REASON" run "$@"
 sed -n 's/.*add to --known: //p' out >known
 rejects "known:1: the entry needs a reason" run "$@" --known known
 printf '\357\273\277# Saved on Windows.\r\n\r\ncommit-quorum/* | issue <7>\r\nundecided | a full log\r\nhung | never\r\n' >known

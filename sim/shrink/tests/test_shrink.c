@@ -155,16 +155,16 @@ static void expect_summary(const char *last_line, const char *words) {
 /* Goal: the words name what has happened, whether a line says so or not. */
 Test(shrink, summary_names_the_faults_that_happened) {
     cr_assert(simulator_new(&correct, node_find("raft"), CHECK_ALL));
-    expect_summary("deliver n1 -> n2", "Faults: none.");
-    expect_summary("deliver n1 -> n2 nth 2", "Faults: reordering.");
-    expect_summary("drop n1 -> n2 nth 2", "Faults: packet loss.");
-    expect_summary("isolate n3\nheal\nsettle", "Faults: none.");
-    expect_summary("isolate n3\nsettle", "Faults: partitions.");
-    expect_summary("crash n2 before save", "Faults: none.");
-    expect_summary("crash n2 before save\nsettle", "Faults: crashes.");
-    expect_summary("settle\ncalm", "Faults: snapshots.");
-    expect_summary("settle\ncalm handover n2", "Faults: leadership transfers, snapshots.");
-    expect_summary("transfer n2 -> n1", "Faults: none.");
+    expect_summary("deliver n1 -> n2", "Faults needed: none.");
+    expect_summary("deliver n1 -> n2 nth 2", "Faults needed: reordering.");
+    expect_summary("drop n1 -> n2 nth 2", "Faults needed: packet loss.");
+    expect_summary("isolate n3\nheal\nsettle", "Faults needed: none.");
+    expect_summary("isolate n3\nsettle", "Faults needed: partitions.");
+    expect_summary("crash n2 before save", "Faults needed: none.");
+    expect_summary("crash n2 before save\nsettle", "Faults needed: crashes.");
+    expect_summary("settle\ncalm", "Faults needed: snapshots.");
+    expect_summary("settle\ncalm handover n2", "Faults needed: leadership transfers, snapshots.");
+    expect_summary("transfer n2 -> n1", "Faults needed: none.");
     simulator_free(&correct);
 }
 
