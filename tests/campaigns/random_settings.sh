@@ -8,6 +8,7 @@ require jq
 combinations=${2:-10} seeds=${3:-8}
 
 # wipe-same-id and excess-corruption are left out, because they leave Raft's fault model.
+# Shorter heartbeats would take minutes to simulate when another value makes election timeouts last many seconds.
 cat >values <<'END'
 nodes 1 2 3 4 9 20
 steps 0 1 50 5000
@@ -21,7 +22,7 @@ sync-min 0 1ms 30ms 1s
 sync-max 0 100us 10ms 200ms 2s
 election-min 1ms 10ms 149ms 299ms 2s
 election-max 2ms 20ms 151ms 200ms 10s
-heartbeat 500us 10ms 120ms 149ms 1s
+heartbeat 10ms 30ms 120ms 149ms 1s
 client 0 200us 5ms 1s 60s
 fault 100us 5ms 1s 60s
 down-max 1us 10ms 5s 60s
