@@ -34,12 +34,16 @@ static bool is_committed(const struct checks *k, const struct log_shadow *log, u
     return index <= k->chain.last && chain_is_held(&k->chain, log, index);
 }
 
-/* The node has appended the configuration at `index`; the one before it is at `past`. */
-static void check_change(struct checks *k, node_id id, uint64_t index, uint64_t past) {
+/* The node has appended the configuration at `index`; the one before it is at `past`. A hosted leader
+ * may commit one and append the next in a single event, and crash before its view shows either. */
+static void check_change(struct checks *k, const struct observation *o, uint64_t index,
+                         uint64_t past) {
+    node_id id = o->node;
     const struct log_shadow *log = &k->nodes[id].memory;
     const struct tree_record *now = record_of(k, shadow_at(log, index));
     const struct tree_record *before = record_of(k, shadow_at(log, index - 1));
-    if (!is_committed(k, log, past))
+    bool is_unseen = past > k->chain.last && past <= o->cluster->unreported_commit;
+    if (!is_committed(k, log, past) && !is_unseen)
         check_fail(&k->found, MESSAGE_CONCURRENT_CHANGE, .node = id, .index = index,
                    .previous = past);
     if (!quorums_meet(&before->members, &now->members))
@@ -86,7 +90,7 @@ static void check_changes(struct checks *k, const struct observation *o) {
         uint64_t past = record_of(k, shadow_at(log, index - 1))->members_index;
         /* A cluster that reports may be born with configurations that no leader has appended. */
         if (!k->is_reported || !is_committed(k, log, index)) {
-            check_change(k, id, index, past);
+            check_change(k, o, index, past);
             check_right_to_change(k, o, index);
         }
         forget_peers(n, &record_of(k, shadow_at(log, index))->members);

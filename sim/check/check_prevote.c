@@ -55,11 +55,11 @@ static void note_transfer(struct checks *k, const struct observation *o) {
     if (o->before->role != NODE_LEADER || o->before->term != v->term) return;
     if (v->role == NODE_LEADER && v->transfer == 0) return;
     k->found.reach |= REACH_PARTS;
-    if (v->role == NODE_LEADER) {
-        k->nodes[v->transfer].prevote.handed = v->term;
-        return;
+    for (node_id id = 1; id <= k->node_count; id++) {
+        uint64_t *handed = &k->nodes[id].prevote.handed;
+        /* A deposed leader may still be transferring to the same node. */
+        if ((v->role != NODE_LEADER || id == v->transfer) && *handed < v->term) *handed = v->term;
     }
-    for (node_id id = 1; id <= k->node_count; id++) k->nodes[id].prevote.handed = v->term;
 }
 
 /* A TimeoutNow (D 3.10), which makes pre-votes needless, comes from the leader of the node's term;
@@ -67,7 +67,7 @@ static void note_transfer(struct checks *k, const struct observation *o) {
  */
 static bool may_be_transfer(const struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, o->before->term);
-    if (!is_prompt(o) && k->nodes[o->node].prevote.handed == o->before->term) return true;
+    if (!is_prompt(o) && k->nodes[o->node].prevote.handed >= o->before->term) return true;
     return o->step->source != 0 && o->step->received == NULL && r != NULL &&
            r->leader == o->step->source;
 }
