@@ -15,10 +15,11 @@ campaign() {
 campaign "$library" 0
 grep -E '^[1-9][0-9]* passed, 0 failed, [1-9][0-9]* known ' out || { cat out; echo "FAILED: wrong totals"; exit 1; }
 
-# The copy has the layout of a checkout, in which build.sh finds the headers.
+# The copy has the layout of a checkout, in which build.sh finds the headers and the SDKs.
 mkdir -p injected/adapters
 cp -r "$adapter" injected/adapters/copy
 ln -s "$adapter/../../include" injected/include
+ln -s "$adapter/../../sdk" injected/sdk
 copy=injected/adapters/copy/$(basename "$source")
 sed "$edit" "$source" >"$copy"
 if cmp -s "$source" "$copy"; then

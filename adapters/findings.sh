@@ -5,8 +5,8 @@ raftsim=$1 library=$2 here=$(dirname "$(realpath "$0")")
 shift 2
 for scenario in "$@"; do
     "$raftsim" replay "$scenario" --node "$library"
-    # `expect death` accepts any crash, so a comment names the one that is meant.
-    if grep -q '^expect death' "$scenario"; then
+    # These two accept any crash, so a comment names the one that is meant.
+    if grep -qE '^expect (death|violation panic)' "$scenario"; then
         message=$(sed -n 's/^# Crashes with: //p' "$scenario")
         [ -n "$message" ] || { echo "FAILED: $scenario does not name its crash"; exit 1; }
         "$raftsim" replay "$scenario" --node "$library" --expect held 2>&1 | grep -F "$message" ||

@@ -6,7 +6,7 @@
 set -u
 tidy=$1 build=$2 analyzer=shallow
 [ "${3:-}" != --deep ] || analyzer=deep
-root=$PWD work=$(mktemp -d)
+work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 outside="adapters examples" # The code that users build themselves. Each SDK has its own script, for all but its shell scripts.
 
@@ -47,14 +47,10 @@ lint_outside() {
             echo "$directory is not checked: it does not compile with this version of libraft (.ci/skips)"
             continue
         fi
-        # C files beside Go files include a header that cgo writes.
-        exports=$(grep -ls '^//export' "$directory"/*.go)
-        [ -z "$exports" ] || go tool cgo -objdir "$work/cgo" -- -Iinclude "-I$directory" $exports || code=1
-        sources '*.c' "$directory" | clang_tidy -- -Iinclude "-I$directory" -isystem "$work/cgo" || code=1
+        core= # Elsewhere, raft/raft.h would hide libraft's <raft.h>.
+        [ "$directory" != examples/core ] || core="-Iraft -Isdk/c/include"
+        sources '*.c' "$directory" | clang_tidy -- -Iinclude "-I$directory" $core || code=1
     done
-    # The first two checks are about taste. The third would forbid `raftsim_node`, which is a global by contract.
-    sources '*.cpp' $outside | clang_tidy --checks=-misc-const-correctness,-performance-enum-size,-cert-err58-cpp \
-        -- -std=c++20 -Iinclude -Iexamples/cpp || code=1
     return $code
 }
 
@@ -74,11 +70,8 @@ lint_python() {
 lint_go() {
     unformatted=$(sources '*.go' $outside | xargs gofmt -l) || return 1
     [ -z "$unformatted" ] || { echo "gofmt would change: $unformatted"; return 1; }
-    export CGO_CFLAGS="-I$root/include"
-    for module in $(sources go.mod $outside); do
-        (cd "${module%/*}" && go vet ./...) || return 1
-    done
-    (cd adapters/etcd-raft && GO111MODULE=off GOPATH=/usr/share/gocode go vet .)
+    mkdir -p "$work/go/src" && cp -R sdk/go/raftsim "$work/go/src" &&
+        (cd adapters/etcd-raft && GO111MODULE=off GOPATH=$work/go:/usr/share/gocode go vet -trimpath .)
 }
 
 lint_sdk() {

@@ -12,13 +12,16 @@ else
     "$1" replay "$here/findings/3.4" --node "$2" --expect held # They are fixed in 3.5.
 fi
 
+# These legal runs must give no finding.
+"$1" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" --node "$2"
+
 # The campaign stops at its first finding, so the wide range costs nothing.
-if "$1" run --node "$2" --seeds 1..20000 --check contract --out found >out 2>&1; then
+if "$1" run --node "$2" --seeds 1..20000 --check panic --out found >out 2>&1; then
     echo "FAILED: the campaign found no panic"
     exit 1
 fi
-grep "panic: assertion" out || { cat out; exit 1; }
+grep "^violation panic" out || { cat out; exit 1; }
 "$1" replay found/*.scn
 
-# The injected bug: a vote is saved only if the term changes with it.
-"$here/../campaign.sh" "$1" "$2" "$known" "$here/adapter.go" 's/ || now.Vote != hard.Vote {/ {/' promise-durable/vote-not-durable
+# The injected bug: the vote is not saved.
+"$here/../campaign.sh" "$1" "$2" "$known" "$here/adapter.go" 's/ From: n.hard.Vote,//' promise-durable/elected-by-volatile-votes
