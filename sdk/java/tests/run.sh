@@ -30,7 +30,7 @@ for class in Calls Storage; do
 done
 
 expect 1 'IllegalStateException: all storage tests have passed' run --node ./Storage.sh --seeds 1..1 --no-shrink
-matches out 'add to --known: panic/.*Storage.main \|'
+matches out '--known file: panic/.*Storage.main \|'
 
 # Line numbers and the hash of the classes vary.
 sed -n 's/^> //p' "$sdk/tests/transcript.txt" >events
