@@ -9,6 +9,7 @@
 
 #include "diagnosis.h"
 #include "os_error.h"
+#include "programs.h"
 #include "scenario_parse.h"
 #include "shared_memory.h"
 #include "store.h"
@@ -61,13 +62,16 @@ bool node_test_run(const struct embedded_text *source, const struct subject *nod
     out->hint = NULL;
     if (!parse_test(source, node->impl->name, out)) return false;
     out->missing = requirement_missing(&out->scenario, node);
+    bool finds_leaks = strcmp(out->name, "memory") == 0;
+    if (finds_leaks && program_build(node->impl) != NULL) /* Its heap is in another process. */
+        out->missing = "a node in a shared library";
     if (out->missing != NULL) return true;
     out->job = (struct scenario_job){.scenario = &out->scenario,
                                      .impl = node->impl,
                                      .observe = node->observe,
                                      .first = 1,
                                      .last = 1,
-                                     .finds_leaks = strcmp(out->name, "memory") == 0,
+                                     .finds_leaks = finds_leaks,
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS};
     if (!scenario_job_run(&out->job, &out->result)) return false;
     if (!out->result.has_died)

@@ -138,6 +138,12 @@ Test(options, every_option_that_changes_a_campaign_is_reproduced) {
             cr_expect(strstr(repro_of(&o.campaign, printed), given) != NULL, "%s", given);
             continue;
         }
+        if (strcmp(row->name, "level") ==
+            0) { /* It is printed as the setting that it stands for. */
+            o = parsed("run --level 1");
+            cr_expect(strstr(repro_of(&o.campaign, printed), " --set observe=role") != NULL);
+            continue;
+        }
         unsigned char before[sizeof o.campaign];
         memcpy(before, &o.campaign, sizeof before);
         cr_assert(option_set(row, &o, strrchr(given, ' ') + 1), "%s", given);
