@@ -3,7 +3,6 @@
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require go gofmt
-export GOFLAGS="${GOFLAGS:-} -trimpath"
 succeeds gofmt -l "$sdk"
 is_empty out
 
