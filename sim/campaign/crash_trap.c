@@ -191,7 +191,7 @@ int crash_trap_play(struct simulator *s, void (*work)(void *context), void *cont
     struct cluster *c = s->cluster;
     const struct node_impl *impl = c->impl;
     /* A program cannot harm this process, and a dry run would start it again. */
-    bool has_library = impl->is_strict && libraries_are_loaded();
+    bool has_library = impl->is_strict && (impl->host == NULL || libraries_are_loaded());
     if (!has_library && !machine_is_forkable_library(node_machine(impl)))
         return crash_trap_play_unforked(s, work, context, seconds, crash);
     struct crash dry_run_crash = {0};
