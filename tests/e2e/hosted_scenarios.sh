@@ -22,7 +22,7 @@ conforms "level0 seconds ticks unlabelled" 9
 prints "level 0: " "for level 1: " "that adds: election-safety" "follow it (5.2): needs level 1"
 
 expect_json 0 'summary | .failures == 0 and .files >= 10' replay "$root/scenarios" --node ./node.so
-holds 'any(.needs == "level 1") and any(.needs == "level 2") and any(.needs == "a prepared disk (`start`)")'
+holds 'any(.needs == "level 1") and any(.needs == "level 2") and any(.needs // "" | startswith("a prepared disk"))'
 export VARIANT=seconds
 expect_json 0 'summary | .failures == 0 and .files >= 60' replay "$root/scenarios" --node ./node.so
 export VARIANT=
