@@ -12,7 +12,7 @@ sim_include = [public_include] # In the end: of all modules.
 sim = [] # The library of the top one, which brings those below it.
 sim_sources = {}
 adapter_include = []
-foreach name : ['base', 'os', 'machine', 'host', 'node', 'world', 'check', 'run', 'scenario', 'campaign', 'shrink', 'explore', 'fuzzing',
+foreach name : ['base', 'os', 'machine', 'host', 'node', 'world', 'describe', 'check', 'run', 'scenario', 'campaign', 'shrink', 'explore', 'fuzzing',
                 'conformance', 'bench', 'output', 'cli']
   subdir(name)
   sim_sources += {name: module_sources}
@@ -21,7 +21,7 @@ foreach name : ['base', 'os', 'machine', 'host', 'node', 'world', 'check', 'run'
     include_directories: sim_include, link_with: sim, dependencies: [zlib, threads])
   if name == 'node'
     adapter_include = sim_include
-  elif name == 'world' # Reports see what an observer sees, and nothing else. The program sees them.
+  elif name == 'describe' # Reports see what an observer sees, and nothing else. The program sees them.
     reports = static_library('reports', reports_source, include_directories: [sim_include, reports_include],
       link_with: sim, dependencies: zlib)
     sim_include += reports_include

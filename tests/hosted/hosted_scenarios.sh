@@ -3,7 +3,7 @@
 # labels, and they name the mistake of a broken adapter.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require jq
 variant node
 

@@ -3,7 +3,7 @@
 # its bug breaks.
 # suite: full
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 
 # compile SOURCE... - writes the objects to the current directory.
 compile() {

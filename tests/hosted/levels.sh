@@ -3,7 +3,7 @@
 # also: tiny
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 
 for level in 0 1 2; do
     exits 0 run --level "$level" --seeds 1..200 --nodes 1..7

@@ -2,7 +2,7 @@
 # hosted_findings.sh RAFTSIM - findings of a node of host.h shrink to plain scenarios, and every output shows its log lines, its
 # backtrace, and nothing above its level.
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require jq
 variant node
 scenario=$root/scenarios/conformance/command.scn

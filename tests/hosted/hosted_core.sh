@@ -3,7 +3,7 @@
 # that it declares works, and its runs are deterministic.
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 
 core=${raftsim%/*}/examples/libcore.so
 for level in 0 1 2 3; do

@@ -3,7 +3,7 @@
 # misbehaves. The mocks are shell scripts. sdk/python/tests covers the events and calls of a working node.
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh disable=SC2016,SC2317
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require jq
 
 # mock NAME COMMANDS [HELLO] - a node that only sets a timer, and runs the commands when that fires. It notes each of its processes.
