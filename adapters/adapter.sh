@@ -14,8 +14,11 @@ done <"$directory/needs"
 
 # Many users of Go have set a GOPATH of their own, which must not hide Debian's packages.
 code=0
-GOPATH=$work/go "$directory/build.sh" "./$name.so" || code=$?
+node=./$name
+[ -f "$directory/adapter.py" ] || node=$node.so
+GOPATH=$work/go "$directory/build.sh" "$node" || code=$?
 [ $code -ne 3 ] || { echo "skipped: the installed version of $name is not supported"; exit 77; }
 [ $code -eq 0 ] || exit 1
-"$raftsim" check-node "./$name.so" || exit 1
-"$directory/test.sh" "$raftsim" "./$name.so"
+# PySyncObj violates a check in every election, so its own test expects check-node to fail.
+[ "$name" = pysyncobj ] || "$raftsim" check-node "$node" || exit 1
+"$directory/test.sh" "$raftsim" "$node"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # build.sh NAME - builds an adapter as build/adapters/NAME.so below the current directory, where `raftsim adapters` and the
-# scenarios of its findings look for it.
+# scenarios of its findings look for it. An adapter in Python is a program, build/adapters/NAME. It prints that path.
 set -eu
 script=$(dirname "$(realpath "$0")")/${1:-}/build.sh
 if [ $# -ne 1 ] || [ ! -f "${script%build.sh}needs" ]; then
@@ -8,4 +8,7 @@ if [ $# -ne 1 ] || [ ! -f "${script%build.sh}needs" ]; then
     exit 2
 fi
 mkdir -p build/adapters
-"$script" "build/adapters/$1.so"
+node=build/adapters/$1
+[ -f "${script%build.sh}adapter.py" ] || node=$node.so
+"$script" "$node" >&2
+echo "$node"

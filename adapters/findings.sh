@@ -13,5 +13,5 @@ for scenario in "$@"; do
             { echo "FAILED: $scenario does not crash with: $message"; exit 1; }
     fi
     command="build/raftsim replay adapters/$(realpath --relative-to="$here" "$scenario")"
-    grep -qF "\`$command\`" "$here/README.md" || { echo "FAILED: README.md lacks: $command"; exit 1; }
+    grep -qF -e "\`$command\`" -e "\`$command --node " "$here/README.md" || { echo "FAILED: README.md lacks: $command"; exit 1; }
 done

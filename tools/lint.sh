@@ -64,7 +64,7 @@ lint_shell() {
 # PEP 8 asks for the space in a slice that E203 rejects. Tests need no types.
 lint_python() {
     sources '*.py' tests tools $outside | xargs flake8 --max-line-length 140 --extend-ignore E203 &&
-        sources '*.py' tools $outside | xargs mypy --strict --cache-dir "$work/mypy"
+        sources '*.py' tools $outside | MYPYPATH=sdk/python xargs mypy --strict --cache-dir "$work/mypy"
 }
 
 lint_go() {

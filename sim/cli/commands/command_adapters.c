@@ -4,8 +4,8 @@
  *     adapters/NAME/needs       NEED=PACKAGE, one a line: a command, or the path of a file
  *     adapters/NAME/build.sh    builds the library into the file that it is given
  *
- * adapters/build.sh, which `./dev adapter` calls, builds build/adapters/NAME.so below the current
- * directory. That needs no write access to an installation. */
+ * adapters/build.sh, which `./dev adapter` calls, builds build/adapters/NAME.so, or the program
+ * build/adapters/NAME, below the current directory. That needs no write access to an installation. */
 #include <dirent.h>
 #include <errno.h>
 #include <limits.h>
@@ -52,16 +52,16 @@ static void print_missing(const char *directory, const char *name) {
 }
 
 /* Looks below the current directory, and then next to the program, which is in build/ of a checkout. */
-static bool find_library(const char *name, char path[PLACE_SIZE]) {
-    snprintf(path, PLACE_SIZE, "build/adapters/%s.so", name);
+static bool find_node(const char *name, const char *suffix, char path[PLACE_SIZE]) {
+    snprintf(path, PLACE_SIZE, "build/adapters/%s%s", name, suffix);
     if (access(path, R_OK) == 0) return true;
-    return executable_relative_path(path, "adapters/%s.so", name) && access(path, R_OK) == 0;
+    return executable_relative_path(path, "adapters/%s%s", name, suffix) && access(path, R_OK) == 0;
 }
 
 static void print_adapter(const char *directory, const char *name) {
     char path[PLACE_SIZE];
     print_title(directory, name);
-    if (find_library(name, path)) {
+    if (find_node(name, ".so", path) || find_node(name, "", path)) {
         printf("  built; next: raftsim run --node %s\n", path);
         return;
     }

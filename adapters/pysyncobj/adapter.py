@@ -1,0 +1,186 @@
+#!/usr/bin/env python3
+"""Runs the unmodified PySyncObj, with its own journal and snapshot code, on raftsim's network, disk and clock."""
+# mypy: allow-subclassing-any, allow-untyped-decorators
+import gzip
+import pickle
+from functools import lru_cache
+from types import SimpleNamespace
+from typing import Any
+
+import raftsim
+from pysyncobj import FAIL_REASON, SyncObj, SyncObjConf, SyncObjConsumer, journal, replicated, serializer, syncobj  # type: ignore
+from pysyncobj.node import Node  # type: ignore
+from pysyncobj.transport import Transport  # type: ignore
+from raftsim import Config, Host, current
+
+ROLES: tuple[raftsim.Role, ...] = ("follower", "candidate", "leader")
+KINDS = {"request_vote": "vote", "response_vote": "vote-reply", "append_entries": "append", "next_node_idx": "append-reply",
+         "apply_command": "forward", "apply_command_response": "forward-reply"}
+
+
+class Mapping:
+    """The part of mmap.mmap that the journal uses. A store is a write that is not synced."""
+
+    def __init__(self, file: int, length: int) -> None:
+        self.host, self.file = current(), file
+        self.data = bytearray(self.host.pread(file, 1 << 30, 0))
+
+    def size(self) -> int:
+        return len(self.data)
+
+    def resize(self, size: int) -> None:
+        self.host.truncate(self.file, size)
+        self.data = self.data[:size].ljust(size, b"\0")
+
+    def __getitem__(self, part: slice) -> bytes:
+        return bytes(self.data[part])
+
+    def __setitem__(self, part: slice, data: bytes) -> None:
+        if part.stop > len(self.data):
+            raise IndexError("mmap slice assignment is wrong size")
+        self.data[part] = data
+        self.host.pwrite(self.file, data, part.start)
+
+    def flush(self) -> None:
+        self.host.sync(self.file)
+
+
+def replace_system() -> None:
+    """Replaces the names through which the library's modules reach the operating system."""
+    journal.open = serializer.open = raftsim.open
+    journal.mmap = SimpleNamespace(mmap=Mapping)
+    journal.os = syncobj.os = SimpleNamespace(path=SimpleNamespace(exists=lambda path: current().exists(path),
+                                                                   isfile=lambda path: current().exists(path)))
+    serializer.atomicReplace = lambda source, target: current().rename(source, target)
+    journal.shutil = SimpleNamespace(move=serializer.atomicReplace)
+    serializer.gzip = SimpleNamespace(GzipFile=lambda fileobj, mode=None: gzip.GzipFile("", fileobj.mode, fileobj=fileobj, mtime=0))
+    syncobj.monotonicTime = lambda: current().now()
+    syncobj.random = SimpleNamespace(random=lambda: current().random.random())
+    syncobj.createPoller = lambda kind: SimpleNamespace(poll=lambda timeout: None)
+
+
+class Network(Transport):
+    """TCP loses only the end of a stream. Once a packet is lost, so is the rest of what its sender wrote in the same event."""
+
+    def __init__(self, host: Host) -> None:
+        super().__init__(None, None, None)
+        self.host = host
+        self.event = host.config.seed  # It differs between incarnations.
+        self.sent: dict[int, int] = {}  # The number of packets to each peer in this event.
+        self.expected: dict[int, tuple[int, int]] = {}
+
+    def end_event(self) -> None:
+        self.event += 1
+        self.sent.clear()
+
+    def send(self, node: Node, message: dict[str, Any]) -> bool:
+        position = self.sent.get(node.id, 0)
+        self.sent[node.id] = position + 1
+        self.host.send(node.id, pickle.dumps((self.event, position, message)), describe(message) if self.host.config.is_tracing else "")
+        return True
+
+    def receive(self, sender: int, packet: bytes) -> None:
+        event, position, message = pickle.loads(packet)
+        if position == 0 or self.expected.get(sender) == (event, position):
+            self.expected[sender] = event, position + 1
+            self._onMessageReceived(Node(sender), message)
+
+
+def describe(message: dict[str, Any]) -> str:
+    words = ["snapshot" if "serialized" in message else KINDS[message["type"]]]
+    words += [f"{name} {value}" for name, value in message.items() if isinstance(value, int)]
+    if "entries" in message:
+        words.append(f"entries {len(message['entries'])}")
+    if message.get("serialized"):
+        words.append(f"bytes {len(message['serialized'][0])}")
+    return " ".join(words)
+
+
+class Machine(SyncObjConsumer):
+    """Passes the replicated state on to the host's state machine."""
+
+    @replicated
+    def run(self, command: bytes) -> None:
+        current().apply(self._syncObj.raftLastApplied + 1, command)
+
+    def _serialize(self) -> tuple[int, bytes]:
+        return self._syncObj.raftLastApplied, current().snapshot()
+
+    def _deserialize(self, data: tuple[int, bytes]) -> None:
+        current().restore(*data)
+
+
+@lru_cache(maxsize=1024)
+def command_id(data: bytes) -> int:
+    """An entry is a type byte and, for a call, the pickled method and arguments."""
+    return raftsim.Command.id_of(pickle.loads(data[1:])[1][0]) if data[0] == 0 else 0
+
+
+class Server(raftsim.Node):
+    # The library never syncs, so with power losses that one finding would hide all others.
+    declaration = raftsim.Declaration(level=2, capabilities=["snapshots"], requirements=["ordered_links", "no_power_loss"],
+                                      variations=["forwards"])
+
+    def __init__(self, host: Host, config: Config) -> None:
+        super().__init__(host, config)
+        election_max_us = max(config.election_max_us, config.election_min_us + 1)
+        options = SyncObjConf(
+            autoTick=False, useFork=False, journalFile="journal", fullDumpFile="dump", commandsWaitLeader=False,
+            raftMinTimeout=config.election_min_us / 1e6, raftMaxTimeout=election_max_us / 1e6, connectionTimeout=election_max_us / 1e6,
+            appendEntriesPeriod=min(config.heartbeat_us, config.election_min_us // 4) / 1e6, logCompactionMinEntries=500)
+        peers = [Node(peer) for peer in sorted(config.voters - {config.id})] if config.id in config.voters else []
+        self.network, self.machine = Network(host), Machine()
+        self.raft = SyncObj(Node(config.id), peers, options, [self.machine], nodeClass=Node, transport=self.network)
+        for peer in peers:
+            self.network._onNodeConnected(peer)
+        self.tick()
+
+    def private(self, name: str) -> Any:
+        return getattr(self.raft, "_SyncObj__" + name)
+
+    def tick(self) -> None:
+        """The library's own loop ticks after each packet, and periodically. Of the periodic ticks, only those at a deadline are needed."""
+        self.raft.doTick()
+        self.network.end_event()
+        deadline = self.private("newAppendEntriesTime" if self.raft._isLeader() else "raftElectionDeadline")
+        self.host.set_timer(0, max(int(deadline * 1e6) - self.host.now_us(), 0) + 2)
+
+    def timer(self, timer: int) -> None:
+        self.tick()
+
+    def receive(self, sender: int, packet: bytes) -> None:
+        self.network.receive(sender, packet)
+        self.tick()
+
+    def propose(self, request: int, command: bytes) -> None:
+        def done(result: None, reason: int) -> None:
+            leader = self.raft._getLeader()
+            if reason == FAIL_REASON.SUCCESS:
+                self.host.reply(request)
+            elif reason == FAIL_REASON.LEADER_CHANGED:
+                self.host.reply(request, "unknown")
+            else:
+                self.host.reply(request, "refused", leader.id if leader else 0)
+
+        self.machine.run(command, callback=done)
+        self.tick()
+
+    def compact(self) -> None:
+        self.raft.forceLogCompaction()
+        self.tick()
+
+    def status(self) -> raftsim.Status:
+        log, leader = self.private("raftLog"), self.raft._getLeader()
+        return raftsim.Status(role=ROLES[self.private("raftState")], term=self.raft._getTerm(), vote=self.private("votedForNodeId") or 0,
+                              leader=leader.id if leader else 0, commit=self.raft.raftCommitIndex, base=log[0][1], base_term=log[0][2],
+                              last=log[-1][1])
+
+    def entry(self, index: int) -> raftsim.Entry:
+        log = self.private("raftLog")
+        data, _, term = log[index - log[0][1]]
+        return raftsim.Entry(term, command_id(data))
+
+
+if __name__ == "__main__":
+    replace_system()
+    raftsim.serve(Server)
