@@ -127,7 +127,8 @@ static void note_applied(struct checks *k, const struct observation *o) {
     if (n->acts_at > n->reached) n->reached = n->acts_at;
 }
 
-static inline __attribute__((always_inline)) void observe_leader(struct checks *k, const struct observation *o) {
+static inline __attribute__((always_inline)) void observe_leader(struct checks *k,
+                                                                 const struct observation *o) {
     if (o->before->role != NODE_LEADER || o->before->term != o->after->term) {
         check_election_won(k, o);
         check_match_reset(k, o);
@@ -219,7 +220,8 @@ static void observe_reported_start(struct checks *k, struct observation *o) {
 }
 
 /* Returns false if the fact is checked as that of any other node. */
-static bool __attribute__((noinline)) observe_reported_fact(struct checks *k, struct observation *o) {
+static bool __attribute__((noinline)) observe_reported_fact(struct checks *k,
+                                                            struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     enum level level = o->cluster->level;
     switch (o->fact->type) {
@@ -304,7 +306,9 @@ static void check_contract(struct checks *k, const struct observation *o) {
         return;
     }
     check_fail(&k->found, b->rule, .node = o->node, .field = b->field, .value = b->value);
-    k->found.undecided = "a node that breaks the contract of its interface";
+    k->found.undecided = o->cluster->impl->host != NULL
+                             ? "a node that breaks the contract of host.h"
+                             : "a node that breaks the contract of node.h";
 }
 
 static void check_panic(struct checks *k, const struct observation *o) {

@@ -111,7 +111,8 @@ static void attend_leader(struct cluster *c) {
     bool has_led = before->role == NODE_LEADER;
     if (c->is_calm && has_led && after->commit > before->commit) calm_retire(c);
     if (has_led || after->role != NODE_LEADER) return;
-    if (!c->is_calm && c->level >= LEVEL_ROLE && has_operator(c)) schedule_again(c, 0, EVENT_OPERATOR, 0);
+    if (!c->is_calm && c->level >= LEVEL_ROLE && has_operator(c))
+        schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
 /* The number of requests follows from the configuration, so it says nothing about the nodes. */

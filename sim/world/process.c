@@ -167,9 +167,9 @@ static bool is_judged(const struct cluster *c) {
 /* Most steps change nothing that a coverage point counts. */
 static bool has_changed(const struct cluster *c, const struct node_view *after) {
     const struct node_view *before = &c->before;
-    return c->effects.write != 0 || before->commit != after->commit || before->role != after->role ||
-           before->term != after->term || before->transfer != after->transfer ||
-           before->is_recovering;
+    return c->effects.write != 0 || before->commit != after->commit ||
+           before->role != after->role || before->term != after->term ||
+           before->transfer != after->transfer || before->is_recovering;
 }
 
 static enum sometimes crash_count(enum crash_point point) {
@@ -179,7 +179,8 @@ static enum sometimes crash_count(enum crash_point point) {
                                   : SOMETIMES_CRASH_BEFORE_ANSWER;
 }
 
-static void __attribute__((noinline)) step_hosted(struct cluster *c, node_id id, const struct node_event *event) {
+static void __attribute__((noinline)) step_hosted(struct cluster *c, node_id id,
+                                                  const struct node_event *event) {
     struct process *p = &c->processes[id];
     bool was_busy = cluster_backlog(c, id) > 0;
     c->impl->step(cluster_node(c, id), event, &c->effects);

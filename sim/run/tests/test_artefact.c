@@ -118,7 +118,8 @@ Test(artefact, what_is_saved_is_loaded) {
 /* Goal: a run is replayed with the checks that it was saved with. Method: the line "check all" alone,
  * which is what version 0.2.0 wrote, does not enable the later checks. */
 Test(artefact, later_checks_have_lines_of_their_own) {
-    const check_set sets[] = {CHECK_ALL & ~CHECK_OF_READ_HISTORY, CHECK_ALL};
+    const check_set sets[] = {CHECK_ALL & ~CHECK_OF_READ_HISTORY & ~check_bit(CHECK_PANIC),
+                              CHECK_ALL};
     for (size_t i = 0; i < 2; i++) {
         struct artefact a = sample(), b;
         struct artefact_error error;
@@ -296,9 +297,9 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
                 config_get(&config, &config_fields[k]) != config_get(&first, &config_fields[k]);
     }
     static const char *const fixed[] = {
-        "latency-min", "sync-min",     "sync-max",  "heartbeat",    "down-max",
-        "pause-max",   "wipe-same-id", "node-seed", "links",        "excess-corruption",
-        "ids",         "voters-min",   "disk",      "liveness-load"};
+        "latency-min",  "sync-min",      "sync-max", "heartbeat",         "down-max", "pause-max",
+        "wipe-same-id", "node-seed",     "links",    "excess-corruption", "ids",      "voters-min",
+        "disk",         "liveness-load", "observe",  "command-size"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)
