@@ -48,8 +48,8 @@ lint_outside() {
             continue
         fi
         core= # Elsewhere, raft/raft.h would hide libraft's <raft.h>.
-        [ "$directory" != examples/core ] || core="-Iraft -Isdk/c/include"
-        sources '*.c' "$directory" | clang_tidy -- -Iinclude "-I$directory" $core || code=1
+        [ "$directory" != examples/core ] || core=-Iraft
+        sources '*.c' "$directory" | clang_tidy -- -Iinclude -Isdk/c/include "-I$directory" $core || code=1
     done
     return $code
 }

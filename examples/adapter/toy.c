@@ -48,8 +48,9 @@ static void reset_timer(struct toy *t) {
 static void put(struct toy *t, uint64_t index, const struct entry *entry) {
     if (index >= t->capacity) {
         t->capacity = 2 * index + 1;
-        t->log = realloc(t->log, t->capacity * sizeof *entry);
-        if (t->log == NULL) abort();
+        struct entry *log = realloc(t->log, t->capacity * sizeof *entry);
+        if (log == NULL) abort();
+        t->log = log;
     }
     t->log[t->last = index] = *entry;
 }

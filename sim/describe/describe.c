@@ -294,7 +294,7 @@ static void wait_for_states(struct scene *s, struct text *t) {
     for (node_set rest = members; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         if (!all[id].is_alive) ADD_WAIT(s, t, WAIT_RESTART, "n%u is down\n", id);
-        else if (s->c->level >= LEVEL_ROLE && all[id].view.term != s->view->term)
+        else if (s->leader != 0 && s->c->level >= LEVEL_ROLE && all[id].view.term != s->view->term)
             ADD_WAIT(s, t, WAIT_TERM, "n%u is in term %llu, and n%u leads term %llu\n", id,
                      (ull)all[id].view.term, s->leader, (ull)s->view->term);
         else if (all[id].state != ahead->state)

@@ -147,7 +147,9 @@ static void apply(struct host *host, uint64_t index, const void *command, size_t
     struct call *call = add(c, CALL_APPLY);
     if (call == NULL) return;
     call->u.apply.index = index;
-    call->u.apply.verdict = (enum node_verdict)verdict;
+    call->u.apply.verdict = verdict == HOST_EXECUTED    ? NODE_EXECUTED
+                            : verdict == HOST_DUPLICATE ? NODE_DUPLICATE
+                                                        : NODE_EXPIRED;
     call->u.apply.entry = entry;
 }
 

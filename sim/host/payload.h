@@ -21,7 +21,11 @@ static inline uint64_t request_operation(uint64_t id) {
     return id >> 33 << 48 | (id & REQUEST_NUMBER_MASK);
 }
 static inline bool request_is_valid(uint64_t id) { return id >> 49 <= REQUEST_OPERATOR; }
-static inline enum request_type request_type(uint64_t id) { return (enum request_type)(id >> 49); }
+static inline enum request_type request_type(uint64_t id) {
+    static const enum request_type types[] = {REQUEST_COMMAND, REQUEST_READ, REQUEST_SESSION,
+                                              REQUEST_OPERATOR};
+    return types[id >> 49 & 3];
+}
 
 /* ---- commands and snapshots ---- */
 

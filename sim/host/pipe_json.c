@@ -12,11 +12,11 @@
 static const char base64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 char *pipe_reserve(struct pipe_buffer *b, size_t size) {
-    if (b->bytes == NULL || b->capacity - b->size < size) {
-        b->capacity = 2 * (b->size + size) + 1;
-        b->bytes = realloc(b->bytes, b->capacity);
-    }
-    if (b->bytes != NULL) return b->bytes + b->size;
+    if (b->bytes != NULL && b->capacity - b->size >= size) return b->bytes + b->size;
+    b->capacity = 2 * (b->size + size) + 1;
+    char *bytes = realloc(b->bytes, b->capacity);
+    b->bytes = bytes;
+    if (bytes != NULL) return bytes + b->size;
     fprintf(stderr, "raftsim: cannot allocate a buffer for the program: out of memory\n");
     abort();
 }

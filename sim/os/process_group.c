@@ -75,7 +75,8 @@ static void prepare_child(void *context) {
     /* The pipes are moved twice, because either may occupy the other's place. */
     int requests = fcntl(s->requests[READER], F_DUPFD_CLOEXEC, SPARE_FIRST);
     int replies = fcntl(s->replies[WRITER], F_DUPFD_CLOEXEC, SPARE_FIRST);
-    dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    int null = open("/dev/null", O_RDONLY | O_CLOEXEC);
+    if (null >= 0) dup2(null, STDIN_FILENO);
     dup2(requests, 3);
     dup2(replies, 4);
     sigset_t none;

@@ -6,7 +6,7 @@
 #include <string.h>
 
 static void __attribute__((cold)) free_large(struct network *n, struct packet *p) {
-    free((void *)(uintptr_t)p->bytes);
+    free(n->large_bytes[p - n->packets]);
     n->large_size -= p->whole_size;
     p->whole_size = 0;
 }
@@ -37,28 +37,28 @@ static uint32_t take_slot(struct network *n) {
     return n->used < NETWORK_PACKETS_MAX ? ++n->used : 0;
 }
 
-/* NULL: the large packets in flight take too much memory. */
-static unsigned char *__attribute__((cold)) take_large(struct network *n, uint32_t size) {
+/* False: the large packets in flight take too much memory, and the slot is free again. */
+static bool __attribute__((cold)) take_large(struct network *n, uint32_t slot, uint32_t size) {
     enum { LARGE_SIZE_MAX = 256 << 20 };
-    unsigned char *room = n->large_size + size <= LARGE_SIZE_MAX ? malloc(size) : NULL;
-    if (room != NULL) n->large_size += size;
-    return room;
+    n->large_bytes[slot] = n->large_size + size <= LARGE_SIZE_MAX ? malloc(size) : NULL;
+    if (n->large_bytes[slot] != NULL) {
+        n->large_size += size;
+        return true;
+    }
+    n->packets[slot].whole_size = 0;
+    network_free(n, slot);
+    return false;
 }
 
 uint32_t network_put(struct network *n, node_id source, node_id target, const void *bytes,
                      uint32_t size) {
     assert(size % 8 == 0);
     uint32_t slot = take_slot(n);
-    if (slot == 0) return 0;
+    if (slot == 0 || (size > NODE_PACKET_MAX && !take_large(n, slot, size))) return 0;
     struct packet *p = &n->packets[slot];
     unsigned char *room = size <= NETWORK_SHORT_MAX ? n->short_bytes[slot]
                           : size <= NODE_PACKET_MAX ? n->long_bytes[slot]
-                                                    : take_large(n, size);
-    if (room == NULL) {
-        p->whole_size = 0;
-        network_free(n, slot);
-        return 0;
-    }
+                                                    : n->large_bytes[slot];
     uint32_t odd = size % 16; /* 0 or 8. Packets are short: one memcpy for all would be slower. */
     if (odd != 0) memcpy(room, bytes, 8);
     for (uint32_t i = odd; i < size; i += 16)

@@ -47,6 +47,7 @@ struct network {
     uint32_t used, free_first; /* Slots 1..used were used, and those in the list are free again. */
     size_t large_size; /* The bytes of the packets above NODE_PACKET_MAX, which are on the heap. */
     struct packet packets[NETWORK_PACKETS_MAX + 1];
+    unsigned char *large_bytes[NETWORK_PACKETS_MAX + 1]; /* Valid for those packets. */
     alignas(8) unsigned char short_bytes[NETWORK_PACKETS_MAX + 1][NETWORK_SHORT_MAX];
     alignas(8) unsigned char long_bytes[NETWORK_PACKETS_MAX + 1][NODE_PACKET_MAX];
 };

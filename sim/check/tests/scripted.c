@@ -83,6 +83,7 @@ static void *start(struct host *h, const struct host_config *config) {
 }
 
 static void receive(void *object, uint32_t from, const void *bytes, size_t size) {
+    (void)from;
     for (size_t i = 0; i < size; i++) cr_assert_eq(((const unsigned char *)bytes)[i], i % 251);
     received.packets++;
     received.size = size;

@@ -75,6 +75,7 @@ Test(state_machine_safety, other_entry) {
 
 /* n3 is elected without the committed entry 1, and commits two entries of its own. */
 static void tell_leader_conflict(struct world *w, uint32_t variant) {
+    (void)variant;
     agree(w, 1);
     elects(w, 3, 2, nodes(2, 3));
     replicates(w, node_bit(3), 1, 2);
