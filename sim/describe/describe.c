@@ -286,10 +286,11 @@ static void wait_for_node(struct scene *s, node_id id, struct text *t) {
 
 /* Compares each live member with the one that has applied most. */
 static void wait_for_states(struct scene *s, struct text *t) {
-    const struct process *all = s->c->processes, *ahead = NULL;
     node_set members = cluster_live_members(s->c);
+    if (members == 0) return;
+    const struct process *all = s->c->processes, *ahead = &all[__builtin_ctzll(members)];
     for (node_set rest = members; rest != 0; rest &= rest - 1)
-        if (ahead == NULL || all[__builtin_ctzll(rest)].applied > ahead->applied)
+        if (all[__builtin_ctzll(rest)].applied > ahead->applied)
             ahead = &all[__builtin_ctzll(rest)];
     for (node_set rest = members; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);

@@ -21,7 +21,7 @@ rm -r raftsim-out
 ulimit -v 2000000
 expect_json 1 'finding.report != null' run --node mutant:P01 --nodes 3
 lacks err "memory"
-expect_json 1 'finding.report != null' run --machine ./store.so --nodes 9 --seed 1 --steps 100000000
+expect_json 1 'finding.report != null' run --machine ./store.so --nodes 9 --profile lossy --seed 1 --steps 100000000
 lacks err "memory"
 for file in raftsim-out/*.run; do
     expect 1 "violation" replay "$file" --last 1000

@@ -231,11 +231,26 @@ async function readHarmlessCommit() {
   await close(page, 'harmless');
 }
 
-// The report of a scenario in which the machine that machineReport('B02') has built restarts from a snapshot.
-function restartReport() {
-  const file = join(work, 'restart.scn');
-  writeFileSync(file, 'cluster 3\nmode manual\n\ntimeout n1\nsettle\npropose n1 "transfer a b 1"\nsettle\nsnapshot n1\nsettle\ncrash n1\nrestart n1\n');
-  return report(file, '--machine', join(work, 'B02/machine.so'));
+/**
+ * The report of a scenario of three nodes, in which n1 is elected first.
+ * @param {string} name
+ * @param {string} statements
+ * @param {string[]} options
+ */
+function scenarioReport(name, statements, ...options) {
+  const file = join(work, `${name}.scn`);
+  writeFileSync(file, `cluster 3\nmode manual\n\ntimeout n1\nsettle\n${statements}`);
+  return report(file, ...options);
+}
+
+/**
+ * The report of a scenario in which the machine that machineReport('B02') has built loads a snapshot.
+ * @param {string} name
+ * @param {string} before Statements before the snapshot.
+ * @param {string} after
+ */
+function loadReport(name, before, after) {
+  return scenarioReport(name, `${before}propose n1 "transfer a b 1"\nsettle\nsnapshot n1\nsettle\n${after}`, '--machine', join(work, 'B02/machine.so'));
 }
 
 /**
@@ -458,12 +473,15 @@ await readFacts(twice, '#nodes', /^.*sessions /m, 'the sessions that a node know
 await readFacts(report(failingRun('P03', '--nodes', '2', '--check', 'commit-quorum')), '#why', /^(?!.*could be elected without it)/s, 'both of two nodes have the entry');
 await readFacts(report(failingRun('C01')), '#why', /n\d commits up to \d+.*The entry is from term \d+/s, 'the cards show the fields of the violation');
 await readHarmlessCommit();
-const lostWrite = report(failingRun('R01', '--nodes', '3', '--check', 'state-machine-safety'));
+const lostWrite = scenarioReport('lost', 'propose n1 "x=1"\ndeliver n1 -> n2 append\nheartbeat n1\ntimeout n3\nsettle\n',
+  '--node', 'mutant:R01', '--check', 'state-machine-safety');
 await readFacts(lostWrite, '#why', /acknowledged write is lost.*reply to "x=1" at step \d+/s, 'a lost write is named');
 const library = libraryReport();
 await readLibraryFailure(library);
-const machines = [await readMachineFailure('B02', /n\d installed the leader's snapshot of entry \d+/),
-  await readMachineFailure('restart', /n1 restarted from its snapshot of entry 2/, restartReport()),
+machineReport('B02');
+const machines = [await readMachineFailure('install', /n3 installed the leader's snapshot of entry 2/,
+    loadReport('install', 'isolate n3\n', 'heal\nheartbeat n1\nsettle\nheartbeat n1\nsettle\n')),
+  await readMachineFailure('restart', /n1 restarted from its snapshot of entry 2/, loadReport('restart', '', 'crash n1\nrestart n1\n')),
   await readMachineFailure('K01', /n\d installed the leader's snapshot of entry \d+/), await readMachineFailure('O03', null)];
 await judgeAccess(machines[0], 'machine');
 await fitSmallWindow([page, twice, lostWrite, library, ...machines, report(failingRun('T03', '--nodes', '7', '--check', 'progress')), report(figure),
