@@ -149,16 +149,17 @@ static bool has_outlasted_timer(const struct pipe_child *c) {
 /* Checks, a few times a second, what the pipes do not show. */
 static bool sample(struct pipe_child *c) {
     double now = clock_seconds();
-    if (now - c->sampled_at < SAMPLE_MS / 1e3) return true;
+    if (now - c->sampled_at < (double)SAMPLE_MS / 1e3) return true;
     c->sampled_at = now;
-    c->waited_seconds += SAMPLE_MS / 1e3; /* Not the real gap, which includes a suspension. */
+    c->waited_seconds +=
+        (double)SAMPLE_MS / 1e3; /* Not the real gap, which includes a suspension. */
     if (subprocess_poll(&c->group.leader) != SUBPROCESS_RUNNING) return fail_ended(c);
     if (process_group_usage(&c->group).resident_bytes >> 20 >= c->memory_max_mib)
         return pipe_child_fail(c, "memory", "the program uses more than %" PRIu64 " MiB (%s)",
                                c->memory_max_mib, memory_variable);
     if (c->is_starting) {
         subprocess_beat();
-        if (c->waited_seconds < START_SECONDS_MAX && interrupt_signal == 0) return true;
+        if (c->waited_seconds < (double)START_SECONDS_MAX && interrupt_signal == 0) return true;
         return pipe_child_fail(c, "start", "the program wrote no hello to descriptor 4 in %.0f s",
                                c->waited_seconds);
     }
