@@ -60,6 +60,13 @@ struct host_promise {
 
 enum host_open { HOST_CREATE = 1, HOST_EXCLUSIVE = 2, HOST_TRUNCATE = 4, HOST_APPEND = 8 };
 
+/* With HOST_TASKS: how to run the node's tasks, such as goroutines, during one event. */
+struct host_schedule {
+    uint32_t seed;        /* Selects among runnable tasks. 0: first in, first out. */
+    uint32_t stall_point; /* The nth preemption point (a lock) of the event, from 1; 0: none. */
+    uint64_t stall_us;    /* The task that reaches that point first sleeps for this long. */
+};
+
 /* The host of one node, valid from start() until stop(), in which it ignores all calls. */
 struct host {
     uint64_t now_us; /* The node's monotonic clock at the start of the event. */
@@ -109,6 +116,8 @@ struct host {
     /* Copies the nth name (from 0, sorted) of a directory. Returns its length, or 0 at the end. */
     int (*list)(struct host *, const char *path, uint32_t nth, char *name, size_t size);
     int (*lock)(struct host *, int file); /* Exclusive, until close() or a crash. */
+
+    struct host_schedule schedule; /* Of this event. */
 };
 
 enum host_role { HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER };
@@ -151,7 +160,8 @@ enum host_requirement {
 enum host_variation {
     HOST_MEMBERS_ON_APPLY = 1, /* A configuration takes effect when applied, not when appended. */
     HOST_FORWARDS = 2, /* Proposals travel between nodes, and may be reordered or duplicated. */
-    HOST_RELAYS = 4    /* Heartbeats travel through followers. */
+    HOST_RELAYS = 4,   /* Heartbeats travel through followers. */
+    HOST_TASKS = 8     /* The node runs concurrent tasks, and obeys host.schedule. */
 };
 
 struct host_impl {

@@ -66,6 +66,7 @@ static const struct flag requirements[] = {{HOST_ORDERED_LINKS, NODE_NEEDS_TCP},
 static const struct flag variations[] = {{HOST_MEMBERS_ON_APPLY, NODE_APPLIES_MEMBERS},
                                          {HOST_FORWARDS, 0},
                                          {HOST_RELAYS, NODE_RELAYS_HEARTBEATS},
+                                         {HOST_TASKS, 0},
                                          {0}};
 
 /* False: `set` has an unknown flag. */
