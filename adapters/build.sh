@@ -1,14 +1,49 @@
 #!/bin/sh
-# build.sh NAME - builds an adapter as build/adapters/NAME.so below the current directory, where `raftsim adapters` and the
-# scenarios of its findings look for it. An adapter in Python is a program, build/adapters/NAME. It prints that path.
+# build.sh NAME[@VERSION] [--path DIR] - the implementation of `raftsim adapters build`. It builds build/adapters/NAME[@VERSION].so
+# below the current directory, where the scenarios of the findings look for it, and prints that path. A program has no suffix.
+# Exit status: 2 for invalid arguments or a missing dependency, 3 for an unsupported version, 5 if the build fails.
 set -eu
-script=$(dirname "$(realpath "$0")")/${1:-}/build.sh
-if [ $# -ne 1 ] || [ ! -f "${script%build.sh}needs" ]; then
-    echo "usage: $0 NAME, where NAME is listed by 'raftsim adapters'" >&2
-    exit 2
+# shellcheck source=adapters/layout.sh
+. "$(dirname "$(realpath "$0")")/layout.sh"
+adapters=$(dirname "$(realpath "$0")")
+
+stop() {
+    printf 'raftsim: %s\n' "$2" | tr -c '\n -~\200-\377' '?' >&2
+    exit "$1"
+}
+
+case $#,${2:-} in 1, | 3,--path) ;; *) stop 2 "usage: $0 NAME[@VERSION] [--path DIR]" ;; esac
+target=$1 name=${1%%@*}
+shift
+is_adapter "$adapters" "$name" || stop 2 "unknown adapter '$name': expected $(adapter_names "$adapters" | paste -s -d , | sed 's/,/, /g')"
+if [ "$target" != "$name" ]; then
+    version=${target#*@}
+    is_version "$version" || stop 2 "invalid version '$version': expected a release, as in $name@1.2.3"
+    [ $# -eq 0 ] || stop 2 "--path builds the version in that directory: remove '@$version'"
+    set -- --version "$version"
+elif [ $# -gt 0 ]; then
+    [ -d "$2" ] || stop 2 "--path '$2': not a directory"
+    set -- --path "$(realpath -- "$2")"
 fi
-mkdir -p build/adapters
-node=build/adapters/$1
-[ -f "${script%build.sh}adapter.py" ] || node=$node.so
-"$script" "$node" >&2
-echo "$node"
+missing=$(missing_needs "$adapters/$name")
+[ -z "$missing" ] || stop 2 "$name needs $missing"
+
+# The build goes to a directory beside its destination, and the node is renamed last, so it is either complete or absent.
+node=$target$(node_suffix "$adapters/$name")
+stage=
+trap '[ -z "$stage" ] || rm -rf "$stage"' EXIT
+trap 'exit 130' HUP INT TERM
+stage=$(mkdir -p build/adapters 2>/dev/null && mktemp -d build/adapters/.partial-XXXXXX 2>/dev/null) ||
+    stop 5 "cannot write to build/adapters in $PWD"
+code=0
+"$adapters/$name/build.sh" "$PWD/$stage/$node" "$@" >&2 || code=$?
+[ $code -ne 3 ] || exit 3 # The adapter has printed the reason.
+if [ $code -ne 0 ] || [ ! -s "$stage/$node" ]; then stop 5 "the build of $target failed"; fi
+
+trap '' HUP INT TERM
+if [ -d "$stage/$node.d" ]; then
+    rm -rf "build/adapters/$node" "build/adapters/$node.d"
+    mv "$stage/$node.d" build/adapters
+fi
+mv -f "$stage/$node" build/adapters
+echo "build/adapters/$node"

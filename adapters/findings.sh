@@ -1,7 +1,7 @@
 #!/bin/sh
-# findings.sh RAFTSIM LIBRARY SCENARIO... - each scenario reproduces its finding, and README.md has the command that replays it.
+# findings.sh RAFTSIM LIBRARY SCENARIO... - each scenario reproduces its finding.
 set -eu
-raftsim=$1 library=$2 here=$(dirname "$(realpath "$0")")
+raftsim=$1 library=$2
 shift 2
 for scenario in "$@"; do
     "$raftsim" replay "$scenario" --node "$library"
@@ -12,6 +12,4 @@ for scenario in "$@"; do
         "$raftsim" replay "$scenario" --node "$library" --expect held 2>&1 | grep -F "$message" ||
             { echo "FAILED: $scenario does not crash with: $message"; exit 1; }
     fi
-    command="build/raftsim replay adapters/$(realpath --relative-to="$here" "$scenario")"
-    grep -qF -e "\`$command\`" -e "\`$command --node " "$here/README.md" || { echo "FAILED: README.md lacks: $command"; exit 1; }
 done

@@ -1,8 +1,14 @@
-# Built by their tests only, as ./dev adapter builds them; a test is skipped where a package of its Raft is missing.
+# Each directory with a file `needs` is an adapter (tools/glob.sh). Only its tests build it; they are skipped if a package is missing.
 if want_tests and is_plain
   adapter_test = find_program('adapter.sh')
-  foreach name : ['etcd-raft', 'libraft', 'pysyncobj']
-    test('adapter_' + name, adapter_test, args: [raftsim, name], suite: ['sim', 'long'], timeout: 600)
+  foreach path : globbed
+    if path.startswith('adapters/')
+      name = path.split('/')[1]
+      test('adapter_' + name, adapter_test, args: [raftsim, name], suite: ['adapters', 'long'], timeout: 900, priority: 1)
+      test('adapter_@0@_full'.format(name), adapter_test, args: [raftsim, name, '--full'], suite: ['adapters', 'full'],
+        timeout: 3600, priority: 1)
+    endif
   endforeach
-  test('adapter_libraft_version', find_program('libraft/version.sh'), suite: 'sim')
+  test('adapter_libraft_version', find_program('libraft/version.sh'), suite: 'adapters')
+  test('adapter_findings_listed', find_program('listed.sh'), suite: 'adapters')
 endif

@@ -1,6 +1,6 @@
 #!/bin/sh
 # glob.sh [BUILD] - prints the files that the build registers by directory: unit tests and their support files, test scripts,
-# and the patches of mutants. A script is followed by its header lines, such as "suite:all" or "also:tiny".
+# adapters, and the patches of mutants. A script is followed by its header lines, such as "suite:all" or "also:tiny".
 #
 # Meson does not notice a change of this list. With BUILD, the script therefore compares the list with the one that BUILD was
 # configured with. If they differ, it makes the next ninja configure again, and fails.
@@ -11,6 +11,7 @@ export LC_ALL=C
 
 list() {
     printf '%s\n' fuzz/*mutants/*.patch sim/*/tests/*.c reports/tests/*.c
+    printf '%s\n' adapters/*/needs
     find sdk -path 'sdk/*/tests/run.sh' | sort
     awk 'FNR == 1 { printf "%s%s", separator, FILENAME; separator = "\n" }
         /^# (suite|also): / { printf " %s%s", $2, $3 }

@@ -16,7 +16,7 @@ from urllib.parse import unquote
 ROOT = Path(__file__).resolve().parents[1]
 CONTENTS = ["README.md", "docs", "scenarios", "examples", "adapters", "sdk", "include", "raft"]
 OMITTED = re.compile(r"\..*|meson\.build|tests|target|build|__pycache__|raftsim-out|.*\.(o|so|egg-info)|"
-                     r"(test|store|embedding|adapter|findings|version)\.sh")
+                     r"(test|test_lib|store|embedding|adapter|findings|listed|version)\.sh")
 # The commands of these pages need a checkout, or run in a project that `raftsim new-node` has created.
 VERBATIM = re.compile(r"ARCHITECTURE\.md|CHANGELOG\.md|CONTRIBUTING\.md|"
                       r"docs/(installing|recipes|fuzzing|benchmarks)\.md|sdk/\w+/template/README\.md")
@@ -65,7 +65,7 @@ class Installer:
         text = re.sub(r"(\.\./)?\bbuild/raftsim\b", "raftsim", text)
         text = re.sub(r"\./dev run *(#.*)?$", 'raftsim run --seeds 1..20000 --nodes 3..7 -j "$(nproc)"', text, flags=re.MULTILINE)
         text = text.replace("./dev run", "raftsim run").replace("./dev play", "raftsim report --play")
-        text = text.replace("./dev adapter", "adapters/build.sh")
+        text = text.replace("./dev adapter", "raftsim adapters build")
         return PATH.sub(self.rewrite_path, BARE_PATH.sub(self.rewrite_path, text))
 
     def rewrite_code(self, match: re.Match[str]) -> str:

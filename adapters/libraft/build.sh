@@ -1,16 +1,18 @@
 #!/bin/sh
-# build.sh OUTPUT - builds the adapter for libraft 0.15, which Debian 12 packages. Exit 3: the installed version is not supported.
-set -eu
-here=$(dirname "$(realpath "$0")")
+# build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter for the installed libraft, which must be 0.15, or for a checkout
+# of that version in which `make` has run.
+# shellcheck source=adapters/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+needed="the adapter needs libraft 0.15 (Debian 12)"
+case $version in '' | 0.15 | 0.15.0) ;; *) unsupported "libraft $version is not supported: $needed" ;; esac
+set --
+if [ -n "$path" ]; then
+    [ -e "$path/.libs/libraft.so" ] || unsupported "$path is not a built checkout of libraft: it lacks .libs/libraft.so"
+    set -- "-I$path/include" "-L$path/.libs" "-Wl,-rpath,$path/.libs"
+fi
 
 # The adapter reads `struct raft_log`. Version 0.17 made it private, and is also the first whose header states its version.
-version=$(echo 'RAFT_VERSION_MAJOR.RAFT_VERSION_MINOR.RAFT_VERSION_RELEASE' | cc -E -P -include raft.h - | tail -n 1 | tr -d ' ')
-case $version in
-[0-9]*)
-    echo "libraft $version is not supported: the adapter needs libraft 0.15 (Debian 12)" >&2
-    exit 3
-    ;;
-esac
+found=$(echo 'RAFT_VERSION_MAJOR.RAFT_VERSION_MINOR.RAFT_VERSION_RELEASE' | cc -E -P "$@" -include raft.h - | tail -n 1 | tr -d ' ')
+case $found in [0-9]*) unsupported "libraft $found is not supported: $needed" ;; esac
 
-[ ! -d "$here/../../include" ] || set -- "$1" "-I$(realpath "$here/../../include")" # In a checkout.
-cc -O2 -g -Wall -Wextra -shared -fPIC -fvisibility=hidden "$here"/*.c -o "$@" -lraft
+cc -O2 -g -Wall -Wextra -shared -fPIC -fvisibility=hidden "-I$root/include" "$@" "$here"/*.c -o "$output" -lraft

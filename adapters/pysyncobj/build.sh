@@ -1,6 +1,7 @@
 #!/bin/sh
 # build.sh OUTPUT - installs PySyncObj from PyPI, the SDK and the adapter into OUTPUT.d. OUTPUT becomes a link to the adapter, because
 # Python finds modules next to the target of a link.
+# output: program
 set -eu
 here=$(dirname "$(realpath "$0")")
 rm -rf "$1.d"

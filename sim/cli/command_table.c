@@ -110,11 +110,17 @@ const struct command_row command_table[] = {
      "Run the conformance tests against a built-in state machine or one in a shared library. A\n"
      "test is skipped if it needs a capability that the state machine does not declare.\n",
      "  raftsim check-machine ./libstore.so\n"},
-    {"adapters", command_adapters, "", 0, 0, NULL,
-     "list the adapters for existing Raft libraries",
+    {"adapters", command_adapters, "[build NAME[@VERSION]] [OPTION]...", 0, 2, NULL,
+     "list or build the adapters for existing Raft libraries",
      "List the Raft libraries that have an adapter. Show whether each adapter is built, which\n"
-     "packages are missing, and the next command.\n",
-     ""},
+     "packages are missing, and the next command.\n"
+     "\n"
+     "'build' compiles an adapter with the pinned release of its library, or with VERSION. It\n"
+     "writes build/adapters/NAME[@VERSION].so, or a program without that suffix, and prints the\n"
+     "path. The exit status is 3 for an unsupported version, and 5 if the build fails.\n",
+     "  raftsim adapters build etcd-raft\n"
+     "  raftsim adapters build etcd-raft@3.6.0\n"
+     "  raftsim adapters build etcd-raft --path ~/src/raft\n"},
 
     {"list", command_list, "[TOPIC]", 0, 1, "Inspect and measure raftsim",
      "list checks, settings, mutants and other names",

@@ -307,6 +307,11 @@ static bool set_max_memory(struct options *o, const char *value) {
 
 /* ---- output ---- */
 
+static bool set_checkout(struct options *o, const char *value) {
+    o->checkout = value;
+    return value[0] != 0;
+}
+
 /* The program prints commands with files of this directory, which must not look like options. */
 static bool set_out(struct options *o, const char *value) {
     static char path[PATH_MAX];
@@ -542,6 +547,8 @@ const struct option_row option_table[] = {
            CUSTOM("NAME", set_node, a_node)),
     OPTION(RUNNING, "quick", "bench", "run fewer rounds, for a faster but less precise result",
            FLAG(quick)),
+    OPTION(RUNNING, "path", "adapters", "build with the checkout of the library in DIR",
+           CUSTOM("DIR", set_checkout, "a directory")),
     OPTION(CHECKS, "known-bugs", "check-node",
            "try to reproduce the bugs reported in other Raft implementations",
            FLAG(campaign.has_known_bugs)),

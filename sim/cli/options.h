@@ -27,6 +27,7 @@ struct options {
     bool has_client;       /* detect */
     uint32_t shrunk_tries; /* detect: so many runs of each row are shrunk. */
     const char *out_dir;
+    const char *checkout; /* adapters: --path; NULL: a release of the library. */
     const char *progress; /* run: the file of --continue; NULL: none. */
     const char *file;     /* The first argument that is not an option, or NULL. */
     char **files;         /* replay, fmt, merge, new-node: all; borrowed from the command line. */

@@ -1,11 +1,11 @@
-/* command_adapters.c - raftsim adapters: lists the adapters for Raft libraries, and whether each is built.
+/* command_adapters.c - raftsim adapters: lists the adapters for Raft libraries, or builds one.
  *
  *     adapters/NAME/README.md   its first line is the title
  *     adapters/NAME/needs       NEED=PACKAGE, one a line: a command, or the path of a file
  *     adapters/NAME/build.sh    builds the library into the file that it is given
  *
- * adapters/build.sh, which `./dev adapter` calls, builds build/adapters/NAME.so, or the program
- * build/adapters/NAME, below the current directory. That needs no write access to an installation. */
+ * `raftsim adapters build` becomes adapters/build.sh, which builds build/adapters/NAME.so, or the
+ * program build/adapters/NAME, below the current directory. It writes nothing to an installation. */
 #include <dirent.h>
 #include <errno.h>
 #include <limits.h>
@@ -68,26 +68,53 @@ static void print_adapter(const char *directory, const char *name) {
     print_missing(directory, name);
     snprintf(path, sizeof path, "%s/../dev", directory);
     if (access(path, X_OK) == 0) printf("  next: ./dev adapter %s\n", name);
-    else printf("  next: %s/build.sh %s\n", directory, name);
+    else printf("  next: raftsim adapters build %s\n", name);
 }
 
-static int is_adapter(const struct dirent *entry) { return strchr(entry->d_name, '.') == NULL; }
+static enum exit_code fail_to_read(int error) {
+    output_remark("cannot read the installed directory 'adapters': %s", strerror(error));
+    return EXIT_INTERNAL;
+}
 
-enum exit_code command_adapters(const struct options *o) {
-    (void)o;
+static enum exit_code list_adapters(const char *directory) {
     struct dirent **entries = NULL;
-    char place[PATH_MAX];
-    const char *directory = installed_directory("adapters");
-    int count = -1;
-    if (directory != NULL && realpath(directory, place) != NULL)
-        count = scandir(place, &entries, is_adapter, alphasort);
-    if (count < 0)
-        fprintf(stderr, "raftsim: cannot read the installed directory 'adapters': %s\n",
-                strerror(directory == NULL ? ENOENT : errno));
+    int count = scandir(directory, &entries, NULL, alphasort);
+    if (count < 0) return fail_to_read(errno);
     for (int i = 0; i < count; i++) {
-        print_adapter(place, entries[i]->d_name);
+        FILE *needs = open_file(directory, entries[i]->d_name, "needs");
+        if (needs != NULL) {
+            fclose(needs);
+            print_adapter(directory, entries[i]->d_name);
+        }
         free(entries[i]);
     }
     free((void *)entries);
-    return count < 0 ? EXIT_INTERNAL : EXIT_HELD;
+    return EXIT_HELD;
+}
+
+/* The script replaces this process, so that it gets the terminal and the signals. */
+static enum exit_code build_adapter(const char *directory, const char *name, const char *checkout) {
+    char script[PLACE_SIZE];
+    snprintf(script, sizeof script, "%s/build.sh", directory);
+    if (checkout == NULL) execl(script, script, name, (char *)NULL);
+    else execl(script, script, name, "--path", checkout, (char *)NULL);
+    output_remark("cannot execute %s: %s", script, strerror(errno));
+    return EXIT_INTERNAL;
+}
+
+enum exit_code command_adapters(const struct options *o) {
+    if (o->file_count > 0 && strcmp(o->files[0], "build") != 0) {
+        output_remark("unexpected argument '%s'; see 'raftsim adapters --help'", o->files[0]);
+        return EXIT_USAGE;
+    }
+    if (o->file_count == 1 || (o->file_count == 0 && o->checkout != NULL)) {
+        output_remark("expected 'adapters build NAME'; 'raftsim adapters' lists the names");
+        return EXIT_USAGE;
+    }
+    char place[PATH_MAX];
+    const char *directory = installed_directory("adapters");
+    if (directory == NULL) return fail_to_read(ENOENT);
+    if (realpath(directory, place) == NULL) return fail_to_read(errno);
+    if (o->file_count == 0) return list_adapters(place);
+    return build_adapter(place, o->files[1], o->checkout);
 }

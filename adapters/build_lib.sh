@@ -1,0 +1,36 @@
+# build_lib.sh - sourced by each NAME/build.sh, whose arguments it reads: OUTPUT [--version VERSION | --path DIR].
+#
+#   $output    the absolute path of the node. A node with more files keeps them in $output.d, and finds them relative to itself,
+#              because `raftsim adapters build` moves both. The line "# output: program" in build.sh declares a node for the pipe.
+#   $version   the release to build; empty for the pinned one      $path   the absolute path of the library's checkout; or empty
+#   $here      the adapter's directory, which may be read-only     $root   the checkout or installation, with include/ and sdk/
+#   $work      an empty directory that is removed afterwards       $cache  a place for downloads and objects; not created yet
+# shellcheck shell=sh disable=SC2034
+set -eu
+here=$(dirname "$(realpath "$0")")
+root=$(realpath "$here/../..")
+cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}/raftsim/${here##*/}
+version='' path=''
+case $#,${2:-} in
+1,) ;;
+3,--version) version=$3 ;;
+3,--path) path=$(realpath -e -- "$3") || exit 2 ;;
+*) echo "usage: $0 OUTPUT [--version VERSION | --path DIR]" >&2 && exit 2 ;;
+esac
+output=$(realpath -s -- "$1")
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'exit 130' HUP INT TERM
+
+# unsupported LINE - refuses a version, a checkout or a toolchain.
+unsupported() {
+    printf '%s\n' "$1" >&2
+    exit 3
+}
+
+# copy_project PATH... - copies the adapter, and these paths below $root such as sdk/go, into $work with the same layout. It then
+# enters the copy of the adapter. The output of earlier builds is left out.
+copy_project() {
+    tar -C "$root" -c -h --mode=u+w --exclude=target --exclude=__pycache__ "adapters/${here##*/}" "$@" | tar -C "$work" -x
+    cd "$work/adapters/${here##*/}"
+}

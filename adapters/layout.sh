@@ -1,0 +1,30 @@
+# layout.sh - functions that read the directories of the adapters. An adapter is a directory with a file `needs`.
+# shellcheck shell=sh
+
+# is_adapter ADAPTERS NAME
+is_adapter() {
+    case $2 in '' | *[!a-z0-9_-]*) return 1 ;; esac
+    [ -f "$1/$2/needs" ]
+}
+
+# adapter_names ADAPTERS - prints one name per line.
+adapter_names() { for _needs in "$1"/*/needs; do basename "${_needs%/needs}"; done; }
+
+# is_version TEXT - a version becomes part of a file name, and an argument of a package manager.
+is_version() { case $1 in '' | [!0-9A-Za-z]* | *[!0-9A-Za-z.+-]*) return 1 ;; esac; }
+
+# node_suffix DIRECTORY - prints ".so", unless the adapter's build.sh has the line "# output: program".
+node_suffix() { grep -qx '# output: program' "$1/build.sh" || echo .so; }
+
+# missing_needs DIRECTORY - prints the missing commands and files with their packages in one line, or nothing.
+missing_needs() (
+    names='' packages=''
+    while IFS='=' read -r need package; do
+        case $need in
+        /*) [ ! -e "$need" ] || continue ;;
+        *) ! command -v "$need" >/dev/null || continue ;;
+        esac
+        names="${names:+$names, }$need" packages="$packages $package"
+    done <"$1/needs"
+    [ -z "$names" ] || echo "$names (Debian: apt install$packages)"
+)

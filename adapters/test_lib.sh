@@ -1,0 +1,67 @@
+# test_lib.sh - sourced by each NAME/test.sh, whose arguments it reads: RAFTSIM NODE [--full]. The test runs in an empty directory,
+# and stops at its first failure.
+#
+#   $raftsim, $node   absolute paths      $here   the adapter's directory      $name   its name      $is_full   true or false
+# shellcheck shell=sh disable=SC2034
+set -eu
+here=$(dirname "$(realpath "$0")")
+name=${here##*/}
+case $#,${3:-} in
+2,) is_full=false ;;
+3,--full) is_full=true ;;
+*) echo "usage: $0 RAFTSIM NODE [--full]" >&2 && exit 2 ;;
+esac
+raftsim=$(realpath "$1") node=$(realpath -s "$2")
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'exit 130' HUP INT TERM
+cd "$work"
+
+fail() {
+    echo "FAILED: $*" >&2
+    exit 1
+}
+
+# expect CODE TEXT ARGUMENT... - raftsim exits with the code and prints the text. Its output stays in the file `out`.
+expect() {
+    _expected=$1 _text=$2 _code=0
+    shift 2
+    "$raftsim" "$@" >out 2>&1 || _code=$?
+    if [ $_code -ne "$_expected" ] || ! grep -m 1 -F -e "$_text" out; then
+        tail -n 60 out
+        fail "raftsim $*: expected exit $_expected and '$_text', got exit $_code"
+    fi
+}
+
+# reproduces NODE SCENARIO... - each scenario reproduces its finding.
+reproduces() { "$here/../findings.sh" "$raftsim" "$@"; }
+
+# build_version VERSION - builds the adapter for another release, and prints the path of that node.
+build_version() { _path=$("$here/../build.sh" "$name@$1") && echo "$work/$_path"; }
+
+# older_findings_reproduce - the scenarios of each directory findings/VERSION reproduce on that version.
+older_findings_reproduce() {
+    for _directory in "$here"/findings/*/; do
+        [ -d "$_directory" ] || continue
+        _other=$(build_version "$(basename "$_directory")")
+        reproduces "$_other" "$_directory"*.scn
+    done
+}
+
+# campaign_passes SEEDS [NODE KNOWN] - the default campaign passes with the known findings.
+campaign_passes() {
+    expect 0 ' passed, 0 failed' run --node "${2:-$node}" --known "${3:-$here/known.txt}" --seeds "$1" --no-shrink
+}
+
+# injected_bug_is_found SEEDS FILE EDIT SIGNATURE - the same campaign fails with the signature, once the sed script EDIT has injected a
+# bug into a copy of the adapter's FILE.
+injected_bug_is_found() {
+    rm -rf injected && mkdir -p injected/adapters
+    cp "$here"/../*.sh injected/adapters
+    tar -C "$here/.." -c --mode=u+w --exclude=target "$name" | tar -C injected/adapters -x
+    ln -s "$here/../../include" "$here/../../sdk" injected
+    sed -i -e "$3" "injected/adapters/$name/$2"
+    ! cmp -s "$here/$2" "injected/adapters/$name/$2" || fail "the edit no longer applies to $2"
+    _other=$(cd injected && adapters/build.sh "$name")
+    expect 1 "$4" run --node "injected/$_other" --known "$here/known.txt" --seeds "$1" --no-shrink
+}

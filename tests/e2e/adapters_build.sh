@@ -1,0 +1,70 @@
+#!/bin/sh
+# adapters_build.sh RAFTSIM - `raftsim adapters build` in an installed copy: versions, checkouts, programs, and each way to fail.
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/lib.sh"
+
+share="$(realpath .)/my usr/share/raftsim"
+command_exits 0 "$root/tools/install_data.py" "$share"
+mkdir "my usr/bin" "my checkout" && cp "$raftsim" "my usr/bin/raftsim"
+raftsim="$work/my usr/bin/raftsim"
+
+# sample NAME NEED - creates an adapter whose build.sh ends with the standard input.
+sample() {
+    mkdir "$share/adapters/$1"
+    echo "$2" >"$share/adapters/$1/needs"
+    # shellcheck disable=SC2016 # The script expands it.
+    { printf '#!/bin/sh\n. "$(dirname "$0")/../build_lib.sh"\n' && cat; } >"$share/adapters/$1/build.sh"
+    chmod +x "$share/adapters/$1/build.sh"
+}
+sample library sh=dash <<'END'
+case $version in
+0.1) unsupported "library 0.1 is not supported" ;;
+fails) echo half >"$output" && exit 1 ;;
+empty) exit 0 ;;
+stopped) echo half >"$output" && kill -TERM $PPID && exit 0 ;;
+esac
+copy_project examples/minimal include
+${CC:-cc} -shared -fPIC -I../../include ../../examples/minimal/minimal.c -o "$output"
+echo "built version '$version' from '$path'"
+END
+sample program sh=dash <<'END'
+# output: program
+mkdir "$output.d" && echo "from '$path'" >"$output.d/$(basename "${path:-pinned}")" && echo program >"$output"
+END
+sample exotic "$(printf 'sh=dash\nno-such-compiler=exotic-cc\n/no/such/header.h=libexotic-dev')" </dev/null
+
+expect 0 "next: raftsim adapters build library" adapters
+expect 0 "built version '' from ''" adapters build library
+equal "$(cat out)" build/adapters/library.so "the standard output"
+expect 0 "built; next: raftsim run --node build/adapters/library.so" adapters
+exits 0 run --node build/adapters/library.so --seeds 1..3
+expect 0 "built version '1.2.0-rc.1' from ''" adapters build library@1.2.0-rc.1
+expect 0 "built version '' from '$(realpath .)/my checkout'" adapters build library --path "my checkout"
+
+# The files of a program replace those of its previous build.
+exits 0 adapters build program
+exits 0 adapters build program --path "my checkout"
+equal "$(cat out)" build/adapters/program "the standard output"
+equal "$(ls build/adapters/program.d)" "my checkout" "the files of the program"
+
+rejects "unknown adapter 'none': expected etcd-raft, exotic, " adapters build none
+rejects "unknown adapter '../adapters/library'" adapters build ../adapters/library
+rejects "exotic needs no-such-compiler, /no/such/header.h (Debian: apt install exotic-cc libexotic-dev)" adapters build exotic
+rejects "invalid version ''" adapters build library@
+rejects "invalid version '1/../2'" adapters build library@1/../2
+rejects "remove '@1.0'" adapters build library@1.0 --path .
+rejects "--path 'none': not a directory" adapters build library --path none
+rejects "expected 'adapters build NAME'" adapters build
+rejects "expected 'adapters build NAME'" adapters --path .
+rejects "unexpected argument 'library'" adapters library
+exits 3 adapters build library@0.1
+equal "$(cat out err)" "library 0.1 is not supported" "the output"
+expect 5 "the build of library@fails failed" adapters build library@fails
+expect 5 "the build of library@empty failed" adapters build library@empty
+exits 130 adapters build library@stopped
+equal "$(find build/adapters -mindepth 1 -maxdepth 1 -printf '%f\n' | LC_ALL=C sort | xargs)" \
+    "library.so library@1.2.0-rc.1.so program program.d" "the nodes"
+
+rm -r build && touch build
+expect 5 "cannot write to build/adapters" adapters build library
+finish
