@@ -104,8 +104,8 @@ static bool has_content(const struct question *q, const struct scenario_item *it
         return is_it;
     }
     if (item->name == 0) return true;
-    uint64_t command = ledger_operation(&q->player->ledger, s, item->name);
-    bool is_it = entry.type == NODE_COMMAND && entry.command == command;
+    bool is_it = entry.type == NODE_COMMAND &&
+                 ledger_has_name(&q->player->ledger, s, entry.command, item->name);
     if (!is_it) SAY(q, "; entry %llu is not %s", (ull)item->index, scenario_text(s, item->name));
     return is_it;
 }

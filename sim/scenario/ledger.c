@@ -10,7 +10,7 @@
 
 void ledger_begin(struct ledger *l) {
     l->command_count = l->session_count = l->read_count = l->executed_count = 0;
-    l->applied = l->retry_count = 0;
+    l->applied = 0;
     l->is_change_refused = l->is_transfer_refused = false;
     l->lost_disks = 0;
     memset(l->recorded, 0, sizeof l->recorded);
@@ -21,6 +21,15 @@ void ledger_begin(struct ledger *l) {
 
 static bool is_same(const struct scenario *s, text_id a, text_id b) {
     return a == b || strcmp(scenario_text(s, a), scenario_text(s, b)) == 0;
+}
+
+/* Without a session, each proposal of a name is a request of its own, because one may be refused
+ * and another executed. Their numbers differ by multiples of LEDGER_COMMANDS_MAX. */
+static bool is_request_of(const struct ledger_command *command, uint64_t operation) {
+    uint64_t back = command->command - operation;
+    if (command->session != 0 || client_of(operation) != client_of(command->command))
+        return back == 0;
+    return operation <= command->command && back % LEDGER_COMMANDS_MAX == 0;
 }
 
 static struct ledger_command *find_command(struct ledger *l, const struct scenario *s,
@@ -53,7 +62,7 @@ const struct ledger_read *ledger_find_read(const struct ledger *l, const struct 
 
 text_id ledger_name(const struct ledger *l, uint64_t operation) {
     for (uint32_t i = 0; i < l->command_count; i++)
-        if (l->commands[i].command == operation) return l->commands[i].name;
+        if (is_request_of(&l->commands[i], operation)) return l->commands[i].name;
     for (uint32_t i = 0; i < l->session_count; i++)
         if (l->sessions[i].command == operation) return l->sessions[i].name;
     for (uint32_t i = 0; i < l->read_count; i++)
@@ -72,6 +81,13 @@ uint64_t ledger_recorded(const char *text) {
 uint64_t ledger_operation(const struct ledger *l, const struct scenario *s, text_id name) {
     const struct ledger_command *command = ledger_command(l, s, name);
     return command != NULL ? command->command : ledger_recorded(scenario_text(s, name));
+}
+
+bool ledger_has_name(const struct ledger *l, const struct scenario *s, uint64_t operation,
+                     text_id name) {
+    const struct ledger_command *command = ledger_command(l, s, name);
+    if (command != NULL) return is_request_of(command, operation);
+    return operation == ledger_recorded(scenario_text(s, name));
 }
 
 /* A client numbers its operations, and repeats only the last one, in its session: the checks rely
@@ -130,10 +146,7 @@ static const char *propose_named(struct ledger *l, const struct scenario *s,
         *command = (struct ledger_command){.name = statement->name};
         command->command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count + 1);
     }
-    /* A refused request must never take effect, so another attempt is another request. */
-    if (command->is_refused && command->session == 0)
-        command->command =
-            command_of(CONFIG_CLIENTS_MAX + 1, LEDGER_COMMANDS_MAX + ++l->retry_count);
+    if (!is_new && command->session == 0) command->command += LEDGER_COMMANDS_MAX;
     if (statement->value != 0 && session == NULL) return "the session was never opened";
     const char *problem =
         session == NULL ? NULL : propose_in_session(l, session, command, is_new, statement->count);
@@ -227,7 +240,7 @@ uint64_t ledger_begin_with(struct ledger *l, const struct scenario *s,
 
 static struct ledger_command *command_of_number(struct ledger *l, uint64_t number) {
     for (uint32_t i = 0; i < l->command_count; i++)
-        if (l->commands[i].command == number) return &l->commands[i];
+        if (is_request_of(&l->commands[i], number)) return &l->commands[i];
     return NULL;
 }
 
@@ -270,7 +283,8 @@ static void note_appended(struct ledger *l, const struct cluster *c, node_id id)
 
 static void note_late_refusal(struct ledger *l, const struct refusal *refusal) {
     struct ledger_command *command = command_of_number(l, refusal->operation);
-    if (command != NULL && refusal->is_late && refusal->is_definite) command->is_refused = true;
+    bool is_last = command != NULL && command->command == refusal->operation;
+    if (is_last && refusal->is_late && refusal->is_definite) command->is_refused = true;
 }
 
 static void note_executed(struct ledger *l, uint64_t index, text_id name) {
@@ -288,7 +302,7 @@ static void note_applied(struct ledger *l, const struct fact *fact) {
     l->applied = index;
     for (uint32_t i = 0; i < l->command_count; i++) {
         struct ledger_command *command = &l->commands[i];
-        bool is_it = entry->type == NODE_COMMAND && entry->command == command->command;
+        bool is_it = entry->type == NODE_COMMAND && is_request_of(command, entry->command);
         bool is_other_term =
             entry->term != command->term && entry->term != 0; /* 0: not reported. */
         if (command->index == index) command->is_lost = !is_it || is_other_term;

@@ -15,7 +15,7 @@ enum {
 
 struct ledger_command {
     text_id name;
-    uint64_t command, session, serial; /* As nodes see it. */
+    uint64_t command, session, serial; /* As nodes saw it in its last proposal. */
     uint64_t term, index; /* The entry that a leader made of it last; index 0: none did. */
     bool is_refused;      /* When it was proposed last. */
     bool is_acknowledged, is_expired, is_lost;
@@ -37,7 +37,6 @@ struct ledger_read {
 };
 
 struct ledger {
-    uint32_t retry_count; /* Of refused commands without a session. */
     uint32_t command_count, session_count, read_count, executed_count;
     struct ledger_command commands[LEDGER_COMMANDS_MAX];
     struct ledger_session sessions[LEDGER_SESSIONS_MAX];
@@ -94,6 +93,9 @@ uint64_t ledger_recorded(const char *text);
 /* The number of a command, by its name or as a recorded run has it ("c1.3"); 0: nobody has used
  * that name. */
 uint64_t ledger_operation(const struct ledger *l, const struct scenario *s, text_id name);
+/* True if the operation is any proposal of that command. */
+bool ledger_has_name(const struct ledger *l, const struct scenario *s, uint64_t operation,
+                     text_id name);
 /* The name of a command, a session or a read by the number that nodes see; 0: it has none. */
 text_id ledger_name(const struct ledger *l, uint64_t operation);
 

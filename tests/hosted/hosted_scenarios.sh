@@ -37,6 +37,12 @@ expect 1 "term.scn --level 1" replay term.scn --level 1
 # A command that was refused may be proposed again.
 printf 'mode manual\npropose n1 "x"\nexpect refused "x"\ntimeout n1\nsettle\npropose n1 "x"\nsettle\nexpect acknowledged "x"\n' >again.scn
 expect 0 "1 passed" replay again.scn --node ./node.so
+# The refusal of a second proposal says nothing about the first, whether that is executed before or after it.
+for between in '' settle; do
+    printf '%s\n' 'mode manual' 'timeout n1' settle 'propose n1 "x"' "$between" 'propose n2 "x"' 'expect refused "x"' settle \
+        'expect acknowledged "x"' 'expect applied n1 "x"' 'expect log n1 1/1 1/2 "x"' >twice.scn
+    expect 0 "1 passed" replay twice.scn --node ./node.so
+done
 
 # ---- broken adapters ----
 
