@@ -192,6 +192,9 @@ struct host_impl {
     /* These two need a reply only if they are refused. `wanted` has no outgoing voters. */
     void (*change)(void *node, uint64_t request, const struct host_members *wanted, bool is_joint);
     void (*transfer)(void *node, uint64_t request, uint32_t target);
+    /* Returns lines that say where the node's tasks wait, for the report of a liveness failure. It
+     * must not call the host. The text is borrowed until the next call. */
+    const char *(*stacks)(void *node);
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;

@@ -159,7 +159,17 @@ struct choice_row {
     /* 1: a leader gets a read, and its packets of earlier terms are duplicated. */                \
     ROW(ECHO, "echo", DISTURBANCE, .range = {1, {90, 90, 90, 90}})                                 \
     /* 1: a leader gets a read, and the packets long in flight to it arrive now. */                \
-    ROW(LATE_AT_READ, "late-at-read", DISTURBANCE)
+    ROW(LATE_AT_READ, "late-at-read", DISTURBANCE)                                                 \
+    /* With HOST_TASKS, the seed that orders the tasks in the next event (first in, first out). */ \
+    ROW(SHUFFLE, "shuffle", PARAMETER, .percent = 20, .range = {1, {0, 10, 40, 90}},               \
+        .is_scripted = true)                                                                       \
+    /* A task of that event stalls at one of its first 2, 4, ... 32 preemption points (none). */   \
+    ROW(STALL, "stall", PARAMETER, .percent = 30, .range = {1, {0, 10, 40, 90}},                   \
+        .is_scripted = true)                                                                       \
+    /* That point (the first). */                                                                  \
+    ROW(STALL_POINT, "stall-point", PARAMETER, .is_uniform = true)                                 \
+    /* How often the longest time of a stall is halved (never). */                                 \
+    ROW(STALL_TIME, "stall-time", PARAMETER, .is_uniform = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

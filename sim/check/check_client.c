@@ -32,13 +32,16 @@ static void note_executed(struct client_shadow *s, uint64_t number) {
  * proposes copies of a command only before the next one. When a leader appends an entry, all
  * entries that come before it in any log that will ever hold it are there already (5.3): every log
  * has its entries in the order in which they were proposed. */
-static void check_executed(struct checks *k, const struct fact *fact, bool is_forwarded) {
+static void check_executed(struct checks *k, const struct fact *fact, uint32_t variations) {
     uint64_t command = fact->u.applied.entry.command, number = number_of(command);
     struct client_shadow *s = &k->clients[client_of(command)];
     bool is_old = number <= s->number, is_again = may_be_executed(s, number);
     bool is_far = is_old && s->number - number >= WINDOW;
-    /* The network reorders and duplicates forwarded proposals; only a session can tell. */
-    if (is_forwarded) is_again = is_again && !is_far && fact->u.applied.entry.session != 0;
+    /* The network reorders and duplicates forwarded proposals; only a session can tell. Tasks only
+     * reorder them. */
+    if (variations & HOST_FORWARDS)
+        is_again = is_again && !is_far && fact->u.applied.entry.session != 0;
+    else if (variations & HOST_TASKS) is_again = is_again && !is_far;
     else if (is_old && (is_far || !is_again))
         check_fail(&k->found, MESSAGE_COMMAND_REORDERED, .node = fact->node, .command = number,
                    .client = client_of(command), .index = fact->u.applied.index,
@@ -90,7 +93,7 @@ void check_client_apply(struct checks *k, const struct observation *o) {
     if (entry->type != NODE_COMMAND || client_of(entry->command) > CONFIG_CLIENTS_MAX) return;
     switch (o->fact->u.applied.verdict) {
     case NODE_EXECUTED:
-        check_executed(k, o->fact, host != NULL && (host->variations & HOST_FORWARDS));
+        check_executed(k, o->fact, host != NULL ? host->variations : 0);
         return;
     case NODE_DUPLICATE: check_duplicate(k, o->fact); return;
     case NODE_EXPIRED: return;

@@ -105,6 +105,10 @@ static void add_operand(struct text *t, const struct action *a, const char *name
         text_add(t, " %s %d", a->u.slow < 0 ? "fast" : "slow", abs(a->u.slow));
         return;
     case OPERAND_JUMP: text_add(t, " %lluus", (ull)a->u.jump_us); return;
+    case OPERAND_STALL:
+        text_add(t, " %lluus", (ull)a->u.stall_us);
+        add_nth(t, a);
+        return;
     case OPERAND_CORRUPTION: add_corruption(t, a); return;
     case OPERAND_OPTION:
         if (a->u.option != OPTION_NONE) text_add(t, " %s", action_option_names[a->u.option]);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "client.h"
+#include "instance.h"
 #include "node_hosted.h"
 #include "text.h"
 
@@ -411,6 +412,25 @@ static void describe_panic(const struct cluster *c, char *text, size_t size) {
         const char *end = fact->type == FACT_PANIC ? strchr(fact->u.panic.text, '\n') : NULL;
         if (end != NULL) describe_lines(end + 1, &t);
     }
+}
+
+static void add_stacks(struct text *t, const struct cluster *c, node_id id) {
+    if (id == 0 || !c->processes[id].is_alive || t->is_cut) return;
+    const char *stacks = c->impl->host->stacks(c->disks[id].instance->node);
+    if (stacks == NULL || stacks[0] == 0) return;
+    text_add(t, "n%u:\n", id);
+    describe_lines(stacks, t);
+}
+
+/* The leader comes first, because the text may be cut off. */
+void describe_stall(const struct cluster *c, struct description *out) {
+    describe_cluster(c, out);
+    if (c->impl->host == NULL || c->impl->host->stacks == NULL) return;
+    struct text t = text_begin(out->backtrace, sizeof out->backtrace);
+    node_id leader = cluster_presumed_leader(c, cluster_ids(c));
+    add_stacks(&t, c, leader);
+    for (node_id id = 1; id <= cluster_count(c); id++)
+        if (id != leader) add_stacks(&t, c, id);
 }
 
 void describe_cluster(const struct cluster *c, struct description *out) {

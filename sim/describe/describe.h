@@ -10,7 +10,7 @@
 struct description {
     char state[16384];    /* A line for each node. */
     char waits_for[4096]; /* A line for each thing that keeps the calm phase from its goal. */
-    char backtrace[8192]; /* The text of a panic in the last step, after its first line. */
+    char backtrace[8192]; /* The text of a panic after its first line, or the stacks of tasks. */
 };
 
 struct text;
@@ -20,6 +20,8 @@ void describe_lines(const char *text, struct text *out);
 
 /* Describes the cluster as it is now. */
 void describe_cluster(const struct cluster *c, struct description *out);
+/* The same after a liveness failure, with the stacks of the nodes' tasks. */
+void describe_stall(const struct cluster *c, struct description *out);
 
 /* Writes whether the node is in the core, its role, and what it holds: in memory, or if it is down,
  * on its disk. The text is one line without its end. */

@@ -30,6 +30,8 @@ static void begin_event(struct instance *in) {
     calls_clear(&in->calls);
     in->calls.mode = CALLS_EVENT;
     in->calls.host.now_us = in->clock_us + in->ahead_us;
+    in->calls.host.schedule = in->schedule;
+    in->schedule = (struct host_schedule){0};
     in->next = 0;
     in->is_in_event = true;
 }
@@ -52,6 +54,7 @@ void instance_start(struct instance *in) {
     in->sync_count = in->complete_count = in->awaited = 0;
     in->has_token = in->has_waiting_timer = false;
     in->inbox.size = in->inbox_first = in->inbox_count = 0;
+    in->schedule = (struct host_schedule){0};
     status_reset(&in->status, config);
     begin_event(in);
     in->node = config->impl->start(&calls->host, config);
@@ -91,7 +94,8 @@ static bool has_acted(struct instance *in, uint32_t first_call) {
     return (enum node_role)r->given.role != r->view.role || r->given.term != r->view.term;
 }
 
-/* Some libraries randomise their timeout up to twice the one that they were given. */
+/* Some libraries randomise their timeout up to twice the one that they were given. Each timer gets
+ * the event's schedule, so that it applies to the one that acts. */
 static void fire_until_active(struct instance *in) {
     uint64_t until_us = in->calls.host.now_us + 2 * in->config.election_max_us;
     for (;;) {

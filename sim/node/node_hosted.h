@@ -13,4 +13,8 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
 /* The highest level of checks that the implementation can have. */
 enum level node_level(const struct node_impl *impl);
 
+static inline bool node_has_tasks(const struct node_impl *impl) {
+    return impl->host != NULL && (impl->host->variations & HOST_TASKS) != 0;
+}
+
 #endif

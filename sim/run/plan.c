@@ -204,8 +204,9 @@ void plan_add_phase(struct plan *plan, uint32_t step, uint32_t change_count, uin
     struct plan_phase *phase = &plan->phases[plan->phase_count++];
     *phase = (struct plan_phase){.step = step, .seed = (uint32_t)random_next(random)};
     for (uint32_t i = 0; i < change_count; i++) {
-        uint32_t label = below(random, CHOICE_LABEL_COUNT);
-        while (!plan_has_rate(label)) label = below(random, CHOICE_LABEL_COUNT);
+        /* The bound is fixed, so that a new label changes only the seeds that draw it. */
+        uint32_t label = below(random, CHOICE_LABELS_MAX);
+        while (!plan_has_rate(label)) label = below(random, CHOICE_LABELS_MAX);
         phase->changes[i].label = (uint8_t)label;
         phase->changes[i].knob = draw_byte(random);
     }

@@ -89,7 +89,7 @@ static void run_calm(struct simulator *s) {
         if (is_storm || is_late) {
             if (is_storm) checks_stalled_by_storm(s->checks, c, calm_events(c));
             else checks_stalled(s->checks, c);
-            if (s->description != NULL) describe_cluster(c, s->description);
+            if (s->description != NULL) describe_stall(c, s->description);
             return;
         }
         if (!advance(s, cluster_step(c))) return;

@@ -61,6 +61,10 @@ enum form_kind {
     FORM(HEARTBEAT, DOES(HEARTBEAT), "heartbeat NODE", "heartbeat n1", "fire the heartbeat timer") \
     FORM(TIMER, DOES(TIMER), "timer NODE", "timer n1",                                             \
          "fire the next timer, even if it does nothing")                                           \
+    FORM(SHUFFLE, DOES(SHUFFLE), "shuffle NODE COUNT", "shuffle n1 42",                            \
+         "run the tasks of the node's next event in the order that this seed selects")             \
+    FORM(STALL, DOES(STALL), "stall NODE TIME [nth NTH]", "stall n1 5ms nth 3",                    \
+         "in the node's next event, put a task to sleep before the first lock, or the nth")        \
     FORM(DELIVER, DOES(DELIVER), "deliver SOURCE -> NODE [TYPE] [nth NTH]",                        \
          "deliver n1 -> n2 append", "deliver the oldest packet on the link, or the nth")           \
     FORM(DELIVER_LINK, DOES(DELIVER), "deliver SOURCE -> NODE [TYPE] all", "deliver n1 -> n2 all", \

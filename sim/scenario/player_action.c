@@ -81,6 +81,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     if (s->form == FORM_TIMEOUT || s->form == FORM_HEARTBEAT)
         return check_timer(p, s->form, a->node);
     if (s->form == FORM_SYNC) return set_sync(p, s, a);
+    if (s->form == FORM_SHUFFLE && s->count > UINT32_MAX) return "the seed must be below 2^32";
     switch (action_table[a->type].operand) {
     case OPERAND_NONE: return NULL;
     case OPERAND_PACKET: return set_packet(p, s, a);
@@ -105,6 +106,10 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
         a->u.slow = s->form == FORM_CLOCK_FAST ? -(int32_t)s->count : (int32_t)s->count;
         return NULL;
     case OPERAND_JUMP: a->u.jump_us = player_us(p, s->time_us); return NULL;
+    case OPERAND_STALL:
+        a->u.stall_us = player_us(p, s->time_us);
+        a->nth = s->nth == 0 ? 1 : s->nth;
+        return NULL;
     case OPERAND_LINKS: set_links(p, s, a); return NULL;
     case OPERAND_CORRUPTION: set_damage(s, a); return NULL;
     case OPERAND_OPTION: a->u.option = (enum node_option)s->word; return NULL;

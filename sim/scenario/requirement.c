@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "needs.h"
+#include "node_hosted.h"
 #include "node_mixed.h"
 
 /* ---- capabilities ---- */
@@ -62,6 +63,8 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     bool has_one_voter = (s->form == FORM_CLUSTER && s->count == 1) ||
                          (s->form == FORM_RECONFIGURE && __builtin_popcountll(s->set) == 1);
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
+    bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
+    if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
     if (impl->host != NULL) return ruled_out_by_host(s, impl);
     if (s->form == FORM_START && (impl->supports & NODE_LOGS_FIRST_MEMBERS))
         return "a log that does not begin with a configuration";

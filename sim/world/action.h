@@ -86,7 +86,10 @@ struct packet;
     /* The node is killed or loses power in the nth write of a start. */                           \
     ROW(INTERRUPT, "interrupt NODE write", INTERRUPT, .needs_down = true)                          \
     /* The next timer of a hosted node fires. */                                                   \
-    ROW(TIMER, "timer NODE", NONE)
+    ROW(TIMER, "timer NODE", NONE)                                                                 \
+    /* These two set host.schedule for the next event that the node handles. */                    \
+    ROW(SHUFFLE, "shuffle NODE", COUNT, .fault = FAULT_SCHEDULE)                                   \
+    ROW(STALL, "stall NODE", STALL, .fault = FAULT_SCHEDULE)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -104,7 +107,8 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
     ROW(MEMBERSHIP, "membership changes")                                                          \
     ROW(TRANSFER, "leadership transfers")                                                          \
     ROW(SNAPSHOT, "snapshots")                                                                     \
-    ROW(UPGRADE, "upgrades")
+    ROW(UPGRADE, "upgrades")                                                                       \
+    ROW(SCHEDULE, "task scheduling")
 
 #define FAULT_KIND_ID(kind, name) FAULT_##kind,
 enum fault_kind { FAULT_NONE, FAULT_KINDS(FAULT_KIND_ID) FAULT_KIND_COUNT };
@@ -123,6 +127,7 @@ enum action_operand {
     OPERAND_POINT,      /* `u.crash` and `nth` */
     OPERAND_RATE,       /* `u.slow` */
     OPERAND_JUMP,       /* `u.jump_us` */
+    OPERAND_STALL,      /* `u.stall_us` and `nth` */
     OPERAND_LINKS,      /* `u.links` */
     OPERAND_CORRUPTION, /* `nth` and `u.sector`, or `u.index`; index 0 is the term and vote. */
     OPERAND_OPTION,     /* `u.option` */
@@ -168,7 +173,7 @@ struct action {
         uint32_t count;
         uint64_t index;
         int32_t slow; /* At least ACTION_FASTEST; negative: the clock is fast. */
-        uint64_t jump_us;
+        uint64_t jump_us, stall_us;
         uint64_t until_us; /* UINT64_MAX: for ever. */
         enum node_option option;
         bool is_power_loss; /* INTERRUPT */

@@ -13,6 +13,7 @@
 #include "invariant.h"
 #include "moment.h"
 #include "needs.h"
+#include "node_hosted.h"
 #include "operator.h"
 #include "perform.h"
 #include "probe.h"
@@ -136,6 +137,13 @@ static void postpone(struct cluster *c, struct event event) {
     assert(has_room);
 }
 
+/* The target of a request is not chosen yet, but it is mostly the leader. */
+static void choose_schedule(struct cluster *c, struct event event) {
+    bool is_request = event_type(event) == EVENT_CLIENT || event_type(event) == EVENT_OPERATOR;
+    node_id id = is_request ? cluster_presumed_leader(c, cluster_ids(c)) : event_node(event);
+    if (id != 0) fault_schedule(c, id);
+}
+
 const struct step_record *cluster_step(struct cluster *c) {
     choices_reach(c->choices, c->steps);
     uint32_t within = queue_within(&c->queue, c->config.slack_us);
@@ -148,6 +156,7 @@ const struct step_record *cluster_step(struct cluster *c) {
         postpone(c, event);
         return &c->record;
     }
+    if (node_has_tasks(c->impl) && !c->is_calm) choose_schedule(c, event);
     happen(c, event);
     if (c->is_calm) excuse_event(c, event_type(event));
     if (c->record.has_answers) client_hear(c);

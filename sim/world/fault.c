@@ -113,6 +113,23 @@ void fault_restart(struct cluster *c, node_id id) {
         c->processes[id].crash_before = choice_take(c->choices, CHOICE_RELAPSE, id, CRASH_POINTS);
 }
 
+/* A stall may last into the liveness phase. It is at most a quarter of an election timeout, so that
+ * it cannot cost a leader its office there. */
+void fault_schedule(struct cluster *c, node_id id) {
+    enum { SEEDS = 1000, POINT_DOUBLINGS = 5, TIME_HALVINGS = 8 };
+    if (!c->processes[id].is_alive) return;
+    struct action shuffle = {.type = ACTION_SHUFFLE, .node = id};
+    shuffle.u.count = choice_take(c->choices, CHOICE_SHUFFLE, id, SEEDS);
+    if (shuffle.u.count != 0) action_perform(c, &shuffle);
+    uint32_t doublings = choice_take(c->choices, CHOICE_STALL, id, 1 + POINT_DOUBLINGS);
+    if (doublings == 0) return;
+    struct action stall = {.type = ACTION_STALL, .node = id};
+    stall.nth = 1 + choice_take(c->choices, CHOICE_STALL_POINT, id, 1u << doublings);
+    uint32_t halvings = choice_take(c->choices, CHOICE_STALL_TIME, id, TIME_HALVINGS);
+    stall.u.stall_us = c->config.election_us_min / 4 >> halvings;
+    if (stall.u.stall_us > 0) action_perform(c, &stall);
+}
+
 /* ---- the node that a fault hits ---- */
 
 /* Faults that hit the newest leader find more bugs than those that hit any node. */

@@ -23,5 +23,7 @@ void fault_stop(struct cluster *c, node_id id);
 void fault_restart(struct cluster *c, node_id id) __attribute__((cold));
 /* A sync of the node ends. True: a write has failed, and none becomes durable. */
 bool fault_sync(struct cluster *c, node_id id);
+/* Chooses how a node with tasks runs them in its next event. */
+void fault_schedule(struct cluster *c, node_id id);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "instance.h"
 #include "machine.h"
+#include "node_hosted.h"
 #include "node_mixed.h"
 #include "process.h"
 #include "schedule.h"
@@ -32,6 +33,16 @@ static bool fire_timer(struct cluster *c, node_id id, enum firing firing) {
     struct node_event event = {.type = NODE_TIMEOUT};
     if (c->impl->host != NULL) c->disks[id].instance->firing = firing;
     return step_node(c, id, &event);
+}
+
+/* A node without tasks has only one schedule, so there the action has no effect. */
+static bool set_schedule(struct cluster *c, const struct action *a) {
+    if (!c->processes[a->node].is_alive) return false;
+    if (!node_has_tasks(c->impl)) return true;
+    struct host_schedule *next = &c->disks[a->node].instance->schedule;
+    if (a->type == ACTION_SHUFFLE) next->seed = a->u.count;
+    else *next = (struct host_schedule){next->seed, a->nth, a->u.stall_us};
+    return true;
 }
 
 /* Most nodes are not told of the failure: their process ends. */
@@ -271,6 +282,8 @@ static bool calm(struct cluster *c) {
         p->crash_before = p->torn = 0;
         p->crash_plan.u.crash.point = CRASH_NONE;
         resume(c, id);
+        if (node_has_tasks(c->impl) && p->is_alive)
+            c->disks[id].instance->schedule = (struct host_schedule){0};
         if (p->hung_us > c->clock_us && p->is_syncing)
             schedule_again(c, id, EVENT_SYNC, c->config.sync_us_min);
         p->hung_us = p->full_us = 0;
@@ -286,6 +299,8 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_TIMEOUT:
     case ACTION_HEARTBEAT: return fire_timer(c, a->node, FIRE_ACTIVE);
     case ACTION_TIMER: return fire_timer(c, a->node, FIRE_NEXT);
+    case ACTION_SHUFFLE:
+    case ACTION_STALL: return set_schedule(c, a);
     case ACTION_SYNC: return sync(c, a);
     case ACTION_FAIL: return fail(c, a->node);
     case ACTION_FULL: return fill(c, a);

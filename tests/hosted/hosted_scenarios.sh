@@ -40,7 +40,7 @@ expect 0 "1 passed" replay again.scn --node ./node.so
 # The refusal of a second proposal says nothing about the first, whether that is executed before or after it.
 for between in '' settle; do
     printf '%s\n' 'mode manual' 'timeout n1' settle 'propose n1 "x"' "$between" 'propose n2 "x"' 'expect refused "x"' settle \
-        'expect acknowledged "x"' 'expect applied n1 "x"' 'expect log n1 1/1 1/2 "x"' >twice.scn
+        'expect acknowledged "x"' 'expect applied n1 "x"' 'expect log n1 1/1 1/2="x"' >twice.scn
     expect 0 "1 passed" replay twice.scn --node ./node.so
 done
 

@@ -67,6 +67,7 @@ static void call(struct object *o, const struct op *op) {
 static void play(void *object) {
     struct object *o = object;
     received.now_us = o->host->now_us;
+    received.schedule = o->host->schedule;
     for (; script != NULL && script->type != OP_END; script++) call(o, script);
 }
 

@@ -60,6 +60,7 @@ extern struct received {
     uint32_t packets, timers;
     size_t size; /* Of the last packet, whose bytes were verified. */
     uint64_t timer, token, now_us;
+    struct host_schedule schedule;
 } received;
 extern bool has_forgetful_start, has_panicking_probe;
 extern struct cluster *cluster;

@@ -90,6 +90,15 @@ Test(calls, an_executed_command_is_not_refused_later) {
     EXPECT("acknowledged/refused-but-executed");
 }
 
+Test(calls, tasks_reorder_commands_but_do_not_duplicate_them) {
+    declare(0)->variations = HOST_TASKS;
+    begin(3);
+    EVENT(1, APPLY(1, 2), APPLY(2, 1));
+    EXPECT("");
+    EVENT(1, APPLY(3, 2));
+    EXPECT("exactly-once/executed-twice");
+}
+
 Test(calls, only_forwarded_commands_are_reordered_or_duplicated) {
     declare(0)->variations = HOST_FORWARDS;
     begin(3);

@@ -169,3 +169,40 @@ Test(declarations, that_cannot_work_are_refused) {
     h->election_min_us = 1000;
     cr_assert_not_null(node_hosted_make(h, &impl));
 }
+
+static void set_schedule(node_id id) {
+    struct action shuffle = {.type = ACTION_SHUFFLE, .node = id, .u.count = 42};
+    struct action stall = {.type = ACTION_STALL, .node = id, .nth = 3, .u.stall_us = 500};
+    cr_assert(perform_with(shuffle, NULL) && perform_with(stall, NULL));
+}
+
+static bool has_schedule(node_id id) {
+    EVENT(id, NOTHING);
+    struct host_schedule s = received.schedule;
+    cr_assert(s.seed == 42 ? s.stall_point == 3 && s.stall_us == 500 : !s.seed && !s.stall_point);
+    return s.seed != 0;
+}
+
+Test(schedule, applies_to_one_event_of_one_node_with_tasks) {
+    declare(0)->variations = HOST_TASKS;
+    begin(3);
+    set_schedule(1);
+    cr_assert_not(has_schedule(2));
+    cr_assert(has_schedule(1));
+    cr_assert_not(has_schedule(1));
+    begin_at(0);
+    set_schedule(1);
+    cr_assert_not(has_schedule(1));
+}
+
+Test(schedule, ends_with_a_crash_or_the_fault_phase) {
+    declare(0)->variations = HOST_TASKS;
+    begin(3);
+    set_schedule(1);
+    crash(1, 0);
+    restart(1);
+    cr_assert_not(has_schedule(1));
+    set_schedule(1);
+    ACT(CALM, 0, NOTHING);
+    cr_assert_not(has_schedule(1));
+}
