@@ -1,6 +1,7 @@
 /* durable.c - answers by the shadow of a disk, or by a probe. */
 #include "durable.h"
 
+#include "node_hosted.h"
 #include "probe.h"
 
 node_set durable_excused(const struct checks *k, const struct cluster *c) {
@@ -22,10 +23,13 @@ struct answer {
 };
 
 /* A power loss may happen at any time, so a node that could not start from it has a bug. It
- * then counts as having everything, so that no other check reports a consequence. */
+ * then counts as having everything, so that no other check reports a consequence. A node that never
+ * crashes keeps all that its view shows, and a view that is behind gets the benefit of the doubt. */
 static struct answer ask_probe(struct checks *k, const struct cluster *c, node_id id) {
-    const struct probe *p = probe_durable(c, id);
     static const struct node_view everything = {.term = UINT64_MAX, .snapshot.index = UINT64_MAX};
+    if (!node_may_crash(c->impl))
+        return (struct answer){k->nodes[id].is_current ? cluster_view(c, id) : &everything, NULL};
+    const struct probe *p = probe_durable(c, id);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
     check_fail(&k->found, MESSAGE_PROBE_PANICKED, .node = id, .kind = p->kind, .reason = p->reason);
     k->found.undecided = "a node that cannot start from its durable files";
@@ -70,6 +74,8 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
     const struct node_shadow *n = &k->nodes[id];
     if (!k->is_reported) return log_has_entry(k, &n->disk, index, term);
     if (index == 0) return true;
+    if (!node_may_crash(c->impl))
+        return !n->is_current || log_has_entry(k, &n->memory, index, term);
     if (evidence == EVIDENCE_ANY && log_has_entry(k, &n->memory, index, term) &&
         probe_is_synced(c, id, index))
         return true;

@@ -55,8 +55,9 @@ static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
     static const char *const capabilities[] = {"snapshots",    "membership",     "reads",
                                                "transfers",    "sessions",       "pre_vote",
                                                "check_quorum", "repeated_reads", NULL};
-    static const char *const requirements[] = {"ordered_links", "fresh_ids",     "two_voters",
-                                               "equal_options", "no_power_loss", NULL};
+    static const char *const requirements[] = {
+        "ordered_links", "fresh_ids",  "two_voters", "equal_options",
+        "no_power_loss", "no_crashes", NULL};
     static const char *const variations[] = {"members_on_apply", "forwards", "relays", NULL};
     const char *call = pipe_string(o, "call");
     if (call != NULL && strcmp(call, "hello") != 0) pipe_reject(o->reader, "hello must come first");

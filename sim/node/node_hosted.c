@@ -62,6 +62,7 @@ static const struct flag requirements[] = {{HOST_ORDERED_LINKS, NODE_NEEDS_TCP},
                                            {HOST_TWO_VOTERS, NODE_NEEDS_TWO_VOTERS},
                                            {HOST_EQUAL_OPTIONS, NODE_NEEDS_EQUAL_OPTIONS},
                                            {HOST_NO_POWER_LOSS, 0},
+                                           {HOST_NO_CRASHES, 0},
                                            {0}};
 static const struct flag variations[] = {{HOST_MEMBERS_ON_APPLY, NODE_APPLIES_MEMBERS},
                                          {HOST_FORWARDS, 0},
@@ -89,6 +90,9 @@ static const char *check_functions(const struct host_impl *h) {
     if ((h->capabilities & HOST_TRANSFERS) && !h->transfer)
         return "it declares leadership transfers, but has no transfer";
     if (!(h->capabilities & HOST_MEMBERSHIP)) return NULL;
+    if (h->requirements & HOST_NO_CRASHES)
+        return "it declares membership changes, which stop and restart nodes, but rules out "
+               "crashes";
     if (!h->change) return "it declares membership changes, but has no change";
     return h->level < 2 ? "it declares membership changes, which need level 2" : NULL;
 }

@@ -17,4 +17,8 @@ static inline bool node_has_tasks(const struct node_impl *impl) {
     return impl->host != NULL && (impl->host->variations & HOST_TASKS) != 0;
 }
 
+static inline bool node_may_crash(const struct node_impl *impl) {
+    return impl->host == NULL || (impl->host->requirements & HOST_NO_CRASHES) == 0;
+}
+
 #endif

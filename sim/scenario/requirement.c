@@ -50,6 +50,9 @@ static const char *ruled_out_by_host(const struct statement *s, const struct nod
     switch (s->form) {
     case FORM_START: return "a prepared disk (`start`)";
     case FORM_SPARE: return name_capability(NODE_HAS_CHANGES & ~impl->supports);
+    case FORM_CRASH:
+    case FORM_CRASH_BEFORE:
+    case FORM_STOP: return node_may_crash(impl) ? NULL : "crashes";
     case FORM_SYNC_HANG:
     case FORM_SYNC_FULL:
     case FORM_SYNC_FAIL:

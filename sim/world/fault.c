@@ -9,6 +9,7 @@
 
 #include "client.h"
 #include "command.h"
+#include "node_hosted.h"
 #include "node_mixed.h"
 #include "partition.h"
 #include "perform.h"
@@ -41,7 +42,7 @@ static void tear(struct cluster *c, node_id id) {
 }
 
 void fault_crash(struct cluster *c, node_id id) {
-    if (!c->processes[id].is_alive) return;
+    if (!c->processes[id].is_alive || !node_may_crash(c->impl)) return;
     tear(c, id);
     struct action crash = {.type = ACTION_CRASH, .node = id};
     crash.u.crash.kept = process_choose_kept(c, id);
@@ -85,7 +86,7 @@ void fault_isolate(struct cluster *c, node_id id) {
  * is room again. */
 bool fault_sync(struct cluster *c, node_id id) {
     enum { SYNC_WORKS, SYNC_FAILS, SYNC_FULL, SYNC_END_COUNT };
-    if (c->processes[id].full_us > c->clock_us) return false;
+    if (c->processes[id].full_us > c->clock_us || !node_may_crash(c->impl)) return false;
     uint32_t end = choice_take(c->choices, CHOICE_FAIL, id, SYNC_END_COUNT);
     if (end == SYNC_FAILS)
         return action_perform(c, &(struct action){.type = ACTION_FAIL, .node = id});
@@ -274,10 +275,12 @@ void fault_tick(struct cluster *c) {
     partition(c);
     pause(c);
     hang(c);
-    crash(c);
-    interrupt_starts(c);
-    upgrade(c);
-    start_again(c);
-    stop(c);
+    if (node_may_crash(c->impl)) {
+        crash(c);
+        interrupt_starts(c);
+        upgrade(c);
+        start_again(c);
+        stop(c);
+    }
     repeat_read(c); /* The last one, since a node takes a step. */
 }

@@ -19,7 +19,7 @@ var _ = map[bool]struct{}{false: {}, NodeMax == C.HOST_NODE_MAX && BytesMax == C
 	CheckQuorum == C.HOST_CHECK_QUORUM && RepeatedReads == C.HOST_REPEATED_READS &&
 	OrderedLinks == C.HOST_ORDERED_LINKS && FreshIDs == C.HOST_FRESH_IDS &&
 	TwoVoters == C.HOST_TWO_VOTERS && EqualOptions == C.HOST_EQUAL_OPTIONS &&
-	NoPowerLoss == C.HOST_NO_POWER_LOSS &&
+	NoPowerLoss == C.HOST_NO_POWER_LOSS && NoCrashes == C.HOST_NO_CRASHES &&
 	MembersOnApply == C.HOST_MEMBERS_ON_APPLY && Forwards == C.HOST_FORWARDS && Relays == C.HOST_RELAYS &&
 	Follower == C.HOST_FOLLOWER && PreCandidate == C.HOST_PRE_CANDIDATE &&
 	Candidate == C.HOST_CANDIDATE && Leader == C.HOST_LEADER &&

@@ -151,11 +151,12 @@ enum host_capability {
     HOST_REPEATED_READS = 128 /* A pending read may be requested again, also at another node. */
 };
 enum host_requirement {
-    HOST_ORDERED_LINKS = 1, /* Packets are neither reordered nor duplicated, as with TCP. */
-    HOST_FRESH_IDS = 2,     /* A removed node never rejoins under its id. */
-    HOST_TWO_VOTERS = 4,    /* The cluster never has a single voter. */
-    HOST_EQUAL_OPTIONS = 8, /* check_quorum is on everywhere. */
-    HOST_NO_POWER_LOSS = 16 /* Only processes crash, so unsynced writes survive. */
+    HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */
+    HOST_FRESH_IDS = 2,      /* A removed node never rejoins under its id. */
+    HOST_TWO_VOTERS = 4,     /* The cluster never has a single voter. */
+    HOST_EQUAL_OPTIONS = 8,  /* check_quorum is on everywhere. */
+    HOST_NO_POWER_LOSS = 16, /* Only processes crash, so unsynced writes survive. */
+    HOST_NO_CRASHES = 32     /* Nodes never crash or restart, so they need not store anything. */
 };
 enum host_variation {
     HOST_MEMBERS_ON_APPLY = 1, /* A configuration takes effect when applied, not when appended. */

@@ -113,6 +113,7 @@ const (
 	TwoVoters                            // The cluster never has a single voter.
 	EqualOptions                         // Config.CheckQuorum is set on all nodes.
 	NoPowerLoss                          // Only processes crash, so unsynced writes survive.
+	NoCrashes                            // Nodes never crash or restart, so they need not store anything.
 )
 
 // Variation is a set of legal deviations from the Raft paper.

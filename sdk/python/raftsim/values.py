@@ -5,7 +5,7 @@ Role = Literal["follower", "pre_candidate", "candidate", "leader"]
 Verdict = Literal["executed", "duplicate", "expired"]
 Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
 Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads"]
-Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss"]
+Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes"]
 Variation = Literal["members_on_apply", "forwards", "relays"]
 OpenFlag = Literal["create", "exclusive", "truncate", "append"]
 

@@ -130,6 +130,8 @@ pub enum Requirement {
     EqualOptions = 8,
     /// Only processes crash, so unsynced writes survive.
     NoPowerLoss = 16,
+    /// Nodes never crash or restart, so they need not store anything.
+    NoCrashes = 32,
 }
 
 /// A design that the checks must allow for.

@@ -8,7 +8,7 @@
 #include <stddef.h>
 
 static struct {
-    bool level0, level1, seconds, ticks, unlabelled, no_power_loss, flexible, chatty;
+    bool level0, level1, seconds, ticks, unlabelled, no_power_loss, no_crashes, flexible, chatty;
     bool mute, no_reply, no_sync, forgets, constant, no_restore, no_load, no_snapshot, panics;
 } is;
 
@@ -159,6 +159,7 @@ __attribute__((constructor)) static void choose_variant(void) {
     READ(level0), READ(level1), READ(seconds), READ(ticks), READ(unlabelled), READ(no_power_loss);
     READ(flexible), READ(chatty), READ(mute), READ(no_reply), READ(no_sync), READ(forgets);
     READ(constant), READ(no_restore), READ(no_load), READ(no_snapshot), READ(panics);
+    READ(no_crashes);
     struct host_impl *h = &raftsim_host;
     *h = inner;
     h->start = outer_start, h->stop = outer_stop, h->receive = outer_receive;
@@ -166,6 +167,7 @@ __attribute__((constructor)) static void choose_variant(void) {
     h->status = outer_status, h->entry = outer_entry;
     if (is.level0 || is.level1) h->level = is.level1;
     if (is.no_power_loss) h->requirements |= HOST_NO_POWER_LOSS;
+    if (is.no_crashes) h->requirements |= HOST_NO_CRASHES;
     if (is.flexible) h->election_quorum[4] = 3, h->commit_quorum[4] = 2;
     if (is.seconds)
         h->election_min_us = 5000000, h->election_max_us = 10000000, h->heartbeat_us = 1000000;

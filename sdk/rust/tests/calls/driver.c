@@ -154,8 +154,8 @@ static void print_declaration(const struct host_impl *impl) {
     printf(" quorums of 4: %u %u\n", impl->election_quorum[4], impl->commit_quorum[4]);
     printf("capabilities %d %d %d %d %d %d %d %d", HOST_SNAPSHOTS, HOST_MEMBERSHIP, HOST_READS,
            HOST_TRANSFERS, HOST_SESSIONS, HOST_PRE_VOTE, HOST_CHECK_QUORUM, HOST_REPEATED_READS);
-    printf(" requirements %d %d %d %d %d", HOST_ORDERED_LINKS, HOST_FRESH_IDS, HOST_TWO_VOTERS,
-           HOST_EQUAL_OPTIONS, HOST_NO_POWER_LOSS);
+    printf(" requirements %d %d %d %d %d %d", HOST_ORDERED_LINKS, HOST_FRESH_IDS, HOST_TWO_VOTERS,
+           HOST_EQUAL_OPTIONS, HOST_NO_POWER_LOSS, HOST_NO_CRASHES);
     printf(" variations %d %d %d", HOST_MEMBERS_ON_APPLY, HOST_FORWARDS, HOST_RELAYS);
     printf(" roles %d %d %d %d", HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER);
     printf(" limits %d %d", HOST_NODE_MAX, HOST_BYTES_MAX);

@@ -33,7 +33,7 @@ impl Node for Calls {
         host.log(constants! {
             "capabilities": Snapshots, Membership, Reads, Transfers, Sessions, PreVote, CheckQuorum,
                 RepeatedReads;
-            "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss;
+            "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes;
             "variations": MembersOnApply, Forwards, Relays;
             "roles": Follower, PreCandidate, Candidate, Leader;
             "limits": NODE_MAX, BYTES_MAX;

@@ -36,7 +36,9 @@ public final class Declaration {
         /** {@link Config#checkQuorum} is on everywhere. */
         EQUAL_OPTIONS,
         /** Only processes crash, so unsynced writes survive. */
-        NO_POWER_LOSS
+        NO_POWER_LOSS,
+        /** Nodes never crash or restart, so they need not store anything. */
+        NO_CRASHES
     }
 
     /** A design that the checks must allow for. */
