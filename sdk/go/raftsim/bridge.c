@@ -3,7 +3,6 @@
 #include "bridge.h"
 
 #include <link.h>
-#include <stdio.h>
 #include <sys/auxv.h>
 
 #include "_cgo_export.h"
@@ -65,5 +64,5 @@ extern const ElfW(Ehdr) __ehdr_start __attribute__((visibility("hidden")));
  * would never return. */
 __attribute__((constructor)) static void await_registration(void) {
     if ((uintptr_t)&__ehdr_start + __ehdr_start.e_phoff == getauxval(AT_PHDR)) return;
-    if (!raftsimIsRegistered()) fputs("raftsim: no init function calls raftsim.Register\n", stderr);
+    raftsimLoaded();
 }

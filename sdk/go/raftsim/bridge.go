@@ -7,9 +7,14 @@ package raftsim
 import "C"
 
 import (
+	"fmt"
+	"os"
 	"reflect"
 	"time"
 	"unsafe"
+
+	"raftsim/internal/backtrace"
+	"raftsim/internal/loading"
 )
 
 // The map has a duplicate key, and does not compile, if a constant differs from that of host.h.
@@ -21,6 +26,7 @@ var _ = map[bool]struct{}{false: {}, NodeMax == C.HOST_NODE_MAX && BytesMax == C
 	TwoVoters == C.HOST_TWO_VOTERS && EqualOptions == C.HOST_EQUAL_OPTIONS &&
 	NoPowerLoss == C.HOST_NO_POWER_LOSS && NoCrashes == C.HOST_NO_CRASHES &&
 	MembersOnApply == C.HOST_MEMBERS_ON_APPLY && Forwards == C.HOST_FORWARDS && Relays == C.HOST_RELAYS &&
+	Tasks == C.HOST_TASKS &&
 	Follower == C.HOST_FOLLOWER && PreCandidate == C.HOST_PRE_CANDIDATE &&
 	Candidate == C.HOST_CANDIDATE && Leader == C.HOST_LEADER &&
 	PromiseVote-1 == C.HOST_PROMISE_VOTE && PromiseAppend-1 == C.HOST_PROMISE_APPEND &&
@@ -114,8 +120,12 @@ func export(d Declaration, node reflect.Type, start func(*Host, Config) Node) {
 	})
 }
 
-//export raftsimIsRegistered
-func raftsimIsRegistered() C.bool { return startNode != nil }
+//export raftsimLoaded
+func raftsimLoaded() {
+	if startNode == nil {
+		fmt.Fprintln(os.Stderr, "raftsim:", loading.Refusal)
+	}
+}
 
 // ---- events ----
 
@@ -144,8 +154,7 @@ func newInstance(host *C.struct_host) C.uintptr_t {
 func (i *instance) catch() {
 	if value := recover(); value != nil {
 		i.node = nil
-		kind, text := describePanic(value)
-		C.host_panic(i.host.c, cString(kind), cString(text))
+		i.host.panic(backtrace.DescribePanic(value, backtrace.Current()))
 	}
 }
 
@@ -257,6 +266,11 @@ type bridge struct{ c *C.struct_host }
 
 func (b bridge) now() time.Duration { return duration(b.c.now_us) }
 
+func (b bridge) schedule() Schedule {
+	s := &b.c.schedule
+	return Schedule{Seed: uint32(s.seed), StallPoint: int(s.stall_point), Stall: duration(s.stall_us)}
+}
+
 func (b bridge) send(to ID, packet []byte, label string, p Promise) {
 	var text *C.char
 	if label != "" {
@@ -295,6 +309,8 @@ func (b bridge) reply(request uint64, outcome Outcome, value uint64) {
 
 func (b bridge) log(text string) { C.host_log(b.c, cString(text)) }
 func (b bridge) exit()           { C.host_exit(b.c) }
+
+func (b bridge) panic(kind, text string) { C.host_panic(b.c, cString(kind), cString(text)) }
 
 func (b bridge) open(path string, flags OpenFlag) int64 {
 	return int64(C.host_open(b.c, cString(path), C.uint32_t(flags)))

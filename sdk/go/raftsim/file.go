@@ -22,6 +22,7 @@ const (
 // Errors are of type [*fs.PathError], and wrap a [syscall.Errno].
 type File struct {
 	c          bridge
+	host       *Host
 	descriptor int // -1 after Close, because the host reuses descriptors.
 	path       string
 }
@@ -52,7 +53,7 @@ func (h *Host) Open(path string, flags OpenFlag) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &File{h.c, int(descriptor), path}, nil
+	return &File{h.c, h, int(descriptor), path}, nil
 }
 
 // Rename atomically renames a file or a directory. It syncs nothing.
@@ -69,7 +70,7 @@ func (h *Host) Remove(path string) error { return withPath("remove", path, h.c.u
 // Mkdir creates a directory.
 func (h *Host) Mkdir(path string) error { return withPath("mkdir", path, h.c.mkdir) }
 
-// SyncDir blocks, like [File.Sync], until the names in a directory are durable. "." is the node's own.
+// SyncDir blocks, like [File.SyncNode], until the names in a directory are durable. "." is the node's own.
 func (h *Host) SyncDir(path string) error { return withPath("sync", path, h.c.syncDirectory) }
 
 // ReadDir returns the sorted names in a directory.
@@ -135,9 +136,21 @@ func (f *File) Allocate(size int64) error {
 	return pathError("allocate", f.path, f.c.allocate(f.descriptor, size))
 }
 
-// Sync blocks in simulated time. It returns at once, but later calls of the host take effect, and
-// events arrive, only when the file and its name are durable.
-func (f *File) Sync() error { return pathError("sync", f.path, f.c.sync(f.descriptor)) }
+// Sync makes the file and its name durable. It is [File.SyncNode], except in a node with goroutines,
+// where it blocks only the caller.
+func (f *File) Sync() error {
+	if f.host.sync != nil {
+		return f.host.sync(f)
+	}
+	return f.SyncNode()
+}
+
+// InterceptSync replaces [File.Sync] for all files of the node. It is for a scheduler of [Tasks].
+func (h *Host) InterceptSync(sync func(*File) error) { h.sync = sync }
+
+// SyncNode blocks the whole node in simulated time. It returns at once, but later calls of the host
+// take effect, and events arrive, only when the file and its name are durable.
+func (f *File) SyncNode() error { return pathError("sync", f.path, f.c.sync(f.descriptor)) }
 
 // SyncAsync starts a sync that does not block. The node must be a [SyncWaiter], and later gets the
 // token. Syncs complete in the order of the calls.

@@ -14,6 +14,7 @@ type Host struct {
 	c         bridge
 	rand      *rand.Rand
 	isTracing bool
+	sync      func(*File) error // It replaces File.Sync, if it is not nil.
 }
 
 func newHost(c bridge, config Config) *Host {
@@ -23,6 +24,16 @@ func newHost(c bridge, config Config) *Host {
 
 // Now returns the node's monotonic clock at the start of the event.
 func (h *Host) Now() time.Duration { return h.c.now() }
+
+// Schedule is how a node with [Tasks] runs them during one event.
+type Schedule struct {
+	Seed       uint32        // Selects among runnable tasks. 0 means first in, first out.
+	StallPoint int           // The nth preemption point of the event, from 1, or 0 for none.
+	Stall      time.Duration // The task that reaches that point first sleeps for this long.
+}
+
+// Schedule returns raftsim's choices for this event.
+func (h *Host) Schedule() Schedule { return h.c.schedule() }
 
 // Rand returns the node's random source.
 func (h *Host) Rand() *rand.Rand { return h.rand }
@@ -155,6 +166,10 @@ func (w logWriter) Write(line []byte) (int, error) {
 	}
 	return len(line), nil
 }
+
+// Panic reports a failure, after which the host ignores the node's calls. The kind identifies it
+// without line numbers. The text has the message and, from its second line, a backtrace.
+func (h *Host) Panic(kind, text string) { h.c.panic(kind, text) }
 
 // Exit stops the node after this event. It is restarted later.
 func (h *Host) Exit() { h.c.exit() }

@@ -4,7 +4,7 @@
 // The simulator then calls a [Node] with one event at a time, and the node uses its [Host] for all
 // I/O. One process runs many nodes, and every run must be reproducible. A node therefore uses no
 // goroutines, sockets, real files, real clocks or mutable package variables, and nothing may depend
-// on the iteration order of a map.
+// on the iteration order of a map. Package raftsim/goroutines lifts most of these restrictions.
 //
 // A node may crash between any two calls of its host. A new node is then started on the files that
 // survived. A panic is reported as a finding, with its backtrace.
@@ -124,6 +124,7 @@ const (
 	MembersOnApply Variation = 1 << iota // A configuration takes effect when it is applied.
 	Forwards                             // Proposals travel between nodes.
 	Relays                               // Heartbeats travel through followers.
+	Tasks                                // The node obeys Host.Schedule. Package goroutines sets this.
 )
 
 // Config holds the settings of one node.

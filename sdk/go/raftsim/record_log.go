@@ -70,6 +70,9 @@ func (l *RecordLog) Append(records ...[]byte) error {
 // Sync is [File.Sync] for the log.
 func (l *RecordLog) Sync() error { return l.file.Sync() }
 
+// SyncNode is [File.SyncNode] for the log.
+func (l *RecordLog) SyncNode() error { return l.file.SyncNode() }
+
 // SyncAsync is [File.SyncAsync] for the log.
 func (l *RecordLog) SyncAsync(token uint64) error { return l.file.SyncAsync(token) }
 

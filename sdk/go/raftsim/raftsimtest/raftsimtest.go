@@ -23,7 +23,11 @@ func Run(t testing.TB, seeds string, options ...string) {
 	if _, err := exec.LookPath(raftsim); err != nil {
 		t.Fatalf("cannot run raftsim: %v; add it to the PATH, or set RAFTSIM", err)
 	}
-	execute(t, "go", "build", "-buildmode=c-shared", "-o", library, ".")
+	if usesGoroutines() {
+		execute(t, "go", "run", "raftsim/cmd/build", "-o", library, ".")
+	} else {
+		execute(t, "go", "build", "-buildmode=c-shared", "-o", library, ".")
+	}
 	defer preventCaching(t)
 	if exists("scenarios") {
 		execute(t, raftsim, "replay", "--node", library, "scenarios")
@@ -33,6 +37,12 @@ func Run(t testing.TB, seeds string, options ...string) {
 		run = append(run, "--known", "known.txt")
 	}
 	execute(t, raftsim, append(run, options...)...)
+}
+
+// usesGoroutines ignores errors, because the build then reports them.
+func usesGoroutines() bool {
+	packages, _ := exec.Command("go", "list", "-deps", ".").Output()
+	return strings.Contains(string(packages), "\nraftsim/goroutines\n")
 }
 
 // preventCaching keeps go test from reusing this result, which depends on files that only child

@@ -1,0 +1,143 @@
+package goroutines
+
+// This file makes every random choice of a node. A failure shrinks well only if the removal of an
+// event leaves later choices alone, so there is no common random source. raftsim's schedule applies
+// to one event. All else comes from streams, one for each pair of a goroutine's function and the
+// function that draws. Functions are identified by name, so that a scenario survives a rebuild.
+
+import (
+	"hash/fnv"
+	"runtime"
+	"strings"
+	"time"
+
+	"raftsim"
+	"raftsim/internal/backtrace"
+	"raftsim/internal/scheduler"
+)
+
+type choices struct {
+	streams    map[uint64]uint64 // How many numbers each stream has given.
+	shuffle    uint64            // The stream of select in this event, or 0 for the usual ones.
+	pointsLeft int               // Up to and including that of the stall.
+	stall      time.Duration
+	stalled    int // The number of goroutines in a stall.
+}
+
+// The purposes, which separate the streams of one function.
+const (
+	forSelect = iota + 1
+	forRandom
+	forScheduler
+	forMaps
+)
+
+// mix is the output function of SplitMix64.
+func mix(z uint64) uint64 {
+	z += 0x9e3779b97f4a7c15
+	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}
+
+func (p *process) obey(schedule raftsim.Schedule) {
+	event := mix(p.config.Seed ^ mix(uint64(schedule.Seed)))
+	order := uint64(0)
+	if p.shuffle = 0; schedule.Seed != 0 {
+		order, p.shuffle = mix(event+forScheduler)|1, mix(event+forSelect)|1
+	}
+	p.sim.Prepare(p.now, p.lockClock, order, mix(event+forMaps))
+	p.pointsLeft, p.stall = schedule.StallPoint, schedule.Stall
+	p.sim.WantPoints(p.pointsLeft > 0)
+}
+
+func (p *process) draw(purpose uint64, task uintptr, caller *site) uint64 {
+	// The address of a site follows its instruction, but a task is the address of the first one.
+	stream := mix(mix(p.sites.at(task+1).name+purpose) ^ caller.name)
+	p.streams[stream]++
+	return mix(mix(p.config.Seed^stream) + p.streams[stream])
+}
+
+// hooks are the methods of a process that the runtime calls.
+type hooks process
+
+func (h *hooks) Select(task, pc uintptr) uint64 {
+	if h.shuffle != 0 {
+		h.shuffle += 2
+		return mix(h.shuffle)
+	}
+	return (*process)(h).draw(forSelect, task, h.sites.at(pc))
+}
+
+func (h *hooks) Random(task uintptr) uint64 {
+	var callers [12]uintptr
+	caller := &site{}
+	for _, pc := range callers[:runtime.Callers(3, callers[:])] {
+		if caller = h.sites.at(pc); caller.isUser {
+			break
+		}
+	}
+	return (*process)(h).draw(forRandom, task, caller)
+}
+
+func (h *hooks) Point(pc uintptr) {
+	if h.node == nil || !h.sites.at(pc).isSubject || h.options.AtomicLocks && h.sim.HoldsLock() {
+		return
+	}
+	if h.pointsLeft--; h.pointsLeft > 0 {
+		return
+	}
+	h.sim.WantPoints(false)
+	if h.config.IsTracing {
+		h.host.Logf("stall of %v in %s", h.stall, backtrace.Line(backtrace.Frames([]uintptr{pc})[0]))
+	}
+	h.stalled++
+	time.Sleep(h.stall)
+	h.stalled--
+}
+
+// site is what matters about a place in the code.
+type site struct {
+	name      uint64 // A hash of the name of its function.
+	isUser    bool   // It is neither in the standard library nor in the SDK.
+	isSubject bool
+}
+
+type sites struct {
+	subject  []string
+	standard map[string]bool
+	known    map[uintptr]*site
+}
+
+func newSites(subject []string) *sites {
+	s := &sites{subject: subject, standard: map[string]bool{}, known: map[uintptr]*site{}}
+	for _, root := range strings.Fields(scheduler.Overlay.StandardRoots) {
+		s.standard[root] = true
+	}
+	return s
+}
+
+// at returns the site of a return address.
+func (s *sites) at(pc uintptr) *site {
+	if known := s.known[pc]; known != nil {
+		return known
+	}
+	function := runtime.FuncForPC(pc - 1).Name()
+	hash := fnv.New64a()
+	hash.Write([]byte(function))
+	found := &site{name: hash.Sum64(), isUser: s.isUser(function)}
+	found.isSubject = found.isUser && len(s.subject) == 0
+	for _, prefix := range s.subject {
+		if found.isUser && strings.HasPrefix(backtrace.Package(function)+"/", strings.TrimSuffix(prefix, "/")+"/") {
+			found.isSubject = true
+		}
+	}
+	s.known[pc] = found
+	return found
+}
+
+func (s *sites) isUser(function string) bool {
+	name := backtrace.Package(function)
+	root, _, _ := strings.Cut(name, "/")
+	return !s.standard[root] && !backtrace.IsSDK(name)
+}

@@ -1,0 +1,111 @@
+// Package goroutines runs a Raft that uses goroutines, channels, package sync, package time and blocking
+// calls under raftsim, deterministically and on virtual time. Build it with
+//
+//	go run raftsim/cmd/build -o libnode.so
+//
+// Each event starts a goroutine. The node's goroutines then run one at a time, until all of them wait,
+// which ends the event. Time passes only between events. raftsim chooses the order of the goroutines,
+// and stalls some of them before a lock or a channel operation. A crash ends all goroutines of the node
+// where they are, and runs no deferred call.
+//
+// Real sockets and files, loops that never block and mutable package variables are not supported, and
+// data races are not detected.
+package goroutines
+
+import (
+	"fmt"
+	"log"
+	"reflect"
+	"time"
+
+	"raftsim"
+	"raftsim/internal/loading"
+	"raftsim/internal/scheduler"
+)
+
+// Node is what every implementation has. It may also be a [Server], a [Receiver], and a Compactor,
+// Reader, SessionOpener, Changer or Transferrer of package raftsim. Each call of these runs in a new
+// goroutine, and may block.
+//
+// The methods of raftsim.StatusReporter and raftsim.EntryReporter are different. They run while all
+// goroutines wait, possibly with locks held, so a sync.Mutex or a sync.RWMutex does nothing in them.
+// They must not block on anything else, and must not change the node.
+type Node interface {
+	Propose(request uint64, command raftsim.Command)
+}
+
+// Server answers the calls of [Host.Call]. If ok is false, the caller gets no reply. One incarnation
+// of a server sees a request at most once, even if the network duplicates it.
+type Server interface {
+	Serve(from raftsim.ID, request []byte) (reply Message, ok bool)
+}
+
+// Receiver takes the packets of [Host.Send], which the network may duplicate.
+type Receiver interface {
+	Receive(from raftsim.ID, packet []byte)
+}
+
+// Options adapt stalls and the detection of deadlocks to an implementation.
+type Options struct {
+	// Subject lists the import paths, each with the packages below it, whose lock and channel
+	// operations can be stalled. The default is all but the standard library and the SDK. It must
+	// exclude a package that locks only on first use or only for a trace, such as a logger, because
+	// raftsim selects a stall by counting the operations.
+	Subject []string
+	// AtomicLocks prevents stalls of a goroutine that holds a lock, so that Status never sees a critical
+	// section half done, unless the node itself blocks there.
+	AtomicLocks bool
+	// LockTimeout is the wait for a lock that counts as a deadlock. The default is ten times
+	// Config.ElectionMax. Time during which a sync or a stall is pending does not count.
+	LockTimeout time.Duration
+}
+
+// Register makes start the constructor of this library's nodes. Call it once, from an init function,
+// instead of raftsim.Register. It also directs the standard logger to [raftsim.Host.Logf].
+//
+// The function start recovers the node from its files, and starts its goroutines. It must return
+// without waiting for time or for a packet. In a probe, no goroutine runs after it has returned.
+func Register[N Node](declaration raftsim.Declaration, options Options, start func(*Host, raftsim.Config) N) {
+	if scheduler.Overlay == nil {
+		loading.Refusal = "this node uses goroutines; build it with: go run raftsim/cmd/build"
+		return
+	}
+	if method := missingMethod(declaration, reflect.TypeOf((*N)(nil)).Elem()); method != "" {
+		loading.Refusal = fmt.Sprintf("the declaration of the node needs %s, which its type does not implement", method)
+		return
+	}
+	scheduler.Overlay.Enable()
+	log.SetOutput(logWriter{log.Writer()})
+	log.SetFlags(0)
+	declaration.Variations |= raftsim.Tasks
+	l := &library{options: options, sites: newSites(options.Subject)}
+	l.start = func(h *Host, c raftsim.Config) Node { return start(h, c) }
+	raftsim.Register(declaration, l.newProcess)
+}
+
+// library is what all nodes share.
+type library struct {
+	options Options
+	sites   *sites
+	start   func(*Host, raftsim.Config) Node
+}
+
+// missingMethod makes the check that raftsim cannot make, because a process has all methods.
+func missingMethod(d raftsim.Declaration, node reflect.Type) string {
+	for _, need := range []struct {
+		applies bool
+		pointer any
+	}{
+		{d.Level >= 1, (*raftsim.StatusReporter)(nil)},
+		{d.Level >= 2, (*raftsim.EntryReporter)(nil)},
+		{d.Capabilities&raftsim.Membership != 0, (*raftsim.Changer)(nil)},
+		{d.Capabilities&raftsim.Reads != 0, (*raftsim.Reader)(nil)},
+		{d.Capabilities&raftsim.Transfers != 0, (*raftsim.Transferrer)(nil)},
+		{d.Capabilities&raftsim.Sessions != 0, (*raftsim.SessionOpener)(nil)},
+	} {
+		if wanted := reflect.TypeOf(need.pointer).Elem(); need.applies && !node.Implements(wanted) {
+			return wanted.String()
+		}
+	}
+	return ""
+}

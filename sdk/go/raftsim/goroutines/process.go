@@ -1,0 +1,189 @@
+package goroutines
+
+import (
+	"time"
+
+	"raftsim"
+	"raftsim/internal/scheduler"
+)
+
+const (
+	epoch     = 946_684_800 * int64(time.Second) // The start of the year 2000, as in testing/synctest.
+	hostTimer = 0                                // It stands for the earliest timer of the goroutines.
+)
+
+// process is one incarnation of a node. It is the node that package raftsim sees, and turns each
+// event into a goroutine. Only one goroutine runs at a time, so nothing here needs a lock.
+type process struct {
+	*library
+	config raftsim.Config
+	host   Host
+	sim    scheduler.Sim
+	node   Node // It is nil until start has returned.
+
+	origin   int64 // The value of time.Now at 0 on the host's clock.
+	now, due int64 // In the same unit. If due is not 0, the host's timer is set for it.
+
+	syncs      []chan struct{} // Those that are pending, oldest first.
+	syncsEnded uint64          // Also the token of the last one that ended.
+
+	choices
+	watchdog
+	observation
+}
+
+func (l *library) newProcess(h *raftsim.Host, config raftsim.Config) *process {
+	p := &process{library: l, config: config}
+	p.host = Host{Host: h, process: p, pending: map[call]*Pending{}, served: map[caller]*numberSet{}}
+	// Many programs seed a generator from the clock, so no two nodes may start at the same nanosecond.
+	p.origin = epoch + int64(mix(config.Seed)%uint64(time.Millisecond))
+	p.now = p.origin + int64(h.Now())
+	p.streams = map[uint64]uint64{}
+	p.observer = p.observeNode
+	p.sim = scheduler.Overlay.NewSim((*hooks)(p), goroutinesMax)
+	p.run(func() {
+		p.node = l.start(&p.host, config)
+		h.InterceptSync(p.sync)
+		if config.IsProbe {
+			p.sim.Halt()
+		}
+	})
+	return p
+}
+
+// run handles an event, for which it starts f, if that is not nil.
+func (p *process) run(f func()) {
+	if p.hasFailed {
+		return
+	}
+	now := p.origin + int64(p.host.Now())
+	p.advanceLockClock(now - p.now)
+	p.now, p.packets = now, 0
+	p.obey(p.host.Schedule())
+	current = &p.host
+	isWithinBudget := p.sim.Run(f, operationsMax)
+	current = nil
+	next := p.sim.NextTimer()
+	if p.check(isWithinBudget, next != 0); p.hasFailed || p.config.IsProbe {
+		return
+	}
+	if wake := now + p.watchInterval(); p.isSuspicious && (next == 0 || wake < next) {
+		next = wake
+	}
+	p.setTimer(next)
+}
+
+func (p *process) setTimer(due int64) {
+	switch due {
+	case p.due:
+	case 0:
+		p.host.CancelTimer(hostTimer)
+	default:
+		p.host.SetTimer(hostTimer, time.Duration(due-p.now))
+	}
+	p.due = due
+}
+
+// sync blocks the calling goroutine until the file is durable.
+func (p *process) sync(file *raftsim.File) error {
+	if err := file.SyncAsync(p.syncsEnded + uint64(len(p.syncs)) + 1); err != nil {
+		return err
+	}
+	done := make(chan struct{})
+	p.syncs = append(p.syncs, done)
+	<-done
+	return nil
+}
+
+// ---- events ----
+
+func (p *process) Stop() { p.sim.Kill() }
+
+func (p *process) Timer(uint64) {
+	p.due = 0
+	p.run(nil)
+}
+
+func (p *process) Synced(token uint64) {
+	p.run(func() {
+		for ; p.syncsEnded < token && len(p.syncs) > 0; p.syncsEnded++ {
+			close(p.syncs[0])
+			p.syncs = p.syncs[1:]
+		}
+	})
+}
+
+func (p *process) Receive(from raftsim.ID, packet []byte) {
+	p.run(func() { p.host.receive(from, packet) })
+}
+
+func (p *process) Propose(request uint64, command raftsim.Command) {
+	p.run(func() { p.node.Propose(request, command) })
+}
+
+func (p *process) Compact() {
+	if node, ok := p.node.(raftsim.Compactor); ok {
+		p.run(func() { node.Compact() })
+	}
+}
+
+// Register has checked that the node has the following methods, if raftsim calls them.
+
+func (p *process) Read(request uint64) {
+	p.run(func() { p.node.(raftsim.Reader).Read(request) })
+}
+
+func (p *process) OpenSession(request uint64) {
+	p.run(func() { p.node.(raftsim.SessionOpener).OpenSession(request) })
+}
+
+func (p *process) Change(request uint64, wanted raftsim.Members, isJoint bool) {
+	p.run(func() { p.node.(raftsim.Changer).Change(request, wanted, isJoint) })
+}
+
+func (p *process) Transfer(request uint64, target raftsim.ID) {
+	p.run(func() { p.node.(raftsim.Transferrer).Transfer(request, target) })
+}
+
+// ---- reports ----
+
+// observation holds the arguments and results of Status and Entry, which follow every event and
+// should not allocate. They run in a goroutine, so that it is a finding and not a hang if they block.
+type observation struct {
+	observer   func()
+	index      uint64 // Of the entry; 0 asks for the status.
+	status     raftsim.Status
+	entry      raftsim.Entry
+	isObserved bool
+}
+
+func (p *process) Status() raftsim.Status {
+	p.observe(0)
+	return p.status
+}
+
+func (p *process) Entry(index uint64) raftsim.Entry {
+	p.observe(index)
+	return p.entry
+}
+
+func (p *process) observe(index uint64) {
+	if p.hasFailed {
+		return
+	}
+	p.index, p.isObserved, current = index, false, &p.host
+	p.sim.Observe(p.observer, operationsMax)
+	if current = nil; !p.isObserved {
+		p.fail("Status or Entry blocks", "Status or Entry does not return; no other goroutine runs during these calls")
+		p.report()
+	}
+}
+
+func (p *process) observeNode() {
+	if p.index == 0 {
+		p.status = p.node.(raftsim.StatusReporter).Status()
+	} else {
+		p.entry = p.node.(raftsim.EntryReporter).Entry(p.index)
+	}
+	p.isObserved = true
+}

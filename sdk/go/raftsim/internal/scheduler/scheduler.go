@@ -1,0 +1,39 @@
+// Package scheduler is the interface of the runtime overlay, which cmd/build generates. The files in
+// cmd/build/_overlay implement it, and describe its methods. Without the overlay, nodes still compile,
+// so that go vet, go test and editors work.
+package scheduler
+
+// Hooks mirrors runtime.SimHooks.
+type Hooks interface {
+	Point(pc uintptr)
+	Select(task, pc uintptr) uint64
+	Random(task uintptr) uint64
+	Fail(value any)
+}
+
+// Sim mirrors runtime.Sim, the goroutines of one node.
+type Sim interface {
+	Prepare(now, lockClock int64, shuffle, mapOffset uint64)
+	WantPoints(wants bool)
+	Run(f func(), budget int) bool
+	Observe(f func(), budget int)
+	Halt()
+	Kill()
+
+	Count() int
+	NextTimer() int64
+	HoldsLock() bool
+	LongestLockWait() (since int64, exists bool)
+	BlockingLocks() []uintptr
+	Tasks(visit func(state string, stack, locks []uintptr))
+}
+
+// Runtime holds the functions of the overlay.
+type Runtime struct {
+	Enable        func()
+	NewSim        func(hooks Hooks, countMax int) Sim
+	StandardRoots string // The top-level directories of the standard library, between spaces.
+}
+
+// Overlay is nil in a build without the overlay.
+var Overlay *Runtime
