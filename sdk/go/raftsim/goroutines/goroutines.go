@@ -1,7 +1,7 @@
 // Package goroutines runs a Raft that uses goroutines, channels, package sync, package time and blocking
 // calls under raftsim, deterministically and on virtual time. Build it with
 //
-//	go run raftsim/cmd/build -o libnode.so
+//	go run raftsim/cmd/buildnode -o libnode.so
 //
 // Each event starts a goroutine. The node's goroutines then run one at a time, until all of them wait,
 // which ends the event. Time passes only between events. raftsim chooses the order of the goroutines,
@@ -67,7 +67,7 @@ type Options struct {
 // without waiting for time or for a packet. In a probe, no goroutine runs after it has returned.
 func Register[N Node](declaration raftsim.Declaration, options Options, start func(*Host, raftsim.Config) N) {
 	if scheduler.Overlay == nil {
-		loading.Refusal = "this node uses goroutines; build it with: go run raftsim/cmd/build"
+		loading.Refusal = "this node uses goroutines; build it with: go run raftsim/cmd/buildnode"
 		return
 	}
 	if method := missingMethod(declaration, reflect.TypeOf((*N)(nil)).Elem()); method != "" {

@@ -24,7 +24,7 @@ func Run(t testing.TB, seeds string, options ...string) {
 		t.Fatalf("cannot run raftsim: %v; add it to the PATH, or set RAFTSIM", err)
 	}
 	if usesGoroutines() {
-		execute(t, "go", "run", "raftsim/cmd/build", "-o", library, ".")
+		execute(t, "go", "run", "raftsim/cmd/buildnode", "-o", library, ".")
 	} else {
 		execute(t, "go", "build", "-buildmode=c-shared", "-o", library, ".")
 	}

@@ -1,5 +1,5 @@
-// Package scheduler is the interface of the runtime overlay, which cmd/build generates. The files in
-// cmd/build/_overlay implement it, and describe its methods. Without the overlay, nodes still compile,
+// Package scheduler is the interface of the runtime overlay, which cmd/buildnode generates. The files in
+// cmd/buildnode/_overlay implement it, and describe its methods. Without the overlay, nodes still compile,
 // so that go vet, go test and editors work.
 package scheduler
 

@@ -1,0 +1,144 @@
+package main
+
+// An edit changes one place in a file of the standard library. It moves no code to another line, so that
+// backtraces keep their line numbers.
+type edit struct {
+	file   string
+	within string // The start of a top-level declaration, or "" for the whole file.
+	anchor string // It must occur exactly once there.
+	text   string // The replacement, in which "@" stands for the anchor.
+}
+
+// The anchors for the two ends of a declaration.
+const (
+	begin = "{\n"
+	end   = "\n}"
+)
+
+// first inserts a statement at the start of a function.
+func first(file, function, statement string) edit {
+	return edit{file, function, begin, "{ " + statement + "\n"}
+}
+
+// imports adds imports to the line of the package clause.
+func imports(file, name, paths string) edit {
+	return edit{file, "", "\npackage " + name + "\n", "\npackage " + name + "; import (" + paths + ")\n"}
+}
+
+// additions maps the files that the overlay adds to their sources in _overlay.
+var additions = map[string]string{
+	"runtime/sim.go":        "runtime_sim.go",
+	"runtime/sim_random.go": "runtime_sim_random.go",
+	"runtime/sim_waits.go":  "runtime_sim_waits.go",
+	"math/rand/sim.go":      "rand_sim.go",
+	"math/rand/v2/sim.go":   "rand_sim.go",
+}
+
+// versions holds what differs between the supported releases, as declarations of package runtime.
+var versions = map[string]string{
+	"go1.25": "func simChannel(w *sudog) *hchan { return w.c }",
+	"go1.26": "func simChannel(w *sudog) *hchan { return w.c.get() }",
+}
+
+func allEdits() (edits []edit) {
+	for _, group := range [][]edit{schedulerEdits, timeEdits, channelEdits, lockEdits(), randomEdits, failureEdits} {
+		edits = append(edits, group...)
+	}
+	return edits
+}
+
+const proc = "runtime/proc.go"
+
+var schedulerEdits = []edit{
+	{"runtime/runtime2.go", "type g struct", end, "\nsim simTask }"},
+	{"runtime/synctest.go", "type synctestBubble struct", end, "\nsim *Sim }"},
+	first("runtime/synctest.go", "func (bubble *synctestBubble) changegstatus(", "if bubble.sim != nil { return }"),
+	// Otherwise a WaitGroup would belong to the first node that uses it.
+	first("runtime/synctest.go", "func synctest_isInBubble(", "if SimIsInside() { return false }"),
+	{proc, "func newproc1(", "newg.bubble = callergp.bubble", "@; simAdopt(newg)"},
+	first(proc, "func newproc(", "simTick()"),
+	first(proc, "func gdestroy(", "simForget(gp)"),
+	first(proc, "func schedule(", "simSchedule()"),
+	first(proc, "func runqput(", "if simQueue(gp) { return }"),
+	first(proc, "func globrunqput(", "if simQueue(gp) { return }"),
+	first(proc, "func wakep(", "if simThread.ptr() == getg().m { return }"),
+	first(proc, "func LockOSThread(", "if SimIsInside() { return }"),
+	first(proc, "func UnlockOSThread(", "if SimIsInside() { return }"),
+	// sysmon preempts by the real clock, and a collection would park goroutines behind the Sim's back.
+	first(proc, "func retake(", "if simIsEnabled { return 0 }"),
+	first("runtime/mgc.go", "func (t gcTrigger) test(", "if simIsEnabled && t.kind != gcTriggerCycle { return false }"),
+	first("runtime/mgc.go", "func GC(", "if SimIsInside() { return }"),
+}
+
+var timeEdits = []edit{
+	first("runtime/time.go", "func time_runtimeNow(", "simTick()"),
+	first("runtime/time.go", "func timeSleep(", "simTick()"),
+	first("runtime/time.go", "func (t *timer) init(", "t.rand = simTimerRank()"),
+	{"runtime/time.go", "func (t *timer) maybeAdd(", "t.rand = cheaprand()", ""},
+	first(proc, "func wakeNetPoller(", "if simThread.ptr() == getg().m { return }"),
+	// A mutex enters its starvation mode after a millisecond on this clock.
+	first("runtime/sema.go", "func internal_sync_nanotime(", "if s := simCurrent(); s != nil { return s.bubble.now }"),
+}
+
+const point = "simPoint(sys.GetCallerPC())"
+
+var channelEdits = []edit{
+	first("runtime/chan.go", "func chansend1(", point),
+	first("runtime/chan.go", "func chanrecv1(", point),
+	first("runtime/chan.go", "func chanrecv2(", point),
+	first("runtime/chan.go", "func selectnbsend(", point),
+	first("runtime/chan.go", "func selectnbrecv(", point),
+	first("runtime/select.go", "func selectgo(", point),
+	{"runtime/select.go", "func selectgo(", "cheaprandn(uint32(norder + 1))", "norder"},
+	{"runtime/select.go", "func selectgo(", "pollorder = pollorder[:norder]",
+		"@; simOrderSelect(scases, pollorder, nsends, sys.GetCallerPC())"},
+}
+
+func lockEdits() []edit {
+	const mutex, rwmutex = "sync/mutex.go", "sync/rwmutex.go"
+	edits := []edit{
+		{"runtime/sema.go", "func semacquire1(", "goparkunlock(", "simParkOnSemaphore(addr, "},
+		imports(mutex, "sync", `"internal/runtime/sys"; "runtime"; "unsafe"`),
+		imports(rwmutex, "sync", `"internal/runtime/sys"; "runtime"`),
+	}
+	for _, l := range []struct{ file, name, typ, prefix string }{
+		{mutex, "m", "Mutex", ""}, {rwmutex, "rw", "RWMutex", ""}, {rwmutex, "rw", "RWMutex", "R"},
+	} {
+		receiver := "func (" + l.name + " *" + l.typ + ") "
+		extent := "unsafe.Pointer(" + l.name + "), unsafe.Sizeof(*" + l.name + ")"
+		lock := receiver + l.prefix + "Lock("
+		edits = append(edits,
+			first(l.file, lock, "if !runtime.SimBeforeLock(sys.GetCallerPC()) { return }"),
+			edit{l.file, lock, end, "\nruntime.SimAfterLock(" + extent + ", sys.GetCallerPC()) }"},
+			first(l.file, receiver+"Try"+l.prefix+"Lock(", "if !runtime.SimBeforeLock(sys.GetCallerPC()) { return true }"),
+			first(l.file, receiver+l.prefix+"Unlock(", "if !runtime.SimBeforeUnlock("+extent+") { return }"))
+	}
+	return edits
+}
+
+var randomEdits = []edit{
+	// The compiler calls rand itself for the seed of a map that does not escape.
+	first("runtime/rand.go", "func rand(", "if mainStarted { return simHashSeed }"),
+	{"runtime/alg.go", "func alginit(", "uintptr(bootstrapRand())", "uintptr(i+1) * 0x9e3779b1"},
+	{"runtime/alg.go", "func initAlgAES(", "bootstrapRand()", "uint64(i+1) * simHashSeed"},
+	{"internal/runtime/maps/table.go", "func (it *Iter) Init(", "it.entryOffset = rand()", "it.entryOffset = simMapOffset()"},
+	{"internal/runtime/maps/table.go", "func (it *Iter) Init(", "it.dirOffset = rand()", "it.dirOffset = it.entryOffset >> 32"},
+	{"internal/runtime/maps/runtime.go", "", "\nfunc rand() uint64\n", "@\n//go:linkname simMapOffset\nfunc simMapOffset() uint64\n"},
+
+	first("math/rand/rand.go", "func New(", "src = simOwnSource(src)"),
+	first("math/rand/rand.go", "func Seed(", "return"),
+	// A new generator has no bytes left over from a Read in another run.
+	first("math/rand/rand.go", "func globalRand(", "return &Rand{src: simSource{}, s64: simSource{}}"),
+	first("math/rand/v2/rand.go", "func New(", "src = simOwnSource(src)"),
+	{"math/rand/v2/rand.go", "", "&Rand{src: runtimeSource{}}", "&Rand{src: simSource{}}"},
+	imports("crypto/internal/sysrand/rand.go", "sysrand", `"runtime"`),
+	first("crypto/internal/sysrand/rand.go", "func Read(", "runtime.SimRead(b); return"),
+	imports("hash/maphash/maphash_runtime.go", "maphash", `"runtime"`),
+	first("hash/maphash/maphash_runtime.go", "func randUint64(", "return runtime.SimRandom()"),
+}
+
+var failureEdits = []edit{
+	{"runtime/panic.go", "func gopanic(", "preprintpanics(&p)", "SimFail(e); @"},
+	first("runtime/panic.go", "func fatal(", "if SimIsInside() && getg().m.locks == 0 { simFatal(s) }"),
+	first("os/proc.go", "func Exit(", `runtime.SimFail("the node calls os.Exit")`),
+}
