@@ -190,6 +190,9 @@ static const struct option_row *find_option(int key) {
 static bool set_option(struct options *o, int key, const char *value) {
     const struct option_row *row = find_option(key);
     assert(row != NULL);
+    if (o->given_count < OPTIONS_GIVEN_MAX)
+        o->given[o->given_count] = (struct given_option){row, value};
+    o->given_count++;
     if (option_set(row, o, value)) return true;
     if (o->node_problem.text[0] != 0)
         return fail("--%s '%s': %s", row->name, value, o->node_problem.text);
@@ -234,6 +237,8 @@ static bool parse_command(struct options *o, int argc, char **argv) {
     if (is_missing && strcmp(command->name, "new-node") == 0)
         return fail("new-node needs a language (c, cpp, rust, go, python or java) and a new "
                     "directory");
+    if (is_missing && strcmp(command->name, "lab") == 0)
+        return fail("lab needs the directory of a solution; see 'raftsim lab --help'");
     if (is_missing)
         return fail("%s needs a file; see 'raftsim %s --help'", command->name, command->name);
     if (arguments > 0) {

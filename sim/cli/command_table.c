@@ -97,6 +97,14 @@ const struct command_row command_table[] = {
      "Create the directory DIR with a sample Raft, its test and a copy of the SDK. LANGUAGE is c,\n"
      "cpp, rust, go, python or java. The sample passes all checks; replace it with your own Raft.\n",
      "  raftsim new-node rust mine\n"},
+    {"lab", command_lab, "DIR [OPTION]...", 1, 1, NULL,
+     "build and test a solution of the Raft lab of MIT 6.5840",
+     "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"
+     "package of an edition from 2023 to 2026, or a directory above it, and is only read. The\n"
+     "build needs Go and a C compiler. The other options, and the exit status, are those of 'run'.\n",
+     "  raftsim lab src/raft1\n"
+     "  raftsim lab src/raft1 --part C --time 5m -j 4\n"
+     "  raftsim lab src/raft --field commit=lastCommitted --field base=log.offset\n"},
     {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, NULL,
      "run the conformance tests against a Raft implementation",
      "Run the conformance tests against a node in a shared library. A test is skipped if it\n"

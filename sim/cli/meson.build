@@ -9,6 +9,7 @@ module_sources = files(
   'commands/command_explore.c',
   'commands/command_fmt.c',
   'commands/command_fuzz.c',
+  'commands/command_lab.c',
   'commands/command_list.c',
   'commands/command_merge.c',
   'commands/command_new_node.c',

@@ -305,6 +305,22 @@ static bool set_max_memory(struct options *o, const char *value) {
     return end != NULL && *end == 0 && bytes > 0;
 }
 
+/* ---- lab: command_lab.c passes the values on, so they are only validated ---- */
+
+static bool check_part(struct options *o, const char *value) {
+    (void)o;
+    return value[0] >= 'A' && value[0] <= 'D' && value[1] == 0;
+}
+
+static bool check_field(struct options *o, const char *value) {
+    static const char *const prefixes[] = {"vote=", "log=", "commit=", "base=", "base-term="};
+    (void)o;
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
+        if (strncmp(value, prefixes[i], strlen(prefixes[i])) == 0)
+            return value[strlen(prefixes[i])] != 0;
+    return false;
+}
+
 /* ---- output ---- */
 
 static bool set_checkout(struct options *o, const char *value) {
@@ -547,6 +563,12 @@ const struct option_row option_table[] = {
            CUSTOM("NAME", set_node, a_node)),
     OPTION(RUNNING, "quick", "bench", "run fewer rounds, for a faster but less precise result",
            FLAG(quick)),
+    OPTION(CLUSTER, "part", "lab",
+           "test the lab up to this part (default: the last one that works)",
+           CUSTOM("A, B, C, D", check_part, "A or B or C or D")),
+    OPTION(CHECKS, "field", "lab", "read vote, log, commit, base or base-term from this field",
+           CUSTOM("NAME=FIELD", check_field,
+                  "vote, log, commit, base or base-term, then '=' and a field of the Raft struct")),
     OPTION(RUNNING, "path", "adapters", "build with the checkout of the library in DIR",
            CUSTOM("DIR", set_checkout, "a directory")),
     OPTION(CHECKS, "known-bugs", "check-node",

@@ -8,10 +8,16 @@
 #include "output.h"
 #include "scenario_job.h"
 
-enum { OPTIONS_MUTANTS_MAX = 256 };
+enum { OPTIONS_MUTANTS_MAX = 256, OPTIONS_GIVEN_MAX = 100 };
 
 struct command_row;
+struct option_row;
 struct report_format;
+
+struct given_option {
+    const struct option_row *row;
+    const char *value; /* Borrowed from the command line. */
+};
 
 /* The options of all commands: each command reads its own. */
 struct options {
@@ -64,6 +70,9 @@ struct options {
     bool is_verbose;            /* A finding includes its last actions and the node states. */
     bool no_shrink;             /* run, report */
     bool has_seeds, has_checks; /* run: --seed or --seeds, and --check, were given. */
+    /* lab: the options to pass on, in their order. The count includes those that did not fit. */
+    struct given_option given[OPTIONS_GIVEN_MAX];
+    size_t given_count;
 };
 
 #endif

@@ -1,0 +1,225 @@
+// Builder makes a node of raftsim from a solution of the Raft lab. lab.sh calls it:
+//
+//	builder LAB WORK RAFTSIM DIR [--part=PART] [--field=NAME=PATH]... [OTHER OPTION]...
+//
+// LAB is the root of this module, and WORK is a temporary directory that holds buildnode of the
+// Go SDK. The builder reports what it found to standard error, and prints the options with which
+// `raftsim run` tests the node.
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"go/version"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"raftsimlab/profile"
+)
+
+type builder struct {
+	*solution
+	lab, work, raftsim string
+	choices            profile.Choices
+	isQuiet            bool
+}
+
+func main() {
+	b := &builder{lab: os.Args[1], work: os.Args[2], raftsim: os.Args[3]}
+	b.choices.Fields = map[string]string{}
+	for _, option := range os.Args[5:] {
+		switch name, value, _ := strings.Cut(option, "="); name {
+		case "--part":
+			b.choices.Part = profile.Part(value)
+		case "--field":
+			field, path, _ := strings.Cut(value, "=")
+			b.choices.Fields[field] = path
+		case "--quiet":
+			b.isQuiet = true
+		}
+	}
+	if err := b.run(os.Args[4]); err != nil {
+		fmt.Fprintln(os.Stderr, "raftsim:", err)
+		os.Exit(2)
+	}
+}
+
+func (b *builder) run(given string) (err error) {
+	if b.solution, err = findSolution(given); err != nil {
+		return err
+	}
+	library, err := outputPath(given)
+	if err != nil {
+		return err
+	}
+	if !b.isQuiet {
+		fmt.Fprintf(os.Stderr, "building %s (edition %s) as %s\n", b.importPath(), b.edition, library)
+	}
+	if err := b.createModules(); err != nil {
+		return err
+	}
+	p, err := b.runTrial()
+	if err != nil {
+		return err
+	}
+	if p.Error != "" {
+		return errors.New(p.Error)
+	}
+	if p.Part == profile.Elections && p.Level < 2 && p.Unfinished == "" {
+		return fmt.Errorf("cannot test elections, because %s", p.Doubt)
+	}
+	b.report(p)
+	if err := b.build("Register", p, library); err != nil {
+		return err
+	}
+	fmt.Println("--node=" + library)
+	if p.Part == profile.Elections {
+		fmt.Println("--set=client=0")
+	}
+	return nil
+}
+
+// outputPath names the library after the given directory, so that the scenarios of earlier campaigns
+// replay on the current code.
+func outputPath(given string) (string, error) {
+	directory, err := realPath(given)
+	if err != nil {
+		return "", err
+	}
+	current, err := realPath(".")
+	if err != nil {
+		return "", err
+	}
+	if relative, err := filepath.Rel(directory, current); err == nil && filepath.IsLocal(relative) {
+		return "", fmt.Errorf("%s is only read, but the results go to the current directory; run the command outside of it", directory)
+	}
+	name := regexp.MustCompile(`[^\w.-]`).ReplaceAllString(filepath.Base(directory), "_")
+	return "build/lab/" + name + ".so", os.MkdirAll("build/lab", 0o777)
+}
+
+// ---- building ----
+
+const manifestFormat = `module node
+
+go %[1]s
+
+require (
+	%[2]s v0.0.0
+	raftsim v0.0.0
+	raftsimlab v0.0.0
+)
+
+replace (
+	%[2]s => ../solution
+	raftsim => %[3]q
+	raftsimlab => %[4]q
+)
+`
+
+const mainFormat = `%spackage main
+
+import (
+	solution %q
+	"raftsimlab/driver"
+)
+
+func init() { driver.%s(solution.Make, %q, %q) }
+
+func main() {}
+`
+
+func (b *builder) createModules() error {
+	if err := b.copyTo(filepath.Join(b.work, "solution")); err != nil {
+		return err
+	}
+	goVersion := "1.25" // That of this module.
+	if version.Compare("go"+b.goVersion, "go"+goVersion) > 0 {
+		goVersion = b.goVersion
+	}
+	if err := writeFile(filepath.Join(b.work, "node/go.sum"), string(readOptional(b.directory, "../go.sum"))); err != nil {
+		return err
+	}
+	manifest := fmt.Sprintf(manifestFormat, goVersion, b.module, filepath.Join(b.lab, "../go/raftsim"), b.lab)
+	return writeFile(filepath.Join(b.work, "node/go.mod"), manifest)
+}
+
+// build links the solution with a call of this function of the driver.
+func (b *builder) build(function string, argument any, library string) error {
+	data, err := json.Marshal(argument)
+	if err != nil {
+		return err
+	}
+	directive := ""
+	if version.Compare("go"+b.goVersion, "go1.23") < 0 {
+		directive = "//go:debug asynctimerchan=1\n" // The main module decides how timer channels behave.
+	}
+	source := fmt.Sprintf(mainFormat, directive, b.importPath(), function, b.module, data)
+	if err := writeFile(filepath.Join(b.work, "node/main.go"), source); err != nil {
+		return err
+	}
+	if library, err = filepath.Abs(library); err != nil {
+		return err
+	}
+	command := exec.Command(filepath.Join(b.work, "buildnode"), "-o", library, ".", "--", "-mod=mod", "-buildvcs=false")
+	command.Dir, command.Stdout, command.Stderr = filepath.Join(b.work, "node"), os.Stderr, os.Stderr
+	if err := command.Run(); err != nil {
+		return fmt.Errorf("cannot build %s", b.directory)
+	}
+	return nil
+}
+
+// runTrial runs the trial in a simulation of one node, which ends the process when it is done.
+func (b *builder) runTrial() (p profile.Profile, err error) {
+	library, scenario, result := filepath.Join(b.work, "trial.so"), filepath.Join(b.work, "trial.scn"), filepath.Join(b.work, "profile")
+	if err := b.build("RegisterTrial", b.choices, library); err != nil {
+		return p, err
+	}
+	if err := writeFile(scenario, "cluster 1\nrun 600s\n"); err != nil {
+		return p, err
+	}
+	command := exec.Command(b.raftsim, "replay", scenario, "--node", library)
+	if command.Path, err = filepath.Abs(command.Path); err != nil {
+		return p, err
+	}
+	command.Dir = b.work // A solution may create log files.
+	command.Env = append(os.Environ(), "RAFTSIM_LAB_PROFILE="+result)
+	output, runErr := command.CombinedOutput()
+	data, err := os.ReadFile(result)
+	if err != nil {
+		return p, fmt.Errorf("cannot start the solution (%v):\n%s", runErr, bytes.TrimSpace(output))
+	}
+	return p, json.Unmarshal(data, &p)
+}
+
+// ---- the report ----
+
+func (b *builder) report(p profile.Profile) {
+	if !b.isQuiet {
+		tested := map[profile.Part]string{
+			profile.Elections:   "part A, without commands, crashes or snapshots",
+			profile.Replication: "parts A and B, without crashes or snapshots",
+			profile.Persistence: "parts A to C, without snapshots",
+			profile.Snapshots:   "parts A to D",
+		}
+		fmt.Fprintf(os.Stderr, "testing %s; election timeout %v..%v, heartbeat %v\n", tested[p.Part], p.ElectionMin, p.ElectionMax, p.Heartbeat)
+	}
+	if !b.isQuiet && p.Level > 0 {
+		used := "term and role from GetState"
+		for _, name := range profile.FieldNames {
+			if path := p.Fields[name]; path != "" {
+				used += fmt.Sprintf(", %s=%s", name, path)
+			}
+		}
+		fmt.Fprintln(os.Stderr, "reading", used)
+	}
+	if p.Unfinished != "" {
+		fmt.Fprintf(os.Stderr, "raftsim: warning: testing at level %d of 2, because the solution failed to %s in a trial run\n", p.Level, p.Unfinished)
+	} else if p.Level < 2 {
+		fmt.Fprintf(os.Stderr, "raftsim: warning: testing at level %d of 2, because %s\n", p.Level, p.Doubt)
+	}
+}

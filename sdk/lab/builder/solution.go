@@ -1,0 +1,217 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"go/build"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// solution is a student's Raft package, in the course's module.
+type solution struct {
+	directory string // Absolute. Its parent is the root of the module.
+	module    string
+	goVersion string // Of the module's go.mod. It decides the meaning of loop variables and timers.
+	edition   string
+	isModular bool // From 2025: the persister and ApplyMsg have packages of their own.
+}
+
+var (
+	makeFunction = regexp.MustCompile(`(?m)^func Make\(`)
+	labrpcImport = regexp.MustCompile(`"([^"\s]+)/labrpc"`)
+	goDirective  = regexp.MustCompile(`(?m)^go\s+(\d\S*)`)
+)
+
+// findSolution accepts the Raft package, the course's directory src, and the directory above that.
+func findSolution(given string) (*solution, error) {
+	if _, err := os.ReadDir(given); err != nil {
+		return nil, err
+	}
+	for _, below := range []string{".", "raft1", "src/raft1", "raft", "src/raft"} {
+		directory, err := realPath(filepath.Join(given, below))
+		if err == nil && makeFunction.Match(readSources(directory)) {
+			return examine(directory)
+		}
+	}
+	return nil, fmt.Errorf("%s: no Go file declares the function Make, here or in raft1, raft, src/raft1 or src/raft", given)
+}
+
+func realPath(path string) (string, error) {
+	path, err := filepath.Abs(path)
+	if err != nil {
+		return "", err
+	}
+	return filepath.EvalSymlinks(path)
+}
+
+// readSources returns the text of a package's Go files, for searching. A file that cannot be read is
+// reported when it is copied.
+func readSources(directory string) (text []byte) {
+	entries, _ := os.ReadDir(directory)
+	for _, entry := range entries {
+		if strings.HasSuffix(entry.Name(), ".go") {
+			text = append(append(text, readOptional(directory, entry.Name())...), '\n')
+		}
+	}
+	return text
+}
+
+func readOptional(path ...string) []byte {
+	data, _ := os.ReadFile(filepath.Join(path...))
+	return data
+}
+
+// examine detects the edition. The two editions of each layout differ only in what the driver does not
+// use, so a solution that comes without the course's files can belong to either.
+func examine(directory string) (*solution, error) {
+	text := readSources(directory)
+	contains := func(text []byte, part string) bool { return bytes.Contains(text, []byte(part)) }
+	match := labrpcImport.FindSubmatch(text)
+	if match == nil {
+		return nil, fmt.Errorf("%s: this is not a solution of the lab, because it does not import labrpc", directory)
+	}
+	s := &solution{directory: directory, module: string(match[1]), goVersion: "1.15", edition: "2023 or 2024"}
+	s.isModular = contains(text, `"`+s.module+`/tester1"`)
+	persister := readOptional(directory, "../tester1/persister.go")
+	switch {
+	case s.isModular && contains(persister, ") Checkpoint("):
+		s.edition = "2026"
+	case s.isModular && contains(persister, ") Copy("):
+		s.edition = "2025"
+	case s.isModular:
+		s.edition = "2025 or 2026"
+	case strings.HasPrefix(s.module, ".") || contains(text, ") SaveStateAndSnapshot(") && !contains(text, "Persister) Save("):
+		return nil, fmt.Errorf("%s: this is the lab of 2022 or earlier; the editions of 2023 to 2026 are supported", directory)
+	case contains(text, "func TestInitialElection2A("):
+		s.edition = "2023"
+	case contains(text, "func TestInitialElection3A("):
+		s.edition = "2024"
+	}
+	if match := goDirective.FindSubmatch(readOptional(directory, "../go.mod")); match != nil {
+		s.goVersion = string(match[1])
+	} else if s.isModular {
+		s.goVersion = "1.22"
+	}
+	return s, nil
+}
+
+func (s *solution) importPath() string { return s.module + "/" + filepath.Base(s.directory) }
+
+// isCourseFile is true for the course's test harness and persister in the Raft package.
+func (s *solution) isCourseFile(name string) bool {
+	if s.isModular {
+		return slices.Contains([]string{"test.go", "server.go", "proxy.go"}, name)
+	}
+	return name == "config.go" || name == "persister.go"
+}
+
+// replacement returns the driver's package for one of the course, or "".
+func (s *solution) replacement(path string) string {
+	switch name, _ := strings.CutPrefix(path, s.module+"/"); {
+	case name == "labrpc", name == "labgob", name == "raftapi" && len(readSources(filepath.Join(s.directory, "../raftapi"))) == 0:
+		return "raftsimlab/course/" + name
+	case name == "tester1":
+		return "raftsimlab/course/tester"
+	}
+	return ""
+}
+
+// ---- copying ----
+
+// copier copies the Raft package, and the packages of its module that it imports.
+type copier struct {
+	*solution
+	target          string
+	done            map[string]bool
+	hasDependencies bool // It imports packages of other modules.
+}
+
+func (c *copier) copyPackage(path string) error {
+	if c.done[path] {
+		return nil
+	}
+	c.done[path] = true
+	relative := strings.TrimPrefix(path, c.module+"/")
+	source := filepath.Join(c.directory, "..", relative)
+	entries, err := os.ReadDir(source)
+	if err != nil {
+		return fmt.Errorf("cannot read the package %s: %w", path, err)
+	}
+	for _, entry := range entries {
+		name := entry.Name()
+		if !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") || source == c.directory && c.isCourseFile(name) {
+			continue
+		}
+		// A syntax error is left for the compiler to report.
+		if isBuilt, err := build.Default.MatchFile(source, name); err == nil && !isBuilt {
+			continue
+		}
+		if err := c.copyFile(filepath.Join(source, name), filepath.Join(c.target, relative, name)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// copyFile changes only imports. Its line directive makes errors and backtraces name the original.
+func (c *copier) copyFile(source, target string) error {
+	text, err := os.ReadFile(source)
+	if err != nil {
+		return err
+	}
+	text = bytes.TrimPrefix(text, []byte("\uFEFF"))
+	files := token.NewFileSet()
+	file, err := parser.ParseFile(files, source, text, parser.ImportsOnly)
+	if err != nil {
+		return err
+	}
+	for _, spec := range slices.Backward(file.Imports) {
+		path, _ := strconv.Unquote(spec.Path.Value) // The parser has checked it.
+		first, _, _ := strings.Cut(path, "/")
+		if other := c.replacement(path); other != "" {
+			start := files.Position(spec.Path.Pos()).Offset
+			text = slices.Replace(text, start, start+len(spec.Path.Value), []byte(strconv.Quote(other))...)
+		} else if strings.HasPrefix(path, c.module+"/") {
+			if err := c.copyPackage(path); err != nil {
+				return err
+			}
+		} else if strings.Contains(first, ".") {
+			c.hasDependencies = true
+		}
+	}
+	if filepath.Dir(source) == c.directory && !c.isModular && makeFunction.Match(text) {
+		alias := fmt.Sprintf("package %s\n\nimport \"raftsimlab/course/tester\"\n\ntype Persister = tester.Persister\n", file.Name)
+		if err := writeFile(filepath.Join(filepath.Dir(target), "persister.go"), alias); err != nil {
+			return err
+		}
+	}
+	return writeFile(target, fmt.Sprintf("//line %s:1:1\n%s", source, text))
+}
+
+// copyTo creates the module in a directory. It keeps the course's go.mod only if that is needed, because
+// Go would otherwise download the libraries of the course's tests.
+func (s *solution) copyTo(target string) error {
+	c := &copier{solution: s, target: target, done: map[string]bool{}}
+	if err := c.copyPackage(s.importPath()); err != nil {
+		return err
+	}
+	manifest := fmt.Sprintf("module %s\n\ngo %s\n", s.module, s.goVersion)
+	if own := readOptional(s.directory, "../go.mod"); c.hasDependencies && own != nil {
+		manifest = string(own)
+	}
+	return writeFile(filepath.Join(target, "go.mod"), manifest)
+}
+
+func writeFile(path, text string) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		return err
+	}
+	return os.WriteFile(path, []byte(text), 0o666)
+}

@@ -1,0 +1,145 @@
+package driver
+
+import (
+	"encoding/json"
+	"reflect"
+
+	"raftsim"
+	"raftsim/goroutines"
+	"raftsimlab/profile"
+)
+
+// Register makes the solution the node of this library. `module` is the import path of its module, and
+// `result` is the JSON that the trial run wrote.
+func Register(makeRaft any, module, result string) {
+	s := &subject{makeRaft: makeRaft}
+	must(json.Unmarshal([]byte(result), &s.Profile))
+	declaration := raftsim.Declaration{
+		Level:        s.Level,
+		Requirements: raftsim.NoPowerLoss,
+		CommandMax:   commandSize,
+		ElectionMin:  s.ElectionMin, ElectionMax: s.ElectionMax, Heartbeat: s.Heartbeat,
+	}
+	if s.Part < profile.Persistence {
+		declaration.Requirements |= raftsim.NoCrashes
+	}
+	if s.Part == profile.Snapshots {
+		declaration.Capabilities = raftsim.Snapshots
+	}
+	// A stall in a critical section would let Status see a half-updated state.
+	goroutines.Register(declaration, goroutines.Options{Subject: []string{module}, AtomicLocks: true}, s.start)
+}
+
+// subject is what all nodes of the library share.
+type subject struct {
+	profile.Profile
+	makeRaft                          any
+	hasFields                         bool
+	vote, log, commit, base, baseTerm field // Without steps, and then no integer, if they are unused.
+}
+
+func (s *subject) findFields(root reflect.Type) {
+	fields := listFields(root)
+	for i, f := range []*field{&s.vote, &s.log, &s.commit, &s.base, &s.baseTerm} {
+		*f, _ = findField(fields, s.Fields[profile.FieldNames[i]])
+	}
+	s.hasFields = true
+}
+
+// node is one peer with its service. The peer number i is the node with the id i+1.
+type node struct {
+	*subject
+	*service
+	config raftsim.Config
+
+	// What Status remembers between events.
+	term, commitMax int
+	isCandidate     bool
+	view            logView
+}
+
+func (s *subject) start(host *goroutines.Host, config raftsim.Config) *node {
+	n := &node{subject: s, service: newService(host), config: config}
+	persister := openPersister(host.Host)
+	snapshot := persister.ReadSnapshot()
+	n.peer = newPeer(s.makeRaft, int(config.ID)-1, config.NodeCount, persister, n.call)
+	if !s.hasFields {
+		s.findFields(n.value.Type())
+	}
+	n.term = -1
+	if !config.IsProbe {
+		n.service.start(snapshot)
+	}
+	return n
+}
+
+// ---- RPC ----
+
+// call fails after two election timeouts, so that a reply can arrive in a later term.
+func (n *node) call(to int, method string, args, reply any) bool {
+	request := goroutines.Message{Body: encodeRequest(method, args)}
+	if raftsim.ID(to+1) == n.config.ID {
+		_, result := n.serve(request.Body)
+		decode(encode(nil, result), reply)
+		return true
+	}
+	if n.config.IsTracing {
+		request.Label = label(method, "", args)
+	}
+	data, err := n.host.Call(raftsim.ID(to+1), request, 2*n.ElectionMax)
+	if err == nil {
+		decode(data, reply)
+	}
+	return err == nil
+}
+
+// Serve handles a request of another peer.
+func (n *node) Serve(_ raftsim.ID, request []byte) (goroutines.Message, bool) {
+	method, result := n.serve(request)
+	reply := goroutines.Message{Body: encode(nil, result)}
+	if n.config.IsTracing {
+		reply.Label = label(method, "-reply", result)
+	}
+	if n.isCandidate {
+		kind := packetType(method)
+		n.isCandidate = kind == "vote" || kind == "pre-vote"
+	}
+	return reply, true
+}
+
+// ---- reports for raftsim's checks ----
+
+// Status reads the peer's state. GetState does not distinguish candidates from followers, so a peer counts
+// as a candidate from its vote for itself until it gets a request from a leader.
+func (n *node) Status() raftsim.Status {
+	term, isLeader := n.GetState()
+	status := raftsim.Status{Term: uint64(max(term, 0))}
+	// Some solutions leave the vote of term 0 at the zero value.
+	if vote := n.vote.number(n.value); term > 0 && vote >= 0 && vote < n.config.NodeCount {
+		status.Vote = raftsim.ID(vote + 1)
+	}
+	isNewTerm := n.term >= 0 && term != n.term
+	n.term, n.isCandidate = term, !isLeader && status.Vote == n.config.ID && (isNewTerm || n.isCandidate)
+	if isLeader {
+		status.Role, status.Leader = raftsim.Leader, n.config.ID
+	} else if n.isCandidate {
+		status.Role = raftsim.Candidate
+	}
+	if n.Level < 2 || n.Part == profile.Elections {
+		return status
+	}
+	n.view = logView{n.Log, n.log.value(n.value), n.base.index(n.value)}
+	// The rule of figure 2 lets a follower's commit index decrease, which is harmless.
+	n.commitMax = max(n.commitMax, n.commit.index(n.value))
+	status.Commit, status.Base, status.Last = uint64(n.commitMax), uint64(n.view.base), uint64(n.view.last())
+	if status.Base > 0 {
+		status.BaseTerm = uint64(n.baseTerm.index(n.value))
+	}
+	return status
+}
+
+// Entry reads an entry of the log that Status has seen.
+func (n *node) Entry(index uint64) raftsim.Entry {
+	term, command := n.view.entry(int(index))
+	return raftsim.Entry{Term: uint64(term), Command: command}
+}

@@ -1,0 +1,160 @@
+package driver
+
+import (
+	"encoding/binary"
+	"fmt"
+	"reflect"
+
+	"raftsim"
+	"raftsim/goroutines"
+)
+
+// commandSize leaves room only for the header of a command. Without sessions that is just its id, which
+// the solution gets as an int.
+const commandSize = 24
+
+// service uses a peer as the course's key-value server does. One goroutine calls Start, and another
+// reads applyCh and calls Snapshot.
+type service struct {
+	*peer
+	host *goroutines.Host
+
+	requests []uint64      // They wait for Start, which must get them in order.
+	proposed chan struct{} // There are new requests.
+	// The index that Start has returned for each command that awaits its reply; 0 until it returns.
+	pending map[uint64]int
+
+	compact           chan struct{}
+	applied, snapshot int
+	isSnapshotDue     bool // After the next command.
+}
+
+func newService(host *goroutines.Host) *service {
+	return &service{host: host, proposed: make(chan struct{}, 1), pending: map[uint64]int{}, compact: make(chan struct{}, 1)}
+}
+
+// start gets the snapshot that the persister had before Make.
+func (s *service) start(snapshot []byte) {
+	if index, state, ok := decodeSnapshot(snapshot); ok {
+		s.restore(index, state)
+	} else if len(snapshot) > 0 {
+		panic("the persister holds a snapshot that the service did not create")
+	}
+	go s.startCommands()
+	go s.readApplyCh()
+}
+
+func signal(channel chan struct{}) {
+	select {
+	case channel <- struct{}{}:
+	default:
+	}
+}
+
+// ---- commands ----
+
+// Propose queues a command.
+func (s *service) Propose(request uint64, _ raftsim.Command) {
+	s.requests = append(s.requests, request)
+	signal(s.proposed)
+}
+
+func (s *service) startCommands() {
+	for range s.proposed {
+		for len(s.requests) > 0 {
+			request := s.requests[0]
+			s.requests, s.pending[request] = s.requests[1:], 0
+			index, _, isLeader := s.Start(int(request))
+			if _, isPending := s.pending[request]; isPending && isLeader {
+				s.pending[request] = index
+			} else if isPending {
+				delete(s.pending, request)
+				s.host.Refuse(request, 0)
+			}
+		}
+	}
+}
+
+func (s *service) readApplyCh() {
+	cases := []reflect.SelectCase{{Dir: reflect.SelectRecv, Chan: s.applyCh}, {Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.compact)}}
+	for {
+		chosen, value, ok := reflect.Select(cases)
+		if !ok {
+			return
+		}
+		if chosen == 1 {
+			s.takeSnapshot()
+			s.isSnapshotDue = true
+		} else if m := readApplyMsg(value); m.isCommand {
+			s.apply(m)
+		} else if m.isSnapshot {
+			s.install(m)
+		}
+	}
+}
+
+func (s *service) apply(m applyMsg) {
+	if m.index < 1 {
+		panic(fmt.Sprintf("applyCh delivered a command at index %d, but indexes start at 1", m.index))
+	}
+	s.applied = m.index
+	if m.command == 0 {
+		return
+	}
+	command := make([]byte, commandSize)
+	binary.LittleEndian.PutUint64(command, m.command)
+	s.host.Apply(uint64(m.index), command)
+	if index, ok := s.pending[m.command]; ok {
+		if index != 0 && index != m.index {
+			panic(fmt.Sprintf("Start returned index %d for a command that applyCh delivered at index %d", index, m.index))
+		}
+		delete(s.pending, m.command)
+		s.host.Reply(m.command, raftsim.OK)
+	}
+	if s.isSnapshotDue {
+		s.isSnapshotDue = false
+		s.takeSnapshot()
+	}
+}
+
+// ---- snapshots ----
+
+// Compact takes a snapshot now, and another after the next command. The second call of Snapshot may come
+// while the peer is about to deliver further commands, as it does in the course's tests.
+func (s *service) Compact() { signal(s.compact) }
+
+func (s *service) takeSnapshot() {
+	if s.applied > s.snapshot {
+		s.snapshot = s.applied
+		s.Snapshot(s.applied, encodeSnapshot(s.applied, s.host.Snapshot()))
+	}
+}
+
+func (s *service) install(m applyMsg) {
+	index, state, ok := decodeSnapshot(m.snapshot)
+	if !ok {
+		panic("applyCh delivered a snapshot that the service did not create")
+	}
+	if index != m.index {
+		panic(fmt.Sprintf("applyCh delivered the snapshot of index %d with SnapshotIndex %d", index, m.index))
+	}
+	s.restore(index, state)
+}
+
+func (s *service) restore(index int, state []byte) {
+	s.applied, s.snapshot = index, index
+	s.host.Restore(uint64(index), state)
+}
+
+// A snapshot starts with its index, because the persister does not return that.
+func encodeSnapshot(index int, state []byte) []byte {
+	return append(binary.LittleEndian.AppendUint64(nil, uint64(index)), state...)
+}
+
+func decodeSnapshot(snapshot []byte) (index int, state []byte, ok bool) {
+	const indexSize = 8
+	if len(snapshot) < indexSize {
+		return 0, nil, false
+	}
+	return int(binary.LittleEndian.Uint64(snapshot)), snapshot[indexSize:], true
+}

@@ -1,0 +1,113 @@
+package driver
+
+import (
+	"slices"
+	"time"
+
+	"raftsimlab/course/tester"
+)
+
+const (
+	trialPeers   = 3
+	trialLatency = time.Millisecond
+	trialTimeout = 50 * time.Millisecond // Until a call of an isolated peer fails.
+)
+
+// member is a peer of the trial run, with all that its network and its service have seen.
+type member struct {
+	*peer
+	me         int
+	persister  *tester.Persister
+	isIsolated bool
+
+	applied, base int
+	heard         time.Time       // When it last got a request.
+	gaps          []time.Duration // Between those requests.
+	silence       time.Duration   // From the last request to its next own one; 0: it has sent none.
+}
+
+// network connects the peers of the trial run, all of which live in one simulated node.
+type network struct {
+	makeRaft any
+	members  [trialPeers]*member
+	id       *identifier
+}
+
+// start starts a peer. Its earlier instance keeps running in isolation, because not every edition has
+// a method that stops it.
+func (n *network) start(me int) {
+	m := &member{me: me}
+	var state, snapshot []byte
+	if old := n.members[me]; old != nil {
+		old.isIsolated = true
+		state, snapshot = old.persister.ReadRaftState(), old.persister.ReadSnapshot()
+		m.applied, m.base = old.base, old.base
+	}
+	m.persister = tester.NewPersister(state, snapshot, func([]byte, []byte, bool) {})
+	m.peer = newPeer(n.makeRaft, me, trialPeers, m.persister, func(to int, method string, args, reply any) bool {
+		return n.call(m, to, method, args, reply)
+	})
+	n.members[me] = m
+	if n.id == nil {
+		n.id = newIdentifier(m.value.Type())
+	}
+	go m.readApplyCh()
+}
+
+func (m *member) readApplyCh() {
+	for value, ok := m.applyCh.Recv(); ok; value, ok = m.applyCh.Recv() {
+		message := readApplyMsg(value)
+		if message.isSnapshot {
+			m.base = message.index
+		}
+		if message.isSnapshot || message.isCommand {
+			m.applied = message.index
+		}
+	}
+}
+
+func (n *network) call(from *member, to int, method string, args, reply any) bool {
+	request := encodeRequest(method, args)
+	if from.peer != nil {
+		n.id.observeVote(from.value, from.me, true)
+	}
+	if from.silence == 0 && !from.heard.IsZero() {
+		from.silence = time.Since(from.heard)
+	}
+	time.Sleep(trialLatency)
+	target := n.members[to]
+	if from.isIsolated || target == nil || target.isIsolated {
+		time.Sleep(trialTimeout)
+		return false
+	}
+	if !target.heard.IsZero() {
+		target.gaps = append(target.gaps, time.Since(target.heard))
+	}
+	target.heard, target.silence = time.Now(), 0
+	_, result := target.serve(request)
+	n.id.observeVote(target.value, to, false)
+	data := encode(nil, result)
+	time.Sleep(trialLatency)
+	decode(data, reply)
+	return true
+}
+
+func (n *network) connected() []*member {
+	return slices.DeleteFunc(slices.Clone(n.members[:]), func(m *member) bool { return m.isIsolated })
+}
+
+// leader returns the only leader of the connected peers, if all of them are in its term.
+func (n *network) leader() (leader *member) {
+	members := n.connected()
+	first, _ := members[0].GetState()
+	for _, m := range members {
+		term, isLeader := m.GetState()
+		if term != first || isLeader && leader != nil {
+			return nil
+		}
+		if isLeader {
+			leader = m
+		}
+	}
+	return leader
+}

@@ -1,0 +1,44 @@
+// Package profile holds what the builder and the two libraries of a solution tell each other.
+package profile
+
+import "time"
+
+// Profile is the result of the trial run.
+type Profile struct {
+	Part                                Part // The last part of the lab that is tested.
+	ElectionMin, ElectionMax, Heartbeat time.Duration
+	Level                               int
+	Fields                              map[string]string // The path of each of FieldNames that was identified.
+	Log                                 LogLayout
+	Doubt                               string // Why the level is below 2.
+	Unfinished                          string // The step at which the trial run ended early, if it did.
+	Error                               string // Why an option cannot be obeyed.
+}
+
+// Part is a part of the lab, which includes the earlier ones.
+type Part string
+
+// The parts.
+const (
+	Elections   Part = "A"
+	Replication Part = "B"
+	Persistence Part = "C"
+	Snapshots   Part = "D"
+)
+
+// FieldNames are the roles of the fields that the driver reads. The base is the last index that the
+// snapshot covers.
+var FieldNames = []string{"vote", "log", "commit", "base", "base-term"}
+
+// LogLayout describes the slice of entries.
+type LogLayout struct {
+	Term, Command int // The positions of these fields in an entry.
+	// The number of placeholders, 0 or 1, before the entry base+1: without a snapshot, and with one.
+	Placeholders [2]int
+}
+
+// Choices are the user's options, which replace the results of the trial run.
+type Choices struct {
+	Part   Part              // May be empty.
+	Fields map[string]string // A path, or "none".
+}

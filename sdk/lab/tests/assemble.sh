@@ -1,0 +1,50 @@
+#!/bin/sh
+# assemble.sh DIR EDITION [SCRIPT]... - creates a course directory whose solution is the sample Raft of sdk/go/template in
+# wrapper/wrapper.go. Each SCRIPT then edits it: the name of a .sed file of this directory, such as `stale`, or a sed command.
+#
+# The course's own files are only markers by which the edition is detected. They do not compile, so the driver must replace them.
+set -eu
+tests=$(dirname "$(realpath "$0")")
+src=$1/src edition=$2
+shift 2
+case $edition in
+2023 | 2024) package=$src/raft go=1.15 ;;
+*) package=$src/raft1 go=1.22 ;;
+esac
+
+mkdir -p "$package" "$src/raftsim" "$src/labrpc"
+printf 'module 6.5840\n\ngo %s\n' $go >"$src/go.mod"
+cp "$tests/wrapper/host.go" "$src/raftsim"
+cp "$tests/wrapper/wrapper.go" "$package/raft.go"
+for file in node.go message.go; do
+    sed 's/^package main/package raft/; s|"raftsim"|"6.5840/raftsim"|; /^func init/,/^func main/d' "$tests/../../go/template/$file" >"$package/$file"
+done
+
+echo 'not Go' >"$src/labrpc/labrpc.go"
+case $edition in
+2023 | 2024)
+    echo "func TestInitialElection$((edition - 2021))A(" >"$package/test_test.go"
+    echo 'not Go' | tee "$package/config.go" >"$package/persister.go"
+    sed -i '/6.5840\/raftapi/d; /6.5840\/tester1/d; s/raftapi\.Raft/*Raft/; s/raftapi\.//g; s/tester\.//g' "$package/raft.go"
+    sed -n '/^type ApplyMsg/,$ { s/ any$/ interface{}/; p; }' "$tests/../course/raftapi/raftapi.go" >>"$package/raft.go"
+    ;;
+2025)
+    mkdir -p "$src/tester1"
+    echo 'func (*Persister) Copy(' >"$src/tester1/persister.go"
+    echo 'not Go' | tee "$package/server.go" >"$package/test.go"
+    ;;
+2026) # Its raftapi has a field of the student's own.
+    mkdir -p "$src/tester1" "$src/raftapi"
+    echo 'func (*Persister) Checkpoint(' >"$src/tester1/persister.go"
+    echo 'not Go' | tee "$package/server.go" "$package/proxy.go" >"$package/test.go"
+    sed 's/CommandIndex,/& CommandTerm,/' "$tests/../course/raftapi/raftapi.go" >"$src/raftapi/raftapi.go"
+    sed -i 's/CommandValid: true,/& CommandTerm: int(rf.node().termAt(index)),/' "$package/raft.go"
+    ;;
+esac
+
+for script; do
+    before=$(cat "$package/raft.go" "$package/node.go")
+    [ ! -f "$tests/$script.sed" ] || script=$(cat "$tests/$script.sed")
+    sed -i -e "$script" "$package/raft.go" "$package/node.go"
+    [ "$before" != "$(cat "$package/raft.go" "$package/node.go")" ] || { echo "this script changes nothing: $script" >&2 && exit 1; }
+done

@@ -1,0 +1,2 @@
+# A reply from an earlier term is accepted.
+/The reply is stale/d

@@ -1,0 +1,1 @@
+module wrapper // Keeps these files, which assemble.sh arranges, out of the module above.
