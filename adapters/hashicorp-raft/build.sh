@@ -1,0 +1,25 @@
+#!/bin/sh
+# build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter for the release that go.mod pins, for another one from 1.1 on,
+# or for a checkout.
+# shellcheck source=adapters/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+library=github.com/hashicorp/raft
+export GOWORK=off
+copy_project sdk/go/raftsim
+go list -m >/dev/null 2>&1 || unsupported "hashicorp-raft needs Go 1.25 or later, not $(GOTOOLCHAIN=local go env GOVERSION)"
+
+if [ -n "$version" ]; then
+    case ${version#v} in 0.* | 1.0.*) unsupported "hashicorp-raft supports releases from 1.1.0 on, not $version" ;; esac
+    go mod download "$library@v${version#v}" 2>"$work/error" || unsupported "cannot download hashicorp/raft $version: $(tail -n 1 "$work/error")"
+    go mod edit -replace "$library=$library@v${version#v}"
+elif [ -n "$path" ]; then
+    grep -qsx "module $library" "$path/go.mod" || unsupported "$path is not a checkout of $library"
+    ln -s "$path" checkout # `go mod edit` would read an @ in the path as a version.
+    go mod edit -replace "$library=./checkout"
+fi
+[ -z "$version$path" ] || export GOFLAGS="${GOFLAGS:-} -mod=mod"
+
+go build -o "$work/buildnode" raftsim/cmd/buildnode
+tags=''
+grep -qs RequestPreVoteRequest "$(go list -f '{{.Dir}}' "$library")/commands.go" || tags=noprevote
+"$work/buildnode" -o "$output" . -- -tags "$tags"

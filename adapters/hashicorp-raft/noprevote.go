@@ -1,0 +1,13 @@
+//go:build noprevote
+
+package main
+
+import "github.com/hashicorp/raft"
+
+// Releases before 1.7 have no pre-vote.
+const preVoteCapability = 0
+
+type preVoteRequest struct{ Term uint64 }
+type preVoteResponse struct{ Granted bool }
+
+func configurePreVote(*raft.Config, bool) {}

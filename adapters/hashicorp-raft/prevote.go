@@ -1,0 +1,15 @@
+//go:build !noprevote
+
+package main
+
+import (
+	"github.com/hashicorp/raft"
+	"raftsim"
+)
+
+const preVoteCapability = raftsim.PreVote
+
+type preVoteRequest = raft.RequestPreVoteRequest
+type preVoteResponse = raft.RequestPreVoteResponse
+
+func configurePreVote(options *raft.Config, isOn bool) { options.PreVoteDisabled = !isOn }
