@@ -193,6 +193,11 @@ static uint32_t awaited_check(const struct player *p) {
     return last != NULL ? last->word : 0;
 }
 
+/* A panic counts as a death, because it was one before host.h could report it. */
+static bool expects_death(const struct player *p) {
+    return scenario_find(p->scenario, FORM_DEATH) != NULL;
+}
+
 static void begin(struct player *p) {
     struct simulator *sim = p->simulator;
     struct cluster_config *config = &p->setup.settings.config;
@@ -200,7 +205,9 @@ static void begin(struct player *p) {
     bool has_dice = impl->is_strict || node_has_machine(impl);
     if (config->dice == 0 && has_dice && !p->setup.is_manual)
         config->dice = (uint32_t)p->setup.seed;
-    checks_reset(sim->checks, sim->enabled & check_list_read(p->scenario), config);
+    check_set listed = check_list_read(p->scenario);
+    if (expects_death(p)) listed |= check_bit(CHECK_PANIC);
+    checks_reset(sim->checks, sim->enabled & listed, config);
     uint32_t awaited = awaited_check(p);
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
     choices_random(&p->choices, p->setup.seed, &p->setup.odds, NULL);
@@ -232,6 +239,7 @@ static void judge(struct player *p) {
     const struct scenario *s = p->scenario;
     const struct statement *last = scenario_find(s, FORM_VIOLATION);
     bool is_expected = last != NULL && last->word == violation->check + 1;
+    if (violation->check == CHECK_PANIC && expects_death(p)) is_expected = true;
     result->violation = *violation;
     if (is_expected && !p->options->is_lenient) return;
     result->outcome = PLAY_VIOLATED;

@@ -23,6 +23,12 @@ expect 0 "reproduced the expected violation of panic" replay "$shrunk"
 expect_json 1 ".[0] | .signature == \"$signature\" and (.backtrace | length) == 30" replay "$shrunk" --expect pass
 expect 1 "at frame15 <main>" replay "${shrunk%.scn}.run" -v
 
+# A scenario of 0.2.0 expects a panic as a death, and does not list its check.
+edit "$shrunk" death.scn 's/^expect violation panic$/expect death/' '/^check /d;s/^cluster .*/&\ncheck contract/'
+expect 0 "reproduced the expected crash" replay death.scn
+VARIANT=ticks expect 1 "no node has died" replay death.scn
+export VARIANT="panics ticks"
+
 expect_json 1 '(finding.backtrace | length) == 30 and summary.level == 2 and summary.checks_off != []' "$@" --seed 1 --no-shrink
 
 for shard in 1 2; do "$raftsim" "$@" --seeds 1..4 --shard $shard/2 --keep-going --no-shrink --format json >shard-$shard.json; done
