@@ -70,8 +70,7 @@ lint_python() {
 lint_go() {
     unformatted=$(sources '*.go' $outside | xargs gofmt -l) || return 1
     [ -z "$unformatted" ] || { echo "gofmt would change: $unformatted"; return 1; }
-    mkdir -p "$work/go/src" && cp -R sdk/go/raftsim "$work/go/src" &&
-        (cd adapters/etcd-raft && GO111MODULE=off GOPATH=$work/go:/usr/share/gocode go vet .)
+    for module in $(sources go.mod $outside); do (cd "$(dirname "$module")" && go vet ./...) || return 1; done
 }
 
 lint_sdk() {

@@ -1,22 +1,88 @@
 #!/bin/sh
-# build.sh OUTPUT [MODULE@VERSION] - builds the adapter for the version that Debian packages, or for
-# another one, which Go downloads: build.sh ./etcd-3.6.so go.etcd.io/raft/v3@v3.6.0
-set -eu
-output=$(realpath "$1") module=${2:-}
-here=$(dirname "$(realpath "$0")")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-mkdir -p "$work/src/adapter"
-cp -R "$here/../../sdk/go/raftsim" "$work/src"
-cd "$work/src/adapter"
-cp "$here/adapter.go" .
-if [ -n "$module" ]; then
-    sed -i "s,\"go.etcd.io/etcd/raft,\"${module%@*}," adapter.go
-    go mod init adapter
-    go mod edit -require raftsim@v0.0.0 -replace raftsim=../raftsim
-    go get "$module"
-else
-    export GO111MODULE=off GOPATH="$work:${GOPATH:+$GOPATH:}/usr/share/gocode"
-fi
-go build -trimpath -buildmode=c-shared -o "$output" .
-rm -f "${output%.so}.h" # Go writes it for callers in C.
+# build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter with the release that go.mod pins, another one, or a checkout.
+# VERSION is a release from 3.5.0 on, 3.4.3, 3.4.13, or `debian` for Debian's package.
+# Two other forms work: `build.sh OUTPUT MODULE@VERSION`, and `GOPATH=DIR build.sh OUTPUT` if DIR has the library's sources.
+module=
+case $#,${2:-} in 2,*@*) module=$2 && set -- "$1" ;; esac
+# shellcheck source=adapters/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+current=go.etcd.io/raft/v3 debian=/usr/share/gocode tags=''
+export GO111MODULE=on GOWORK=off CGO_ENABLED=1
+copy_project sdk/go/raftsim
+
+# require_go FILE - refuses a toolchain that is too old for that go.mod, unless it switches to a newer one by itself.
+require_go() {
+    needed=$(sed -n 's/^go \([0-9]*\.[0-9]*\).*/\1/p' "$1")
+    found=$(cd "$(dirname "$1")" && go env GOVERSION 2>/dev/null) || found=$(cd / && go env GOVERSION)
+    printf '%s\n' "go$needed" "$found" | sort -C -V ||
+        unsupported "this version of etcd's raft needs Go $needed, but this is $found; etcd-raft@debian builds with Debian's Go"
+}
+
+# use_library PACKAGE DIRECTORY - adapts the imports and the build tags to the library's sources.
+use_library() {
+    [ -d "$2/tracker" ] || unsupported "$2 is not supported: the adapter needs etcd's raft 3.4 or later"
+    sed -i "s,\"$current,\"$1," ./*.go
+    grep -qF 'Step(m *pb.Message)' "$2/rawnode.go" || tags=values
+    grep -q StepDownOnRemoval "$2/raft.go" || tags=$tags,noasync
+}
+
+# use_module MODULE VERSION DIRECTORY - replaces the pinned requirements. Up to 3.4, the library is a package of etcd's module.
+use_module() {
+    if [ "$1" = go.etcd.io/etcd ]; then use_library "$1/raft" "$3/raft"; else use_library "$1" "$3"; fi
+    [ ! -f "$3/go.mod" ] || require_go "$3/go.mod"
+    printf 'module adapter\ngo 1.19\nrequire %s %s\nrequire raftsim v0.0.0\nreplace raftsim => ../../sdk/go/raftsim\n' "$1" "$2" >go.mod
+    [ -z "$tags" ] || rm api_pointers.go
+    export GOFLAGS="${GOFLAGS:-$(go env GOFLAGS)} -mod=mod"
+}
+
+use_release() {
+    answer=$(cd / && go mod download -json "$1" 2>/dev/null) || true
+    directory=$(echo "$answer" | sed -n 's/^\t"Dir": "\(.*\)",$/\1/p')
+    [ -n "$directory" ] || unsupported "cannot get $1: $(echo "$answer" | sed -n 's/^\t"Error": "\(.*\)",\?$/\1/p' | sed 's/\\[nt]/ /g')"
+    use_module "${1%@*}" "$(echo "$answer" | sed -n 's/^\t"Version": "\(.*\)",$/\1/p')" "$directory"
+}
+
+use_checkout() {
+    module=$(sed -n 's/^module  *//p' "$1/go.mod" 2>/dev/null) || true
+    case $module in
+    "$current" | go.etcd.io/etcd/raft/v3) use_module "$module" v3.0.0 "$1" ;;
+    go.etcd.io/etcd) use_module "$module" v0.0.0 "$1" ;;
+    *) unsupported "$1 is not a checkout of etcd's raft: it has no go.mod of $current or its predecessors" ;;
+    esac
+    ln -s "$1" library
+    echo "replace $module => ./library" >>go.mod
+}
+
+# in_gopath LIST - prints the library's directory in the first entry that has it.
+in_gopath() {
+    printf '%s\n' "$1" | tr : '\n' | while IFS= read -r entry; do
+        [ ! -d "$entry/src/go.etcd.io/etcd/raft" ] || echo "$entry/src/go.etcd.io/etcd/raft"
+    done | head -n 1
+}
+
+use_gopath() {
+    directory=$(in_gopath "$1")
+    [ -n "$directory" ] || unsupported "etcd-raft@debian needs $debian/src/go.etcd.io/etcd/raft (Debian: apt install golang-etcd-server-dev)"
+    use_library go.etcd.io/etcd/raft "$directory"
+    mkdir "$work/src" && mv "$PWD" "$work/sdk/go/raftsim" "$work/src" && cd "$work/src/${here##*/}" && rm go.mod
+    export GO111MODULE=off GOPATH="$work:$1"
+}
+
+# The tags of 3.4 are not versions of a Go module, so its releases are named by their commits.
+case ${version#v} in
+'')
+    if [ -n "$path" ]; then use_checkout "$path"
+    elif [ -n "$module" ]; then use_release "$module"
+    elif [ -n "$(in_gopath "${GOPATH:-}")" ]; then use_gopath "$GOPATH:$debian"
+    else require_go go.mod
+    fi
+    ;;
+debian) use_gopath $debian ;;
+3.4.3) use_release go.etcd.io/etcd@v0.0.0-20191023171146-3cf2f69b5738 ;;
+3.4.13) use_release go.etcd.io/etcd@v0.5.0-alpha.5.0.20200910180754-dd1b699fc489 ;;
+3.5.*) use_release "go.etcd.io/etcd/raft/v3@v${version#v}" ;;
+3.[6-9].* | 3.[1-9][0-9].*) use_release "$current@v${version#v}" ;;
+*) unsupported "etcd-raft $version is not supported: expected 3.4.3, 3.4.13, a release from 3.5.0 on, or debian" ;;
+esac
+go build -trimpath -tags "$tags" -buildmode=c-shared -o "$work/node.so" .
+mv -f "$work/node.so" "$output" # Go also writes a header for callers in C.

@@ -1,31 +1,44 @@
 #!/bin/sh
-# test.sh RAFTSIM LIBRARY - the findings in ../README.md are reproduced, a campaign finds a panic and saves a scenario for it, and
-# the known-findings file accepts those findings but not a new one.
+# test.sh RAFTSIM NODE [--full] - the findings are reproduced, and legal runs give none. With --full, the campaign passes with the known
+# findings but not with an injected bug, and each older version, Debian's package and a checkout build and have their findings.
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
-set -- "$raftsim" "$node"
-"$here/../findings.sh" "$1" "$2" "$here"/findings/*.scn
-if grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go; then
-    "$here/../findings.sh" "$1" "$2" "$here"/findings/3.4/*.scn
-    known=$here/known.txt
-else
-    known=$here/known-3.5.txt
-    "$1" replay "$here/findings/3.4" --node "$2" --expect held # They are fixed in 3.5.
-fi
+reproduces "$node" "$here"/findings/*.scn
+"$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" --node "$node"
+"$raftsim" replay "$here"/findings/3.*/ --node "$node" --expect pass # They are fixed in the pinned version.
+expect 0 '10 passed' run --node "$node" --seeds 1..10 --set chunk=1 --check-determinism
 
-# These legal runs must give no finding.
-"$1" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" --node "$2"
-
+# refuses TEXT ARGUMENT... - the build exits with 3 after one line with the text.
+refuses() {
+    text=$1 code=0
+    shift
+    "$here/../build.sh" "$@" >out 2>&1 || code=$?
+    if [ $code -ne 3 ] || [ "$(wc -l <out)" -ne 1 ] || ! grep -F "$text" out; then fail "build.sh $*: exit $code, $(cat out)"; fi
+}
+refuses "etcd-raft 3.3.27 is not supported" etcd-raft@3.3.27
+refuses "is not a checkout of etcd's raft" etcd-raft --path .
+(export GOPROXY=off && refuses "cannot get go.etcd.io/raft/v3@v3.99.0: " etcd-raft@3.99.0)
+mkdir -p future/tracker && touch future/raft.go future/rawnode.go && printf 'module go.etcd.io/raft/v3\ngo 1.999\n' >future/go.mod
+(export GOTOOLCHAIN=local && refuses "needs Go 1.999" etcd-raft --path future)
 $is_full || exit 0
 
-# The campaign stops at its first finding, so the wide range costs nothing.
-if "$1" run --node "$2" --seeds 1..20000 --check panic --out found >out 2>&1; then
-    echo "FAILED: the campaign found no panic"
-    exit 1
-fi
-grep "^violation panic" out || { cat out; exit 1; }
-"$1" replay found/*.scn
+campaign_passes 1..2000
+# The vote is not saved.
+injected_bug_is_found 1..2000 adapter.go 's/ From: n.hard.Vote,//' promise-durable/
+(cd "$here" && go run ./reproduce) >out 2>&1 && fail "the reproduction shows no divergence"
+grep -F 'node 1 applied "y=2", node 2 "x=1"' out || fail "the reproduction prints: $(cat out)"
 
-# The injected bug: the vote is not saved.
-campaign_passes 1..1000 "$node" "$known"
-injected_bug_is_found 1..1000 adapter.go 's/ From: n.hard.Vote,//' promise-durable/elected-by-volatile-votes
+older_findings_reproduce
+for version in 3.4.13 3.5.0 3.6.0; do
+    campaign_passes 1..500 "build/adapters/etcd-raft@$version.so" "$here/known-${version%.*}.txt"
+done
+
+# A scenario of raftsim 0.2.0, which built the adapter with Debian's package, and that release's forms of build.sh.
+"$raftsim" replay "$here/demoted.scn" --node "$(build_version debian)"
+GOPATH=/usr/share/gocode "$here/build.sh" gopath.so
+"$raftsim" replay "$here/demoted.scn" --node ./gopath.so
+"$here/build.sh" module.so go.etcd.io/raft/v3@v3.6.0
+reproduces ./module.so "$here"/findings/3.6.0/*.scn
+
+cp -R "$(go list -m -f '{{.Dir}}' go.etcd.io/raft/v3@v3.6.0)" "my checkout" && chmod -R u+w "my checkout"
+reproduces "$("$here/../build.sh" etcd-raft --path "my checkout")" "$here"/findings/3.6.0/*.scn

@@ -4,7 +4,6 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require go
-[ -d /usr/share/gocode/src/go.etcd.io/etcd/raft ] || skip "golang-etcd-server-dev is not installed"
 
 check_pages "$root/adapters/etcd-raft/README.md"
 finish

@@ -58,11 +58,10 @@ find $manual/ -name '*.md' -exec python3 -B /opt/docs/links.py {} +
 python3 -B /opt/docs/commands.py --installed /usr/bin/raftsim $manual/README.md $manual/docs/tutorial.md \
     $manual/docs/campaigns.md $manual/docs/your-own-raft.md $manual/docs/your-state-machine.md $manual/docs/fuzzing.md
 raftsim new-node c mine
-eval "$(raftsim adapters | sed -n 's/^  next: \(.* etcd-raft\)$/\1/p')"
-raftsim adapters | grep 'built; next: raftsim run --node build/adapters/etcd-raft.so'
+raftsim check-node "$(raftsim adapters build etcd-raft@debian)"
 SCRIPT
 # shellcheck disable=SC2016
 inside user 'apt-get satisfy -y -qq --no-install-recommends "$(dpkg-query -W -f "\${Recommends}" raftsim)" clang-19 python3 \
-        $(cut -d = -f 2 /usr/share/raftsim/adapters/etcd-raft/needs) >/dev/null
+        $(cut -d = -f 2 /usr/share/raftsim/adapters/etcd-raft/needs) golang-etcd-server-dev >/dev/null
     runuser -u user -- sh -e /opt/follow.sh'
 echo passed

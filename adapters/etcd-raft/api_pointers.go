@@ -1,0 +1,44 @@
+//go:build !values
+
+// Since 3.7, messages and their fields are pointers.
+
+package main
+
+import (
+	pb "go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
+)
+
+type (
+	message   = *pb.Message
+	entry     = *pb.Entry
+	snapshot  = *pb.Snapshot
+	hardState = *pb.HardState
+	confState = *pb.ConfState
+)
+
+// val reads a field, and ref makes one.
+func val[T any](field *T) (value T) {
+	if field != nil {
+		value = *field
+	}
+	return value
+}
+
+func ref[T any](value T) *T { return &value }
+
+// own converts a pointer to the form in which the library passes a message, and pointer converts it back.
+func own[T any](m *T) *T     { return m }
+func pointer[T any](m *T) *T { return m }
+
+func singleChange(kind pb.ConfChangeType, id uint64) *pb.ConfChangeSingle {
+	return &pb.ConfChangeSingle{Type: &kind, NodeId: &id}
+}
+
+func encode(m proto.Message) []byte { return get(proto.Marshal(m)) }
+
+func decode[T any](data []byte) *T {
+	m := new(T)
+	must(proto.Unmarshal(data, any(m).(proto.Message)))
+	return m
+}

@@ -1,0 +1,32 @@
+//go:build values
+
+// Up to 3.6, messages and their fields are values. api_pointers.go describes the functions.
+
+package main
+
+import pb "go.etcd.io/raft/v3/raftpb"
+
+type (
+	message   = pb.Message
+	entry     = pb.Entry
+	snapshot  = pb.Snapshot
+	hardState = pb.HardState
+	confState = pb.ConfState
+)
+
+func val[T any](field T) T  { return field }
+func ref[T any](value T) T  { return value }
+func own[T any](m *T) T     { return *m }
+func pointer[T any](m T) *T { return &m }
+
+func singleChange(kind pb.ConfChangeType, id uint64) pb.ConfChangeSingle {
+	return pb.ConfChangeSingle{Type: kind, NodeID: id}
+}
+
+func encode(m interface{ Marshal() ([]byte, error) }) []byte { return get(m.Marshal()) }
+
+func decode[T any](data []byte) *T {
+	m := new(T)
+	must(any(m).(interface{ Unmarshal([]byte) error }).Unmarshal(data))
+	return m
+}

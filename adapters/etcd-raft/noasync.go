@@ -1,0 +1,15 @@
+//go:build noasync
+
+package main
+
+import (
+	"go.etcd.io/raft/v3"
+	"raftsim"
+)
+
+// Before 3.6 there are no asynchronous storage writes, so a node never has threads.
+type threads struct{}
+
+func (n *node) configure(*raft.Config, raftsim.Config) {}
+func (n *node) dispatch(raft.Ready)                    {}
+func (n *node) applyQueued()                           {}
