@@ -4,6 +4,7 @@ module_sources = files(
   'fault_summary.c',
   'recording.c',
   'shrink.c',
+  'shrink_choices.c',
   'shrink_driver.c',
   'shrinker.c',
   'signature.c',

@@ -8,11 +8,13 @@
 #include "clock.h"
 #include "interrupt.h"
 #include "narrator.h"
+#include "node_hosted.h"
 #include "nodes.h"
 #include "recording.h"
 #include "scenario_print.h"
 #include "shared_memory.h"
 #include "shrink.h"
+#include "shrink_choices.h"
 
 enum { USUAL_VOTERS = 3 };
 
@@ -77,7 +79,7 @@ static void record(const struct shrink_driver *r, struct simulator *simulator,
 struct session {
     struct shrink_driver *driver;
     struct simulator *simulator, *reference;
-    double until;
+    double until, choices_until;
     struct shrinker shrinker;
 };
 
@@ -113,6 +115,29 @@ static void shrink(struct session *a, struct recording *recorded) {
     }
 }
 
+static bool stops_choices(void *context) {
+    struct session *a = context;
+    struct shrink_state *state = a->driver->state;
+    state->replays++;
+    state->progress.heartbeat++;
+    return state->stops || (a->until > 0 && clock_seconds() > a->choices_until);
+}
+
+/* Replaces the input by a shorter run, and records that. The run lives as long as this process. */
+static void shorten_run(struct session *a, struct recording *recorded) {
+    const double share = 0.3; /* Of the time limit. */
+    struct shrink_input *input = &a->driver->input;
+    static struct shrunk_run run;
+    a->choices_until = clock_seconds() + share * input->seconds;
+    if (!shrink_choices(a->simulator, &input->config, &input->choices, &recorded->failure,
+                        stops_choices, a, &run))
+        return;
+    input->config = run.config;
+    choices_replay(&input->choices, run.record.items, run.record.count);
+    scenario_free(&recorded->scenario);
+    record(a->driver, a->simulator, recorded);
+}
+
 /* Tries several strategies and keeps the best scenario. Only the last one may use fewer than the
  * usual number of voters. A long recording gets only the first, to limit the time. */
 static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator *simulator,
@@ -128,6 +153,7 @@ static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator
     if (impl != NULL) supervisor_simulator_new(&reference, impl, CHECK_ALL, NULL);
     if (impl != NULL) a.reference = &reference;
     a.shrinker.voters_min = USUAL_VOTERS;
+    if (node_has_tasks(r->input.impl) && r->input.scenario == NULL) shorten_run(&a, recorded);
     shrink(&a, recorded);
     for (int strategy = 1; strategy < STRATEGIES && r->state->length_first <= STATEMENTS_MAX;
          strategy++) {

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "clock.h"
-#include "crash_trap.h"
 #include "fault_summary.h"
 
 /* ---- plays ---- */
@@ -27,7 +26,7 @@ static void play_attempt(void *context) {
  * each statement. */
 static struct signature play(struct shrinker *k, struct simulator *simulator,
                              const struct scenario *s, struct played *played, size_t *last) {
-    enum { SECONDS_MAX = 5, EVENTS_MAX = 10 * 1000 * 1000 };
+    enum { EVENTS_MAX = 10 * 1000 * 1000 };
     struct crash crash;
     struct attempt a = {
         .shrinker = k,
@@ -36,11 +35,7 @@ static struct signature play(struct shrinker *k, struct simulator *simulator,
         .options = {
             .seed = setup_seed(s), .is_lenient = true, .events_max = EVENTS_MAX, .played = played}};
     if (played != NULL) memset(played, 0, s->statement_count * sizeof played[0]);
-    /* A child per trial is slow. A state machine needs one only if it is expected to crash. */
-    bool is_violation = k->failure.is_found && k->failure.signal_number == 0;
-    bool is_unforked = is_violation && !simulator->cluster->impl->is_strict;
-    int signal_number = (is_unforked ? crash_trap_play_unforked : crash_trap_play)(
-        simulator, play_attempt, &a, SECONDS_MAX, &crash);
+    int signal_number = signature_trap(&k->failure, simulator, play_attempt, &a, &crash);
     k->replays++;
     *last = a.result.statement;
     return signature_of(simulator, &a.result.violation, signal_number, &crash);

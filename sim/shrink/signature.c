@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "crash_trap.h"
+#include "node_hosted.h"
 #include "node_pair.h"
 #include "text.h"
 
@@ -29,6 +31,18 @@ struct signature signature_of(const struct simulator *s, const struct violation 
     if (violation_waiting_for(violation) != NULL) f.waits = describe_waits(s->cluster);
     snprintf(f.sentence, sizeof f.sentence, "%s", violation->text);
     return f;
+}
+
+/* A child per trial is slow. A state machine needs one only if it is expected to crash, and so does
+ * a node with tasks, whose runtime reports its panics. */
+int signature_trap(const struct signature *expected, struct simulator *s,
+                   void (*work)(void *context), void *context, struct crash *crash) {
+    enum { SECONDS_MAX = 5 };
+    const struct node_impl *impl = s->cluster->impl;
+    bool is_violation = expected->is_found && expected->signal_number == 0;
+    bool is_unforked = is_violation && (!impl->is_strict || node_has_tasks(impl));
+    return (is_unforked ? crash_trap_play_unforked : crash_trap_play)(s, work, context, SECONDS_MAX,
+                                                                      crash);
 }
 
 bool signature_involves_machine(const struct signature *f, const struct node_impl *impl) {

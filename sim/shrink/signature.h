@@ -26,5 +26,8 @@ bool signature_involves_machine(const struct signature *f, const struct node_imp
  * another one with the same signature: a crash keeps its position within the site, and a stall `a`
  * waits for nothing that `b` did not wait for. */
 bool signature_matches(const struct signature *a, const struct signature *b);
+/* Calls crash_trap_play() for a trial that is expected to end in that way. */
+int signature_trap(const struct signature *expected, struct simulator *s,
+                   void (*work)(void *context), void *context, struct crash *crash);
 
 #endif
