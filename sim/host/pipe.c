@@ -58,7 +58,8 @@ static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
     static const char *const requirements[] = {
         "ordered_links", "fresh_ids",  "two_voters", "equal_options",
         "no_power_loss", "no_crashes", NULL};
-    static const char *const variations[] = {"members_on_apply", "forwards", "relays", NULL};
+    static const char *const variations[] = {"members_on_apply", "forwards", "relays", "tasks",
+                                             NULL};
     const char *call = pipe_string(o, "call");
     if (call != NULL && strcmp(call, "hello") != 0) pipe_reject(o->reader, "hello must come first");
     if (pipe_number(o, "version") != PROTOCOL_VERSION)
@@ -114,6 +115,14 @@ static struct pipe_buffer *begin(const struct node *n, const char *event) {
     pipe_put_string(b, "event", event);
     pipe_put_number(b, "node", n->handle);
     pipe_put_number(b, "now_us", n->host->now_us);
+    struct host_schedule schedule = n->host->schedule;
+    if (schedule.seed != 0 || schedule.stall_point != 0 || schedule.stall_us != 0) {
+        pipe_put_text(b, ",\"schedule\":{");
+        pipe_put_number(b, "seed", schedule.seed);
+        pipe_put_number(b, "stall_point", schedule.stall_point);
+        pipe_put_number(b, "stall_us", schedule.stall_us);
+        pipe_put_text(b, "}");
+    }
     return b;
 }
 
@@ -267,6 +276,24 @@ static void transfer(void *node, uint64_t request, uint32_t target) {
     finish(node);
 }
 
+/* The run has already failed, so a program that fails now only leaves the report without stacks. */
+static const char *stacks(void *node) {
+    struct node *n = node;
+    struct program *p = n->program;
+    if (!(p->impl.variations & HOST_TASKS) || !is_alive(n)) return NULL;
+    pipe_put_text(begin(n, "stacks"), "}\n");
+    size_t length;
+    const char *line = pipe_child_send(&p->child) ? pipe_child_receive(&p->child, &length) : NULL;
+    if (line == NULL) return NULL;
+    struct pipe_object end;
+    pipe_line_open(&p->reader, line, length, &end);
+    pipe_word(&end, "call", (const char *const[]){"end", NULL});
+    const char *text = pipe_string(&end, "stacks?");
+    if (pipe_object_close(&end)) return pipe_child_end_event(&p->child) ? text : NULL;
+    fail_malformed(p, line);
+    return NULL;
+}
+
 static void status(void *node, struct host_status *out) {
     *out = ((const struct node *)node)->mirror.status;
 }
@@ -305,7 +332,8 @@ static const char *open_program(struct program *p, const char *path, uint64_t *h
                                  .read = read_state,
                                  .open_session = open_session,
                                  .change = change,
-                                 .transfer = transfer};
+                                 .transfer = transfer,
+                                 .stacks = stacks};
     snprintf(p->path, sizeof p->path, "%s", path);
     if (access(path, X_OK) != 0) return "it is not executable; use chmod +x";
     if (!start_program(p)) return p->child.failure.text;

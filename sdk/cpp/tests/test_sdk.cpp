@@ -52,6 +52,9 @@ class Echo : public raftsim::Node {
     void transfer(uint64_t request, uint32_t target) override {
         host_.reply(request, HOST_REFUSED, target);
     }
+    std::string stacks() const noexcept override {
+        return "waits " + std::to_string(host_.schedule().stall_us);
+    }
 
   private:
     raftsim::Host &host_;
@@ -90,6 +93,8 @@ void test_events() {
     impl.status(node, &status);
     impl.entry(node, 4, &entry);
     assert(status.match[HOST_NODE_MAX] == 5 && entry.term == 4 && entry.members.learners == 3);
+    fake_host.schedule = {1, 2, 3};
+    assert(std::string(impl.stacks(node)) == "waits 3");
 
     impl.timer(node, 0);
     assert(strstr(fake_calls(), "which is no std::exception\n"));

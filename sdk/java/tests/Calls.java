@@ -4,12 +4,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import raftsim.CommandHeader;
 import raftsim.Config;
 import raftsim.Declaration;
 import raftsim.Entry;
 import raftsim.Host;
 import raftsim.HostFile;
+import raftsim.HostLogging;
 import raftsim.Members;
 import raftsim.Node;
 import raftsim.Outcome;
@@ -30,6 +33,7 @@ final class Calls implements Node {
 
     public static void main(String[] arguments) throws IOException {
         Duration micro = Duration.ofNanos(1000);
+        HostLogging.install();
         Raftsim.serve(Declaration.level(3)
                 .capabilities(Declaration.Capability.values())
                 .requirements(Declaration.Requirement.values())
@@ -120,6 +124,15 @@ final class Calls implements Node {
             host.syncDirectory(".");
             host.log(host.list("."));
             file.write(ByteBuffer.allocate(1), 7);
+        } else if (timer == 2) {
+            host.log(host.schedule());
+            host.executor().schedule(() -> host.log(host.schedule()), Duration.ofMillis(1));
+            host.executor().execute(() -> host.executor().execute(() -> host.log("third")));
+            host.executor().execute(() -> Logger.getGlobal().info("second"));
+            Logger.getGlobal().log(Level.WARNING, "first", new IOException());
+        } else if (timer == 3) {
+            Logger.getGlobal().info("not traced");
+            Logger.getGlobal().log(Level.SEVERE, "caught", new IOException("swallowed"));
         } else {
             first.cancelTimer(timer);
         }
@@ -135,6 +148,11 @@ final class Calls implements Node {
     @Override
     public Entry entry(long index) {
         return log.get((int) index - 1);
+    }
+
+    @Override
+    public String stacks() {
+        return "task 1";
     }
 
     @Override

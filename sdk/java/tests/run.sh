@@ -23,7 +23,8 @@ else
 fi
 
 # shellcheck disable=SC2086 # The command has several words.
-succeeds $javac "$sdk/tests/Calls.java" "$sdk/tests/Storage.java"
+succeeds $javac "$sdk/tests/Calls.java" "$sdk/tests/Storage.java" "$sdk/tests/Encoding.java"
+succeeds java -ea -cp target/classes Encoding
 for class in Calls Storage; do
     edit $node $class.sh "s/sample\.Raft/$class/"
     chmod +x $class.sh

@@ -6,10 +6,11 @@ from functools import cached_property
 from json import dumps
 from typing import Any, Callable, ClassVar
 
-from .values import Config, OpenFlag, Outcome, Promise, Verdict
+from .values import Config, OpenFlag, Outcome, Promise, Schedule, Verdict
 
 # A simulated file's number is no valid descriptor, so that passing it to the os module by mistake fails with EBADF.
 _FILE_OFFSET = 1 << 30
+_NO_SCHEDULE = Schedule()
 _NO_REPLY = ',"no_reply":true}\n'
 
 
@@ -34,15 +35,17 @@ class Host:
         self.config = config
         self.waits_for_results = False
         self.free_clock_reads = 100
+        self.schedule = _NO_SCHEDULE  # Of this event.
         self.calls: list[str] = []  # The lines that are not yet written.
         self.has_written = False  # A file was changed in this event.
         self._exchange = exchange
         self._event_us = self._ahead_us = self._clock_reads = 0
 
-    def begin_event(self, now_us: int) -> None:
+    def begin_event(self, event: dict[str, Any]) -> None:
         """For the SDK's event loop."""
         Host.active = self
-        self._event_us = now_us
+        self._event_us = int(event["now_us"])
+        self.schedule = Schedule(*(int(event["schedule"][name]) for name in Schedule._fields)) if "schedule" in event else _NO_SCHEDULE
         self._clock_reads = 0
         self.has_written = False
 

@@ -64,3 +64,7 @@ class Node(ABC):
     def transfer(self, request: int, target: int) -> None:
         """Starts a leadership transfer, or refuses it."""
         raise NotImplementedError("the capability 'transfers' needs transfer()")
+
+    def stacks(self) -> str:
+        """With the variation "tasks": says where the tasks wait, for the report of a liveness failure. It must not call the host."""
+        return ""

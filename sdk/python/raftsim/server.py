@@ -157,13 +157,15 @@ class _Server:
             fields["voters"] = frozenset(fields["voters"])
             self.hosts[handle] = Host(Config._make([fields[field] for field in Config._fields]), self.exchange), _Report()
         host, report = self.hosts[handle]
-        host.begin_event(int(event["now_us"]))
+        host.begin_event(event)
         end = _END
         try:
             if name == "stop":
                 del self.hosts[handle]
                 if handle in self.nodes:
                     self.nodes.pop(handle).stop()
+            elif name == "stacks":
+                end = json.dumps({"call": "end", "stacks": self.nodes[handle].stacks() if handle in self.nodes else ""}) + "\n"
             else:
                 self.run(name, handle, host, event)
                 if self.level > 0 and handle in self.nodes:

@@ -6,7 +6,7 @@ Verdict = Literal["executed", "duplicate", "expired"]
 Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
 Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads"]
 Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes"]
-Variation = Literal["members_on_apply", "forwards", "relays"]
+Variation = Literal["members_on_apply", "forwards", "relays", "tasks"]
 OpenFlag = Literal["create", "exclusive", "truncate", "append"]
 
 
@@ -44,6 +44,14 @@ class Config(NamedTuple):
     check_quorum: bool
     is_tracing: bool  # If false, labels and log lines are dropped.
     is_probe: bool  # A throw-away copy on the durable files, which only reports its state.
+
+
+class Schedule(NamedTuple):
+    """With the variation "tasks": how to run the node's tasks during one event."""
+
+    seed: int = 0  # Selects among runnable tasks. 0: first in, first out.
+    stall_point: int = 0  # The nth preemption point of the event, from 1; 0: none.
+    stall_us: int = 0  # The task that reaches that point first sleeps for this long.
 
 
 class Members(NamedTuple):

@@ -76,6 +76,7 @@ def use_record_log(host: Host) -> None:
 
 class Everything(raftsim.Node):
     declaration = raftsim.Declaration(level=3, capabilities=["membership", "reads", "transfers", "sessions"], command_max=100,
+                                      variations=["tasks"] if EXERCISE == "tasks" else [],
                                       election_min_us=200_000, election_max_us=400_000, heartbeat_us=50_000,
                                       election_quorum={4: 3}, commit_quorum={4: 2})
 
@@ -116,6 +117,9 @@ class Everything(raftsim.Node):
             raise LookupError("first\nsecond")
         elif EXERCISE == "exit":
             sys.exit()
+        elif EXERCISE == "tasks":
+            print(host.schedule)
+            host.set_timer(LARGE, 1_000_000)
         else:
             host.sync(host.open("voted", "create"))
             self.term, self.is_leader = 1, True
@@ -149,6 +153,9 @@ class Everything(raftsim.Node):
     def transfer(self, request: int, target: int) -> None:
         print(f"transfer to {target}")
         self.host.reply(request, "refused")
+
+    def stacks(self) -> str:
+        return "task 1\nwaits for a lock"
 
     def status(self) -> Status:
         match = {2: 9} if EXERCISE == "match" and self.is_leader else None

@@ -122,6 +122,8 @@ class Host {
 
     const Config &config() const { return sim_.config; }
     Duration now() const { return Duration(raftsim_now(&sim_)); }
+    // With HOST_TASKS: how to run the node's tasks during this event.
+    host_schedule schedule() const { return raw()->schedule; }
     Random &random() { return random_; }
     Duration election_timeout() { return Duration(raftsim_election_timeout(&sim_)); }
     host *raw() const { return sim_.host; }
@@ -258,6 +260,8 @@ class Node {
         missing("change");
     }
     virtual void transfer(uint64_t /*request*/, uint32_t /*target*/) { missing("transfer"); }
+    // Says where the tasks wait, for the report of a liveness failure. It must not call the host.
+    virtual std::string stacks() const noexcept { return {}; }
 
   private:
     [[noreturn]] static void missing(const std::string &event) {
@@ -347,11 +351,17 @@ template <class T> struct Instance {
         impl.transfer = [](void *self, uint64_t request, uint32_t target) {
             handle(self, "transfer", [&](Node &n) { n.transfer(request, target); });
         };
+        impl.stacks = [](void *self) {
+            auto *instance = static_cast<Instance *>(self);
+            instance->stacks = instance->node ? instance->node->stacks() : std::string();
+            return instance->stacks.c_str();
+        };
         return impl;
     }
 
     Host context;
     std::unique_ptr<Node> node; // Empty if its constructor has thrown.
+    std::string stacks;
 };
 
 } // namespace detail

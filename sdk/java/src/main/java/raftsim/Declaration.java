@@ -48,7 +48,9 @@ public final class Declaration {
         /** Proposals travel between nodes, and may be reordered or duplicated. */
         FORWARDS,
         /** Heartbeats travel through followers. */
-        RELAYS
+        RELAYS,
+        /** The node runs concurrent tasks, and obeys {@link Host#schedule}. */
+        TASKS
     }
 
     private static final int PROTOCOL_VERSION = 1;

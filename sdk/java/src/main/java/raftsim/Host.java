@@ -30,6 +30,8 @@ public final class Host {
     private final Pipe pipe;
     private final boolean isTracing;
     private final Random random;
+    private final HostExecutor executor = new HostExecutor(this);
+    private Schedule schedule;
     private long eventMicros;
     private long aheadMicros;
     private long clockReads; // In this event.
@@ -67,6 +69,16 @@ public final class Host {
     /** Returns the node's random source, which {@link Config#seed} seeds. */
     public Random random() {
         return random;
+    }
+
+    /** Returns an executor for a library's tasks, which needs no calls from the node. */
+    public HostExecutor executor() {
+        return executor;
+    }
+
+    /** With {@code TASKS}: returns the schedule of this event, for the node's own scheduler. */
+    public Schedule schedule() {
+        return schedule;
     }
 
     /**
@@ -227,8 +239,10 @@ public final class Host {
 
     // ---- the pipe ----
 
-    void beginEvent(long micros) {
-        eventMicros = micros;
+    void beginEvent(JsonObject event) {
+        eventMicros = event.number("now_us");
+        schedule = Schedule.of(event.object("schedule"));
+        HostLogging.beginEvent(isTracing);
         clockReads = 0;
         CURRENT.set(this);
     }

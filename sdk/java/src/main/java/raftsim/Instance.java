@@ -26,7 +26,7 @@ final class Instance {
 
     /** Runs an event, and returns the line that ends it. */
     JsonObject handle(JsonObject event) {
-        host.beginEvent(event.number("now_us"));
+        host.beginEvent(event);
         JsonObject end = JsonObject.call("end");
         try {
             if (event.text("event").equals("stop")) {
@@ -34,8 +34,11 @@ final class Instance {
                 if (node != null) {
                     node.stop();
                 }
+            } else if (event.text("event").equals("stacks")) {
+                end.put("stacks", node == null ? null : node.stacks());
             } else if (!host.hasPanicked()) {
                 dispatch(event);
+                host.executor().drain();
                 if (level >= 1 && !host.hasPanicked()) {
                     report(end);
                 }
@@ -50,7 +53,11 @@ final class Instance {
         switch (e.text("event")) {
             case "start" -> node = factory.start(host, config);
             case "receive" -> node.receive(e.integer("from"), e.bytes("bytes"));
-            case "timer" -> node.timer(e.number("timer"));
+            case "timer" -> {
+                if (!host.executor().expire(e.number("timer"))) {
+                    node.timer(e.number("timer"));
+                }
+            }
             case "propose" -> node.propose(e.number("request"), e.bytes("command"));
             case "synced" -> node.synced(e.number("token"));
             case "compact" -> node.compact();

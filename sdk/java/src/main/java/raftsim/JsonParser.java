@@ -45,18 +45,16 @@ final class JsonParser {
     }
 
     private String text() {
-        StringBuilder text = new StringBuilder();
-        while (true) {
-            int start = at;
-            while (line.charAt(at) != '"' && line.charAt(at) != '\\') {
-                at++;
-            }
-            String plain = line.substring(start, at);
-            if (line.charAt(at++) == '"') {
-                return text.isEmpty() ? plain : text.append(plain).toString();
-            }
-            text.append(plain).append(escaped());
+        String plain = line.substring(at, line.indexOf('"', at));
+        if (plain.indexOf('\\') < 0) { // Most of the input is base64, and indexOf is vectorized.
+            at += plain.length() + 1;
+            return plain;
         }
+        StringBuilder text = new StringBuilder();
+        for (char c = line.charAt(at++); c != '"'; c = line.charAt(at++)) {
+            text.append(c == '\\' ? escaped() : c);
+        }
+        return text.toString();
     }
 
     private char escaped() {

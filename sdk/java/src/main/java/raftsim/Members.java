@@ -28,7 +28,7 @@ public record Members(Set<Integer> voters, Set<Integer> outgoing, Set<Integer> l
 
     /** Returns null, which the protocol omits, for no configuration. */
     JsonObject json() {
-        if (equals(NONE)) {
+        if (voters.isEmpty() && outgoing.isEmpty() && learners.isEmpty()) {
             return null;
         }
         return new JsonObject()

@@ -18,7 +18,9 @@ public interface Node {
     void receive(int from, byte[] packet) throws Exception;
 
     /** Handles a timer of {@link Host#setTimer}. */
-    void timer(long timer) throws Exception;
+    default void timer(long timer) throws Exception {
+        throw new UnsupportedOperationException("setTimer needs Node.timer");
+    }
 
     /** Replicates a command, which starts with a {@link CommandHeader} whose id is the request. */
     void propose(long request, byte[] command) throws Exception;
@@ -59,6 +61,14 @@ public interface Node {
     /** With {@code TRANSFERS}: starts a leadership transfer. Only a refusal needs a reply. */
     default void transfer(long request, int target) throws Exception {
         throw new UnsupportedOperationException("TRANSFERS needs Node.transfer");
+    }
+
+    /**
+     * With {@code TASKS}: says where the tasks wait, for the report of a liveness failure. It must
+     * not call the host.
+     */
+    default String stacks() throws Exception {
+        return "";
     }
 
     /** Frees what the garbage collector cannot. The host ignores all calls. */
