@@ -2,8 +2,10 @@
 //!
 //! Their safety rests on that header: `node` is what `start` returned, one event runs at a time,
 //! and the other pointers are valid during the call.
+use crate::host::c_text;
 use crate::{ffi, panic, Config, Entry, Host, Members, Node, Status, NODE_MAX};
-use std::os::raw::c_void;
+use std::ffi::CString;
+use std::os::raw::{c_char, c_void};
 use std::time::Duration;
 
 /// Defines the symbol `raftsim_host` for a type that implements [`Node`].
@@ -68,6 +70,7 @@ pub const fn implementation<N: Node>() -> ffi::Impl {
         open_session: open_session::<N>,
         change: change::<N>,
         transfer: transfer::<N>,
+        stacks: stacks::<N>,
     }
 }
 
@@ -76,6 +79,7 @@ struct Instance<N> {
     node: Option<N>, // None if it panicked while starting.
     /// The node's invariants may be broken, so it gets no further event.
     has_panicked: bool,
+    stacks: CString, // The host borrows it.
 }
 
 unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Config) -> *mut c_void {
@@ -101,7 +105,8 @@ unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Confi
     let host = unsafe { Host::attach(host, &config) };
     panic::install_hook();
     let node = panic::catch(&host, || N::start(host.clone(), &config));
-    Box::into_raw(Box::new(Instance { host, has_panicked: node.is_none(), node })).cast()
+    let (has_panicked, stacks) = (node.is_none(), CString::default());
+    Box::into_raw(Box::new(Instance { host, node, has_panicked, stacks })).cast()
 }
 
 unsafe extern "C" fn stop<N: Node>(node: *mut c_void) {
@@ -164,4 +169,12 @@ unsafe extern "C" fn change<N: Node>(
 
 unsafe extern "C" fn transfer<N: Node>(node: *mut c_void, request: u64, target: u32) {
     unsafe { handle(node, |node: &mut N| node.transfer(request, target)) }
+}
+
+unsafe extern "C" fn stacks<N: Node>(node: *mut c_void) -> *const c_char {
+    let mut text = String::new();
+    unsafe { handle(node, |node: &mut N| text = node.stacks()) };
+    let instance = unsafe { &mut *node.cast::<Instance<N>>() };
+    instance.stacks = c_text(text);
+    instance.stacks.as_ptr()
 }

@@ -34,6 +34,14 @@ pub struct Promise {
     pub index_term: u64,
 }
 
+#[derive(Clone, Copy, Default)]
+#[repr(C)]
+pub struct Schedule {
+    pub seed: u32,
+    pub stall_point: u32,
+    pub stall_us: u64,
+}
+
 type Text = *const c_char;
 
 #[repr(C)]
@@ -64,6 +72,7 @@ pub struct Host {
     pub mkdir: unsafe extern "C" fn(*mut Host, Text) -> c_int,
     pub list: unsafe extern "C" fn(*mut Host, Text, u32, *mut u8, usize) -> c_int,
     pub lock: unsafe extern "C" fn(*mut Host, c_int) -> c_int,
+    pub schedule: Schedule,
 }
 
 /// The type of the symbol `raftsim_host`.
@@ -93,6 +102,7 @@ pub struct Impl {
     pub(crate) open_session: unsafe extern "C" fn(*mut c_void, u64),
     pub(crate) change: unsafe extern "C" fn(*mut c_void, u64, *const Members, bool),
     pub(crate) transfer: unsafe extern "C" fn(*mut c_void, u64, u32),
+    pub(crate) stacks: unsafe extern "C" fn(*mut c_void) -> Text,
 }
 
 /// # Safety

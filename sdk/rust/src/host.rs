@@ -79,7 +79,7 @@ pub enum Promise {
     PreVote { term: u64, candidate: NodeId },
 }
 
-fn c_text(text: impl Display) -> CString {
+pub(crate) fn c_text(text: impl Display) -> CString {
     CString::new(text.to_string().replace('\0', "\\0")).unwrap_or_default()
 }
 
@@ -139,11 +139,7 @@ impl Host {
 
     /// Returns the next number of a random source (SplitMix64) that [`Config::seed`] seeds.
     pub fn random(&self) -> u64 {
-        let mut x = self.0.random.get().wrapping_add(0x9e37_79b9_7f4a_7c15);
-        self.0.random.set(x);
-        x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        x ^ (x >> 31)
+        split_mix(&self.0.random)
     }
 
     /// Returns a random number in the range. Panics if that is empty.
@@ -252,6 +248,15 @@ impl Host {
     pub fn exit(&self) {
         call!(self, exit);
     }
+}
+
+/// Advances a SplitMix64 generator, and returns its next number.
+pub(crate) fn split_mix(state: &Cell<u64>) -> u64 {
+    let mut x = state.get().wrapping_add(0x9e37_79b9_7f4a_7c15);
+    state.set(x);
+    x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    x ^ (x >> 31)
 }
 
 /// Rounds up, so that a timer never fires before its deadline.

@@ -39,6 +39,7 @@ mod node;
 mod node_set;
 mod panic;
 mod record_log;
+pub mod task;
 mod test;
 
 pub use file::{File, Open};

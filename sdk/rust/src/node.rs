@@ -50,6 +50,11 @@ pub trait Node: Sized + 'static {
     fn transfer(&mut self, request: u64, target: NodeId) {
         unimplemented!("Capability::Transfers needs Node::transfer")
     }
+    /// Returns lines that say where the node waits, for the report of a liveness failure. It must
+    /// not call the host.
+    fn stacks(&self) -> String {
+        String::new()
+    }
 }
 
 /// What a node declares. Start from [`Declaration::level`].
@@ -143,6 +148,9 @@ pub enum Variation {
     Forwards = 2,
     /// Heartbeats travel through followers.
     Relays = 4,
+    /// The node runs its tasks on an [`Executor`](crate::task::Executor), and raftsim varies their
+    /// order.
+    Tasks = 8,
 }
 
 /// The settings of one start of a node.

@@ -6,6 +6,7 @@ require cargo
 unset CARGO_TARGET_DIR
 node=target/debug/libnode.so source=src/lib.rs build='cargo build' runner='cargo test'
 accept_template
+succeeds cargo test -p raftsim --lib
 
 if $is_full; then
     succeeds cargo test -p raftsim --doc

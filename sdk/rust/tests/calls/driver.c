@@ -156,7 +156,8 @@ static void print_declaration(const struct host_impl *impl) {
            HOST_TRANSFERS, HOST_SESSIONS, HOST_PRE_VOTE, HOST_CHECK_QUORUM, HOST_REPEATED_READS);
     printf(" requirements %d %d %d %d %d %d", HOST_ORDERED_LINKS, HOST_FRESH_IDS, HOST_TWO_VOTERS,
            HOST_EQUAL_OPTIONS, HOST_NO_POWER_LOSS, HOST_NO_CRASHES);
-    printf(" variations %d %d %d", HOST_MEMBERS_ON_APPLY, HOST_FORWARDS, HOST_RELAYS);
+    printf(" variations %d %d %d %d", HOST_MEMBERS_ON_APPLY, HOST_FORWARDS, HOST_RELAYS,
+           HOST_TASKS);
     printf(" roles %d %d %d %d", HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER);
     printf(" limits %d %d", HOST_NODE_MAX, HOST_BYTES_MAX);
     printf(" sizes %zu %zu %zu\n", sizeof(struct host_status), sizeof(struct host_entry),
@@ -238,6 +239,7 @@ int main(void) {
     impl->open_session(node, 25);
     impl->change(node, 26, &(struct host_members){.voters = 6, .learners = 8}, true);
     impl->transfer(node, 27, 5);
+    printf("stacks '%s'\n", impl->stacks(node));
     print_state(node);
     static const char *const timers[] = {"clock", "files", "record log", "panic", "after a panic"};
     for (uint64_t timer = 0; timer < 5; timer++) {

@@ -34,7 +34,7 @@ impl Node for Calls {
             "capabilities": Snapshots, Membership, Reads, Transfers, Sessions, PreVote, CheckQuorum,
                 RepeatedReads;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes;
-            "variations": MembersOnApply, Forwards, Relays;
+            "variations": MembersOnApply, Forwards, Relays, Tasks;
             "roles": Follower, PreCandidate, Candidate, Leader;
             "limits": NODE_MAX, BYTES_MAX;
             "sizes": size_of::<Status>(), size_of::<Entry>(), size_of::<Impl>();
@@ -47,6 +47,10 @@ impl Node for Calls {
             host.random_in(5..=5)
         ));
         Calls(host)
+    }
+
+    fn stacks(&self) -> String {
+        "waits\0".into()
     }
 
     fn receive(&mut self, from: NodeId, packet: &[u8]) {

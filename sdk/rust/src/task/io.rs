@@ -1,0 +1,139 @@
+//! Remote procedure calls and syncs as futures.
+//!
+//! A packet is one byte for its kind, the number of its call as 64 little-endian bits, and the
+//! payload. The numbers start at random, so a reply to an earlier incarnation matches no call.
+use super::executor::{current, Executor, JoinHandle, Shared, Slot};
+use crate::{Host, NodeId, Promise};
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, VecDeque};
+use std::fmt::Display;
+use std::future::Future;
+use std::io;
+use std::pin::Pin;
+use std::rc::Rc;
+use std::task::{Context, Poll};
+
+const REQUEST: u8 = 0;
+const REPLY: u8 = 1;
+const HEADER_SIZE: usize = 9;
+
+type SyncSlot = Rc<Slot<io::Result<()>>>;
+
+#[derive(Default)]
+pub(super) struct Waiters {
+    last_call: Cell<u64>,
+    calls: RefCell<BTreeMap<u64, Rc<Slot<Vec<u8>>>>>,
+    last_token: Cell<u64>,
+    syncs: RefCell<VecDeque<(u64, SyncSlot)>>,
+}
+
+impl Waiters {
+    pub fn new(last_call: u64) -> Self {
+        Self { last_call: Cell::new(last_call), ..Self::default() }
+    }
+}
+
+fn packet(kind: u8, number: u64, payload: &[u8]) -> Vec<u8> {
+    [&[kind], &number.to_le_bytes()[..], payload].concat()
+}
+
+/// Sends a request at once, and waits for the first reply. The network may lose or duplicate either,
+/// so a call needs a [`timeout`](super::timeout), and its handler may run twice. The label and the
+/// promise are those of [`Host::send_with_promise`].
+pub fn call(to: NodeId, request: &[u8], label: impl Display, promise: Option<Promise>) -> Reply {
+    let (shared, slot) = (current(), Rc::<Slot<_>>::default());
+    let number = shared.waiters.last_call.get().wrapping_add(1);
+    shared.waiters.last_call.set(number);
+    shared.waiters.calls.borrow_mut().insert(number, slot.clone());
+    shared.host.send_with_promise(to, &packet(REQUEST, number, request), label, promise);
+    Reply { shared, number, slot }
+}
+
+/// The future of [`call`]. If it is dropped, the reply is ignored.
+pub struct Reply {
+    shared: Rc<Shared>,
+    number: u64,
+    slot: Rc<Slot<Vec<u8>>>,
+}
+
+impl Future for Reply {
+    type Output = Vec<u8>;
+
+    fn poll(self: Pin<&mut Self>, context: &mut Context) -> Poll<Vec<u8>> {
+        self.slot.poll(context)
+    }
+}
+
+impl Drop for Reply {
+    fn drop(&mut self) {
+        self.shared.waiters.calls.borrow_mut().remove(&self.number);
+    }
+}
+
+/// A request that another node has sent with [`call`].
+#[derive(Debug)]
+pub struct Call {
+    /// The caller.
+    pub from: NodeId,
+    /// The payload.
+    pub request: Vec<u8>,
+    host: Host,
+    number: u64,
+}
+
+impl Call {
+    /// Sends the reply.
+    pub fn reply(self, reply: &[u8], label: impl Display, promise: Option<Promise>) {
+        self.host.send_with_promise(self.from, &packet(REPLY, self.number, reply), label, promise);
+    }
+}
+
+/// Starts a sync at once, and waits until it is complete, while other tasks run. `start` passes its
+/// token to a `sync_async`, as in `sync(|token| file.sync_async(token)).await`. The executor chooses
+/// all tokens of its node.
+pub fn sync(start: impl FnOnce(u64) -> io::Result<()>) -> JoinHandle<io::Result<()>> {
+    let (shared, slot) = (current(), Rc::<Slot<_>>::default());
+    let token = shared.waiters.last_token.get() + 1;
+    shared.waiters.last_token.set(token);
+    match start(token) {
+        Ok(()) => shared.waiters.syncs.borrow_mut().push_back((token, Rc::clone(&slot))),
+        Err(error) => slot.fill(Err(error)),
+    }
+    JoinHandle(slot)
+}
+
+impl Executor {
+    /// For [`Node::receive`](crate::Node::receive): starts `handler` as a task for a request, or
+    /// passes a reply to its call. Then it acts like [`run`](Self::run).
+    ///
+    /// # Panics
+    /// If neither [`call`] nor [`Call::reply`] has sent the packet.
+    pub fn receive<F: Future<Output = ()> + 'static>(
+        &self,
+        from: NodeId,
+        packet: &[u8],
+        handler: impl FnOnce(Call) -> F,
+    ) {
+        let is_valid = packet.len() >= HEADER_SIZE && packet[0] <= REPLY;
+        assert!(is_valid, "the packet is neither a call nor a reply");
+        let number = u64::from_le_bytes(packet[1..HEADER_SIZE].try_into().expect("eight bytes"));
+        let payload = packet[HEADER_SIZE..].to_vec();
+        if packet[0] == REQUEST {
+            let host = self.0.host.clone();
+            return self.start(handler(Call { from, request: payload, host, number }));
+        }
+        if let Some(slot) = self.0.waiters.calls.borrow_mut().remove(&number) {
+            slot.fill(payload);
+        }
+        self.run();
+    }
+
+    /// For [`Node::synced`](crate::Node::synced): completes this [`sync`] and all earlier ones. Then
+    /// it acts like [`run`](Self::run).
+    pub fn synced(&self, token: u64) {
+        let syncs = &self.0.waiters.syncs;
+        let count = syncs.borrow().partition_point(|&(other, _)| other <= token);
+        syncs.borrow_mut().drain(..count).for_each(|(_, slot)| slot.fill(Ok(())));
+        self.run();
+    }
+}
