@@ -3,6 +3,7 @@
 #include "bridge.h"
 
 #include <link.h>
+#include <stdlib.h>
 #include <sys/auxv.h>
 
 #include "_cgo_export.h"
@@ -34,6 +35,12 @@ static void change(void *node, uint64_t request, const struct host_members *want
 static void transfer(void *node, uint64_t request, uint32_t target) {
     raftsimTransfer((uintptr_t)node, request, target);
 }
+static const char *stacks(void *node) {
+    static char *text;
+    free(text);
+    text = raftsimStacks((uintptr_t)node);
+    return text;
+}
 
 /* raftsim_host is constant for its readers, but Go fills it in while the library is loaded. */
 static struct host_impl table = {.version = HOST_VERSION};
@@ -55,6 +62,7 @@ void bridge_export(const struct host_impl *declaration, struct bridge_events eve
     table.open_session = events.open_session ? open_session : NULL;
     table.change = events.change ? change : NULL;
     table.transfer = events.transfer ? transfer : NULL;
+    table.stacks = events.stacks ? stacks : NULL;
 }
 
 extern const ElfW(Ehdr) __ehdr_start __attribute__((visibility("hidden")));

@@ -117,6 +117,7 @@ func export(d Declaration, node reflect.Type, start func(*Host, Config) Node) {
 		open_session: implements[SessionOpener](node),
 		change:       implements[Changer](node),
 		transfer:     implements[Transferrer](node),
+		stacks:       implements[StackReporter](node),
 	})
 }
 
@@ -257,6 +258,13 @@ func raftsimChange(handle C.uintptr_t, request C.uint64_t, m *C.struct_host_memb
 //export raftsimTransfer
 func raftsimTransfer(handle C.uintptr_t, request C.uint64_t, target C.uint32_t) {
 	call(handle, func(n Transferrer) { n.Transfer(uint64(request), ID(target)) })
+}
+
+//export raftsimStacks
+func raftsimStacks(handle C.uintptr_t) *C.char {
+	text := ""
+	call(handle, func(n StackReporter) { text = n.Stacks() })
+	return C.CString(text)
 }
 
 // ---- calls of the host ----

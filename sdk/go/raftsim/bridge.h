@@ -6,7 +6,7 @@
 
 /* The optional events that the node's type implements. */
 struct bridge_events {
-    bool status, entry, synced, compact, read, open_session, change, transfer;
+    bool status, entry, synced, compact, read, open_session, change, transfer, stacks;
 };
 
 /* Completes the declaration with the functions of bridge.go, and stores it as raftsim_host. */

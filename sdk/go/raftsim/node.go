@@ -58,6 +58,10 @@ type Transferrer interface {
 	Transfer(request uint64, target ID)
 }
 
+// StackReporter says where the node's [Tasks] wait, for the report of a liveness failure. Stacks
+// returns a line for each, and must not call the host.
+type StackReporter interface{ Stacks() string }
+
 // Stopper is told of a crash, and of the end of a run. Its host ignores all calls by then.
 type Stopper interface{ Stop() }
 

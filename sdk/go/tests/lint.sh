@@ -8,6 +8,9 @@ is_empty out
 
 generate
 cp -R "$sdk/tests/probe" .
+cp -R "$sdk/example" "$sdk/tests/goroutines" "$work"
+cp -R raftsim "$work"
+rm "$work/goroutines/script_host.c"
 succeeds go vet ./... raftsim/...
 
 # A release of staticcheck needs a recent Go, and cannot read the packages of a later one.
@@ -15,6 +18,11 @@ case $(go env GOVERSION) in
 go1.2[56].*)
     succeeds env GOBIN="$work" go install honnef.co/go/tools/cmd/staticcheck@v0.7.0
     succeeds "$work/staticcheck" -checks all ./... raftsim/...
+    for module in example goroutines; do
+        cd "$work/$module" || exit 1
+        succeeds go vet ./...
+        succeeds "$work/staticcheck" -checks all ./...
+    done
     ;;
 *) echo "skipped: staticcheck 0.7.0 needs Go 1.25 or 1.26" ;;
 esac

@@ -120,7 +120,9 @@ int main(int argc, char **argv) {
     impl->read(node, 24);
     impl->open_session(node, 25);
     impl->change(node, 26, &(struct host_members){.voters = 6, .learners = 1ULL << 63}, true);
+    host.schedule = (struct host_schedule){.seed = 28, .stall_point = 29, .stall_us = 30};
     impl->transfer(node, 27, 1);
+    puts(impl->stacks(node));
     print_reports(impl, node);
 
     puts("-- a second node, whose start panics");

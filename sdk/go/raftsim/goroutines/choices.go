@@ -89,7 +89,8 @@ func (h *hooks) Point(pc uintptr) {
 	}
 	h.sim.WantPoints(false)
 	if h.config.IsTracing {
-		h.host.Logf("stall of %v in %s", h.stall, backtrace.Line(backtrace.Frames([]uintptr{pc})[0]))
+		frame := backtrace.Frames([]uintptr{pc})[0]
+		h.host.Logf("stall of %v in %s (%s)", h.stall, backtrace.ShortName(frame.Function), place(frame))
 	}
 	h.stalled++
 	time.Sleep(h.stall)

@@ -4,41 +4,58 @@ import (
 	"fmt"
 	"path"
 	"runtime"
+	"sort"
 	"strings"
 
 	"raftsim/internal/backtrace"
 )
 
-// stacks describes the node's goroutines, oldest first. Equal ones are listed once, with their number.
-func (p *process) stacks() (lines []string) {
-	var order []string
-	counts := map[string]int{}
+const framesMax = 4 // Of one goroutine. The stacks of all nodes share a few kilobytes of a report.
+
+// Stacks has a line for each goroutine. Equal ones are listed once, with their number. The likely causes
+// of a deadlock come first, because a report may be abridged, and otherwise the oldest.
+func (p *process) Stacks() string {
+	var lines []string
+	counts, ranks := map[string]int{}, map[string]int{}
 	p.sim.Tasks(func(state string, stack, locks []uintptr) {
-		text := p.describeTask(state, stack, locks)
-		if counts[text]++; counts[text] == 1 && text != "" {
-			order = append(order, text)
+		held := p.userFrames(locks)
+		line := p.describeTask(state, stack, held)
+		if counts[line]++; counts[line] == 1 && line != "" {
+			lines, ranks[line] = append(lines, line), rank(state, len(held) > 0)
 		}
 	})
-	for _, text := range order {
-		title := "goroutine "
-		if counts[text] > 1 {
-			title = fmt.Sprintf("%d goroutines ", counts[text])
+	sort.SliceStable(lines, func(i, j int) bool { return ranks[lines[i]] < ranks[lines[j]] })
+	for i, line := range lines {
+		if lines[i] = "goroutine " + line; counts[line] > 1 {
+			lines[i] = fmt.Sprintf("%d goroutines %s", counts[line], line)
 		}
-		lines = append(lines, strings.Split(title+text, "\n")...)
 	}
-	return lines
+	return strings.Join(lines, "\n")
+}
+
+func rank(state string, holdsLock bool) int {
+	switch {
+	case holdsLock:
+		return 0
+	case state == "runnable", strings.HasPrefix(state, "chan send"):
+		return 1
+	case strings.Contains(state, "Mutex"):
+		return 2
+	default:
+		return 3
+	}
 }
 
 // describeTask returns "" for a goroutine that has panicked, whose stack is already in the report, and
 // for one that is not in the user's code.
-func (p *process) describeTask(state string, stack, locks []uintptr) string {
+func (p *process) describeTask(state string, stack []uintptr, held []runtime.Frame) string {
 	state = strings.TrimSuffix(state, " (durable)")
-	text := ""
+	var calls []string
 	for _, frame := range backtrace.Frames(stack) {
 		switch {
 		case p.sites.isUser(frame.Function):
-			text += "\n  " + backtrace.Line(frame)
-		case text != "":
+			calls = append(calls, backtrace.ShortName(frame.Function)+" ("+place(frame)+")")
+		case len(calls) > 0:
 		case frame.Function == "runtime.SimFail":
 			return ""
 		case frame.Function == "runtime.simPoint" && state != "runnable":
@@ -47,13 +64,19 @@ func (p *process) describeTask(state string, stack, locks []uintptr) string {
 			state = backtrace.ShortName(frame.Function)
 		}
 	}
-	if text == "" {
+	if len(calls) == 0 {
 		return ""
+	} else if len(calls) > framesMax {
+		calls = append(calls[:framesMax], "...")
 	}
-	for _, frame := range p.userFrames(locks) {
-		state += fmt.Sprintf(", holds the lock of %s:%d", path.Base(frame.File), frame.Line)
+	for _, frame := range held {
+		state += ", locked at " + place(frame)
 	}
-	return "[" + state + "]" + text
+	return "[" + state + "] " + strings.Join(calls, " < ")
+}
+
+func place(frame runtime.Frame) string {
+	return fmt.Sprintf("%s:%d", path.Base(frame.File), frame.Line)
 }
 
 // userFrames resolves unrelated return addresses, and keeps those in the user's code.

@@ -2,6 +2,7 @@ package goroutines
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"raftsim/internal/backtrace"
@@ -116,10 +117,4 @@ func (p *process) fail(kind, text string) {
 }
 
 // report must wait until the goroutines have stopped, because only then can their stacks be read.
-func (p *process) report() {
-	text := p.text
-	for _, line := range p.stacks() {
-		text += "\n" + line
-	}
-	p.host.Panic(p.kind, text)
-}
+func (p *process) report() { p.host.Panic(p.kind, strings.TrimSuffix(p.text+"\n"+p.Stacks(), "\n")) }

@@ -78,6 +78,7 @@ func (n *node) Propose(request uint64, command raftsim.Command) {
 func (n *node) Compact()                   { n.host.Restore(9, n.host.Snapshot()) }
 func (n *node) Read(request uint64)        { n.host.Reply(request, raftsim.ByLease) }
 func (n *node) OpenSession(request uint64) { n.host.ReplySession(request, 77) }
+func (n *node) Stacks() string             { return "one\ntwo" }
 func (n *node) Stop()                      { n.host.Logf("stopped") }
 
 func (n *node) Change(request uint64, wanted raftsim.Members, isJoint bool) {
@@ -85,7 +86,11 @@ func (n *node) Change(request uint64, wanted raftsim.Members, isJoint bool) {
 	n.host.Exit()
 }
 
-func (n *node) Transfer(request uint64, target raftsim.ID) { n.host.Refuse(request, target) }
+func (n *node) Transfer(request uint64, target raftsim.ID) {
+	n.host.Refuse(request, target)
+	n.host.Logf("%+v", n.host.Schedule())
+	n.host.Panic("kind", "text")
+}
 
 // Synced makes the file calls whose effect files.go cannot observe.
 func (n *node) Synced(token uint64) {

@@ -1,7 +1,6 @@
 package main
 
-// An edit changes one place in a file of the standard library. It moves no code to another line, so that
-// backtraces keep their line numbers.
+// An edit changes one place in a file of the standard library. It keeps the line numbers of the code.
 type edit struct {
 	file   string
 	within string // The start of a top-level declaration, or "" for the whole file.
@@ -71,7 +70,8 @@ var schedulerEdits = []edit{
 }
 
 var timeEdits = []edit{
-	first("runtime/time.go", "func time_runtimeNow(", "simTick()"),
+	// Init functions read the start of the year 2000, so that what they keep is equal in all processes.
+	first("runtime/time.go", "func time_runtimeNow(", "if simTick(); getg().bubble == nil { return 946684800, 0, 0 }"),
 	first("runtime/time.go", "func timeSleep(", "simTick()"),
 	first("runtime/time.go", "func (t *timer) init(", "t.rand = simTimerRank()"),
 	{"runtime/time.go", "func (t *timer) maybeAdd(", "t.rand = cheaprand()", ""},

@@ -1,0 +1,121 @@
+// A node for script_host.c, whose commands name the functions in the other files. The variable PROBE
+// selects a variant.
+package main
+
+import (
+	"log"
+	"os"
+	"reflect"
+	"sync"
+	"time"
+
+	"raftsim"
+	"raftsim/goroutines"
+)
+
+var variant = os.Getenv("PROBE")
+
+func init() {
+	declaration := raftsim.Declaration{Level: 1}
+	if variant == "no-reader" {
+		declaration.Capabilities = raftsim.Reads
+	}
+	var options goroutines.Options
+	if variant == "options" {
+		options = goroutines.Options{Subject: []string{"main"}, AtomicLocks: true, LockTimeout: 300 * time.Millisecond}
+	}
+	goroutines.Register(declaration, options, start)
+}
+
+func main() {}
+
+type node struct {
+	host   *goroutines.Host
+	file   *raftsim.File
+	mu     sync.Mutex
+	term   uint64
+	status func() // It runs in Status.
+}
+
+func start(host *goroutines.Host, config raftsim.Config) *node {
+	n := &node{host: host, status: func() {}}
+	n.file, _ = host.Open("file", raftsim.Create)
+	switch variant {
+	case "start":
+		n.Save()
+		done := make(chan bool)
+		go func() { done <- true }()
+		<-done
+		go log.Print("runs after start")
+	case "start-sleeps":
+		time.Sleep(time.Second)
+	}
+	return n
+}
+
+func (n *node) Propose(_ uint64, command raftsim.Command) {
+	name := string(command[24:])
+	if source := sources[name]; source != nil {
+		log.Print(name, " ", source())
+	} else {
+		reflect.ValueOf(n).MethodByName(name).Interface().(func())()
+	}
+}
+
+func (n *node) Status() raftsim.Status {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.status()
+	return raftsim.Status{Term: n.term}
+}
+
+// ---- packets ----
+
+func (n *node) Serve(from raftsim.ID, request []byte) (goroutines.Message, bool) {
+	log.Printf("serves %s for n%d", request, from)
+	switch string(request) {
+	case "slow":
+		time.Sleep(5 * time.Millisecond)
+	case "stuck":
+		make(chan bool) <- true
+	}
+	promise := raftsim.Promise{Type: raftsim.PromiseAppend, Term: 7}
+	return goroutines.Message{Body: append(request, '!'), Label: "reply 100%", Promise: promise}, string(request) != "mute"
+}
+
+func (n *node) Receive(from raftsim.ID, packet []byte) {
+	log.Printf("receives %s from n%d", packet, from)
+}
+
+func (n *node) call(body string) {
+	reply, err := n.host.Call(2, goroutines.Message{Body: []byte(body), Label: body}, 20*time.Millisecond)
+	log.Printf("%s returns %q, %v", body, reply, err)
+}
+
+func (n *node) Call()      { n.call("ping") }
+func (n *node) CallSlow()  { n.call("slow") }
+func (n *node) CallMute()  { n.call("mute") }
+func (n *node) CallStuck() { n.call("stuck") }
+func (n *node) Send()      { goroutines.Current().Send(2, []byte("note"), "note %d", 5) }
+
+func (n *node) Pipeline() {
+	first := n.host.Start(2, goroutines.Message{Body: []byte("one"), Label: "one"})
+	second := n.host.Start(2, goroutines.Message{Body: []byte("two"), Label: "two"})
+	for _, pending := range []*goroutines.Pending{first, second} {
+		reply, err := pending.Wait(time.Second)
+		log.Printf("%s, %v", reply, err)
+	}
+}
+
+// ---- files ----
+
+func (n *node) Save() { log.Print("saved: ", n.file.Sync()) }
+
+func (n *node) SaveNode() { log.Print("saved: ", n.file.SyncNode()) }
+
+func (n *node) SaveLocked() {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.term++
+	n.Save()
+}

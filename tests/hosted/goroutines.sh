@@ -1,0 +1,124 @@
+#!/bin/sh
+# goroutines.sh RAFTSIM - Go nodes with goroutines (docs/goroutines.md) are deterministic, obey raftsim's schedule, leak nothing in a
+# crash, and report their failures. The transcripts in sdk/go/tests/goroutines show the details; see script_host.c there.
+# suite: all
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require go cc
+case $(go env GOVERSION) in go1.2[56]*) ;; *) skip "nodes with goroutines need Go 1.25 or 1.26" ;; esac
+tests=$root/sdk/go/tests/goroutines
+export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+GOCACHE=$(go env GOCACHE)
+export GOCACHE XDG_CACHE_HOME="$work/a cache"
+
+must() { "$@" >out 2>err || { fail "$*"; cat out err >&2; exit 1; }; }
+
+# ---- the probe ----
+
+cp -R "$root/sdk/go/raftsim" "$root/sdk/go/example" .
+cp -R "$tests" "the probe" && cd "the probe" || exit 1
+must cc -I"$root/include" script_host.c -o host -ldl
+rm script_host.c
+must go build -o buildnode raftsim/cmd/buildnode
+must ./buildnode
+
+# Line numbers are left out, so that the probe can be edited.
+transcripts() {
+    for name; do
+        PROBE=$name ./host ./libnode.so <"$name.txt" 2>&1 | sed -E 's/([a-z]\.go):[1-9][0-9]*/\1/g' | diff -u "$name.txt" - >&2 ||
+            fail "$name.txt differs"
+    done
+}
+transcripts calls timing failures options start start-sleeps
+# These are the defaults of a module for Go 1.22 or earlier.
+GODEBUG=asynctimerchan=1,randseednop=0 transcripts calls timing
+
+# ---- each source of nondeterminism ----
+
+sed -n 's/^\t"\([a-z0-9-]*\)": .*/\1/p' sources.go >names
+[ "$(wc -l <names)" -gt 15 ] || fail "the sources are not found"
+# draw SEED SHUFFLE - a script that runs all sources in a new node.
+draw() {
+    printf '> reset\n> start 1 %s\n' "$1"
+    sed "s/.*/> schedule $2 0 0\\n> run 1 &/" names
+}
+results() { ./host ./libnode.so | sed -n 's/^0 n1 //p'; }
+differing() { diff "$1" "$2" | sed -n 's/^> \([^ ]*\) .*/\1/p' | xargs; }
+
+draw 1 0 | results >first
+equal "$(cut -d ' ' -f 1 first)" "$(cat names)" "the sources with a result"
+matches first '^seeded-select [abc]*a[abc]*b[abc]*c[abc]*$'
+has first 'own-generator 5577006791947779410' # As in any other Go program.
+draw 1 0 | GODEBUG=randseednop=0 results >other
+equal "$(differing first other)" "" "the results that depend on the process"
+{ draw 2 5 && draw 1 0; } | results | tail -n "$(wc -l <names)" >other
+equal "$(differing first other)" "" "the results that depend on earlier runs"
+draw 2 0 | results >other
+equal "$(differing first other)" "$(grep ^seeded names | xargs)" "the results that depend on the node's seed"
+draw 1 5 | results >shuffled
+equal "$(differing first shuffled)" "seeded-select seeded-map seeded-map-on-stack seeded-map-from-init seeded-first-use goroutines" \
+    "the results that depend on the schedule"
+draw 1 5 | results >other
+equal "$(differing shuffled other)" "" "the shuffled results that depend on the process"
+
+# Shrinking removes events, which must not change the results of unrelated ones.
+while read -r name; do
+    equal "$(printf '> start 1 1\n> run 1 %s\n' "$name" | results)" "$(grep "^$name " first)" "the result without the other events"
+done <names
+printf '> start 1 1\n> run 1 seeded-rand\n> run 1 seeded-rand\n> run 1 seeded-select\n> run 1 seeded-select\n' | results >other
+equal "$(sort -u other | wc -l)" 4 "the different results of repeated draws"
+
+# ---- crashes ----
+
+{ seq 500 | sed 's/.*/> start 1 &\n> run 1 Block\n> stop 1/' && printf '> start 1 1\n> run 1 Census\n'; } | results | sort | uniq -c >counts
+equal "$(xargs <counts)" "1 few goroutines: true, little memory: true 500 sync_async 1" "the output of 500 crashes"
+
+# ---- refusals ----
+
+command_exits 2 env PROBE=no-reader "$raftsim" run --node ./libnode.so
+prints 'the declaration of the node needs raftsim.Reader'
+command_exits 2 ./buildnode -x
+prints 'unexpected argument "-x"; usage:'
+mkdir -p fake/src/runtime
+# refuses VERSION TEXT - with a Go of that version whose sources are in fake/, buildnode prints one line.
+refuses() {
+    printf '#!/bin/sh\necho '\''{"GOVERSION": "%s", "GOROOT": "%s"}'\''\n' "$1" "$PWD/fake" >fake/go
+    chmod +x fake/go
+    command_exits 3 env PATH="$PWD/fake:$PATH" ./buildnode
+    prints "$2"
+    equal "$(cat out err | wc -l)" 1 "the lines of the refusal"
+}
+refuses go1.24.9 'needs Go 1.25 or 1.26, but this is go1.24.9'
+refuses go1.27rc1 'needs Go 1.25 or 1.26, but this is go1.27rc1'
+printf 'package runtime\n' >fake/src/runtime/runtime2.go
+refuses go1.26.0 'runtime2.go: the anchor "type g struct" occurs 0 times, not once'
+printf '\ntype g struct {\n}\n\ntype g struct {\n}\n' >fake/src/runtime/runtime2.go
+refuses go1.26.0 'runtime2.go: the anchor "type g struct" occurs 2 times, not once'
+
+# ---- the example, under raftsim ----
+
+cd ../example || exit 1
+must go build -buildmode=c-shared -o plain.so
+expect 2 'this node uses goroutines; build it with: go run raftsim/cmd/buildnode' run --node ./plain.so
+must env RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..20 go test .
+exits 0 run --node ./libnode.so --seeds 1..20 --check-determinism
+
+# Tags of the user reach the compiler, as do its errors.
+printf '//go:build broken\n\npackage main\n\nvar _ = missing\n' >broken.go
+command_exits 1 "../the probe/buildnode" -o broken.so . -- -tags broken
+prints 'undefined: missing'
+rm broken.go
+
+# A leader that keeps its lock during a call that never times out.
+sed -i 's|n.config.ElectionMin/2|1000*n.config.ElectionMax|' node.go
+sed -i '/slices.Clone/{n;d}; /reply, err := r.env.Call/{n;d}' raft.go
+must go run raftsim/cmd/buildnode -o deadlock.so
+expect 1 'panic/panicked/deadlock:-Raft.replicate' run --node ./deadlock.so --seeds 1..20
+matches out 'goroutine \[Host.Call, locked at raft.go:[0-9]+\] node.Call \(node.go:[0-9]+\) < Raft.replicate'
+
+# A follower whose election timer never runs out stalls the cluster, and the finding shows where it waits.
+cp "$root/sdk/go/example/node.go" "$root/sdk/go/example/raft.go" .
+sed -i 's/time.Until(deadline)/time.Until(deadline) + time.Hour/' raft.go
+must go run raftsim/cmd/buildnode -o stall.so
+expect 3 'goroutine [sleep] Raft.Run (raft.go:' run --node ./stall.so --seed 1 --no-shrink
+finish
