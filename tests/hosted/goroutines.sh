@@ -25,8 +25,8 @@ must ./buildnode
 # Line numbers are left out, so that the probe can be edited.
 transcripts() {
     for name; do
-        PROBE=$name ./host ./libnode.so <"$name.txt" 2>&1 | sed -E 's/([a-z]\.go):[1-9][0-9]*/\1/g' | diff -u "$name.txt" - >&2 ||
-            fail "$name.txt differs"
+        PROBE=$name ./host ./libnode.so <"$name.txt" 2>&1 | sed -E 's/([a-z]\.go):[1-9][0-9]*/\1/g' >actual
+        diff -u "$name.txt" actual >&2 || fail "$name.txt differs"
     done
 }
 transcripts calls timing failures options start start-sleeps
@@ -43,7 +43,8 @@ draw() {
     sed "s/.*/> schedule $2 0 0\\n> run 1 &/" names
 }
 results() { ./host ./libnode.so | sed -n 's/^0 n1 //p'; }
-differing() { diff "$1" "$2" | sed -n 's/^> \([^ ]*\) .*/\1/p' | xargs; }
+# differing FILE OTHER - the names of the sources that have a result in OTHER which is not in FILE.
+differing() { grep -vxFf "$1" "$2" | cut -d ' ' -f 1 | grep -xFf - names | xargs; }
 
 draw 1 0 | results >first
 equal "$(cut -d ' ' -f 1 first)" "$(cat names)" "the sources with a result"
@@ -53,13 +54,14 @@ draw 1 0 | GODEBUG=randseednop=0 results >other
 equal "$(differing first other)" "" "the results that depend on the process"
 { draw 2 5 && draw 1 0; } | results | tail -n "$(wc -l <names)" >other
 equal "$(differing first other)" "" "the results that depend on earlier runs"
-draw 2 0 | results >other
+# An iteration of a map can begin at only a few places, so one other seed may not be enough.
+for seed in $(seq 2 9); do draw "$seed" 0; done | results >other
 equal "$(differing first other)" "$(grep ^seeded names | xargs)" "the results that depend on the node's seed"
-draw 1 5 | results >shuffled
+shuffles() { for seed in $(seq 8); do draw 1 "$seed"; done | results; }
+shuffles >shuffled
 equal "$(differing first shuffled)" "seeded-select seeded-map seeded-map-on-stack seeded-map-from-init seeded-first-use goroutines" \
     "the results that depend on the schedule"
-draw 1 5 | results >other
-equal "$(differing shuffled other)" "" "the shuffled results that depend on the process"
+shuffles | cmp -s - shuffled || fail "the shuffled results depend on the process"
 
 # Shrinking removes events, which must not change the results of unrelated ones.
 while read -r name; do

@@ -52,7 +52,7 @@ func (p *process) check(isWithinBudget, hasTimer bool) {
 	case p.sim.Count() > goroutinesMax:
 		p.fail("too many goroutines", fmt.Sprintf("the node has more than %d goroutines", goroutinesMax))
 	case !isWithinBudget:
-		p.fail("livelock", fmt.Sprintf("livelock: after %d operations, the goroutines still run without waiting for time or an event", operationsMax))
+		p.fail("livelock", fmt.Sprintf("after %d operations, the goroutines still run without waiting for time or an event", operationsMax))
 	case p.node == nil:
 		p.fail("start blocks", "the start function waits for time or an event; do that in a goroutine")
 	default:
@@ -80,13 +80,13 @@ func (p *process) checkWaits(hasTimer bool) {
 	if hasWaiter && time.Duration(p.lockClock-since) >= limit {
 		p.failOnLock(limit)
 	} else if isDormant && !hasWaiter && time.Duration(p.lockClock-p.dormantSince) >= limit {
-		p.fail("deadlock", fmt.Sprintf("deadlock: for %v, a handler has been blocked and no timer has been set", limit))
+		p.fail("deadlock", fmt.Sprintf("for %v, a handler has been blocked and no timer has been set", limit))
 	}
 }
 
 // failOnLock names the finding after the holder, because any function may be the first to wait.
 func (p *process) failOnLock(limit time.Duration) {
-	kind, text := "deadlock", fmt.Sprintf("deadlock: a goroutine has waited %v for a lock", limit)
+	kind, text := "deadlock", fmt.Sprintf("a goroutine has waited %v for a lock", limit)
 	if holders := p.userFrames(p.sim.BlockingLocks()); len(holders) > 0 {
 		kind += ": " + backtrace.ShortName(holders[0].Function)
 		text += " that " + backtrace.ShortName(holders[0].Function) + " holds\nlocked in " + backtrace.Line(holders[0])
@@ -96,7 +96,7 @@ func (p *process) failOnLock(limit time.Duration) {
 
 func (p *process) countPacket() {
 	if p.packets++; p.packets > packetsMax {
-		p.fail("message storm", fmt.Sprintf("message storm: the node sends more than %d packets without waiting for time or an event", packetsMax))
+		p.fail("message storm", fmt.Sprintf("the node sends more than %d packets without waiting for time or an event", packetsMax))
 		p.sim.Halt()
 		select {}
 	}

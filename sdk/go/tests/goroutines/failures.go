@@ -51,6 +51,13 @@ func (n *node) SendBuffered() {
 	make(chan bool, 1) <- true
 }
 
+func (n *node) WaitAndForget() {
+	cond := sync.NewCond(&n.mu)
+	func() { n.mu.Lock() }()
+	go cond.Signal()
+	cond.Wait()
+}
+
 func (n *node) ForgetUnlock() { n.mu.Lock() }
 
 func (n *node) ReadTwice() {

@@ -100,6 +100,8 @@ func lockEdits() []edit {
 		{"runtime/sema.go", "func semacquire1(", "goparkunlock(", "simParkOnSemaphore(addr, "},
 		imports(mutex, "sync", `"internal/runtime/sys"; "runtime"; "unsafe"`),
 		imports(rwmutex, "sync", `"internal/runtime/sys"; "runtime"`),
+		imports("sync/cond.go", "sync", `"internal/runtime/sys"; "runtime"`),
+		{"sync/cond.go", "func (c *Cond) Wait(", "c.L.Lock()", "@; runtime.SimAfterCondWait(sys.GetCallerPC())"},
 	}
 	for _, l := range []struct{ file, name, typ, prefix string }{
 		{mutex, "m", "Mutex", ""}, {rwmutex, "rw", "RWMutex", ""}, {rwmutex, "rw", "RWMutex", "R"},

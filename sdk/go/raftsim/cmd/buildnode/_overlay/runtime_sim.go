@@ -107,8 +107,7 @@ func (s *Sim) Count() int { return s.count }
 // run. It returns false, and earlier, if that takes more than the budget of operations.
 func (s *Sim) Run(f func(), budget int) bool {
 	if gcController.heapLive.Load() > simHeapLimit {
-		GC()
-		simHeapLimit = 2*gcController.heapMarked + simHeapSlack
+		simCollect()
 	}
 	simRunning, s.operations, s.isHalted = s, budget, false
 	s.fireTimers()
@@ -121,6 +120,15 @@ func (s *Sim) Run(f func(), budget int) bool {
 	}
 	simRunning = nil
 	return s.operations >= 0
+}
+
+// simCollect leaves the sweeping to the allocator. GC would yield after each span, which on a locked
+// thread costs two switches of threads.
+func simCollect() {
+	cycle := work.cycles.Load() + 1
+	gcStart(gcTrigger{kind: gcTriggerCycle, n: cycle})
+	gcWaitOnMark(cycle)
+	simHeapLimit = 2*gcController.heapMarked + simHeapSlack
 }
 
 // Observe runs f in a goroutine, and no other, until it waits or exits. Locks do nothing for it.

@@ -32,6 +32,13 @@ func SimAfterLock(address unsafe.Pointer, size, pc uintptr) {
 	}
 }
 
+// SimAfterCondWait ascribes the lock that sync.Cond.Wait has just taken to the caller of Wait.
+func SimAfterCondWait(pc uintptr) {
+	if s := simCurrent(); s != nil && len(s.held) > 0 && s.held[len(s.held)-1].holder == getg().goid {
+		s.held[len(s.held)-1].pc = pc
+	}
+}
+
 // SimBeforeUnlock reports whether the lock must be released. Any goroutine may release a lock, but
 // among the readers of one lock the caller is the best guess.
 func SimBeforeUnlock(address unsafe.Pointer, size uintptr) bool {
