@@ -3,6 +3,7 @@ package raftsim
 // This file, bridge.c and bridge.h are the cgo layer. They translate between host.h and the types of
 // this package, and no other file sees C. host.h is a copy, because a Go module must be complete.
 
+// #include <string.h>
 // #include "bridge.h"
 import "C"
 
@@ -264,7 +265,7 @@ func raftsimTransfer(handle C.uintptr_t, request C.uint64_t, target C.uint32_t) 
 func raftsimStacks(handle C.uintptr_t) *C.char {
 	text := ""
 	call(handle, func(n StackReporter) { text = n.Stacks() })
-	return C.CString(text)
+	return C.strdup(cString(text))
 }
 
 // ---- calls of the host ----
