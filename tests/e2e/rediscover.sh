@@ -1,0 +1,102 @@
+#!/bin/sh
+# rediscover.sh RAFTSIM - the runner of the rediscovery benchmark, on a library whose releases are edits of the naive node.
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/lib.sh"
+require python3
+
+# Version 1 dies at the first proposal, 2 still does, and 3 has the fix.
+naive 1 's/^static void receive_proposal.*/&\n    assert((n->last | 1) < 0);/'
+cp 1.so 2.so
+naive 3
+mkdir -p "my adapters/toy" "my adapters/other"
+cp "$root/adapters/build.sh" "$root/adapters/layout.sh" "my adapters"
+for name in toy other; do
+    echo sh=dash >"my adapters/$name/needs"
+    # shellcheck disable=SC2016 # The script expands them.
+    printf '#!/bin/sh\ncp "%s/$3.so" "$1"\n' "$work" >"my adapters/$name/build.sh"
+    chmod +x "my adapters/$name/build.sh"
+done
+printf 'cluster 3\nmode manual\ntimeout n1\nsettle\npropose n1 "x=1"\nexpect death\n' >"my adapters/toy/dies.scn"
+printf 'cluster 3\nmode manual\ntimeout n1\n' >"my adapters/toy/harmless.scn"
+
+# rows ROW... - writes the data file, with commas for tabs.
+rows() { printf '%s\n' "# A comment." "" "$@" | tr , '\t' >"my adapters/bugs.tsv"; }
+# rediscover CODE ARGUMENT...
+rediscover() {
+    code=$1
+    shift
+    command_exits "$code" "$root/tools/rediscover.py" --raftsim "$raftsim" --data "my adapters/bugs.tsv" "$@"
+}
+url=https://example.org dies='aborted/SIGABRT/*'
+
+# ---- hits ----
+
+printf 'before\n<!-- rediscovery -->\n| removed | a | 1 | found at seed 1 | 1 | 2 | gone |\n<!-- end of rediscovery -->\nafter\n' >page.md
+rows "toy,1,3,$url/a,$dies,Fixed | bug.,toy/dies.scn,-" "toy,1,2,$url/b,$dies,Bad fix,toy/dies.scn,-" \
+    "toy,1,open,$url/c,$dies,Unread,-,Another cause." "other,2,open,$url/d,$dies,Open,toy/dies.scn,-"
+rediscover 0 --page page.md
+prints "3 of 4 (75 %)" "gone with the fix: 1 of 2" "[report]($url/a), [scenario](my adapters/toy/dies.scn)"
+matches out '^\| toy \| Fixed &#124; bug \(.*\| 1 \| found at seed 1 \| [0-9]+\.[0-9] \| 3 \| gone in 100 seeds \|$'
+matches out '^\| toy \| Bad fix .*\| 2 \| \*\*the scenario still fails\*\* \|$'
+matches out '^\| toy \| Unread .*\*\*missed\*\* \(seed 1 has the signature\)\. Another cause\. \|  \| open \|  \|$'
+equal "$(grep -c 'campaign on toy 1$' err)" 1 "the campaigns on a shared release"
+equal "$(cat page.md)" "$(printf 'before\n<!-- rediscovery -->\n\n%s\n\n<!-- end of rediscovery -->\nafter' "$(cat out)")" "the page"
+
+# The page keeps the rows of other libraries.
+rediscover 0 --page page.md other
+prints "1 of 1 (100 %)"
+has page.md "3 of 4 (75 %)"
+has page.md "Bad fix"
+
+# ---- misses; another limit leaves the page alone ----
+
+cp page.md before.md
+rows "toy,3,open,$url/a,election-safety/*,Absent,-,It needs luck."
+echo '--profile none # A comment.' >"my adapters/toy/rediscovery-options"
+rediscover 1 --seconds 0.2
+prints "--profile 'none'" "error: the campaign on 3 fails with status 2"
+rm "my adapters/toy/rediscovery-options"
+rediscover 0 --page page.md --seconds 0.2
+prints "Found within 0.2 CPU seconds: 0 of 1 (0 %)"
+matches out '\*\*missed\*\* in [0-9,]+ seeds\. It needs luck\.'
+cmp page.md before.md || fail "the page was rewritten"
+
+# ---- errors do not stop the other rows ----
+
+rows "toy,9,3,$url/a,$dies,A,toy/dies.scn,-" "toy,1,9,$url/b,$dies,B,toy/dies.scn,-" "toy,1,3,$url/c,$dies,C,toy/harmless.scn,-"
+rediscover 1
+matches out '^\| toy \| A .*\| 9 \| error: 9 does not build \|'
+matches out '^\| toy \| B .*found at seed 1 .*\| 9 \| error: 9 does not build \|$'
+matches out '^\| toy \| C .*error: the scenario does not show the signature on 1 '
+
+# ---- invalid input ----
+
+# malformed TEXT ROW... - the rows are rejected in one line.
+malformed() {
+    text=$1
+    shift
+    rows "$@"
+    rediscover 2
+    equal "$(cat out err)" "rediscover: my adapters/bugs.tsv$text" "the error"
+}
+good="toy,1,3,$url,$dies,A,toy/dies.scn,-"
+malformed ":3: expected 8 columns that are separated by tabs and not empty" "toy,1,3,$url,$dies,A"
+malformed ":3: unknown adapter 'none'" "none,1,3,$url,$dies,A,toy/dies.scn,-"
+malformed ":3: invalid version '3 or 4'" "toy,1,3 or 4,$url,$dies,A,toy/dies.scn,-"
+malformed ":3: the affected version must be a release without the fix" "toy,1,1,$url,$dies,A,toy/dies.scn,-"
+malformed ":3: 'issue 5' is not the URL of a report" "toy,1,3,issue 5,$dies,A,toy/dies.scn,-"
+malformed ":3: the pattern '*' does not start with the name of a check" "toy,1,3,$url,*,A,toy/dies.scn,-"
+malformed ":3: the scenario 'toy/none.scn' does not exist" "toy,1,3,$url,$dies,A,toy/none.scn,-"
+malformed ":3: a row needs a scenario, or the reason of a miss" "toy,1,3,$url,$dies,A,-,-"
+malformed ":4: the row repeats an earlier one" "$good" "$good"
+malformed " has no rows"
+rows "$good"
+rediscover 2 other
+prints "has no rows of 'other'"
+rediscover 2 --page "my adapters/bugs.tsv"
+prints "lacks the lines"
+
+# The project's own rows are valid: the unknown name is the first error.
+command_exits 2 "$root/tools/rediscover.py" --raftsim "$raftsim" none
+prints "published.tsv has no rows of 'none'"
+finish
