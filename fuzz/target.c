@@ -9,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "ambient.h"
 #include "behaviour.h"
 #include "clock.h"
 #include "exit_code.h"
@@ -38,12 +39,30 @@ static void tick(int signal_number) {
     abort();
 }
 
+/* The engine's handler reads the clock, and may interrupt a node, whose clocks are simulated. */
+static struct sigaction engine_alarm;
+
+static void forward_alarm(int signal_number, siginfo_t *info, void *context) {
+    struct ambient *interrupted = ambient_current;
+    ambient_current = NULL;
+    engine_alarm.sa_sigaction(signal_number, info, context);
+    ambient_current = interrupted;
+}
+
+static void wrap_alarm(void) {
+    sigaction(SIGALRM, NULL, &engine_alarm);
+    struct sigaction action = engine_alarm;
+    action.sa_sigaction = forward_alarm;
+    if (engine_alarm.sa_flags & SA_SIGINFO) sigaction(SIGALRM, &action, NULL);
+}
+
 /* The runtime of a Go library requires SA_ONSTACK. */
 static void start_timer(void) {
     timer_t timer;
     struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGVTALRM};
     const struct itimerspec second = {.it_interval.tv_sec = 1, .it_value.tv_sec = 1};
     struct sigaction action = {.sa_handler = tick, .sa_flags = SA_RESTART | SA_ONSTACK};
+    wrap_alarm();
     sigaction(SIGVTALRM, &action, NULL);
     if (timer_create(CLOCK_MONOTONIC, &event, &timer) == 0) timer_settime(timer, 0, &second, NULL);
 }

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <sys/time.h>
 
+#include "ambient.h"
 #include "library.h"
 #include "node_pair.h"
 #include "shared_memory.h"
@@ -49,6 +50,7 @@ int crash_trap_call(void (*work)(void *context), void *context, unsigned seconds
     set_timer(seconds);
     int signal_number = sigsetjmp(trap, 1);
     if (signal_number == 0) work(context);
+    ambient_current = NULL; /* The jump may have left a call of a node. */
     set_timer(0);
     for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(signals[i], &before[i], NULL);
     sigaltstack(&stack_before, NULL);

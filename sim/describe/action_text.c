@@ -109,6 +109,9 @@ static void add_operand(struct text *t, const struct action *a, const char *name
         text_add(t, " %lluus", (ull)a->u.stall_us);
         add_nth(t, a);
         return;
+    case OPERAND_WALL:
+        text_add(t, " %s %lldus", a->u.wall_us < 0 ? "back" : "forward", llabs(a->u.wall_us));
+        return;
     case OPERAND_CORRUPTION: add_corruption(t, a); return;
     case OPERAND_OPTION:
         if (a->u.option != OPTION_NONE) text_add(t, " %s", action_option_names[a->u.option]);

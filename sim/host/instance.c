@@ -4,6 +4,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "hash.h"
+
 struct instance *instance_new(void) {
     struct instance *in = calloc(1, sizeof *in);
     if (in == NULL || calls_init(&in->calls)) return in;
@@ -26,10 +28,19 @@ void instance_wipe(struct instance *in) {
 
 /* ---- events ---- */
 
+static void set_clocks(struct instance *in, uint64_t now_us) {
+    in->calls.host.now_us = in->ambient.monotonic_us = now_us;
+    in->calls.host.wall_us = in->ambient.wall_us = now_us + in->wall_offset_us;
+}
+
+/* Each event has random bytes of its own, because a library may take some only once per process,
+ * which would otherwise shift all later ones in the first run. */
 static void begin_event(struct instance *in) {
     calls_clear(&in->calls);
     in->calls.mode = CALLS_EVENT;
-    in->calls.host.now_us = in->clock_us + in->ahead_us;
+    set_clocks(in, in->clock_us + in->ahead_us);
+    in->ambient.random = hash_apply(in->config.seed, 0, ++in->event_count);
+    ambient_current = &in->ambient;
     in->calls.host.schedule = in->schedule;
     in->schedule = (struct host_schedule){0};
     in->next = 0;
@@ -37,6 +48,7 @@ static void begin_event(struct instance *in) {
 }
 
 static void end_event(struct instance *in, uint64_t recorded_before) {
+    ambient_current = NULL;
     in->has_written = in->calls.recorded != recorded_before;
     if (in->calls.mode == CALLS_EVENT) in->calls.mode = CALLS_STATUS;
 }
@@ -51,7 +63,7 @@ void instance_start(struct instance *in) {
     calls->state = 0;
     calls->timers.count = 0;
     in->issued = calls->recorded = files_last(calls->files);
-    in->sync_count = in->complete_count = in->awaited = 0;
+    in->sync_count = in->complete_count = in->awaited = in->event_count = 0;
     in->has_token = in->has_waiting_timer = false;
     in->inbox.size = in->inbox_first = in->inbox_count = 0;
     in->schedule = (struct host_schedule){0};
@@ -64,7 +76,9 @@ void instance_start(struct instance *in) {
 
 void instance_stop(struct instance *in) {
     in->calls.mode = CALLS_IGNORED;
+    ambient_current = &in->ambient;
     if (in->node != NULL) in->config.impl->stop(in->node);
+    ambient_current = NULL;
     in->node = NULL;
 }
 
@@ -75,7 +89,7 @@ static bool fire_timer(struct instance *in, bool may_jump) {
     if (next == NULL || (next->due_us > host->now_us && !may_jump)) return false;
     if (next->due_us > host->now_us) {
         in->ahead_us += next->due_us - host->now_us;
-        host->now_us = next->due_us;
+        set_clocks(in, next->due_us);
     }
     uint64_t id = next->id;
     timers_cancel(&in->calls.timers, id);
@@ -238,15 +252,23 @@ void instance_complete_sync(struct instance *in) {
 
 /* ---- the status ---- */
 
+/* fire_until_active() calls this within an event. */
 bool instance_read_status(struct instance *in) {
-    return in->calls.mode == CALLS_STATUS &&
-           status_read(&in->status, in->config.impl, in->node, &in->calls);
+    struct ambient *outer = ambient_current;
+    ambient_current = &in->ambient;
+    bool is_read = in->calls.mode == CALLS_STATUS &&
+                   status_read(&in->status, in->config.impl, in->node, &in->calls);
+    ambient_current = outer;
+    return is_read;
 }
 
 bool instance_report(struct instance *in) {
     in->is_in_event = false;
-    return instance_read_status(in) &&
-           status_update(&in->status, in->config.impl, in->node, &in->calls, in->has_written);
+    ambient_current = &in->ambient;
+    bool is_read = instance_read_status(in) && status_update(&in->status, in->config.impl, in->node,
+                                                             &in->calls, in->has_written);
+    ambient_current = NULL;
+    return is_read;
 }
 
 uint64_t instance_timer_us(const struct instance *in) {

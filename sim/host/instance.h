@@ -11,6 +11,7 @@
 #ifndef INSTANCE_H
 #define INSTANCE_H
 
+#include "ambient.h"
 #include "raftsim/disk.h"
 #include "status.h"
 
@@ -27,8 +28,11 @@ struct instance {
     enum firing firing;            /* Set before each NODE_TIMEOUT. */
     struct host_schedule schedule; /* For the next event; a crash cancels it. */
     void *node;
-    uint64_t ahead_us; /* The sum of the jumps of its clock in this run. */
-    uint64_t clock_us; /* The node's clock without them, at the last event. */
+    uint64_t ahead_us;       /* The sum of the jumps of its clock in this run. */
+    uint64_t clock_us;       /* The node's clock without them, at the last event. */
+    uint64_t wall_offset_us; /* From its clock to its wall clock. Set before each start and step. */
+    uint64_t event_count;    /* Of this incarnation. */
+    struct ambient ambient;
 
     uint32_t next;    /* The first call that has not been carried out. */
     bool is_in_event; /* The last event has calls left, or its status has not been read. */

@@ -1,11 +1,11 @@
 /* clock.c - reads the POSIX clocks. */
 #include "clock.h"
 
-#include <time.h>
+#include "intercept.h"
 
 static double seconds_of(clockid_t clock) {
     struct timespec now;
-    if (clock_gettime(clock, &now) != 0) return 0;
+    if (intercept_real_clock(clock, &now) != 0) return 0;
     return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
 }
 

@@ -6,6 +6,7 @@ module_sources = files(
   'executable.c',
   'gcov.c',
   'instruction_counter.c',
+  'intercept.c',
   'interrupt.c',
   'large_memory.c',
   'leak_check.c',

@@ -453,6 +453,9 @@ static void draw_base(const struct profile_request *request, enum profile profil
     /* The dice come last: what a seed means does not depend on who needs them. */
     if (request->has_dice || seed % PROFILE_MACHINE_EVERY == 0)
         config->dice = between(&random, 1, UINT32_MAX);
+    /* No built-in node reads a wall clock. */
+    if (request->has_dice && profile != PROFILE_CALM && coin(&random))
+        config->wall_jump_us = scaled(&random, 125 * MS, 4000 * MS);
 }
 
 /* ---- plans ---- */

@@ -189,6 +189,10 @@ enum form_kind {
          "speed them up by COUNT per mille")                                                       \
     FORM(CLOCK_JUMP, DOES(JUMP), "clock NODE jump TIME", "clock n1 jump 200ms",                    \
          "move the node's clock forward")                                                          \
+    FORM(WALL_FORWARD, DOES(WALL), "clock NODE wall forward TIME", "clock n1 wall forward 2s",     \
+         "move only its wall clock forward")                                                       \
+    FORM(WALL_BACK, DOES(WALL), "clock NODE wall back TIME", "clock n1 wall back 900ms",           \
+         "move only its wall clock back")                                                          \
     FORM(END_FAULTS, DOES(CALM), "end faults", "end faults",                                       \
          "restore links and disks, resume paused nodes, cancel planned crashes")                   \
     FORM(RUN, ACTION, "run TIME", "run 2s", "run the cluster for this time")                       \

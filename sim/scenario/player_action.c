@@ -110,6 +110,9 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
         a->u.stall_us = player_us(p, s->time_us);
         a->nth = s->nth == 0 ? 1 : s->nth;
         return NULL;
+    case OPERAND_WALL:
+        a->u.wall_us = (int64_t)player_us(p, s->time_us) * (s->form == FORM_WALL_BACK ? -1 : 1);
+        return NULL;
     case OPERAND_LINKS: set_links(p, s, a); return NULL;
     case OPERAND_CORRUPTION: set_damage(s, a); return NULL;
     case OPERAND_OPTION: a->u.option = (enum node_option)s->word; return NULL;
@@ -156,6 +159,7 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (s->form == FORM_TIMER && p->options->played != NULL) return fire_noted(p, &a);
     if (player_act(p, &a)) return NULL;
     if (s->form == FORM_SYNC_FAIL) return "it has no pending write";
+    if (a.type == ACTION_WALL) return "the wall clock would be off by more than 50 years";
     if (s->form == FORM_CONTINUE) return "the node has nothing more to do";
     if (s->form == FORM_SNAPSHOT_BEGIN) return "it has applied nothing since its last snapshot";
     if (p->simulator->cluster->ruined >> a.node & 1)

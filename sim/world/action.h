@@ -89,7 +89,9 @@ struct packet;
     ROW(TIMER, "timer NODE", NONE)                                                                 \
     /* These two set host.schedule for the next event that the node handles. */                    \
     ROW(SHUFFLE, "shuffle NODE", COUNT, .fault = FAULT_SCHEDULE)                                   \
-    ROW(STALL, "stall NODE", STALL, .fault = FAULT_SCHEDULE)
+    ROW(STALL, "stall NODE", STALL, .fault = FAULT_SCHEDULE)                                       \
+    /* The wall clock jumps forward or back. */                                                    \
+    ROW(WALL, "clock NODE wall", WALL, .fault = FAULT_CLOCK)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -128,6 +130,7 @@ enum action_operand {
     OPERAND_RATE,       /* `u.slow` */
     OPERAND_JUMP,       /* `u.jump_us` */
     OPERAND_STALL,      /* `u.stall_us` and `nth` */
+    OPERAND_WALL,       /* `u.wall_us` */
     OPERAND_LINKS,      /* `u.links` */
     OPERAND_CORRUPTION, /* `nth` and `u.sector`, or `u.index`; index 0 is the term and vote. */
     OPERAND_OPTION,     /* `u.option` */
@@ -174,6 +177,7 @@ struct action {
         uint64_t index;
         int32_t slow; /* At least ACTION_FASTEST; negative: the clock is fast. */
         uint64_t jump_us, stall_us;
+        int64_t wall_us;   /* Negative: back. */
         uint64_t until_us; /* UINT64_MAX: for ever. */
         enum node_option option;
         bool is_power_loss; /* INTERRUPT */

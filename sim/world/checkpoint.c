@@ -166,6 +166,8 @@ static void save_process(const struct cluster *c, node_id id, enum checkpoint_de
     bytes_put(w, p->is_alive | (uint32_t)p->has_memory << 1 | (uint32_t)p->changed << 2);
     bytes_put(w, (uint64_t)(c->slowness[id] - ACTION_FASTEST));
     bytes_put(w, c->ahead_us[id]);
+    /* No built-in node reads a wall clock. */
+    if (c->impl->is_strict) bytes_put(w, (uint64_t)c->wall_ahead_us[id]);
     put_time(c, p->full_us, w);
     if (p->is_alive) save_alive(c, id, w);
     else if (p->has_memory && detail == CHECKPOINT_EXACT) save_down(p, w);
@@ -183,6 +185,7 @@ static void load_process(struct cluster *c, node_id id, enum checkpoint_detail d
     p->changed = (uint8_t)(flags >> 2);
     c->slowness[id] = (int32_t)bytes_get(r, SLOWNESS_MAX) + ACTION_FASTEST;
     c->ahead_us[id] = bytes_get(r, UINT64_MAX);
+    if (c->impl->is_strict) c->wall_ahead_us[id] = (int64_t)bytes_get(r, UINT64_MAX);
     p->full_us = get_time(c, r);
     if (p->is_alive) load_alive(c, id, r);
     else if (p->has_memory && detail == CHECKPOINT_EXACT) load_down(p, r);

@@ -9,6 +9,7 @@
 #include <assert.h>
 
 #include "action.h"
+#include "ambient.h"
 #include "choice.h"
 #include "config.h"
 #include "network.h"
@@ -298,6 +299,8 @@ struct cluster {
     struct kept_packet fate_packets[CLUSTER_FATES_MAX];
     /* By target and source: the newest stamp that has arrived. It is valid if `has_stamps`. */
     uint64_t newest_stamp[NODE_MAX + 1][NODE_MAX + 1];
+    /* The sum of the jumps of each node's wall clock. */
+    int64_t wall_ahead_us[NODE_MAX + 1];
     /* The limit of each node's log; impl->log_max is the smallest one. */
     uint32_t log_max[NODE_MAX + 1];
     size_t stride;
@@ -363,6 +366,11 @@ static inline uint64_t cluster_node_us(const struct cluster *c, node_id id) {
     enum { PER_MILLE = 1000 };
     if (c->slowness[id] == 0) return c->clock_us + c->ahead_us[id];
     return c->clock_us * PER_MILLE / (uint64_t)(PER_MILLE + c->slowness[id]) + c->ahead_us[id];
+}
+
+/* The distance from the node's own clock to its wall clock. */
+static inline uint64_t cluster_wall_offset_us(const struct cluster *c, node_id id) {
+    return AMBIENT_EPOCH_US + (uint64_t)c->wall_ahead_us[id];
 }
 
 /* A stamp never decreases, and grows with each read, so it tells whether a packet was sent before a

@@ -20,6 +20,7 @@
 #include "process.h"
 #include "schedule.h"
 #include "transport.h"
+#include "wall.h"
 #include "writes.h"
 
 /* ---- the events ---- */
@@ -200,6 +201,7 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     c->operator_tries = 0;
     memset(c->slowness, 0, sizeof c->slowness);
     memset(c->ahead_us, 0, sizeof c->ahead_us);
+    memset(c->wall_ahead_us, 0, sizeof c->wall_ahead_us);
     memset(c->counts, 0, sizeof c->counts);
     c->read_count = 0;
     c->has_stamps = false;
@@ -213,6 +215,7 @@ static void choose_clock(struct cluster *c, node_id id) {
     struct action clock = {.type = ACTION_CLOCK, .node = id};
     clock.u.slow = (int32_t)choice_take(c->choices, CHOICE_DRIFT, id, c->config.drift + 1);
     if (clock.u.slow > 0) action_perform(c, &clock);
+    wall_skew(c, id);
 }
 
 /* The first configuration is entry 1, too, if the node says so. */

@@ -16,6 +16,7 @@
 #include "process.h"
 #include "schedule.h"
 #include "survey.h"
+#include "wall.h"
 
 enum { CRASH_POINTS = 8 };
 
@@ -271,6 +272,7 @@ static void repeat_read(struct cluster *c) {
 
 void fault_tick(struct cluster *c) {
     assert(!c->is_calm);
+    wall_tick(c);
     heal(c);
     partition(c);
     pause(c);

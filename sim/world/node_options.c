@@ -72,4 +72,5 @@ void node_options_set_instance(const struct cluster *c, const struct node_config
         .snapshot = at_least(config->snapshot, SNAPSHOT_SIZE_MIN),
     };
     in->clock_us = cluster_node_us(c, options->self);
+    in->wall_offset_us = cluster_wall_offset_us(c, options->self);
 }

@@ -262,6 +262,15 @@ static bool resume(struct cluster *c, node_id id) {
     return true;
 }
 
+/* The limit keeps the clock after 1970. */
+static bool jump_wall(struct cluster *c, const struct action *a) {
+    const int64_t limit_us = INT64_C(50) * 365 * 24 * 3600 * 1000 * 1000;
+    int64_t ahead_us = c->wall_ahead_us[a->node] + a->u.wall_us;
+    if (ahead_us < -limit_us || ahead_us > limit_us) return false;
+    c->wall_ahead_us[a->node] = ahead_us;
+    return true;
+}
+
 /* ---- the network ---- */
 
 static bool drop(struct cluster *c, uint32_t slot) {
@@ -329,6 +338,7 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_JUMP:
         process_set_clock(c, a->node, c->slowness[a->node], a->u.jump_us);
         return true;
+    case ACTION_WALL: return jump_wall(c, a);
     case ACTION_DROP: return drop(c, slot);
     case ACTION_DROP_ALL: network_drop_all(&c->network); return true;
     case ACTION_DUPLICATE: return duplicate(c, slot);

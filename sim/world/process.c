@@ -6,6 +6,7 @@
 
 #include "contract.h"
 #include "count.h"
+#include "hash.h"
 #include "hosted.h"
 #include "instance.h"
 #include "machine.h"
@@ -149,6 +150,26 @@ static void __attribute__((cold)) fill_effects(struct cluster *c) {
     c->effects.save_words = c->impl->version > 2;
 }
 
+/* Returns what a library of node.h gets from the C library in its next call. */
+static struct ambient *ambient_of(const struct cluster *c, node_id id) {
+    static _Thread_local struct ambient ambient;
+    uint64_t words[] = {c->config.dice, id, c->processes[id].start_count, c->steps};
+    ambient.monotonic_us = cluster_node_us(c, id);
+    ambient.wall_us = ambient.monotonic_us + cluster_wall_offset_us(c, id);
+    ambient.random = hash_words(0, words, sizeof words / sizeof words[0]);
+    return &ambient;
+}
+
+static void __attribute__((noinline)) step_library(struct cluster *c, node_id id,
+                                                   const struct node_event *event) {
+    fill_effects(c);
+    c->effects.wants_snapshot = false;
+    ambient_current = ambient_of(c, id);
+    c->impl->step(cluster_node(c, id), event, &c->effects);
+    c->impl->view(cluster_node(c, id), &c->processes[id].view);
+    ambient_current = NULL;
+}
+
 static void pass_term(struct cluster *c, uint64_t term) {
     if (term > c->term_max) c->term_max = term;
 }
@@ -183,6 +204,7 @@ static void __attribute__((noinline)) step_hosted(struct cluster *c, node_id id,
                                                   const struct node_event *event) {
     struct process *p = &c->processes[id];
     bool was_busy = cluster_backlog(c, id) > 0;
+    c->disks[id].instance->wall_offset_us = cluster_wall_offset_us(c, id);
     c->impl->step(cluster_node(c, id), event, &c->effects);
     bool is_whole = hosted_step(c, id, event, was_busy);
     c->steps++;
@@ -212,11 +234,12 @@ void process_step(struct cluster *c, node_id id, struct node_event *event) {
             step_hosted(c, id, event);
             return;
         }
-        fill_effects(c);
+        step_library(c, id, event);
+    } else {
+        c->effects.wants_snapshot = false;
+        c->impl->step(cluster_node(c, id), event, &c->effects);
+        c->impl->view(cluster_node(c, id), &p->view);
     }
-    c->effects.wants_snapshot = false;
-    c->impl->step(cluster_node(c, id), event, &c->effects);
-    c->impl->view(cluster_node(c, id), &p->view);
     c->steps++;
     struct contract_breach breach;
     if (is_judged(c) && !contract_step(c, id, event, &breach)) {
@@ -267,10 +290,14 @@ void process_start(struct cluster *c, node_id id) {
         return;
     }
     writes_store_again(c, id);
-    if (c->impl->is_strict) fill_effects(c);
+    if (c->impl->is_strict) {
+        fill_effects(c);
+        ambient_current = ambient_of(c, id);
+    }
     c->impl->start(node, &config, disk, &c->effects);
     p->view.is_recovering = false; /* Libraries of version 2 do not know the field. */
     c->impl->view(node, &p->view);
+    ambient_current = NULL;
     struct contract_breach breach;
     if (!contract_start(c, id, &breach)) {
         refuse_answer(c, id, &breach);

@@ -118,6 +118,9 @@ struct host {
     int (*lock)(struct host *, int file); /* Exclusive, until close() or a crash. */
 
     struct host_schedule schedule; /* Of this event. */
+    /* The node's wall clock at the start of the event, since 1970. It differs between nodes, and
+     * jumps both ways. time(), gettimeofday() and clock_gettime() return the node's clocks, too. */
+    uint64_t wall_us;
 };
 
 enum host_role { HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER };

@@ -299,7 +299,7 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
     static const char *const fixed[] = {
         "latency-min",  "sync-min",      "sync-max", "heartbeat",         "down-max", "pause-max",
         "wipe-same-id", "node-seed",     "links",    "excess-corruption", "ids",      "voters-min",
-        "disk",         "liveness-load", "observe",  "command-size"};
+        "disk",         "liveness-load", "observe",  "command-size",      "wall-jump"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)

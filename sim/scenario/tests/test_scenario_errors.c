@@ -67,7 +67,7 @@ static const struct {
      "1:21: 'with' is not valid here; expected learners, joint, via or the end of the line"},
     {"transfer n1 to n2", "1:13: 'to' is not valid here; expected ->"},
     {"clock n1 slow", "1:14: the statement is incomplete; expected a number"},
-    {"clock n1 +5%", "1:10: '+5%' is not valid here; expected slow, fast or jump"},
+    {"clock n1 +5%", "1:10: '+5%' is not valid here; expected slow, fast, jump or wall"},
     {"clock n1 jump 5", "1:15: '5' is not valid here; expected a time such as 50ms, 300us or 2s"},
     {"run", "1:4: the statement is incomplete; expected until or a time such as 50ms, 300us or 2s"},
     {"run 2", "1:5: '2' is not valid here; expected until or a time such as 50ms, 300us or 2s"},
