@@ -115,6 +115,7 @@ static struct pipe_buffer *begin(const struct node *n, const char *event) {
     pipe_put_string(b, "event", event);
     pipe_put_number(b, "node", n->handle);
     pipe_put_number(b, "now_us", n->host->now_us);
+    pipe_put_number(b, "wall_us", n->host->wall_us);
     struct host_schedule schedule = n->host->schedule;
     if (schedule.seed != 0 || schedule.stall_point != 0 || schedule.stall_us != 0) {
         pipe_put_text(b, ",\"schedule\":{");

@@ -129,6 +129,7 @@ static int on_sync_directory(struct host *h, const char *path) {
 
 struct host fake_host = {
     .now_us = 1234,
+    .wall_us = 5678,
     .send = on_send,
     .set_timer = on_set_timer,
     .cancel_timer = on_cancel_timer,

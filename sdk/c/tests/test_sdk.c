@@ -20,6 +20,7 @@ static void test_helpers(void) {
     const struct host_config config = {.election_min_us = 5, .election_max_us = 7};
     raftsim_init(&sim, &fake_host, &config);
     assert(raftsim_now(&sim) == 1234);
+    assert(raftsim_wall(&sim) == 5678);
     assert(raftsim_random(&sim) == 0xe220a8397b1dcdaf); /* SplitMix64 of the seed 0. */
     uint64_t seen = 0;
     for (int i = 0; i < 100; i++) seen |= 1u << raftsim_election_timeout(&sim);

@@ -275,6 +275,8 @@ type bridge struct{ c *C.struct_host }
 
 func (b bridge) now() time.Duration { return duration(b.c.now_us) }
 
+func (b bridge) wall() time.Time { return time.UnixMicro(int64(b.c.wall_us)).UTC() }
+
 func (b bridge) schedule() Schedule {
 	s := &b.c.schedule
 	return Schedule{Seed: uint32(s.seed), StallPoint: int(s.stall_point), Stall: duration(s.stall_us)}

@@ -25,6 +25,9 @@ func newHost(c bridge, config Config) *Host {
 // Now returns the node's monotonic clock at the start of the event.
 func (h *Host) Now() time.Duration { return h.c.now() }
 
+// Wall returns the node's wall clock, which differs between nodes and jumps both ways.
+func (h *Host) Wall() time.Time { return h.c.wall() }
+
 // Schedule is how a node with [Tasks] runs them during one event.
 type Schedule struct {
 	Seed       uint32        // Selects among runnable tasks. 0 means first in, first out.

@@ -112,6 +112,7 @@ int main(int argc, char **argv) {
                                  .is_tracing = true};
     void *node = impl->start(&host, &config);
     host.now_us = 2000;
+    host.wall_us = 7000000;
     impl->receive(node, 3, "\1\0\2", 3);
     impl->timer(node, UINT64_C(1) << 40);
     impl->propose(node, 20, (unsigned char[24]){[0] = 20, [8] = 21, [16] = 22}, 24);

@@ -114,6 +114,9 @@ final class Calls implements Node {
     @Override
     public void timer(long timer) throws IOException {
         if (timer == 0) {
+            if (host.wall().getEpochSecond() != 7) {
+                throw new IllegalStateException("wrong wall clock");
+            }
             Duration deadline = host.now().plusMillis(5);
             while (host.now().compareTo(deadline) < 0) {
                 Thread.onSpinWait();

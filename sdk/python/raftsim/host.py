@@ -39,12 +39,13 @@ class Host:
         self.calls: list[str] = []  # The lines that are not yet written.
         self.has_written = False  # A file was changed in this event.
         self._exchange = exchange
-        self._event_us = self._ahead_us = self._clock_reads = 0
+        self._event_us = self._wall_us = self._ahead_us = self._clock_reads = 0
 
     def begin_event(self, event: dict[str, Any]) -> None:
         """For the SDK's event loop."""
         Host.active = self
         self._event_us = int(event["now_us"])
+        self._wall_us = int(event["wall_us"])
         self.schedule = Schedule(*(int(event["schedule"][name]) for name in Schedule._fields)) if "schedule" in event else _NO_SCHEDULE
         self._clock_reads = 0
         self.has_written = False
@@ -65,6 +66,10 @@ class Host:
     def now(self) -> float:
         """Returns the same clock in seconds, in place of time.monotonic()."""
         return self.now_us() / 1e6
+
+    def wall(self) -> float:
+        """Returns the node's wall clock, in place of time.time(). It differs between nodes, and jumps both ways."""
+        return (self._wall_us + self.now_us() - self._event_us) / 1e6
 
     @cached_property
     def random(self) -> random.Random:

@@ -108,6 +108,7 @@ class Everything(raftsim.Node):
         elif EXERCISE == "clock":
             start = host.now_us()
             assert host.now_us() == start
+            assert abs(host.wall() - host.now() - 1735689600) < 86400
             while host.now_us() < start + 50_000:
                 pass
             print("waited")

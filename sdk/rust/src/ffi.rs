@@ -73,6 +73,7 @@ pub struct Host {
     pub list: unsafe extern "C" fn(*mut Host, Text, u32, *mut u8, usize) -> c_int,
     pub lock: unsafe extern "C" fn(*mut Host, c_int) -> c_int,
     pub schedule: Schedule,
+    pub wall_us: u64,
 }
 
 /// The type of the symbol `raftsim_host`.

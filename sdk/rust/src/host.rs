@@ -137,6 +137,14 @@ impl Host {
         Duration::from_micros(event_us.get() + ahead_us.get())
     }
 
+    /// Returns the node's wall clock at the start of the event. It differs between nodes, and jumps
+    /// both ways. After the node has stopped, it is the epoch.
+    pub fn wall(&self) -> std::time::SystemTime {
+        // SAFETY: the pointer is valid until `detach`.
+        let micros = self.raw().map_or(0, |raw| unsafe { (*raw).wall_us });
+        std::time::UNIX_EPOCH + Duration::from_micros(micros)
+    }
+
     /// Returns the next number of a random source (SplitMix64) that [`Config::seed`] seeds.
     pub fn random(&self) -> u64 {
         split_mix(&self.0.random)

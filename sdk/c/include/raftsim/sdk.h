@@ -86,6 +86,10 @@ static inline void raftsim_init(struct raftsim_context *sim, struct host *host,
 }
 
 static inline uint64_t raftsim_now(const struct raftsim_context *sim) { return sim->host->now_us; }
+/* Microseconds since 1970. This clock differs between nodes, and jumps both ways. */
+static inline uint64_t raftsim_wall(const struct raftsim_context *sim) {
+    return sim->host->wall_us;
+}
 
 /* SplitMix64 (Steele, Lea and Flood, 2014). */
 static inline uint64_t raftsim_random(struct raftsim_context *sim) {

@@ -122,6 +122,8 @@ class Host {
 
     const Config &config() const { return sim_.config; }
     Duration now() const { return Duration(raftsim_now(&sim_)); }
+    // The time since 1970. This clock differs between nodes, and jumps both ways.
+    Duration wall() const { return Duration(raftsim_wall(&sim_)); }
     // With HOST_TASKS: how to run the node's tasks during this event.
     host_schedule schedule() const { return raw()->schedule; }
     Random &random() { return random_; }

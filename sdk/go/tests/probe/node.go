@@ -59,6 +59,9 @@ func (n *node) Receive(from raftsim.ID, packet []byte) {
 }
 
 func (n *node) Timer(timer uint64) {
+	if n.host.Wall().Unix() != 7 {
+		panic("wrong wall clock")
+	}
 	n.host.SetTimer(timer+1, 1500*time.Nanosecond)
 	n.host.SetTimer(timer+2, -time.Second)
 	n.host.CancelTimer(timer)

@@ -230,6 +230,7 @@ int main(void) {
 
     void *node = impl->start(&host, &config);
     host.now_us = 2000;
+    host.wall_us = 7000000;
     impl->receive(node, 3, "packet", 6);
     impl->receive(node, 4, NULL, 0);
     impl->propose(node, 21, (uint64_t[]){21, 22, 23}, 24);

@@ -127,6 +127,7 @@ impl Node for Calls {
     }
 
     fn timer(&mut self, timer: u64) {
+        assert_eq!(self.0.wall(), std::time::UNIX_EPOCH + Duration::from_secs(7));
         match timer {
             0 => assert_eq!((0..).find(|_| self.0.now() >= Duration::from_millis(5)), Some(1002)),
             1 => files(&self.0).unwrap(),

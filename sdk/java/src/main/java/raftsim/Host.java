@@ -34,6 +34,7 @@ public final class Host {
     private Schedule schedule;
     private long eventMicros;
     private long aheadMicros;
+    private long wallOffsetMicros;
     private long clockReads; // In this event.
     private boolean isStopped;
     private boolean hasPanicked;
@@ -59,6 +60,11 @@ public final class Host {
             aheadMicros += 1000;
         }
         return Duration.of(eventMicros + aheadMicros, ChronoUnit.MICROS);
+    }
+
+    /** Returns the node's wall clock, which differs between nodes and jumps both ways. */
+    public Instant wall() {
+        return Instant.EPOCH.plus(now()).plus(wallOffsetMicros, ChronoUnit.MICROS);
     }
 
     /** Returns a clock that shows {@link #now} as the time since the epoch. */
@@ -241,6 +247,7 @@ public final class Host {
 
     void beginEvent(JsonObject event) {
         eventMicros = event.number("now_us");
+        wallOffsetMicros = event.number("wall_us") - eventMicros;
         schedule = Schedule.of(event.object("schedule"));
         HostLogging.beginEvent(isTracing);
         clockReads = 0;
