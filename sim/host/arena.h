@@ -3,6 +3,7 @@
 #ifndef ARENA_H
 #define ARENA_H
 
+#include <stdio.h>
 #include <stdlib.h>
 
 enum { ARENA_ALIGNMENT = 8, ARENA_BYTES_MAX = 128 << 20 };
@@ -32,6 +33,12 @@ static inline void *arena_add(struct arena *a, size_t size) {
     void *room = a->bytes + a->size;
     a->size = end;
     return room;
+}
+
+/* For data that cannot be dropped without changing the result of the run. */
+static inline _Noreturn void arena_fail(const char *purpose) {
+    fprintf(stderr, "raftsim: cannot %s: out of memory\n", purpose);
+    abort();
 }
 
 #endif

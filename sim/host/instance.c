@@ -198,7 +198,7 @@ static void enqueue(struct instance *in, const struct node_event *event) {
         in->has_waiting_timer = true;
     }
     struct letter *room = arena_add(&in->inbox, sizeof letter + letter.size);
-    if (room == NULL) abort(); /* Dropping any other event would cause a false positive. */
+    if (room == NULL) arena_fail("queue an event for a blocked node");
     *room = letter;
     if (letter.size > 0) memcpy(room + 1, event->u.packet.bytes, letter.size);
     in->inbox_count++;

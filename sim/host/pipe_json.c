@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "arena.h"
 #include "json_reader.h"
 #include "parse.h"
 
@@ -17,8 +18,7 @@ char *pipe_reserve(struct pipe_buffer *b, size_t size) {
     char *bytes = realloc(b->bytes, b->capacity);
     b->bytes = bytes;
     if (bytes != NULL) return bytes + b->size;
-    fprintf(stderr, "raftsim: cannot allocate a buffer for the program: out of memory\n");
-    abort();
+    arena_fail("allocate a buffer for the program");
 }
 
 /* ---- objects ---- */
