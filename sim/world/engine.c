@@ -20,7 +20,6 @@
 #include "process.h"
 #include "schedule.h"
 #include "transport.h"
-#include "wall.h"
 #include "writes.h"
 
 /* ---- the events ---- */
@@ -215,7 +214,7 @@ static void choose_clock(struct cluster *c, node_id id) {
     struct action clock = {.type = ACTION_CLOCK, .node = id};
     clock.u.slow = (int32_t)choice_take(c->choices, CHOICE_DRIFT, id, c->config.drift + 1);
     if (clock.u.slow > 0) action_perform(c, &clock);
-    wall_skew(c, id);
+    fault_skew_wall(c, id);
 }
 
 /* The first configuration is entry 1, too, if the node says so. */

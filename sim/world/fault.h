@@ -25,5 +25,7 @@ void fault_restart(struct cluster *c, node_id id) __attribute__((cold));
 bool fault_sync(struct cluster *c, node_id id);
 /* Chooses how a node with tasks runs them in its next event. */
 void fault_schedule(struct cluster *c, node_id id);
+/* With the setting wall-jump: makes the node's wall clock differ at the start of a run. */
+void fault_skew_wall(struct cluster *c, node_id id);
 
 #endif
