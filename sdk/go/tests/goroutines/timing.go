@@ -65,6 +65,7 @@ func (n *node) Busy() {
 	for i := 0; i < 1000; i++ {
 		garbage = make([]byte, 32<<10)
 	}
+	runtime.KeepAlive(garbage)
 	runtime.GC()
 	runtime.ReadMemStats(&after)
 	log.Print("collections: ", after.NumGC-before.NumGC, ", switched: ", hasRun.Load())
