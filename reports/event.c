@@ -116,6 +116,7 @@ static void observe(struct observer *self, const struct cluster *c, const struct
         return;
     default: tell_action(s, c, p); break;
     }
+    if (p->is_early) return;
     tell_sent(s, c, p);
     tell_cut(s, c, p);
 }

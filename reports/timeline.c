@@ -279,7 +279,7 @@ static void note_row(struct timeline *t, const struct cluster *c, const struct r
     CHANGE(t, row_line, t->line_of == NULL ? 0 : t->line_of(t->line_context));
     note_words(t, c, e);
     /* A crash within a step is told before the step, which sends the packets. */
-    bool is_before = a->type == ACTION_CRASH_BEFORE;
+    bool is_before = a->type == ACTION_CRASH_BEFORE || e->performed->is_early;
     if (!(is_lost && a->slot == 0)) t->sender = t->row_count + is_before;
     if (a->type == ACTION_CALM) t->calm_row = t->row_count + 1;
     for (node_id id = 1; id <= t->node_count && !is_before; id++) note_node(t, c, e->performed, id);

@@ -28,6 +28,15 @@ succeeds() {
     exit 1
 }
 
+# compile_files [SOURCE]... - compiles the simulated file system, for a fake host, into objects in the current directory.
+compile_files() {
+    for _file in host/bad_sectors host/file_calls host/inodes host/journal host/power_loss base/choice base/spelling base/text; do
+        set -- "$@" "$root/sim/$_file.c"
+    done
+    # shellcheck disable=SC2086 # CC may have several words.
+    succeeds ${CC:-cc} -c -D_GNU_SOURCE -I"$root/include" -I"$root/sim/host" -I"$root/sim/base" "$@"
+}
+
 # generate [DIRECTORY] - creates a project in $work, and changes to it.
 generate() {
     cd "$work" || exit 1

@@ -57,7 +57,7 @@ struct choice_row {
     ROW(CRASH, "crash", FAULT, .crashy = 30, .range = {3, {1, 3, 10, 30}})                         \
     /* The effect of its next step before which it crashes (at once). */                           \
     ROW(CRASH_POINT, "crash-point", PARAMETER, .is_uniform = true)                                 \
-    /* The number of pending writes that survive the crash (none). */                              \
+    /* The number of pending writes that survive the crash (none); in files, also a place. */      \
     ROW(CRASH_KEEP, "crash-keep", PARAMETER, .is_uniform = true)                                   \
     /* Microseconds until it restarts (the shortest). */                                           \
     ROW(DOWN_TIME, "down-time", PARAMETER, .is_uniform = true)                                     \
@@ -134,7 +134,7 @@ struct choice_row {
     ROW(REPEAT, "repeat", PARAMETER, .range = {4, {50, 50, 50, 50}})                               \
     /* 1: the state machine has stored all that it had applied (nothing). */                       \
     ROW(STORE, "store", PARAMETER, .percent = 50, .is_scripted = true)                             \
-    /* The pending writes that the next crash tears, as bits (none). */                            \
+    /* The pending writes that the next crash tears, as bits, or how it tears files (none). */     \
     ROW(TEAR, "tear", PARAMETER, .percent = 50, .is_scripted = true)                               \
     /* Microseconds for which a snapshot is written (none). */                                     \
     ROW(SNAPSHOT_TIME, "snapshot-time", PARAMETER, .percent = 50, .is_scripted = true)             \
@@ -144,7 +144,7 @@ struct choice_row {
     ROW(UPGRADE, "upgrade", FAULT)                                                                 \
     /* The option that changes then (none). */                                                     \
     ROW(OPTION, "option", PARAMETER)                                                               \
-    /* With disk=sectors, the write in which a start is killed or loses power (none). */           \
+    /* The write or file call in which a start is killed or loses power (none). */                 \
     ROW(INTERRUPT, "interrupt", PARAMETER, .percent = 50, .is_scripted = true)                     \
     /* The fault that hits a node as it writes a snapshot (none). */                               \
     ROW(SNAPSHOT_FAULT, "snapshot-fault", DISTURBANCE)                                             \

@@ -93,7 +93,15 @@
     ROW("command-size", command_size, SIZE(0, CONFIG_BYTES_MAX), 0, \
         "Size of each command for a node of host.h, at least 24; 0 varies it") \
     ROW("wall-jump", wall_jump_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
-        "Maximum size of a random jump of a wall clock, forward or back; 0 disables them")
+        "Maximum size of a random jump of a wall clock, forward or back; 0 disables them") \
+    ROW("strict-names", strict_names, WORDS(switch_words), 0, \
+        "Make the name of a file durable only by a sync of its directory") \
+    ROW("garbage", garbage, WORDS(switch_words), 0, \
+        "Let a power loss leave garbage in the unsynced bytes of files") \
+    ROW("file-errors", file_errors, WORDS(switch_words), 0, \
+        "Report failed writes, failed syncs and a full disk to a node of host.h instead of ending it") \
+    ROW("file-corruption", file_corruption, WORDS(switch_words), 0, \
+        "Let the fault `corrupt` hit single sectors in the files of a node of host.h")
 /* clang-format on */
 
 #endif

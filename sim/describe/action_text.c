@@ -113,6 +113,11 @@ static void add_operand(struct text *t, const struct action *a, const char *name
         text_add(t, " %s %lldus", a->u.wall_us < 0 ? "back" : "forward", llabs(a->u.wall_us));
         return;
     case OPERAND_CORRUPTION: add_corruption(t, a); return;
+    case OPERAND_TEAR:
+        text_add(t, " %u", a->nth);
+        if (a->u.tear.sector != 0) text_add(t, " sector %u", a->u.tear.sector);
+        if (a->u.tear.is_garbage) text_add(t, " garbage");
+        return;
     case OPERAND_OPTION:
         if (a->u.option != OPTION_NONE) text_add(t, " %s", action_option_names[a->u.option]);
         return;

@@ -222,6 +222,17 @@ static void add_command(struct list *l, const char *word, uint64_t command) {
     ADD(l, "%s c%u.%llu", word, client_of(command), (ull)number_of(command));
 }
 
+bool performed_text_crash(const struct cluster *c, const struct fact *crash, struct text *out) {
+    const struct files *files = cluster_files(c, crash->node);
+    const char *lost = files != NULL ? files_lost(files) : "";
+    uint32_t unsynced = files != NULL ? files_unsynced(files, UINT64_MAX) : 0;
+    ull count = crash->u.write;
+    text_add(out, "n%u loses %llu write%s", crash->node, count, count == 1 ? "" : "s");
+    if (lost[0] != '\0') text_add(out, " (%s)", lost);
+    if (unsynced > 0) text_add(out, " (%u still unsynced)", unsynced);
+    return count > 0 || lost[0] != '\0' || unsynced > 0;
+}
+
 static void add_fact(struct list *l, const struct cluster *c, const struct fact *f) {
     switch (f->type) {
     case FACT_START: {
@@ -240,7 +251,8 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
     case FACT_ANSWER: add_command(l, "answers", f->u.applied.entry.command); return;
     case FACT_SERVE: add_command(l, "serves the read", f->u.read.handle); return;
     case FACT_CRASH:
-        ADD(l, "n%u loses %llu write%s", f->node, (ull)f->u.write, f->u.write == 1 ? "" : "s");
+        add_item(l);
+        performed_text_crash(c, f, l->text);
         return;
     case FACT_DAMAGE:
         if (f->u.damaged == 0) ADD(l, "n%u has lost its term and vote permanently", f->node);
@@ -294,6 +306,11 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     bool is_sync = p->action->type == ACTION_SYNC || p->action->type == ACTION_FAIL;
     if (is_sync && p->facts[0].type != FACT_DURABLE && p->facts[0].type != FACT_GONE)
         ADD(l, "the write fails");
+    const struct action *a = p->action;
+    if (a->type == ACTION_DAMAGE && a->nth != 0 && cluster_files(c, a->node) != NULL) {
+        ADD(l, "hits ");
+        files_describe(cluster_files(c, a->node), cluster_sector(c, a->node, a->nth), out);
+    }
     if (has_step && is_request(p->action->type) && c->effects.refused) ADD(l, "refuses");
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) add_fact(l, c, f);
     if (has_step && p->action->type == ACTION_DELIVER && c->impl->host == NULL)

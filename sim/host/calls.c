@@ -2,6 +2,7 @@
 #include "calls.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "hash.h"
@@ -212,7 +213,12 @@ static void log_text(struct host *host, const char *text) {
 static void panic(struct host *host, const char *kind, const char *text) {
     struct calls *c = (struct calls *)host;
     struct call call = {.type = CALL_PANIC};
+    char explained[1000];
     if (c->mode == CALLS_IGNORED) return;
+    if (c->limit != NULL && text != NULL) {
+        snprintf(explained, sizeof explained, "at raftsim's limit of %s: %s", c->limit, text);
+        text = explained;
+    }
     if (!add_text(c, kind, &call.u.text.kind_at) || !add_text(c, text, &call.u.text.at)) return;
     c->items[c->count++] = call;
     c->mode = CALLS_IGNORED;
@@ -225,8 +231,19 @@ static void exit_process(struct host *host) {
 
 /* ---- files ---- */
 
+/* An errno alone would not show that the cause is the simulator. */
+static void log_limit(struct calls *c) {
+    const char *limit = files_take_limit(c->files);
+    if (limit == NULL) return;
+    c->limit = limit;
+    char line[100];
+    snprintf(line, sizeof line, "raftsim: a file call fails at the limit of %s", limit);
+    log_text(&c->host, line);
+}
+
 /* Records the operations that a call of the file system has added, and returns its result. */
 static int64_t note_file(struct calls *c, int64_t result) {
+    if (result < 0) log_limit(c);
     uint64_t last = files_last(c->files);
     struct call *call = last != c->recorded ? add(c, CALL_FILE) : NULL;
     if (call != NULL) call->u.file = last;
@@ -267,12 +284,14 @@ static int file_allocate(struct host *host, int file, uint64_t size) {
     return c == NULL ? -EIO : (int)note_file(c, files_allocate(c->files, file, size));
 }
 
-/* `found` is the result of describing the sync. One that blocks takes no time if it has no work. */
-static int add_sync(struct calls *c, int found, const struct sync_request *sync) {
+/* `found` is the result of describing the sync. One that blocks takes no time if it has no work. One
+ * that fails always blocks, because only the result of the call can report that. */
+static int add_sync(struct calls *c, int found, struct sync_request *sync) {
     if (found < 0 || (found == 0 && sync->is_blocking)) return found;
+    if (sync->what.has_failed) sync->is_blocking = true;
     struct call *call = add(c, CALL_SYNC);
     if (call != NULL) call->u.sync = *sync;
-    return 0;
+    return sync->what.has_failed ? -EIO : 0;
 }
 
 static int file_sync(struct host *host, int file) {
@@ -358,4 +377,5 @@ void calls_free(struct calls *c) {
 void calls_clear(struct calls *c) {
     c->count = 0;
     c->data.size = 0;
+    c->limit = NULL;
 }

@@ -77,6 +77,8 @@ struct calls {
     bool is_tracing, has_synced; /* The node has a function synced(). */
     struct payload_sizes sizes;
     struct files *files;
+    const char
+        *limit; /* The limit of the files at which a call of this event has failed, or NULL. */
     uint64_t recorded; /* The last file operation that has a call. */
     uint64_t state;    /* The state machine after all recorded calls. */
     uint32_t count, capacity;

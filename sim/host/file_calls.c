@@ -68,6 +68,11 @@ static int resolve_directory(const struct files *f, const char *path) {
     return f->inodes[place.inode].is_directory ? (int)place.inode : -ENOTDIR;
 }
 
+uint32_t file_calls_find(const struct files *f, const char *path) {
+    struct place place;
+    return resolve(f, path, &place) < 0 ? INODE_NONE : place.inode;
+}
+
 /* ---- names ---- */
 
 static int give_name(struct files *f, uint32_t inode, const struct place *place) {
@@ -80,7 +85,9 @@ static int give_name(struct files *f, uint32_t inode, const struct place *place)
 }
 
 static int create(struct files *f, struct place *place, bool is_directory) {
-    if (f->name_count == FILES_NAMES_MAX) return -ENOSPC;
+    if (f->name_count == FILES_NAMES_MAX)
+        return fail_at_limit(f, ENOSPC, "1,024 files and directories");
+    if (f->is_full) return -ENOSPC;
     const uint32_t inode = inodes_find_free(f);
     if (inode == INODE_NONE) return -ENOMEM;
     f->inodes[inode].is_directory = is_directory;
@@ -144,8 +151,10 @@ int files_list(struct files *f, const char *path, uint32_t nth, char *name, size
 
 /* ---- open files ---- */
 
+static const char size_limit[] = "256 MiB in one file";
+
 static int resize(struct files *f, uint32_t inode, uint64_t size) {
-    if (size > FILES_BYTES_MAX) return -EFBIG;
+    if (size > FILES_BYTES_MAX) return fail_at_limit(f, EFBIG, size_limit);
     if (size == f->inodes[inode].contents[IMAGE_CURRENT].size) return 0;
     const struct file_operation operation = {
         .change = FILE_RESIZE, .inode = inode, .offset = (uint32_t)size};
@@ -160,7 +169,7 @@ int files_open(struct files *f, const char *path, uint32_t flags) {
     if (error < 0) return error;
     uint32_t slot = 0;
     while (slot < f->open_count && f->open[slot].inode != INODE_NONE) slot++;
-    if (slot == FILES_OPEN_MAX) return -EMFILE;
+    if (slot == FILES_OPEN_MAX) return fail_at_limit(f, EMFILE, "256 open files");
 
     if (place.inode == INODE_NONE) error = flags & HOST_CREATE ? create(f, &place, false) : -ENOENT;
     else if ((flags & HOST_CREATE) && (flags & HOST_EXCLUSIVE)) error = -EEXIST;
@@ -214,13 +223,21 @@ int64_t files_pread(struct files *f, int file, void *bytes, size_t size, uint64_
     return (int64_t)size;
 }
 
+static bool take_failure(struct files *f, enum files_call call) {
+    const bool fails = f->fails_next[call];
+    f->fails_next[call] = false;
+    return fails;
+}
+
 int64_t files_pwrite(struct files *f, int file, const void *bytes, size_t size, uint64_t offset) {
     const uint32_t inode = inode_of(f, file);
     if (inode == INODE_NONE) return -EBADF;
     if (f->open[file - 1].is_append) offset = f->inodes[inode].contents[IMAGE_CURRENT].size;
-    if (offset > FILES_BYTES_MAX || size > FILES_BYTES_MAX - offset) return -EFBIG;
+    if (offset > FILES_BYTES_MAX || size > FILES_BYTES_MAX - offset)
+        return fail_at_limit(f, EFBIG, size_limit);
     if (size == 0) return 0;
     if (!bytes) return -EFAULT;
+    if (take_failure(f, FILES_WRITE)) return -EIO;
     const struct file_operation operation = {
         .change = FILE_WRITE, .inode = inode, .offset = (uint32_t)offset, .size = (uint32_t)size};
     const int error = journal_add(f, operation, bytes);
@@ -248,9 +265,11 @@ static bool has_queued(const struct files *f, uint32_t inode, uint64_t last) {
 int files_sync_file(struct files *f, int file, struct files_sync *out) {
     const uint32_t inode = inode_of(f, file);
     if (inode == INODE_NONE) return -EBADF;
-    *out = (struct files_sync){
-        .last = f->last, .last_name = f->inodes[inode].named_by, .inode = inode};
-    return has_queued(f, inode, out->last) || has_queued(f, INODE_NAMES, out->last_name);
+    *out = (struct files_sync){.last = f->last, .inode = inode};
+    const bool has_changes = has_queued(f, inode, out->last);
+    out->has_failed = has_changes && take_failure(f, FILES_SYNC);
+    if (!out->has_failed && !f->model.has_strict_names) out->last_name = f->inodes[inode].named_by;
+    return has_changes || has_queued(f, INODE_NAMES, out->last_name);
 }
 
 int files_sync_directory(struct files *f, const char *path, struct files_sync *out) {

@@ -5,7 +5,12 @@
  * A call changes the current image at once, and appends numbered operations to a journal. A sync
  * moves the operations that it covers to the durable image. A node runs a whole event before the
  * world carries out its calls, so the journal may be ahead of the disk: the functions below take
- * `issued`, the number of the last operation that has reached it. */
+ * `issued`, the number of the last operation that has reached it.
+ *
+ * A power loss keeps any part of the journal that obeys three rules:
+ *   - A sector is wholly as it was at some time since its last sync. New space reads as zeros.
+ *   - Of the changes of names a prefix survives.
+ *   - If a change of a file's size is lost, so are all later changes of that file. */
 #ifndef FILES_H
 #define FILES_H
 
@@ -13,7 +18,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "choice.h"
+
+struct text;
+
 enum {
+    FILES_SECTOR = 512,          /* Bytes. */
+    FILES_TEARS_MAX = 32,        /* In one crash. */
+    FILES_UNDECIDED_MAX = 256,   /* Sectors; a failed sync makes any further ones durable. */
     FILES_PATH_MAX = 255,        /* Bytes; ENAMETOOLONG above. */
     FILES_NAMES_MAX = 1024,      /* Files and directories; ENOSPC above. */
     FILES_OPEN_MAX = 256,        /* EMFILE above. */
@@ -28,6 +40,13 @@ struct files *files_new(void);
 void files_free(struct files *f);
 /* Removes everything, but keeps the buffers, so that later runs allocate nothing. */
 void files_clear(struct files *f);
+
+/* Departures from the default model. files_clear() keeps them. */
+struct files_model {
+    bool has_strict_names; /* Only a directory sync makes a name durable. */
+    bool has_garbage;      /* files_choose_loss() may fill a torn sector with garbage. */
+};
+void files_set_model(struct files *f, struct files_model model);
 
 /* ---- the calls of host.h, with its results ---- */
 
@@ -44,6 +63,9 @@ int files_mkdir(struct files *f, const char *path);
 int files_list(struct files *f, const char *path, uint32_t nth, char *name, size_t size);
 int files_lock(struct files *f, int file);
 
+/* Names the limit that has made a call fail since the last question, or returns NULL. */
+const char *files_take_limit(struct files *f);
+
 /* ---- durability ---- */
 
 /* The number of the last operation; it never decreases, except in files_clear(). */
@@ -55,6 +77,7 @@ struct files_sync {
     uint64_t last;
     uint64_t last_name; /* The last change of names that is covered. */
     uint32_t inode;     /* 0: a directory sync. */
+    bool has_failed;    /* The caller reports EIO, and completes the sync all the same. */
 };
 /* Describe a sync that is requested now. They return 1, or 0 if it has nothing to make durable, or a
  * negated errno. */
@@ -68,17 +91,76 @@ void files_write_back(struct files *f, uint64_t issued);
  * operating system does. */
 void files_limit(struct files *f, uint64_t issued);
 
-/* The number of operations up to `issued` that are not durable. */
+/* The number of writes that a power loss could take. They are counted from 1: first the sectors that
+ * failed syncs have left undecided, then the operations up to `issued` that are not durable. */
 uint32_t files_unsynced(const struct files *f, uint64_t issued);
-/* Closes all files, and undoes the operations after `issued`. If `kept` is at least
- * files_unsynced(), only the process has crashed: the other operations stay visible, and unsynced.
- * Otherwise power is lost: the oldest `kept` of them become durable, and the others are undone. */
-void files_crash(struct files *f, uint64_t issued, uint32_t kept);
 
 /* Changes whenever the durable image does. */
 uint64_t files_durable_version(const struct files *f);
 /* Replaces `to` by a file system, with no open file and nothing unsynced, that holds the durable or
  * the current image of `from`. False: there is no memory. */
 bool files_copy(struct files *to, const struct files *from, bool is_durable);
+
+/* ---- crashes ---- */
+
+struct files_tear {
+    uint32_t nth;    /* The unsynced write. */
+    uint32_t sector; /* Of those that it touches, from 1; 0: all of them. */
+    bool is_garbage; /* The written bytes become garbage instead of keeping their old values. */
+};
+/* Makes the next crash a power loss that loses this part of a write, even if later writes survive.
+ * False: FILES_TEARS_MAX are planned already. */
+bool files_tear(struct files *f, struct files_tear tear);
+bool files_has_tears(const struct files *f);
+
+/* Closes all files, and undoes the operations after `issued`. If `kept` is at least
+ * files_unsynced() and no tear is planned, only the process has crashed: the other writes stay
+ * visible, and unsynced. Otherwise power is lost: the oldest `kept` of them become durable, except
+ * for the tears, and the others are undone. Returns the number of writes that are lost, wholly or
+ * in part. The time depends on the unsynced data, not on the size of the files. */
+uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept);
+/* Names what the last crash has lost, as in "wal bytes 512..600; rename to wal"; "" if nothing. */
+const char *files_lost(const struct files *f);
+
+struct files_loss {
+    uint32_t kept, tear_count;
+    struct files_tear tears[FILES_TEARS_MAX];
+};
+/* Chooses the outcome of a crash: a process crash, or a power loss with or without tears. */
+struct files_loss files_choose_loss(const struct files *f, uint64_t issued, struct choices *choices,
+                                    uint16_t node);
+/* Plans the tears of such a choice, and returns `kept`. */
+uint32_t files_choose_crash(struct files *f, uint64_t issued, struct choices *choices,
+                            uint16_t node);
+
+/* ---- errors ---- */
+
+enum files_call { FILES_WRITE, FILES_SYNC, FILES_CALL_COUNT };
+/* The next such call that has work to do fails with EIO. A failed write changes nothing. The sectors
+ * of a failed sync stay visible but undecided: no later sync saves them, unless they are written
+ * again, as on Linux. */
+void files_fail_next(struct files *f, enum files_call call);
+/* While the disk is full, a call that needs more space fails with ENOSPC. */
+void files_set_full(struct files *f, bool is_full);
+/* Cancels all planned tears and errors. */
+void files_end_faults(struct files *f);
+
+/* ---- corruption ---- */
+
+/* A sector of a file, from 0. The last one may be short. */
+struct files_place {
+    uint32_t inode, sector;
+};
+/* The number of sectors of the named file, or of all files if `path` is NULL. */
+uint32_t files_sector_count(const struct files *f, const char *path);
+/* The nth of these, from 0; files are in the order of their directories and names. REQUIRES: it
+ * exists. */
+struct files_place files_sector(const struct files *f, const char *path, uint32_t nth);
+/* Adds words such as "wal bytes 512..1024". */
+void files_describe(const struct files *f, struct files_place place, struct text *out);
+/* Reads a sector, padded with zeros. */
+void files_read_sector(const struct files *f, struct files_place place, uint8_t out[FILES_SECTOR]);
+/* Makes everything durable, and then replaces a sector without changing the size of its file. */
+void files_corrupt(struct files *f, struct files_place place, const uint8_t bytes[FILES_SECTOR]);
 
 #endif

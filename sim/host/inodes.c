@@ -35,7 +35,7 @@ static void reset_inode(struct inode *n) {
     n->named_by = 0;
     n->first = n->last = n->references = 0;
     n->locked_by = 0;
-    n->is_directory = n->is_stale = false;
+    n->is_directory = false;
 }
 
 struct files *files_new(void) {
@@ -59,6 +59,7 @@ void files_free(struct files *f) {
     }
     free(f->inodes);
     free(f->operations);
+    free(f->undecided);
     free(f);
 }
 
@@ -73,7 +74,28 @@ void files_clear(struct files *f) {
     f->used_bytes = 0;
     f->last = 0;
     f->durable_version++;
+    f->undecided_count = 0;
+    f->limit = NULL;
+    f->lost[0] = '\0';
+    files_end_faults(f);
 }
+
+void files_set_model(struct files *f, struct files_model model) { f->model = model; }
+void files_fail_next(struct files *f, enum files_call call) { f->fails_next[call] = true; }
+void files_set_full(struct files *f, bool is_full) { f->is_full = is_full; }
+
+const char *files_take_limit(struct files *f) {
+    const char *limit = f->limit;
+    f->limit = NULL;
+    return limit;
+}
+
+void files_end_faults(struct files *f) {
+    f->is_full = f->fails_next[FILES_WRITE] = f->fails_next[FILES_SYNC] = false;
+    f->tear_count = 0;
+}
+
+static void insert_name(struct files *f, uint32_t inode);
 
 static bool copy_inode(struct inode *to, const struct inode *from, enum image source) {
     const struct file_bytes *contents = &from->contents[source];
@@ -101,9 +123,11 @@ bool files_copy(struct files *to, const struct files *from, bool is_durable) {
             return false;
         }
         to->used_bytes += to->inodes[i].peak;
+        insert_name(to, i);
     }
     to->inode_count = from->inode_count;
-    inodes_sort(to);
+    for (uint32_t i = 0; is_durable && i < from->undecided_count; i++)
+        sector_replace(to, from->undecided[i].place, from->undecided[i].old);
     return true;
 }
 
@@ -129,6 +153,7 @@ void inodes_release(struct files *f, uint32_t inode) {
     n->references--;
     if (!is_free(n)) return;
     f->used_bytes -= n->peak;
+    undecided_drop(f, inode, 0, UINT32_MAX);
     reset_inode(n);
 }
 
@@ -154,11 +179,6 @@ static void insert_name(struct files *f, uint32_t inode) {
     f->sorted[at] = inode;
 }
 
-void inodes_sort(struct files *f) {
-    f->name_count = 0;
-    for (uint32_t i = INODE_ROOT + 1; i < f->inode_count; i++) insert_name(f, i);
-}
-
 static void remove_name(struct files *f, enum image image, uint32_t inode) {
     struct file_name *name = &f->inodes[inode].names[image];
     if (image == IMAGE_CURRENT && name->parent != INODE_NONE) {
@@ -167,6 +187,37 @@ static void remove_name(struct files *f, enum image image, uint32_t inode) {
         memmove(f->sorted + at, f->sorted + at + 1, (--f->name_count - at) * sizeof *f->sorted);
     }
     name->parent = INODE_NONE;
+}
+
+static void restore_name(struct files *f, uint32_t inode) {
+    struct inode *n = &f->inodes[inode];
+    if (n->names[IMAGE_CURRENT].parent != INODE_NONE) return;
+    n->names[IMAGE_CURRENT] = n->names[IMAGE_DURABLE];
+    n->named_by = 0;
+    insert_name(f, inode);
+}
+
+/* All names are removed first, because one inode may get the name that another one has now. */
+void inodes_revert_names(struct files *f, uint32_t first_operation) {
+    for (uint32_t i = first_operation; i != 0; i = f->operations[i].next_in_queue)
+        remove_name(f, IMAGE_CURRENT, f->operations[i].inode);
+    for (uint32_t i = first_operation; i != 0; i = f->operations[i].next_in_queue) {
+        restore_name(f, f->operations[i].inode);
+        restore_name(f, f->operations[i].replaced);
+    }
+}
+
+/* A file that has been removed goes by its last name. */
+void inodes_add_path(const struct files *f, uint32_t inode, struct text *out) {
+    enum { DEPTH_MAX = 8 };
+    uint32_t chain[DEPTH_MAX], depth = 0;
+    for (; inode > INODE_ROOT && depth < DEPTH_MAX;
+         inode = f->inodes[inode].names[IMAGE_CURRENT].parent)
+        chain[depth++] = inode;
+    while (depth-- > 0) {
+        text_add_printable(out, f->inodes[chain[depth]].names[IMAGE_CURRENT].text);
+        if (depth > 0) text_add(out, "/");
+    }
 }
 
 static void extend(struct file_bytes *b, size_t size) {

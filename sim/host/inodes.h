@@ -1,5 +1,6 @@
 /* inodes.h - the data of a simulated file system, shared by file_calls.c (the calls), journal.c
- * (durability) and inodes.c (storage and names).
+ * (durability), power_loss.c (crashes), bad_sectors.c (failed syncs and corruption) and inodes.c
+ * (storage and names).
  *
  * There are no hard links, so an inode holds its own name. It holds its name and its contents once
  * for each image. Every operation is in two lists: the journal, and the queue of its inode. A sync
@@ -8,6 +9,7 @@
 #define INODES_H
 
 #include "files.h"
+#include "text.h"
 
 enum { INODE_NONE = 0, INODE_NAMES = 0, INODE_ROOT = 1 };
 enum image { IMAGE_CURRENT, IMAGE_DURABLE, IMAGE_COUNT };
@@ -33,7 +35,6 @@ struct inode {
     uint32_t references;  /* Open files, and operations in the journal. */
     int locked_by;        /* An open file, or 0. */
     bool is_directory;
-    bool is_stale; /* During a crash: an operation of its queue has been undone. */
     struct file_name names[IMAGE_COUNT];
 };
 
@@ -55,6 +56,13 @@ struct open_file {
     bool is_append;
 };
 
+/* A sector of a failed sync. The durable image has its new bytes, but a power loss may bring these
+ * back. */
+struct undecided {
+    struct files_place place;
+    uint8_t old[FILES_SECTOR];
+};
+
 struct files {
     struct inode *inodes; /* Those from `inode_count` on only keep their buffers. */
     uint32_t inode_count, inode_capacity;
@@ -65,6 +73,13 @@ struct files {
     size_t used_bytes; /* The peaks of all inodes, and the written bytes in the journal. */
     uint64_t last, durable_version;
     uint32_t open_count, name_count;
+    struct files_model model;
+    bool is_full, fails_next[FILES_CALL_COUNT];
+    uint32_t tear_count, undecided_count;
+    struct files_tear tears[FILES_TEARS_MAX];
+    struct undecided *undecided;           /* NULL until a sync fails. */
+    const char *limit;                     /* See files_take_limit(). */
+    char lost[200];                        /* See files_lost(). */
     struct open_file open[FILES_OPEN_MAX]; /* File n is open[n - 1]; valid below `open_count`. */
     uint32_t sorted[FILES_NAMES_MAX];      /* The current names, by directory and then text. */
 };
@@ -82,13 +97,52 @@ void inodes_apply(struct files *f, enum image image, const struct file_operation
                   const uint8_t *data);
 /* Returns the position in `sorted` of the first name that is not less than this one. */
 uint32_t inodes_search(const struct files *f, uint32_t parent, const char *text);
-/* Rebuilds `sorted`. */
-void inodes_sort(struct files *f);
+/* Gives the inodes of these queued changes of names their durable names again. */
+void inodes_revert_names(struct files *f, uint32_t first_operation);
+/* Adds the current path of an inode. */
+void inodes_add_path(const struct files *f, uint32_t inode, struct text *out);
+
+/* ---- file_calls.c ---- */
+
+/* Returns INODE_NONE if there is no such path. */
+uint32_t file_calls_find(const struct files *f, const char *path);
+
+/* ---- bad_sectors.c ---- */
+
+/* Precedes the change of the durable image by an operation, which belongs to a failed sync or not. */
+void undecided_update(struct files *f, const struct file_operation *operation, bool has_failed);
+/* Forgets the sectors of an inode from `first` to `last`. */
+void undecided_drop(struct files *f, uint32_t inode, uint32_t first, uint32_t last);
+/* Puts these bytes into both images, as far as the durable file reaches. */
+void sector_replace(struct files *f, struct files_place place, const uint8_t bytes[FILES_SECTOR]);
 
 /* ---- journal.c ---- */
 
 /* Numbers the operation, records it, and applies it to the current image. Returns 0, or a negated
  * errno after no change. */
 int journal_add(struct files *f, struct file_operation operation, const void *data);
+/* The number of operations up to `issued`. */
+uint32_t journal_issued(const struct files *f, uint64_t issued);
+/* Undoes the operations after the one with this number. */
+void journal_undo(struct files *f, uint64_t last);
+
+static inline struct inode *queue_of(const struct files *f,
+                                     const struct file_operation *operation) {
+    return &f->inodes[operation->change == FILE_NAME ? INODE_NAMES : operation->inode];
+}
+
+/* Returns the negated errno. */
+static inline int fail_at_limit(struct files *f, int error, const char *limit) {
+    f->limit = limit;
+    return -error;
+}
+
+/* The sectors that a write touches. */
+static inline uint32_t first_sector(const struct file_operation *write) {
+    return write->offset / FILES_SECTOR;
+}
+static inline uint32_t last_sector(const struct file_operation *write) {
+    return (write->offset + write->size - 1) / FILES_SECTOR;
+}
 
 #endif

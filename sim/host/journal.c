@@ -1,5 +1,5 @@
-/* journal.c - the operations of a simulated file system that are not durable yet, and the syncs and
- * crashes that end them. */
+/* journal.c - the operations of a simulated file system that are not durable yet, and the syncs that
+ * end them. */
 #include "inodes.h"
 
 #include <assert.h>
@@ -9,10 +9,6 @@
 
 /* Bounds the memory of a node that changes files without end in one event. */
 enum { JOURNAL_MAX = 1 << 20 };
-
-static struct inode *queue_of(const struct files *f, const struct file_operation *operation) {
-    return &f->inodes[operation->change == FILE_NAME ? INODE_NAMES : operation->inode];
-}
 
 static size_t written_size(const struct file_operation *operation) {
     return operation->change == FILE_WRITE ? operation->size : 0;
@@ -47,7 +43,11 @@ static int reserve(struct files *f, const struct file_operation *operation) {
     const size_t end = operation->offset + written_size(operation);
     const size_t peak = end > n->peak ? end : n->peak;
     const size_t growth = peak - n->peak + written_size(operation);
-    if (growth > FILES_BYTES_MAX - f->used_bytes || f->journal_count == JOURNAL_MAX) return -ENOSPC;
+    if (growth > FILES_BYTES_MAX - f->used_bytes)
+        return fail_at_limit(f, ENOSPC, "256 MiB in files and unsynced writes");
+    if (f->journal_count == JOURNAL_MAX)
+        return fail_at_limit(f, ENOSPC, "1,048,576 changes of files in one event");
+    if (f->is_full && end > n->contents[IMAGE_CURRENT].size) return -ENOSPC;
     if (!reserve_operation(f) || !reserve_data(queue_of(f, operation), operation->size) ||
         !file_bytes_reserve(&n->contents[IMAGE_CURRENT], peak) ||
         !file_bytes_reserve(&n->contents[IMAGE_DURABLE], peak))
@@ -116,9 +116,10 @@ static void lower_peak(struct files *f, struct inode *n) {
     n->peak = n->contents[IMAGE_DURABLE].size;
 }
 
-static void persist_first(struct files *f, struct inode *queue) {
+static void persist_first(struct files *f, struct inode *queue, bool has_failed) {
     const uint32_t index = queue->first;
     const struct file_operation *operation = &f->operations[index];
+    if (has_failed || f->undecided_count > 0) undecided_update(f, operation, has_failed);
     inodes_apply(f, IMAGE_DURABLE, operation, queue->queued.bytes + queue->queued_start);
     f->durable_version++;
     queue->queued_start += operation->size;
@@ -127,25 +128,26 @@ static void persist_first(struct files *f, struct inode *queue) {
     discard(f, index);
 }
 
-static void persist_queue(struct files *f, uint32_t inode, uint64_t last) {
+static void persist_queue(struct files *f, uint32_t inode, uint64_t last, bool has_failed) {
     struct inode *queue = &f->inodes[inode];
-    while (queue->first != 0 && f->operations[queue->first].number <= last) persist_first(f, queue);
+    while (queue->first != 0 && f->operations[queue->first].number <= last)
+        persist_first(f, queue, has_failed);
 }
 
 static void persist_oldest(struct files *f, uint32_t count) {
     assert(count <= f->journal_count);
     for (uint32_t i = 0; i < count; i++)
-        persist_first(f, queue_of(f, &f->operations[f->operations[0].newer]));
+        persist_first(f, queue_of(f, &f->operations[f->operations[0].newer]), false);
 }
 
 void files_complete(struct files *f, const struct files_sync *sync) {
     assert(sync->inode < f->inode_count);
     /* If the inode now belongs to another file, all its operations are later than `last`. */
-    if (sync->inode != INODE_NONE) persist_queue(f, sync->inode, sync->last);
-    persist_queue(f, INODE_NAMES, sync->last_name);
+    if (sync->inode != INODE_NONE) persist_queue(f, sync->inode, sync->last, sync->has_failed);
+    persist_queue(f, INODE_NAMES, sync->last_name, false);
 }
 
-uint32_t files_unsynced(const struct files *f, uint64_t issued) {
+uint32_t journal_issued(const struct files *f, uint64_t issued) {
     uint32_t count = f->journal_count;
     for (uint32_t i = f->operations[0].older; f->operations[i].number > issued;
          i = f->operations[i].older)
@@ -153,69 +155,69 @@ uint32_t files_unsynced(const struct files *f, uint64_t issued) {
     return count;
 }
 
+uint32_t files_unsynced(const struct files *f, uint64_t issued) {
+    return f->undecided_count + journal_issued(f, issued);
+}
+
 void files_write_back(struct files *f, uint64_t issued) {
-    persist_oldest(f, files_unsynced(f, issued));
+    persist_oldest(f, journal_issued(f, issued));
+    if (f->undecided_count > 0) f->durable_version++;
+    f->undecided_count = 0;
 }
 
 void files_limit(struct files *f, uint64_t issued) {
     if (f->journal_count <= FILES_UNSYNCED_MAX) return;
-    const uint32_t unsynced = files_unsynced(f, issued);
+    const uint32_t unsynced = journal_issued(f, issued);
     if (unsynced > FILES_UNSYNCED_MAX) persist_oldest(f, unsynced - FILES_UNSYNCED_MAX);
 }
 
-/* ---- crashes ---- */
+/* ---- undoing ---- */
 
-/* Replaces what a queue changes in the current image by the durable image and the queue. */
-static void replay(struct files *f, uint32_t inode) {
-    struct inode *n = &f->inodes[inode];
+static void revert_range(struct inode *n, size_t from, size_t to) {
     const struct file_bytes *durable = &n->contents[IMAGE_DURABLE];
-    if (durable->size > 0) memcpy(n->contents[IMAGE_CURRENT].bytes, durable->bytes, durable->size);
-    n->contents[IMAGE_CURRENT].size = durable->size;
-    if (inode == INODE_NAMES) {
-        for (uint32_t i = INODE_ROOT + 1; i < f->inode_count; i++) {
-            f->inodes[i].names[IMAGE_CURRENT] = f->inodes[i].names[IMAGE_DURABLE];
-            f->inodes[i].named_by = 0;
-        }
-        inodes_sort(f);
-    }
-    size_t at = n->queued_start;
+    if (to > durable->size) to = durable->size;
+    if (from < to)
+        memcpy(n->contents[IMAGE_CURRENT].bytes + from, durable->bytes + from, to - from);
+}
+
+/* Makes the current contents the durable ones, by copying only what the queue has touched. A
+ * truncation leaves its bytes in the buffer, until a later operation fills the gap with zeros. */
+static void revert_contents(const struct files *f, struct inode *n) {
+    size_t cut = SIZE_MAX, refilled = 0;
     for (uint32_t i = n->first; i != 0; i = f->operations[i].next_in_queue) {
-        inodes_apply(f, IMAGE_CURRENT, &f->operations[i], n->queued.bytes + at);
-        at += f->operations[i].size;
+        const struct file_operation *operation = &f->operations[i];
+        const size_t end = operation->offset + written_size(operation);
+        revert_range(n, operation->offset, end);
+        if (cut < end && refilled < end) refilled = end;
+        if (operation->change == FILE_RESIZE && end < cut) cut = end;
     }
-    n->queued.size = at;
-    n->is_stale = false;
-    lower_peak(f, n);
+    revert_range(n, cut, refilled);
+    n->contents[IMAGE_CURRENT].size = n->contents[IMAGE_DURABLE].size;
 }
 
-/* Undoes all operations but the oldest `count`. */
-static void undo(struct files *f, uint32_t count) {
-    if (count == f->journal_count) return;
-    /* An extra reference keeps each inode until its name is settled. */
-    for (uint32_t i = 0; i < f->inode_count; i++) {
-        f->inodes[i].references++;
-        f->inodes[i].first = 0;
+/* Ends a queue at the operation `last`, and rebuilds what it changes in the current image. */
+static void cut_queue(struct files *f, struct inode *queue, uint64_t last) {
+    if (queue == &f->inodes[INODE_NAMES]) inodes_revert_names(f, queue->first);
+    else revert_contents(f, queue);
+    uint32_t *link = &queue->first;
+    queue->queued.size = queue->queued_start;
+    for (; f->operations[*link].number <= last; link = &f->operations[*link].next_in_queue) {
+        const struct file_operation *operation = &f->operations[*link];
+        inodes_apply(f, IMAGE_CURRENT, operation, queue->queued.bytes + queue->queued.size);
+        queue->queued.size += operation->size;
+        queue->last = *link;
     }
-    while (f->journal_count > count) {
-        const uint32_t newest = f->operations[0].older;
-        queue_of(f, &f->operations[newest])->is_stale = true;
-        discard(f, newest);
-    }
-    for (uint32_t i = f->operations[0].newer; i != 0; i = f->operations[i].newer) enqueue(f, i);
-    for (uint32_t i = 0; i < f->inode_count; i++) {
-        if (f->inodes[i].is_stale) replay(f, i);
-        if (i > INODE_ROOT) inodes_release(f, i);
-        else f->inodes[i].references--;
-    }
+    *link = 0;
+    lower_peak(f, queue);
 }
 
-void files_crash(struct files *f, uint64_t issued, uint32_t kept) {
-    for (int file = (int)f->open_count; file > 0; file--) files_close(f, file);
-    const uint32_t unsynced = files_unsynced(f, issued);
-    if (kept >= unsynced) {
-        undo(f, unsynced);
-    } else {
-        persist_oldest(f, kept);
-        undo(f, 0);
+/* The operations are discarded last, because their references keep the inodes. */
+void journal_undo(struct files *f, uint64_t last) {
+    for (uint32_t i = f->operations[0].older; f->operations[i].number > last;
+         i = f->operations[i].older) {
+        struct inode *queue = queue_of(f, &f->operations[i]);
+        if (queue->first != 0 && f->operations[queue->last].number > last)
+            cut_queue(f, queue, last);
     }
+    while (f->operations[f->operations[0].older].number > last) discard(f, f->operations[0].older);
 }

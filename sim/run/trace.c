@@ -32,7 +32,7 @@ static struct trace_cell state_of(const struct cluster *c, node_id id) {
  * interrupts, and so before any change. */
 static struct trace_cell cell_of(const struct trace *t, const struct cluster *c,
                                  const struct performed *p, node_id id) {
-    return p->action->type == ACTION_CRASH_BEFORE ? t->cells[id] : state_of(c, id);
+    return p->action->type == ACTION_CRASH_BEFORE || p->is_early ? t->cells[id] : state_of(c, id);
 }
 
 static char role_letter(const struct trace_cell *cell) {

@@ -101,6 +101,10 @@ enum form_kind {
          "hang the disk: no write completes")                                                      \
     FORM(SYNC_FULL, DOES(FULL), "disk NODE full [until TIME]", "disk n1 full until 2s",            \
          "fill the disk: writes fail, and the node exits each time")                               \
+    FORM(FAIL_WRITE, DOES(FAIL_WRITE), "disk NODE fail write", "disk n1 fail write",               \
+         "make the next write to a file of a node of host.h return EIO")                           \
+    FORM(FAIL_SYNC, DOES(FAIL_SYNC), "disk NODE fail sync", "disk n1 fail sync",                   \
+         "make the next sync of such a file return EIO; no later sync saves its sectors")          \
     FORM(SYNC_FAIL, DOES(FAIL), "disk NODE fail", "disk n1 fail",                                  \
          "fail the oldest pending write; the node exits")                                          \
     FORM(SYNC, DOES(SYNC), "sync NODE [COUNT]", "sync n2 1",                                       \
@@ -116,6 +120,10 @@ enum form_kind {
          "lose this pending write in a crash, even if later ones survive; with `set disk "         \
          "sectors`, lose this sector of the last surviving write",                                 \
          .capability = NODE_SURVIVES_TEARS)                                                        \
+    FORM(TEAR_FILE, DOES(TEAR_FILE), "tear NODE write NTH [sector COUNT] [GARBAGE]",               \
+         "tear n1 write 2 sector 1",                                                               \
+         "make the next crash a power loss that loses this unsynced write to a file, or one of "   \
+         "its sectors, even if later ones survive")                                                \
     FORM(STORE, DOES(STORE), "store NODE", "store n1",                                             \
          "make all that a crashed node had applied durable in its state machine",                  \
          .capability = NODE_HAS_STORE)                                                             \
@@ -128,12 +136,12 @@ enum form_kind {
          .capability = NODE_HAS_RECOVERY, .released = "damage NODE entry COUNT")                   \
     FORM(DAMAGE_SECTOR, DOES(DAMAGE), "corrupt NODE sector NTH [bit COUNT]",                       \
          "corrupt n1 sector 3",                                                                    \
-         "with `set disk sectors`: make the sector unreadable, or flip one bit",                   \
-         .capability = NODE_HAS_FORMAT, .released = "damage NODE sector NTH [bit COUNT]")          \
+         "make a sector of a crashed node's files unreadable, or flip one bit",                    \
+         .released = "damage NODE sector NTH [bit COUNT]")                                         \
     FORM(DAMAGE_PLACE, DOES(DAMAGE), "corrupt NODE sector NTH gets COUNT",                         \
          "corrupt n1 sector 3 gets 5",                                                             \
          "misdirect a write: the sector gets the contents of the other sector",                    \
-         .capability = NODE_HAS_FORMAT, .released = "damage NODE sector NTH gets COUNT")           \
+         .released = "damage NODE sector NTH gets COUNT")                                          \
     FORM(DAMAGE_FOREIGN, DOES(DAMAGE), "corrupt NODE sector NTH foreign",                          \
          "corrupt n1 sector 3 foreign",                                                            \
          "put the node's last record there, as another Raft group wrote it in an earlier term",    \

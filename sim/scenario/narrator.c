@@ -2,6 +2,8 @@
  */
 #include "narrator.h"
 
+#include "performed_text.h"
+
 typedef unsigned long long ull; /* For printf. */
 
 #define TELL(n, ...)                                                                               \
@@ -39,6 +41,12 @@ static void tell_step(struct narrator *n, const struct cluster *c, const struct 
     n->commit = after->commit;
 }
 
+static void tell_crash(struct narrator *n, const struct cluster *c, const struct fact *fact) {
+    char words[sizeof n->text];
+    struct text t = text_begin(words, sizeof words);
+    if (performed_text_crash(c, fact, &t)) TELL(n, "%s", words);
+}
+
 static void narrate(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct narrator *n = (struct narrator *)self;
     if (n->player->result->statement != n->statement) write_comment(n);
@@ -46,9 +54,7 @@ static void narrate(struct observer *self, const struct cluster *c, const struct
     if (c->is_calm) return; /* The statement `calm` says it all. */
     for (const struct fact *fact = p->facts; fact < p->facts + p->fact_count; fact++) {
         if (fact->type == FACT_STEP) tell_step(n, c, fact);
-        if (fact->type == FACT_CRASH && fact->u.write > 0)
-            TELL(n, "n%u loses %llu write%s", fact->node, (ull)fact->u.write,
-                 fact->u.write == 1 ? "" : "s");
+        if (fact->type == FACT_CRASH) tell_crash(n, c, fact);
     }
 }
 

@@ -15,7 +15,7 @@ struct narrator {
     node_id committer;           /* A leader that has committed up to `commit` in it; 0: none. */
     uint64_t commit;
     struct text words;
-    char text[200];
+    char text[300];
 };
 
 /* `player` is the one that will play the scenario. */

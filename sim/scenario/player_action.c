@@ -115,6 +115,11 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
         return NULL;
     case OPERAND_LINKS: set_links(p, s, a); return NULL;
     case OPERAND_CORRUPTION: set_damage(s, a); return NULL;
+    case OPERAND_TEAR:
+        a->nth = s->nth;
+        a->u.tear.sector = s->count < UINT32_MAX ? (uint32_t)s->count : UINT32_MAX;
+        a->u.tear.is_garbage = s->has_option;
+        return NULL;
     case OPERAND_OPTION: a->u.option = (enum node_option)s->word; return NULL;
     case OPERAND_INTERRUPT:
         a->nth = s->nth;
@@ -166,6 +171,10 @@ static const char *do_action(struct player *p, const struct statement *s) {
         return "its term and vote are permanently lost";
     bool is_alive = p->simulator->cluster->processes[a.node].is_alive;
     if (a.type == ACTION_DAMAGE && !is_alive) return "its disk has no such entry or sector";
+    if (a.type == ACTION_TEAR_FILE && is_alive)
+        return "it needs a node with files, and a crash has at most 32 tears";
+    if (a.type == ACTION_FAIL_WRITE || a.type == ACTION_FAIL_SYNC)
+        return "it needs a node of host.h";
     if (a.type == ACTION_INTERRUPT && !is_alive)
         return "it needs `set disk sectors`, a write from 1 to 3, and a disk with no corrupt "
                "sector";

@@ -91,7 +91,12 @@ struct packet;
     ROW(SHUFFLE, "shuffle NODE", COUNT, .fault = FAULT_SCHEDULE)                                   \
     ROW(STALL, "stall NODE", STALL, .fault = FAULT_SCHEDULE)                                       \
     /* The wall clock jumps forward or back. */                                                    \
-    ROW(WALL, "clock NODE wall", WALL, .fault = FAULT_CLOCK)
+    ROW(WALL, "clock NODE wall", WALL, .fault = FAULT_CLOCK)                                       \
+    /* The next crash is a power loss that loses the nth unsynced write to a file, or a part. */   \
+    ROW(TEAR_FILE, "tear NODE write", TEAR, .fault = FAULT_TEAR)                                   \
+    /* The next write or sync of a file returns an error. */                                       \
+    ROW(FAIL_WRITE, "disk NODE fail write", NONE, .fault = FAULT_WRITE)                            \
+    ROW(FAIL_SYNC, "disk NODE fail sync", NONE, .fault = FAULT_WRITE)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -104,6 +109,7 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
     ROW(LOSS, "packet loss")                                                                       \
     ROW(DUPLICATE, "duplication")                                                                  \
     ROW(HANG, "disk hangs")                                                                        \
+    ROW(TEAR, "torn writes")                                                                       \
     ROW(WRITE, "write errors")                                                                     \
     ROW(CLOCK, "clock faults")                                                                     \
     ROW(MEMBERSHIP, "membership changes")                                                          \
@@ -133,6 +139,7 @@ enum action_operand {
     OPERAND_WALL,       /* `u.wall_us` */
     OPERAND_LINKS,      /* `u.links` */
     OPERAND_CORRUPTION, /* `nth` and `u.sector`, or `u.index`; index 0 is the term and vote. */
+    OPERAND_TEAR,       /* `nth` and `u.tear` */
     OPERAND_OPTION,     /* `u.option` */
     OPERAND_INTERRUPT   /* `nth` and `u.is_power_loss` */
 };
@@ -186,6 +193,10 @@ struct action {
             enum crash_point point;
         } crash;
         struct {
+            uint32_t sector; /* Of the write, from 1; 0: all of it. */
+            bool is_garbage;
+        } tear;
+        struct {
             uint64_t command, session, serial;
         } request;
         struct {
@@ -209,12 +220,13 @@ struct performed {
     const struct packet *packet; /* DELIVER, DROP, DUPLICATE: the packet; else NULL. */
     const struct fact *facts;    /* The facts that the action added to the step record. */
     uint32_t fact_count;
+    bool is_early; /* A tear of a crash within a step: that step is reported later. */
 };
 
 /* An observer gets each action after it was performed, and must not change the cluster. The cluster
- * is then as the action left it, with two exceptions: a crash within a step is reported before the
- * action that it interrupts, and the loss or duplication of a packet after the action that sent it.
- * Both show the cluster as the whole step left it. */
+ * is then as the action left it, with two exceptions: a crash within a step and its tears are
+ * reported before the action that it interrupts, and the loss or duplication of a packet after the
+ * action that sent it. Both show the cluster as the whole step left it. */
 struct observer {
     void (*observe)(struct observer *self, const struct cluster *c, const struct performed *p);
     struct observer *next; /* The next observer; NULL: none. */

@@ -59,6 +59,19 @@ uint32_t cluster_unsynced(const struct cluster *c, node_id id) {
     return in != NULL ? files_unsynced(in->calls.files, in->issued) : c->disks[id].pending;
 }
 
+struct files *cluster_files(const struct cluster *c, node_id id) {
+    const struct instance *in = c->disks[id].instance;
+    return in != NULL ? in->calls.files : NULL;
+}
+
+uint32_t cluster_sector_count(const struct cluster *c, node_id id) {
+    return files_sector_count(cluster_files(c, id), NULL);
+}
+
+struct files_place cluster_sector(const struct cluster *c, node_id id, uint32_t nth) {
+    return files_sector(cluster_files(c, id), NULL, nth - 1);
+}
+
 void cluster_add_fate(struct cluster *c, struct action fate, const struct packet *packet) {
     assert(c->fate_count < CLUSTER_FATES_MAX);
     fate.at_us = c->clock_us;

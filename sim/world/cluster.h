@@ -12,6 +12,7 @@
 #include "ambient.h"
 #include "choice.h"
 #include "config.h"
+#include "files.h"
 #include "network.h"
 #include "queue.h"
 #include "raftsim/disk.h"
@@ -167,11 +168,13 @@ struct process {
                              handed over to it. */
     struct node_view view; /* After its last step. */
     /* Of a hosted node. */
-    bool is_behind;        /* It is in the midst of an event, and `view` is from before. */
-    bool has_started;      /* The event of its start is over. */
-    bool wants_exit;       /* It stops at the end of its event. */
-    uint64_t timer_due_us; /* The timer in the queue, on its own clock; UINT64_MAX: none. */
-    uint64_t compacted;    /* `applied` at its last snapshot, or the last offer of one. */
+    bool is_behind;          /* It is in the midst of an event, and `view` is from before. */
+    bool has_started;        /* The event of its start is over. */
+    bool wants_exit;         /* It stops at the end of its event. */
+    bool is_corrupt;         /* It is down, and a sector of its files has been corrupted. */
+    uint32_t recovery_calls; /* It crashes before this file call from now on, from 1; 0: no. */
+    uint64_t timer_due_us;   /* The timer in the queue, on its own clock; UINT64_MAX: none. */
+    uint64_t compacted;      /* `applied` at its last snapshot, or the last offer of one. */
 };
 
 /* The operation that a client waits for. */
@@ -290,7 +293,8 @@ struct cluster {
     /* For observers: the crash within the current action, and the fates of the packets that left in
      * it. */
     struct action crashed;
-    struct kept_packet observed; /* The packet that the action is about. */
+    struct files_loss crashed_loss; /* The tears that were chosen for that crash. */
+    struct kept_packet observed;    /* The packet that the action is about. */
     /* For observers: the action that is being performed; none if its type is ACTION_TYPE_COUNT.
      * If a node ends the process, this is the last action of the run. */
     struct action unfinished;
@@ -328,6 +332,11 @@ uint64_t cluster_progress(const struct cluster *c, node_id id);
 uint32_t cluster_backlog(const struct cluster *c, node_id id);
 /* The number of the node's writes that a crash may lose: file operations, for a hosted node. */
 uint32_t cluster_unsynced(const struct cluster *c, node_id id);
+/* The node's files, or NULL if its disk has none. */
+struct files *cluster_files(const struct cluster *c, node_id id);
+/* The sectors of those files, as statements number them from 1. */
+uint32_t cluster_sector_count(const struct cluster *c, node_id id);
+struct files_place cluster_sector(const struct cluster *c, node_id id, uint32_t nth);
 
 /* True if the leader has an entry of its own term in the calm phase, or will have one. Without such
  * an entry a leader commits nothing (5.4.2), and no node removes what it has in excess. A leader

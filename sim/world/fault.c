@@ -9,6 +9,7 @@
 
 #include "client.h"
 #include "command.h"
+#include "file_faults.h"
 #include "hash.h"
 #include "node_hosted.h"
 #include "node_mixed.h"
@@ -42,17 +43,27 @@ static void tear(struct cluster *c, node_id id) {
             action_perform(c, &(struct action){.type = ACTION_TEAR, .node = id, .nth = i + 1});
 }
 
+/* Plans the tears of a crash that follows at once, and returns how many writes it keeps. */
+static uint32_t choose_kept(struct cluster *c, node_id id) {
+    const struct files_loss loss = process_choose_loss(c, id);
+    for (uint32_t i = 0; i < loss.tear_count; i++) {
+        const struct action tear = file_faults_tear(c, id, loss.tears[i]);
+        action_perform(c, &tear);
+    }
+    return loss.kept;
+}
+
 void fault_crash(struct cluster *c, node_id id) {
     if (!c->processes[id].is_alive || !node_may_crash(c->impl)) return;
     tear(c, id);
     struct action crash = {.type = ACTION_CRASH, .node = id};
-    crash.u.crash.kept = process_choose_kept(c, id);
+    crash.u.crash.kept = choose_kept(c, id);
     action_perform(c, &crash);
 }
 
 void fault_stop(struct cluster *c, node_id id) {
     struct action stop = {.type = ACTION_STOP, .node = id};
-    if (c->processes[id].is_alive) stop.u.crash.kept = process_choose_kept(c, id);
+    if (c->processes[id].is_alive) stop.u.crash.kept = choose_kept(c, id);
     action_perform(c, &stop);
 }
 
@@ -89,6 +100,12 @@ bool fault_sync(struct cluster *c, node_id id) {
     enum { SYNC_WORKS, SYNC_FAILS, SYNC_FULL, SYNC_END_COUNT };
     if (c->processes[id].full_us > c->clock_us || !node_may_crash(c->impl)) return false;
     uint32_t end = choice_take(c->choices, CHOICE_FAIL, id, SYNC_END_COUNT);
+    if (end == SYNC_FAILS && c->config.file_errors != 0) {
+        bool is_sync = choice_take(c->choices, CHOICE_CRASH_KEEP, id, 2) != 0;
+        action_perform(c, &(struct action){.type = is_sync ? ACTION_FAIL_SYNC : ACTION_FAIL_WRITE,
+                                           .node = id});
+        return false;
+    }
     if (end == SYNC_FAILS)
         return action_perform(c, &(struct action){.type = ACTION_FAIL, .node = id});
     if (end == SYNC_WORKS) return false;
@@ -103,6 +120,7 @@ void fault_restart(struct cluster *c, node_id id) {
     enum { AGAIN_US = 1000 };
     bool is_corrupt =
         c->config.disk == DISK_SECTORS ? c->sectors[id].is_corrupt : c->disks[id].is_damaged;
+    is_corrupt = is_corrupt || c->processes[id].is_corrupt;
     struct action damage = {.type = ACTION_DAMAGE, .node = id};
     if (is_corrupt && process_choose_damage(c, CHOICE_DAMAGE_AGAIN, &damage)) {
         cluster_note(c, SOMETIMES_DAMAGED_AGAIN);
@@ -113,6 +131,7 @@ void fault_restart(struct cluster *c, node_id id) {
     action_perform(c, &(struct action){.type = ACTION_RESTART, .node = id});
     if (is_corrupt && c->processes[id].is_alive)
         c->processes[id].crash_before = choice_take(c->choices, CHOICE_RELAPSE, id, CRASH_POINTS);
+    if (c->impl->host != NULL && c->processes[id].is_alive) file_faults_interrupt(c, id);
 }
 
 /* A stall may last into the liveness phase. It is at most a quarter of an election timeout, so that

@@ -58,13 +58,17 @@ static enum crash_point point_of(const struct call *call) {
 static uint32_t find_crash(struct process *p, const struct instance *in, uint32_t end) {
     struct action *plan = &p->crash_plan;
     uint32_t counts[CRASH_END] = {0}, total = 0;
-    if (p->crash_before == 0 && plan->u.crash.point == CRASH_NONE) return end;
+    if (p->crash_before == 0 && plan->u.crash.point == CRASH_NONE && p->recovery_calls == 0)
+        return end;
     for (uint32_t i = in->next; i < end; i++) {
         enum crash_point point = point_of(&in->calls.items[i]);
         if (point == CRASH_NONE) continue;
         counts[point]++;
+        total++;
+        if (point == CRASH_SAVE && p->recovery_calls > 0 && --p->recovery_calls == 0)
+            p->crash_before = total;
         bool is_named = point == plan->u.crash.point && counts[point] == plan->nth;
-        if (p->crash_before > 0 ? ++total != p->crash_before : !is_named) continue;
+        if (p->crash_before > 0 ? total != p->crash_before : !is_named) continue;
         plan->u.crash.point = point;
         plan->nth = counts[point];
         return i;
@@ -339,6 +343,13 @@ static void note_change(struct cluster *c, const struct instance *in,
                                                  .learners = event->u.change.learners};
 }
 
+/* A node that cannot read or sync its files may exit before it has any state to report. */
+static bool abandons_start(const struct process *p, const struct instance *in) {
+    for (uint32_t i = 0; !p->has_started && i < in->calls.count; i++)
+        if (in->calls.items[i].type == CALL_EXIT) return true;
+    return false;
+}
+
 bool hosted_step(struct cluster *c, node_id id, const struct node_event *event, bool was_busy) {
     struct instance *in = c->disks[id].instance;
     bool may_run = in->is_in_event && in->awaited == 0;
@@ -346,7 +357,10 @@ bool hosted_step(struct cluster *c, node_id id, const struct node_event *event, 
     uint32_t stop = find_crash(&c->processes[id], in, end);
     bool is_whole = stop == end;
     node_effects_begin(&c->effects);
-    if (may_run && is_whole && ends_event(in, end)) {
+    bool is_last = may_run && is_whole && ends_event(in, end);
+    if (is_last && abandons_start(&c->processes[id], in)) {
+        in->is_in_event = false;
+    } else if (is_last) {
         show_view(c, id, in);
         stop = in->calls.count; /* Reading the status may have failed. */
     } else if (may_run) {

@@ -52,6 +52,7 @@ void needs_apply(const struct node_impl *impl, struct cluster_config *config) {
         if (config_get(config, field) < need->value) config_set(config, field, need->value);
     }
     if (!(impl->supports & NODE_HAS_FORMAT)) config->disk = DISK_RECORDS;
+    if (impl->host == NULL) config->file_errors = config->file_corruption = 0;
     if (has_own_timeouts(impl)) set_timeouts(impl->host, config);
     if (impl->host != NULL && !(impl->supports & NODE_HAS_CHANGES))
         config->spares = config->reserve = 0;

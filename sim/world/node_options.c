@@ -71,6 +71,7 @@ void node_options_set_instance(const struct cluster *c, const struct node_config
         .command_max = impl->command_max != 0 ? impl->command_max : COMMAND_MAX_DEFAULT,
         .snapshot = at_least(config->snapshot, SNAPSHOT_SIZE_MIN),
     };
+    files_set_model(in->calls.files, (struct files_model){config->strict_names, config->garbage});
     in->clock_us = cluster_node_us(c, options->self);
     in->wall_offset_us = cluster_wall_offset_us(c, options->self);
 }

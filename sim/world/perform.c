@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "file_faults.h"
 #include "instance.h"
 #include "machine.h"
 #include "node_hosted.h"
@@ -176,6 +177,19 @@ static bool tear(struct cluster *c, const struct action *a) {
     return true;
 }
 
+static bool tear_file(struct cluster *c, const struct action *a) {
+    struct files *files = cluster_files(c, a->node);
+    if (files == NULL || !c->processes[a->node].is_alive || a->nth == 0) return false;
+    return files_tear(files, (struct files_tear){a->nth, a->u.tear.sector, a->u.tear.is_garbage});
+}
+
+static bool fail_call(struct cluster *c, node_id id, enum files_call call) {
+    if (c->impl->host == NULL) return false;
+    cluster_note(c, SOMETIMES_WRITE_FAILED);
+    files_fail_next(cluster_files(c, id), call);
+    return true;
+}
+
 static bool store(struct cluster *c, node_id id) {
     if (c->processes[id].is_alive || !(c->impl->supports & NODE_HAS_STORE)) return false;
     process_store(c, id);
@@ -183,7 +197,8 @@ static bool store(struct cluster *c, node_id id) {
 }
 
 static bool has_sector(const struct cluster *c, const struct action *a) {
-    uint32_t count = sectors_count(&c->sectors[a->node]);
+    uint32_t count = c->impl->host != NULL ? cluster_sector_count(c, a->node)
+                                           : sectors_count(&c->sectors[a->node]);
     return a->nth >= 1 && a->nth <= count && a->u.sector.from <= count &&
            a->u.sector.bit <= SECTOR_BITS;
 }
@@ -197,7 +212,8 @@ static bool has_record(const struct cluster *c, const struct action *a) {
 
 static bool damage(struct cluster *c, const struct action *a) {
     if (c->processes[a->node].is_alive) return false;
-    if (!(c->config.disk == DISK_SECTORS ? has_sector(c, a) : has_record(c, a))) return false;
+    bool is_of_sector = c->config.disk == DISK_SECTORS || (c->impl->host != NULL && a->nth != 0);
+    if (!(is_of_sector ? has_sector(c, a) : has_record(c, a))) return false;
     process_damage(c, a);
     return true;
 }
@@ -288,7 +304,8 @@ static bool calm(struct cluster *c) {
     network_heal(&c->network);
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct process *p = &c->processes[id];
-        p->crash_before = p->torn = 0;
+        p->crash_before = p->torn = p->recovery_calls = 0;
+        if (cluster_files(c, id) != NULL) files_end_faults(cluster_files(c, id));
         p->crash_plan.u.crash.point = CRASH_NONE;
         resume(c, id);
         if (node_has_tasks(c->impl) && p->is_alive)
@@ -326,6 +343,9 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_CRASH_BEFORE: return plan_crash(c, a);
     case ACTION_STOP: return stop(c, a);
     case ACTION_TEAR: return tear(c, a);
+    case ACTION_TEAR_FILE: return tear_file(c, a);
+    case ACTION_FAIL_WRITE: return fail_call(c, a->node, FILES_WRITE);
+    case ACTION_FAIL_SYNC: return fail_call(c, a->node, FILES_SYNC);
     case ACTION_STORE: return store(c, a->node);
     case ACTION_WIPE: return wipe(c, a->node);
     case ACTION_DAMAGE: return damage(c, a);
@@ -371,8 +391,13 @@ static void report(const struct cluster *c, const struct performed *p) {
  * the action. */
 static void report_all(const struct cluster *c, const struct action *a, uint32_t fact_from) {
     const struct fact *facts = c->record.facts + fact_from;
-    if (c->crashed.u.crash.point != CRASH_NONE)
+    if (c->crashed.u.crash.point != CRASH_NONE) {
+        for (uint32_t i = 0; i < c->crashed_loss.tear_count; i++) {
+            struct action tear = file_faults_tear(c, c->crashed.node, c->crashed_loss.tears[i]);
+            report(c, &(struct performed){.action = &tear, .facts = facts, .is_early = true});
+        }
         report(c, &(struct performed){.action = &c->crashed, .facts = facts});
+    }
     report(c, &(struct performed){.action = a,
                                   .packet = is_about_packet(a->type) ? &c->observed.packet : NULL,
                                   .facts = facts,

@@ -43,6 +43,8 @@ static void note_failure(struct probe *out, const char *kind, const char *reason
 
 /* The calls of the copy are never carried out. */
 static void read_report(struct instance *in, struct probe *out) {
+    for (uint32_t i = 0; i < in->calls.count; i++)
+        if (in->calls.items[i].type == CALL_EXIT) out->has_exited = true;
     if (instance_report(in)) return;
     const struct call *last = &in->calls.items[in->calls.count - 1];
     if (last->type == CALL_BREACH) note_failure(out, "contract", last->u.breach.field);
@@ -57,7 +59,7 @@ static void run_probe(const struct cluster *c, node_id id, bool is_durable, stru
     struct instance *in = probes->disk.instance;
     struct node_config config = node_options(c, id);
     void *node = c->memory;
-    out->has_failed = false;
+    out->has_failed = out->has_exited = false;
     if (in != NULL) {
         if (!files_copy(in->calls.files, c->disks[id].instance->calls.files, is_durable))
             arena_fail("copy the files of a node");

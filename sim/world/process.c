@@ -6,6 +6,7 @@
 
 #include "contract.h"
 #include "count.h"
+#include "file_faults.h"
 #include "hash.h"
 #include "hosted.h"
 #include "instance.h"
@@ -47,7 +48,13 @@ static void __attribute__((cold)) crash_at(struct cluster *c, node_id id, enum s
     c->crashed.type = ACTION_CRASH_BEFORE;
     c->crashed.node = id;
     c->crashed.at_us = c->clock_us;
-    if (c->processes[id].crash_before > 0) c->crashed.u.crash.kept = process_choose_kept(c, id);
+    c->crashed_loss.tear_count = 0;
+    if (c->processes[id].crash_before > 0) {
+        c->crashed_loss = process_choose_loss(c, id);
+        c->crashed.u.crash.kept = c->crashed_loss.kept;
+    }
+    for (uint32_t i = 0; i < c->crashed_loss.tear_count; i++)
+        files_tear(cluster_files(c, id), c->crashed_loss.tears[i]);
     if (c->crashed.u.crash.kept > cluster_unsynced(c, id))
         c->crashed.u.crash.kept = cluster_unsynced(c, id); /* All of them survive. */
     cluster_note(c, event);
@@ -205,6 +212,7 @@ static void __attribute__((noinline)) step_hosted(struct cluster *c, node_id id,
     struct process *p = &c->processes[id];
     bool was_busy = cluster_backlog(c, id) > 0;
     c->disks[id].instance->wall_offset_us = cluster_wall_offset_us(c, id);
+    file_faults_prepare(c, id);
     c->impl->step(cluster_node(c, id), event, &c->effects);
     bool is_whole = hosted_step(c, id, event, was_busy);
     c->steps++;
@@ -262,6 +270,7 @@ static void start_hosted(struct cluster *c, node_id id, const struct node_config
     struct process *p = &c->processes[id];
     p->applied = p->state = 0;
     node_options_set_instance(c, config, c->disks[id].instance);
+    file_faults_prepare(c, id);
     c->impl->start(cluster_node(c, id), config, &c->disks[id], &c->effects);
     hosted_start(c, id);
     if (c->effects.has_more) go_on_later(c, id);
@@ -312,8 +321,11 @@ void process_start(struct cluster *c, node_id id) {
 
 /* ---- crashes ---- */
 
-uint32_t process_choose_kept(struct cluster *c, node_id id) {
-    return choice_take(c->choices, CHOICE_CRASH_KEEP, id, cluster_unsynced(c, id) + 1);
+struct files_loss process_choose_loss(struct cluster *c, node_id id) {
+    const struct instance *in = c->disks[id].instance;
+    if (in != NULL) return files_choose_loss(in->calls.files, in->issued, c->choices, id);
+    uint32_t kept = choice_take(c->choices, CHOICE_CRASH_KEEP, id, c->disks[id].pending + 1);
+    return (struct files_loss){.kept = kept};
 }
 
 /* Facts tell which writes survive, since it need not be the first few. */
@@ -339,24 +351,24 @@ static void interrupt_write(struct cluster *c, node_id id, uint32_t kept) {
     c->sectors[id].torn = 0;
 }
 
-static void crash_files(struct cluster *c, node_id id, uint32_t kept) {
+static uint32_t crash_files(struct cluster *c, node_id id, uint32_t kept) {
     struct instance *in = c->disks[id].instance;
-    files_crash(in->calls.files, in->issued, kept);
+    if (files_has_tears(in->calls.files)) cluster_note(c, SOMETIMES_WRITE_TORN);
+    uint32_t lost = files_crash(in->calls.files, in->issued, kept);
     in->issued = files_last(in->calls.files);
     disk_lose(&c->disks[id]);
     if (c->impl->host->level >= LEVEL_ROLE) probe_fill_disk(c, id);
+    return lost;
 }
 
-static void crash_disk(struct cluster *c, node_id id, uint32_t kept) {
+/* Returns the number of writes that are lost. */
+static uint32_t crash_disk(struct cluster *c, node_id id, uint32_t kept) {
     struct disk *disk = &c->disks[id];
     uint32_t unsynced = cluster_unsynced(c, id);
     assert(kept <= unsynced);
     if (kept > 0) cluster_note(c, SOMETIMES_WRITE_KEPT);
     if (kept < unsynced) cluster_note(c, SOMETIMES_WRITE_LOST);
-    if (disk->instance != NULL) {
-        crash_files(c, id, kept);
-        return;
-    }
+    if (disk->instance != NULL) return crash_files(c, id, kept);
     if (c->config.disk == DISK_SECTORS) interrupt_write(c, id, kept);
     else if (c->processes[id].torn != 0) keep_some(c, id, kept);
     else
@@ -364,6 +376,7 @@ static void crash_disk(struct cluster *c, node_id id, uint32_t kept) {
     disk_lose(disk);
     if (c->config.disk == DISK_SECTORS && !c->impl->format->read(&c->sectors[id], disk))
         disk_clear(disk);
+    return unsynced - kept;
 }
 
 void process_store(struct cluster *c, node_id id) {
@@ -449,9 +462,10 @@ static bool choose_record(struct cluster *c, enum choice_label label, node_id id
 
 bool process_choose_damage(struct cluster *c, enum choice_label label, struct action *damage) {
     node_id id = damage->node;
-    bool is_chosen = c->config.disk != DISK_SECTORS ? choose_record(c, label, id, damage)
-                     : label == CHOICE_DAMAGE       ? choose_sector(c, id, damage)
-                                                    : choose_further_sector(c, id, damage);
+    bool is_chosen = c->config.file_corruption != 0   ? file_faults_choose_damage(c, label, damage)
+                     : c->config.disk != DISK_SECTORS ? choose_record(c, label, id, damage)
+                     : label == CHOICE_DAMAGE         ? choose_sector(c, id, damage)
+                                                      : choose_further_sector(c, id, damage);
     return is_chosen && may_be_damaged(c, id);
 }
 
@@ -467,8 +481,7 @@ void process_crash(struct cluster *c, node_id id, uint32_t kept) {
     struct process *p = &c->processes[id];
     assert(p->is_alive);
     cluster_note(c, SOMETIMES_CRASH);
-    uint32_t lost = cluster_unsynced(c, id) - kept;
-    crash_disk(c, id, kept);
+    uint32_t lost = crash_disk(c, id, kept);
     if (network_forget(&c->network, id) > 0) cluster_note(c, SOMETIMES_HELD_LOST);
     queue_remove(&c->queue, event_key(EVENT_TIMER, id));
     queue_remove(&c->queue, event_key(EVENT_SYNC, id));
@@ -502,6 +515,7 @@ void process_wipe(struct cluster *c, node_id id) {
 /* False: the node cannot start again. */
 static bool damage_disk(struct cluster *c, const struct action *a) {
     struct disk *disk = &c->disks[a->node];
+    if (a->nth != 0 && disk->instance != NULL) return file_faults_damage(c, a);
     if (a->nth != 0) {
         struct sectors *s = &c->sectors[a->node];
         if (a->u.sector.is_foreign) {

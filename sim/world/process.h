@@ -13,8 +13,8 @@ void process_crash(struct cluster *c, node_id id, uint32_t kept) __attribute__((
 /* The process ends by itself, between two steps. A crash that was planned before the end of a step says
  * how many pending writes survive. */
 void process_abort(struct cluster *c, node_id id) __attribute__((cold));
-/* Chooses how many pending writes survive a crash. */
-uint32_t process_choose_kept(struct cluster *c, node_id id) __attribute__((cold));
+/* Chooses how many pending writes survive a crash. Only the files of a hosted node get tears. */
+struct files_loss process_choose_loss(struct cluster *c, node_id id) __attribute__((cold));
 /* The state machine of a node that is down is durable as it was when the node ended. */
 void process_store(struct cluster *c, node_id id) __attribute__((cold));
 /* Empties the disk of a node that is down. */

@@ -70,6 +70,7 @@ void writes_sync(struct cluster *c, node_id id, uint32_t write_count) {
 
 bool writes_sync_fails(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
+    if (c->config.file_errors != 0) return false; /* The node's own calls have failed. */
     return p->full_us > c->clock_us && p->failed < p->durable + c->disks[id].pending;
 }
 

@@ -49,6 +49,10 @@ liveness-load on off
 observe all calls role log
 command-size 0 24 1KB
 wall-jump 0 1us 60s
+strict-names on off
+garbage on off
+file-errors on off
+file-corruption on off
 election-timeout 1ms..2ms 150ms..150001us 150ms..155ms 283ms..299ms 100ms..5s 20s..60s
 latency 0..0 1ms..1ms 50ms..50ms 0..500ms
 sync-time 0..0 1ms..1ms 50ms..50ms 0..500ms

@@ -5,9 +5,9 @@
 require make
 node=./libnode.so source=node.c build=make runner='make test'
 
+compile_files "$sdk/tests/fake_host.c" "$sdk/tests/test_sdk.c" -I"$sdk/include"
 # shellcheck disable=SC2086 # CC may have several words.
-succeeds ${CC:-cc} -D_GNU_SOURCE -I"$root/include" -I"$sdk/include" -I"$root/sim/host" -o test_sdk \
-    "$sdk/tests/test_sdk.c" "$sdk/tests/fake_host.c" "$root/sim/host/file_calls.c" "$root/sim/host/inodes.c" "$root/sim/host/journal.c"
+succeeds ${CC:-cc} ./*.o -o test_sdk
 succeeds ./test_sdk
 
 accept_template

@@ -45,7 +45,7 @@ static void test_crashes(void) {
     assert(record_log_append(&log, "one", 3) == 0 && record_log_sync(&log) == 0);
     assert(record_log_append(&log, NULL, 0) == 0 && record_log_sync_async(&log, 9) == 0);
     assert(record_log_append(&log, "lost", 4) == 0);
-    fake_expect("sync\nsync\nsync_async 9\n");
+    fake_expect("sync\nsync_directory .\nsync\nsync_async 9\n");
     lose_power();
     record_log_close(&log);
 
@@ -96,7 +96,7 @@ static void test_rewrite(void) {
     open_log(&log, "d/wal", "");
     record_log_append(&log, "old", 3);
     assert(record_log_rewrite(&log, (struct record[]){{"a", 1}, {"b", 1}}, 2) == 0);
-    fake_expect("sync\nsync\nrename d/wal.tmp d/wal\nsync_directory d\n");
+    fake_expect("sync\nsync_directory d\nsync\nrename d/wal.tmp d/wal\nsync_directory d\n");
     record_log_append(&log, "c", 1);
     record_log_close(&log);
     open_log(&log, "d/wal", "a,b,c,");

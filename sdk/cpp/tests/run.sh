@@ -5,10 +5,9 @@
 require c++ make
 node=./libnode.so source=node.cpp build=make runner='make test'
 
-succeeds cc -c -D_GNU_SOURCE -I"$root/include" -I"$root/sim/host" \
-    "$root/sdk/c/tests/fake_host.c" "$root/sim/host/file_calls.c" "$root/sim/host/inodes.c" "$root/sim/host/journal.c"
+compile_files "$root/sdk/c/tests/fake_host.c"
 succeeds c++ -std=c++17 -I"$root/include" -I"$root/sdk/c/include" -I"$sdk/include" -I"$root/sdk/c/tests" -I"$root/sim/host" \
-    "$sdk/tests/test_sdk.cpp" ./*.o -ldl -o test_sdk
+    -I"$root/sim/base" "$sdk/tests/test_sdk.cpp" ./*.o -ldl -o test_sdk
 succeeds ./test_sdk
 
 accept_template

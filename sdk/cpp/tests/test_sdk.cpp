@@ -149,7 +149,7 @@ void test_record_log(raftsim::Host &host) {
         log.rewrite({"a", "b"});
         log.append("c");
         log.sync_async(6);
-        fake_expect("sync\nsync\nsync\nrename wal.tmp wal\nsync_directory .\nsync_async 6\n");
+        fake_expect("sync\nsync_directory .\nsync\nsync\nrename wal.tmp wal\nsync_directory .\nsync_async 6\n");
     }
     assert((raftsim::RecordLog(host, "wal").records() == std::vector<Bytes>{"a", "b", "c"}));
 }

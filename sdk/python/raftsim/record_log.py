@@ -30,6 +30,7 @@ class RecordLog:
         if size < total:
             host.truncate(file, size)
         host.sync(file)  # After a process crash, a power loss could still take what was just read.
+        host.sync_directory(os.path.dirname(path) or ".")
         return RecordLog(host, path, file, size), records
 
     def append(self, record: bytes) -> None:

@@ -34,6 +34,7 @@ impl RecordLog {
             file.truncate(end as u64)?;
         }
         file.sync()?;
+        sync_name(host, path.as_ref())?;
         Ok((
             Self { host: host.clone(), path: path.as_ref().into(), file, end: end as u64 },
             records,
@@ -75,9 +76,13 @@ impl RecordLog {
         file.sync()?;
         self.host.rename(&temporary, &self.path)?;
         (self.file, self.end) = (file, bytes.len() as u64);
-        let directory = self.path.parent().filter(|parent| *parent != Path::new(""));
-        self.host.sync_directory(directory.unwrap_or_else(|| Path::new(".")))
+        sync_name(&self.host, &self.path)
     }
+}
+
+fn sync_name(host: &Host, path: &Path) -> io::Result<()> {
+    let directory = path.parent().filter(|parent| *parent != Path::new(""));
+    host.sync_directory(directory.unwrap_or_else(|| Path::new(".")))
 }
 
 fn encode(record: &[u8], bytes: &mut Vec<u8>) -> io::Result<()> {

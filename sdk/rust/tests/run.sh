@@ -19,9 +19,9 @@ fi
 
 cp "$sdk/tests/calls/lib.rs" $source
 builds
+compile_files -w "$sdk/tests/calls/driver.c"
 # shellcheck disable=SC2086 # CC may have several words.
-succeeds ${CC:-cc} -w -D_GNU_SOURCE -I"$root/include" -I"$root/sim/host" -I"$root/sim/base" "$sdk/tests/calls/driver.c" \
-    "$root/sim/host/file_calls.c" "$root/sim/host/inodes.c" "$root/sim/host/journal.c" "$PWD/$node" -o driver
+succeeds ${CC:-cc} ./*.o "$PWD/$node" -o driver
 succeeds ./driver
 diff "$sdk/tests/calls/expected.txt" out || fail "the calls differ from expected.txt"
 equal "$(sed -n 's/^log \(capabilities \)/\1/p' out)" "$(grep '^capabilities ' out)" "the constants and sizes"

@@ -1,6 +1,7 @@
 /* test_files_twin.c - random calls, syncs and crashes have the same results in the file system and
  * in a naive twin. The twin keeps one list of all operations, marks those that are durable, and
- * builds each image by replaying the list. It never reuses the number of a file. */
+ * builds each image by replaying the list. It never reuses the number of a file. Its unit is
+ * a cell of 64 equal bytes, and a torn write has a mark on each of its lost sectors. */
 #include <criterion/criterion.h>
 #include <errno.h>
 #include <raftsim/host.h>
@@ -9,6 +10,12 @@
 #include "inodes.h"
 
 enum { RUNS = 400, STEPS = 200, SIZE = 48, PATHS = 6, HANDLES = 4, SYNCS = 3 };
+enum {
+    CELL = 64,
+    SECTOR_CELLS = FILES_SECTOR / CELL,
+    SECTORS = SIZE / SECTOR_CELLS,
+    GARBAGE = 255
+};
 
 /* Paths 0 and 1 are directories. Path p + 2 is in directory p, and the others are in the root. */
 static const char *const paths[PATHS] = {"d", "e", "d/a", "e/a", "a", "b"};
@@ -27,6 +34,7 @@ static struct twin {
         size_t offset, size;
         uint8_t byte;
         bool is_durable, is_undone;
+        enum fate { WRITTEN, LOST, GARBLED } fates[SECTORS];
     } operations[STEPS + 1];
     uint64_t last, issued;
     int open[HANDLES + 1];
@@ -68,7 +76,10 @@ static void apply(struct twin_image *image, uint64_t number) {
         memset(image->bytes[o->file] + o->size, 0, SIZE - o->size);
         image->size[o->file] = o->size;
     } else {
-        memset(image->bytes[o->file] + o->offset, o->byte, o->size);
+        for (size_t at = o->offset; at < o->offset + o->size; at++) {
+            const enum fate fate = o->fates[at / SECTOR_CELLS];
+            if (fate != LOST) image->bytes[o->file][at] = fate == GARBLED ? GARBAGE : o->byte;
+        }
         if (o->offset + o->size > image->size[o->file]) image->size[o->file] = o->offset + o->size;
     }
 }
@@ -125,13 +136,13 @@ static void use_handle(int handle) {
         t.open[handle] = 0;
     } else if (below(4) == 0) {
         const bool is_allocate = below(2);
-        SAME((is_allocate ? files_allocate : files_truncate)(f, handle, offset), 0);
+        SAME((is_allocate ? files_allocate : files_truncate)(f, handle, offset * CELL), 0);
         if (is_allocate ? offset > t.now.size[file] : offset != t.now.size[file])
             add((struct twin_operation){.change = FILE_RESIZE, .file = file, .size = offset});
     } else {
-        uint8_t bytes[SIZE];
-        memset(bytes, (int)below(256), sizeof bytes);
-        SAME(files_pwrite(f, handle, bytes, size, offset), size);
+        uint8_t bytes[SIZE * CELL];
+        memset(bytes, (int)below(GARBAGE), sizeof bytes);
+        SAME(files_pwrite(f, handle, bytes, size * CELL, offset * CELL), size * CELL);
         add((struct twin_operation){
             .change = FILE_WRITE, .file = file, .offset = offset, .size = size, .byte = bytes[0]});
     }
@@ -146,7 +157,7 @@ static void request_sync(int handle) {
     const int sync = t.sync_count++, file = t.open[handle];
     t.syncs[sync].file = file;
     t.syncs[sync].last = t.last;
-    t.syncs[sync].last_name = file ? t.now.named_by[file] : t.last;
+    t.syncs[sync].last_name = !file ? t.last : f->model.has_strict_names ? 0 : t.now.named_by[file];
     bool has_work = false;
     for (uint64_t i = 1; i <= t.last; i++) has_work |= is_covered(sync, i);
     struct files_sync *real = &t.syncs[sync].real;
@@ -174,13 +185,73 @@ static void persist(uint32_t count) {
     }
 }
 
+static bool touches(const struct twin_operation *o, size_t sector) {
+    return o->offset < (sector + 1) * SECTOR_CELLS && o->offset + o->size > sector * SECTOR_CELLS;
+}
+
+/* The three rules of files.h, as what the loss of operation `i` means for the later ones. */
+static void lose_later(uint64_t i, size_t sector) {
+    const struct twin_operation *o = &t.operations[i];
+    for (struct twin_operation *later = &t.operations[i + 1]; later <= &t.operations[t.last];
+         later++) {
+        if ((o->change == FILE_NAME) != (later->change == FILE_NAME)) continue;
+        if (o->change != FILE_NAME && o->file != later->file) continue;
+        if (o->change != FILE_WRITE) later->is_undone = true;
+        else later->fates[sector] = LOST;
+    }
+}
+
+/* The first tear of a whole write decides its fate; otherwise the first one of each sector does. */
+static void tear(uint64_t i, uint32_t nth, const struct files_loss *loss) {
+    struct twin_operation *o = &t.operations[i];
+    const struct files_tear *first[1 + SECTORS] = {0};
+    for (const struct files_tear *x = loss->tears + loss->tear_count; x-- > loss->tears;)
+        if (x->nth == nth) first[x->sector] = x;
+    if (first[0] != NULL && !first[0]->is_garbage) o->is_undone = true;
+    if (first[0] != NULL && o->change != FILE_WRITE) lose_later(i, 0);
+    for (size_t sector = 0; sector < SECTORS && o->change == FILE_WRITE; sector++) {
+        if (!touches(o, sector)) continue;
+        const struct files_tear *x =
+            first[0] != NULL ? first[0] : first[1 + sector - o->offset / SECTOR_CELLS];
+        if (x == NULL) continue;
+        o->fates[sector] = x->is_garbage ? GARBLED : LOST;
+        lose_later(i, sector);
+    }
+}
+
+static bool is_whole(const struct twin_operation *o) {
+    for (size_t sector = 0; sector < SECTORS && o->change == FILE_WRITE; sector++)
+        if (touches(o, sector) && o->fates[sector] != WRITTEN) return false;
+    return !o->is_undone;
+}
+
+/* Returns the number of operations that are lost. */
+static uint32_t lose_power(const struct files_loss *loss) {
+    uint64_t pending[STEPS];
+    uint32_t count = 0, lost = 0;
+    for (uint64_t i = 1; i <= t.last; i++)
+        if (is_pending(i)) pending[count++] = i;
+    for (uint32_t nth = 1; nth <= count; nth++) {
+        struct twin_operation *o = &t.operations[pending[nth - 1]];
+        tear(pending[nth - 1], nth, loss);
+        o->is_undone |= nth > loss->kept;
+        o->is_durable = !o->is_undone;
+        lost += !is_whole(o);
+    }
+    return lost;
+}
+
 static void crash(void) {
-    const bool is_power_loss = unsynced() > 0 && below(2);
-    const uint32_t kept = is_power_loss ? below(unsynced()) : unsynced();
-    files_crash(f, t.issued, kept);
-    if (is_power_loss) persist(kept);
-    for (uint64_t i = is_power_loss ? 1 : t.issued + 1; i <= t.last; i++)
-        t.operations[i].is_undone |= is_pending(i);
+    struct choice_odds odds = {
+        .odds = {[CHOICE_TEAR] = choice_percent(70), [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM}};
+    struct choices choices;
+    choices_random(&choices, below(UINT32_MAX), &odds, NULL);
+    struct choices same = choices;
+    const struct files_loss loss = files_choose_loss(f, t.issued, &same, 1);
+    const uint32_t lost = files_crash(f, t.issued, files_choose_crash(f, t.issued, &choices, 1));
+    for (uint64_t i = t.issued + 1; i <= t.last; i++) t.operations[i].is_undone |= is_pending(i);
+    SAME(lost, loss.kept < unsynced() || loss.tear_count > 0 ? lose_power(&loss) : 0);
+    SAME(files_lost(f)[0] != '\0', lost > 0);
     memset(t.open, 0, sizeof t.open);
     t.sync_count = 0;
     build(&t.now, false);
@@ -188,9 +259,12 @@ static void crash(void) {
 
 static void compare_file(struct files *files, int handle, const struct twin_image *image,
                          int file) {
-    uint8_t bytes[SIZE];
-    SAME(files_pread(files, handle, bytes, sizeof bytes, 0), image->size[file]);
-    SAME(memcmp(bytes, image->bytes[file], image->size[file]), 0);
+    uint8_t bytes[SIZE][CELL];
+    SAME(files_pread(files, handle, bytes, sizeof bytes, 0), image->size[file] * CELL);
+    for (size_t at = 0; at < image->size[file]; at++) {
+        const bool is_garbage = memcmp(bytes[at], bytes[at] + 1, CELL - 1) != 0;
+        SAME(is_garbage ? GARBAGE : bytes[at][0], image->bytes[file][at]);
+    }
 }
 
 static void compare(struct files *files, const struct twin_image *image) {
@@ -233,6 +307,7 @@ Test(files, agree_with_a_naive_twin) {
     copy = files_new();
     for (int run = 0; run < RUNS; run++) {
         files_clear(f);
+        files_set_model(f, (struct files_model){run % 4 == 0, run % 3 == 0});
         memset(&t, 0, sizeof t);
         for (int i = 0; i < STEPS; i++) {
             const uint64_t version = files_durable_version(f);

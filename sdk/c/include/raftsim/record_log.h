@@ -87,10 +87,19 @@ static inline size_t record_log_intact_size(const struct raftsim_buffer *content
     return end;
 }
 
+static inline int record_log_sync_name(const struct record_log *log) {
+    char directory[sizeof log->path];
+    memcpy(directory, log->path, sizeof directory);
+    char *slash = strrchr(directory, '/');
+    if (slash) *slash = '\0';
+    return log->host->sync_directory(log->host, slash ? directory : ".");
+}
+
 /* ---- the interface ---- */
 
 /* Opens or creates the log, reads it, and cuts off a torn tail. It then syncs, because after a
- * process crash the records that it has read need not be durable. Close the log even on failure. */
+ * process crash neither the records that it has read nor the file's name need be durable. Close the
+ * log even on failure. */
 static inline int record_log_open(struct record_log *log, struct host *host, const char *path) {
     memset(log, 0, sizeof *log);
     log->host = host;
@@ -104,7 +113,8 @@ static inline int record_log_open(struct record_log *log, struct host *host, con
     const size_t intact = record_log_intact_size(&log->recovered);
     if (intact < log->recovered.size) result = host->truncate(host, log->file, intact);
     log->size = log->recovered.size = intact;
-    return result < 0 ? result : host->sync(host, log->file);
+    if (result >= 0) result = host->sync(host, log->file);
+    return result < 0 ? result : record_log_sync_name(log);
 }
 
 /* Returns the next record that record_log_open() has read, valid until record_log_close(). */
@@ -147,9 +157,7 @@ static inline int record_log_rewrite(struct record_log *log, const struct record
     if (result < 0) return result;
     log->file = file;
     log->size = log->encoded.size;
-    char *slash = strrchr(path, '/');
-    if (slash) *slash = '\0';
-    return host->sync_directory(host, slash ? path : ".");
+    return record_log_sync_name(log);
 }
 
 static inline void record_log_close(struct record_log *log) {

@@ -57,6 +57,7 @@ public final class RecordLog implements Closeable {
             file.truncate(end);
         }
         file.postSync();
+        syncName(host, path);
         return new Opened(new RecordLog(host, path, file, end), records);
     }
 
@@ -86,6 +87,10 @@ public final class RecordLog implements Closeable {
         file.close();
         file = next;
         end = bytes.limit();
+        syncName(host, path);
+    }
+
+    private static void syncName(Host host, String path) throws IOException {
         host.syncDirectory(path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : ".");
     }
 

@@ -1,0 +1,229 @@
+/* test_file_faults.c - single faults of the file system, and the words for them. */
+#include <criterion/criterion.h>
+#include <errno.h>
+#include <raftsim/host.h>
+#include <string.h>
+
+#include "inodes.h"
+
+static struct files *f;
+static int file;
+
+/* Each letter stands for a sector that is filled with it. */
+static int64_t put(const char *letters, size_t first_sector) {
+    char bytes[8][FILES_SECTOR];
+    for (size_t i = 0; letters[i] != '\0'; i++) memset(bytes[i], letters[i], FILES_SECTOR);
+    return files_pwrite(f, file, bytes, strlen(letters) * FILES_SECTOR,
+                        first_sector * FILES_SECTOR);
+}
+
+/* A sector of zeros is '0', and one of different bytes is '?'. */
+static const char *letters_in(struct files *files) {
+    static char letters[9];
+    const uint32_t count = files_sector_count(files, "d/a");
+    for (uint32_t i = 0; i < count; i++) {
+        uint8_t bytes[FILES_SECTOR];
+        files_read_sector(files, files_sector(files, "d/a", i), bytes);
+        const bool is_mixed = memcmp(bytes, bytes + 1, FILES_SECTOR - 1) != 0;
+        letters[i] = (char)(is_mixed ? '?' : bytes[0] == 0 ? '0' : bytes[0]);
+    }
+    letters[count] = '\0';
+    return letters;
+}
+
+/* Returns false if the sync fails. */
+static bool sync_file(void) {
+    struct files_sync sync;
+    if (files_sync_file(f, file, &sync) > 0) files_complete(f, &sync);
+    return !sync.has_failed;
+}
+
+static uint32_t crash(uint32_t kept) {
+    const uint32_t lost = files_crash(f, files_last(f), kept);
+    file = files_open(f, "d/a", 0);
+    return lost;
+}
+
+static void set_up(void) {
+    cr_assert_not_null(f = files_new());
+    files_mkdir(f, "d");
+    file = files_open(f, "d/a", HOST_CREATE);
+    put("aa", 0);
+    sync_file();
+}
+
+static void tear_down(void) { files_free(f); }
+
+TestSuite(file_faults, .init = set_up, .fini = tear_down);
+
+Test(file_faults, a_torn_sector_is_old_or_zero_and_later_ones_survive) {
+    put("bbb", 1);
+    files_tear(f, (struct files_tear){.nth = 1, .sector = 1});
+    files_tear(f, (struct files_tear){.nth = 1, .sector = 2});
+    cr_expect_eq(crash(UINT32_MAX), 1);
+    cr_expect_str_eq(letters_in(f), "aa0b");
+    cr_expect_str_eq(files_lost(f), "d/a bytes 512..1024; d/a bytes 1024..1536");
+    cr_expect_eq(files_unsynced(f, files_last(f)), 0);
+}
+
+Test(file_faults, garbage_spares_the_synced_bytes_of_its_sector) {
+    char bytes[FILES_SECTOR];
+    files_pwrite(f, file, "bbbbbbbb", 8, 8);
+    files_tear(f, (struct files_tear){.nth = 1, .sector = 1, .is_garbage = true});
+    crash(1);
+    cr_expect_str_eq(files_lost(f), "d/a bytes 8..16 as garbage");
+    files_pread(f, file, bytes, sizeof bytes, 0);
+    for (size_t i = 0; i < sizeof bytes; i++)
+        cr_assert(i >= 8 && i < 16 ? bytes[i] != 'a' && bytes[i] != 'b' : bytes[i] == 'a');
+}
+
+Test(file_faults, a_rename_can_survive_without_its_data) {
+    file = files_open(f, "new", HOST_CREATE);
+    put("b", 0);
+    files_rename(f, "new", "d/a");
+    files_tear(f, (struct files_tear){.nth = 2});
+    crash(3);
+    cr_expect_str_eq(letters_in(f), "");
+}
+
+Test(file_faults, the_report_names_the_first_four_losses) {
+    files_truncate(f, file, 7);
+    files_rename(f, "d/a", "d/b");
+    files_unlink(f, "d/b");
+    put("b", 0);
+    put("b", 1);
+    put("b", 2);
+    cr_expect_eq(crash(0), 6);
+    cr_expect_str_eq(files_lost(f),
+                     "b size 7; the new name d/b; the removal of b; b bytes 0..512; ...");
+}
+
+Test(file_faults, tears_are_limited) {
+    put("b", 0);
+    for (uint32_t i = 0; i <= FILES_TEARS_MAX; i++)
+        cr_assert_eq(files_tear(f, (struct files_tear){.nth = 1}), i < FILES_TEARS_MAX);
+    cr_expect_eq(crash(1), 1);
+    cr_expect_not(files_has_tears(f));
+}
+
+Test(file_faults, strict_names_need_a_directory_sync) {
+    for (int is_strict = 0; is_strict <= 1; is_strict++) {
+        const char *path = is_strict ? "strict" : "lenient";
+        files_set_model(f, (struct files_model){.has_strict_names = is_strict});
+        file = files_open(f, path, HOST_CREATE);
+        put("b", 0);
+        sync_file();
+        crash(0);
+        cr_expect_eq(files_open(f, path, 0) == -ENOENT, is_strict);
+    }
+}
+
+Test(file_faults, a_failed_write_and_a_full_disk_change_nothing) {
+    files_fail_next(f, FILES_WRITE);
+    cr_expect_eq(put("b", 0), -EIO);
+    files_set_full(f, true);
+    cr_expect_eq(put("bb", 1), -ENOSPC);
+    cr_expect_eq(files_allocate(f, file, 5000), -ENOSPC);
+    cr_expect_eq(files_open(f, "new", HOST_CREATE), -ENOSPC);
+    cr_expect_null(files_take_limit(f));
+    cr_expect_gt(put("c", 1), 0);
+    cr_expect_str_eq(letters_in(f), "ac");
+    files_end_faults(f);
+    cr_expect_gt(put("d", 2), 0);
+}
+
+static void fail_sync(const char *letters) {
+    put(letters, 0);
+    files_fail_next(f, FILES_SYNC);
+    cr_assert_not(sync_file());
+}
+
+Test(file_faults, a_later_sync_saves_only_the_failed_sectors_that_are_written_again) {
+    fail_sync("bbb");
+    put("c", 1);
+    cr_assert(sync_file());
+    crash(UINT32_MAX);
+    cr_expect_str_eq(letters_in(f), "bcb");
+    struct files *copy = files_new();
+    files_copy(copy, f, true);
+    cr_expect_str_eq(letters_in(copy), "ac0");
+    files_free(copy);
+    cr_expect_eq(crash(1), 1);
+    cr_expect_str_eq(letters_in(f), "bc0");
+    cr_expect_str_eq(files_lost(f), "d/a bytes 1024..1536 of a failed sync");
+}
+
+Test(file_faults, a_failed_sector_returns_to_its_last_successful_sync) {
+    fail_sync("bb");
+    fail_sync("cc");
+    files_pwrite(f, file, "d", 1, 0);
+    files_tear(f, (struct files_tear){.nth = 1});
+    crash(UINT32_MAX);
+    cr_expect_str_eq(letters_in(f), "ac");
+}
+
+Test(file_faults, truncated_and_removed_sectors_are_no_longer_undecided) {
+    fail_sync("bb");
+    files_truncate(f, file, 1);
+    files_allocate(f, file, 2 * (uint64_t)FILES_SECTOR);
+    sync_file();
+    cr_expect_eq(crash(0), 1);
+    char bytes[2];
+    files_pread(f, file, bytes, 2, 0);
+    cr_expect_arr_eq(bytes, "a\0", 2);
+
+    fail_sync("cc");
+    files_close(f, file);
+    files_unlink(f, "d/a");
+    struct files_sync sync;
+    files_sync_directory(f, "d", &sync);
+    files_complete(f, &sync);
+    cr_expect_eq(files_unsynced(f, files_last(f)), 0);
+}
+
+Test(file_faults, corruption_is_durable_and_numbers_the_sectors_of_all_files) {
+    uint8_t bytes[FILES_SECTOR];
+    char words[40];
+    struct text text = text_begin(words, sizeof words);
+    files_pwrite(f, files_open(f, "z", HOST_CREATE), "short", 5, 0);
+    cr_assert_eq(files_sector_count(f, NULL), 3);
+    files_describe(f, files_sector(f, NULL, 0), &text);
+    cr_expect_str_eq(words, "z bytes 0..5");
+    memset(bytes, 'x', sizeof bytes);
+    files_corrupt(f, files_sector(f, NULL, 0), bytes);
+    files_corrupt(f, files_sector(f, NULL, 2), bytes);
+    crash(0);
+    cr_expect_str_eq(letters_in(f), "ax");
+    cr_expect_eq(files_size(f, files_open(f, "z", 0)), 5);
+}
+
+/* Method: a byte that differs between the images shows whether a crash has copied its part. */
+Test(file_faults, a_crash_touches_only_what_is_unsynced) {
+    enum { SIZE = 1 << 20 };
+    files_allocate(f, file, SIZE);
+    sync_file();
+    const struct inode *n = &f->inodes[files_sector(f, "d/a", 0).inode];
+    n->contents[IMAGE_CURRENT].bytes[SIZE / 2] = 1;
+    put("b", 0);
+    put("b", SIZE / FILES_SECTOR);
+    files_truncate(f, file, 0);
+    cr_expect_eq(crash(1), 2);
+    cr_expect_eq(files_size(f, file), SIZE);
+    cr_expect_eq(n->contents[IMAGE_CURRENT].bytes[SIZE / 2], 1);
+}
+
+Test(file_faults, each_limit_is_named) {
+    cr_expect_eq(files_truncate(f, file, FILES_BYTES_MAX + 1), -EFBIG);
+    cr_expect_str_eq(files_take_limit(f), "256 MiB in one file");
+    cr_expect_null(files_take_limit(f));
+    cr_expect_eq(files_pwrite(f, file, "x", 1, FILES_BYTES_MAX - 1), -ENOSPC);
+    cr_expect_str_eq(files_take_limit(f), "256 MiB in files and unsynced writes");
+    while (files_open(f, "d/a", 0) > 0) continue;
+    cr_expect_str_eq(files_take_limit(f), "256 open files");
+    char name[] = "aaa";
+    for (int i = 0; i < FILES_NAMES_MAX; i++) {
+        for (int digit = 0; digit < 3; digit++) name[digit] = (char)('a' + (i >> 4 * digit & 15));
+        files_mkdir(f, name);
+    }
+    cr_expect_str_eq(files_take_limit(f), "1,024 files and directories");
+}

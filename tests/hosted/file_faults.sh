@@ -1,0 +1,92 @@
+#!/bin/sh
+# file_faults.sh RAFTSIM - the record log of the C SDK survives power losses. With a bug in it, the default campaign fails, and the
+# shrunk scenario shows the cause. Each opt-in fault breaks one node and spares another.
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require jq
+
+# sample NAME [SCRIPT]... - builds NAME.so from the C template, with the sed scripts applied to its record log.
+sample() {
+    name=$1
+    shift
+    mkdir -p "$name/raftsim"
+    edit "$root/sdk/c/include/raftsim/record_log.h" "$name/raftsim/record_log.h" "$@"
+    library "$root/sdk/c/template/node.c" "$name.so" -I"$name" -I"$root/sdk/c/include"
+}
+
+# finds NAME [OPTION]... - a campaign fails, and its shrunk scenario, which is left in `shrunk.scn`, reproduces that.
+finds() {
+    name=$1
+    shift
+    rm -rf raftsim-out
+    exits 1 run --node "./$name.so" --seeds 1..3000 -j 1 "$@"
+    cp raftsim-out/*.scn shrunk.scn
+    expect 0 "reproduced the expected violation" replay shrunk.scn --node "./$name.so"
+}
+
+# ---- the default model ----
+
+sample correct
+expect_json 0 'summary.sometimes["torn write in a crash"] > 100' run --node ./correct.so --seeds 1..200 --profile crashy --sometimes
+exits 0 run --node ./correct.so --seeds 201..400 --profile crashy --set strict-names=on --set garbage=on
+for seed in 1 2 3 4 5 6; do
+    exits 0 run --node ./correct.so --seed $seed --profile crashy --set garbage=on --export "run-$seed.scn"
+    exits 0 replay "run-$seed.scn" --node ./correct.so
+done
+cat run-?.scn >runs
+matches runs 'tear n[0-9] write [0-9]+ sector [0-9]+ garbage'
+
+sample intolerant 's/result = host->truncate(host, log->file, intact)/result = -EBADMSG/'
+finds intolerant
+matches shrunk.scn 'tear n[0-9] write [0-9]+'
+matches shrunk.scn '# .*loses [0-9]+ writes? \(wal bytes [0-9]+\.\.[0-9]+'
+has shrunk.scn "torn writes"
+
+sample renames_first '/result = host->sync(host, file);/d' \
+    's/^    host->close(host, result < 0 ? file.*/    if (result >= 0) result = host->sync(host, file);\n&/'
+finds renames_first
+matches shrunk.scn 'tear n[0-9] write'
+
+sample trusting '/result = host->sync(host, log->file);/d'
+finds trusting
+has shrunk.scn "still unsynced"
+
+# ---- opt-in faults ----
+
+sample nameless 's/result : record_log_sync_name(log)/result : 0/'
+exits 0 run --node ./nameless.so --seeds 1..50 --profile crashy
+finds nameless --set strict-names=on
+has shrunk.scn "set strict-names on"
+
+library "$data/careful.c" careful.so -I"$root/sdk/c/template" -I"$root/sdk/c/include"
+finds careful --set file-errors=on
+matches shrunk.scn 'disk n[0-9] fail sync'
+export REWRITES=1
+expect_json 0 'summary.sometimes | .["write fails"] > 20 and .["disk full"] > 20' \
+    run --node ./careful.so --seeds 1..200 --profile crashy --set file-errors=on --sometimes
+
+finds correct --set file-corruption=on
+matches shrunk.scn 'corrupt n[0-9] sector'
+
+# scenario STATEMENT... - the statements follow the election of n1.
+scenario() { printf '%s\n' 'mode manual' 'set file-errors on' 'timeout n1' settle "$@" >case.scn; }
+
+scenario 'disk n1 fail write' 'propose n1 "x"'
+expect 1 "cannot write: Input/output error" replay case.scn --node ./correct.so
+scenario 'disk n1 full' 'propose n1 "x"'
+expect 1 "cannot write: No space left on device" replay case.scn --node ./correct.so
+expect 0 "skip" replay "$root/scenarios/storage/sectors.scn" --node ./correct.so
+
+# A node that refuses a corrupt file is gone for good, and the others go on.
+sample refusing 's/^    if (intact < log->recovered.size) result.*/    if (intact < log->recovered.size) host->exit(host);/'
+scenario 'crash n3' 'corrupt n3 sector 1 bit 70' 'propose n1 "x"' settle 'expect acknowledged "x"'
+expect 0 "hits wal bytes 0.." replay case.scn --node ./refusing.so --trace
+prints "n3 has lost its term and vote permanently"
+exits 0 replay case.scn --node ./correct.so --trace
+lacks out permanently
+
+# ---- limits ----
+
+sample leaking 's/^    log->file = host->open(host, path, HOST_CREATE);/    for (int i = 0; i < 300; i++)&/'
+expect 1 "at raftsim's limit of 256 open files: cannot open" run --node ./leaking.so --seed 1 --no-shrink
+finish
