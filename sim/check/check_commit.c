@@ -2,6 +2,7 @@
 #include "check_commit.h"
 
 #include "durable.h"
+#include "node_hosted.h"
 
 static bool has_durable(const struct checks *k, node_id id, uint64_t index, tree_id record) {
     const struct log_shadow *disk = &k->nodes[id].disk;
@@ -14,6 +15,19 @@ static node_set durable_on(const struct checks *k, uint64_t index, tree_id recor
     for (node_id id = 1; id <= k->node_count; id++)
         if (k->nodes[id].is_recovering || has_durable(k, id, index, record)) set |= node_bit(id);
     return set;
+}
+
+/* One task may count a quorum, and another append a configuration before the first has raised the
+ * commit index. The earlier configuration is safe for all entries up to that one, because a node
+ * that lacks it still needs a quorum of the earlier one to be elected. */
+static bool is_commit_quorum(const struct checks *k, const struct observation *o, node_set set) {
+    if (shadow_is_quorum(k, o, QUORUM_COMMIT, set)) return true;
+    if (!node_has_tasks(o->cluster->impl)) return false;
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    uint64_t changed_at = record_of(k, shadow_at(log, log->last))->members_index;
+    return o->after->commit <= changed_at && shadow_holds(log, changed_at - 1) &&
+           cluster_is_quorum(o->cluster, QUORUM_COMMIT,
+                             shadow_members_at(k, o->node, log, changed_at - 1), set);
 }
 
 /* The first commits of each leader, and then one in many, insist on probes. Nodes whose views have
@@ -35,7 +49,7 @@ static node_set probed_on(struct checks *k, const struct observation *o, tree_id
             if (durable_has_entry(k, o->cluster, id, index, term,
                                   is_due ? EVIDENCE_PROBE : EVIDENCE_ANY))
                 set |= node_bit(id);
-            if (shadow_is_quorum(k, o, QUORUM_COMMIT, set)) return set;
+            if (is_commit_quorum(k, o, set)) return set;
         }
     return set;
 }
@@ -54,7 +68,7 @@ static void check_quorum(struct checks *k, const struct observation *o) {
         check_fail(&k->found, MESSAGE_OLD_TERM_ENTRY, .node = o->node, .term = term, .index = index,
                    .entry_term = record_of(k, record)->term);
     node_set durable = k->is_reported ? probed_on(k, o, record) : durable_on(k, index, record);
-    if (shadow_is_quorum(k, o, QUORUM_COMMIT, durable)) return;
+    if (is_commit_quorum(k, o, durable)) return;
     struct minority lacking = shadow_minority(shadow_acting(k, o->node), durable);
     check_fail(&k->found, MESSAGE_TOO_FEW_COPIES, .node = o->node, .term = term, .index = index,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind);

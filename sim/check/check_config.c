@@ -111,7 +111,7 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     if (o->fact->type == FACT_STEP && o->step->effects->shut_down)
         return; /* That ends its leadership, too. */
     if ((members->voters | members->outgoing) >> o->node & 1) return;
-    if (!shadow_holds(log, view->commit)) return;
+    if (!shadow_holds(log, view->commit) || cluster_may_stall(o->cluster, o->node)) return;
     bool is_ready = record_of(k, shadow_at(log, view->commit))->term == view->term;
     if (members->voters != 0 && (view->commit < index || !is_ready)) return;
     check_fail(&k->found, MESSAGE_LEADER_NOT_VOTER, .node = o->node, .term = view->term,

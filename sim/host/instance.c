@@ -49,6 +49,9 @@ static void begin_event(struct instance *in) {
 
 static void end_event(struct instance *in, uint64_t recorded_before) {
     ambient_current = NULL;
+    const struct host *host = &in->calls.host;
+    if (host->now_us + host->schedule.stall_us > in->stall_end_us)
+        in->stall_end_us = host->now_us + host->schedule.stall_us;
     in->has_written = in->calls.recorded != recorded_before;
     if (in->calls.mode == CALLS_EVENT) in->calls.mode = CALLS_STATUS;
 }
@@ -67,6 +70,7 @@ void instance_start(struct instance *in) {
     in->has_token = in->has_waiting_timer = false;
     in->inbox.size = in->inbox_first = in->inbox_count = 0;
     in->schedule = (struct host_schedule){0};
+    in->stall_end_us = 0;
     status_reset(&in->status, config);
     begin_event(in);
     in->node = config->impl->start(&calls->host, config);

@@ -27,6 +27,7 @@ struct instance {
     struct host_config config;     /* Set before each start. */
     enum firing firing;            /* Set before each NODE_TIMEOUT. */
     struct host_schedule schedule; /* For the next event; a crash cancels it. */
+    uint64_t stall_end_us;         /* On the clock of host.now_us. */
     void *node;
     uint64_t ahead_us;       /* The sum of the jumps of its clock in this run. */
     uint64_t clock_us;       /* The node's clock without them, at the last event. */

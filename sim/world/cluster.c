@@ -54,6 +54,11 @@ uint32_t cluster_backlog(const struct cluster *c, node_id id) {
     return in != NULL && c->processes[id].is_alive ? in->is_in_event + in->inbox_count : 0;
 }
 
+bool cluster_may_stall(const struct cluster *c, node_id id) {
+    const struct instance *in = c->disks[id].instance;
+    return in != NULL && in->calls.host.now_us < in->stall_end_us;
+}
+
 uint32_t cluster_unsynced(const struct cluster *c, node_id id) {
     const struct instance *in = c->disks[id].instance;
     return in != NULL ? files_unsynced(in->calls.files, in->issued) : c->disks[id].pending;

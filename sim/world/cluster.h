@@ -330,6 +330,8 @@ node_set cluster_live_members(const struct cluster *c);
 uint64_t cluster_progress(const struct cluster *c, node_id id);
 /* The number of events that a hosted node has not finished, including one that blocks it. */
 uint32_t cluster_backlog(const struct cluster *c, node_id id);
+/* True if a task of the node may have been stalled at the end of its last event. */
+bool cluster_may_stall(const struct cluster *c, node_id id);
 /* The number of the node's writes that a crash may lose: file operations, for a hosted node. */
 uint32_t cluster_unsynced(const struct cluster *c, node_id id);
 /* The node's files, or NULL if its disk has none. */

@@ -310,6 +310,54 @@ Test(log, two_of_four_commit_if_the_node_declares_it) {
     }
 }
 
+static void refuse_change(void *object, uint64_t request, const struct host_members *m, bool j) {
+    (void)object, (void)request, (void)m, (void)j;
+}
+
+/* n1 leads, and the first `copies` nodes hold that configuration as entry 2. */
+static void begin_change(uint32_t variations, uint64_t voters, node_id copies) {
+    struct host_impl *impl = declare(2);
+    impl->variations = variations;
+    impl->capabilities |= HOST_MEMBERSHIP;
+    impl->change = refuse_change;
+    begin(3);
+    for (node_id id = 1; id <= 3; id++) node(id)->status.members.voters = 0xe;
+    elect(2);
+    replicate(3, 0);
+    commit(1);
+    for (node_id id = 1; id <= copies; id++) {
+        append(id, 0);
+        node(id)->log[2].members.voters = node(id)->status.members.voters = voters;
+        store(id);
+    }
+    EXPECT("");
+}
+
+Test(log, tasks_may_count_by_the_previous_configuration_up_to_the_newest) {
+    const uint64_t without_n2 = 0xa;
+    begin_change(HOST_TASKS, without_n2, 2);
+    commit(2);
+    EXPECT("");
+    replicate(2, 0);
+    commit(3);
+    EXPECT("commit-quorum/too-few-copies");
+    begin_change(0, without_n2, 2);
+    commit(2);
+    EXPECT("commit-quorum/too-few-copies");
+}
+
+Test(log, a_removed_leader_steps_down_when_its_stall_ends) {
+    begin_change(HOST_TASKS, 0xc, 3);
+    perform_with((struct action){.type = ACTION_STALL, .node = 1, .nth = 1, .u.stall_us = 9}, NULL);
+    commit(2);
+    cluster->clock_us += 8;
+    replicate(1, 0);
+    EXPECT("");
+    cluster->clock_us += 1;
+    replicate(1, 0);
+    EXPECT("configuration/leader-not-voter");
+}
+
 Test(log, only_the_committed_command_is_applied) {
     begin_at(2);
     elect(2);
