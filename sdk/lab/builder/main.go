@@ -70,7 +70,7 @@ func (b *builder) run(given string) (err error) {
 	if p.Error != "" {
 		return errors.New(p.Error)
 	}
-	if p.Part == profile.Elections && p.Level < 2 && p.Unfinished == "" {
+	if p.Part == profile.Elections && p.Level < 2 {
 		return fmt.Errorf("cannot test elections, because %s", p.Doubt)
 	}
 	b.report(p)
@@ -217,9 +217,10 @@ func (b *builder) report(p profile.Profile) {
 		}
 		fmt.Fprintln(os.Stderr, "reading", used)
 	}
-	if p.Unfinished != "" {
-		fmt.Fprintf(os.Stderr, "raftsim: warning: testing at level %d of 2, because the solution failed to %s in a trial run\n", p.Level, p.Unfinished)
-	} else if p.Level < 2 {
+	if p.Failure != "" {
+		fmt.Fprintf(os.Stderr, "raftsim: warning: the solution failed to %s in a trial run\n", p.Failure)
+	}
+	if p.Level < 2 {
 		fmt.Fprintf(os.Stderr, "raftsim: warning: testing at level %d of 2, because %s\n", p.Level, p.Doubt)
 	}
 }

@@ -44,19 +44,12 @@ type logCandidate struct {
 }
 
 // names has the patterns for the path of each field, in lower case, from the most specific one.
-var names = map[string][]*regexp.Regexp{
-	"vote":      patterns(`voted?_?(for|to)$`, `voted?_?(for|to)|(^|\.)voted?$`),
-	"log":       patterns(`(^|\.)(logs?|(log)?entries)$`, `log|entr`),
-	"commit":    patterns(`(^|\.)commit_?index$`, `commit`),
-	"base":      patterns(`^[^.]*lastinclude[^.]*$`, `^[^[]*(includ|snap|base|offset|first|start|compact)[^[]*$`, `\[0\]\.\w*(index|idx)$`),
-	"base-term": patterns(`^[^.]*lastinclude[^.]*term$`, `^[^[]*(includ|snap|base|offset|first|start|compact)[^[]*term$`, `\[0\]\.\w*term$`),
-}
-
-func patterns(expressions ...string) (compiled []*regexp.Regexp) {
-	for _, expression := range expressions {
-		compiled = append(compiled, regexp.MustCompile(expression))
-	}
-	return compiled
+var names = map[string][]string{
+	"vote":      {`voted?_?(for|to)$`, `voted?_?(for|to)|(^|\.)voted?$`},
+	"log":       {`(^|\.)(logs?|(log)?entries)$`, `log|entr`},
+	"commit":    {`(^|\.)commit_?index$`, `commit`},
+	"base":      {`^[^.]*lastinclude[^.]*$`, `^[^[]*(includ|snap|base|offset|first|start|compact)[^[]*$`, `\[0\]\.\w*(index|idx)$`},
+	"base-term": {`^[^.]*lastinclude[^.]*term$`, `^[^[]*(includ|snap|base|offset|first|start|compact)[^[]*term$`, `\[0\]\.\w*term$`},
 }
 
 func newIdentifier(root reflect.Type) *identifier {
@@ -168,6 +161,7 @@ func (id *identifier) candidates(name string, leaders map[int]bool) (paths []str
 // choose returns the path of a field, or else the reason why there is none.
 func choose(name string, candidates []string) (path, doubt string) {
 	for _, pattern := range names[name] {
+		pattern := regexp.MustCompile(pattern)
 		matching := slices.DeleteFunc(slices.Clone(candidates), func(path string) bool { return !pattern.MatchString(strings.ToLower(path)) })
 		if len(matching) == 1 {
 			return matching[0], ""

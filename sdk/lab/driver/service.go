@@ -126,6 +126,7 @@ func (s *service) Compact() { signal(s.compact) }
 func (s *service) takeSnapshot() {
 	if s.applied > s.snapshot {
 		s.snapshot = s.applied
+		s.host.Logf("the service calls Snapshot(%d)", s.applied)
 		s.Snapshot(s.applied, encodeSnapshot(s.applied, s.host.Snapshot()))
 	}
 }
@@ -138,6 +139,7 @@ func (s *service) install(m applyMsg) {
 	if index != m.index {
 		panic(fmt.Sprintf("applyCh delivered the snapshot of index %d with SnapshotIndex %d", index, m.index))
 	}
+	s.host.Logf("applyCh delivers the snapshot of index %d after index %d", index, s.applied)
 	s.restore(index, state)
 }
 

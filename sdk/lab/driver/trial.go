@@ -28,11 +28,12 @@ func RegisterTrial(makeRaft any, module, choices string) {
 const (
 	patience = 30 * time.Second       // For anything that a solution should do.
 	restTime = 500 * time.Millisecond // For several heartbeats.
+	reelect  = "elect new leaders repeatedly"
 )
 
 // trial takes three peers through elections, replication and snapshots, without losing a packet between
 // connected peers. A solution may panic or hang at any point, so the profile is written before each
-// step, as it should be if that step never ends. A campaign then finds the same bug, and explains it.
+// step, as it should be if that step never ends. It is for the campaign to explain the bug.
 type trial struct {
 	network
 	choices    profile.Choices
@@ -49,42 +50,45 @@ func (t *trial) Propose(uint64, raftsim.Command) {}
 func (t *trial) run() {
 	t.result = profile.Profile{Part: profile.Replication, ElectionMin: 300 * time.Millisecond, ElectionMax: time.Second, Heartbeat: 100 * time.Millisecond}
 	t.write("elect a leader")
-	for me := range trialPeers {
-		t.start(me)
-	}
+	t.startCluster()
 	if t.result.Error = t.id.check(t.choices.Fields); t.result.Error != "" {
 		t.finish()
 	}
 	t.awaitLeader()
-	t.write("elect new leaders")
-	t.measureTimeouts()
+	t.notePersistence()
+	t.write(reelect)
+	isGetStateBlocking := t.getStateBlocks()
+	if !t.measureTimeouts() {
+		t.result.Failure = reelect
+	}
 
-	if t.id.identify(&t.result, profile.FieldNames[:1], t.choices.Fields, t.leaders); t.getStateBlocks() {
-		t.result.Level, t.result.Fields, t.result.Doubt = 0, nil, "GetState waits for another goroutine"
+	t.startCluster()
+	identify := func(needed []string) {
+		if t.result.Doubt = "GetState waits for another goroutine"; !isGetStateBlocking {
+			t.id.identify(&t.result, needed, t.choices.Fields, t.leaders)
+		}
 	}
-	canReport := t.result.Level > 0
+	identify(profile.FieldNames[:1])
 	t.result.Level = min(t.result.Level, 1)
-	needed := t.testParts()
-	if canReport {
-		t.id.identify(&t.result, needed, t.choices.Fields, t.leaders)
-	}
+	identify(t.testParts())
 	t.finish()
+}
+
+func (t *trial) notePersistence() {
+	if slices.ContainsFunc(t.members[:], func(m *member) bool { return m.persister.RaftStateSize() > 0 }) {
+		t.result.Part = profile.Persistence
+	}
 }
 
 // testParts sets the last part that the solution has, and returns the fields that it needs.
 func (t *trial) testParts() []string {
-	if t.members[0].persister.RaftStateSize() > 0 {
-		t.result.Part = profile.Persistence
-	}
 	t.write("replicate commands")
 	if t.choices.Part == profile.Elections || t.choices.Part == "" && !t.acceptsCommands() {
 		t.result.Part = profile.Elections
 		return profile.FieldNames[:1]
 	}
 	first := t.replicate()
-	if t.members[0].persister.RaftStateSize() > 0 {
-		t.result.Part = profile.Persistence
-	}
+	t.notePersistence()
 	if t.choices.Part != profile.Snapshots && (t.choices.Part != "" || t.result.Part != profile.Persistence) {
 		return profile.FieldNames[:3]
 	}
@@ -101,7 +105,10 @@ func (t *trial) testParts() []string {
 // write saves the profile. `step` is what the solution must do next, or empty at the end.
 func (t *trial) write(step string) {
 	p := t.result
-	if p.Unfinished = step; t.choices.Part != "" {
+	if step != "" {
+		p.Failure, p.Doubt = step, "the trial run ended early"
+	}
+	if t.choices.Part != "" {
 		p.Part = t.choices.Part
 	}
 	data, err := json.Marshal(p)
@@ -109,31 +116,48 @@ func (t *trial) write(step string) {
 	must(os.WriteFile(os.Getenv("RAFTSIM_LAB_PROFILE"), data, 0o666))
 }
 
-// finish and await end the simulation by ending the process.
+// finish ends the simulation by ending the process.
 func (t *trial) finish() {
 	t.write("")
 	os.Exit(0)
 }
 
-func await(condition func() bool) {
+// require ends the trial with the profile that was written last, unless the solution has succeeded.
+func require(hasSucceeded bool) {
+	if !hasSucceeded {
+		os.Exit(1)
+	}
+}
+
+func wait(condition func() bool) bool {
 	for deadline := time.Now().Add(patience); !condition(); time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
-			os.Exit(1)
+			return false
 		}
 	}
+	return true
 }
 
 // ---- elections ----
 
-// awaitLeader returns a leader that has lasted for a while.
-func (t *trial) awaitLeader() (leader *member) {
-	await(func() bool {
+// lastingLeader waits for a leader that lasts for a while. It returns nil if none comes.
+func (t *trial) lastingLeader() (leader *member) {
+	hasLasted := wait(func() bool {
 		if leader = t.leader(); leader != nil {
 			time.Sleep(restTime)
 		}
 		return leader != nil && leader == t.leader()
 	})
+	if !hasLasted {
+		return nil
+	}
 	t.leaders[leader.me] = true
+	return leader
+}
+
+func (t *trial) awaitLeader() *member {
+	leader := t.lastingLeader()
+	require(leader != nil)
 	return leader
 }
 
@@ -147,54 +171,62 @@ func (t *trial) getStateBlocks() bool {
 	return hasBlocked
 }
 
-// measureTimeouts takes a follower's election timeout as the time from the last request that it got to
-// the first one that it sends.
-func (t *trial) measureTimeouts() {
-	const rounds = 12
+// measureTimeouts returns false if the solution stops electing leaders after some rounds.
+func (t *trial) measureTimeouts() bool {
+	const rounds, unit = 12, 10 * time.Millisecond
 	var timeouts, heartbeats []time.Duration
 	for round := range rounds {
-		leader := t.awaitLeader()
+		leader := t.lastingLeader()
+		if leader == nil {
+			return false
+		}
 		followers := slices.DeleteFunc(t.connected(), func(m *member) bool { return m == leader })
 		followers[0].gaps = nil
-		await(func() bool { return len(followers[0].gaps) >= 2 })
+		if !wait(func() bool { return len(followers[0].gaps) >= 2 }) {
+			return false
+		}
 		heartbeats = append(heartbeats, slices.Max(followers[0].gaps))
 		time.Sleep(heartbeats[0] * time.Duration(round) / rounds)
+		// An election timeout lasts from the last request that a follower gets to the first that it sends.
 		for _, m := range t.members {
 			m.isIsolated = true
 		}
-		await(func() bool { return followers[0].silence != 0 && followers[1].silence != 0 })
+		if !wait(func() bool { return followers[0].silence != 0 && followers[1].silence != 0 }) {
+			return false
+		}
 		for _, m := range followers {
 			timeouts = append(timeouts, m.silence)
 			m.isIsolated = false
 		}
-		t.awaitLeader()
+		// The samples miss the ends of the range, so it is widened.
+		p := &t.result
+		p.ElectionMin = max((slices.Min(timeouts) * 19 / 20).Truncate(unit), unit)
+		p.ElectionMax = (slices.Max(timeouts) * 11 / 10).Truncate(unit) + 2*unit
+		// A leader that sends too few heartbeats has a bug, which its declaration must not excuse.
+		p.Heartbeat = min(max(slices.Min(heartbeats).Round(time.Millisecond), time.Millisecond), p.ElectionMin-time.Millisecond)
+		if t.lastingLeader() == nil {
+			return false
+		}
 		leader.isIsolated = false
 	}
-	slices.Sort(heartbeats)
-	// The samples miss the ends of the range, so it is widened.
-	p, unit := &t.result, 10*time.Millisecond
-	p.ElectionMin = max((slices.Min(timeouts) * 19 / 20).Truncate(unit), unit)
-	p.ElectionMax = (slices.Max(timeouts) * 11 / 10).Truncate(unit) + 2*unit
-	p.Heartbeat = min(max(heartbeats[rounds/2].Round(time.Millisecond), time.Millisecond), p.ElectionMin-time.Millisecond)
+	return true
 }
 
 // ---- replication ----
 
 // acceptsCommands is false for the skeleton of Start, which returns the index -1.
 func (t *trial) acceptsCommands() bool {
-	index, _, _ := t.propose(t.awaitLeader())
-	return index > 0
+	return t.propose(t.awaitLeader()) > 0
 }
 
 // propose records the command as committed, which the script ensures unless it says otherwise.
-func (t *trial) propose(leader *member) (index int, e entry, isLeader bool) {
+func (t *trial) propose(leader *member) int {
 	t.commandMax++
 	index, term, isLeader := leader.Start(t.commandMax)
-	e = entry{term, uint64(t.commandMax)}
 	if isLeader {
-		t.entries[index], t.lastIndex = e, index
+		t.entries[index], t.lastIndex = entry{term, uint64(t.commandMax)}, index
 	}
-	return index, e, isLeader
+	return index
 }
 
 // commit has all connected peers apply some commands, and then observes them.
@@ -203,9 +235,9 @@ func (t *trial) commit(count int) {
 	for range count {
 		t.propose(leader)
 	}
-	await(func() bool {
+	require(wait(func() bool {
 		return !slices.ContainsFunc(t.connected(), func(m *member) bool { return m.applied < t.lastIndex })
-	})
+	}))
 	t.observe()
 }
 

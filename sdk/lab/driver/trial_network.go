@@ -33,6 +33,18 @@ type network struct {
 	id       *identifier
 }
 
+// startCluster replaces all peers by new ones without any state.
+func (n *network) startCluster() {
+	for me, old := range n.members {
+		if old != nil {
+			old.isIsolated, n.members[me] = true, nil
+		}
+	}
+	for me := range trialPeers {
+		n.start(me)
+	}
+}
+
 // start starts a peer. Its earlier instance keeps running in isolation, because not every edition has
 // a method that stops it.
 func (n *network) start(me int) {

@@ -11,7 +11,7 @@ type Profile struct {
 	Fields                              map[string]string // The path of each of FieldNames that was identified.
 	Log                                 LogLayout
 	Doubt                               string // Why the level is below 2.
-	Unfinished                          string // The step at which the trial run ended early, if it did.
+	Failure                             string // What the solution failed to do in the trial run, if anything.
 	Error                               string // Why an option cannot be obeyed.
 }
 
