@@ -1,0 +1,2 @@
+# Nothing is persisted, as in the skeleton.
+/rf.persister.Save(/d

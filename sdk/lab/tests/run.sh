@@ -1,0 +1,129 @@
+#!/bin/sh
+# run.sh RAFTSIM [--full] - `raftsim lab` passes the wrapped sample Raft, finds the bugs that are injected into it, and explains what
+# it cannot build. Each solution costs two links of a Go library, so most of them need --full.
+# shellcheck source=sdk/tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
+require go cc jq
+case $(go env GOVERSION) in
+go1.2[56].*) ;;
+*) skip "the goroutine mode needs Go 1.25 or 1.26" ;;
+esac
+
+# solution NAME EDITION [SCRIPT]... - see assemble.sh.
+solution() { succeeds "$sdk/tests/assemble.sh" "$@"; }
+
+# finds SIGNATURE EDITION SCRIPT - the default campaign finds the bug within its first 200 seeds, which take a few CPU seconds. The
+# scenario has at most 40 lines, and it and the printed command reproduce the finding.
+finds() {
+    rm -rf buggy raftsim-out
+    solution buggy "$2" "$3"
+    expect 1 "--known file: $1" lab buggy/src --seeds 1..200
+    prints "(edition $2)"
+    cp out report
+    scenario=$(sed -n 's/^  scenario: *//p' report)
+    [ "$(wc -l <"$scenario")" -le 40 ] || fail "$3: the scenario has more than 40 lines"
+    expect 0 "reproduced the expected violation" replay "$scenario"
+    command_exits 1 sh -c "$(sed -n 's/^  reproduce: //p' report) --no-shrink"
+    prints "$1"
+}
+
+# ---- a correct solution, with an installed raftsim ----
+
+(cd "$sdk" && go test -trimpath ./driver) >out 2>err || { fail "the unit tests fail"; cat out err >&2; }
+
+succeeds "$root/tools/install_data.py" "$work/usr local/share/raftsim"
+mkdir "usr local/bin" && cp "$raftsim" "usr local/bin"
+solution "my lab" 2026
+before=$(find "my lab" "usr local" -printf '%p %T@\n')
+command_exits 0 "usr local/bin/raftsim" lab "my lab" --seeds 1..30 --check-determinism --format json
+holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
+prints "building 6.5840/raft1 (edition 2026) as build/lab/my_lab.so" "testing parts A to D" "heartbeat 100ms" \
+    "vote=votedFor, log=log, commit=commitIndex, base=lastIncludedIndex, base-term=lastIncludedTerm"
+equal "$(find "my lab" "usr local" -printf '%p %T@\n')" "$before" "the files of the solution and of the installation"
+printf 'cluster 3\nmode manual\ntimeout n1\ndeliver n1 -> n2 vote\ndeliver n2 -> n1 vote-reply\nexpect leader n1\n' >vote.scn
+expect 0 "n1 -> n2 vote RequestVote{From:0 Term:1 Data:[8]}" replay vote.scn --node build/lab/my_lab.so --trace
+
+# ---- a bug ----
+
+finds panic/panicked/deadlock 2023 lock
+has report "$work/buggy/src/raft/raft.go:"
+
+# ---- errors ----
+
+rejects "needs the directory" lab
+rejects "no such file or directory" lab missing
+rejects "no Go file declares the function Make" lab build
+rejects "--part 'E'" lab "my lab" --part E
+rejects "--field 'term=x'" lab "my lab" --field term=x
+rejects "unknown option '--upgrade'" lab "my lab" --upgrade raft
+(cd "my lab/src" && "$raftsim" lab .. 2>"$work/err" >"$work/out")
+prints "is only read"
+
+mkdir old other
+printf 'package raft\nimport "6.824/labrpc"\nfunc Make() {}\nfunc (*Persister) SaveStateAndSnapshot() {}\n' >old/raft.go
+rejects "2022 or earlier" lab old
+printf 'package raft\nfunc Make() {}\n' >other/raft.go
+rejects "does not import labrpc" lab other
+
+solution broken 2025 's/rf.queued.Signal()/rf.queued.Sginal()/'
+expect 2 "raftsim: cannot build $work/broken/src/raft1" lab broken
+matches err "broken/src/raft1/raft.go:$(grep -n Sginal broken/src/raft1/raft.go | cut -d : -f 1):[0-9]+: .*Sginal"
+
+mkdir tools && ln -s "$(command -v dirname)" "$(command -v cut)" tools
+command_exits 2 env PATH="$work/tools" "$raftsim" lab "my lab"
+prints "'go' is not on the PATH"
+printf '#!/bin/sh\necho go version go1.22.5 linux/amd64\n' >tools/go && chmod +x tools/go
+command_exits 2 env PATH="$work/tools" "$raftsim" lab "my lab"
+prints "needs Go 1.25 or later, but this is go1.22.5"
+command_exits 2 env CC=no-such-compiler "$raftsim" lab "my lab"
+prints "needs a C compiler"
+$is_full || finish
+
+# ---- the other editions, bugs and parts ----
+
+exits 0 run --node build/lab/my_lab.so --seeds 1..1000 --no-shrink
+finds promise-durable/ 2024 persist
+finds election-safety/too-few-votes 2025 stale
+
+# passes TEXT OPTION... - the solution in `part` passes, and the driver reports the text.
+passes() {
+    _text=$1
+    shift
+    expect 0 "$_text" lab part --seeds 1..100 --no-shrink "$@"
+}
+solution part 2023 no-snapshots
+passes "parts A to C"
+exits 0 run --node build/lab/part.so --profile load --seeds 1..20 --no-shrink
+solution part 2023 no-snapshots no-persistence
+passes "parts A and B"
+expect 1 promise-durable lab part --part C --no-shrink
+solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/'
+passes "part A,"
+expect 2 "cannot test elections" lab part --field vote=none
+
+# ---- fields that cannot be identified ----
+
+solution part 2023 's/commitIndex/safe/g'
+passes "level 1 of 2, because 'commit' may be safe"
+passes "commit=safe" --field commit=safe
+lacks err warning
+expect 2 "--field commit=sure: expected one of: me, " lab part --field commit=sure
+solution part 2023 's/^func (rf \*Raft) GetState.*/&\n\tdone := make(chan bool)\n\tgo close(done)\n\t<-done/'
+passes "level 0 of 2, because GetState waits"
+
+# ---- a solution that fails in the trial run, or breaks a rule of the interface ----
+
+# breaks TEXT SCRIPT - a campaign finds that the edited solution breaks this rule.
+breaks() {
+    solution part 2023 "$2"
+    expect 1 "$1" lab part --seeds 1..200 --no-shrink
+}
+breaks "no RPC handler Raft.Vote" 's/"Raft.RequestVote"/"Raft.Vote"/'
+prints "failed to elect a leader in a trial run" "level 0 of 2"
+breaks "cannot encode" 's/^\tFrom, Term int/&\n\tExtra interface{}/; s/term), data}/term), struct{ A int }{1}, data}/'
+breaks "Start returned index" 's/isLeader = int(n.last())/& - 1/'
+breaks "but indexes start at 1" 's/CommandIndex: int(index)/& - 1/'
+breaks "with SnapshotIndex" 's/SnapshotIndex: int(index)/& + 1/'
+breaks "applyCh delivered a snapshot that the service did not create" 's/, Snapshot: snapshot})/})/'
+breaks "the persister holds a snapshot that" 's/state.Bytes(), rf.node().snapshot/state.Bytes(), []byte{1}/'
+finish
