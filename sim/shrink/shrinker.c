@@ -121,9 +121,12 @@ bool shrink_try(struct shrinker *k, size_t count) {
     if (!signature_matches(&f, &k->failure)) return false;
     name_packets(k, k->candidate, count);
     if (fails_on_reference(k, &tried)) return false;
-    size_t kept = 0; /* Nothing that comes after the failure matters. */
-    for (size_t i = 0; i <= last && i < count; i++)
+    /* No action after the failure matters. A node may fail as it starts, before any statement. */
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (i > last && grammar_table[k->candidate[i].form].kind != KIND_HEAD) break;
         if (!k->played[i].is_skipped) k->scenario.statements[kept++] = k->candidate[i];
+    }
     k->scenario.statement_count = kept;
     return true;
 }

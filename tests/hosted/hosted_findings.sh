@@ -72,6 +72,11 @@ exits 0 report "$scenario" --node ./node.so --format raft-trace -o run.ndjson
 has run.ndjson SendAppendEntriesRequest
 lacks run.ndjson '"match"'
 
+# A node that panics as it first starts fails before any statement.
+variant stillborn 's/^    recover(n);/&\n    host->panic(host, "Boom", "at once");/'
+expect_json 1 'finding.signature == "panic/panicked/Boom"' run --node ./stillborn.so --seed 1
+expect 0 "reproduced the expected violation" replay raftsim-out/stillborn*.scn
+
 # ---- what needs more ----
 
 rejects "cannot explore a node of host.h" explore --node ./node.so
