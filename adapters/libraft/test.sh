@@ -17,3 +17,11 @@ campaign_passes 1..1000
 # A snapshot from the leader is installed without its state.
 injected_bug_is_found 1..1000 io.c 's/a->snapshot = a->received.snapshot;/& a->snapshot.state = 0;/' \
     state-machine-safety/snapshot-wrong-state
+
+# The installed files stand in for a built checkout.
+mkdir -p "my checkout/.libs" "my checkout/include"
+cp "$(cc -print-file-name=libraft.so)"* "my checkout/.libs"
+cp /usr/include/raft.h "my checkout/include"
+other=$("$here/../build.sh" libraft --path "my checkout")
+ldd "$other" | grep -F "my checkout/.libs/libraft.so" || fail "the node does not use the library of the checkout"
+reproduces "$other" "$here/findings/two-leaders.scn"
