@@ -52,7 +52,8 @@ static void follow(struct cluster *c, struct client *client, node_id named) {
 
 /* A log without limit would outgrow the simulator's if clients went on while nothing is committed.
  * A node that never compacts must keep room for the load of the liveness phase. Clients also wait for
- * a hosted node that is slower than they are, because its heartbeats queue up behind their requests. */
+ * a hosted node that is slower than they are, because its heartbeats queue up behind their requests.
+ * A leader without an entry of its term always gets one, since it can commit nothing else (5.4.2). */
 static bool has_room(const struct cluster *c, node_id id) {
     enum { BACKLOG_MAX = 4 };
     if (c->impl->host != NULL && cluster_backlog(c, id) > BACKLOG_MAX) return false;
@@ -60,7 +61,7 @@ static bool has_room(const struct cluster *c, node_id id) {
     bool is_before_load = c->config.liveness_load != 0 && !c->is_calm;
     if (is_before_load && v->snapshot.index == 0 && v->last >= c->log_max[id] / 4 * 3) return false;
     return !supports(c, NODE_LOGS_WITHOUT_LIMIT) || v->role != NODE_LEADER ||
-           v->last - v->commit <= c->log_max[id] / 4;
+           v->last - v->commit <= c->log_max[id] / 4 || v->last_term != v->term;
 }
 
 /* Chooses the node to ask. False: no request reaches that node, and the client will ask the next
