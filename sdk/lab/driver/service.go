@@ -94,12 +94,12 @@ func (s *service) readApplyCh() {
 }
 
 func (s *service) apply(m applyMsg) {
-	if m.index < 1 {
-		panic(fmt.Sprintf("applyCh delivered a command at index %d, but indexes start at 1", m.index))
-	}
 	s.applied = m.index
 	if m.command == 0 {
 		return
+	}
+	if m.index < 1 {
+		panic(fmt.Sprintf("applyCh delivered a command at index %d, but indexes start at 1", m.index))
 	}
 	command := make([]byte, commandSize)
 	binary.LittleEndian.PutUint64(command, m.command)

@@ -19,6 +19,8 @@ cp "$tests/wrapper/wrapper.go" "$package/raft.go"
 for file in node.go message.go; do
     sed 's/^package main/package raft/; s|"raftsim"|"6.5840/raftsim"|; /^func init/,/^func main/d' "$tests/../../go/template/$file" >"$package/$file"
 done
+# The lab allows no gaps on applyCh, so no-ops are delivered too.
+sed -i 's/^\t\tn.commit++$/&\n\t\tif len(n.log[n.commit-n.base].command) == 0 {\n\t\t\tn.host.Apply(n.commit, nil)\n\t\t}/' "$package/node.go"
 
 echo 'not Go' >"$src/labrpc/labrpc.go"
 case $edition in

@@ -122,7 +122,7 @@ breaks "no RPC handler Raft.Vote" 's/"Raft.RequestVote"/"Raft.Vote"/'
 prints "failed to elect a leader in a trial run" "level 0 of 2"
 breaks "cannot encode" 's/^\tFrom, Term int/&\n\tExtra interface{}/; s/term), data}/term), struct{ A int }{1}, data}/'
 breaks "Start returned index" 's/isLeader = int(n.last())/& - 1/'
-breaks "but indexes start at 1" 's/CommandIndex: int(index)/& - 1/'
+breaks "but indexes start at 1" 's/CommandIndex: int(index)/& * 0/'
 breaks "with SnapshotIndex" 's/SnapshotIndex: int(index)/& + 1/'
 breaks "applyCh delivered a snapshot that the service did not create" 's/, Snapshot: snapshot})/})/'
 breaks "the persister holds a snapshot that" 's/state.Bytes(), rf.node().snapshot/state.Bytes(), []byte{1}/'
