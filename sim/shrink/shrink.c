@@ -30,6 +30,23 @@ static void drop_kinds(struct shrinker *k) {
     }
 }
 
+/* Most schedules of tasks have no effect, but each span of a recording has one that does. They are
+ * therefore removed on their own, from spans of halving size. The second half comes first, so that
+ * the positions in the first half stay valid. */
+static void drop_schedules(struct shrinker *k, size_t first, size_t end) {
+    const struct scenario *s = &k->scenario;
+    size_t count = 0;
+    for (size_t i = 0; i < s->statement_count; i++) {
+        enum form form = s->statements[i].form;
+        if (i < first || i >= end || (form != FORM_SHUFFLE && form != FORM_STALL))
+            k->candidate[count++] = s->statements[i];
+    }
+    size_t removed = s->statement_count - count;
+    if (removed == 0 || shrink_try(k, count) || removed == 1 || shrink_is_over(k)) return;
+    drop_schedules(k, first + (end - first) / 2, end);
+    drop_schedules(k, first, first + (end - first) / 2);
+}
+
 /* Replaces a span by one or two statements. */
 static bool try_replacement(struct shrinker *k, size_t first, size_t count,
                             const struct statement *replacement, size_t replacement_count) {
@@ -114,6 +131,7 @@ void shrink_run(struct shrinker *k) {
     size_t before;
     simplify_hosted(k);
     drop_kinds(k);
+    drop_schedules(k, 0, k->scenario.statement_count);
     do {
         before = simplify_weight(&k->scenario);
         drop_spans(k);
