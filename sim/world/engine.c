@@ -144,10 +144,19 @@ static void choose_schedule(struct cluster *c, struct event event) {
     if (id != 0) fault_schedule(c, id);
 }
 
+/* Hosted nodes may have no timer. Without clients, nothing then happens until the goal is overdue. */
+static const struct step_record *pass_deadline(struct cluster *c) {
+    assert(c->is_calm);
+    if (c->clock_us <= c->goal.due_us) c->clock_us = c->goal.due_us + 1;
+    c->events++;
+    begin_record(c, 0);
+    return &c->record;
+}
+
 const struct step_record *cluster_step(struct cluster *c) {
     choices_reach(c->choices, c->steps);
     uint32_t within = queue_within(&c->queue, c->config.slack_us);
-    assert(within > 0);
+    if (within == 0) return pass_deadline(c);
     struct event event = queue_take(&c->queue, choice_take(c->choices, CHOICE_EVENT, 0, within));
     if (event.due_us > c->clock_us) c->clock_us = event.due_us;
     c->events++;
