@@ -75,7 +75,7 @@ static uint64_t calm_events(const struct cluster *c) {
     const struct cluster_config *config = &c->config;
     uint64_t longest = config->election_us_max;
     if (longest < config->client_us) longest = config->client_us;
-    return RUN_CALM_EVENTS * (1 + longest / ((uint64_t)config->heartbeat_us * 100));
+    return RUN_CALM_EVENTS * (1 + longest / ((uint64_t)config->heartbeat_us * 100)) >> c->haste;
 }
 
 static void run_calm(struct simulator *s) {

@@ -58,6 +58,7 @@ static void report_progress(struct shrinker *k) {
     struct shrink_state *state = k->context;
     state->replays++;
     state->progress.heartbeat++;
+    if (k->simulator->cluster->haste != 0) return; /* The scenario is not confirmed. */
     bool is_better = state->version == 0 || cost_of(&k->scenario) < state->cost;
     if (!is_better || clock_seconds() < published + pause) return;
     published = clock_seconds();
@@ -123,11 +124,13 @@ static bool stops_choices(void *context) {
     return state->stops || (a->until > 0 && clock_seconds() > a->choices_until);
 }
 
-/* Replaces the input by a shorter run, and records that. The run lives as long as this process. */
+/* Replaces the run of a node with tasks by a shorter one, which lives as long as this process, and
+ * records that. */
 static void shorten_run(struct session *a, struct recording *recorded) {
     const double share = 0.3; /* Of the time limit. */
     struct shrink_input *input = &a->driver->input;
     static struct shrunk_run run;
+    if (!node_has_tasks(input->impl) || input->scenario != NULL) return;
     a->choices_until = clock_seconds() + share * input->seconds;
     if (!shrink_choices(a->simulator, &input->config, &input->choices, &recorded->failure,
                         stops_choices, a, &run))
@@ -136,6 +139,31 @@ static void shorten_run(struct session *a, struct recording *recorded) {
     choices_replay(&input->choices, run.record.items, run.record.count);
     scenario_free(&recorded->scenario);
     record(a->driver, a->simulator, recorded);
+}
+
+/* A trial that stalls runs the whole liveness phase, which takes a library up to seconds. A first
+ * round therefore gives up after a sixteenth of it. Its result counts only if it also stalls with the
+ * full limits; otherwise the original run is recorded again. */
+static void screen_stall(struct session *a, struct recording *recorded) {
+    enum { HASTE = 4 };
+    const double share = 0.7; /* Of the time limit. */
+    struct shrink_driver *r = a->driver;
+    const struct shrink_input original = r->input;
+    const struct signature failure = recorded->failure;
+    const double until = a->until;
+    if (until > 0) a->until = clock_seconds() + share * original.seconds;
+    a->simulator->cluster->haste = HASTE;
+    shorten_run(a, recorded);
+    shrink_once(a, recorded);
+    a->simulator->cluster->haste = 0;
+    a->until = until;
+    r->input = original;
+    bool is_confirmed =
+        shrink_begin(&a->shrinker, a->simulator, NULL, &recorded->scenario, &failure);
+    recorded->scenario = shrink_end(&a->shrinker);
+    if (is_confirmed) return;
+    scenario_free(&recorded->scenario);
+    record(r, a->simulator, recorded);
 }
 
 /* Tries several strategies and keeps the best scenario. Only the last one may use fewer than the
@@ -153,7 +181,10 @@ static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator
     if (impl != NULL) supervisor_simulator_new(&reference, impl, CHECK_ALL, NULL);
     if (impl != NULL) a.reference = &reference;
     a.shrinker.voters_min = USUAL_VOTERS;
-    if (node_has_tasks(r->input.impl) && r->input.scenario == NULL) shorten_run(&a, recorded);
+    bool is_stall =
+        recorded->failure.signal_number == 0 && recorded->failure.check == CHECK_PROGRESS;
+    if (is_stall && r->input.impl->host != NULL) screen_stall(&a, recorded);
+    else shorten_run(&a, recorded);
     shrink(&a, recorded);
     for (int strategy = 1; strategy < STRATEGIES && r->state->length_first <= STATEMENTS_MAX;
          strategy++) {

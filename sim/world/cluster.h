@@ -240,7 +240,10 @@ struct cluster {
     const struct node_impl *impl;
     const struct node_impl *origin; /* `impl` without the wrapper of crash_trap.h. */
     struct cluster_config config;
-    enum level level;            /* What checks and faults may see of the nodes. */
+    enum level level; /* What checks and faults may see of the nodes. */
+    /* The limits of the liveness phase are halved this often. Only the shrinker sets it, to screen
+     * candidates, because a correct node may need the full limits. */
+    uint32_t haste;
     bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
     struct choices *choices;     /* Borrowed from reset to reset. */
     struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */

@@ -38,7 +38,7 @@ static uint64_t lateness_us(const struct cluster *c) {
 static void begin_settle(struct cluster *c) {
     uint64_t pauses = c->config.client_us < SELDOM_US ? 0 : SELDOM_PAUSES * cluster_count(c);
     c->goal.stage = GOAL_SETTLE;
-    c->goal.due_us = c->clock_us + elections_us(c, SETTLE_ELECTIONS) +
+    c->goal.due_us = c->clock_us + elections_us(c, SETTLE_ELECTIONS >> c->haste) +
                      (uint64_t)SETTLE_RETRIES * c->config.retry_us + pauses * c->config.client_us +
                      lateness_us(c);
 }
