@@ -137,7 +137,7 @@ void fault_restart(struct cluster *c, node_id id) {
 /* A stall may last into the liveness phase. It is at most a quarter of an election timeout, so that
  * it cannot cost a leader its office there. */
 void fault_schedule(struct cluster *c, node_id id) {
-    enum { SEEDS = 1000, POINT_DOUBLINGS = 5, TIME_HALVINGS = 8 };
+    enum { SEEDS = 1000, POINT_DOUBLINGS = 5, CANDIDATE_POINTS = 40, TIME_HALVINGS = 8 };
     if (!c->processes[id].is_alive) return;
     struct action shuffle = {.type = ACTION_SHUFFLE, .node = id};
     shuffle.u.count = choice_take(c->choices, CHOICE_SHUFFLE, id, SEEDS);
@@ -145,8 +145,12 @@ void fault_schedule(struct cluster *c, node_id id) {
     uint32_t doublings = choice_take(c->choices, CHOICE_STALL, id, 1 + POINT_DOUBLINGS);
     if (doublings == 0) return;
     struct action stall = {.type = ACTION_STALL, .node = id};
-    stall.nth = 1 + choice_take(c->choices, CHOICE_STALL_POINT, id, 1u << doublings);
-    uint32_t halvings = choice_take(c->choices, CHOICE_STALL_TIME, id, TIME_HALVINGS);
+    /* A candidate that wins starts new tasks, whose races lie far into the event and last until its
+     * first commit. */
+    bool may_win = cluster_view(c, id)->role == NODE_CANDIDATE;
+    uint32_t points = may_win ? CANDIDATE_POINTS : 1u << doublings;
+    stall.nth = 1 + choice_take(c->choices, CHOICE_STALL_POINT, id, points);
+    uint32_t halvings = choice_take(c->choices, CHOICE_STALL_TIME, id, may_win ? 2 : TIME_HALVINGS);
     stall.u.stall_us = c->config.election_us_min / 4 >> halvings;
     if (stall.u.stall_us > 0) action_perform(c, &stall);
 }
