@@ -17,6 +17,5 @@ code=0
 node=$("$adapters/build.sh" "$name") || code=$?
 [ $code -ne 3 ] || { echo "skipped: the installed version of $name is not supported"; exit 77; }
 [ $code -eq 0 ] || exit 1
-# PySyncObj violates a check in every election, so its own test expects check-node to fail.
-[ "$name" = pysyncobj ] || "$raftsim" check-node "$node" --known "$adapters/$name/known.txt" || exit 1
+"$raftsim" check-node "$node" --known "$adapters/$name/known.txt" || exit 1
 "$adapters/$name/test.sh" "$raftsim" "$node" "$@"

@@ -5,17 +5,18 @@ import gzip
 import pickle
 from functools import lru_cache
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, Callable
 
 import raftsim
 from pysyncobj import FAIL_REASON, SyncObj, SyncObjConf, SyncObjConsumer, journal, replicated, serializer, syncobj  # type: ignore
 from pysyncobj.node import Node  # type: ignore
 from pysyncobj.transport import Transport  # type: ignore
-from raftsim import Config, Host, current
+from raftsim import Config, Host, Promise, current
 
 ROLES: tuple[raftsim.Role, ...] = ("follower", "candidate", "leader")
 KINDS = {"request_vote": "vote", "response_vote": "vote-reply", "append_entries": "append", "next_node_idx": "append-reply",
-         "apply_command": "forward", "apply_command_response": "forward-reply"}
+         "apply_command": "forward", "apply_command_response": "forward-reply", "timeout_now": "timeout-now"}
+REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
 
 
 class Mapping:
@@ -53,7 +54,10 @@ def replace_system() -> None:
                                                                    isfile=lambda path: current().exists(path)))
     serializer.atomicReplace = lambda source, target: current().rename(source, target)
     journal.shutil = SimpleNamespace(move=serializer.atomicReplace)
-    serializer.gzip = SimpleNamespace(GzipFile=lambda fileobj, mode=None: gzip.GzipFile("", fileobj.mode, fileobj=fileobj, mtime=0))
+    # A dump must not contain the real time, and compressing it would only slow down campaigns.
+    serializer.gzip = SimpleNamespace(GzipFile=lambda fileobj, mode=None: gzip.GzipFile("", fileobj.mode, 0, fileobj, mtime=0))
+    # Each start, and so each probe, searches these objects for replicated methods. Only the names that can match are listed.
+    syncobj.dir = lambda target: [name for name in vars(type(target)) if name.startswith("run")]
     syncobj.monotonicTime = lambda: current().now()
     syncobj.random = SimpleNamespace(random=lambda: current().random.random())
     syncobj.createPoller = lambda kind: SimpleNamespace(poll=lambda timeout: None)
@@ -62,9 +66,9 @@ def replace_system() -> None:
 class Network(Transport):
     """TCP loses only the end of a stream. Once a packet is lost, so is the rest of what its sender wrote in the same event."""
 
-    def __init__(self, host: Host) -> None:
+    def __init__(self, host: Host, promise: Callable[[int, dict[str, Any]], Promise | None]) -> None:
         super().__init__(None, None, None)
-        self.host = host
+        self.host, self.promise = host, promise
         self.event = host.config.seed  # It differs between incarnations.
         self.sent: dict[int, int] = {}  # The number of packets to each peer in this event.
         self.expected: dict[int, tuple[int, int]] = {}
@@ -76,7 +80,8 @@ class Network(Transport):
     def send(self, node: Node, message: dict[str, Any]) -> bool:
         position = self.sent.get(node.id, 0)
         self.sent[node.id] = position + 1
-        self.host.send(node.id, pickle.dumps((self.event, position, message)), describe(message) if self.host.config.is_tracing else "")
+        label = describe(message) if self.host.config.is_tracing else ""
+        self.host.send(node.id, pickle.dumps((self.event, position, message)), label, self.promise(node.id, message))
         return True
 
     def receive(self, sender: int, packet: bytes) -> None:
@@ -118,8 +123,8 @@ def command_id(data: bytes) -> int:
 
 class Server(raftsim.Node):
     # The library never syncs, so with power losses that one finding would hide all others.
-    declaration = raftsim.Declaration(level=2, capabilities=["snapshots"], requirements=["ordered_links", "no_power_loss"],
-                                      variations=["forwards"])
+    declaration = raftsim.Declaration(level=3, requirements=["ordered_links", "no_power_loss"], variations=["forwards"],
+                                      capabilities=["snapshots", "transfers"] if hasattr(SyncObj, "transferLeadership") else ["snapshots"])
 
     def __init__(self, host: Host, config: Config) -> None:
         super().__init__(host, config)
@@ -129,7 +134,7 @@ class Server(raftsim.Node):
             raftMinTimeout=config.election_min_us / 1e6, raftMaxTimeout=election_max_us / 1e6, connectionTimeout=election_max_us / 1e6,
             appendEntriesPeriod=min(config.heartbeat_us, config.election_min_us // 4) / 1e6, logCompactionMinEntries=500)
         peers = [Node(peer) for peer in sorted(config.voters - {config.id})] if config.id in config.voters else []
-        self.network, self.machine = Network(host), Machine()
+        self.network, self.machine = Network(host, self.promise), Machine()
         self.raft = SyncObj(Node(config.id), peers, options, [self.machine], nodeClass=Node, transport=self.network)
         for peer in peers:
             self.network._onNodeConnected(peer)
@@ -152,17 +157,28 @@ class Server(raftsim.Node):
         self.network.receive(sender, packet)
         self.tick()
 
-    def propose(self, request: int, command: bytes) -> None:
-        def done(result: None, reason: int) -> None:
-            leader = self.raft._getLeader()
-            if reason == FAIL_REASON.SUCCESS:
-                self.host.reply(request)
-            elif reason == FAIL_REASON.LEADER_CHANGED:
-                self.host.reply(request, "unknown")
-            else:
-                self.host.reply(request, "refused", leader.id if leader else 0)
+    def promise(self, to: int, message: dict[str, Any]) -> Promise | None:
+        kind = message["type"]
+        if kind in ("request_vote", "response_vote"):
+            return Promise("vote", message["term"], self.config.id if kind == "request_vote" else to)
+        if kind == "next_node_idx" and message["success"]:
+            index = message["next_node_idx"] - 1
+            return Promise("append", self.raft._getTerm(), last=index, last_term=self.entry(index).term)
+        return None
 
-        self.machine.run(command, callback=done)
+    def reply(self, request: int, reason: int) -> None:
+        leader = self.raft._getLeader()
+        if reason in REFUSALS:
+            self.host.reply(request, "refused", leader.id if leader else 0)
+        else:
+            self.host.reply(request, "ok" if reason == FAIL_REASON.SUCCESS else "unknown")
+
+    def propose(self, request: int, command: bytes) -> None:
+        self.machine.run(command, callback=lambda result, reason: self.reply(request, reason))
+        self.tick()
+
+    def transfer(self, request: int, target: int) -> None:
+        self.raft.transferLeadership(Node(target), lambda result, reason: self.reply(request, reason))
         self.tick()
 
     def compact(self) -> None:
@@ -171,9 +187,10 @@ class Server(raftsim.Node):
 
     def status(self) -> raftsim.Status:
         log, leader = self.private("raftLog"), self.raft._getLeader()
+        match = {peer.id: index for peer, index in self.private("raftMatchIndex").items()} if self.raft._isLeader() else None
         return raftsim.Status(role=ROLES[self.private("raftState")], term=self.raft._getTerm(), vote=self.private("votedForNodeId") or 0,
                               leader=leader.id if leader else 0, commit=self.raft.raftCommitIndex, base=log[0][1], base_term=log[0][2],
-                              last=log[-1][1])
+                              last=log[-1][1], match=match)
 
     def entry(self, index: int) -> raftsim.Entry:
         log = self.private("raftLog")

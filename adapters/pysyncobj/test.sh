@@ -1,26 +1,26 @@
 #!/bin/sh
-# test.sh RAFTSIM PROGRAM - the findings in ../README.md are reproduced, the library passes where its bugs do not matter, and the known-findings
-# file accepts what a campaign finds. A bug that is injected into the adapter is detected.
-set -eu
-here=$(dirname "$(realpath "$0")") raftsim=$1 node=$2
-"$here/../findings.sh" "$raftsim" "$node" "$here"/findings/*.scn
+# test.sh RAFTSIM NODE [--full] - the findings and the standalone reproductions work, and a checkout builds. With --full, runs are
+# deterministic, the known-findings file accepts a campaign but not a new bug, and the findings of older releases are reproduced.
+# shellcheck source=adapters/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+reproduces "$node" "$here"/findings/*.scn
 
-# expect CODE TEXT ARGUMENT... - raftsim exits with the code and prints the text.
-expect() {
-    expected=$1 text=$2 code=0
-    shift 2
-    "$raftsim" "$@" >out 2>&1 || code=$?
-    if [ $code -ne "$expected" ] || ! grep -F "$text" out; then
-        cat out
-        echo "FAILED: raftsim $*: expected exit $expected and '$text'"
-        exit 1
-    fi
-}
+! PYTHONPATH=$node.d python3 "$here/reproduce/reproduce.py" >out || fail "reproduce.py reproduces nothing"
+[ "$(wc -l <out)" -eq 4 ] || fail "reproduce.py: $(cat out)"
 
-expect 1 promise-durable check-node "$node"
-expect 0 '3 passed' run --node "$node" --level 0 --profile calm --seeds 1..3 --check-determinism
-expect 0 commit-quorum/old-term-entry run --node "$node" --check all,-promise-durable --known "$here/known.txt" --seeds 1..20 --no-shrink
+# The installed package has the layout of a checkout.
+"$here/build.sh" 'from checkout' --path "$node.d"
+reproduces './from checkout' "$here/findings/restart-after-dump.scn"
+for refused in '--version 0.3.9' '--path .'; do
+    code=0
+    # shellcheck disable=SC2086 # These are two arguments.
+    "$here/build.sh" refused $refused 2>out || code=$?
+    if [ $code -ne 3 ] || [ "$(wc -l <out)" -ne 1 ]; then fail "build.sh $refused: exit $code: $(cat out)"; fi
+done
+$is_full || exit 0
 
-# The injected bug: a command is applied at the wrong index.
-sed -i 's/raftLastApplied + 1, command/raftLastApplied + 2, command/' "$node.d/adapter.py"
-expect 1 'violation state-machine-safety' run --node "$node" --check all,-promise-durable --profile calm --seeds 1..3 --no-shrink
+expect 0 '2 passed' run --node "$node" --profile calm --seeds 1..2 --check-determinism
+campaign_passes 1..500
+# A command is applied at the wrong index.
+injected_bug_is_found 1..500 adapter.py 's/raftLastApplied + 1, command/raftLastApplied + 2, command/' state-machine-safety/apply
+older_findings_reproduce

@@ -99,7 +99,8 @@ def open(file: "str | os.PathLike[str]", mode: str = "r", buffering: int = -1, e
     if buffering == 0:
         return cast(IO[Any], raw)
     buffer_class = io.BufferedRandom if "+" in mode else io.BufferedReader if "r" in mode else io.BufferedWriter
-    buffered = cast(IO[bytes], buffer_class(raw, buffering if buffering > 1 else 8192))
+    size = 1 << 18 if buffer_class is io.BufferedReader else 8192  # Each refill of a reader costs a round trip.
+    buffered = cast(IO[bytes], buffer_class(raw, buffering if buffering > 1 else size))
     if "b" in mode:
         return buffered
     return io.TextIOWrapper(buffered, encoding or "utf-8", errors, newline, line_buffering=buffering == 1)
