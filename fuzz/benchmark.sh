@@ -36,7 +36,7 @@ library() {
     "${CLANG:-clang-19}" -O2 -fsanitize-coverage=inline-8bit-counters,pc-table -shared -fPIC -Wl,-Bsymbolic -fno-semantic-interposition \
         -Iraft -Iinclude -Isim/node -Isim/base -DNODE_RAFT=raftsim_node "-DNODE_RAFT_NAME=\"$1\"" -DRAFT_SECTOR=512 \
         -DRAFT_SEGMENT_MAX=65536 "$dir"/raft/*.c "$dir/sim/node/node_raft.c" sim/node/raft_bytes.c sim/node/node_bytes.c \
-        sim/node/disk.c sim/node/sectors.c sim/base/text.c -o "$dir/node.so"
+        sim/node/disk.c sim/base/text.c -o "$dir/node.so"
 }
 
 # trial SECONDS NUMBER MUTANT METHOD - prints the mutant, the method, the number, the outcome, the CPU time and the runs. A crash of the

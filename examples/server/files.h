@@ -1,5 +1,5 @@
 /* files.h - the disk I/O of server.c: the three files of raft/storage.h in one directory. Any error
- * ends the process. */
+ * ends the process. raftsim runs this file on its simulated file system (disk=files). */
 #ifndef FILES_H
 #define FILES_H
 
@@ -14,10 +14,18 @@
 
 #include "storage.h"
 
-static inline _Noreturn void stop(const char *what, const char *cause) {
-    fprintf(stderr, "server: %s: %s\n", what, cause);
-    exit(1);
-}
+/* Reports an error and ends the process. The file that includes this one defines it. */
+static void stop(const char *what, const char *cause);
+
+/* The caller sets the first four fields, and zeroes the others. */
+struct server_files {
+    const char *directory;
+    const struct raft *raft;
+    const struct raft_contents *contents;
+    void *buffer; /* Has room for raft_storage_size() bytes at each save. */
+    int files[RAFT_STORAGE_FILES];
+    struct raft_storage storage;
+};
 
 /* Drops trailing slashes, so that "d/" with the suffix ".new" is "d.new". */
 static inline void make_path(char path[PATH_MAX], const char *directory, const char *suffix) {
@@ -29,7 +37,7 @@ static inline void make_path(char path[PATH_MAX], const char *directory, const c
 }
 
 static inline void sync_directory(const char *path) {
-    int directory = open(path, O_RDONLY | O_DIRECTORY);
+    int directory = open(path, O_RDONLY | O_DIRECTORY, 0);
     if (directory < 0 || fsync(directory) != 0) stop(path, strerror(errno));
     close(directory);
 }
@@ -42,24 +50,6 @@ static inline void files_open(int files[RAFT_STORAGE_FILES], const char *directo
         files[i] = open(path, O_RDWR | flags, 0600);
         if (files[i] < 0) stop(path, strerror(errno));
     }
-}
-
-/* The first start writes to DIRECTORY.new, and files_publish() renames that when it is complete.
- * Until then the server may be killed and started with --new again. */
-static inline void files_create(int files[RAFT_STORAGE_FILES], const char *directory) {
-    char path[PATH_MAX];
-    make_path(path, directory, ".new");
-    if (mkdir(path, 0700) != 0 && errno != EEXIST) stop(path, strerror(errno));
-    files_open(files, path, O_CREAT | O_TRUNC);
-}
-
-static inline void files_publish(const char *directory) {
-    char path[PATH_MAX];
-    make_path(path, directory, ".new");
-    sync_directory(path);
-    if (rename(path, directory) != 0) stop(directory, strerror(errno));
-    make_path(path, directory, "/..");
-    sync_directory(path);
 }
 
 /* The caller frees the result. Sectors that the disk cannot read remain zeros: raft_storage_load()
@@ -89,6 +79,49 @@ static inline void files_write(const int files[RAFT_STORAGE_FILES],
         done += (uint64_t)size;
     }
     if (fdatasync(file) != 0) stop("cannot sync", strerror(errno));
+}
+
+/* Makes everything durable that the node has asked to save. */
+static inline void files_save(struct server_files *f) {
+    struct raft_storage_write writes[RAFT_STORAGE_WRITES_MAX];
+    uint32_t count = raft_storage_save(&f->storage, f->raft, f->contents, f->buffer, writes);
+    for (uint32_t i = 0; i < count; i++) files_write(f->files, &writes[i]);
+}
+
+/* Makes the name of the directory durable. */
+static inline void sync_parent(const char *directory) {
+    char path[PATH_MAX];
+    make_path(path, directory, "/..");
+    sync_directory(path);
+}
+
+/* The first start writes to DIRECTORY.new, and renames that when it is complete. Until then the
+ * server may be killed and started with --new again. */
+static inline void files_create(struct server_files *f) {
+    char path[PATH_MAX];
+    make_path(path, f->directory, ".new");
+    if (mkdir(path, 0700) != 0 && errno != EEXIST) stop(path, strerror(errno));
+    files_open(f->files, path, O_CREAT | O_TRUNC);
+    files_save(f);
+    sync_directory(path);
+    if (rename(path, f->directory) != 0) stop(f->directory, strerror(errno));
+    sync_parent(f->directory);
+}
+
+/* Begins any later start. `out` points into `bytes`, which the caller frees. */
+static inline enum raft_storage_state files_load(struct server_files *f, struct raft_stored *out,
+                                                 uint8_t *bytes[RAFT_STORAGE_FILES]) {
+    struct raft_data data[RAFT_STORAGE_FILES];
+    files_open(f->files, f->directory, 0);
+    for (int i = 0; i < RAFT_STORAGE_FILES; i++) bytes[i] = files_read(f->files[i], &data[i]);
+    return raft_storage_load(&f->storage, data, out);
+}
+
+/* Completes that start, after raft_init(). Nothing that it has read need be durable, not even the
+ * directory: the first start may have been killed just after its rename. */
+static inline void files_resume(struct server_files *f) {
+    sync_parent(f->directory);
+    files_save(f);
 }
 
 #endif

@@ -30,11 +30,15 @@
 #include "store.h"
 
 enum { HEARTBEAT_MS = 100, ELECTION_MS = 600, COMPACT_AFTER = RAFT_LOG_MAX / 4 };
-enum { BATCH_PACKETS = 64, QUEUE_MAX = 1024, BUFFER_SIZE = 1 << 20 };
+enum { BATCH_PACKETS = 64, QUEUE_MAX = 1024 };
+/* The largest record: the snapshot and a full log. The sectors leave room for the framing. */
+enum {
+    BUFFER_SIZE = sizeof(struct store) + sizeof(struct raft_snapshot) + 2 * (size_t)RAFT_SECTOR +
+                  RAFT_LOG_MAX * (sizeof(struct request) + sizeof(struct raft_entry) + 16)
+};
 
 static struct raft raft;
 static struct raft_effects effects;
-static struct raft_storage storage;
 static struct raft_contents contents;
 static struct request requests[RAFT_LOG_MAX]; /* That of entry i is at i % RAFT_LOG_MAX. */
 static struct store store, snapshot, incoming;
@@ -43,7 +47,9 @@ static struct {
     struct request request;
 } reads[RAFT_READS_MAX + 1]; /* Those that wait in the core, and one that arrives. */
 static uint64_t read_handle; /* Starts at a random number, to be unique across restarts. */
-static int files[RAFT_STORAGE_FILES], network;
+static uint8_t buffer[BUFFER_SIZE];
+static struct server_files files = {.raft = &raft, .contents = &contents, .buffer = buffer};
+static int network;
 static uint64_t timeout_us;
 static uint16_t ports[RAFT_NODES_MAX + 1]; /* By id of the server. */
 static struct {
@@ -52,6 +58,11 @@ static struct {
     uint8_t bytes[sizeof(struct packet)];
 } queue[QUEUE_MAX];
 static uint32_t queue_count;
+
+static void stop(const char *what, const char *cause) {
+    fprintf(stderr, "server: %s: %s\n", what, cause);
+    exit(1);
+}
 
 static uint64_t read_clock(void) {
     struct timespec now;
@@ -62,11 +73,8 @@ static uint64_t read_clock(void) {
 /* ---- 1. save ---- */
 
 static void save(void) {
-    static uint8_t buffer[BUFFER_SIZE];
-    struct raft_storage_write writes[RAFT_STORAGE_WRITES_MAX];
-    assert(raft_storage_size(&storage, &raft, &contents) <= sizeof buffer);
-    uint32_t count = raft_storage_save(&storage, &raft, &contents, buffer, writes);
-    for (uint32_t i = 0; i < count; i++) files_write(files, &writes[i]);
+    assert(raft_storage_size(&files.storage, &raft, &contents) <= sizeof buffer);
+    files_save(&files);
 }
 
 /* ---- 2. send ---- */
@@ -255,12 +263,9 @@ static void receive_packets(void) {
 
 /* ---- start ---- */
 
-static void create(const char *directory, const struct raft_config *config,
-                   const struct raft_snapshot *first) {
-    files_create(files, directory);
+static void create(const struct raft_config *config, const struct raft_snapshot *first) {
     raft_init(&raft, config, &(struct raft_durable){.snapshot = first}, &effects);
-    save();
-    files_publish(directory);
+    files_create(&files);
 }
 
 static void take_data(void *to, const struct raft_data *from, bool has_right_size) {
@@ -269,18 +274,14 @@ static void take_data(void *to, const struct raft_data *from, bool has_right_siz
 }
 
 /* Without a readable snapshot the server begins with the first one, which holds nothing. */
-static void load(const char *directory, const struct raft_config *config,
-                 const struct raft_snapshot *first) {
+static void load(const struct raft_config *config, const struct raft_snapshot *first) {
     static struct raft_stored stored;
-    struct raft_data data[RAFT_STORAGE_FILES];
     uint8_t *bytes[RAFT_STORAGE_FILES];
-    files_open(files, directory, 0);
-    for (int i = 0; i < RAFT_STORAGE_FILES; i++) bytes[i] = files_read(files[i], &data[i]);
-    enum raft_storage_state state = raft_storage_load(&storage, data, &stored);
+    enum raft_storage_state state = files_load(&files, &stored, bytes);
     if (state == RAFT_STORAGE_LOST)
-        stop(directory, "term and vote are lost: replace the server, under another id");
+        stop(files.directory, "term and vote are lost: replace the server, under another id");
     if (state == RAFT_STORAGE_UNFIT || stored.newest.self != config->self)
-        stop(directory, "another server has written this");
+        stop(files.directory, "another server has written this");
     if (state == RAFT_STORAGE_DAMAGED)
         fprintf(stderr, "server %u: entries are lost; the others bring them back\n", config->self);
     const struct raft_data *saved = &stored.contents.state;
@@ -293,7 +294,7 @@ static void load(const char *directory, const struct raft_config *config,
         take_data(&requests[i % RAFT_LOG_MAX], saved, saved->size == sizeof requests[0]);
     }
     for (int i = 0; i < RAFT_STORAGE_FILES; i++) free(bytes[i]);
-    save();
+    files_resume(&files);
 }
 
 static void open_network(uint16_t port) {
@@ -354,8 +355,9 @@ int main(int argc, char **argv) {
     for (int i = 0; i < RAFT_LOG_MAX; i++)
         contents.commands[i] = (struct raft_data){&requests[i], sizeof requests[i]};
     struct raft_snapshot first = {.members.voters = ((raft_set)2 << server_count) - 2};
-    if (is_new) create(arguments[1], &config, &first);
-    else load(arguments[1], &config, &first);
+    files.directory = arguments[1];
+    if (is_new) create(&config, &first);
+    else load(&config, &first);
     set_timer(effects.timer);
     for (;;) serve();
 }

@@ -10,7 +10,7 @@ endif
 apply = find_program('apply.sh')
 link_mutant = find_program('link.sh')
 core_sources = adapter_source
-core_files = {'sim/node/node_raft.c': adapter_source[0]}
+core_files = {'sim/node/node_raft.c': adapter_source[0], 'sim/node/raft_files.c': adapter_source[1]}
 foreach source : raft_sources + storage_source
   core_sources += source
   core_files += {'raft' / fs.name(source): source}
@@ -29,7 +29,10 @@ foreach path : get_option('mutants') ? globbed : []
   changed = []
   outputs = []
   foreach line : fs.read(source_root / path).split('\n')
-    if line.startswith('+++ b/')
+    if line == '+++ b/examples/server/files.h' # See apply.sh.
+      changed += ['examples/server/files.h', 'sim/node/raft_files.c']
+      outputs += id + '_raft_files.c'
+    elif line.startswith('+++ b/')
       changed += line.substring(6)
       outputs += id + '_' + fs.name(line)
     endif

@@ -11,7 +11,7 @@ endif
 
 if has_wasm
   includes = ['-I' + meson.project_source_root() / 'raft', '-I' + meson.project_source_root() / 'include']
-  sources = [raft_sources, storage_source, files('engine_wasm.c', 'play.c', '../../sim/node/node_raft.c', '../../sim/node/raft_bytes.c')]
+  sources = [raft_sources, storage_source, adapter_source, files('engine_wasm.c', 'play.c', '../../sim/node/raft_bytes.c')]
   foreach module : ['base', 'machine', 'host', 'node', 'world', 'describe', 'check', 'run', 'scenario']
     includes += '-I' + meson.project_source_root() / 'sim' / module
     foreach source : sim_sources[module]

@@ -18,7 +18,8 @@ static const char *const observe_words[] = {[OBSERVE_ALL] = "all",
                                             [OBSERVE_ROLE] = "role",
                                             [OBSERVE_LOG] = "log"};
 static const char *const switch_words[] = {"off", "on"};
-static const char *const disk_words[] = {[DISK_RECORDS] = "records", [DISK_SECTORS] = "sectors"};
+static const char *const disk_words[] = {
+    [DISK_RECORDS] = "records", [DISK_SECTORS] = "sectors", [DISK_FILES] = "files"};
 
 #define BETWEEN(kind_, min_, max_) .kind = (kind_), .min = (min_), .max = (max_)
 #define NUMBER(min, max) BETWEEN(CONFIG_NUMBER, min, max)

@@ -33,7 +33,8 @@ enum { OBSERVE_ALL, OBSERVE_CALLS, OBSERVE_ROLE, OBSERVE_LOG };
 /* The units in which a disk stores data. */
 enum config_disk {
     DISK_RECORDS, /* Whole writes and entries. */
-    DISK_SECTORS  /* Bytes, which the log format of the node writes and reads. */
+    DISK_SECTORS, /* As the next one, but with the layout that file_disk.is_bare describes. */
+    DISK_FILES    /* Files, which the storage code of the node writes and reads. */
 };
 
 /* The kind of a value decides its syntax; see setting.h. */

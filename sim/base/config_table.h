@@ -85,7 +85,7 @@
     ROW("voters-min", voters_min, NUMBER(0, CONFIG_NODES_MAX), 0, \
         "Minimum number of voters that random membership changes leave") \
     ROW("disk", disk, DISK(disk_words), DISK_RECORDS, \
-        "Disk model; sectors can be corrupted; manual syncs only on `sync`, in manual mode") \
+        "Disk model; files and sectors run real storage code; manual syncs only on `sync`, in manual mode") \
     ROW("liveness-load", liveness_load, WORDS(switch_words), 0, \
         "Keep writing in the liveness phase until every member advances") \
     ROW("observe", observe, WORDS(observe_words), OBSERVE_ALL, \

@@ -278,6 +278,8 @@ CHECK(RECOVERY, "recovery", "5.1", INTERNAL, NODE_H, "storage/vote-survives.scn"
     "a restart recovers all synced writes and a prefix of the pending ones") \
 MESSAGE(RECOVERY, RECOVERED_WRONG, "wrong-state-recovered", \
     "{node} recovered term {term}, vote {vote} and a log up to index {last}, which is not what it wrote") \
+MESSAGE(RECOVERY, FILES_UNUSABLE, "files-unusable", \
+    "{node} cannot use files that its format promises to recover: {reason}") \
 MESSAGE(RECOVERY, DISK_DIFFERS, "disk-differs", \
     "the disk of {node} differs from its synced writes") \
 \

@@ -320,6 +320,11 @@ static void check_panic(struct checks *k, const struct observation *o) {
     k->found.undecided = "a node that has panicked";
 }
 
+static void check_files(struct checks *k, const struct observation *o) {
+    check_fail(&k->found, MESSAGE_FILES_UNUSABLE, .node = o->node, .reason = o->fact->u.text);
+    k->found.undecided = "a node that cannot use its files";
+}
+
 static void observe_fact(struct checks *k, struct observation *o) {
     switch (o->fact->type) {
     case FACT_START: observe_start(k, o); return;
@@ -340,6 +345,7 @@ static void observe_fact(struct checks *k, struct observation *o) {
     case FACT_REFUSE: check_client_refusal(k, o); return;
     case FACT_LOG: return;
     case FACT_PANIC: check_panic(k, o); return;
+    case FACT_UNUSABLE: check_files(k, o); return;
     case FACT_READ:
         check_client_read(k, o);
         check_read_begin(k, o);

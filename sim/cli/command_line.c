@@ -108,10 +108,10 @@ static bool check_settings(const struct campaign *c) {
     struct cluster_config given = {.nodes = c->request.nodes_max};
     for (uint32_t i = 0; i < c->override_count; i++)
         config_set(&given, c->overrides[i].field, c->overrides[i].value);
-    if (given.disk == DISK_SECTORS && (c->impl->supports & NODE_HAS_FORMAT) == 0)
-        return fail(
-            "--set disk=sectors: only 'raft' and its mutants support sectors, and '%s' does not",
-            c->impl->name);
+    const char *disk = config_find("disk")->words[given.disk];
+    if (given.disk != DISK_RECORDS && (c->impl->supports & NODE_HAS_FORMAT) == 0)
+        return fail("--set disk=%s: only 'raft' and its mutants support that, and '%s' does not",
+                    disk, c->impl->name);
     uint32_t voters = given.nodes > given.voters_min ? given.nodes : given.voters_min;
     for (uint32_t i = 0; i < c->override_count; i++) {
         const struct campaign_override *set = &c->overrides[i];

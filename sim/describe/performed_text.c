@@ -228,9 +228,15 @@ bool performed_text_crash(const struct cluster *c, const struct fact *crash, str
     uint32_t unsynced = files != NULL ? files_unsynced(files, UINT64_MAX) : 0;
     ull count = crash->u.write;
     text_add(out, "n%u loses %llu write%s", crash->node, count, count == 1 ? "" : "s");
-    if (lost[0] != '\0') text_add(out, " (%s)", lost);
+    if (lost[0] != '\0')
+        text_add(out, c->impl->host != NULL ? " (%s)" : " (in its files: %s)", lost);
     if (unsynced > 0) text_add(out, " (%u still unsynced)", unsynced);
     return count > 0 || lost[0] != '\0' || unsynced > 0;
+}
+
+const char *performed_text_start_loss(const struct cluster *c, const struct action *a) {
+    bool is_start = a->type == ACTION_INTERRUPT && !c->processes[a->node].is_alive;
+    return is_start ? files_lost(cluster_files(c, a->node)) : "";
 }
 
 static void add_fact(struct list *l, const struct cluster *c, const struct fact *f) {
@@ -265,6 +271,7 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
             add_command(l, f->u.refusal.is_definite ? "refuses" : "gives up on",
                         f->u.refusal.operation);
         return;
+    case FACT_UNUSABLE: ADD(l, "n%u cannot use its files", f->node); return;
     case FACT_PANIC: ADD(l, "panics"); return;
     case FACT_WRITE:
         if (c->impl->host != NULL) ADD(l, "begins sync %llu", (ull)f->u.write);
@@ -311,6 +318,8 @@ void performed_text_caused(const struct operation_names *names, const struct clu
         ADD(l, "hits ");
         files_describe(cluster_files(c, a->node), cluster_sector(c, a->node, a->nth), out);
     }
+    if (performed_text_start_loss(c, a)[0] != '\0')
+        ADD(l, "n%u loses %s", a->node, performed_text_start_loss(c, a));
     if (has_step && is_request(p->action->type) && c->effects.refused) ADD(l, "refuses");
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) add_fact(l, c, f);
     if (has_step && p->action->type == ACTION_DELIVER && c->impl->host == NULL)

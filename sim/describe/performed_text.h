@@ -36,5 +36,7 @@ enum { PERFORMED_LOGS_MAX = 8192 };
 void performed_text_logs(const struct performed *p, struct text *out);
 /* Adds what a FACT_CRASH has lost. False: it has left the disk as the node saw it, and durable. */
 bool performed_text_crash(const struct cluster *c, const struct fact *crash, struct text *out);
+/* What the action has lost if it is an interrupted start; otherwise "". */
+const char *performed_text_start_loss(const struct cluster *c, const struct action *a);
 
 #endif

@@ -5,10 +5,9 @@
 #include "mark.h"
 #include "raft.h"
 #include "raft_bytes.h"
+#include "raft_disk.h"
 #include "raftsim/disk.h"
 #include "raftsim/node.h"
-#include "sectors.h"
-#include "storage.h"
 #include "text.h"
 
 static_assert((int)RAFT_NODES_MAX == (int)NODE_MAX, "ids are the same");
@@ -49,10 +48,6 @@ static void convert_reads(const struct raft_effects *e, struct node_effects *out
     }
 }
 
-/* Raft's term and vote have a place of their own; what the core stores with them is in the words of
- * the node. */
-enum { WORD_RECOVERING, WORD_DAMAGES };
-
 static void convert_words(const struct raft *r, struct node_effects *out) {
     out->save_words = out->save_vote && r->damages > 0;
     if (!out->save_words) return;
@@ -80,19 +75,6 @@ static void convert(const struct raft_effects *e, struct node_effects *out) {
     out->leader = e->leader;
     out->lost_peer = e->lost_peer;
     out->has_more = out->shut_down = out->save_words = false;
-}
-
-static struct raft_snapshot read_snapshot(const struct disk *disk) {
-    const struct node_members *m = &disk->image.members;
-    struct raft_snapshot s = {
-        .index = disk->snapshot.index,
-        .term = disk->snapshot.term,
-        .state = disk->snapshot.state,
-        .size = disk->image.size,
-        .members = {.voters = m->voters, .outgoing = m->outgoing, .learners = m->learners},
-    };
-    memcpy(s.sessions, disk->image.extra, sizeof s.sessions);
-    return s;
 }
 
 static struct raft_config convert_config(const struct node_config *config) {
@@ -228,20 +210,9 @@ static enum node_verdict verdict(const void *node, uint64_t index) {
     return (enum node_verdict)raft_verdict_at(node, index);
 }
 
-static struct node_members convert_members(const struct raft_members *m) {
-    return (struct node_members){m->voters, m->outgoing, m->learners};
-}
-
 static void members(const void *node, struct node_members *out) {
     const struct raft *r = node;
     *out = convert_members(&r->members);
-}
-
-static void convert_image(const struct raft_snapshot *s, struct node_image *out) {
-    out->size = s->size;
-    out->members = convert_members(&s->members);
-    memset(out->extra, 0, sizeof out->extra);
-    memcpy(out->extra, s->sessions, sizeof s->sessions);
 }
 
 static void image(const void *node, struct node_image *out) {
@@ -353,94 +324,6 @@ static void describe(const void *bytes, size_t size, char *text, size_t text_siz
     text_add(&t, " term %llu", (ull)m->term);
 }
 
-/* ---- the disk as sectors ---- */
-
-static_assert((int)RAFT_SECTOR == (int)SECTOR_SIZE, "the sectors are those of the simulator");
-static_assert(RAFT_SEGMENT_MAX == SECTORS_MAX * SECTOR_SIZE, "a file holds a segment");
-static_assert(sizeof(struct raft_storage) <= sizeof((struct sectors *)0)->end, "the end fits");
-static_assert((int)RAFT_STORAGE_WRITES_MAX == (int)SECTORS_START_WRITES, "a start does all writes");
-
-static uint8_t record_buffer[RAFT_SEGMENT_MAX];
-static const struct raft_contents no_contents;
-
-/* The node of a server that holds what the disk holds; valid until the next call. Loading a
- * checkpoint calls this with unchecked numbers, which must not reach the checks of raft_init(). */
-static struct raft *node_of_disk(node_id self, const struct disk *disk) {
-    static struct raft raft;
-    static struct raft_effects effects;
-    const struct raft_config config = {
-        .self = self, .batch_max = 1, .patience = 1, .window = 1, .chunk_max = 1};
-    struct raft_snapshot snapshot = read_snapshot(disk);
-    struct raft_durable durable = read_durable(disk, &snapshot);
-    durable.applied = durable.recovering = durable.damages = 0;
-    raft_init(&raft, &config, &durable, &effects);
-    if (!disk->is_damaged) raft.recovering = disk->words[WORD_RECOVERING];
-    raft.damages += disk->words[WORD_DAMAGES];
-    return &raft;
-}
-
-/* Each write is one save of a server. A node that starts saves all that it has found. */
-static void write_sectors(struct sectors *s, node_id self, const struct disk *disk, uint64_t from) {
-    struct raft_storage *storage = (void *)s->end;
-    struct raft_storage_write writes[RAFT_STORAGE_WRITES_MAX];
-    struct raft *raft = node_of_disk(self, disk);
-    raft->written = storage->written + 1;
-    for (uint64_t i = from; i != 0 && i <= raft->last; i++)
-        raft->log_write[i - raft->snapshot.index - 1] = raft->written;
-    uint32_t count = raft_storage_save(storage, raft, &no_contents, record_buffer, writes), i = 0;
-    while (i < count &&
-           sectors_write(s, writes[i].file, writes[i].offset, writes[i].size, writes[i].bytes))
-        i++;
-    s->log = writes[0].file;
-}
-
-/* Without a snapshot the disk goes back to the first one, which holds nothing but the members. */
-static bool read_sectors(struct sectors *s, struct disk *disk) {
-    static struct raft_stored stored;
-    const struct raft_durable *d = &stored.durable;
-    struct raft_data files[RAFT_STORAGE_FILES];
-    for (uint32_t i = 0; i < RAFT_STORAGE_FILES; i++)
-        files[i] = (struct raft_data){s->files[i], (uint64_t)s->count[i] * SECTOR_SIZE};
-    enum raft_storage_state state = raft_storage_load((void *)s->end, files, &stored);
-    if (state != RAFT_STORAGE_GOOD && state != RAFT_STORAGE_DAMAGED) return false;
-    if (d->snapshot == NULL && disk->snapshot.index > 0) disk_damage(disk, disk->snapshot.index);
-    disk->term = d->term;
-    disk->vote = d->vote;
-    disk->words[WORD_RECOVERING] = d->recovering;
-    disk->words[WORD_DAMAGES] = d->damages;
-    disk->is_damaged = d->is_damaged;
-    disk->is_recovering = d->is_damaged || d->recovering != 0;
-    disk->entry_count = d->entry_count;
-    memcpy(disk->entries, d->entries, d->entry_count * sizeof d->entries[0]);
-    if (d->snapshot == NULL) return true;
-    disk->snapshot =
-        (struct node_snapshot){d->snapshot->index, d->snapshot->term, d->snapshot->state};
-    convert_image(d->snapshot, &disk->image);
-    return true;
-}
-
-/* The other group's disk ends just before the place of this one's last record. Its term is not later,
- * because the checks accept only the term that was saved, and storage.h may take the later one. */
-static void forge_sector(const struct sectors *s, node_id self, const struct disk *disk,
-                         uint8_t *sector) {
-    const struct raft_storage_header *own = &((const struct raft_storage *)s->end)->newest;
-    bool is_first = own->number == 1;
-    struct raft *raft = node_of_disk(self, disk);
-    struct raft_storage other = {
-        .newest = {.segment = own->segment - is_first, .number = own->number - 1},
-        .offset = is_first ? 0 : RAFT_SECTOR,
-        .snapshot = raft->snapshot.index};
-    struct raft_storage_write writes[RAFT_STORAGE_WRITES_MAX];
-    if (raft->term > 0) raft->term--;
-    raft->vote = 0;
-    raft->written = 1;
-    raft_storage_save(&other, raft, &no_contents, record_buffer, writes);
-    memcpy(sector, record_buffer, SECTOR_SIZE);
-}
-
-static const struct node_format format = {
-    .write = write_sectors, .read = read_sectors, .forge = forge_sector};
-
 /* ---- checkpoints ---- */
 
 /* What the state machine held at the start matters until it is committed. */
@@ -514,5 +397,7 @@ const struct node_impl NODE_RAFT = {
 #if RAFT_MARKS
     .marks = marks,
 #endif
-    .format = &format,
+#ifdef NODE_RAFT_FILES /* Tests also build this file as a library, which has no format. */
+    .format = &raft_files_format,
+#endif
 };

@@ -120,7 +120,7 @@ static const struct knob setting_knobs[CONFIG_FIELD_COUNT] = {
     [INDEX(hang_us_max)] = {0, 10 * MS, 4000 * MS, false},
     [INDEX(reserve)] = {0, 0, 3, true},
     [INDEX(links)] = {94, LINKS_TCP, LINKS_TCP, true},
-    [INDEX(disk)] = {88, DISK_SECTORS, DISK_SECTORS, true},
+    [INDEX(disk)] = {88, DISK_FILES, DISK_FILES, true},
     [INDEX(liveness_load)] = {75, 1, 1, true},
 };
 

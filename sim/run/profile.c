@@ -409,7 +409,7 @@ static void draw_recoveries(uint64_t *random, struct cluster_config *config,
     config->down_us_max = scaled(random, 5 * MS, 160 * MS);
 }
 
-/* One seed in eight stores through the node's log format, where a step takes up to twice as long. A
+/* One seed in eight runs the node's storage code on files, where a step takes up to twice as long. A
  * node without a format keeps its disk of records (needs_apply). */
 static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
                              struct choice_odds *odds) {
@@ -417,7 +417,7 @@ static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
     if (mode < 5) draw_turnover(random, config, odds);
     if (mode == 5) draw_recoveries(random, config, odds);
     config->liveness_load = between(random, 0, 3) == 0;
-    if (between(random, 0, 7) == 0) config->disk = DISK_SECTORS;
+    if (between(random, 0, 7) == 0) config->disk = DISK_FILES;
 }
 
 static void draw_corruption(uint64_t *random, struct choice_odds *odds) {

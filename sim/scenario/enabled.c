@@ -97,7 +97,7 @@ static void add_syncs(struct list *l) {
 /* The last entry, which may not be committed yet, is what matters most. */
 static void add_damage(struct list *l, node_id id) {
     const struct disk *disk = &l->cluster->disks[id];
-    if (l->cluster->config.disk == DISK_SECTORS) return;
+    if (l->cluster->config.disk != DISK_RECORDS) return;
     if (disk->entry_count == 0 || !(l->cluster->impl->supports & NODE_HAS_RECOVERY)) return;
     add_one(l, (struct statement){.form = FORM_DAMAGE, .node = id, .count = disk_last(disk)});
 }

@@ -118,7 +118,7 @@ enum form_kind {
     FORM(RESTART, DOES(RESTART), "restart NODE", "restart n1", "start the node from its disk")     \
     FORM(TEAR, DOES(TEAR), "tear NODE NTH", "tear n1 2",                                           \
          "lose this pending write in a crash, even if later ones survive; with `set disk "         \
-         "sectors`, lose this sector of the last surviving write",                                 \
+         "files`, lose this sector of the last surviving write",                                   \
          .capability = NODE_SURVIVES_TEARS)                                                        \
     FORM(TEAR_FILE, DOES(TEAR_FILE), "tear NODE write NTH [sector COUNT] [GARBAGE]",               \
          "tear n1 write 2 sector 1",                                                               \
@@ -146,13 +146,14 @@ enum form_kind {
          "corrupt n1 sector 3 foreign",                                                            \
          "put the node's last record there, as another Raft group wrote it in an earlier term",    \
          .capability = NODE_HAS_FORMAT, .released = "damage NODE sector NTH foreign")              \
-    FORM(KILL, DOES(INTERRUPT), "interrupt NODE write NTH kill", "interrupt n1 write 2 kill",      \
-         "with `set disk sectors`: start a crashed node and kill it after this write (1 to 3), "   \
-         "which stays visible but unsynced",                                                       \
-         .capability = NODE_HAS_FORMAT)                                                            \
+    FORM(                                                                                          \
+        KILL, DOES(INTERRUPT), "interrupt NODE write NTH kill", "interrupt n1 write 2 kill",       \
+        "with `set disk files`: start a crashed node and kill it after this write (1 to 4), "      \
+        "which stays visible but unsynced; for a live node, end its last save so when it crashes", \
+        .capability = NODE_HAS_FORMAT)                                                             \
     FORM(POWER_LOSS, DOES(INTERRUPT), "interrupt NODE write NTH power-loss",                       \
          "interrupt n1 write 2 power-loss",                                                        \
-         "cut the power there instead, which loses all unsynced writes",                           \
+         "cut the power there instead, which loses all unsynced writes, or only those of `tear`",  \
          .capability = NODE_HAS_FORMAT)                                                            \
     FORM(UPGRADE, DOES(UPGRADE), "upgrade NODE [OPTION]", "upgrade n1 pre-vote",                   \
          "switch a crashed node to the other build of `node A->B`, and change the option",         \

@@ -175,8 +175,8 @@ static const char *do_action(struct player *p, const struct statement *s) {
         return "it needs a node with files, and a crash has at most 32 tears";
     if (a.type == ACTION_FAIL_WRITE || a.type == ACTION_FAIL_SYNC)
         return "it needs a node of host.h";
-    if (a.type == ACTION_INTERRUPT && !is_alive)
-        return "it needs `set disk sectors`, a write from 1 to 3, and a disk with no corrupt "
+    if (a.type == ACTION_INTERRUPT)
+        return "it needs `set disk files`, a write from 1 to 4, and a disk with no corrupt "
                "sector";
     if (s->form == FORM_UPGRADE && !is_alive) return "this cluster needs check-quorum on all nodes";
     return action_table[a.type].needs_down ? "the node is not down" : is_down;

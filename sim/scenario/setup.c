@@ -107,7 +107,7 @@ const char *setup_node(const struct scenario *s) {
 static uint32_t ability_of_setting(const struct scenario *scenario, const struct statement *s) {
     struct settings given = {0};
     apply_setting(scenario, s, &given);
-    if (given.config.disk == DISK_SECTORS) return NODE_HAS_FORMAT;
+    if (given.config.disk != DISK_RECORDS) return NODE_HAS_FORMAT;
     if (given.config.pre_vote != 0) return NODE_HAS_PRE_VOTE;
     return given.config.check_quorum != 0 ? NODE_HAS_CHECK_QUORUM : 0;
 }

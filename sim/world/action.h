@@ -83,8 +83,8 @@ struct packet;
     ROW(DAMAGE, "corrupt NODE", CORRUPTION, .needs_down = true)                                    \
     /* The node starts next as its other build; `option` changes, too. */                          \
     ROW(UPGRADE, "upgrade NODE", OPTION, .needs_down = true, .fault = FAULT_UPGRADE)               \
-    /* The node is killed or loses power in the nth write of a start. */                           \
-    ROW(INTERRUPT, "interrupt NODE write", INTERRUPT, .needs_down = true)                          \
+    /* The node is killed or loses power after the nth write of a start, or of its last save. */   \
+    ROW(INTERRUPT, "interrupt NODE write", INTERRUPT)                                              \
     /* The next timer of a hosted node fires. */                                                   \
     ROW(TIMER, "timer NODE", NONE)                                                                 \
     /* These two set host.schedule for the next event that the node handles. */                    \
@@ -175,7 +175,7 @@ struct action {
     node_id source; /* DELIVER, DROP, DUPLICATE: the sender. JOIN: the other end of the link.
                      * TRANSFER: the leader that is asked. */
     uint32_t nth;   /* DELIVER, DROP, DUPLICATE: the packet is the nth oldest in flight on its link,
-                     * from 1. CRASH_BEFORE: the nth packet of the step, from 1. DAMAGE: with disk=sectors, the
+                     * from 1. CRASH_BEFORE: the nth packet of the step, from 1. DAMAGE: in files, the
                      * sector, from 1; otherwise 0. */
     uint32_t slot; /* The slot of the packet, if it is known; 0: the packet is found by its name. */
     uint64_t at_us; /* When the action is performed, on the clock of the cluster. */

@@ -8,6 +8,7 @@
 #include "checkpoint_network.h"
 #include "client.h"
 #include "contract.h"
+#include "disk_files.h"
 #include "node_bytes.h"
 #include "node_options.h"
 #include "writes.h"
@@ -190,11 +191,11 @@ static void load_process(struct cluster *c, node_id id, enum checkpoint_detail d
     if (p->is_alive) load_alive(c, id, r);
     else if (p->has_memory && detail == CHECKPOINT_EXACT) load_down(p, r);
     disk_load(&c->disks[id], p->durable + 1, r);
-    if (c->config.disk == DISK_SECTORS) {
+    if (c->config.disk != DISK_RECORDS) {
         /* The log format of the node cannot store a longer log. */
         if (c->disks[id].entry_count > c->log_max[id]) bytes_fail(r);
-        sectors_clear(&c->sectors[id]);
-        if (!r->has_failed) writes_store_again(c, id);
+        disk_files_clear(c, id);
+        if (!r->has_failed) disk_files_start(c, id);
     }
     network_load_held(c, id, r);
 }

@@ -5,8 +5,9 @@
  * The bytes are canonical: equal states give equal bytes. They hold no slots, addresses or unused
  * places. Packets in flight are sorted by link and age, writes are numbered from the last one that
  * was reported to the node as durable, and a time in the past counts as none. Choices, counts,
- * observers and the step record are left out. With disk=sectors, the sectors are written anew from what
- * the disks hold. Nothing is allocated. */
+ * observers and the step record are left out. The files of disk=files are written anew from what
+ * the disks hold, without their unsynced writes and planned interruptions. Only they allocate
+ * memory. */
 #ifndef CHECKPOINT_H
 #define CHECKPOINT_H
 

@@ -66,15 +66,29 @@ uint32_t cluster_unsynced(const struct cluster *c, node_id id) {
 
 struct files *cluster_files(const struct cluster *c, node_id id) {
     const struct instance *in = c->disks[id].instance;
-    return in != NULL ? in->calls.files : NULL;
+    if (in != NULL) return in->calls.files;
+    return c->config.disk != DISK_RECORDS ? c->file_disks[id].files : NULL;
+}
+
+uint32_t cluster_file_sectors(const struct cluster *c, node_id id, uint32_t file) {
+    return files_sector_count(c->file_disks[id].files, c->impl->format->paths[file]);
 }
 
 uint32_t cluster_sector_count(const struct cluster *c, node_id id) {
-    return files_sector_count(cluster_files(c, id), NULL);
+    if (c->impl->host != NULL) return files_sector_count(cluster_files(c, id), NULL);
+    uint32_t count = 0;
+    for (uint32_t file = 0; file < FILE_DISK_FILES; file++)
+        count += cluster_file_sectors(c, id, file);
+    return count;
 }
 
 struct files_place cluster_sector(const struct cluster *c, node_id id, uint32_t nth) {
-    return files_sector(cluster_files(c, id), NULL, nth - 1);
+    if (c->impl->host != NULL) return files_sector(cluster_files(c, id), NULL, nth - 1);
+    const uint32_t log = c->file_disks[id].log, order[FILE_DISK_FILES] = {0, log, 3 - log};
+    uint32_t place = 0;
+    for (; place + 1 < FILE_DISK_FILES && nth > cluster_file_sectors(c, id, order[place]); place++)
+        nth -= cluster_file_sectors(c, id, order[place]);
+    return files_sector(cluster_files(c, id), c->impl->format->paths[order[place]], nth - 1);
 }
 
 void cluster_add_fate(struct cluster *c, struct action fate, const struct packet *packet) {

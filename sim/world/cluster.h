@@ -12,12 +12,12 @@
 #include "ambient.h"
 #include "choice.h"
 #include "config.h"
+#include "file_disk.h"
 #include "files.h"
 #include "network.h"
 #include "queue.h"
 #include "raftsim/disk.h"
 #include "raftsim/host.h"
-#include "sectors.h"
 #include "sometimes.h"
 #include "violation.h"
 
@@ -41,9 +41,10 @@ enum fact_type {
     FACT_GONE, /* The write `u.write`, which had failed, is reported as durable: the disk lacks it. */
     FACT_DAMAGE, /* The disk of the node, which is down, has lost the entries from `u.damaged` on; 0:
                   * it has lost term and vote, and the node never starts again. */
-    FACT_REFUSE,  /* A hosted node ends a request without success, as `u.refusal` says. */
-    FACT_LOG,     /* A hosted node logs `u.text`, which is borrowed until its next step. */
-    FACT_PANIC,   /* A hosted node reports the exception `u.panic`, and the run must end. */
+    FACT_REFUSE,   /* A hosted node ends a request without success, as `u.refusal` says. */
+    FACT_LOG,      /* A hosted node logs `u.text`, which is borrowed until its next step. */
+    FACT_PANIC,    /* A hosted node reports the exception `u.panic`, and the run must end. */
+    FACT_UNUSABLE, /* The storage code of a built-in node fails as `u.text` says; the run must end. */
     FACT_CONTRACT /* The node breaks the rule of node.h that `u.breach` names. Its remaining effects
                      are not carried out, and the run must end. */
 };
@@ -136,7 +137,8 @@ struct process {
     uint64_t timer_us;     /* Its length, if the node chose it; else 0. */
     uint32_t crash_before; /* The node crashes before this effect of its next step, from 1; 0: no
                                  crash. */
-    uint32_t torn; /* The pending writes that a crash tears: bit i stands for the oldest but i. */
+    uint32_t torn;   /* The pending writes that a crash tears: bit i stands for the oldest but i. */
+    bool is_corrupt; /* It is down, and a sector of its files has been corrupted. */
     bool has_breached;        /* It broke the contract: its log in memory is not read any more. */
     struct action crash_plan; /* The crash by name; none if u.crash.point is CRASH_NONE. */
     /* Bit 0: the next start is that of the other build. Bit i: option i of enum node_option has
@@ -171,7 +173,6 @@ struct process {
     bool is_behind;          /* It is in the midst of an event, and `view` is from before. */
     bool has_started;        /* The event of its start is over. */
     bool wants_exit;         /* It stops at the end of its event. */
-    bool is_corrupt;         /* It is down, and a sector of its files has been corrupted. */
     uint32_t recovery_calls; /* It crashes before this file call from now on, from 1; 0: no. */
     uint64_t timer_due_us;   /* The timer in the queue, on its own clock; UINT64_MAX: none. */
     uint64_t compacted;      /* `applied` at its last snapshot, or the last offer of one. */
@@ -288,8 +289,8 @@ struct cluster {
     struct queue queue;
     struct network network;
     struct disk disks[NODE_MAX + 1];
-    struct sectors *sectors; /* By id, with disk=sectors: what `disks` was read from. */
-    struct node_view before; /* The node of the last step, before that step. */
+    struct file_disk *file_disks; /* By id, unless disk=records: what `disks` was read from. */
+    struct node_view before;      /* The node of the last step, before that step. */
     struct step_record record;
     struct node_effects effects;
     struct observer *observer; /* The first observer, borrowed; NULL: there is none. */
@@ -342,6 +343,9 @@ struct files *cluster_files(const struct cluster *c, node_id id);
 /* The sectors of those files, as statements number them from 1. */
 uint32_t cluster_sector_count(const struct cluster *c, node_id id);
 struct files_place cluster_sector(const struct cluster *c, node_id id, uint32_t nth);
+/* The sectors of one file of a built-in node's format. Those of the marks come first, then those of
+ * the file that holds the log, and then those of the other one. */
+uint32_t cluster_file_sectors(const struct cluster *c, node_id id, uint32_t file);
 
 /* True if the leader has an entry of its own term in the calm phase, or will have one. Without such
  * an entry a leader commits nothing (5.4.2), and no node removes what it has in excess. A leader

@@ -6,6 +6,7 @@
 
 #include "calm.h"
 #include "client.h"
+#include "disk_files.h"
 #include "fault.h"
 #include "goal.h"
 #include "hash.h"
@@ -229,7 +230,7 @@ static void choose_clock(struct cluster *c, node_id id) {
 /* The first configuration is entry 1, too, if the node says so. */
 static void boot_disk(struct cluster *c, node_id id) {
     struct disk *disk = &c->disks[id];
-    if (c->config.disk == DISK_SECTORS) sectors_clear(&c->sectors[id]);
+    disk_files_clear(c, id);
     if (disk->instance != NULL) {
         instance_wipe(disk->instance);
         disk->instance->ahead_us = 0;

@@ -9,6 +9,7 @@
 
 #include "client.h"
 #include "command.h"
+#include "disk_files.h"
 #include "file_faults.h"
 #include "hash.h"
 #include "node_hosted.h"
@@ -29,14 +30,40 @@ void fault_partition(struct cluster *c, const struct partition *p) {
     for (uint32_t i = 0; i < count; i++) action_perform(c, &actions[i]);
 }
 
-/* The next crash of the node tears some of the writes that are pending now: any others survive. With
- * disk=sectors it comes in the midst of a write, and any of its first sectors survive. */
+/* The storage code of a built-in node is stopped after one of its first writes, by a kill, by a power
+ * loss, or by one that tears sectors. raft/storage.h promises to survive garbage in those. It leaves
+ * few writes unsynced, so the tears are chosen without a look at them. False: no fault was chosen. */
+static bool interrupt(struct cluster *c, node_id id, enum choice_label label, uint32_t writes) {
+    enum { KILL, POWER_LOSS, TEARS, CAUSE_COUNT };
+    enum { UNSYNCED = 3, SECTORS = 4, TEARS_MAX = 4 };
+    uint32_t chosen = choice_take(c->choices, label, id, 1 + CAUSE_COUNT * writes);
+    if (chosen == 0) return false;
+    uint32_t cause = (chosen - 1) % CAUSE_COUNT;
+    uint32_t count =
+        cause == TEARS ? 1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, TEARS_MAX) : 0;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t place = choice_take(c->choices, CHOICE_CRASH_KEEP, id, 2 * UNSYNCED * SECTORS);
+        struct files_tear part = {1 + place / 2 / SECTORS, place / 2 % SECTORS, place % 2 != 0};
+        struct action tear = file_faults_tear(c, id, part);
+        action_perform(c, &tear);
+    }
+    return action_perform(c, &(struct action){.type = ACTION_INTERRUPT,
+                                              .node = id,
+                                              .nth = 1 + (chosen - 1) / CAUSE_COUNT,
+                                              .u.is_power_loss = cause != KILL});
+}
+
+/* The next crash of the node tears some of the writes that are pending now: any others survive. In
+ * files it comes in the midst of a save, which writes a record and up to two marks. */
 static void tear(struct cluster *c, node_id id) {
-    enum { TORN_MAX = 3, SECTORS = 4 }; /* More are seldom pending. */
+    enum { TORN_MAX = 3 }; /* More are seldom pending. */
     uint32_t pending = c->disks[id].pending;
     if (pending == 0 || !(c->impl->supports & NODE_SURVIVES_TEARS)) return;
+    if (c->config.disk != DISK_RECORDS) {
+        interrupt(c, id, CHOICE_TEAR, FILE_DISK_START_WRITES - 1);
+        return;
+    }
     uint32_t count = pending - 1 < TORN_MAX ? pending - 1 : TORN_MAX;
-    if (c->config.disk == DISK_SECTORS) count = SECTORS;
     uint32_t torn = choice_take(c->choices, CHOICE_TEAR, id, 1u << count);
     for (uint32_t i = 0; i < count; i++)
         if (torn >> i & 1)
@@ -118,9 +145,7 @@ bool fault_sync(struct cluster *c, node_id id) {
 /* Each corruption is an event of its own, because the checks compare the disk after each one. */
 void fault_restart(struct cluster *c, node_id id) {
     enum { AGAIN_US = 1000 };
-    bool is_corrupt =
-        c->config.disk == DISK_SECTORS ? c->sectors[id].is_corrupt : c->disks[id].is_damaged;
-    is_corrupt = is_corrupt || c->processes[id].is_corrupt;
+    bool is_corrupt = c->processes[id].is_corrupt || c->disks[id].is_damaged;
     struct action damage = {.type = ACTION_DAMAGE, .node = id};
     if (is_corrupt && process_choose_damage(c, CHOICE_DAMAGE_AGAIN, &damage)) {
         cluster_note(c, SOMETIMES_DAMAGED_AGAIN);
@@ -289,23 +314,18 @@ static void upgrade(struct cluster *c) {
     action_perform(c, &upgrade);
 }
 
-/* With disk=sectors, a node that is down tries to start a few times. Each attempt ends in one of its
- * writes, by a kill or a power loss. */
+/* A built-in node with files that is down tries to start a few times. So does the first node of the
+ * reserve until it has created its files, because the other first starts come before any fault. */
 static void interrupt_starts(struct cluster *c) {
-    enum { ATTEMPTS_MAX = 3, CAUSES = 2 };
-    if (c->config.disk != DISK_SECTORS) return;
+    enum { ATTEMPTS_MAX = 3 };
+    if (c->config.disk == DISK_RECORDS) return;
     for (node_id id = 1; id <= cluster_count(c); id++) {
-        if (c->processes[id].is_alive || (c->gone >> id & 1)) continue;
-        for (uint32_t attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            uint32_t chosen =
-                choice_take(c->choices, CHOICE_INTERRUPT, id, 1 + CAUSES * SECTORS_START_WRITES);
-            if (chosen == 0) break;
-            struct action interrupt = {.type = ACTION_INTERRUPT,
-                                       .node = id,
-                                       .nth = 1 + (chosen - 1) / CAUSES,
-                                       .u.is_power_loss = chosen % CAUSES == 0};
-            action_perform(c, &interrupt);
-        }
+        bool is_new =
+            id == cluster_count(c) + 1 - c->config.reserve && !c->file_disks[id].has_started;
+        if (c->processes[id].is_alive || ((c->gone >> id & 1) && !is_new)) continue;
+        for (uint32_t attempt = 0; attempt < ATTEMPTS_MAX && disk_files_may_interrupt(c, id);
+             attempt++)
+            if (!interrupt(c, id, CHOICE_INTERRUPT, FILE_DISK_START_WRITES)) break;
     }
 }
 

@@ -25,8 +25,8 @@ struct cluster *cluster_new(const struct node_impl *impl) {
     for (node_id id = 1; id <= NODE_MAX; id++) c->log_max[id] = node_log_max(impl, id);
     c->stride = stride_of(impl->size);
     c->memory = aligned_alloc(64, c->stride * (NODE_MAX + 1));
-    c->sectors = calloc(NODE_MAX + 1, sizeof c->sectors[0]); /* Untouched pages cost nothing. */
-    bool has_memory = c->memory != NULL && c->sectors != NULL && probes_new(c);
+    c->file_disks = calloc(NODE_MAX + 1, sizeof c->file_disks[0]);
+    bool has_memory = c->memory != NULL && c->file_disks != NULL && probes_new(c);
     for (node_id id = 1; id <= NODE_MAX && impl->host != NULL && has_memory; id++)
         has_memory = (c->disks[id].instance = instance_new()) != NULL;
     if (!has_memory) {
@@ -44,6 +44,8 @@ void cluster_free(struct cluster *c) {
     probes_free(c);
     network_clear(&c->network);
     free(c->memory);
-    free(c->sectors);
+    for (node_id id = 1; id <= NODE_MAX && c->file_disks != NULL; id++)
+        file_disk_free(&c->file_disks[id]);
+    free(c->file_disks);
     free(c);
 }

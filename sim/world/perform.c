@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "disk_files.h"
 #include "file_faults.h"
 #include "instance.h"
 #include "machine.h"
@@ -179,7 +180,8 @@ static bool tear(struct cluster *c, const struct action *a) {
 
 static bool tear_file(struct cluster *c, const struct action *a) {
     struct files *files = cluster_files(c, a->node);
-    if (files == NULL || !c->processes[a->node].is_alive || a->nth == 0) return false;
+    if (files == NULL || a->nth == 0) return false;
+    if (c->impl->host != NULL && !c->processes[a->node].is_alive) return false;
     return files_tear(files, (struct files_tear){a->nth, a->u.tear.sector, a->u.tear.is_garbage});
 }
 
@@ -197,10 +199,9 @@ static bool store(struct cluster *c, node_id id) {
 }
 
 static bool has_sector(const struct cluster *c, const struct action *a) {
-    uint32_t count = c->impl->host != NULL ? cluster_sector_count(c, a->node)
-                                           : sectors_count(&c->sectors[a->node]);
+    uint32_t count = cluster_sector_count(c, a->node);
     return a->nth >= 1 && a->nth <= count && a->u.sector.from <= count &&
-           a->u.sector.bit <= SECTOR_BITS;
+           a->u.sector.bit <= 8 * FILES_SECTOR;
 }
 
 static bool has_record(const struct cluster *c, const struct action *a) {
@@ -212,25 +213,9 @@ static bool has_record(const struct cluster *c, const struct action *a) {
 
 static bool damage(struct cluster *c, const struct action *a) {
     if (c->processes[a->node].is_alive) return false;
-    bool is_of_sector = c->config.disk == DISK_SECTORS || (c->impl->host != NULL && a->nth != 0);
+    bool is_of_sector = c->config.disk != DISK_RECORDS || (c->impl->host != NULL && a->nth != 0);
     if (!(is_of_sector ? has_sector(c, a) : has_record(c, a))) return false;
     process_damage(c, a);
-    return true;
-}
-
-/* The node never takes a step, so the checks compare its disk at its next complete start. A disk with
- * a corrupt sector is spared, because the two faults together may cost more entries than the checks
- * were told of. */
-static bool interrupt(struct cluster *c, const struct action *a) {
-    if (c->config.disk != DISK_SECTORS || c->processes[a->node].is_alive) return false;
-    struct sectors *s = &c->sectors[a->node];
-    struct disk *disk = &c->disks[a->node];
-    if (a->nth < 1 || a->nth > SECTORS_START_WRITES) return false;
-    if (sectors_count(s) == 0 || s->is_corrupt || disk->is_damaged) return false;
-    s->kill_in = a->nth;
-    writes_store_again(c, a->node);
-    if (a->u.is_power_loss) sectors_lose_power(s);
-    if (!c->impl->format->read(s, disk)) disk_clear(disk);
     return true;
 }
 
@@ -305,6 +290,7 @@ static bool calm(struct cluster *c) {
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct process *p = &c->processes[id];
         p->crash_before = p->torn = p->recovery_calls = 0;
+        c->file_disks[id].planned = (struct interruption){0};
         if (cluster_files(c, id) != NULL) files_end_faults(cluster_files(c, id));
         p->crash_plan.u.crash.point = CRASH_NONE;
         resume(c, id);
@@ -350,7 +336,7 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_WIPE: return wipe(c, a->node);
     case ACTION_DAMAGE: return damage(c, a);
     case ACTION_UPGRADE: return upgrade(c, a);
-    case ACTION_INTERRUPT: return interrupt(c, a);
+    case ACTION_INTERRUPT: return disk_files_interrupt(c, a);
     case ACTION_PAUSE: return pause(c, a);
     case ACTION_HANG: return hang(c, a);
     case ACTION_RESUME: return resume(c, a->node);

@@ -6,6 +6,7 @@
 
 #include "contract.h"
 #include "count.h"
+#include "disk_files.h"
 #include "file_faults.h"
 #include "hash.h"
 #include "hosted.h"
@@ -298,7 +299,7 @@ void process_start(struct cluster *c, node_id id) {
         start_hosted(c, id, &config);
         return;
     }
-    writes_store_again(c, id);
+    disk_files_start(c, id);
     if (c->impl->is_strict) {
         fill_effects(c);
         ambient_current = ambient_of(c, id);
@@ -341,14 +342,16 @@ static void keep_some(struct cluster *c, node_id id, uint32_t kept) {
     }
 }
 
-/* With disk=sectors: the last write that survives is the one in which the node crashes. */
+/* In files, the last write that survives is the one in which the node crashes. */
 static void interrupt_write(struct cluster *c, node_id id, uint32_t kept) {
-    for (uint32_t i = 1; i <= kept; i++) {
-        if (i == kept) c->sectors[id].torn = c->processes[id].torn;
-        writes_store(c, id);
-    }
-    if (kept > 0 && c->processes[id].torn != 0) cluster_note(c, SOMETIMES_WRITE_TORN);
-    c->sectors[id].torn = 0;
+    struct file_disk *d = &c->file_disks[id];
+    for (uint32_t i = 1; i < kept; i++) writes_store(c, id);
+    d->current = d->planned;
+    d->current.torn = c->processes[id].torn;
+    d->planned = (struct interruption){0};
+    if (kept > 0) writes_store(c, id);
+    if (d->is_dead && files_has_tears(d->files)) cluster_note(c, SOMETIMES_WRITE_TORN);
+    file_disk_crash(d);
 }
 
 static uint32_t crash_files(struct cluster *c, node_id id, uint32_t kept) {
@@ -369,13 +372,11 @@ static uint32_t crash_disk(struct cluster *c, node_id id, uint32_t kept) {
     if (kept > 0) cluster_note(c, SOMETIMES_WRITE_KEPT);
     if (kept < unsynced) cluster_note(c, SOMETIMES_WRITE_LOST);
     if (disk->instance != NULL) return crash_files(c, id, kept);
-    if (c->config.disk == DISK_SECTORS) interrupt_write(c, id, kept);
+    if (c->config.disk != DISK_RECORDS) interrupt_write(c, id, kept);
     else if (c->processes[id].torn != 0) keep_some(c, id, kept);
     else
         for (uint32_t i = 0; i < kept; i++) disk_sync(disk);
     disk_lose(disk);
-    if (c->config.disk == DISK_SECTORS && !c->impl->format->read(&c->sectors[id], disk))
-        disk_clear(disk);
     return unsynced - kept;
 }
 
@@ -418,34 +419,6 @@ static bool may_be_damaged(const struct cluster *c, node_id id) {
     return c->config.beyond_promise != 0 || survey_cluster(c, others).is_quorum;
 }
 
-/* A sector cannot be read, has a flipped bit, holds what belongs into another one, or is foreign. */
-static bool choose_sector(struct cluster *c, node_id id, struct action *damage) {
-    enum { KINDS = 4 };
-    uint32_t count = sectors_count(&c->sectors[id]);
-    uint32_t chosen = choice_take(c->choices, CHOICE_DAMAGE, id, 1 + count * KINDS * SECTOR_BITS);
-    if (chosen == 0) return false;
-    damage->nth = 1 + (chosen - 1) % count;
-    uint32_t kind = (chosen - 1) / count % KINDS, detail = (chosen - 1) / count / KINDS;
-    if (kind == 1) damage->u.sector.bit = 1 + detail;
-    if (kind == 2) damage->u.sector.from = 1 + detail % count;
-    if (kind == 3) damage->u.sector.is_foreign = true;
-    /* A foreign sector is only mistaken for a record in the place for which it was written. */
-    if (kind == 3 && detail % 4 != 0) damage->nth = sectors_newest(&c->sectors[id]);
-    return true;
-}
-
-/* A further corruption makes a sector of the log unreadable. It follows only corruptions that cut the
- * log short, because storage.h does not promise to detect the loss of a record along with its mark,
- * and because a lost sector could hide a misplaced one. A torn write also leaves the last record
- * without its mark, so that record is spared. */
-static bool choose_further_sector(struct cluster *c, node_id id, struct action *damage) {
-    const struct sectors *s = &c->sectors[id];
-    if (s->is_ambiguous) return false;
-    uint32_t chosen = choice_take(c->choices, CHOICE_DAMAGE_AGAIN, id, 1 + s->count[s->log]);
-    damage->nth = s->count[0] + chosen;
-    return chosen != 0 && !(s->is_torn && damage->nth >= sectors_newest(s));
-}
-
 /* A crash may damage one record: term and vote, or one of the last entries, of which it is not
  * known yet whether they are committed, or the snapshot before them. A node that cannot recover is
  * lost either way. */
@@ -462,10 +435,9 @@ static bool choose_record(struct cluster *c, enum choice_label label, node_id id
 
 bool process_choose_damage(struct cluster *c, enum choice_label label, struct action *damage) {
     node_id id = damage->node;
-    bool is_chosen = c->config.file_corruption != 0   ? file_faults_choose_damage(c, label, damage)
-                     : c->config.disk != DISK_SECTORS ? choose_record(c, label, id, damage)
-                     : label == CHOICE_DAMAGE         ? choose_sector(c, id, damage)
-                                                      : choose_further_sector(c, id, damage);
+    bool is_chosen = c->config.disk != DISK_RECORDS || c->config.file_corruption != 0
+                         ? file_faults_choose_damage(c, label, damage)
+                         : choose_record(c, label, id, damage);
     return is_chosen && may_be_damaged(c, id);
 }
 
@@ -494,6 +466,7 @@ void process_crash(struct cluster *c, node_id id, uint32_t kept) {
     p->resume_us = 0;
     p->hung_us = 0;
     record_add(c, FACT_CRASH, id)->u.write = lost;
+    if (c->config.disk != DISK_RECORDS) disk_files_load(c, id);
     store_if_chosen(c, id);
     wipe_if_chosen(c, id);
     if (!(c->gone >> id & 1)) damage_if_chosen(c, id);
@@ -506,7 +479,7 @@ void process_crash(struct cluster *c, node_id id, uint32_t kept) {
 void process_wipe(struct cluster *c, node_id id) {
     assert(!c->processes[id].is_alive);
     disk_clear(&c->disks[id]);
-    if (c->config.disk == DISK_SECTORS) sectors_clear(&c->sectors[id]);
+    disk_files_clear(c, id);
     if (c->impl->host != NULL) instance_wipe(c->disks[id].instance);
     c->ruined &= ~node_bit(id);
     record_add(c, FACT_WIPE, id);
@@ -515,18 +488,7 @@ void process_wipe(struct cluster *c, node_id id) {
 /* False: the node cannot start again. */
 static bool damage_disk(struct cluster *c, const struct action *a) {
     struct disk *disk = &c->disks[a->node];
-    if (a->nth != 0 && disk->instance != NULL) return file_faults_damage(c, a);
-    if (a->nth != 0) {
-        struct sectors *s = &c->sectors[a->node];
-        if (a->u.sector.is_foreign) {
-            uint8_t sector[SECTOR_SIZE];
-            c->impl->format->forge(s, a->node, disk, sector);
-            sectors_replace(s, a->nth, sector);
-        } else {
-            sectors_damage(s, a->nth, a->u.sector.from, a->u.sector.bit);
-        }
-        return c->impl->format->read(s, disk);
-    }
+    if (a->nth != 0) return file_faults_damage(c, a);
     if (a->u.index != 0) disk_damage(disk, a->u.index);
     return a->u.index != 0;
 }

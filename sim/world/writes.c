@@ -5,24 +5,18 @@
 #include <string.h>
 
 #include "count.h"
+#include "disk_files.h"
 #include "instance.h"
 #include "schedule.h"
 #include "transport.h"
 
 /* ---- writes become durable ---- */
 
-static void store_sectors(struct cluster *c, node_id id, uint64_t from) {
-    if (c->config.disk != DISK_SECTORS) return;
-    c->impl->format->write(&c->sectors[id], id, &c->disks[id], from);
-}
-
 const struct disk_write *writes_store(struct cluster *c, node_id id) {
     const struct disk_write *w = disk_sync(&c->disks[id]);
-    store_sectors(c, id, w->from);
+    if (c->config.disk != DISK_RECORDS) disk_files_save(c, id, w->from);
     return w;
 }
-
-void writes_store_again(struct cluster *c, node_id id) { store_sectors(c, id, 0); }
 
 static void make_durable(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];

@@ -26,8 +26,6 @@ uint64_t writes_fail(struct cluster *c, node_id id) __attribute__((cold));
 void writes_hang(struct cluster *c, node_id id, uint64_t until_us) __attribute__((cold));
 /* The oldest pending write is on the disk. */
 const struct disk_write *writes_store(struct cluster *c, node_id id);
-/* With disk=sectors: a node that starts stores all that it has found on its disk. */
-void writes_store_again(struct cluster *c, node_id id);
 /* Notes the configurations among the entries from that index on, which a hosted node has changed. */
 void writes_note_members(struct cluster *c, node_id id, uint64_t from);
 /* Finds the last configuration of the log after a start. */

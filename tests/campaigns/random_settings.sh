@@ -44,7 +44,7 @@ node-seed 0 1
 links datagrams tcp
 ids again once
 voters-min 0 1 3 7
-disk records sectors
+disk records sectors files
 liveness-load on off
 observe all calls role log
 command-size 0 24 1KB

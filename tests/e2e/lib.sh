@@ -222,7 +222,7 @@ core_cc() {
 core_objects() (
     mkdir core && cd core || exit 1
     cp "$root"/raft/*.c . && rm example.c
-    for _file in node/node_raft node/raft_bytes node/node_bytes node/disk node/sectors base/text; do cp "$root/sim/$_file.c" .; done
+    for _file in node/node_raft node/raft_bytes node/node_bytes node/disk base/text; do cp "$root/sim/$_file.c" .; done
     core_cc -c ./*.c
 )
 

@@ -21,6 +21,7 @@ exits 0 "$@"
 matches out 'lease 1.*, check-quorum '
 exits 0 run --seeds 1..50 --set spares=0
 expect 0 "links tcp" run --seeds 1..50 --set links=tcp
+expect 0 "disk files" run --seeds 1..20 --set disk=files --nodes 63
 expect 0 "disk sectors" run --seeds 1..50 --set disk=sectors
 
 # --time ends a campaign, unless the seeds run out first.

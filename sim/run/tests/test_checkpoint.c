@@ -125,8 +125,10 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     profile_draw(&request, seed, &config, &odds);
     /* A mutant of the log format leaves traces in the sectors, which loading would remove. */
     if (impl->supports & NODE_IS_MUTANT) config.disk = DISK_RECORDS;
-    /* Loading writes sectors anew (checkpoint.h), so a corruption would hit other data. */
-    if (config.disk == DISK_SECTORS) odds.odds[CHOICE_DAMAGE] = odds.phase_count = 0;
+    /* Loading writes sectors anew (checkpoint.h), so their faults would hit other data. */
+    if (config.disk != DISK_RECORDS)
+        odds.odds[CHOICE_DAMAGE] = odds.odds[CHOICE_TEAR] = odds.odds[CHOICE_INTERRUPT] =
+            odds.phase_count = 0;
     choices_random(&choices, seed, &odds, NULL);
     run_execute(&saved, &config, &choices, &whole);
     uint64_t random = seed;

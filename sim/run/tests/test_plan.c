@@ -56,7 +56,7 @@ Test(plan, every_fault_meets_every_feature) {
         profile_draw(&r, seed, &c, &odds);
         const bool features[FEATURES] = {c.lease_us > 0,
                                          c.links == LINKS_TCP,
-                                         c.disk == DISK_SECTORS,
+                                         c.disk == DISK_FILES,
                                          c.snapshot > c.chunk,
                                          c.compact_after > r.log_max / 4,
                                          c.liveness_load != 0,

@@ -8,7 +8,6 @@
 #include "acts.h"
 #include "nodes.h"
 #include "process.h"
-#include "sectors.h"
 
 /* What CHOICE_DAMAGE asks for; from ENTRY on, the last entry, the one before it, and so on. */
 enum { NOTHING, VOTE, ENTRY };
@@ -143,24 +142,25 @@ Test(cluster, recovering_node_promises_no_vote) {
 /* Goal: a further corruption spares the last record if its mark is torn, because the node would lose a
  * term that the first corruption had left readable. Method: every answer, on a disk of three records. */
 Test(further_corruption, spares_a_record_whose_mark_is_torn) {
-    static const uint8_t sector[SECTOR_SIZE];
     struct cluster *c = cluster_new(&node_raft);
-    struct sectors *s = &c->sectors[1];
-    struct choices choices;
-    c->config = (struct cluster_config){.disk = DISK_SECTORS, .beyond_promise = 1};
-    c->choices = &choices;
-    for (uint32_t torn = 0; torn <= 1; torn++) {
-        sectors_clear(s);
-        for (uint64_t i = 0; i < 3; i++) sectors_write(s, 1, i * SECTOR_SIZE, SECTOR_SIZE, sector);
-        s->torn = torn;
-        sectors_write(s, 0, 0, SECTOR_SIZE, sector);
-        uint32_t hit = 0; /* Bit i: sector i, where the mark is the first. */
+    struct cluster_config config = quiet(3);
+    config.disk = DISK_SECTORS;
+    config.beyond_promise = 1;
+    for (uint32_t is_torn = 0; is_torn <= 1; is_torn++) {
+        struct choices choices;
+        cluster_reset_manual(c, &config);
+        for (int term = 1; term <= 2; term++)
+            cr_assert(cluster_perform(c, &(struct action){.type = ACTION_TIMEOUT, .node = 1}));
+        if (is_torn) cluster_perform(c, &(struct action){.type = ACTION_TEAR, .node = 1, .nth = 2});
+        cluster_perform(c, &(struct action){.type = ACTION_CRASH, .node = 1, .u.crash.kept = 2});
+        uint32_t hit = 0; /* Bit i: sector i, where the marks are the first two. */
+        c->choices = &choices;
         choices_all(&choices, 1);
         do {
             struct action damage = {.type = ACTION_DAMAGE, .node = 1};
             if (process_choose_damage(c, CHOICE_DAMAGE_AGAIN, &damage)) hit |= 1u << damage.nth;
         } while (choices_all_next(&choices));
-        cr_expect_eq(hit, torn ? 0x0c : 0x1c);
+        cr_expect_eq(hit, is_torn ? 0x18 : 0x38);
     }
     cluster_free(c);
 }

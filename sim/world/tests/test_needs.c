@@ -8,13 +8,13 @@
 static struct node_impl needy;
 static const struct node_impl *plain;
 
-static void write_nothing(struct sectors *s, node_id self, const struct disk *d, uint64_t from) {
-    (void)s, (void)self, (void)d, (void)from;
+static void write_nothing(struct file_disk *files, node_id self, const struct disk *d) {
+    (void)files, (void)self, (void)d;
 }
 
 /* The actors get those flags, too. */
 static void claim(uint32_t flags) {
-    static const struct node_format format = {.write = write_nothing};
+    static const struct node_format format = {.start = write_nothing};
     if (world->impl != &needy) needy = *(plain = world->impl);
     needy.supports = NODE_HAS_ALL | NODE_HAS_FORMAT | flags;
     needy.format = &format;
