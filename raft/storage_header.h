@@ -41,14 +41,16 @@ static inline void put_numbers(uint8_t *to, const void *numbers, uint32_t count)
     for (uint32_t i = 0; i < count; i++) {
         uint64_t number;
         memcpy(&number, (const uint8_t *)numbers + (size_t)i * NUMBER_SIZE, NUMBER_SIZE);
-        for (uint32_t byte = 0; byte < NUMBER_SIZE; byte++) *to++ = (uint8_t)(number >> 8 * byte);
+        if (__BYTE_ORDER__ == __ORDER_BIG_ENDIAN__) number = __builtin_bswap64(number);
+        memcpy(to + (size_t)i * NUMBER_SIZE, &number, NUMBER_SIZE);
     }
 }
 
 static inline void get_numbers(const uint8_t *from, void *numbers, uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
-        uint64_t number = 0;
-        for (uint32_t byte = 0; byte < NUMBER_SIZE; byte++) number |= (uint64_t)*from++ << 8 * byte;
+        uint64_t number;
+        memcpy(&number, from + (size_t)i * NUMBER_SIZE, NUMBER_SIZE);
+        if (__BYTE_ORDER__ == __ORDER_BIG_ENDIAN__) number = __builtin_bswap64(number);
         memcpy((uint8_t *)numbers + (size_t)i * NUMBER_SIZE, &number, NUMBER_SIZE);
     }
 }
