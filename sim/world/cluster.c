@@ -1,9 +1,12 @@
-/* cluster.c - questions about the state of a cluster. */
+/* cluster.c - questions about the state of a cluster, and the table of actions. */
 #include "cluster.h"
 
 #include <assert.h>
 
 #include "instance.h"
+
+#define ACTION_ROW(type, words, ...) {.text = (words), .operand = OPERAND_##__VA_ARGS__},
+const struct action_row action_table[ACTION_TYPE_COUNT] = {ACTION_ROWS(ACTION_ROW)};
 
 void cluster_stop(struct cluster *c) {
     for (node_id id = 1; id <= NODE_MAX; id++) {

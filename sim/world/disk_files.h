@@ -1,10 +1,12 @@
-/* disk_files.h - with disk=files or disk=sectors, runs the storage code of a built-in node
- * (sim/node/file_disk.h). Part of the cluster: only its files use it. A failure of that code is a
- * FACT_UNUSABLE. */
+/* disk_files.h - the disks that consist of files (sim/host/files.h), and their faults. A hosted node
+ * always has one, and a built-in node with disk=files or disk=sectors (sim/node/file_disk.h). Part of
+ * the cluster: only its files use it. */
 #ifndef DISK_FILES_H
 #define DISK_FILES_H
 
 #include "cluster.h"
+
+/* ---- the storage code of a built-in node, whose failure is a FACT_UNUSABLE ---- */
 
 /* Does nothing for a disk of records, as does the next one. */
 void disk_files_clear(struct cluster *c, node_id id);
@@ -20,5 +22,20 @@ bool disk_files_load(struct cluster *c, node_id id) __attribute__((cold));
 bool disk_files_may_interrupt(const struct cluster *c, node_id id) __attribute__((cold));
 /* Carries out an ACTION_INTERRUPT. False: it is impossible. */
 bool disk_files_interrupt(struct cluster *c, const struct action *a) __attribute__((cold));
+
+/* ---- other faults ---- */
+
+/* Prepares a hosted node's files for its next event. */
+void disk_files_prepare(struct cluster *c, node_id id);
+/* The action that plans this tear. */
+struct action disk_files_tear(const struct cluster *c, node_id id, struct files_tear tear);
+/* A hosted node that has just restarted may crash at one of the file calls of its recovery. */
+void disk_files_interrupt_recovery(struct cluster *c, node_id id) __attribute__((cold));
+
+/* Chooses the sector of an ACTION_DAMAGE, and what happens to it. False: none was chosen. */
+bool disk_files_choose_damage(struct cluster *c, enum choice_label label, struct action *damage)
+    __attribute__((cold));
+/* Carries out that action. False: the node refuses to start from the result. */
+bool disk_files_damage(struct cluster *c, const struct action *damage) __attribute__((cold));
 
 #endif

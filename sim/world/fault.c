@@ -10,7 +10,6 @@
 #include "client.h"
 #include "command.h"
 #include "disk_files.h"
-#include "file_faults.h"
 #include "hash.h"
 #include "node_hosted.h"
 #include "node_mixed.h"
@@ -44,7 +43,7 @@ static bool interrupt(struct cluster *c, node_id id, enum choice_label label, ui
     for (uint32_t i = 0; i < count; i++) {
         uint32_t place = choice_take(c->choices, CHOICE_CRASH_KEEP, id, 2 * UNSYNCED * SECTORS);
         struct files_tear part = {1 + place / 2 / SECTORS, place / 2 % SECTORS, place % 2 != 0};
-        struct action tear = file_faults_tear(c, id, part);
+        struct action tear = disk_files_tear(c, id, part);
         action_perform(c, &tear);
     }
     return action_perform(c, &(struct action){.type = ACTION_INTERRUPT,
@@ -74,7 +73,7 @@ static void tear(struct cluster *c, node_id id) {
 static uint32_t choose_kept(struct cluster *c, node_id id) {
     const struct files_loss loss = process_choose_loss(c, id);
     for (uint32_t i = 0; i < loss.tear_count; i++) {
-        const struct action tear = file_faults_tear(c, id, loss.tears[i]);
+        const struct action tear = disk_files_tear(c, id, loss.tears[i]);
         action_perform(c, &tear);
     }
     return loss.kept;
@@ -156,7 +155,7 @@ void fault_restart(struct cluster *c, node_id id) {
     action_perform(c, &(struct action){.type = ACTION_RESTART, .node = id});
     if (is_corrupt && c->processes[id].is_alive)
         c->processes[id].crash_before = choice_take(c->choices, CHOICE_RELAPSE, id, CRASH_POINTS);
-    if (c->impl->host != NULL && c->processes[id].is_alive) file_faults_interrupt(c, id);
+    if (c->impl->host != NULL && c->processes[id].is_alive) disk_files_interrupt_recovery(c, id);
 }
 
 /* A stall may last into the liveness phase. It is at most a quarter of an election timeout, so that

@@ -4,7 +4,6 @@
 #include <assert.h>
 
 #include "disk_files.h"
-#include "file_faults.h"
 #include "instance.h"
 #include "machine.h"
 #include "node_hosted.h"
@@ -379,7 +378,7 @@ static void report_all(const struct cluster *c, const struct action *a, uint32_t
     const struct fact *facts = c->record.facts + fact_from;
     if (c->crashed.u.crash.point != CRASH_NONE) {
         for (uint32_t i = 0; i < c->crashed_loss.tear_count; i++) {
-            struct action tear = file_faults_tear(c, c->crashed.node, c->crashed_loss.tears[i]);
+            struct action tear = disk_files_tear(c, c->crashed.node, c->crashed_loss.tears[i]);
             report(c, &(struct performed){.action = &tear, .facts = facts, .is_early = true});
         }
         report(c, &(struct performed){.action = &c->crashed, .facts = facts});

@@ -7,7 +7,6 @@
 #include "contract.h"
 #include "count.h"
 #include "disk_files.h"
-#include "file_faults.h"
 #include "hash.h"
 #include "hosted.h"
 #include "instance.h"
@@ -213,7 +212,7 @@ static void __attribute__((noinline)) step_hosted(struct cluster *c, node_id id,
     struct process *p = &c->processes[id];
     bool was_busy = cluster_backlog(c, id) > 0;
     c->disks[id].instance->wall_offset_us = cluster_wall_offset_us(c, id);
-    file_faults_prepare(c, id);
+    disk_files_prepare(c, id);
     c->impl->step(cluster_node(c, id), event, &c->effects);
     bool is_whole = hosted_step(c, id, event, was_busy);
     c->steps++;
@@ -271,7 +270,7 @@ static void start_hosted(struct cluster *c, node_id id, const struct node_config
     struct process *p = &c->processes[id];
     p->applied = p->state = 0;
     node_options_set_instance(c, config, c->disks[id].instance);
-    file_faults_prepare(c, id);
+    disk_files_prepare(c, id);
     c->impl->start(cluster_node(c, id), config, &c->disks[id], &c->effects);
     hosted_start(c, id);
     if (c->effects.has_more) go_on_later(c, id);
@@ -436,7 +435,7 @@ static bool choose_record(struct cluster *c, enum choice_label label, node_id id
 bool process_choose_damage(struct cluster *c, enum choice_label label, struct action *damage) {
     node_id id = damage->node;
     bool is_chosen = c->config.disk != DISK_RECORDS || c->config.file_corruption != 0
-                         ? file_faults_choose_damage(c, label, damage)
+                         ? disk_files_choose_damage(c, label, damage)
                          : choose_record(c, label, id, damage);
     return is_chosen && may_be_damaged(c, id);
 }
@@ -488,7 +487,7 @@ void process_wipe(struct cluster *c, node_id id) {
 /* False: the node cannot start again. */
 static bool damage_disk(struct cluster *c, const struct action *a) {
     struct disk *disk = &c->disks[a->node];
-    if (a->nth != 0) return file_faults_damage(c, a);
+    if (a->nth != 0) return disk_files_damage(c, a);
     if (a->u.index != 0) disk_damage(disk, a->u.index);
     return a->u.index != 0;
 }

@@ -364,6 +364,7 @@ static uint64_t fact_value(const struct fact *fact) {
     case FACT_REFUSE:
     case FACT_LOG:
     case FACT_PANIC:
+    case FACT_UNUSABLE:
     case FACT_CONTRACT: return 0;
     case FACT_DAMAGE: return fact->u.damaged;
     }
