@@ -81,7 +81,9 @@ static void check_quorum(struct checks *k, const struct observation *o) {
 static bool has_decided(const struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     if (after->commit <= before->commit) return false;
-    if (o->fact->type == FACT_STEP && o->step->effects->apply_snapshot) return false;
+    bool is_own_snapshot = k->is_reported && after->role == NODE_LEADER; /* It starts as leader. */
+    if (o->fact->type == FACT_STEP && o->step->effects->apply_snapshot && !is_own_snapshot)
+        return false;
     if (!shadow_holds(&k->nodes[o->node].memory, after->commit)) return false;
     if (before->role == NODE_LEADER && before->term == after->term) return true;
     if (k->is_reported && after->role == NODE_LEADER) return after->commit > k->chain.last;

@@ -103,10 +103,14 @@ static void check_reported_votes(struct checks *k, const struct observation *o) 
 
 void check_election_won(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
+    /* A leader that has stored its victory may resume its term after a restart, as in openraft. Its
+     * votes were counted then, perhaps by another configuration. */
+    const struct leader_record *r = leader_of(k, o->after->term);
+    bool resumes = k->is_reported && o->before->term == 0 && r != NULL && r->leader == o->node;
     note_leader(k, o);
     n->commit_count = 0;
-    check_votes(k, o);
-    if (k->is_reported) check_reported_votes(k, o);
+    if (!resumes) check_votes(k, o);
+    if (!resumes && k->is_reported) check_reported_votes(k, o);
     check_completeness(k, o);
     const struct node_members *m = shadow_acting(k, o->node);
     bool is_alone = m->voters == node_bit(o->node) && m->outgoing == 0;

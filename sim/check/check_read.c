@@ -43,8 +43,15 @@ void check_read_begin(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     uint64_t handle = o->fact->u.read.handle;
     struct read_record *read = record_of_read(k, handle);
-    if (read != NULL && read->handle < handle)
-        *read = (struct read_record){handle, cluster_stamp(c)};
+    node_id id = o->step->node;
+    if (read != NULL && read->handle < handle) {
+        *read = (struct read_record){.handle = handle, .stamp = cluster_stamp(c)};
+        if (k->is_reported) {
+            read->leader = cluster_view(c, id)->role == NODE_LEADER ? id : 0;
+            read->members = *shadow_acting(k, id);
+            read->acts_at = shadow_acts_at(&k->nodes[id]);
+        }
+    }
     if (c->goal.stage != GOAL_STAY || !(c->core >> o->step->node & 1)) return;
     k->nodes[o->step->node].read.awaited = handle;
     k->nodes[o->step->node].read.awaited_us = c->clock_us;
@@ -131,6 +138,32 @@ static void check_lease(struct checks *k, const struct observation *o) {
                    .target = r->successor);
 }
 
+static node_set replied_since(const struct checks *k, node_id leader, uint64_t stamp) {
+    node_set replied = node_bit(leader);
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (k->nodes[leader].read.echo[id] >= stamp) replied |= node_bit(id);
+    return replied;
+}
+
+/* A node may count the replies to a read in a task of its own, which outlasts its configuration or
+ * its leadership. A quorum of any configuration since the read began rules out a leader that was
+ * elected before. */
+static bool is_confirmed_late(const struct checks *k, const struct observation *o,
+                              const struct read_record *read) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    bool has_led = read->leader == o->node;
+    if (!k->is_reported || (!has_led && o->after->role != NODE_LEADER)) return false;
+    node_set replied = replied_since(k, o->node, read->stamp);
+    if (has_led && cluster_is_quorum(o->cluster, QUORUM_COMMIT, &read->members, replied))
+        return true;
+    uint64_t first = read->acts_at > n->memory.base ? read->acts_at : n->memory.base;
+    for (uint64_t i = first; i <= shadow_acts_at(n); i++) {
+        const struct node_members *m = shadow_members_at(k, o->node, &n->memory, i);
+        if (cluster_is_quorum(o->cluster, QUORUM_COMMIT, m, replied)) return true;
+    }
+    return false;
+}
+
 static void report_unconfirmed(struct checks *k, const struct observation *o,
                                const struct read_record *read) {
     uint32_t client = client_of(read->handle);
@@ -139,9 +172,7 @@ static void report_unconfirmed(struct checks *k, const struct observation *o,
                    .term = o->after->term);
         return;
     }
-    node_set replied = node_bit(o->node);
-    for (node_id id = 1; id <= k->node_count; id++)
-        if (k->nodes[o->node].read.echo[id] >= read->stamp) replied |= node_bit(id);
+    node_set replied = replied_since(k, o->node, read->stamp);
     struct minority m = shadow_minority(shadow_acting(k, o->node), replied);
     check_fail(&k->found, MESSAGE_LEADER_UNCONFIRMED, .node = o->node, .client = client,
                .term = o->after->term, .count = m.count, .size = m.size, .group = m.kind);
@@ -158,7 +189,7 @@ void check_read_serve(struct checks *k, const struct observation *o) {
         k->has_lease_read = true;
         check_lease(k, o);
     } else if (has_direct_replies(o) && k->nodes[o->node].read.licensed < read->stamp) {
-        report_unconfirmed(k, o, read);
+        if (!is_confirmed_late(k, o, read)) report_unconfirmed(k, o, read);
     }
 }
 

@@ -104,6 +104,10 @@ struct client_shadow {
 /* A read, and the stamp of its first request. */
 struct read_record {
     uint64_t handle, stamp;
+    /* Only if nodes report: the asked node's configuration then, as of the entry `acts_at`. */
+    struct node_members members;
+    uint64_t acts_at;
+    node_id leader; /* The asked node, if it was a leader then; else 0. */
 };
 enum { CHECK_READS_MAX = 16 }; /* A read is not checked once its client is this far ahead. */
 

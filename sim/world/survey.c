@@ -1,6 +1,8 @@
 /* survey.c - reads the logs of all nodes for the configurations that still matter. */
 #include "survey.h"
 
+#include "node_hosted.h"
+
 /* ---- the log of a node: in memory, or what it will start from ---- */
 
 static uint64_t base_of(const struct cluster *c, node_id id) {
@@ -61,9 +63,11 @@ static void survey_members(const struct cluster *c, struct survey *s,
     s->is_any_quorum = s->is_any_quorum || can_act(c, &next, s->set);
 }
 
-/* A hosted node that is busy may hold a configuration that its view does not show yet. */
+/* A hosted node that is busy may hold a configuration that its view does not show yet. One with
+ * tasks may be busy at any time. */
 static void survey_hosted(const struct cluster *c, struct survey *s) {
     survey_members(c, s, &c->committed_members);
+    if (node_has_tasks(c->impl)) survey_members(c, s, &c->requested_members);
     for (node_id id = 1; id <= cluster_count(c); id++)
         if (cluster_backlog(c, id) > 0) survey_members(c, s, &c->requested_members);
 }

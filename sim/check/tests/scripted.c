@@ -12,7 +12,7 @@
 #include "text.h"
 
 struct received received;
-bool has_forgetful_start, has_panicking_probe;
+bool has_forgetful_start, has_panicking_probe, has_resuming_start;
 struct cluster *cluster;
 
 struct object {
@@ -76,8 +76,12 @@ static void *start(struct host *h, const struct host_config *config) {
     o->host = h;
     o->file = h->open(h, "state", HOST_CREATE);
     if (!has_forgetful_start) h->pread(h, o->file, &o->state, sizeof o->state, 0);
-    o->state.status.role = HOST_FOLLOWER;
-    o->state.status.commit = 0;
+    if (has_resuming_start && !config->is_probe) {
+        play(o);
+    } else {
+        o->state.status.role = HOST_FOLLOWER;
+        o->state.status.commit = 0;
+    }
     if (config->is_probe && has_panicking_probe) h->panic(h, "Corrupt", "bad record");
     if (!config->is_probe) objects[config->id] = o;
     return o;

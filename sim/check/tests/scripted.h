@@ -63,6 +63,7 @@ extern struct received {
     struct host_schedule schedule;
 } received;
 extern bool has_forgetful_start, has_panicking_probe;
+extern bool has_resuming_start; /* It keeps the saved role and commit index, and makes calls. */
 extern struct cluster *cluster;
 
 /* The declarations of the next cluster. Its functions are set already. */

@@ -5,6 +5,7 @@
 
 #include "command.h"
 #include "scripted.h"
+#include "transport.h"
 
 #define EXPECT(signature) cr_assert_str_eq(finding(), signature)
 
@@ -356,6 +357,63 @@ Test(log, a_removed_leader_steps_down_when_its_stall_ends) {
     cluster->clock_us += 1;
     replicate(1, 0);
     EXPECT("configuration/leader-not-voter");
+}
+
+/* n3, which the new configuration needs, has not voted. */
+Test(log, only_the_elected_leader_resumes_its_term_after_a_restart) {
+    has_resuming_start = true;
+    for (uint64_t term = 1; term <= 2; term++) {
+        begin_change(0, 0xa, 1);
+        node(1)->status.term = term;
+        EVENT(1, SAVE, SYNC);
+        crash(1, 1);
+        restart(1);
+        EXPECT(term == 1 ? "" : "election-safety/too-few-votes");
+    }
+}
+
+Test(log, a_leader_may_restore_its_snapshot_and_commit_as_it_starts) {
+    has_resuming_start = true;
+    for (node_id copies = 1; copies <= 2; copies++) {
+        begin_at(2);
+        elect(2);
+        replicate(2, 1);
+        commit(1);
+        EVENT(1, APPLY(1, 1), SNAPSHOT);
+        replicate(copies, 0);
+        node(1)->status.commit = 2;
+        EVENT(1, SAVE, SYNC);
+        crash(1, 1);
+        cr_assert(ACT(RESTART, 1, RESTORE(1)));
+        while (ACT(CONTINUE, 1, NOTHING)) continue;
+        EXPECT(copies == 2 ? "" : "commit-quorum/too-few-copies");
+    }
+}
+
+/* n1 asks n2 to confirm a read. Before the reply, it steps down, or appends a configuration without
+ * n2. */
+Test(log, a_read_may_be_confirmed_by_the_quorum_with_which_it_began) {
+    for (int variant = 0; variant < 4; variant++) {
+        bool steps_down = variant & 1, is_answered = variant & 2;
+        begin_change(0, 0, 0);
+        transport_begin_stamps(cluster);
+        struct action read = {.type = ACTION_READ, .node = 1};
+        read.u.request.command = command_of(1, 1);
+        perform_with(read, OPS(SEND(2)));
+        struct action request = {.type = ACTION_DELIVER, .source = 1, .node = 2, .nth = 1};
+        perform_with(request, OPS(SEND(1)));
+        if (steps_down) {
+            vote(1, 2, 0);
+        } else {
+            append(1, 0);
+            node(1)->log[2].members.voters = node(1)->status.members.voters = 0xa;
+        }
+        store(1);
+        EVENT(1, NOTHING);
+        if (is_answered) deliver(2, 1);
+        EVENT(1, SERVE);
+        cr_assert_eq(strstr(finding(), "read-quorum/") == NULL, is_answered, "%s", finding());
+    }
 }
 
 Test(log, only_the_committed_command_is_applied) {
