@@ -73,6 +73,14 @@ lint_go() {
     for module in $(sources go.mod $outside); do (cd "$(dirname "$module")" && go vet ./...) || return 1; done
 }
 
+lint_rust() {
+    for manifest in $(sources Cargo.toml $outside); do
+        cargo fmt --check --manifest-path "$manifest" &&
+            CARGO_TARGET_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/cargo \
+                cargo clippy --quiet --locked --all-targets --manifest-path "$manifest" -- -D warnings || return 1
+    done
+}
+
 lint_sdk() {
     ninja -C "$build" --quiet raftsim || return 1
     code=0
@@ -83,7 +91,7 @@ lint_sdk() {
 }
 
 failed=
-for language in c outside javascript shell python go sdk; do
+for language in c outside javascript shell python go rust sdk; do
     "lint_$language" || failed="$failed $language"
 done
 [ -z "$failed" ] || { echo "lint failed:$failed"; exit 1; }

@@ -1,0 +1,10 @@
+#!/bin/sh
+# build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter as a shared library.
+# shellcheck source=adapters/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=adapters/cargo_lib.sh
+. "$here/../cargo_lib.sh"
+case $version in
+'' | 0.7.*) cargo_build raft ;;
+*) unsupported "the adapter supports raft-rs 0.7, not $version" ;;
+esac

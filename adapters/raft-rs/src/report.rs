@@ -1,0 +1,112 @@
+//! Describes the library's state and messages to raftsim's checks and traces.
+use crate::store::Store;
+use protobuf::Message as _;
+use raft::eraftpb::{ConfChangeType::*, MessageType::*};
+use raft::prelude::*;
+use raft::StateRole;
+use raftsim::{Host, Members, NodeId, NodeSet, Promise, Role};
+
+pub fn status(raft: &Raft<Store>) -> raftsim::Status {
+    let store = raft.store();
+    let mut status = raftsim::Status {
+        role: match raft.state {
+            StateRole::Follower => Role::Follower,
+            StateRole::PreCandidate => Role::PreCandidate,
+            StateRole::Candidate => Role::Candidate,
+            StateRole::Leader => Role::Leader,
+        },
+        term: raft.term,
+        vote: raft.vote as NodeId,
+        leader: raft.leader_id as NodeId,
+        commit: raft.raft_log.committed,
+        base: store.base().index,
+        base_term: store.base().term,
+        last: raft.raft_log.last_index(),
+        members: members(&store.conf),
+        transfer: raft.lead_transferee.unwrap_or(0) as NodeId,
+        ..Default::default()
+    };
+    for (&id, progress) in raft.prs().iter().filter(|_| raft.state == StateRole::Leader) {
+        status.match_index[id as usize] = progress.matched;
+    }
+    status
+}
+
+pub fn members(conf: &ConfState) -> Members {
+    let set = |ids: &[u64]| ids.iter().map(|&id| id as NodeId).collect::<NodeSet>();
+    let learners = NodeSet(set(&conf.learners).0 | set(&conf.learners_next).0);
+    Members { voters: set(&conf.voters), outgoing: set(&conf.voters_outgoing), learners }
+}
+
+pub fn change_of(entry: &Entry) -> Option<ConfChangeV2> {
+    let is_change = entry.entry_type == EntryType::EntryConfChangeV2;
+    is_change.then(|| ConfChangeV2::parse_from_bytes(&entry.data).expect("a valid change"))
+}
+
+/// A change holds only differences, so its result follows from all changes since the snapshot.
+pub fn entry(store: &Store, index: u64) -> raftsim::Entry {
+    let entry = store.entry(index);
+    if entry.entry_type == EntryType::EntryNormal {
+        return raftsim::Entry::new(entry.term, &entry.data);
+    }
+    let mut m = members(store.base().get_conf_state());
+    for change in (store.base().index + 1..=index).filter_map(|i| change_of(store.entry(i))) {
+        m.outgoing = change.enter_joint().map_or(NodeSet(0), |_| m.voters);
+        for single in &change.changes {
+            let bit = |kind| u64::from(single.change_type == kind) << single.node_id;
+            m.voters.0 = m.voters.0 & !(1 << single.node_id) | bit(AddNode);
+            m.learners.0 = m.learners.0 & !(1 << single.node_id) | bit(AddLearnerNode);
+        }
+    }
+    raftsim::Entry { term: entry.term, command: 0, members: m }
+}
+
+/// Returns what the receiver of a message will rely on. The log must still be that of its `Ready`.
+pub fn promise(store: &Store, m: &Message) -> Option<Promise> {
+    let (term, index, to) = (m.term, m.index, m.to as NodeId);
+    match m.msg_type {
+        _ if m.reject => None,
+        MsgRequestVote => Some(Promise::Vote { term, candidate: m.from as NodeId }),
+        MsgRequestVoteResponse => Some(Promise::Vote { term, candidate: to }),
+        // The message has the term of the election that would follow.
+        MsgRequestPreVoteResponse => Some(Promise::PreVote { term: term - 1, candidate: to }),
+        MsgAppendResponse if index > 0 => {
+            store.term(index).ok().map(|index_term| Promise::Append { term, index, index_term })
+        }
+        _ => None,
+    }
+}
+
+/// Returns the word that scenarios use for a type of message.
+pub fn name(kind: MessageType) -> &'static str {
+    match kind {
+        MsgAppend => "append",
+        MsgAppendResponse => "append-reply",
+        MsgRequestVote => "vote",
+        MsgRequestVoteResponse => "vote-reply",
+        MsgRequestPreVote => "pre-vote",
+        MsgRequestPreVoteResponse => "pre-vote-reply",
+        MsgSnapshot => "snapshot",
+        MsgHeartbeat => "heartbeat",
+        MsgHeartbeatResponse => "heartbeat-reply",
+        MsgTimeoutNow => "timeout-now",
+        MsgReadIndex => "read-index",
+        MsgReadIndexResp => "read-index-reply",
+        _ => "other",
+    }
+}
+
+/// Passes the library's log lines to traces. Its debug lines would show its own random timeouts.
+pub struct TraceLog;
+
+impl slog::Drain for TraceLog {
+    type Ok = ();
+    type Err = slog::Never;
+
+    fn log(&self, record: &slog::Record, _: &slog::OwnedKVList) -> Result<(), slog::Never> {
+        if let Some(host) = Host::current().filter(|_| record.level() <= slog::Level::Info) {
+            host.log(record.msg());
+        }
+        Ok(())
+    }
+}
