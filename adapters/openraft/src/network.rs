@@ -1,0 +1,88 @@
+//! The library's three RPCs. It sets their timeouts itself.
+use crate::{decode, encode, store::Store, Raft, Types, Vote};
+use openraft::error::{Infallible, InstallSnapshotError, RPCError, RaftError, RemoteError};
+use openraft::{network::RPCOption, raft::*, MessageSummary, RaftNetwork, RaftNetworkFactory};
+use raftsim::{task, Promise};
+use serde::{de::DeserializeOwned, Deserialize, Serialize};
+use std::error::Error;
+
+type Reply<T, E = Infallible> = Result<T, RPCError<u32, (), RaftError<u32, E>>>;
+type Append = AppendEntriesRequest<Types>;
+
+#[derive(Serialize, Deserialize)]
+enum Request {
+    Vote(VoteRequest<u32>),
+    Append(Append),
+    Snapshot(InstallSnapshotRequest<Types>),
+}
+
+/// The client of one peer, and also the factory of clients.
+pub struct Peer(pub u32);
+
+impl RaftNetworkFactory<Types> for Peer {
+    type Network = Self;
+
+    async fn new_client(&mut self, target: u32, _: &()) -> Self {
+        Self(target)
+    }
+}
+
+impl RaftNetwork<Types> for Peer {
+    async fn vote(&mut self, r: VoteRequest<u32>, _: RPCOption) -> Reply<VoteResponse<u32>> {
+        self.call(Request::Vote(r)).await
+    }
+    async fn append_entries(&mut self, r: Append, _: RPCOption) -> Reply<AppendEntriesResponse<u32>> {
+        self.call(Request::Append(r)).await
+    }
+    async fn install_snapshot(
+        &mut self,
+        r: InstallSnapshotRequest<Types>,
+        _: RPCOption,
+    ) -> Reply<InstallSnapshotResponse<u32>, InstallSnapshotError> {
+        self.call(Request::Snapshot(r)).await
+    }
+}
+
+impl Peer {
+    async fn call<T: DeserializeOwned, E: DeserializeOwned + Error>(&self, request: Request) -> Reply<T, E> {
+        let label = std::fmt::from_fn(|f| match &request {
+            Request::Vote(r) => write!(f, "vote {}", r.summary()),
+            Request::Append(r) => write!(f, "append {}", r.summary()),
+            Request::Snapshot(r) => {
+                write!(f, "snapshot {} {:?} offset {}", r.vote, r.meta.last_log_id.map(|id| id.index), r.offset)
+            }
+        });
+        let promise = if let Request::Vote(r) = &request { promise(r.vote) } else { None };
+        let reply: Result<T, _> = decode(&task::call(self.0, &encode(&request), label, promise).await);
+        Ok(reply.map_err(|error| RemoteError::new(self.0, error))?)
+    }
+}
+
+fn promise(vote: Vote) -> Option<Promise> {
+    Some(Promise::Vote { term: vote.leader_id.term, candidate: vote.leader_id.voted_for? })
+}
+
+pub async fn serve(raft: Raft, store: Store, call: task::Call) {
+    match decode(&call.request) {
+        Request::Vote(request) => {
+            let reply = raft.vote(request).await;
+            let granted = reply.iter().find(|reply| reply.vote_granted).map(|reply| reply.vote);
+            let mut state = store.state.borrow_mut();
+            state.is_vote_unsent &= granted != Some(state.vote);
+            let label = format_args!("vote-reply granted {}", granted.is_some());
+            call.reply(&encode(&reply), label, granted.and_then(promise));
+        }
+        Request::Append(request) => {
+            let term = request.vote.leader_id.term;
+            let last = request.entries.last().map(|entry| entry.log_id).or(request.prev_log_id);
+            let reply = raft.append_entries(request).await;
+            let promise = last.filter(|id| id.index > 0 && reply == Ok(AppendEntriesResponse::Success));
+            let promise = promise.map(|id| Promise::Append { term, index: id.index, index_term: id.leader_id.term });
+            call.reply(&encode(&reply), format_args!("append-reply {reply:?}"), promise);
+        }
+        Request::Snapshot(request) => {
+            let reply = raft.install_snapshot(request).await;
+            call.reply(&encode(&reply), format_args!("snapshot-reply accepted {}", reply.is_ok()), None);
+        }
+    }
+}
