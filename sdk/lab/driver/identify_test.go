@@ -32,7 +32,7 @@ func entriesAfter(base int) (log []plainEntry) {
 }
 
 type flat struct {
-	mu                                  sync.Mutex
+	sync.Mutex
 	votedFor, votes                     int
 	log                                 []plainEntry
 	commitIndex, lastApplied            int
