@@ -3,7 +3,6 @@
 package main
 
 import (
-	"encoding/binary"
 	"io"
 	"reflect"
 	"time"
@@ -18,9 +17,8 @@ const timeout = 200 * time.Millisecond
 
 func init() {
 	goroutines.Register(raftsim.Declaration{
-		Level: 3,
-		Capabilities: raftsim.Snapshots | raftsim.Membership | raftsim.Reads | raftsim.Transfers |
-			raftsim.CheckQuorum | preVoteCapability,
+		Level:        3,
+		Capabilities: raftsim.Snapshots | raftsim.Membership | raftsim.Reads | raftsim.Transfers | raftsim.CheckQuorum | preVote,
 		Requirements: raftsim.EqualOptions, // The leader's lease cannot be disabled.
 		// A follower's timer takes up to two timeouts, and then looks back for one.
 		Heartbeat: timeout / 5, ElectionMin: timeout, ElectionMax: 3 * timeout,
@@ -30,26 +28,23 @@ func init() {
 func main() {}
 
 type node struct {
-	*store
-	host   *goroutines.Host
-	config raftsim.Config
-	raft   *raft.Raft
-	rpcs   chan raft.RPC
-	turn   chan bool // A lock that keeps proposals in order.
-
+	store
+	host          *goroutines.Host
+	config        raftsim.Config
+	raft          *raft.Raft
+	rpcs          chan raft.RPC
 	onHeartbeat   func(raft.RPC)
+	proposer      chan bool // A lock that keeps proposals in order.
 	verifiesReads bool
 	barrierTerm   uint64 // The last term in which this node has applied a barrier.
 
-	// These are only for Status.
-	commit, latest, latestIndex          reflect.Value // Private fields, which older releases do not export.
-	preVoteTerm, electionTerm, matchTerm uint64
-	transfer                             raftsim.ID
-	match                                [raftsim.NodeMax + 1]uint64
+	commit, latest, latestIndex         reflect.Value // Private fields, for which older releases have no getter.
+	preVoteTerm, electionTerm, transfer uint64
+	match                               [raftsim.NodeMax + 1]uint64
 }
 
 func start(host *goroutines.Host, config raftsim.Config) *node {
-	n := &node{host: host, config: config, rpcs: make(chan raft.RPC), turn: make(chan bool, 1)}
+	n := &node{host: host, config: config, rpcs: make(chan raft.RPC), proposer: make(chan bool, 1)}
 	options := raft.DefaultConfig()
 	options.LocalID, _ = name(config.ID)
 	options.HeartbeatTimeout, options.ElectionTimeout, options.LeaderLeaseTimeout = timeout, timeout, timeout
@@ -59,148 +54,141 @@ func start(host *goroutines.Host, config raftsim.Config) *node {
 		options.Logger = hclog.New(&hclog.LoggerOptions{Output: host.Logger().Writer(), DisableTime: true})
 	}
 	configurePreVote(options, config.PreVote)
-	n.store = openStore(host.Host, func(s *store) {
-		var first raft.Configuration
-		for _, id := range config.Voters.IDs() {
-			server, address := name(id)
-			first.Servers = append(first.Servers, raft.Server{ID: server, Address: address})
-		}
-		if config.Voters.Has(config.ID) {
-			must(raft.BootstrapCluster(options, s, s, s, n, first))
-		}
-	})
-	if config.IsProbe {
+	if n.recover(options); config.IsProbe {
 		return n
 	}
-	// VerifyLeader has a bug that ends most runs in which it is used, so most nodes read by Barrier.
-	n.verifiesReads = host.Rand().Intn(16) == 0
-	n.raft = get(raft.NewRaft(options, n, n, n, n, n))
+	// A bug in VerifyLeader ends most runs in which it is used, so most nodes read by Barrier.
+	n.raft, n.verifiesReads = get(raft.NewRaft(options, n, n, n, n, n)), host.Rand().Intn(16) == 0
 	private := reflect.ValueOf(n.raft).Elem()
-	n.commit = private.FieldByName("commitIndex")
-	n.latest = private.FieldByName("configurations").FieldByName("latest")
-	n.latestIndex = private.FieldByName("configurations").FieldByName("latestIndex")
+	n.commit, private = private.FieldByName("commitIndex"), private.FieldByName("configurations")
+	n.latest, n.latestIndex = private.FieldByName("latest"), private.FieldByName("latestIndex")
 	return n
 }
 
-// ---- requests ----
+// recover reads the store. It bootstraps a new voter in memory, which makes that one atomic write.
+func (n *node) recover(options *raft.Config) {
+	disk, records, err := raftsim.OpenRecordLog(n.host.Host, "wal")
+	must(err)
+	for _, data := range records {
+		n.add(*decode(data, &record{}))
+	}
+	if n.writer = make(chan bool, 1); len(records) == 0 && n.config.Voters.Has(n.config.ID) {
+		var first raft.Configuration
+		for _, id := range n.config.Voters.IDs() {
+			server, address := name(id)
+			first.Servers = append(first.Servers, raft.Server{ID: server, Address: address})
+		}
+		must(raft.BootstrapCluster(options, n, n, n, n, first))
+		must(disk.Append(encode(&n.record)))
+	}
+	n.disk, n.appended = disk, len(records)
+	n.updateStatus(true)
+}
 
 func (n *node) Propose(request uint64, command raftsim.Command) {
-	n.turn <- true
+	n.proposer <- true
 	future := n.raft.Apply(command, timeout)
-	<-n.turn
-	if err := future.Error(); err == nil {
+	<-n.proposer
+	n.reply(request, future.Error())
+}
+
+func (n *node) reply(request uint64, err error) {
+	if err == nil {
 		n.host.Reply(request, raftsim.OK)
+	} else if n.host.Logf("%v", err); err != raft.ErrLeadershipLost { // That one leaves the outcome unknown.
+		n.host.Refuse(request, number(n.raft.Leader()))
 	} else {
-		n.fail(request, err)
-	}
-}
-
-func (n *node) fail(request uint64, err error) {
-	if n.host.Logf("%v", err); err == raft.ErrLeadershipLost {
 		n.host.Reply(request, raftsim.Unknown)
-	} else {
-		n.host.Refuse(request, number(n.raft.Leader()))
 	}
 }
 
-// Read waits for a barrier, or like Consul for one barrier in each term and then for VerifyLeader.
+// Read waits for a barrier, or for one barrier in each term and after that for VerifyLeader.
 func (n *node) Read(request uint64) {
-	term, check := n.term, raft.Future(nil)
+	term, confirm := n.Term, func() raft.Future { return n.raft.Barrier(timeout) }
 	if n.verifiesReads && n.barrierTerm == term {
-		check = n.raft.VerifyLeader()
+		confirm = n.raft.VerifyLeader
+	}
+	if confirm().Error() != nil || n.Term != term {
+		n.reply(request, raft.ErrNotLeader)
 	} else {
-		check = n.raft.Barrier(timeout)
+		n.barrierTerm = term
+		n.reply(request, nil)
 	}
-	if check.Error() != nil || n.term != term {
-		n.host.Refuse(request, number(n.raft.Leader()))
-		return
-	}
-	n.barrierTerm = term
-	n.host.Reply(request, raftsim.OK)
 }
 
+// Transfer refuses a target that is not a voter, which the library leaves to its caller.
 func (n *node) Transfer(request uint64, target raftsim.ID) {
-	// The library leaves it to its caller to name a voter.
-	if !n.configuration().Voters.Has(target) || n.raft.LeadershipTransferToServer(name(target)).Error() != nil {
+	if !n.members().Voters.Has(target) || n.raft.LeadershipTransferToServer(name(target)).Error() != nil {
 		n.host.Refuse(request, number(n.raft.Leader()))
 	}
 }
 
 // Change refuses to change more than one server, because the library has no joint configurations.
 func (n *node) Change(request uint64, wanted raftsim.Members, _ bool) {
-	now, index := n.configuration(), n.latestIndex.Uint()
+	now, index := n.members(), n.latestIndex.Uint()
 	changed := (now.Voters ^ wanted.Voters) | (now.Learners ^ wanted.Learners)
-	if changed.Len() != 1 {
+	switch id, address := name(append(changed.IDs(), 0)[0]); {
+	case changed.Len() != 1:
 		n.host.Refuse(request, number(n.raft.Leader()))
-		return
-	}
-	var future raft.IndexFuture
-	switch id, address := name(changed.IDs()[0]); {
 	case wanted.Voters&changed != 0:
-		future = n.raft.AddVoter(id, address, index, timeout)
+		n.reply(request, n.raft.AddVoter(id, address, index, timeout).Error())
 	case wanted.Learners&changed == 0:
-		future = n.raft.RemoveServer(id, index, timeout)
+		n.reply(request, n.raft.RemoveServer(id, index, timeout).Error())
 	case now.Voters&changed != 0:
-		future = n.raft.DemoteVoter(id, index, timeout)
+		n.reply(request, n.raft.DemoteVoter(id, index, timeout).Error())
 	default:
-		future = n.raft.AddNonvoter(id, address, index, timeout)
-	}
-	if err := future.Error(); err != nil {
-		n.fail(request, err)
+		n.reply(request, n.raft.AddNonvoter(id, address, index, timeout).Error())
 	}
 }
 
-func (n *node) Compact() { n.raft.Snapshot() }
+// An image is the host's snapshot. It is stored with its index, which Restore needs.
+type image struct {
+	Index uint64
+	Data  []byte
+}
 
-// ---- raft.FSM ----
-
-// An image is the host's snapshot. It is stored after its index, which Restore needs.
-type image []byte
-
+func (n *node) Compact()                            { n.raft.Snapshot() }
 func (n *node) Apply(entry *raft.Log) any           { n.host.Apply(entry.Index, entry.Data); return nil }
-func (n *node) Snapshot() (raft.FSMSnapshot, error) { return image(n.host.Snapshot()), nil }
+func (n *node) Snapshot() (raft.FSMSnapshot, error) { return image{Data: n.host.Snapshot()}, nil }
 func (i image) Release()                            {}
 
 func (i image) Persist(sink raft.SnapshotSink) error {
-	_, err := sink.Write(append(binary.LittleEndian.AppendUint64(nil, sink.(*snapshot).Meta.Index), i...))
+	_, err := sink.Write(encode(image{sink.(*snapshot).Meta.Index, i.Data}))
 	return err
 }
 
 func (n *node) Restore(source io.ReadCloser) error {
-	data := get(io.ReadAll(source))
-	n.host.Restore(binary.LittleEndian.Uint64(data), data[8:])
+	i := decode(get(io.ReadAll(source)), &image{})
+	n.host.Restore(i.Index, i.Data)
 	return nil
 }
 
-// ---- reports for raftsim's checks ----
-
-// SetUint64 notes the start of an election, because the library calls a pre-candidate a candidate.
-func (n *node) SetUint64(key []byte, value uint64) error {
-	if n.raft != nil && n.raft.State() == raft.Candidate && string(key) == keyTerm {
-		n.electionTerm = value
+// SetUint64 also notes the start of an election, because the library has no state for a pre-candidate.
+func (n *node) SetUint64(key []byte, term uint64) error {
+	if string(key) == "LastVoteTerm" {
+		return n.save(record{VoteTerm: term})
+	} else if n.raft != nil && n.raft.State() == raft.Candidate {
+		n.electionTerm = term
 	}
-	return n.store.SetUint64(key, value)
+	defer clear(n.match[:])
+	return n.save(record{Term: term})
 }
 
-func (n *node) configuration() raftsim.Members {
+func (n *node) members() raftsim.Members {
 	return members(*(*raft.Configuration)(n.latest.Addr().UnsafePointer()))
 }
 
 func (n *node) Status() raftsim.Status {
-	s := n.status()
-	if n.raft == nil {
+	s := n.status
+	if n.config.IsProbe {
 		return s
+	} else if !n.isAdopting {
+		s.Members = n.members()
 	}
 	s.Leader, s.Commit = number(n.raft.Leader()), n.commit.Uint()
-	if !n.isAdopting {
-		s.Members = n.configuration()
-	}
 	switch state := n.raft.State(); {
 	case state == raft.Leader:
-		s.Role, s.Transfer = raftsim.Leader, n.transfer
-		if n.matchTerm == s.Term {
-			s.Match = n.match
-		}
+		s.Role, s.Transfer, s.Match = raftsim.Leader, n.transfer, n.match
 	case state == raft.Candidate && n.preVoteTerm > s.Term:
 		s.Role = raftsim.PreCandidate
 	case state == raft.Candidate && n.electionTerm == s.Term:

@@ -5,7 +5,7 @@ package main
 import "github.com/hashicorp/raft"
 
 // Releases before 1.7 have no pre-vote.
-const preVoteCapability = 0
+const preVote = 0
 
 type preVoteRequest struct{ Term uint64 }
 type preVoteResponse struct{ Granted bool }

@@ -7,7 +7,7 @@ import (
 	"raftsim"
 )
 
-const preVoteCapability = raftsim.PreVote
+const preVote = raftsim.PreVote
 
 type preVoteRequest = raft.RequestPreVoteRequest
 type preVoteResponse = raft.RequestPreVoteResponse

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"reflect"
@@ -13,44 +14,28 @@ import (
 	"raftsim/goroutines"
 )
 
-// A request holds one of the library's requests.
-type request struct {
-	Append     *raft.AppendEntriesRequest
-	Vote       *raft.RequestVoteRequest
-	PreVote    *preVoteRequest
-	TimeoutNow *raft.TimeoutNowRequest
-	Snapshot   *raft.InstallSnapshotRequest
-	Data       []byte
+// requests has the types of raftsim's scenarios. A packet holds a type, a request and any snapshot.
+var requests = map[string]any{
+	"append": raft.AppendEntriesRequest{}, "vote": raft.RequestVoteRequest{}, "pre-vote": preVoteRequest{},
+	"snapshot": raft.InstallSnapshotRequest{}, "timeout-now": raft.TimeoutNowRequest{},
 }
 
-func (q *request) command() (kind string, command any) {
-	switch {
-	case q.Append != nil:
-		return "append", q.Append
-	case q.Vote != nil:
-		return "vote", q.Vote
-	case q.PreVote != nil:
-		return "pre-vote", q.PreVote
-	case q.Snapshot != nil:
-		return "snapshot", q.Snapshot
-	}
-	return "timeout-now", q.TimeoutNow
-}
-
-func call[R any](n *node, to raft.ServerID, q request, reply *R) error {
-	message := goroutines.Message{Body: encode(&q), Label: n.label(q.command())}
+func (n *node) call(to raft.ServerID, kind string, request, reply any, data ...byte) error {
+	message := goroutines.Message{Body: encode(kind, request, data), Label: n.label(kind, request)}
 	body, err := n.host.Call(number(to), message, 2*timeout)
 	if err == nil {
-		*reply = decode[R](body)
+		decode(body, &reply)
 	}
 	return err
 }
 
 func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok bool) {
-	q, responses := decode[request](body), make(chan raft.RPCResponse, 1)
-	kind, command := q.command()
-	rpc, a := raft.RPC{Command: command, Reader: bytes.NewReader(q.Data), RespChan: responses}, q.Append
+	kind, responses := *decode(body, new(string)), make(chan raft.RPCResponse, 1)
+	request, data := reflect.New(reflect.TypeOf(requests[kind])).Interface(), []byte(nil)
+	must(cmp.Or(decoder.Decode(request), decoder.Decode(&data)))
+	rpc := raft.RPC{Command: request, Reader: bytes.NewReader(data), RespChan: responses}
 	// Like the library's TCP transport, this one handles heartbeats beside the main loop.
+	a, _ := request.(*raft.AppendEntriesRequest)
 	isHeartbeat := a != nil && a.PrevLogEntry == 0 && len(a.Entries) == 0 && a.LeaderCommitIndex == 0
 	if isHeartbeat {
 		n.onHeartbeat(rpc)
@@ -59,28 +44,19 @@ func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok
 	}
 	response := <-responses
 	n.isAdopting = n.isAdopting && isHeartbeat
-	switch r := response.Response.(type) {
-	case *raft.AppendEntriesResponse:
-		if r.Success && len(a.Entries) > 0 {
-			last := a.Entries[len(a.Entries)-1]
-			reply.Promise = raftsim.Promise{Type: raftsim.PromiseAppend, Term: a.Term, Index: last.Index, IndexTerm: last.Term}
-		}
-	case *raft.RequestVoteResponse:
-		if r.Granted {
-			reply.Promise = raftsim.Promise{Type: raftsim.PromiseVote, Term: q.Vote.Term, Candidate: from}
-		}
-	case *preVoteResponse:
-		if r.Granted { // The request has the term of the election that would follow.
-			reply.Promise = raftsim.Promise{Type: raftsim.PromisePreVote, Term: q.PreVote.Term - 1, Candidate: from}
-		}
-	case *raft.TimeoutNowResponse:
+	if r, ok := response.Response.(*raft.AppendEntriesResponse); ok && r.Success && len(a.Entries) > 0 {
+		last := a.Entries[len(a.Entries)-1]
+		reply.Promise = raftsim.Promise{Type: raftsim.PromiseAppend, Term: a.Term, Index: last.Index, IndexTerm: last.Term}
+	} else if r, ok := response.Response.(*raft.RequestVoteResponse); ok && r.Granted {
+		reply.Promise = raftsim.Promise{Type: raftsim.PromiseVote, Term: request.(*raft.RequestVoteRequest).Term, Candidate: from}
+	} else if r, ok := response.Response.(*preVoteResponse); ok && r.Granted { // A pre-vote has the next term.
+		reply.Promise = raftsim.Promise{Type: raftsim.PromisePreVote, Term: request.(*preVoteRequest).Term - 1, Candidate: from}
+	} else if kind == "timeout-now" {
 		n.preVoteTerm = 0
 	}
 	reply.Body, reply.Label = encode(response.Response), n.label(kind+"-reply", response.Response)
 	return reply, response.Error == nil
 }
-
-// ---- raft.Transport ----
 
 func (n *node) Consumer() <-chan raft.RPC                               { return n.rpcs }
 func (n *node) LocalAddr() raft.ServerAddress                           { _, a := name(n.config.ID); return a }
@@ -93,47 +69,39 @@ func (n *node) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.Ap
 }
 
 func (n *node) AppendEntries(to raft.ServerID, _ raft.ServerAddress, q *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
-	err := call(n, to, request{Append: q}, r)
-	if err == nil && r.Success && q.Term == n.term {
-		if n.matchTerm != n.term {
-			n.matchTerm, n.match = n.term, [len(n.match)]uint64{}
-		}
-		n.match[number(to)] = max(n.match[number(to)], q.PrevLogEntry+uint64(len(q.Entries)))
+	err := n.call(to, "append", q, r)
+	if match := &n.match[number(to)]; err == nil && r.Success && q.Term == n.Term {
+		*match = max(*match, q.PrevLogEntry+uint64(len(q.Entries)))
 	}
 	return err
 }
 
 func (n *node) RequestVote(to raft.ServerID, _ raft.ServerAddress, q *raft.RequestVoteRequest, r *raft.RequestVoteResponse) error {
-	return call(n, to, request{Vote: q}, r)
+	return n.call(to, "vote", q, r)
 }
 
 func (n *node) RequestPreVote(to raft.ServerID, _ raft.ServerAddress, q *preVoteRequest, r *preVoteResponse) error {
 	n.preVoteTerm = q.Term
-	return call(n, to, request{PreVote: q}, r)
+	return n.call(to, "pre-vote", q, r)
 }
 
 func (n *node) TimeoutNow(to raft.ServerID, _ raft.ServerAddress, q *raft.TimeoutNowRequest, r *raft.TimeoutNowResponse) error {
 	n.transfer = number(to)
 	defer func() { n.transfer = 0 }()
-	return call(n, to, request{TimeoutNow: q}, r)
+	return n.call(to, "timeout-now", q, r)
 }
 
 func (n *node) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, q *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse, data io.Reader) error {
-	return call(n, to, request{Snapshot: q, Data: get(io.ReadAll(data))}, r)
+	return n.call(to, "snapshot", q, r, get(io.ReadAll(data))...)
 }
-
-// ---- names and bytes ----
 
 func name(id raftsim.ID) (raft.ServerID, raft.ServerAddress) {
-	text := strconv.FormatUint(id, 10)
-	return raft.ServerID(text), raft.ServerAddress(text)
+	return raft.ServerID(strconv.FormatUint(id, 10)), raft.ServerAddress(strconv.FormatUint(id, 10))
 }
 
-func number[T ~string | []byte](name T) (id raftsim.ID) {
-	for _, digit := range []byte(name) {
-		id = 10*id + raftsim.ID(digit-'0')
-	}
-	return id
+// number returns 0 for an empty name.
+func number[T ~string | []byte](name T) raftsim.ID {
+	return get(strconv.ParseUint("0"+string(name), 10, 8))
 }
 
 // label lists the numbers and flags of a message that are not zero.
@@ -148,29 +116,25 @@ func (n *node) label(text string, message any) string {
 	return text
 }
 
-// All goroutines can share these, because neither function blocks.
-var (
-	handle  = &codec.MsgpackHandle{BasicHandle: codec.BasicHandle{EncodeOptions: codec.EncodeOptions{StructToArray: true}}}
-	encoder = codec.NewEncoderBytes(new([]byte), handle)
-	decoder = codec.NewDecoderBytes(nil, handle)
-)
+// All goroutines can share the encoder and the decoder, because only one runs at a time.
+var handle = &codec.MsgpackHandle{BasicHandle: codec.BasicHandle{EncodeOptions: codec.EncodeOptions{StructToArray: true}}}
+var encoder, decoder = codec.NewEncoderBytes(new([]byte), handle), codec.NewDecoderBytes(nil, handle)
 
-func encode(value any) (data []byte) {
+func encode(values ...any) (data []byte) {
 	encoder.ResetBytes(&data)
-	encoder.MustEncode(value)
+	for _, value := range values {
+		encoder.MustEncode(value)
+	}
 	return data
 }
 
-func decode[T any](data []byte) (value T) {
+func decode[T any](data []byte, value *T) *T {
 	decoder.ResetBytes(data)
-	decoder.MustDecode(&value)
+	decoder.MustDecode(value)
 	return value
 }
 
-func get[T any](value T, err error) T {
-	must(err)
-	return value
-}
+func get[T any](value T, err error) T { must(err); return value }
 
 func must(err error) {
 	if err != nil {
