@@ -86,8 +86,9 @@ func (n *node) recover(options *raft.Config) {
 }
 
 func (n *node) Propose(request uint64, command raftsim.Command) {
+	deadline := time.Now().Add(timeout)
 	n.proposer <- true
-	future := n.raft.Apply(command, timeout)
+	future := n.raft.Apply(command, max(time.Until(deadline), 1))
 	<-n.proposer
 	n.reply(request, future.Error())
 }
