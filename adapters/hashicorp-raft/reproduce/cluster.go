@@ -156,7 +156,8 @@ func (s *store) StoreLogs(entries []*raft.Log) error {
 // the reply.
 type transport struct {
 	*raft.InmemTransport
-	beforeReply atomic.Value // func(request any)
+	beforeReply  atomic.Value // func(request any)
+	lateSnapshot atomic.Pointer[chan func()]
 }
 
 func (t *transport) replied(request any, err error) error {

@@ -23,6 +23,7 @@ var reproductions = []reproduction{
 	{"stale-commit", staleCommit},
 	{"stale-read-nonvoter", staleReadNonvoter},
 	{"stale-read-late-reply", staleReadLateReply},
+	{"late-snapshot", lateSnapshot},
 }
 
 // The reproductions depend on timing, so a busy machine may need another attempt.

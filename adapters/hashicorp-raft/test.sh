@@ -1,0 +1,43 @@
+#!/bin/sh
+# test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
+# those findings but not a new one, nothing leaks, older releases build, and the bugs also show without raftsim.
+# shellcheck source=adapters/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+reproduces "$node" "$here"/findings/*.scn
+
+# digest OPTION... - prints the digest of a campaign that passes.
+digest() {
+    expect 0 ' passed, 0 failed' run --known "$here/known.txt" --no-shrink "$@" >&2
+    grep -o 'digest [0-9a-f]*' out
+}
+if $is_full; then seeds=1..300; else seeds=1..20; fi
+one=$(digest --node "$node" --seeds $seeds -j 1)
+two=$(digest --node "$node" --seeds $seeds -j 2)
+[ "$one" = "$two" ] || fail "one worker gives $one, and two give $two"
+$is_full || exit 0
+
+campaign_passes 1..2000
+# The vote is not synced.
+injected_bug_is_found 1..2000 store.go 's/s.disk != nil {/s.disk != nil \&\& change.Candidate == nil {/' promise-durable/
+
+# A copy of the adapter logs its goroutines and its memory before each of 2,000 runs, which take more than 2 million steps.
+mkdir -p copy/adapters
+cp -R "$here"/../*.sh "$here" copy/adapters && chmod -R u+w copy
+ln -s "$here/../../sdk" copy
+cp "$here/testdata/leaks.go" "copy/adapters/$name"
+sed -i 's/^\t\tvar first raft.Configuration$/&\nlogUsage(n.config.ID)/' "copy/adapters/$name/node.go"
+"copy/adapters/$name/build.sh" logging.so
+digest --node ./logging.so --seeds 1..1000 --check-determinism
+awk 'NR <= 200 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > memory ? $2 : memory; next }
+     $1 > goroutines || $2 > 2 * memory { print "after " NR " starts: " $0 "; before: " goroutines, memory; exit 1 }
+     END { if (NR < 2000) exit 1 }' usage || fail "goroutines or memory grow, or were not logged"
+
+older_findings_reproduce
+oldest=$(build_version 1.1.0)
+expect 0 ' passed, 0 failed' run --node "$oldest" --profile calm --seeds 1..5 --check contract,progress,state-machine-safety
+
+code=0
+(cd "$here/reproduce" && go build -o "$work/reproduce" .) && ./reproduce >out || code=$?
+cat out
+[ $code -eq 1 ] || fail "the standalone reproductions exit with $code"
+[ "$(grep -c ': reproduced$' out)" -eq 4 ] || fail "a standalone reproduction no longer shows its bug"
