@@ -12,7 +12,7 @@ sim_include = [public_include] # In the end: of all modules.
 sim = [] # The library of the top one, which brings those below it.
 sim_sources = {}
 adapter_include = []
-foreach name : ['base', 'os', 'machine', 'host', 'node', 'world', 'describe', 'check', 'run', 'scenario', 'campaign', 'shrink', 'explore', 'fuzzing',
+foreach name : ['base', 'os', 'host', 'machine', 'node', 'world', 'describe', 'check', 'run', 'scenario', 'campaign', 'shrink', 'explore', 'fuzzing',
                 'conformance', 'bench', 'output', 'cli']
   subdir(name)
   sim_sources += {name: module_sources}

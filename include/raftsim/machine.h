@@ -15,21 +15,28 @@
  *
  * WRITING AN ADAPTER
  *
- * Commands and queries are text, so that scenarios can contain them: one line of printable
- * characters without double quotes ("), such as `put a 1` or an SQL statement. If the store has
- * binary commands, translate them in apply(). Replies may be arbitrary bytes.
+ * Commands, queries and replies are arbitrary bytes, such as `put a 1`, an SQL statement or JSON. A
+ * command or query has 1 to 1,023 of them. If it may contain a NUL, define draw_bytes() and
+ * query_bytes() instead of draw() and query().
  *
  * Workload. The simulator does not interpret commands; draw() generates them from the supplied
  * random source. A small key space finds more bugs, because clients conflict more often: three keys
- * are enough. If every random number is 0, draw() should generate its simplest command.
+ * are enough. If every random number is 0, draw() should generate its simplest command. It may
+ * use earlier replies, such as the id of a lease (machine_earlier).
  *
  * Determinism. All machines of a cluster share one process, which executes many runs, so no state
- * outside the machine's own memory may influence its behaviour. A machine uses no threads or
- * clocks. Its results depend only on the commands, never on time, random numbers, addresses or the
- * iteration order of a hash table.
+ * outside the machine's own memory may influence its behaviour. A machine uses no threads. Its
+ * results depend only on the commands and their timestamps, never on a clock, random numbers,
+ * addresses or the iteration order of a hash table. time(), gettimeofday(), clock_gettime() and
+ * getrandom() return simulated values that differ between machines, so such a dependence is found.
  *
  * Crashes. A crash discards the machine's memory. start() then creates an empty machine, load()
  * restores the node's last snapshot, and the commands after that snapshot are applied again.
+ *
+ * Files. A machine that defines open() and applied() has a directory of its own, and restarts from
+ * it. A crash may interrupt open(), apply() or load() between any two file operations, and a power
+ * loss takes any unsynced writes. The machine must then recover the state at some log index, and
+ * return that index from applied(). It gets a snapshot if it needs one, and the commands after that.
  *
  * CHECKS
  *
@@ -41,7 +48,10 @@
  *     machine-snapshot   after load(), save() returns the bytes that were loaded
  *     machine-query      each query returns the same reply as on the reference in the same state
  *     machine-invariant  invariant() reports no violation
- *     contract           every result follows the rules of this file */
+ *     contract           every result follows the rules of this file
+ *
+ * `--model ./libmodel.so` adds a second implementation, which must give the same replies to commands
+ * and queries. It needs only start(), apply() and query(). */
 #ifndef RAFTSIM_MACHINE_H
 #define RAFTSIM_MACHINE_H
 
@@ -54,7 +64,7 @@ extern "C" {
 #endif
 
 enum {
-    MACHINE_VERSION = 1,         /* Interface version; other versions are incompatible. */
+    MACHINE_VERSION = 2,         /* Libraries of version 1 keep working. */
     MACHINE_TEXT_MAX = 1024,     /* Bytes of a command, query or line, including the NUL. */
     MACHINE_REPLY_MAX = 4096,    /* Bytes. */
     MACHINE_BYTES_MAX = 1 << 20, /* Bytes of a snapshot. */
@@ -68,15 +78,62 @@ struct machine_command {
      * retry. Commands of client 0 are never retried. */
     uint32_t client;
     uint64_t serial;
+    size_t size; /* Of `text`, without the terminator. */
+    /* The leader's wall clock when it committed the command, in microseconds since 1970. It is the
+     * same on every machine, and may be lower than that of an earlier command. */
+    uint64_t time_us;
+};
+
+/* An executed command and its reply. Both are also NUL-terminated, and valid until draw() returns. */
+struct machine_exchange {
+    const char *command, *reply;
+    size_t command_size, reply_size;
 };
 
 /* The random source for draw(). It returns the same numbers in a replay. */
 struct machine_dice {
     uint32_t (*roll)(struct machine_dice *, uint32_t bound); /* A number below `bound`. */
+    bool (*earlier)(struct machine_dice *, uint32_t age, struct machine_exchange *out);
 };
 static inline uint32_t machine_roll(struct machine_dice *dice, uint32_t bound) {
     return dice->roll(dice, bound);
 }
+/* Gets the last executed command for `age` 0, the one before it for 1, and so on. Returns false if
+ * there is none, which draw() must expect at any time. */
+static inline bool machine_earlier(struct machine_dice *dice, uint32_t age,
+                                   struct machine_exchange *out) {
+    return dice->earlier(dice, age, out);
+}
+
+enum machine_open_flag {
+    MACHINE_CREATE = 1,
+    MACHINE_EXCLUSIVE = 2,
+    MACHINE_TRUNCATE = 4,
+    MACHINE_APPEND = 8
+};
+
+/* The directory of a machine, valid from open() until stop(), in which every change fails with EIO,
+ * as the process has already crashed. The calls are those of host.h. Paths are relative, and a result
+ * below 0 is a negated errno. */
+struct machine_host {
+    uint32_t node; /* The id of the node; 0 for the reference and other machines of the checks. */
+    int (*open)(struct machine_host *, const char *path, uint32_t flags); /* machine_open_flag */
+    int (*close)(struct machine_host *, int file);
+    int64_t (*pread)(struct machine_host *, int file, void *bytes, size_t size, uint64_t offset);
+    int64_t (*pwrite)(struct machine_host *, int file, const void *bytes, size_t size,
+                      uint64_t offset);
+    int64_t (*size)(struct machine_host *, int file);
+    int (*truncate)(struct machine_host *, int file, uint64_t size);
+    int (*allocate)(struct machine_host *, int file, uint64_t size); /* Extends it with zeros. */
+    int (*sync)(struct machine_host *, int file); /* Makes the file and its name durable. */
+    int (*sync_directory)(struct machine_host *, const char *path); /* "." is the machine's own. */
+    int (*rename)(struct machine_host *, const char *from, const char *to);
+    int (*unlink)(struct machine_host *, const char *path); /* A file, or an empty directory. */
+    int (*mkdir)(struct machine_host *, const char *path);
+    /* Copies the nth name (from 0, sorted) of a directory. Returns its length, or 0 at the end. */
+    int (*list)(struct machine_host *, const char *path, uint32_t nth, char *name, size_t size);
+    int (*lock)(struct machine_host *, int file); /* Exclusive, until close() or a crash. */
+};
 
 /* Capabilities. The simulator requires only those that the machine declares. */
 enum machine_support {
@@ -84,7 +141,9 @@ enum machine_support {
      * again. Only a client's latest command is retried. Without this flag, the simulator does not
      * pass duplicates to the machine. */
     MACHINE_HAS_RETRIES = 1,
-    MACHINE_HAS_ALL = 1
+    /* The machine has files, and no crash undoes an apply() or load() that has returned. */
+    MACHINE_IS_DURABLE = 2,
+    MACHINE_HAS_ALL = 3
 };
 
 /* A function that writes into a buffer of `max` bytes returns the full size of its result, as
@@ -96,7 +155,7 @@ struct machine_impl {
     size_t size;       /* Bytes that the simulator reserves for a machine, aligned to 16. They are
                         * zeroed before start(). */
     void (*start)(void *machine);
-    /* Frees the memory that the machine allocated. May be NULL. */
+    /* Frees what start() or open() has acquired, even if open() failed. May be NULL. */
     void (*stop)(void *machine);
     size_t (*apply)(void *machine, const struct machine_command *, char *reply, size_t max);
     /* Must not change anything that a later reply or save() could reveal. */
@@ -113,6 +172,19 @@ struct machine_impl {
     size_t (*invariant)(void *machine, char *text, size_t max);
     /* Describes the state in one line. NULL: findings show the bytes that differ. */
     size_t (*describe)(void *machine, char *text, size_t max);
+
+    /* Version 2. All of these may be NULL. */
+
+    /* They replace draw() and query(). draw_bytes() returns the size. */
+    size_t (*draw_bytes)(struct machine_dice *, bool is_question, void *bytes, size_t max);
+    size_t (*query_bytes)(void *machine, const void *question, size_t size, char *reply,
+                          size_t max);
+    /* Replaces start(): recovers the machine from its directory, which is empty at first. Returns
+     * NULL, or the reason of a failure, which must stay valid until stop(). */
+    const char *(*open)(void *machine, struct machine_host *);
+    /* Required with open(): the index of the last command in the state, or 0. A snapshot must
+     * therefore contain it. */
+    uint64_t (*applied)(void *machine);
 };
 
 /* The symbol that `raftsim run --machine ./libstore.so` loads. The same library may also define

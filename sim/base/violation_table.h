@@ -28,7 +28,7 @@
     NUMBER(offset) NUMBER(previous) NUMBER(size) NUMBER(snapshot) NUMBER(term) NUMBER(time_us) \
     NUMBER(value) \
     TEXT(actual) TEXT(event) TEXT(expected) TEXT(field) TEXT(function) TEXT(group) TEXT(reason) \
-    TEXT(request) TEXT(role) \
+    TEXT(request) TEXT(role) TEXT(call) \
     TEXT(kind) /* Only panics have it. It is the third part of their signature. */ \
     TEXT(waiting_for) /* Only stalls have it. It is the third part of their signature. */
 
@@ -103,7 +103,7 @@ MESSAGE(CONTRACT, VOTE_WHILE_RECOVERING, "vote-while-recovering", \
 MESSAGE(CONTRACT, MACHINE_OVERFLOW, "machine-result-too-long", \
     "{function}() of the state machine returned {size} bytes, but machine.h allows at most {limit}") \
 MESSAGE(CONTRACT, MACHINE_DRAW, "machine-invalid-draw", \
-    "draw() generated \"{request}\", but machine.h requires one line of printable characters without quotation marks") \
+    "draw() generated \"{request}\", but machine.h requires at least one byte, and in version 1 printable characters without quotation marks") \
 MESSAGE(CONTRACT, QUERY_UNSTABLE, "machine-query-not-repeatable", \
     "{node} answered query \"{request}\" first with \"{expected}\" and then with \"{actual}\"") \
 MESSAGE(CONTRACT, QUERY_WRITES, "machine-query-changed-state", \
@@ -326,28 +326,40 @@ MESSAGE(SHADOW, UNDECLARED_CONTENT, "log-content-differs", \
 CHECK(MACHINE_REPLY, "machine-reply", "machine.h", MACHINE, CALLS, "machines/retry.scn", \
     "a command gets the same reply as from a reference state machine that never crashes") \
 MESSAGE(MACHINE_REPLY, WRONG_REPLY, "wrong-reply", \
-    "{node} answered \"{request}\" at index {index} with \"{actual}\", but the reference with \"{expected}\"") \
+    "{node}[ called {call}() and] answered \"{request}\" at index {index} with \"{actual}\", but the reference with \"{expected}\"") \
 MESSAGE(MACHINE_REPLY, WRONG_RETRY_REPLY, "wrong-reply-to-retry", \
     "{node} answered the retry of \"{request}\" at index {index} with \"{actual}\", but the original with \"{expected}\"") \
+MESSAGE(MACHINE_REPLY, MODEL_REPLY, "differs-from-model", \
+    "the state machine answered \"{request}\" at index {index} with \"{actual}\", but the model with \"{expected}\"") \
 \
 CHECK(MACHINE_STATE, "machine-state", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
     "state machines that executed the same commands save the same bytes") \
 MESSAGE(MACHINE_STATE, STATE_DIVERGED, "diverged", \
-    "after \"{request}\" at index {index}, {node} has state \"{actual}\", but the reference has \"{expected}\" (output of {function}()[ from byte {offset}])") \
+    "after \"{request}\" at index {index}[ and a call of {call}()], {node} has state \"{actual}\", but the reference has \"{expected}\" (output of {function}()[ from byte {offset}])") \
 MESSAGE(MACHINE_STATE, RETRY_WRITES, "changed-by-retry", \
     "the retry of \"{request}\" at index {index} changed the state of {node} from \"{expected}\" to \"{actual}\" (output of {function}()[ from byte {offset}])") \
+MESSAGE(MACHINE_STATE, RECOVERY_FAILED, "recovery-failed", \
+    "open() failed[ on {node}] with \"{reason}\" after {event}") \
+MESSAGE(MACHINE_STATE, RECOVERY_DIFFERS, "wrong-state-recovered", \
+    "{node} recovered \"{actual}\", but index {index} has \"{expected}\" (output of {function}()[ from byte {offset}]), after {event}") \
+MESSAGE(MACHINE_STATE, RECOVERY_BEHIND, "durable-command-lost", \
+    "{node} had completed index {previous}, but recovered only index {index} after {event}") \
+MESSAGE(MACHINE_STATE, RECOVERY_AHEAD, "unknown-index-recovered", \
+    "{node} recovered index {index}, although no machine has got more than index {last}, after {event}") \
 \
 CHECK(MACHINE_SNAPSHOT, "machine-snapshot", "machine.h", MACHINE, CALLS, "machines/snapshot.scn", \
     "loading a snapshot restores the state that was saved") \
 MESSAGE(MACHINE_SNAPSHOT, LOAD_FAILED, "load-failed", \
     "load() failed for the state at index {index} during {event}[ on {node}]") \
 MESSAGE(MACHINE_SNAPSHOT, LOAD_DIFFERS, "wrong-state-loaded", \
-    "during {event}[ on {node}], load() restored \"{actual}\" instead of \"{expected}\", the state at index {index} (output of {function}()[ from byte {offset}])") \
+    "during {event}[ on {node}], load()[ called {call}() and] restored \"{actual}\" instead of \"{expected}\", the state at index {index} (output of {function}()[ from byte {offset}])") \
 \
 CHECK(MACHINE_QUERY, "machine-query", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
     "a query gets the same reply as from the reference state machine in the same state") \
 MESSAGE(MACHINE_QUERY, WRONG_QUERY_REPLY, "wrong-reply", \
-    "{node} answered query \"{request}\" with \"{actual}\", but the reference with \"{expected}\"") \
+    "{node}[ called {call}() and] answered query \"{request}\" with \"{actual}\", but the reference with \"{expected}\"") \
+MESSAGE(MACHINE_QUERY, MODEL_QUERY_REPLY, "differs-from-model", \
+    "after index {index}, the state machine answered query \"{request}\" with \"{actual}\", but the model with \"{expected}\"") \
 \
 CHECK(MACHINE_INVARIANT, "machine-invariant", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
     "a state machine's own invariant holds after every command") \

@@ -130,7 +130,11 @@ static void stop_counted(void *node) {
     counted.impl->stop(node);
 }
 
-static void stop_nodes(void *cluster) { cluster_stop(cluster); }
+static void stop_nodes(void *simulator) {
+    const struct simulator *s = simulator;
+    cluster_stop(s->cluster);
+    checks_stop_machines(s->checks);
+}
 
 /* A child must call this again, because a reloaded library has other functions. */
 static void count_calls(void) {
@@ -143,6 +147,7 @@ static void count_calls(void) {
 struct dry_run {
     void (*work)(void *context);
     void *context;
+    struct checks *checks;
     unsigned seconds;
     struct subprocess_progress progress;
     uint64_t calls; /* Calls of nodes, including the one in progress. */
@@ -154,17 +159,19 @@ static void work_in_child(void *context) {
     count_calls();
     set_timer(shared->seconds);
     shared->work(shared->context);
+    checks_stop_machines(shared->checks);
 }
 
 /* Returns the signal that killed the child, and sets counted.fatal. Returns 0 if the child survived
  * or could not be started; the work then relies on the trap alone. */
-static int dry_run(void (*work)(void *context), void *context, unsigned seconds,
-                   struct crash *crash) {
+static int dry_run(struct checks *checks, void (*work)(void *context), void *context,
+                   unsigned seconds, struct crash *crash) {
     static struct dry_run *shared;
     counted.fatal = 0;
     if (shared == NULL) shared = shared_memory_new(sizeof *shared);
     if (shared == NULL) return 0;
-    *shared = (struct dry_run){.work = work, .context = context, .seconds = seconds};
+    *shared =
+        (struct dry_run){.work = work, .context = context, .checks = checks, .seconds = seconds};
     struct subprocess child = {
         .work = work_in_child, .context = shared, .progress = &shared->progress, .is_quiet = true};
     if (!supervisor_start(&child) || subprocess_wait(&child) == SUBPROCESS_DONE) return 0;
@@ -198,11 +205,11 @@ int crash_trap_play(struct simulator *s, void (*work)(void *context), void *cont
         return crash_trap_play_unforked(s, work, context, seconds, crash);
     struct crash dry_run_crash = {0};
     uint64_t calls = 0;
-    crash_trap_call(stop_nodes, c, seconds); /* A reloaded library lacks these nodes. */
+    crash_trap_call(stop_nodes, s, seconds); /* A reloaded library lacks these nodes. */
     counted.impl = impl;
     count_calls();
     c->impl = &counted.counting;
-    counted.signal = dry_run(work, context, seconds, &dry_run_crash);
+    counted.signal = dry_run(s->checks, work, context, seconds, &dry_run_crash);
     counted.calls = &calls;
     int signal_number = crash_trap_play_unforked(s, work, context, seconds, crash);
     c->impl = impl;

@@ -23,6 +23,7 @@ static void run_seed(const struct campaign *campaign, struct simulator *s, uint6
     run_execute(s, &config, &choices, &out->result);
     out->seed = seed;
     out->nodes = config.nodes;
+    checks_stop_machines(s->checks); /* The parent kills this process after its last run. */
 }
 
 /* The second run must produce the same sequence of digests as the first. */

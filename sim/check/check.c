@@ -33,9 +33,11 @@ void checks_name(struct checks *k, uint64_t operation, const char *text) {
 
 bool checks_text(const struct checks *k, uint64_t operation, bool is_question, char *text,
                  size_t size) {
-    if (k->has_machine)
-        snprintf(text, size, "%s", replicas_text(k->replicas, operation, is_question));
-    return k->has_machine;
+    char notation[REQUEST_NOTATION_SIZE];
+    if (!k->has_machine || !replicas_text(k->replicas, operation, is_question, notation))
+        return false;
+    snprintf(text, size, "%s", notation);
+    return true;
 }
 
 bool checks_reply(const struct checks *k, uint64_t operation, char *text, size_t size) {
@@ -49,13 +51,18 @@ void checks_describe_machines(const struct checks *k, struct replica_states *out
     if (k->has_machine) replicas_describe(k->replicas, out);
 }
 
+void checks_stop_machines(struct checks *k) {
+    if (k->has_machine) replicas_stop(k->replicas);
+}
+
 void checks_free(struct checks *k) {
     if (k != NULL) replicas_free(k->replicas);
     free(k);
 }
 
-bool checks_add_machine(struct checks *k, const struct machine_impl *machine, bool is_own) {
-    k->replicas = replicas_new(machine);
+bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
+                        const struct machine_impl *model, bool is_own) {
+    k->replicas = replicas_new(machine, model);
     k->has_own_machine = is_own;
     return k->replicas != NULL;
 }

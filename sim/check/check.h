@@ -20,8 +20,9 @@ struct replica_states;
 struct checks *checks_new(void);
 void checks_free(struct checks *k);
 /* Each node gets such a state machine, and a reference judges them. `is_own`: in every run; else
- * only in runs whose configuration has dice, which draw the commands. False: no memory. */
-bool checks_add_machine(struct checks *k, const struct machine_impl *machine, bool is_own);
+ * only in runs whose configuration has dice, which draw the commands. `model` may be NULL. False: no memory. */
+bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
+                        const struct machine_impl *model, bool is_own);
 size_t checks_size(void); /* Bytes. */
 
 /* Begins a run. `enabled` has bit i for the check i. */
@@ -31,13 +32,15 @@ void checks_await(struct checks *k, enum check_id check);
 
 /* Gives a command or a question of the run its text, for the state machine. */
 void checks_name(struct checks *k, uint64_t operation, const char *text);
-/* The text of an operation; false: the run has no state machine. */
+/* The text of an operation; false: the run has no state machine, or draw() broke its contract. */
 bool checks_text(const struct checks *k, uint64_t operation, bool is_question, char *text,
                  size_t size);
 /* Writes the reply to an operation that has a name, in quotes. False: there is none. */
 bool checks_reply(const struct checks *k, uint64_t operation, char *text, size_t size);
 /* Describes the state machines, if one of them has caused a violation (replicas.h). */
 void checks_describe_machines(const struct checks *k, struct replica_states *out);
+/* Calls stop() of all state machines, at the end of a run. */
+void checks_stop_machines(struct checks *k);
 
 /* Judges a step of the cluster. The cost is proportional to what the step changed; every 1,024
  * steps all logs are compared with their shadows, which follow the declared changes. */

@@ -8,11 +8,16 @@ void check_machine_reset(struct checks *k, const struct cluster_config *config) 
     check_set checks = CHECK_OF_MACHINES | check_bit(CHECK_CONTRACT);
     bool is_wanted = k->has_own_machine || config->dice != 0;
     k->has_machine = k->replicas != NULL && is_wanted && (k->found.enabled & checks) != 0;
-    if (k->has_machine) replicas_reset(k->replicas, config->dice);
+    if (!k->has_machine) return;
+    replicas_set_files_model(k->replicas,
+                             (struct files_model){.has_strict_names = config->strict_names != 0,
+                                                  .has_garbage = config->garbage != 0});
+    replicas_reset(k->replicas, config->dice);
 }
 
 static void start_machine(struct checks *k, const struct observation *o) {
     const struct process *p = &o->cluster->processes[o->node];
+    replicas_crash(k->replicas, o->node, o->cluster->store_crashes[o->node]);
     replicas_start(k->replicas, o->node, p->state, p->applied > 0);
 }
 
@@ -57,7 +62,10 @@ void check_machine_fact(struct checks *k, const struct observation *o) {
     const struct fact *fact = o->fact;
     const struct node_effects *e = o->step->effects;
     if (o->cluster->place != NULL) note_place(o);
+    uint64_t now_us = cluster_node_us(o->cluster, o->node);
+    replicas_set_clocks(k->replicas, now_us, now_us + cluster_wall_offset_us(o->cluster, o->node));
     if (fact->type == FACT_START) start_machine(k, o);
+    else if (fact->type == FACT_WIPE) replicas_wipe(k->replicas, o->node);
     else if (fact->type == FACT_APPLY) apply_entry(k, o);
     else if (fact->type == FACT_SERVE) replicas_query(k->replicas, o->node, fact->u.read.handle);
     else if (fact->type == FACT_RESTORE) restore_machine(k, o);

@@ -10,6 +10,7 @@ void check_machine_reset(struct checks *k, const struct cluster_config *config);
 static inline bool check_machine_follows(const struct observation *o) {
     switch (o->fact->type) {
     case FACT_START:
+    case FACT_WIPE:
     case FACT_RESTORE:
     case FACT_APPLY:
     case FACT_SERVE: return true;

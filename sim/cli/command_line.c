@@ -132,9 +132,12 @@ static bool complete(struct options *o) {
             return fail("--upgrade '%s': %s", o->upgrade->name, o->node_problem.text);
     }
     if (o->machine != NULL) {
-        c->impl = node_with_machine(c->impl, o->machine, &o->node_problem);
+        c->impl = node_with_machine(c->impl, o->machine, o->model != NULL ? o->model : "",
+                                    &o->node_problem);
         if (c->impl == NULL) return fail("--machine '%s': %s", o->machine, o->node_problem.text);
     }
+    if (o->model != NULL && o->machine == NULL && o->file == NULL && o->file_count == 0)
+        return fail("--model needs a state machine; add --machine");
     if ((c->seconds > 0 || c->until_covered > 0) && !o->has_seeds) c->last = UINT64_MAX / 2;
     if (!o->has_checks) c->enabled = CHECK_ALL;
     campaign_set_node(c, c->impl);

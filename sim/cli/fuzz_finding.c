@@ -55,7 +55,7 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct option
                                      enum fuzzer_target target, const char *path) {
     struct options named = *o;
     named.has_node = false; /* The input names its node, with the upgrade and the state machine. */
-    named.machine = NULL;
+    named.machine = named.model = NULL;
     *f = (struct fuzz_finding){.path = path};
     tracing_begin(&f->tracing, o);
     bool is_plan = target == FUZZER_PLANS, has_finding = false;

@@ -10,17 +10,18 @@ static const struct node_impl *fail(const char *path, const char *name,
     return NULL;
 }
 
-/* --node replaces the node of the file, and --machine its state machine. */
+/* --node replaces the node of the file, --machine its state machine, and --model its model. */
 static const struct node_impl *add_machine(const struct options *o, const char *path,
                                            const char *name, const struct node_impl *node) {
-    struct node_problem problem;
+    struct node_problem problem = {"--model needs a state machine; add --machine"};
     struct node_name parts;
-    const char *machine = o->machine;
-    if (machine == NULL && node_name_parse(name, &parts) && parts.machine[0] != 0)
-        machine = parts.machine;
-    bool is_complete = o->machine == NULL && node_has_machine(node);
-    if (machine == NULL || is_complete) return node;
-    const struct node_impl *impl = node_with_machine(node, machine, &problem);
+    if (!node_name_parse(node_has_machine(node) && o->machine == NULL ? node->name : name, &parts))
+        parts.machine[0] = parts.model[0] = 0;
+    const char *machine = o->machine != NULL ? o->machine : parts.machine;
+    const char *model = o->model != NULL ? o->model : parts.model;
+    if (machine[0] == 0) return model[0] == 0 ? node : fail(path, name, &problem);
+    if (o->machine == NULL && o->model == NULL && node_has_machine(node)) return node;
+    const struct node_impl *impl = node_with_machine(node, machine, model, &problem);
     return impl != NULL ? impl : fail(path, name, &problem);
 }
 

@@ -175,6 +175,14 @@ static bool set_machine(struct options *o, const char *value) {
     return false;
 }
 
+static bool set_model(struct options *o, const char *value) {
+    struct shared_error error = {""};
+    o->model = value;
+    if (machine_open_model(value, &error) != NULL) return true;
+    snprintf(o->node_problem.text, sizeof o->node_problem.text, "%s", error.text);
+    return false;
+}
+
 /* The parts come from the name alone, because `merge` loads no library. */
 static struct node_name parts_of(const struct campaign *c) {
     struct node_name parts = {0};
@@ -201,6 +209,11 @@ static void print_upgrade(const struct campaign *c, struct text *out) {
 static void print_machine(const struct campaign *c, struct text *out) {
     struct node_name parts = parts_of(c);
     add_part("machine", parts.machine, out);
+}
+
+static void print_model(const struct campaign *c, struct text *out) {
+    struct node_name parts = parts_of(c);
+    add_part("model", parts.model, out);
 }
 
 /* ---- checks ---- */
@@ -469,6 +482,10 @@ const struct option_row option_table[] = {
            "replicate this state machine: kv, bank, objects or ./libstore.so",
            CUSTOM("NAME", set_machine, "one of 'raftsim list machines', or a shared library"),
            .is_reproduced = true, .print = print_machine, .loads_code = true),
+    OPTION(CLUSTER, "model", "run replay shrink report bench fuzz check-machine",
+           "compare the state machine's replies with those of this one",
+           CUSTOM("NAME", set_model, "one of 'raftsim list machines', or a shared library"),
+           .is_reproduced = true, .print = print_model, .loads_code = true),
     OPTION(CHECKS, "check", "run explore fuzz",
            "enable only these checks, or all except some; may be repeated",
            CUSTOM("A,B  all,-A", set_check, a_check_list), .is_reproduced = true,
@@ -574,7 +591,7 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "known-bugs", "check-node",
            "try to reproduce the bugs reported in other Raft implementations",
            FLAG(campaign.has_known_bugs)),
-    OPTION(OUTPUT, "format", "run replay bench detect explore merge check-node",
+    OPTION(OUTPUT, "format", "run replay bench detect explore merge check-node check-machine",
            "print text (default), or one JSON object per line",
            CUSTOM("text, json", set_format, "text or json")),
     OPTION(OUTPUT, "help", NULL, "print this help", FLAG(is_help), .letter = 'h'),

@@ -43,6 +43,7 @@ struct options {
     char problem[512];                 /* Why the value of another option is wrong; or empty. */
     const struct node_impl *upgrade;   /* --upgrade; NULL: nodes have one build. */
     const char *machine;               /* --machine; NULL: that of the node, or of the file. */
+    const char *model;                 /* --model; likewise. */
     enum scenario_job_verdict verdict; /* replay: --expect */
     enum check_id verdict_check;       /* replay: --expect CHECK */
     const char *output; /* shrink: where the scenario goes; NULL: to stdout. report: the

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node_pair.h"
 #include "option_table.h"
 
 void repro_command(const struct campaign *campaign, const char *program, uint64_t seed,
@@ -23,7 +24,14 @@ const char *repro_options(const struct campaign *campaign) {
 void repro_node_name(const struct node_impl *impl, struct text *out) {
     enum { NAME_MAX_LENGTH = 40 };
     static const char mutant[] = "mutant:";
-    const char *name = impl->name, *directory_end = strrchr(name, '/');
+    struct node_name parts;
+    char without_model[NODE_NAME_SIZE];
+    const char *name = impl->name;
+    if (node_model(impl) != NULL && node_name_parse(name, &parts)) {
+        parts.model[0] = 0;
+        if (node_name_format(&parts, without_model)) name = without_model;
+    }
+    const char *directory_end = strrchr(name, '/');
     if (directory_end != NULL) name = directory_end + 1;
     if (strncmp(name, mutant, strlen(mutant)) == 0) name += strlen(mutant);
     size_t length = strcspn(name, "\""); /* A quoted path ends at its closing quote. */

@@ -83,6 +83,12 @@ static void add_corruption(struct text *t, const struct action *a) {
     if (a->u.sector.is_foreign) text_add(t, " foreign");
 }
 
+static void add_store_crash(struct text *t, const struct directory_crash *crash) {
+    text_add(t, crash->is_power_loss ? " power-loss" : " kill");
+    if (crash->undone > 0) text_add(t, " undo %u", crash->undone);
+    if (crash->seed > 0) text_add(t, " seed %u", crash->seed);
+}
+
 static void add_operand(struct text *t, const struct action *a, const char *name) {
     switch (action_table[a->type].operand) {
     case OPERAND_NONE:
@@ -112,6 +118,7 @@ static void add_operand(struct text *t, const struct action *a, const char *name
     case OPERAND_WALL:
         text_add(t, " %s %lldus", a->u.wall_us < 0 ? "back" : "forward", llabs(a->u.wall_us));
         return;
+    case OPERAND_STORE: add_store_crash(t, &a->u.store); return;
     case OPERAND_CORRUPTION: add_corruption(t, a); return;
     case OPERAND_TEAR:
         text_add(t, " %u", a->nth);

@@ -11,6 +11,7 @@
 #include "describe.h"
 #include "node_hosted.h"
 #include "node_pair.h"
+#include "request.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -44,9 +45,13 @@ static void add_machine_text(const struct cluster *c, const struct action *a, ch
                              size_t size) {
     bool is_request = a->type == ACTION_PROPOSE || a->type == ACTION_READ;
     if (!is_request || (c->config.dice == 0 && !node_has_machine(c->impl))) return;
-    char text[MACHINE_TEXT_MAX];
-    machine_draw(node_machine(c->impl), c->config.dice, a->u.request.command,
-                 a->type == ACTION_READ, text);
+    char text[REQUEST_NOTATION_SIZE];
+    struct request request;
+    struct request_dice dice =
+        request_dice(c->config.dice, a->u.request.command, a->type == ACTION_READ);
+    request_draw(node_machine(c->impl), &dice.dice, a->type == ACTION_READ, &request);
+    if (dice.has_recalled) return; /* The text is not known until the request is executed. */
+    request_print(node_machine(c->impl), &request, text);
     size_t length = strlen(words);
     struct text t = text_begin(words + length, size - length);
     text_add(&t, " \"");

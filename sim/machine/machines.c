@@ -5,8 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "hash.h"
-
 extern const struct machine_impl machine_kv, machine_bank, machine_objects;
 
 const struct machine_info machine_table[MACHINE_COUNT] = {
@@ -24,33 +22,27 @@ static struct library {
 } libraries[LIBRARIES_MAX];
 static size_t library_count;
 
-/* The first member that is needed and is NULL; NULL: there is none. */
-static const char *missing_member(const struct machine_impl *m) {
+/* Returns the first required member that is NULL, or NULL if there is none. */
+static const char *missing_member(const struct machine_impl *m, bool is_model) {
     const struct {
         const char *name;
         bool is_set;
     } members[] = {
-        {"start", m->start != NULL}, {"apply", m->apply != NULL}, {"query", m->query != NULL},
-        {"save", m->save != NULL},   {"load", m->load != NULL},   {"draw", m->draw != NULL},
+        {"start", m->start != NULL || m->open != NULL},
+        {"apply", m->apply != NULL},
+        {"query", m->query != NULL || m->query_bytes != NULL},
+        {"save", m->save != NULL || is_model},
+        {"load", m->load != NULL || is_model},
+        {"draw", m->draw != NULL || m->draw_bytes != NULL || is_model},
+        {"applied", m->applied != NULL || m->open == NULL},
+        {"open", m->open != NULL || (m->applied == NULL && !(m->supports & MACHINE_IS_DURABLE))},
     };
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++)
         if (!members[i].is_set) return members[i].name;
     return NULL;
 }
 
-/* The version decides first: with another one the other members may lie elsewhere. */
-static bool check_impl(const struct machine_impl *m, struct shared_error *error) {
-    if (m->version != MACHINE_VERSION)
-        return shared_fail(error,
-                           "it was built for version %" PRIu32 " of raftsim/machine.h; this "
-                           "raftsim has version %d",
-                           m->version, MACHINE_VERSION);
-    const char *missing = missing_member(m);
-    if (missing != NULL)
-        return shared_fail(
-            error,
-            "raftsim_machine.%s is NULL; only functions that machine.h calls optional may be",
-            missing);
+static bool check_impl(const struct machine_impl *m, bool is_model, struct shared_error *error) {
     if (m->size < 1 || m->size > MACHINE_SIZE_MAX)
         return shared_fail(error, "raftsim_machine.size is %zu; expected 1..%d", m->size,
                            MACHINE_SIZE_MAX);
@@ -59,11 +51,20 @@ static bool check_impl(const struct machine_impl *m, struct shared_error *error)
                            "raftsim_machine.supports is %" PRIu32 "; expected a sum of enum "
                            "machine_support",
                            m->supports);
-    return true;
+    const char *missing = missing_member(m, is_model);
+    return missing == NULL ||
+           shared_fail(error,
+                       "raftsim_machine.%s is NULL; only functions that machine.h calls optional "
+                       "may be",
+                       missing);
 }
 
+/* The struct of version 1 ends before draw_bytes. */
 static void take_impl(struct library *l) {
-    l->impl = *(const struct machine_impl *)l->object.symbol;
+    bool is_first = *(const uint32_t *)l->object.symbol == 1;
+    l->impl = (struct machine_impl){0};
+    memcpy(&l->impl, l->object.symbol,
+           is_first ? offsetof(struct machine_impl, draw_bytes) : sizeof l->impl);
     l->impl.name = l->path;
 }
 
@@ -81,7 +82,14 @@ static const struct machine_impl *open_library(const char *path, struct shared_e
         return NULL;
     }
     if (!shared_open(path, "raftsim_machine", NULL, &object, error)) return NULL;
-    if (!check_impl(object.symbol, error)) return NULL;
+    uint32_t version = *(const uint32_t *)object.symbol;
+    if (version < 1 || version > MACHINE_VERSION) {
+        shared_fail(error,
+                    "it was built for version %" PRIu32 " of raftsim/machine.h; this raftsim "
+                    "supports versions 1 to %d",
+                    version, MACHINE_VERSION);
+        return NULL;
+    }
     struct library *l = &libraries[library_count++];
     snprintf(l->path, sizeof l->path, "%s", path);
     l->object = object;
@@ -89,12 +97,24 @@ static const struct machine_impl *open_library(const char *path, struct shared_e
     return &l->impl;
 }
 
-const struct machine_impl *machine_open(const char *name, struct shared_error *error) {
-    if (shared_is_meant(name)) return open_library(name, error);
+static const struct machine_impl *open_name(const char *name, bool is_model,
+                                            struct shared_error *error) {
+    if (shared_is_meant(name)) {
+        const struct machine_impl *impl = open_library(name, error);
+        return impl != NULL && check_impl(impl, is_model, error) ? impl : NULL;
+    }
     for (size_t i = 0; i < MACHINE_COUNT; i++)
         if (strcmp(machine_table[i].name, name) == 0) return machine_table[i].impl;
     shared_fail(error, "expected kv, bank, objects, or a shared library");
     return NULL;
+}
+
+const struct machine_impl *machine_open(const char *name, struct shared_error *error) {
+    return open_name(name, false, error);
+}
+
+const struct machine_impl *machine_open_model(const char *name, struct shared_error *error) {
+    return open_name(name, true, error);
 }
 
 uint64_t machine_hash(const struct machine_impl *impl) {
@@ -107,34 +127,4 @@ bool machine_is_forkable_library(const struct machine_impl *impl) {
     for (size_t i = 0; i < library_count; i++)
         if (&libraries[i].impl == impl) return libraries[i].object.copy_count == 0;
     return false;
-}
-
-/* ---- what clients say ---- */
-
-struct run_dice {
-    struct machine_dice dice; /* First: the dice are this. */
-    uint64_t state;           /* 0: all dice show 0. */
-};
-
-static uint32_t roll(struct machine_dice *dice, uint32_t bound) {
-    struct run_dice *d = (struct run_dice *)dice;
-    if (d->state == 0) return 0;
-    uint64_t words[] = {1};
-    d->state = hash_words(d->state, words, 1);
-    return (uint32_t)((d->state >> 32) * bound >> 32);
-}
-
-void machine_draw(const struct machine_impl *impl, uint32_t seed, uint64_t operation,
-                  bool is_question, char text[MACHINE_TEXT_MAX]) {
-    uint64_t words[] = {operation, is_question};
-    struct run_dice dice = {.dice.roll = roll};
-    if (seed != 0) dice.state = hash_words(seed, words, 2) | 1;
-    text[0] = text[MACHINE_TEXT_MAX - 1] = 0;
-    impl->draw(&dice.dice, is_question, text, MACHINE_TEXT_MAX - 1);
-}
-
-bool machine_is_text(const char *text) {
-    for (const char *c = text; *c != 0; c++)
-        if ((unsigned char)*c < ' ' || *c == 0x7f || *c == '"') return false;
-    return text[0] != 0;
 }

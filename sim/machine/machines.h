@@ -16,14 +16,10 @@ extern const struct machine_info machine_table[MACHINE_COUNT];
 /* "kv" or another name of the table, or the path of a shared library that exports
  * `raftsim_machine`. NULL: `error` has the reason. */
 const struct machine_impl *machine_open(const char *name, struct shared_error *error);
+/* Likewise for --model, which needs fewer functions. */
+const struct machine_impl *machine_open_model(const char *name, struct shared_error *error);
 /* For a process that was forked (shared_object.h). */
 void machines_renew(void);
-/* The command of an operation, or its question: always the same for the same seed, a field of the
- * configuration. 0: it is the plainest one. */
-void machine_draw(const struct machine_impl *impl, uint32_t seed, uint64_t operation,
-                  bool is_question, char text[MACHINE_TEXT_MAX]);
-/* True if machine.h allows the text as a command or a query. */
-bool machine_is_text(const char *text);
 /* True for a library without threads of its own, whose machines stay valid in a forked process. */
 bool machine_is_forkable_library(const struct machine_impl *impl);
 /* A hash of the library's bytes; 0: the machine is one of this program. */

@@ -1,4 +1,5 @@
-module_sources = files('excerpt.c', 'machines.c', 'replicas.c', 'shared_object.c')
+module_sources = files('comparison.c', 'directory.c', 'excerpt.c', 'history.c', 'machines.c', 'model.c', 'reopen.c', 'replica.c',
+  'replicas.c', 'request.c', 'shared_object.c')
 # The machines of this program are written as a user writes one: each exports `raftsim_machine`, by another name here.
 machines = ['kv', 'bank', 'objects']
 foreach machine : machines

@@ -2,526 +2,327 @@
  * reference. */
 #include "replicas.h"
 
-#include <assert.h>
-#include <stdalign.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "excerpt.h"
 #include "hash.h"
-#include "machines.h"
+#include "model.h"
+#include "reopen.h"
 
-/* Bytes that grow. A run that needs no more than the runs before it allocates nothing. */
-struct buffer {
-    unsigned char *data;
-    size_t size, capacity;
-};
+/* ---- runs ---- */
 
-struct span {
-    size_t at, size; /* In the buffer `bytes`. */
-};
-
-/* The reference after a command. Record 0 is the empty machine. */
-struct record {
-    uint64_t state; /* The hash of all commands so far. */
-    struct replica_entry entry;
-    struct span text, reply, bytes;
-};
-
-struct replica {
-    bool has_memory; /* It was started, and not yet stopped. */
-    bool is_lost;    /* Its state is none of the reference: the checks of Raft know why. */
-    uint32_t record; /* The record that it has reached. */
-    struct buffer staged;
-};
-
-struct name {
-    uint64_t operation;
-    struct span text;  /* In the buffer `name_texts`. */
-    bool has_reply;    /* The name is that of a question, which was answered. */
-    struct span reply; /* In the buffer `bytes`. */
-};
-
-/* The reference is replica 0. The scratch machine answers for states of the past. */
-enum { REFERENCE = 0, SCRATCH = REPLICAS_MAX, MACHINES = REPLICAS_MAX + 1 };
-
-/* The records of a run may take so many bytes. */
-enum { RECORDS_BYTES_MAX = 1 << 28 };
-
-struct replicas {
-    const struct machine_impl *impl;
-    uint32_t dice;
-    size_t stride;
-    unsigned char *memory;
-    struct replica replicas[MACHINES];
-    struct record *records;
-    uint32_t record_count, record_capacity;
-    struct buffer bytes;
-    struct name *names;
-    uint32_t name_count, name_capacity;
-    struct buffer name_texts;
-    struct violation violation;
-    const char *undecided;
-    char text[MACHINE_TEXT_MAX];
-    char reply[MACHINE_REPLY_MAX], again[MACHINE_REPLY_MAX];
-    unsigned char saved[MACHINE_BYTES_MAX];
-};
-
-/* ---- memory ---- */
-
-static bool reserve(struct buffer *b, size_t size) {
-    if (size <= b->capacity) return true;
-    size_t capacity = b->capacity == 0 ? 4096 : b->capacity;
-    while (capacity < size) capacity *= 2;
-    unsigned char *data = realloc(b->data, capacity);
-    if (data == NULL) return false;
-    b->data = data;
-    b->capacity = capacity;
-    return true;
-}
-
-/* False: there is no room, and the run is undecided. A machine may read its bytes as numbers:
- * therefore they are aligned. */
-static bool keep(struct replicas *r, const void *data, size_t size, struct span *out) {
-    enum { ALIGNMENT = 16 };
-    r->bytes.size = (r->bytes.size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
-    if (r->bytes.size + size > RECORDS_BYTES_MAX || !reserve(&r->bytes, r->bytes.size + size)) {
-        r->undecided = "the saved states of the state machine exceed the memory limit";
-        return false;
-    }
-    *out = (struct span){r->bytes.size, size};
-    memcpy(r->bytes.data + r->bytes.size, data, size);
-    r->bytes.size += size;
-    return true;
-}
-
-static void *machine_of(const struct replicas *r, uint32_t node) {
-    return r->memory + r->stride * node;
-}
-
-struct replicas *replicas_new(const struct machine_impl *impl) {
+struct replicas *replicas_new(const struct machine_impl *impl, const struct machine_impl *model) {
     struct replicas *r = calloc(1, sizeof *r);
     if (r == NULL) return NULL;
     r->impl = impl;
-    r->stride = (impl->size + 15) / 16 * 16;
-    r->memory = aligned_alloc(16, r->stride * MACHINES);
-    if (r->memory != NULL) return r;
-    free(r);
-    return NULL;
-}
-
-static void stop_machine(struct replicas *r, uint32_t node) {
-    if (r->replicas[node].has_memory && r->impl->stop != NULL) r->impl->stop(machine_of(r, node));
-    r->replicas[node].has_memory = false;
-}
-
-static void start_machine(struct replicas *r, uint32_t node) {
-    stop_machine(r, node);
-    memset(machine_of(r, node), 0, r->stride);
-    r->impl->start(machine_of(r, node));
-    r->replicas[node].has_memory = true;
+    r->model = model;
+    r->node_end = REPLICAS_MAX;
+    return r;
 }
 
 void replicas_free(struct replicas *r) {
     if (r == NULL) return;
-    for (uint32_t i = 0; i < MACHINES; i++) {
-        stop_machine(r, i);
-        free(r->replicas[i].staged.data);
-    }
-    free(r->memory);
-    free(r->records);
-    free(r->bytes.data);
-    free(r->names);
-    free(r->name_texts.data);
+    for (uint32_t i = 0; i < MACHINES; i++) replica_free(&r->machines[i]);
+    for (uint32_t i = 0; i < REPLICAS_MAX; i++) free(r->positions[i].staged.data);
+    history_free(&r->history);
     free(r);
 }
 
-/* ---- violations ---- */
-
-__attribute__((cold)) static void report(struct replicas *r, enum message_id message,
-                                         struct violation_fields fields) {
-    if (!r->violation.is_found) r->violation = violation_make(message, 0, &fields);
+void replicas_stop(struct replicas *r) {
+    for (uint32_t i = 0; i < r->node_end; i++) replica_stop(&r->machines[i]);
+    replica_stop(&r->machines[SCRATCH]);
+    replica_stop(&r->machines[MODEL]);
 }
-#define REPORT(r, message, ...) report(r, message, (struct violation_fields){__VA_ARGS__})
+
+/* Adds the present state of the reference. False: there is no room. */
+static bool add_record(struct replicas *r, struct record *record) {
+    size_t size = comparison_save(r, REFERENCE);
+    return history_keep(&r->history, r->saved, size, &record->bytes) &&
+           history_add(&r->history, record);
+}
+
+void replicas_set_files_model(struct replicas *r, struct files_model model) {
+    r->files_model = model;
+}
+
+void replicas_reset(struct replicas *r, uint32_t dice) {
+    r->dice = dice;
+    r->start_count = 0;
+    r->last_index = 0;
+    r->violation.is_found = false;
+    history_clear(&r->history);
+    replicas_stop(r);
+    for (uint32_t node = 1; node < r->node_end; node++) replicas_wipe(r, node);
+    r->node_end = 1;
+    replicas_set_clocks(r, 0, AMBIENT_EPOCH_US);
+    if (comparison_start_empty(r, REFERENCE)) add_record(r, &(struct record){0});
+    if (r->model != NULL) comparison_start_empty(r, MODEL);
+}
 
 const struct violation *replicas_violation(const struct replicas *r) {
     return r->violation.is_found ? &r->violation : NULL;
 }
 
-const char *replicas_undecided(const struct replicas *r) { return r->undecided; }
+const char *replicas_undecided(const struct replicas *r) { return r->history.failure; }
 
-/* ---- calls of a machine ---- */
-
-/* False: the answer does not fit, which is a finding. */
-static bool fits(struct replicas *r, const char *function, size_t size, size_t max) {
-    if (size <= max) return true;
-    REPORT(r, MESSAGE_MACHINE_OVERFLOW, .function = function, .size = size, .limit = max);
-    return false;
-}
-
-static size_t save_machine(struct replicas *r, uint32_t node) {
-    size_t size = r->impl->save(machine_of(r, node), r->saved, sizeof r->saved);
-    return fits(r, "save", size, sizeof r->saved) ? size : 0;
-}
-
-static const void *span_data(const struct replicas *r, struct span span) {
-    return r->bytes.data + span.at;
-}
-
-static bool is_same(const struct replicas *r, struct span span, const void *bytes, size_t size) {
-    return span.size == size && memcmp(span_data(r, span), bytes, size) == 0;
-}
-
-static size_t apply_machine(struct replicas *r, uint32_t node, const struct record *record,
-                            const struct replica_entry *entry) {
-    struct machine_command command = {.text = span_data(r, record->text),
-                                      .index = entry->index,
-                                      .client = entry->client,
-                                      .serial = entry->serial};
-    size_t size = r->impl->apply(machine_of(r, node), &command, r->reply, sizeof r->reply);
-    return fits(r, "apply", size, sizeof r->reply) ? size : 0;
-}
-
-/* ---- the texts of commands and questions ---- */
-
-const char *replicas_text(struct replicas *r, uint64_t operation, bool is_question) {
-    for (uint32_t i = 0; i < r->name_count; i++)
-        if (r->names[i].operation == operation)
-            return (const char *)r->name_texts.data + r->names[i].text.at;
-    machine_draw(r->impl, r->dice, operation, is_question, r->text);
-    if (machine_is_text(r->text)) return r->text;
-    struct excerpt drawn = excerpt_of(r->text, strlen(r->text));
-    REPORT(r, MESSAGE_MACHINE_DRAW, .request = drawn.text);
-    return r->text;
-}
+/* ---- texts ---- */
 
 void replicas_name(struct replicas *r, uint64_t operation, const char *text) {
-    size_t size = strlen(text) + 1, at = r->name_texts.size;
-    if (r->name_count == r->name_capacity) {
-        uint32_t capacity = r->name_capacity == 0 ? 64 : 2 * r->name_capacity;
-        struct name *names = realloc(r->names, capacity * sizeof *names);
-        if (names != NULL) r->names = names;
-        if (names != NULL) r->name_capacity = capacity;
+    struct request request;
+    request_parse(r->impl, text, &request);
+    history_name(&r->history, operation, &request);
+}
+
+bool replicas_text(struct replicas *r, uint64_t operation, bool is_question,
+                   char text[REQUEST_NOTATION_SIZE]) {
+    struct request request;
+    bool is_valid = comparison_request(r, operation, is_question, &request);
+    request_print(r->impl, &request, text);
+    return is_valid;
+}
+
+bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]) {
+    const struct history *h = &r->history;
+    const struct name *name = history_find_name(h, operation);
+    const struct span *reply = name != NULL && name->has_reply ? &name->reply : NULL;
+    for (uint32_t i = h->record_count; i-- > 1 && reply == NULL;)
+        if (h->records[i].entry.operation == operation) reply = &h->records[i].reply;
+    struct text t = text_begin(text, REPLICA_REPLY_SIZE);
+    if (reply != NULL) excerpt_add_whole(&t, history_data(h, *reply), reply->size);
+    return reply != NULL;
+}
+
+/* ---- starts and snapshots ---- */
+
+void replicas_set_clocks(struct replicas *r, uint64_t monotonic_us, uint64_t wall_us) {
+    r->monotonic_us = monotonic_us;
+    r->wall_us = wall_us;
+}
+
+void replicas_crash(struct replicas *r, uint32_t node, struct directory_crash crash) {
+    if (!r->machines[node].is_running) return;
+    replica_stop(comparison_machine(r, node));
+    if (r->impl->open != NULL) reopen_crash(r, node, crash);
+}
+
+void replicas_wipe(struct replicas *r, uint32_t node) {
+    struct position *p = &r->positions[node];
+    replica_clear(&r->machines[node]);
+    p->is_lost = true;
+    p->is_changing = false;
+    p->finished = 0;
+    p->staged.size = 0;
+    p->crash[0] = 0;
+}
+
+/* Loads a snapshot, which must restore the state of the record. A machine whose files have brought it
+ * that far keeps its state. */
+static void load(struct replicas *r, uint32_t node, uint32_t record, const void *bytes, size_t size,
+                 const char *event) {
+    struct position *p = &r->positions[node];
+    uint64_t index = r->history.records[record].entry.index;
+    p->applied = record;
+    if (r->impl->open != NULL && p->record >= record) return;
+    reopen_begin_change(p, record);
+    if (!replica_load(comparison_machine(r, node), bytes, size)) {
+        REPORT(r, MESSAGE_LOAD_FAILED, .node = node, .index = index, .event = event);
+        p->is_lost = true; /* Its memory may be in any state. */
+    } else if (!comparison_has_state(r, node)) {
+        comparison_report_state(r, node, MESSAGE_LOAD_DIFFERS,
+                                (struct violation_fields){.index = index, .event = event});
     }
-    if (r->name_count == r->name_capacity || !reserve(&r->name_texts, at + size)) {
-        r->undecided = "cannot store the text of a command: out of memory";
+}
+
+static void ask_all(struct replicas *r, uint32_t node) {
+    for (uint32_t i = 0; i < QUESTIONS; i++) replicas_query(r, node, comparison_question(i));
+}
+
+void replicas_start(struct replicas *r, uint32_t node, uint64_t state, bool has_snapshot) {
+    struct position *p = &r->positions[node];
+    uint32_t record = history_find(&r->history, state);
+    if (comparison_is_over(r)) return;
+    if (node >= r->node_end) r->node_end = node + 1;
+    replicas_crash(r, node, (struct directory_crash){0});
+    p->staged.size = 0;
+    p->is_lost = record == r->history.record_count;
+    p->record = p->applied = record;
+    if (r->impl->open == NULL) comparison_start_empty(r, node);
+    else reopen_check(r, node);
+    if (r->impl->open != NULL && p->record > 0) ask_all(r, node);
+    if (p->is_lost || comparison_is_over(r) || !has_snapshot) return;
+    struct span bytes = r->history.records[record].bytes;
+    load(r, node, record, history_data(&r->history, bytes), bytes.size, "a restart");
+}
+
+void replicas_stage(struct replicas *r, uint32_t node, uint64_t state, uint64_t size,
+                    uint64_t offset, uint64_t length) {
+    struct history *h = &r->history;
+    struct buffer *staged = &r->positions[node].staged;
+    uint32_t record = history_find(h, state);
+    if (record == h->record_count || h->failure != NULL) return;
+    struct span bytes = h->records[record].bytes;
+    size_t from = bytes.size * offset / size, to = bytes.size * (offset + length) / size;
+    if (!buffer_reserve(staged, bytes.size)) {
+        h->failure = "cannot store a snapshot: out of memory";
         return;
     }
-    memcpy(r->name_texts.data + at, text, size);
-    r->name_texts.size += size;
-    r->names[r->name_count++] = (struct name){.operation = operation, .text = {at, size}};
+    if (offset == 0) memset(staged->data, 0, bytes.size);
+    memcpy(staged->data + from, (const char *)history_data(h, bytes) + from, to - from);
+    staged->size = bytes.size;
 }
 
-/* ---- the reference ---- */
-
-/* Adds what the reference is now. False: there is no room. */
-static bool add_record(struct replicas *r, struct record *record) {
-    if (r->record_count == r->record_capacity) {
-        uint32_t capacity = r->record_capacity == 0 ? 256 : 2 * r->record_capacity;
-        struct record *records = realloc(r->records, capacity * sizeof *records);
-        if (records == NULL) r->undecided = "cannot record the state machine: out of memory";
-        if (records == NULL) return false;
-        r->records = records;
-        r->record_capacity = capacity;
-    }
-    size_t size = save_machine(r, REFERENCE);
-    if (!keep(r, r->saved, size, &record->bytes)) return false;
-    r->records[r->record_count++] = *record;
-    return true;
+void replicas_restore(struct replicas *r, uint32_t node, uint64_t state) {
+    struct position *p = &r->positions[node];
+    uint32_t record = history_find(&r->history, state);
+    if (comparison_is_over(r)) return;
+    p->is_lost = record == r->history.record_count;
+    if (p->is_lost) return;
+    load(r, node, record, p->staged.data, p->staged.size, "a snapshot installation");
+    ask_all(r, node);
 }
+
+/* ---- commands ---- */
 
 static bool advance_reference(struct replicas *r, uint64_t state,
                               const struct replica_entry *entry) {
-    struct record record = {.state = state, .entry = *entry};
-    const char *text = replicas_text(r, entry->operation, false);
-    if (!keep(r, text, strlen(text) + 1, &record.text)) return false;
-    size_t size = apply_machine(r, REFERENCE, &record, entry);
-    return keep(r, r->reply, size, &record.reply) && add_record(r, &record);
+    struct record record = {.state = state, .time_us = r->wall_us, .entry = *entry};
+    struct request command;
+    if (!comparison_request(r, entry->operation, false, &command) ||
+        !history_keep(&r->history, command.bytes, command.size, &record.command))
+        return false;
+    size_t size = comparison_apply(r, REFERENCE, &record, entry, r->reply);
+    return history_keep(&r->history, r->reply, size, &record.reply) && add_record(r, &record);
 }
 
-void replicas_reset(struct replicas *r, uint32_t dice) {
-    r->dice = dice;
-    r->record_count = r->name_count = 0;
-    r->bytes.size = r->name_texts.size = 0;
-    r->violation.is_found = false;
-    r->undecided = NULL;
-    for (uint32_t i = 0; i < MACHINES; i++) {
-        stop_machine(r, i);
-        r->replicas[i].is_lost = true;
-        r->replicas[i].staged.size = 0;
-    }
-    start_machine(r, REFERENCE);
-    add_record(r, &(struct record){0});
-}
-
-/* The last record of that state, among the newest first; record_count: there is none. */
-static uint32_t find_record(const struct replicas *r, uint64_t state) {
-    for (uint32_t i = r->record_count; i-- > 0;)
-        if (r->records[i].state == state) return i;
-    return r->record_count;
-}
-
-/* ---- the checks ---- */
-
-/* Adds the first difference between the node's saved bytes and `expected` to the fields, and reports
- * the message. The excerpts start at a multiple of 4, because most numbers do. */
-__attribute__((cold)) static void report_bytes(struct replicas *r, uint32_t node,
-                                               struct span expected, enum message_id message,
-                                               struct violation_fields fields) {
-    enum { ALIGNMENT = 4 };
-    const unsigned char *bytes = span_data(r, expected);
-    size_t size = save_machine(r, node), at = 0;
-    while (at < size && at < expected.size && r->saved[at] == bytes[at]) at++;
-    at -= at % ALIGNMENT;
-    struct excerpt_pair states =
-        excerpt_difference(r->saved + at, size - at, bytes + at, expected.size - at);
-    fields.function = "save";
-    fields.offset = at;
-    fields.actual = states.actual.text;
-    fields.expected = states.expected.text;
-    report(r, message, fields);
-}
-
-/* Returns a machine in the state of the record: the reference, or the scratch machine after loading
- * that state. */
-static uint32_t recall(struct replicas *r, uint32_t record) {
-    struct span bytes = r->records[record].bytes;
-    if (record + 1 == r->record_count) return REFERENCE;
-    start_machine(r, SCRATCH);
-    if (record == 0) return SCRATCH;
-    bool is_loaded = r->impl->load(machine_of(r, SCRATCH), span_data(r, bytes), bytes.size);
-    if (is_loaded && is_same(r, bytes, r->saved, save_machine(r, SCRATCH))) return SCRATCH;
-    struct violation_fields fields = {.index = r->records[record].entry.index,
-                                      .event = "a round-trip test"};
-    if (is_loaded) report_bytes(r, SCRATCH, bytes, MESSAGE_LOAD_DIFFERS, fields);
-    else report(r, MESSAGE_LOAD_FAILED, fields);
-    return SCRATCH;
-}
-
-static size_t describe(struct replicas *r, uint32_t node, char text[MACHINE_TEXT_MAX]) {
-    if (r->impl->describe == NULL) return 0;
-    size_t size = r->impl->describe(machine_of(r, node), text, MACHINE_TEXT_MAX);
-    return size < MACHINE_TEXT_MAX ? size : MACHINE_TEXT_MAX - 1;
-}
-
-/* Reports that the node's state is not that of its record. The message shows the output of
- * describe(), or the saved bytes if the machine has no such function or it hides the difference. */
-__attribute__((cold)) static void report_state(struct replicas *r, uint32_t node,
-                                               enum message_id message,
-                                               struct violation_fields fields) {
-    char actual[MACHINE_TEXT_MAX], expected[MACHINE_TEXT_MAX];
-    uint32_t record = r->replicas[node].record;
-    size_t actual_size = describe(r, node, actual);
-    size_t expected_size = describe(r, recall(r, record), expected);
-    fields.node = node;
-    if (actual_size == expected_size && memcmp(actual, expected, actual_size) == 0) {
-        report_bytes(r, node, r->records[record].bytes, message, fields);
+/* If the machine has read a clock or random bytes, its state is reported rather than its reply, because
+ * that difference lasts. */
+static void execute(struct replicas *r, uint32_t node, const struct record *record,
+                    const struct replica_entry *entry) {
+    const struct history *h = &r->history;
+    const char **called = &r->machines[node].ambient.called;
+    size_t size = comparison_apply(r, node, record, entry, r->reply);
+    bool has_reply = history_equals(h, record->reply, r->reply, size);
+    bool has_state = comparison_has_state(r, node);
+    if (has_reply && has_state) {
+        *called = NULL;
         return;
     }
-    struct excerpt_pair states = excerpt_difference(actual, actual_size, expected, expected_size);
-    fields.function = "describe";
-    fields.actual = states.actual.text;
-    fields.expected = states.expected.text;
-    report(r, message, fields);
-}
-
-static bool has_state_of_record(struct replicas *r, uint32_t node) {
-    size_t size = save_machine(r, node);
-    return is_same(r, r->records[r->replicas[node].record].bytes, r->saved, size);
-}
-
-static void check_reply(struct replicas *r, uint32_t node, const struct record *record,
-                        const struct replica_entry *entry, size_t size) {
-    if (is_same(r, record->reply, r->reply, size)) return;
-    struct excerpt command = excerpt_of(span_data(r, record->text), record->text.size - 1);
+    struct excerpt command = excerpt_of(history_data(h, record->command), record->command.size);
+    if (!has_state && (has_reply || *called != NULL)) {
+        comparison_report_state(
+            r, node, entry->is_again ? MESSAGE_RETRY_WRITES : MESSAGE_STATE_DIVERGED,
+            (struct violation_fields){.request = command.text, .index = entry->index});
+        return;
+    }
     struct excerpt_pair replies =
-        excerpt_difference(r->reply, size, span_data(r, record->reply), record->reply.size);
+        excerpt_difference(r->reply, size, history_data(h, record->reply), record->reply.size);
     REPORT(r, entry->is_again ? MESSAGE_WRONG_RETRY_REPLY : MESSAGE_WRONG_REPLY, .node = node,
            .request = command.text, .index = entry->index, .actual = replies.actual.text,
-           .expected = replies.expected.text);
-}
-
-static void check_state(struct replicas *r, uint32_t node, const struct record *record,
-                        const struct replica_entry *entry) {
-    if (has_state_of_record(r, node)) return;
-    struct excerpt command = excerpt_of(span_data(r, record->text), record->text.size - 1);
-    report_state(r, node, entry->is_again ? MESSAGE_RETRY_WRITES : MESSAGE_STATE_DIVERGED,
-                 (struct violation_fields){.request = command.text, .index = entry->index});
-}
-
-/* Loads a snapshot, which must restore the state of the node's record. */
-static void check_load(struct replicas *r, uint32_t node, const void *bytes, size_t size,
-                       const char *event) {
-    uint64_t index = r->records[r->replicas[node].record].entry.index;
-    if (!r->impl->load(machine_of(r, node), bytes, size)) {
-        REPORT(r, MESSAGE_LOAD_FAILED, .node = node, .index = index, .event = event);
-        r->replicas[node].is_lost = true; /* Its memory may be in any state. */
-    } else if (!has_state_of_record(r, node)) {
-        report_state(r, node, MESSAGE_LOAD_DIFFERS,
-                     (struct violation_fields){.index = index, .event = event});
-    }
-}
-
-static void check_invariant(struct replicas *r, uint32_t node, const struct replica_entry *entry) {
-    if (r->impl->invariant == NULL) return;
-    size_t size = r->impl->invariant(machine_of(r, node), r->reply, sizeof r->reply);
-    if (size == 0 || !fits(r, "invariant", size, sizeof r->reply)) return;
-    snprintf(r->text, sizeof r->text, "%.*s", (int)size, r->reply);
-    REPORT(r, MESSAGE_INVARIANT_FAILED, .node = node, .index = entry->index, .reason = r->text);
-}
-
-/* Clients ask seldom. Therefore the machine is also asked by itself: one of a few questions now and
- * then after a command, and all of them when a snapshot has replaced its state. They are the same in
- * the whole run, and do not depend on the commands: so a scenario can be shortened. */
-enum { QUESTIONS = 8, ASK_EVERY = 8 };
-static void ask_question(struct replicas *r, uint32_t node, uint64_t number) {
-    replicas_query(r, node, UINT64_MAX - number % QUESTIONS);
-}
-
-/* ---- what happens at a node ---- */
-
-void replicas_start(struct replicas *r, uint32_t node, uint64_t state, bool has_snapshot) {
-    struct replica *p = &r->replicas[node];
-    uint32_t record = find_record(r, state);
-    p->staged.size = 0;
-    p->is_lost = record == r->record_count;
-    p->record = record;
-    start_machine(r, node);
-    if (p->is_lost || r->undecided != NULL || !has_snapshot) return;
-    struct span bytes = r->records[record].bytes;
-    check_load(r, node, span_data(r, bytes), bytes.size, "a restart");
+           .expected = replies.expected.text, .call = *called);
 }
 
 /* A command that comes again gets the reply of the first time, and changes nothing. Machines know
  * only the last command of each client. */
 static void apply_again(struct replicas *r, uint32_t node, const struct replica_entry *entry) {
-    if (!(r->impl->supports & MACHINE_HAS_RETRIES)) return;
-    uint32_t i = r->replicas[node].record;
-    while (i > 0 && r->records[i].entry.client != entry->client) i--;
-    if (r->records[i].entry.operation != entry->operation) return;
-    check_reply(r, node, &r->records[i], entry, apply_machine(r, node, &r->records[i], entry));
-    check_state(r, node, &r->records[i], entry);
+    const struct record *records = r->history.records;
+    uint32_t i = r->positions[node].record;
+    if (!(r->impl->supports & MACHINE_HAS_RETRIES) || r->positions[node].applied < i) return;
+    while (i > 0 && records[i].entry.client != entry->client) i--;
+    if (records[i].entry.operation == entry->operation) execute(r, node, &records[i], entry);
 }
 
+static void check_invariant(struct replicas *r, uint32_t node, const struct replica_entry *entry) {
+    char text[MACHINE_TEXT_MAX];
+    size_t size = replica_invariant(comparison_machine(r, node), r->reply);
+    if (size == 0) return;
+    if (size > sizeof r->reply) {
+        REPORT(r, MESSAGE_MACHINE_OVERFLOW, .function = "invariant", .size = size,
+               .limit = sizeof r->reply);
+        return;
+    }
+    snprintf(text, sizeof text, "%.*s", (int)size, r->reply);
+    REPORT(r, MESSAGE_INVARIANT_FAILED, .node = node, .index = entry->index, .reason = text);
+}
+
+/* The model comes last, because a machine that differs from itself also differs from the model. */
 void replicas_apply(struct replicas *r, uint32_t node, const struct replica_entry *entry) {
-    struct replica *p = &r->replicas[node];
-    if (p->is_lost || r->undecided != NULL || r->violation.is_found) return;
+    enum { ASK_EVERY = 8 };
+    struct position *p = &r->positions[node];
+    if (p->is_lost || comparison_is_over(r)) return;
     if (entry->is_again) {
         apply_again(r, node, entry);
         return;
     }
-    uint64_t state = hash_apply(r->records[p->record].state, entry->term, entry->operation);
-    if (p->record + 1 == r->record_count && !advance_reference(r, state, entry)) return;
-    const struct record *record = &r->records[++p->record];
-    p->is_lost = record->state != state;
-    if (p->is_lost) return;
-    check_reply(r, node, record, entry, apply_machine(r, node, record, entry));
-    check_state(r, node, record, entry);
-    check_invariant(r, node, entry);
-    if (entry->index % ASK_EVERY == 0) ask_question(r, node, entry->index / ASK_EVERY);
+    const struct history *h = &r->history;
+    uint64_t state = hash_apply(h->records[p->applied].state, entry->term, entry->operation);
+    bool is_new = p->applied + 1 == h->record_count;
+    if (is_new && !advance_reference(r, state, entry)) return;
+    p->is_lost = h->records[++p->applied].state != state;
+    if (p->is_lost || p->applied <= p->record) return;
+    reopen_begin_change(p, p->applied);
+    execute(r, node, &h->records[p->record], entry);
+    if (r->impl->invariant != NULL) check_invariant(r, node, entry);
+    if (entry->index % ASK_EVERY == 0)
+        replicas_query(r, node, comparison_question(entry->index / ASK_EVERY));
+    if (is_new && r->model != NULL && !comparison_is_over(r)) model_advance(r);
 }
 
-void replicas_stage(struct replicas *r, uint32_t node, uint64_t state, uint64_t size,
-                    uint64_t offset, uint64_t length) {
-    struct buffer *staged = &r->replicas[node].staged;
-    uint32_t record = find_record(r, state);
-    if (record == r->record_count || r->undecided != NULL) return;
-    struct span bytes = r->records[record].bytes;
-    size_t from = bytes.size * offset / size, to = bytes.size * (offset + length) / size;
-    if (!reserve(staged, bytes.size)) {
-        r->undecided = "cannot store a snapshot: out of memory";
-        return;
-    }
-    if (offset == 0) memset(staged->data, 0, bytes.size);
-    memcpy(staged->data + from, (const char *)span_data(r, bytes) + from, to - from);
-    staged->size = bytes.size;
-}
-
-void replicas_restore(struct replicas *r, uint32_t node, uint64_t state) {
-    struct replica *p = &r->replicas[node];
-    uint32_t record = find_record(r, state);
-    if (r->undecided != NULL || r->violation.is_found) return;
-    p->is_lost = record == r->record_count;
-    if (p->is_lost) return;
-    p->record = record;
-    check_load(r, node, p->staged.data, p->staged.size, "a snapshot installation");
-    for (uint32_t i = 0; i < QUESTIONS; i++) ask_question(r, node, i);
-}
-
-static void note_reply(struct replicas *r, uint64_t operation, size_t size) {
-    for (uint32_t i = 0; i < r->name_count; i++) {
-        struct name *name = &r->names[i];
-        if (name->operation != operation) continue;
-        name->has_reply = keep(r, r->reply, size, &name->reply);
-    }
-}
-
-bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]) {
-    struct text t = text_begin(text, REPLICA_REPLY_SIZE);
-    for (uint32_t i = 0; i < r->name_count; i++) {
-        if (r->names[i].operation != operation || !r->names[i].has_reply) continue;
-        excerpt_add_whole(&t, span_data(r, r->names[i].reply), r->names[i].reply.size);
-        return true;
-    }
-    for (uint32_t i = r->record_count; i-- > 1;) {
-        const struct record *record = &r->records[i];
-        if (record->entry.operation != operation) continue;
-        excerpt_add_whole(&t, span_data(r, record->reply), record->reply.size);
-        return true;
-    }
-    return false;
-}
+/* ---- queries ---- */
 
 /* A machine must say the same when it is asked twice. */
 void replicas_query(struct replicas *r, uint32_t node, uint64_t operation) {
-    struct replica *p = &r->replicas[node];
-    if (p->is_lost || r->undecided != NULL || r->violation.is_found) return;
-    char question[MACHINE_TEXT_MAX];
-    const char *text = replicas_text(r, operation, true); /* In memory that others use. */
-    memcpy(question, text, strlen(text) + 1);
-    uint32_t asked[] = {node, recall(r, p->record), node};
-    char *answers[] = {r->reply, r->again, r->again};
-    size_t sizes[3];
-    for (int i = 0; i < 3; i++) {
-        sizes[i] = r->impl->query(machine_of(r, asked[i]), question, answers[i], MACHINE_REPLY_MAX);
-        if (!fits(r, "query", sizes[i], MACHINE_REPLY_MAX)) return;
-        if (sizes[i] == sizes[0] && memcmp(answers[i], r->reply, sizes[0]) == 0) continue;
-        struct excerpt_pair replies = excerpt_difference(r->reply, sizes[0], answers[i], sizes[i]);
-        struct excerpt query = excerpt_of(question, strlen(question));
-        if (i == 1)
+    struct position *p = &r->positions[node];
+    struct request question;
+    if (p->is_lost || comparison_is_over(r) || !comparison_request(r, operation, true, &question))
+        return;
+    uint32_t others[] = {comparison_recall(r, p->record), node};
+    size_t size = comparison_query(r, node, &question, r->reply);
+    for (int i = 0; i < 2; i++) {
+        size_t other_size = comparison_query(r, others[i], &question, r->again);
+        if (other_size == size && memcmp(r->again, r->reply, size) == 0) continue;
+        struct excerpt_pair replies = excerpt_difference(r->reply, size, r->again, other_size);
+        struct excerpt query = excerpt_of(question.bytes, question.size);
+        if (i == 0)
             REPORT(r, MESSAGE_WRONG_QUERY_REPLY, .node = node, .request = query.text,
-                   .actual = replies.actual.text, .expected = replies.expected.text);
+                   .actual = replies.actual.text, .expected = replies.expected.text,
+                   .call = r->machines[node].ambient.called);
         else
             REPORT(r, MESSAGE_QUERY_UNSTABLE, .node = node, .request = query.text,
                    .expected = replies.actual.text, .actual = replies.expected.text);
         return;
     }
-    note_reply(r, operation, sizes[0]);
-    if (!has_state_of_record(r, node))
-        report_state(r, node, MESSAGE_QUERY_WRITES, (struct violation_fields){0});
+    bool is_own = operation >= comparison_question(QUESTIONS - 1);
+    struct name *name = is_own ? NULL : history_find_name(&r->history, operation);
+    if (name != NULL) name->has_reply = history_keep(&r->history, r->reply, size, &name->reply);
+    if (!comparison_has_state(r, node))
+        comparison_report_state(r, node, MESSAGE_QUERY_WRITES, (struct violation_fields){0});
+    r->machines[node].ambient.called = NULL;
+    if (r->model != NULL && !is_own) model_query(r, &question);
 }
 
 /* ---- the states, for a report ---- */
 
 static void describe_replica(struct replicas *r, uint32_t node, uint32_t record,
                              struct replica_state *out) {
+    const struct history *h = &r->history;
     char words[MACHINE_TEXT_MAX];
     struct text text = text_begin(out->text, sizeof out->text);
-    size_t size = save_machine(r, node);
+    size_t size = comparison_save(r, node);
     out->is_known = true;
-    out->differs = !is_same(r, r->records[record].bytes, r->saved, size);
-    out->is_latest = record + 1 == r->record_count;
-    out->index = r->records[record].entry.index;
+    out->differs = !history_equals(h, h->records[record].bytes, r->saved, size);
+    out->is_latest = record + 1 == h->record_count;
+    out->index = h->records[record].entry.index;
     if (r->impl->describe == NULL) excerpt_add_whole(&text, r->saved, size);
-    else excerpt_add_whole(&text, words, describe(r, node, words));
+    else excerpt_add_whole(&text, words, replica_describe(comparison_machine(r, node), words));
 }
 
 void replicas_describe(struct replicas *r, struct replica_states *out) {
-    if (!r->violation.is_found || r->record_count == 0) return;
-    describe_replica(r, REFERENCE, r->record_count - 1, &out->nodes[REFERENCE]);
-    for (uint32_t node = 1; node < REPLICAS_MAX; node++) {
-        const struct replica *p = &r->replicas[node];
-        if (p->has_memory && !p->is_lost) describe_replica(r, node, p->record, &out->nodes[node]);
+    if (!r->violation.is_found || r->history.record_count == 0) return;
+    for (uint32_t node = 0; node < r->node_end; node++) {
+        const struct position *p = &r->positions[node];
+        if (!r->machines[node].is_running || p->is_lost) continue;
+        uint32_t record = node == REFERENCE ? r->history.record_count - 1 : p->record;
+        describe_replica(r, node, record, &out->nodes[node]);
     }
 }

@@ -12,39 +12,41 @@
 #ifndef REPLICAS_H
 #define REPLICAS_H
 
-#include "raftsim/machine.h"
+#include "replica.h"
 #include "violation.h"
-
-enum { REPLICAS_MAX = 64 }; /* Nodes are numbered from 1 to 63. */
-
-/* A command in the log. Its operation names it: a command that is sent again has the same. */
-struct replica_entry {
-    uint64_t index, term, operation;
-    uint32_t client; /* 0: the command is never sent again. */
-    uint64_t serial;
-    bool is_again; /* The node has executed the operation before, and does not execute it now. */
-};
 
 struct replicas;
 
-/* NULL: no memory. */
-struct replicas *replicas_new(const struct machine_impl *impl);
+/* `model` may be NULL. Returns NULL if there is no memory. */
+struct replicas *replicas_new(const struct machine_impl *impl, const struct machine_impl *model);
 void replicas_free(struct replicas *r);
 
+/* Applies to the files of machines that start later. */
+void replicas_set_files_model(struct replicas *r, struct files_model model);
 /* Begins a run. Commands that nobody has named follow from `dice`; 0: they are the plainest. */
 void replicas_reset(struct replicas *r, uint32_t dice);
-/* Gives a command or a question its text, which is copied. */
+/* Stops all machines. The texts and replies of the run stay available. */
+void replicas_stop(struct replicas *r);
+/* Gives a command or a question its text, in the notation of request.h. */
 void replicas_name(struct replicas *r, uint64_t operation, const char *text);
 enum { REPLICA_REPLY_SIZE = 4 * MACHINE_REPLY_MAX + 3 }; /* All bytes escaped, and the quotes. */
 /* Writes the reply that a command or a question with a name got last, whole, quoted and in the notation of
  * excerpt.h. False: none yet. */
 bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]);
-/* The text of the operation, borrowed until the next call. */
-const char *replicas_text(struct replicas *r, uint64_t operation, bool is_question);
+/* Writes the text of the operation in that notation. False: draw() broke its contract. */
+bool replicas_text(struct replicas *r, uint64_t operation, bool is_question,
+                   char text[REQUEST_NOTATION_SIZE]);
 
 /* What happens at a node. A state goes by its hash, as in the snapshots of node.h: hash_apply(). */
 
-/* The node begins with an empty machine, or with the one of its snapshot. */
+/* Sets the clocks of the node that the next calls are about. */
+void replicas_set_clocks(struct replicas *r, uint64_t monotonic_us, uint64_t wall_us);
+/* Ends the node's machine, if it runs, and leaves its files as the crash does. */
+void replicas_crash(struct replicas *r, uint32_t node, struct directory_crash crash);
+/* Ends the node's machine, and removes its files. */
+void replicas_wipe(struct replicas *r, uint32_t node);
+/* The node begins with an empty machine, or with that of its snapshot, unless its files hold a later
+ * state. A machine that still runs is killed first. */
 void replicas_start(struct replicas *r, uint32_t node, uint64_t state, bool has_snapshot);
 void replicas_apply(struct replicas *r, uint32_t node, const struct replica_entry *entry);
 /* A chunk of a snapshot has arrived. The snapshot has `size` bytes for the node, which knows no

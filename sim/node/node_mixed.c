@@ -227,7 +227,7 @@ const struct node_impl *node_with_upgrade(const struct node_impl *old, const str
     const struct node_impl *impl = add_mixture();
     struct node_name parts;
     if (pair == NULL || !node_name_parse(pair->name, &parts)) return impl;
-    return node_with_machine(impl, parts.machine, problem);
+    return node_with_machine(impl, parts.machine, parts.model, problem);
 }
 
 /* ---- questions about implementations ---- */

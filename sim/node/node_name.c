@@ -21,30 +21,34 @@ static const char *read_quoted(const char *at, struct text *out) {
     return at + 1;
 }
 
-/* A '+' ends a node only after a built-in name or ".so", because paths such as "./c++/libraft.so"
+enum part { PART_NODE, PART_MACHINE, PART_MODEL };
+
+/* A '+' ends a part only after a built-in name or ".so", because paths such as "./c++/libraft.so"
  * contain one. */
-static bool ends_node(const char *begin, const char *at) {
+static bool ends_part(const char *begin, const char *at, enum part kind) {
     size_t length = (size_t)(at - begin);
-    if (strncmp(at, "->", 2) == 0) return true;
+    if (kind == PART_MODEL) return false;
+    if (kind == PART_NODE && strncmp(at, "->", 2) == 0) return true;
     if (*at != '+' || length == 0) return false;
     return memchr(begin, '/', length) == NULL || (length > 3 && strncmp(at - 3, ".so", 3) == 0);
 }
 
 /* Returns the text after the part, or NULL. */
-static const char *read_part(const char *begin, bool is_node, char part[SHARED_PATH_SIZE]) {
+static const char *read_part(const char *begin, enum part kind, char part[SHARED_PATH_SIZE]) {
     struct text t = text_begin(part, SHARED_PATH_SIZE);
     const char *at = begin;
     if (*at == '"') at = read_quoted(at, &t);
     else
-        for (; *at != 0 && !(is_node && ends_node(begin, at)); at++) text_add(&t, "%c", *at);
+        for (; *at != 0 && !ends_part(begin, at, kind); at++) text_add(&t, "%c", *at);
     return t.is_cut || part[0] == 0 ? NULL : at;
 }
 
 bool node_name_parse(const char *name, struct node_name *out) {
-    out->upgrade[0] = out->machine[0] = 0;
-    const char *at = read_part(name, true, out->node);
-    if (at != NULL && strncmp(at, "->", 2) == 0) at = read_part(at + 2, true, out->upgrade);
-    if (at != NULL && *at == '+') at = read_part(at + 1, false, out->machine);
+    out->upgrade[0] = out->machine[0] = out->model[0] = 0;
+    const char *at = read_part(name, PART_NODE, out->node);
+    if (at != NULL && strncmp(at, "->", 2) == 0) at = read_part(at + 2, PART_NODE, out->upgrade);
+    if (at != NULL && *at == '+') at = read_part(at + 1, PART_MACHINE, out->machine);
+    if (at != NULL && *at == '+') at = read_part(at + 1, PART_MODEL, out->model);
     return at != NULL && *at == 0;
 }
 
@@ -70,6 +74,7 @@ static bool join_parts(const struct node_name *parts, bool quotes_paths, char ou
     add_part(&t, "", parts->node, quotes_paths);
     add_part(&t, "->", parts->upgrade, quotes_paths);
     add_part(&t, "+", parts->machine, quotes_paths);
+    add_part(&t, "+", parts->model, quotes_paths);
     return !t.is_cut;
 }
 
@@ -78,7 +83,8 @@ static bool is_read_back(const char *name, const struct node_name *parts) {
     for (const char *at = name; *at != 0; at++)
         if (text_is_unsafe(name, at) || strchr(" #\"", *at) != NULL) return false;
     return node_name_parse(name, &read) && strcmp(read.node, parts->node) == 0 &&
-           strcmp(read.upgrade, parts->upgrade) == 0 && strcmp(read.machine, parts->machine) == 0;
+           strcmp(read.upgrade, parts->upgrade) == 0 && strcmp(read.machine, parts->machine) == 0 &&
+           strcmp(read.model, parts->model) == 0;
 }
 
 bool node_name_format(const struct node_name *parts, char out[NODE_NAME_SIZE]) {

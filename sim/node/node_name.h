@@ -1,6 +1,6 @@
 /* node_name.h - the name of an implementation, as scenarios, saved runs and JSON record it.
  *
- *     NODE[->UPGRADE][+MACHINE]      raft+kv      ./old.so->./new.so      raft+"./my store.so"
+ *     NODE[->UPGRADE][+MACHINE[+MODEL]]    raft+kv    ./old.so->./new.so    raft+"./my store.so"
  *
  * A name is one word of a scenario. Paths are quoted if they would not be read back otherwise, and
  * within quotes \xNN stands for a byte. */
@@ -14,6 +14,7 @@ enum { NODE_NAME_SIZE = 3 * SHARED_PATH_SIZE };
 /* Each part is a built-in name or a path, without quotes; "" if the name has no such part. */
 struct node_name {
     char node[SHARED_PATH_SIZE], upgrade[SHARED_PATH_SIZE], machine[SHARED_PATH_SIZE];
+    char model[SHARED_PATH_SIZE];
 };
 
 /* Returns false if a part is empty, too long or lacks its closing quote. */

@@ -22,6 +22,11 @@ const struct machine_impl *node_machine(const struct node_impl *impl) {
 
 bool node_has_machine(const struct node_impl *impl) { return node_pair_find(impl) != NULL; }
 
+const struct machine_impl *node_model(const struct node_impl *impl) {
+    const struct node_pair *pair = node_pair_find(impl);
+    return pair == NULL ? NULL : pair->model;
+}
+
 /* The functions of a library that was loaded again are others. */
 static const struct node_impl *renew_pair(struct node_pair *pair, const struct node_impl *node) {
     pair->impl = *node;
@@ -34,13 +39,15 @@ void node_pairs_renew(void) {
 }
 
 const struct node_impl *node_with_machine(const struct node_impl *node, const char *machine,
-                                          struct node_problem *problem) {
+                                          const char *model, struct node_problem *problem) {
     struct shared_error error;
     char name[NODE_NAME_SIZE];
     struct node_name parts;
     if (node_pair_find(node) != NULL) node = node_pair_find(node)->node;
-    bool is_named = node_name_parse(node->name, &parts) && strlen(machine) < sizeof parts.machine;
+    bool is_named = node_name_parse(node->name, &parts) && strlen(machine) < sizeof parts.machine &&
+                    strlen(model) < sizeof parts.model;
     snprintf(parts.machine, sizeof parts.machine, "%s", machine);
+    snprintf(parts.model, sizeof parts.model, "%s", model);
     if (!is_named || !node_name_format(&parts, name)) {
         snprintf(problem->text, sizeof problem->text, "the paths are too long");
         return NULL;
@@ -52,7 +59,13 @@ const struct node_impl *node_with_machine(const struct node_impl *node, const ch
     snprintf(problem->text, sizeof problem->text, "%s",
              impl == NULL ? error.text : "there are too many pairs of a node and a machine");
     if (impl == NULL || pair_count == PAIRS_MAX) return NULL;
+    const struct machine_impl *second = model[0] != 0 ? machine_open_model(model, &error) : NULL;
+    if (model[0] != 0 && second == NULL) {
+        snprintf(problem->text, sizeof problem->text, "its model: %.380s", error.text);
+        return NULL;
+    }
     struct node_pair *pair = &pairs[pair_count++];
+    pair->model = second;
     pair->node = node;
     pair->machine = impl;
     memcpy(pair->name, name, sizeof name);

@@ -10,19 +10,21 @@
 struct node_problem {
     char text[400]; /* Does not name the node. */
 };
-/* The same node with that state machine, and with no other one. NULL: `problem` has the reason. */
+/* The same node with that state machine and model, and with no others. `model` may be "". NULL:
+ * `problem` has the reason. */
 const struct node_impl *node_with_machine(const struct node_impl *node, const char *machine,
-                                          struct node_problem *problem);
+                                          const char *model, struct node_problem *problem);
 /* The state machine of the node: the one that was asked for, or kv. */
 const struct machine_impl *node_machine(const struct node_impl *impl);
-bool node_has_machine(const struct node_impl *impl); /* It was asked for. */
+bool node_has_machine(const struct node_impl *impl);                 /* It was asked for. */
+const struct machine_impl *node_model(const struct node_impl *impl); /* NULL: there is none. */
 
 struct node_pair {
     char name[NODE_NAME_SIZE];
     char build[128]; /* Filled by node_build_id(). */
     struct node_impl impl;
     const struct node_impl *node;
-    const struct machine_impl *machine;
+    const struct machine_impl *machine, *model;
 };
 /* For a process that was forked: the nodes may have other functions (libraries_renew). */
 void node_pairs_renew(void);

@@ -39,7 +39,8 @@ static const struct node_impl *open_name(const char *name, bool is_on_command_li
     if (shared_exists(name)) return open_single(name, is_on_command_line, problem);
     if (!node_name_parse(name, &parts)) {
         snprintf(problem->text, sizeof problem->text,
-                 "expected NODE[->UPGRADE][+MACHINE], with at most two builds and paths of at most "
+                 "expected NODE[->UPGRADE][+MACHINE[+MODEL]], with at most two builds and paths of "
+                 "at most "
                  "%d bytes",
                  SHARED_PATH_SIZE - 1);
         return NULL;
@@ -50,7 +51,7 @@ static const struct node_impl *open_name(const char *name, bool is_on_command_li
         impl = upgrade != NULL ? node_with_upgrade(impl, upgrade, problem) : NULL;
     }
     if (impl == NULL || parts.machine[0] == 0) return impl;
-    return node_with_machine(impl, parts.machine, problem);
+    return node_with_machine(impl, parts.machine, parts.model, problem);
 }
 
 const struct node_impl *node_open(const char *name, struct node_problem *problem) {
@@ -77,7 +78,7 @@ const char *node_build_id(const struct node_impl *impl) {
     struct node_pair *pair = node_pair_find(impl);
     if (pair != NULL) {
         snprintf(pair->build, sizeof pair->build, "%.60s-%016llx", node_build_id(pair->node),
-                 (unsigned long long)machine_hash(pair->machine));
+                 (unsigned long long)(machine_hash(pair->machine) + 3 * machine_hash(pair->model)));
         return pair->build;
     }
     if (impl->supports & NODE_HAS_BUILDS) return hash_builds(impl);

@@ -52,8 +52,6 @@ static struct ambient *simulated(enum function function) {
     return ambient_current;
 }
 
-/* NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): the names are reserved. */
-
 __attribute__((used)) time_t time(time_t *out) {
     const struct ambient *a = simulated(TIME);
     if (a == NULL) return real(TIME).time(out);
@@ -89,5 +87,3 @@ __attribute__((used)) ssize_t getrandom(void *bytes, size_t size, unsigned flags
     for (size_t i = 0; i < size; i++) ((uint8_t *)bytes)[i] = (uint8_t)random_next(&a->random);
     return (ssize_t)size;
 }
-
-/* NOLINTEND(readability-inconsistent-declaration-parameter-name) */

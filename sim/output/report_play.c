@@ -43,7 +43,9 @@ static bool play_recording(const struct shrink_input *run, const char *path) {
 /* Only a node that is or includes a shared library is strict, and only such a machine has a hash. */
 const char *report_play_refusal(const struct report_run *run) {
     const struct node_impl *impl = run->run.impl;
-    if (!impl->is_strict && machine_hash(node_machine(impl)) == 0) return NULL;
+    if (!impl->is_strict && machine_hash(node_machine(impl)) == 0 &&
+        machine_hash(node_model(impl)) == 0)
+        return NULL;
     return "--play runs the simulator in the browser, which cannot load a node or a state machine "
            "from a shared library or a program; omit --play for an HTML report of this run";
 }

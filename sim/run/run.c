@@ -12,8 +12,9 @@ bool simulator_new(struct simulator *s, const struct node_impl *impl, check_set 
     *s = (struct simulator){.enabled = enabled};
     s->cluster = cluster_new(impl);
     s->checks = checks_new();
-    bool is_whole = s->cluster != NULL && s->checks != NULL &&
-                    checks_add_machine(s->checks, node_machine(impl), node_has_machine(impl));
+    bool is_whole =
+        s->cluster != NULL && s->checks != NULL &&
+        checks_add_machine(s->checks, node_machine(impl), node_model(impl), node_has_machine(impl));
     if (is_whole) return true;
     simulator_free(s);
     return false;

@@ -275,7 +275,7 @@ static bool is_reply(const struct question *q) {
     }
     const char *reply = quoted + 1;
     size_t size = strlen(reply) - 1, expected_size = strlen(expected);
-    bool is_equal = size == expected_size && memcmp(reply, expected, size) == 0;
+    bool is_equal = request_notations_agree(reply, size, expected, expected_size);
     struct excerpt_pair shown = excerpt_difference(reply, size, expected, expected_size);
     SAY(q, "the state machine has answered \"%s\"", shown.actual.text);
     if (!is_equal && strncmp(shown.expected.text, "...", 3) == 0)

@@ -130,7 +130,8 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     note_calm(r, c, p->action);
     enum action_type type = p->action->type;
     bool may_check = type == ACTION_UPGRADE; /* Check-quorum reads clocks. */
-    if (action_table[type].operand == OPERAND_UNTIL || may_check || c->impl->is_strict)
+    if (action_table[type].operand == OPERAND_UNTIL || may_check || c->impl->is_strict ||
+        machine_hash(node_machine(c->impl)) != 0)
         r->needs_times = true;
     action_text(p->action, line, sizeof line);
     size_t count = r->scenario->statement_count;

@@ -155,6 +155,13 @@ enum form_kind {
          "interrupt n1 write 2 power-loss",                                                        \
          "cut the power there instead, which loses all unsynced writes, or only those of `tear`",  \
          .capability = NODE_HAS_FORMAT)                                                            \
+    FORM(STORE_KILL, DOES(STORE_CRASH), "interrupt NODE store kill [undo COUNT]",                  \
+         "interrupt n1 store kill undo 2",                                                         \
+         "let the crash precede the last COUNT file operations of the state machine")              \
+    FORM(STORE_POWER_LOSS, DOES(STORE_CRASH),                                                      \
+         "interrupt NODE store power-loss [undo COUNT] [seed NTH]",                                \
+         "interrupt n1 store power-loss seed 7",                                                   \
+         "also lose its unsynced writes: all, or those that the seed selects")                     \
     FORM(UPGRADE, DOES(UPGRADE), "upgrade NODE [OPTION]", "upgrade n1 pre-vote",                   \
          "switch a crashed node to the other build of `node A->B`, and change the option",         \
          .capability = NODE_HAS_BUILDS)                                                            \

@@ -7,7 +7,7 @@
 
 #include "engine.h"
 #include "needs.h"
-#include "raftsim/machine.h"
+#include "request.h"
 
 void player_begin(struct player *p, struct simulator *simulator, const struct scenario *scenario,
                   const struct play_options *options, struct play_result *out) {
@@ -50,7 +50,7 @@ uint64_t player_us(const struct player *p, uint64_t us) {
 }
 
 void player_name(struct player *p, uint64_t operation, text_id name) {
-    char text[MACHINE_TEXT_MAX];
+    char text[REQUEST_NOTATION_SIZE];
     const char *from = scenario_text(p->scenario, name);
     int length = (int)strlen(from);
     bool is_quoted = from[0] == '"';

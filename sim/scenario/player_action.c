@@ -113,6 +113,11 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     case OPERAND_WALL:
         a->u.wall_us = (int64_t)player_us(p, s->time_us) * (s->form == FORM_WALL_BACK ? -1 : 1);
         return NULL;
+    case OPERAND_STORE:
+        a->u.store = (struct directory_crash){.undone = (uint32_t)s->count,
+                                              .seed = (uint16_t)s->nth,
+                                              .is_power_loss = s->form == FORM_STORE_POWER_LOSS};
+        return NULL;
     case OPERAND_LINKS: set_links(p, s, a); return NULL;
     case OPERAND_CORRUPTION: set_damage(s, a); return NULL;
     case OPERAND_TEAR:
@@ -175,6 +180,7 @@ static const char *do_action(struct player *p, const struct statement *s) {
         return "it needs a node with files, and a crash has at most 32 tears";
     if (a.type == ACTION_FAIL_WRITE || a.type == ACTION_FAIL_SYNC)
         return "it needs a node of host.h";
+    if (a.type == ACTION_STORE_CRASH && !is_alive) return "its state machine has no files";
     if (a.type == ACTION_INTERRUPT)
         return "it needs `set disk files`, a write from 1 to 4, and a disk with no corrupt "
                "sector";

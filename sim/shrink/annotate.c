@@ -141,6 +141,7 @@ static text_id name_session(struct scenario *s, struct names *n, text_id recorde
 static void rename_operations(struct shrinker *k) {
     struct scenario *s = &k->scenario;
     struct names commands = {0}, sessions = {0}, reads = {0};
+    if (shrink_has_machine(k)) shrink_observe(k); /* A command may depend on earlier replies. */
     for (size_t i = 0; i < s->statement_count; i++) {
         struct statement *c = &k->candidate[i];
         *c = s->statements[i];

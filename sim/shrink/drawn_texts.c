@@ -5,6 +5,7 @@
 
 #include "crash_trap.h"
 #include "hash.h"
+#include "request.h"
 
 /* The built-in machines have fewer than 1,000 commands each; the sample takes a few milliseconds. */
 enum { SAMPLE_COUNT = 16384 };
@@ -29,12 +30,18 @@ static uint32_t roll(struct machine_dice *dice, uint32_t bound) {
     return (uint32_t)((s->random >> 32) * bound >> 32);
 }
 
+static bool earlier(struct machine_dice *dice, uint32_t age, struct machine_exchange *out) {
+    (void)dice, (void)age, (void)out;
+    return false;
+}
+
 static void take_sample(void *context) {
     struct sample *s = context;
-    char text[MACHINE_TEXT_MAX] = "";
+    char text[REQUEST_NOTATION_SIZE];
+    struct request request;
     for (; s->count < SAMPLE_COUNT; s->count++) {
-        text[0] = 0;
-        s->impl->draw(&s->dice, s->is_query, text, sizeof text - 1);
+        request_draw(s->impl, &s->dice, s->is_query, &request);
+        request_print(s->impl, &request, text);
         s->hashes[s->count] = XXH3_64bits(text, strlen(text));
     }
 }
@@ -44,7 +51,7 @@ bool drawn_texts_include(const struct machine_impl *impl, bool is_query, const c
     static struct sample samples[2];
     struct sample *s = &samples[is_query];
     if (s->impl != impl) {
-        *s = (struct sample){.dice.roll = roll, .impl = impl, .is_query = is_query};
+        *s = (struct sample){.dice = {roll, earlier}, .impl = impl, .is_query = is_query};
         crash_trap_call(take_sample, s, SECONDS_MAX);
     }
     uint64_t hash = XXH3_64bits(text, strlen(text));

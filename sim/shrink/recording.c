@@ -6,7 +6,7 @@
 #include "check_list.h"
 #include "crash_trap.h"
 #include "needs.h"
-#include "raftsim/machine.h"
+#include "request.h"
 
 enum { SECONDS_MAX = 60 };
 
@@ -49,7 +49,7 @@ static void restore_texts(const struct simulator *s, const struct scenario *play
         if (line->form == FORM_PROPOSE || line->form == FORM_OPEN)
             line->value = given_name(played, line->value, out);
         if (line->form != FORM_READ) continue;
-        char query[MACHINE_TEXT_MAX];
+        char query[REQUEST_NOTATION_SIZE];
         uint64_t operation = ledger_recorded(scenario_text(out, line->value));
         if (checks_text(s->checks, operation, true, query, sizeof query))
             line->name = scenario_add_text(out, query, strlen(query));

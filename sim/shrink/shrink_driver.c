@@ -6,6 +6,7 @@
 
 #include "campaign.h"
 #include "clock.h"
+#include "crash_trap.h"
 #include "interrupt.h"
 #include "narrator.h"
 #include "node_hosted.h"
@@ -211,6 +212,8 @@ static void explain(struct simulator *simulator, struct scenario *s) {
     narrator_end(&narrator);
 }
 
+static void stop_machines(void *checks) { checks_stop_machines(checks); }
+
 static void run_in_child(void *context) {
     struct recording recording;
     struct shrink_driver *r = context;
@@ -223,6 +226,7 @@ static void run_in_child(void *context) {
     recording.scenario.has_released_spelling = r->input.has_released_spelling;
     if (r->input.is_recorded_only) publish(r->state, &recording.scenario, "");
     else if (recording.failure.is_found) shrink_with_all_strategies(r, &simulator, &recording);
+    crash_trap_call(stop_machines, simulator.checks, 1);
 }
 
 /* ---- the parent ---- */

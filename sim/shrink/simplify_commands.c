@@ -34,22 +34,29 @@ static size_t command_length(const char *name) {
  * such a number always gets one, because the player removes the last. */
 static void make_name(const struct scenario *s, const text_id *taken, size_t count,
                       const char *text, char name[COMMAND_NAME_SIZE]) {
-    snprintf(name, COMMAND_NAME_SIZE, "\"%.*s\"", MACHINE_TEXT_MAX, text);
+    snprintf(name, COMMAND_NAME_SIZE, "\"%.*s\"", REQUEST_NOTATION_SIZE, text);
     if (command_length(text) < strlen(text))
-        snprintf(name, COMMAND_NAME_SIZE, "\"%.*s #1\"", MACHINE_TEXT_MAX, text);
+        snprintf(name, COMMAND_NAME_SIZE, "\"%.*s #1\"", REQUEST_NOTATION_SIZE, text);
     for (unsigned number = 2; is_taken(s, taken, count, name); number++)
-        snprintf(name, COMMAND_NAME_SIZE, "\"%.*s #%u\"", MACHINE_TEXT_MAX, text, number);
+        snprintf(name, COMMAND_NAME_SIZE, "\"%.*s #%u\"", REQUEST_NOTATION_SIZE, text, number);
 }
 
-/* Writes what draw() gives a recorded operation. False: the name is that of no recorded one, or
+/* Writes what draw() gave a recorded operation in the last replay. False: the name is that of no recorded one, or
  * draw() breaks its contract. */
 static bool draw_text(const struct shrinker *k, text_id recorded, bool is_query,
-                      char text[MACHINE_TEXT_MAX]) {
-    const struct cluster *c = k->simulator->cluster;
+                      char text[REQUEST_NOTATION_SIZE]) {
     uint64_t operation = ledger_recorded(scenario_text(&k->scenario, recorded));
     if (operation == 0) return false;
-    machine_draw(node_machine(c->impl), c->config.dice, operation, is_query, text);
-    return machine_is_text(text);
+    if (checks_text(k->simulator->checks, operation, is_query, text, REQUEST_NOTATION_SIZE))
+        return true;
+    /* With its checks off the machine has not run, so there are no earlier replies. */
+    const struct cluster *c = k->simulator->cluster;
+    const struct machine_impl *impl = node_machine(c->impl);
+    struct request_dice dice = request_dice(c->config.dice, operation, is_query);
+    struct request request;
+    request_draw(impl, &dice.dice, is_query, &request);
+    request_print(impl, &request, text);
+    return request_is_valid(impl, &request);
 }
 
 bool simplify_commands_query(struct shrinker *k, text_id recorded, char text[COMMAND_NAME_SIZE]) {
@@ -58,7 +65,7 @@ bool simplify_commands_query(struct shrinker *k, text_id recorded, char text[COM
 
 bool simplify_commands_name(struct shrinker *k, text_id recorded, const text_id *taken,
                             size_t count, char name[COMMAND_NAME_SIZE]) {
-    char text[MACHINE_TEXT_MAX];
+    char text[REQUEST_NOTATION_SIZE];
     if (!draw_text(k, recorded, false, text)) return false;
     make_name(&k->scenario, taken, count, text, name);
     return true;

@@ -12,6 +12,7 @@
 #ifndef ACTION_H
 #define ACTION_H
 
+#include "directory.h"
 #include "raftsim/node.h"
 
 struct cluster;
@@ -96,7 +97,9 @@ struct packet;
     ROW(TEAR_FILE, "tear NODE write", TEAR, .fault = FAULT_TEAR)                                   \
     /* The next write or sync of a file returns an error. */                                       \
     ROW(FAIL_WRITE, "disk NODE fail write", NONE, .fault = FAULT_WRITE)                            \
-    ROW(FAIL_SYNC, "disk NODE fail sync", NONE, .fault = FAULT_WRITE)
+    ROW(FAIL_SYNC, "disk NODE fail sync", NONE, .fault = FAULT_WRITE)                              \
+    /* The last crash hit the files of the state machine in this way. */                           \
+    ROW(STORE_CRASH, "interrupt NODE store", STORE, .needs_down = true)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -137,6 +140,7 @@ enum action_operand {
     OPERAND_JUMP,       /* `u.jump_us` */
     OPERAND_STALL,      /* `u.stall_us` and `nth` */
     OPERAND_WALL,       /* `u.wall_us` */
+    OPERAND_STORE,      /* `u.store` */
     OPERAND_LINKS,      /* `u.links` */
     OPERAND_CORRUPTION, /* `nth` and `u.sector`, or `u.index`; index 0 is the term and vote. */
     OPERAND_TEAR,       /* `nth` and `u.tear` */
@@ -187,6 +191,7 @@ struct action {
         int64_t wall_us;   /* Negative: back. */
         uint64_t until_us; /* UINT64_MAX: for ever. */
         enum node_option option;
+        struct directory_crash store;
         bool is_power_loss; /* INTERRUPT */
         struct {
             uint32_t kept; /* The number of pending writes, the oldest ones, that survive. */

@@ -309,6 +309,8 @@ struct cluster {
     uint64_t newest_stamp[NODE_MAX + 1][NODE_MAX + 1];
     /* The sum of the jumps of each node's wall clock. */
     int64_t wall_ahead_us[NODE_MAX + 1];
+    /* How its last crash hit the files of each node's state machine. They are not in checkpoints. */
+    struct directory_crash store_crashes[NODE_MAX + 1];
     /* The limit of each node's log; impl->log_max is the smallest one. */
     uint32_t log_max[NODE_MAX + 1];
     size_t stride;

@@ -2,6 +2,7 @@
 #include "machine.h"
 
 #include "hash.h"
+#include "node_pair.h"
 #include "schedule.h"
 
 /* ---- snapshots ---- */
@@ -91,6 +92,22 @@ void machine_want_snapshot(struct cluster *c, node_id id) {
     p->is_compacting = true;
     schedule_event(c, id, EVENT_COMPACT,
                    choice_take(c->choices, CHOICE_SNAPSHOT_TIME, id, SNAPSHOT_US_MAX));
+}
+
+/* ---- files ---- */
+
+bool machine_has_files(const struct cluster *c) { return node_machine(c->origin)->open != NULL; }
+
+/* The crash follows from the setting node-seed and the time, not from choices, so that a seed has the
+ * same schedule with every state machine. In a scenario, only a statement interrupts one. */
+void machine_crash(struct cluster *c, node_id id) {
+    c->store_crashes[id] = (struct directory_crash){0};
+    if (c->is_scripted || c->is_manual || !machine_has_files(c)) return;
+    uint64_t words[] = {c->config.dice, c->clock_us, id, ACTION_STORE_CRASH};
+    struct action a = {.type = ACTION_STORE_CRASH, .node = id};
+    a.u.store = directory_random_crash(hash_words(0, words, sizeof words / sizeof words[0]));
+    c->store_crashes[id] = a.u.store;
+    if (c->observer != NULL) cluster_add_fate(c, a, NULL);
 }
 
 /* ---- entries ---- */

@@ -15,6 +15,10 @@ void machine_end_read(struct cluster *c, node_id id, const struct node_read *rea
 /* Schedules a snapshot of the state machine if enough entries were applied since the last one.
  * Called after a step that applied entries or reported a durable write. */
 void machine_compact_if_due(struct cluster *c, node_id id);
+/* True if the state machine of the checks has files of its own. */
+bool machine_has_files(const struct cluster *c);
+/* Decides how the crash of the node hits those files. */
+void machine_crash(struct cluster *c, node_id id);
 /* A snapshot begins, of the state machine as it is now. */
 void machine_begin_snapshot(struct cluster *c, node_id id);
 /* A snapshot is complete: the event that offers it to the node. */

@@ -197,6 +197,12 @@ static bool store(struct cluster *c, node_id id) {
     return true;
 }
 
+static bool interrupt_store(struct cluster *c, const struct action *a) {
+    if (c->processes[a->node].is_alive || !machine_has_files(c)) return false;
+    c->store_crashes[a->node] = a->u.store;
+    return true;
+}
+
 static bool has_sector(const struct cluster *c, const struct action *a) {
     uint32_t count = cluster_sector_count(c, a->node);
     return a->nth >= 1 && a->nth <= count && a->u.sector.from <= count &&
@@ -332,6 +338,7 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_FAIL_WRITE: return fail_call(c, a->node, FILES_WRITE);
     case ACTION_FAIL_SYNC: return fail_call(c, a->node, FILES_SYNC);
     case ACTION_STORE: return store(c, a->node);
+    case ACTION_STORE_CRASH: return interrupt_store(c, a);
     case ACTION_WIPE: return wipe(c, a->node);
     case ACTION_DAMAGE: return damage(c, a);
     case ACTION_UPGRADE: return upgrade(c, a);

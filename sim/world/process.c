@@ -466,6 +466,7 @@ void process_crash(struct cluster *c, node_id id, uint32_t kept) {
     p->hung_us = 0;
     record_add(c, FACT_CRASH, id)->u.write = lost;
     if (c->config.disk != DISK_RECORDS) disk_files_load(c, id);
+    machine_crash(c, id);
     store_if_chosen(c, id);
     wipe_if_chosen(c, id);
     if (!(c->gone >> id & 1)) damage_if_chosen(c, id);

@@ -24,10 +24,11 @@ grep -v '^expect violation' raftsim-out/*.scn >fails.scn
 collect 1 replay fails.scn
 collect 0 check-node naive
 collect 0 check-node naive --known-bugs
+collect 0 check-machine kv
 collect 0 explore --timeouts 1 --proposals 0
 collect 0 detect --mutants P01 --tries 1 --budget 1s --method swarm
 
-for type in finding action error summary scenario situation known-bug exploration detection; do
+for type in finding action error summary scenario situation machine-test known-bug exploration detection; do
     documented $type >expected
     {
         query "records(\"$type\")[] | keys[] | select(. != \"type\")" all.json

@@ -34,7 +34,7 @@ grep -qxF 'node "./node.so.1"+"./a b.so"' raftsim-out/*.scn || fail "the scenari
 
 expect 0 "0 failed" check-node './my dir/node.so'
 expect 2 "at most two builds" run --node 'raft->raft->raft'
-expect 2 "expected NODE[->UPGRADE][+MACHINE]" run --node '"./my dir/node.so'
+expect 2 "expected NODE[->UPGRADE][+MACHINE[+MODEL]]" run --node '"./my dir/node.so'
 expect 2 "the path has more than 1023 bytes" run --machine "./$long/$long/$long/store.so"
 
 # Shards merge where their libraries do not exist.

@@ -1,21 +1,76 @@
 /* command_check_machine.c - raftsim check-machine: runs the conformance tests of a state machine. */
+#include <assert.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "clock.h"
 #include "commands.h"
 #include "interrupt.h"
+#include "json_writer.h"
 #include "last_line.h"
 #include "machine_suite.h"
 #include "os_error.h"
 
-static void print_line(enum output_style style, const char *word, const char *shows) {
-    printf("%s%-4s%s  %s\n", output_style(stdout, style), word, output_style(stdout, STYLE_PLAIN),
-           shows);
+enum { TESTS_MAX = 16 };
+
+struct test_outcome {
+    const struct machine_test *test;
+    const char *missing; /* Why it was skipped; NULL: it was run. */
+    struct machine_test_result result;
+    const char *same_as; /* The first earlier test that failed for the same cause, or NULL. */
+};
+
+static void print_json(const struct test_outcome *t) {
+    bool has_failed = t->result.has_failed;
+    struct json_writer w = json_begin_line(stdout, "machine-test");
+    json_put_string(&w, "shows", t->test->description);
+    json_put_string(&w, "answer",
+                    t->missing != NULL ? "not supported"
+                    : has_failed       ? "failed"
+                                       : "held");
+    json_put_string(&w, "needs", t->missing);
+    json_put_string(&w, "reason", has_failed ? t->result.text : NULL);
+    json_put_string(&w, "cause", has_failed ? t->result.cause : NULL);
+    json_put_string(&w, "same_as", t->same_as);
+    json_end_line(&w);
+}
+
+static void print_text(const struct test_outcome *t) {
+    bool has_failed = t->result.has_failed;
+    enum output_style style = t->missing != NULL ? STYLE_PLAIN
+                              : has_failed       ? STYLE_BAD
+                                                 : STYLE_GOOD;
+    const char *word = t->missing != NULL ? "skip" : has_failed ? "FAIL" : "ok";
+    printf("%s%-4s%s  %s", output_style(stdout, style), word, output_style(stdout, STYLE_PLAIN),
+           t->test->description);
+    if (t->missing != NULL) printf(": needs %s", t->missing);
+    if (t->same_as != NULL) printf(": same cause as above");
+    putchar('\n');
+    if (has_failed && t->same_as == NULL) output_line(stdout, "      ", t->result.text);
+}
+
+static void print_next(const struct options *o) {
+    char next[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(next, sizeof next);
+    text_add_quoted(&t, o->program);
+    text_add(&t, " run --machine ");
+    text_add_quoted(&t, o->file);
+    if (o->model != NULL) {
+        text_add(&t, " --model ");
+        text_add_quoted(&t, o->model);
+    }
+    printf("next: %s\n", next);
+}
+
+static const char *find_same(const struct test_outcome *first, const struct test_outcome *t) {
+    for (; first < t && t->result.has_failed; first++)
+        if (strcmp(first->result.cause, t->result.cause) == 0) return first->test->description;
+    return NULL;
 }
 
 enum exit_code command_check_machine(const struct options *o) {
     struct shared_error error;
-    struct machine_test_result result;
+    struct test_outcome outcomes[TESTS_MAX] = {0};
     struct last_line line = {0};
     double start = clock_seconds();
     const struct machine_impl *impl = machine_open(o->file, &error);
@@ -23,34 +78,30 @@ enum exit_code command_check_machine(const struct options *o) {
         fprintf(stderr, "raftsim: machine '%s': %s\n", o->file, error.text);
         return EXIT_USAGE;
     }
+    const struct machine_impl *model =
+        o->model != NULL ? machine_open_model(o->model, &error) : NULL;
     interrupt_catch();
-    for (size_t i = 0; i < machine_suite_count; i++) {
-        const struct machine_test *r = &machine_suite[i];
-        if ((impl->supports & r->needs) != r->needs) {
-            print_line(STYLE_PLAIN, "skip", r->description);
-            line.skipped++;
-            continue;
-        }
+    assert(machine_suite_count <= TESTS_MAX);
+    for (struct test_outcome *t = outcomes; t < outcomes + machine_suite_count; t++) {
+        t->test = &machine_suite[t - outcomes];
+        t->missing = machine_test_missing(t->test, impl, model);
         fflush(stdout);
-        if (!machine_test_run(r, impl, &result)) {
+        if (t->missing == NULL && !machine_test_run(t->test, impl, model, &t->result)) {
             if (interrupt_signal) return EXIT_INTERRUPTED;
             os_error_print("run the conformance test");
             return EXIT_INTERNAL;
         }
-        if (result.has_failed) print_line(STYLE_BAD, "FAIL", r->description);
-        else print_line(STYLE_GOOD, "ok", r->description);
-        if (result.has_failed) printf("      %s\n", result.text);
-        line.failed += result.has_failed;
-        line.passed += !result.has_failed;
+        t->same_as = find_same(outcomes, t);
+        (o->format == OUTPUT_JSON ? print_json : print_text)(t);
+        ++*(t->missing != NULL     ? &line.skipped
+            : t->result.has_failed ? &line.failed
+                                   : &line.passed);
     }
-    char next[OUTPUT_TEXT_MAX];
-    struct text t = text_begin(next, sizeof next);
-    text_add_quoted(&t, o->program);
-    text_add(&t, " run --machine ");
-    text_add_quoted(&t, o->file);
-    putchar('\n');
-    if (line.failed == 0) printf("next: %s\n", next);
     line.seconds = clock_seconds() - start;
-    last_line_print(&line);
+    if (o->format == OUTPUT_TEXT) {
+        putchar('\n');
+        if (line.failed == 0) print_next(o);
+        last_line_print(&line);
+    }
     return line.failed == 0 ? EXIT_HELD : EXIT_VIOLATED;
 }

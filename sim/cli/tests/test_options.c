@@ -102,9 +102,11 @@ Test(options, invalid_values_are_rejected, .init = cr_redirect_stderr) {
 /* Appends the option with a value that differs from the default. */
 static void add_example(struct text *line, const struct option_row *row) {
     static const char *const examples[][2] = {
-        {"seed", "43"},      {"seeds", "2..9"},          {"shard", "2/3"},     {"nodes", "3..7"},
-        {"steps", "77..99"}, {"profile", "crashy"},      {"node", "naive"},    {"upgrade", "raft"},
-        {"machine", "kv"},   {"check", "all,-progress"}, {"set", "clients=3"}, {"format", "json"}};
+        {"seed", "43"},    {"seeds", "2..9"},          {"shard", "2/3"},
+        {"nodes", "3..7"}, {"steps", "77..99"},        {"profile", "crashy"},
+        {"node", "naive"}, {"upgrade", "raft"},        {"machine", "kv"},
+        {"model", "bank"}, {"check", "all,-progress"}, {"set", "clients=3"},
+        {"format", "json"}};
     text_add(line, " --%s", row->name);
     if (row->argument == NULL) return;
     for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
@@ -133,7 +135,8 @@ Test(options, every_option_that_changes_a_campaign_is_reproduced) {
         struct options o = parsed("run");
         cr_expect(strstr(repro_of(&o.campaign, printed), given) == NULL, "%s", given);
         if (row->is_reproduced) {
-            snprintf(line, sizeof line, "run%s", given);
+            bool needs_machine = strcmp(row->name, "model") == 0;
+            snprintf(line, sizeof line, "run%s%s", needs_machine ? " --machine kv" : "", given);
             o = parsed(line);
             cr_expect(strstr(repro_of(&o.campaign, printed), given) != NULL, "%s", given);
             continue;

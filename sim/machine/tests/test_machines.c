@@ -25,7 +25,8 @@ static struct machine begin(const char *name) {
 }
 
 static const char *tell(struct machine *m, uint32_t client, uint64_t serial, const char *text) {
-    struct machine_command c = {text, ++m->index, client, serial};
+    struct machine_command c = {
+        .text = text, .index = ++m->index, .client = client, .serial = serial};
     m->reply[m->impl->apply(m->memory, &c, m->reply, sizeof m->reply)] = 0;
     return m->reply;
 }
@@ -103,7 +104,7 @@ static uint32_t roll(struct machine_dice *dice, uint32_t bound) {
  * execute the same drawn commands, also after the twin was in use for something else. */
 static void compare_twins(const char *name) {
     struct machine m = begin(name), twin = begin(name);
-    struct test_dice dice = {{roll}, 1};
+    struct test_dice dice = {{.roll = roll}, 1};
     unsigned char bytes[MEMORY_MAX], again[MEMORY_MAX];
     char text[MACHINE_TEXT_MAX], reply[MACHINE_REPLY_MAX];
     for (uint64_t i = 1; i <= 3000; i++) {

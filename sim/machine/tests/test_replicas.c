@@ -3,6 +3,8 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/random.h>
+#include <time.h>
 
 #include "hash.h"
 #include "machines.h"
@@ -10,7 +12,7 @@
 
 /* ---- machines that are wrong in one place ---- */
 
-static const struct machine_impl *right;
+static const struct machine_impl *right, *model;
 static struct machine_impl wrong;
 static int calls; /* Outside of a machine's memory, where nothing must decide. */
 
@@ -45,7 +47,7 @@ static size_t query_old(void *m, const char *question, char *reply, size_t max) 
     return size;
 }
 static size_t query_writing(void *m, const char *question, char *reply, size_t max) {
-    struct machine_command c = {"put q 1", 1, 0, 0};
+    struct machine_command c = {.text = "put q 1", .index = 1};
     right->apply(m, &c, reply, max);
     return right->query(m, question, reply, max);
 }
@@ -125,7 +127,7 @@ static void begin(void) {
 }
 
 static struct replicas *play(const struct machine_impl *impl) {
-    struct replicas *r = replicas_new(impl);
+    struct replicas *r = replicas_new(impl, model);
     calls = 0;
     tell_story(r);
     cr_assert_null(replicas_undecided(r));
@@ -161,7 +163,7 @@ Test(replicas, reply) {
 /* Goal: a machine must know its last command. Method: the command comes again under another number.
  */
 Test(replicas, command_that_is_executed_again) {
-    struct replicas *r = replicas_new(right);
+    struct replicas *r = replicas_new(right, NULL);
     replicas_reset(r, 0);
     replicas_name(r, 1, "delete a");
     replicas_name(r, 2, "put a 1");
@@ -256,8 +258,9 @@ Test(replicas, reply_that_is_too_long) {
 }
 
 Test(replicas, command_that_is_no_line) {
+    wrong.version = 1;
     wrong.draw = draw_lines;
-    struct replicas *r = replicas_new(&wrong);
+    struct replicas *r = replicas_new(&wrong, NULL);
     replicas_reset(r, 1);
     replicas_start(r, 1, 0, false);
     apply(r, 1, 1, false);
@@ -267,7 +270,7 @@ Test(replicas, command_that_is_no_line) {
 
 /* Chunks of two snapshots that the node takes for one. */
 Test(replicas, mixed_chunks) {
-    struct replicas *r = replicas_new(right);
+    struct replicas *r = replicas_new(right, NULL);
     replicas_reset(r, 0);
     for (uint32_t i = 1; i <= 4; i++) replicas_name(r, i, commands[i - 1]);
     replicas_start(r, 1, 0, false);
@@ -280,18 +283,147 @@ Test(replicas, mixed_chunks) {
     replicas_free(r);
 }
 
+static const char *text_of(struct replicas *r, uint64_t operation, bool is_question) {
+    static char text[REQUEST_NOTATION_SIZE];
+    cr_assert(replicas_text(r, operation, is_question, text));
+    return text;
+}
+
 /* Without names, the same dice give the same commands, and other dice others. */
 Test(replicas, drawn_texts) {
-    struct replicas *r = replicas_new(right);
-    char first[MACHINE_TEXT_MAX];
+    struct replicas *r = replicas_new(right, NULL);
+    char first[REQUEST_NOTATION_SIZE];
     replicas_reset(r, 0);
-    cr_assert_str_eq(replicas_text(r, 7, false), "put a 0");
-    cr_assert_str_eq(replicas_text(r, 7, true), "get a");
+    cr_assert_str_eq(text_of(r, 7, false), "put a 0");
+    cr_assert_str_eq(text_of(r, 7, true), "get a");
     replicas_reset(r, 5);
-    snprintf(first, sizeof first, "%s", replicas_text(r, 7, false));
-    cr_assert_str_eq(replicas_text(r, 7, false), first);
+    snprintf(first, sizeof first, "%s", text_of(r, 7, false));
+    cr_assert_str_eq(text_of(r, 7, false), first);
     uint32_t others = 0;
-    for (uint64_t i = 0; i < 100; i++) others += strcmp(replicas_text(r, i, false), first) != 0;
+    for (uint64_t i = 0; i < 100; i++) others += strcmp(text_of(r, i, false), first) != 0;
     cr_assert_gt(others, 50);
     replicas_free(r);
+}
+
+/* ---- clocks and random bytes ---- */
+
+static size_t apply_dated(void *m, const struct machine_command *c, char *reply, size_t max) {
+    char text[32];
+    struct machine_command dated = *c;
+    snprintf(text, sizeof text, "put a %d", (int)(time(NULL) / 86400 / 365 % 10));
+    if (c->index == 3) dated.text = text;
+    return right->apply(m, &dated, reply, max);
+}
+
+Test(replicas, state_that_depends_on_the_year) {
+    wrong.apply = apply_dated;
+    expect(MESSAGE_STATE_DIVERGED,
+           "after \"cas a 1 3\" at index 3 and a call of time(), n1 has state \"a=5 b=2\", but the "
+           "reference has \"a=6 b=2\" (output of describe())");
+}
+
+static size_t query_random(void *m, const char *question, char *reply, size_t max) {
+    return (size_t)getrandom(reply, 8, 0);
+}
+
+Test(replicas, query_that_is_random) {
+    wrong.query = query_random;
+    struct replicas *r = play(&wrong);
+    cr_assert(strstr(replicas_violation(r)->text, "n1 called getrandom() and answered query"));
+    replicas_free(r);
+}
+
+static size_t apply_timed(void *m, const struct machine_command *c, char *reply, size_t max) {
+    cr_assert_gt(time(NULL), 0);
+    return right->apply(m, c, reply, max);
+}
+
+Test(replicas, a_clock_that_decides_nothing_is_no_finding) {
+    wrong.apply = apply_timed;
+    struct replicas *r = play(&wrong);
+    cr_assert_null(replicas_violation(r));
+    replicas_free(r);
+}
+
+/* ---- the model ---- */
+
+Test(replicas, an_equal_model_is_no_finding) {
+    model = right;
+    struct replicas *r = play(right);
+    cr_assert_null(replicas_violation(r));
+    replicas_free(r);
+}
+
+static size_t apply_shouting(void *m, const struct machine_command *c, char *reply, size_t max) {
+    size_t size = right->apply(m, c, reply, max);
+    if (c->index == 2) reply[0] = '!';
+    return size;
+}
+
+Test(replicas, reply_that_differs_from_the_model) {
+    model = right;
+    wrong.apply = apply_shouting;
+    expect(MESSAGE_MODEL_REPLY,
+           "the state machine answered \"put b 2\" at index 2 with \"!k\", but "
+           "the model with \"ok\"");
+}
+
+static size_t query_nothing(void *m, const char *question, char *reply, size_t max) { return 0; }
+
+Test(replicas, query_that_differs_from_the_model) {
+    model = right;
+    wrong.query = query_nothing;
+    expect(MESSAGE_MODEL_QUERY_REPLY, "after index 1, the state machine answered query \"get a\" "
+                                      "with \"\", but the model with \"1\"");
+}
+
+/* ---- bytes, timestamps and earlier replies ---- */
+
+/* The command is a NUL and the last reply, and the reply is the command's size and timestamp. */
+static size_t draw_echo(struct machine_dice *dice, bool is_question, void *bytes, size_t max) {
+    struct machine_exchange last = {.reply = ""};
+    machine_earlier(dice, 0, &last);
+    *(char *)bytes = 0;
+    memcpy((char *)bytes + 1, last.reply, last.reply_size);
+    return 1 + last.reply_size;
+}
+static size_t apply_echo(void *m, const struct machine_command *c, char *reply, size_t max) {
+    return (size_t)snprintf(reply, max, "%zu at %d", c->size, (int)c->time_us);
+}
+static size_t query_echo(void *m, const void *question, size_t size, char *reply, size_t max) {
+    memcpy(reply, question, size);
+    return size;
+}
+
+Test(replicas, workload_of_version_2) {
+    char reply[REPLICA_REPLY_SIZE];
+    wrong.draw_bytes = draw_echo;
+    wrong.apply = apply_echo;
+    wrong.query_bytes = query_echo;
+    struct replicas *r = replicas_new(&wrong, NULL);
+    replicas_reset(r, 1);
+    replicas_name(r, 100, "a\\x00b");
+    for (uint32_t node = 1; node <= 2; node++) {
+        replicas_set_clocks(r, 0, 70 * node);
+        replicas_start(r, node, 0, false);
+        for (uint32_t i = 1; i <= 3; i++) apply(r, node, i, false);
+    }
+    replicas_query(r, 2, 100);
+    cr_assert_null(replicas_violation(r));
+    cr_assert_str_eq(text_of(r, 1, false), "\\x00");
+    cr_assert_str_eq(text_of(r, 2, false), "\\x001 at 70");
+    cr_assert_str_eq(text_of(r, 3, false), "\\x008 at 70");
+    cr_assert(replicas_reply(r, 100, reply));
+    cr_assert_str_eq(reply, "\"a\\x00b\"");
+    replicas_free(r);
+}
+
+static size_t draw_long(struct machine_dice *dice, bool is_question, void *bytes, size_t max) {
+    return max + 1;
+}
+
+Test(replicas, command_that_is_too_long) {
+    wrong.draw_bytes = draw_long;
+    expect(MESSAGE_MACHINE_OVERFLOW, "draw_bytes() of the state machine returned 1024 bytes, but "
+                                     "machine.h allows at most 1023");
 }

@@ -26,8 +26,8 @@ static struct play_result play(const char *text, const struct play_options *opti
               errors.items[0].line, errors.items[0].column, errors.items[0].text, text);
     struct node_problem problem;
     if (simulator.cluster == NULL)
-        cr_assert(
-            simulator_new(&simulator, node_with_machine(&node_raft, "kv", &problem), CHECK_ALL));
+        cr_assert(simulator_new(&simulator, node_with_machine(&node_raft, "kv", "", &problem),
+                                CHECK_ALL));
     scenario_play(&player, &simulator, &s, options, &result);
     scenario_free(&s);
     return result;

@@ -1,0 +1,211 @@
+/* directory.c - carries out the file calls of a machine, and records those of its last call. */
+#include "directory.h"
+
+#include <errno.h>
+
+#include "arena.h"
+#include "choice.h"
+#include "raftsim/host.h"
+#include "text.h"
+
+static_assert((int)MACHINE_CREATE == (int)HOST_CREATE &&
+                  (int)MACHINE_EXCLUSIVE == (int)HOST_EXCLUSIVE &&
+                  (int)MACHINE_TRUNCATE == (int)HOST_TRUNCATE &&
+                  (int)MACHINE_APPEND == (int)HOST_APPEND,
+              "files_open() takes the flags of host.h");
+
+/* A change or a sync. */
+struct operation {
+    uint64_t issued; /* files_last() after it. */
+    bool is_sync;
+    struct files_sync sync;
+};
+
+struct directory {
+    struct machine_host host; /* First, because its functions receive this member. */
+    struct files *files;
+    bool is_frozen;
+    const char *function;    /* Of the last call. */
+    uint64_t issued_before;  /* files_last() before it. */
+    struct arena operations; /* Its struct operation, in order. */
+};
+
+/* ---- the calls ---- */
+
+static struct files *files_of(struct machine_host *h) { return ((struct directory *)h)->files; }
+static bool is_frozen(struct machine_host *h) { return ((struct directory *)h)->is_frozen; }
+
+static bool add(struct machine_host *h, struct operation operation) {
+    struct operation *room = arena_add(&((struct directory *)h)->operations, sizeof operation);
+    if (room != NULL) *room = operation;
+    return room != NULL;
+}
+
+/* Without memory, a change merely cannot be separated from the next one. */
+static int64_t changed(struct machine_host *h, int64_t result) {
+    if (result >= 0) add(h, (struct operation){.issued = files_last(files_of(h))});
+    return result;
+}
+
+static int synced(struct machine_host *h, int found, const struct files_sync *sync) {
+    if (found <= 0) return found;
+    return add(h, (struct operation){files_last(files_of(h)), true, *sync}) ? 0 : -ENOMEM;
+}
+
+static int file_open(struct machine_host *h, const char *path, uint32_t flags) {
+    if (is_frozen(h)) return -EIO;
+    uint64_t before = files_last(files_of(h));
+    int file = files_open(files_of(h), path, flags);
+    return files_last(files_of(h)) == before ? file : (int)changed(h, file);
+}
+
+static int file_close(struct machine_host *h, int file) { return files_close(files_of(h), file); }
+
+static int64_t file_pread(struct machine_host *h, int file, void *bytes, size_t size,
+                          uint64_t offset) {
+    return files_pread(files_of(h), file, bytes, size, offset);
+}
+
+static int64_t file_pwrite(struct machine_host *h, int file, const void *bytes, size_t size,
+                           uint64_t offset) {
+    return is_frozen(h) ? -EIO : changed(h, files_pwrite(files_of(h), file, bytes, size, offset));
+}
+
+static int64_t file_size(struct machine_host *h, int file) { return files_size(files_of(h), file); }
+
+static int file_truncate(struct machine_host *h, int file, uint64_t size) {
+    return is_frozen(h) ? -EIO : (int)changed(h, files_truncate(files_of(h), file, size));
+}
+
+static int file_allocate(struct machine_host *h, int file, uint64_t size) {
+    return is_frozen(h) ? -EIO : (int)changed(h, files_allocate(files_of(h), file, size));
+}
+
+static int file_sync(struct machine_host *h, int file) {
+    struct files_sync sync = {0};
+    return is_frozen(h) ? -EIO : synced(h, files_sync_file(files_of(h), file, &sync), &sync);
+}
+
+static int file_sync_directory(struct machine_host *h, const char *path) {
+    struct files_sync sync = {0};
+    return is_frozen(h) ? -EIO : synced(h, files_sync_directory(files_of(h), path, &sync), &sync);
+}
+
+static int file_rename(struct machine_host *h, const char *from, const char *to) {
+    return is_frozen(h) ? -EIO : (int)changed(h, files_rename(files_of(h), from, to));
+}
+
+static int file_unlink(struct machine_host *h, const char *path) {
+    return is_frozen(h) ? -EIO : (int)changed(h, files_unlink(files_of(h), path));
+}
+
+static int file_mkdir(struct machine_host *h, const char *path) {
+    return is_frozen(h) ? -EIO : (int)changed(h, files_mkdir(files_of(h), path));
+}
+
+static int file_list(struct machine_host *h, const char *path, uint32_t nth, char *name,
+                     size_t size) {
+    return files_list(files_of(h), path, nth, name, size);
+}
+
+static int file_lock(struct machine_host *h, int file) { return files_lock(files_of(h), file); }
+
+/* ---- the directory ---- */
+
+struct directory *directory_new(uint32_t node) {
+    struct directory *d = calloc(1, sizeof *d);
+    if (d == NULL) return NULL;
+    d->host = (struct machine_host){.node = node,
+                                    .open = file_open,
+                                    .close = file_close,
+                                    .pread = file_pread,
+                                    .pwrite = file_pwrite,
+                                    .size = file_size,
+                                    .truncate = file_truncate,
+                                    .allocate = file_allocate,
+                                    .sync = file_sync,
+                                    .sync_directory = file_sync_directory,
+                                    .rename = file_rename,
+                                    .unlink = file_unlink,
+                                    .mkdir = file_mkdir,
+                                    .list = file_list,
+                                    .lock = file_lock};
+    d->files = files_new();
+    if (d->files != NULL) return d;
+    free(d);
+    return NULL;
+}
+
+void directory_free(struct directory *d) {
+    if (d == NULL) return;
+    files_free(d->files);
+    free(d->operations.bytes);
+    free(d);
+}
+
+void directory_set_model(struct directory *d, struct files_model model) {
+    files_set_model(d->files, model);
+}
+
+void directory_clear(struct directory *d) {
+    files_clear(d->files);
+    d->operations.size = 0;
+}
+
+static size_t operation_count(const struct directory *d) {
+    static_assert(sizeof(struct operation) % ARENA_ALIGNMENT == 0, "the arena holds an array");
+    return d->operations.size / sizeof(struct operation);
+}
+
+/* Completes the first `count` operations, and forgets all. Returns the last change among them. */
+static uint64_t complete(struct directory *d, size_t count) {
+    const struct operation *operations = (const void *)d->operations.bytes;
+    for (size_t i = 0; i < count; i++)
+        if (operations[i].is_sync) files_complete(d->files, &operations[i].sync);
+    d->operations.size = 0;
+    return count > 0 ? operations[count - 1].issued : d->issued_before;
+}
+
+struct machine_host *directory_begin_call(struct directory *d, const char *function) {
+    complete(d, operation_count(d));
+    d->issued_before = files_last(d->files);
+    files_limit(d->files, d->issued_before);
+    d->function = function;
+    d->is_frozen = false;
+    return &d->host;
+}
+
+void directory_freeze(struct directory *d) { d->is_frozen = true; }
+
+/* ---- crashes ---- */
+
+/* Short distances are more likely, because a small number is easier to read in a scenario. */
+struct directory_crash directory_random_crash(uint64_t random) {
+    struct directory_crash crash = {.is_power_loss = random_next(&random) % 4 != 0};
+    uint32_t bound = 1u << 2 * (random_next(&random) % 5);
+    crash.undone = (uint32_t)(random_next(&random) % bound);
+    if (crash.is_power_loss && random_next(&random) % 4 != 0)
+        crash.seed = (uint16_t)(1 + random_next(&random) % 999);
+    return crash;
+}
+
+static uint32_t choose_kept(struct directory *d, uint64_t issued, struct directory_crash crash) {
+    if (!crash.is_power_loss) return files_unsynced(d->files, issued);
+    if (crash.seed == 0) return 0;
+    struct choices choices;
+    struct choice_odds odds = {
+        .odds = {[CHOICE_TEAR] = choice_percent(75), [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM}};
+    choices_random(&choices, crash.seed, &odds, NULL);
+    return files_choose_crash(d->files, issued, &choices, 0);
+}
+
+bool directory_crash(struct directory *d, struct directory_crash crash, struct text *event) {
+    size_t count = operation_count(d), done = count - crash.undone % (count + 1);
+    uint64_t issued = complete(d, done);
+    files_crash(d->files, issued, choose_kept(d, issued, crash));
+    text_add(event, crash.is_power_loss ? "a power loss" : "a kill");
+    if (done < count)
+        text_add(event, " before file operation %zu of %zu in %s()", done + 1, count, d->function);
+    if (files_lost(d->files)[0] != 0) text_add(event, " that lost %s", files_lost(d->files));
+    return done == count;
+}

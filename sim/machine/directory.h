@@ -1,0 +1,40 @@
+/* directory.h - the files of one state machine: struct machine_host on the file system of files.h.
+ *
+ *     apply(7): write sync write sync | apply(8): write sync write sync       crash, undo 2
+ *                            durable -+                      ^ never happened from here on
+ *
+ * A machine returns from a call before anyone knows whether its node crashes next. The syncs of the
+ * last call therefore stay pending until the next one, and a crash can cut that call short. */
+#ifndef DIRECTORY_H
+#define DIRECTORY_H
+
+#include "files.h"
+#include "raftsim/machine.h"
+
+/* All 0: the process is killed after the last call, and nothing is lost. */
+struct directory_crash {
+    /* The last changes and syncs of that call that have not happened, modulo their count plus 1. */
+    uint32_t undone;
+    uint16_t seed; /* Selects the unsynced writes that a power loss takes; 0: all. */
+    bool is_power_loss;
+};
+struct directory_crash directory_random_crash(uint64_t random);
+
+struct directory;
+
+/* NULL: there is no memory. */
+struct directory *directory_new(uint32_t node);
+void directory_free(struct directory *d);
+void directory_set_model(struct directory *d, struct files_model model);
+/* Removes all files. REQUIRES: the machine does not run. */
+void directory_clear(struct directory *d);
+
+/* Completes the last call, and begins one of that function, whose name is a literal. */
+struct machine_host *directory_begin_call(struct directory *d, const char *function);
+/* Makes all changes fail until the next call begins. */
+void directory_freeze(struct directory *d);
+/* Closes all files, leaves them as the crash does, and adds a description of it to `event`. Returns
+ * true if the last call was complete. */
+bool directory_crash(struct directory *d, struct directory_crash crash, struct text *event);
+
+#endif

@@ -1,0 +1,98 @@
+/* replica.c - the only calls of a state machine, apart from draw(). */
+#include "replica.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ALIGNMENT = 16 };
+
+static size_t memory_size(const struct machine_impl *impl) {
+    return (impl->size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
+}
+
+bool replica_prepare(struct replica *p, const struct machine_impl *impl, uint32_t node) {
+    p->impl = impl;
+    if (p->memory == NULL) p->memory = aligned_alloc(ALIGNMENT, memory_size(impl));
+    if (p->directory == NULL && impl->open != NULL) p->directory = directory_new(node);
+    return p->memory != NULL && (p->directory != NULL || impl->open == NULL);
+}
+
+void replica_free(struct replica *p) {
+    replica_stop(p);
+    directory_free(p->directory);
+    free(p->memory);
+}
+
+static void *enter(struct replica *p) {
+    ambient_current = &p->ambient;
+    return p->memory;
+}
+
+static uint64_t leave(uint64_t result) {
+    ambient_current = NULL;
+    return result;
+}
+
+const char *replica_start(struct replica *p) {
+    const char *error = NULL;
+    assert(!p->is_running);
+    memset(p->memory, 0, memory_size(p->impl));
+    p->ambient.called = NULL;
+    if (p->directory == NULL) p->impl->start(enter(p));
+    else error = p->impl->open(enter(p), directory_begin_call(p->directory, "open"));
+    leave(0);
+    p->is_running = true;
+    return error;
+}
+
+/* If stop() crashes, it is not called again. */
+void replica_stop(struct replica *p) {
+    if (!p->is_running) return;
+    p->is_running = false;
+    if (p->directory != NULL) directory_freeze(p->directory);
+    if (p->impl->stop != NULL) p->impl->stop(enter(p));
+    leave(0);
+}
+
+void replica_clear(struct replica *p) {
+    replica_stop(p);
+    if (p->directory != NULL) directory_clear(p->directory);
+}
+
+size_t replica_apply(struct replica *p, const struct machine_command *command,
+                     char reply[MACHINE_REPLY_MAX]) {
+    if (p->directory != NULL) directory_begin_call(p->directory, "apply");
+    return (size_t)leave(p->impl->apply(enter(p), command, reply, MACHINE_REPLY_MAX));
+}
+
+size_t replica_query(struct replica *p, const struct request *question,
+                     char reply[MACHINE_REPLY_MAX]) {
+    const struct machine_impl *m = p->impl;
+    if (m->query_bytes == NULL)
+        return (size_t)leave(m->query(enter(p), question->bytes, reply, MACHINE_REPLY_MAX));
+    return (size_t)leave(
+        m->query_bytes(enter(p), question->bytes, question->size, reply, MACHINE_REPLY_MAX));
+}
+
+size_t replica_save(struct replica *p, unsigned char bytes[MACHINE_BYTES_MAX]) {
+    return (size_t)leave(p->impl->save(enter(p), bytes, MACHINE_BYTES_MAX));
+}
+
+bool replica_load(struct replica *p, const void *bytes, size_t size) {
+    if (p->directory != NULL) directory_begin_call(p->directory, "load");
+    return leave(p->impl->load(enter(p), bytes, size));
+}
+
+size_t replica_invariant(struct replica *p, char text[MACHINE_REPLY_MAX]) {
+    if (p->impl->invariant == NULL) return 0;
+    return (size_t)leave(p->impl->invariant(enter(p), text, MACHINE_REPLY_MAX));
+}
+
+uint64_t replica_applied(struct replica *p) { return leave(p->impl->applied(enter(p))); }
+
+size_t replica_describe(struct replica *p, char text[MACHINE_TEXT_MAX]) {
+    if (p->impl->describe == NULL) return 0;
+    size_t size = (size_t)leave(p->impl->describe(enter(p), text, MACHINE_TEXT_MAX));
+    return size < MACHINE_TEXT_MAX ? size : MACHINE_TEXT_MAX - 1;
+}

@@ -1,0 +1,41 @@
+/* request.h - a command or a query: how it is drawn, and how scenarios and traces write it.
+ *
+ * In that notation \xNN stands for a byte, and any other character for itself. A machine of version 1
+ * gets its text unchanged. */
+#ifndef REQUEST_H
+#define REQUEST_H
+
+#include "raftsim/machine.h"
+
+enum { REQUEST_SIZE_MAX = MACHINE_TEXT_MAX - 1, REQUEST_NOTATION_SIZE = 4 * REQUEST_SIZE_MAX + 1 };
+
+struct request {
+    size_t size;
+    char bytes[MACHINE_TEXT_MAX]; /* Followed by a NUL. */
+};
+
+/* The random source of one operation. It knows no earlier commands until `recall` is set. */
+struct request_dice {
+    struct machine_dice dice; /* First, because its functions receive this member. */
+    uint64_t state;           /* 0: every number is 0. */
+    bool has_recalled;        /* draw() has asked for an earlier command. */
+    bool (*recall)(const void *context, uint32_t age, struct machine_exchange *out);
+    const void *context;
+};
+/* `seed` is the setting node-seed; 0 gives the simplest request. */
+struct request_dice request_dice(uint32_t seed, uint64_t operation, bool is_question);
+
+/* Returns the size that the machine claims. If that is above REQUEST_SIZE_MAX, `out` is empty. */
+size_t request_draw(const struct machine_impl *impl, struct machine_dice *dice, bool is_question,
+                    struct request *out);
+/* True if the machine's version of machine.h allows the request. */
+bool request_is_valid(const struct machine_impl *impl, const struct request *request);
+
+void request_print(const struct machine_impl *impl, const struct request *request,
+                   char text[REQUEST_NOTATION_SIZE]);
+/* Ignores the bytes after the first REQUEST_SIZE_MAX. */
+void request_parse(const struct machine_impl *impl, const char *text, struct request *out);
+/* True if the two texts stand for the same bytes. */
+bool request_notations_agree(const char *a, size_t a_size, const char *b, size_t b_size);
+
+#endif
