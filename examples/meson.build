@@ -21,7 +21,7 @@ if want_tests
       test('example_' + name, example_test, args: [meson.project_build_root(), name], suite: ['sim', 'long'], timeout: 600)
     endforeach
     store_test = find_program('store.sh')
-    foreach path : ['machine/queue', 'sqlite/sqlite']
+    foreach path : ['machine/queue', 'machine/leases', 'sqlite/sqlite']
       test('example_' + fs.name(path), store_test, args: [meson.project_build_root(), path], suite: ['sim', 'long'], timeout: 600)
     endforeach
   endif

@@ -16,27 +16,41 @@ export PATH CPATH="$include"
 PKG_CONFIG_PATH=$(dirname "$(find "$work/root" -name raftsim.pc)")
 export PKG_CONFIG_PATH
 
-cp "$source" "$work"
+cp "${source%/*}"/* "$work"
 cd "$work"
 sed -n 's/^ \*     \(cc .*\|raftsim .*\)/\1/p' "$name.c" >lines
 [ "$(wc -l <lines)" -eq 3 ]
 sh -e ./lines >out || { cat out; exit 1; }
 
-# mistake TEXT SCRIPT - the first campaign finds it, and the finding says this.
+# mistake TEXT SCRIPT [OPTION]... - the first campaign finds it, and the finding says this.
 mistake() {
-    sed "$2" "$name.c" >wrong.c
-    if cmp -s wrong.c "$name.c"; then echo "FAILED: $2 changes nothing"; exit 1; fi
+    text=$1 script=$2
+    shift 2
+    sed "$script" "$name.c" >wrong.c
+    if cmp -s wrong.c "$name.c"; then echo "FAILED: $script changes nothing"; exit 1; fi
     sed -n "s/$name\.c/wrong.c/; s/lib$name/libwrong/; 1p" lines | sh -e
-    if raftsim run --machine ./libwrong.so >out; then echo "FAILED: $2: nothing is found"; exit 1; fi
-    grep -q "$1" out || { echo "FAILED: $2: does not say $1"; head -n 9 out; exit 1; }
+    if raftsim run --machine ./libwrong.so "$@" >out; then echo "FAILED: $script: nothing is found"; exit 1; fi
+    grep -q "$text" out || { echo "FAILED: $script: does not say $text"; head -n 9 out; exit 1; }
+    raftsim replay raftsim-out/*.scn >replayed || { cat replayed; exit 1; }
+    rm -r raftsim-out
 }
 case $name in
 queue) mistake '^violation machine-' '/(1) \*\/$/d' ;;
+leases)
+    mistake 'but the model with' 's/s->count < LEASES_MAX/s->count < LEASES_MAX - 1/' --model ./libmodel.so
+    raftsim run --machine ./libwrong.so --seeds 1..100 >out # All replicas make the same mistake.
+    mistake 'propose .*renew' '/l->end_ms = s->now_ms/d' --model ./libmodel.so
+    mistake 'a call of time()' 's/c->time_us . 1000/1000 * time(NULL)/; s/^#include <string.h>/#include <time.h>\n&/'
+    ;;
 sqlite)
-    cc -Wall -Wextra -Werror "${source%/*}/test.c" sqlite.c -lsqlite3 -o unit
+    cc -Wall -Wextra -Werror test.c sqlite.c -lsqlite3 -o unit
     ./unit
+    sed -n '1s/$/ -DWAL/; s/libsqlite/libwal/; p' lines | sh -e >out || { cat out; exit 1; }
     mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + random() %% 2)/"
-    mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + strftime('%%f', 'now'))/"
+    mistake 'a call of gettimeofday()' "s/('%c', %u, %u.5)/('%c', %u, %u || datetime('now'))/"
+    mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/'
+    mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/; s/^#ifdef WAL/#if 1/'
+    mistake 'interrupt n. store' 's/"UPDATE raft SET applied = %llu; COMMIT"/"COMMIT; UPDATE raft SET applied = %llu"/'
     ;;
 esac
 echo "$name holds, and its mistakes are found"

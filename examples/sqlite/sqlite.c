@@ -2,19 +2,36 @@
  *
  *     cc -shared -fPIC $(pkg-config --cflags raftsim) sqlite.c -lsqlite3 -o libsqlite.so
  *     raftsim check-machine ./libsqlite.so
- *     raftsim run --machine ./libsqlite.so
+ *     raftsim run --machine ./libsqlite.so --seeds 1..100
  *
- * A command is a line of SQL statements, which run as one transaction; a query is a SELECT. A
- * snapshot is the database as a file. Statements must give the same result on every node: random()
- * and datetime('now') do not, and raftsim finds them. raftsim/machine.h explains the interface. */
+ * A command is a line of SQL statements, which run as one transaction; a query is a SELECT. Each node
+ * keeps its database in simulated files (vfs.h), with a rollback journal or, with -DWAL, a write-ahead
+ * log. Statements must give the same result on every node: random() and datetime('now') do not, and
+ * raftsim finds them. raftsim/machine.h explains the interface. */
 #include <raftsim/machine.h>
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-static const char schema[] = "CREATE TABLE stock (item TEXT PRIMARY KEY, count INTEGER NOT NULL "
-                             "CHECK (count >= 0), price REAL) WITHOUT ROWID;";
+#include "vfs.h"
+
+/* With a rollback journal, SQLite does not sync the deletion that commits a transaction, so a power
+ * loss may undo the last one. Frequent checkpoints let crashes hit them. */
+#ifdef WAL
+#define JOURNAL "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL;"
+#define SUPPORTS MACHINE_IS_DURABLE
+#else
+#define JOURNAL "PRAGMA journal_mode = DELETE;"
+#define SUPPORTS 0
+#endif
+
+static const char settings[] = "PRAGMA page_size = 1024;" JOURNAL "PRAGMA synchronous = FULL;"
+                               "PRAGMA wal_autocheckpoint = 8; PRAGMA temp_store = MEMORY;";
+static const char schema[] =
+    "BEGIN; CREATE TABLE IF NOT EXISTS raft AS SELECT 0 AS applied;"
+    "CREATE TABLE IF NOT EXISTS stock (item TEXT PRIMARY KEY, count INTEGER NOT NULL "
+    "CHECK (count >= 0), price REAL) WITHOUT ROWID; COMMIT;";
 
 /* The memory that the simulator reserves holds the connection. */
 struct database {
@@ -59,84 +76,87 @@ static int authorize(void *context, int action, const char *a, const char *b, co
     return action == SQLITE_TRANSACTION ? SQLITE_DENY : SQLITE_OK;
 }
 
-/* Runs the statements and commits them, if `may_commit` and all succeed; otherwise none of them has
- * an effect. The reply is their rows, or only the error. */
-static size_t transact(sqlite3 *connection, const char *sql, bool may_commit, struct reply reply) {
-    check(sqlite3_exec(connection, "BEGIN", NULL, NULL, NULL), "begin");
+static void execute(sqlite3 *connection, const char *sql) {
+    check(sqlite3_exec(connection, sql, NULL, NULL, NULL), sql);
+}
+
+/* Begins a transaction, and runs the statements in it. The reply is their rows. If one fails, the reply
+ * is only the error, and the transaction is empty. */
+static bool begin_with(sqlite3 *connection, const char *sql, struct reply *reply) {
+    execute(connection, "BEGIN");
     sqlite3_set_authorizer(connection, authorize, NULL);
-    int result = sqlite3_exec(connection, sql, add_row, &reply, NULL);
+    int result = sqlite3_exec(connection, sql, add_row, reply, NULL);
     sqlite3_set_authorizer(connection, NULL, NULL);
-    if (result == SQLITE_OK && may_commit)
-        result = sqlite3_exec(connection, "COMMIT", NULL, NULL, NULL);
-    if (result != SQLITE_OK) {
-        reply.size = 0;
-        add_text(&reply, sqlite3_errmsg(connection));
-    }
-    if (!sqlite3_get_autocommit(connection))
-        check(sqlite3_exec(connection, "ROLLBACK", NULL, NULL, NULL), "rollback");
-    return reply.size;
+    if (result == SQLITE_OK) return true;
+    reply->size = 0;
+    add_text(reply, sqlite3_errmsg(connection));
+    execute(connection, sqlite3_get_autocommit(connection) ? "BEGIN" : "ROLLBACK; BEGIN");
+    return false;
 }
 
 /* ---- the machine ---- */
 
-/* Opens a copy of the bytes. SQLite frees the copy, which grows as the database does. */
-static sqlite3 *open_image(const void *bytes, size_t size) {
-    const unsigned flags = SQLITE_DESERIALIZE_FREEONCLOSE | SQLITE_DESERIALIZE_RESIZEABLE;
-    sqlite3 *connection;
-    check(sqlite3_open(":memory:", &connection), "open");
-    unsigned char *image = sqlite3_malloc64(size + 1);
-    if (image == NULL) check(SQLITE_NOMEM, "copy");
-    /* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): check() has aborted. */
-    memcpy(image, bytes, size);
-    check(sqlite3_deserialize(connection, "main", image, (sqlite3_int64)size,
-                              (sqlite3_int64)size + 1, flags),
-          "deserialize");
-    return connection;
-}
-
-static void start(void *machine) {
-    struct database *d = machine;
-    d->connection = open_image("", 0);
-    check(sqlite3_exec(d->connection, schema, NULL, NULL, NULL), "schema");
-}
-
-static void stop(void *machine) { sqlite3_close(((struct database *)machine)->connection); }
-
-/* sqlite3_deserialize() accepts any bytes, so they are checked before they replace the state. */
-static bool load(void *machine, const void *bytes, size_t size) {
-    static const char inspect[] = "SELECT integrity_check, page_count * page_size FROM "
-                                  "pragma_integrity_check(1), pragma_page_count, pragma_page_size";
-    char found[32] = "", expected[32];
-    if (size == 0) return false;
-    sqlite3 *connection = open_image(bytes, size);
-    transact(connection, inspect, false, (struct reply){found, 0, sizeof found - 1});
-    snprintf(expected, sizeof expected, "ok %zu", size);
-    if (strcmp(found, expected) != 0) {
-        sqlite3_close(connection);
-        return false;
-    }
-    stop(machine);
-    ((struct database *)machine)->connection = connection;
-    return true;
-}
-
-static size_t save(void *machine, void *bytes, size_t max) {
-    sqlite3_int64 size;
-    unsigned char *image =
-        sqlite3_serialize(((struct database *)machine)->connection, "main", &size, 0);
-    if (image != NULL && (size_t)size <= max) memcpy(bytes, image, (size_t)size);
-    sqlite3_free(image);
-    return (size_t)size;
-}
-
+/* The index is committed together with the command. Otherwise a crash between the two would apply the
+ * command twice. */
 static size_t apply(void *machine, const struct machine_command *c, char *text, size_t max) {
     struct database *d = machine;
-    return transact(d->connection, c->text, true, (struct reply){text, 0, max});
+    struct reply reply = {text, 0, max};
+    char end[64];
+    snprintf(end, sizeof end, "UPDATE raft SET applied = %llu; COMMIT",
+             (unsigned long long)c->index);
+    begin_with(d->connection, c->text, &reply);
+    execute(d->connection, end);
+    return reply.size;
 }
 
 static size_t query(void *machine, const char *question, char *text, size_t max) {
     struct database *d = machine;
-    return transact(d->connection, question, false, (struct reply){text, 0, max});
+    struct reply reply = {text, 0, max};
+    begin_with(d->connection, question, &reply);
+    execute(d->connection, "ROLLBACK");
+    return reply.size;
+}
+
+static const char *open_database(void *machine, struct machine_host *host) {
+    struct database *d = machine;
+    char verdict[3] = "";
+    if (vfs_open_database(host, "stock.db", &d->connection) != SQLITE_OK ||
+        sqlite3_exec(d->connection, settings, NULL, NULL, NULL) != SQLITE_OK ||
+        sqlite3_exec(d->connection, schema, NULL, NULL, NULL) != SQLITE_OK)
+        return sqlite3_errmsg(d->connection);
+    query(d, "PRAGMA quick_check(1)", verdict, sizeof verdict - 1);
+    return strcmp(verdict, "ok") == 0 ? NULL : "the database is corrupt";
+}
+
+static void stop(void *machine) { sqlite3_close(((struct database *)machine)->connection); }
+
+static uint64_t applied(void *machine) {
+    char index[24] = "";
+    query(machine, "SELECT applied FROM raft", index, sizeof index - 1);
+    return strtoull(index, NULL, 10);
+}
+
+/* A snapshot is SQL, because the bytes of the file also depend on crashes and earlier snapshots. */
+static size_t save(void *machine, void *bytes, size_t max) {
+    return query(machine,
+                 "SELECT printf('INSERT INTO stock VALUES (%Q, %s, %s)', item, quote(count), "
+                 "quote(price)) FROM stock ORDER BY item;"
+                 "SELECT 'UPDATE raft SET applied = ' || applied || ';' FROM raft",
+                 bytes, max);
+}
+
+/* A snapshot that was cut short does not end with the statement that sets the index. */
+static bool load(void *machine, const void *bytes, size_t size) {
+    struct database *d = machine;
+    char is_whole = 0;
+    if (size == 0 || ((const char *)bytes)[size - 1] != ';') return false;
+    char *sql = sqlite3_mprintf("DELETE FROM stock; UPDATE raft SET applied = -1; %.*s"
+                                "SELECT applied >= 0 FROM raft",
+                                (int)size, (const char *)bytes);
+    bool is_loaded = begin_with(d->connection, sql, &(struct reply){&is_whole, 0, 1});
+    sqlite3_free(sql);
+    execute(d->connection, is_loaded && is_whole == '1' ? "COMMIT" : "ROLLBACK");
+    return is_loaded && is_whole == '1';
 }
 
 static size_t describe(void *machine, char *text, size_t max) {
@@ -168,7 +188,9 @@ static void draw(struct machine_dice *dice, bool is_question, char *text, size_t
 const struct machine_impl raftsim_machine = {
     .version = MACHINE_VERSION,
     .size = sizeof(struct database),
-    .start = start,
+    .supports = SUPPORTS,
+    .open = open_database,
+    .applied = applied,
     .stop = stop,
     .apply = apply,
     .query = query,
