@@ -21,6 +21,6 @@ $is_full || exit 0
 
 expect 0 '2 passed' run --node "$node" --profile calm --seeds 1..2 --check-determinism
 campaign_passes 1..500
-# A command is applied at the wrong index.
-injected_bug_is_found 1..500 adapter.py 's/raftLastApplied + 1, command/raftLastApplied + 2, command/' state-machine-safety/apply
+# A forwarded command counts as refused when the leader changes.
+injected_bug_is_found 1..500 adapter.py 's/^REFUSALS = /&FAIL_REASON.LEADER_CHANGED, /' acknowledged/refused-but-executed
 older_findings_reproduce
