@@ -4,6 +4,7 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+"$raftsim" replay "$here/pre-vote-after-vote.scn" --node "$node" # This legal run must give no finding.
 
 # digest OPTION... - prints the digest of a campaign that passes.
 digest() {

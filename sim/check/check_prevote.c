@@ -122,11 +122,14 @@ static void check_vote(struct checks *k, const struct observation *o) {
 
 /* The voter would have voted for the candidate in the next term, even if it is in that term
  * already. A step that handles several packets may change the voter after the grant, so the state
- * before the step counts. */
-static bool is_willing(const struct node_view *voter, const struct promise *p, struct log_key log) {
+ * before the step counts. D 9.6 does not name an earlier vote in that term as a reason to refuse,
+ * and some libraries ignore it. */
+static bool is_willing(const struct observation *o, const struct promise *p, struct log_key log) {
+    const struct node_view *voter = o->before;
     struct log_key own = {voter->last_term, voter->last};
-    bool is_free = voter->term == p->term + 1 && (voter->vote == 0 || voter->vote == p->candidate);
-    return (voter->term <= p->term || is_free) && !is_below(log, own);
+    bool is_free =
+        voter->vote == 0 || voter->vote == p->candidate || o->cluster->impl->host != NULL;
+    return voter->term <= p->term + is_free && !is_below(log, own);
 }
 
 void check_prevote_grant(struct checks *k, const struct observation *o) {
@@ -140,7 +143,7 @@ void check_prevote_grant(struct checks *k, const struct observation *o) {
     /* A hosted node holds its own packets until a sync completes, and may have changed since it
      * created the grant. */
     bool may_be_old = o->cluster->impl->host != NULL && o->step->source == 0;
-    if (promise->term == asker->term && (may_be_old || is_willing(o->before, promise, asker->best)))
+    if (promise->term == asker->term && (may_be_old || is_willing(o, promise, asker->best)))
         asker->granted |= node_bit(o->node);
 }
 
