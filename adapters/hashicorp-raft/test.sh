@@ -18,8 +18,8 @@ two=$(digest --node "$node" --seeds $seeds -j 2)
 $is_full || exit 0
 
 campaign_passes 1..2000
-# The vote is not synced.
-injected_bug_is_found 1..2000 store.go 's/s.disk != nil {/s.disk != nil \&\& change.Candidate == nil {/' promise-durable/
+# A command is refused when its leader is deposed, although it may still be committed.
+injected_bug_is_found 1..2000 node.go 's/request, raftsim.Unknown/request, raftsim.Refused/' acknowledged/refused-but-executed
 
 # A copy of the adapter logs its goroutines and its memory before each of 2,000 runs, which take more than 2 million steps.
 mkdir -p copy/adapters
