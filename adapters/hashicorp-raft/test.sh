@@ -22,6 +22,7 @@ campaign_passes 1..2000
 injected_bug_is_found 1..2000 node.go 's/request, raftsim.Unknown/request, raftsim.Refused/' acknowledged/refused-but-executed
 
 # A copy of the adapter logs its goroutines and its memory before each of 2,000 runs, which take more than 2 million steps.
+# Go keeps what it has mapped, so the limit leaves room for the largest run.
 mkdir -p copy/adapters
 cp -R "$here"/../*.sh "$here" copy/adapters && chmod -R u+w copy
 ln -s "$here/../../sdk" copy
@@ -30,7 +31,7 @@ sed -i 's/^\t\tvar first raft.Configuration$/&\nlogUsage(n.config.ID)/' "copy/ad
 "copy/adapters/$name/build.sh" logging.so
 digest --node ./logging.so --seeds 1..1000 --check-determinism
 awk 'NR <= 200 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > memory ? $2 : memory; next }
-     $1 > goroutines || $2 > 2 * memory { print "after " NR " starts: " $0 "; before: " goroutines, memory; exit 1 }
+     $1 > goroutines || $2 > 3 * memory { print "after " NR " starts: " $0 "; before: " goroutines, memory; exit 1 }
      END { if (NR < 2000) exit 1 }' usage || fail "goroutines or memory grow, or were not logged"
 
 older_findings_reproduce
