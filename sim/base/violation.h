@@ -88,7 +88,7 @@ struct violation_fields {
 
 /* ---- violations ---- */
 
-enum { VIOLATION_FIELDS_MAX = 8, VIOLATION_TEXT_SIZE = 256 };
+enum { VIOLATION_FIELDS_MAX = 8, VIOLATION_TEXT_SIZE = 288 };
 
 struct violation {
     bool is_found;

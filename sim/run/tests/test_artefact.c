@@ -297,9 +297,12 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
                 config_get(&config, &config_fields[k]) != config_get(&first, &config_fields[k]);
     }
     static const char *const fixed[] = {
-        "latency-min",  "sync-min",      "sync-max", "heartbeat",         "down-max", "pause-max",
-        "wipe-same-id", "node-seed",     "links",    "excess-corruption", "ids",      "voters-min",
-        "disk",         "liveness-load", "observe",  "command-size",      "wall-jump"};
+        "latency-min",    "sync-min",          "sync-max",     "heartbeat",
+        "down-max",       "pause-max",         "wipe-same-id", "node-seed",
+        "links",          "excess-corruption", "ids",          "voters-min",
+        "disk",           "liveness-load",     "observe",      "command-size",
+        "wall-jump",      "strict-names",      "garbage",      "file-errors",
+        "file-corruption"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)

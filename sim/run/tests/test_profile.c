@@ -333,8 +333,9 @@ Test(profile, ranges_follow_their_rows) {
  * the slack is none, some and infinite. Times on which others depend stay. */
 Test(profile, swarm_moves_every_limit) {
     static const char *const fixed[] = {
-        "steps", "sync-min",   "wipe-same-id", "links",   "excess-corruption",
-        "ids",   "voters-min", "disk",         "observe", "command-size"};
+        "steps",        "sync-min",   "wipe-same-id", "links",          "excess-corruption",
+        "ids",          "voters-min", "disk",         "observe",        "command-size",
+        "strict-names", "garbage",    "file-errors",  "file-corruption"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_dice = true;
     uint32_t slack_none = 0, slack_all = 0;
