@@ -1,5 +1,6 @@
-# cargo_lib.sh - sourced after build_lib.sh by the build.sh of an adapter in Rust.
+# cargo_lib.sh - sourced by the build.sh and the test.sh of an adapter in Rust, after build_lib.sh or test_lib.sh.
 # shellcheck shell=sh disable=SC2154
+export CARGO_TARGET_DIR="${XDG_CACHE_HOME:-${HOME:-}/.cache}/raftsim/cargo"
 
 # cargo_build CRATE - builds $output for the pinned release of the library CRATE, for $version or for the checkout $path.
 cargo_build() {
@@ -22,11 +23,16 @@ cargo_build() {
     shift
     # All adapters and versions share their compiled dependencies. They also share the name of their result, hence the lock. Cargo
     # judges sources by their time, so it could mistake another copy of the adapter or the SDK for this one.
-    export CARGO_TARGET_DIR="${cache%/*}/cargo"
     mkdir -p "$CARGO_TARGET_DIR"
     exec 9>"$CARGO_TARGET_DIR/raftsim.lock"
     flock 9
     touch src/lib.rs ../../sdk/rust/src/lib.rs
     cargo build --quiet "$@"
     cp "$CARGO_TARGET_DIR/debug/lib$(echo "${here##*/}" | tr - _)_adapter.so" "$output"
+}
+
+# example_reproduces NAME - the program reproduce/NAME.rs shows its bug.
+example_reproduces() {
+    cargo run --quiet --locked --manifest-path "$here/Cargo.toml" --example "$1" | grep '^reproduced: ' ||
+        fail "the example $1 does not reproduce its bug"
 }
