@@ -6,7 +6,7 @@
 require groff
 manual=$(dirname "$raftsim")/sim/manual/raftsim.1
 
-lacks "$manual" '@'
+! grep -E '@[A-Za-z_]+@' "$manual" || fail "the manual has a placeholder"
 command_exits 0 groff -man -ww -Tutf8 -P-cbou -rLL=100n "$manual"
 is_empty err
 prints 'raftsim run [OPTION]' '--profile NAME' '-j, --jobs N' 'EXIT STATUS' 'raftsim replay scenarios -j 2'
