@@ -31,6 +31,10 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
         return (struct answer){k->nodes[id].is_current ? cluster_view(c, id) : &everything, NULL};
     const struct probe *p = probe_durable(c, id);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
+    if (p->is_too_long) {
+        k->found.undecided = "a durable log that is longer than the simulator can hold";
+        return (struct answer){&everything, NULL};
+    }
     check_fail(&k->found, MESSAGE_PROBE_PANICKED, .node = id, .kind = p->kind, .reason = p->reason);
     k->found.undecided = "a node that cannot start from its durable files";
     return (struct answer){&everything, NULL};

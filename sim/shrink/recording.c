@@ -88,9 +88,11 @@ static bool reproduces(struct simulator *s, const struct recording *recording) {
     return signature_matches(&f, &recording->failure);
 }
 
-/* The calm phase of the recording draws other times, with one seed after the other. */
+/* The calm phase of the recording draws other times, with one seed after the other. A hosted node
+ * may take seconds for each, so its events are limited, too. */
 static void find_seed(struct simulator *s, struct recording *recording) {
-    enum { SEEDS_MAX = 100 };
+    enum { SEEDS_MAX = 100, HOSTED_EVENTS_MAX = 300000 };
+    uint64_t events = 0;
     struct scenario *scenario = &recording->scenario;
     struct statement seed = {.form = FORM_SEED};
     scenario_add(scenario, &seed);
@@ -100,7 +102,8 @@ static void find_seed(struct simulator *s, struct recording *recording) {
     do {
         seed.count++;
         scenario->statements[0] = seed;
-    } while (seed.count < SEEDS_MAX && !reproduces(s, recording));
+        if (s->cluster->impl->host != NULL) events += s->cluster->events;
+    } while (seed.count < SEEDS_MAX && events < HOSTED_EVENTS_MAX && !reproduces(s, recording));
 }
 
 /* When the faults end, timers and clients are due at times that no action records. With other

@@ -47,6 +47,7 @@ static void read_report(struct instance *in, struct probe *out) {
         if (in->calls.items[i].type == CALL_EXIT) out->has_exited = true;
     if (instance_report(in)) return;
     const struct call *last = &in->calls.items[in->calls.count - 1];
+    out->is_too_long = last->type == CALL_BREACH && last->u.breach.rule == MESSAGE_LOG_TOO_LONG;
     if (last->type == CALL_BREACH) note_failure(out, "contract", last->u.breach.field);
     else
         note_failure(out, calls_text(&in->calls, last->u.text.kind_at),

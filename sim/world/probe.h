@@ -10,7 +10,8 @@ struct probe {
     struct node_members members;
     struct node_entry entries[NODE_LOG_MAX]; /* From view.snapshot.index + 1 on. */
     bool has_failed;                         /* The copy has panicked, and the rest is empty. */
-    bool has_exited;                         /* It has called exit() in its start. */
+    bool is_too_long; /* It has failed only because the simulator cannot hold its log. */
+    bool has_exited;  /* It has called exit() in its start. */
     char kind[64], reason[200];
 };
 

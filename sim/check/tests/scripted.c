@@ -12,7 +12,7 @@
 #include "text.h"
 
 struct received received;
-bool has_forgetful_start, has_panicking_probe, has_resuming_start;
+bool has_forgetful_start, has_panicking_probe, has_long_probe, has_resuming_start;
 struct cluster *cluster;
 
 struct object {
@@ -82,6 +82,7 @@ static void *start(struct host *h, const struct host_config *config) {
         o->state.status.role = HOST_FOLLOWER;
         o->state.status.commit = 0;
     }
+    if (config->is_probe && has_long_probe) o->state.status.last = NODE_LOG_MAX + 1;
     if (config->is_probe && has_panicking_probe) h->panic(h, "Corrupt", "bad record");
     if (!config->is_probe) objects[config->id] = o;
     return o;
@@ -204,4 +205,8 @@ const char *finding(void) {
     if (checks_violation(checks) != NULL) violation_add_signature(&t, checks_violation(checks));
     else cr_assert_null(checks_undecided(checks), "%s", checks_undecided(checks));
     return signature;
+}
+
+bool is_undecided(void) {
+    return checks_violation(checks) == NULL && checks_undecided(checks) != NULL;
 }

@@ -62,7 +62,7 @@ extern struct received {
     uint64_t timer, token, now_us;
     struct host_schedule schedule;
 } received;
-extern bool has_forgetful_start, has_panicking_probe;
+extern bool has_forgetful_start, has_panicking_probe, has_long_probe;
 extern bool has_resuming_start; /* It keeps the saved role and commit index, and makes calls. */
 extern struct cluster *cluster;
 
@@ -89,5 +89,7 @@ void store(node_id id);
 
 /* The signature of the violation, or "". The run must not be undecided without one. */
 const char *finding(void);
+/* True if the run is undecided, without a violation. */
+bool is_undecided(void);
 
 #endif

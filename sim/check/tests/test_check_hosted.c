@@ -230,6 +230,13 @@ Test(role, a_node_can_start_from_its_durable_files) {
     EXPECT("panic/after-power-loss/Corrupt");
 }
 
+Test(role, a_durable_log_that_is_too_long_is_no_violation) {
+    begin_at(2);
+    has_long_probe = true;
+    elect(2);
+    cr_assert(is_undecided());
+}
+
 /* n2 has synced and sent its vote, but its event ends only after a second sync. */
 Test(role, a_vote_counts_while_the_view_is_behind) {
     begin_at(1);
