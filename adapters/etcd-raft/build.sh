@@ -10,12 +10,15 @@ current=go.etcd.io/raft/v3 debian=/usr/share/gocode tags=''
 export GO111MODULE=on GOWORK=off CGO_ENABLED=1
 copy_project sdk/go/raftsim
 
-# require_go FILE - refuses a toolchain that is too old for that go.mod, unless it switches to a newer one by itself.
-require_go() {
+# has_go FILE - the toolchain is recent enough for that go.mod, or switches to a newer one by itself.
+has_go() {
     needed=$(sed -n 's/^go \([0-9]*\.[0-9]*\).*/\1/p' "$1")
     found=$(cd "$(dirname "$1")" && go env GOVERSION 2>/dev/null) || found=$(cd / && go env GOVERSION)
-    printf '%s\n' "go$needed" "$found" | sort -C -V ||
-        unsupported "this version of etcd's raft needs Go $needed, but this is $found; etcd-raft@debian builds with Debian's Go"
+    printf '%s\n' "go$needed" "$found" | sort -C -V
+}
+
+require_go() {
+    has_go "$1" || unsupported "this version of etcd's raft needs Go $needed, but this is $found; etcd-raft@debian builds with Debian's Go"
 }
 
 # use_library PACKAGE DIRECTORY - adapts the imports and the build tags to the library's sources.
@@ -74,6 +77,9 @@ case ${version#v} in
     if [ -n "$path" ]; then use_checkout "$path"
     elif [ -n "$module" ]; then use_release "$module"
     elif [ -n "$(in_gopath "${GOPATH:-}")" ]; then use_gopath "$GOPATH:$debian"
+    elif ! has_go go.mod && [ -n "$(in_gopath $debian)" ]; then
+        echo "raftsim: $found is too old for the pinned release of etcd's raft; building with Debian's package instead" >&2
+        use_gopath $debian
     else require_go go.mod
     fi
     ;;
