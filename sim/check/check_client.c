@@ -92,9 +92,7 @@ void check_client_apply(struct checks *k, const struct observation *o) {
     if (k->has_refusals) check_not_refused(k, o->fact);
     if (entry->type != NODE_COMMAND || client_of(entry->command) > CONFIG_CLIENTS_MAX) return;
     switch (o->fact->u.applied.verdict) {
-    case NODE_EXECUTED:
-        check_executed(k, o->fact, host != NULL ? host->variations : 0);
-        return;
+    case NODE_EXECUTED: check_executed(k, o->fact, host != NULL ? host->variations : 0); return;
     case NODE_DUPLICATE: check_duplicate(k, o->fact); return;
     case NODE_EXPIRED: return;
     }

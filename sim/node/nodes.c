@@ -77,8 +77,8 @@ static const char *hash_builds(const struct node_impl *impl) {
 const char *node_build_id(const struct node_impl *impl) {
     struct node_pair *pair = node_pair_find(impl);
     if (pair != NULL) {
-        snprintf(pair->build, sizeof pair->build, "%.60s-%016llx", node_build_id(pair->node),
-                 (unsigned long long)(machine_hash(pair->machine) + 3 * machine_hash(pair->model)));
+        unsigned long long hash = machine_hash(pair->machine) + 3 * machine_hash(pair->model);
+        snprintf(pair->build, sizeof pair->build, "%.60s-%016llx", node_build_id(pair->node), hash);
         return pair->build;
     }
     if (impl->supports & NODE_HAS_BUILDS) return hash_builds(impl);

@@ -46,6 +46,7 @@ static void store(struct counter *c) {
 }
 
 static size_t apply(void *machine, const struct machine_command *command, char *reply, size_t max) {
+    (void)reply, (void)max;
     struct counter *c = machine;
     applies += c->host->node != 0;
     c->state.count++;
@@ -54,9 +55,13 @@ static size_t apply(void *machine, const struct machine_command *command, char *
     return 0;
 }
 
-static size_t query(void *machine, const char *question, char *reply, size_t max) { return 0; }
+static size_t query(void *machine, const char *question, char *reply, size_t max) {
+    (void)machine, (void)question, (void)reply, (void)max;
+    return 0;
+}
 
 static size_t save(void *machine, void *bytes, size_t max) {
+    (void)max;
     memcpy(bytes, machine, 16);
     return 16;
 }
@@ -69,6 +74,7 @@ static bool load(void *machine, const void *bytes, size_t size) {
 }
 
 static void draw(struct machine_dice *dice, bool is_question, char *text, size_t max) {
+    (void)dice, (void)is_question, (void)max;
     memcpy(text, "add", 4);
 }
 

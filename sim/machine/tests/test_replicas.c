@@ -323,6 +323,7 @@ Test(replicas, state_that_depends_on_the_year) {
 }
 
 static size_t query_random(void *m, const char *question, char *reply, size_t max) {
+    (void)m, (void)question, (void)max;
     return (size_t)getrandom(reply, 8, 0);
 }
 
@@ -368,7 +369,10 @@ Test(replicas, reply_that_differs_from_the_model) {
            "the model with \"ok\"");
 }
 
-static size_t query_nothing(void *m, const char *question, char *reply, size_t max) { return 0; }
+static size_t query_nothing(void *m, const char *question, char *reply, size_t max) {
+    (void)m, (void)question, (void)reply, (void)max;
+    return 0;
+}
 
 Test(replicas, query_that_differs_from_the_model) {
     model = right;
@@ -381,6 +385,7 @@ Test(replicas, query_that_differs_from_the_model) {
 
 /* The command is a NUL and the last reply, and the reply is the command's size and timestamp. */
 static size_t draw_echo(struct machine_dice *dice, bool is_question, void *bytes, size_t max) {
+    (void)is_question, (void)max;
     struct machine_exchange last = {.reply = ""};
     machine_earlier(dice, 0, &last);
     *(char *)bytes = 0;
@@ -388,9 +393,11 @@ static size_t draw_echo(struct machine_dice *dice, bool is_question, void *bytes
     return 1 + last.reply_size;
 }
 static size_t apply_echo(void *m, const struct machine_command *c, char *reply, size_t max) {
+    (void)m;
     return (size_t)snprintf(reply, max, "%zu at %d", c->size, (int)c->time_us);
 }
 static size_t query_echo(void *m, const void *question, size_t size, char *reply, size_t max) {
+    (void)m, (void)max;
     memcpy(reply, question, size);
     return size;
 }
@@ -419,6 +426,7 @@ Test(replicas, workload_of_version_2) {
 }
 
 static size_t draw_long(struct machine_dice *dice, bool is_question, void *bytes, size_t max) {
+    (void)dice, (void)is_question, (void)bytes;
     return max + 1;
 }
 

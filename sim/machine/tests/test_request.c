@@ -17,7 +17,8 @@ Test(request, round_trip) {
         struct request request = {.size = i % 100 == 0 ? REQUEST_SIZE_MAX : 1 + i % 20}, back;
         for (size_t j = 0; j < request.size; j++) {
             uint64_t number = random_next(&random);
-            request.bytes[j] = i % 3 == 0 ? (char)number : alphabet[number % sizeof alphabet];
+            request.bytes[j] = alphabet[number % sizeof alphabet];
+            if (i % 3 == 0) request.bytes[j] = (char)number;
         }
         request_print(&second, &request, text);
         cr_assert_null(strpbrk(text, "\"\n"));
