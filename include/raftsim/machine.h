@@ -141,9 +141,9 @@ enum machine_support {
      * again. Only a client's latest command is retried. Without this flag, the simulator does not
      * pass duplicates to the machine. */
     MACHINE_HAS_RETRIES = 1,
+    MACHINE_HAS_ALL = 1, /* All capabilities of a machine without files. */
     /* The machine has files, and no crash undoes an apply() or load() that has returned. */
-    MACHINE_IS_DURABLE = 2,
-    MACHINE_HAS_ALL = 3
+    MACHINE_IS_DURABLE = 2
 };
 
 /* A function that writes into a buffer of `max` bytes returns the full size of its result, as

@@ -38,6 +38,9 @@ broken "s/$empty/    while (q->count == 0) continue;/"
 campaign 1 "does not return in n" --hang-after 1s
 broken 's/^    \.start = start,/& .supports = MACHINE_IS_DURABLE,/'
 campaign 2 "raftsim_machine.open is NULL"
+# Sources for version 1 may declare everything, and have no files.
+printf '#include "raftsim/machine.h"\n_Static_assert(MACHINE_HAS_ALL == MACHINE_HAS_RETRIES, "");\n' >all.c
+library all.c all.so
 
 # A model needs no snapshots, and scenarios and saved runs name it.
 library "$root/examples/machine/queue.c" queue.so
