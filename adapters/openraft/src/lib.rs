@@ -57,7 +57,8 @@ impl Node for Server {
             max_payload_entries: config.batch_max.into(),
             snapshot_max_chunk_size: config.chunk_max.into(),
             max_in_snapshot_log_to_keep: config.seed % 2 * 3,
-            snapshot_policy: openraft::SnapshotPolicy::LogsSinceLast(512), // The checks follow 1,024 entries.
+            // The checks follow 1,024 entries, and a leader may put off a purge until the next snapshot.
+            snapshot_policy: openraft::SnapshotPolicy::LogsSinceLast(256),
             ..DEFAULTS.clone()
         };
         let (tasks, store) = (Executor::new(&host, config), Store::open(&host, config.id, config.voters));

@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "hash.h"
+#include "intercept.h"
 #include "machines.h"
 #include "replicas.h"
 
@@ -306,6 +307,10 @@ Test(replicas, drawn_texts) {
 }
 
 /* ---- clocks and random bytes ---- */
+
+/* A sanitizer also defines time(), so the linker needs another reason to take raftsim's. */
+__attribute__((used)) static int (*const link_intercept)(clockid_t,
+                                                         struct timespec *) = intercept_real_clock;
 
 static size_t apply_dated(void *m, const struct machine_command *c, char *reply, size_t max) {
     char text[32];
