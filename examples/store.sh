@@ -45,6 +45,10 @@ leases)
 sqlite)
     cc -Wall -Wextra -Werror test.c sqlite.c -lsqlite3 -o unit
     ./unit
+    sed '/^ *sync_database(d/d' sqlite.c >unsynced.c
+    sed -n 's/sqlite\.c/unsynced.c/; s/libsqlite/libunsynced/; 1p' lines | sh -e
+    raftsim replay killed-rollback.scn --node raft --machine ./libunsynced.so --expect machine-state
+    raftsim replay killed-rollback.scn --node raft --machine ./libsqlite.so
     sed -n '1s/$/ -DWAL/; s/libsqlite/libwal/; p' lines | sh -e >out || { cat out; exit 1; }
     mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + random() %% 2)/"
     mistake 'a call of gettimeofday()' "s/('%c', %u, %u.5)/('%c', %u, %u || datetime('now'))/"
