@@ -122,7 +122,7 @@ static size_t query(void *machine, const char *question, char *text, size_t max)
  * bring back torn pages that no journal repairs. */
 static int sync_database(sqlite3 *connection) {
     sqlite3_file *file = NULL;
-    int result = sqlite3_file_control(connection, "main", SQLITE_FCNTL_FILE_POINTER, &file);
+    int result = sqlite3_file_control(connection, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file);
     return result == SQLITE_OK ? file->pMethods->xSync(file, SQLITE_SYNC_FULL) : result;
 }
 
