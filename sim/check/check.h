@@ -20,7 +20,8 @@ struct replica_states;
 struct checks *checks_new(void);
 void checks_free(struct checks *k);
 /* Each node gets such a state machine, and a reference judges them. `is_own`: in every run; else
- * only in runs whose configuration has dice, which draw the commands. `model` may be NULL. False: no memory. */
+ * only in runs with a node-seed, from which the commands are drawn. `model` may be NULL. False: no
+ * memory. */
 bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
                         const struct machine_impl *model, bool is_own);
 size_t checks_size(void); /* Bytes. */
