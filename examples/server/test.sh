@@ -4,11 +4,14 @@
 set -eu
 server=$(realpath "$1") client=$(realpath "$2")
 seconds=${3:-$([ "${CI:-}" = true ] && echo 30 || echo 5)}
+# shellcheck source=examples/server/tests/ports.sh
+. "$(dirname "$0")/tests/ports.sh"
 work=$(mktemp -d)
 pids=(0 0 0 0) writers=()
 
 # Whatever ends the test, nothing goes on without it.
 finish() {
+    [ $? -eq 0 ] || { echo "FAILED; the log ends with:"; grep -v '^0 $' "$work/log" | tail || true; }
     touch "$work/end"
     for id in 1 2 3; do crash "$id"; done
     [ ${#writers[@]} -eq 0 ] || kill "${writers[@]}" 2>/dev/null || true
@@ -40,14 +43,9 @@ write() { # KEY
 
 trap finish EXIT
 
-# Others may use these ports: then a server ends at once, and the next ports are tried.
-for ((first = 10000 + RANDOM % 20000; ; first += 3)); do
-    ports=("$first" $((first + 1)) $((first + 2)))
-    for id in 1 2 3; do start "$id"; done
-    ask get none >"$work/answer" && kill -0 "${pids[@]:1}" 2>/dev/null && break
-    for id in 1 2 3; do crash "$id"; done
-done
-[ "$(cat "$work/answer")" = "0 " ]
+reserve_ports 3
+for id in 1 2 3; do start "$id"; done
+[ "$(ask get none)" = "0 " ]
 
 keys=(key{1..16})
 for key in "${keys[@]}"; do
@@ -77,11 +75,7 @@ for key in "${keys[@]}"; do
     acknowledged=$(wc -l <"$work/$key.done") unknown=$(wc -l <"$work/$key.unknown")
     read -r version _ < <(ask get "$key")
     echo "$key: $acknowledged puts acknowledged, $unknown unknown, $version executed"
-    if [ "$version" -lt "$acknowledged" ] || [ "$version" -gt $((acknowledged + unknown)) ]; then
-        tail "$work/log"
-        echo "FAILED"
-        exit 1
-    fi
+    [ "$version" -ge "$acknowledged" ] && [ "$version" -le $((acknowledged + unknown)) ] || exit 1
 done
 grep -q "^server 2: entries are lost" "$work/log"
 echo "$crashes crashes"

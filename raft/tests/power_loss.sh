@@ -3,18 +3,15 @@
 # syncs, and then the power fails. The value must still be there. SERVER is linked with synced_copy.c.
 set -eu
 server=$(realpath "$1") client=$(realpath "$2")
+# shellcheck source=examples/server/tests/ports.sh
+. "$(dirname "$0")/../../examples/server/tests/ports.sh"
 work=$(mktemp -d)
 trap '{ jobs -p | xargs -r kill; wait; } 2>/dev/null || true; rm -rf "$work"' EXIT
 cd "$work"
 
-is_bound() { grep -q "^ *[0-9]*: [0-9A-F]*:$(printf %04X "$1") " /proc/net/udp; }
-
-# Sets `port` to the next port that is not in use.
-port=$((5000 + RANDOM % 4000))
-next_port() { while is_bound $((++port)); do :; done; }
-
 start() { # [--new] 1 DIRECTORY
-    next_port
+    reserve_ports 1
+    port=${ports[0]}
     "$server" "$@" "$port" &
     pid=$!
     until is_bound "$port"; do

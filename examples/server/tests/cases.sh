@@ -9,22 +9,15 @@
 set -u
 server=$(realpath "$1") client=$(realpath "$2") here=$(dirname "$(realpath "$0")")
 shift 2
-work=$(mktemp -d)
+# shellcheck source=examples/server/tests/ports.sh
+. "$here/ports.sh"
+# The cases have time limits and cut no power, so they prefer a file system whose syncs never wait for the writes of other programs.
+work=$(mktemp -d -p /dev/shm 2>/dev/null || mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 fail() { echo "FAILED: $case: $*"; tail -n 3 log; exit 1; }
 same() { [ "$1" = "$2" ] || fail "got '$1', expected '$2'"; }
 ask() { timeout 20 "$client" "${ports[@]}" "$@"; }
-is_bound() { grep -q "^ *[0-9]*: [0-9A-F]*:$(printf %04X "$1") " /proc/net/udp; }
-
-# use_servers COUNT - picks unused ports from the range of this case.
-use_servers() {
-    ports=()
-    while [ ${#ports[@]} -lt "$1" ]; do
-        local port=$((range + RANDOM % 300 * 3 + ${#ports[@]}))
-        is_bound $port || ports+=("$port")
-    done
-}
 
 start() { # [--new] ID DIRECTORY
     local id=${*: -2:1}
@@ -91,7 +84,7 @@ a_read_after_a_restart_waits_only_for_the_election() {
 }
 
 concurrent_clients_keep_their_sessions() {
-    use_servers 3
+    reserve_ports 3
     for id in 1 2 3; do start --new "$id" "d$id"; done
     ask get k >/dev/null
     local clients=()
@@ -194,7 +187,7 @@ the_directory_of_release_2ea235f_opens() {
 # Server 3 needs the old snapshot from server 1. Then it is the only one that has the newest entry, so it must lead.
 a_snapshot_of_release_2ea235f_is_transferred() {
     tar -xzf "$here/released/2ea235f.tar.gz"
-    use_servers 3
+    reserve_ports 3
     for id in 1 3; do start "$id" "three/$id"; done
     same "$(ask put in-log c)" c
     crash 1
@@ -208,17 +201,17 @@ a_snapshot_of_release_2ea235f_is_transferred() {
     a_short_write_is_continued a_failed_write_names_its_cause a_directory_may_end_in_a_slash \
     requests_replies_and_the_log_are_little_endian the_directory_of_release_2ea235f_opens \
     a_snapshot_of_release_2ea235f_is_transferred
-running=() range=10000
+running=()
 for case; do
     (
         pids=()
         trap 'crash "${!pids[@]}"' EXIT
         mkdir "$work/$case" && cd "$work/$case" && touch log || exit 1
-        use_servers 1
+        reserve_ports 1
         "$case"
         echo "ok: $case"
     ) &
-    running+=($!) range=$((range + 1000))
+    running+=($!)
 done
 result=0
 for pid in "${running[@]}"; do wait "$pid" || result=1; done
