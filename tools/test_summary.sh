@@ -1,6 +1,6 @@
 #!/bin/sh
-# test_summary.sh [--allow FILE] LOG... - lists the failed and the skipped tests in these logs of meson (testlog.json), and
-# ends with "N passed, N failed, N skipped". Exits with 1 if a test failed, or if none passed.
+# test_summary.sh [--allow FILE] LOG... - lists the failed tests in these logs of meson (testlog.json) with their last lines, and the
+# skipped ones. Ends with "N passed, N failed, N skipped". Exits with 1 if a test failed, or if none passed.
 #
 # A test skips by exiting with 77 after the line "skipped: REASON". With --allow, a skip counts as a failure unless FILE has the
 # line "TEST: REASON".
@@ -12,11 +12,13 @@ if [ "$1" = --allow ]; then
 fi
 
 summary=$(jq --slurp --raw-output --rawfile allowed "$allowed" --argjson is_strict $is_strict '
-    def reason: [.stdout, .stderr | values | split("\n")[] | select(startswith("skipped: "))[9:]] | last // "no reason given";
+    def lines: [.stdout, .stderr | values | split("\n")[] | select(. != "")];
+    def reason: [lines[] | select(startswith("skipped: "))[9:]] | last // "no reason given";
+    def ending: lines[-12:] | map("\n    " + .[:200]) | join("");
     def count(outcome): map(select(.outcome == outcome)) | length;
     map((.name | sub(".* / "; "")) as $name
         | if .result == "OK" or .result == "EXPECTEDFAIL" then {outcome: "passed"}
-          elif .result != "SKIP" then {outcome: "failed", line: "FAILED   \($name) (\(.result))"}
+          elif .result != "SKIP" then {outcome: "failed", line: "FAILED   \($name) (\(.result))\(ending)"}
           else "\($name): \(reason)" as $skip
             | if $is_strict and ($allowed | split("\n") | index([$skip]) | not)
               then {outcome: "failed", line: "FAILED   \($skip) (this skip is not allowed)"}

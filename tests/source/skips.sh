@@ -12,7 +12,7 @@ test('passes', sh, args: ['-c', 'true'], suite: 'a')
 test('must_fail', sh, args: ['-c', 'false'], should_fail: true, suite: 'a')
 test('skips', sh, args: ['-c', 'echo first; echo "skipped: no fish"; exit 77'], suite: ['a', 'b'])
 test('silent', sh, args: ['-c', 'exit 77'], suite: 'a')
-test('fails', sh, args: ['-c', 'false'], suite: 'a')
+test('fails', sh, args: ['-c', 'seq 20; echo cause >&2; false'], suite: 'a')
 END
 meson setup build >/dev/null
 meson test -C build >/dev/null || true
@@ -29,8 +29,10 @@ summarizes() {
 
 summarizes 0 '2 passed, 0 failed, 0 skipped' 'passes|must_fail'
 summarizes 1 '0 passed, 0 failed, 0 skipped' nothing
-summarizes 1 'FAILED   fails (FAIL)
-1 passed, 1 failed, 0 skipped' 'passes|fails'
+summarizes 1 "FAILED   fails (FAIL)
+$(seq -f '    %g' 10 20)
+    cause
+1 passed, 1 failed, 0 skipped" 'passes|fails'
 listed='skipped  skips: no fish
 1 passed, 0 failed, 1 skipped'
 summarizes 0 "$listed" 'passes|skips'
