@@ -28,6 +28,9 @@ sed 's/ ([^ ]*\/\([a-z]*\.go\):[1-9][0-9]*)$/ (\1:LINE)/' out | diff "$sdk/tests
 
 command_exits 0 env PROBE=files "$raftsim" replay "$sdk/tests/files.scn" --node $node --trace
 prints 'synced 42' 'recovered ["rewritten" "synced"]'
+command_exits 0 env PROBE=helpers "$raftsim" replay "$sdk/tests/helpers.scn" --node $node
+prints '1 passed'
+command_exits 0 env PROBE=helpers "$raftsim" replay "$sdk/tests/helpers.scn" --node $node --trace
 command_exits 1 env PROBE=fault "$raftsim" run --node $node --seed 1
 prints 'panic/panicked/startFaulty:-invalid-memory-address' 'scenario: '
 command_exits 1 env PROBE=fault "$raftsim" replay "$sdk/tests/files.scn" --node $node --trace

@@ -1,5 +1,5 @@
 // A node that uses every part of the SDK. The driver mock_host.c sends each event once, and prints
-// the calls. If PROBE is set, the library instead has the node of files.go, or a faulty one.
+// the calls. If PROBE is set, the library instead has the node of files.go or helpers.go, or a faulty one.
 package main
 
 import (
@@ -26,6 +26,8 @@ func init() {
 		}, start)
 	case "files":
 		raftsim.Register(raftsim.Declaration{}, startFiles)
+	case "helpers":
+		raftsim.Register(raftsim.Declaration{Capabilities: raftsim.Reads | raftsim.Snapshots}, startHelpers)
 	case "fault":
 		raftsim.Register(raftsim.Declaration{}, startFaulty)
 	case "no-reader":
