@@ -4,7 +4,6 @@ package main
 
 import (
 	"io"
-	"reflect"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -38,7 +37,10 @@ type node struct {
 	verifiesReads bool
 	barrierTerm   uint64 // The last term in which this node has applied a barrier.
 
-	commit, latest, latestIndex         reflect.Value // Private fields, for which older releases have no getter.
+	// These are private fields, for which older releases have no getter.
+	commit, latestIndex *uint64
+	latest              *raft.Configuration
+
 	preVoteTerm, electionTerm, transfer uint64
 	match                               [raftsim.NodeMax + 1]uint64
 }
@@ -58,17 +60,17 @@ func start(host *goroutines.Host, config raftsim.Config) *node {
 		return n
 	}
 	// A bug in VerifyLeader ends most runs in which it is used, so most nodes read by Barrier.
-	n.raft, n.verifiesReads = get(raft.NewRaft(options, n, n, n, n, n)), host.Rand().Intn(16) == 0
-	private := reflect.ValueOf(n.raft).Elem()
-	n.commit, private = private.FieldByName("commitIndex"), private.FieldByName("configurations")
-	n.latest, n.latestIndex = private.FieldByName("latest"), private.FieldByName("latestIndex")
+	n.raft, n.verifiesReads = raftsim.Get(raft.NewRaft(options, n, n, n, n, n)), host.Rand().Intn(16) == 0
+	n.commit = raftsim.Field[uint64](n.raft, "commitIndex")
+	n.latest = raftsim.Field[raft.Configuration](n.raft, "configurations", "latest")
+	n.latestIndex = raftsim.Field[uint64](n.raft, "configurations", "latestIndex")
 	return n
 }
 
 // recover reads the store. It bootstraps a new voter in memory, which makes that one atomic write.
 func (n *node) recover(options *raft.Config) {
 	disk, records, err := raftsim.OpenRecordLog(n.host.Host, "wal")
-	must(err)
+	raftsim.Must(err)
 	for _, data := range records {
 		n.add(*decode(data, &record{}))
 	}
@@ -78,8 +80,8 @@ func (n *node) recover(options *raft.Config) {
 			server, address := name(id)
 			first.Servers = append(first.Servers, raft.Server{ID: server, Address: address})
 		}
-		must(raft.BootstrapCluster(options, n, n, n, n, first))
-		must(disk.Append(encode(&n.record)))
+		raftsim.Must(raft.BootstrapCluster(options, n, n, n, n, first))
+		raftsim.Must(disk.Append(encode(&n.record)))
 	}
 	n.disk, n.appended = disk, len(records)
 	n.updateStatus(true)
@@ -97,7 +99,7 @@ func (n *node) reply(request uint64, err error) {
 	if err == nil {
 		n.host.Reply(request, raftsim.OK)
 	} else if n.host.Logf("%v", err); err != raft.ErrLeadershipLost { // That one leaves the outcome unknown.
-		n.host.Refuse(request, number(n.raft.Leader()))
+		n.host.Refuse(request, raftsim.ParseID(n.raft.Leader()))
 	} else {
 		n.host.Reply(request, raftsim.Unknown)
 	}
@@ -119,18 +121,18 @@ func (n *node) Read(request uint64) {
 
 // Transfer refuses a target that is not a voter, which the library leaves to its caller.
 func (n *node) Transfer(request uint64, target raftsim.ID) {
-	if !n.members().Voters.Has(target) || n.raft.LeadershipTransferToServer(name(target)).Error() != nil {
-		n.host.Refuse(request, number(n.raft.Leader()))
+	if !members(*n.latest).Voters.Has(target) || n.raft.LeadershipTransferToServer(name(target)).Error() != nil {
+		n.host.Refuse(request, raftsim.ParseID(n.raft.Leader()))
 	}
 }
 
 // Change refuses to change more than one server, because the library has no joint configurations.
 func (n *node) Change(request uint64, wanted raftsim.Members, _ bool) {
-	now, index := n.members(), n.latestIndex.Uint()
+	now, index := members(*n.latest), *n.latestIndex
 	changed := (now.Voters ^ wanted.Voters) | (now.Learners ^ wanted.Learners)
 	switch id, address := name(append(changed.IDs(), 0)[0]); {
 	case changed.Len() != 1:
-		n.host.Refuse(request, number(n.raft.Leader()))
+		n.host.Refuse(request, raftsim.ParseID(n.raft.Leader()))
 	case wanted.Voters&changed != 0:
 		n.reply(request, n.raft.AddVoter(id, address, index, timeout).Error())
 	case wanted.Learners&changed == 0:
@@ -159,7 +161,7 @@ func (i image) Persist(sink raft.SnapshotSink) error {
 }
 
 func (n *node) Restore(source io.ReadCloser) error {
-	i := decode(get(io.ReadAll(source)), &image{})
+	i := decode(raftsim.Get(io.ReadAll(source)), &image{})
 	n.host.Restore(i.Index, i.Data)
 	return nil
 }
@@ -175,18 +177,14 @@ func (n *node) SetUint64(key []byte, term uint64) error {
 	return n.save(record{Term: term})
 }
 
-func (n *node) members() raftsim.Members {
-	return members(*(*raft.Configuration)(n.latest.Addr().UnsafePointer()))
-}
-
 func (n *node) Status() raftsim.Status {
 	s := n.status
 	if n.config.IsProbe {
 		return s
 	} else if !n.isAdopting {
-		s.Members = n.members()
+		s.Members = members(*n.latest)
 	}
-	s.Leader, s.Commit = number(n.raft.Leader()), n.commit.Uint()
+	s.Leader, s.Commit = raftsim.ParseID(n.raft.Leader()), *n.commit
 	switch state := n.raft.State(); {
 	case state == raft.Leader:
 		s.Role, s.Transfer, s.Match = raftsim.Leader, n.transfer, n.match

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"sort"
 
 	"github.com/hashicorp/raft"
 	"raftsim"
@@ -27,21 +26,16 @@ type store struct {
 type record struct {
 	Term, VoteTerm, DeleteFrom, DeleteTo uint64
 	Candidate                            []byte
-	Entries                              []entry     // In order. A snapshot can leave a gap.
-	Snapshots                            []*snapshot // The newest two, the newest first.
-}
-
-type entry struct {
-	Log     raft.Log
-	Members raftsim.Members
+	Entries                              raftsim.SparseLog[raft.Log] // A snapshot can leave a gap.
+	Snapshots                            []*snapshot                 // The newest two, the newest first.
 }
 
 func (s *store) save(change record) error {
 	s.writer <- true
 	if s.appended++; s.disk != nil && s.appended%32 == 0 { // Probes replay the file, so keep it short.
-		must(s.disk.Rewrite(encode(&s.record), encode(&change)))
+		raftsim.Must(s.disk.Rewrite(encode(&s.record), encode(&change)))
 	} else if s.disk != nil {
-		must(cmp.Or(s.disk.Append(encode(&change)), s.disk.Sync()))
+		raftsim.Must(cmp.Or(s.disk.Append(encode(&change)), s.disk.Sync()))
 	}
 	s.add(change)
 	s.updateStatus(change.Candidate != nil)
@@ -53,34 +47,19 @@ func (s *store) add(c record) {
 	if s.Term, s.VoteTerm = cmp.Or(c.Term, s.Term), cmp.Or(c.VoteTerm, s.VoteTerm); c.Candidate != nil {
 		s.Candidate = c.Candidate
 	}
-	if c.DeleteTo != 0 {
-		s.Entries = slices.Delete(s.Entries, s.position(c.DeleteFrom), s.position(c.DeleteTo+1))
-	}
+	s.Entries.Delete(c.DeleteFrom, c.DeleteTo)
 	for _, e := range c.Entries {
-		s.Entries = slices.Replace(s.Entries, s.position(e.Log.Index), s.position(e.Log.Index+1), e)
+		s.Entries.Put(e.Index, e.Entry)
 	}
 	s.Snapshots = append(s.Snapshots, c.Snapshots...)
 	slices.SortFunc(s.Snapshots, func(a, b *snapshot) int { return cmp.Compare(b.Meta.Index, a.Meta.Index) })
 	s.Snapshots = s.Snapshots[:min(len(s.Snapshots), 2)]
 }
 
-// position returns the number of entries below the index.
-func (s *store) position(index uint64) int {
-	return sort.Search(len(s.Entries), func(i int) bool { return s.Entries[i].Log.Index >= index })
-}
-
-// at returns an empty entry for a position outside the log.
-func (s *store) at(position int) *entry {
-	if position < 0 || position >= len(s.Entries) {
-		return &entry{}
-	}
-	return &s.Entries[position]
-}
-
 func (s *store) Get([]byte) ([]byte, error)    { return s.Candidate, nil }
 func (s *store) Set(_, candidate []byte) error { return s.save(record{Candidate: candidate}) }
-func (s *store) FirstIndex() (uint64, error)   { return s.at(0).Log.Index, nil }
-func (s *store) LastIndex() (uint64, error)    { return s.at(len(s.Entries) - 1).Log.Index, nil }
+func (s *store) FirstIndex() (uint64, error)   { return s.Entries.First(), nil }
+func (s *store) LastIndex() (uint64, error)    { return s.Entries.Last(), nil }
 func (s *store) DeleteRange(from, to uint64) error {
 	return s.save(record{DeleteFrom: from, DeleteTo: to})
 }
@@ -91,20 +70,19 @@ func (s *store) GetUint64(key []byte) (uint64, error) {
 }
 
 func (s *store) GetLog(index uint64, log *raft.Log) error {
-	if *log = s.at(s.position(index)).Log; log.Index != index {
-		return raft.ErrLogNotFound
+	if e := s.Entries.Get(index); e != nil {
+		*log = *e
+		return nil
 	}
-	return nil
+	return raft.ErrLogNotFound
 }
 
 func (s *store) StoreLogs(logs []*raft.Log) error {
-	entries := make([]entry, len(logs))
-	for i, log := range logs {
-		if entries[i].Log = *log; log.Type == raft.LogConfiguration {
-			entries[i].Members = members(*decode(log.Data, &raft.Configuration{}))
-		}
+	var change record
+	for _, log := range logs {
+		change.Entries.Put(log.Index, *log)
 	}
-	return s.save(record{Entries: entries})
+	return s.save(change)
 }
 
 // A snapshot is also its own raft.SnapshotSink.
@@ -114,7 +92,8 @@ type snapshot struct {
 	store *store
 }
 
-func (s *store) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, at uint64, _ raft.Transport) (raft.SnapshotSink, error) {
+func (s *store) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, at uint64,
+	_ raft.Transport) (raft.SnapshotSink, error) {
 	meta := raft.SnapshotMeta{Version: v, ID: fmt.Sprint(index), Index: index, Term: term, Configuration: c, ConfigurationIndex: at}
 	return &snapshot{Meta: meta, store: s}, nil
 }
@@ -146,30 +125,33 @@ func (s *store) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 func (s *store) updateStatus(hasVoted bool) {
 	status := raftsim.Status{Term: s.Term}
 	if s.VoteTerm == s.Term && (hasVoted || s.status.Term != s.Term || s.status.Vote != 0) {
-		status.Vote = number(s.Candidate)
+		status.Vote = raftsim.ParseID(s.Candidate)
 	}
 	if len(s.Snapshots) > 0 {
 		meta := s.Snapshots[0].Meta
 		status.Base, status.BaseTerm, status.Last, status.Members = meta.Index, meta.Term, meta.Index, members(meta.Configuration)
 	}
-	for i := s.position(status.Base + 1); s.at(i).Log.Index == status.Last+1; i++ {
-		status.Last, status.Members = status.Last+1, cmp.Or(s.at(i).Members, status.Members)
+	for s.Entries.Get(status.Last+1) != nil {
+		status.Last++
+		status.Members = cmp.Or(s.Entry(status.Last).Members, status.Members)
 	}
 	s.status, s.isAdopting = status, true
 }
 
 func (s *store) Entry(index uint64) raftsim.Entry {
-	e := s.at(s.position(index))
-	if e.Log.Type == raft.LogCommand {
-		return raftsim.Entry{Term: e.Log.Term, Command: raftsim.Command(e.Log.Data).ID()}
+	log := s.Entries.Get(index)
+	if log.Type == raft.LogCommand {
+		return raftsim.Entry{Term: log.Term, Command: raftsim.Command(log.Data).ID()}
+	} else if log.Type == raft.LogConfiguration {
+		return raftsim.Entry{Term: log.Term, Members: members(*decode(log.Data, &raft.Configuration{}))}
 	}
-	return raftsim.Entry{Term: e.Log.Term, Members: e.Members}
+	return raftsim.Entry{Term: log.Term}
 }
 
 func members(c raft.Configuration) raftsim.Members {
 	var sets [raft.Nonvoter + 1]raftsim.Set
 	for _, server := range c.Servers {
-		sets[server.Suffrage] |= raftsim.SetOf(number(server.ID))
+		sets[server.Suffrage] |= raftsim.SetOf(raftsim.ParseID(server.ID))
 	}
 	return raftsim.Members{Voters: sets[raft.Voter], Learners: sets[raft.Nonvoter]}
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"io"
 	"reflect"
 	"strconv"
@@ -21,8 +20,8 @@ var requests = map[string]any{
 }
 
 func (n *node) call(to raft.ServerID, kind string, request, reply any, data ...byte) error {
-	message := goroutines.Message{Body: encode(kind, request, data), Label: n.label(kind, request)}
-	body, err := n.host.Call(number(to), message, 2*timeout)
+	message := goroutines.Message{Body: encode(kind, request, data), Label: n.host.Label(kind, request)}
+	body, err := n.host.Call(raftsim.ParseID(to), message, 2*timeout)
 	if err == nil {
 		decode(body, &reply)
 	}
@@ -32,7 +31,7 @@ func (n *node) call(to raft.ServerID, kind string, request, reply any, data ...b
 func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok bool) {
 	kind, responses := *decode(body, new(string)), make(chan raft.RPCResponse, 1)
 	request, data := reflect.New(reflect.TypeOf(requests[kind])).Interface(), []byte(nil)
-	must(cmp.Or(decoder.Decode(request), decoder.Decode(&data)))
+	raftsim.Must(cmp.Or(decoder.Decode(request), decoder.Decode(&data)))
 	rpc := raft.RPC{Command: request, Reader: bytes.NewReader(data), RespChan: responses}
 	// Like the library's TCP transport, this one handles heartbeats beside the main loop.
 	a, _ := request.(*raft.AppendEntriesRequest)
@@ -54,7 +53,7 @@ func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok
 	} else if kind == "timeout-now" {
 		n.preVoteTerm = 0
 	}
-	reply.Body, reply.Label = encode(response.Response), n.label(kind+"-reply", response.Response)
+	reply.Body, reply.Label = encode(response.Response), n.host.Label(kind+"-reply", response.Response)
 	return reply, response.Error == nil
 }
 
@@ -70,7 +69,7 @@ func (n *node) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.Ap
 
 func (n *node) AppendEntries(to raft.ServerID, _ raft.ServerAddress, q *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
 	err := n.call(to, "append", q, r)
-	if match := &n.match[number(to)]; err == nil && r.Success && q.Term == n.Term {
+	if match := &n.match[raftsim.ParseID(to)]; err == nil && r.Success && q.Term == n.Term {
 		*match = max(*match, q.PrevLogEntry+uint64(len(q.Entries)))
 	}
 	return err
@@ -86,34 +85,18 @@ func (n *node) RequestPreVote(to raft.ServerID, _ raft.ServerAddress, q *preVote
 }
 
 func (n *node) TimeoutNow(to raft.ServerID, _ raft.ServerAddress, q *raft.TimeoutNowRequest, r *raft.TimeoutNowResponse) error {
-	n.transfer = number(to)
+	n.transfer = raftsim.ParseID(to)
 	defer func() { n.transfer = 0 }()
 	return n.call(to, "timeout-now", q, r)
 }
 
-func (n *node) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, q *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse, data io.Reader) error {
-	return n.call(to, "snapshot", q, r, get(io.ReadAll(data))...)
+func (n *node) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, q *raft.InstallSnapshotRequest,
+	r *raft.InstallSnapshotResponse, data io.Reader) error {
+	return n.call(to, "snapshot", q, r, raftsim.Get(io.ReadAll(data))...)
 }
 
 func name(id raftsim.ID) (raft.ServerID, raft.ServerAddress) {
 	return raft.ServerID(strconv.FormatUint(id, 10)), raft.ServerAddress(strconv.FormatUint(id, 10))
-}
-
-// number returns 0 for an empty name.
-func number[T ~string | []byte](name T) raftsim.ID {
-	return get(strconv.ParseUint("0"+string(name), 10, 8))
-}
-
-// label lists the numbers and flags of a message that are not zero.
-func (n *node) label(text string, message any) string {
-	for v, i := reflect.ValueOf(message).Elem(), 0; n.config.IsTracing && i < v.NumField(); i++ {
-		if field, name := v.Field(i), v.Type().Field(i).Name; name == "Entries" && field.Len() > 0 {
-			text += fmt.Sprint(" Entries=", field.Len())
-		} else if (field.CanUint() || field.Kind() == reflect.Bool) && !field.IsZero() {
-			text += fmt.Sprint(" ", name, "=", field)
-		}
-	}
-	return text
 }
 
 // All goroutines can share the encoder and the decoder, because only one runs at a time.
@@ -132,12 +115,4 @@ func decode[T any](data []byte, value *T) *T {
 	decoder.ResetBytes(data)
 	decoder.MustDecode(value)
 	return value
-}
-
-func get[T any](value T, err error) T { must(err); return value }
-
-func must(err error) {
-	if err != nil {
-		panic(err)
-	}
 }
