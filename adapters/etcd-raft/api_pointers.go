@@ -7,6 +7,7 @@ package main
 import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
+	"raftsim"
 )
 
 type (
@@ -35,10 +36,10 @@ func singleChange(kind pb.ConfChangeType, id uint64) *pb.ConfChangeSingle {
 	return &pb.ConfChangeSingle{Type: &kind, NodeId: &id}
 }
 
-func encode(m proto.Message) []byte { return get(proto.Marshal(m)) }
+func encode(m proto.Message) []byte { return raftsim.Get(proto.Marshal(m)) }
 
 func decode[T any](data []byte) *T {
 	m := new(T)
-	must(proto.Unmarshal(data, any(m).(proto.Message)))
+	raftsim.Must(proto.Unmarshal(data, any(m).(proto.Message)))
 	return m
 }

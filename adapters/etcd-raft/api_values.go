@@ -4,7 +4,10 @@
 
 package main
 
-import pb "go.etcd.io/raft/v3/raftpb"
+import (
+	pb "go.etcd.io/raft/v3/raftpb"
+	"raftsim"
+)
 
 type (
 	message   = pb.Message
@@ -23,10 +26,10 @@ func singleChange(kind pb.ConfChangeType, id uint64) pb.ConfChangeSingle {
 	return pb.ConfChangeSingle{Type: kind, NodeID: id}
 }
 
-func encode(m interface{ Marshal() ([]byte, error) }) []byte { return get(m.Marshal()) }
+func encode(m interface{ Marshal() ([]byte, error) }) []byte { return raftsim.Get(m.Marshal()) }
 
 func decode[T any](data []byte) *T {
 	m := new(T)
-	must(any(m).(interface{ Unmarshal([]byte) error }).Unmarshal(data))
+	raftsim.Must(any(m).(interface{ Unmarshal([]byte) error }).Unmarshal(data))
 	return m
 }

@@ -7,9 +7,6 @@ import (
 	"raftsim"
 )
 
-// Before 3.6 there are no asynchronous storage writes, so a node never has threads.
-type threads struct{}
-
+// Before 3.6 there are no asynchronous storage writes.
 func (n *node) configure(*raft.Config, raftsim.Config) {}
 func (n *node) dispatch(raft.Ready)                    {}
-func (n *node) applyQueued()                           {}

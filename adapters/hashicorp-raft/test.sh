@@ -1,6 +1,6 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
-# those findings but not a new one, nothing leaks, older releases build, and the bugs also show without raftsim.
+# those findings but not a new one, nothing leaks, older releases and a checkout build, and the bugs also show without raftsim.
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
@@ -34,9 +34,30 @@ awk 'NR <= 200 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > m
      $1 > goroutines || $2 > 3 * memory { print "after " NR " starts: " $0 "; before: " goroutines, memory; exit 1 }
      END { if (NR < 2000) exit 1 }' usage || fail "goroutines or memory grow, or were not logged"
 
-older_findings_reproduce
+# A bug that no check reports has a scenario that expects the correct behaviour, and names the release with the fix.
+for directory in "$here"/findings/*/; do
+    affected=$(build_version "$(basename "$directory")")
+    for scenario in "$directory"*.scn; do
+        fixed=$(sed -n 's/^# Passes from: //p' "$scenario")
+        if [ -n "$fixed" ]; then
+            expect 1 '0 passed, 1 failed' replay "$scenario" --node "$affected"
+            expect 0 '1 passed' replay "$scenario" --node "$(build_version "$fixed")"
+        else
+            reproduces "$affected" "$scenario"
+        fi
+    done
+done
 oldest=$(build_version 1.1.0)
 expect 0 ' passed, 0 failed' run --node "$oldest" --profile calm --seeds 1..5 --check contract,progress,state-machine-safety
+
+# A checkout has the findings of its release, and a new one once its voters ignore the length of a candidate's log.
+cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' github.com/hashicorp/raft)" "my checkout@1" && chmod -R u+w "my checkout@1"
+checkout=$("$here/../build.sh" hashicorp-raft --path "my checkout@1")
+reproduces "$checkout" "$here/findings/stale-commit.scn"
+campaign_passes 1..100 "$checkout"
+sed -i 's/lastIdx > req.LastLogIndex/false \&\& &/' "my checkout@1/raft.go"
+checkout=$("$here/../build.sh" hashicorp-raft --path "my checkout@1")
+expect 1 leader-completeness/vote-for-stale-log run --node "$checkout" --known "$here/known.txt" --seeds 1..500 --no-shrink
 
 code=0
 (cd "$here/reproduce" && go build -o "$work/reproduce" .) && ./reproduce >out || code=$?
