@@ -242,6 +242,7 @@ static void on_killed(void *context, uint64_t seed, int signal_number) {
 
 /* The seconds that the campaign will still take; negative: unknown. */
 static double time_left(const struct campaign *c, const struct tally *tally, double seconds) {
+    if (c->seconds > 0 && seconds >= (double)c->seconds) return 0; /* The last seeds are ending. */
     double left = c->seconds > 0 ? (double)c->seconds - seconds : -1;
     if (tally->runs == 0 || seconds <= 0) return left;
     double of_seeds = (double)(campaign_seeds(c) - tally->runs) * seconds / (double)tally->runs;
