@@ -9,7 +9,6 @@
 #include "crash_trap.h"
 #include "interrupt.h"
 #include "narrator.h"
-#include "node_hosted.h"
 #include "nodes.h"
 #include "recording.h"
 #include "scenario_print.h"
@@ -125,13 +124,13 @@ static bool stops_choices(void *context) {
     return state->stops || (a->until > 0 && clock_seconds() > a->choices_until);
 }
 
-/* Replaces the run of a node with tasks by a shorter one, which lives as long as this process, and
+/* Replaces the run of a hosted node by a shorter one, which lives as long as this process, and
  * records that. */
 static void shorten_run(struct session *a, struct recording *recorded) {
     const double share = 0.3; /* Of the time limit. */
     struct shrink_input *input = &a->driver->input;
     static struct shrunk_run run;
-    if (!node_has_tasks(input->impl) || input->scenario != NULL) return;
+    if (input->impl->host == NULL || input->scenario != NULL) return;
     a->choices_until = clock_seconds() + share * input->seconds;
     if (!shrink_choices(a->simulator, &input->config, &input->choices, &recorded->failure,
                         stops_choices, a, &run))
@@ -143,7 +142,7 @@ static void shorten_run(struct session *a, struct recording *recorded) {
 }
 
 /* A trial that stalls runs the whole liveness phase, which takes a library up to seconds. A first
- * round therefore gives up after a sixteenth of it. Its result counts only if it also stalls with the
+ * round therefore gives up after a sixteenth of it. Its result counts only if it also fails with the
  * full limits; otherwise the original run is recorded again. */
 static void screen_stall(struct session *a, struct recording *recorded) {
     enum { HASTE = 4 };
@@ -182,9 +181,8 @@ static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator
     if (impl != NULL) supervisor_simulator_new(&reference, impl, CHECK_ALL, NULL);
     if (impl != NULL) a.reference = &reference;
     a.shrinker.voters_min = USUAL_VOTERS;
-    bool is_stall =
-        recorded->failure.signal_number == 0 && recorded->failure.check == CHECK_PROGRESS;
-    if (is_stall && r->input.impl->host != NULL) screen_stall(&a, recorded);
+    bool may_stall = scenario_find(&recorded->scenario, FORM_CALM) != NULL;
+    if (may_stall && r->input.impl->host != NULL) screen_stall(&a, recorded);
     else shorten_run(&a, recorded);
     shrink(&a, recorded);
     for (int strategy = 1; strategy < STRATEGIES && r->state->length_first <= STATEMENTS_MAX;

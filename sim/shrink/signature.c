@@ -8,6 +8,7 @@
 #include "crash_trap.h"
 #include "node_hosted.h"
 #include "node_pair.h"
+#include "shared_object.h"
 #include "text.h"
 
 static struct signature death_of(int signal_number, const struct crash *crash) {
@@ -34,15 +35,17 @@ struct signature signature_of(const struct simulator *s, const struct violation 
 }
 
 /* A child per trial is slow. A state machine needs one only if it is expected to crash, and so does
- * a node with tasks, whose runtime reports its panics. */
+ * a node whose runtime reports its panics, as that of Go does. A jump out of that runtime would corrupt
+ * it, so there only the parent ends a trial that takes too long. */
 int signature_trap(const struct signature *expected, struct simulator *s,
                    void (*work)(void *context), void *context, struct crash *crash) {
     enum { SECONDS_MAX = 5 };
     const struct node_impl *impl = s->cluster->impl;
     bool is_violation = expected->is_found && expected->signal_number == 0;
-    bool is_unforked = is_violation && (!impl->is_strict || node_has_tasks(impl));
-    return (is_unforked ? crash_trap_play_unforked : crash_trap_play)(s, work, context, SECONDS_MAX,
-                                                                      crash);
+    bool is_go = shared_runtime_handles_faults();
+    if (is_violation && (!impl->is_strict || node_has_tasks(impl) || is_go))
+        return crash_trap_play_unforked(s, work, context, is_go ? 0 : SECONDS_MAX, crash);
+    return crash_trap_play(s, work, context, SECONDS_MAX, crash);
 }
 
 bool signature_involves_machine(const struct signature *f, const struct node_impl *impl) {
