@@ -169,7 +169,13 @@ struct choice_row {
     /* That point (the first). */                                                                  \
     ROW(STALL_POINT, "stall-point", PARAMETER, .is_uniform = true)                                 \
     /* How often the longest time of a stall is halved (never). */                                 \
-    ROW(STALL_TIME, "stall-time", PARAMETER, .is_uniform = true)
+    ROW(STALL_TIME, "stall-time", PARAMETER, .is_uniform = true)                                   \
+    /* 1: the clients send nothing in the liveness phase. */                                       \
+    ROW(IDLE, "idle", PARAMETER, .percent = 20, .is_scripted = true)                               \
+    /* 1: all clients ask a new leader at once. */                                                 \
+    ROW(RUSH, "rush", PARAMETER, .percent = 25, .is_scripted = true)                               \
+    /* 1: the faults end now, while a leader is in a joint configuration. */                       \
+    ROW(END_JOINT, "end-joint", PARAMETER, .percent = 10, .is_scripted = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -222,6 +222,8 @@ MESSAGE(VOTE_ONCE, VOTE_FORGOTTEN, "vote-forgotten", \
     "{node} forgot its vote for {previous_vote} in term {term}") \
 MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", \
     "{node} changed its vote in term {term} from {previous_vote} to {vote}") \
+MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", \
+    "{node} restarted with a vote for {vote} in term {term}, but {vote} has started no election in that term") \
 \
 CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, ROLE, "storage/vote-is-durable.scn", \
     "a node sends a vote or acknowledges a leader's entry only after it is durable") \
@@ -235,6 +237,8 @@ MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", \
     "{node} acknowledged entry {index} of term {entry_term}, which the leader of term {term} does not have") \
 MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", \
     "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash") \
+MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", \
+    "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}; after a crash, {node} could lead that term again") \
 \
 CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, ROLE, "paper/figure-3-state-machine-safety.scn", \
     "terms, commit indexes and match indexes never decrease") \
@@ -439,6 +443,8 @@ CHECK(READ_COMPLETION, "read-completion", "D 6.4", INTERNAL, ROLE, "read/followe
     "liveness: without faults, every member serves or refuses a read") \
 MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", \
     "{node} has neither served nor refused a read after {time_us}, although {leader} is a healthy leader in term {term}") \
+MESSAGE(READ_COMPLETION, EARLY_READ_PENDING, "dropped-by-new-leader", \
+    "{node} got a read as it became leader in term {term}, and has neither served nor refused it after {time_us}") \
 \
 CHECK(PANIC, "panic", "host.h", CLIENT, CALLS, NULL, \
     "a node raises no exception and fails no assertion") \

@@ -136,6 +136,23 @@ void check_election_crash(struct checks *k, const struct observation *o) {
     if (is_lost && !is_seen && r != NULL && r->leader == o->node)
         k->leaders[n->unseen_term % CHECK_TERMS_MAX] = (struct leader_record){0};
     n->unseen_term = 0;
+    if (o->cluster->processes[o->node].is_behind)
+        check_election_excuse(k, o->node, o->cluster->term_max + 1);
+}
+
+/* A leader that forgets its term can win it again, because voters repeat their votes, and then append
+ * other entries under the same indexes and term. A node of node.h promises its own vote with each
+ * request, but one that reports may ask for votes while its own is being written. */
+void check_election_replicated(struct checks *k, const struct observation *o) {
+    uint64_t term = o->after->last_term;
+    const struct leader_record *r = leader_of(k, term);
+    if (term == o->before->last_term || o->before->term == 0) return;
+    if (r == NULL || r->leader == o->node || k->nodes[r->leader].is_wiped) return;
+    if (durable_excused(k, o->cluster) >> r->leader & 1) return;
+    if (durable_has_term(k, o->cluster, r->leader, term)) return;
+    uint64_t disk_term = durable_term(k, o->cluster, r->leader);
+    check_fail(&k->found, MESSAGE_LEADER_TERM_NOT_DURABLE, .node = r->leader, .peer = o->node,
+               .term = term, .disk_term = disk_term);
 }
 
 /* A stale leader may commit late, when leaders of later terms are elected already: the entry must
@@ -167,6 +184,26 @@ static void check_restriction(struct checks *k, const struct observation *o) {
                .last_term = candidate->entry.term);
 }
 
+void check_election_excuse(struct checks *k, node_id id, uint64_t term) {
+    if (k->nodes[id].stood_term < term) k->nodes[id].stood_term = term;
+}
+
+/* The term and the vote of figure 2 must change together. If a crash can separate them, the candidate
+ * of an earlier term holds the vote, and gets it without a comparison of logs. A candidate whose view
+ * is behind may have started an election that nobody has seen. */
+static void check_cast(struct checks *k, const struct observation *o) {
+    const struct node_view *v = o->after;
+    if (v->role >= NODE_CANDIDATE || v->vote == o->node) check_election_excuse(k, o->node, v->term);
+    if (o->before->term != 0 || v->vote == 0 || v->vote > k->node_count) return;
+    /* A cluster may be born with votes. */
+    if (!k->nodes[o->node].has_reported) check_election_excuse(k, v->vote, v->term);
+    if (o->cluster->processes[o->node].start_count == 1) return;
+    const struct process *p = &o->cluster->processes[v->vote];
+    if (k->nodes[v->vote].stood_term >= v->term || (p->is_alive && p->is_behind)) return;
+    check_fail(&k->found, MESSAGE_VOTE_NEVER_CAST, .node = o->node, .vote = v->vote,
+               .term = v->term);
+}
+
 void check_election_step(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     if (after->term < before->term)
@@ -175,6 +212,7 @@ void check_election_step(struct checks *k, const struct observation *o) {
     if (after->term == before->term && before->vote != 0 && after->vote == 0)
         check_fail(&k->found, MESSAGE_VOTE_FORGOTTEN, .node = o->node,
                    .previous_vote = before->vote, .term = after->term);
+    if (k->is_reported) check_cast(k, o);
     bool has_voted = after->vote != before->vote || after->term != before->term;
     if (!has_voted || after->vote == 0) return;
     const struct leader_record *r = k->is_reported ? leader_of(k, after->term) : NULL;

@@ -52,7 +52,8 @@ void check_read_begin(struct checks *k, const struct observation *o) {
             read->acts_at = shadow_acts_at(&k->nodes[id]);
         }
     }
-    if (c->goal.stage != GOAL_STAY || !(c->core >> o->step->node & 1)) return;
+    if (c->goal.stage != GOAL_STAY && handle != c->goal.read) return;
+    if (!(c->core >> o->step->node & 1)) return;
     k->nodes[o->step->node].read.awaited = handle;
     k->nodes[o->step->node].read.awaited_us = c->clock_us;
 }
@@ -256,7 +257,8 @@ static void observe_voter(struct checks *k, const struct observation *o) {
 /* ---- a read ends ---- */
 
 /* While the leader stays, a read takes two round trips and perhaps the wait for two heartbeats. Four
- * election timeouts are half of that stage (goal.c). */
+ * election timeouts are half of that stage (goal.c). The target of a transfer has as long for the read
+ * that it gets as it takes office. */
 static void check_completion(struct checks *k, const struct observation *o) {
     enum { ELECTIONS_MAX = 4 };
     struct read_shadow *r = &k->nodes[o->node].read;
@@ -264,11 +266,16 @@ static void check_completion(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     for (uint32_t i = 0; i < e->read_count; i++)
         if (e->reads[i].handle == r->awaited) r->awaited = 0;
-    if (r->awaited == 0 || c->goal.stage != GOAL_STAY) return;
+    bool is_early = r->awaited == c->goal.read && o->after->role == NODE_LEADER;
+    if (r->awaited == 0 || (c->goal.stage != GOAL_STAY && !is_early)) return;
     uint64_t since_us = c->clock_us - r->awaited_us;
     if (since_us <= (uint64_t)ELECTIONS_MAX * c->config.election_us_max) return;
-    check_fail(&k->found, MESSAGE_READ_PENDING, .node = o->node, .time_us = since_us,
-               .leader = c->goal.leader, .term = c->goal.term);
+    if (is_early)
+        check_fail(&k->found, MESSAGE_EARLY_READ_PENDING, .node = o->node, .time_us = since_us,
+                   .term = o->after->term);
+    else
+        check_fail(&k->found, MESSAGE_READ_PENDING, .node = o->node, .time_us = since_us,
+                   .leader = c->goal.leader, .term = c->goal.term);
 }
 
 void check_read_step(struct checks *k, const struct observation *o) {

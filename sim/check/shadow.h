@@ -48,7 +48,7 @@ struct read_shadow {
     uint64_t transfer_term;  /* The last term in which it led and began a transfer. */
     uint64_t succeeded_term; /* The last one in which `successor` started an election for that. */
     node_id successor;
-    uint64_t awaited, awaited_us; /* Its pending read of the stage GOAL_STAY; 0: none. */
+    uint64_t awaited, awaited_us; /* Its pending read of the liveness phase; 0: none. */
     uint64_t echo[NODE_MAX + 1];  /* The newest of its stamps that each peer has echoed. */
 };
 
@@ -65,7 +65,8 @@ struct node_shadow {
     bool is_current, has_reported;
     bool was_current; /* Before its step. */
     uint32_t commit_count;
-    uint64_t acted_at; /* Of such a node: `acts_at` before its step. */
+    uint64_t stood_term; /* Of such a node: it has started no election in a higher term. */
+    uint64_t acted_at;   /* Of such a node: `acts_at` before its step. */
     /* With NODE_APPLIES_MEMBERS the configuration in force is the one at this index; else it is
      * UINT64_MAX: the last one of the log is in force. */
     uint64_t acts_at;

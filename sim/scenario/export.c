@@ -260,6 +260,7 @@ static void end_with_calm(struct recorder *r, const struct cluster *c) {
     }
     add_line(s, r->calm.is_steady ? "liveness steady" : "liveness");
     if (r->calm.target != 0) s->statements[s->statement_count - 1].node = r->calm.target;
+    if (c->goal.is_idle) r->config.client_us = 0;
     add_calm_settings(s, &r->config);
 }
 

@@ -79,7 +79,7 @@ static void keep_link(struct cluster *c, node_id id) {
  * node. It may lead at first, until check-quorum finds that none of its writes becomes durable.
  * If it has nothing to write, and never will because there are no clients, it may lead for ever. */
 static void keep_hung(struct cluster *c, node_id id) {
-    if (c->config.client_us == 0 && c->disks[id].pending == 0) return;
+    if (!cluster_has_clients(c) && c->disks[id].pending == 0) return;
     if (!has_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
     if (!(c->impl->supports & NODE_HAS_PENDING_WRITES)) return;
     if (!c->processes[id].is_alive || c->reach != c->core) return; /* At most one disk hangs. */
@@ -251,7 +251,7 @@ static bool has_converged(const struct cluster *c, node_id id, const struct node
 static bool have_same_state(const struct cluster *c) {
     node_set members = cluster_live_members(c);
     if (members == 0) return false;
-    bool must_agree = c->level >= LEVEL_LOG || c->config.client_us != 0;
+    bool must_agree = c->level >= LEVEL_LOG || cluster_has_clients(c);
     const struct process *first = &c->processes[__builtin_ctzll(members)];
     for (node_set rest = members; rest != 0; rest &= rest - 1) {
         const struct process *p = &c->processes[__builtin_ctzll(rest)];

@@ -248,29 +248,35 @@ static void load_wish(struct cluster *c, struct bytes_reader *r) {
 static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, (uint64_t)g->stage);
     bytes_put(w, g->has_stay | (uint32_t)g->has_handover << 1 | (uint32_t)g->has_settled << 2 |
-                     (uint32_t)g->is_asked << 3 | (uint32_t)g->is_refused << 4);
+                     (uint32_t)g->is_asked << 3 | (uint32_t)g->is_refused << 4 |
+                     (uint32_t)g->is_idle << 5);
     bytes_put(w, g->quiet_us);
     bytes_put(w, g->due_us);
     bytes_put(w, g->term);
     bytes_put(w, g->load_index);
     bytes_put(w, g->unread);
+    bytes_put(w, g->read);
+    bytes_put(w, g->proposals_left);
     bytes_put(w, g->leader);
     bytes_put(w, g->target);
 }
 
 static void load_goal(const struct cluster *c, struct goal *g, struct bytes_reader *r) {
     g->stage = (enum goal_stage)bytes_get(r, GOAL_REACHED);
-    uint64_t flags = bytes_get(r, 31);
+    uint64_t flags = bytes_get(r, 63);
     g->has_stay = flags & 1;
     g->has_handover = flags & 2;
     g->has_settled = flags & 4;
     g->is_asked = flags & 8;
     g->is_refused = flags & 16;
+    g->is_idle = flags & 32;
     g->quiet_us = bytes_get(r, UINT64_MAX);
     g->due_us = bytes_get(r, UINT64_MAX);
     g->term = bytes_get(r, NODE_BYTES_MAX);
     g->load_index = bytes_get(r, NODE_BYTES_MAX);
     g->unread = bytes_get(r, UINT64_MAX) & cluster_ids(c);
+    g->read = bytes_get(r, UINT64_MAX);
+    g->proposals_left = (uint32_t)bytes_get(r, UINT32_MAX);
     g->leader = (node_id)bytes_get(r, cluster_count(c));
     g->target = (node_id)bytes_get(r, cluster_count(c));
 }

@@ -24,7 +24,7 @@ bool client_is_done(const struct cluster *c, uint32_t number) {
 }
 
 bool client_all_are_done(const struct cluster *c) {
-    if (c->config.client_us == 0) return true;
+    if (!cluster_has_clients(c)) return true;
     for (uint32_t number = 0; number <= client_last(c); number++)
         if (!client_is_done(c, number)) return false;
     return true;
@@ -326,14 +326,20 @@ static uint64_t load_wait_us(const struct cluster *c) {
     return least_us > c->config.client_us ? least_us - c->config.client_us : 0;
 }
 
-/* All clients pause: client 0, whose turn it is, does so by `more_us`. Clients that never stop
- * writing keep each node that was cut off from winning later, since its log is behind. */
-static void pause_others(struct cluster *c, uint64_t more_us) {
-    struct event paused[CONFIG_CLIENTS_MAX];
+/* Takes the events of all clients from the queue, and returns their number. */
+static uint32_t take_events(struct cluster *c, struct event events[CONFIG_CLIENTS_MAX + 1]) {
     uint32_t count = 0;
     for (uint32_t position = c->queue.count; position-- > 0;)
         if (event_type(queue_at(&c->queue, position)) == EVENT_CLIENT)
-            paused[count++] = queue_take(&c->queue, position);
+            events[count++] = queue_take(&c->queue, position);
+    return count;
+}
+
+/* All clients pause: client 0, whose turn it is, does so by `more_us`. Clients that never stop
+ * writing keep each node that was cut off from winning later, since its log is behind. */
+static void pause_others(struct cluster *c, uint64_t more_us) {
+    struct event paused[CONFIG_CLIENTS_MAX + 1];
+    uint32_t count = take_events(c, paused);
     for (uint32_t i = 0; i < count; i++) {
         paused[i].due_us += more_us;
         bool has_room = queue_push(&c->queue, paused[i]);
@@ -341,9 +347,24 @@ static void pause_others(struct cluster *c, uint64_t more_us) {
     }
 }
 
+void client_rush(struct cluster *c, node_id leader) {
+    struct event events[CONFIG_CLIENTS_MAX + 1];
+    uint32_t count = take_events(c, events);
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t number = events[i].item;
+        struct client *client = &c->clients[number];
+        client->leader = client->turn = leader;
+        client->is_named = false;
+        client->retry_us = number == 0 ? c->clock_us + patience_us(c) : 0;
+        if (client->wait == CLIENT_READ) client->wait = CLIENT_IDLE;
+        schedule_item(c, 0, EVENT_CLIENT, number, 0);
+    }
+}
+
 /* A client that has found no leader waits longer before its next request. */
 void client_occasion(struct cluster *c, uint32_t number) {
     enum { PATIENCE = 7 };
+    if (c->goal.is_idle) return;
     if (number == 0 && choice_take(c->choices, CHOICE_CLIENT_PAUSE, 0, 2) != 0) {
         uint64_t more_us = choice_take(c->choices, CHOICE_PAUSE_TIME, 0, c->config.pause_us_max);
         cluster_note(c, SOMETIMES_CLIENTS_PAUSE);

@@ -15,6 +15,8 @@
 void client_begin(struct cluster *c);
 /* Lets the client send a request or repeat one, and schedules its next event. */
 void client_occasion(struct cluster *c, uint32_t number);
+/* All clients stop waiting, and send their next request or retry to that node at once. */
+void client_rush(struct cluster *c, node_id leader);
 /* Delivers the answers and the ends of reads that are in the step record. To be called after a
  * step. */
 void client_hear(struct cluster *c);

@@ -211,6 +211,7 @@ struct goal {
     enum goal_stage stage;
     bool has_stay, has_handover; /* These stages come after settling; chosen once for a run. */
     bool has_settled;            /* The core has settled, and a quiet time runs until `quiet_us`. */
+    bool is_idle;                /* The clients have stopped. */
     bool is_asked, is_refused;   /* Handover: the leader was asked to hand over; it refused. */
     uint64_t quiet_us;           /* When the quiet time ends. */
     uint64_t due_us;             /* Settle, handover: the deadline of the stage. Stay: its end. */
@@ -219,7 +220,9 @@ struct goal {
      * no node had committed when the faults ended; 0: there is no such load, or no longer. */
     uint64_t load_index;
     node_id leader, target;
-    node_set unread; /* Stay: the members that have yet to be asked for a read. */
+    node_set unread;         /* The members that have yet to be asked for a read. */
+    uint64_t read;           /* Settle: the pending read of the transfer's target; 0: none. */
+    uint32_t proposals_left; /* Handover: the commands that the old leader has yet to get. */
 };
 
 /* The call of a node that is in progress, or the last one. It is all that is known of a run whose
@@ -379,6 +382,10 @@ uint32_t cluster_sent(const struct cluster *c);
 static inline bool cluster_listens(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     return (c->reach >> id & 1) && p->is_alive && p->resume_us <= c->clock_us;
+}
+
+static inline bool cluster_has_clients(const struct cluster *c) {
+    return c->config.client_us != 0 && !c->goal.is_idle;
 }
 
 /* The node's own clock, which started with the cluster's. */

@@ -21,6 +21,8 @@ enum { SELDOM_US = 1000 * 1000, SELDOM_PAUSES = 20 };
 /* The number of longest election timeouts through which a leader must stay, and within which it
  * must hand over. */
 enum { STAY_ELECTIONS = 8, HANDOVER_ELECTIONS = 2 };
+/* The commands that the old leader gets during a transfer: see schedule_proposal(). */
+enum { HANDOVER_PROPOSALS = 16 };
 
 /* Slow clocks and their timers take longer by up to `drift` per mille. */
 static uint64_t elections_us(const struct cluster *c, uint32_t count) {
@@ -61,6 +63,11 @@ void goal_begin(struct cluster *c) {
     g->has_handover = g->target != 0;
     if (c->config.liveness_load != 0 && c->config.client_us != 0)
         g->load_index = highest_commit(c) + 1;
+    /* A new entry makes a leader send to every follower, which hides a follower that it has forgotten.
+     * Only the logs show that. */
+    else if (c->config.client_us != 0 && c->level >= LEVEL_LOG)
+        g->is_idle = choice_take(c->choices, CHOICE_IDLE, 0, 2) != 0;
+    if (g->is_idle) cluster_note(c, SOMETIMES_IDLE);
     begin_settle(c);
 }
 
@@ -86,6 +93,10 @@ static void begin_handover(struct cluster *c) {
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
+static bool has_reads(const struct cluster *c) {
+    return (c->impl->supports & NODE_HAS_READS) != 0 && cluster_has_clients(c);
+}
+
 static void begin_stay(struct cluster *c) {
     struct goal *g = &c->goal;
     g->leader = cluster_leader(c, c->core);
@@ -96,11 +107,31 @@ static void begin_stay(struct cluster *c) {
     }
     g->stage = GOAL_STAY;
     g->due_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
-    if (!(c->impl->supports & NODE_HAS_READS) || c->config.client_us == 0) return;
+    if (!has_reads(c)) return;
     struct node_members m;
     c->impl->members(cluster_node_const(c, g->leader), &m);
     g->unread = c->core & node_members_all(&m);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
+}
+
+/* The target has just won, so it gets a read before it has committed an entry of its term. It must
+ * keep that read or refuse it (D 6.4). */
+static void end_handover(struct cluster *c) {
+    struct goal *g = &c->goal;
+    cluster_note(c, SOMETIMES_HANDOVER);
+    begin_settle(c);
+    if (!has_reads(c)) return;
+    g->unread = node_bit(g->target);
+    g->quiet_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
+}
+
+/* The wait ends with the read, or when the check `read-completion` has had its time. */
+static bool awaits_read(struct cluster *c) {
+    struct goal *g = &c->goal;
+    for (uint32_t i = 0; c->record.has_answers && i < c->effects.read_count; i++)
+        if (c->effects.reads[i].handle == g->read) g->read = 0;
+    return (g->unread != 0 || g->read != 0) && c->clock_us <= g->quiet_us;
 }
 
 /* Some nodes only catch up once the writes stop, for example because each new snapshot restarts
@@ -122,7 +153,7 @@ static void attend_settle(struct cluster *c) {
         schedule_again(c, 0, EVENT_OPERATOR, 0); /* See goal_occasion(). */
     }
     if (g->load_index != 0) attend_load(c);
-    if (g->load_index != 0 || !calm_is_settled(c)) return;
+    if (g->load_index != 0 || awaits_read(c) || !calm_is_settled(c)) return;
     bool has_more = g->has_stay || g->has_handover;
     if (!has_more) {
         g->stage = GOAL_REACHED;
@@ -147,13 +178,18 @@ void goal_attend(struct cluster *c) {
         begin_handover(c);
         return;
     case GOAL_HANDOVER:
-        if (!g->is_asked || cluster_view(c, g->target)->role != NODE_LEADER) return;
-        cluster_note(c, SOMETIMES_HANDOVER);
-        begin_settle(c);
+        if (g->is_asked && cluster_view(c, g->target)->role == NODE_LEADER) end_handover(c);
         return;
     case GOAL_REACHED: return;
     }
     assert(false);
+}
+
+/* In this phase every packet and every sync takes its shortest time, and a transfer takes a few of
+ * each. Two commands arrive in the time of one of each. */
+static void schedule_proposal(struct cluster *c) {
+    uint64_t trip_us = (uint64_t)c->config.latency_us_min + c->config.sync_us_min;
+    schedule_event(c, 0, EVENT_OPERATOR, trip_us / 2);
 }
 
 static void ask_for_handover(struct cluster *c) {
@@ -170,6 +206,20 @@ static void ask_for_handover(struct cluster *c) {
     g->is_asked = true;
     g->due_us = c->clock_us + elections_us(c, HANDOVER_ELECTIONS);
     g->is_refused = action_perform(c, &transfer) && c->effects.refused;
+    if (!cluster_has_clients(c)) return;
+    g->proposals_left = HANDOVER_PROPOSALS;
+    schedule_proposal(c);
+}
+
+/* "The prior leader stops accepting new client requests" (D 3.10). If it does not, the target falls
+ * behind again and loses its election. */
+static void propose_in_handover(struct cluster *c) {
+    struct goal *g = &c->goal;
+    if (g->proposals_left == 0 || cluster_view(c, g->leader)->role != NODE_LEADER) return;
+    struct action proposal = {.type = ACTION_PROPOSE, .node = g->leader};
+    proposal.u.request.command = command_of(0, ++c->clients[0].number);
+    if (--g->proposals_left > 0) schedule_proposal(c);
+    action_perform(c, &proposal);
 }
 
 /* Clients read where they have written, at the leader. While the leader stays, each member therefore
@@ -179,15 +229,21 @@ static void ask_for_read(struct cluster *c) {
     struct action read = {.type = ACTION_READ, .node = (node_id)__builtin_ctzll(g->unread)};
     read.u.request.command = command_of(0, ++c->clients[0].number);
     g->unread &= g->unread - 1;
+    if (g->stage == GOAL_SETTLE) g->read = read.u.request.command;
     if (g->unread != 0) schedule_event(c, 0, EVENT_OPERATOR, c->config.latency_us_max);
     action_perform(c, &read);
 }
 
 void goal_occasion(struct cluster *c) {
-    if (c->goal.stage == GOAL_STAY && c->goal.unread != 0) ask_for_read(c);
-    if (c->goal.stage == GOAL_HANDOVER && !c->goal.is_asked) ask_for_handover(c);
-    if (c->goal.stage != GOAL_SETTLE) return;
-    calm_unblock(c);
-    if (calm_is_settled(c)) calm_retire_others(c);
-    else c->goal.has_settled = false; /* A core that was disturbed needs another quiet time. */
+    struct goal *g = &c->goal;
+    if (g->stage == GOAL_HANDOVER) {
+        if (g->is_asked) propose_in_handover(c);
+        else ask_for_handover(c);
+    } else if (g->unread != 0) {
+        ask_for_read(c);
+    } else if (g->stage == GOAL_SETTLE) {
+        calm_unblock(c);
+        if (calm_is_settled(c)) calm_retire_others(c);
+        else g->has_settled = false; /* A core that was disturbed needs another quiet time. */
+    }
 }

@@ -102,6 +102,7 @@ static void show_view(struct cluster *c, node_id id, struct instance *in) {
     c->effects.save_snapshot = r->view.snapshot.index != p->view.snapshot.index;
     p->view = r->view;
     p->is_behind = false;
+    if (r->view.term > c->term_max) c->term_max = r->view.term;
     c->disks[id].term = r->view.term; /* The operator asks whether a node has taken part. */
     if (r->changed_from != 0) writes_note_members(c, id, r->changed_from);
     if (c->has_changed) note_commit(c, r);

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "client.h"
 #include "fault.h"
 #include "perform.h"
 #include "schedule.h"
@@ -203,8 +204,30 @@ void moment_attend(struct cluster *c, enum event_type type) {
         hurt_at(c, moment, HURT_CRASH, id);
         return;
     }
+    /* Until its first commit, a leader does not know what is committed (D 6.4). Clients that search
+     * for it seldom arrive that early. */
+    if (moment == MOMENT_OFFICE && choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
+        cluster_note(c, SOMETIMES_RUSH);
+        client_rush(c, id);
+    }
     bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;
     if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) hasten_packets(c, id);
     uint32_t hurt = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, HURT_COUNT);
     if (hurt != HURT_NOTHING) hurt_at(c, moment, (enum hurt)hurt, id);
+}
+
+/* A joint configuration lasts for a round trip or two, so the liveness phase would almost never have
+ * to recover within one. */
+bool moment_ends_faults(struct cluster *c) {
+    const struct node_effects *e = c->record.effects;
+    node_id id = c->record.node;
+    if (!c->has_changed || e == NULL || c->steps - c->idle_steps < c->config.steps / 2)
+        return false;
+    if (e->save_from == 0 && e->apply_to == 0 && !e->save_snapshot) return false;
+    if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) return false;
+    struct node_members m;
+    c->impl->members(cluster_node(c, id), &m);
+    if (m.outgoing == 0 || choice_take(c->choices, CHOICE_END_JOINT, id, 2) == 0) return false;
+    cluster_note(c, SOMETIMES_END_JOINT);
+    return true;
 }

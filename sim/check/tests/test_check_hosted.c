@@ -263,6 +263,25 @@ Test(role, a_vote_changes_only_to_the_elected_leader) {
     EXPECT("vote-once/vote-changed");
 }
 
+/* n3 restarts with a vote for n1 in term 2. That is sound if n1 has shown its candidacy, or may have
+ * sent its requests in an event that it has not finished. */
+Test(role, a_recovered_vote_was_asked_for) {
+    enum { NEVER, SHOWN, BLOCKED, CRASHED, VARIANTS };
+    for (int variant = NEVER; variant < VARIANTS; variant++) {
+        begin_at(1);
+        elect(3);
+        if (variant != NEVER) vote(1, 2, 1);
+        if (variant == SHOWN) store(1);
+        if (variant >= BLOCKED) EVENT(1, SEND(3), SAVE, SYNC);
+        if (variant == CRASHED) crash(1, 0);
+        vote(3, 2, 1);
+        EVENT(3, SAVE, SYNC);
+        crash(3, 1);
+        restart(3);
+        EXPECT(variant == NEVER ? "vote-once/vote-never-cast" : "");
+    }
+}
+
 /* ---- level 2 ---- */
 
 static void append(node_id id, uint64_t command) {
@@ -295,6 +314,26 @@ Test(log, a_committed_entry_is_synced_on_a_quorum) {
     EVENT(2, SAVE);
     commit(5);
     cr_assert(strstr(finding(), "commit-quorum/") != NULL);
+}
+
+/* n1 wins by the durable votes of n2 and n3, while its own is still being written. */
+Test(log, a_leaders_term_is_durable_before_a_follower_has_its_entries) {
+    for (int is_synced = 0; is_synced <= 1; is_synced++) {
+        begin_at(2);
+        vote(1, 1, 1);
+        EVENT(1, SAVE, SYNC_ASYNC(1));
+        for (node_id id = 2; id <= 3; id++) {
+            vote(id, 1, 1);
+            store(id);
+        }
+        append(1, 1);
+        lead(1);
+        EXPECT("");
+        if (is_synced) complete(1);
+        append(2, 1);
+        store(2);
+        EXPECT(is_synced ? "" : "promise-durable/leader-term-not-durable");
+    }
 }
 
 Test(log, a_committed_entry_is_written) {

@@ -273,7 +273,7 @@ Test(read, voter_is_released) {
 
 /* ---- read-completion ---- */
 
-enum { IS_REFUSED, IS_PENDING, IS_RECENT, HAS_FAULTS };
+enum { IS_REFUSED, IS_PENDING, IS_RECENT, HAS_FAULTS, IS_DEPOSED };
 
 static void tell_completion(struct world *w, uint32_t variant) {
     struct cluster *c = w->cluster;
@@ -293,4 +293,26 @@ Test(read, read_ends) {
     judge(CHECK_READ_COMPLETION, 3, tell_completion, IS_PENDING);
     silent(3, tell_completion, IS_RECENT);
     silent(3, tell_completion, HAS_FAULTS);
+}
+
+static void tell_early_read(struct world *w, uint32_t variant) {
+    struct cluster *c = w->cluster;
+    elects(w, 1, 1, three(1, 2, 3));
+    if (variant != HAS_FAULTS) c->goal.read = READ;
+    asks(w, 1, READ);
+    c->clock_us += 4 * c->config.election_us_max + (variant != IS_RECENT);
+    if (variant == IS_REFUSED) {
+        serves(w, 1, READ);
+        puppet(w, 1)->next.reads[0].is_served = false;
+    }
+    if (variant == IS_DEPOSED) follows(w, 1, 2);
+    pokes(w, 1);
+}
+
+/* Goal: the same holds for the read that the target of a transfer gets, as long as it leads. */
+Test(read, read_of_a_new_leader_ends) {
+    judge(CHECK_READ_COMPLETION, 3, tell_early_read, IS_PENDING);
+    silent(3, tell_early_read, IS_RECENT);
+    silent(3, tell_early_read, HAS_FAULTS);
+    silent(3, tell_early_read, IS_DEPOSED);
 }

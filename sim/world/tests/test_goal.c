@@ -125,7 +125,8 @@ static void check_handing_over(node_id target) {
     cr_assert(g->due_us > world->clock_us + elections_us(360));
     cr_assert(after(1) == GOAL_SETTLE);
     settle(target, TERM + 1);
-    cr_assert(after(1) == GOAL_REACHED);
+    cr_assert(after(1) == GOAL_SETTLE); /* The new leader has yet to end its read. */
+    cr_assert(after(elections_us(8)) == GOAL_REACHED);
 }
 
 /* Goal: the chosen stages follow each other in order, each with its own time. Method: all
@@ -274,8 +275,55 @@ Test(cluster, handover_waits_for_the_match) {
     cr_assert_str_eq(occasion(), "transfer:3");
     cr_assert(world->goal.is_asked && !world->goal.is_refused);
     cr_assert(world->goal.due_us == world->clock_us + elections_us(2));
-    cr_assert(pending(EVENT_OPERATOR, 0) == 0);
-    cr_assert_str_eq(occasion(), "", "once only");
+}
+
+/* Goal: the old leader gets commands until it steps down, but a bounded number. */
+Test(cluster, handover_has_load) {
+    enum { PROPOSALS = 16 };
+    for (uint32_t leading = PROPOSALS - 1; leading <= PROPOSALS + 1; leading++) {
+        uint32_t count = 0;
+        begin(0, 3);
+        pass_stay();
+        cr_assert_str_eq(occasion(), "transfer:3");
+        cr_assert_eq(pending(EVENT_OPERATOR, 0), world->clock_us + (LATENCY_US + SYNC_US) / 2);
+        for (uint32_t i = 0; i <= PROPOSALS; i++) {
+            if (i == leading) world->processes[LEADER].view.role = NODE_FOLLOWER;
+            count += strstr(occasion(), "propose") != NULL;
+        }
+        cr_assert_eq(count, leading < PROPOSALS ? leading : PROPOSALS);
+    }
+}
+
+/* Goal: the target gets a read as it takes office, and the phase lasts until that read ends. */
+Test(cluster, successor_gets_a_read) {
+    begin(0, 3);
+    pass_stay();
+    occasion();
+    settle(3, TERM + 1);
+    cr_assert(after(1) == GOAL_SETTLE && pending(EVENT_OPERATOR, 0) == world->clock_us);
+    happen_now(EVENT_OPERATOR, 0);
+    cr_assert_not_null(strstr(heard_by(3), "read"));
+    cr_assert_eq(after(1), GOAL_SETTLE);
+    stages[3].effects.read_count = 1;
+    stages[3].effects.reads[0] = (struct node_read){.handle = stages[3].event.u.read};
+    poke(3);
+    cr_assert_eq(after(1), GOAL_REACHED);
+}
+
+/* Goal: idle clients send nothing and are not waited for, unless the phase has load. */
+Test(cluster, clients_may_be_idle) {
+    for (uint32_t variant = 0; variant < 3; variant++) {
+        struct cluster_config config = quiet(VOTERS);
+        config.liveness_load = variant == 2;
+        stage_begin(config);
+        forced[CHOICE_IDLE] = variant != 0;
+        cluster_calm(world);
+        settle(LEADER, TERM);
+        world->clients[0] =
+            (struct client){.leader = LEADER, .turn = LEADER, .retry_us = UINT64_MAX};
+        cr_assert_eq(*ask_client(LEADER) == 0, variant == 1);
+        cr_assert_eq(after(1) == GOAL_REACHED, variant == 1);
+    }
 }
 
 /* Goal: a refusal is recorded for the check. Method: the leader refuses. */

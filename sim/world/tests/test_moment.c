@@ -1,6 +1,7 @@
 /* test_moment.c - critical moments, and steps that are similar but no such moments. The chosen
  * fault hits the node of the moment or the other one. */
 #include <criterion/criterion.h>
+#include <string.h>
 
 #include "actor.h"
 #include "acts.h"
@@ -406,5 +407,41 @@ Test(cluster, late_packets_arrive_during_a_read) {
         moment_attend(world, EVENT_CLIENT);
         cr_assert((pending(EVENT_PACKET, 1) <= world->clock_us + config.latency_us_max) ==
                   is_chosen);
+    }
+}
+
+/* Goal: clients that rush ask the new leader at once, even while they wait for another node. Method:
+ * a client with a session waits for n3, with and without the choice. */
+Test(cluster, clients_rush_to_a_new_leader) {
+    for (uint32_t is_chosen = 0; is_chosen <= 1; is_chosen++) {
+        struct cluster_config config = quiet(NODES);
+        config.clients = 1;
+        stage_begin(config);
+        world->clients[1] = (struct client){
+            .leader = 3, .turn = 3, .session = 1, .wait = CLIENT_READ, .retry_us = UINT64_MAX};
+        forced[CHOICE_RUSH] = is_chosen;
+        forced[CHOICE_CLIENT_READ] = 1;
+        take_office();
+        heard_count = 0;
+        run_for(1);
+        cr_assert_eq(strstr(heard_by(1), "read") != NULL, is_chosen, "%s", heard_by(1));
+        cr_assert_eq(strstr(heard_by(1), "propose") != NULL, is_chosen);
+        cr_assert_eq(world->counts[SOMETIMES_RUSH], is_chosen);
+    }
+}
+
+/* Goal: faults end early only by choice, at a leader in a joint configuration, and in the second half of
+ * the phase. Method: each of these conditions is missing once. */
+Test(cluster, faults_may_end_in_a_joint_configuration) {
+    enum { ALL, NOT_CHOSEN, NOT_JOINT, FOLLOWER, EARLY, VARIANTS };
+    for (int variant = ALL; variant < VARIANTS; variant++) {
+        begin();
+        world->config.steps = variant == EARLY ? 4 : 2;
+        forced[CHOICE_END_JOINT] = variant != NOT_CHOSEN;
+        if (variant != FOLLOWER) leads(1, 4);
+        node_set outgoing = variant == NOT_JOINT ? 0 : cluster_voters(world);
+        order_change(1, 1, (struct node_members){.voters = 0xe, .outgoing = outgoing});
+        poke(1);
+        cr_assert_eq(moment_ends_faults(world), variant == ALL, "%d", variant);
     }
 }
