@@ -4,7 +4,7 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-"$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" --node "$node"
+"$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" --node "$node"
 "$raftsim" replay "$here"/findings/3.*/ --node "$node" --expect pass # They are fixed in the pinned version.
 for chunk in 1 2; do expect 0 '10 passed' run --node "$node" --seeds 1..10 --set chunk=$chunk --check-determinism; done
 
