@@ -1,4 +1,4 @@
-//! Detects `std::backtrace`, which Debian 12's Rust 1.63 does not have.
+//! Detects `std::backtrace` and `async fn` in traits, which Debian 12's Rust 1.63 does not have.
 use std::{env, process::Command};
 
 fn minor_version() -> Option<u32> {
@@ -10,9 +10,12 @@ fn main() {
     println!("cargo:rerun-if-changed=build.rs");
     let minor = minor_version().unwrap_or(u32::MAX);
     if minor >= 80 {
-        println!("cargo:rustc-check-cfg=cfg(has_backtrace)");
+        println!("cargo:rustc-check-cfg=cfg(has_backtrace, has_async_traits)");
     }
     if minor >= 65 {
         println!("cargo:rustc-cfg=has_backtrace");
+    }
+    if minor >= 75 {
+        println!("cargo:rustc-cfg=has_async_traits");
     }
 }

@@ -1,11 +1,13 @@
 //! Node ids, sets of them, and configurations.
 use crate::NODE_MAX;
 use std::fmt;
+use std::ops::{BitAnd, BitOr, Sub};
 
 /// Ids start at 1, and 0 means none.
 pub type NodeId = u32;
 
-/// A set of nodes: bit `i` is the node with id `i`.
+/// A set of nodes: bit `i` is the node with id `i`. The operators `|`, `&` and `-` return the
+/// union, the intersection and the difference.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 #[repr(transparent)]
 pub struct NodeSet(pub u64);
@@ -53,6 +55,30 @@ impl FromIterator<NodeId> for NodeSet {
     }
 }
 
+impl BitOr for NodeSet {
+    type Output = Self;
+
+    fn bitor(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+}
+
+impl BitAnd for NodeSet {
+    type Output = Self;
+
+    fn bitand(self, other: Self) -> Self {
+        Self(self.0 & other.0)
+    }
+}
+
+impl Sub for NodeSet {
+    type Output = Self;
+
+    fn sub(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
+    }
+}
+
 impl fmt::Debug for NodeSet {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         f.debug_set().entries(self.iter()).finish()
@@ -69,4 +95,24 @@ pub struct Members {
     pub outgoing: NodeSet,
     /// The members that do not vote.
     pub learners: NodeSet,
+}
+
+impl Members {
+    /// Returns the voters, old and new, and the learners.
+    pub fn all(self) -> NodeSet {
+        self.voters | self.outgoing | self.learners
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sets_combine() {
+        let (a, b) = (NodeSet::from_iter([1, 2]), NodeSet::from_iter([2, 63]));
+        assert_eq!(format!("{:?}", [a | b, a & b, a - b]), "[{1, 2, 63}, {2}, {1}]");
+        let members = Members { voters: a, outgoing: b, learners: NodeSet::from_iter([4]) };
+        assert_eq!(format!("{:?}", members.all()), "{1, 2, 4, 63}");
+    }
 }

@@ -117,11 +117,6 @@ impl Executor {
         self.run_by(self.0.host.raw().map(|raw| unsafe { (*raw).schedule }).unwrap_or_default());
     }
 
-    /// Returns the number of unfinished tasks, by which a server may limit its load.
-    pub fn task_count(&self) -> usize {
-        self.0.tasks.borrow().len()
-    }
-
     fn run_by(&self, schedule: ffi::Schedule) {
         let (shared, _entered) = (&self.0, self.enter());
         let now = shared.timers.advance(shared.host.now());
@@ -201,6 +196,11 @@ impl Shared {
 /// Starts a task. A panic in it is a finding.
 pub fn spawn<T: 'static>(future: impl Future<Output = T> + 'static) -> JoinHandle<T> {
     current().spawn(future)
+}
+
+/// Returns the number of the node's other unfinished tasks, by which a server may limit its load.
+pub fn count() -> usize {
+    current().tasks.borrow().len()
 }
 
 /// The result of a task or of a [`sync`](super::sync), which continues if this is dropped.

@@ -3,12 +3,13 @@
 //! A packet is one byte for its kind, the number of its call as 64 little-endian bits, and the
 //! payload. The numbers start at random, so a reply to an earlier incarnation matches no call.
 use super::executor::{current, Executor, JoinHandle, Shared, Slot};
-use crate::{Host, NodeId, Promise};
+use crate::{Host, NodeId, Promise, RecordLog};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Display;
 use std::future::Future;
 use std::io;
+use std::path::Path;
 use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll};
@@ -100,6 +101,25 @@ pub fn sync(start: impl FnOnce(u64) -> io::Result<()>) -> JoinHandle<io::Result<
         Err(error) => slot.fill(Err(error)),
     }
     JoinHandle(slot)
+}
+
+/// A [`RecordLog`] for tasks. Clones share it, and its records become durable in the order in which
+/// they were appended.
+#[derive(Clone, Debug)]
+pub struct SharedLog(Rc<RefCell<RecordLog>>);
+
+impl SharedLog {
+    /// See [`RecordLog::open`].
+    pub fn open(host: &Host, path: impl AsRef<Path>) -> io::Result<(Self, Vec<Vec<u8>>)> {
+        let (log, records) = RecordLog::open(host, path)?;
+        Ok((Self(Rc::new(log.into())), records))
+    }
+
+    /// Writes a record at once, and starts its [`sync`].
+    pub fn append(&self, record: &[u8]) -> JoinHandle<io::Result<()>> {
+        let mut log = self.0.borrow_mut();
+        sync(|token| log.append(record).and_then(|()| log.sync_async(token)))
+    }
 }
 
 impl Executor {

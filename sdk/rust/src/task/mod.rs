@@ -3,7 +3,8 @@
 //! A node owns one [`Executor`], declares [`Variation::Tasks`](crate::Variation::Tasks), and passes
 //! its events on. Each event polls tasks until all of them wait. The functions of this module act
 //! on the executor whose task is running, so they can implement a library's runtime trait. They
-//! panic anywhere else.
+//! panic anywhere else. From Rust 1.75, a node can implement `AsyncNode` instead, and the SDK passes
+//! the events on.
 //!
 //! ```
 //! use raftsim::task::{self, Executor};
@@ -39,10 +40,14 @@
 //! ```
 mod executor;
 mod io;
+#[cfg(has_async_traits)]
+mod node;
 #[cfg(test)]
 mod test_executor;
 mod time;
 
-pub use executor::{random, spawn, Executor, JoinHandle};
-pub use io::{call, sync, Call, Reply};
+pub use executor::{count, random, spawn, Executor, JoinHandle};
+pub use io::{call, sync, Call, Reply, SharedLog};
+#[cfg(has_async_traits)]
+pub use node::{Async, AsyncNode};
 pub use time::{now, sleep, sleep_until, timeout, timeout_at, Elapsed, Instant, Sleep, Timeout};

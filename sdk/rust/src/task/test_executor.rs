@@ -1,15 +1,19 @@
-//! Drives an executor on a host that records its timer and its packets.
+//! Drives an executor on a host that records its timer, packets, replies and writes.
 use super::*;
 use crate::{ffi, Config, Host, NodeSet};
 use std::cell::RefCell;
 use std::future::{pending, Future};
 use std::mem::MaybeUninit;
-use std::os::raw::c_char;
+use std::os::raw::{c_char, c_int};
 use std::pin::Pin;
 use std::ptr::addr_of_mut;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
+
+#[cfg(has_async_traits)]
+#[path = "test_node.rs"]
+mod test_node;
 
 thread_local! {
     static NOTES: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
@@ -53,9 +57,48 @@ unsafe extern "C" fn cancel_timer(_: *mut ffi::Host, _: u64) {
     note("no timer");
 }
 
+unsafe extern "C" fn reply(_: *mut ffi::Host, request: u64, outcome: c_int, value: u64) {
+    note(format!("{request} {} {value}", ["ok", "refused", "unknown"][outcome as usize]));
+}
+
+/// The calls on files find one empty file, which has room for 20 bytes.
+mod file {
+    use super::*;
+
+    pub unsafe extern "C" fn open(_: *mut ffi::Host, _: *const c_char, _: u32) -> c_int {
+        0
+    }
+
+    pub unsafe extern "C" fn succeed<T, R: Default>(_: *mut ffi::Host, _: T) -> R {
+        R::default()
+    }
+
+    pub unsafe extern "C" fn pwrite(
+        _: *mut ffi::Host,
+        _: c_int,
+        _: *const u8,
+        size: usize,
+        offset: u64,
+    ) -> i64 {
+        const ENOSPC: i64 = 28;
+        note(format!("write at {offset}"));
+        if offset as usize + size > 20 {
+            return -ENOSPC;
+        }
+        size as i64
+    }
+
+    pub unsafe extern "C" fn sync_async(_: *mut ffi::Host, _: c_int, token: u64) -> c_int {
+        note(format!("sync {token}"));
+        0
+    }
+}
+
 struct Node {
     tasks: Executor,
     host: Host,
+    #[cfg_attr(not(has_async_traits), allow(dead_code))]
+    config: Config,
     _raw: Vec<MaybeUninit<ffi::Host>>, // Only the calls above are set.
 }
 
@@ -85,9 +128,17 @@ impl Node {
             addr_of_mut!((*raw).send).write(send);
             addr_of_mut!((*raw).set_timer).write(set_timer);
             addr_of_mut!((*raw).cancel_timer).write(cancel_timer);
+            addr_of_mut!((*raw).reply).write(reply);
+            addr_of_mut!((*raw).open).write(file::open);
+            addr_of_mut!((*raw).close).write(file::succeed);
+            addr_of_mut!((*raw).size).write(file::succeed);
+            addr_of_mut!((*raw).sync).write(file::succeed);
+            addr_of_mut!((*raw).sync_directory).write(file::succeed);
+            addr_of_mut!((*raw).pwrite).write(file::pwrite);
+            addr_of_mut!((*raw).sync_async).write(file::sync_async);
             Host::attach(raw, &config)
         };
-        Self { tasks: Executor::new(&host, &config), host, _raw: memory }
+        Self { tasks: Executor::new(&host, &config), host, config, _raw: memory }
     }
 
     /// Begins an event at this time, with the default schedule.
@@ -187,7 +238,15 @@ fn sleeps_share_one_timer() {
     assert_eq!(notes(), "slept 10ms, timer 10");
     node.at(135).run();
     assert_eq!(notes(), "slept 35ms, slept 35ms, no timer");
-    assert_eq!(node.tasks.task_count(), 0);
+    assert_eq!(node.tasks.block_on(async { count() }), 0);
+}
+
+#[test]
+fn the_count_is_that_of_the_other_unfinished_tasks() {
+    let node = Node::new(1);
+    node.at(0).start(pending());
+    node.at(0).start(async {});
+    assert_eq!(node.at(0).block_on(async { count() }), 1);
 }
 
 #[test]
@@ -256,6 +315,24 @@ fn a_token_completes_the_syncs_up_to_it() {
     assert_eq!(notes(), "a, b");
     node.at(0).synced(3);
     assert_eq!(notes(), "c");
+}
+
+#[test]
+fn tasks_share_a_log_and_wait_for_their_own_records() {
+    let node = Node::new(1);
+    let (log, _) = SharedLog::open(&node.host, "wal").unwrap();
+    for name in ["a", "b", "c"] {
+        let log = log.clone();
+        node.at(0).start(async move {
+            let result = log.append(name.as_bytes()).await;
+            note(format!("{name} {}", result.is_ok()));
+        });
+    }
+    assert_eq!(notes(), "write at 0, sync 1, write at 9, sync 2, write at 18, c false");
+    node.at(0).synced(1);
+    assert_eq!(notes(), "a true");
+    node.at(0).synced(2);
+    assert_eq!(notes(), "b true");
 }
 
 #[test]
