@@ -1,14 +1,13 @@
 //! Connects openraft 0.9 to raftsim. Its tasks run on the executor of the SDK, and each request
 //! and each incoming RPC is one more task that calls the library.
 mod network;
-mod report;
 mod runtime;
 mod store;
 
-use openraft::ChangeMembers::{AddNodes, RemoveNodes, ReplaceAllVoters};
-use raftsim::{task::Executor, Capability::*, Requirement::*, Variation::*};
-use raftsim::{Declaration, Host, Members, Node, NodeId, NodeSet, Outcome, Role, Status};
-use std::{io::Cursor, rc::Rc, sync::LazyLock, time::Duration};
+use openraft::{ChangeMembers::*, EntryPayload, Membership, ServerState};
+use raftsim::{task, Capability::*, Requirement::*, Variation::*};
+use raftsim::{Declaration, Host, Members, NodeSet, Outcome, Role, Status};
+use std::{io::Cursor, sync::LazyLock, time::Duration};
 use store::Store;
 
 openraft::declare_raft_types!(
@@ -30,15 +29,13 @@ fn decode<T: serde::de::DeserializeOwned>(bytes: &[u8]) -> T {
 }
 
 struct Server {
-    tasks: Executor,
     raft: Raft,
     store: Store,
-    changing: Rc<()>, // The task of a membership change holds a clone.
 }
 
-raftsim::export!(Server);
+raftsim::export!(task::Async<Server>);
 
-impl Node for Server {
+impl task::AsyncNode for Server {
     const DECLARATION: Declaration = Declaration {
         capabilities: &[Snapshots, Membership, Reads],
         requirements: &[FreshIds],
@@ -51,7 +48,7 @@ impl Node for Server {
         ..Declaration::level(3)
     };
 
-    fn start(host: Host, config: &raftsim::Config) -> Self {
+    async fn start(host: Host, config: raftsim::Config) -> Self {
         static DEFAULTS: LazyLock<openraft::Config> = LazyLock::new(Default::default); // It is slow.
         let options = openraft::Config {
             max_payload_entries: config.batch_max.into(),
@@ -61,108 +58,115 @@ impl Node for Server {
             snapshot_policy: openraft::SnapshotPolicy::LogsSinceLast(256),
             ..DEFAULTS.clone()
         };
-        let (tasks, store) = (Executor::new(&host, config), Store::open(&host, config.id, config.voters));
-        let raft = Raft::new(config.id, options.into(), network::Peer(0), store.clone(), store.clone());
-        let raft = tasks.block_on(raft).unwrap_or_else(|error| panic!("cannot start: {error}"));
-        Self { tasks, raft, store, changing: Rc::default() }
+        let store = Store::open(&host, config.id, config.voters);
+        let raft = Raft::new(config.id, options.into(), network::Peer(0), store.clone(), store.clone()).await;
+        Self { raft: raft.unwrap_or_else(|error| panic!("cannot start: {error}")), store }
     }
 
-    fn receive(&mut self, from: NodeId, packet: &[u8]) {
-        self.tasks.receive(from, packet, |call| network::serve(self.raft.clone(), self.store.clone(), call));
-        self.supervise();
+    async fn serve(&self, call: task::Call) {
+        network::serve(&self.raft, &self.store, call).await;
     }
 
-    fn timer(&mut self, _: u64) {
-        self.tasks.run();
-        self.supervise();
-    }
-
-    fn synced(&mut self, token: u64) {
-        self.tasks.synced(token);
-    }
-
-    fn propose(&mut self, request: u64, command: &[u8]) {
-        if self.tasks.task_count() > TASKS_MAX {
-            return self.store.host.reply(request, refusal(&self.raft));
+    /// An error is no refusal: the library returns the same one if it has replicated and then deleted the entry.
+    async fn propose(&self, _: u64, command: Vec<u8>) -> Outcome {
+        if self.status().role != Role::Leader || task::count() > TASKS_MAX {
+            return self.refusal();
         }
-        let (raft, store, command) = (self.raft.clone(), self.store.clone(), command.to_vec());
-        self.tasks.start(async move {
-            let outcome = match raft.client_write(command).await {
-                Ok(_) => Outcome::Ok,
-                // The library returns the same error if it has replicated and then deleted the entry.
-                Err(_) if store.state.borrow().commands.contains(&request) => Outcome::Unknown,
-                Err(_) => refusal(&raft),
-            };
-            store.host.reply(request, outcome);
-        });
+        self.raft.client_write(command).await.map_or(Outcome::Unknown, |_| Outcome::Ok)
     }
 
-    fn read(&mut self, request: u64) {
-        let (raft, host) = (self.raft.clone(), self.store.host.clone());
-        self.tasks.start(async move {
-            let result = raft.ensure_linearizable().await;
-            host.reply(request, result.map_or_else(|_| refusal(&raft), |_| Outcome::Ok));
-        });
+    async fn read(&self) -> Outcome {
+        self.raft.ensure_linearizable().await.map_or_else(|_| self.refusal(), |_| Outcome::Ok)
     }
 
-    fn change(&mut self, request: u64, wanted: Members, _: bool) {
-        if self.status().role != Role::Leader || Rc::strong_count(&self.changing) > 1 {
-            return self.store.host.reply(request, refusal(&self.raft));
+    /// Adds the new nodes as learners, changes the voters, and removes the other learners.
+    async fn change(&self, wanted: Members, _: bool) {
+        let now = members(self.raft.metrics().borrow().membership_config.membership());
+        let retains = !((now.voters | now.outgoing) & wanted.learners).is_empty();
+        let kept = wanted.voters | wanted.learners;
+        let (added, removed) = (kept - now.all(), if retains { now.all() } else { now.learners } - kept);
+        for (is_needed, step) in [
+            (!added.is_empty(), AddNodes(added.iter().map(|id| (id, ())).collect())),
+            (wanted.voters != now.voters || !now.outgoing.is_empty(), ReplaceAllVoters(wanted.voters.iter().collect())),
+            (!removed.is_empty(), RemoveNodes(removed.iter().collect())),
+        ] {
+            if is_needed && self.raft.change_membership(step, retains).await.is_err() {
+                return;
+            }
         }
-        self.tasks.start(change(self.raft.clone(), wanted, self.changing.clone()));
     }
 
-    fn compact(&mut self) {
-        let raft = self.raft.clone();
-        self.tasks.start(async move { raft.trigger().snapshot().await.expect("a running node") });
+    async fn compact(&self) {
+        self.raft.trigger().snapshot().await.expect("a running node");
     }
 
+    /// The library leaves it to the server to stop a removed leader, and to finish an interrupted membership change.
+    fn supervise(&self) -> Option<Members> {
+        if let Err(error) = &self.raft.metrics().borrow().running_state {
+            panic!("fatal: {error}");
+        }
+        let Status { role, members, leader, commit, last, .. } = self.status();
+        let is_committed = || (commit + 1..=last).all(|index| self.entry(index).members.voters.is_empty());
+        if role == Role::Leader && !members.all().contains(leader) && is_committed() {
+            self.store.host.exit();
+        }
+        (!members.outgoing.is_empty()).then_some(members)
+    }
+
+    /// The library publishes its metrics only when it is idle, so they count only where they agree with the store.
     fn status(&self) -> Status {
-        report::status(&self.raft, &self.store.state.borrow())
+        let (metrics, data, state) = (self.raft.metrics(), self.raft.data_metrics(), self.store.state.borrow());
+        let (metrics, vote) = (metrics.borrow(), state.vote);
+        let (term, is_own) = (vote.leader_id.term, vote.leader_id.voted_for == Some(metrics.id));
+        let has_vote = metrics.vote == vote && metrics.current_term == term;
+        let has_quit = has_vote && matches!(metrics.state, ServerState::Follower | ServerState::Learner);
+        let (base, snapshot) = (state.purged.unwrap_or_default(), state.snapshot.as_ref().map(|(meta, _)| meta));
+        let mut status = Status {
+            role: match vote.committed {
+                _ if !is_own || has_quit => Role::Follower,
+                false => Role::Candidate,
+                true => Role::Leader,
+            },
+            term,
+            vote: state.candidate.filter(|&id| id == metrics.id || !state.is_vote_unsent).unwrap_or(0),
+            leader: vote.leader_id.voted_for.filter(|_| vote.committed && !(is_own && has_quit)).unwrap_or(0),
+            commit: state.commit.max(snapshot.and_then(|meta| meta.last_log_id)).map_or(0, |id| id.index),
+            base: base.index,
+            base_term: base.leader_id.term,
+            last: state.last().map_or(0, |id| id.index),
+            members: members(metrics.membership_config.membership()),
+            ..Status::default()
+        };
+        if data.borrow().last_log != state.last() {
+            let logged = state.log.keys().rev().map(|&index| self.entry(index)).find(|e| !e.members.voters.is_empty());
+            let saved = snapshot.map(|meta| members(meta.last_membership.membership()));
+            status.members = logged.map(|entry| entry.members).or(saved).unwrap_or_default();
+        }
+        for (&id, matched) in metrics.replication.iter().flatten().filter(|_| has_vote) {
+            status.match_index[id as usize] = matched.map_or(0, |id| id.index);
+        }
+        status
     }
 
     fn entry(&self, index: u64) -> raftsim::Entry {
-        report::entry(&self.store.state.borrow().log[&index])
+        let Entry { log_id, payload } = &self.store.state.borrow().log[&index];
+        let term = log_id.leader_id.term;
+        match payload {
+            EntryPayload::Blank => raftsim::Entry::new(term, &[]),
+            EntryPayload::Normal(command) => raftsim::Entry::new(term, command),
+            EntryPayload::Membership(m) => raftsim::Entry { term, command: 0, members: members(m) },
+        }
     }
 }
 
 impl Server {
-    /// The library leaves it to the server to finish an interrupted membership change, and to stop a removed leader.
-    fn supervise(&self) {
-        if let Err(error) = &self.raft.metrics().borrow().running_state {
-            panic!("fatal: {error}");
-        }
-        let Status { role, members: m, leader, commit, last, .. } = self.status();
-        if role != Role::Leader {
-            return;
-        }
-        if !m.outgoing.is_empty() && Rc::strong_count(&self.changing) == 1 {
-            self.tasks.start(change(self.raft.clone(), m, self.changing.clone()));
-        } else if !NodeSet(m.voters.0 | m.outgoing.0 | m.learners.0).contains(leader)
-            && (commit + 1..=last).all(|index| self.entry(index).members.voters.is_empty())
-        {
-            self.store.host.exit();
-        }
+    fn refusal(&self) -> Outcome {
+        Outcome::Refused { leader: self.raft.metrics().borrow().current_leader.unwrap_or(0) }
     }
 }
 
-fn refusal(raft: &Raft) -> Outcome {
-    Outcome::Refused { leader: raft.metrics().borrow().current_leader.unwrap_or(0) }
-}
-
-/// Adds the new nodes as learners, changes the voters, and removes the other learners.
-async fn change(raft: Raft, wanted: Members, _changing: Rc<()>) {
-    let now = report::members(raft.metrics().borrow().membership_config.membership());
-    let (old, new) = (now.voters.0 | now.outgoing.0 | now.learners.0, wanted.voters.0 | wanted.learners.0);
-    let retains = (now.voters.0 | now.outgoing.0) & wanted.learners.0 != 0;
-    let (added, removed) = (new & !old, if retains { old } else { now.learners.0 } & !new);
-    for (is_needed, step) in [
-        (added != 0, AddNodes(NodeSet(added).iter().map(|id| (id, ())).collect())),
-        (wanted.voters != now.voters || !now.outgoing.is_empty(), ReplaceAllVoters(wanted.voters.iter().collect())),
-        (removed != 0, RemoveNodes(NodeSet(removed).iter().collect())),
-    ] {
-        if is_needed && raft.change_membership(step, retains).await.is_err() {
-            return;
-        }
-    }
+fn members(membership: &Membership<u32, ()>) -> Members {
+    let mut sets = membership.get_joint_config().iter().rev().map(|set| set.iter().copied().collect::<NodeSet>());
+    let (voters, outgoing) = (sets.next().unwrap_or_default(), sets.next().unwrap_or_default());
+    Members { voters, outgoing, learners: membership.learner_ids().collect() }
 }

@@ -8,12 +8,14 @@ use std::error::Error;
 
 type Reply<T, E = Infallible> = Result<T, RPCError<u32, (), RaftError<u32, E>>>;
 type Append = AppendEntriesRequest<Types>;
+type Chunk = InstallSnapshotRequest<Types>;
+type ChunkReply = Reply<InstallSnapshotResponse<u32>, InstallSnapshotError>;
 
 #[derive(Serialize, Deserialize)]
 enum Request {
     Vote(VoteRequest<u32>),
     Append(Append),
-    Snapshot(InstallSnapshotRequest<Types>),
+    Snapshot(Chunk),
 }
 
 /// The client of one peer, and also the factory of clients.
@@ -34,11 +36,7 @@ impl RaftNetwork<Types> for Peer {
     async fn append_entries(&mut self, r: Append, _: RPCOption) -> Reply<AppendEntriesResponse<u32>> {
         self.call(Request::Append(r)).await
     }
-    async fn install_snapshot(
-        &mut self,
-        r: InstallSnapshotRequest<Types>,
-        _: RPCOption,
-    ) -> Reply<InstallSnapshotResponse<u32>, InstallSnapshotError> {
+    async fn install_snapshot(&mut self, r: Chunk, _: RPCOption) -> ChunkReply {
         self.call(Request::Snapshot(r)).await
     }
 }
@@ -48,9 +46,7 @@ impl Peer {
         let label = std::fmt::from_fn(|f| match &request {
             Request::Vote(r) => write!(f, "vote {}", r.summary()),
             Request::Append(r) => write!(f, "append {}", r.summary()),
-            Request::Snapshot(r) => {
-                write!(f, "snapshot {} {:?} offset {}", r.vote, r.meta.last_log_id.map(|id| id.index), r.offset)
-            }
+            Request::Snapshot(r) => write!(f, "snapshot {} offset {} of {}", r.vote, r.offset, r.meta.summary()),
         });
         let promise = if let Request::Vote(r) = &request { promise(r.vote) } else { None };
         let reply: Result<T, _> = decode(&task::call(self.0, &encode(&request), label, promise).await);
@@ -62,7 +58,7 @@ fn promise(vote: Vote) -> Option<Promise> {
     Some(Promise::Vote { term: vote.leader_id.term, candidate: vote.leader_id.voted_for? })
 }
 
-pub async fn serve(raft: Raft, store: Store, call: task::Call) {
+pub async fn serve(raft: &Raft, store: &Store, call: task::Call) {
     match decode(&call.request) {
         Request::Vote(request) => {
             let reply = raft.vote(request).await;

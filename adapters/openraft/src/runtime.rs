@@ -1,6 +1,5 @@
 //! The library's `AsyncRuntime`, on the executor of the SDK. Tokio's channels need no runtime.
-use openraft::async_runtime::TokioOneShotSender;
-use openraft::{AsyncRuntime, OptionalSend};
+use openraft::{async_runtime::TokioOneShotSender, AsyncRuntime, OptionalSend};
 use raftsim::task::{self, Elapsed, JoinHandle, Sleep, Timeout};
 use rand::{rngs::StdRng, SeedableRng};
 use std::{convert::Infallible, future::Future, time::Duration};

@@ -1,12 +1,11 @@
 //! The library's log storage and state machine. They share one record log, so their writes become
 //! durable in the order of the library's calls. Snapshots are durable, and the state machine is not.
-use crate::{decode, encode, report, Entry, LogId, Types, Vote};
+use crate::{decode, encode, Entry, LogId, Types, Vote};
 use openraft::storage::{LogFlushed, RaftLogStorage, RaftStateMachine};
 use openraft::{EntryPayload, LogState, RaftLogReader, RaftSnapshotBuilder, Snapshot};
-use raftsim::{task, Host, NodeSet, RecordLog};
+use raftsim::{task, task::SharedLog, Host, NodeSet};
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet};
-use std::{cell::RefCell, io::Cursor, ops::RangeBounds, rc::Rc};
+use std::{cell::RefCell, collections::BTreeMap, future::Future, io::Cursor, ops::RangeBounds, rc::Rc};
 
 type Result<T> = std::result::Result<T, openraft::StorageError<u32>>;
 type Meta = openraft::SnapshotMeta<u32, ()>;
@@ -35,7 +34,6 @@ pub struct State {
     applied: Applied,
     /// The library also stores a candidate that it has only heard of, so that is not yet a vote.
     pub is_vote_unsent: bool,
-    pub commands: BTreeSet<u64>, // Those that have been appended since the start.
 }
 
 impl State {
@@ -64,14 +62,14 @@ impl State {
 pub struct Store {
     pub host: Host,
     pub state: Rc<RefCell<State>>,
-    disk: Rc<RefCell<RecordLog>>,
+    disk: SharedLog,
 }
 
 impl Store {
     /// Each of the first voters begins with the entry that `Raft::initialize` would write.
     pub fn open(host: &Host, id: u32, voters: NodeSet) -> Self {
-        let (disk, records) = RecordLog::open(host, "wal").expect("open");
-        let store = Self { host: host.clone(), state: Rc::default(), disk: Rc::new(disk.into()) };
+        let (disk, records) = SharedLog::open(host, "wal").expect("open");
+        let store = Self { host: host.clone(), state: Rc::default(), disk };
         if voters.contains(id) {
             let first = openraft::Membership::new(vec![voters.iter().collect()], None);
             let entry = Entry { log_id: LogId::default(), payload: EntryPayload::Membership(first) };
@@ -88,15 +86,11 @@ impl Store {
         self.host.restore(meta.last_log_id.map_or(0, |id| id.index), data);
     }
 
-    fn write(&self, record: &Record) -> task::JoinHandle<std::io::Result<()>> {
-        self.disk.borrow_mut().append(&encode(record)).expect("write");
-        task::sync(|token| self.disk.borrow().sync_async(token))
-    }
-
-    async fn save(&self, record: Record) -> Result<()> {
-        let sync = self.write(&record);
+    /// The record takes effect at once, and the result waits until it is durable.
+    fn save(&self, record: Record) -> impl Future<Output = Result<()>> {
+        let sync = self.disk.append(&encode(&record));
         self.state.borrow_mut().update(record);
-        sync.await.map(Ok).expect("sync")
+        async { sync.await.map(Ok).expect("sync") }
     }
 }
 
@@ -133,10 +127,8 @@ impl RaftLogStorage<Types> for Store {
     /// Entries enter the log once they are durable. A leader keeps its term across a restart, so it
     /// may replace an entry that it has lost, which the library has not sent to anyone by then.
     async fn append<I: IntoIterator<Item = Entry>>(&mut self, entries: I, flushed: LogFlushed<Types>) -> Result<()> {
-        let entries = Vec::from_iter(entries);
-        self.state.borrow_mut().commands.extend(entries.iter().map(|entry| report::entry(entry).command));
-        let record = Record::Append(entries);
-        flushed.log_io_completed(self.write(&record).await);
+        let record = Record::Append(Vec::from_iter(entries));
+        flushed.log_io_completed(self.disk.append(&encode(&record)).await);
         self.state.borrow_mut().update(record);
         Ok(())
     }
@@ -144,8 +136,7 @@ impl RaftLogStorage<Types> for Store {
         self.save(Record::Truncate(id.index)).await
     }
     async fn purge(&mut self, id: LogId) -> Result<()> {
-        self.write(&Record::Purge(id)); // Nothing relies on a purge being durable.
-        self.state.borrow_mut().update(Record::Purge(id));
+        drop(self.save(Record::Purge(id))); // Nothing relies on a purge being durable.
         Ok(())
     }
 }

@@ -9,7 +9,7 @@ use raft::eraftpb::{ConfChangeTransition, ConfChangeType::*};
 use raft::prelude::*;
 use raft::StateRole::Leader;
 use raftsim::{Capability::*, Requirement::*, Variation::*};
-use raftsim::{CommandHeader, Declaration, Host, Members, NodeId, NodeSet, Outcome, Promise};
+use raftsim::{CommandHeader, Declaration, Host, Members, NodeId, Outcome, Promise};
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 use store::Store;
@@ -107,13 +107,12 @@ impl raftsim::Node for Server {
 
     fn change(&mut self, request: u64, wanted: Members, is_joint: bool) {
         let (now, mut change) = (report::members(&self.node.store().conf), ConfChangeV2::default());
-        let removed = (now.voters.0 | now.learners.0) & !(wanted.voters.0 | wanted.learners.0);
         for (change_type, ids) in [
-            (AddNode, wanted.voters.0 & !now.voters.0),
-            (AddLearnerNode, wanted.learners.0 & !now.learners.0),
-            (RemoveNode, removed),
+            (AddNode, wanted.voters - now.voters),
+            (AddLearnerNode, wanted.learners - now.learners),
+            (RemoveNode, (now.voters | now.learners) - (wanted.voters | wanted.learners)),
         ] {
-            for node_id in NodeSet(ids).iter().map(u64::from) {
+            for node_id in ids.iter().map(u64::from) {
                 change.changes.push(ConfChangeSingle {
                     change_type,
                     node_id,
