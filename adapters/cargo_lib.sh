@@ -2,6 +2,19 @@
 # shellcheck shell=sh disable=SC2154
 export CARGO_TARGET_DIR="${XDG_CACHE_HOME:-${HOME:-}/.cache}/raftsim/cargo"
 
+# cargo_version CRATE - prints $version, or the version of the library CRATE in the checkout $path, which may be that of its workspace.
+cargo_version() {
+    [ -n "$path" ] || { echo "$version" && return; }
+    grep -qs "^name *= \"$1\"" "$(crate_directory "$1")/Cargo.toml" || unsupported "$path has no crate $1"
+    for _manifest in "$(crate_directory "$1")/Cargo.toml" "$(crate_directory "$1")/../Cargo.toml"; do
+        grep -s -m 1 '^version' "$_manifest" | sed -n 's/^version *= *"\([^"]*\)".*/\1/p' | grep . && return
+    done
+    unsupported "$path does not state the version of $1"
+}
+
+# crate_directory CRATE - prints $path, or the crate's directory if that is a workspace.
+crate_directory() { if [ -f "$path/$1/Cargo.toml" ]; then printf '%s\n' "$path/$1"; else printf '%s\n' "$path"; fi; }
+
 # cargo_build CRATE - builds $output for the pinned release of the library CRATE, for $version or for the checkout $path.
 cargo_build() {
     _needed=$(sed -n 's/^rust-version = "1\.\(.*\)"/\1/p' "$here/Cargo.toml")
@@ -13,9 +26,7 @@ cargo_build() {
         cargo fetch --quiet 2>errors || ! grep -q "select a version for the requirement .$1 " errors ||
             unsupported "crates.io has no release $version of $1"
     elif [ -n "$path" ]; then
-        [ ! -d "$path/$1" ] || path=$path/$1 # The crate's directory in a workspace.
-        grep -qs "^name *= \"$1\"" "$path/Cargo.toml" || unsupported "$path has no crate $1"
-        _quoted=$(printf %s "$path" | sed 's/[\\"]/\\&/g; s/[\\|&]/\\&/g')
+        _quoted=$(crate_directory "$1" | sed 's/[\\"]/\\&/g; s/[\\|&]/\\&/g')
         sed -i "/^$1 = /s|version = \"=[^\"]*\"|path = \"$_quoted\"|" Cargo.toml
     else
         set -- "$1" --locked
@@ -35,4 +46,19 @@ cargo_build() {
 example_reproduces() {
     cargo run --quiet --locked --manifest-path "$here/Cargo.toml" --example "$1" | grep '^reproduced: ' ||
         fail "the example $1 does not reproduce its bug"
+}
+
+# copy_crate CRATE DIRECTORY - makes a writable copy of the pinned release, which can stand for a checkout.
+copy_crate() {
+    _manifest=$(cargo metadata --quiet --locked --format-version 1 --manifest-path "$here/Cargo.toml" |
+        jq -r --arg name "$1" '.packages[] | select(.name == $name) | .manifest_path')
+    cp -R "${_manifest%/*}" "$2" && chmod -R u+w "$2"
+}
+
+# build_is_refused TEXT ARGUMENT... - the adapter's build.sh exits with 3, and prints one line with the text.
+build_is_refused() {
+    _text=$1 _code=0
+    shift
+    "$here/build.sh" refused "$@" >out 2>&1 || _code=$?
+    if [ $_code -ne 3 ] || [ "$(wc -l <out)" -ne 1 ] || ! grep -F -e "$_text" out; then fail "build.sh $*: exit $_code: $(cat out)"; fi
 }

@@ -4,7 +4,8 @@
 . "$(dirname "$(realpath "$0")")/../build_lib.sh"
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
-case $version in
+wanted=$(cargo_version raft)
+case $wanted in
 '' | 0.7.*) cargo_build raft ;;
-*) unsupported "the adapter supports raft-rs 0.7, not $version" ;;
+*) unsupported "the adapter supports raft-rs 0.7, not $wanted" ;;
 esac
