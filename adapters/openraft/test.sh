@@ -1,16 +1,30 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
-# those findings but not a new one, and the standalone reproduction and the scenarios of earlier releases show their bugs.
+# those findings but not a new one, the standalone reproduction and the scenarios of earlier releases show their bugs, and a checkout builds.
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --check-determinism
+
+# The main branch is a workspace, whose crates inherit its version.
+mkdir -p main/openraft
+printf '[workspace.package]\nversion = "0.10.0"\n' >main/Cargo.toml
+printf '[package]\nname = "openraft"\nversion = { workspace = true }\n' >main/openraft/Cargo.toml
+build_is_refused 'not 0.10.0' --path main
+build_is_refused 'not 0.10' --version 0.10
+build_is_refused 'has no crate openraft' --path .
 $is_full || exit 0
 
 campaign_passes 1..2000
 # The library does not wait until its vote is durable.
-injected_bug_is_found 1..200 src/store.rs 's/^        sync.await.map(Ok).expect("sync")/        Ok(drop(sync))/' promise-durable/
+injected_bug_is_found 1..200 src/store.rs 's/self.save(Record::Vote(\*vote)).await/Ok(drop(self.save(Record::Vote(*vote))))/' promise-durable/
 example_reproduces snapshot_with_gap
 older_findings_reproduce
+
+# A checkout is built with its changes.
+copy_crate openraft 'a checkout'
+sed -i 's/replication channel closed/edited in the checkout/' 'a checkout/src/core/raft_core.rs'
+edited=$("$raftsim" adapters build openraft --path 'a checkout')
+expect 1 'edited in the checkout' replay "$here/findings/snapshot-for-ended-stream.scn" --node "$edited" --expect pass

@@ -1,11 +1,12 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
-# those findings but not a new one, and the standalone reproductions show their bugs.
+# those findings but not a new one, the standalone reproductions show their bugs, and a checkout builds.
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+expect 1 'expected waiting n1 -> n2 snapshot 0' replay "$here/findings/0.7.0/late-rejection.scn" --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism
 $is_full || exit 0
 
@@ -14,3 +15,9 @@ campaign_passes 1..2000
 injected_bug_is_found 1..200 src/lib.rs 's/if must_sync {/if false {/' promise-durable/
 example_reproduces stale_read
 example_reproduces term_used_twice
+
+# A checkout is built with its changes. This one keeps the next index above the match index, so the needless snapshot is gone.
+copy_crate raft 'a checkout'
+sed -i 's/self.next_idx = cmp::min(rejected, match_hint + 1)/&.max(self.matched + 1)/' 'a checkout/src/tracker/progress.rs'
+fixed=$("$raftsim" adapters build raft-rs --path 'a checkout')
+expect 0 '1 passed' replay "$here/findings/0.7.0/late-rejection.scn" --node "$fixed"
