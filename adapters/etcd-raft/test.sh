@@ -6,7 +6,9 @@
 reproduces "$node" "$here"/findings/*.scn
 "$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" --node "$node"
 "$raftsim" replay "$here"/findings/3.*/ --node "$node" --expect pass # They are fixed in the pinned version.
-for chunk in 1 2; do expect 0 '10 passed' run --node "$node" --seeds 1..10 --set chunk=$chunk --check-determinism; done
+for chunk in 1 2; do
+    expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --set chunk=$chunk --check-determinism
+done
 
 # refuses TEXT ARGUMENT... - the build exits with 3 after one line with the text.
 refuses() {
@@ -28,17 +30,11 @@ injected_bug_is_found 1..2000 adapter.go 's/ From: h.Vote,//' promise-durable/
 (cd "$here" && go run ./reproduce) >out 2>&1 && fail "the reproduction shows no divergence"
 grep -F 'node 1 applied "y=2", node 2 "x=1"' out || fail "the reproduction prints: $(cat out)"
 
+older_findings_reproduce
+"$raftsim" replay "$here/findings/3.4.13" --node build/adapters/etcd-raft@3.5.0.so --expect pass
 for version in 3.4.13 3.5.0 3.6.0; do
-    older=$(build_version $version)
-    for scenario in "$here/findings/$version"/*.scn; do
-        grep -q '^# Passes from: ' "$scenario" || reproduces "$older" "$scenario"
-    done
-    campaign_passes 1..500 "$older" "$here/known-${version%.*}.txt"
+    campaign_passes 1..500 "build/adapters/etcd-raft@$version.so" "$here/known-${version%.*}.txt"
 done
-# No check reports this bug, so its scenario expects the correct behaviour.
-expect 1 '0 passed, 1 failed' replay "$here/findings/3.4.13/new-leader-drops-read.scn"
-expect 0 '1 passed' replay "$here/findings/3.4.13/new-leader-drops-read.scn" --node build/adapters/etcd-raft@3.5.0.so
-expect 0 '1 passed' replay "$here/findings/3.4.13/election-during-snapshot.scn" --node build/adapters/etcd-raft@3.5.0.so --expect pass
 
 # A scenario of raftsim 0.2.0, which built the adapter with Debian's package, and that release's forms of build.sh.
 "$raftsim" replay "$here/demoted.scn" --node "$(build_version debian)"

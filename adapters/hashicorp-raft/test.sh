@@ -34,7 +34,7 @@ awk 'NR <= 200 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > m
      $1 > goroutines || $2 > 3 * memory { print "after " NR " starts: " $0 "; before: " goroutines, memory; exit 1 }
      END { if (NR < 2000) exit 1 }' usage || fail "goroutines or memory grow, or were not logged"
 
-# A bug that no check reports has a scenario that expects the correct behaviour, and names the release with the fix.
+# A scenario in which no check fires expects the correct behaviour, and names the release with the fix.
 for directory in "$here"/findings/*/; do
     affected=$(build_version "$(basename "$directory")")
     for scenario in "$directory"*.scn; do
