@@ -24,13 +24,32 @@ void text_add(struct text *t, const char *format, ...) {
     va_end(args);
 }
 
+static bool is_continuation(char c) { return ((unsigned char)c & 0xc0) == 0x80; }
+
+/* Returns the byte that would begin the UTF-8 sequence of which `at` is a part. */
+static const char *sequence_start(const char *text, const char *at) {
+    const char *first = at;
+    while (first > text && at - first < 3 && is_continuation(*first)) first--;
+    return first;
+}
+
+/* A text that is cut does not end with a part of a character. */
+static void cut(struct text *t) {
+    t->is_cut = true;
+    t->length = t->size - 1;
+    if (t->length == 0) return;
+    const char *last = sequence_start(t->out, t->out + t->length - 1);
+    if (text_utf8_length(last) == 0) t->length = (size_t)(last - t->out);
+    t->out[t->length] = 0;
+}
+
 void text_add_list(struct text *t, const char *format, va_list args) {
     if (t->is_cut) return;
     size_t room = t->size - t->length;
     int count = vsnprintf(t->out + t->length, room, format, args);
     assert(count >= 0);
-    t->is_cut = (size_t)count >= room;
-    t->length = t->is_cut ? t->size - 1 : t->length + (size_t)count;
+    if ((size_t)count >= room) cut(t);
+    else t->length += (size_t)count;
 }
 
 void text_add_seconds(struct text *t, unsigned long long time_us) {
@@ -53,12 +72,14 @@ size_t text_utf8_length(const char *at) {
     size_t length = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
     if (bytes[1] < second_min || bytes[1] > second_max) return 0;
     for (size_t i = 2; i < length; i++)
-        if ((bytes[i] & 0xc0) != 0x80) return 0;
+        if (!is_continuation(at[i])) return 0;
     return length;
 }
 
 bool text_is_unsafe(const char *text, const char *at) {
     if ((unsigned char)*at < ' ' || *at == 0x7f) return true;
+    const char *first = sequence_start(text, at);
+    if (first + text_utf8_length(first) <= at) return true;
     if (*at == '[') return at - text >= 2 && at[-1] == '#' && at[-2] == '#';
     return at[0] == ':' && at[1] == ':' && at == text + strspn(text, " ");
 }

@@ -27,8 +27,9 @@ void text_add_seconds(struct text *t, unsigned long long time_us);
 size_t text_utf8_length(const char *at);
 
 /* True if the byte `at` of a user's text must be escaped wherever the text is printed. A control
- * character could start a new line or drive a terminal. GitHub Actions runs a command at "##["
- * anywhere in a line, and at "::" at the start of one. */
+ * character could start a new line or drive a terminal. A byte that is no part of a valid UTF-8
+ * sequence makes programs reject the whole output. GitHub Actions runs a command at "##[" anywhere in
+ * a line, and at "::" at the start of one. */
 bool text_is_unsafe(const char *text, const char *at);
 
 /* Adds a user's text as one line, with \xNN for each unsafe byte. */

@@ -1,5 +1,5 @@
-/* excerpt.h - shortens commands, replies and states for a message. Control characters become \xNN,
- * and "..." marks an omission. */
+/* excerpt.h - shortens commands, replies and states for a message. Control characters and bytes that
+ * are not UTF-8 become \xNN, and "..." marks an omission. */
 #ifndef EXCERPT_H
 #define EXCERPT_H
 
@@ -8,8 +8,9 @@
 #include "text.h"
 
 enum {
-    EXCERPT_WIDTH = 40,              /* Three excerpts fit into the text of a violation. */
-    EXCERPT_SIZE = EXCERPT_WIDTH + 7 /* With the rest of a last escape, "..." and a 0. */
+    EXCERPT_WIDTH = 40, /* Three excerpts fit into the text of a violation. */
+    EXCERPT_SIZE =
+        EXCERPT_WIDTH + 7 /* With the rest of a last escape or character, "..." and a 0. */
 };
 
 struct excerpt {

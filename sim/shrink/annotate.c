@@ -193,10 +193,10 @@ void annotate_names(struct shrinker *k) {
 
 static void add_text(struct statement *s, struct scenario *scenario, const char *text) {
     char plain[256];
-    size_t length = 0;
-    for (; *text != 0 && length + 1 < sizeof plain; text++) /* A title has no quotes in it. */
-        plain[length++] = (char)(*text == '"' ? '\'' : *text);
-    s->name = scenario_add_text(scenario, plain, length);
+    struct text t = text_begin(plain, sizeof plain);
+    for (; *text != 0; text++) /* A title has no quotes in it. */
+        text_add(&t, "%c", *text == '"' ? '\'' : *text);
+    s->name = scenario_add_text(scenario, plain, t.length);
 }
 
 static void add_head(struct scenario *s, const char *title, const char *section) {

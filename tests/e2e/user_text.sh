@@ -5,19 +5,21 @@
 . "$(dirname "$0")/lib.sh"
 require jq
 export GITHUB_STEP_SUMMARY="$work/summary.md"
-hostile=$(printf 'a\n::warning::b\r::warning::c ##[warning]d \033[2J\n```\n"<i>&\357\277\277')
+hostile=$(printf 'a\n::warning::b\r::warning::c ##[warning]d \033[2J\n```\n"<i>&\357\277\277\377')
 
-# inert FILE... - nothing that GitHub Actions or a terminal would execute, apart from raftsim's own annotations.
+# inert FILE... - nothing that GitHub Actions or a terminal would execute, apart from raftsim's own annotations, and
+# nothing that is not UTF-8.
 inert() {
     for file in "$@"; do
         if grep -av '^::error ' "$file" | grep -aE "^ *::|##\[|$(printf '[\r\033]')"; then fail "$file: see above"; fi
+        iconv -f UTF-8 -t UTF-8 "$file" >/dev/null || fail "$file is not UTF-8"
     done
 }
 
 store store.so
 export COMPLAINT="$hostile"
 expect 1 'a\x0a::warning::b\x0d' run --machine ./store.so --seed 1 --github --junit seeds.xml
-inert out err
+inert out err raftsim-out/*.scn
 [ "$(grep -c '^```' summary.md)" -eq $((2 * $(grep -c '^```\+[a-z]' summary.md))) ] || fail "the text closes a code block"
 lacks seeds.xml "$(printf '\357\277\277')"
 lacks seeds.xml '<i>'

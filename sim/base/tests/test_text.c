@@ -62,3 +62,29 @@ Test(text, a_file_name_is_safe) {
         cr_expect_str_eq(out, cases[i][1]);
     }
 }
+
+Test(text, only_valid_utf8_is_printed) {
+    static const char *const cases[][2] = {{"é€𝄞", "é€𝄞"},
+                                           {"\x80x\xff", "\\x80x\\xff"},
+                                           {"€\x80", "€\\x80"},
+                                           {"𝄞\x80\x80", "𝄞\\x80\\x80"},
+                                           {"\xe2\x82€", "\\xe2\\x82€"},
+                                           {"\xed\xa0\x80", "\\xed\\xa0\\x80"}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char out[32];
+        struct text t = text_begin(out, sizeof out);
+        text_add_printable(&t, cases[i][0]);
+        cr_expect_str_eq(out, cases[i][1]);
+    }
+}
+
+Test(text, is_never_cut_within_a_character) {
+    static const size_t lengths[] = {0, 0, 2, 2, 2, 5, 5, 5, 5, 9};
+    for (size_t room = 0; room < sizeof lengths / sizeof lengths[0]; room++) {
+        char out[16];
+        struct text t = text_begin(out, room + 1);
+        text_add_printable(&t, "é€𝄞!");
+        cr_expect_eq(strlen(out), lengths[room]);
+        cr_expect_eq(t.length, lengths[room]);
+    }
+}

@@ -24,12 +24,21 @@ Test(excerpt, context_starts_with_a_word_or_a_character) {
     cr_expect_str_eq(pair.actual.text, "...€€€€€€1");
 }
 
+Test(excerpt, is_valid_utf8) {
+    struct excerpt_pair pair = difference_of("\x80€\xff\xe2\x82", "é\xa9");
+    cr_expect_str_eq(pair.actual.text, "\\x80€\\xff\\xe2\\x82");
+    cr_expect_str_eq(pair.expected.text, "é\\xa9");
+    const char *euros = "€€€€€€€€€€€€€€€";
+    cr_expect_str_eq(excerpt_of(euros, strlen(euros)).text, "€€€€€€€€€€€€€€...");
+    cr_expect_str_eq(excerpt_of(euros, 4).text, "€\\xe2");
+}
+
 /* Method: every length and position, with printable and with escaped bytes, for a changed byte and
  * for a text that ends early. */
 Test(excerpt, shows_a_difference_at_any_position) {
     enum { SIZE = 100 };
     char actual[SIZE], expected[SIZE];
-    for (int filler = 0; filler <= 'x'; filler += 'x')
+    for (int filler = 0; filler <= 2 * 'x'; filler += 'x')
         for (size_t size = 1; size <= SIZE; size++)
             for (size_t at = 0; at < size; at++) {
                 memset(actual, filler, sizeof actual);
