@@ -117,20 +117,10 @@ static size_t query(void *machine, const char *question, char *text, size_t max)
     return reply.size;
 }
 
-/* A process that was killed while it rolled back the first transaction leaves an empty file whose size
- * is not durable. SQLite deletes the journal of an empty file without a sync, so a power loss could
- * bring back torn pages that no journal repairs. */
-static int sync_database(sqlite3 *connection) {
-    sqlite3_file *file = NULL;
-    int result = sqlite3_file_control(connection, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file);
-    return result == SQLITE_OK ? file->pMethods->xSync(file, SQLITE_SYNC_FULL) : result;
-}
-
 static const char *open_database(void *machine, struct machine_host *host) {
     struct database *d = machine;
     char verdict[3] = "";
     if (vfs_open_database(host, "stock.db", &d->connection) != SQLITE_OK ||
-        sync_database(d->connection) != SQLITE_OK ||
         sqlite3_exec(d->connection, settings, NULL, NULL, NULL) != SQLITE_OK ||
         sqlite3_exec(d->connection, schema, NULL, NULL, NULL) != SQLITE_OK)
         return sqlite3_errmsg(d->connection);

@@ -9,7 +9,8 @@
  *
  * A power loss keeps any part of the journal that obeys three rules:
  *   - A sector is wholly as it was at some time since its last sync. New space reads as zeros.
- *   - Of the changes of names a prefix survives.
+ *   - Of the changes of names a prefix survives. It ends before any lost truncation to size 0, as
+ *     in a file system with one journal for all metadata.
  *   - If a change of a file's size is lost, so are all later changes of that file. */
 #ifndef FILES_H
 #define FILES_H
@@ -43,8 +44,9 @@ void files_clear(struct files *f);
 
 /* Departures from the default model. files_clear() keeps them. */
 struct files_model {
-    bool has_strict_names; /* Only a directory sync makes a name durable. */
-    bool has_garbage;      /* files_choose_loss() may fill a torn sector with garbage. */
+    /* Only a directory sync makes a name durable, and it may overtake any truncation. */
+    bool has_strict_names;
+    bool has_garbage; /* files_choose_loss() may fill a torn sector with garbage. */
 };
 void files_set_model(struct files *f, struct files_model model);
 

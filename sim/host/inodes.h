@@ -131,6 +131,11 @@ static inline struct inode *queue_of(const struct files *f,
     return &f->inodes[operation->change == FILE_NAME ? INODE_NAMES : operation->inode];
 }
 
+/* True if no later change of a name may be durable without this operation. */
+static inline bool precedes_names(const struct files *f, const struct file_operation *operation) {
+    return operation->change == FILE_RESIZE && operation->offset == 0 && !f->model.has_strict_names;
+}
+
 /* Returns the negated errno. */
 static inline int fail_at_limit(struct files *f, int error, const char *limit) {
     f->limit = limit;

@@ -140,11 +140,26 @@ static void persist_oldest(struct files *f, uint32_t count) {
         persist_first(f, queue_of(f, &f->operations[f->operations[0].newer]), false);
 }
 
+/* Persisting the earlier writes of an emptied file along with it saves none of their data. */
+static void persist_names(struct files *f, uint64_t last) {
+    uint64_t newest = 0;
+    for (uint32_t i = f->inodes[INODE_NAMES].first; i != 0 && f->operations[i].number <= last;
+         i = f->operations[i].next_in_queue)
+        newest = f->operations[i].number;
+    for (uint32_t i = f->operations[0].newer; i != 0 && f->operations[i].number < newest;) {
+        const struct file_operation operation = f->operations[i];
+        if (precedes_names(f, &operation))
+            persist_queue(f, operation.inode, operation.number, false);
+        i = operation.newer;
+    }
+    persist_queue(f, INODE_NAMES, last, false);
+}
+
 void files_complete(struct files *f, const struct files_sync *sync) {
     assert(sync->inode < f->inode_count);
     /* If the inode now belongs to another file, all its operations are later than `last`. */
     if (sync->inode != INODE_NONE) persist_queue(f, sync->inode, sync->last, sync->has_failed);
-    persist_queue(f, INODE_NAMES, sync->last_name, false);
+    persist_names(f, sync->last_name);
 }
 
 uint32_t journal_issued(const struct files *f, uint64_t issued) {

@@ -23,32 +23,56 @@ struct power_loss {
     uint32_t kept;
     uint32_t nth; /* The write that is being visited. */
     uint32_t lost_count, last_lost;
-    /* Each tear adds at most one range. All names are the inode INODE_NAMES. */
+    /* Each tear adds at most one range, and an emptied file one. All names are INODE_NAMES. */
     uint32_t frozen_count;
     struct frozen {
         uint32_t inode, first, last;
-    } frozen[FILES_TEARS_MAX];
+    } frozen[FILES_TEARS_MAX + 1];
     uint32_t item_count;
     struct text words;
+    /* The last item, if it is a range of bytes, and the words before its end. */
+    struct {
+        uint32_t inode, end;
+        bool is_garbage;
+        struct text words;
+    } range;
 };
 
 /* ---- the report ---- */
 
+static void count_lost(struct power_loss *p) {
+    p->lost_count += p->last_lost != p->nth;
+    p->last_lost = p->nth;
+}
+
 /* Counts the visited write as lost. False: the report has no room for another item. */
 static bool begin_item(struct power_loss *p) {
     enum { ITEMS_MAX = 4 };
-    p->lost_count += p->last_lost != p->nth;
-    p->last_lost = p->nth;
+    count_lost(p);
+    p->range.inode = INODE_NONE;
     if (p->item_count++ > ITEMS_MAX) return false;
     if (p->item_count > 1) text_add(&p->words, p->item_count > ITEMS_MAX ? "; ..." : "; ");
     return p->item_count <= ITEMS_MAX;
 }
 
+/* Bytes that continue the last item extend it. */
 static void report_bytes(struct power_loss *p, const struct file_operation *write,
-                         const char *remark) {
-    if (!begin_item(p)) return;
-    inodes_add_path(p->files, write->inode, &p->words);
-    text_add(&p->words, " bytes %u..%u%s", write->offset, write->offset + write->size, remark);
+                         bool is_garbage) {
+    if (p->range.inode == write->inode && p->range.end == write->offset &&
+        p->range.is_garbage == is_garbage) {
+        count_lost(p);
+        p->words = p->range.words;
+    } else if (begin_item(p)) {
+        inodes_add_path(p->files, write->inode, &p->words);
+        text_add(&p->words, " bytes %u..", write->offset);
+        p->range.inode = write->inode;
+        p->range.is_garbage = is_garbage;
+        p->range.words = p->words;
+    } else {
+        return;
+    }
+    p->range.end = write->offset + write->size;
+    text_add(&p->words, "%u%s", p->range.end, is_garbage ? " as garbage" : "");
 }
 
 static void report_change(struct power_loss *p, const struct file_operation *operation,
@@ -78,7 +102,7 @@ static const struct files_tear *find_tear(const struct power_loss *p, uint32_t s
 }
 
 static void freeze(struct power_loss *p, uint32_t inode, uint32_t first, uint32_t last) {
-    assert(p->frozen_count < FILES_TEARS_MAX);
+    assert(p->frozen_count <= FILES_TEARS_MAX);
     p->frozen[p->frozen_count++] = (struct frozen){inode, first, last};
 }
 
@@ -105,8 +129,13 @@ static void visit_change(struct power_loss *p, const struct file_operation *oper
     const uint32_t inode = operation->change == FILE_NAME ? INODE_NAMES : operation->inode;
     const bool is_torn = find_tear(p, 0) != NULL;
     if (is_torn) freeze(p, inode, 0, UINT32_MAX);
-    if (p->nth > p->kept || is_frozen(p, inode, UINT32_MAX)) report_change(p, operation, data);
-    else inodes_apply(p->files, IMAGE_DURABLE, operation, data);
+    if (p->nth <= p->kept && !is_frozen(p, inode, UINT32_MAX)) {
+        inodes_apply(p->files, IMAGE_DURABLE, operation, data);
+        return;
+    }
+    report_change(p, operation, data);
+    if (precedes_names(p->files, operation) && !is_frozen(p, INODE_NAMES, UINT32_MAX))
+        freeze(p, INODE_NAMES, 0, UINT32_MAX);
 }
 
 /* The bytes depend only on their place, so that shrinking does not change them. */
@@ -134,7 +163,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     const bool is_reached = p->nth <= p->kept && !is_frozen(p, inode, UINT32_MAX);
     if (whole != NULL) freeze(p, inode, first, last);
     if (!is_reached || (whole != NULL && !whole->is_garbage)) {
-        report_bytes(p, write, "");
+        report_bytes(p, write, false);
         return;
     }
     const struct file_operation grow = {FILE_RESIZE, inode, .offset = write->offset + write->size};
@@ -142,7 +171,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
         inodes_apply(f, IMAGE_DURABLE, &grow, NULL);
     if (whole != NULL) {
         write_garbage(f, write);
-        report_bytes(p, write, " as garbage");
+        report_bytes(p, write, true);
         return;
     }
     for (uint32_t sector = first; sector <= last; sector++) {
@@ -151,7 +180,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
         const bool is_garbage = tear != NULL && tear->is_garbage;
         if (tear != NULL) freeze(p, inode, sector, sector);
         if (is_garbage) write_garbage(f, &part);
-        if (is_frozen(p, inode, sector)) report_bytes(p, &part, is_garbage ? " as garbage" : "");
+        if (is_frozen(p, inode, sector)) report_bytes(p, &part, is_garbage);
         else inodes_apply(f, IMAGE_DURABLE, &part, data + (part.offset - write->offset));
     }
 }

@@ -62,7 +62,7 @@ Test(file_faults, a_torn_sector_is_old_or_zero_and_later_ones_survive) {
     files_tear(f, (struct files_tear){.nth = 1, .sector = 2});
     cr_expect_eq(crash(UINT32_MAX), 1);
     cr_expect_str_eq(letters_in(f), "aa0b");
-    cr_expect_str_eq(files_lost(f), "d/a bytes 512..1024; d/a bytes 1024..1536");
+    cr_expect_str_eq(files_lost(f), "d/a bytes 512..1536");
     cr_expect_eq(files_unsynced(f, files_last(f)), 0);
 }
 
@@ -92,10 +92,11 @@ Test(file_faults, the_report_names_the_first_four_losses) {
     files_unlink(f, "d/b");
     put("b", 0);
     put("b", 1);
-    put("b", 2);
-    cr_expect_eq(crash(0), 6);
+    put("b", 3);
+    put("b", 4);
+    cr_expect_eq(crash(0), 7);
     cr_expect_str_eq(files_lost(f),
-                     "b size 7; the new name d/b; the removal of b; b bytes 0..512; ...");
+                     "b size 7; the new name d/b; the removal of b; b bytes 0..1024; ...");
 }
 
 Test(file_faults, tears_are_limited) {
@@ -115,6 +116,26 @@ Test(file_faults, strict_names_need_a_directory_sync) {
         sync_file();
         crash(0);
         cr_expect_eq(files_open(f, path, 0) == -ENOENT, is_strict);
+    }
+}
+
+Test(file_faults, only_strict_names_overtake_the_emptying_of_a_file) {
+    for (int i = 0; i < 4; i++) {
+        const bool is_strict = i % 2, is_synced = i / 2;
+        files_set_model(f, (struct files_model){.has_strict_names = is_strict});
+        files_mkdir(f, "journal");
+        put("aa", 0);
+        files_write_back(f, files_last(f));
+        files_truncate(f, file, 0);
+        files_unlink(f, "journal");
+        struct files_sync sync;
+        files_sync_directory(f, ".", &sync);
+        if (is_synced) files_complete(f, &sync);
+        files_tear(f, (struct files_tear){.nth = 1});
+        crash(2);
+        const bool has_journal = files_open(f, "journal", 0) != -ENOENT;
+        cr_expect_eq(has_journal, !is_strict && !is_synced);
+        cr_expect_str_eq(letters_in(f), !is_strict && is_synced ? "" : "aa");
     }
 }
 
