@@ -79,8 +79,9 @@ struct machine_command {
     uint32_t client;
     uint64_t serial;
     size_t size; /* Of `text`, without the terminator. */
-    /* The wall clock of the node that applied it first, normally the leader, in microseconds since
-     * 1970. It is the same on every machine, and may be lower than that of an earlier command. */
+    /* The wall clock of the leader when it appended the command, in microseconds since 1970. If it
+     * did not show its log, that of the first node that applied the command. It is the same on every
+     * machine, and may be lower than that of an earlier command. */
     uint64_t time_us;
 };
 

@@ -2,6 +2,7 @@
 #include "check_machine.h"
 
 #include "command.h"
+#include "instance.h"
 #include "replicas.h"
 
 void check_machine_reset(struct checks *k, const struct cluster_config *config) {
@@ -19,6 +20,21 @@ static void start_machine(struct checks *k, const struct observation *o) {
     const struct process *p = &o->cluster->processes[o->node];
     replicas_crash(k->replicas, o->node, o->cluster->store_crashes[o->node]);
     replicas_start(k->replicas, o->node, p->state, p->applied > 0);
+}
+
+/* The new entries of a leader are those of its term that it did not have before. A hosted node shows
+ * them only after the syncs of its event, so they get the clock that it saw in that event. */
+static void append_entries(struct checks *k, const struct observation *o) {
+    const struct instance *in = o->cluster->disks[o->node].instance;
+    if (in != NULL) replicas_set_clocks(k->replicas, in->ambient.monotonic_us, in->ambient.wall_us);
+    uint64_t known = o->before->last_term == o->after->term ? o->before->last : 0;
+    if (known < o->after->snapshot.index) known = o->after->snapshot.index;
+    for (uint64_t index = o->after->last; index > known; index--) {
+        struct node_entry entry = observed_entry(o, index);
+        if (entry.term != o->after->term) return;
+        if (entry.type == NODE_COMMAND)
+            replicas_append(k->replicas, index, entry.term, entry.command);
+    }
 }
 
 /* Sessions and configurations are no commands, and an expired command is not executed. */
@@ -69,8 +85,9 @@ void check_machine_fact(struct checks *k, const struct observation *o) {
     else if (fact->type == FACT_APPLY) apply_entry(k, o);
     else if (fact->type == FACT_SERVE) replicas_query(k->replicas, o->node, fact->u.read.handle);
     else if (fact->type == FACT_RESTORE) restore_machine(k, o);
-    else
+    else if (e->save_chunk)
         replicas_stage(k->replicas, o->node, e->chunk.state, e->chunk.size, e->chunk.offset,
                        e->chunk.length);
+    else append_entries(k, o);
     report_finding(k);
 }

@@ -6,7 +6,9 @@
 
 void comparison_report(struct replicas *r, enum message_id message,
                        struct violation_fields fields) {
-    if (!r->violation.is_found) r->violation = violation_make(message, 0, &fields);
+    if (r->violation.is_found) return;
+    r->violation = violation_make(message, 0, &fields);
+    r->failed_node = (uint32_t)fields.node;
 }
 
 /* ---- calls ---- */
@@ -77,7 +79,7 @@ bool comparison_request(struct replicas *r, uint64_t operation, bool is_question
     dice.context = &r->history;
     size_t size = request_draw(r->impl, &dice.dice, is_question, out);
     checked(r, "draw_bytes", size, REQUEST_SIZE_MAX);
-    if (request_is_valid(r->impl, out))
+    if (request_is_allowed(r->impl, out))
         return is_own || !dice.has_recalled || history_name(&r->history, operation, out);
     struct excerpt drawn = excerpt_of(out->bytes, out->size);
     REPORT(r, MESSAGE_MACHINE_DRAW, .request = drawn.text);

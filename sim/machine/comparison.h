@@ -11,14 +11,12 @@ enum { REFERENCE = 0, SCRATCH = REPLICAS_MAX, MODEL, MACHINES };
 
 /* How far the machine of a node has come, in records. */
 struct position {
-    bool is_lost;     /* Its state is none of the reference: the checks of Raft know why. */
-    uint32_t record;  /* The machine's state. */
-    uint32_t applied; /* What the node has applied. It is lower while the files were ahead. */
-    uint32_t
-        finished;     /* The result of its last completed apply() or load() before the last call. */
-    bool is_changing; /* The last call was one of these, and has led to `record`. */
+    bool is_lost;      /* Its state is none of the reference: the checks of Raft know why. */
+    uint32_t record;   /* The machine's state. */
+    uint32_t applied;  /* What the node has applied. It is lower while the files were ahead. */
+    uint32_t finished; /* After its last completed apply() or load() before the last call. */
+    bool is_changing;  /* The last call was one of these, and has led to `record`. */
     struct buffer staged;
-    char crash[160]; /* How its last incarnation ended; "": it has no files yet. */
 };
 
 struct replicas {
@@ -32,6 +30,7 @@ struct replicas {
     struct position positions[REPLICAS_MAX];
     struct history history;
     struct violation violation;
+    uint32_t failed_node; /* The node that it names, or 0. */
     char reply[MACHINE_REPLY_MAX], again[MACHINE_REPLY_MAX];
     unsigned char saved[MACHINE_BYTES_MAX];
 };

@@ -2,6 +2,8 @@
 #include "directory.h"
 
 #include <errno.h>
+#include <stdio.h>
+#include <string.h>
 
 #include "arena.h"
 #include "choice.h"
@@ -24,10 +26,11 @@ struct operation {
 struct directory {
     struct machine_host host; /* First, because its functions receive this member. */
     struct files *files;
-    bool is_frozen;
+    bool is_frozen, has_named_limit;
     const char *function;    /* Of the last call. */
     uint64_t issued_before;  /* files_last() before it. */
     struct arena operations; /* Its struct operation, in order. */
+    struct directory_crashes crashes;
 };
 
 /* ---- the calls ---- */
@@ -41,9 +44,19 @@ static bool add(struct machine_host *h, struct operation operation) {
     return room != NULL;
 }
 
+/* An errno alone would not show that the cause is the simulator. The machine may abort at once, so the
+ * words cannot wait for a finding. */
+static void name_limit(struct directory *d) {
+    const char *limit = files_take_limit(d->files);
+    if (limit == NULL || d->has_named_limit) return;
+    d->has_named_limit = true;
+    fprintf(stderr, "raftsim: a file call of the state machine fails at the limit of %s\n", limit);
+}
+
 /* Without memory, a change merely cannot be separated from the next one. */
 static int64_t changed(struct machine_host *h, int64_t result) {
     if (result >= 0) add(h, (struct operation){.issued = files_last(files_of(h))});
+    else name_limit((struct directory *)h);
     return result;
 }
 
@@ -56,7 +69,7 @@ static int file_open(struct machine_host *h, const char *path, uint32_t flags) {
     if (is_frozen(h)) return -EIO;
     uint64_t before = files_last(files_of(h));
     int file = files_open(files_of(h), path, flags);
-    return files_last(files_of(h)) == before ? file : (int)changed(h, file);
+    return file >= 0 && files_last(files_of(h)) == before ? file : (int)changed(h, file);
 }
 
 static int file_close(struct machine_host *h, int file) { return files_close(files_of(h), file); }
@@ -149,6 +162,7 @@ void directory_set_model(struct directory *d, struct files_model model) {
 
 void directory_clear(struct directory *d) {
     files_clear(d->files);
+    d->crashes.count = 0;
     d->operations.size = 0;
 }
 
@@ -199,13 +213,24 @@ static uint32_t choose_kept(struct directory *d, uint64_t issued, struct directo
     return files_choose_crash(d->files, issued, &choices, 0);
 }
 
-bool directory_crash(struct directory *d, struct directory_crash crash, struct text *event) {
+static struct text begin_description(struct directory_crashes *c) {
+    if (c->count == DIRECTORY_CRASHES_MAX)
+        memmove(c->texts, c->texts + 1, --c->count * sizeof c->texts[0]);
+    return text_begin(c->texts[c->count++], sizeof c->texts[0]);
+}
+
+const struct directory_crashes *directory_crashes(const struct directory *d) { return &d->crashes; }
+
+bool directory_crash(struct directory *d, struct directory_crash crash) {
     size_t count = operation_count(d), done = count - crash.undone % (count + 1);
     uint64_t issued = complete(d, done);
     files_crash(d->files, issued, choose_kept(d, issued, crash));
-    text_add(event, crash.is_power_loss ? "a power loss" : "a kill");
+    if (crash.is_power_loss)
+        files_write_back(d->files, issued); /* What it has spared is durable. */
+    struct text event = begin_description(&d->crashes);
+    text_add(&event, crash.is_power_loss ? "a power loss" : "a kill");
     if (done < count)
-        text_add(event, " before file operation %zu of %zu in %s()", done + 1, count, d->function);
-    if (files_lost(d->files)[0] != 0) text_add(event, " that lost %s", files_lost(d->files));
+        text_add(&event, " before file operation %zu of %zu in %s()", done + 1, count, d->function);
+    if (files_lost(d->files)[0] != 0) text_add(&event, " that lost %s", files_lost(d->files));
     return done == count;
 }

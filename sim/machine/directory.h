@@ -20,6 +20,13 @@ struct directory_crash {
 };
 struct directory_crash directory_random_crash(uint64_t random);
 
+/* Descriptions of the last crashes of a directory, from the oldest one. */
+enum { DIRECTORY_CRASHES_MAX = 4, DIRECTORY_CRASH_SIZE = 280 };
+struct directory_crashes {
+    uint32_t count;
+    char texts[DIRECTORY_CRASHES_MAX][DIRECTORY_CRASH_SIZE];
+};
+
 struct directory;
 
 /* NULL: there is no memory. */
@@ -33,8 +40,10 @@ void directory_clear(struct directory *d);
 struct machine_host *directory_begin_call(struct directory *d, const char *function);
 /* Makes all changes fail until the next call begins. */
 void directory_freeze(struct directory *d);
-/* Closes all files, leaves them as the crash does, and adds a description of it to `event`. Returns
- * true if the last call was complete. */
-bool directory_crash(struct directory *d, struct directory_crash crash, struct text *event);
+/* Closes all files, leaves them as the crash does, and describes it. Returns true if the last call
+ * was complete. */
+bool directory_crash(struct directory *d, struct directory_crash crash);
+/* The crashes since the files were removed. */
+const struct directory_crashes *directory_crashes(const struct directory *d);
 
 #endif

@@ -20,10 +20,11 @@ void history_free(struct history *h) {
     free(h->bytes.data);
     free(h->record_memory.data);
     free(h->name_memory.data);
+    free(h->timestamp_memory.data);
 }
 
 void history_clear(struct history *h) {
-    h->bytes.size = h->record_count = h->name_count = 0;
+    h->bytes.size = h->record_count = h->name_count = h->timestamp_count = 0;
     h->failure = NULL;
 }
 
@@ -62,6 +63,14 @@ bool history_name(struct history *h, uint64_t operation, const struct request *r
     return true;
 }
 
+bool history_stamp(struct history *h, const struct timestamp *timestamp) {
+    if (!buffer_reserve(&h->timestamp_memory, (h->timestamp_count + 1) * sizeof *timestamp))
+        return fail(h, "cannot store the timestamp of a command: out of memory");
+    h->timestamps = (void *)h->timestamp_memory.data;
+    h->timestamps[h->timestamp_count++] = *timestamp;
+    return true;
+}
+
 uint32_t history_find(const struct history *h, uint64_t state) {
     for (uint32_t i = h->record_count; i-- > 0;)
         if (h->records[i].state == state) return i;
@@ -71,6 +80,16 @@ uint32_t history_find(const struct history *h, uint64_t state) {
 struct name *history_find_name(const struct history *h, uint64_t operation) {
     for (uint32_t i = 0; i < h->name_count; i++)
         if (h->names[i].operation == operation) return &h->names[i];
+    return NULL;
+}
+
+const struct timestamp *history_find_timestamp(const struct history *h,
+                                               const struct replica_entry *entry) {
+    for (uint32_t i = h->timestamp_count; i-- > 0;) {
+        const struct timestamp *t = &h->timestamps[i];
+        if (t->index != entry->index || t->operation != entry->operation) continue;
+        if (entry->term == 0 || t->term == entry->term) return t;
+    }
     return NULL;
 }
 

@@ -36,11 +36,18 @@ struct name {
     struct span reply;
 };
 
+/* A command that a leader has appended, which may never be committed. */
+struct timestamp {
+    uint64_t index, term, operation;
+    uint64_t time_us;
+};
+
 struct history {
-    struct buffer bytes, record_memory, name_memory;
+    struct buffer bytes, record_memory, name_memory, timestamp_memory;
     struct record *records;
     struct name *names;
-    uint32_t record_count, name_count;
+    struct timestamp *timestamps;
+    uint32_t record_count, name_count, timestamp_count;
     const char *failure; /* Why something could not be stored, as a literal; or NULL. */
 };
 
@@ -51,11 +58,15 @@ void history_clear(struct history *h);
 bool history_keep(struct history *h, const void *data, size_t size, struct span *out);
 bool history_add(struct history *h, const struct record *record);
 bool history_name(struct history *h, uint64_t operation, const struct request *request);
+bool history_stamp(struct history *h, const struct timestamp *timestamp);
 
 /* Returns the last record of that state, or record_count if there is none. */
 uint32_t history_find(const struct history *h, uint64_t state);
 /* Returns the first name of the operation, or NULL. */
 struct name *history_find_name(const struct history *h, uint64_t operation);
+/* Returns the last timestamp of that entry, or NULL. An entry of term 0 matches any term. */
+const struct timestamp *history_find_timestamp(const struct history *h,
+                                               const struct replica_entry *entry);
 /* The function `recall` of struct request_dice. */
 bool history_recall(const void *history, uint32_t age, struct machine_exchange *out);
 

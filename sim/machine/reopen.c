@@ -1,12 +1,9 @@
 /* reopen.c - crashes and restarts machines that have files. */
 #include "reopen.h"
 
-#include "text.h"
-
 void reopen_crash(struct replicas *r, uint32_t node, struct directory_crash crash) {
     struct position *p = &r->positions[node];
-    struct text event = text_begin(p->crash, sizeof p->crash);
-    if (directory_crash(r->machines[node].directory, crash, &event) && p->is_changing)
+    if (directory_crash(r->machines[node].directory, crash) && p->is_changing)
         p->finished = p->record;
     p->is_changing = false;
 }
@@ -18,11 +15,17 @@ static uint32_t record_at(const struct history *h, uint64_t index) {
     return record;
 }
 
+static const char *last_crash(const struct directory *d) {
+    const struct directory_crashes *crashes = d != NULL ? directory_crashes(d) : NULL;
+    return crashes != NULL && crashes->count > 0 ? crashes->texts[crashes->count - 1]
+                                                 : "a start without files";
+}
+
 /* A state that was only recovered need not be durable, because a kill leaves unsynced writes visible.
  * Only a completed apply() or load() makes a promise. */
 void reopen_check(struct replicas *r, uint32_t node) {
     struct position *p = &r->positions[node];
-    const char *event = p->crash[0] != 0 ? p->crash : "a start without files";
+    const char *event = last_crash(r->machines[node].directory);
     if (!comparison_start(r, node, event)) return;
     uint64_t index = replica_applied(comparison_machine(r, node));
     p->record = record_at(&r->history, index);

@@ -113,7 +113,6 @@ void replicas_wipe(struct replicas *r, uint32_t node) {
     p->is_changing = false;
     p->finished = 0;
     p->staged.size = 0;
-    p->crash[0] = 0;
 }
 
 /* Loads a snapshot, which must restore the state of the record. A machine whose files have brought it
@@ -184,9 +183,15 @@ void replicas_restore(struct replicas *r, uint32_t node, uint64_t state) {
 
 /* ---- commands ---- */
 
+void replicas_append(struct replicas *r, uint64_t index, uint64_t term, uint64_t operation) {
+    history_stamp(&r->history, &(struct timestamp){index, term, operation, r->wall_us});
+}
+
 static bool advance_reference(struct replicas *r, uint64_t state,
                               const struct replica_entry *entry) {
-    struct record record = {.state = state, .time_us = r->wall_us, .entry = *entry};
+    const struct timestamp *stamp = history_find_timestamp(&r->history, entry);
+    struct record record = {
+        .state = state, .time_us = stamp != NULL ? stamp->time_us : r->wall_us, .entry = *entry};
     struct request command;
     if (!comparison_request(r, entry->operation, false, &command) ||
         !history_keep(&r->history, command.bytes, command.size, &record.command))
@@ -319,6 +324,8 @@ static void describe_replica(struct replicas *r, uint32_t node, uint32_t record,
 
 void replicas_describe(struct replicas *r, struct replica_states *out) {
     if (!r->violation.is_found || r->history.record_count == 0) return;
+    const struct directory *files = r->machines[r->failed_node].directory;
+    if (files != NULL) out->crashes = *directory_crashes(files);
     for (uint32_t node = 0; node < r->node_end; node++) {
         const struct position *p = &r->positions[node];
         if (!r->machines[node].is_running || p->is_lost) continue;

@@ -48,6 +48,9 @@ void replicas_wipe(struct replicas *r, uint32_t node);
 /* The node begins with an empty machine, or with that of its snapshot, unless its files hold a later
  * state. A machine that still runs is killed first. */
 void replicas_start(struct replicas *r, uint32_t node, uint64_t state, bool has_snapshot);
+/* A leader appends a command, which gets its wall clock as the timestamp. Without this call, a command
+ * gets that of the first node that applies it. */
+void replicas_append(struct replicas *r, uint64_t index, uint64_t term, uint64_t operation);
 void replicas_apply(struct replicas *r, uint32_t node, const struct replica_entry *entry);
 /* A chunk of a snapshot has arrived. The snapshot has `size` bytes for the node, which knows no
  * others; the chunk has the same share of the bytes of the machine. */
@@ -66,7 +69,8 @@ struct replica_states {
         uint64_t index; /* The log index of its last command, or 0. */
         /* The output of describe(), or else of save(), in the notation of excerpt.h. */
         char text[200];
-    } nodes[REPLICAS_MAX]; /* Element 0 is the reference. */
+    } nodes[REPLICAS_MAX];            /* Element 0 is the reference. */
+    struct directory_crashes crashes; /* Of the files of the node that the violation names. */
 };
 /* Leaves `out` unchanged if there is no violation. */
 void replicas_describe(struct replicas *r, struct replica_states *out);

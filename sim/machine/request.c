@@ -48,7 +48,7 @@ size_t request_draw(const struct machine_impl *impl, struct machine_dice *dice, 
 
 static bool is_plain(char c) { return (unsigned char)c >= ' ' && c != 0x7f && c != '"'; }
 
-bool request_is_valid(const struct machine_impl *impl, const struct request *request) {
+bool request_is_allowed(const struct machine_impl *impl, const struct request *request) {
     for (size_t i = 0; impl->version == 1 && i < request->size; i++)
         if (!is_plain(request->bytes[i])) return false;
     return request->size > 0;

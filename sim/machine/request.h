@@ -29,7 +29,7 @@ struct request_dice request_dice(uint32_t seed, uint64_t operation, bool is_ques
 size_t request_draw(const struct machine_impl *impl, struct machine_dice *dice, bool is_question,
                     struct request *out);
 /* True if the machine's version of machine.h allows the request. */
-bool request_is_valid(const struct machine_impl *impl, const struct request *request);
+bool request_is_allowed(const struct machine_impl *impl, const struct request *request);
 
 void request_print(const struct machine_impl *impl, const struct request *request,
                    char text[REQUEST_NOTATION_SIZE]);

@@ -56,7 +56,7 @@ static bool draw_text(const struct shrinker *k, text_id recorded, bool is_query,
     struct request request;
     request_draw(impl, &dice.dice, is_query, &request);
     request_print(impl, &request, text);
-    return request_is_valid(impl, &request);
+    return request_is_allowed(impl, &request);
 }
 
 bool simplify_commands_query(struct shrinker *k, text_id recorded, char text[COMMAND_NAME_SIZE]) {

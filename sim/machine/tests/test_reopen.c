@@ -11,6 +11,7 @@
 
 static enum { CORRECT, NO_SYNC, TWO_WRITES, NEEDS_CONTENT, WRONG_INDEX } mistake;
 static uint32_t applies, loads, running, opened_node;
+static uint64_t recovered;
 
 struct counter {
     struct {
@@ -29,6 +30,7 @@ static const char *open_counter(void *machine, struct machine_host *host) {
     bool exists = c->file >= 0;
     if (!exists) c->file = host->open(host, "state", MACHINE_CREATE);
     int64_t size = host->pread(host, c->file, &c->state, sizeof c->state, 0);
+    recovered = c->state.count;
     if (mistake == WRONG_INDEX && size > 0) c->state.index += 100;
     return mistake == NEEDS_CONTENT && exists && size == 0 ? "the file is empty" : NULL;
 }
@@ -142,6 +144,24 @@ Test(reopen, a_kill_keeps_an_unsynced_write_and_a_power_loss_does_not) {
     cr_assert_eq(applies, 1);
     cr_assert_str_empty(play(3, (struct directory_crash){.undone = 1, .is_power_loss = true}, 0));
     cr_assert_eq(applies, 2);
+}
+
+Test(reopen, a_write_that_survives_a_power_loss_is_durable) {
+    mistake = NO_SYNC;
+    counter.supports = 0;
+    for (uint16_t seed = 1; seed < 50; seed++) {
+        replicas_reset(r, 0);
+        replicas_start(r, 1, 0, false);
+        execute(1, 1);
+        uint64_t counts[2];
+        for (int i = 0; i < 2; i++) {
+            struct directory_crash crash = {.is_power_loss = true, .seed = i == 0 ? seed : 0};
+            replicas_crash(r, 1, crash);
+            replicas_start(r, 1, 0, false);
+            counts[i] = recovered;
+        }
+        cr_assert_eq(counts[0], counts[1], "seed %u", seed);
+    }
 }
 
 Test(reopen, a_lost_command_is_a_finding_only_if_the_store_is_declared_durable) {

@@ -34,7 +34,7 @@ Test(request, only_escapes_are_special) {
     cr_assert_str_eq(request.bytes, "\\n\"\xc3\xa4\\x4");
     request_print(&second, &request, text);
     cr_assert_str_eq(text, "\\n\\x22\xc3\xa4\\x4");
-    cr_assert(request_is_valid(&second, &request) && !request_is_valid(&first, &request));
+    cr_assert(request_is_allowed(&second, &request) && !request_is_allowed(&first, &request));
     cr_assert(request_notations_agree("\\x22a", 5, "\"a", 2));
     cr_assert_not(request_notations_agree("\\x22a", 5, "\"", 1));
 }
