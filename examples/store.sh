@@ -29,9 +29,10 @@ mistake() {
     sed "$script" "$name.c" >wrong.c
     if cmp -s wrong.c "$name.c"; then echo "FAILED: $script changes nothing"; exit 1; fi
     sed -n "s/$name\.c/wrong.c/; s/lib$name/libwrong/; 1p" lines | sh -e
-    if raftsim run --machine ./libwrong.so "$@" >out; then echo "FAILED: $script: nothing is found"; exit 1; fi
+    if raftsim run --machine ./libwrong.so "$@" >out 2>&1; then echo "FAILED: $script: nothing is found"; exit 1; fi
     grep -q "$text" out || { echo "FAILED: $script: does not say $text"; head -n 9 out; exit 1; }
     raftsim replay raftsim-out/*.scn >replayed || { cat replayed; exit 1; }
+    mv raftsim-out/*.scn shrunk.scn
     rm -r raftsim-out
 }
 case $name in
@@ -45,16 +46,16 @@ leases)
 sqlite)
     cc -Wall -Wextra -Werror test.c sqlite.c -lsqlite3 -o unit
     ./unit
-    sed '/^ *sync_database(d/d' sqlite.c >unsynced.c
-    sed -n 's/sqlite\.c/unsynced.c/; s/libsqlite/libunsynced/; 1p' lines | sh -e
-    raftsim replay killed-rollback.scn --node raft --machine ./libunsynced.so --expect machine-state
-    raftsim replay killed-rollback.scn --node raft --machine ./libsqlite.so
+    raftsim replay killed-rollback.scn killed-rollback-strict.scn --node raft --machine ./libsqlite.so
     sed -n '1s/$/ -DWAL/; s/libsqlite/libwal/; p' lines | sh -e >out || { cat out; exit 1; }
+    mistake 'at the limit of 256 open files' 's/^    char verdict.*/&\nwhile (host->open(host, "leak", MACHINE_CREATE) > 0) continue;/'
     mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + random() %% 2)/"
     mistake 'a call of gettimeofday()' "s/('%c', %u, %u.5)/('%c', %u, %u || datetime('now'))/"
     mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/'
     mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/; s/^#ifdef WAL/#if 1/'
     mistake 'interrupt n. store' 's/"UPDATE raft SET applied = %llu; COMMIT"/"COMMIT; UPDATE raft SET applied = %llu"/'
+    # One node shows that, without membership changes or other faults.
+    if grep -v '#.*\|^title' shrunk.scn | grep 'n[2-9]\|undo [0-9][0-9]'; then echo "FAILED: the scenario is not minimal"; exit 1; fi
     ;;
 esac
 echo "$name holds, and its mistakes are found"

@@ -130,6 +130,7 @@ static void drop_pairs(struct shrinker *k) {
 void shrink_run(struct shrinker *k) {
     size_t before;
     simplify_hosted(k);
+    simplify_machine(k);
     drop_kinds(k);
     drop_schedules(k, 0, k->scenario.statement_count);
     do {

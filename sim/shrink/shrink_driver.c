@@ -182,9 +182,13 @@ static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator
     if (impl != NULL) a.reference = &reference;
     a.shrinker.voters_min = USUAL_VOTERS;
     bool may_stall = scenario_find(&recorded->scenario, FORM_CALM) != NULL;
+    const struct shrink_input original = r->input;
     if (may_stall && r->input.impl->host != NULL) screen_stall(&a, recorded);
     else shorten_run(&a, recorded);
     shrink(&a, recorded);
+    /* If the actions of a shortened run do not reproduce its failure, the other strategies get the
+     * original one. */
+    if (r->state->version == 0) r->input = original;
     for (int strategy = 1; strategy < STRATEGIES && r->state->length_first <= STATEMENTS_MAX;
          strategy++) {
         a.shrinker.counts_packets = strategy & 1;

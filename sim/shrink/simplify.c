@@ -54,8 +54,9 @@ static void drop_syncs(struct shrinker *k) {
     bool is_manual = false, is_hosted = k->simulator->cluster->impl->host != NULL;
     for (size_t i = 0; i < count; i++) {
         struct statement *s = &k->candidate[i];
-        bool is_disk =
-            s->form == FORM_SET && strcmp(scenario_text(&k->scenario, s->name), "disk") == 0;
+        bool is_disk = s->form == FORM_SET &&
+                       strcmp(scenario_text(&k->scenario, s->name), "disk") == 0 &&
+                       strcmp(scenario_text(&k->scenario, s->value), "manual") == 0;
         is_manual = is_manual || is_disk;
         if (is_disk || s->form == FORM_SYNC || (is_hosted && s->form == FORM_CONTINUE))
             s->form = FORM_COUNT;
@@ -164,6 +165,59 @@ static void drop_nodes(struct shrinker *k) {
     }
 }
 
+/* ---- one node for a state machine ---- */
+
+/* Appends to the candidate. A count that reaches that of the scenario means that it is too long. */
+static void append(struct shrinker *k, size_t *count, struct statement s) {
+    if (*count < k->scenario.statement_count) k->candidate[(*count)++] = s;
+}
+
+static void append_election(struct shrinker *k, size_t *count, node_id id) {
+    append(k, count, (struct statement){.form = FORM_TIMEOUT, .node = id});
+    append(k, count, (struct statement){.form = FORM_SETTLE});
+}
+
+static bool affects_machine(const struct statement *s) {
+    return s->form == FORM_CRASH || s->form == FORM_STORE_KILL ||
+           s->form == FORM_STORE_POWER_LOSS || s->form == FORM_RESTART || s->form == FORM_SNAPSHOT;
+}
+
+/* The node leads, gets all requests, and keeps its own crashes and snapshots. Nothing else happens. */
+static bool try_as_leader(struct shrinker *k, node_id id) {
+    size_t count = 0;
+    bool leads = false, is_down = false;
+    for (size_t i = 0; i < k->scenario.statement_count; i++) {
+        struct statement s = k->scenario.statements[i];
+        if (s.form == FORM_CRASH || s.form == FORM_CRASH_BEFORE || s.form == FORM_STOP)
+            s = (struct statement){.form = FORM_CRASH, .node = s.node};
+        bool is_request = s.form == FORM_PROPOSE || s.form == FORM_OPEN || s.form == FORM_READ;
+        if (grammar_table[s.form].kind == KIND_HEAD) {
+            append(k, &count, s);
+        } else if (is_request && !is_down) {
+            if (!leads) append_election(k, &count, id);
+            leads = true;
+            s.node = id;
+            append(k, &count, s);
+            append(k, &count, (struct statement){.form = FORM_SETTLE});
+        } else if (s.node == id && affects_machine(&s)) {
+            append(k, &count, s);
+            if (s.form == FORM_CRASH) leads = false;
+            if (s.form == FORM_CRASH || s.form == FORM_RESTART) is_down = s.form == FORM_CRASH;
+        }
+    }
+    return count < k->scenario.statement_count && shrink_try(k, count);
+}
+
+/* A state machine sees only commands, snapshots and crashes. The elections and membership changes that
+ * have brought them to its node depend on each other, and cannot be removed one by one. */
+void simplify_machine(struct shrinker *k) {
+    if (k->failure.signal_number != 0 || check_table[k->failure.check].group != CHECK_GROUP_MACHINE)
+        return;
+    uint64_t voters = scenario_find(&k->scenario, FORM_CLUSTER)->count;
+    for (node_id id = 1; id <= voters; id++)
+        if (try_as_leader(k, id)) return;
+}
+
 /* ---- many statements in one ---- */
 
 static bool is_passive(const struct statement *s) {
@@ -211,8 +265,10 @@ static bool lower(struct statement *s, int rule) {
                        : s->count;
         break;
     case 2:
-        if (s->form != FORM_CRASH_BEFORE && s->form != FORM_STOP) break;
-        s->form = FORM_CRASH;
+        if (s->form == FORM_STORE_POWER_LOSS) s->form = FORM_STORE_KILL;
+        else if (s->form == FORM_CRASH_BEFORE || s->form == FORM_STOP || s->form == FORM_SYNC_FAIL)
+            s->form = FORM_CRASH;
+        else break;
         s->word = 0;
         s->nth = 0;
         break;
@@ -274,7 +330,21 @@ static text_id round_value(struct scenario *s, const struct statement *line) {
     return scenario_add_text(s, value, strlen(value));
 }
 
+/* A campaign draws the count of `undo` without knowing the operations of the call, so it often wraps
+ * around. */
+static void lower_undo(struct shrinker *k, size_t i) {
+    enum { TRIALS_MAX = 64 };
+    const struct statement s = k->scenario.statements[i];
+    if (s.form != FORM_STORE_KILL && s.form != FORM_STORE_POWER_LOSS) return;
+    for (uint64_t undone = 0; undone < s.count && undone < TRIALS_MAX; undone++) {
+        size_t count = copy_all(k);
+        k->candidate[i].count = undone;
+        if (shrink_try(k, count)) return;
+    }
+}
+
 void simplify_numbers(struct shrinker *k) {
+    for (size_t i = 0; i < k->scenario.statement_count; i++) lower_undo(k, i);
     for (size_t i = 0; i < k->scenario.statement_count; i++) {
         size_t count = copy_all(k);
         struct statement *s = &k->candidate[i];
@@ -330,6 +400,7 @@ size_t simplify_weight(const struct scenario *s) {
 
 void simplify_run(struct shrinker *k) {
     simplify_hosted(k);
+    simplify_machine(k);
     lower_compaction(k);
     drop_times_of(k, 0, k->scenario.statement_count);
     drop_syncs(k);

@@ -16,5 +16,8 @@ size_t simplify_weight(const struct scenario *s);
 /* For a hosted node, replaces its ticks by `timeout` and `heartbeat`, and its syncs by a disk that
  * needs none. simplify_run() includes it. */
 void simplify_hosted(struct shrinker *k);
+/* For a finding in a state machine, tries a scenario with one leader and a network without faults.
+ * simplify_run() includes it, too. */
+void simplify_machine(struct shrinker *k);
 
 #endif

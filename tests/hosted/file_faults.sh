@@ -51,6 +51,11 @@ sample trusting '/result = host->sync(host, log->file);/d'
 finds trusting
 has shrunk.scn "still unsynced"
 
+# The core's own storage code: an unsynced mark is only a problem if a kill leaves it to the next start.
+exits 1 run --node mutant:ST09 --seeds 1..20000 -j 1 --out killed
+tr '\n' ' ' <"$(echo killed/*.scn)" >statements
+matches statements 'set disk files.*interrupt n[0-9] write [0-9] kill.*interrupt n[0-9] write [0-9] power-loss'
+
 # ---- opt-in faults ----
 
 sample nameless 's/result : record_log_sync_name(log)/result : 0/'
@@ -65,7 +70,7 @@ export REWRITES=1
 expect_json 0 'summary.sometimes | .["write fails"] > 20 and .["disk full"] > 20' \
     run --node ./careful.so --seeds 1..200 --profile crashy --set file-errors=on --sometimes
 
-finds correct --set file-corruption=on
+finds correct --set file-corruption=on --check committed-durability
 matches shrunk.scn 'corrupt n[0-9] sector'
 
 # scenario STATEMENT... - the statements follow the election of n1.

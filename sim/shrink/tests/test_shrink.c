@@ -241,27 +241,33 @@ Test(shrink, slow_leader_is_no_stall) {
     cr_expect(!signature_matches(&stall, &run));
 }
 
-/* Goal: a stall that depends on the timers at the end of the faults can be shrunk. Method: when the
- * calm phase of this run is played with other timers, it reaches its goals. */
+/* Goal: a stall that depends on the timers at the end of the faults can be shrunk. Method: many
+ * stalls, of which some reach their goals if their calm phase is played with other timers. */
 Test(shrink, stall_that_needs_its_timers) {
+    enum { STALLS = 8, SEEDS_MAX = 20000 };
     static struct shrinker k;
     struct profile_request request = {.profile = PROFILE_SWARM,
                                       .nodes_min = 3,
                                       .nodes_max = 5,
                                       .steps = 1000,
                                       .log_max = node_find("mutant:L03")->log_max};
-    struct cluster_config config;
-    struct choice_odds odds;
-    struct choices choices;
-    struct recording r;
     cr_assert(simulator_new(&faulty, node_find("mutant:L03"), CHECK_ALL));
-    profile_draw(&request, 482, &config, &odds);
-    choices_random(&choices, 482, &odds, NULL);
-    recording_of_run(&faulty, &config, &choices, "A run", &r);
-    cr_assert(r.failure.is_found && r.failure.check == CHECK_PROGRESS);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
-    struct scenario s = shrink_end(&k);
-    scenario_free(&s);
+    for (uint64_t seed = 1, stalls = 0; stalls < STALLS; seed++) {
+        struct cluster_config config;
+        struct choice_odds odds;
+        struct choices choices;
+        struct recording r;
+        cr_assert_leq(seed, SEEDS_MAX);
+        profile_draw(&request, seed, &config, &odds);
+        choices_random(&choices, seed, &odds, NULL);
+        recording_of_run(&faulty, &config, &choices, "A run", &r);
+        if (r.failure.is_found && r.failure.check == CHECK_PROGRESS) {
+            stalls++;
+            cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
+            r.scenario = shrink_end(&k);
+        }
+        scenario_free(&r.scenario);
+    }
     simulator_free(&faulty);
 }
 
@@ -316,46 +322,44 @@ static void ignore_progress(void *context, const struct shrink_result *result) {
     (void)result;
 }
 
-/* Shrinks the run of the seed in a process of its own. The caller frees the result. */
-static struct shrink_result shrink_seed(const char *node, uint64_t seed) {
-    struct choice_odds odds;
+/* Shrinks the scenario in a process of its own, and frees it. The caller frees the result. */
+static struct shrink_result shrink_with_driver(const char *node, struct scenario *s) {
     struct shrink_result result;
     struct shrink_input input = {.impl = node_find(node),
                                  .reference = node_find("raft"),
                                  .enabled = CHECK_ALL,
-                                 .title = "A run"};
-    struct profile_request request = {.profile = PROFILE_MIXED,
-                                      .nodes_min = 3,
-                                      .nodes_max = 5,
-                                      .steps = 1000,
-                                      .log_max = input.impl->log_max};
-    profile_draw(&request, seed, &input.config, &odds);
-    choices_random(&input.choices, seed, &odds, NULL);
+                                 .scenario = s,
+                                 .seed = 1};
     cr_assert(shrink_driver_run(&input, ignore_progress, NULL, &result));
     cr_assert(result.text != NULL && !result.has_died && !result.is_cut_short);
+    scenario_free(s);
     return result;
 }
 
-/* Goal: the shortest result of all strategies is kept. Method: a run whose first strategy ends at 11
- * statements. */
+/* Goal: the shortest result of all strategies is kept. It has three voters, since different bugs look
+ * alike with two. Method: a wrong quorum, whose first strategy ends at a longer scenario. */
 Test(shrink, run_tries_all_strategies) {
-    struct shrink_result r = shrink_seed("mutant:S07", 333);
-    cr_expect_eq(r.state->length, 6, "%zu statements", r.state->length);
+    struct scenario s;
+    cr_assert(scenario_load(RECORDED "/C01.scn", &s, stderr));
+    struct shrink_result r = shrink_with_driver("mutant:C01", &s);
+    cr_expect_eq(r.state->length, 4, "%zu statements", r.state->length);
+    cr_expect(strstr(r.text, "cluster 3\n") != NULL, "%s", r.text);
     shrink_result_free(&r);
 }
 
-/* Goal: a scenario has three voters, since different bugs look alike with two, unless it is much
- * shorter with fewer. Method: a wrong quorum, which would show with two, too; and a leader that
+/* Goal: a scenario has fewer than three voters if that makes it much shorter. Method: a leader that
  * commits nothing when it is alone. */
-Test(shrink, three_voters_are_better_than_two) {
-    const struct {
-        const char *node, *cluster;
-    } cases[] = {{"mutant:C01", "cluster 3\n"}, {"mutant:C10", "cluster 1\n"}};
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct shrink_result r = shrink_seed(cases[i].node, i == 0 ? 2 : 35);
-        cr_expect(strstr(r.text, cases[i].cluster) != NULL, "%s", r.text);
-        shrink_result_free(&r);
-    }
+Test(shrink, one_voter_is_enough_if_that_is_much_shorter) {
+    static const char text[] =
+        "cluster 3\nmode manual\ntimeout n1\nsettle\n"
+        "reconfigure {n1 n2} via n1\nsettle\nreconfigure {n1} via n1\nsettle\n"
+        "propose n1 \"x=1\"\nliveness within 20s\n";
+    struct scenario s;
+    struct scenario_errors errors;
+    cr_assert(scenario_parse(text, strlen(text), &s, &errors));
+    struct shrink_result r = shrink_with_driver("mutant:C10", &s);
+    cr_expect(strstr(r.text, "cluster 1\n") != NULL, "%s", r.text);
+    shrink_result_free(&r);
 }
 
 /* Goal: a failure that needs its time can be shrunk, and keeps only the times that it needs. */
