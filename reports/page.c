@@ -121,6 +121,13 @@ static void write_machines(struct json_writer *w, const struct replica_states *s
     json_close(w);
 }
 
+static void write_store_crashes(struct json_writer *w, const struct replica_states *states) {
+    json_begin_array(w, "storeCrashes");
+    for (uint32_t i = 0; states != NULL && i < states->crashes.count; i++)
+        put_text(w, NULL, states->crashes.texts[i]);
+    json_close(w);
+}
+
 static void write_about(struct json_writer *w, const struct page_run *run) {
     const struct report_about *a = run->about;
     const struct timeline *t = run->timeline;
@@ -144,6 +151,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     put_text(w, "check", a->check);
     write_violation(w, &a->violation);
     write_machines(w, a->machines);
+    write_store_crashes(w, a->machines);
     json_put_uint(w, "crashedNode", a->crashed_node);
     json_put_bool(w, "failed", a->has_failed);
     json_put_uint(w, "step", a->step);

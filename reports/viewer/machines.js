@@ -26,11 +26,29 @@ function lastLoad(run, node) {
   return { row, text, hasSnapshot: snapshot > 0 };
 }
 
-// Returns a caption for the event in which the failing node last loaded a snapshot.
+// Returns the last restarts of the failing node in which its store opened its own files, with the crash before each.
+/** @param {Run} run @returns {{ row: number, crash: string }[]} */
+function reopenings(run) {
+  /** @type {string[]} */
+  const crashes = run.about.storeCrashes;
+  const node = failingNode(run), rows = Array.from(run.loads.rows).filter((_, at) => run.loads.nodes[at] === node << 1);
+  return crashes.map((crash, i) => ({ row: rows[rows.length - crashes.length + i], crash })).filter(({ row }) => row !== undefined);
+}
+
+// Returns captions for those restarts, and for the event in which the failing node last loaded a snapshot.
 /** @param {Run} run */
 function machineTurns(run) {
-  const node = failingNode(run), load = run.about.check.startsWith('machine-') && lastLoad(run, node);
-  return load && load.hasSnapshot ? [{ row: load.row, above: load.row + 1, text: `n${node} ${load.text}.` }] : [];
+  if (!run.about.check.startsWith('machine-')) return [];
+  const node = failingNode(run), load = lastLoad(run, node);
+  const turns = reopenings(run).map(({ row, crash }) => ({ row, text: `The store of n${node} opens its files after ${crash}.` }));
+  if (load?.hasSnapshot && !turns.some(({ row }) => row === load.row)) turns.push({ row: load.row, text: `n${node} ${load.text}.` });
+  return turns.map(turn => ({ ...turn, above: turn.row + 1 }));
+}
+
+/** @param {Run} run */
+function storeCrashesCard(run) {
+  const lines = reopenings(run).map(({ row, crash }) => ['The restart at ', stepLink(run, row), ` follows ${crash}.`]);
+  return lines.length > 0 && wideCard(`Last crashes of the store of n${failingNode(run)}`, ...lines);
 }
 
 /** @param {Run} run */
@@ -62,17 +80,28 @@ function causeCard(run, node, message) {
     isCopyAsked && `The expected reply came from a copy of the reference that loaded the state of entry ${state.index}, so that reply may be the wrong one.`,
     message.endsWith('retry') && 'The command is a retry, which must get its original reply and change nothing.'].filter(Boolean);
   if (lines.length > 0) return card('Likely cause', ...lines);
+  if (reopenings(run).length > 0) return card('Likely cause', 'The store recovered from its files. Check that save() covers all that they hold.');
   return card('No snapshot is involved', load && [`n${node} ${load.text} at `, stepLink(run, load.row), '.'],
     run.about.check === 'machine-invariant' ? 'Look at the last command that it executed.'
       : 'Look for state outside the machine, nondeterminism, or an earlier retry or query that changed it.');
 }
 
+/** @type {Record<string, (fields: Record<string, any>) => (string | (string | Node)[])[]>} */
+const RECOVERIES = {
+  'recovery-failed': ({ reason }) => ['open() failed', reason],
+  'wrong-state-recovered': ({ index, actual, expected }) => [`applied() returned ${index}`, ['Got ', make('code', {}, `"${actual}"`)],
+    ['Expected ', make('code', {}, `"${expected}"`)], 'The state and its index must become durable together.'],
+  'durable-command-lost': ({ index, previous }) => [`applied() returned ${index}`, `Entry ${previous} was complete, and MACHINE_IS_DURABLE promises to keep it.`],
+  'unknown-index-recovered': ({ index, last }) => [`applied() returned ${index}`, `No machine has got an entry after ${last}.`] };
+
 /** @param {Run} run @param {number} row @param {Record<string, any>} fields @param {string} message */
-function machineWhy(run, row, { node, request, event, index, actual, expected, reason }, message) {
+function machineWhy(run, row, fields, message) {
+  const { node, request, event, index, actual, expected, reason } = fields;
+  if (message in RECOVERIES) return [card(node ? `Recovery of n${node}` : 'First start', ...RECOVERIES[message](fields)), storeCrashesCard(run), statesCard(run)];
   const subject = request !== undefined ? `"${request}"${index ? `, entry ${index}` : ''}` : event ? `During ${event}` : `After entry ${index}`;
   const result = reason ?? (actual === undefined ? 'load() failed' : ['Got ', make('code', {}, `"${actual}"`)]);
   const failing = failingNode(run);
   return [card(node ? `Result on n${node}` : 'Result of save(), then load()', subject, result, expected !== undefined && ['Expected ', make('code', {}, `"${expected}"`)]),
     failing ? causeCard(run, failing, message) : card('Cause', 'raftsim loaded the output of save() into a new machine, and did not get the saved state back.'),
-    statesCard(run)];
+    storeCrashesCard(run), statesCard(run)];
 }

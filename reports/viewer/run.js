@@ -7,8 +7,8 @@ const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const LETTERS = ['F', 'P', 'C', 'L'];
 const LEVEL_ROLE = 1, LEVEL_LOG = 2, LEVEL_NODE_H = 4; // What the nodes reveal (sim/base/violation.h).
 const INTERVAL_COLUMNS = 4;
-const FAULTS = { crash: 'crash', stop: 'crash', restart: 'crash', upgrade: 'crash', wipe: 'disk', corrupt: 'disk', tear: 'disk', pause: 'clock',
-  resume: 'clock', clock: 'clock', drop: 'loss', duplicate: 'loss', partition: 'partition', cut: 'partition', heal: 'partition' };
+const FAULTS = { crash: 'crash', stop: 'crash', restart: 'crash', upgrade: 'crash', wipe: 'disk', corrupt: 'disk', tear: 'disk', disk: 'disk',
+  interrupt: 'crash', pause: 'clock', resume: 'clock', clock: 'clock', drop: 'loss', duplicate: 'loss', partition: 'partition', cut: 'partition', heal: 'partition' };
 const ARRIVED = 0, LOST = 64; // Kinds of rows.
 
 // The last place in a sorted array whose value is at most `value`; -1: there is none.
@@ -273,6 +273,8 @@ class Run {
     }
     if (node === 0 || row === 0) return told;
     const now = this.state(node, row), before = this.state(node, row - 1), members = configurationText(now);
+    const [, write, cause] = /^interrupt \S+ write (\d+) (\S+)/.exec(this.action.get(row)) ?? [];
+    if (write && !now.alive) told.unshift(`n${node} starts, and ${cause === 'kill' ? 'is killed' : 'the power fails'} before it syncs write ${write}`);
     if (now.term === before.term && !now.vote && before.vote) told.push(`forgets its vote for n${before.vote}`);
     if (members && configurationText(before) && members !== configurationText(before)) told.push(`switches to ${members}`);
     return told;

@@ -6,6 +6,13 @@ function card(title, ...lines) {
   return make('article', {}, make('h3', {}, title), lines.filter(Boolean).map(line => make('p', {}, line)));
 }
 
+// A card with the width of the panel.
+function wideCard(title, ...lines) {
+  const article = card(title, ...lines);
+  article.classList.add('whole');
+  return article;
+}
+
 const names = nodes => nodes.length === 0 ? 'none' : nodes.map(node => 'n' + node).join(' ');
 
 function stepLink(run, row) { return jump(row, `step ${run.step[row]}`); }
@@ -419,9 +426,20 @@ function generalWhy(run, row) {
     eventCard(run, row, run.about.check ? 'Failing event' : 'Last event before the failure')];
 }
 
+// The last crashes that have taken unsynced changes of files, or have left some to a later one.
+function lostWritesCard(run) {
+  const LINES_MAX = 4, lines = [];
+  for (let row = run.lastRow; row >= 0 && lines.length < LINES_MAX; row--) {
+    if (run.isLost(row) || !run.caused.has(row, ' loses ')) continue;
+    const item = run.items(row).find(item => /^n\d+ loses (\d+ writes? \(|(?!\d+ writes?$))/.test(item));
+    if (item) lines.unshift(['At ', stepLink(run, row), `, ${item}`]);
+  }
+  return lines.length > 0 && wideCard('Unsynced writes in the last crashes', ...lines);
+}
+
 // These violations are found in what a node applies, replies or reads back, and lack the fields of their check's cards.
 const GENERAL_MESSAGES = ['applied-uncommitted-command', 'applied-different-command', 'skipped-command', 'restored-wrong-state',
-  'elected-by-volatile-votes', 'acknowledged-unexecuted', 'refused-but-executed', 'not-applied'];
+  'elected-by-volatile-votes', 'acknowledged-unexecuted', 'refused-but-executed', 'not-applied', 'files-unusable'];
 
 const CARDS_MAX = 4;
 
@@ -439,7 +457,8 @@ function showWhy(run, isTold) {
   const waits = run.about.waits && card('Waiting for', ...run.about.waits.trim().split('\n').slice(0, 6));
   const backtrace = run.about.backtrace && make('article', { class: 'backtrace' }, make('h3', {}, 'Backtrace'),
     make('pre', { class: 'logged', tabindex: 0 }, run.about.backtrace));
-  const shown = [backtrace, ...(cards ?? generalWhy(run, row)), waits].filter(Boolean);
+  const isOfRaft = !check.startsWith('machine-');
+  const shown = [backtrace, ...(cards ?? generalWhy(run, row)), isOfRaft && lostWritesCard(run), waits].filter(Boolean);
   // The event is in the picture, too: it gives way to facts that are not.
   const event = shown.findIndex(item => item.querySelector('h3').textContent === 'Failing event');
   if ((isTold || shown.length > CARDS_MAX) && event >= 0) shown.splice(event, 1);

@@ -70,6 +70,15 @@ function crashReport() {
   return join(directory, readdirSync(directory).find(name => name.endsWith('.html')));
 }
 
+// The report of the SQLite example without its syncs.
+function storeReport() {
+  const root = dirname(scenarios), library = join(work, 'unsynced.so'), directory = join(work, 'unsynced');
+  const input = readFileSync(join(root, 'examples/sqlite/sqlite.c'), 'utf8').replace('synchronous = FULL', 'synchronous = OFF');
+  execFileSync('cc', ['-shared', '-fPIC', `-I${root}/include`, `-I${root}/examples/sqlite`, '-x', 'c', '-', '-lsqlite3', '-o', library], { input });
+  spawnSync(raftsim, ['run', '--machine', library, '--nodes', '3', '--out', directory]);
+  return join(directory, readdirSync(directory).find(name => name.endsWith('.html')));
+}
+
 // One report for each check that the scenario of some mutant violates.
 function reportOfEachCheck() {
   const directory = join(scenarios, '../fuzz/mutants/scenarios'), files = readdirSync(directory).map(name => join(directory, name));
@@ -476,6 +485,10 @@ await readHarmlessCommit();
 const lostWrite = scenarioReport('lost', 'propose n1 "x=1"\ndeliver n1 -> n2 append\nheartbeat n1\ntimeout n3\nsettle\n',
   '--node', 'mutant:R01', '--check', 'state-machine-safety');
 await readFacts(lostWrite, '#why', /acknowledged write is lost.*reply to "x=1" at step \d+/s, 'a lost write is named');
+const killed = report(join(scenarios, '../fuzz/mutants/scenarios/ST09.scn'));
+await readFacts(killed, '#why', /Unsynced writes.*At step \d+, n3 loses data\/marks bytes/s, 'lost writes to files are named');
+await readFacts(killed, '#event', /n3 starts, and the power fails before it syncs write 2/, 'an interrupted start is explained');
+await readFacts(storeReport(), '#why', /Recovery of n\d.*The restart at step \d+ follows a power loss.* lost .*stock\.db/s, 'the lost writes of a store are named');
 const library = libraryReport();
 await readLibraryFailure(library);
 machineReport('B02');
