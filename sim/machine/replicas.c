@@ -70,7 +70,8 @@ const char *replicas_undecided(const struct replicas *r) { return r->history.fai
 
 void replicas_name(struct replicas *r, uint64_t operation, const char *text) {
     struct request request;
-    request_parse(r->impl, text, &request);
+    if (!request_parse(r->impl, text, &request))
+        r->history.failure = "a command or query has more than the 1,023 bytes of machine.h";
     history_name(&r->history, operation, &request);
 }
 

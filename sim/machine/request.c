@@ -88,12 +88,13 @@ static char take_byte(const char **at, const char *end) {
     return (char)strtol((char[]){first[2], first[3], 0}, NULL, 16);
 }
 
-void request_parse(const struct machine_impl *impl, const char *text, struct request *out) {
+bool request_parse(const struct machine_impl *impl, const char *text, struct request *out) {
     const char *end = text + strlen(text);
     for (out->size = 0; text < end && out->size < REQUEST_SIZE_MAX; out->size++)
         if (impl->version == 1) out->bytes[out->size] = *text++;
         else out->bytes[out->size] = take_byte(&text, end);
     out->bytes[out->size] = 0;
+    return text == end;
 }
 
 bool request_notations_agree(const char *a, size_t a_size, const char *b, size_t b_size) {

@@ -33,8 +33,8 @@ bool request_is_allowed(const struct machine_impl *impl, const struct request *r
 
 void request_print(const struct machine_impl *impl, const struct request *request,
                    char text[REQUEST_NOTATION_SIZE]);
-/* Ignores the bytes after the first REQUEST_SIZE_MAX. */
-void request_parse(const struct machine_impl *impl, const char *text, struct request *out);
+/* False: the text has more than REQUEST_SIZE_MAX bytes, and `out` has only those. */
+bool request_parse(const struct machine_impl *impl, const char *text, struct request *out);
 /* True if the two texts stand for the same bytes. */
 bool request_notations_agree(const char *a, size_t a_size, const char *b, size_t b_size);
 

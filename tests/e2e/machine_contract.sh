@@ -53,6 +53,9 @@ exits 0 replay model/*.scn
 exits 1 replay model/*.scn --model ./queue.so
 expect 1 'but the model with "none"' replay model/*.run
 
+printf 'mode manual\ntimeout n1\nsettle\npropose n1 "%01024d"\nsettle\n' 0 >long.scn
+expect 3 "more than the 1,023 bytes" replay long.scn --node raft --machine ./queue.so
+
 printf 'crash n1\ninterrupt n1 store kill\n' >no-files.scn
 expect 1 "its state machine has no files" replay no-files.scn
 
