@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "condition.h"
+#include "operator.h"
 #include "packet_origin.h"
 
 static const char no_leader[] = "there is no leader";
@@ -164,6 +165,10 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (s->form == FORM_RECONFIGURE ? a.node == 0 : has_nobody) return no_leader;
     const char *problem = set_operand(p, s, &a);
     if (problem != NULL) return problem;
+    /* Shrinking must not break a promise to the node, or it would show another cause. */
+    if (s->form == FORM_RECONFIGURE && p->options->played != NULL &&
+        operator_reuses_id(p->simulator->cluster, a.node, &a))
+        return "a removed node must not rejoin";
     if (s->form == FORM_PROPOSE || s->form == FORM_READ)
         player_name(p, a.u.request.command, s->name);
     if (s->form == FORM_TIMER && p->options->played != NULL) return fire_noted(p, &a);

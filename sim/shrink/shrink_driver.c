@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "annotate.h"
 #include "campaign.h"
 #include "clock.h"
 #include "crash_trap.h"
@@ -93,7 +94,6 @@ static bool shrink_once(struct session *a, struct recording *recorded) {
     k->original_faults |= r->original_faults;
     r->original_faults = k->original_faults;
     k->until = a->until;
-    k->stops = &r->state->stops;
     k->progress = report_progress;
     k->context = r->state;
     if (fails) shrink_run(k);
@@ -124,6 +124,23 @@ static bool stops_choices(void *context) {
     return state->stops || (a->until > 0 && clock_seconds() > a->choices_until);
 }
 
+/* Publishes the recording, so that an interrupt finds a result. If it does not reproduce the failure,
+ * the original run takes its place. */
+static void confirm(struct session *a, struct recording *recorded, const struct signature *failure,
+                    const struct shrink_input *original) {
+    struct shrinker *k = &a->shrinker;
+    bool is_confirmed = shrink_begin(k, a->simulator, NULL, &recorded->scenario, failure);
+    bool is_published = is_confirmed && a->simulator->cluster->haste == 0;
+    k->original_faults |= a->driver->original_faults;
+    if (is_published) annotate_scenario(k);
+    recorded->scenario = shrink_end(k);
+    if (is_published) publish(a->driver->state, &recorded->scenario, k->message);
+    if (is_confirmed) return;
+    a->driver->input = *original;
+    scenario_free(&recorded->scenario);
+    record(a->driver, a->simulator, recorded);
+}
+
 /* Replaces the run of a hosted node by a shorter one, which lives as long as this process, and
  * records that. */
 static void shorten_run(struct session *a, struct recording *recorded) {
@@ -131,14 +148,17 @@ static void shorten_run(struct session *a, struct recording *recorded) {
     struct shrink_input *input = &a->driver->input;
     static struct shrunk_run run;
     if (input->impl->host == NULL || input->scenario != NULL) return;
+    const struct shrink_input original = *input;
+    const struct signature failure = recorded->failure;
     a->choices_until = clock_seconds() + share * input->seconds;
-    if (!shrink_choices(a->simulator, &input->config, &input->choices, &recorded->failure,
-                        stops_choices, a, &run))
+    if (!shrink_choices(a->simulator, &input->config, &input->choices, &failure, stops_choices, a,
+                        &run))
         return;
     input->config = run.config;
     choices_replay(&input->choices, run.record.items, run.record.count);
     scenario_free(&recorded->scenario);
     record(a->driver, a->simulator, recorded);
+    confirm(a, recorded, &failure, &original);
 }
 
 /* A trial that stalls runs the whole liveness phase, which takes a library up to seconds. A first
@@ -156,14 +176,9 @@ static void screen_stall(struct session *a, struct recording *recorded) {
     shorten_run(a, recorded);
     shrink_once(a, recorded);
     a->simulator->cluster->haste = 0;
-    a->until = until;
+    a->until = a->shrinker.until = until;
     r->input = original;
-    bool is_confirmed =
-        shrink_begin(&a->shrinker, a->simulator, NULL, &recorded->scenario, &failure);
-    recorded->scenario = shrink_end(&a->shrinker);
-    if (is_confirmed) return;
-    scenario_free(&recorded->scenario);
-    record(r, a->simulator, recorded);
+    confirm(a, recorded, &failure, &original);
 }
 
 /* Tries several strategies and keeps the best scenario. Only the last one may use fewer than the
@@ -181,14 +196,13 @@ static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator
     if (impl != NULL) supervisor_simulator_new(&reference, impl, CHECK_ALL, NULL);
     if (impl != NULL) a.reference = &reference;
     a.shrinker.voters_min = USUAL_VOTERS;
+    a.shrinker.until = a.until;
+    a.shrinker.stops = &r->state->stops;
     bool may_stall = scenario_find(&recorded->scenario, FORM_CALM) != NULL;
-    const struct shrink_input original = r->input;
     if (may_stall && r->input.impl->host != NULL) screen_stall(&a, recorded);
     else shorten_run(&a, recorded);
-    shrink(&a, recorded);
-    /* If the actions of a shortened run do not reproduce its failure, the other strategies get the
-     * original one. */
-    if (r->state->version == 0) r->input = original;
+    /* A round takes five replays even after the limit, and those of a stall take seconds each. */
+    if (r->state->version == 0 || !shrink_is_over(&a.shrinker)) shrink(&a, recorded);
     for (int strategy = 1; strategy < STRATEGIES && r->state->length_first <= STATEMENTS_MAX;
          strategy++) {
         a.shrinker.counts_packets = strategy & 1;
@@ -268,7 +282,8 @@ static void note_cut(struct shrink_result *r, enum subprocess_state state) {
 }
 
 /* The child checks the time limit and Ctrl-C between two replays. It never gets there from a step
- * that does not end, so it is killed once it should have stopped and its heartbeat stands still. */
+ * that does not end, so it is killed once it should have stopped and its heartbeat stands still. After
+ * Ctrl-C, heartbeats earn it no more time. */
 static enum subprocess_state wait_for_child(struct shrink_driver *driver,
                                             void (*progress)(void *context,
                                                              const struct shrink_result *),
@@ -281,7 +296,8 @@ static enum subprocess_state wait_for_child(struct shrink_driver *driver,
     while ((state = subprocess_poll(&driver->process)) == SUBPROCESS_RUNNING) {
         r->seconds = clock_seconds() - begin;
         if (interrupt_signal) r->state->stops = r->is_interrupted = true;
-        if (heartbeat != r->state->progress.heartbeat) heartbeat_at = r->seconds;
+        if (heartbeat != r->state->progress.heartbeat && !r->is_interrupted)
+            heartbeat_at = r->seconds;
         heartbeat = r->state->progress.heartbeat;
         bool should_stop = r->is_interrupted || (limit > 0 && r->seconds > limit);
         r->is_late = should_stop && r->seconds > heartbeat_at + patience_seconds;

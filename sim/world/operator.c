@@ -102,6 +102,14 @@ static node_set find_used(const struct cluster *c) {
     return used;
 }
 
+bool operator_reuses_id(const struct cluster *c, node_id leader, const struct action *change) {
+    if (c->config.ids != IDS_ONCE || !c->processes[leader].is_alive) return false;
+    struct node_members m;
+    c->impl->members(cluster_node_const(c, leader), &m);
+    node_set wanted = change->u.wanted.voters | change->u.wanted.learners;
+    return (wanted & ~node_members_all(&m) & find_used(c)) != 0;
+}
+
 /* An operator never asks for a configuration that could elect nobody now, nor for one that the settings
  * `ids` and `voters-min` forbid. */
 static bool is_allowed(const struct cluster *c, node_id leader, const struct action *wish) {
@@ -111,10 +119,7 @@ static bool is_allowed(const struct cluster *c, node_id leader, const struct act
         !cluster_is_quorum(c, QUORUM_COMMIT, &wanted, cluster_electors(c)))
         return false;
     if ((uint32_t)__builtin_popcountll(voters) < c->config.voters_min) return false;
-    if (c->config.ids != IDS_ONCE) return true;
-    struct node_members m;
-    c->impl->members(cluster_node_const(c, leader), &m);
-    return ((voters | wish->u.wanted.learners) & ~node_members_all(&m) & find_used(c)) == 0;
+    return !operator_reuses_id(c, leader, wish);
 }
 
 static void choose_change(struct cluster *c, node_id leader) {
