@@ -173,9 +173,7 @@ struct choice_row {
     /* 1: the clients send nothing in the liveness phase. */                                       \
     ROW(IDLE, "idle", PARAMETER, .percent = 20, .is_scripted = true)                               \
     /* 1: all clients ask a new leader at once. */                                                 \
-    ROW(RUSH, "rush", PARAMETER, .percent = 25, .is_scripted = true)                               \
-    /* 1: the faults end now, while a leader is in a joint configuration. */                       \
-    ROW(END_JOINT, "end-joint", PARAMETER, .percent = 10, .is_scripted = true)
+    ROW(RUSH, "rush", PARAMETER, .range = {2, {10, 25, 50, 90}})
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

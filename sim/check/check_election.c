@@ -147,8 +147,9 @@ void check_election_replicated(struct checks *k, const struct observation *o) {
     uint64_t term = o->after->last_term;
     const struct leader_record *r = leader_of(k, term);
     if (term == o->before->last_term || o->before->term == 0) return;
-    if (r == NULL || r->leader == o->node || k->nodes[r->leader].is_wiped) return;
-    if (durable_excused(k, o->cluster) >> r->leader & 1) return;
+    if (r == NULL || r->leader == o->node) return;
+    /* Once the leader has crashed, corruption may have taken a term that was durable. */
+    if (!k->nodes[r->leader].is_alive || cluster_view(o->cluster, r->leader)->term < term) return;
     if (durable_has_term(k, o->cluster, r->leader, term)) return;
     uint64_t disk_term = durable_term(k, o->cluster, r->leader);
     check_fail(&k->found, MESSAGE_LEADER_TERM_NOT_DURABLE, .node = r->leader, .peer = o->node,

@@ -328,6 +328,7 @@ static void draw_changes(uint64_t *random, struct cluster_config *config,
     odds->odds[CHOICE_PARTITION] = choice_percent(between(random, 0, 40));
     odds->odds[CHOICE_HEAL] = choice_percent(between(random, 20, 80));
     odds->odds[CHOICE_CHANGE] = choice_percent(between(random, 40, 95));
+    odds->odds[CHOICE_RUSH] = choice_percent(25); /* Slow clients would miss the short terms. */
     odds->odds[CHOICE_TRANSFER] = choice_percent(coin(random) ? between(random, 5, 40) : 0);
     odds->odds[CHOICE_OPERATOR_TARGET] = choice_percent(coin(random) ? between(random, 5, 40) : 0);
     config->pre_vote = config->check_quorum = 0;
@@ -338,6 +339,8 @@ static void draw_changes(uint64_t *random, struct cluster_config *config,
     config->latency_us_min = 100;
     config->latency_us_max = between(random, 1 * MS, 8 * MS);
     config->operator_us = between(random, 5 * MS, 80 * MS);
+    /* So few entries are committed that only early snapshots ever carry a configuration. */
+    if (coin(random)) config->compact_after = between(random, 1, 2);
 }
 
 /* A log fills up only if clients are fast, snapshots are late and slow, and the run is long. The logs

@@ -6,7 +6,6 @@
 
 #include "engine.h"
 #include "goal.h"
-#include "moment.h"
 #include "node_pair.h"
 
 bool simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled) {
@@ -58,11 +57,9 @@ static bool begin_run(struct simulator *s, const struct cluster_config *config,
 
 static bool run_faults(struct simulator *s) {
     uint64_t steps_max = s->cluster->config.steps, events_max = RUN_FAULT_EVENTS * steps_max;
-    struct cluster *c = s->cluster;
-    while (c->steps - c->idle_steps < steps_max && c->events < events_max) {
-        if (!advance(s, cluster_step(c))) return false;
-        if (moment_ends_faults(c)) break;
-    }
+    const struct cluster *c = s->cluster;
+    while (c->steps - c->idle_steps < steps_max && c->events < events_max)
+        if (!advance(s, cluster_step(s->cluster))) return false;
     return true;
 }
 

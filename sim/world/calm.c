@@ -77,9 +77,10 @@ static void keep_link(struct cluster *c, node_id id) {
 
 /* Gives a node outside all its links, but a disk that hangs. Requests of clients still reach the
  * node. It may lead at first, until check-quorum finds that none of its writes becomes durable.
- * If it has nothing to write, and never will because there are no clients, it may lead for ever. */
+ * If it has nothing to write, and never will because there are no clients, it may lead for ever. Some
+ * nodes notice only once writes pile up, which idle clients would prevent. */
 static void keep_hung(struct cluster *c, node_id id) {
-    if (!cluster_has_clients(c) && c->disks[id].pending == 0) return;
+    if (c->goal.is_idle || (c->config.client_us == 0 && c->disks[id].pending == 0)) return;
     if (!has_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
     if (!(c->impl->supports & NODE_HAS_PENDING_WRITES)) return;
     if (!c->processes[id].is_alive || c->reach != c->core) return; /* At most one disk hangs. */

@@ -40,12 +40,20 @@ static enum moment moment_of_leader(const struct cluster *c, node_id id) {
     return c->processes[id].members_index < from ? MOMENT_MINORITY : MOMENT_CHANGE;
 }
 
+/* The chunks of a hosted node are opaque, but a packet that replaces its log shows in its view. */
+static bool receives_snapshot(const struct cluster *c, node_id id) {
+    if (c->impl->host == NULL) return c->effects.save_chunk;
+    return c->record.source != 0 &&
+           cluster_view(c, id)->snapshot.index > c->record.before->commit &&
+           c->effects.save_snapshot;
+}
+
 static enum moment moment_of(const struct cluster *c, node_id id, enum event_type type) {
     if (type == EVENT_CLIENT && c->effects.write != 0 && cluster_is_reported(c))
         return MOMENT_MINORITY;
     if (c->level == LEVEL_CALLS) return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
     if (cluster_view(c, id)->role == NODE_LEADER) return moment_of_leader(c, id);
-    if (c->effects.save_chunk) return MOMENT_INSTALL;
+    if (receives_snapshot(c, id)) return MOMENT_INSTALL;
     return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
 }
 
@@ -92,6 +100,8 @@ static void hurt_node(struct cluster *c, enum hurt hurt, node_id id) {
 
 static void hurt_at(struct cluster *c, enum moment moment, enum hurt hurt, node_id id) {
     cluster_note(c, (enum sometimes)((int)SOMETIMES_MOMENT_OFFICE + (int)moment));
+    /* The node then times out while its log is gone and the snapshot is not stored yet. */
+    if (moment == MOMENT_INSTALL && hurt == HURT_ISOLATE) fault_hang(c, id);
     if (hurt <= HURT_PAUSE) {
         hurt_node(c, hurt, id);
         return;
@@ -214,20 +224,4 @@ void moment_attend(struct cluster *c, enum event_type type) {
     if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) hasten_packets(c, id);
     uint32_t hurt = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, HURT_COUNT);
     if (hurt != HURT_NOTHING) hurt_at(c, moment, (enum hurt)hurt, id);
-}
-
-/* A joint configuration lasts for a round trip or two, so the liveness phase would almost never have
- * to recover within one. */
-bool moment_ends_faults(struct cluster *c) {
-    const struct node_effects *e = c->record.effects;
-    node_id id = c->record.node;
-    if (!c->has_changed || e == NULL || c->steps - c->idle_steps < c->config.steps / 2)
-        return false;
-    if (e->save_from == 0 && e->apply_to == 0 && !e->save_snapshot) return false;
-    if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) return false;
-    struct node_members m;
-    c->impl->members(cluster_node(c, id), &m);
-    if (m.outgoing == 0 || choice_take(c->choices, CHOICE_END_JOINT, id, 2) == 0) return false;
-    cluster_note(c, SOMETIMES_END_JOINT);
-    return true;
 }

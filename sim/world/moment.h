@@ -10,7 +10,5 @@
 /* Chooses a fault if the last step, which an event of that type has caused, was a critical moment.
  * Called after each step of the fault phase. */
 void moment_attend(struct cluster *c, enum event_type type);
-/* True if the fault phase is to end with the last step, before it has taken all its steps. */
-bool moment_ends_faults(struct cluster *c);
 
 #endif

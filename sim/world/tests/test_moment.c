@@ -430,18 +430,12 @@ Test(cluster, clients_rush_to_a_new_leader) {
     }
 }
 
-/* Goal: faults end early only by choice, at a leader in a joint configuration, and in the second half of
- * the phase. Method: each of these conditions is missing once. */
-Test(cluster, faults_may_end_in_a_joint_configuration) {
-    enum { ALL, NOT_CHOSEN, NOT_JOINT, FOLLOWER, EARLY, VARIANTS };
-    for (int variant = ALL; variant < VARIANTS; variant++) {
+/* Goal: a node that is isolated as it receives a snapshot also gets a hung disk, and no other does. */
+Test(cluster, isolation_during_a_snapshot_hangs_the_disk) {
+    for (uint32_t moment = 0; moment < MOMENT_COUNT; moment++) {
         begin();
-        world->config.steps = variant == EARLY ? 4 : 2;
-        forced[CHOICE_END_JOINT] = variant != NOT_CHOSEN;
-        if (variant != FOLLOWER) leads(1, 4);
-        node_set outgoing = variant == NOT_JOINT ? 0 : cluster_voters(world);
-        order_change(1, 1, (struct node_members){.voters = 0xe, .outgoing = outgoing});
-        poke(1);
-        cr_assert_eq(moment_ends_faults(world), variant == ALL, "%d", variant);
+        forced[CHOICE_MOMENT] = ISOLATE;
+        scenes[moment].play();
+        cr_assert_eq(world->processes[scenes[moment].node].hung_us != 0, moment == INSTALL);
     }
 }
