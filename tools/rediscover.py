@@ -47,9 +47,9 @@ class Bug:
     affected: str
     fixed: str  # Or "open".
     url: str
-    pattern: str
+    pattern: str  # Or "-" if no check reports the bug.
     description: str
-    scenario: str  # Relative to the data file, or "-".
+    scenario: str  # Relative to the data file.
     reason: str  # Why campaigns miss the bug, or "-".
 
     def matches(self, signature: str | None) -> bool:
@@ -66,10 +66,10 @@ def find_problem(bug: Bug, directory: Path) -> str | None:
         return "the affected version must be a release without the fix"
     if not re.fullmatch(r"https://\S+", bug.url):
         return f"'{bug.url}' is not the URL of a report"
-    if not re.fullmatch(r"[a-z-]+/.+|hung", bug.pattern):
+    if not re.fullmatch(r"[a-z-]+/.+|hung|-", bug.pattern):
         return f"the pattern '{bug.pattern}' does not start with the name of a check"
-    if bug.scenario == "-":
-        return None if bug.reason != "-" else "a row needs a scenario, or the reason of a miss"
+    if bug.pattern == bug.reason == "-":
+        return "a row needs a pattern, or the reason of a miss"
     return None if (directory / bug.scenario).is_file() else f"the scenario '{bug.scenario}' does not exist"
 
 
@@ -144,13 +144,17 @@ class Library:
         return self.nodes[version]
 
     def shows(self, version: str, bug: Bug) -> bool:
-        """Replays the scenario without its expectations, as raftsim does to tell whether a known finding is stale."""
-        command = [str(self.raftsim), "replay", str(self.directory / bug.scenario), "--node", self.node(version)]
-        done = subprocess.run(command + ["--expect", "pass", "--format", "json"], stdout=subprocess.PIPE, text=True, check=False)
+        """Replays the scenario without its expectations, as raftsim does to tell whether a known finding is stale.
+
+        If no check reports the bug, the scenario expects the correct behaviour instead, and must fail.
+        """
+        command = [str(self.raftsim), "replay", str(self.directory / bug.scenario), "--node", self.node(version), "--format", "json"]
+        options = [] if bug.pattern == "-" else ["--expect", "pass"]
+        done = subprocess.run(command + options, stdout=subprocess.PIPE, text=True, check=False)
         results = [record for record in map(json.loads, done.stdout.splitlines()) if record["type"] == "scenario"]
         if not results or results[0]["outcome"] == "skipped":
             raise Failure(f"the scenario does not run on {version}")
-        return bug.matches(results[0].get("signature"))
+        return done.returncode != 0 if bug.pattern == "-" else bug.matches(results[0].get("signature"))
 
     def campaign(self, version: str, bugs: list[Bug], seeds: int) -> Campaign:
         """Runs until every bug is found, or the seeds or the CPU time are used up."""
@@ -209,11 +213,14 @@ class Row:
 
 
 def search(library: Library, version: str, rows: list[Row]) -> None:
-    campaign = library.campaign(version, [row.bug for row in rows], 2**62)
+    sought = [row.bug for row in rows if row.bug.pattern != "-"]
+    campaign = library.campaign(version, sought, 2**62) if sought else Campaign()
     for row in rows:
         hit = campaign.hits.get(row.bug)
-        if row.bug.scenario != "-" and not library.shows(version, row.bug):
-            row.campaign = row.fail(Failure(f"the scenario does not show the signature on {version}"))
+        if not library.shows(version, row.bug):
+            row.campaign = row.fail(Failure(f"the scenario does not show the bug on {version}"))
+        elif row.bug.pattern == "-":
+            row.campaign = f"**missed**: no check reports it. {row.bug.reason}"
         elif hit and row.bug.reason == "-":
             row.seed, row.campaign, row.seconds = hit[0], f"{FOUND} {hit[0]}", f"{hit[1]:.1f}"
         else:
@@ -246,7 +253,7 @@ def measure(library: Library, bugs: list[Bug]) -> list[Row]:
         except Failure as failure:
             for row in group:
                 row.seed, row.seconds, row.campaign = 0, "", row.fail(failure)
-    testable = [row for row in rows if row.bug.fixed != "open" and row.bug.scenario != "-" and not row.has_failed]
+    testable = [row for row in rows if row.bug.fixed != "open" and not row.has_failed]
     for version in dict.fromkeys(row.bug.fixed for row in testable):
         group = [row for row in testable if row.bug.fixed == version]
         try:
@@ -262,7 +269,7 @@ def measure(library: Library, bugs: list[Bug]) -> list[Row]:
 
 def format_row(row: Row, directory: str) -> str:
     bug = row.bug
-    links = f"[report]({bug.url})" + (f", [scenario]({directory}/{bug.scenario})" if bug.scenario != "-" else "")
+    links = f"[report]({bug.url}), [scenario]({directory}/{bug.scenario})"
     cells = [bug.adapter, f"{bug.description.rstrip('.')} ({links})", bug.affected, row.campaign, row.seconds, bug.fixed, row.fix]
     return "| " + " | ".join(cell.replace("|", "&#124;") for cell in cells) + " |"
 

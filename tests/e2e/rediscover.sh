@@ -18,6 +18,7 @@ for name in toy other; do
 done
 printf 'cluster 3\nmode manual\ntimeout n1\nsettle\npropose n1 "x=1"\nexpect death\n' >"my adapters/toy/dies.scn"
 printf 'cluster 3\nmode manual\ntimeout n1\n' >"my adapters/toy/harmless.scn"
+grep -v death "my adapters/toy/dies.scn" >"my adapters/toy/survives.scn"
 
 # rows ROW... - writes the data file, with commas for tabs.
 rows() { printf '%s\n' "# A comment." "" "$@" | tr , '\t' >"my adapters/bugs.tsv"; }
@@ -33,7 +34,7 @@ url=https://example.org dies='aborted/SIGABRT/*'
 
 printf 'before\n<!-- rediscovery -->\n| removed | a | 1 | found at seed 1 | 1 | 2 | gone |\n<!-- end of rediscovery -->\nafter\n' >page.md
 rows "toy,1,3,$url/a,$dies,Fixed | bug.,toy/dies.scn,-" "toy,1,2,$url/b,$dies,Bad fix,toy/dies.scn,-" \
-    "toy,1,open,$url/c,$dies,Unread,-,Another cause." "other,2,open,$url/d,$dies,Open,toy/dies.scn,-"
+    "toy,1,open,$url/c,$dies,Unread,toy/dies.scn,Another cause." "other,2,open,$url/d,$dies,Open,toy/dies.scn,-"
 rediscover 0 --page page.md
 prints "3 of 4 (75 %)" "gone with the fix: 1 of 2" "[report]($url/a), [scenario](my adapters/toy/dies.scn)"
 matches out '^\| toy \| Fixed &#124; bug \(.*\| 1 \| found at seed 1 \| [0-9]+\.[0-9] \| 3 \| gone in 100 seeds \|$'
@@ -51,12 +52,19 @@ has page.md "Bad fix"
 # ---- misses; another limit leaves the page alone ----
 
 cp page.md before.md
-rows "toy,3,open,$url/a,election-safety/*,Absent,-,It needs luck."
+rows "toy,1,3,$url/a,-,Unseen,toy/survives.scn,It is harmless." "toy,3,1,$url/b,-,Reversed,toy/survives.scn,It is harmless."
+rediscover 1
+matches out '^\| toy \| Unseen .*\*\*missed\*\*: no check reports it\. It is harmless\. \|  \| 3 \| the scenario passes \|$'
+matches out '^\| toy \| Reversed .*error: the scenario does not show the bug on 3 '
+lacks err "campaign on"
+
+rows "toy,1,open,$url/a,$dies,Absent,toy/dies.scn,It needs luck."
 echo '--profile none # A comment.' >"my adapters/toy/rediscovery-options"
 rediscover 1 --seconds 0.2
-prints "--profile 'none'" "error: the campaign on 3 fails with status 2"
-rm "my adapters/toy/rediscovery-options"
+prints "--profile 'none'" "error: the campaign on 1 fails with status 2"
+echo '--set client=0' >"my adapters/toy/rediscovery-options"
 rediscover 0 --page page.md --seconds 0.2
+rm "my adapters/toy/rediscovery-options"
 prints "Found within 0.2 CPU seconds: 0 of 1 (0 %)"
 matches out '\*\*missed\*\* in [0-9,]+ seeds\. It needs luck\.'
 cmp page.md before.md || fail "the page was rewritten"
@@ -67,7 +75,7 @@ rows "toy,9,3,$url/a,$dies,A,toy/dies.scn,-" "toy,1,9,$url/b,$dies,B,toy/dies.sc
 rediscover 1
 matches out '^\| toy \| A .*\| 9 \| error: 9 does not build \|'
 matches out '^\| toy \| B .*found at seed 1 .*\| 9 \| error: 9 does not build \|$'
-matches out '^\| toy \| C .*error: the scenario does not show the signature on 1 '
+matches out '^\| toy \| C .*error: the scenario does not show the bug on 1 '
 
 # ---- invalid input ----
 
@@ -87,7 +95,7 @@ malformed ":3: the affected version must be a release without the fix" "toy,1,1,
 malformed ":3: 'issue 5' is not the URL of a report" "toy,1,3,issue 5,$dies,A,toy/dies.scn,-"
 malformed ":3: the pattern '*' does not start with the name of a check" "toy,1,3,$url,*,A,toy/dies.scn,-"
 malformed ":3: the scenario 'toy/none.scn' does not exist" "toy,1,3,$url,$dies,A,toy/none.scn,-"
-malformed ":3: a row needs a scenario, or the reason of a miss" "toy,1,3,$url,$dies,A,-,-"
+malformed ":3: a row needs a pattern, or the reason of a miss" "toy,1,3,$url,-,A,toy/dies.scn,-"
 malformed ":4: the row repeats an earlier one" "$good" "$good"
 malformed " has no rows"
 rows "$good"
