@@ -170,7 +170,7 @@ struct choice_row {
     ROW(STALL_POINT, "stall-point", PARAMETER, .is_uniform = true)                                 \
     /* How often the longest time of a stall is halved (never). */                                 \
     ROW(STALL_TIME, "stall-time", PARAMETER, .is_uniform = true)                                   \
-    /* 1: the clients send nothing in the liveness phase. */                                       \
+    /* 1: the clients are idle in the liveness phase. */                                           \
     ROW(IDLE, "idle", PARAMETER, .percent = 20, .is_scripted = true)                               \
     /* 1: all clients ask a new leader at once. */                                                 \
     ROW(RUSH, "rush", PARAMETER, .range = {2, {10, 25, 50, 90}})

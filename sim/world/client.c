@@ -364,7 +364,7 @@ void client_rush(struct cluster *c, node_id leader) {
 /* A client that has found no leader waits longer before its next request. */
 void client_occasion(struct cluster *c, uint32_t number) {
     enum { PATIENCE = 7 };
-    if (c->goal.is_idle) return;
+    if (c->goal.is_idle && number != 0) return;
     if (number == 0 && choice_take(c->choices, CHOICE_CLIENT_PAUSE, 0, 2) != 0) {
         uint64_t more_us = choice_take(c->choices, CHOICE_PAUSE_TIME, 0, c->config.pause_us_max);
         cluster_note(c, SOMETIMES_CLIENTS_PAUSE);
@@ -375,7 +375,7 @@ void client_occasion(struct cluster *c, uint32_t number) {
     if (c->level < LEVEL_LOG) write_again_if_unsettled(c);
     bool is_load = number == 0 && c->goal.load_index != 0;
     bool is_asked = is_load || (number == 0 && c->is_calm && needs_proposal(c));
-    if (!client_is_done(c, number) || is_asked) {
+    if ((!client_is_done(c, number) && !c->goal.is_idle) || is_asked) {
         if (number == 0) propose_next(c);
         else pursue(c, number);
     }

@@ -117,7 +117,7 @@ uint32_t cluster_sent(const struct cluster *c) {
 
 bool cluster_has_new_entry(const struct cluster *c, const struct node_view *leader) {
     return leader->last_term == leader->term || (c->impl->supports & NODE_HAS_NOOP) != 0 ||
-           cluster_has_clients(c);
+           c->config.client_us > 0;
 }
 
 uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *leader) {

@@ -211,10 +211,10 @@ struct goal {
     enum goal_stage stage;
     bool has_stay, has_handover; /* These stages come after settling; chosen once for a run. */
     bool has_settled;            /* The core has settled, and a quiet time runs until `quiet_us`. */
-    bool is_idle;                /* The clients have stopped. */
-    bool is_asked, is_refused;   /* Handover: the leader was asked to hand over; it refused. */
-    uint64_t quiet_us;           /* When the quiet time ends. */
-    uint64_t due_us;             /* Settle, handover: the deadline of the stage. Stay: its end. */
+    bool is_idle;              /* Clients propose only to a leader without an entry of its term. */
+    bool is_asked, is_refused; /* Handover: the leader was asked to hand over; it refused. */
+    uint64_t quiet_us;         /* When the quiet time ends. */
+    uint64_t due_us;           /* Settle, handover: the deadline of the stage. Stay: its end. */
     uint64_t term; /* Stay, handover: the term of the leader with which the core has settled. */
     /* Settle: a client keeps writing until every member in the core has committed this index, which
      * no node had committed when the faults ended; 0: there is no such load, or no longer. */

@@ -30,7 +30,7 @@ campaign() {
 # finds CODE CHECK OLD NEW - a check fires that neither build violates alone, and the saved run reproduces it.
 finds() {
     for node in $(printf '%s\n' "$3" "$4" | uniq); do campaign 0 --node "$node" --seeds 1..500 --profile swarm --set liveness-load=off; done
-    campaign "$1" --node "$3" --upgrade "$4" --seeds 1..60 --profile swarm --set liveness-load=off --keep-going --out "$4-found"
+    campaign "$1" --node "$3" --upgrade "$4" --seeds 1..200 --profile swarm --set liveness-load=off --keep-going --out "$4-found"
     expect_json "$1" "finding.check == \"$2\"" replay "$(query "findings | map(select(.check == \"$2\"))[0].artefact")"
 }
 

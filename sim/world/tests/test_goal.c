@@ -310,7 +310,8 @@ Test(cluster, successor_gets_a_read) {
     cr_assert_eq(after(1), GOAL_REACHED);
 }
 
-/* Goal: idle clients send nothing and are not waited for, unless the phase has load. */
+/* Goal: idle clients send nothing and are not waited for, unless the phase has load. A leader still
+ * gets the command that it needs to commit earlier entries. */
 Test(cluster, clients_may_be_idle) {
     for (uint32_t variant = 0; variant < 3; variant++) {
         struct cluster_config config = quiet(VOTERS);
@@ -323,6 +324,8 @@ Test(cluster, clients_may_be_idle) {
             (struct client){.leader = LEADER, .turn = LEADER, .retry_us = UINT64_MAX};
         cr_assert_eq(*ask_client(LEADER) == 0, variant == 1);
         cr_assert_eq(after(1) == GOAL_REACHED, variant == 1);
+        world->processes[LEADER].view.last_term = TERM - 1;
+        cr_assert_not_null(strstr(ask_client(LEADER), "propose"));
     }
 }
 
