@@ -126,8 +126,20 @@ void check_election_send(struct checks *k, const struct observation *o) {
         if (e->packets[i].after < n->unseen_until) n->unseen_until = e->packets[i].after;
 }
 
+/* True if an entry of the term has outlasted the crash of its leader, in any log. */
+static bool has_survived(const struct checks *k, const struct observation *o, uint64_t term) {
+    const struct disk *disk = &o->cluster->disks[o->node];
+    if (disk->entry_count > 0 && disk->entries[disk->entry_count - 1].term >= term) return true;
+    for (node_id id = 1; k->is_reported && id <= k->node_count; id++) {
+        const struct process *p = &o->cluster->processes[id];
+        if (id != o->node && (p->view.term >= term || (p->is_alive && p->is_behind))) return true;
+    }
+    return false;
+}
+
 /* An only voter may lead before its vote is durable, as long as nobody hears of it. A crash that
- * takes back the vote then takes back the leadership. */
+ * takes back the vote then takes back the leadership and its entries, and the term may be used again.
+ * A packet that is still in flight brings them back. */
 void check_election_crash(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     const struct leader_record *r = leader_of(k, n->unseen_term);
@@ -135,7 +147,9 @@ void check_election_crash(struct checks *k, const struct observation *o) {
     bool is_lost = o->cluster->disks[o->node].term < n->unseen_term;
     if (is_lost && !is_seen && r != NULL && r->leader == o->node)
         k->leaders[n->unseen_term % CHECK_TERMS_MAX] = (struct leader_record){0};
-    n->unseen_term = 0;
+    if (is_lost && (k->is_reported || !is_seen) && !has_survived(k, o, n->unseen_term))
+        tree_retract(&k->tree, k->chain.last, n->unseen_term);
+    if (is_lost || !k->is_reported) n->unseen_term = 0; /* In files, a later crash may take it. */
     if (o->cluster->processes[o->node].is_behind)
         check_election_excuse(k, o->node, o->cluster->term_max + 1);
 }

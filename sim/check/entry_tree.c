@@ -111,6 +111,13 @@ void tree_forget(struct entry_tree *t, uint64_t base) {
     while (t->base < base) forget_index(t, t->base++);
 }
 
+void tree_retract(struct entry_tree *t, uint64_t index, uint64_t term) {
+    for (uint64_t i = index < t->base ? t->base : index + 1; i <= t->top; i++)
+        for (tree_id *link = bucket(t, i); *link != 0;)
+            if (t->records[*link].term == term) *link = t->records[*link].next;
+            else link = &t->records[*link].next;
+}
+
 tree_id tree_ancestor(const struct entry_tree *t, tree_id id, uint64_t index) {
     assert(index >= t->base);
     if (t->records[id].index < index) return 0;

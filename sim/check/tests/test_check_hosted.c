@@ -509,6 +509,24 @@ Test(log, an_only_voter_may_append_commit_and_compact_in_one_event) {
     EXPECT("");
 }
 
+/* n1 is the only voter, and leads term 1 twice, with different commands. That is harmless if the crash
+ * has taken its term and the first command. */
+Test(log, an_only_voter_may_use_a_lost_term_again) {
+    for (int is_kept = 0; is_kept <= 1; is_kept++) {
+        declare(2);
+        begin(1);
+        for (uint64_t command = 1; command <= 2; command++) {
+            vote(1, 1, 1);
+            if (is_kept) store(1);
+            append(1, command);
+            lead(1);
+            crash(1, 0);
+            restart(1);
+        }
+        EXPECT(is_kept ? "log-matching/logs-differ" : "");
+    }
+}
+
 /* The last entry is unchanged, so a scan from the end would miss the difference. */
 Test(log, an_entry_is_not_replaced_below_one_that_stays) {
     begin_at(2);
