@@ -304,6 +304,19 @@ static void lower_all(struct shrinker *k) {
         }
 }
 
+/* A power loss whose tears hit nothing keeps all writes, as a kill does. Neither statement can change
+ * alone, because a tear turns a kill into a power loss. */
+static void lower_power_losses(struct shrinker *k) {
+    for (size_t i = 0; i < k->scenario.statement_count; i++) {
+        if (k->scenario.statements[i].form != FORM_POWER_LOSS) continue;
+        size_t count = copy_all(k);
+        k->candidate[i].form = FORM_KILL;
+        for (struct statement *s = k->candidate; s < &k->candidate[i]; s++)
+            if (s->form == FORM_TEAR_FILE && s->node == k->candidate[i].node) s->form = FORM_COUNT;
+        shrink_try(k, pack(k, count));
+    }
+}
+
 /* ---- rounder numbers ---- */
 
 /* Rounds the number to one significant digit. */
@@ -407,4 +420,5 @@ void simplify_run(struct shrinker *k) {
     drop_nodes(k);
     merge(k);
     lower_all(k);
+    lower_power_losses(k);
 }

@@ -362,6 +362,20 @@ Test(shrink, one_voter_is_enough_if_that_is_much_shorter) {
     shrink_result_free(&r);
 }
 
+/* Goal: a scenario has a power loss only if the failure needs one. Method: a tear that hits no write. */
+Test(shrink, a_power_loss_that_loses_nothing_becomes_a_kill) {
+    static const char text[] = "cluster 3\nspare n4\nmode manual\nset reserve 1\nset disk files\n"
+                               "tear n4 write 1 sector 2\ninterrupt n4 write 2 power-loss\n";
+    struct scenario s;
+    struct scenario_errors errors;
+    cr_assert(scenario_parse(text, strlen(text), &s, &errors));
+    struct shrink_result r = shrink_with_driver("mutant:ST14", &s);
+    cr_expect(strstr(r.text, "interrupt n4 write 2 kill") != NULL, "%s", r.text);
+    cr_expect(strstr(r.text, "Faults needed: crashes.") != NULL, "%s", r.text);
+    cr_expect_eq(r.state->length, 1);
+    shrink_result_free(&r);
+}
+
 /* Goal: a failure that needs its time can be shrunk, and keeps only the times that it needs. */
 Test(shrink, keeps_the_time_that_matters) {
     static struct shrinker k;
