@@ -2,6 +2,7 @@
 #include "trace.h"
 
 #include <assert.h>
+#include <stdatomic.h>
 #include <string.h>
 
 #include "node_hosted.h"
@@ -220,6 +221,14 @@ static void begin(struct trace *t, const struct cluster *c) {
     for (node_id id = 1; id <= cluster_count(c); id++) t->cells[id] = state_of(c, id);
 }
 
+/* The process may be killed in the midst of the copy, and another one still reads the ring. It therefore
+ * has a spare slot, and an entry counts only once it is whole. */
+static void add_to_ring(struct trace_ring *ring, const struct trace_entry *entry) {
+    ring->entries[ring->count % (ring->capacity + 1)] = *entry;
+    atomic_signal_fence(memory_order_release);
+    ring->count++;
+}
+
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct trace *t = (struct trace *)self;
     if (t->until != 0 && c->steps > t->until) return;
@@ -235,7 +244,7 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     if (t->format != TRACE_JSON) entry.has_changed = add_nodes(t, c, p, &nodes);
     if (t->out != NULL) print_entry(&entry, is_first, t->out);
     if (t->out != NULL) fflush(t->out); /* The node may end the process at any time. */
-    if (t->ring != NULL) t->ring->entries[t->ring->count++ % t->ring->capacity] = entry;
+    if (t->ring != NULL) add_to_ring(t->ring, &entry);
 }
 
 void trace_begin(struct trace *t) { *t = (struct trace){.observer.observe = observe}; }
@@ -243,7 +252,7 @@ void trace_begin(struct trace *t) { *t = (struct trace){.observer.observe = obse
 /* ---- the last entries ---- */
 
 size_t trace_ring_size(uint32_t capacity) {
-    return sizeof(struct trace_ring) + (size_t)capacity * sizeof(struct trace_entry);
+    return sizeof(struct trace_ring) + ((size_t)capacity + 1) * sizeof(struct trace_entry);
 }
 
 static uint64_t oldest_entry(const struct trace_ring *ring) {
@@ -252,12 +261,12 @@ static uint64_t oldest_entry(const struct trace_ring *ring) {
 
 void trace_ring_print(const struct trace_ring *ring, FILE *out) {
     for (uint64_t i = oldest_entry(ring); i < ring->count; i++)
-        print_entry(&ring->entries[i % ring->capacity], i == oldest_entry(ring), out);
+        print_entry(&ring->entries[i % (ring->capacity + 1)], i == oldest_entry(ring), out);
 }
 
 void trace_ring_put(const struct trace_ring *ring, struct json_writer *w, const char *key) {
     json_begin_array(w, key);
     for (uint64_t i = oldest_entry(ring); i < ring->count; i++)
-        json_put_raw(w, NULL, "%s", ring->entries[i % ring->capacity].line);
+        json_put_raw(w, NULL, "%s", ring->entries[i % (ring->capacity + 1)].line);
     json_close(w);
 }
