@@ -81,7 +81,7 @@ struct packet;
     /* The state machine durably holds all that it had applied. */                                 \
     ROW(STORE, "store NODE", NONE, .needs_down = true)                                             \
     /* A record or a sector of the disk is corrupted. */                                           \
-    ROW(DAMAGE, "corrupt NODE", CORRUPTION, .needs_down = true)                                    \
+    ROW(DAMAGE, "corrupt NODE", CORRUPTION, .needs_down = true, .fault = FAULT_CORRUPTION)         \
     /* The node starts next as its other build; `option` changes, too. */                          \
     ROW(UPGRADE, "upgrade NODE", OPTION, .needs_down = true, .fault = FAULT_UPGRADE)               \
     /* The node is killed or loses power after the nth write of a start, or of its last save. */   \
@@ -114,6 +114,7 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
     ROW(HANG, "disk hangs")                                                                        \
     ROW(TEAR, "torn writes")                                                                       \
     ROW(WRITE, "write errors")                                                                     \
+    ROW(CORRUPTION, "corruption")                                                                  \
     ROW(CLOCK, "clock faults")                                                                     \
     ROW(MEMBERSHIP, "membership changes")                                                          \
     ROW(TRANSFER, "leadership transfers")                                                          \

@@ -146,8 +146,10 @@ void fault_restart(struct cluster *c, node_id id) {
     enum { AGAIN_US = 1000 };
     bool is_corrupt = c->processes[id].is_corrupt || c->disks[id].is_damaged;
     struct action damage = {.type = ACTION_DAMAGE, .node = id};
-    if (is_corrupt && process_choose_damage(c, CHOICE_DAMAGE_AGAIN, &damage)) {
-        cluster_note(c, SOMETIMES_DAMAGED_AGAIN);
+    bool may_corrupt = is_corrupt || (c->config.file_corruption != 0 && c->impl->host != NULL);
+    enum choice_label label = is_corrupt ? CHOICE_DAMAGE_AGAIN : CHOICE_DAMAGE;
+    if (may_corrupt && process_choose_damage(c, label, &damage)) {
+        if (is_corrupt) cluster_note(c, SOMETIMES_DAMAGED_AGAIN);
         action_perform(c, &damage);
         if (!(c->gone >> id & 1)) schedule_event(c, id, EVENT_RESTART, AGAIN_US);
         return;

@@ -440,8 +440,11 @@ bool process_choose_damage(struct cluster *c, enum choice_label label, struct ac
     return is_chosen && may_be_damaged(c, id);
 }
 
+/* The files of a hosted node are corrupted just before its restart instead. The checks of this step
+ * have yet to probe them, and would blame the step for it. */
 static void damage_if_chosen(struct cluster *c, node_id id) {
     struct action damage = {.type = ACTION_DAMAGE, .node = id};
+    if (c->config.file_corruption != 0 && c->impl->host != NULL) return;
     if (!process_choose_damage(c, CHOICE_DAMAGE, &damage)) return;
     if (c->disks[id].is_damaged) cluster_note(c, SOMETIMES_DAMAGED_UNWRITTEN);
     process_damage(c, &damage);

@@ -72,12 +72,19 @@ expect_json 0 'summary.sometimes | .["write fails"] > 20 and .["disk full"] > 20
 
 finds correct --set file-corruption=on --check committed-durability
 matches shrunk.scn 'corrupt n[0-9] sector'
+matches shrunk.scn 'Faults needed: [^.]*corruption'
+for setting in file-errors file-corruption; do expect 2 "--set $setting: only a node of host.h" run --seed 1 --set $setting=on; done
+# No check blames a step for a corruption that follows it, so each finding replays as a scenario.
+for seed in $(seq 60); do
+    "$raftsim" run --node ./correct.so --seed "$seed" --profile mixed --set file-corruption=on --no-shrink --export run.scn >out 2>&1 ||
+        exits 0 replay run.scn --node ./correct.so
+done
 
 # scenario STATEMENT... - the statements follow the election of n1.
 scenario() { printf '%s\n' 'mode manual' 'set file-errors on' 'timeout n1' settle "$@" >case.scn; }
 
 scenario 'disk n1 fail write' 'propose n1 "x"'
-expect 1 "cannot write: Input/output error" replay case.scn --node ./correct.so
+expect 1 "FileError: cannot write: Input/output error" replay case.scn --node ./correct.so
 scenario 'disk n1 full' 'propose n1 "x"'
 expect 1 "cannot write: No space left on device" replay case.scn --node ./correct.so
 expect 0 "skip" replay "$root/scenarios/storage/sectors.scn" --node ./correct.so

@@ -195,8 +195,13 @@ static inline void raftsim_panic(const struct raftsim_context *sim, const char *
 /* Panics if the result of a file call is an error. Returns whether the call has succeeded. */
 static inline bool raftsim_check(const struct raftsim_context *sim, int64_t result,
                                  const char *action) {
-    if (result < 0) raftsim_panic(sim, "cannot %s: %s", action, strerror((int)-result));
-    return result >= 0;
+    if (result >= 0) return true;
+    char message[RAFTSIM_TEXT_MAX];
+    snprintf(message, sizeof message, "cannot %s: %s", action, strerror((int)-result));
+    struct raftsim_backtrace where;
+    raftsim_backtrace_take(&where);
+    raftsim_panic_at(sim->host, "FileError", message, &where);
+    return false;
 }
 
 /* Replaces the buffer's contents by those of an open file. Returns 0, or a negated errno. */
