@@ -1,6 +1,6 @@
 #!/bin/sh
-# store.sh BUILD FOLDER/NAME - the state machine builds against an installed raftsim alone, by the lines in its head, and every
-# check holds; and a mistake in it is found by the first campaign.
+# store.sh BUILD FOLDER/NAME [--full] - the state machine builds against an installed raftsim alone, by the lines in its head, and every
+# check holds; and a mistake in it is found by the first campaign. SQLite is slow, so most of its campaigns need --full.
 set -eu
 build=$(realpath "$1") name=${2#*/} source=$(dirname "$(realpath "$0")")/$2.c
 [ "$name" != sqlite ] || pkg-config --exists sqlite3 || { echo "skipped: libsqlite3-dev is missing"; exit 77; }
@@ -47,11 +47,12 @@ sqlite)
     cc -Wall -Wextra -Werror test.c sqlite.c -lsqlite3 -o unit
     ./unit
     raftsim replay killed-rollback.scn killed-rollback-strict.scn --node raft --machine ./libsqlite.so
+    mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/'
+    [ "${3:-}" = --full ] || exit 0
     sed -n '1s/$/ -DWAL/; s/libsqlite/libwal/; p' lines | sh -e >out || { cat out; exit 1; }
     mistake 'at the limit of 256 open files' 's/^    char verdict.*/&\nwhile (host->open(host, "leak", MACHINE_CREATE) > 0) continue;/'
     mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + random() %% 2)/"
     mistake 'a call of gettimeofday()' "s/('%c', %u, %u.5)/('%c', %u, %u || datetime('now'))/"
-    mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/'
     mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/; s/^#ifdef WAL/#if 1/'
     mistake 'interrupt n. store' 's/"UPDATE raft SET applied = %llu; COMMIT"/"COMMIT; UPDATE raft SET applied = %llu"/'
     # One node shows that, without membership changes or other faults.

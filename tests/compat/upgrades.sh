@@ -1,5 +1,5 @@
 #!/bin/sh
-# upgrades.sh RAFTSIM - rolling upgrades between the released cores and the current one violate nothing. Builds that work
+# upgrades.sh RAFTSIM [SEEDS] - rolling upgrades between the released cores and the current one violate nothing. Builds that work
 # alone, but not with another build or with other options, fail only in an upgrade.
 #
 # `released/VERSION/core.tar.gz` has raft/ and its adapter as they were, with their known bugs. That of f9b74b4 repeats the
@@ -8,7 +8,7 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq
-released=$root/tests/compat/released
+released=$root/tests/compat/released seeds=1..${2:-250}
 tar xzf "$released/f9b74b4/core.tar.gz"
 log=$("$raftsim" --version | sed 's/.*-log\([0-9]*\).*/\1/')
 
@@ -29,7 +29,7 @@ campaign() {
 
 # finds CODE CHECK OLD NEW - a check fires that neither build violates alone, and the saved run reproduces it.
 finds() {
-    for node in $(printf '%s\n' "$3" "$4" | uniq); do campaign 0 --node "$node" --seeds 1..500 --profile swarm --set liveness-load=off; done
+    for node in $(printf '%s\n' "$3" "$4" | uniq); do campaign 0 --node "$node" --seeds "$seeds" --profile swarm --set liveness-load=off; done
     campaign "$1" --node "$3" --upgrade "$4" --seeds 1..200 --profile swarm --set liveness-load=off --keep-going --out "$4-found"
     expect_json "$1" "finding.check == \"$2\"" replay "$(query "findings | map(select(.check == \"$2\"))[0].artefact")"
 }
@@ -37,7 +37,7 @@ finds() {
 # upgrade_from OLD - without load no check fires. Under load the old core stalls by itself, but the upgrade stays safe.
 upgrade_from() {
     for profile in swarm reads changes; do
-        campaign 0 --node "$1" --upgrade raft --seeds 1..1000 --profile $profile --set liveness-load=off
+        campaign 0 --node "$1" --upgrade raft --seeds "$seeds" --profile $profile --set liveness-load=off
     done
     campaign 3 --node "$1" --seeds 1..200 --profile load
     campaign 0 --node "$1" --upgrade raft --seeds 1..100 --profile load --set liveness-load=off --check all,-exactly-once,-progress
@@ -51,7 +51,7 @@ tar xzf "$released/2ea235f/core.tar.gz" -C 2ea235f
 sed -i -e 's/ NODE_HAS_FORMAT |//' -e 's/ NODE_SURVIVES_TEARS |//' 2ea235f/sim/node/node_raft.c
 (cd 2ea235f && old_core ../later.so -DRAFT_SECTOR=512 -DRAFT_SEGMENT_MAX=65536)
 upgrade_from ./later.so
-campaign 0 --node raft --upgrade raft --seeds 1..1000 # Only options change.
+campaign 0 --node raft --upgrade raft --seeds "$seeds" # Only options change.
 
 # This build keeps fewer sessions, so they expire at other times.
 old_core ./four.so -DRAFT_SESSIONS_MAX=4

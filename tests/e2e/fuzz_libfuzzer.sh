@@ -1,7 +1,7 @@
 #!/bin/sh
 # fuzz_libfuzzer.sh RAFTSIM - `fuzz` with the real libFuzzer: its options, instrumented libraries, old corpora, and docs/fuzzing.md.
 # RAFTSIM is in a build directory. If its targets lack libFuzzer, the test links their objects with it.
-# suite: all
+# suite: full
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require clang-19 cargo jq

@@ -496,27 +496,29 @@ const machines = [await readMachineFailure('install', /n3 installed the leader's
     loadReport('install', 'isolate n3\n', 'heal\nheartbeat n1\nsettle\nheartbeat n1\nsettle\n')),
   await readMachineFailure('restart', /n1 restarted from its snapshot of entry 2/, loadReport('restart', '', 'crash n1\nrestart n1\n')),
   await readMachineFailure('K01', /n\d installed the leader's snapshot of entry \d+/), await readMachineFailure('O03', null)];
-await judgeAccess(machines[0], 'machine');
-await fitSmallWindow([page, twice, lostWrite, library, ...machines, report(failingRun('T03', '--nodes', '7', '--check', 'progress')), report(figure),
-  crashReport(), ...reportOfEachCheck()]);
-await judgeAccess(page, 'failure');
 await compareRuns(page);
 await markFaults(report(figure));
 const [playedStory, playedFailure] = [figure, failure].map(file => report(file, '--play'));
 await takeOver(playedStory, playedFailure);
-await judgeAccess(playedStory, 'play');
 passOverUnreadable();
-await readGallery();
-for (const run of [failure, failingRun('C01'), failingRun('P03', '--nodes', '3'), failingRun('S02', '--nodes', '3..5')]) {
-  const opened = await open(report(run, '--no-shrink'));
-  await compareStates(run.replace(/.*\//, ''), run, opened, 0);
-  await close(opened, 'states');
-}
 const told = await open(report(figure));
 await compareStates('figure-8.scn', figure, told, 0);
 await close(told, 'states');
-for (const steps of [100000, 1000000])
-  await openLong(failingRun('T03', '--check', 'progress', '--steps', String(steps)), steps);
+if (process.env.FULL) {
+  await judgeAccess(machines[0], 'machine');
+  await judgeAccess(page, 'failure');
+  await judgeAccess(playedStory, 'play');
+  await fitSmallWindow([page, twice, lostWrite, library, ...machines, report(failingRun('T03', '--nodes', '7', '--check', 'progress')), report(figure),
+    crashReport(), ...reportOfEachCheck()]);
+  await readGallery();
+  for (const run of [failure, failingRun('C01'), failingRun('P03', '--nodes', '3'), failingRun('S02', '--nodes', '3..5')]) {
+    const opened = await open(report(run, '--no-shrink'));
+    await compareStates(run.replace(/.*\//, ''), run, opened, 0);
+    await close(opened, 'states');
+  }
+  for (const steps of [100000, 1000000])
+    await openLong(failingRun('T03', '--check', 'progress', '--steps', String(steps)), steps);
+}
 await browser.close();
 console.log(failures === 0 ? 'all is well' : `${failures} failed`);
 process.exitCode = failures === 0 ? 0 : 1;

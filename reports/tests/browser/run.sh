@@ -1,6 +1,6 @@
 #!/bin/sh
 # run.sh RAFTSIM [FOLDER] - the page in a real browser. ./dev test --browser installs what it needs. Screenshots go to
-# the folder.
+# the folder. FULL=1 adds accessibility, small windows, the gallery and very long runs.
 set -eu
 raftsim=$(realpath "$1")
 shots=${2:+$(mkdir -p "$2" && realpath "$2")}
