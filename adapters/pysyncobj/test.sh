@@ -19,7 +19,7 @@ for refused in '--version 0.3.9' '--path .'; do
 done
 $is_full || exit 0
 
-expect 0 '2 passed' run --node "$node" --profile calm --seeds 1..2 --check-determinism
+expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --profile calm --seeds 1..2 --check-determinism
 campaign_passes 1..500
 # A forwarded command counts as refused when the leader changes.
 injected_bug_is_found 1..500 adapter.py 's/^REFUSALS = /&FAIL_REASON.LEADER_CHANGED, /' acknowledged/refused-but-executed

@@ -17,7 +17,7 @@ func logUsage(id raftsim.ID) {
 	}
 	memory := []metrics.Sample{{Name: "/memory/classes/total:bytes"}}
 	metrics.Read(memory)
-	file := get(os.OpenFile("usage", os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644))
-	get(fmt.Fprintln(file, runtime.NumGoroutine(), memory[0].Value.Uint64()>>20))
-	must(file.Close())
+	file := raftsim.Get(os.OpenFile("usage", os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644))
+	raftsim.Get(fmt.Fprintln(file, runtime.NumGoroutine(), memory[0].Value.Uint64()>>20))
+	raftsim.Must(file.Close())
 }
