@@ -126,7 +126,8 @@ void check_election_send(struct checks *k, const struct observation *o) {
         if (e->packets[i].after < n->unseen_until) n->unseen_until = e->packets[i].after;
 }
 
-/* True if an entry of the term has outlasted the crash of its leader, in any log. */
+/* True if an entry of the term may have outlasted the crash of its leader: on its disk, or in a node
+ * that reports and has reached that term. */
 static bool has_survived(const struct checks *k, const struct observation *o, uint64_t term) {
     const struct disk *disk = &o->cluster->disks[o->node];
     if (disk->entry_count > 0 && disk->entries[disk->entry_count - 1].term >= term) return true;
