@@ -412,7 +412,7 @@ static void draw_recoveries(uint64_t *random, struct cluster_config *config,
     config->down_us_max = scaled(random, 5 * MS, 160 * MS);
 }
 
-/* One seed in eight runs the node's storage code on files, where a step takes up to twice as long. A
+/* One seed in eight runs the node's storage code on files, where a step takes about twice as long. A
  * node without a format keeps its disk of records (needs_apply). */
 static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
                              struct choice_odds *odds) {
