@@ -57,7 +57,8 @@ reproduces "$checkout" "$here/findings/stale-commit.scn"
 campaign_passes 1..100 "$checkout"
 sed -i 's/lastIdx > req.LastLogIndex/false \&\& &/' "my checkout@1/raft.go"
 checkout=$("$here/../build.sh" hashicorp-raft --path "my checkout@1")
-expect 1 leader-completeness/vote-for-stale-log run --node "$checkout" --known "$here/known.txt" --seeds 1..500 --no-shrink
+cut -d '|' -f 1,2 "$here/known.txt" >known.txt # The bug also changes what a scenario of that file shows.
+expect 1 leader-completeness/vote-for-stale-log run --node "$checkout" --known known.txt --seeds 1..500 --no-shrink
 
 code=0
 (cd "$here/reproduce" && go build -o "$work/reproduce" .) && ./reproduce >out || code=$?
