@@ -496,6 +496,12 @@ const machines = [await readMachineFailure('install', /n3 installed the leader's
     loadReport('install', 'isolate n3\n', 'heal\nheartbeat n1\nsettle\nheartbeat n1\nsettle\n')),
   await readMachineFailure('restart', /n1 restarted from its snapshot of entry 2/, loadReport('restart', '', 'crash n1\nrestart n1\n')),
   await readMachineFailure('K01', /n\d installed the leader's snapshot of entry \d+/), await readMachineFailure('O03', null)];
+if (process.env.FULL) {
+  await judgeAccess(machines[0], 'machine');
+  await judgeAccess(page, 'failure');
+  await fitSmallWindow([page, twice, lostWrite, library, ...machines, report(failingRun('T03', '--nodes', '7', '--check', 'progress')), report(figure),
+    crashReport(), ...reportOfEachCheck()]);
+}
 await compareRuns(page);
 await markFaults(report(figure));
 const [playedStory, playedFailure] = [figure, failure].map(file => report(file, '--play'));
@@ -505,11 +511,7 @@ const told = await open(report(figure));
 await compareStates('figure-8.scn', figure, told, 0);
 await close(told, 'states');
 if (process.env.FULL) {
-  await judgeAccess(machines[0], 'machine');
-  await judgeAccess(page, 'failure');
   await judgeAccess(playedStory, 'play');
-  await fitSmallWindow([page, twice, lostWrite, library, ...machines, report(failingRun('T03', '--nodes', '7', '--check', 'progress')), report(figure),
-    crashReport(), ...reportOfEachCheck()]);
   await readGallery();
   for (const run of [failure, failingRun('C01'), failingRun('P03', '--nodes', '3'), failingRun('S02', '--nodes', '3..5')]) {
     const opened = await open(report(run, '--no-shrink'));
