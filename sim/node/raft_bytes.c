@@ -275,9 +275,10 @@ static bool is_asking(const struct raft *r) {
 static bool is_loyal(const struct raft *r) { return r->config.check_quorum && r->has_live_leader; }
 
 void raft_bytes_save(const struct raft *r, struct bytes_writer *w) {
+    bool has_damage = r->damages != 0 || r->is_damaged;
     bytes_put(w, (uint32_t)r->role | (uint32_t)r->has_live_leader << 2 |
-                     (uint32_t)r->has_better_log << 3 | (uint32_t)(r->damages != 0) << 4);
-    if (r->damages != 0) {
+                     (uint32_t)r->has_better_log << 3 | (uint32_t)has_damage << 4);
+    if (has_damage) {
         bytes_put(w, r->damages << 1 | r->is_damaged);
         bytes_put(w, r->recovering);
     }
