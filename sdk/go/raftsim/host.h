@@ -149,9 +149,17 @@ enum host_capability {
     HOST_READS = 4,
     HOST_TRANSFERS = 8,
     HOST_SESSIONS = 16,
-    HOST_PRE_VOTE = 32,       /* It obeys config.pre_vote, */
-    HOST_CHECK_QUORUM = 64,   /* and config.check_quorum. */
-    HOST_REPEATED_READS = 128 /* A pending read may be requested again, also at another node. */
+    HOST_PRE_VOTE = 32,        /* It obeys config.pre_vote, */
+    HOST_CHECK_QUORUM = 64,    /* and config.check_quorum. */
+    HOST_REPEATED_READS = 128, /* A pending read may be requested again, also at another node. */
+    /* A leader answers a rejection or an acknowledgement by sending the next entries that the
+     * follower lacks at once, not at its next heartbeat. */
+    HOST_PROMPT_REPLICATION = 256,
+    /* The node handles an opt-in fault (docs/files.md), so campaigns inject it by default. */
+    HOST_STRICT_NAMES = 512,    /* Only sync_directory() makes a name durable. */
+    HOST_GARBAGE = 1024,        /* A power loss leaves arbitrary bytes in unsynced writes. */
+    HOST_FILE_ERRORS = 2048,    /* Writes and syncs fail, and the disk fills up. */
+    HOST_FILE_CORRUPTION = 4096 /* Synced sectors change while the node is down. */
 };
 enum host_requirement {
     HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */
@@ -159,7 +167,10 @@ enum host_requirement {
     HOST_TWO_VOTERS = 4,     /* The cluster never has a single voter. */
     HOST_EQUAL_OPTIONS = 8,  /* check_quorum is on everywhere. */
     HOST_NO_POWER_LOSS = 16, /* Only processes crash, so unsynced writes survive. */
-    HOST_NO_CRASHES = 32     /* Nodes never crash or restart, so they need not store anything. */
+    HOST_NO_CRASHES = 32,    /* Nodes never crash or restart, so they need not store anything. */
+    /* Each of these two implies HOST_PRE_VOTE. */
+    HOST_EQUAL_PRE_VOTE = 64,  /* config.pre_vote is the same at all nodes, throughout a run. */
+    HOST_ALWAYS_PRE_VOTE = 128 /* config.pre_vote is always true: the node cannot disable it. */
 };
 enum host_variation {
     HOST_MEMBERS_ON_APPLY = 1, /* A configuration takes effect when applied, not when appended. */
