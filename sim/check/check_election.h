@@ -21,8 +21,8 @@ void check_election_commit(struct checks *k, const struct observation *o);
 uint64_t check_election_oldest(const struct checks *k);
 /* The least such term of all nodes is the one above. UINT64_MAX: the node does not count. */
 uint64_t check_election_oldest_of(const struct checks *k, node_id id);
-/* Others may hold votes for the node up to that term. */
-void check_election_excuse(struct checks *k, node_id id, uint64_t term);
+/* A node that reports its log has changed. Call it after check_election_won(). */
+void check_election_note_log(struct checks *k, const struct observation *o);
 /* The log of a node that reports has changed. */
 void check_election_replicated(struct checks *k, const struct observation *o);
 

@@ -263,23 +263,33 @@ Test(role, a_vote_changes_only_to_the_elected_leader) {
     EXPECT("vote-once/vote-changed");
 }
 
-/* n3 restarts with a vote for n1 in term 2. That is sound if n1 has shown its candidacy, or may have
- * sent its requests in an event that it has not finished. */
-Test(role, a_recovered_vote_was_asked_for) {
-    enum { NEVER, SHOWN, BLOCKED, CRASHED, VARIANTS };
-    for (int variant = NEVER; variant < VARIANTS; variant++) {
-        begin_at(1);
-        elect(3);
-        if (variant != NEVER) vote(1, 2, 1);
-        if (variant == SHOWN) store(1);
-        if (variant >= BLOCKED) EVENT(1, SEND(3), SAVE, SYNC);
-        if (variant == CRASHED) crash(1, 0);
-        vote(3, 2, 1);
-        EVENT(3, SAVE, SYNC);
-        crash(3, 1);
-        restart(3);
-        EXPECT(variant == NEVER ? "vote-once/vote-never-cast" : "");
+/* n3 has voted for itself, and then records n1 as its vote. That is sound if n1 may have been elected
+ * in an event that it has not finished. */
+Test(role, a_vote_changes_to_an_unseen_leader_only_if_that_has_a_quorum) {
+    enum { CANDIDATE, BLOCKED, CRASHED, RESTARTED, VARIANTS };
+    for (int variant = CANDIDATE; variant < VARIANTS; variant++) {
+        for (int has_quorum = 0; has_quorum <= 1; has_quorum++) {
+            begin_at(1);
+            for (node_id id = 1; id <= 3; id++) {
+                vote(id, 1, id == 2 && has_quorum ? 1 : id);
+                store(id);
+            }
+            if (variant >= BLOCKED) EVENT(1, SEND(3), SAVE, SYNC);
+            if (variant >= CRASHED) crash(1, 0);
+            if (variant == RESTARTED) restart(1);
+            vote(3, 1, 1);
+            store(3);
+            EXPECT(has_quorum && variant != CANDIDATE ? "" : "vote-once/vote-changed");
+        }
     }
+}
+
+Test(role, a_vote_is_not_forgotten) {
+    begin_at(1);
+    elect(2);
+    vote(2, 1, 0);
+    store(2);
+    EXPECT("vote-once/vote-forgotten");
 }
 
 /* ---- level 2 ---- */
@@ -298,6 +308,70 @@ static void replicate(node_id nodes, uint64_t command) {
     for (node_id id = 1; id <= nodes; id++) {
         append(id, command);
         store(id);
+    }
+}
+
+/* n2 starts an election in the term that n1 leads, with an empty log. n3 has two entries and has not
+ * voted. It may vote for n2 only if n2 can have had both when it built its request. */
+Test(log, a_candidate_may_offer_entries_that_it_got_after_it_started_its_election) {
+    enum { NONE, ONE, BOTH, BLOCKED, CRASHED, VARIANTS };
+    for (int variant = NONE; variant < VARIANTS; variant++) {
+        declare(2);
+        begin(5);
+        for (node_id id = 1; id <= 5; id++) {
+            vote(id, 1, id == 2 ? 2 : id == 3 ? 0 : 1);
+            store(id);
+        }
+        lead(1);
+        for (node_id id = 1; id <= 3; id += 2) {
+            append(id, 1);
+            append(id, 2);
+            store(id);
+        }
+        node(2)->status.role = HOST_FOLLOWER;
+        if (variant >= ONE) append(2, 1);
+        if (variant >= BOTH) append(2, 2);
+        if (variant <= BOTH) store(2);
+        else EVENT(2, SEND(3), SAVE, SYNC);
+        if (variant == CRASHED) crash(2, 0);
+        EXPECT("");
+        vote(3, 1, 2);
+        store(3);
+        EXPECT(variant < BOTH ? "leader-completeness/vote-for-stale-log" : "");
+    }
+}
+
+/* n3 has last voted for n1, in term 1, and has got an entry from n2 in term 2. It then saves term 3 but
+ * not its new vote, and crashes. The old vote must not elect n1 if n1 lacks that entry. */
+Test(log, a_vote_that_was_never_cast_elects_no_stale_log) {
+    enum { NEEDED, NOT_NEEDED, UP_TO_DATE, VARIANTS };
+    for (int variant = NEEDED; variant < VARIANTS; variant++) {
+        declare(2);
+        begin(5);
+        elect(5);
+        for (node_id id = 1; id <= 5; id++) {
+            vote(id, 2, id == 3 ? 0 : 2);
+            store(id);
+        }
+        lead(2);
+        for (node_id id = variant == UP_TO_DATE ? 1 : 2; id <= 3; id++) {
+            node(id)->log[++node(id)->status.last] = (struct host_entry){.term = 2, .command = 1};
+            store(id);
+        }
+        vote(3, 3, 1);
+        EVENT(3, SAVE, SYNC, SAVE, SYNC);
+        complete(3);
+        crash(3, 0);
+        restart(3);
+        for (node_id id = 1; id <= (variant == NOT_NEEDED ? 5 : 4); id++) {
+            if (id == 2 || id == 3) continue;
+            vote(id, 3, 1);
+            store(id);
+        }
+        EXPECT("");
+        node(1)->log[++node(1)->status.last] = (struct host_entry){.term = 3};
+        lead(1);
+        EXPECT(variant == NEEDED ? "vote-once/vote-never-cast" : "");
     }
 }
 
