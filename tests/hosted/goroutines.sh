@@ -29,7 +29,7 @@ transcripts() {
         diff -u "$name.txt" actual >&2 || fail "$name.txt differs"
     done
 }
-transcripts calls timing failures options start start-sleeps
+transcripts calls timing failures options shared start start-sleeps
 # These are the defaults of a module for Go 1.22 or earlier.
 GODEBUG=asynctimerchan=1,randseednop=0 transcripts calls timing
 
@@ -50,6 +50,7 @@ draw 1 0 | results >first
 equal "$(cut -d ' ' -f 1 first)" "$(cat names)" "the sources with a result"
 matches first '^seeded-select [abc]*a[abc]*b[abc]*c[abc]*$'
 has first 'own-generator 5577006791947779410' # As in any other Go program.
+has first 'parent-and-host 4194305 n1 <nil>'
 draw 1 0 | GODEBUG=randseednop=0 results >other
 equal "$(differing first other)" "" "the results that depend on the process"
 { draw 2 5 && draw 1 0; } | results | tail -n "$(wc -l <names)" >other
@@ -110,6 +111,13 @@ printf '//go:build broken\n\npackage main\n\nvar _ = missing\n' >broken.go
 command_exits 1 "../the probe/buildnode" -o broken.so . -- -tags broken
 prints 'undefined: missing'
 rm broken.go
+
+# All nodes can reach a mutex in a package variable, which they hold during their syncs.
+sed -i 's/^func (n \*node) Save(.*/var mu sync.Mutex\n\n&\n\tmu.Lock()\n\tdefer mu.Unlock()/; s/^\t"fmt"$/&\n\t"sync"/' node.go
+has node.go 'defer mu.Unlock()'
+must go run raftsim/cmd/buildnode -o shared.so
+exits 0 run --node ./shared.so --seeds 1..20 --check-determinism
+cp "$root/sdk/go/example/node.go" .
 
 # A leader that keeps its lock during a call that never times out.
 sed -i 's|n.config.ElectionMin/2|1000*n.config.ElectionMax|' node.go

@@ -15,6 +15,9 @@ const (
 	packetsMax    = 10_000    // In one event.
 	goroutinesMax = 10_000
 
+	startTimeMax   = time.Minute // Of virtual time, until the start function returns.
+	startTimersMax = 100_000     // The number of times at which timers fire until then.
+
 	lockTimeoutElections = 10 // The default of Options.LockTimeout.
 )
 
@@ -54,7 +57,7 @@ func (p *process) check(isWithinBudget, hasTimer bool) {
 	case !isWithinBudget:
 		p.fail("livelock", fmt.Sprintf("after %d operations, the goroutines still run without waiting for time or an event", operationsMax))
 	case p.node == nil:
-		p.fail("start blocks", "the start function waits for time or an event; do that in a goroutine")
+		p.fail("start blocks", fmt.Sprintf("the start function does not return within %v; no packet arrives before it returns", startTimeMax))
 	default:
 		p.checkWaits(hasTimer)
 	}

@@ -8,6 +8,7 @@
  *   deliver PACKET            packets are numbered from 1, and can be delivered again
  *   synced NODE TOKEN
  *   schedule SEED POINT TIME  applies to the next event
+ *   lease TIME                applies to the nodes that start later
  *   reset                     stops all nodes, forgets all packets, and sets the clock to 0 */
 #include <dlfcn.h>
 #include <inttypes.h>
@@ -27,7 +28,7 @@ struct machine {
 static const struct host_impl *impl;
 static struct machine machines[NODES + 1];
 static struct host_schedule schedule;
-static uint64_t now_us;
+static uint64_t now_us, lease_us;
 static unsigned packet_count;
 static struct {
     uint32_t from, to;
@@ -66,6 +67,24 @@ static void on_set_timer(struct host *h, uint64_t timer, uint64_t delay_us) {
 }
 static void on_cancel_timer(struct host *h, uint64_t timer) { ((struct machine *)h)->due_us = 0; }
 static int on_open(struct host *h, const char *path, uint32_t flags) { return 1; }
+static int64_t show_bytes(struct host *h, const char *call, const void *bytes, size_t size) {
+    begin_line(h);
+    printf("%s %.*s\n", call, (int)size, (const char *)bytes);
+    return (int64_t)size;
+}
+static void on_apply(struct host *h, uint64_t index, const void *command, size_t size,
+                     enum host_verdict verdict) {
+    show_bytes(h, "apply", command, size);
+}
+static void on_restore(struct host *h, uint64_t index, const void *bytes, size_t size) {
+    show_bytes(h, "restore", bytes, size);
+}
+static int64_t on_pwrite(struct host *h, int file, const void *bytes, size_t size, uint64_t at) {
+    return show_bytes(h, "pwrite", bytes, size);
+}
+static int64_t on_pread(struct host *h, int file, void *bytes, size_t size, uint64_t at) {
+    return show_bytes(h, "pread", memset(bytes, 'x', size), size);
+}
 static int on_sync(struct host *h, int file) {
     on_log(h, "sync of the node");
     return 0;
@@ -89,13 +108,18 @@ static void start(struct machine *m, uint64_t seed, bool is_probe) {
                             .cancel_timer = on_cancel_timer,
                             .log = on_log,
                             .panic = on_panic,
+                            .apply = on_apply,
+                            .restore = on_restore,
                             .open = on_open,
+                            .pread = on_pread,
+                            .pwrite = on_pwrite,
                             .sync = on_sync,
                             .sync_async = on_sync_async};
     struct host_config config = {.id = id_of(&m->host),
                                  .node_count = NODES,
                                  .seed = seed,
                                  .election_max_us = 100000,
+                                 .lease_us = lease_us,
                                  .is_tracing = true,
                                  .is_probe = is_probe};
     begin_event(m);
@@ -155,6 +179,8 @@ static void obey(const char *line) {
     } else if (strcmp(verb, "pause") == 0) {
         now_us += number * 1000;
         advance(now_us);
+    } else if (strcmp(verb, "lease") == 0) {
+        lease_us = number * 1000;
     } else if (strcmp(verb, "schedule") == 0) {
         schedule = (struct host_schedule){(uint32_t)number, (uint32_t)strtoul(second, NULL, 10),
                                           strtoull(third, NULL, 10) * 1000};

@@ -6,6 +6,7 @@ import (
 	"hash/maphash"
 	"math/rand"
 	rand2 "math/rand/v2"
+	"os"
 	"runtime"
 	"sync"
 	"time"
@@ -23,11 +24,13 @@ var sources = map[string]func() any{
 	"seeded-shared":        func() any { return shared.Int63() },
 	"seeded-shared-v2":     func() any { return shared2.Uint64() },
 	"seeded-clock":         func() any { return rand.New(rand.NewSource(time.Now().UnixNano())).Int63() },
+	"seeded-pid":           func() any { return os.Getpid() },
 	"seeded-select":        selects,
 	"seeded-map":           func() any { return keys(numbers(40)) },
 	"seeded-map-on-stack":  mapOnStack,
 	"seeded-map-from-init": func() any { return keys(mapFromInit) },
 	"seeded-first-use":     firstUse,
+	"parent-and-host":      parentAndHost,
 	"sync-map":             syncMap,
 	"values-from-init":     func() any { return valuesFromInit },
 	"own-generator":        func() any { return rand.New(rand.NewSource(1)).Int63() },
@@ -38,9 +41,14 @@ var (
 	shared         = rand.New(rand.NewSource(time.Now().UnixNano()))
 	shared2        = rand2.New(rand2.NewPCG(1, 2))
 	mapFromInit    = numbers(40)
-	valuesFromInit = fmt.Sprint(rand.Int63(), time.Now().UnixNano())
+	valuesFromInit = fmt.Sprint(rand.Int63(), time.Now().UnixNano(), os.Getpid(), parentAndHost())
 	cache          sync.Once
 )
+
+func parentAndHost() any {
+	name, err := os.Hostname()
+	return fmt.Sprint(os.Getppid(), " ", name, " ", err)
+}
 
 func numbers(count int) map[string]bool {
 	m := map[string]bool{}

@@ -30,6 +30,9 @@ type Sim struct {
 	bubble *synctestBubble
 	hooks  SimHooks
 
+	pid      int
+	hostname string
+
 	first, last guintptr // All goroutines, oldest first.
 	count       int
 	head, tail  guintptr // The runnable ones, linked by schedlink.
@@ -46,6 +49,8 @@ type Sim struct {
 	observer    guintptr
 
 	held        []simLock
+	copies      []simCopy
+	handedOver  []simExtent // Locks whose next holder may not have run yet.
 	lockWaiters int
 	lockClock   int64
 }
@@ -80,10 +85,13 @@ func SimEnable() {
 	startingStackSize = simStackSize
 }
 
-// NewSim returns a Sim without goroutines. It halts when it has more than countMax.
-func NewSim(hooks SimHooks, countMax int) *Sim {
+// NewSim returns a Sim without goroutines. It halts when it has more than countMax. Its process id
+// follows from the seed.
+func NewSim(hooks SimHooks, countMax int, seed uint64, hostname string) *Sim {
 	s := new(Sim)
 	s.hooks, s.countMax, s.bubble = hooks, countMax, new(synctestBubble)
+	s.pid, s.hostname = simNewPid(seed), hostname
+	simAlive = append(simAlive, s)
 	// An active bubble never tries to wake the caller of synctest.Run, which this one lacks.
 	s.bubble.id, s.bubble.active, s.bubble.sim = bubbleGen.Add(1), 1, s
 	return s
@@ -117,6 +125,9 @@ func (s *Sim) Run(f func(), budget int) bool {
 	for s.runnable > 0 && !s.isHalted {
 		gopark(simEnter, nil, waitReasonCoroutine, traceBlockGeneric, 0)
 		s.fireTimers()
+	}
+	if !s.isHalted {
+		s.handedOver = s.handedOver[:0]
 	}
 	simRunning = nil
 	return s.operations >= 0
@@ -160,7 +171,7 @@ func (s *Sim) Kill() {
 		}
 		mp.curg, mp.lockedg = caller, locked
 	})
-	s.resetLocks()
+	s.releaseLocks()
 }
 
 // ---- the scheduler ----

@@ -82,3 +82,32 @@ func simIsReady(c *hchan, isSend bool) bool {
 	}
 	return partner != nil || hasRoom || c.closed != 0
 }
+
+// ---- the identity of the process, from which programs derive seeds and file names ----
+
+// Simulated process ids are above PID_MAX_LIMIT of Linux, so that a signal to one reaches no real process.
+// Init functions see the same values in all processes.
+const (
+	SimParentPid = 1<<22 + 1
+	simInitPid   = SimParentPid + 1
+	simPidCount  = 1 << 30 // Two incarnations practically never share an id.
+	simInitHost  = "raftsim"
+)
+
+func simNewPid(seed uint64) int { return simInitPid + 1 + int(simNext(&seed)%simPidCount) }
+
+// SimPid replaces os.Getpid.
+func SimPid() int {
+	if s := simCurrent(); s != nil {
+		return s.pid
+	}
+	return simInitPid
+}
+
+// SimHostname replaces os.Hostname.
+func SimHostname() string {
+	if s := simCurrent(); s != nil {
+		return s.hostname
+	}
+	return simInitHost
+}

@@ -1,82 +1,8 @@
-// The overlay adds this file to package runtime. It tracks which locks the goroutines of a Sim hold,
-// and what they wait for.
+// The overlay adds this file to package runtime. It tracks what the goroutines of a Sim wait for.
 
 package runtime
 
 import "unsafe"
-
-// simLock is a sync.Mutex or a sync.RWMutex that is held.
-type simLock struct {
-	address unsafe.Pointer
-	size    uintptr
-	pc      uintptr
-	holder  uint64 // The id of a goroutine, which may have exited.
-}
-
-// SimSkipsLocks reports whether locks do nothing for the caller.
-func SimSkipsLocks() bool {
-	s := simRunning
-	return s != nil && s.isObserving
-}
-
-// SimBeforeLock reports whether the lock must be taken.
-func SimBeforeLock(pc uintptr) bool {
-	simPoint(pc)
-	return !SimSkipsLocks()
-}
-
-// SimAfterLock records that the caller holds a lock.
-func SimAfterLock(address unsafe.Pointer, size, pc uintptr) {
-	if s := simCurrent(); s != nil {
-		s.held = append(s.held, simLock{address, size, pc, getg().goid})
-	}
-}
-
-// SimAfterCondWait ascribes the lock that sync.Cond.Wait has just taken to the caller of Wait.
-func SimAfterCondWait(pc uintptr) {
-	if s := simCurrent(); s != nil && len(s.held) > 0 && s.held[len(s.held)-1].holder == getg().goid {
-		s.held[len(s.held)-1].pc = pc
-	}
-}
-
-// SimBeforeUnlock reports whether the lock must be released. Any goroutine may release a lock, but
-// among the readers of one lock the caller is the best guess.
-func SimBeforeUnlock(address unsafe.Pointer, size uintptr) bool {
-	s := simCurrent()
-	if s == nil || s.isObserving {
-		return s == nil
-	}
-	found := -1
-	for i := len(s.held) - 1; i >= 0; i-- {
-		if l := &s.held[i]; l.address == address && l.size == size {
-			if found = i; l.holder == getg().goid {
-				break
-			}
-		}
-	}
-	if found >= 0 {
-		s.held = append(s.held[:found], s.held[found+1:]...)
-	}
-	return true
-}
-
-// HoldsLock reports whether the calling goroutine holds a lock.
-func (s *Sim) HoldsLock() bool {
-	for _, l := range s.held {
-		if l.holder == getg().goid {
-			return true
-		}
-	}
-	return false
-}
-
-// resetLocks keeps a crash from leaving a lock in a package variable held for all later runs.
-func (s *Sim) resetLocks() {
-	for _, l := range s.held {
-		memclrNoHeapPointers(l.address, l.size)
-	}
-	s.held = nil
-}
 
 // simParkOnSemaphore replaces goparkunlock in semacquire1.
 func simParkOnSemaphore(address *uint32, l *mutex, reason waitReason, block traceBlockReason, skip int) {
