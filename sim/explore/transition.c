@@ -5,6 +5,7 @@
 
 #include "command.h"
 #include "engine.h"
+#include "guarantee.h"
 #include "node_mixed.h"
 
 const struct bound_name bound_names[BOUND_COUNT] = {
@@ -124,7 +125,8 @@ static void add_changes(struct list *l, node_id leader) {
         struct action change = {.type = ACTION_RECONFIGURE, .node = leader};
         change.u.wanted.voters = m.voters ^ node_bit(id);
         change.u.wanted.learners = m.learners & ~node_bit(id);
-        if (change.u.wanted.voters != 0) add_transition(l, BOUND_CHANGES, change);
+        if (change.u.wanted.voters != 0 && guarantees_broken_by(c, &change) == 0)
+            add_transition(l, BOUND_CHANGES, change);
     }
 }
 

@@ -349,13 +349,14 @@ static void save_head(const struct cluster *c, enum checkpoint_detail detail,
                       struct bytes_writer *w) {
     bytes_put(w, cluster_count(c));
     bytes_put(w, (uint32_t)detail | (uint32_t)c->is_manual << 1 | (uint32_t)c->is_calm << 2 |
-                     (uint32_t)c->has_changed << 3);
+                     (uint32_t)c->has_changed << 3 | (uint32_t)(c->used_ids != 0) << 4);
     bytes_put(w, c->clock_us);
     bytes_put(w, c->term_max);
     bytes_put(w, c->core);
     bytes_put(w, c->reach);
     bytes_put(w, c->gone);
     bytes_put(w, c->ruined);
+    if (c->used_ids != 0) bytes_put(w, c->used_ids);
     if (detail == CHECKPOINT_STATE) return;
     bytes_put(w, c->steps);
     bytes_put(w, c->events);
@@ -365,7 +366,7 @@ static void save_head(const struct cluster *c, enum checkpoint_detail detail,
 
 static enum checkpoint_detail load_head(struct cluster *c, struct bytes_reader *r) {
     if (bytes_get(r, NODE_MAX) != cluster_count(c)) bytes_fail(r);
-    uint64_t flags = bytes_get(r, 15);
+    uint64_t flags = bytes_get(r, 31);
     enum checkpoint_detail detail = flags & 1 ? CHECKPOINT_EXACT : CHECKPOINT_STATE;
     c->is_manual = flags & 2;
     c->is_calm = flags & 4;
@@ -376,6 +377,7 @@ static enum checkpoint_detail load_head(struct cluster *c, struct bytes_reader *
     c->reach = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     c->gone = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     c->ruined = bytes_get(r, UINT64_MAX) & c->gone;
+    c->used_ids = flags & 16 ? bytes_get(r, UINT64_MAX) & cluster_ids(c) : 0;
     c->steps = c->events = c->excused_events = c->digest = 0;
     if (detail == CHECKPOINT_STATE) return detail;
     c->steps = bytes_get(r, UINT64_MAX);

@@ -268,6 +268,8 @@ struct cluster {
     node_set reach;   /* The nodes that requests of clients reach. */
     node_set gone;    /* Nodes that are down and do not restart. */
     node_set ruined;  /* Those of them that never can, since their term and vote are lost. */
+    /* With ids=once: the ids that some configuration has named, in addition to the first voters. */
+    node_set used_ids;
     node_id answerer; /* The node that has acknowledged a command last. */
     /* Of hosted nodes: the highest commit index in the event of a leader whose view was behind, and
      * that leader's term; the configuration at `commit_max`, the highest commit index of any view; and

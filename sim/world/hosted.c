@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "count.h"
+#include "guarantee.h"
 #include "hash.h"
 #include "instance.h"
 #include "machine.h"
@@ -105,6 +106,8 @@ static void show_view(struct cluster *c, node_id id, struct instance *in) {
     if (r->view.term > c->term_max) c->term_max = r->view.term;
     c->disks[id].term = r->view.term; /* The operator asks whether a node has taken part. */
     if (r->changed_from != 0) writes_note_members(c, id, r->changed_from);
+    /* A single voter may append a configuration and compact it within one event. */
+    if (r->view.role == NODE_LEADER) guarantee_note_members(c, &r->members);
     if (c->has_changed) note_commit(c, r);
 }
 

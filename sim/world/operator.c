@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "fault.h"
+#include "guarantee.h"
 #include "perform.h"
 #include "schedule.h"
 #include "survey.h"
@@ -94,32 +95,14 @@ static node_id choose_leader(struct cluster *c) {
     return cluster_presumed_leader(c, listening);
 }
 
-/* The nodes that have taken part: their disks have a term. */
-static node_set find_used(const struct cluster *c) {
-    node_set used = 0;
-    for (node_id id = 1; id <= cluster_count(c); id++)
-        if (c->disks[id].term > 0) used |= node_bit(id);
-    return used;
-}
-
-bool operator_reuses_id(const struct cluster *c, node_id leader, const struct action *change) {
-    if (c->config.ids != IDS_ONCE || !c->processes[leader].is_alive) return false;
-    struct node_members m;
-    c->impl->members(cluster_node_const(c, leader), &m);
-    node_set wanted = change->u.wanted.voters | change->u.wanted.learners;
-    return (wanted & ~node_members_all(&m) & find_used(c)) != 0;
-}
-
-/* An operator never asks for a configuration that could elect nobody now, nor for one that the settings
- * `ids` and `voters-min` forbid. */
-static bool is_allowed(const struct cluster *c, node_id leader, const struct action *wish) {
-    node_set voters = wish->u.wanted.voters;
-    struct node_members wanted = {.voters = voters};
+/* An operator never asks for a configuration that could elect nobody now, nor for one that breaks a
+ * guarantee. */
+static bool is_allowed(const struct cluster *c, const struct action *wish) {
+    struct node_members wanted = {.voters = wish->u.wanted.voters};
     if (!cluster_is_quorum(c, QUORUM_ELECTION, &wanted, cluster_electors(c)) ||
         !cluster_is_quorum(c, QUORUM_COMMIT, &wanted, cluster_electors(c)))
         return false;
-    if ((uint32_t)__builtin_popcountll(voters) < c->config.voters_min) return false;
-    return !operator_reuses_id(c, leader, wish);
+    return guarantees_broken_by(c, wish) == 0;
 }
 
 static void choose_change(struct cluster *c, node_id leader) {
@@ -139,9 +122,9 @@ static void choose_change(struct cluster *c, node_id leader) {
 /* A change that is refused is asked for again: an operator waits for the leader to be ready. */
 static void ask_for_change(struct cluster *c, node_id leader) {
     if (c->operator_tries == 0) choose_change(c, leader);
-    if (!is_allowed(c, leader, &c->operator_wish)) c->operator_tries = 0;
-    if (c->operator_tries == 0) return;
     c->operator_wish.node = leader;
+    if (c->operator_tries > 0 && !is_allowed(c, &c->operator_wish)) c->operator_tries = 0;
+    if (c->operator_tries == 0) return;
     if (action_perform(c, &c->operator_wish) && c->effects.refused) {
         cluster_note(c, SOMETIMES_CHANGE_REFUSED);
         c->operator_tries--;

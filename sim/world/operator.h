@@ -8,7 +8,5 @@
 /* Chooses a transfer, a configuration change, or nothing, and asks a leader for it. REQUIRES: the
  * fault phase. */
 void operator_occasion(struct cluster *c);
-/* True if the change would make that node add an id again, which the setting `ids` forbids. */
-bool operator_reuses_id(const struct cluster *c, node_id leader, const struct action *change);
 
 #endif

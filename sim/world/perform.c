@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "disk_files.h"
+#include "guarantee.h"
 #include "instance.h"
 #include "machine.h"
 #include "node_hosted.h"
@@ -224,12 +225,12 @@ static bool damage(struct cluster *c, const struct action *a) {
     return true;
 }
 
-/* Leases, and some libraries, need check-quorum on all nodes. */
+/* Leases need check-quorum on all nodes, and some libraries require an option, too. */
 static bool upgrade(struct cluster *c, const struct action *a) {
     struct process *p = &c->processes[a->node];
     if (p->is_alive || !(c->impl->supports & NODE_HAS_BUILDS)) return false;
-    bool must_stay = c->config.lease_us > 0 || (c->impl->supports & NODE_NEEDS_EQUAL_OPTIONS) != 0;
-    if (a->u.option == OPTION_CHECK_QUORUM && must_stay) return false;
+    if (a->u.option == OPTION_CHECK_QUORUM && c->config.lease_us > 0) return false;
+    if (guarantees_broken_by(c, a) != 0) return false;
     p->changed ^= (uint8_t)(1u | 1u << a->u.option);
     return true;
 }

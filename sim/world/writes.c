@@ -6,6 +6,7 @@
 
 #include "count.h"
 #include "disk_files.h"
+#include "guarantee.h"
 #include "instance.h"
 #include "schedule.h"
 #include "transport.h"
@@ -121,6 +122,8 @@ static void note_members(struct cluster *c, node_id id, uint64_t index,
     struct node_members before = last_members(c, id);
     count_members(c, id, &before, members);
     c->has_changed = true;
+    guarantee_note_members(c, &before);
+    guarantee_note_members(c, members);
     c->processes[id].members_before = node_members_all(&before);
     c->processes[id].members_index = index;
 }

@@ -42,8 +42,8 @@ Test(cluster, needs_are_settings) {
 enum { VOTER = 1, REMOVE = 3, OCCASION_US = 1000 };
 
 /* n2 leads the voters n1 and n2. Returns the events that it gets when the operator chooses that kind
- * of change for n3, a spare node; `term` is the term on the disk of n3. */
-static const char *ask_for(uint32_t kind, node_id node, uint64_t term, uint32_t ids,
+ * of change for n3, a spare node; `used` holds ids that earlier configurations have named. */
+static const char *ask_for(uint32_t kind, node_id node, node_set used, uint32_t ids,
                            uint32_t voters_min) {
     struct cluster_config config = quiet(2);
     config.spares = 1;
@@ -54,7 +54,7 @@ static const char *ask_for(uint32_t kind, node_id node, uint64_t term, uint32_t 
     stages[2].view.role = NODE_LEADER;
     poke(2);
     run_for(OCCASION_US);
-    world->disks[3].term = term;
+    world->used_ids = used;
     forced[CHOICE_CHANGE] = kind;
     forced[CHOICE_CHANGE_NODE] = node - 1u;
     heard_count = 0;
@@ -65,11 +65,25 @@ static const char *ask_for(uint32_t kind, node_id node, uint64_t term, uint32_t 
 /* Goal: the settings `ids` and `voters-min` keep the operator from what they forbid, and from nothing
  * else. Method: a node that was a member before, and the last voter but one. */
 Test(cluster, operator_keeps_to_what_is_needed) {
-    cr_expect_str_eq(ask_for(VOTER, 3, 7, IDS_AGAIN, 0), "change:14");
-    cr_expect_str_eq(ask_for(VOTER, 3, 7, IDS_ONCE, 0), "");
+    cr_expect_str_eq(ask_for(VOTER, 3, node_bit(3), IDS_AGAIN, 0), "change:14");
+    cr_expect_str_eq(ask_for(VOTER, 3, node_bit(3), IDS_ONCE, 0), "");
     cr_expect_str_eq(ask_for(VOTER, 3, 0, IDS_ONCE, 0), "change:14");
     cr_expect_str_eq(ask_for(REMOVE, 1, 0, IDS_ONCE, 0), "change:4");
     cr_expect_str_eq(ask_for(REMOVE, 1, 0, IDS_ONCE, 2), "");
+}
+
+/* Goal: an id counts as used even if its node has never heard of the cluster. Method: the leader
+ * appends a configuration with n3, which gets no packet, and then one without it. */
+Test(cluster, operator_remembers_every_member) {
+    cr_assert_str_eq(ask_for(VOTER, 3, 0, IDS_ONCE, 0), "change:14");
+    order_change(2, 1, (struct node_members){.voters = 0x6, .learners = node_bit(3)});
+    poke(2);
+    order_change(2, 2, (struct node_members){.voters = 0x6});
+    poke(2);
+    heard_count = 0;
+    happen_now(EVENT_OPERATOR, 0);
+    cr_expect(world->disks[3].term == 0 && (world->used_ids & node_bit(3)));
+    cr_expect_str_eq(heard_by(2), "");
 }
 
 /* ---- disks, snapshots and starts ---- */

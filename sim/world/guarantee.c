@@ -1,0 +1,130 @@
+/* guarantee.c - compares the configuration and single actions with the guarantees in force. */
+#include "guarantee.h"
+
+#include "survey.h"
+
+static guarantee_set bit_if(bool condition, enum guarantee g) {
+    return condition ? guarantee_bit(g) : 0;
+}
+
+/* needs_apply() has turned the first three requirements into settings. */
+guarantee_set guarantees_in_force(const struct cluster *c) {
+    uint32_t required = c->impl->host != NULL ? c->impl->host->requirements : 0;
+    return bit_if(c->config.links == LINKS_TCP, GUARANTEE_ORDERED_LINKS) |
+           bit_if(c->config.ids == IDS_ONCE, GUARANTEE_FRESH_IDS) |
+           bit_if(c->config.voters_min > 1, GUARANTEE_VOTERS_MIN) |
+           bit_if(c->impl->supports & NODE_NEEDS_EQUAL_OPTIONS, GUARANTEE_CHECK_QUORUM) |
+           bit_if(required & HOST_NO_POWER_LOSS, GUARANTEE_NO_POWER_LOSS) |
+           bit_if(required & HOST_NO_CRASHES, GUARANTEE_NO_CRASHES) |
+           bit_if(required & HOST_EQUAL_PRE_VOTE, GUARANTEE_EQUAL_PRE_VOTE) |
+           bit_if(required & HOST_ALWAYS_PRE_VOTE, GUARANTEE_ALWAYS_PRE_VOTE);
+}
+
+/* ---- the configuration ---- */
+
+/* The nodes for which a setting of the kind CONFIG_NODES is on. Its bits repeat every 8 ids. */
+static node_set nodes_with(const struct cluster *c, uint32_t option) {
+    node_set set = 0;
+    for (node_id id = 1; id <= cluster_count(c); id++)
+        if (option >> id % 8 & 1) set |= node_bit(id);
+    return set;
+}
+
+guarantee_set guarantees_broken_by_config(const struct cluster *c) {
+    node_set all = cluster_ids(c), pre_vote = nodes_with(c, c->config.pre_vote);
+    guarantee_set broken =
+        bit_if(c->config.nodes < c->config.voters_min, GUARANTEE_VOTERS_MIN) |
+        bit_if(nodes_with(c, c->config.check_quorum) != all, GUARANTEE_CHECK_QUORUM) |
+        bit_if(pre_vote != all && pre_vote != 0, GUARANTEE_EQUAL_PRE_VOTE) |
+        bit_if(pre_vote != all, GUARANTEE_ALWAYS_PRE_VOTE);
+    return broken & guarantees_in_force(c);
+}
+
+/* ---- actions ---- */
+
+/* A packet that finds its target down or its link cut is lost, so it overtakes nothing. */
+static bool overtakes(const struct cluster *c, const struct action *a) {
+    uint32_t slot = a->slot != 0 ? a->slot : network_find(&c->network, a->source, a->node, a->nth);
+    if (slot == 0) return false;
+    const struct packet *p = &c->network.packets[slot];
+    if (!c->processes[p->target].is_alive || network_is_cut(&c->network, p->source, p->target))
+        return false;
+    return network_age(&c->network, slot) > 1;
+}
+
+static node_set incoming(const struct node_members *m) { return m->voters | m->learners; }
+
+/* The members that the node will still have when it handles a request that is made now. It may have
+ * appended a removal that is not in force yet, or have one in its inbox. */
+static node_set staying_members(const struct cluster *c, node_id id) {
+    const void *node = cluster_node_const(c, id);
+    const struct node_view *v = cluster_view(c, id);
+    uint64_t newest = c->processes[id].members_index;
+    struct node_members m;
+    c->impl->members(node, &m);
+    node_set staying = incoming(&m);
+    if (newest > v->snapshot.index && newest <= v->last) {
+        const struct node_entry entry = c->impl->entry(node, newest);
+        if (entry.type == NODE_MEMBERS) staying &= incoming(&entry.members);
+    }
+    bool is_busy = cluster_backlog(c, id) > 0 || cluster_may_stall(c, id);
+    return is_busy ? staying & incoming(&c->requested_members) : staying;
+}
+
+static bool reuses_id(const struct cluster *c, const struct action *change) {
+    if (c->config.ids != IDS_ONCE || !c->processes[change->node].is_alive) return false;
+    node_set wanted = change->u.wanted.voters | change->u.wanted.learners;
+    return (wanted & ~staying_members(c, change->node) & (c->used_ids | cluster_voters(c))) != 0;
+}
+
+static guarantee_set broken_by_change(const struct cluster *c, const struct action *change) {
+    uint32_t voters = (uint32_t)__builtin_popcountll(change->u.wanted.voters);
+    return bit_if(voters < c->config.voters_min, GUARANTEE_VOTERS_MIN) |
+           bit_if(reuses_id(c, change), GUARANTEE_FRESH_IDS);
+}
+
+static guarantee_set broken_by_upgrade(enum node_option option) {
+    return bit_if(option == OPTION_CHECK_QUORUM, GUARANTEE_CHECK_QUORUM) |
+           bit_if(option == OPTION_PRE_VOTE, GUARANTEE_EQUAL_PRE_VOTE) |
+           bit_if(option == OPTION_PRE_VOTE, GUARANTEE_ALWAYS_PRE_VOTE);
+}
+
+/* Shutting down a removed node for good is no crash, because nothing depends on its state. */
+static bool is_crash(const struct cluster *c, const struct action *a) {
+    switch (a->type) {
+    case ACTION_CRASH:
+    case ACTION_CRASH_BEFORE:
+    case ACTION_FAIL: /* These two end the process. */
+    case ACTION_FULL: return true;
+    case ACTION_STOP: return (survey_cluster(c, 0).named >> a->node & 1) != 0;
+    case ACTION_RESTART: return (c->gone >> a->node & 1) && c->processes[a->node].has_memory;
+    default: return false;
+    }
+}
+
+guarantee_set guarantees_broken_by(const struct cluster *c, const struct action *a) {
+    guarantee_set in_force = guarantees_in_force(c);
+    if (in_force == 0) return 0;
+    switch (a->type) {
+    case ACTION_DELIVER: return in_force & bit_if(overtakes(c, a), GUARANTEE_ORDERED_LINKS);
+    case ACTION_DUPLICATE: return in_force & guarantee_bit(GUARANTEE_ORDERED_LINKS);
+    case ACTION_RECONFIGURE: return in_force & broken_by_change(c, a);
+    case ACTION_UPGRADE: return in_force & broken_by_upgrade(a->u.option);
+    case ACTION_TEAR_FILE: return in_force & guarantee_bit(GUARANTEE_NO_POWER_LOSS);
+    default: return in_force & bit_if(is_crash(c, a), GUARANTEE_NO_CRASHES);
+    }
+}
+
+const char *guarantees_rule_out(guarantee_set set) {
+    static const char *const texts[GUARANTEE_COUNT] = {
+        [GUARANTEE_ORDERED_LINKS] = "reordered or duplicated packets",
+        [GUARANTEE_FRESH_IDS] = "a removed node that rejoins",
+        [GUARANTEE_VOTERS_MIN] = "fewer voters than `voters-min`",
+        [GUARANTEE_CHECK_QUORUM] = "a node without check-quorum",
+        [GUARANTEE_NO_POWER_LOSS] = "a power loss",
+        [GUARANTEE_NO_CRASHES] = "crashes",
+        [GUARANTEE_EQUAL_PRE_VOTE] = "pre-vote on some nodes only",
+        [GUARANTEE_ALWAYS_PRE_VOTE] = "a node without pre-vote"};
+    assert(set != 0);
+    return texts[__builtin_ctz(set)];
+}

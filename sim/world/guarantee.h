@@ -1,0 +1,40 @@
+/* guarantee.h - what the environment guarantees to a node, because the node requires it (host.h) or
+ * a setting asks for it.
+ *
+ * Seeded runs keep all guarantees. A scenario can state any action, so its player asks here before
+ * each one, and the shrinker accepts no candidate that breaks a guarantee. */
+#ifndef GUARANTEE_H
+#define GUARANTEE_H
+
+#include "cluster.h"
+
+enum guarantee {
+    GUARANTEE_ORDERED_LINKS,
+    GUARANTEE_FRESH_IDS,
+    GUARANTEE_VOTERS_MIN,
+    GUARANTEE_CHECK_QUORUM,
+    GUARANTEE_NO_POWER_LOSS,
+    GUARANTEE_NO_CRASHES,
+    GUARANTEE_EQUAL_PRE_VOTE,
+    GUARANTEE_ALWAYS_PRE_VOTE,
+    GUARANTEE_COUNT
+};
+typedef uint32_t guarantee_set; /* Bit i is guarantee i. */
+
+static inline guarantee_set guarantee_bit(enum guarantee g) { return (guarantee_set)1 << g; }
+
+guarantee_set guarantees_in_force(const struct cluster *c);
+/* The guarantees that the size or the options of the cluster break. */
+guarantee_set guarantees_broken_by_config(const struct cluster *c);
+/* The guarantees that the action would break if it were performed now. */
+guarantee_set guarantees_broken_by(const struct cluster *c, const struct action *a);
+/* Names what the first guarantee of the set rules out, as a literal that completes "needs ...".
+ * REQUIRES: the set is not empty. */
+const char *guarantees_rule_out(guarantee_set set);
+
+/* Remembers the ids of a configuration that some node holds, so that none is added a second time. */
+static inline void guarantee_note_members(struct cluster *c, const struct node_members *m) {
+    if (c->config.ids == IDS_ONCE) c->used_ids |= node_members_all(m);
+}
+
+#endif
