@@ -17,6 +17,8 @@ struct chunk {
     double seconds; /* Its start time; once it is done, its duration. */
     uint64_t runs, steps, clock_us;
     struct scenario_job_result *failure; /* Owned; NULL: none. */
+    guarantee_set broken;
+    size_t broken_at;
 };
 
 struct slot {
@@ -75,6 +77,8 @@ static void finish_chunk(struct state *s, struct chunk *chunk,
     chunk->runs = r->runs;
     chunk->steps = r->steps;
     chunk->clock_us = r->clock_us;
+    chunk->broken = r->play.broken;
+    chunk->broken_at = r->play.broken_at;
     if (!scenario_job_has_failed(r)) return;
     chunk->failure = malloc(sizeof *r);
     if (chunk->failure != NULL) memcpy(chunk->failure, r, sizeof *r);
@@ -94,6 +98,8 @@ static bool report_job(struct state *s) {
         result.clock_us += chunk->clock_us;
         result.seconds += chunk->seconds;
         result.failure = chunk->failure;
+        result.broken = chunk->broken;
+        result.broken_at = chunk->broken_at;
     }
     while (i < s->chunk_count && s->chunks[i].job == job) i++;
     s->reported = i;

@@ -12,6 +12,8 @@ struct job_pool_result {
     uint64_t runs, steps, clock_us; /* Sums over the seeds up to the one that failed, if any. */
     double seconds;                 /* Wall-clock time, summed over the processes. */
     const struct scenario_job_result *failure; /* NULL: every seed passed. */
+    guarantee_set broken;                      /* As in the play_result of the last seed. */
+    size_t broken_at;
 };
 
 struct job_pool {

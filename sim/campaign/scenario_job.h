@@ -25,6 +25,7 @@ struct scenario_job {
     uint32_t hang_seconds;
     bool is_quiet;    /* Discards the output of nodes, because an earlier job has printed it. */
     bool finds_leaks; /* Repeats the first seed to see whether the heap grows. */
+    bool is_repeated; /* Runs the first seed twice, with the heap in another state. */
     bool is_unforked; /* Set by scenario_job_run_unforked(): even an expected crash has no child. */
     const struct trace *trace; /* Observes the runs; may be NULL. */
     struct observer *observer; /* Observes them if there is no trace (single_run.h); may be NULL. */
@@ -42,6 +43,7 @@ struct scenario_job_result {
     uint64_t runs;            /* The number of seeds that were run. */
     uint64_t steps, clock_us; /* Sums over them. */
     uint64_t leaked_bytes;    /* `finds_leaks`: the bytes that each run leaks. */
+    uint64_t first_digest;    /* `is_repeated`: that of the first of the two runs. */
     struct play_result play;  /* The result of the last seed. */
     bool has_died;            /* The process crashed or hung; see `finding`. */
     struct finding finding;

@@ -35,10 +35,11 @@ struct instance {
     uint64_t event_count;    /* Of this incarnation. */
     struct ambient ambient;
 
-    uint32_t next;    /* The first call that has not been carried out. */
-    bool is_in_event; /* The last event has calls left, or its status has not been read. */
-    bool has_written; /* It has changed a file. */
-    uint64_t issued;  /* The last file operation that was carried out. */
+    uint32_t next;        /* The first call that has not been carried out. */
+    bool is_in_event;     /* The last event has calls left, or its status has not been read. */
+    bool has_written;     /* It has changed a file. */
+    bool has_only_ticked; /* It was FIRE_ACTIVE, and the node never became active. */
+    uint64_t issued;      /* The last file operation that was carried out. */
 
     uint64_t sync_count, complete_count; /* The syncs of this incarnation, numbered from 1. */
     uint64_t awaited;                    /* The sync that blocks the node; 0: none. */

@@ -364,10 +364,22 @@ static bool has_converged(const struct question *q) {
         node_id id = (node_id)__builtin_ctzll(rest);
         const struct process *p = &c->processes[id];
         if (!p->is_alive) continue;
-        bool is_equal = p->view.term == v->term && p->view.commit == v->commit &&
-                        v->commit == v->last && p->state == c->processes[leader].state &&
-                        have_same_log(q, leader, id);
-        if (is_equal) continue;
+        bool has_same_log =
+            p->view.commit == v->commit && v->commit == v->last && have_same_log(q, leader, id);
+        if (p->view.term != v->term) {
+            SAY(q, "n%u is in term %llu; the leader n%u is in term %llu", id, (ull)p->view.term,
+                leader, (ull)v->term);
+            return false;
+        }
+        if (has_same_log && p->state != c->processes[leader].state) {
+            SAY(q,
+                "the state machines differ, although the logs agree: n%u has applied commands up "
+                "to index %llu, "
+                "and the leader n%u up to %llu",
+                id, (ull)p->applied, leader, (ull)c->processes[leader].applied);
+            return false;
+        }
+        if (has_same_log) continue;
         SAY(q,
             "n%u has last entry %llu/%llu and commit %llu; the leader n%u has %llu/%llu and %llu",
             id, (ull)p->view.last_term, (ull)p->view.last, (ull)p->view.commit, leader,

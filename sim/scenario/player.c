@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "engine.h"
+#include "instance.h"
 #include "needs.h"
 #include "request.h"
 
@@ -21,6 +22,10 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->written_us = config->election_us_min;
     needs_scale(simulator->cluster->impl, config);
     p->result = out;
+    /* A scenario with assumptions was written for another node, and ends where this one differs. */
+    bool is_foreign = scenario_find(scenario, FORM_ASSUMES) != NULL;
+    p->enforced = options->enforced | (is_foreign ? guarantee_bit(GUARANTEE_ORDERED_LINKS) : 0);
+    p->is_reproducer = scenario_is_reproducer(scenario);
     p->has_ended = false;
     p->stopped = p->doomed = 0;
     memset(p->held, 0, sizeof p->held);
@@ -77,10 +82,15 @@ void player_observe(struct player *p) {
                    checks_undecided(p->simulator->checks) != NULL || c->events >= events_max;
 }
 
+/* A broken guarantee is noted first, because the node may end the process in this action. */
 static bool perform(struct player *p, struct action *a) {
     struct cluster *c = p->simulator->cluster;
+    guarantee_set broken_before = p->result->broken;
+    if (broken_before == 0) p->result->broken_at = p->result->statement;
+    p->result->broken |= guarantees_broken_by(c, a);
     a->at_us = c->clock_us;
     bool is_possible = cluster_perform(c, a);
+    if (!is_possible) p->result->broken = broken_before;
     if (is_possible) ledger_note_request(&p->ledger, c, a);
     player_observe(p);
     return is_possible;
@@ -105,6 +115,30 @@ void player_finish_events(struct player *p) {
         while (!p->has_ended && finish_step(p, id)) continue;
 }
 
+/* Completes the node's syncs. Returns true if it then sends, or changes its role or term. */
+static bool acts_after_syncs(struct player *p, node_id id) {
+    const struct cluster *c = p->simulator->cluster;
+    const struct node_view before = *cluster_view(c, id), *now = cluster_view(c, id);
+    bool has_sent = false;
+    while (!p->has_ended && finish_step(p, id)) has_sent = has_sent || cluster_sent(c) > 0;
+    return has_sent || now->role != before.role || now->term != before.term;
+}
+
+/* All ticks of `timeout` are one event, so a node that waits for a sync of its first tick lets them
+ * pass. Its syncs then complete, and the ticks are repeated. A reproducer gets only one round, because
+ * it states each round of its run, and one more would change that run. */
+static void repeat_ticks(struct player *p, struct action *a) {
+    enum { ROUNDS_MAX = 8 }; /* A node that never acts may sync on every tick. */
+    const struct cluster *c = p->simulator->cluster;
+    const struct process *process = &c->processes[a->node];
+    if (c->impl->host == NULL || p->is_reproducer || p->setup.settings.is_disk_manual) return;
+    for (int round = 1; round < ROUNDS_MAX && !p->has_ended; round++) {
+        bool may_sync = c->disks[a->node].pending > 0 && process->hung_us <= c->clock_us;
+        if (!process->is_alive || !may_sync || !c->disks[a->node].instance->has_only_ticked) return;
+        if (acts_after_syncs(p, a->node) || p->has_ended || !perform(p, a)) return;
+    }
+}
+
 /* In mode timed a node that the scenario crashes stays down until the scenario restarts it. */
 static void stay_down(struct player *p) {
     for (node_set rest = p->doomed; rest != 0; rest &= rest - 1) {
@@ -125,6 +159,8 @@ bool player_act(struct player *p, struct action *a) {
     }
     bool is_possible = perform(p, a);
     if (a->type == ACTION_CRASH_BEFORE && is_possible) p->doomed |= node_bit(a->node);
+    bool is_timer = a->type == ACTION_TIMEOUT || a->type == ACTION_HEARTBEAT;
+    if (is_timer && is_possible) repeat_ticks(p, a);
     player_finish_events(p);
     return is_possible;
 }

@@ -10,6 +10,7 @@
 #define PLAYER_H
 
 #include "calm_script.h"
+#include "guarantee.h"
 #include "ledger.h"
 #include "run.h"
 #include "scenario.h"
@@ -44,6 +45,7 @@ struct play_options {
                             * it is still in flight. NULL: they are found by their number. */
     uint64_t events_max; /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
     uint32_t observe;    /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
+    guarantee_set enforced; /* A statement whose one action breaks one of these is not enabled. */
 };
 enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
 
@@ -55,6 +57,8 @@ struct play_result {
     uint64_t steps, clock_us, digest;
     uint32_t skipped;   /* Lenient: the number of skipped statements. */
     check_set deferred; /* Bit i: check i fired while another one was awaited. */
+    guarantee_set in_force, broken;
+    size_t broken_at; /* The first statement that broke a guarantee. */
 };
 
 /* REQUIRES: the simulator has the implementation under test. */
@@ -71,9 +75,11 @@ struct player {
     struct calm_script calm;
     size_t deferred_at; /* The last statement that began without a deferred violation. */
     size_t next;        /* The statement that comes next. */
-    bool has_ended;     /* By a check, or by the number of events. */
-    node_set stopped;   /* By `stop`: the calm phase leaves them down. */
-    node_set doomed;    /* They crash in the first step that gets there, and stay down. */
+    guarantee_set enforced;
+    bool is_reproducer;
+    bool has_ended;   /* By a check, or by the number of events. */
+    node_set stopped; /* By `stop`: the calm phase leaves them down. */
+    node_set doomed;  /* They crash in the first step that gets there, and stay down. */
     /* By source and target: `settle` leaves the packets up to this `order` (network.h) in flight. */
     uint64_t held[NODE_MAX + 1][NODE_MAX + 1];
 };

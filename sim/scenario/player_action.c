@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "condition.h"
-#include "operator.h"
 #include "packet_origin.h"
 
 static const char no_leader[] = "there is no leader";
 static const char no_packet[] = "no such packet is in flight";
 static const char no_copies[] = "with links=tcp no packet arrives twice";
+static const char is_ruled_out[] = "the node or a setting rules it out";
 static const char is_down[] = "the node is down";
 
 /* ---- one action ---- */
@@ -28,15 +28,6 @@ static const char *set_sync(const struct player *p, const struct statement *s, s
     return pending == 0 || s->count > pending ? "the node has too few pending writes" : NULL;
 }
 
-/* A scenario with assumptions was written for another node, whose links may reorder. A recording
- * passes over older packets only if they are lost. */
-static bool overtakes(const struct player *p, const struct action *a) {
-    const struct cluster *c = p->simulator->cluster;
-    if (!(c->impl->supports & NODE_NEEDS_TCP) || scenario_find(p->scenario, FORM_ASSUMES) == NULL)
-        return false;
-    return a->slot != packet_find(c, &(struct packet_name){a->source, a->node, 0, 1});
-}
-
 static const char *set_packet(struct player *p, const struct statement *s, struct action *a) {
     const struct cluster *c = p->simulator->cluster;
     struct packet_name name = {a->source, a->node, s->word, s->nth == 0 ? 1 : s->nth};
@@ -44,8 +35,6 @@ static const char *set_packet(struct player *p, const struct statement *s, struc
     if (is_noted && s->origin.line != 0) a->slot = origin_find(p, &name, s->origin);
     if (a->slot == 0) a->slot = packet_find(c, &name);
     if (a->slot == 0) return no_packet;
-    if (a->type == ACTION_DELIVER && overtakes(p, a))
-        return "with links=tcp packets arrive in order";
     if (is_noted) origin_note(p, &name, &c->network.packets[a->slot]);
     return NULL;
 }
@@ -165,10 +154,8 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (s->form == FORM_RECONFIGURE ? a.node == 0 : has_nobody) return no_leader;
     const char *problem = set_operand(p, s, &a);
     if (problem != NULL) return problem;
-    /* Shrinking must not break a promise to the node, or it would show another cause. */
-    if (s->form == FORM_RECONFIGURE && p->options->played != NULL &&
-        operator_reuses_id(p->simulator->cluster, a.node, &a))
-        return "a removed node must not rejoin";
+    if (guarantees_broken_by(p->simulator->cluster, &a) & p->enforced)
+        return a.type == ACTION_DELIVER ? "with links=tcp packets arrive in order" : is_ruled_out;
     if (s->form == FORM_PROPOSE || s->form == FORM_READ)
         player_name(p, a.u.request.command, s->name);
     if (s->form == FORM_TIMER && p->options->played != NULL) return fire_noted(p, &a);
@@ -189,7 +176,9 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (a.type == ACTION_INTERRUPT)
         return "it needs `set disk files`, a write from 1 to 4, and a disk with no corrupt "
                "sector";
-    if (s->form == FORM_UPGRADE && !is_alive) return "this cluster needs check-quorum on all nodes";
+    if (s->form == FORM_UPGRADE && !is_alive)
+        return a.u.option == OPTION_PRE_VOTE ? "this cluster needs the same pre-vote on all nodes"
+                                             : "this cluster needs check-quorum on all nodes";
     return action_table[a.type].needs_down ? "the node is not down" : is_down;
 }
 

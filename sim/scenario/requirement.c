@@ -138,6 +138,10 @@ static enum level level_of_run(const struct scenario *s, const struct subject *n
 
 /* ---- whole scenarios ---- */
 
+static bool is_written_for(const struct scenario *s, const struct subject *node) {
+    return strcmp(setup_node(s), node->impl->name) == 0 && !node->must_be_tested;
+}
+
 static bool has_larger_commands(const struct scenario *s, const struct host_impl *host) {
     enum { COMMAND_MAX_DEFAULT = 64 };
     uint32_t max = host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT;
@@ -152,7 +156,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
                                          [LEVEL_REPLICATION] = "level 3",
                                          [LEVEL_NODE_H] = "all state of a node of node.h"};
     const struct node_impl *impl = node->impl;
-    bool is_named = strcmp(setup_node(s), impl->name) == 0 && !node->must_be_tested;
+    bool is_named = is_written_for(s, node);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
@@ -185,4 +189,10 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
     const struct host_impl *host = node->impl->host;
     bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
     return is_generic && host != NULL && has_other_quorums(s, host) ? "majority quorums" : NULL;
+}
+
+const char *requirement_broken(const struct scenario *s, const struct subject *node,
+                               const struct play_result *result) {
+    if (result->broken == 0 || is_written_for(s, node)) return NULL;
+    return guarantees_rule_out(result->broken);
 }

@@ -65,3 +65,14 @@ const struct statement *scenario_find(const struct scenario *s, enum form form) 
         if (s->statements[i].form == form) return &s->statements[i];
     return NULL;
 }
+
+bool scenario_expects_failure(const struct scenario *s) {
+    return scenario_find(s, FORM_VIOLATION) != NULL || scenario_find(s, FORM_DEATH) != NULL;
+}
+
+bool scenario_is_reproducer(const struct scenario *s) {
+    if (scenario_expects_failure(s)) return true;
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (grammar_table[s->statements[i].form].kind == KIND_CONDITION) return false;
+    return true;
+}

@@ -110,5 +110,10 @@ static inline const struct scenario_item *scenario_items(const struct scenario *
 }
 /* The first statement of that form; NULL: there is none. */
 const struct statement *scenario_find(const struct scenario *s, enum form form);
+/* True if it ends with `expect violation` or `expect death`. */
+bool scenario_expects_failure(const struct scenario *s);
+/* True if it has no conditions, or expects a failure, like a fuzz input or a shrunk scenario. Such a
+ * file reproduces one run, and does not describe what a correct node does. */
+bool scenario_is_reproducer(const struct scenario *s);
 
 #endif

@@ -214,6 +214,8 @@ static void begin(struct player *p) {
     sim->cluster->is_scripted = true;
     if (p->setup.is_manual) cluster_reset_manual(sim->cluster, config);
     else cluster_reset(sim->cluster, config, &p->choices);
+    p->result->in_force = guarantees_in_force(sim->cluster);
+    p->result->broken = guarantees_broken_by_config(sim->cluster);
     player_observe(p);
     player_finish_events(p);
 }

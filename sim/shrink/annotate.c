@@ -248,9 +248,13 @@ static void add_comment(struct scenario *s, size_t position, const char *words) 
 
 /* Lists the faults that the scenario needs, and those that shrinking has removed. */
 static void add_fault_summary(struct shrinker *k, uint32_t seen, size_t position) {
-    char words[400];
+    char words[600];
     struct text t = text_begin(words, sizeof words);
     fault_summary_describe(seen, k->original_faults, &t);
+    if (k->broken != 0)
+        text_add(&t,
+                 " Like its input, this scenario needs %s, which the node or a setting rules out.",
+                 guarantees_rule_out(k->broken));
     add_comment(&k->scenario, position, words);
 }
 
@@ -260,7 +264,7 @@ static size_t head_length(const struct scenario *s) {
     return i;
 }
 
-void annotate_scenario(struct shrinker *k) {
+bool annotate_scenario(struct shrinker *k) {
     struct narrator narrator;
     struct fault_summary faults;
     struct scenario *s = &k->scenario;
@@ -268,12 +272,14 @@ void annotate_scenario(struct shrinker *k) {
     fault_summary_begin(&faults);
     narrator.observer.next = &faults.observer;
     k->simulator->cluster->observer = &narrator.observer;
-    struct signature failure = shrink_replay(k);
+    guarantee_set broken;
+    struct signature failure = shrink_replay(k, &broken);
     k->simulator->cluster->observer = NULL;
     narrator_end(&narrator);
     fault_summary_end(&faults, k->simulator->cluster);
     snprintf(k->message, sizeof k->message, "%s", failure.sentence);
-    if (!failure.is_found) return; /* A node that is not deterministic may hold now. */
+    if ((broken & ~k->broken) != 0) return false;
+    if (!failure.is_found) return true; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,
              failure.signal_number != 0 ? NULL : check_table[failure.check].section);
     size_t head = head_length(s);
@@ -284,4 +290,5 @@ void annotate_scenario(struct shrinker *k) {
     if (failure.signal_number == 0) end.form = FORM_VIOLATION;
     if (failure.signal_number == 0) end.word = (uint8_t)(failure.check + 1);
     scenario_add(s, &end);
+    return true;
 }

@@ -7,7 +7,8 @@
 
 /* Renames nodes and operations, provided that the scenario keeps its failure signature. */
 void annotate_names(struct shrinker *k);
-/* Adds a title, the section of the paper, comments, and the expected violation. */
-void annotate_scenario(struct shrinker *k);
+/* Adds a title, the section of the paper, comments, and the expected violation.
+ * Returns false, and adds nothing, if its replay breaks a guarantee that the input kept. */
+bool annotate_scenario(struct shrinker *k);
 
 #endif

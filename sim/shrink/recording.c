@@ -128,16 +128,6 @@ void recording_of_run(struct simulator *s, const struct cluster_config *config,
     record(&r, title, config, out);
 }
 
-/* A scenario without conditions, or one that only expects a failure, is a fuzz input or a shrunk
- * scenario. Its statements are skipped when they are not enabled, as in the shrinker. */
-static bool is_lenient(const struct scenario *s) {
-    if (scenario_find(s, FORM_VIOLATION) != NULL || scenario_find(s, FORM_DEATH) != NULL)
-        return true;
-    for (size_t i = 0; i < s->statement_count; i++)
-        if (grammar_table[s->statements[i].form].kind == KIND_CONDITION) return false;
-    return true;
-}
-
 /* The checks that fire before the violation that the scenario expects. The recording turns them off,
  * because it would otherwise end at the first of them and shrink to another failure. */
 static check_set earlier_checks(struct recorded probe) {
@@ -157,7 +147,8 @@ void recording_of_scenario(struct simulator *s, const struct scenario *scenario,
                 &setup.settings.config); /* The recorded times are the real ones. */
     const struct statement *title = scenario_find(scenario, FORM_TITLE);
     struct recorded r = {.simulator = s, .scenario = scenario, .options = {.seed = seed}};
-    r.options.is_lenient = is_lenient(scenario);
+    /* The statements of a reproducer are skipped when they are not enabled, as in the shrinker. */
+    r.options.is_lenient = scenario_is_reproducer(scenario);
     check_set enabled = s->enabled;
     s->enabled &= ~earlier_checks(r);
     record(&r, title != NULL ? scenario_text(scenario, title->name) : "A recorded scenario",

@@ -127,7 +127,7 @@ static void drop_pairs(struct shrinker *k) {
         }
 }
 
-void shrink_run(struct shrinker *k) {
+bool shrink_run(struct shrinker *k) {
     size_t before;
     simplify_hosted(k);
     simplify_machine(k);
@@ -146,7 +146,7 @@ void shrink_run(struct shrinker *k) {
     k->is_ending = false;
     /* Some of the commands may be alike now, and no longer needed. */
     while (simplify_commands_run(k) && !shrink_is_over(k)) drop_spans(k);
-    annotate_scenario(k);
+    return annotate_scenario(k);
 }
 
 size_t shrink_length(const struct scenario *s) {

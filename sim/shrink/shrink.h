@@ -14,8 +14,9 @@
 #include "shrinker.h"
 
 /* Reduces the scenario until no pass makes progress or shrink_is_over(). Then adds short names, a
- * title, comments and the expected violation. REQUIRES: shrink_begin() has returned true. */
-void shrink_run(struct shrinker *k);
+ * title, comments and the expected violation. REQUIRES: shrink_begin() has returned true.
+ * Returns false if the result breaks a guarantee that the input kept, and must not be shown. */
+bool shrink_run(struct shrinker *k);
 /* Counts the statements other than the head, comments and expectations. */
 size_t shrink_length(const struct scenario *s);
 

@@ -85,7 +85,8 @@ struct session {
     struct shrinker shrinker;
 };
 
-/* Shrinks the scenario in place. Returns false if it does not reproduce the recorded failure. */
+/* Shrinks the scenario in place. Returns false if it does not reproduce the recorded failure, or
+ * if the result is not valid. */
 static bool shrink_once(struct session *a, struct recording *recorded) {
     struct shrinker *k = &a->shrinker;
     struct shrink_driver *r = a->driver;
@@ -96,9 +97,9 @@ static bool shrink_once(struct session *a, struct recording *recorded) {
     k->until = a->until;
     k->progress = report_progress;
     k->context = r->state;
-    if (fails) shrink_run(k);
+    bool is_valid = fails && shrink_run(k);
     recorded->scenario = shrink_end(k);
-    return fails;
+    return is_valid;
 }
 
 /* A shrunk scenario is recorded and shrunk again, as long as it becomes shorter. Recording expands
@@ -132,7 +133,7 @@ static void confirm(struct session *a, struct recording *recorded, const struct 
     bool is_confirmed = shrink_begin(k, a->simulator, NULL, &recorded->scenario, failure);
     bool is_published = is_confirmed && a->simulator->cluster->haste == 0;
     k->original_faults |= a->driver->original_faults;
-    if (is_published) annotate_scenario(k);
+    is_published = is_published && annotate_scenario(k);
     recorded->scenario = shrink_end(k);
     if (is_published) publish(a->driver->state, &recorded->scenario, k->message);
     if (is_confirmed) return;

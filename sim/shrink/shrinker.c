@@ -22,10 +22,11 @@ static void play_attempt(void *context) {
     scenario_play(&a->shrinker->player, a->simulator, a->scenario, &a->options, &a->result);
 }
 
-/* Replays the scenario. `last` receives the statement at which it ended, and `played` the record of
- * each statement. */
+/* Replays the scenario. `played` receives the record of each statement; without it, the scenario is
+ * played as a user would replay it. */
 static struct signature play(struct shrinker *k, struct simulator *simulator,
-                             const struct scenario *s, struct played *played, size_t *last) {
+                             const struct scenario *s, struct played *played,
+                             struct play_result *out) {
     enum { EVENTS_MAX = 10 * 1000 * 1000 };
     struct crash crash;
     struct attempt a = {
@@ -34,21 +35,24 @@ static struct signature play(struct shrinker *k, struct simulator *simulator,
         .scenario = s,
         .options = {
             .seed = setup_seed(s), .is_lenient = true, .events_max = EVENTS_MAX, .played = played}};
+    if (played != NULL) a.options.enforced = ~k->broken;
     if (played != NULL) memset(played, 0, s->statement_count * sizeof played[0]);
     int signal_number = signature_trap(&k->failure, simulator, play_attempt, &a, &crash);
     k->replays++;
-    *last = a.result.statement;
+    *out = a.result;
     return signature_of(simulator, &a.result.violation, signal_number, &crash);
 }
 
-struct signature shrink_replay(struct shrinker *k) {
-    size_t last;
-    return play(k, k->simulator, &k->scenario, NULL, &last);
+struct signature shrink_replay(struct shrinker *k, guarantee_set *broken) {
+    struct play_result result;
+    struct signature failure = play(k, k->simulator, &k->scenario, NULL, &result);
+    *broken = result.broken;
+    return failure;
 }
 
 void shrink_observe(struct shrinker *k) {
-    size_t last;
-    play(k, k->simulator, &k->scenario, k->played, &last);
+    struct play_result result;
+    play(k, k->simulator, &k->scenario, k->played, &result);
 }
 
 /* ---- candidates ---- */
@@ -72,9 +76,9 @@ static size_t count_fixed(const struct statement *statements, size_t count) {
 
 /* True if the reference implementation fails, too. */
 static bool fails_on_reference(struct shrinker *k, const struct scenario *s) {
-    size_t last;
+    struct play_result result;
     if (k->reference == NULL) return false;
-    struct signature f = play(k, k->reference, s, NULL, &last);
+    struct signature f = play(k, k->reference, s, NULL, &result);
     return f.is_found;
 }
 
@@ -108,7 +112,7 @@ static void name_packets(struct shrinker *k, struct statement *statements, size_
 
 bool shrink_try(struct shrinker *k, size_t count) {
     struct scenario tried = k->scenario;
-    size_t last;
+    struct play_result result;
     tried.statements = k->candidate;
     tried.statement_count = count;
     if (shrink_is_over(k) || !is_ordered(k->candidate, count)) return false;
@@ -116,18 +120,20 @@ bool shrink_try(struct shrinker *k, size_t count) {
         count_fixed(k->scenario.statements, k->scenario.statement_count))
         return false;
     number_lines(k, k->candidate, count);
-    struct signature f = play(k, k->simulator, &tried, k->played, &last);
+    struct signature f = play(k, k->simulator, &tried, k->played, &result);
     if (k->progress != NULL) k->progress(k);
     if (!signature_matches(&f, &k->failure)) return false;
+    if ((result.broken & ~k->broken) != 0 || (k->in_force & ~result.in_force) != 0) return false;
     name_packets(k, k->candidate, count);
     if (fails_on_reference(k, &tried)) return false;
     /* No action after the failure matters. A node may fail as it starts, before any statement. */
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
-        if (i > last && grammar_table[k->candidate[i].form].kind != KIND_HEAD) break;
+        if (i > result.statement && grammar_table[k->candidate[i].form].kind != KIND_HEAD) break;
         if (!k->played[i].is_skipped) k->scenario.statements[kept++] = k->candidate[i];
     }
     k->scenario.statement_count = kept;
+    k->broken = result.broken;
     return true;
 }
 
@@ -153,12 +159,13 @@ static void drop_annotations(struct scenario *s) {
 
 bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simulator *reference,
                   struct scenario *scenario, const struct signature *wanted) {
-    size_t last;
+    struct play_result result;
     k->simulator = simulator;
     k->reference = reference;
     k->scenario = *scenario;
     k->failure = (struct signature){0};
     k->replays = 0;
+    k->broken = ~(guarantee_set)0; /* The input is played as it is. */
     k->is_ending = false;
     k->line_last = 0;
     drop_annotations(&k->scenario);
@@ -169,10 +176,12 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     struct fault_summary faults;
     fault_summary_begin(&faults);
     simulator->cluster->observer = &faults.observer;
-    k->failure = play(k, simulator, &k->scenario, k->played, &last);
+    k->failure = play(k, simulator, &k->scenario, k->played, &result);
     simulator->cluster->observer = NULL;
     fault_summary_end(&faults, simulator->cluster);
     k->original_faults = faults.seen;
+    k->in_force = result.in_force;
+    k->broken = result.broken;
     name_packets(k, k->scenario.statements, k->scenario.statement_count);
     return wanted != NULL ? signature_matches(&k->failure, wanted) : k->failure.is_found;
 }

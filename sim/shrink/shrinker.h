@@ -2,7 +2,8 @@
  * a candidate still fails with the same signature.
  *
  * A candidate is replayed leniently. Statements that are no longer enabled are skipped, and an
- * accepted candidate loses them, together with everything after the failure. */
+ * accepted candidate loses them, together with everything after the failure. A candidate may neither
+ * break a guarantee (guarantee.h) nor drop the setting that gives one. */
 #ifndef SHRINKER_H
 #define SHRINKER_H
 
@@ -22,6 +23,8 @@ struct shrinker {
     /* The faults of the original scenario (fault_summary.h). The caller may add those of the run
      * from which it was recorded. */
     uint32_t original_faults;
+    /* Those of the best scenario. Only an input that no seeded run has produced breaks any. */
+    guarantee_set in_force, broken;
     struct statement *candidate; /* Has room for as many statements as the scenario. */
     struct played *played;       /* By statement of the candidate. */
 
@@ -49,8 +52,8 @@ struct scenario shrink_end(struct shrinker *k);
 /* Replays the first `count` statements of the candidate. If they fail with the same signature, they
  * become the scenario, and the result is true. */
 bool shrink_try(struct shrinker *k, size_t count);
-/* Replays the current scenario. */
-struct signature shrink_replay(struct shrinker *k);
+/* Replays the current scenario as a user would. `broken` receives the guarantees that it breaks. */
+struct signature shrink_replay(struct shrinker *k, guarantee_set *broken);
 /* Replays the current scenario, and fills in `played`. */
 void shrink_observe(struct shrinker *k);
 /* True if commands and queries must keep texts that the state machine accepts. */

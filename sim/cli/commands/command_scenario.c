@@ -171,9 +171,21 @@ static const char *unmet_assumption(const struct options *o, const struct scenar
     const char *name = job->impl->name;
     bool is_core = strcmp(name, "raft") == 0 || strncmp(name, "mutant:", strlen("mutant:")) == 0;
     if (!o->has_node || is_core || job->verdict != JOB_AS_WRITTEN) return NULL;
-    if (failure == NULL || failure->has_died) return NULL;
+    if (failure == NULL) return NULL;
     const struct subject node = subject_of(job);
+    const char *broken = requirement_broken(job->scenario, &node, &failure->play);
+    if (broken != NULL || failure->has_died) return broken;
     return requirement_unmet(job->scenario, &node, &failure->play);
+}
+
+/* Such a scenario still runs, because earlier releases wrote some, but its failure proves no bug. */
+static void warn_of_broken_guarantee(const struct scenario_report *report) {
+    const struct scenario *scenario = report->job->scenario;
+    const struct job_pool_result *r = report->result;
+    if (r->broken == 0 || (r->failure == NULL && !scenario_expects_failure(scenario))) return;
+    output_remark("%s:%u: the scenario needs %s, which the node or a setting rules out",
+                  report->path, scenario->statements[r->broken_at].line,
+                  guarantees_rule_out(r->broken));
 }
 
 static void on_finished(void *context, size_t job, const struct job_pool_result *result) {
@@ -199,6 +211,7 @@ static void on_finished(void *context, size_t job, const struct job_pool_result 
     }
     if (o->has_trace) tracing_end(&s->tracing, o);
     if (!o->is_quiet || result->failure != NULL) scenario_report_print(o->format, &report);
+    warn_of_broken_guarantee(&report);
     if (o->junit != NULL) junit_add_scenario(&s->junit, &report);
     s->code = exit_code_worse(s->code, code_of(result->failure));
     s->totals.files++;
