@@ -269,7 +269,8 @@ def measure(library: Library, bugs: list[Bug]) -> list[Row]:
 
 def format_row(row: Row, directory: str) -> str:
     bug = row.bug
-    links = f"[report]({bug.url}), [scenario]({directory}/{bug.scenario})"
+    label = "sources" if bug.url.endswith("-sources.jar") else "report"
+    links = f"[{label}]({bug.url}), [scenario]({directory}/{bug.scenario})"
     cells = [bug.adapter, f"{bug.description.rstrip('.')} ({links})", bug.affected, row.campaign, row.seconds, bug.fixed, row.fix]
     return "| " + " | ".join(cell.replace("|", "&#124;") for cell in cells) + " |"
 
