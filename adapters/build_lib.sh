@@ -28,9 +28,19 @@ unsupported() {
     exit 3
 }
 
+# copy_files FROM TO PATH... - copies these paths below the directory FROM into the directory TO. The copies are writable, and replace
+# links by their targets. The output of earlier builds is left out. A pipe would hide the failure to read a file.
+copy_files() {
+    _from=$1 _to=$2
+    shift 2
+    tar -C "$_from" -c -h --mode=u+w --exclude=target --exclude=__pycache__ -f "$work/files.tar" "$@"
+    mkdir -p "$_to"
+    tar -C "$_to" -x -f "$work/files.tar"
+}
+
 # copy_project PATH... - copies the adapter, and these paths below $root such as sdk/go, into $work with the same layout. It then
-# enters the copy of the adapter. The output of earlier builds is left out.
+# enters the copy of the adapter.
 copy_project() {
-    tar -C "$root" -c -h --mode=u+w --exclude=target --exclude=__pycache__ "adapters/${here##*/}" "$@" | tar -C "$work" -x
+    copy_files "$root" "$work" "adapters/${here##*/}" "$@"
     cd "$work/adapters/${here##*/}"
 }

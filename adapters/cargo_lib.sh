@@ -15,37 +15,51 @@ cargo_version() {
 # crate_directory CRATE - prints $path, or the crate's directory if that is a workspace.
 crate_directory() { if [ -f "$path/$1/Cargo.toml" ]; then printf '%s\n' "$path/$1"; else printf '%s\n' "$path"; fi; }
 
-# cargo_build CRATE - builds $output for the pinned release of the library CRATE, for $version or for the checkout $path.
+# cargo_build CRATE [OPTION]... - builds $output for the pinned release of the library CRATE, for $version or for the checkout $path.
+# The options are those of `cargo build`.
 cargo_build() {
+    _crate=$1
+    shift
     _needed=$(sed -n 's/^rust-version = "1\.\(.*\)"/\1/p' "$here/Cargo.toml")
     _minor=$(cargo --version | cut -d . -f 2)
     [ "$_minor" -ge "$_needed" ] || unsupported "${here##*/} needs Rust 1.$_needed or later, and this is 1.$_minor; see https://rustup.rs"
     copy_project sdk/rust
     if [ -n "$version" ]; then
-        sed -i "/^$1 = /s/\"=[^\"]*\"/\"=$version\"/" Cargo.toml
-        cargo fetch --quiet 2>errors || ! grep -q "select a version for the requirement .$1 " errors ||
-            unsupported "crates.io has no release $version of $1"
+        sed -i "/^$_crate = /s/\"=[^\"]*\"/\"=$version\"/" Cargo.toml
+        if ! cargo fetch --quiet 2>errors; then
+            ! grep -q "version $version is yanked" errors ||
+                unsupported "$_crate $version is yanked from crates.io: check out its tag, and build with --path"
+            ! grep -q "select a version for the requirement .$_crate " errors || unsupported "crates.io has no release $version of $_crate"
+            cat errors >&2
+            exit 1
+        fi
     elif [ -n "$path" ]; then
-        _quoted=$(crate_directory "$1" | sed 's/[\\"]/\\&/g; s/[\\|&]/\\&/g')
-        sed -i "/^$1 = /s|version = \"=[^\"]*\"|path = \"$_quoted\"|" Cargo.toml
+        _quoted=$(crate_directory "$_crate" | sed 's/[\\"]/\\&/g; s/[\\|&]/\\&/g')
+        sed -i "/^$_crate = /s|version = \"=[^\"]*\"|path = \"$_quoted\"|" Cargo.toml
+        cargo fetch --quiet
     else
-        set -- "$1" --locked
+        set -- "$@" --locked
     fi
-    shift
-    # All adapters and versions share their compiled dependencies. They also share the name of their result, hence the lock. Cargo
-    # judges sources by their time, so it could mistake another copy of the adapter or the SDK for this one.
+    # All adapters and versions share their compiled dependencies. They also share the name of their result, hence the lock.
     mkdir -p "$CARGO_TARGET_DIR"
     exec 9>"$CARGO_TARGET_DIR/raftsim.lock"
     flock 9
-    touch src/lib.rs ../../sdk/rust/src/lib.rs
-    cargo build --quiet "$@"
-    cp "$CARGO_TARGET_DIR/debug/lib$(echo "${here##*/}" | tr - _)_adapter.so" "$output"
+    # Cargo judges local sources by their path and time, so it would mistake older files for those that it has compiled before. The
+    # local packages, which are the adapter, the SDK and those of a checkout, have no `source` in the lock file.
+    # shellcheck disable=SC2046 # The name of a package has no spaces.
+    cargo clean --quiet $(awk -v RS= -F '"' '/^\[\[package\]\]/ && !/\nsource = / { print "--package", $2 }' Cargo.lock)
+    # The directory of the result depends on the user's configuration, such as `build.target`, so only cargo knows it.
+    cargo build --quiet --message-format=json-render-diagnostics "$@" >messages
+    _name=lib$(echo "${here##*/}" | tr - _)_adapter.so
+    _library=$(sed -nE 's/.*"filenames":\["(([^"\\]|\\.)*\/'"$_name"')".*/\1/p' messages | sed 's/\\\(.\)/\1/g')
+    [ -f "$_library" ] || { echo "raftsim: cargo did not build exactly one $_name" >&2 && exit 1; }
+    cp "$_library" "$output"
 }
 
-# example_reproduces NAME - the program reproduce/NAME.rs shows its bug.
+# example_reproduces NAME - the program reproduce/NAME.rs shows its bug. The lock keeps another build from removing the program.
 example_reproduces() {
-    cargo run --quiet --locked --manifest-path "$here/Cargo.toml" --example "$1" | grep '^reproduced: ' ||
-        fail "the example $1 does not reproduce its bug"
+    flock "$CARGO_TARGET_DIR/raftsim.lock" cargo run --quiet --locked --manifest-path "$here/Cargo.toml" --example "$1" |
+        grep '^reproduced: ' || fail "the example $1 does not reproduce its bug"
 }
 
 # copy_crate CRATE DIRECTORY - makes a writable copy of the pinned release, which can stand for a checkout.

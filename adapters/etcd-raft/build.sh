@@ -67,7 +67,10 @@ use_gopath() {
     directory=$(in_gopath "$1")
     [ -n "$directory" ] || unsupported "etcd-raft@debian needs $debian/src/go.etcd.io/etcd/raft (Debian: apt install golang-etcd-server-dev)"
     use_library go.etcd.io/etcd/raft "$directory"
-    mkdir "$work/src" && mv "$PWD" "$work/sdk/go/raftsim" "$work/src" && cd "$work/src/${here##*/}" && rm go.mod
+    mkdir "$work/src"
+    mv "$PWD" "$work/sdk/go/raftsim" "$work/src"
+    cd "$work/src/${here##*/}"
+    rm go.mod
     export GO111MODULE=off GOPATH="$work:$1"
 }
 

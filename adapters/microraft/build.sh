@@ -13,9 +13,9 @@ esac
 
 copy_project sdk/java/src
 if [ -n "$path" ]; then
-    sources=$path/microraft/src/main/java/io
-    [ -d "$sources" ] || unsupported "$path is not a checkout of MicroRaft: it has no microraft/src/main/java/io"
-    mkdir src/library && cp -R "$sources" src/library && chmod -R u+w src/library
+    sources=$path/microraft/src/main/java
+    [ -d "$sources/io" ] || unsupported "$path is not a checkout of MicroRaft: it has no microraft/src/main/java/io"
+    copy_files "$sources" src/library io
 fi
 if ! MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn --batch-mode --quiet --strict-checksums \
     ${version:+"-Dmicroraft.version=$version"} compiler:compile dependency:copy-dependencies >"$work/log" 2>&1; then

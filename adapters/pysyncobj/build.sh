@@ -13,7 +13,7 @@ copy_project sdk/python/raftsim
 mkdir node
 if [ -n "$path" ]; then
     [ -f "$path/pysyncobj/syncobj.py" ] || unsupported "$path is not a checkout of PySyncObj: it has no pysyncobj/syncobj.py"
-    tar -C "$path" -c --mode=u+w --exclude=__pycache__ pysyncobj | tar -C node -x
+    copy_files "$path" node pysyncobj
 else
     if [ -n "$version" ]; then set -- "pysyncobj==$version"; else set -- --require-hashes -r requirements.txt; fi
     if ! python3 -m pip install --quiet --disable-pip-version-check --no-deps --no-compile --target node "$@" >log 2>&1; then

@@ -47,6 +47,14 @@ exits 0 adapters build program --path "my checkout"
 equal "$(cat out)" build/adapters/program "the standard output"
 equal "$(ls build/adapters/program.d)" "my checkout" "the files of the program"
 
+# A checkout that cannot be copied completely is no success, and a link to the library is followed.
+mkdir -p "real/pysyncobj" linked && echo "# edited" >real/pysyncobj/syncobj.py && ln -s ../real/pysyncobj linked
+command_exits 0 "$share/adapters/pysyncobj/build.sh" node --path linked
+has node.d/pysyncobj/syncobj.py "# edited"
+ln -s missing.py real/pysyncobj/journal.py
+! "$share/adapters/pysyncobj/build.sh" incomplete --path real 2>err || fail "the build ignores a missing file"
+has err journal.py
+
 rejects "unknown adapter 'none': expected etcd-raft, exotic, " adapters build none
 rejects "unknown adapter '../adapters/library'" adapters build ../adapters/library
 rejects "exotic needs no-such-compiler, /no/such/header.h (Debian: apt install exotic-cc libexotic-dev)" adapters build exotic
