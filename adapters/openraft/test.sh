@@ -6,6 +6,7 @@
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+expect 0 '1 passed' replay "$here/equal-vote.scn" --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --check-determinism
 
 # The main branch is a workspace, whose crates inherit its version.
@@ -23,8 +24,11 @@ injected_bug_is_found 1..200 src/store.rs 's/self.save(Record::Vote(\*vote)).awa
 example_reproduces snapshot_with_gap
 older_findings_reproduce
 
-# A checkout is built with its changes.
+# A checkout is built with its changes. Two of them restore how 0.9.14 grants votes, since that release cannot be downloaded.
 copy_crate openraft 'a checkout'
 sed -i 's/replication channel closed/edited in the checkout/' 'a checkout/src/core/raft_core.rs'
+sed -i 's/vote_granted: granted/vote_granted: false/' 'a checkout/src/raft/message/vote.rs'
+sed -i 's/if resp.vote_granted && /if /' 'a checkout/src/engine/engine_impl.rs'
 edited=$("$raftsim" adapters build openraft --path 'a checkout')
 expect 1 'edited in the checkout' replay "$here/findings/snapshot-for-ended-stream.scn" --node "$edited" --expect pass
+expect 1 'is less up-to-date than its own' replay "$here/equal-vote.scn" --node "$edited"

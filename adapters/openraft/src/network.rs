@@ -58,11 +58,23 @@ fn promise(vote: Vote) -> Option<Promise> {
     Some(Promise::Vote { term: vote.leader_id.term, candidate: vote.leader_id.voted_for? })
 }
 
+/// Returns whether the candidate will count the reply. In 0.9.14 it counts every reply that repeats its vote, and the flag is always
+/// false. Other releases need the flag, because a node that has only heard of the candidate also repeats the vote when it refuses.
+#[allow(deprecated)]
+fn is_granted(reply: &VoteResponse<u32>, asked: Vote) -> bool {
+    if cfg!(feature = "equal-vote-is-granted") {
+        reply.vote == asked
+    } else {
+        reply.vote_granted
+    }
+}
+
 pub async fn serve(raft: &Raft, store: &Store, call: task::Call) {
     match decode(&call.request) {
         Request::Vote(request) => {
+            let asked = request.vote;
             let reply = raft.vote(request).await;
-            let granted = reply.iter().find(|reply| reply.vote_granted).map(|reply| reply.vote);
+            let granted = reply.iter().find(|reply| is_granted(reply, asked)).map(|reply| reply.vote);
             let mut state = store.state.borrow_mut();
             state.is_vote_unsent &= granted != Some(state.vote);
             let label = format_args!("vote-reply granted {}", granted.is_some());
