@@ -45,12 +45,22 @@ static inline bool comparison_is_over(const struct replicas *r) {
     return r->violation.is_found || r->history.failure != NULL;
 }
 
-/* Sets the clocks of a machine for its next call, and returns it. Those of the reference are far
- * ahead, so that a result which depends on a clock differs at once, whatever its unit. */
+/* Returns how far the clocks of the reference are ahead of those of the nodes. They start 400 days
+ * ahead, so that a result which depends on a clock differs at once, whatever its unit. A constant
+ * would cancel out in a duration, so they also leap after each command, by eight weeks at first.
+ * The leaps are whole hours, so that the smaller units still differ. They shrink so that their sum
+ * stays below ten years: a store that only logs the time must not overflow a 32-bit time_t. */
+static inline uint64_t comparison_ahead_us(const struct replicas *r) {
+    enum { SUM_HOURS = 3650 * 24, HALFWAY = 64 }; /* Half of the sum takes this many commands. */
+    uint64_t leaps = SUM_HOURS - SUM_HOURS * HALFWAY / (HALFWAY + r->history.record_count);
+    uint64_t seconds = ((400 * 24 + 13 + leaps) * 60 + 31) * 60 + 17;
+    return seconds * 1000 * 1000 + 543211;
+}
+
+/* Sets the clocks of a machine for its next call, and returns it. */
 static inline struct replica *comparison_machine(struct replicas *r, uint32_t machine) {
-    const uint64_t seconds = ((400 * 24 + 13) * 60 + 31) * 60 + 17;
     bool is_node = machine != REFERENCE && machine < REPLICAS_MAX;
-    uint64_t ahead_us = is_node ? 0 : seconds * 1000 * 1000 + 543211;
+    uint64_t ahead_us = is_node ? 0 : comparison_ahead_us(r);
     struct replica *p = &r->machines[machine];
     p->ambient.monotonic_us = r->monotonic_us + ahead_us;
     p->ambient.wall_us = r->wall_us + ahead_us;

@@ -1,5 +1,6 @@
 #!/bin/sh
 # machine_timestamps.sh RAFTSIM - a command has the wall clock of the leader that appended it, whichever node applies it first.
+# A store may measure durations with these timestamps, but not with a clock of its own.
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
@@ -35,4 +36,26 @@ stamped 1 ./hosted.so
 printf '%s\n' 'partition {n1} {n2 n3}' 'propose n1 "pop"' 'timeout n2' settle 'propose n2 "pop"' settle >statements
 stamped 2 raft
 stamped 2 ./hosted.so
+
+# idle NAME NOW ACTION - builds NAME.so, a queue that performs the action if a command comes more than an hour after the previous one,
+# according to the expression NOW in seconds. No run lasts that long. The time is not saved, so only its effect can differ.
+idle() {
+    edit "$root/examples/machine/queue.c" "$1.c" 's/^struct queue {/struct queue {\n    long long used;/' \
+        "s/^    unsigned job;/&\n    long long now = $2;\n    if (q->used != 0 \&\& now - q->used > 3600) $3;\n    q->used = now;/"
+    library "$1.c" "$1.so" -include time.h
+}
+monotonic='({ struct timespec t; clock_gettime(CLOCK_MONOTONIC, \&t); t.tv_sec + 1; })'
+idle wall 'time(0)' 'q->count = 0'
+idle monotonic "$monotonic" 'q->count = 0'
+idle harmless 'time(0)' 'if (now > 2147483647) __builtin_trap()'
+library "$root/examples/machine/leases.c" leases.so # Its leases expire by the timestamps.
+for call in wall:time monotonic:clock_gettime; do
+    expect 1 " ${call#*:}()" check-machine "./${call%:*}.so"
+    expect 1 " ${call#*:}()" run --machine "./${call%:*}.so" --seeds 1..5 --no-shrink
+done
+expect 1 " time()" run --machine ./wall.so --node ./hosted.so --seeds 1..5 --no-shrink
+for store in leases harmless; do
+    exits 0 check-machine ./$store.so
+    expect 0 "50 passed" run --machine ./$store.so --seeds 1..50
+done
 finish
