@@ -180,16 +180,18 @@ Test(section_D_3_10, transfer_succeeds) {
 }
 
 /* "If leadership transfer does not complete after about an election timeout, the prior leader
- * aborts the transfer and resumes accepting client requests": `patience` heartbeats. */
+ * aborts the transfer and resumes accepting client requests": `patience` heartbeats, but at least
+ * two, because the first may follow the request at once. */
 Test(section_D_3_10, transfer_is_given_up_after_an_election_timeout) {
     for (uint8_t patience = 1; patience <= 5; patience++) {
+        uint8_t heartbeats = patience < 2 ? 2 : patience;
         for (int is_caught_up = 0; is_caught_up <= 1; is_caught_up++) {
             struct node n;
             node_lead(&n, (struct start){.config.patience = patience});
             node_propose(&n, 77);
             node_transfer(&n, 2);
             if (is_caught_up) node_receive(&n, message_accepted(2, 1, 2));
-            for (uint8_t i = 1; i < patience; i++) {
+            for (uint8_t i = 1; i < heartbeats; i++) {
                 node_timeout(&n);
                 node_propose(&n, 78);
                 cr_assert_eq(n.effects.refusal, RAFT_TRANSFERRING);
@@ -204,7 +206,7 @@ Test(section_D_3_10, transfer_is_given_up_after_an_election_timeout) {
             cr_assert_eq(sent_count(&n, RAFT_TIMEOUT_NOW, 2), 0);
             node_transfer(&n, 3);
             cr_assert_eq(n.effects.refusal, RAFT_ACCEPTED, "another one may be tried");
-            for (uint8_t i = 1; i < patience; i++) node_timeout(&n);
+            for (uint8_t i = 1; i < heartbeats; i++) node_timeout(&n);
             cr_assert_eq(n.raft.transfer, 3, "its time is its own");
         }
     }
