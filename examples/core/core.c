@@ -404,7 +404,8 @@ const struct host_impl raftsim_host = {
     .version = HOST_VERSION,
     .level = 3,
     .capabilities = HOST_SNAPSHOTS | HOST_MEMBERSHIP | HOST_READS | HOST_TRANSFERS | HOST_SESSIONS |
-                    HOST_PRE_VOTE | HOST_CHECK_QUORUM | HOST_REPEATED_READS,
+                    HOST_PRE_VOTE | HOST_CHECK_QUORUM | HOST_REPEATED_READS |
+                    HOST_PROMPT_REPLICATION,
     .command_max = COMMAND_MAX,
     .start = start,
     .stop = stop,

@@ -210,11 +210,40 @@ static void log_text(struct host *host, const char *text) {
     if (call != NULL) call->u.text.at = at;
 }
 
+static void exit_process(struct host *host) {
+    struct calls *c = enter(host, "exit");
+    if (c != NULL) add(c, CALL_EXIT);
+}
+
+/* Ending the process is a correct response to a failed write or sync, and in most languages a panic
+ * is the way to do that. Any other panic stays a finding, also if it is in the node's error handling.
+ * The case is ignored, because Go spells the messages in lower case. */
+static bool reports_file_error(const struct calls *c, const char *text) {
+    if (!c->handles_errors || c->mode != CALLS_EVENT || c->limit != NULL || text == NULL)
+        return false;
+    return (c->has_eio && strcasestr(text, strerror(EIO)) != NULL) ||
+           (c->has_enospc && strcasestr(text, strerror(ENOSPC)) != NULL);
+}
+
+static void halt(struct calls *c, const char *text) {
+    char line[200];
+    snprintf(line, sizeof line, "raftsim: the node exits over a file error: %.*s",
+             (int)strcspn(text, "\n"), text);
+    log_text(&c->host, line);
+    exit_process(&c->host);
+    c->has_halted = true;
+    c->mode = CALLS_IGNORED;
+}
+
 static void panic(struct host *host, const char *kind, const char *text) {
     struct calls *c = (struct calls *)host;
     struct call call = {.type = CALL_PANIC};
     char explained[1000];
     if (c->mode == CALLS_IGNORED) return;
+    if (reports_file_error(c, text)) {
+        halt(c, text);
+        return;
+    }
     if (c->limit != NULL && text != NULL) {
         snprintf(explained, sizeof explained, "at raftsim's limit of %s: %s", c->limit, text);
         text = explained;
@@ -222,11 +251,6 @@ static void panic(struct host *host, const char *kind, const char *text) {
     if (!add_text(c, kind, &call.u.text.kind_at) || !add_text(c, text, &call.u.text.at)) return;
     c->items[c->count++] = call;
     c->mode = CALLS_IGNORED;
-}
-
-static void exit_process(struct host *host) {
-    struct calls *c = enter(host, "exit");
-    if (c != NULL) add(c, CALL_EXIT);
 }
 
 /* ---- files ---- */
@@ -244,6 +268,8 @@ static void log_limit(struct calls *c) {
 /* Records the operations that a call of the file system has added, and returns its result. */
 static int64_t note_file(struct calls *c, int64_t result) {
     if (result < 0) log_limit(c);
+    if (result == -EIO) c->has_eio = true;
+    if (result == -ENOSPC && c->limit == NULL) c->has_enospc = true;
     uint64_t last = files_last(c->files);
     struct call *call = last != c->recorded ? add(c, CALL_FILE) : NULL;
     if (call != NULL) call->u.file = last;
@@ -288,7 +314,10 @@ static int file_allocate(struct host *host, int file, uint64_t size) {
  * that fails always blocks, because only the result of the call can report that. */
 static int add_sync(struct calls *c, int found, struct sync_request *sync) {
     if (found < 0 || (found == 0 && sync->is_blocking)) return found;
-    if (sync->what.has_failed) sync->is_blocking = true;
+    if (sync->what.has_failed) {
+        sync->is_blocking = c->has_eio = true;
+        c->host.all_syncs_succeeded = false;
+    }
     struct call *call = add(c, CALL_SYNC);
     if (call != NULL) call->u.sync = *sync;
     return sync->what.has_failed ? -EIO : 0;
@@ -362,7 +391,8 @@ bool calls_init(struct calls *c) {
                             .unlink = file_unlink,
                             .mkdir = file_mkdir,
                             .list = file_list,
-                            .lock = file_lock};
+                            .lock = file_lock,
+                            .all_syncs_succeeded = true};
     c->files = files_new();
     return c->files != NULL && grow(c);
 }

@@ -52,12 +52,23 @@ static void read_quorums(struct pipe_object *o, const char *name, uint8_t *out) 
 
 /* The words are in the order of their bits in host.h. */
 static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
-    static const char *const capabilities[] = {"snapshots",    "membership",     "reads",
-                                               "transfers",    "sessions",       "pre_vote",
-                                               "check_quorum", "repeated_reads", NULL};
-    static const char *const requirements[] = {
-        "ordered_links", "fresh_ids",  "two_voters", "equal_options",
-        "no_power_loss", "no_crashes", NULL};
+    static const char *const capabilities[] = {"snapshots",
+                                               "membership",
+                                               "reads",
+                                               "transfers",
+                                               "sessions",
+                                               "pre_vote",
+                                               "check_quorum",
+                                               "repeated_reads",
+                                               "prompt_replication",
+                                               "strict_names",
+                                               "garbage",
+                                               "file_errors",
+                                               "file_corruption",
+                                               NULL};
+    static const char *const requirements[] = {"ordered_links",  "fresh_ids",       "two_voters",
+                                               "equal_options",  "no_power_loss",   "no_crashes",
+                                               "equal_pre_vote", "always_pre_vote", NULL};
     static const char *const variations[] = {"members_on_apply", "forwards", "relays", "tasks",
                                              NULL};
     const char *call = pipe_string(o, "call");
@@ -207,7 +218,9 @@ static void *start(struct host *host, const struct host_config *config) {
                        .incarnation = p->incarnation,
                        .handle = ++p->last_handle,
                        .is_tracing = config->is_tracing};
-    put_config(begin(n, "start"), config);
+    struct pipe_buffer *b = begin(n, "start");
+    pipe_put_bool(b, "all_syncs_succeeded", host->all_syncs_succeeded);
+    put_config(b, config);
     finish(n);
     return n;
 }

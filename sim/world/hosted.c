@@ -111,12 +111,32 @@ static void show_view(struct cluster *c, node_id id, struct instance *in) {
     if (c->has_changed) note_commit(c, r);
 }
 
+/* A node that has halted reports no status, so its calls must bound what it may have committed: a
+ * leader has announced at most its last entry, and has committed what it applies. Only a sole voter
+ * can win an election and commit in one event. */
+static uint64_t commit_before_halt(const struct process *p, const struct instance *in) {
+    bool is_leader = p->view.role == NODE_LEADER;
+    if (!is_leader && in->status.members.voters != node_bit((node_id)in->config.id)) return 0;
+    uint64_t commit = 0;
+    for (const struct call *call = in->calls.items; call < in->calls.items + in->calls.count;
+         call++) {
+        if (call->type == CALL_SEND && is_leader && commit < p->view.last) commit = p->view.last;
+        if (call->type == CALL_APPLY && commit < call->u.apply.index) commit = call->u.apply.index;
+    }
+    return commit;
+}
+
 /* The packets of a leader may announce a commit before its view does. */
 static void hold_view(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct host_status *s = &in->status.given;
     p->is_behind = true;
-    if (c->level < LEVEL_LOG || !instance_read_status(in)) return;
+    if (c->level < LEVEL_LOG) return;
+    if (in->calls.has_halted && commit_before_halt(p, in) > c->unreported_commit) {
+        c->unreported_commit = commit_before_halt(p, in);
+        c->unreported_term = p->view.term + (p->view.role != NODE_LEADER);
+    }
+    if (!instance_read_status(in)) return;
     uint64_t commit = s->commit > s->base ? s->commit : s->base;
     if (commit <= c->unreported_commit || (s->role != HOST_LEADER && p->view.role != NODE_LEADER))
         return;
@@ -363,6 +383,9 @@ bool hosted_step(struct cluster *c, node_id id, const struct node_event *event, 
     node_effects_begin(&c->effects);
     bool is_last = may_run && is_whole && ends_event(in, end);
     if (is_last && abandons_start(&c->processes[id], in)) {
+        in->is_in_event = false;
+    } else if (is_last && in->calls.has_halted) {
+        hold_view(c, id, in);
         in->is_in_event = false;
     } else if (is_last) {
         show_view(c, id, in);

@@ -4,14 +4,16 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq
+edit "$root/sdk/c/template/node.c" undeclared.c 's/HOST_STRICT_NAMES\|HOST_GARBAGE\|HOST_FILE_ERRORS/0/g'
 
-# sample NAME [SCRIPT]... - builds NAME.so from the C template, with the sed scripts applied to its record log.
+# sample NAME [SCRIPT]... - builds NAME.so from the C template, with the sed scripts applied to its record log. The node
+# declares no opt-in fault.
 sample() {
     name=$1
     shift
     mkdir -p "$name/raftsim"
     edit "$root/sdk/c/include/raftsim/record_log.h" "$name/raftsim/record_log.h" "$@"
-    library "$root/sdk/c/template/node.c" "$name.so" -I"$name" -I"$root/sdk/c/include"
+    library "$work/undeclared.c" "$name.so" -I"$name" -I"$root/sdk/c/include"
 }
 
 # finds NAME [OPTION]... - a campaign fails, and its shrunk scenario, which is left in `shrunk.scn`, reproduces that.
@@ -63,10 +65,11 @@ exits 0 run --node ./nameless.so --seeds 1..50 --profile crashy
 finds nameless --set strict-names=on
 has shrunk.scn "set strict-names on"
 
-library "$data/careful.c" careful.so -I"$root/sdk/c/template" -I"$root/sdk/c/include"
-finds careful --set file-errors=on
+sample unrepaired '/!host->all_syncs_succeeded/d'
+library "$data/careful.c" unrepaired.so -Iunrepaired -I"$root/sdk/c/template" -I"$root/sdk/c/include"
+finds unrepaired --set file-errors=on
 matches shrunk.scn 'disk n[0-9] fail sync'
-export REWRITES=1
+library "$data/careful.c" careful.so -I"$root/sdk/c/template" -I"$root/sdk/c/include"
 expect_json 0 'summary.sometimes | .["write fails"] > 20 and .["disk full"] > 20' \
     run --node ./careful.so --seeds 1..200 --profile crashy --set file-errors=on --sometimes
 

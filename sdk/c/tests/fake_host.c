@@ -1,5 +1,6 @@
 #include "fake_host.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -7,6 +8,7 @@
 #include <string.h>
 
 struct files *fake_files;
+size_t fake_write_max;
 static char transcript[8192];
 static size_t transcript_size;
 
@@ -35,6 +37,8 @@ void fake_reset(void) {
     if (!fake_files) fake_files = files_new();
     files_clear(fake_files);
     transcript_size = 0;
+    fake_write_max = SIZE_MAX;
+    fake_host.all_syncs_succeeded = true;
 }
 
 static void on_send(struct host *h, uint32_t to, const void *bytes, size_t size, const char *label,
@@ -84,7 +88,7 @@ static int64_t on_pread(struct host *h, int file, void *bytes, size_t size, uint
     return files_pread(fake_files, file, bytes, size, offset);
 }
 static int64_t on_pwrite(struct host *h, int file, const void *bytes, size_t size, uint64_t at) {
-    return files_pwrite(fake_files, file, bytes, size, at);
+    return files_pwrite(fake_files, file, bytes, size < fake_write_max ? size : fake_write_max, at);
 }
 static int64_t on_size(struct host *h, int file) { return files_size(fake_files, file); }
 static int on_truncate(struct host *h, int file, uint64_t size) {
@@ -105,8 +109,10 @@ static int on_list(struct host *h, const char *path, uint32_t nth, char *name, s
 static int on_lock(struct host *h, int file) { return files_lock(fake_files, file); }
 
 static int complete(int result, const struct files_sync *sync) {
-    if (result > 0) files_complete(fake_files, sync);
-    return result < 0 ? result : 0;
+    if (result <= 0) return result;
+    files_complete(fake_files, sync);
+    if (sync->has_failed) fake_host.all_syncs_succeeded = false;
+    return sync->has_failed ? -EIO : 0;
 }
 
 static int on_sync(struct host *h, int file) {
@@ -155,4 +161,5 @@ struct host fake_host = {
     .mkdir = on_mkdir,
     .list = on_list,
     .lock = on_lock,
+    .all_syncs_succeeded = true,
 };

@@ -13,6 +13,7 @@ extern "C" {
 
 extern struct host fake_host;
 extern struct files *fake_files;
+extern size_t fake_write_max; /* pwrite() takes at most so many bytes, until fake_reset(). */
 
 /* Empties the files and the transcript. */
 void fake_reset(void);

@@ -107,8 +107,73 @@ static void test_rewrite(void) {
     record_log_close(&log);
 }
 
+static void test_short_writes(void) {
+    struct record_log log;
+    fake_write_max = 3;
+    open_log(&log, "wal", "");
+    assert(record_log_rewrite(&log, &(struct record){"one", 3}, 1) == 0);
+    assert(record_log_append(&log, "longer than", 11) == 0);
+    record_log_close(&log);
+    open_log(&log, "wal", "one,longer than,");
+    record_log_close(&log);
+}
+
+/* Leaves a durable record, and one in the same sector whose sync has failed. */
+static void fail_sync(struct record_log *log) {
+    open_log(log, "wal", "");
+    assert(record_log_append(log, "one", 3) == 0 && record_log_sync(log) == 0);
+    files_fail_next(fake_files, FILES_SYNC);
+    assert(record_log_append(log, "two", 3) == 0 && record_log_sync(log) == -EIO);
+}
+
+static void test_retried_sync(void) {
+    struct record_log log;
+    fail_sync(&log);
+    assert(record_log_sync(&log) == -EIO && record_log_sync_async(&log, 1) == -EIO);
+    assert(record_log_rewrite(&log, &(struct record){"new", 3}, 1) == 0);
+    assert(record_log_sync(&log) == 0);
+    record_log_close(&log);
+}
+
+static void test_repair(void) {
+    struct record_log log;
+    fail_sync(&log);
+    record_log_close(&log);
+    open_log(&log, "wal", "one,two,");
+    lose_power();
+    record_log_close(&log);
+    open_log(&log, "wal", "one,two,");
+    record_log_close(&log);
+}
+
+static int skip_sync(struct host *host, int file) { return (void)host, (void)file, 0; }
+static int fail_rename(struct host *host, const char *from, const char *to) {
+    return (void)host, (void)from, (void)to, -EIO;
+}
+
+/* Method: no write of the repair becomes durable, and a power loss turns each one into garbage. */
+static void test_interrupted_repair(void) {
+    struct record_log log;
+    struct host interrupted = fake_host;
+    fail_sync(&log);
+    record_log_close(&log);
+    interrupted.all_syncs_succeeded = false;
+    interrupted.sync = skip_sync;
+    interrupted.rename = fail_rename;
+    assert(record_log_open(&log, &interrupted, "wal") == -EIO);
+    record_log_close(&log);
+    const uint32_t count = files_unsynced(fake_files, files_last(fake_files));
+    files_tear(fake_files, (struct files_tear){.nth = 1}); /* The sector of the failed sync. */
+    files_tear(fake_files, (struct files_tear){.nth = count, .is_garbage = true});
+    files_crash(fake_files, files_last(fake_files), count);
+    open_log(&log, "wal", "one,");
+    record_log_close(&log);
+}
+
 int main(void) {
-    void (*const tests[])(void) = {test_helpers, test_crashes, test_torn_tails, test_rewrite};
+    void (*const tests[])(void) = {test_helpers, test_crashes, test_torn_tails,
+                                   test_rewrite, test_short_writes, test_retried_sync,
+                                   test_repair, test_interrupted_repair};
     for (size_t i = 0; i < sizeof tests / sizeof *tests; i++) {
         fake_reset();
         tests[i]();

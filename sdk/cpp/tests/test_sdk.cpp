@@ -164,6 +164,7 @@ int main() try {
     raftsim::Host host(&fake_host, config(1));
     assert(host.random()() == 0xe220a8397b1dcdaf); // SplitMix64 of the seed 0.
     assert(std::uniform_int_distribution(3, 3)(host.random()) == 3);
+    fake_write_max = 2;
     test_files(host);
     test_record_log(host);
     return 0;

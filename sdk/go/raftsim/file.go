@@ -73,6 +73,10 @@ func (h *Host) Mkdir(path string) error { return withPath("mkdir", path, h.c.mkd
 // SyncDir blocks, like [File.SyncNode], until the names in a directory are durable. "." is the node's own.
 func (h *Host) SyncDir(path string) error { return withPath("sync", path, h.c.syncDirectory) }
 
+// AllSyncsSucceeded returns whether no sync of this node has failed, also before its restarts. Otherwise
+// its files may show bytes that no later sync makes durable, so recovery must write them again.
+func (h *Host) AllSyncsSucceeded() bool { return h.c.allSyncsSucceeded() }
+
 // ReadDir returns the sorted names in a directory.
 func (h *Host) ReadDir(path string) (names []string, err error) {
 	err = withPath("readdir", path, func(path string) int64 {
@@ -99,11 +103,16 @@ func (f *File) ReadAt(data []byte, offset int64) (int, error) {
 
 // WriteAt implements [io.WriterAt]. A file that was opened with [Append] ignores the offset.
 func (f *File) WriteAt(data []byte, offset int64) (int, error) {
-	count, err := f.transfer("write", f.c.pwrite, data, offset)
-	if err == nil && count < len(data) {
-		err = io.ErrShortWrite
+	for done := 0; ; {
+		count, err := f.transfer("write", f.c.pwrite, data[done:], offset+int64(done))
+		done += count
+		if err != nil || done == len(data) {
+			return done, err
+		}
+		if count == 0 {
+			return done, io.ErrShortWrite
+		}
 	}
-	return count, err
 }
 
 func (f *File) transfer(operation string, call func(int, []byte, int64) int64, data []byte, offset int64) (int, error) {

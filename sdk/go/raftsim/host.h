@@ -92,12 +92,14 @@ struct host {
 
     void (*log)(struct host *, const char *text); /* Lines for traces and reports. */
     /* Reports an exception or a failed assertion; the node then returns. `kind` identifies it
-     * without line numbers, and `text` has the message and, from its second line, the backtrace. */
+     * without line numbers, and `text` has the message and, from its second line, the backtrace.
+     * With HOST_FILE_ERRORS, a panic whose text has the strerror() of a file error that the node got
+     * is no finding: the node stops at once, and is restarted later. */
     void (*panic)(struct host *, const char *kind, const char *text);
     void (*exit)(struct host *); /* The node stops after this event, and is restarted later. */
 
     /* Files. Paths are relative to the node's own directory. A result below 0 is a negated errno.
-     * Unsynced changes may be lost in a crash. */
+     * Unsynced changes may be lost in a crash. pwrite() may write fewer bytes than it was given. */
     int (*open)(struct host *, const char *path, uint32_t flags); /* enum host_open */
     int (*close)(struct host *, int file);
     int64_t (*pread)(struct host *, int file, void *bytes, size_t size, uint64_t offset);
@@ -121,6 +123,9 @@ struct host {
     /* The node's wall clock at the start of the event, since 1970. It differs between nodes, and
      * jumps both ways. time(), gettimeofday() and clock_gettime() return the node's clocks, too. */
     uint64_t wall_us;
+    /* No sync of this node has failed, also before its restarts. Otherwise its files may show bytes
+     * that no later sync makes durable, so recovery must write them again. */
+    bool all_syncs_succeeded;
 };
 
 enum host_role { HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER };

@@ -11,17 +11,24 @@ import (
 //
 // A record is stored as its length, its checksum and its bytes. The checksum covers the length, so a
 // run of zeros is not a record.
+//
+// A failed sync leaves its bytes readable, but no later sync makes them durable. All later appends
+// and syncs therefore fail too, until the log is rewritten or opened again.
 type RecordLog struct {
 	host *Host
 	file *File
 	path string
 	end  int64
+	err  error // Why no further record can become durable.
 }
 
 const recordHeaderSize = 8
 
 // OpenRecordLog opens or creates a log, and returns its records. It cuts off a torn tail. It also
 // syncs, because after a process crash the file shows writes that a power loss could still undo.
+//
+// After a failed sync, the records must be written again. They go to a new file, because a power loss
+// during a write in place could destroy those that are durable.
 func OpenRecordLog(h *Host, path string) (*RecordLog, [][]byte, error) {
 	file, err := h.Open(path, Create)
 	if err != nil {
@@ -30,7 +37,7 @@ func OpenRecordLog(h *Host, path string) (*RecordLog, [][]byte, error) {
 	l := &RecordLog{host: h, file: file, path: path}
 	records, err := l.recover()
 	if err != nil {
-		_ = file.Close() // The first error is the cause.
+		_ = l.Close() // The first error is the cause.
 		return nil, nil, err
 	}
 	return l, records, nil
@@ -55,26 +62,46 @@ func (l *RecordLog) recover() ([][]byte, error) {
 	if err := l.Sync(); err != nil {
 		return nil, err
 	}
+	if !l.host.AllSyncsSucceeded() {
+		return records, l.Rewrite(records...)
+	}
 	return records, l.host.SyncDir(path.Dir(l.path))
 }
 
 // Append adds records, which are not durable until a sync.
 func (l *RecordLog) Append(records ...[]byte) error {
+	if l.err != nil {
+		return l.err
+	}
 	count, err := l.file.WriteAt(encodeRecords(records), l.end)
 	if err == nil {
 		l.end += int64(count)
+	} else if count > 0 && len(records) > 1 {
+		l.err = err // Whole records may lie after the end, and would reappear behind later ones.
 	}
 	return err
 }
 
+// unlessFailed also fails if the sync of another goroutine fails while this one waits.
+func (l *RecordLog) unlessFailed(sync func() error) error {
+	if l.err == nil {
+		if err := sync(); err != nil {
+			l.err = err
+		}
+	}
+	return l.err
+}
+
 // Sync is [File.Sync] for the log.
-func (l *RecordLog) Sync() error { return l.file.Sync() }
+func (l *RecordLog) Sync() error { return l.unlessFailed(l.file.Sync) }
 
 // SyncNode is [File.SyncNode] for the log.
-func (l *RecordLog) SyncNode() error { return l.file.SyncNode() }
+func (l *RecordLog) SyncNode() error { return l.unlessFailed(l.file.SyncNode) }
 
 // SyncAsync is [File.SyncAsync] for the log.
-func (l *RecordLog) SyncAsync(token uint64) error { return l.file.SyncAsync(token) }
+func (l *RecordLog) SyncAsync(token uint64) error {
+	return l.unlessFailed(func() error { return l.file.SyncAsync(token) })
+}
 
 // Rewrite atomically replaces all records, and blocks until the new ones are durable. It uses a
 // temporary file, whose path is that of the log followed by ".tmp".
@@ -100,7 +127,7 @@ func (l *RecordLog) Rewrite(records ...[]byte) error {
 	if err := old.Close(); err != nil {
 		return err
 	}
-	return l.host.SyncDir(path.Dir(l.path))
+	return l.unlessFailed(func() error { return l.host.SyncDir(path.Dir(l.path)) })
 }
 
 // Close closes the file. It syncs nothing.

@@ -1,7 +1,7 @@
 """An append-only file of records. Each has a 32-bit length, a CRC-32 of that length and the payload, and the payload."""
 import os
 import struct
-from typing import Iterable
+from typing import Callable, Iterable
 from zlib import crc32
 
 from .host import Host
@@ -10,13 +10,24 @@ _HEADER = struct.Struct("<II")
 
 
 class RecordLog:
+    """A write-ahead log. A crash keeps the records that were synced, and a prefix of the others.
+
+    A failed sync leaves its bytes readable, but no later sync makes them durable. All later syncs of the log therefore fail too, until
+    it is rewritten or opened again.
+    """
+
     def __init__(self, host: Host, path: str, file: int, size: int) -> None:
         """Use open()."""
         self._host, self._path, self._file, self._size = host, path, file, size
+        self._sync_error: OSError | None = None
 
     @staticmethod
     def open(host: Host, path: str) -> tuple["RecordLog", list[bytes]]:
-        """Opens or creates the log, and returns it with all its records. It cuts off a torn tail, and makes the rest durable."""
+        """Opens or creates the log, and returns it with all its records. It cuts off a torn tail, and makes the rest durable.
+
+        After a failed sync, the records must be written again. They go to a new file, because a power loss during a write in place
+        could destroy those that are durable.
+        """
         file = host.open(path, "create")
         data = host.pread(file, 1 << 40, 0)
         records, size, total = [], 0, len(data)
@@ -30,8 +41,12 @@ class RecordLog:
         if size < total:
             host.truncate(file, size)
         host.sync(file)  # After a process crash, a power loss could still take what was just read.
-        host.sync_directory(os.path.dirname(path) or ".")
-        return RecordLog(host, path, file, size), records
+        log = RecordLog(host, path, file, size)
+        if host.all_syncs_succeeded:
+            log._sync_name()
+        else:
+            log.rewrite(records)
+        return log, records
 
     def append(self, record: bytes) -> None:
         """Adds a record, which is not durable until a sync."""
@@ -41,20 +56,36 @@ class RecordLog:
 
     def sync(self) -> None:
         """Blocks until all records are durable."""
-        self._host.sync(self._file)
+        self._unless_failed(lambda: self._host.sync(self._file))
 
     def sync_async(self, token: int) -> None:
         """Starts a sync; the event synced(token) follows."""
-        self._host.sync_async(self._file, token)
+        self._unless_failed(lambda: self._host.sync_async(self._file, token))
 
     def rewrite(self, records: Iterable[bytes]) -> None:
         """Replaces all records, atomically and durably."""
         host, temporary = self._host, self._path + ".tmp"
         new = RecordLog(host, temporary, host.open(temporary, "create", "truncate"), 0)
-        for record in records:
-            new.append(record)
-        new.sync()
-        host.rename(temporary, self._path)
-        host.sync_directory(os.path.dirname(self._path) or ".")
+        try:
+            for record in records:
+                new.append(record)
+            new.sync()
+            host.rename(temporary, self._path)
+        except OSError:
+            host.close(new._file)
+            raise
         host.close(self._file)
-        self._file, self._size = new._file, new._size
+        self._file, self._size, self._sync_error = new._file, new._size, None
+        self._unless_failed(self._sync_name)
+
+    def _sync_name(self) -> None:
+        self._host.sync_directory(os.path.dirname(self._path) or ".")
+
+    def _unless_failed(self, sync: Callable[[], None]) -> None:
+        if self._sync_error is not None:
+            raise self._sync_error
+        try:
+            sync()
+        except OSError as error:
+            self._sync_error = error
+            raise

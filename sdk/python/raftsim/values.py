@@ -4,8 +4,10 @@ from typing import Collection, Literal, Mapping, NamedTuple
 Role = Literal["follower", "pre_candidate", "candidate", "leader"]
 Verdict = Literal["executed", "duplicate", "expired"]
 Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
-Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads"]
-Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes"]
+Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads",
+                     "prompt_replication", "strict_names", "garbage", "file_errors", "file_corruption"]
+Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
+                      "equal_pre_vote", "always_pre_vote"]
 Variation = Literal["members_on_apply", "forwards", "relays", "tasks"]
 OpenFlag = Literal["create", "exclusive", "truncate", "append"]
 

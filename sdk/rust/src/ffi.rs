@@ -74,6 +74,7 @@ pub struct Host {
     pub lock: unsafe extern "C" fn(*mut Host, c_int) -> c_int,
     pub schedule: Schedule,
     pub wall_us: u64,
+    pub all_syncs_succeeded: bool,
 }
 
 /// The type of the symbol `raftsim_host`.

@@ -82,6 +82,13 @@ impl Host {
         }
     }
 
+    /// Returns whether no sync of this node has failed, also before its restarts. Otherwise its
+    /// files may show bytes that no later sync makes durable, so recovery must write them again.
+    pub fn all_syncs_succeeded(&self) -> bool {
+        // SAFETY: the pointer is valid until `detach`.
+        self.raw().map_or(false, |raw| unsafe { (*raw).all_syncs_succeeded })
+    }
+
     /// Makes the names in a directory durable. It blocks like [`File::sync`].
     pub fn sync_directory(&self, path: impl AsRef<Path>) -> io::Result<()> {
         let path = c_path(path)?;

@@ -120,6 +120,16 @@ pub enum Capability {
     CheckQuorum = 64,
     /// A pending read may be requested again, also at another node.
     RepeatedReads = 128,
+    /// A leader sends the entries that a follower lacks at once, not at its next heartbeat.
+    PromptReplication = 256,
+    /// The node syncs a directory to make a name in it durable.
+    StrictNames = 512,
+    /// The node survives arbitrary bytes in writes that a power loss has torn.
+    Garbage = 1024,
+    /// The node handles failed writes and syncs, if only by a panic that names the error.
+    FileErrors = 2048,
+    /// The node repairs corrupt sectors, or refuses to start.
+    FileCorruption = 4096,
 }
 
 /// A limit on the faults and requests that a node gets.
@@ -137,6 +147,10 @@ pub enum Requirement {
     NoPowerLoss = 16,
     /// Nodes never crash or restart, so they need not store anything.
     NoCrashes = 32,
+    /// [`Config::pre_vote`] is the same at all nodes. It implies that the node has pre-vote.
+    EqualPreVote = 64,
+    /// [`Config::pre_vote`] is always true, because the node cannot disable it.
+    AlwaysPreVote = 128,
 }
 
 /// A design that the checks must allow for.

@@ -1,6 +1,5 @@
 /* careful.c - the sample node of the C template, which ends its event and exits after any error of a
- * file call. With REWRITES it also writes its log anew at each start, which is the only way to save
- * the sectors of a failed sync. */
+ * file call. It declares no fault, so a panic would be a finding. */
 #include <raftsim/record_log.h>
 
 #include <setjmp.h>
@@ -15,21 +14,7 @@ static bool check_or_exit(const struct raftsim_context *sim, int64_t result, voi
     longjmp(end_of_event, 1);
 }
 
-static int open_and_rewrite(struct record_log *log, struct host *host, const char *path) {
-    int result = record_log_open(log, host, path);
-    struct raftsim_buffer records = {0};
-    for (struct record record; result == 0 && record_log_next(log, &record);)
-        raftsim_buffer_add(&records, &record, sizeof record);
-    if (result == 0 && getenv("REWRITES") != NULL)
-        result = record_log_rewrite(log, (const struct record *)records.bytes,
-                                    records.size / sizeof(struct record));
-    free(records.bytes);
-    log->next = 0;
-    return result;
-}
-
 #define raftsim_check(sim, result, action) check_or_exit(sim, result, n)
-#define record_log_open open_and_rewrite
 #define raftsim_host sample
 #include "node.c"
 #undef raftsim_host

@@ -93,6 +93,7 @@ static int filter_sync_directory(struct host *h, const char *path) {
 
 static void *enter(struct filter *f) {
     f->host.now_us = f->real->now_us;
+    f->host.all_syncs_succeeded = f->real->all_syncs_succeeded;
     return f->node;
 }
 
@@ -104,6 +105,7 @@ static void *outer_start(struct host *host, const struct host_config *config) {
         USE(reply),   USE(log),  USE(panic),     USE(open),  USE(close),    USE(pread),
         USE(pwrite),  USE(size), USE(truncate),  USE(sync),  USE(rename),   USE(sync_directory)};
     f->real = host;
+    enter(f);
     f->tick_us = config->heartbeat_us / TICKS_PER_HEARTBEAT;
     f->is_starting = true;
     f->node = inner.start(&f->host, config);

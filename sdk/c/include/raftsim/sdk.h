@@ -1,5 +1,6 @@
 /* sdk.h - helpers for a node that is written against host.h: a clock, a random source, formatted
- * labels and log lines, panics, a byte buffer and whole-file reads. It compiles as C11 and C++17. */
+ * labels and log lines, panics, a byte buffer and whole reads and writes.
+ * It compiles as C11 and C++17. */
 #ifndef RAFTSIM_SDK_H
 #define RAFTSIM_SDK_H
 
@@ -192,7 +193,8 @@ static inline void raftsim_panic(const struct raftsim_context *sim, const char *
 
 /* ---- files ---- */
 
-/* Panics if the result of a file call is an error. Returns whether the call has succeeded. */
+/* Panics if the result of a file call is an error. Returns whether the call has succeeded. In a node
+ * that declares HOST_FILE_ERRORS, that panic is a clean exit if raftsim has injected the error. */
 static inline bool raftsim_check(const struct raftsim_context *sim, int64_t result,
                                  const char *action) {
     if (result >= 0) return true;
@@ -202,6 +204,18 @@ static inline bool raftsim_check(const struct raftsim_context *sim, int64_t resu
     raftsim_backtrace_take(&where);
     raftsim_panic_at(sim->host, "FileError", message, &where);
     return false;
+}
+
+/* Writes all bytes, of which pwrite() may take only some. Returns 0, or a negated errno. */
+static inline int raftsim_write_all(struct host *host, int file, const void *bytes, size_t size,
+                                    uint64_t offset) {
+    for (size_t done = 0; done < size;) {
+        const int64_t count =
+            host->pwrite(host, file, (const char *)bytes + done, size - done, offset + done);
+        if (count <= 0) return count < 0 ? (int)count : -EIO;
+        done += (size_t)count;
+    }
+    return 0;
 }
 
 /* Replaces the buffer's contents by those of an open file. Returns 0, or a negated errno. */

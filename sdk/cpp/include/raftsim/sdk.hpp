@@ -69,8 +69,9 @@ class File {
         bytes.resize(static_cast<size_t>(detail::check(count, "read", path_)));
         return bytes;
     }
+    // Writes all bytes. If it throws, it may have written some.
     void pwrite(Bytes bytes, uint64_t offset) {
-        detail::check(host_->pwrite(host_, file_, bytes.data(), bytes.size(), offset), "write",
+        detail::check(raftsim_write_all(host_, file_, bytes.data(), bytes.size(), offset), "write",
                       path_);
     }
     uint64_t size() const {

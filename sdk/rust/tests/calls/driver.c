@@ -154,8 +154,11 @@ static void print_declaration(const struct host_impl *impl) {
     printf(" quorums of 4: %u %u\n", impl->election_quorum[4], impl->commit_quorum[4]);
     printf("capabilities %d %d %d %d %d %d %d %d", HOST_SNAPSHOTS, HOST_MEMBERSHIP, HOST_READS,
            HOST_TRANSFERS, HOST_SESSIONS, HOST_PRE_VOTE, HOST_CHECK_QUORUM, HOST_REPEATED_READS);
+    printf(" %d %d %d %d %d", HOST_PROMPT_REPLICATION, HOST_STRICT_NAMES, HOST_GARBAGE,
+           HOST_FILE_ERRORS, HOST_FILE_CORRUPTION);
     printf(" requirements %d %d %d %d %d %d", HOST_ORDERED_LINKS, HOST_FRESH_IDS, HOST_TWO_VOTERS,
            HOST_EQUAL_OPTIONS, HOST_NO_POWER_LOSS, HOST_NO_CRASHES);
+    printf(" %d %d", HOST_EQUAL_PRE_VOTE, HOST_ALWAYS_PRE_VOTE);
     printf(" variations %d %d %d %d", HOST_MEMBERS_ON_APPLY, HOST_FORWARDS, HOST_RELAYS,
            HOST_TASKS);
     printf(" roles %d %d %d %d", HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER);
@@ -231,6 +234,7 @@ int main(void) {
     void *node = impl->start(&host, &config);
     host.now_us = 2000;
     host.wall_us = 7000000;
+    host.all_syncs_succeeded = true;
     impl->receive(node, 3, "packet", 6);
     impl->receive(node, 4, NULL, 0);
     impl->propose(node, 21, (uint64_t[]){21, 22, 23}, 24);

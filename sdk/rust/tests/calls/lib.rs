@@ -32,8 +32,9 @@ impl Node for Calls {
         assert!(!config.is_probe, "probe 7 fails");
         host.log(constants! {
             "capabilities": Snapshots, Membership, Reads, Transfers, Sessions, PreVote, CheckQuorum,
-                RepeatedReads;
-            "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes;
+                RepeatedReads, PromptReplication, StrictNames, Garbage, FileErrors, FileCorruption;
+            "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
+                EqualPreVote, AlwaysPreVote;
             "variations": MembersOnApply, Forwards, Relays, Tasks;
             "roles": Follower, PreCandidate, Candidate, Leader;
             "limits": NODE_MAX, BYTES_MAX;

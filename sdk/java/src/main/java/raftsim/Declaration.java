@@ -22,7 +22,17 @@ public final class Declaration {
         /** The node obeys {@link Config#checkQuorum}. */
         CHECK_QUORUM,
         /** A pending read may be requested again, also at another node. */
-        REPEATED_READS
+        REPEATED_READS,
+        /** A leader sends the entries that a follower lacks at once, not at its next heartbeat. */
+        PROMPT_REPLICATION,
+        /** The node syncs a directory to make a name in it durable. */
+        STRICT_NAMES,
+        /** The node survives arbitrary bytes in writes that a power loss has torn. */
+        GARBAGE,
+        /** The node handles failed writes and syncs, if only by a panic that names the error. */
+        FILE_ERRORS,
+        /** The node repairs corrupt sectors, or refuses to start. */
+        FILE_CORRUPTION
     }
 
     /** A limit on the faults and requests that a node gets. */
@@ -38,7 +48,11 @@ public final class Declaration {
         /** Only processes crash, so unsynced writes survive. */
         NO_POWER_LOSS,
         /** Nodes never crash or restart, so they need not store anything. */
-        NO_CRASHES
+        NO_CRASHES,
+        /** {@link Config#preVote} is the same at all nodes. It implies that the node has pre-vote. */
+        EQUAL_PRE_VOTE,
+        /** {@link Config#preVote} is always true, because the node cannot disable it. */
+        ALWAYS_PRE_VOTE
     }
 
     /** A design that the checks must allow for. */

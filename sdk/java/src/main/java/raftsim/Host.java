@@ -38,6 +38,7 @@ public final class Host {
     private long clockReads; // In this event.
     private boolean isStopped;
     private boolean hasPanicked;
+    private boolean allSyncsSucceeded;
 
     Host(Pipe pipe, Config config) {
         this.pipe = pipe;
@@ -209,6 +210,14 @@ public final class Host {
         onFile(path, onPath("sync_directory", path));
     }
 
+    /**
+     * Returns whether no sync of this node has failed, also before its restarts. Otherwise its
+     * files may show bytes that no later sync makes durable, so recovery must write them again.
+     */
+    public boolean allSyncsSucceeded() {
+        return allSyncsSucceeded;
+    }
+
     private static JsonObject onPath(String call, String path) {
         return JsonObject.call(call).put("path", path);
     }
@@ -219,6 +228,9 @@ public final class Host {
         long result = answer.number("result");
         if (result >= 0) {
             return answer;
+        }
+        if (call.text("call").startsWith("sync")) {
+            allSyncsSucceeded = false;
         }
         throw switch ((int) -result) {
             case 2 -> new NoSuchFileException(path);
@@ -246,6 +258,9 @@ public final class Host {
     // ---- the pipe ----
 
     void beginEvent(JsonObject event) {
+        if (event.text("event").equals("start")) {
+            allSyncsSucceeded = event.flag("all_syncs_succeeded");
+        }
         eventMicros = event.number("now_us");
         wallOffsetMicros = event.number("wall_us") - eventMicros;
         schedule = Schedule.of(event.object("schedule"));

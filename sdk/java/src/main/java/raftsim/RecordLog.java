@@ -12,6 +12,9 @@ import java.util.zip.CRC32;
  * A write-ahead log of opaque records. A crash keeps those that were synced, and a prefix of the
  * others. Writes and blocking syncs need no round trip, so their failure is a panic.
  *
+ * <p>A failed sync leaves its bytes readable, but no later sync makes them durable. After a failed
+ * {@link #syncAsync}, all syncs of the log therefore fail, until it is rewritten or opened again.
+ *
  * <p>A record is its length, a CRC-32 of that length and the payload, and the payload. Both numbers
  * are 32 bits wide and little-endian. The checksum of zeros is not zero, so unwritten space is no
  * record.
@@ -31,6 +34,7 @@ public final class RecordLog implements Closeable {
     private final String path;
     private HostFile file;
     private long end;
+    private IOException syncError;
 
     private RecordLog(Host host, String path, HostFile file, long end) {
         this.host = host;
@@ -42,6 +46,9 @@ public final class RecordLog implements Closeable {
     /**
      * Opens or creates a log, and reads it. It cuts off a torn tail, and syncs, because what a
      * crashed process has left may not be durable yet.
+     *
+     * <p>After a failed sync, the records must be written again. They go to a new file, because a
+     * power loss during a write in place could destroy those that are durable.
      */
     public static Opened open(Host host, String path) throws IOException {
         HostFile file = host.open(path, HostFile.Open.CREATE);
@@ -57,8 +64,13 @@ public final class RecordLog implements Closeable {
             file.truncate(end);
         }
         file.postSync();
-        syncName(host, path);
-        return new Opened(new RecordLog(host, path, file, end), records);
+        RecordLog log = new RecordLog(host, path, file, end);
+        if (host.allSyncsSucceeded()) {
+            syncName(host, path);
+        } else {
+            log.rewrite(records);
+        }
+        return new Opened(log, records);
     }
 
     /** Writes a record, without a sync. */
@@ -69,12 +81,25 @@ public final class RecordLog implements Closeable {
 
     /** Makes all records durable; see {@link HostFile#sync}. */
     public void sync() throws IOException {
+        requireNoFailedSync();
         file.postSync();
     }
 
     /** Starts to make all records durable; see {@link HostFile#syncAsync}. */
     public void syncAsync(long token) throws IOException {
-        file.syncAsync(token);
+        requireNoFailedSync();
+        try {
+            file.syncAsync(token);
+        } catch (IOException error) {
+            syncError = error;
+            throw error;
+        }
+    }
+
+    private void requireNoFailedSync() throws IOException {
+        if (syncError != null) {
+            throw syncError;
+        }
     }
 
     /** Replaces all records, atomically and durably, through the file {@code PATH.tmp}. */
@@ -87,6 +112,7 @@ public final class RecordLog implements Closeable {
         file.close();
         file = next;
         end = bytes.limit();
+        syncError = null;
         syncName(host, path);
     }
 

@@ -49,7 +49,11 @@ public final class Raft implements Node {
 
     /** Serves raftsim; node.sh starts this program. */
     public static void main(String[] arguments) throws IOException {
-        Declaration declared = Declaration.level(2).capabilities(Declaration.Capability.SNAPSHOTS);
+        // A failed file call is a panic, which ends the process before it sends anything.
+        Declaration declared = Declaration.level(2).capabilities(
+                Declaration.Capability.SNAPSHOTS, Declaration.Capability.PROMPT_REPLICATION,
+                Declaration.Capability.STRICT_NAMES, Declaration.Capability.GARBAGE,
+                Declaration.Capability.FILE_ERRORS);
         Raftsim.serve(declared, Raft::new);
     }
 
