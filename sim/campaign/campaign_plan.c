@@ -4,6 +4,7 @@
 #include "fit.h"
 #include "needs.h"
 #include "node_pair.h"
+#include "raftsim/host.h"
 
 void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->impl = impl;
@@ -19,6 +20,14 @@ enum level campaign_level(const struct campaign *c) {
     return needs_level(c->impl, &config);
 }
 
+bool campaign_omits_fault(const struct campaign *c, const struct opt_in_fault *fault) {
+    if (!needs_allow_fault(c->impl, fault)) return false;
+    bool is_on = (c->impl->host->capabilities & fault->capability) != 0;
+    for (uint32_t i = 0; i < c->override_count; i++)
+        if (c->overrides[i].field == config_find(fault->field)) is_on = c->overrides[i].value != 0;
+    return !is_on;
+}
+
 uint64_t campaign_seeds(const struct campaign *c) {
     uint64_t before = c->shard - 1, seeds = c->last - c->first + 1;
     return seeds > before ? (seeds - before - 1) / c->shards + 1 : 0;
@@ -30,6 +39,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     struct choice_odds odds;
     profile_expand(&campaign->request, plan, config, &odds);
     needs_scale(campaign->impl, config);
+    needs_draw_faults(campaign->impl, plan->seed, config);
     const struct cluster_config drawn = *config;
     uint64_t set = 0;
     for (uint32_t i = 0; i < campaign->override_count; i++) {

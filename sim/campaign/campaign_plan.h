@@ -44,6 +44,10 @@ void campaign_set_node(struct campaign *campaign, const struct node_impl *impl);
 /* The level of its runs: that of the node, unless a setting lowers it. */
 enum level campaign_level(const struct campaign *campaign);
 
+/* Whether the node could get this fault, but gets it in no run of the campaign. */
+struct opt_in_fault;
+bool campaign_omits_fault(const struct campaign *campaign, const struct opt_in_fault *fault);
+
 /* Returns the number of seeds in the campaign's shard. */
 uint64_t campaign_seeds(const struct campaign *campaign);
 

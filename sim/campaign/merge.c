@@ -7,6 +7,7 @@
 
 #include "json_reader.h"
 #include "merge_read.h"
+#include "needs.h"
 
 static const char other_version[] = "the summary is from an incompatible version of raftsim";
 
@@ -289,6 +290,19 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
     return is_whole || refuse(m, summary->file, other_version);
 }
 
+/* Gives the node declarations with which the merged summary names the same faults as the shard's. A
+ * shard has no list if its node can get no such fault, or if it is from a released version. */
+static void declare_faults(struct host_impl *host, const char *line) {
+    const char *off = json_member(line, "faults_off");
+    if (off == NULL) {
+        host->requirements = HOST_NO_CRASHES;
+        return;
+    }
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+        if (memmem(off, (size_t)(json_end(off) - off), fault->field, strlen(fault->field)) == NULL)
+            host->capabilities |= fault->capability;
+}
+
 static bool begin_campaign(struct merge *m) {
     const char *line = m->shards[0].line, *file = m->shards[0].file;
     struct campaign *c = &m->campaign;
@@ -304,6 +318,7 @@ static bool begin_campaign(struct merge *m) {
     uint64_t level;
     if (json_number(json_member(line, "level"), &level) && level < LEVEL_NODE_H) {
         m->host.level = (uint32_t)level;
+        declare_faults(&m->host, line);
         m->node.host = &m->host;
     }
     c->impl = &m->node;

@@ -88,6 +88,31 @@ void summary_print_level(FILE *out, enum level level) {
     fputc('\n', out);
 }
 
+static bool is_set(const struct campaign *c, const char *field) {
+    for (uint32_t i = 0; i < c->override_count; i++)
+        if (c->overrides[i].field == config_find(field)) return true;
+    return false;
+}
+
+/* A declaration would not help against an explicit setting. */
+void summary_print_faults(FILE *out, const struct campaign *c) {
+    const char *before = "faults that are off: ";
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+        if (!campaign_omits_fault(c, fault)) continue;
+        fprintf(out, "%s%s", before, fault->field);
+        before = ", ";
+    }
+    if (before[0] != ',') return;
+    fputs(" (enable with run --set NAME=on", out);
+    before = ", or declare ";
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+        if (!campaign_omits_fault(c, fault) || is_set(c, fault->field)) continue;
+        fprintf(out, "%s%s", before, fault->capability_name);
+        before = ", ";
+    }
+    fputs(")\n", out);
+}
+
 void summary_print_disabled(FILE *out, check_set enabled) {
     /* The shorter of the two lists fits a line. */
     bool lists_enabled = __builtin_popcountll(enabled) <= CHECK_COUNT / 2;
@@ -148,8 +173,11 @@ static void print_totals(FILE *out, const struct summary *s) {
         if (node_has_need(c->impl, need))
             fprintf(out, ", %s %s", need->field,
                     setting_show(config_find(need->field), need->value));
+    if (needs_equal_pre_vote(c->impl))
+        fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
     summary_print_level(out, campaign_level(c));
+    summary_print_faults(out, c);
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);

@@ -28,6 +28,9 @@ void summary_print_groups(struct finding_table *table);
 /* Names the level and the checks that it leaves off, unless the node reveals everything. */
 void summary_print_level(FILE *out, enum level level);
 
+/* Names the opt-in faults that the campaign does not inject, and how to enable them. */
+void summary_print_faults(FILE *out, const struct campaign *campaign);
+
 /* Prints a warning unless all checks are enabled. */
 void summary_print_disabled(FILE *out, check_set enabled);
 

@@ -1,6 +1,8 @@
 /* summary_json.c - the JSON record with the totals of a campaign. merge.c reads it back. */
 #include "json_writer.h"
 #include "known.h"
+#include "needs.h"
+#include "node_hosted.h"
 #include "spelling.h"
 #include "summary.h"
 
@@ -56,6 +58,14 @@ static void put_level(struct json_writer *w, enum level level) {
     json_close(w);
 }
 
+static void put_faults(struct json_writer *w, const struct campaign *c) {
+    if (c->impl->host == NULL || !node_may_crash(c->impl)) return;
+    json_begin_array(w, "faults_off");
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+        if (campaign_omits_fault(c, fault)) json_put_string(w, NULL, fault->field);
+    json_close(w);
+}
+
 void summary_print_json(const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
@@ -89,6 +99,7 @@ void summary_print_json(const struct summary *s) {
         json_put_uint(&w, spelling_released(c->overrides[i].field->name), c->overrides[i].value);
     json_close(&w);
     put_level(&w, campaign_level(c));
+    put_faults(&w, c);
     put_coverage(&w, c, t);
     json_end_line(&w);
 }

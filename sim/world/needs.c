@@ -1,6 +1,7 @@
-/* needs.c - the flags of node.h that stand for settings. */
+/* needs.c - the flags of node.h and host.h that stand for settings. */
 #include "needs.h"
 
+#include "hash.h"
 #include "node_hosted.h"
 #include "raftsim/host.h"
 
@@ -12,6 +13,44 @@ const struct node_need node_needs[] = {
     {NODE_NEEDS_SECTORS, "disk", DISK_SECTORS},
     {0},
 };
+
+static bool has_requirement(const struct node_impl *impl, uint32_t any) {
+    return impl->host != NULL && (impl->host->requirements & any) != 0;
+}
+
+bool needs_equal_pre_vote(const struct node_impl *impl) {
+    return has_requirement(impl, HOST_EQUAL_PRE_VOTE | HOST_ALWAYS_PRE_VOTE);
+}
+
+bool needs_pre_vote(const struct node_impl *impl) {
+    return has_requirement(impl, HOST_ALWAYS_PRE_VOTE);
+}
+
+/* The first two only add outcomes to a power loss, so every seed has them. Errors and corruption stop
+ * nodes, which would leave less room for the runs that other bugs need. */
+#define CAPABILITY(flag) flag, #flag
+const struct opt_in_fault opt_in_faults[] = {
+    {"strict-names", CAPABILITY(HOST_STRICT_NAMES), 1, HOST_NO_CRASHES | HOST_NO_POWER_LOSS},
+    {"garbage", CAPABILITY(HOST_GARBAGE), 1, HOST_NO_CRASHES | HOST_NO_POWER_LOSS},
+    {"file-errors", CAPABILITY(HOST_FILE_ERRORS), 2, HOST_NO_CRASHES},
+    {"file-corruption", CAPABILITY(HOST_FILE_CORRUPTION), 4, HOST_NO_CRASHES},
+    {0},
+};
+
+bool needs_allow_fault(const struct node_impl *impl, const struct opt_in_fault *fault) {
+    return impl->host != NULL && !has_requirement(impl, fault->excluded_by);
+}
+
+/* The hash leaves the random source alone, so a declaration changes no other setting of a seed. */
+void needs_draw_faults(const struct node_impl *impl, uint64_t seed, struct cluster_config *config) {
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+        if (!needs_allow_fault(impl, fault) || !(impl->host->capabilities & fault->capability))
+            continue;
+        uint64_t words[] = {seed, fault->capability};
+        if ((hash_words(0, words, sizeof words / sizeof words[0]) >> 32) % fault->one_in == 0)
+            config_set(config, config_find(fault->field), 1);
+    }
+}
 
 enum level needs_level(const struct node_impl *impl, const struct cluster_config *config) {
     enum level level = node_level(impl), limit = (enum level)(config->observe - OBSERVE_CALLS);
@@ -51,6 +90,8 @@ void needs_apply(const struct node_impl *impl, struct cluster_config *config) {
         const struct config_field *field = config_find(need->field);
         if (config_get(config, field) < need->value) config_set(config, field, need->value);
     }
+    if (needs_pre_vote(impl) || (needs_equal_pre_vote(impl) && config->pre_vote != 0))
+        config->pre_vote = CONFIG_OPTION_ALL;
     if (!(impl->supports & NODE_HAS_FORMAT)) config->disk = DISK_RECORDS;
     if (impl->host == NULL) config->file_errors = config->file_corruption = 0;
     if (has_own_timeouts(impl)) set_timeouts(impl->host, config);

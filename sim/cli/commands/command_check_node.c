@@ -154,6 +154,7 @@ static void print_totals(const struct options *o, const struct node_impl *impl,
     putchar('\n');
     summary_print_known(o->campaign.known);
     guide_print(stdout, impl, needs_level(impl, &(struct cluster_config){.observe = o->observe}));
+    summary_print_faults(stdout, &(struct campaign){.impl = impl});
     if (totals->line.failed == 0) printf("next: %s\n", line);
     else puts("The first failure often explains the others.");
     last_line_print(&totals->line);
