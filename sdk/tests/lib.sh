@@ -30,7 +30,8 @@ succeeds() {
 
 # compile_files [SOURCE]... - compiles the simulated file system, for a fake host, into objects in the current directory.
 compile_files() {
-    for _file in host/bad_sectors host/file_calls host/inodes host/journal host/power_loss base/choice base/spelling base/text; do
+    for _file in host/bad_sectors host/file_calls host/inodes host/journal host/power_loss base/choice base/shortage \
+        base/spelling base/text; do
         set -- "$@" "$root/sim/$_file.c"
     done
     # shellcheck disable=SC2086 # CC may have several words.

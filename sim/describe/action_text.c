@@ -87,6 +87,17 @@ static void add_store_crash(struct text *t, const struct directory_crash *crash)
     text_add(t, crash->is_power_loss ? " power-loss" : " kill");
     if (crash->undone > 0) text_add(t, " undo %u", crash->undone);
     if (crash->seed > 0) text_add(t, " seed %u", crash->seed);
+    if (crash->is_short) text_add(t, " short");
+}
+
+static void add_tear(struct text *t, const struct action *a) {
+    const enum files_tear_kind kind = a->u.tear.kind;
+    const bool is_rest = kind == FILES_TEAR_END || kind == FILES_TEAR_KILL;
+    if (kind == FILES_TEAR_KILL) text_add(t, " in progress");
+    else text_add(t, " %u", a->nth);
+    if (is_rest) text_add(t, " from");
+    if (is_rest || a->u.tear.sector != 0) text_add(t, " sector %u", a->u.tear.sector);
+    if (kind == FILES_TEAR_GARBAGE) text_add(t, " garbage");
 }
 
 static void add_operand(struct text *t, const struct action *a, const char *name) {
@@ -98,6 +109,7 @@ static void add_operand(struct text *t, const struct action *a, const char *name
     case OPERAND_COUNT: text_add(t, " %u", a->u.count); return;
     case OPERAND_UNTIL:
         if (a->u.until_us != UINT64_MAX) text_add(t, " until %lluus", (ull)a->u.until_us);
+        if (a->type == ACTION_FULL && a->nth > 0) text_add(t, " free %u", a->nth);
         return;
     case OPERAND_REQUEST: add_request(t, a, name); return;
     case OPERAND_MEMBERS: add_members(t, a); return;
@@ -120,11 +132,7 @@ static void add_operand(struct text *t, const struct action *a, const char *name
         return;
     case OPERAND_STORE: add_store_crash(t, &a->u.store); return;
     case OPERAND_CORRUPTION: add_corruption(t, a); return;
-    case OPERAND_TEAR:
-        text_add(t, " %u", a->nth);
-        if (a->u.tear.sector != 0) text_add(t, " sector %u", a->u.tear.sector);
-        if (a->u.tear.is_garbage) text_add(t, " garbage");
-        return;
+    case OPERAND_TEAR: add_tear(t, a); return;
     case OPERAND_OPTION:
         if (a->u.option != OPTION_NONE) text_add(t, " %s", action_option_names[a->u.option]);
         return;

@@ -3,7 +3,6 @@
 #include "inodes.h"
 
 #include <assert.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* The number of bytes of the sector that the image has. */
@@ -44,8 +43,9 @@ static struct undecided *find_undecided(const struct files *f, struct files_plac
 
 /* Without room the sector is durable, which a failed sync also allows. */
 static void add_undecided(struct files *f, struct files_place place) {
-    if (f->undecided == NULL) f->undecided = malloc(FILES_UNDECIDED_MAX * sizeof *f->undecided);
-    if (f->undecided == NULL || f->undecided_count == FILES_UNDECIDED_MAX) return;
+    if (f->undecided == NULL)
+        f->undecided = files_reallocate(NULL, FILES_UNDECIDED_MAX * sizeof *f->undecided);
+    if (f->undecided_count == FILES_UNDECIDED_MAX) return;
     if (find_undecided(f, place) != NULL) return;
     struct undecided *u = &f->undecided[f->undecided_count++];
     u->place = place;

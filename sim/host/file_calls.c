@@ -11,7 +11,8 @@
 
 struct place {
     uint32_t inode;        /* INODE_NONE: the last component does not exist. */
-    struct file_name name; /* It has no parent if the last component is ".". */
+    struct file_name name; /* It has no parent if the last component is "." or "..". */
+    bool has_slash;        /* The path ends with one, so it means a directory. */
 };
 
 static uint32_t nth_child(const struct files *f, uint32_t parent, const char *from, uint32_t nth) {
@@ -26,37 +27,46 @@ static uint32_t look_up(const struct files *f, const struct file_name *name) {
     return strcmp(f->inodes[inode].names[IMAGE_CURRENT].text, name->text) == 0 ? inode : INODE_NONE;
 }
 
-/* A component is not empty, is not "..", and has no control character. */
+/* A path is relative, and has no control character. */
 static int check_path(const char *path) {
-    if (!path) return -EINVAL;
+    if (!path || path[0] == '\0' || path[0] == '/') return -EINVAL;
     if (strnlen(path, FILES_PATH_MAX + 1) > FILES_PATH_MAX) return -ENAMETOOLONG;
-    for (const char *start = path, *c = path;; c++) {
-        if (*c == '/' || *c == '\0') {
-            if (c == start || (c == start + 2 && start[0] == '.' && start[1] == '.'))
-                return -EINVAL;
-            if (*c == '\0') return 0;
-            start = c + 1;
-        } else if ((unsigned char)*c < ' ' || *c == '\x7f') {
-            return -EINVAL;
-        }
+    for (const char *c = path; *c != '\0'; c++)
+        if ((unsigned char)*c < ' ' || *c == '\x7f') return -EINVAL;
+    return 0;
+}
+
+/* Moves from a directory to the component in `place->name.text`. */
+static int enter(const struct files *f, struct place *place) {
+    const uint32_t directory = place->inode;
+    place->name.parent = INODE_NONE;
+    if (strcmp(place->name.text, "..") == 0) {
+        if (directory == INODE_ROOT) return -EINVAL;
+        place->inode = f->inodes[directory].names[IMAGE_CURRENT].parent;
+    } else if (strcmp(place->name.text, ".") != 0) {
+        place->name.parent = directory;
+        place->inode = look_up(f, &place->name);
     }
+    return 0;
 }
 
 static int resolve(const struct files *f, const char *path, struct place *out) {
-    const int error = check_path(path);
+    int error = check_path(path);
     if (error < 0) return error;
     out->inode = INODE_ROOT;
-    for (;; path++) {
+    do {
         if (out->inode == INODE_NONE) return -ENOENT;
         if (!f->inodes[out->inode].is_directory) return -ENOTDIR;
         const size_t size = strcspn(path, "/");
-        out->name.parent = size == 1 && path[0] == '.' ? INODE_NONE : out->inode;
         memcpy(out->name.text, path, size);
         out->name.text[size] = '\0';
-        if (out->name.parent != INODE_NONE) out->inode = look_up(f, &out->name);
-        path += size;
-        if (*path == '\0') return 0;
-    }
+        error = enter(f, out);
+        if (error < 0) return error;
+        out->has_slash = path[size] == '/';
+        path += size + strspn(path + size, "/");
+    } while (*path != '\0');
+    const bool is_file = out->inode != INODE_NONE && !f->inodes[out->inode].is_directory;
+    return is_file && out->has_slash ? -ENOTDIR : 0;
 }
 
 /* Returns the inode of a directory, or a negated errno. */
@@ -75,23 +85,48 @@ uint32_t file_calls_find(const struct files *f, const char *path) {
 
 /* ---- names ---- */
 
-static int give_name(struct files *f, uint32_t inode, const struct place *place) {
-    const struct file_operation operation = {.change = FILE_NAME,
-                                             .inode = inode,
-                                             .parent = place->name.parent,
-                                             .replaced = place->inode,
-                                             .size = (uint32_t)strlen(place->name.text) + 1};
-    return journal_add(f, operation, place->name.text);
+/* The last unsynced operation that has named this directory or one above it. */
+static uint64_t path_named_by(const struct files *f, uint32_t directory) {
+    uint64_t last = 0;
+    for (uint32_t i = directory; i != INODE_ROOT; i = f->inodes[i].names[IMAGE_CURRENT].parent)
+        if (f->inodes[i].named_by > last) last = f->inodes[i].named_by;
+    return last;
+}
+
+/* With strict names, only a move between directories depends on changes in further ones. A file waits
+ * for the path of its target, so that it has one of its two paths after any power loss. A directory
+ * waits for everything, because moves of directories in another order could form a cycle. */
+static uint64_t find_follows(const struct files *f, const struct file_operation *name) {
+    const uint32_t source = name->directories[DIRECTORY_SOURCE];
+    const uint32_t target = name->directories[DIRECTORY_TARGET];
+    if (!f->model.has_strict_names) return f->last;
+    if (source == INODE_NONE || target == INODE_NONE || source == target) return 0;
+    return f->inodes[name->inode].is_directory ? f->last : path_named_by(f, target);
+}
+
+/* Gives the inode the name of that place. With NULL it removes its name. */
+static int change_name(struct files *f, uint32_t inode, const struct place *place) {
+    struct file_operation name = {.change = FILE_NAME, .inode = inode};
+    name.directories[DIRECTORY_SOURCE] = f->inodes[inode].names[IMAGE_CURRENT].parent;
+    if (place != NULL) {
+        name.directories[DIRECTORY_TARGET] = place->name.parent;
+        name.replaced = place->inode;
+        name.size = (uint32_t)strlen(place->name.text) + 1;
+    }
+    const uint32_t removed = place != NULL ? place->inode : inode;
+    if (f->inodes[removed].is_directory) name.directories[DIRECTORY_REMOVED] = removed;
+    name.follows = find_follows(f, &name);
+    return journal_add(f, name, place != NULL ? place->name.text : NULL);
 }
 
 static int create(struct files *f, struct place *place, bool is_directory) {
-    if (f->name_count == FILES_NAMES_MAX)
+    if (place->has_slash && !is_directory) return -EISDIR;
+    if (f->name_count >= FILES_NAMES_MAX)
         return fail_at_limit(f, ENOSPC, "1,024 files and directories");
     if (f->is_full) return -ENOSPC;
     const uint32_t inode = inodes_find_free(f);
-    if (inode == INODE_NONE) return -ENOMEM;
     f->inodes[inode].is_directory = is_directory;
-    const int error = give_name(f, inode, place);
+    const int error = change_name(f, inode, place);
     place->inode = inode;
     return error;
 }
@@ -114,7 +149,7 @@ int files_unlink(struct files *f, const char *path) {
     if (place.inode == INODE_NONE) return -ENOENT;
     if (place.name.parent == INODE_NONE) return -EINVAL;
     if (has_children(f, place.inode)) return -ENOTEMPTY;
-    return journal_add(f, (struct file_operation){.change = FILE_NAME, .inode = place.inode}, NULL);
+    return change_name(f, place.inode, NULL);
 }
 
 int files_rename(struct files *f, const char *from, const char *to) {
@@ -124,17 +159,18 @@ int files_rename(struct files *f, const char *from, const char *to) {
     if (error < 0) return error;
     if (source.inode == INODE_NONE) return -ENOENT;
     if (source.name.parent == INODE_NONE || target.name.parent == INODE_NONE) return -EINVAL;
+    const bool is_directory = f->inodes[source.inode].is_directory;
+    if (target.has_slash && !is_directory) return -ENOTDIR;
     if (source.inode == target.inode) return 0;
     for (uint32_t i = target.name.parent; i != INODE_ROOT;
          i = f->inodes[i].names[IMAGE_CURRENT].parent)
         if (i == source.inode) return -EINVAL; /* A directory cannot move into itself. */
     if (target.inode != INODE_NONE) {
-        const bool is_directory = f->inodes[source.inode].is_directory;
         if (is_directory != f->inodes[target.inode].is_directory)
             return is_directory ? -ENOTDIR : -EISDIR;
         if (has_children(f, target.inode)) return -ENOTEMPTY;
     }
-    return give_name(f, source.inode, &target);
+    return change_name(f, source.inode, &target);
 }
 
 int files_list(struct files *f, const char *path, uint32_t nth, char *name, size_t size) {
@@ -238,6 +274,9 @@ int64_t files_pwrite(struct files *f, int file, const void *bytes, size_t size, 
     if (size == 0) return 0;
     if (!bytes) return -EFAULT;
     if (take_failure(f, FILES_WRITE)) return -EIO;
+    const uint64_t room = f->inodes[inode].contents[IMAGE_CURRENT].size + f->free_bytes;
+    if (f->is_full && f->free_bytes > 0 && offset < room && size > room - offset)
+        size = (size_t)(room - offset);
     const struct file_operation operation = {
         .change = FILE_WRITE, .inode = inode, .offset = (uint32_t)offset, .size = (uint32_t)size};
     const int error = journal_add(f, operation, bytes);
@@ -262,6 +301,13 @@ static bool has_queued(const struct files *f, uint32_t inode, uint64_t last) {
     return first != 0 && f->operations[first].number <= last;
 }
 
+static bool has_queued_names(const struct files *f, uint32_t directory) {
+    for (uint32_t i = f->inodes[INODE_NAMES].first; i != 0; i = f->operations[i].next_in_queue)
+        for (int role = 0; role < DIRECTORY_COUNT; role++)
+            if (f->operations[i].directories[role] == directory) return true;
+    return false;
+}
+
 int files_sync_file(struct files *f, int file, struct files_sync *out) {
     const uint32_t inode = inode_of(f, file);
     if (inode == INODE_NONE) return -EBADF;
@@ -275,6 +321,7 @@ int files_sync_file(struct files *f, int file, struct files_sync *out) {
 int files_sync_directory(struct files *f, const char *path, struct files_sync *out) {
     const int directory = resolve_directory(f, path);
     if (directory < 0) return directory;
-    *out = (struct files_sync){.last = f->last, .last_name = f->last};
-    return has_queued(f, INODE_NAMES, out->last_name);
+    *out = (struct files_sync){.last = f->last, .directory = (uint32_t)directory};
+    if (!f->model.has_strict_names) out->last_name = f->last;
+    return has_queued(f, INODE_NAMES, out->last_name) || has_queued_names(f, out->directory);
 }

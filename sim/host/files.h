@@ -9,9 +9,11 @@
  *
  * A power loss keeps any part of the journal that obeys three rules:
  *   - A sector is wholly as it was at some time since its last sync. New space reads as zeros.
- *   - Of the changes of names a prefix survives. It ends before any lost truncation to size 0, as
- *     in a file system with one journal for all metadata.
- *   - If a change of a file's size is lost, so are all later changes of that file. */
+ *   - Of the changes of names a prefix survives. It ends before any lost change of a size, as in a
+ *     file system with one journal for all metadata. With strict names, each directory has a prefix
+ *     of its own, whatever happens to sizes.
+ *   - If a change of a file's size is lost, so are all later ones. Later writes survive only in the
+ *     blocks that the file has had all along. */
 #ifndef FILES_H
 #define FILES_H
 
@@ -25,6 +27,7 @@ struct text;
 
 enum {
     FILES_SECTOR = 512,          /* Bytes. */
+    FILES_BLOCK = 4096,          /* Bytes. A truncation frees whole blocks, as in ext4. */
     FILES_TEARS_MAX = 32,        /* In one crash. */
     FILES_UNDECIDED_MAX = 256,   /* Sectors; a failed sync makes any further ones durable. */
     FILES_PATH_MAX = 255,        /* Bytes; ENAMETOOLONG above. */
@@ -36,7 +39,8 @@ enum {
 
 struct files;
 
-/* Returns an empty file system, or NULL if there is no memory. */
+/* Returns an empty file system. A shortage of memory, here or in any other function, ends the
+ * process (shortage.h), because the node must not get an error that no choice has caused. */
 struct files *files_new(void);
 void files_free(struct files *f);
 /* Removes everything, but keeps the buffers, so that later runs allocate nothing. */
@@ -44,7 +48,7 @@ void files_clear(struct files *f);
 
 /* Departures from the default model. files_clear() keeps them. */
 struct files_model {
-    /* Only a directory sync makes a name durable, and it may overtake any truncation. */
+    /* Only a sync of its own directory makes a name durable, and it may overtake any truncation. */
     bool has_strict_names;
     bool has_garbage; /* files_choose_loss() may fill a torn sector with garbage. */
 };
@@ -74,11 +78,13 @@ const char *files_take_limit(struct files *f);
 uint64_t files_last(const struct files *f);
 
 /* The operations up to `last` that change the contents of one file, and all changes of names up to
- * the one that gave the file its name. A directory sync covers all changes of names up to `last`. */
+ * the one that gave the file its name. A directory sync covers all changes of names up to `last`;
+ * with strict names only those in that directory, and those that they depend on. */
 struct files_sync {
     uint64_t last;
-    uint64_t last_name; /* The last change of names that is covered. */
+    uint64_t last_name; /* All changes of names up to this operation are covered. */
     uint32_t inode;     /* 0: a directory sync. */
+    uint32_t directory; /* Of a directory sync. */
     bool has_failed;    /* The caller reports EIO, and completes the sync all the same. */
 };
 /* Describe a sync that is requested now. They return 1, or 0 if it has nothing to make durable, or a
@@ -100,19 +106,26 @@ uint32_t files_unsynced(const struct files *f, uint64_t issued);
 /* Changes whenever the durable image does. */
 uint64_t files_durable_version(const struct files *f);
 /* Replaces `to` by a file system, with no open file and nothing unsynced, that holds the durable or
- * the current image of `from`. False: there is no memory. */
-bool files_copy(struct files *to, const struct files *from, bool is_durable);
+ * the current image of `from`. */
+void files_copy(struct files *to, const struct files *from, bool is_durable);
 
 /* ---- crashes ---- */
 
-struct files_tear {
-    uint32_t nth;    /* The unsynced write. */
-    uint32_t sector; /* Of those that it touches, from 1; 0: all of them. */
-    bool is_garbage; /* The written bytes become garbage instead of keeping their old values. */
+enum files_tear_kind {
+    FILES_TEAR_OLD,     /* The written bytes keep their old values. */
+    FILES_TEAR_GARBAGE, /* They become garbage. */
+    FILES_TEAR_END,     /* The write ends before the sector, and the file grows no further. */
+    FILES_TEAR_KILL /* The write in progress ends before the sector; see files_crash_writing(). */
 };
-/* Makes the next crash a power loss that loses this part of a write, even if later writes survive.
- * False: FILES_TEARS_MAX are planned already. */
+struct files_tear {
+    uint32_t nth;    /* The unsynced write; FILES_TEAR_KILL has none. */
+    uint32_t sector; /* Of those that it touches, from 1; 0: all of them. */
+    enum files_tear_kind kind;
+};
+/* Makes the next crash lose this part of a write, even if later writes survive. Any kind but
+ * FILES_TEAR_KILL makes it a power loss. False: FILES_TEARS_MAX are planned already. */
 bool files_tear(struct files *f, struct files_tear tear);
+/* True if a tear makes the next crash a power loss. */
 bool files_has_tears(const struct files *f);
 
 /* Closes all files, and undoes the operations after `issued`. If `kept` is at least
@@ -121,6 +134,9 @@ bool files_has_tears(const struct files *f);
  * for the tears, and the others are undone. Returns the number of writes that are lost, wholly or
  * in part. The time depends on the unsynced data, not on the size of the files. */
 uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept);
+/* The same while the operation after `issued` is in progress. If that is a write, and only the process
+ * crashes, a planned FILES_TEAR_KILL leaves a prefix of it, visible and unsynced. */
+uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept);
 /* Names what the last crash has lost, as in "wal bytes 512..600; rename to wal"; "" if nothing. */
 const char *files_lost(const struct files *f);
 
@@ -131,6 +147,9 @@ struct files_loss {
 /* Chooses the outcome of a crash: a process crash, or a power loss with or without tears. */
 struct files_loss files_choose_loss(const struct files *f, uint64_t issued, struct choices *choices,
                                     uint16_t node);
+/* The same for files_crash_writing(). */
+struct files_loss files_choose_loss_writing(const struct files *f, uint64_t issued,
+                                            struct choices *choices, uint16_t node);
 /* Plans the tears of such a choice, and returns `kept`. */
 uint32_t files_choose_crash(struct files *f, uint64_t issued, struct choices *choices,
                             uint16_t node);
@@ -142,8 +161,10 @@ enum files_call { FILES_WRITE, FILES_SYNC, FILES_CALL_COUNT };
  * of a failed sync stay visible but undecided: no later sync saves them, unless they are written
  * again, as on Linux. */
 void files_fail_next(struct files *f, enum files_call call);
-/* While the disk is full, a call that needs more space fails with ENOSPC. */
+/* While the disk is full, files grow only by the free bytes. A write that takes the last of them
+ * returns a short count, and any other call that needs more space fails with ENOSPC. */
 void files_set_full(struct files *f, bool is_full);
+void files_set_free(struct files *f, uint32_t bytes);
 /* Cancels all planned tears and errors. */
 void files_end_faults(struct files *f);
 

@@ -5,24 +5,27 @@
 #include <stdlib.h>
 #include <string.h>
 
-bool file_bytes_reserve(struct file_bytes *b, size_t capacity) {
-    if (capacity <= b->capacity) return true;
-    if (capacity < 2 * b->capacity) capacity = 2 * b->capacity;
-    uint8_t *bytes = realloc(b->bytes, capacity);
-    if (!bytes) return false;
-    b->bytes = bytes;
-    b->capacity = capacity;
-    return true;
+#include "shortage.h"
+
+void *files_reallocate(void *memory, size_t size) {
+    memory = realloc(memory, size);
+    if (memory == NULL) shortage_exit("store a simulated file");
+    return memory;
 }
 
-static bool grow_inodes(struct files *f, uint32_t count) {
-    if (count <= f->inode_capacity) return true;
-    struct inode *inodes = realloc(f->inodes, 2 * sizeof *inodes * count);
-    if (!inodes) return false;
-    memset(inodes + f->inode_capacity, 0, (2 * count - f->inode_capacity) * sizeof *inodes);
-    f->inodes = inodes;
+void file_bytes_reserve(struct file_bytes *b, size_t capacity) {
+    if (capacity <= b->capacity) return;
+    if (capacity < 2 * b->capacity) capacity = 2 * b->capacity;
+    b->bytes = files_reallocate(b->bytes, capacity);
+    b->capacity = capacity;
+}
+
+static void grow_inodes(struct files *f, uint32_t count) {
+    if (count <= f->inode_capacity) return;
+    f->inodes = files_reallocate(f->inodes, 2 * sizeof *f->inodes * count);
+    f->sorted = files_reallocate(f->sorted, 2 * sizeof *f->sorted * count);
+    memset(f->inodes + f->inode_capacity, 0, (2 * count - f->inode_capacity) * sizeof *f->inodes);
     f->inode_capacity = 2 * count;
-    return true;
 }
 
 static void reset_inode(struct inode *n) {
@@ -39,14 +42,10 @@ static void reset_inode(struct inode *n) {
 }
 
 struct files *files_new(void) {
-    struct files *f = calloc(1, sizeof *f);
-    if (!f) return NULL;
-    f->operation_capacity = 16;
-    f->operations = malloc(f->operation_capacity * sizeof *f->operations);
-    if (!f->operations || !grow_inodes(f, INODE_ROOT + 1)) {
-        files_free(f);
-        return NULL;
-    }
+    struct files *f = files_reallocate(NULL, sizeof *f);
+    *f = (struct files){.operation_capacity = 16};
+    f->operations = files_reallocate(NULL, f->operation_capacity * sizeof *f->operations);
+    grow_inodes(f, INODE_ROOT + 1);
     files_clear(f);
     return f;
 }
@@ -58,6 +57,7 @@ void files_free(struct files *f) {
         free(f->inodes[i].queued.bytes);
     }
     free(f->inodes);
+    free(f->sorted);
     free(f->operations);
     free(f->undecided);
     free(f);
@@ -83,6 +83,7 @@ void files_clear(struct files *f) {
 void files_set_model(struct files *f, struct files_model model) { f->model = model; }
 void files_fail_next(struct files *f, enum files_call call) { f->fails_next[call] = true; }
 void files_set_full(struct files *f, bool is_full) { f->is_full = is_full; }
+void files_set_free(struct files *f, uint32_t bytes) { f->free_bytes = bytes; }
 
 const char *files_take_limit(struct files *f) {
     const char *limit = f->limit;
@@ -92,43 +93,43 @@ const char *files_take_limit(struct files *f) {
 
 void files_end_faults(struct files *f) {
     f->is_full = f->fails_next[FILES_WRITE] = f->fails_next[FILES_SYNC] = false;
-    f->tear_count = 0;
+    f->tear_count = f->kill_sector = f->free_bytes = 0;
 }
 
 static void insert_name(struct files *f, uint32_t inode);
 
-static bool copy_inode(struct inode *to, const struct inode *from, enum image source) {
+static void copy_inode(struct inode *to, const struct inode *from, enum image source) {
     const struct file_bytes *contents = &from->contents[source];
     for (int image = 0; image < IMAGE_COUNT; image++) {
-        if (!file_bytes_reserve(&to->contents[image], contents->size)) return false;
+        file_bytes_reserve(&to->contents[image], contents->size);
         if (contents->size > 0) memcpy(to->contents[image].bytes, contents->bytes, contents->size);
         to->contents[image].size = contents->size;
         to->names[image] = from->names[source];
     }
     to->peak = contents->size;
     to->is_directory = from->is_directory;
-    return true;
 }
 
-bool files_copy(struct files *to, const struct files *from, bool is_durable) {
+static bool has_path(const struct files *f, enum image image, uint32_t inode) {
+    while (inode > INODE_ROOT) inode = f->inodes[inode].names[image].parent;
+    return inode == INODE_ROOT;
+}
+
+void files_copy(struct files *to, const struct files *from, bool is_durable) {
     assert(to != from);
     const enum image source = is_durable ? IMAGE_DURABLE : IMAGE_CURRENT;
     files_clear(to);
-    if (!grow_inodes(to, from->inode_count)) return false;
+    grow_inodes(to, from->inode_count);
     for (uint32_t i = INODE_ROOT + 1; i < from->inode_count; i++) {
         reset_inode(&to->inodes[i]);
-        if (from->inodes[i].names[source].parent == INODE_NONE) continue;
-        if (!copy_inode(&to->inodes[i], &from->inodes[i], source)) {
-            files_clear(to);
-            return false;
-        }
+        if (!has_path(from, source, i)) continue;
+        copy_inode(&to->inodes[i], &from->inodes[i], source);
         to->used_bytes += to->inodes[i].peak;
         insert_name(to, i);
     }
     to->inode_count = from->inode_count;
     for (uint32_t i = 0; is_durable && i < from->undecided_count; i++)
         sector_replace(to, from->undecided[i].place, from->undecided[i].old);
-    return true;
 }
 
 static bool is_free(const struct inode *n) {
@@ -139,10 +140,7 @@ static bool is_free(const struct inode *n) {
 uint32_t inodes_find_free(struct files *f) {
     uint32_t i = INODE_ROOT + 1;
     while (i < f->inode_count && !is_free(&f->inodes[i])) i++;
-    if (i == f->inode_count) {
-        if (!grow_inodes(f, i + 1)) return INODE_NONE;
-        f->inode_count++;
-    }
+    if (i == f->inode_count) grow_inodes(f, ++f->inode_count);
     reset_inode(&f->inodes[i]);
     return i;
 }
@@ -173,7 +171,7 @@ uint32_t inodes_search(const struct files *f, uint32_t parent, const char *text)
 static void insert_name(struct files *f, uint32_t inode) {
     const struct file_name *name = &f->inodes[inode].names[IMAGE_CURRENT];
     if (name->parent == INODE_NONE) return;
-    assert(f->name_count < FILES_NAMES_MAX);
+    assert(f->name_count < f->inode_capacity);
     const uint32_t at = inodes_search(f, name->parent, name->text);
     memmove(f->sorted + at + 1, f->sorted + at, (f->name_count++ - at) * sizeof *f->sorted);
     f->sorted[at] = inode;
@@ -204,6 +202,16 @@ void inodes_revert_names(struct files *f, uint32_t first_operation) {
     for (uint32_t i = first_operation; i != 0; i = f->operations[i].next_in_queue) {
         restore_name(f, f->operations[i].inode);
         restore_name(f, f->operations[i].replaced);
+    }
+}
+
+void inodes_remove_orphans(struct files *f) {
+    assert(f->journal_count == 0);
+    for (uint32_t i = INODE_ROOT + 1; i < f->inode_count; i++) {
+        if (is_free(&f->inodes[i]) || has_path(f, IMAGE_DURABLE, i)) continue;
+        for (enum image image = 0; image < IMAGE_COUNT; image++) remove_name(f, image, i);
+        f->inodes[i].references++;
+        inodes_release(f, i);
     }
 }
 
@@ -246,12 +254,14 @@ void inodes_apply(struct files *f, enum image image, const struct file_operation
     case FILE_NAME:
         remove_name(f, image, operation->replaced);
         remove_name(f, image, operation->inode);
-        if (operation->parent == INODE_NONE) return;
-        n->names[image].parent = operation->parent;
+        n->names[image].parent = operation->directories[DIRECTORY_TARGET];
+        if (n->names[image].parent == INODE_NONE) return;
         memcpy(n->names[image].text, data, operation->size);
         if (image == IMAGE_CURRENT) {
             n->named_by = operation->number;
             insert_name(f, operation->inode);
+        } else if (n->named_by == operation->number) {
+            n->named_by = 0;
         }
         return;
     }

@@ -4,7 +4,11 @@
  *
  * There are no hard links, so an inode holds its own name. It holds its name and its contents once
  * for each image. Every operation is in two lists: the journal, and the queue of its inode. A sync
- * therefore touches only what it covers. Changes of names share the queue of INODE_NAMES. */
+ * therefore touches only what it covers. Changes of names share the queue of INODE_NAMES.
+ *
+ * A change of names is never durable without the earlier ones in its `directories`, nor without those
+ * up to `follows`. So each directory is always as it was at some time, and a rename is atomic. A name
+ * may be durable before that of its directory; a power loss then takes it along with the directory. */
 #ifndef INODES_H
 #define INODES_H
 
@@ -30,7 +34,8 @@ struct inode {
     struct file_bytes queued;                /* The data of its queue, from `queued_start`. */
     size_t queued_start;
     size_t peak;          /* Its largest size since the queue was last empty. */
-    uint64_t named_by;    /* The operation that gave it its current name, or 0. */
+    uint64_t named_by;    /* The operation that gave it its current name; 0: that is durable. */
+    uint64_t marked_in;   /* The last pass over the journal that has marked this directory. */
     uint32_t first, last; /* Its queue, as indexes of operations; 0 is none. */
     uint32_t references;  /* Open files, and operations in the journal. */
     int locked_by;        /* An open file, or 0. */
@@ -40,14 +45,19 @@ struct inode {
 
 enum file_change { FILE_WRITE, FILE_RESIZE, FILE_NAME };
 
+/* A change of names affects the directories that lose and gain a name, and one that it removes. */
+enum { DIRECTORY_SOURCE, DIRECTORY_TARGET, DIRECTORY_REMOVED, DIRECTORY_COUNT };
+
 struct file_operation {
     enum file_change change;
     uint32_t inode;
-    uint32_t parent,
-        replaced;    /* FILE_NAME: the new directory, and the inode that loses the name. */
-    uint32_t offset; /* Of a write, or the new size. */
-    uint32_t size;   /* Of the data: the written bytes, or the name with its terminator. */
+    uint32_t directories[DIRECTORY_COUNT]; /* FILE_NAME; each may be INODE_NONE. */
+    uint32_t replaced;                     /* FILE_NAME: the inode that loses the name. */
+    uint32_t offset;                       /* Of a write, or the new size. */
+    uint32_t size; /* Of the data: the written bytes, or the name with its terminator. */
     uint64_t number;
+    uint64_t follows; /* FILE_NAME: it depends on all changes of names up to this operation. */
+    bool is_due;      /* The sync that is being completed makes it durable. */
     uint32_t older, newer, next_in_queue;
 };
 
@@ -72,23 +82,30 @@ struct files {
     uint32_t journal_count;
     size_t used_bytes; /* The peaks of all inodes, and the written bytes in the journal. */
     uint64_t last, durable_version;
+    uint64_t pass; /* Numbers the passes over the journal, so that marks need no clearing. */
     uint32_t open_count, name_count;
     struct files_model model;
     bool is_full, fails_next[FILES_CALL_COUNT];
+    uint32_t free_bytes;  /* While the disk is full. */
+    uint32_t kill_sector; /* Of the planned FILES_TEAR_KILL, or 0. */
     uint32_t tear_count, undecided_count;
     struct files_tear tears[FILES_TEARS_MAX];
     struct undecided *undecided;           /* NULL until a sync fails. */
     const char *limit;                     /* See files_take_limit(). */
     char lost[200];                        /* See files_lost(). */
     struct open_file open[FILES_OPEN_MAX]; /* File n is open[n - 1]; valid below `open_count`. */
-    uint32_t sorted[FILES_NAMES_MAX];      /* The current names, by directory and then text. */
+    /* The current names, by directory and then text. It has room for all inodes, because a power loss
+     * may bring back more than FILES_NAMES_MAX. */
+    uint32_t *sorted;
 };
 
 /* ---- inodes.c ---- */
 
-bool file_bytes_reserve(struct file_bytes *b, size_t capacity);
+/* Like realloc(), but it does not return if there is no memory. */
+void *files_reallocate(void *memory, size_t size);
+void file_bytes_reserve(struct file_bytes *b, size_t capacity);
 
-/* Returns a free inode, or INODE_NONE if there is no memory. Pointers to inodes become invalid. */
+/* Returns a free inode. Pointers to inodes become invalid. */
 uint32_t inodes_find_free(struct files *f);
 /* Drops a reference. */
 void inodes_release(struct files *f, uint32_t inode);
@@ -99,6 +116,8 @@ void inodes_apply(struct files *f, enum image image, const struct file_operation
 uint32_t inodes_search(const struct files *f, uint32_t parent, const char *text);
 /* Gives the inodes of these queued changes of names their durable names again. */
 void inodes_revert_names(struct files *f, uint32_t first_operation);
+/* Removes all that is below a directory without a name. REQUIRES: the journal is empty. */
+void inodes_remove_orphans(struct files *f);
 /* Adds the current path of an inode. */
 void inodes_add_path(const struct files *f, uint32_t inode, struct text *out);
 
@@ -125,6 +144,8 @@ int journal_add(struct files *f, struct file_operation operation, const void *da
 uint32_t journal_issued(const struct files *f, uint64_t issued);
 /* Undoes the operations after the one with this number. */
 void journal_undo(struct files *f, uint64_t last);
+/* Undoes the newest operation, which is a write, except for its first `size` bytes. */
+void journal_shorten(struct files *f, uint32_t size);
 
 static inline struct inode *queue_of(const struct files *f,
                                      const struct file_operation *operation) {
@@ -133,7 +154,18 @@ static inline struct inode *queue_of(const struct files *f,
 
 /* True if no later change of a name may be durable without this operation. */
 static inline bool precedes_names(const struct files *f, const struct file_operation *operation) {
-    return operation->change == FILE_RESIZE && operation->offset == 0 && !f->model.has_strict_names;
+    return operation->change == FILE_RESIZE && !f->model.has_strict_names;
+}
+
+static inline void mark_directories(struct files *f, const struct file_operation *name) {
+    for (int i = 0; i < DIRECTORY_COUNT; i++)
+        if (name->directories[i] != INODE_NONE) f->inodes[name->directories[i]].marked_in = f->pass;
+}
+
+static inline bool has_marked_directory(const struct files *f, const struct file_operation *name) {
+    for (int i = 0; i < DIRECTORY_COUNT; i++)
+        if (f->inodes[name->directories[i]].marked_in == f->pass) return true;
+    return false;
 }
 
 /* Returns the negated errno. */

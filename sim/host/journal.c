@@ -4,7 +4,6 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* Bounds the memory of a node that changes files without end in one event. */
@@ -16,17 +15,13 @@ static size_t written_size(const struct file_operation *operation) {
 
 /* ---- adding ---- */
 
-static bool reserve_operation(struct files *f) {
-    if (f->free_operation != 0 || f->operation_count < f->operation_capacity) return true;
-    struct file_operation *operations =
-        realloc(f->operations, 2 * sizeof *operations * f->operation_capacity);
-    if (!operations) return false;
-    f->operations = operations;
+static void reserve_operation(struct files *f) {
+    if (f->free_operation != 0 || f->operation_count < f->operation_capacity) return;
     f->operation_capacity *= 2;
-    return true;
+    f->operations = files_reallocate(f->operations, sizeof *f->operations * f->operation_capacity);
 }
 
-static bool reserve_data(struct inode *queue, size_t size) {
+static void reserve_data(struct inode *queue, size_t size) {
     struct file_bytes *b = &queue->queued;
     /* Moving the data only once half of it is obsolete keeps the cost linear. */
     if (queue->queued_start > 0 && queue->queued_start >= b->size - queue->queued_start) {
@@ -34,7 +29,7 @@ static bool reserve_data(struct inode *queue, size_t size) {
         memmove(b->bytes, b->bytes + queue->queued_start, b->size);
         queue->queued_start = 0;
     }
-    return file_bytes_reserve(b, b->size + size + 1); /* Never NULL, even without data. */
+    file_bytes_reserve(b, b->size + size + 1); /* Never NULL, even without data. */
 }
 
 /* Reserves everything that the operation needs until it is durable. */
@@ -47,11 +42,14 @@ static int reserve(struct files *f, const struct file_operation *operation) {
         return fail_at_limit(f, ENOSPC, "256 MiB in files and unsynced writes");
     if (f->journal_count == JOURNAL_MAX)
         return fail_at_limit(f, ENOSPC, "1,048,576 changes of files in one event");
-    if (f->is_full && end > n->contents[IMAGE_CURRENT].size) return -ENOSPC;
-    if (!reserve_operation(f) || !reserve_data(queue_of(f, operation), operation->size) ||
-        !file_bytes_reserve(&n->contents[IMAGE_CURRENT], peak) ||
-        !file_bytes_reserve(&n->contents[IMAGE_DURABLE], peak))
-        return -ENOMEM;
+    if (f->is_full && end > n->contents[IMAGE_CURRENT].size) {
+        const size_t needed = end - n->contents[IMAGE_CURRENT].size;
+        if (needed > f->free_bytes) return -ENOSPC;
+        f->free_bytes -= (uint32_t)needed;
+    }
+    reserve_operation(f);
+    reserve_data(queue_of(f, operation), operation->size);
+    for (int image = 0; image < IMAGE_COUNT; image++) file_bytes_reserve(&n->contents[image], peak);
     n->peak = peak;
     f->used_bytes += growth;
     return 0;
@@ -140,26 +138,101 @@ static void persist_oldest(struct files *f, uint32_t count) {
         persist_first(f, queue_of(f, &f->operations[f->operations[0].newer]), false);
 }
 
-/* Persisting the earlier writes of an emptied file along with it saves none of their data. */
-static void persist_names(struct files *f, uint64_t last) {
-    uint64_t newest = 0;
-    for (uint32_t i = f->inodes[INODE_NAMES].first; i != 0 && f->operations[i].number <= last;
-         i = f->operations[i].next_in_queue)
-        newest = f->operations[i].number;
-    for (uint32_t i = f->operations[0].newer; i != 0 && f->operations[i].number < newest;) {
-        const struct file_operation operation = f->operations[i];
-        if (precedes_names(f, &operation))
-            persist_queue(f, operation.inode, operation.number, false);
-        i = operation.newer;
+/* Takes from the earlier writes of a file what this change of its size cuts off, so that their queue
+ * still leads from the durable image to the current one. Their data stays at the
+ * start of the queue; returns the size of the gap after it. */
+static size_t cut_writes(struct files *f, uint32_t resize) {
+    const uint32_t end = f->operations[resize].offset;
+    struct inode *queue = queue_of(f, &f->operations[resize]);
+    uint8_t *const start = queue->queued.bytes + queue->queued_start;
+    uint8_t *from = start, *to = start;
+    for (uint32_t *link = &queue->first; *link != resize;) {
+        const uint32_t index = *link;
+        struct file_operation *write = &f->operations[index];
+        assert(write->change == FILE_WRITE);
+        const uint32_t room = write->offset < end ? end - write->offset : 0;
+        const uint32_t size = write->size < room ? write->size : room;
+        memmove(to, from, size);
+        from += write->size;
+        to += size;
+        f->used_bytes -= write->size - size;
+        write->size = size;
+        if (size > 0) {
+            link = &write->next_in_queue;
+        } else {
+            *link = write->next_in_queue;
+            discard(f, index);
+        }
     }
-    persist_queue(f, INODE_NAMES, last, false);
+    return (size_t)(from - to);
+}
+
+/* Makes a change of a size or a name durable, but not the earlier operations in its queue. */
+static void persist_ahead(struct files *f, uint32_t index) {
+    const struct file_operation *operation = &f->operations[index];
+    struct inode *queue = queue_of(f, operation);
+    const size_t gap = operation->change == FILE_RESIZE ? cut_writes(f, index) : 0;
+    /* The operation moves to the front of the queue, and its data with it. */
+    uint8_t *const start = queue->queued.bytes + queue->queued_start;
+    uint8_t name[FILES_PATH_MAX + 1];
+    size_t earlier_size = 0;
+    uint32_t *link = &queue->first, previous = 0;
+    for (; *link != index; link = &f->operations[previous].next_in_queue) {
+        previous = *link;
+        earlier_size += f->operations[previous].size;
+    }
+    memcpy(name, start + earlier_size + gap, operation->size);
+    memmove(start + gap + operation->size, start, earlier_size);
+    memcpy(start + gap, name, operation->size);
+    queue->queued_start += gap;
+    if (previous != 0) {
+        *link = operation->next_in_queue;
+        if (queue->last == index) queue->last = previous;
+        f->operations[index].next_in_queue = queue->first;
+        queue->first = index;
+    }
+    persist_first(f, queue, false);
+}
+
+/* Sets `is_due` of all operations. An operation depends only on earlier ones, so one pass from the
+ * newest finds all that the sync needs. */
+static void find_due(struct files *f, const struct files_sync *sync) {
+    uint64_t last_name = sync->last_name;
+    bool has_later_name = false;
+    f->pass++;
+    if (sync->directory != INODE_NONE) f->inodes[sync->directory].marked_in = f->pass;
+    for (uint32_t i = f->operations[0].older; i != 0; i = f->operations[i].older) {
+        struct file_operation *operation = &f->operations[i];
+        if (operation->change != FILE_NAME) {
+            operation->is_due = has_later_name && precedes_names(f, operation);
+            continue;
+        }
+        operation->is_due = operation->number <= last_name ||
+                            (operation->number <= sync->last && has_marked_directory(f, operation));
+        if (!operation->is_due) continue;
+        has_later_name = true;
+        mark_directories(f, operation);
+        if (operation->follows > last_name) last_name = operation->follows;
+    }
+}
+
+/* The sizes that precede the names become durable too, but no data does. */
+static void persist_names(struct files *f, const struct files_sync *sync) {
+    const uint32_t first = f->inodes[INODE_NAMES].first;
+    if (first == 0) return;
+    if (sync->directory == INODE_NONE && f->operations[first].number > sync->last_name) return;
+    find_due(f, sync);
+    for (uint32_t i = f->operations[0].newer, newer; i != 0; i = newer) {
+        newer = f->operations[i].newer;
+        if (f->operations[i].is_due) persist_ahead(f, i);
+    }
 }
 
 void files_complete(struct files *f, const struct files_sync *sync) {
     assert(sync->inode < f->inode_count);
     /* If the inode now belongs to another file, all its operations are later than `last`. */
     if (sync->inode != INODE_NONE) persist_queue(f, sync->inode, sync->last, sync->has_failed);
-    persist_names(f, sync->last_name);
+    persist_names(f, sync);
 }
 
 uint32_t journal_issued(const struct files *f, uint64_t issued) {
@@ -216,7 +289,8 @@ static void cut_queue(struct files *f, struct inode *queue, uint64_t last) {
     else revert_contents(f, queue);
     uint32_t *link = &queue->first;
     queue->queued.size = queue->queued_start;
-    for (; f->operations[*link].number <= last; link = &f->operations[*link].next_in_queue) {
+    for (; *link != 0 && f->operations[*link].number <= last;
+         link = &f->operations[*link].next_in_queue) {
         const struct file_operation *operation = &f->operations[*link];
         inodes_apply(f, IMAGE_CURRENT, operation, queue->queued.bytes + queue->queued.size);
         queue->queued.size += operation->size;
@@ -224,6 +298,15 @@ static void cut_queue(struct files *f, struct inode *queue, uint64_t last) {
     }
     *link = 0;
     lower_peak(f, queue);
+}
+
+void journal_shorten(struct files *f, uint32_t size) {
+    struct file_operation *write = &f->operations[f->operations[0].older];
+    assert(write->change == FILE_WRITE && size > 0 && size < write->size);
+    revert_contents(f, queue_of(f, write)); /* Only the full size covers all that it has changed. */
+    f->used_bytes -= write->size - size;
+    write->size = size;
+    cut_queue(f, queue_of(f, write), write->number);
 }
 
 /* The operations are discarded last, because their references keep the inodes. */

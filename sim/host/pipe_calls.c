@@ -91,6 +91,7 @@ struct call {
     struct pipe_object *o;
     struct host *h;
     struct pipe_buffer *answer; /* An open object, for the members besides the result. */
+    bool is_answered;
 };
 
 static int file_of(const struct call *c) {
@@ -166,12 +167,17 @@ static int64_t call_pread(const struct call *c) {
     return result;
 }
 
+/* Without an answer the program cannot see a short count, so the rest is written or fails. */
 static int64_t call_pwrite(const struct call *c) {
     size_t size;
     int file = file_of(c);
     uint64_t offset = pipe_number(c->o, "offset");
-    const void *bytes = pipe_bytes(c->o, "bytes", &size);
-    return pipe_object_close(c->o) ? c->h->pwrite(c->h, file, bytes, size, offset) : 0;
+    const char *bytes = pipe_bytes(c->o, "bytes", &size);
+    if (!pipe_object_close(c->o)) return 0;
+    int64_t result = c->h->pwrite(c->h, file, bytes, size, offset);
+    for (size_t done = 0; !c->is_answered && result > 0 && (done += (size_t)result) < size;)
+        result = c->h->pwrite(c->h, file, bytes + done, size - done, offset + done);
+    return result;
 }
 
 static int64_t call_rename(const struct call *c) {
@@ -192,13 +198,13 @@ static int64_t call_list(const struct call *c) {
     return length < 0 ? length : (int64_t)count;
 }
 
-static void call_with_result(const struct call *c, const char *name,
+static void call_with_result(struct call *c, const char *name,
                              int64_t (*function)(const struct call *)) {
     char text[128];
-    bool is_answered = !pipe_bool(c->o, "no_reply?");
+    c->is_answered = !pipe_bool(c->o, "no_reply?");
     pipe_put_text(c->answer, "{");
     int64_t result = function(c);
-    if (is_answered) {
+    if (c->is_answered) {
         snprintf(text, sizeof text, "%" PRId64 "}\n", result);
         pipe_put_name(c->answer, "result");
         pipe_put_text(c->answer, text);
@@ -292,7 +298,7 @@ enum pipe_result pipe_call(struct pipe_object *line, struct host *host, struct p
     if (i == 0) call_end(line, mirror);
     else if (i <= PLAIN_COUNT) plain[i - 1](line, host);
     else
-        call_with_result(&(struct call){line, host, answer}, names[i],
+        call_with_result(&(struct call){.o = line, .h = host, .answer = answer}, names[i],
                          with_result[i - 1 - PLAIN_COUNT]);
     if (line->reader->problem[0] != 0) return PIPE_MALFORMED;
     return i == 0 ? PIPE_ENDED : PIPE_CONTINUES;

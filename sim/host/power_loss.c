@@ -2,14 +2,18 @@
  *
  * A power loss visits the unsynced writes from the oldest one, and puts what survives into the
  * durable image. Whatever it loses freezes something for the later writes, so that the result obeys
- * the rules in files.h: some sectors, a whole file, or all names. It then undoes the whole journal,
- * which makes the current image the durable one. */
+ * the rules in files.h: some sectors, the size of a file, or some names. It then undoes the whole
+ * journal, which makes the current image the durable one. */
 #include "inodes.h"
 
 #include <assert.h>
 #include <string.h>
 
 bool files_tear(struct files *f, struct files_tear tear) {
+    if (tear.kind == FILES_TEAR_KILL) {
+        f->kill_sector = tear.sector;
+        return true;
+    }
     if (f->tear_count == FILES_TEARS_MAX) return false;
     f->tears[f->tear_count++] = tear;
     return true;
@@ -18,16 +22,28 @@ bool files_tear(struct files *f, struct files_tear tear) {
 bool files_has_tears(const struct files *f) { return f->tear_count > 0; }
 const char *files_lost(const struct files *f) { return f->lost; }
 
+/* A file whose size no longer changes. Its writes survive only below `limit`. If it has lost a
+ * truncation, a sector from `cut` on reaches the disk with zeros wherever nothing was written since. */
+struct frozen_size {
+    uint32_t inode, cut, limit;
+    uint8_t zeroed; /* The sectors of the block of `cut` that have got their zeros, as bits. */
+};
+static_assert(FILES_BLOCK / FILES_SECTOR <= 8, "a block has a bit for each sector");
+
 struct power_loss {
     struct files *files;
     uint32_t kept;
     uint32_t nth; /* The write that is being visited. */
     uint32_t lost_count, last_lost;
-    /* Each tear adds at most one range, and an emptied file one. All names are INODE_NAMES. */
-    uint32_t frozen_count;
+    /* Each tear freezes at most one range of sectors, and one size. */
+    uint32_t frozen_count, size_count;
     struct frozen {
         uint32_t inode, first, last;
-    } frozen[FILES_TEARS_MAX + 1];
+    } frozen[FILES_TEARS_MAX];
+    struct frozen_size sizes[FILES_TEARS_MAX];
+    /* The first lost operation that changes of names may follow. The directories that have lost a
+     * change are marked. */
+    uint64_t first_lost;
     uint32_t item_count;
     struct text words;
     /* The last item, if it is a range of bytes, and the words before its end. */
@@ -78,10 +94,11 @@ static void report_bytes(struct power_loss *p, const struct file_operation *writ
 static void report_change(struct power_loss *p, const struct file_operation *operation,
                           const uint8_t *data) {
     if (!begin_item(p)) return;
-    if (operation->change == FILE_NAME && operation->parent != INODE_NONE) {
+    const uint32_t target = operation->directories[DIRECTORY_TARGET];
+    if (target != INODE_NONE) {
         text_add(&p->words, "the new name ");
-        inodes_add_path(p->files, operation->parent, &p->words);
-        if (operation->parent != INODE_ROOT) text_add(&p->words, "/");
+        inodes_add_path(p->files, target, &p->words);
+        if (target != INODE_ROOT) text_add(&p->words, "/");
         text_add_printable(&p->words, (const char *)data);
         return;
     }
@@ -96,26 +113,58 @@ static void report_change(struct power_loss *p, const struct file_operation *ope
 static const struct files_tear *find_tear(const struct power_loss *p, uint32_t sector) {
     for (uint32_t i = 0; i < p->files->tear_count; i++) {
         const struct files_tear *tear = &p->files->tears[i];
-        if (tear->nth == p->nth && tear->sector == sector) return tear;
+        if (tear->nth == p->nth && tear->sector == sector && tear->kind != FILES_TEAR_END)
+            return tear;
     }
     return NULL;
 }
 
+/* The number of sectors before the end that a tear gives the visited write, or UINT32_MAX. */
+static uint32_t find_end(const struct power_loss *p) {
+    uint32_t count = UINT32_MAX;
+    for (uint32_t i = 0; i < p->files->tear_count; i++) {
+        const struct files_tear *tear = &p->files->tears[i];
+        if (tear->nth != p->nth || tear->kind != FILES_TEAR_END) continue;
+        const uint32_t before = tear->sector > 0 ? tear->sector - 1 : 0;
+        if (before < count) count = before;
+    }
+    return count;
+}
+
+/* True if the visited operation, which has at most one sector, is lost by a tear. */
+static bool is_torn(const struct power_loss *p) {
+    return find_tear(p, 0) != NULL || find_end(p) == 0;
+}
+
 static void freeze(struct power_loss *p, uint32_t inode, uint32_t first, uint32_t last) {
-    assert(p->frozen_count <= FILES_TEARS_MAX);
+    assert(p->frozen_count < FILES_TEARS_MAX);
     p->frozen[p->frozen_count++] = (struct frozen){inode, first, last};
 }
 
-/* The sector UINT32_MAX asks whether the whole inode is frozen. */
 static bool is_frozen(const struct power_loss *p, uint32_t inode, uint32_t sector) {
     for (const struct frozen *z = p->frozen; z < p->frozen + p->frozen_count; z++)
         if (z->inode == inode && z->first <= sector && sector <= z->last) return true;
     return false;
 }
 
+static struct frozen_size *find_frozen_size(struct power_loss *p, uint32_t inode) {
+    for (struct frozen_size *z = p->sizes; z < p->sizes + p->size_count; z++)
+        if (z->inode == inode) return z;
+    return NULL;
+}
+
+/* The blocks after that of `cut` are new ones, which the durable file does not refer to. */
+static void freeze_size(struct power_loss *p, uint32_t inode, uint32_t cut) {
+    const uint32_t size = (uint32_t)p->files->inodes[inode].contents[IMAGE_DURABLE].size;
+    const uint32_t block_end = (cut + FILES_BLOCK - 1) / FILES_BLOCK * FILES_BLOCK;
+    assert(p->size_count < FILES_TEARS_MAX);
+    p->sizes[p->size_count++] = (struct frozen_size){
+        .inode = inode, .cut = cut, .limit = block_end < size ? block_end : size};
+}
+
 static void visit_undecided(struct power_loss *p, const struct undecided *u) {
     if (p->nth <= p->kept) {
-        if (find_tear(p, 0) == NULL && find_tear(p, 1) == NULL) return;
+        if (!is_torn(p) && find_tear(p, 1) == NULL) return;
         freeze(p, u->place.inode, u->place.sector, u->place.sector);
     }
     sector_replace(p->files, u->place, u->old);
@@ -124,18 +173,34 @@ static void visit_undecided(struct power_loss *p, const struct undecided *u) {
     text_add(&p->words, " of a failed sync");
 }
 
-static void visit_change(struct power_loss *p, const struct file_operation *operation,
-                         const uint8_t *data) {
-    const uint32_t inode = operation->change == FILE_NAME ? INODE_NAMES : operation->inode;
-    const bool is_torn = find_tear(p, 0) != NULL;
-    if (is_torn) freeze(p, inode, 0, UINT32_MAX);
-    if (p->nth <= p->kept && !is_frozen(p, inode, UINT32_MAX)) {
-        inodes_apply(p->files, IMAGE_DURABLE, operation, data);
+static void lose_change(struct power_loss *p, const struct file_operation *operation,
+                        const uint8_t *data) {
+    report_change(p, operation, data);
+    const bool is_ordered = operation->change == FILE_NAME || precedes_names(p->files, operation);
+    if (is_ordered && operation->number < p->first_lost) p->first_lost = operation->number;
+}
+
+static void visit_name(struct power_loss *p, const struct file_operation *name,
+                       const uint8_t *data) {
+    if (p->nth <= p->kept && !is_torn(p) && name->follows < p->first_lost &&
+        !has_marked_directory(p->files, name)) {
+        inodes_apply(p->files, IMAGE_DURABLE, name, data);
         return;
     }
-    report_change(p, operation, data);
-    if (precedes_names(p->files, operation) && !is_frozen(p, INODE_NAMES, UINT32_MAX))
-        freeze(p, INODE_NAMES, 0, UINT32_MAX);
+    mark_directories(p->files, name);
+    lose_change(p, name, data);
+}
+
+/* A file that loses a second change of its size loses all later writes, which is always legal. */
+static void visit_resize(struct power_loss *p, const struct file_operation *resize) {
+    struct frozen_size *frozen = find_frozen_size(p, resize->inode);
+    if (p->nth <= p->kept && !is_torn(p) && frozen == NULL) {
+        inodes_apply(p->files, IMAGE_DURABLE, resize, NULL);
+        return;
+    }
+    if (frozen != NULL) frozen->limit = 0;
+    else if (is_torn(p)) freeze_size(p, resize->inode, resize->offset);
+    lose_change(p, resize, NULL);
 }
 
 /* The bytes depend only on their place, so that shrinking does not change them. */
@@ -154,41 +219,95 @@ static struct file_operation part_of(const struct file_operation *write, uint32_
     return part;
 }
 
-/* A write of which anything survives also extends its file. */
+/* Precedes a write to a sector of a file that has lost a truncation. */
+static void zero_cut_bytes(struct files *f, struct frozen_size *frozen, uint32_t sector) {
+    const uint32_t start = sector * FILES_SECTOR, end = start + FILES_SECTOR;
+    const uint32_t from = frozen->cut > start ? frozen->cut : start;
+    const uint32_t to = frozen->limit < end ? frozen->limit : end;
+    const uint8_t bit = (uint8_t)(1 << start % FILES_BLOCK / FILES_SECTOR);
+    if (from >= to || (frozen->zeroed & bit)) return;
+    frozen->zeroed |= bit;
+    /* Undoing the journal restores only the bytes of the current image that it has touched. */
+    for (int image = 0; image < IMAGE_COUNT; image++)
+        memset(f->inodes[frozen->inode].contents[image].bytes + from, 0, to - from);
+}
+
+/* Visits the part of a write in one sector, which is within the durable file. */
+static void visit_part(struct power_loss *p, const struct file_operation *part, const uint8_t *data,
+                       const struct files_tear *tear) {
+    const uint32_t sector = first_sector(part);
+    const bool is_garbage = tear != NULL && tear->kind == FILES_TEAR_GARBAGE;
+    const bool is_lost = tear != NULL || is_frozen(p, part->inode, sector);
+    struct frozen_size *frozen = find_frozen_size(p, part->inode);
+    if (frozen != NULL && !is_lost) zero_cut_bytes(p->files, frozen, sector);
+    if (is_garbage) write_garbage(p->files, part);
+    if (is_lost) report_bytes(p, part, is_garbage);
+    else inodes_apply(p->files, IMAGE_DURABLE, part, data);
+}
+
+/* The part of a write before this offset in its file. It may be empty. */
+static struct file_operation head_of(const struct file_operation *write, uint32_t end) {
+    struct file_operation head = *write;
+    if (end < write->offset + write->size)
+        head.size = end > write->offset ? end - write->offset : 0;
+    return head;
+}
+
+/* The file grows to the end of `head`, even if some of its sectors are torn. */
+static void visit_head(struct power_loss *p, const struct file_operation *head,
+                       const uint8_t *data) {
+    const uint32_t inode = head->inode, first = first_sector(head);
+    const struct files_tear *whole = find_tear(p, 0);
+    const struct file_operation grow = {FILE_RESIZE, inode, .offset = head->offset + head->size};
+    if (grow.offset > p->files->inodes[inode].contents[IMAGE_DURABLE].size)
+        inodes_apply(p->files, IMAGE_DURABLE, &grow, NULL);
+    for (uint32_t sector = first; sector <= last_sector(head); sector++) {
+        const struct file_operation part = part_of(head, sector);
+        const struct files_tear *tear = whole != NULL ? whole : find_tear(p, 1 + sector - first);
+        visit_part(p, &part, data + (part.offset - head->offset), tear);
+    }
+}
+
+static void freeze_torn_sectors(struct power_loss *p, const struct file_operation *write) {
+    const uint32_t first = first_sector(write), last = last_sector(write);
+    for (uint32_t i = 0; i < p->files->tear_count; i++) {
+        const struct files_tear *tear = &p->files->tears[i];
+        if (tear->nth != p->nth || tear->sector > 1 + last - first) continue;
+        const uint32_t from = tear->sector > 0 ? first + tear->sector - 1 : first;
+        const bool is_single = tear->sector > 0 && tear->kind != FILES_TEAR_END;
+        freeze(p, write->inode, from, is_single ? from : last);
+    }
+}
+
+/* A write is a head, which reaches the disk except for its torn sectors, and a tail, which does not. */
 static void visit_write(struct power_loss *p, const struct file_operation *write,
                         const uint8_t *data) {
-    struct files *f = p->files;
-    const uint32_t inode = write->inode, first = first_sector(write), last = last_sector(write);
     const struct files_tear *whole = find_tear(p, 0);
-    const bool is_reached = p->nth <= p->kept && !is_frozen(p, inode, UINT32_MAX);
-    if (whole != NULL) freeze(p, inode, first, last);
-    if (!is_reached || (whole != NULL && !whole->is_garbage)) {
-        report_bytes(p, write, false);
-        return;
-    }
-    const struct file_operation grow = {FILE_RESIZE, inode, .offset = write->offset + write->size};
-    if (grow.offset > f->inodes[inode].contents[IMAGE_DURABLE].size)
-        inodes_apply(f, IMAGE_DURABLE, &grow, NULL);
-    if (whole != NULL) {
-        write_garbage(f, write);
-        report_bytes(p, write, true);
-        return;
-    }
-    for (uint32_t sector = first; sector <= last; sector++) {
-        const struct file_operation part = part_of(write, sector);
-        const struct files_tear *tear = find_tear(p, 1 + sector - first);
-        const bool is_garbage = tear != NULL && tear->is_garbage;
-        if (tear != NULL) freeze(p, inode, sector, sector);
-        if (is_garbage) write_garbage(f, &part);
-        if (is_frozen(p, inode, sector)) report_bytes(p, &part, is_garbage);
-        else inodes_apply(f, IMAGE_DURABLE, &part, data + (part.offset - write->offset));
-    }
+    const struct frozen_size *frozen = find_frozen_size(p, write->inode);
+    const uint32_t first = first_sector(write), before_end = find_end(p);
+    const bool ends_early = before_end <= last_sector(write) - first;
+    struct file_operation head = *write;
+    if (p->nth > p->kept || (whole != NULL && whole->kind == FILES_TEAR_OLD)) head.size = 0;
+    if (frozen != NULL) head = head_of(&head, frozen->limit);
+    if (ends_early) head = head_of(&head, (first + before_end) * FILES_SECTOR);
+    if (head.size > 0) visit_head(p, &head, data);
+
+    struct file_operation tail = *write;
+    tail.offset += head.size;
+    tail.size -= head.size;
+    if (tail.size > 0) report_bytes(p, &tail, false);
+    freeze_torn_sectors(p, write);
+    if (ends_early && frozen == NULL) freeze_size(p, write->inode, FILES_BYTES_MAX);
 }
 
 /* ---- all writes ---- */
 
 static uint32_t lose_power(struct files *f, uint32_t kept) {
-    struct power_loss p = {.files = f, .kept = kept, .words = text_begin(f->lost, sizeof f->lost)};
+    struct power_loss p = {.files = f,
+                           .kept = kept,
+                           .first_lost = UINT64_MAX,
+                           .words = text_begin(f->lost, sizeof f->lost)};
+    f->pass++;
     for (p.nth = 1; p.nth <= f->undecided_count; p.nth++)
         visit_undecided(&p, &f->undecided[p.nth - 1]);
     f->undecided_count = 0;
@@ -198,21 +317,58 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
         const uint8_t *data = queue->queued.bytes + queue->queued_start;
         queue->queued_start += operation->size;
         if (operation->change == FILE_WRITE) visit_write(&p, operation, data);
-        else visit_change(&p, operation, data);
+        else if (operation->change == FILE_RESIZE) visit_resize(&p, operation);
+        else visit_name(&p, operation, data);
     }
     if (kept > 0) f->durable_version++;
     journal_undo(f, 0);
+    if (f->model.has_strict_names) inodes_remove_orphans(f);
     return p.lost_count;
+}
+
+static bool is_process_crash(const struct files *f, uint64_t issued, uint32_t kept) {
+    return kept >= files_unsynced(f, issued) && f->tear_count == 0;
 }
 
 uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept) {
     for (int file = (int)f->open_count; file > 0; file--) files_close(f, file);
     journal_undo(f, issued);
     f->lost[0] = '\0';
-    if (kept >= files_unsynced(f, issued) && f->tear_count == 0) return 0;
+    f->kill_sector = 0;
+    if (is_process_crash(f, issued, kept)) return 0;
     const uint32_t lost = lose_power(f, kept);
     f->tear_count = 0;
     return lost;
+}
+
+/* ---- the write in progress ---- */
+
+/* 0 if the operation is no write. */
+static uint32_t sectors_of(const struct file_operation *operation) {
+    if (operation->change != FILE_WRITE) return 0;
+    return 1 + last_sector(operation) - first_sector(operation);
+}
+
+/* 0 if the operation after `issued` is no write. */
+static uint32_t sectors_in_progress(const struct files *f, uint64_t issued) {
+    uint32_t i = f->operations[0].older;
+    while (f->operations[i].number > issued + 1) i = f->operations[i].older;
+    return f->operations[i].number == issued + 1 ? sectors_of(&f->operations[i]) : 0;
+}
+
+/* A kernel checks for a fatal signal between two pages, for which sectors stand here. */
+uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept) {
+    const uint32_t sector = f->kill_sector;
+    if (!is_process_crash(f, issued, kept) || sector < 2 || sector > sectors_in_progress(f, issued))
+        return files_crash(f, issued, kept);
+    files_crash(f, issued + 1, UINT32_MAX);
+    const struct file_operation *write = &f->operations[f->operations[0].older];
+    const uint32_t end = (first_sector(write) + sector - 1) * FILES_SECTOR;
+    struct text words = text_begin(f->lost, sizeof f->lost);
+    inodes_add_path(f, write->inode, &words);
+    text_add(&words, " bytes %u..%u of the write in progress", end, write->offset + write->size);
+    journal_shorten(f, end - write->offset);
+    return 1;
 }
 
 /* ---- choosing ---- */
@@ -223,8 +379,7 @@ static uint32_t count_sectors(const struct files *f, uint32_t nth) {
     const struct file_operation *operation = &f->operations[0];
     for (uint32_t i = f->undecided_count; i < nth; i++)
         operation = &f->operations[operation->newer];
-    return operation->change == FILE_WRITE ? 1 + last_sector(operation) - first_sector(operation)
-                                           : 0;
+    return sectors_of(operation);
 }
 
 /* Most bugs need one or two tears, so each further one is half as likely. */
@@ -242,10 +397,24 @@ struct files_loss files_choose_loss(const struct files *f, uint64_t issued, stru
         tear->nth = 1 + choice_take(choices, CHOICE_CRASH_KEEP, node, loss.kept);
         const uint32_t sectors = count_sectors(f, tear->nth);
         tear->sector = choice_take(choices, CHOICE_CRASH_KEEP, node, 1 + sectors);
-        tear->is_garbage = f->model.has_garbage && sectors > 0 &&
-                           choice_take(choices, CHOICE_CRASH_KEEP, node, 2) != 0;
+        if (f->model.has_garbage && sectors > 0 &&
+            choice_take(choices, CHOICE_CRASH_KEEP, node, 2) != 0)
+            tear->kind = FILES_TEAR_GARBAGE;
+        const uint32_t written = choice_take(choices, CHOICE_SHORT_WRITE, node, sectors);
+        if (written > 0) *tear = (struct files_tear){tear->nth, written + 1, FILES_TEAR_END};
     } while (loss.tear_count + f->tear_count < FILES_TEARS_MAX &&
              choice_take(choices, CHOICE_TEAR, node, 2) != 0);
+    return loss;
+}
+
+struct files_loss files_choose_loss_writing(const struct files *f, uint64_t issued,
+                                            struct choices *choices, uint16_t node) {
+    struct files_loss loss = files_choose_loss(f, issued, choices, node);
+    if (loss.tear_count > 0 || !is_process_crash(f, issued, loss.kept)) return loss;
+    const uint32_t sectors = sectors_in_progress(f, issued);
+    const uint32_t written = choice_take(choices, CHOICE_SHORT_WRITE, node, sectors);
+    if (written > 0)
+        loss.tears[loss.tear_count++] = (struct files_tear){0, written + 1, FILES_TEAR_KILL};
     return loss;
 }
 

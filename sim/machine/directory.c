@@ -144,9 +144,7 @@ struct directory *directory_new(uint32_t node) {
                                     .list = file_list,
                                     .lock = file_lock};
     d->files = files_new();
-    if (d->files != NULL) return d;
-    free(d);
-    return NULL;
+    return d;
 }
 
 void directory_free(struct directory *d) {
@@ -200,6 +198,8 @@ struct directory_crash directory_random_crash(uint64_t random) {
     crash.undone = (uint32_t)(random_next(&random) % bound);
     if (crash.is_power_loss && random_next(&random) % 4 != 0)
         crash.seed = (uint16_t)(1 + random_next(&random) % 999);
+    const bool may_be_short = crash.is_power_loss ? crash.seed != 0 : crash.undone != 0;
+    crash.is_short = may_be_short && random_next(&random) % 2 != 0;
     return crash;
 }
 
@@ -209,6 +209,7 @@ static uint32_t choose_kept(struct directory *d, uint64_t issued, struct directo
     struct choices choices;
     struct choice_odds odds = {
         .odds = {[CHOICE_TEAR] = choice_percent(75), [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM}};
+    if (crash.is_short) odds.odds[CHOICE_SHORT_WRITE] = choice_percent(50);
     choices_random(&choices, crash.seed, &odds, NULL);
     return files_choose_crash(d->files, issued, &choices, 0);
 }
@@ -223,8 +224,11 @@ const struct directory_crashes *directory_crashes(const struct directory *d) { r
 
 bool directory_crash(struct directory *d, struct directory_crash crash) {
     size_t count = operation_count(d), done = count - crash.undone % (count + 1);
+    const struct operation *operations = (const void *)d->operations.bytes;
     uint64_t issued = complete(d, done);
-    files_crash(d->files, issued, choose_kept(d, issued, crash));
+    if (crash.is_short && !crash.is_power_loss && done < count && operations[done].issued > issued)
+        files_tear(d->files, (struct files_tear){.sector = 2, .kind = FILES_TEAR_KILL});
+    files_crash_writing(d->files, issued, choose_kept(d, issued, crash));
     if (crash.is_power_loss)
         files_write_back(d->files, issued); /* What it has spared is durable. */
     struct text event = begin_description(&d->crashes);

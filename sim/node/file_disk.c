@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "files.h"
@@ -12,12 +11,11 @@
 
 static_assert((int)FILE_DISK_SECTOR == (int)FILES_SECTOR, "the sectors are the same");
 
-/* A directory needs no descriptor of its own, because its sync covers all names. */
+/* The storage code opens one directory at a time. */
 enum { DIRECTORY = FILES_OPEN_MAX + 1 };
 
 void file_disk_clear(struct file_disk *d, bool is_bare) {
     struct files *files = d->files != NULL ? d->files : files_new();
-    if (files == NULL) abort();
     files_clear(files);
     *d = (struct file_disk){.files = files, .is_bare = is_bare, .log = 1};
 }
@@ -50,12 +48,12 @@ static void count_write(struct file_disk *d) {
     if (d->current.write > 0 && --d->current.write == 0) interrupt(d);
 }
 
-/* The storage code has one directory, so ".." is the root. */
 int file_disk_open(struct file_disk *d, const char *path, int flags) {
     if (d->is_dead) return DIRECTORY;
     if (flags & O_DIRECTORY) {
         struct files_sync sync;
-        int found = files_sync_directory(d->files, strstr(path, "/..") ? "." : path, &sync);
+        int found = files_sync_directory(d->files, path, &sync);
+        snprintf(d->directory, sizeof d->directory, "%s", path);
         return (int)set_errno(found < 0 ? found : DIRECTORY);
     }
     uint32_t how = (flags & O_CREAT ? HOST_CREATE : 0) | (flags & O_TRUNC ? HOST_TRUNCATE : 0);
@@ -107,7 +105,7 @@ int file_disk_truncate(struct file_disk *d, int file, off_t size) {
 int file_disk_sync(struct file_disk *d, int file) {
     if (d->is_dead) return 0;
     struct files_sync sync;
-    int found = file == DIRECTORY ? files_sync_directory(d->files, ".", &sync)
+    int found = file == DIRECTORY ? files_sync_directory(d->files, d->directory, &sync)
                                   : files_sync_file(d->files, file, &sync);
     if (found > 0) files_complete(d->files, &sync);
     return found < 0 ? (int)set_errno(found) : 0;

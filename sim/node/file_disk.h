@@ -47,6 +47,7 @@ struct file_disk {
     bool is_misplaced;  /* One holds another sector of this disk. */
     uint32_t bad_marks; /* An upper bound. */
     bool has_abandoned; /* A save was interrupted at any time, so the files may hold its parts. */
+    char directory[32]; /* The path of the open directory. */
     char problem[160];  /* Why the storage code has failed; "" if it has not. */
 };
 
@@ -64,7 +65,7 @@ struct node_format {
     void (*forge)(struct file_disk *d, node_id self, const struct disk *disk, uint8_t *sector);
 };
 
-/* Removes all files. It aborts if there is no memory. */
+/* Removes all files. */
 void file_disk_clear(struct file_disk *d, bool is_bare);
 void file_disk_free(struct file_disk *d);
 /* Ends the storage code, as exit() would. */

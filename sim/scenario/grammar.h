@@ -99,8 +99,10 @@ enum form_kind {
          "retry a pending read, at the same node or another", .capability = NODE_REPEATS_READS)    \
     FORM(SYNC_HANG, DOES(HANG), "sync NODE hang [until TIME]", "sync n1 hang",                     \
          "hang the disk: no write completes")                                                      \
-    FORM(SYNC_FULL, DOES(FULL), "disk NODE full [until TIME]", "disk n1 full until 2s",            \
-         "fill the disk: writes fail, and the node exits each time")                               \
+    FORM(SYNC_FULL, DOES(FULL), "disk NODE full [until TIME] [free NTH]", "disk n1 full until 2s", \
+         "fill the disk: writes fail, and the node exits each time; with `set file-errors on` "    \
+         "they "                                                                                   \
+         "return ENOSPC, after a short count that takes the free bytes")                           \
     FORM(FAIL_WRITE, DOES(FAIL_WRITE), "disk NODE fail write", "disk n1 fail write",               \
          "make the next write to a file of a node of host.h return EIO")                           \
     FORM(FAIL_SYNC, DOES(FAIL_SYNC), "disk NODE fail sync", "disk n1 fail sync",                   \
@@ -124,6 +126,12 @@ enum form_kind {
          "tear n1 write 2 sector 1",                                                               \
          "make the next crash a power loss that loses this unsynced write to a file, or one of "   \
          "its sectors, even if later ones survive")                                                \
+    FORM(TEAR_END, DOES(TEAR_FILE), "tear NODE write NTH from sector COUNT",                       \
+         "tear n1 write 2 from sector 3",                                                          \
+         "lose the rest of the write instead, so that a file that it extends ends at this sector") \
+    FORM(TEAR_KILL, DOES(TEAR_FILE), "tear NODE write in progress from sector COUNT",              \
+         "tear n1 write in progress from sector 2",                                                \
+         "if the next crash is a process crash just before a write, write its earlier sectors")    \
     FORM(STORE, DOES(STORE), "store NODE", "store n1",                                             \
          "make all that a crashed node had applied durable in its state machine",                  \
          .capability = NODE_HAS_STORE)                                                             \
@@ -155,13 +163,15 @@ enum form_kind {
          "interrupt n1 write 2 power-loss",                                                        \
          "cut the power there instead, which loses all unsynced writes, or only those of `tear`",  \
          .capability = NODE_HAS_FORMAT)                                                            \
-    FORM(STORE_KILL, DOES(STORE_CRASH), "interrupt NODE store kill [undo COUNT]",                  \
+    FORM(STORE_KILL, DOES(STORE_CRASH), "interrupt NODE store kill [undo COUNT] [SHORT]",          \
          "interrupt n1 store kill undo 2",                                                         \
-         "let the crash precede the last COUNT file operations of the state machine")              \
+         "let the crash precede the last COUNT file operations of the state machine; with "        \
+         "`short`, the first of them has written one sector")                                      \
     FORM(STORE_POWER_LOSS, DOES(STORE_CRASH),                                                      \
-         "interrupt NODE store power-loss [undo COUNT] [seed NTH]",                                \
+         "interrupt NODE store power-loss [undo COUNT] [seed NTH] [SHORT]",                        \
          "interrupt n1 store power-loss seed 7",                                                   \
-         "also lose its unsynced writes: all, or those that the seed selects")                     \
+         "also lose its unsynced writes: all, or those that the seed selects; with `short`, a "    \
+         "file may end inside a write")                                                            \
     FORM(UPGRADE, DOES(UPGRADE), "upgrade NODE [OPTION]", "upgrade n1 pre-vote",                   \
          "switch a crashed node to the other build of `node A->B`, and change the option",         \
          .capability = NODE_HAS_BUILDS)                                                            \

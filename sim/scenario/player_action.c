@@ -79,6 +79,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     case OPERAND_COUNT: a->u.count = (uint32_t)s->count; return NULL;
     case OPERAND_UNTIL:
         a->u.until_us = s->time_us == 0 ? UINT64_MAX : player_us(p, s->time_us);
+        a->nth = s->nth;
         return NULL;
     case OPERAND_REQUEST: return set_request(p, s, a);
     case OPERAND_MEMBERS:
@@ -106,14 +107,18 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     case OPERAND_STORE:
         a->u.store = (struct directory_crash){.undone = (uint32_t)s->count,
                                               .seed = (uint16_t)s->nth,
-                                              .is_power_loss = s->form == FORM_STORE_POWER_LOSS};
+                                              .is_power_loss = s->form == FORM_STORE_POWER_LOSS,
+                                              .is_short = s->has_option};
         return NULL;
     case OPERAND_LINKS: set_links(p, s, a); return NULL;
     case OPERAND_CORRUPTION: set_damage(s, a); return NULL;
     case OPERAND_TEAR:
         a->nth = s->nth;
         a->u.tear.sector = s->count < UINT32_MAX ? (uint32_t)s->count : UINT32_MAX;
-        a->u.tear.is_garbage = s->has_option;
+        a->u.tear.kind = s->form == FORM_TEAR_END    ? FILES_TEAR_END
+                         : s->form == FORM_TEAR_KILL ? FILES_TEAR_KILL
+                         : s->has_option             ? FILES_TEAR_GARBAGE
+                                                     : FILES_TEAR_OLD;
         return NULL;
     case OPERAND_OPTION: a->u.option = (enum node_option)s->word; return NULL;
     case OPERAND_INTERRUPT:

@@ -52,8 +52,10 @@ static const char *ruled_out_by_host(const struct statement *s, const struct nod
     case FORM_SPARE: return name_capability(NODE_HAS_CHANGES & ~impl->supports);
     case FORM_CRASH:
     case FORM_CRASH_BEFORE:
+    case FORM_TEAR_KILL:
     case FORM_STOP: return node_may_crash(impl) ? NULL : "crashes";
     case FORM_TEAR_FILE:
+    case FORM_TEAR_END:
     case FORM_FAIL_SYNC:
     case FORM_SYNC_HANG:
     case FORM_SYNC_FULL:
@@ -71,9 +73,10 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
     if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
     if (impl->host != NULL) return ruled_out_by_host(s, impl);
-    if (s->form == FORM_FAIL_WRITE || s->form == FORM_FAIL_SYNC) return "the files of host.h";
-    bool is_of_files =
-        s->form == FORM_TEAR_FILE || s->form == FORM_DAMAGE_SECTOR || s->form == FORM_DAMAGE_PLACE;
+    if (s->form == FORM_FAIL_WRITE || s->form == FORM_FAIL_SYNC || s->form == FORM_TEAR_KILL)
+        return "the files of host.h";
+    bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
+                       s->form == FORM_DAMAGE_SECTOR || s->form == FORM_DAMAGE_PLACE;
     if (is_of_files && !(impl->supports & NODE_HAS_FORMAT)) return "files";
     if (s->form == FORM_START && (impl->supports & NODE_LOGS_FIRST_MEMBERS))
         return "a log that does not begin with a configuration";

@@ -60,7 +60,7 @@ struct statement {
     struct packet_origin origin; /* The shrinker names packets by it; no file has it. */
     node_id node, source;
     uint8_t word;    /* The place of a word in its list (argument.h), from 1. */
-    bool has_option; /* The word `joint`, `steady` or `garbage`, which may be left out. */
+    bool has_option; /* A word such as `joint` or `garbage`, which may be left out. */
     uint32_t nth;
     uint64_t count, count_max;
     uint64_t time_us;

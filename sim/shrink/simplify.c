@@ -312,7 +312,9 @@ static void lower_power_losses(struct shrinker *k) {
         size_t count = copy_all(k);
         k->candidate[i].form = FORM_KILL;
         for (struct statement *s = k->candidate; s < &k->candidate[i]; s++)
-            if (s->form == FORM_TEAR_FILE && s->node == k->candidate[i].node) s->form = FORM_COUNT;
+            if ((s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END) &&
+                s->node == k->candidate[i].node)
+                s->form = FORM_COUNT;
         shrink_try(k, pack(k, count));
     }
 }

@@ -74,7 +74,7 @@ struct packet;
     ROW(SNAPSHOT_BEGIN, "begin snapshot NODE", NONE, .fault = FAULT_SNAPSHOT)                      \
     /* The oldest pending write fails. The node is notified, or its process exits. */              \
     ROW(FAIL, "disk NODE fail", NONE, .fault = FAULT_WRITE)                                        \
-    /* The disk is full: its writes fail. */                                                       \
+    /* The disk is full: its writes fail. With file errors, `nth` bytes are free. */               \
     ROW(FULL, "disk NODE full", UNTIL, .fault = FAULT_WRITE)                                       \
     /* A crash loses the nth oldest pending write, even if later ones survive. */                  \
     ROW(TEAR, "tear NODE", NTH)                                                                    \
@@ -93,7 +93,7 @@ struct packet;
     ROW(STALL, "stall NODE", STALL, .fault = FAULT_SCHEDULE)                                       \
     /* The wall clock jumps forward or back. */                                                    \
     ROW(WALL, "clock NODE wall", WALL, .fault = FAULT_CLOCK)                                       \
-    /* The next crash is a power loss that loses the nth unsynced write to a file, or a part. */   \
+    /* The next crash loses the nth unsynced write to a file or a part of it; see files_tear(). */ \
     ROW(TEAR_FILE, "tear NODE write", TEAR, .fault = FAULT_TEAR)                                   \
     /* The next write or sync of a file returns an error. */                                       \
     ROW(FAIL_WRITE, "disk NODE fail write", NONE, .fault = FAULT_WRITE)                            \
@@ -200,7 +200,7 @@ struct action {
         } crash;
         struct {
             uint32_t sector; /* Of the write, from 1; 0: all of it. */
-            bool is_garbage;
+            enum files_tear_kind kind;
         } tear;
         struct {
             uint64_t command, session, serial;

@@ -87,7 +87,28 @@ struct action disk_files_tear(const struct cluster *c, node_id id, struct files_
                            .node = id,
                            .nth = tear.nth,
                            .at_us = c->clock_us,
-                           .u.tear = {tear.sector, tear.is_garbage}};
+                           .u.tear = {tear.sector, tear.kind}};
+}
+
+/* A change of a file can have begun only if all earlier calls of the node have returned. */
+static bool is_writing(const struct instance *in) {
+    uint32_t next = in->next;
+    while (next < in->calls.count && in->calls.items[next].type == CALL_LOG) next++;
+    return in->awaited == 0 && next < in->calls.count && in->calls.items[next].type == CALL_FILE;
+}
+
+struct files_loss disk_files_choose_loss(struct cluster *c, node_id id) {
+    const struct instance *in = c->disks[id].instance;
+    return is_writing(in) ? files_choose_loss_writing(in->calls.files, in->issued, c->choices, id)
+                          : files_choose_loss(in->calls.files, in->issued, c->choices, id);
+}
+
+uint32_t disk_files_crash(struct cluster *c, node_id id, uint32_t kept) {
+    struct instance *in = c->disks[id].instance;
+    const uint32_t lost = is_writing(in) ? files_crash_writing(in->calls.files, in->issued, kept)
+                                         : files_crash(in->calls.files, in->issued, kept);
+    in->issued = files_last(in->calls.files);
+    return lost;
 }
 
 /* A recovery is over so soon that the crashes at ticks would seldom hit it. */

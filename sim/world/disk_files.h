@@ -29,6 +29,10 @@ bool disk_files_interrupt(struct cluster *c, const struct action *a) __attribute
 void disk_files_prepare(struct cluster *c, node_id id);
 /* The action that plans this tear. */
 struct action disk_files_tear(const struct cluster *c, node_id id, struct files_tear tear);
+/* Chooses the outcome of a crash of a hosted node. */
+struct files_loss disk_files_choose_loss(struct cluster *c, node_id id);
+/* Leaves its files as that crash does, and returns the number of lost writes. */
+uint32_t disk_files_crash(struct cluster *c, node_id id, uint32_t kept);
 /* A hosted node that has just restarted may crash at one of the file calls of its recovery. */
 void disk_files_interrupt_recovery(struct cluster *c, node_id id) __attribute__((cold));
 

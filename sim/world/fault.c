@@ -42,7 +42,10 @@ static bool interrupt(struct cluster *c, node_id id, enum choice_label label, ui
         cause == TEARS ? 1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, TEARS_MAX) : 0;
     for (uint32_t i = 0; i < count; i++) {
         uint32_t place = choice_take(c->choices, CHOICE_CRASH_KEEP, id, 2 * UNSYNCED * SECTORS);
-        struct files_tear part = {1 + place / 2 / SECTORS, place / 2 % SECTORS, place % 2 != 0};
+        struct files_tear part = {.nth = 1 + place / 2 / SECTORS, .sector = place / 2 % SECTORS};
+        if (place % 2 != 0) part.kind = FILES_TEAR_GARBAGE;
+        else if (part.sector > 1 && choice_take(c->choices, CHOICE_SHORT_WRITE, id, 2) != 0)
+            part.kind = FILES_TEAR_END;
         struct action tear = disk_files_tear(c, id, part);
         action_perform(c, &tear);
     }
@@ -137,6 +140,10 @@ bool fault_sync(struct cluster *c, node_id id) {
     if (end == SYNC_WORKS) return false;
     uint32_t more = choice_take(c->choices, CHOICE_HANG_TIME, id, c->config.hang_us_max);
     struct action full = {.type = ACTION_FULL, .node = id, .u.until_us = c->clock_us + 1 + more};
+    /* Few free bytes are most likely to end within the next write. */
+    enum { FREE_BYTES_MAX = 128 };
+    if (c->config.file_errors != 0)
+        full.nth = choice_take(c->choices, CHOICE_SHORT_WRITE, id, 1 + FREE_BYTES_MAX);
     action_perform(c, &full);
     return false;
 }

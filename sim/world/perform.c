@@ -180,9 +180,10 @@ static bool tear(struct cluster *c, const struct action *a) {
 
 static bool tear_file(struct cluster *c, const struct action *a) {
     struct files *files = cluster_files(c, a->node);
-    if (files == NULL || a->nth == 0) return false;
+    const bool is_kill = a->u.tear.kind == FILES_TEAR_KILL;
+    if (files == NULL || (is_kill ? c->impl->host == NULL : a->nth == 0)) return false;
     if (c->impl->host != NULL && !c->processes[a->node].is_alive) return false;
-    return files_tear(files, (struct files_tear){a->nth, a->u.tear.sector, a->u.tear.is_garbage});
+    return files_tear(files, (struct files_tear){a->nth, a->u.tear.sector, a->u.tear.kind});
 }
 
 static bool fail_call(struct cluster *c, node_id id, enum files_call call) {
@@ -244,6 +245,7 @@ static bool hang(struct cluster *c, const struct action *a) {
 static bool fill(struct cluster *c, const struct action *a) {
     cluster_note(c, SOMETIMES_DISK_FULL);
     c->processes[a->node].full_us = a->u.until_us;
+    if (c->impl->host != NULL) files_set_free(cluster_files(c, a->node), a->nth);
     return true;
 }
 

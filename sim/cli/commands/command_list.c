@@ -84,11 +84,9 @@ static void list_coverage_keys(void) {
 /* Several arguments of one kind have names of their own in the patterns: a reader needs only the
  * kind. */
 static const char *kind_of(const char *name, size_t length) {
-    static const char *const kinds[][2] = {{"SOURCE", "NODE"},
-                                           {"OTHER", "SET"},
-                                           {"JOINT", "joint"},
-                                           {"STEADY", "steady"},
-                                           {"GARBAGE", "garbage"}};
+    static const char *const kinds[][2] = {{"SOURCE", "NODE"},     {"OTHER", "SET"},
+                                           {"JOINT", "joint"},     {"STEADY", "steady"},
+                                           {"GARBAGE", "garbage"}, {"SHORT", "short"}};
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         if (strlen(kinds[i][0]) == length && memcmp(kinds[i][0], name, length) == 0)
             return kinds[i][1];

@@ -19,7 +19,7 @@ static int64_t put(const char *letters, size_t first_sector) {
 
 /* A sector of zeros is '0', and one of different bytes is '?'. */
 static const char *letters_in(struct files *files) {
-    static char letters[9];
+    static char letters[17];
     const uint32_t count = files_sector_count(files, "d/a");
     for (uint32_t i = 0; i < count; i++) {
         uint8_t bytes[FILES_SECTOR];
@@ -44,6 +44,13 @@ static uint32_t crash(uint32_t kept) {
     return lost;
 }
 
+static void sync_directory(const char *path) {
+    struct files_sync sync;
+    if (files_sync_directory(f, path, &sync) > 0) files_complete(f, &sync);
+}
+
+static bool exists(const char *path) { return file_calls_find(f, path) != INODE_NONE; }
+
 static void set_up(void) {
     cr_assert_not_null(f = files_new());
     files_mkdir(f, "d");
@@ -66,10 +73,51 @@ Test(file_faults, a_torn_sector_is_old_or_zero_and_later_ones_survive) {
     cr_expect_eq(files_unsynced(f, files_last(f)), 0);
 }
 
+Test(file_faults, a_file_can_end_inside_its_last_write) {
+    put("bbb", 2);
+    put("c", 5);
+    files_tear(f, (struct files_tear){.nth = 1, .sector = 2, .kind = FILES_TEAR_END});
+    cr_expect_eq(crash(UINT32_MAX), 2);
+    cr_expect_str_eq(letters_in(f), "aab");
+    cr_expect_str_eq(files_lost(f), "d/a bytes 1536..3072");
+}
+
+Test(file_faults, only_a_kill_during_a_write_leaves_a_prefix_which_is_unsynced) {
+    const struct files_tear kill = {.sector = 3, .kind = FILES_TEAR_KILL};
+    put("bbb", 1);
+    files_tear(f, kill);
+    cr_expect_eq(files_crash(f, files_last(f) - 1, 0), 0);
+    cr_expect_str_eq(letters_in(f), "aa");
+
+    file = files_open(f, "d/a", 0);
+    put("bbb", 1);
+    put("c", 0);
+    files_tear(f, kill);
+    cr_expect_eq(files_crash_writing(f, files_last(f) - 2, 0), 1);
+    cr_expect_str_eq(letters_in(f), "abb");
+    cr_expect_str_eq(files_lost(f), "d/a bytes 1536..2048 of the write in progress");
+    cr_expect_eq(crash(0), 1);
+    cr_expect_str_eq(letters_in(f), "aa");
+}
+
+/* The sectors from 8 on are in the second block, which the truncation has freed. */
+Test(file_faults, a_write_survives_a_lost_truncation_in_the_blocks_that_remain) {
+    put("aaaaaaaa", 2);
+    sync_file();
+    files_truncate(f, file, FILES_SECTOR);
+    files_pwrite(f, file, "\0", 1, FILES_SECTOR);
+    put("b", 2);
+    put("cc", 7);
+    files_tear(f, (struct files_tear){.nth = 1});
+    cr_expect_eq(crash(UINT32_MAX), 2);
+    cr_expect_str_eq(letters_in(f), "a0baaaacaa");
+    cr_expect_str_eq(files_lost(f), "d/a size 512; d/a bytes 4096..4608");
+}
+
 Test(file_faults, garbage_spares_the_synced_bytes_of_its_sector) {
     char bytes[FILES_SECTOR];
     files_pwrite(f, file, "bbbbbbbb", 8, 8);
-    files_tear(f, (struct files_tear){.nth = 1, .sector = 1, .is_garbage = true});
+    files_tear(f, (struct files_tear){.nth = 1, .sector = 1, .kind = FILES_TEAR_GARBAGE});
     crash(1);
     cr_expect_str_eq(files_lost(f), "d/a bytes 8..16 as garbage");
     files_pread(f, file, bytes, sizeof bytes, 0);
@@ -119,14 +167,14 @@ Test(file_faults, strict_names_need_a_directory_sync) {
     }
 }
 
-Test(file_faults, only_strict_names_overtake_the_emptying_of_a_file) {
-    for (int i = 0; i < 4; i++) {
-        const bool is_strict = i % 2, is_synced = i / 2;
+Test(file_faults, only_strict_names_overtake_a_truncation) {
+    for (int i = 0; i < 8; i++) {
+        const bool is_strict = i & 1, is_synced = i & 2, is_emptied = i & 4;
         files_set_model(f, (struct files_model){.has_strict_names = is_strict});
         files_mkdir(f, "journal");
         put("aa", 0);
         files_write_back(f, files_last(f));
-        files_truncate(f, file, 0);
+        files_truncate(f, file, is_emptied ? 0 : FILES_SECTOR);
         files_unlink(f, "journal");
         struct files_sync sync;
         files_sync_directory(f, ".", &sync);
@@ -135,8 +183,92 @@ Test(file_faults, only_strict_names_overtake_the_emptying_of_a_file) {
         crash(2);
         const bool has_journal = files_open(f, "journal", 0) != -ENOENT;
         cr_expect_eq(has_journal, !is_strict && !is_synced);
-        cr_expect_str_eq(letters_in(f), !is_strict && is_synced ? "" : "aa");
+        cr_expect_str_eq(letters_in(f), is_strict || !is_synced ? "aa" : is_emptied ? "" : "a");
     }
+}
+
+Test(file_faults, a_truncation_that_precedes_a_name_saves_no_data) {
+    put("bbb", 1);
+    files_truncate(f, file, 3 * (uint64_t)FILES_SECTOR);
+    files_mkdir(f, "e");
+    sync_directory(".");
+    cr_expect_str_eq(letters_in(f), "abb");
+    cr_expect_eq(crash(0), 1);
+    cr_expect_str_eq(letters_in(f), "aa0");
+}
+
+Test(file_faults, with_strict_names_a_sync_saves_only_its_own_directory) {
+    for (int is_strict = 0; is_strict <= 1; is_strict++) {
+        files_set_model(f, (struct files_model){.has_strict_names = is_strict});
+        files_mkdir(f, is_strict ? "d/strict" : "d/lenient");
+        files_mkdir(f, is_strict ? "strict" : "lenient");
+        sync_directory(".");
+        crash(0);
+    }
+    cr_expect(exists("lenient") && exists("d/lenient") && exists("strict"));
+    cr_expect_not(exists("d/strict"));
+}
+
+Test(file_faults, a_new_directory_takes_its_synced_contents_with_it) {
+    files_set_model(f, (struct files_model){.has_strict_names = true});
+    const size_t used_bytes = f->used_bytes;
+    files_mkdir(f, "e");
+    files_mkdir(f, "e/f");
+    file = files_open(f, "e/f/a", HOST_CREATE);
+    put("b", 0);
+    sync_file();
+    sync_directory("e/f");
+    sync_directory("e");
+    cr_expect_eq(crash(0), 1);
+    cr_expect_str_eq(files_lost(f), "the new name e");
+    cr_expect_eq(f->used_bytes, used_bytes);
+    files_mkdir(f, "e");
+    cr_expect_not(exists("e/f"));
+}
+
+/* Method: each subset of the directories is synced, and then each single change is torn. */
+Test(file_faults, moves_between_directories_never_lose_a_file) {
+    static const char *const directories[] = {".", "e", "e/f", "e/f/d", "e/f/d/g"};
+    files_set_model(f, (struct files_model){.has_strict_names = true});
+    struct files *start = files_new();
+    files_copy(start, f, true);
+    for (uint32_t i = 0; i < 32 * 7; i++) {
+        files_copy(f, start, true);
+        files_mkdir(f, "e");
+        files_mkdir(f, "e/f");
+        files_mkdir(f, "d/g");
+        cr_assert_eq(files_rename(f, "d/a", "e/f/a"), 0);
+        cr_assert_eq(files_rename(f, "d", "e/f/d"), 0);
+        cr_assert_eq(files_rename(f, "e/f/a", "e/f/d/g/a"), 0);
+        for (int bit = 0; bit < 5; bit++)
+            if (i >> bit & 1) sync_directory(directories[bit]);
+        files_tear(f, (struct files_tear){.nth = 1 + i / 32});
+        crash(UINT32_MAX);
+        cr_assert_eq(exists("d/a") + exists("e/f/a") + exists("e/f/d/g/a"), 1, "case %u", i);
+    }
+    files_free(start);
+}
+
+Test(file_faults, a_power_loss_may_bring_back_more_names_than_the_limit) {
+    files_set_model(f, (struct files_model){.has_strict_names = true});
+    files_unlink(f, "d/a");
+    char name[] = "aaa";
+    for (int i = 0; i < FILES_NAMES_MAX - 1; i++) {
+        for (int digit = 0; digit < 3; digit++) name[digit] = (char)('a' + (i >> 4 * digit & 15));
+        cr_assert_eq(files_mkdir(f, name), 0);
+    }
+    sync_directory(".");
+    crash(0);
+    cr_expect_str_eq(letters_in(f), "aa");
+    cr_expect_eq(files_mkdir(f, "more"), -ENOSPC);
+}
+
+Test(file_faults, a_write_that_fills_the_disk_is_short) {
+    files_set_full(f, true);
+    files_set_free(f, FILES_SECTOR);
+    cr_expect_eq(put("bbb", 1), 2 * FILES_SECTOR);
+    cr_expect_eq(put("b", 3), -ENOSPC);
+    cr_expect_str_eq(letters_in(f), "abb");
 }
 
 Test(file_faults, a_failed_write_and_a_full_disk_change_nothing) {

@@ -40,7 +40,7 @@ static void sync_file(int file) {
 static void lose_power(void) { files_crash(f, files_last(f), 0); }
 
 Test(files, bad_paths_are_refused) {
-    const char *paths[] = {NULL, "", "/a", "..", "../a", "d/../a", "d//a", "d/", "a\n"};
+    const char *paths[] = {NULL, "", "/a", "..", "../a", "d/../../a", "./..", "//a", "a\n"};
     cr_assert_eq(files_mkdir(f, "d"), 0);
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++)
         cr_expect_eq(files_open(f, paths[i], HOST_CREATE), -EINVAL, "path %zu", i);
@@ -51,6 +51,34 @@ Test(files, bad_paths_are_refused) {
     cr_expect_eq(files_open(f, path, HOST_CREATE), -ENAMETOOLONG);
     create("./d/./..a", "x");
     cr_expect_str_eq(text_of("d/..a"), "x");
+}
+
+Test(files, ordinary_paths_work_as_in_posix) {
+    struct files_sync sync;
+    char name[2];
+    cr_assert_eq(files_mkdir(f, "d/"), 0);
+    cr_assert_eq(files_mkdir(f, "d//e//"), 0);
+    create("d//f", "1");
+    create("d/e/../../g", "2");
+    cr_expect_str_eq(text_of("./d/f"), "1");
+    cr_expect_str_eq(text_of("g"), "2");
+    cr_expect_eq(files_sync_directory(f, "d/", &sync), 1);
+    cr_expect_eq(files_sync_directory(f, "d/..", &sync), 1);
+    cr_expect_eq(sync.directory, INODE_ROOT);
+    cr_expect_eq(files_list(f, "d/e/../", 1, name, sizeof name), 1);
+    cr_expect_str_eq(name, "f");
+    cr_expect_eq(files_rename(f, "d/e/", "h/"), 0);
+    cr_expect_eq(files_unlink(f, "h/"), 0);
+
+    cr_expect_eq(files_open(f, "g/", 0), -ENOTDIR);
+    cr_expect_eq(files_open(f, "g/..", 0), -ENOTDIR);
+    cr_expect_eq(files_open(f, "none/../g", 0), -ENOENT);
+    cr_expect_eq(files_open(f, "new/", HOST_CREATE), -EISDIR);
+    cr_expect_eq(files_rename(f, "g", "new/"), -ENOTDIR);
+    cr_expect_eq(files_rename(f, "g", "d/.."), -EINVAL);
+    cr_expect_eq(files_unlink(f, "g/"), -ENOTDIR);
+    cr_expect_eq(files_unlink(f, "d/.."), -EINVAL);
+    cr_expect_eq(files_mkdir(f, "d/.."), -EEXIST);
 }
 
 Test(files, errors_are_those_of_posix) {

@@ -9,19 +9,22 @@
 
 #include "inodes.h"
 
-enum { RUNS = 600, STEPS = 200, SIZE = 48, PATHS = 6, HANDLES = 4, SYNCS = 3 };
+enum { RUNS = 600, STEPS = 200, SIZE = 144, PATHS = 6, HANDLES = 4, SYNCS = 3 };
 enum {
     CELL = 64,
     SECTOR_CELLS = FILES_SECTOR / CELL,
     SECTORS = SIZE / SECTOR_CELLS,
-    GARBAGE = 255
+    BLOCK_CELLS = FILES_BLOCK / CELL,
+    GARBAGE = 255,
+    ROOT = STEPS + 1 /* Any other file or directory has the number of its first operation. */
 };
 
 /* Paths 0 and 1 are directories. Path p + 2 is in directory p, and the others are in the root. */
 static const char *const paths[PATHS] = {"d", "e", "d/a", "e/a", "a", "b"};
 
 struct twin_image {
-    int named[PATHS]; /* The file or directory, or 0. */
+    int named[PATHS];     /* The file or directory, or 0. */
+    int child[STEPS + 1]; /* Of each directory, even of one without a name. */
     uint64_t named_by[STEPS + 1];
     size_t size[STEPS + 1];
     uint8_t bytes[STEPS + 1][SIZE];
@@ -30,10 +33,14 @@ struct twin_image {
 static struct twin {
     struct twin_operation {
         enum file_change change;
-        int file, from, to; /* Paths; -1 is none. */
+        int file, from, to;          /* Paths; -1 is none. */
+        int source, target, removed; /* Directories; 0 is none. */
+        uint64_t follows;
         size_t offset, size;
         uint8_t byte;
         bool is_durable, is_undone;
+        bool is_size_lost; /* All that survives of this truncation is `zeroes`. */
+        bool zeroes[SECTORS];
         enum fate { WRITTEN, LOST, GARBLED, UNDECIDED } fates[SECTORS];
     } operations[STEPS + 1];
     uint64_t last, issued;
@@ -44,10 +51,11 @@ static struct twin {
     struct {
         struct files_sync real;
         uint64_t last, last_name;
-        int file;
+        int file, directory;
         bool has_failed;
     } syncs[SYNCS];
     int sync_count;
+    size_t span, free; /* Offsets and sizes are up to `span`. A full disk has `free` cells. */
     bool is_full, fails_next[FILES_CALL_COUNT];
     struct twin_place {
         int file;
@@ -72,17 +80,21 @@ static uint32_t below(uint64_t limit) {
 
 /* ---- images and calls ---- */
 
+static void set_name(struct twin_image *image, int directory, int path, int file) {
+    if (directory == ROOT) image->named[path] = file;
+    else if (directory != 0) image->child[directory] = file;
+    for (int p = 0; p < 2; p++) image->named[p + 2] = image->child[image->named[p]];
+}
+
 static void apply(struct twin_image *image, uint64_t number, bool is_durable) {
     const struct twin_operation *o = &t.operations[number];
     if (o->change == FILE_NAME) {
-        if (o->from >= 0) image->named[o->from] = 0;
-        if (o->to < 0) return;
-        image->named[o->to] = o->file;
-        image->named_by[o->file] = number;
-        if (o->to < 2 && o->from >= 0) {
-            image->named[o->to + 2] = image->named[o->from + 2];
-            image->named[o->from + 2] = 0;
-        }
+        set_name(image, o->source, o->from, 0);
+        set_name(image, o->target, o->to, o->file);
+        if (o->to >= 0) image->named_by[o->file] = number;
+    } else if (o->is_size_lost) {
+        for (size_t at = o->size; at < SIZE; at++)
+            if (o->zeroes[at / SECTOR_CELLS]) image->bytes[o->file][at] = 0;
     } else if (o->change == FILE_RESIZE) {
         memset(image->bytes[o->file] + o->size, 0, SIZE - o->size);
         image->size[o->file] = o->size;
@@ -108,15 +120,28 @@ static void add(struct twin_operation operation) {
     apply(&t.now, t.last, false);
 }
 
+static bool is_pending(uint64_t i) {
+    return !t.operations[i].is_durable && !t.operations[i].is_undone;
+}
+
+static int directory_of(int path) {
+    return path < 0 ? 0 : path == 2 || path == 3 ? t.now.named[path - 2] : ROOT;
+}
+
 static void add_name(int file, int from, int to) {
-    add((struct twin_operation){.change = FILE_NAME, .file = file, .from = from, .to = to});
+    struct twin_operation o = {.change = FILE_NAME, .file = file, .from = from, .to = to};
+    o.source = directory_of(from);
+    o.target = directory_of(to);
+    const int removed = to >= 0 ? to : from;
+    if (removed < 2) o.removed = t.now.named[removed];
+    if (from >= 0 && to >= 0 && o.source != o.target && o.target != ROOT &&
+        is_pending(t.now.named_by[o.target]))
+        o.follows = t.now.named_by[o.target];
+    add(o);
 }
 
 static bool has_parent(int path) { return path < 2 || path > 3 || t.now.named[path - 2] != 0; }
 static bool has_child(int path) { return path < 2 && t.now.named[path + 2] != 0; }
-static bool is_pending(uint64_t i) {
-    return !t.operations[i].is_durable && !t.operations[i].is_undone;
-}
 
 static void change_name(void) {
     const int path = (int)below(PATHS), file = t.now.named[path];
@@ -140,8 +165,11 @@ static bool take_failure(enum files_call call) {
     return fails;
 }
 
-static int space_error(int file, size_t end) {
-    return t.is_full && end > t.now.size[file] ? -ENOSPC : 0;
+static int take_space(int file, size_t end) {
+    if (!t.is_full || end <= t.now.size[file]) return 0;
+    if (end - t.now.size[file] > t.free) return -ENOSPC;
+    t.free -= end - t.now.size[file];
+    return 0;
 }
 
 static void open_file(void) {
@@ -157,9 +185,9 @@ static void open_file(void) {
 
 static void resize_file(int handle) {
     const int file = t.open[handle];
-    const size_t size = below(3) == 0 ? 0 : below(SIZE / 2);
+    const size_t size = below(3) == 0 ? 0 : below(2 * t.span);
     const bool is_allocate = below(2);
-    const int error = space_error(file, size);
+    const int error = take_space(file, size);
     SAME((is_allocate ? files_allocate : files_truncate)(f, handle, size * CELL), error);
     if (!error && (is_allocate ? size > t.now.size[file] : size != t.now.size[file]))
         add((struct twin_operation){.change = FILE_RESIZE, .file = file, .size = size});
@@ -167,11 +195,13 @@ static void resize_file(int handle) {
 
 static void write_file(int handle) {
     const int file = t.open[handle];
-    const size_t offset = below(SIZE / 2), size = 1 + below(SIZE / 2);
-    const int error = take_failure(FILES_WRITE) ? -EIO : space_error(file, offset + size);
+    const size_t offset = below(t.span), wanted = 1 + below(t.span);
+    size_t size = wanted;
+    while (t.is_full && t.free > 0 && size > 1 && offset + size > t.now.size[file] + t.free) size--;
+    const int error = take_failure(FILES_WRITE) ? -EIO : take_space(file, offset + size);
     uint8_t bytes[SIZE * CELL];
     memset(bytes, (int)below(GARBAGE), sizeof bytes);
-    SAME(files_pwrite(f, handle, bytes, size * CELL, offset * CELL),
+    SAME(files_pwrite(f, handle, bytes, wanted * CELL, offset * CELL),
          error ? error : (int64_t)size * CELL);
     if (error) return;
     add((struct twin_operation){
@@ -238,6 +268,7 @@ static void forget_removed_files(void) {
     bool exists[STEPS + 1] = {0};
     build(&durable, true);
     for (int path = 0; path < PATHS; path++) exists[durable.named[path]] = true;
+    for (uint64_t i = 1; i <= t.last; i++) exists[durable.child[i]] = true;
     for (int handle = 1; handle <= HANDLES; handle++) exists[t.open[handle]] = true;
     for (uint64_t i = 1; i <= t.last; i++) exists[t.operations[i].file] |= is_pending(i);
     for (uint32_t i = t.undecided_count; i-- > 0;)
@@ -246,13 +277,26 @@ static void forget_removed_files(void) {
 
 /* ---- syncs ---- */
 
-static bool is_ordered_emptying(const struct twin_operation *o) {
-    return o->change == FILE_RESIZE && o->size == 0 && !f->model.has_strict_names;
+static bool is_in(const struct twin_operation *o, int directory) {
+    return directory != 0 &&
+           (o->source == directory || o->target == directory || o->removed == directory);
+}
+
+/* True if the change of names `i` cannot be durable without the earlier operation `j`. */
+static bool depends(uint64_t i, uint64_t j) {
+    const struct twin_operation *o = &t.operations[i], *earlier = &t.operations[j];
+    if (o->change != FILE_NAME || earlier->change == FILE_WRITE) return false;
+    if (!f->model.has_strict_names) return true;
+    return earlier->change == FILE_NAME &&
+           (j <= o->follows || is_in(earlier, o->source) || is_in(earlier, o->target) ||
+            is_in(earlier, o->removed));
 }
 
 static bool is_covered(int sync, uint64_t i) {
-    if (t.operations[i].change == FILE_NAME) return is_pending(i) && i <= t.syncs[sync].last_name;
-    return is_pending(i) && t.operations[i].file == t.syncs[sync].file && i <= t.syncs[sync].last;
+    const struct twin_operation *o = &t.operations[i];
+    if (!is_pending(i) || i > t.syncs[sync].last) return false;
+    if (o->change != FILE_NAME) return o->file == t.syncs[sync].file;
+    return i <= t.syncs[sync].last_name || is_in(o, t.syncs[sync].directory);
 }
 
 static bool has_work(int sync) {
@@ -266,30 +310,49 @@ static void request_sync(int handle) {
     t.syncs[sync].file = file;
     t.syncs[sync].last = t.last;
     t.syncs[sync].last_name = 0;
+    const int path = (int)below(3), directory = path < 2 ? t.now.named[path] : 0;
+    t.syncs[sync].directory = 0;
     const bool has_failed = has_work(sync) && take_failure(FILES_SYNC);
     t.syncs[sync].has_failed = has_failed;
-    if (!file) t.syncs[sync].last_name = t.last;
-    else if (!f->model.has_strict_names && !has_failed)
-        t.syncs[sync].last_name = t.now.named_by[file];
+    if (!file) t.syncs[sync].directory = directory ? directory : ROOT;
+    if (!f->model.has_strict_names && !has_failed)
+        t.syncs[sync].last_name = file ? t.now.named_by[file] : t.last;
     struct files_sync *real = &t.syncs[sync].real;
-    SAME(file ? files_sync_file(f, handle, real) : files_sync_directory(f, ".", real),
+    SAME(file ? files_sync_file(f, handle, real)
+              : files_sync_directory(f, directory ? paths[path] : ".", real),
          has_work(sync));
     SAME(real->has_failed, has_failed);
+}
+
+static void shorten(struct twin_operation *write, size_t end) {
+    if (write->offset + write->size <= end) return;
+    if (write->offset < end) write->size = end - write->offset;
+    else write->is_undone = true;
+}
+
+/* A truncation that is durable before the earlier writes takes the bytes that it cuts off. */
+static void make_durable_ahead(uint64_t i) {
+    const struct twin_operation *o = &t.operations[i];
+    for (uint64_t j = 1; o->change == FILE_RESIZE && j < i; j++)
+        if (is_pending(j) && t.operations[j].change == FILE_WRITE &&
+            t.operations[j].file == o->file)
+            shorten(&t.operations[j], o->size);
+    make_durable(i, false);
 }
 
 static void complete_sync(void) {
     if (t.issued < t.syncs[0].last) t.issued = t.syncs[0].last;
     files_complete(f, &t.syncs[0].real);
-    bool is_due[STEPS + 1], is_emptied[STEPS + 1] = {0}, has_later_name = false;
+    for (uint64_t i = 1; i <= t.last; i++)
+        if (is_covered(0, i) && t.operations[i].change != FILE_NAME)
+            make_durable(i, t.syncs[0].has_failed);
+    bool is_due[STEPS + 1] = {0};
     for (uint64_t i = t.last; i > 0; i--) {
-        const struct twin_operation *o = &t.operations[i];
-        has_later_name |= o->change == FILE_NAME && is_covered(0, i);
-        is_emptied[o->file] |= has_later_name && is_pending(i) && is_ordered_emptying(o);
-        is_due[i] =
-            is_covered(0, i) || (is_pending(i) && o->change != FILE_NAME && is_emptied[o->file]);
+        is_due[i] |= is_covered(0, i);
+        for (uint64_t j = 1; is_due[i] && j < i; j++) is_due[j] |= is_pending(j) && depends(i, j);
     }
     for (uint64_t i = 1; i <= t.last; i++)
-        if (is_due[i]) make_durable(i, t.syncs[0].has_failed);
+        if (is_due[i]) make_durable_ahead(i);
     memmove(t.syncs, t.syncs + 1, (size_t)--t.sync_count * sizeof *t.syncs);
 }
 
@@ -308,40 +371,82 @@ static void write_back(void) {
 
 /* ---- crashes ---- */
 
-/* The three rules of files.h, as what the loss of operation `i` means for the later ones. */
 static void lose_later(uint64_t i, size_t sector) {
-    const struct twin_operation *o = &t.operations[i];
-    for (struct twin_operation *later = &t.operations[i + 1]; later <= &t.operations[t.last];
-         later++) {
-        if ((o->change == FILE_NAME) != (later->change == FILE_NAME)) continue;
-        if (o->change != FILE_NAME && o->file != later->file) continue;
-        if (o->change != FILE_WRITE) later->is_undone = true;
-        else later->fates[sector] = LOST;
-    }
+    for (uint64_t later = i + 1; later <= t.last; later++)
+        if (is_pending(later) && t.operations[later].file == t.operations[i].file)
+            t.operations[later].fates[sector] = LOST;
 }
 
-/* The first tear of a whole write decides its fate; otherwise the first one of each sector does. */
-static void tear(uint64_t i, uint32_t nth, const struct files_loss *loss) {
+/* The files whose size a power loss no longer changes. */
+static struct fixed_size {
+    bool is_fixed;
+    size_t limit;               /* No write survives from here on. */
+    struct twin_operation *cut; /* The lost change of the size, or NULL. */
+} fixed_sizes[STEPS + 1];
+
+static void fix_size(int file, struct twin_operation *cut) {
+    static struct twin_image durable;
+    build(&durable, true);
+    size_t limit = durable.size[file];
+    while (cut != NULL && limit > 0 && (limit - 1) / BLOCK_CELLS * BLOCK_CELLS >= cut->size)
+        limit--;
+    fixed_sizes[file] = (struct fixed_size){true, limit, cut};
+}
+
+/* The first tear of a whole write decides its fate; otherwise the first one of each sector does.
+ * Returns the sector at which a tear ends the write, or SECTORS. */
+static size_t tear_write(uint64_t i, uint32_t nth, const struct files_loss *loss) {
     struct twin_operation *o = &t.operations[i];
     const struct files_tear *first[1 + SECTORS] = {0};
-    for (const struct files_tear *x = loss->tears + loss->tear_count; x-- > loss->tears;)
-        if (x->nth == nth) first[x->sector] = x;
-    if (first[0] != NULL && !first[0]->is_garbage) o->is_undone = true;
-    if (first[0] != NULL && o->change != FILE_WRITE) lose_later(i, 0);
-    for (size_t sector = 0; sector < SECTORS && o->change == FILE_WRITE; sector++) {
+    size_t end = SECTORS;
+    for (const struct files_tear *x = loss->tears + loss->tear_count; x-- > loss->tears;) {
+        const size_t sector = o->offset / SECTOR_CELLS + x->sector - 1;
+        if (x->nth == nth && x->kind != FILES_TEAR_END) first[x->sector] = x;
+        else if (x->nth == nth && sector < end && touches(o, sector)) end = sector;
+    }
+    if (first[0] != NULL && first[0]->kind == FILES_TEAR_OLD) o->is_undone = true;
+    for (size_t sector = 0; sector < SECTORS; sector++) {
         if (!touches(o, sector)) continue;
         const struct files_tear *x =
             first[0] != NULL ? first[0] : first[1 + sector - o->offset / SECTOR_CELLS];
-        if (x == NULL) continue;
-        o->fates[sector] = x->is_garbage ? GARBLED : LOST;
-        lose_later(i, sector);
+        if (x != NULL) o->fates[sector] = x->kind == FILES_TEAR_GARBAGE ? GARBLED : LOST;
+        if (x != NULL || sector >= end) lose_later(i, sector);
     }
+    return end;
 }
 
-static bool is_whole(const struct twin_operation *o) {
-    for (size_t sector = 0; sector < SECTORS && o->change == FILE_WRITE; sector++)
-        if (touches(o, sector) && o->fates[sector] != WRITTEN) return false;
-    return !o->is_undone;
+/* This function and the next return true if any part of the operation is lost. */
+static bool lose_write(uint64_t i, uint32_t nth, const struct files_loss *loss) {
+    struct twin_operation *o = &t.operations[i];
+    struct fixed_size *fixed = &fixed_sizes[o->file];
+    const size_t size = o->size, end = tear_write(i, nth, loss);
+    o->is_undone |= nth > loss->kept;
+    shorten(o, end * SECTOR_CELLS);
+    if (fixed->is_fixed) shorten(o, fixed->limit);
+    o->is_durable = !o->is_undone;
+    bool is_lost = o->is_undone || o->size < size;
+    for (size_t sector = 0; sector < SECTORS && o->is_durable; sector++) {
+        if (!touches(o, sector)) continue;
+        if (o->fates[sector] != WRITTEN) is_lost = true;
+        else if (fixed->cut != NULL) fixed->cut->zeroes[sector] = true;
+    }
+    if (end < SECTORS && !fixed->is_fixed) fix_size(o->file, NULL);
+    return is_lost;
+}
+
+static bool lose_change(uint64_t i, bool is_lost) {
+    struct twin_operation *o = &t.operations[i];
+    if (o->change == FILE_NAME) {
+        o->is_undone = is_lost;
+    } else if (fixed_sizes[o->file].is_fixed) {
+        fixed_sizes[o->file].limit = 0;
+        o->is_undone = true;
+    } else if (is_lost) {
+        o->is_size_lost = true;
+        fix_size(o->file, o);
+    }
+    o->is_durable = !o->is_undone;
+    return o->is_undone || o->is_size_lost;
 }
 
 /* Returns the number of undecided sectors that are lost. */
@@ -365,31 +470,40 @@ static uint32_t lose_undecided(const struct files_loss *loss) {
 static uint32_t lose_power(const struct files_loss *loss) {
     uint64_t pending[STEPS];
     uint32_t count = 0, nth = t.undecided_count + 1, lost = lose_undecided(loss);
-    bool has_lost_emptying = false;
+    bool is_lost[STEPS];
+    memset(fixed_sizes, 0, sizeof fixed_sizes);
     for (uint64_t i = 1; i <= t.last; i++)
         if (is_pending(i)) pending[count++] = i;
     for (uint32_t i = 0; i < count; i++, nth++) {
-        struct twin_operation *o = &t.operations[pending[i]];
-        tear(pending[i], nth, loss);
-        o->is_undone |= nth > loss->kept || (o->change == FILE_NAME && has_lost_emptying);
-        o->is_durable = !o->is_undone;
-        has_lost_emptying |= o->is_undone && is_ordered_emptying(o);
-        lost += !is_whole(o);
+        bool is_hit = nth > loss->kept;
+        for (uint32_t x = 0; x < loss->tear_count; x++) is_hit |= loss->tears[x].nth == nth;
+        for (uint32_t j = 0; j < i; j++) is_hit |= is_lost[j] && depends(pending[i], pending[j]);
+        is_lost[i] = t.operations[pending[i]].change == FILE_WRITE
+                         ? lose_write(pending[i], nth, loss)
+                         : lose_change(pending[i], is_hit);
+        lost += is_lost[i];
     }
     return lost;
 }
 
 static void crash(void) {
-    struct choice_odds odds = {
-        .odds = {[CHOICE_TEAR] = choice_percent(70), [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM}};
+    struct choice_odds odds = {.odds = {[CHOICE_TEAR] = choice_percent(70),
+                                        [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM,
+                                        [CHOICE_SHORT_WRITE] = choice_percent(40)}};
     struct choices choices;
     choices_random(&choices, below(UINT32_MAX), &odds, NULL);
-    struct choices same = choices;
-    const struct files_loss loss = files_choose_loss(f, t.issued, &same, 1);
-    const uint32_t lost = files_crash(f, t.issued, files_choose_crash(f, t.issued, &choices, 1));
+    const struct files_loss loss = files_choose_loss_writing(f, t.issued, &choices, 1);
+    for (uint32_t i = 0; i < loss.tear_count; i++) SAME(files_tear(f, loss.tears[i]), true);
+    const uint32_t lost = files_crash_writing(f, t.issued, loss.kept);
+    const bool is_cut = loss.tear_count > 0 && loss.tears[0].kind == FILES_TEAR_KILL;
+    if (is_cut) {
+        struct twin_operation *o = &t.operations[++t.issued];
+        shorten(o, (o->offset / SECTOR_CELLS + loss.tears[0].sector - 1) * SECTOR_CELLS);
+    }
     for (uint64_t i = t.issued + 1; i <= t.last; i++) t.operations[i].is_undone |= is_pending(i);
     memset(t.open, 0, sizeof t.open);
-    SAME(lost, loss.kept < unsynced() || loss.tear_count > 0 ? lose_power(&loss) : 0);
+    const bool is_power_loss = !is_cut && (loss.kept < unsynced() || loss.tear_count > 0);
+    SAME(lost, is_power_loss ? lose_power(&loss) : is_cut);
     SAME(files_lost(f)[0] != '\0', lost > 0);
     t.sync_count = 0;
     build(&t.now, false);
@@ -431,7 +545,9 @@ static void plan_error(void) {
     const enum files_call call = below(3) == 0 ? FILES_WRITE : FILES_SYNC;
     if (t.is_full || below(4) == 0) {
         t.is_full = !t.is_full;
+        t.free = below(2) ? 0 : below(t.span);
         files_set_full(f, t.is_full);
+        files_set_free(f, (uint32_t)t.free * CELL);
     } else {
         files_fail_next(f, call);
         t.fails_next[call] = true;
@@ -493,8 +609,9 @@ Test(files, agree_with_a_naive_twin) {
     copy = files_new();
     for (int run = 0; run < RUNS; run++) {
         files_clear(f);
-        files_set_model(f, (struct files_model){run % 4 == 0, run % 3 == 0});
+        files_set_model(f, (struct files_model){run % 2 == 0, run % 3 == 0});
         memset(&t, 0, sizeof t);
+        t.span = run % 7 < 3 ? SIZE / 2 : SIZE / 6; /* Only large files have several blocks. */
         for (int i = 0; i < STEPS; i++) {
             const uint64_t version = files_durable_version(f);
             step(run % 5 >= 2);
@@ -505,7 +622,7 @@ Test(files, agree_with_a_naive_twin) {
                 if (t.open[handle]) compare_file(f, handle, &t.now, t.open[handle]);
             if (i == 0 || files_durable_version(f) != version) build(&durable, true);
             const bool is_durable = below(4) > 0;
-            SAME(files_copy(copy, f, is_durable), true);
+            files_copy(copy, f, is_durable);
             compare(copy, is_durable ? &durable : &t.now);
         }
         files_crash(f, t.issued, 0);

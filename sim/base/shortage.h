@@ -1,0 +1,14 @@
+/* shortage.h - ends a process in which raftsim itself has run out of memory.
+ *
+ * A run must depend only on its choices. Passing the failure on to a node, or dropping the data, would
+ * change the run, and a crash would count as the node's. Either would be a false finding. */
+#ifndef SHORTAGE_H
+#define SHORTAGE_H
+
+/* Prints "raftsim: cannot PURPOSE: out of memory", and exits with the code of an internal error. */
+_Noreturn void shortage_exit(const char *purpose);
+
+/* Makes shortage_exit() call this function instead, which must not return. */
+void shortage_set_handler(void (*handler)(const char *purpose));
+
+#endif
