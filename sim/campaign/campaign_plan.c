@@ -11,6 +11,7 @@ void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->request.log_max = impl->log_max;
     c->request.has_dice = impl->is_strict || node_has_machine(impl);
     c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
+    c->request.may_lack_clients = impl->host != NULL && impl->host->level >= LEVEL_ROLE;
 }
 
 enum level campaign_level(const struct campaign *c) {

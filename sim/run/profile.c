@@ -423,6 +423,19 @@ static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
     if (between(random, 0, 7) == 0) config->disk = DISK_FILES;
 }
 
+/* Each command makes a leader send, and often restarts its timer, which hides one that would send no
+ * heartbeats by itself. The liveness phase alone does not show that, since its leader needs a command
+ * to commit the entries of earlier terms. So one seed in four has no clients at all, and its leader must
+ * stay. The draw has a stream of its own, so that the other seeds are the same for all nodes. */
+static void draw_no_clients(uint64_t seed, struct cluster_config *config,
+                            struct choice_odds *odds) {
+    uint64_t random = seed ^ 0x69646c65u;
+    random_next(&random);
+    if (between(&random, 0, 3) != 0) return;
+    config->client_us = 0;
+    odds->odds[CHOICE_STAY] = choice_percent(100);
+}
+
 static void draw_corruption(uint64_t *random, struct choice_odds *odds) {
     static const enum choice_label labels[] = {CHOICE_DAMAGE, CHOICE_DAMAGE_AGAIN, CHOICE_RELAPSE};
     for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
@@ -451,6 +464,7 @@ static void draw_base(const struct profile_request *request, enum profile profil
     if (profile == PROFILE_CHANGES) draw_corruption(&random, odds);
     if (profile == PROFILE_LOAD) draw_load(&random, request, config, odds);
     if (profile == PROFILE_SWARM) draw_swarm_modes(&random, config, odds);
+    if (profile == PROFILE_SWARM && request->may_lack_clients) draw_no_clients(seed, config, odds);
     odds->odds[CHOICE_UPGRADE] = choice_percent(20); /* Asked only if there are two builds. */
     odds->odds[CHOICE_OPTION] = choice_percent(50);
     /* The dice come last: what a seed means does not depend on who needs them. */

@@ -46,6 +46,7 @@ struct profile_request {
      * (docs/benchmarks.md). */
     bool has_dice;
     bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
+    bool may_lack_clients;  /* The node is one of host.h that reports its role. */
 };
 
 /* Draws the plan that a seed stands for. REQUIRES: nodes_min <= nodes_max. */

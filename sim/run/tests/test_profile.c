@@ -489,3 +489,22 @@ Test(config, times_and_ids_have_their_limits) {
     config.spares = 4;
     cr_assert(strstr(config_problem(&config), "spares") != NULL);
 }
+
+/* Goal: missing heartbeats show soon, and cost few seeds. Method: count the default seeds without
+ * clients, whose leader must stay; no other seed changes. */
+Test(profile, some_seeds_have_no_clients_if_the_node_allows_it) {
+    uint32_t count = 0;
+    for (uint32_t seed = 0; seed < SEEDS; seed++) {
+        struct profile_request r = request(PROFILE_MIXED, 3, 5);
+        struct cluster_config usual, config;
+        struct choice_odds odds;
+        profile_draw(&r, seed, &usual, &odds);
+        r.may_lack_clients = true;
+        profile_draw(&r, seed, &config, &odds);
+        if (config.client_us == usual.client_us) continue;
+        cr_assert_eq(config.client_us, 0);
+        cr_assert_eq(odds.odds[CHOICE_STAY], choice_percent(100));
+        count++;
+    }
+    cr_assert(count > SEEDS / 20 && count < SEEDS / 12, "%u", count);
+}
