@@ -45,6 +45,14 @@ equal "$(find "my lab" "usr local" -printf '%p %T@\n')" "$before" "the files of 
 printf 'cluster 3\nmode manual\ntimeout n1\ndeliver n1 -> n2 vote\ndeliver n2 -> n1 vote-reply\nexpect leader n1\n' >vote.scn
 expect 0 "n1 -> n2 vote RequestVote{From:0 Term:1 Data:[8]}" replay vote.scn --node build/lab/my_lab.so --trace
 
+# ---- idioms of correct solutions ----
+
+solution idioms 2025 late-vote-args two-saves vote-for-leader sleep-in-make load-in-goroutine
+exits 0 lab idioms --seeds 1..30 --no-shrink --format json
+holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
+lacks err warning
+expect 0 "3 passed" replay "$sdk/tests/scenarios" --node build/lab/idioms.so
+
 # ---- a bug ----
 
 finds panic/panicked/deadlock 2023 lock
@@ -84,11 +92,18 @@ $is_full || finish
 # ---- the other editions, bugs and parts ----
 
 exits 0 run --node build/lab/my_lab.so --seeds 1..1000 --no-shrink
+exits 0 run --node build/lab/idioms.so --seeds 1..1000 --no-shrink
 finds promise-durable/ 2024 persist
 finds election-safety/too-few-votes 2025 stale
 rm -r buggy && solution buggy 2025
 exits 0 lab buggy/src --seed 1
 exits 0 replay "$scenario" --expect pass
+
+# Only a run without clients shows this bug. It is a stall or a disrupted leader, whichever comes first.
+rm -r buggy && solution buggy 2025 no-snapshots heartbeats
+"$raftsim" lab buggy/src --seeds 1..300 >out 2>err && fail "a leader without heartbeats passes"
+matches out '^(violation stability|stalled progress)'
+expect 0 "reproduced the expected violation" replay "$(sed -n 's/^  scenario: *//p' out)"
 
 # passes TEXT OPTION... - the solution in `part` passes, and the driver reports the text.
 passes() {
@@ -101,6 +116,8 @@ passes "parts A to C"
 exits 0 run --node build/lab/part.so --profile load --seeds 1..8 --no-shrink
 solution part 2023 no-snapshots no-persistence
 passes "parts A and B"
+expect 1 promise-durable lab part --part C --no-shrink
+solution part 2023 no-snapshots no-persistence load-in-goroutine sleep-in-make
 expect 1 promise-durable lab part --part C --no-shrink
 solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/'
 passes "part A,"
@@ -126,6 +143,7 @@ breaks() {
 breaks "no RPC handler Raft.Vote" 's/"Raft.RequestVote"/"Raft.Vote"/'
 prints "failed to elect a leader in a trial run" "level 0 of 2"
 breaks "cannot encode" 's/^\tFrom, Term int/&\n\tExtra interface{}/; s/term), data}/term), struct{ A int }{1}, data}/'
+breaks "start blocks" 's/^\tgo rf.deliver()$/&\n\trf.applyCh <- ApplyMsg{}/'
 breaks "Start returned index" 's/isLeader = int(n.last())/& - 1/'
 breaks "but indexes start at 1" 's/CommandIndex: int(index)/& * 0/'
 breaks "with SnapshotIndex" 's/SnapshotIndex: int(index)/& + 1/'

@@ -75,6 +75,10 @@ func (rf *Raft) step(event func(*node)) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	event(rf.node())
+	rf.copyState()
+}
+
+func (rf *Raft) copyState() {
 	n := rf.node()
 	rf.votedFor, rf.commitIndex = int(n.vote)-1, int(n.commit)
 	rf.lastIncludedIndex, rf.lastIncludedTerm = int(n.base), int(n.termAt(n.base))
