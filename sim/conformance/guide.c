@@ -24,13 +24,17 @@ static void print_checks(FILE *out, const char *title, check_set set) {
     print_list(out, title, names, set);
 }
 
-static void print_undeclared(FILE *out, const struct host_impl *host) {
+static void print_undeclared(FILE *out, const struct node_impl *impl) {
     /* In the order of the bits of enum host_capability. */
-    static const char *const names[] = {"HOST_SNAPSHOTS",    "HOST_MEMBERSHIP",    "HOST_READS",
-                                        "HOST_TRANSFERS",    "HOST_SESSIONS",      "HOST_PRE_VOTE",
-                                        "HOST_CHECK_QUORUM", "HOST_REPEATED_READS"};
+    static const char *const names[] = {
+        "HOST_SNAPSHOTS",    "HOST_MEMBERSHIP",     "HOST_READS",
+        "HOST_TRANSFERS",    "HOST_SESSIONS",       "HOST_PRE_VOTE",
+        "HOST_CHECK_QUORUM", "HOST_REPEATED_READS", "HOST_PROMPT_REPLICATION"};
     uint32_t all = (1u << sizeof names / sizeof names[0]) - 1;
-    print_list(out, "not declared, so not tested:", names, all & ~host->capabilities);
+    /* A requirement on pre-vote implies the capability. */
+    uint32_t implied = impl->supports & NODE_HAS_PRE_VOTE ? HOST_PRE_VOTE : 0;
+    print_list(out, "not declared, so not tested:", names,
+               all & ~(impl->host->capabilities | implied));
 }
 
 void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
@@ -56,5 +60,5 @@ void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
         fprintf(out, "  for level %d: %s\n", (int)next, levels[next].needs);
         print_checks(out, "that adds:", check_level_set(next) & ~check_level_set(level));
     }
-    print_undeclared(out, impl->host);
+    print_undeclared(out, impl);
 }

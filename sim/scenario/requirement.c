@@ -151,6 +151,13 @@ static bool has_larger_commands(const struct scenario *s, const struct host_impl
     return setup_read(s, setup_seed(s)).settings.config.command_size > max;
 }
 
+static bool has_mixed_pre_vote(const struct scenario *s) {
+    const struct cluster_config config = setup_read(s, setup_seed(s)).settings.config;
+    for (uint32_t id = 2; id <= config.nodes + config.spares; id++)
+        if ((config.pre_vote >> id % 8 & 1) != (config.pre_vote >> 1 & 1)) return true;
+    return false;
+}
+
 /* The recording of a run names its node. It may hold whatever a campaign does to every node, such as
  * options that the node ignores. */
 const char *requirement_missing(const struct scenario *s, const struct subject *node) {
@@ -170,6 +177,8 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     }
     if (!is_named && impl->host != NULL && has_larger_commands(s, impl->host))
         return "commands above `command_max`";
+    if (!is_named && needs_equal_pre_vote(impl) && has_mixed_pre_vote(s))
+        return guarantees_rule_out(guarantee_bit(GUARANTEE_EQUAL_PRE_VOTE));
     enum level needed = level_of_scenario(s);
     return needed > level_of_run(s, node) ? levels[needed] : NULL;
 }
