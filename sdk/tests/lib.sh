@@ -64,6 +64,14 @@ conforms() {
     passes_seeds 5 --check-determinism
 }
 
+# survives_file_errors COUNT - the record log repairs a failed sync, and the node passes a campaign in which many calls fail.
+survives_file_errors() {
+    expect 0 '1 passed' replay --node "$node" "$root/sdk/tests/failed-sync.scn"
+    passes_seeds "$1" --profile crashy --set file-errors=on --coverage
+    matches out '^  write fails  *[1-9]'
+    matches out '^  disk full  *[1-9]'
+}
+
 # passes_scenarios - the node passes each scenario of the library that applies to it.
 passes_scenarios() { exits 0 replay --node "$node" "$root/scenarios"; }
 
@@ -105,11 +113,13 @@ accept_template() {
     conforms
     if $is_full; then
         passes_seeds 2000
+        survives_file_errors 300
         passes_scenarios
         obeys_environment
         detects vote sync commit
         check_pages "$sdk/template/README.md"
     else
+        survives_file_errors 30
         detects sync
     fi
     builds

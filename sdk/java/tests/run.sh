@@ -18,6 +18,7 @@ else
     builds
     exits 0 replay --node $node scenarios
     passes_seeds 20
+    survives_file_errors 30
     runner="$javac $source && raftsim run --node $node --seeds 1..50 --no-shrink"
     detects sync
 fi
