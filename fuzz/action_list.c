@@ -25,7 +25,8 @@ static size_t find_body(const uint8_t *data, size_t size) {
 /* Actions name only the nodes that every list has, so that they keep their meaning in all of them: the
  * voters of the smallest cluster and one more, which is a spare there. An id has one digit. */
 static uint32_t count_ids(const struct campaign *c) {
-    return c->request.nodes_min < 9 ? c->request.nodes_min + 1 : 9;
+    uint32_t smallest = profile_usual_nodes(&c->request);
+    return smallest < 9 ? smallest + 1 : 9;
 }
 
 static size_t make_head(char *out, size_t size, const struct campaign *c, uint64_t *random) {
@@ -36,8 +37,8 @@ static size_t make_head(char *out, size_t size, const struct campaign *c, uint64
                                            "set disk manual\n",
                                            "set pre-vote on\nset disk manual\n",
                                            "set batch-max 1\nset window 2\n"};
-    uint32_t sizes = c->request.nodes_max - c->request.nodes_min + 1;
-    uint32_t nodes = c->request.nodes_min + (uint32_t)(random_next(random) % sizes);
+    uint32_t smallest = profile_usual_nodes(&c->request), sizes = c->request.nodes_max - smallest + 1;
+    uint32_t nodes = smallest + (uint32_t)(random_next(random) % sizes);
     struct text t = text_begin(out, size);
     text_add(&t, "cluster %u\n", nodes);
     if (nodes < count_ids(c)) text_add(&t, "spare n%u\n", nodes + 1);

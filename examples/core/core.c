@@ -251,11 +251,12 @@ static void compact(void *node) {
     offer_snapshot(n);
 }
 
-/* The log is bounded, so the node cannot always wait for the host to call compact(). An offer that
- * the core has ignored is repeated first, because a newer one might never be durable in time. */
+/* The log is bounded, so a leader cannot always wait for the host to call compact(). A follower whose
+ * log is full gets the leader's snapshot. An offer that the core has ignored is repeated first, because
+ * a newer one might never be durable in time. */
 static void compact_if_due(struct node *n) {
     offer_snapshot(n);
-    if (n->applied >= n->raft.snapshot.index + RAFT_LOG_MAX / 2 &&
+    if (n->raft.role == RAFT_LEADER && n->applied >= n->raft.snapshot.index + RAFT_LOG_MAX / 2 &&
         n->offered <= n->raft.snapshot.index)
         compact(n);
 }

@@ -101,7 +101,11 @@
     ROW("file-errors", file_errors, WORDS(switch_words), 0, \
         "Report failed writes, failed syncs and a full disk to a node of host.h instead of ending it") \
     ROW("file-corruption", file_corruption, WORDS(switch_words), 0, \
-        "Let the fault `corrupt` hit single sectors in the files of a node of host.h")
+        "Let the fault `corrupt` hit single sectors in the files of a node of host.h") \
+    ROW("compact-late", compact_late, NODES, 0, \
+        "Nodes whose compact-after is at least 128, so that others compact ahead of them") \
+    ROW("install-time", install_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
+        "Time for which a node of host.h is blocked when it restores a snapshot that it has received")
 /* clang-format on */
 
 #endif

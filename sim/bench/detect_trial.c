@@ -52,7 +52,7 @@ static void run_seeds(const struct detect_trial *t, struct simulator *s,
 static void run_searches(const struct detect_trial *t, struct simulator *s,
                          struct detect_sample *out) {
     struct bound_schedule schedule = {.simulator = s,
-                                      .nodes = t->plan->campaign.request.nodes_min,
+                                      .nodes = profile_usual_nodes(&t->plan->campaign.request),
                                       .seconds = t->plan->campaign.seconds};
     bound_schedule_run(&schedule);
     if (schedule.has_no_memory) {

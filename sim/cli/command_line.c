@@ -86,7 +86,7 @@ static void set_defaults(struct options *o) {
     *o = (struct options){
         .campaign = {.impl = &node_raft,
                      .request = {.profile = PROFILE_DEFAULT,
-                                 .nodes_min = 3,
+                                 .nodes_min = 1,
                                  .nodes_max = 5,
                                  .steps = PROFILE_STEPS_MAX,
                                  .steps_min = PROFILE_STEPS_MIN},

@@ -278,7 +278,7 @@ static void wait_for_node(struct scene *s, node_id id, struct text *t) {
     else if (v->commit != commit)
         ADD_WAIT(s, t, WAIT_COMMIT, "n%u has committed %llu of %llu\n", id, (ull)v->commit,
                  (ull)commit);
-    else if (p->applied != commit && !cluster_is_reported(s->c))
+    else if (!cluster_has_applied(s->c, id, commit))
         ADD_WAIT(s, t, WAIT_APPLY, "n%u has applied %llu of %llu\n", id, (ull)p->applied,
                  (ull)commit);
     else if (v->is_recovering && cluster_has_new_entry(s->c, leader))

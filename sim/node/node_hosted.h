@@ -17,6 +17,11 @@ static inline bool node_has_tasks(const struct node_impl *impl) {
     return impl->host != NULL && (impl->host->variations & HOST_TASKS) != 0;
 }
 
+static inline bool node_replicates_promptly(const struct node_impl *impl) {
+    if (impl->host == NULL) return (impl->supports & NODE_IS_PROMPT) != 0;
+    return (impl->host->capabilities & HOST_PROMPT_REPLICATION) != 0;
+}
+
 static inline bool node_may_crash(const struct node_impl *impl) {
     return impl->host == NULL || (impl->host->requirements & HOST_NO_CRASHES) == 0;
 }

@@ -34,6 +34,15 @@ static uint32_t knob_value(struct knob k, uint8_t byte) {
     return interpolate(fraction * doublings & 0xffff, from, from * 2 < k.high ? from * 2 : k.high);
 }
 
+/* Most bugs need three nodes, and those of smaller clusters show in their first runs. */
+uint32_t plan_cluster_size(uint32_t fraction, uint32_t min, uint32_t max) {
+    enum { SMALL_SHARE = (PLAN_FRACTION_MAX + 1) / 20 };
+    if (min >= PLAN_USUAL_NODES || max < PLAN_USUAL_NODES) return interpolate(fraction, min, max);
+    uint32_t small = (PLAN_USUAL_NODES - min) * SMALL_SHARE;
+    if (fraction < small) return min + fraction / SMALL_SHARE;
+    return interpolate(((fraction - small) << 16) / (PLAN_FRACTION_MAX + 1 - small), PLAN_USUAL_NODES, max);
+}
+
 /* ---- probabilities ---- */
 
 /* The range, in percent, follows from the label's row in choice_table.h. This table has the labels
@@ -91,7 +100,7 @@ static void apply_rates(const struct plan *plan, const struct plan_limits *limit
 /* A setting without a row has no knob, because it leaves Raft's fault model or restricts the run.
  * setting_value() converts the values of the rows that have a comment. */
 static const struct knob setting_knobs[CONFIG_FIELD_COUNT] = {
-    [INDEX(nodes)] = {0, 0, 0xffff, true},          /* A fraction of the requested range. */
+    [INDEX(nodes)] = {0, 0, PLAN_FRACTION_MAX, true},          /* A fraction of the requested range. */
     [INDEX(batch_max)] = {0, 0, 3, true},           /* The exponent. */
     [INDEX(compact_after)] = {0, 1, 8, false},      /* The highest bytes: up to half the log. */
     [INDEX(slack_us)] = {58, 100, 400 * MS, false}, /* The last doubling: no limit. */
@@ -137,7 +146,7 @@ static uint32_t setting_value(uint32_t index, uint8_t byte, const struct plan_li
     enum { LATE_COMPACTION_FROM = 208, FAST_CLIENTS_BELOW = 16, ALL_IDS_FROM = 248 };
     uint32_t value = knob_value(setting_knobs[index], byte);
     switch (index) {
-    case INDEX(nodes): return interpolate(value, limits->nodes_min, limits->nodes_max);
+    case INDEX(nodes): return plan_cluster_size(value, limits->nodes_min, limits->nodes_max);
     case INDEX(batch_max): return 1u << value;
     case INDEX(compact_after):
         if (byte < LATE_COMPACTION_FROM) return at_most(value, limits->log_max / 8);

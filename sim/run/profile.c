@@ -442,6 +442,19 @@ static void draw_corruption(uint64_t *random, struct choice_odds *odds) {
         odds->odds[labels[i]] = draw_range(random, labels[i]);
 }
 
+/* With one threshold for all nodes, a leader compacts whatever its followers have compacted, and its
+ * snapshot ends any stall that their compaction has caused. An installation that outlasts the leader's
+ * timeouts needs a follower to lag, and so few seeds have it. */
+static void draw_snapshots(uint64_t seed, enum profile profile, struct cluster_config *config) {
+    uint64_t random = seed ^ 0x736e617073u;
+    random_next(&random);
+    if (between(&random, 0, 3) == 0 && profile != PROFILE_LOAD) {
+        config->compact_late = between(&random, 1, CONFIG_OPTION_ALL);
+        config->compact_after = between(&random, 1, 2);
+    }
+    if (between(&random, 0, 7) == 0) config->install_us = scaled(&random, 30 * MS, 2000 * MS);
+}
+
 /* What a profile draws before the knobs of a plan apply. The knobs of the profile `independent`
  * replace nearly all of it. */
 static void draw_base(const struct profile_request *request, enum profile profile, uint64_t seed,
@@ -450,7 +463,9 @@ static void draw_base(const struct profile_request *request, enum profile profil
     assert(request->nodes_min >= 1 && request->nodes_min <= request->nodes_max);
     uint64_t random = seed ^ 0x70726f66696c65u; /* A stream other than that of the choices. */
     random_next(&random);
-    set_plain(request, between(&random, request->nodes_min, request->nodes_max), seed, config);
+    uint32_t fraction = between(&random, 0, PLAN_FRACTION_MAX);
+    set_plain(request, plan_cluster_size(fraction, request->nodes_min, request->nodes_max), seed,
+              config);
     set_fixed(profile, odds);
     if (profile == PROFILE_SWARM) {
         draw_swarm_odds(seed, &random, odds);
@@ -465,6 +480,9 @@ static void draw_base(const struct profile_request *request, enum profile profil
     if (profile == PROFILE_LOAD) draw_load(&random, request, config, odds);
     if (profile == PROFILE_SWARM) draw_swarm_modes(&random, config, odds);
     if (profile == PROFILE_SWARM && request->may_lack_clients) draw_no_clients(seed, config, odds);
+    if (profile == PROFILE_READS || profile == PROFILE_CHANGES)
+        odds->odds[CHOICE_REELECT] = draw_range(&random, CHOICE_REELECT);
+    draw_snapshots(seed, profile, config);
     odds->odds[CHOICE_UPGRADE] = choice_percent(20); /* Asked only if there are two builds. */
     odds->odds[CHOICE_OPTION] = choice_percent(50);
     /* The dice come last: what a seed means does not depend on who needs them. */

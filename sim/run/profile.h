@@ -49,6 +49,12 @@ struct profile_request {
     bool may_lack_clients;  /* The node is one of host.h that reports its role. */
 };
 
+/* The smallest of the usual cluster sizes of the request, for searches that cannot vary it by seed. */
+static inline uint32_t profile_usual_nodes(const struct profile_request *request) {
+    uint32_t usual = request->nodes_max < PLAN_USUAL_NODES ? request->nodes_max : PLAN_USUAL_NODES;
+    return request->nodes_min > usual ? request->nodes_min : usual;
+}
+
 /* Draws the plan that a seed stands for. REQUIRES: nodes_min <= nodes_max. */
 void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan);
 /* Computes the configuration, which is valid (config.h), and the probabilities of a plan. The plan's

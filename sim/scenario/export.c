@@ -11,6 +11,7 @@
 #include "command.h"
 #include "node_pair.h"
 #include "packet_type.h"
+#include "replies.h"
 #include "scenario_parse.h"
 #include "setting.h"
 #include "violation.h"
@@ -63,7 +64,7 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
         "election-timeout", "heartbeat",   "pre-vote", "check-quorum", "lease",
         "batch-max",        "window",      "snapshot", "chunk",        "reserve",
         "node-seed",        "links",       "disk",     "observe",      "command-size",
-        "strict-names",     "file-errors", "ids",      "voters-min"};
+        "strict-names",     "file-errors", "ids",      "voters-min", "install-time"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
 }
@@ -238,7 +239,7 @@ static void move_to_head(struct scenario *s, size_t first) {
 static void add_calm_settings(struct scenario *s, const struct cluster_config *config) {
     enum { TWO_THIRDS_US = 2000000 / 3 }; /* As in setup.c. */
     static const char *const names[] = {"latency", "sync-time", "compact-after", "retry",
-                                        "liveness-load"};
+                                        "liveness-load", "compact-late", "wall-jump"};
     size_t first = s->statement_count;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     uint32_t rate = config->client_us == 0 ? 0 : TWO_THIRDS_US / config->client_us;
@@ -264,8 +265,9 @@ static void end_with_calm(struct recorder *r, const struct cluster *c) {
     add_calm_settings(s, &r->config);
 }
 
-/* Only the check `transfer` also judges the nodes apart from the goals of that phase. */
+/* The checks `contract` and `transfer` also apply apart from the goals of that phase. */
 static bool is_goal(const struct cluster *c, int check) {
+    if (check == CHECK_CONTRACT) return replies_cause_stall(c);
     if (check == CHECK_TRANSFER) return c->goal.stage == GOAL_HANDOVER;
     return check == CHECK_STABILITY || check == CHECK_PROGRESS || check == CHECK_READ_COMPLETION;
 }
@@ -290,7 +292,9 @@ static bool needs_dice(const struct cluster *c, int check) {
 /* A hosted node may compact by itself, even in manual mode. */
 static void add_host_settings(struct recorder *r, const struct cluster *c) {
     size_t first = r->scenario->statement_count;
-    if (c->impl->host != NULL) add_setting(r->scenario, &r->config, "compact-after");
+    if (c->impl->host == NULL) return;
+    add_setting(r->scenario, &r->config, "compact-after");
+    add_setting(r->scenario, &r->config, "compact-late");
     move_to_head(r->scenario, first);
 }
 

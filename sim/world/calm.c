@@ -244,7 +244,7 @@ static bool has_converged(const struct cluster *c, node_id id, const struct node
     uint64_t commit = cluster_final_commit(c, leader);
     if (v->is_recovering && cluster_has_new_entry(c, leader)) return false;
     return p->is_alive && v->term == leader->term && has_log(c, v, leader) && v->commit == commit &&
-           (p->applied == commit || cluster_is_reported(c));
+           cluster_has_applied(c, id, commit);
 }
 
 /* A node that reports its commands may skip other entries, so states are compared, not indexes. Below

@@ -239,6 +239,7 @@ static void finish(struct cluster *c, struct client *client, const struct fact *
 static void hear_answer(struct cluster *c, const struct fact *fact) {
     uint64_t command = fact->u.applied.entry.command;
     uint32_t number = client_of(command);
+    if (fact->u.applied.is_misdirected) return;
     if (fact->u.applied.verdict != NODE_EXPIRED) cluster_note(c, SOMETIMES_ACKNOWLEDGED);
     c->answerer = fact->node;
     if (number > CONFIG_CLIENTS_MAX) return; /* A node made it up. */

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "command.h"
 #include "instance.h"
 
 #define ACTION_ROW(type, words, ...) {.text = (words), .operand = OPERAND_##__VA_ARGS__},
@@ -50,6 +51,10 @@ node_set cluster_live_members(const struct cluster *c) {
 
 uint64_t cluster_progress(const struct cluster *c, node_id id) {
     return c->level >= LEVEL_LOG ? cluster_view(c, id)->commit : c->processes[id].applied;
+}
+
+bool cluster_may_drop_command(const struct cluster *c, uint64_t command) {
+    return (c->impl->supports & NODE_HAS_SESSIONS) != 0 && client_of(command) != 0;
 }
 
 uint32_t cluster_backlog(const struct cluster *c, node_id id) {

@@ -84,6 +84,7 @@ struct fact {
             uint64_t index;
             enum node_verdict verdict;
             struct node_entry entry;
+            bool is_misdirected; /* FACT_ANSWER: the reply does not reach the client (replies.h). */
         } applied;
         struct {
             uint64_t handle, index;
@@ -98,6 +99,7 @@ struct step_record {
     node_id node; /* The node that the step is about; 0: none, or all nodes start. */
     const struct node_effects *effects; /* FACT_STEP: the effects of the step. */
     const struct node_view *before;     /* FACT_STEP: the node before the step. */
+    enum node_event_type event;         /* FACT_STEP: what the node has got. */
     node_id source;                     /* FACT_STEP: the sender of the packet; 0: no packet. */
     const struct promise *received;     /* The promise of that packet; NULL: none. */
     uint64_t led_term, answered_term;   /* As in that packet; undefined without one. */
@@ -132,9 +134,11 @@ static inline node_id event_node(struct event event) { return (node_id)event.key
 struct process {
     bool is_alive, is_syncing, is_compacting;
     bool has_memory; /* The memory of an incarnation is given back when the next one starts. */
+    bool has_led;    /* This incarnation has been a leader. */
     bool has_more;   /* It has asked for a step on NODE_CONTINUE. */
     enum node_timer timer; /* The timer that was set last. */
     uint64_t timer_us;     /* Its length, if the node chose it; else 0. */
+    uint64_t timer_at_us;  /* When it is due, on the cluster's clock. It is not in checkpoints. */
     uint32_t crash_before; /* The node crashes before this effect of its next step, from 1; 0: no
                                  crash. */
     uint32_t torn;   /* The pending writes that a crash tears: bit i stands for the oldest but i. */
@@ -238,6 +242,18 @@ enum {
     CLUSTER_PLACE_MACHINE /* The state machine of the node is called. */
 };
 
+/* A request to a hosted node, and the nodes that have received it (replies.h). */
+struct request_record {
+    uint64_t operation;
+    node_set nodes;
+};
+enum { CLUSTER_REQUESTS_MAX = 1024 };
+
+struct misdirected_reply {
+    node_id node, asked; /* 0: there is none. */
+    uint64_t at_us;
+};
+
 enum { CLUSTER_FATES_MAX = 2 * NETWORK_PACKETS_MAX + 1 };
 
 struct cluster {
@@ -276,6 +292,9 @@ struct cluster {
      * the last membership change that was not refused at once, as a joint configuration. */
     uint64_t unreported_commit, unreported_term, commit_max;
     struct node_members committed_members, requested_members;
+    /* If nodes report their logs: the last committed command that every member must apply. */
+    uint64_t command_index;
+    struct misdirected_reply misdirected_reply; /* The last one. */
     struct probes *probes; /* A cache, which even a const cluster may fill (probe.h). */
     struct goal goal;
     struct client clients[CONFIG_CLIENTS_MAX + 1];
@@ -316,6 +335,7 @@ struct cluster {
     int64_t wall_ahead_us[NODE_MAX + 1];
     /* How its last crash hit the files of each node's state machine. They are not in checkpoints. */
     struct directory_crash store_crashes[NODE_MAX + 1];
+    struct request_record requests[CLUSTER_REQUESTS_MAX];
     /* The limit of each node's log; impl->log_max is the smallest one. */
     uint32_t log_max[NODE_MAX + 1];
     size_t stride;
@@ -442,8 +462,18 @@ static inline node_set cluster_electors(const struct cluster *c) {
         if (c->disks[id].is_recovering) set &= ~node_bit(id);
     return set;
 }
+/* True if the command may belong to a session, so that a node may drop it as a repeated or expired one. */
+bool cluster_may_drop_command(const struct cluster *c, uint64_t command);
 /* True if the checks cannot see the writes of the nodes, and have only their reports and probes. */
 static inline bool cluster_is_reported(const struct cluster *c) { return c->level < LEVEL_NODE_H; }
+
+/* True if the node's state machine has reached the commit index. A node that reports applies only
+ * commands. */
+static inline bool cluster_has_applied(const struct cluster *c, node_id id, uint64_t commit) {
+    uint64_t applied = c->processes[id].applied;
+    if (!cluster_is_reported(c)) return applied == commit;
+    return applied >= c->command_index || commit < c->command_index;
+}
 
 enum quorum { QUORUM_ELECTION, QUORUM_COMMIT };
 /* A majority of these voters, unless a hosted node declares another size. */

@@ -208,7 +208,7 @@ void fault_skew_wall(struct cluster *c, node_id id) {
 }
 
 /* As with other faults, half of the jumps hit the leader. */
-static void move_wall(struct cluster *c) {
+void fault_move_wall(struct cluster *c) {
     enum { TICKS_PER_JUMP = 2 };
     if (c->config.wall_jump_us == 0) return;
     uint64_t random = wall_random(c, 0);
@@ -354,7 +354,7 @@ static void repeat_read(struct cluster *c) {
 
 void fault_tick(struct cluster *c) {
     assert(!c->is_calm);
-    move_wall(c);
+    fault_move_wall(c);
     heal(c);
     partition(c);
     pause(c);

@@ -27,5 +27,7 @@ bool fault_sync(struct cluster *c, node_id id);
 void fault_schedule(struct cluster *c, node_id id);
 /* With the setting wall-jump: makes the node's wall clock differ at the start of a run. */
 void fault_skew_wall(struct cluster *c, node_id id);
+/* Lets the wall clock of one node jump, at half of the calls. */
+void fault_move_wall(struct cluster *c);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "calm.h"
 #include "command.h"
+#include "fault.h"
 #include "perform.h"
 #include "schedule.h"
 
@@ -107,6 +108,7 @@ static void begin_stay(struct cluster *c) {
     }
     g->stage = GOAL_STAY;
     g->due_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
+    if (c->config.wall_jump_us != 0) schedule_again(c, 0, EVENT_FAULT, 0);
     if (!has_reads(c)) return;
     struct node_members m;
     c->impl->members(cluster_node_const(c, g->leader), &m);
@@ -232,6 +234,13 @@ static void ask_for_read(struct cluster *c) {
     if (g->stage == GOAL_SETTLE) g->read = read.u.request.command;
     if (g->unread != 0) schedule_event(c, 0, EVENT_OPERATOR, c->config.latency_us_max);
     action_perform(c, &read);
+}
+
+/* Raft measures time only with monotonic clocks, so a jump of a wall clock must not depose a leader. */
+void goal_tick(struct cluster *c) {
+    if (c->goal.stage != GOAL_STAY) return;
+    fault_move_wall(c);
+    schedule_event(c, 0, EVENT_FAULT, c->config.heartbeat_us);
 }
 
 void goal_occasion(struct cluster *c) {

@@ -14,5 +14,7 @@ void goal_attend(struct cluster *c);
 /* The operator's part in the goals: shuts down removed nodes once the core has settled, and later
  * asks the leader to hand over as soon as the target has all entries. */
 void goal_occasion(struct cluster *c);
+/* Handles EVENT_FAULT in the liveness phase: wall clocks jump while the leader must stay. */
+void goal_tick(struct cluster *c);
 
 #endif

@@ -12,15 +12,21 @@
 #include "hash.h"
 #include "instance.h"
 #include "machine.h"
+#include "replies.h"
 #include "schedule.h"
 #include "transport.h"
 #include "writes.h"
 
 /* ---- the calls of one step ---- */
 
+/* A node that starts is not blocked, because its downtime already includes that. */
+static bool has_slow_restore(const struct cluster *c, node_id id) {
+    return c->config.install_us != 0 && c->processes[id].has_started;
+}
+
 /* Returns the end of the calls that one step carries out. Log lines do not count, because a traced
  * run must take the same steps. */
-static uint32_t find_end(const struct instance *in) {
+static uint32_t find_end(const struct instance *in, bool is_restore_slow) {
     enum { STEP_CALLS_MAX = NODE_LOG_MAX }; /* Their facts fit into a step record. */
     uint32_t end = in->next, calls = 0, packets = 0, replies = 0;
     while (end < in->calls.count) {
@@ -32,6 +38,7 @@ static uint32_t find_end(const struct instance *in) {
             break;
         end++;
         if (call->type == CALL_SYNC && call->u.sync.is_blocking) break;
+        if (call->type == CALL_RESTORE && is_restore_slow) break;
     }
     return end;
 }
@@ -95,12 +102,24 @@ static void note_commit(struct cluster *c, const struct status *r) {
     c->commit_max = v->commit;
 }
 
+/* Keeps c->command_index. `from` is the node's commit index before its event. */
+static void note_commands(struct cluster *c, const struct status *r, uint64_t from) {
+    if (from < r->view.snapshot.index) from = r->view.snapshot.index;
+    if (from < c->command_index) from = c->command_index;
+    for (uint64_t i = from + 1; i <= r->view.commit && i <= r->view.last; i++) {
+        const struct node_entry *e = status_entry(r, i);
+        if (e->type == NODE_COMMAND && !cluster_may_drop_command(c, e->command))
+            c->command_index = i;
+    }
+}
+
 static void show_view(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct status *r = &in->status;
     if (!instance_report(in)) return;
     c->effects.save_from = r->changed_from;
     c->effects.save_snapshot = r->view.snapshot.index != p->view.snapshot.index;
+    if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
     p->view = r->view;
     p->is_behind = false;
     if (r->view.term > c->term_max) c->term_max = r->view.term;
@@ -188,13 +207,16 @@ static void restore_snapshot(struct cluster *c, node_id id, const struct call *c
     fact->u.restore.is_whole = call->u.restore.is_whole;
     c->effects.apply_snapshot = true;
     if (p->has_started) cluster_note(c, SOMETIMES_SNAPSHOT_INSTALLED);
+    /* The stages after convergence have deadlines of a few election timeouts. */
+    if (has_slow_restore(c, id) && !c->is_manual && !c->goal.has_settled)
+        p->resume_us = c->clock_us + c->config.install_us;
 }
 
 static void end_read(struct cluster *c, node_id id, uint64_t handle, enum host_outcome outcome) {
     struct node_read read = {.handle = handle,
                              .is_served = outcome == HOST_OK || outcome == HOST_BY_LEASE,
                              .is_lease = outcome == HOST_BY_LEASE};
-    c->effects.reads[c->effects.read_count++] = read;
+    if (replies_reach_client(c, id, handle)) c->effects.reads[c->effects.read_count++] = read;
     machine_end_read(c, id, &read);
 }
 
@@ -231,6 +253,7 @@ static void reply(struct cluster *c, node_id id, const struct call *call,
     fact->u.applied.entry =
         (struct node_entry){.type = type == REQUEST_SESSION ? NODE_SESSION : NODE_COMMAND};
     fact->u.applied.entry.command = operation;
+    fact->u.applied.is_misdirected = !replies_reach_client(c, id, operation);
     c->effects.answer_from = c->effects.apply_from;
 }
 
@@ -377,7 +400,7 @@ static bool abandons_start(const struct process *p, const struct instance *in) {
 bool hosted_step(struct cluster *c, node_id id, const struct node_event *event, bool was_busy) {
     struct instance *in = c->disks[id].instance;
     bool may_run = in->is_in_event && in->awaited == 0;
-    uint32_t first = in->next, end = may_run ? find_end(in) : first;
+    uint32_t first = in->next, end = may_run ? find_end(in, has_slow_restore(c, id)) : first;
     uint32_t stop = find_crash(&c->processes[id], in, end);
     bool is_whole = stop == end;
     node_effects_begin(&c->effects);

@@ -2,6 +2,7 @@
 #include "machine.h"
 
 #include "hash.h"
+#include "node_options.h"
 #include "node_pair.h"
 #include "schedule.h"
 
@@ -58,13 +59,6 @@ struct node_event machine_end_snapshot(struct cluster *c, node_id id) {
     return event;
 }
 
-/* The applied entries in the log before a snapshot is taken. At half of its log a server takes one at
- * the latest: a full log accepts no commands. */
-static uint64_t entries_kept(const struct cluster *c) {
-    uint32_t half = c->impl->log_max / 2;
-    return c->config.compact_after < half ? c->config.compact_after : half;
-}
-
 /* The event offers the node a snapshot. It has all that was applied until then or, if writing it
  * takes time, all that is applied now: commands go on meanwhile. The node may compact its log, or
  * ignore the offer while the entries are not durable; then the next sync repeats it. */
@@ -72,14 +66,13 @@ void machine_compact_if_due(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];
     const struct host_impl *host = c->impl->host;
     uint64_t base = host != NULL ? p->compacted : cluster_view(c, id)->snapshot.index;
-    if (p->is_compacting || p->applied < base + entries_kept(c)) return;
+    if (p->is_compacting || p->applied < base + node_options_compact_after(c, id)) return;
     if (host != NULL && (host->compact == NULL || !(host->capabilities & HOST_SNAPSHOTS))) return;
     p->compacted = p->applied;
-    uint32_t write_us = 0; /* A hosted node takes the snapshot itself, when it gets the offer. */
-    if (host == NULL) write_us = choice_take(c->choices, CHOICE_SNAPSHOT_TIME, id, SNAPSHOT_US_MAX);
+    uint32_t write_us = choice_take(c->choices, CHOICE_SNAPSHOT_TIME, id, SNAPSHOT_US_MAX);
     p->is_compacting = true;
     schedule_event(c, id, EVENT_COMPACT, write_us);
-    if (write_us == 0) return;
+    if (write_us == 0 || host != NULL) return; /* A hosted node begins when it gets the offer. */
     machine_begin_snapshot(c, id);
     if (c->observer != NULL)
         cluster_add_fate(c, (struct action){.type = ACTION_SNAPSHOT_BEGIN, .node = id}, NULL);
@@ -117,6 +110,7 @@ static const struct fact *note_entry(struct cluster *c, enum fact_type type, nod
                                      uint64_t index) {
     struct fact *fact = record_add(c, type, id);
     fact->u.applied.index = index;
+    fact->u.applied.is_misdirected = false;
     fact->u.applied.verdict = c->impl->verdict(cluster_node(c, id), index);
     fact->u.applied.entry = c->impl->entry(cluster_node(c, id), index);
     return fact;

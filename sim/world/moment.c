@@ -170,6 +170,39 @@ static void attend_election(struct cluster *c, node_id id) {
     }
 }
 
+/* Makes the timers of all other nodes late, so that they are due only after `due_us`. */
+static void delay_other_timers(struct cluster *c, node_id id, uint64_t due_us) {
+    for (uint32_t i = c->queue.count; i-- > 0;) {
+        struct event event = queue_at(&c->queue, i);
+        if (event_type(event) != EVENT_TIMER || event_node(event) == id) continue;
+        if (event.due_us < due_us)
+            schedule_again(c, event_node(event), EVENT_TIMER, due_us - c->clock_us);
+    }
+}
+
+/* What a leader knows of its peers is wrong in a later term if its log was truncated in between. That
+ * shows only if it leads again before its log has regained its length, which takes two steps:
+ *   1. When its successor is elected, the link between the two is healed. The followers that the old
+ *      leader still reaches keep the entries that it is about to lose.
+ *   2. When its log is truncated, the successor is isolated and all other links are healed. No other
+ *      node times out until the old leader has had an election timeout and a round trip. */
+static void attend_successor(struct cluster *c, node_id id) {
+    node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(id));
+    if (old == 0 || choice_take(c->choices, CHOICE_REELECT, old, 2) == 0) return;
+    action_perform(c, &(struct action){.type = ACTION_JOIN, .source = id, .node = old});
+}
+
+static void attend_truncation(struct cluster *c, node_id id) {
+    const struct process *p = &c->processes[id];
+    if (!p->has_led || p->view.last >= c->record.before->last) return;
+    node_id successor = cluster_leader(c, cluster_ids(c));
+    if (successor == 0 || choice_take(c->choices, CHOICE_REELECT, id, 2) == 0) return;
+    cluster_note(c, SOMETIMES_REELECT);
+    action_perform(c, &(struct action){.type = ACTION_HEAL});
+    fault_isolate(c, successor);
+    delay_other_timers(c, id, c->clock_us + c->config.election_us_max + c->config.heartbeat_us);
+}
+
 /* The reply to a packet of an earlier term must not confirm a read. A late packet arrives only once,
  * and seldom in the round of heartbeats that has its number. Copies of it arrive in many rounds. */
 static void echo_old_packets(struct cluster *c, node_id id) {
@@ -205,6 +238,7 @@ void moment_attend(struct cluster *c, enum event_type type) {
         if (type == EVENT_TIMER && c->config.lease_us > 0) attend_election(c, id);
         if (c->record.facts[0].type == FACT_READ) attend_read(c, id);
     }
+    if (c->level >= LEVEL_LOG) attend_truncation(c, id);
     if (c->effects.save_snapshot) attend_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);
@@ -220,6 +254,7 @@ void moment_attend(struct cluster *c, enum event_type type) {
         cluster_note(c, SOMETIMES_RUSH);
         client_rush(c, id);
     }
+    if (moment == MOMENT_OFFICE && c->level >= LEVEL_LOG) attend_successor(c, id);
     bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;
     if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) hasten_packets(c, id);
     uint32_t hurt = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, HURT_COUNT);

@@ -93,7 +93,7 @@ void needs_apply(const struct node_impl *impl, struct cluster_config *config) {
     if (needs_pre_vote(impl) || (needs_equal_pre_vote(impl) && config->pre_vote != 0))
         config->pre_vote = CONFIG_OPTION_ALL;
     if (!(impl->supports & NODE_HAS_FORMAT)) config->disk = DISK_RECORDS;
-    if (impl->host == NULL) config->file_errors = config->file_corruption = 0;
+    if (impl->host == NULL) config->file_errors = config->file_corruption = config->install_us = 0;
     if (has_own_timeouts(impl)) set_timeouts(impl->host, config);
     if (impl->host != NULL && !(impl->supports & NODE_HAS_CHANGES))
         config->spares = config->reserve = 0;

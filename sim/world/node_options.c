@@ -38,6 +38,14 @@ struct node_config node_options(const struct cluster *c, node_id id) {
     };
 }
 
+/* A server takes a snapshot at half of its log at the latest, because a full log accepts no commands. */
+uint32_t node_options_compact_after(const struct cluster *c, node_id id) {
+    enum { LATE_MAX = 128 };
+    uint32_t half = c->impl->log_max / 2, threshold = c->config.compact_after;
+    if ((c->config.compact_late >> id % 8 & 1) && threshold < LATE_MAX) threshold = LATE_MAX;
+    return threshold < half ? threshold : half;
+}
+
 static uint32_t at_least(uint32_t value, uint32_t least) { return value > least ? value : least; }
 
 /* The files of a hosted node do not distinguish its incarnations, so their number does. */
@@ -60,7 +68,7 @@ void node_options_set_instance(const struct cluster *c, const struct node_config
         .batch_max = options->batch_max,
         .window = options->window,
         .chunk_max = options->chunk_max,
-        .compact_after = config->compact_after,
+        .compact_after = node_options_compact_after(c, options->self),
         .pre_vote = options->pre_vote,
         .check_quorum = options->check_quorum,
         .is_tracing = c->observer != NULL || c->is_scripted,

@@ -97,6 +97,7 @@
     ROW(ECHO, "old packet duplicated during a read")                                               \
     ROW(HASTENED, "late packet at a new leader")                                                   \
     ROW(RUSH, "clients rush to a new leader")                                                      \
+    ROW(REELECT, "deposed leader times out first")                                                 \
     ROW(IDLE, "liveness phase without clients")                                                    \
     ROW(CORE_PART, "calm with nodes outside the core")                                             \
     ROW(OUTSIDE_LINKED, "calm with a node on one link")                                            \
