@@ -138,6 +138,8 @@ MESSAGE(CONTRACT, HOST_NO_SYNCED, "host-no-synced", \
     "{node} called sync_async(), but has no function synced()") \
 MESSAGE(CONTRACT, HOST_NO_NODE, "host-no-node", \
     "start() returned no node for {node}") \
+MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", \
+    "no client gets a reply: {node} replied to a request that only {target} had received, but does not declare HOST_FORWARDS") \
 \
 CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, ROLE, "paper/figure-3-election-safety.scn", \
     "each term has at most one leader, which a quorum elected") \
@@ -199,6 +201,8 @@ MESSAGE(STATE_MACHINE_SAFETY, APPLY_SKIPPED, "skipped-command", \
     "{node} applied index {index} after {previous}, and skipped the command at index {last}") \
 MESSAGE(STATE_MACHINE_SAFETY, RESTORE_WRONG, "restored-wrong-state", \
     "{node} restored a snapshot for index {index} that does not hold the commands up to there") \
+MESSAGE(STATE_MACHINE_SAFETY, COMMAND_NOT_APPLIED, "committed-command-not-applied", \
+    "{node} has passed index {index} without applying the command that is committed there") \
 \
 CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, LOG, "commit/old-term-waits.scn", \
     "a leader commits an entry only if it is of the current term and durable on a quorum") \
@@ -415,6 +419,10 @@ MESSAGE(PROGRESS, STORM, "message-storm", \
     "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})") \
 MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", \
     "at {time_us}, long after the last fault, the cluster is still waiting for {waiting_for}") \
+MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", \
+    "leader {node} of term {term} declares prompt replication, but {target} has waited for {count} heartbeats on an idle link, and still lacks entry {index}") \
+MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", \
+    "leader {node} has appended {count} entries in term {term}, for only {value} requests") \
 \
 CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, LOG, "read/read-index-partition.scn", \
     "a read without a lease needs a round trip to a quorum that began after the read") \
@@ -451,7 +459,17 @@ CHECK(PANIC, "panic", "host.h", CLIENT, CALLS, NULL, \
 MESSAGE(PANIC, PANICKED, "panicked", \
     "{node} panicked with {kind}: {reason}") \
 MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", \
-    "{node} would panic after a power loss, with {kind}: {reason}")
+    "{node} would panic after a power loss, with {kind}: {reason}") \
+\
+CHECK(CHECK_QUORUM, "check-quorum", "D 6.2", INTERNAL, ROLE, NULL, \
+    "a leader with check-quorum steps down if it hears from no quorum") \
+MESSAGE(CHECK_QUORUM, LEADS_WITHOUT_QUORUM, "leads-without-quorum", \
+    "{node} still leads term {term} with check-quorum, although it has had contact with only {count} of {size} {group} for more than {time_us}") \
+\
+CHECK(LOG_RETENTION, "log-retention", "5.3", INTERNAL, LOG, "replication/divergence.scn", \
+    "a node never deletes an entry that was committed in its term or an earlier one") \
+MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", \
+    "{node} deleted entry {index}, which was committed in term {commit_term}; its log now ends at index {last}")
 /* clang-format on */
 
 #endif

@@ -5,14 +5,10 @@
 
 #include "hash.h"
 
-static struct chain_entry *entry_at(struct chain *chain, uint64_t index) {
-    return &chain->entries[index % TREE_INDEXES_MAX];
-}
-
 void chain_reset(struct chain *chain) {
     chain->last = 0;
-    chain->applied = 0;
-    *entry_at(chain, 0) = (struct chain_entry){.record = TREE_ROOT};
+    chain->applied = chain->compared = 0;
+    *chain_edit(chain, 0) = (struct chain_entry){.record = TREE_ROOT};
 }
 
 /* A stale leader may commit an entry late that a leader of a later term has committed before it:
@@ -21,14 +17,15 @@ void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t in
                   uint64_t term) {
     assert(shadow_holds(log, index));
     if (index <= chain->last) {
-        struct chain_entry *e = entry_at(chain, index);
+        struct chain_entry *e = chain_edit(chain, index);
         if (e->term > term) e->term = term;
         return;
     }
     if (!chain_is_held(chain, log, chain->last)) return;
     for (uint64_t i = chain->last + 1; i <= index; i++) {
-        entry_at(chain, i)->record = shadow_at(log, i);
-        entry_at(chain, i)->term = term;
+        chain_edit(chain, i)->record = shadow_at(log, i);
+        chain_edit(chain, i)->term = term;
+        chain_edit(chain, i)->is_acknowledged = false;
     }
     chain->last = index;
 }
@@ -36,15 +33,20 @@ void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t in
 void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_verdict verdict) {
     bool is_executed = entry->type == NODE_COMMAND && verdict == NODE_EXECUTED;
     const struct chain_entry *before = chain_at(chain, chain->applied);
-    struct chain_entry *e = entry_at(chain, ++chain->applied);
+    struct chain_entry *e = chain_edit(chain, ++chain->applied);
     e->verdict = (uint8_t)verdict;
+    e->is_skipped = false;
     e->state = is_executed ? hash_apply(before->state, entry->term, entry->command) : before->state;
     e->command = is_executed ? entry->command : 0;
     e->executed_at = is_executed ? chain->applied : before->executed_at;
 }
 
-void chain_skip(struct chain *chain, uint64_t index) {
-    while (chain->applied < index) chain_apply(chain, &(struct node_entry){0}, NODE_EXPIRED);
+void chain_skip(struct chain *chain, node_id id, uint64_t index) {
+    while (chain->applied < index) {
+        chain_apply(chain, &(struct node_entry){0}, NODE_EXPIRED);
+        chain_edit(chain, chain->applied)->applier = id;
+        chain_edit(chain, chain->applied)->is_skipped = true;
+    }
 }
 
 uint64_t chain_committed_before(const struct chain *chain, uint64_t base, uint64_t term) {

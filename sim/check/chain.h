@@ -12,6 +12,10 @@
 struct chain_entry {
     tree_id record;
     uint8_t verdict; /* Up to `applied`: enum node_verdict, as the first node to apply it said. */
+    node_id applier; /* Up to `applied`, if nodes report: the first one to apply or to skip it. */
+    bool is_skipped; /* Likewise: that node has skipped it. */
+    /* Between `applied` and `last`: a node that reports has acknowledged the entry's command. */
+    bool is_acknowledged;
     uint64_t term;   /* The lowest term in which this entry, or a later one, was committed. */
     uint64_t state;  /* Up to `applied`: the state machine after it. */
     /* Up to `applied`: the command that was executed here, or 0, and the last index up to here that
@@ -22,10 +26,15 @@ struct chain_entry {
 struct chain {
     uint64_t last;    /* The highest index that a leader has committed. */
     uint64_t applied; /* The highest index that a state machine has applied. */
+    uint64_t compared; /* If nodes report: what was applied up to here is what was committed. */
     struct chain_entry entries[TREE_INDEXES_MAX]; /* By index modulo TREE_INDEXES_MAX. */
 };
 
 static inline const struct chain_entry *chain_at(const struct chain *chain, uint64_t index) {
+    return &chain->entries[index % TREE_INDEXES_MAX];
+}
+
+static inline struct chain_entry *chain_edit(struct chain *chain, uint64_t index) {
     return &chain->entries[index % TREE_INDEXES_MAX];
 }
 
@@ -50,8 +59,8 @@ void chain_reset(struct chain *chain);
 void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t index, uint64_t term);
 /* The entry after `applied` is applied for the first time. */
 void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_verdict verdict);
-/* Nothing is executed up to `index`, if that is above `applied`. */
-void chain_skip(struct chain *chain, uint64_t index);
+/* The node executes nothing up to `index`, if that is above `applied`. */
+void chain_skip(struct chain *chain, node_id id, uint64_t index);
 /* The highest index, down to `base`, that was committed in a term below `term`. */
 uint64_t chain_committed_before(const struct chain *chain, uint64_t base, uint64_t term);
 

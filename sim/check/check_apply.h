@@ -14,5 +14,9 @@ void check_apply_snapshot(struct checks *k, const struct observation *o);
 uint64_t check_apply_answer(struct checks *k, const struct observation *o);
 /* The state machine of a node that reports has become `state`, which should be that of `index`. */
 void check_apply_state(struct checks *k, node_id id, uint64_t index, uint64_t state);
+/* Compares what nodes that report have applied or skipped with what is committed at those indexes. */
+void check_apply_committed(struct checks *k);
+/* Called after each step of a node that has a rollback. */
+void check_apply_rollback(struct checks *k, const struct observation *o);
 
 #endif

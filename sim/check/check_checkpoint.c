@@ -205,6 +205,7 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
     n->is_wiped = flags & 2;
     n->is_recovering = flags & 4;
     n->damaged_in = flags & 8 ? bytes_get(r, NODE_BYTES_MAX) : 0;
+    n->contact.term = 0;
     load_prevote(&n->prevote, r);
     n->promised_term = bytes_get(r, NODE_BYTES_MAX);
     n->promised_candidate = (node_id)bytes_get(r, NODE_MAX);

@@ -34,6 +34,21 @@ static bool is_committed(const struct checks *k, const struct log_shadow *log, u
     return index <= k->chain.last && chain_is_held(&k->chain, log, index);
 }
 
+static bool changes_voters(const struct checks *k, const struct log_shadow *log, uint64_t index) {
+    const struct node_members *now = &record_of(k, shadow_at(log, index))->members;
+    const struct node_members *before = &record_of(k, shadow_at(log, index - 1))->members;
+    return now->voters != before->voters || now->outgoing != before->outgoing;
+}
+
+/* A change of the learners alters no quorum, so it may overlap with any other change. Returns the last
+ * configuration up to the one at `past` that may have changed the voters. */
+static uint64_t last_change_of_voters(const struct checks *k, const struct log_shadow *log,
+                                      uint64_t past) {
+    while (past > log->base && !changes_voters(k, log, past))
+        past = record_of(k, shadow_at(log, past - 1))->members_index;
+    return past;
+}
+
 /* The node has appended the configuration at `index`; the one before it is at `past`. A hosted leader
  * may commit one and append the next in a single event, and crash before its view shows either. */
 static void check_change(struct checks *k, const struct observation *o, uint64_t index,
@@ -42,10 +57,12 @@ static void check_change(struct checks *k, const struct observation *o, uint64_t
     const struct log_shadow *log = &k->nodes[id].memory;
     const struct tree_record *now = record_of(k, shadow_at(log, index));
     const struct tree_record *before = record_of(k, shadow_at(log, index - 1));
-    bool is_unseen = past > k->chain.last && past <= o->cluster->unreported_commit;
-    if (!is_committed(k, log, past) && !is_unseen)
+    if (!changes_voters(k, log, index)) return;
+    uint64_t pending = last_change_of_voters(k, log, past);
+    bool is_unseen = pending > k->chain.last && pending <= o->cluster->unreported_commit;
+    if (!is_committed(k, log, pending) && !is_unseen)
         check_fail(&k->found, MESSAGE_CONCURRENT_CHANGE, .node = id, .index = index,
-                   .previous = past);
+                   .previous = pending);
     if (!quorums_meet(&before->members, &now->members))
         check_fail(&k->found, MESSAGE_DISJOINT_QUORUMS, .node = id, .previous = past,
                    .index = index);

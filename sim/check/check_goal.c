@@ -3,6 +3,7 @@
 #include "check_goal.h"
 
 #include "describe.h"
+#include "replies.h"
 
 /* The node follows, or is, the leader on which the core has settled. */
 static bool is_undisturbed(const struct goal *g, const struct node_view *v, node_id id) {
@@ -152,7 +153,10 @@ static void check_converged(struct checks *k, const struct cluster *c) {
 void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events) {
     bool is_transfer = c->goal.stage == GOAL_HANDOVER;
     const char *limit = is_transfer ? NULL : full_log(c);
-    if (limit != NULL) k->found.undecided = limit;
+    if (replies_cause_stall(c))
+        check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE, .node = c->misdirected_reply.node,
+                   .target = c->misdirected_reply.asked);
+    else if (limit != NULL) k->found.undecided = limit;
     else if (storm_events != 0 && !(is_transfer && c->goal.is_asked))
         check_fail(&k->found, MESSAGE_STORM, .events = storm_events, .time_us = c->clock_us,
                    .waiting_for = describe_waiting_for(c));

@@ -170,6 +170,28 @@ static void follow_base(struct checks *k, const struct observation *o) {
     log->base_record = record;
 }
 
+static bool is_held_elsewhere(const struct checks *k, node_id id, tree_id record) {
+    uint64_t index = record_of(k, record)->index;
+    if (index <= k->chain.last) return true;
+    for (node_id other = 1; other <= k->node_count; other++) {
+        const struct log_shadow *log = &k->nodes[other].memory;
+        if (other != id && shadow_holds(log, index) && shadow_at(log, index) == record) return true;
+    }
+    return false;
+}
+
+/* A leader that has lost entries of its term in a crash may append others in their place, if it leads
+ * that term again. No log differs from another one unless a peer has the lost entries. If they are
+ * still in flight, they get new records when they arrive, which conflict with the leader's. */
+static void forget_lost_entries(struct checks *k, const struct observation *o) {
+    uint64_t index = o->changed_from, term = o->after->term;
+    if (o->after->role != NODE_LEADER || index > o->after->last || index > k->tree.top) return;
+    if (index <= k->tree.base || o->cluster->processes[o->node].start_count == 1) return;
+    if (observed_entry(o, index).term != term || index <= o->before->last) return;
+    tree_id lost = tree_find_term(&k->tree, index, term);
+    if (lost != 0 && !is_held_elsewhere(k, o->node, lost)) tree_retract(&k->tree, index - 1, term);
+}
+
 void check_log_report(struct checks *k, struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     struct log_shadow *log = &k->nodes[o->node].memory;
@@ -185,7 +207,9 @@ void check_log_report(struct checks *k, struct observation *o) {
     o->changed_from = same < log->last || same < after->last ? same + 1 : 0;
     if (before->role == NODE_LEADER && after->role == NODE_LEADER && before->term == after->term)
         check_append_only(k, o);
-    if (o->changed_from != 0) append_entries(k, o);
+    if (o->changed_from == 0) return;
+    forget_lost_entries(k, o);
+    append_entries(k, o);
 }
 
 /* ---- starts and comparisons ---- */

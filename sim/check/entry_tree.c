@@ -37,6 +37,7 @@ static struct tree_record make_record(const struct entry_tree *t, tree_id parent
         .index = p->index + 1,
         .term = entry->term,
         .body = tree_body(entry),
+        .command = entry->type == NODE_COMMAND ? entry->command : 0,
         .members_index = is_change ? p->index + 1 : p->members_index,
         .members = is_change ? entry->members : p->members,
         .parent = parent,
@@ -62,6 +63,12 @@ tree_id tree_add(struct entry_tree *t, tree_id parent, const struct node_entry *
     t->records[id].next = *first;
     *first = id;
     if (t->top < index) t->top = index;
+    return id;
+}
+
+tree_id tree_find_term(const struct entry_tree *t, uint64_t index, uint64_t term) {
+    tree_id id = t->first[index % TREE_INDEXES_MAX];
+    while (id != 0 && t->records[id].term != term) id = t->records[id].next;
     return id;
 }
 

@@ -1,0 +1,88 @@
+/* check_catch_up.c - a leader that declares prompt replication does not let a follower wait for its
+ * heartbeats (5.3). Unlike check_pace.c, this needs only the reported logs.
+ *
+ * A heartbeat is late if the follower still lacks an entry that the leader had at the heartbeat before,
+ * although nothing is left to do: no packet travels between the two, and neither waits for its disk.
+ * A prompt leader would have sent that entry in reply to the follower's last packet. */
+#include "check_catch_up.h"
+
+#include "node_hosted.h"
+
+/* Packets that were lost before the liveness phase may fill the leader's window, and it may take
+ * this many heartbeats to send them again. */
+enum { LATE_HEARTBEATS_MAX = 3 };
+
+void check_catch_up_start(struct checks *k, node_id id) {
+    k->nodes[id].catch_up.term = 0;
+    for (node_id leader = 1; leader <= k->node_count; leader++)
+        k->nodes[leader].catch_up.replied &= ~node_bit(id);
+}
+
+static bool is_at_rest(const struct cluster *c, node_id id) {
+    const struct process *p = &c->processes[id];
+    return p->is_alive && p->resume_us <= c->clock_us && c->disks[id].pending == 0 &&
+           cluster_backlog(c, id) == 0 && !cluster_may_stall(c, id);
+}
+
+/* The packets of the present step do not count. */
+static bool has_traffic(const struct network *n, node_id a, node_id b) {
+    for (uint32_t slot = 1; slot <= n->used; slot++) {
+        const struct packet *p = &n->packets[slot];
+        if (p->order == 0 || p->order >> 32 == n->action_count) continue;
+        if ((p->source == a && p->target == b) || (p->source == b && p->target == a)) return true;
+    }
+    return false;
+}
+
+/* A bounded log that is nearly full may have to wait for a snapshot before it accepts entries. */
+static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, uint64_t index) {
+    const struct log_shadow *log = &k->nodes[peer].memory;
+    uint32_t log_max = k->cluster->log_max[peer];
+    if (index <= log->base || log->last - log->base > log_max / 4 * 3) return false;
+    return chain_record_in(&k->chain, log, index) !=
+           chain_record_in(&k->chain, &k->nodes[leader].memory, index);
+}
+
+static void check_heartbeat(struct checks *k, const struct observation *o, node_id peer) {
+    const struct cluster *c = o->cluster;
+    struct catch_up *u = &k->nodes[o->node].catch_up;
+    uint64_t due = u->due[peer];
+    u->due[peer] = o->after->last;
+    if (!lacks_entry(k, o->node, peer, due) || cluster_view(c, peer)->term != u->term) {
+        u->late_heartbeats[peer] = 0;
+        return;
+    }
+    if (!is_at_rest(c, o->node) || !is_at_rest(c, peer) || has_traffic(&c->network, o->node, peer))
+        return;
+    if (++u->late_heartbeats[peer] <= LATE_HEARTBEATS_MAX) return;
+    check_fail(&k->found, MESSAGE_SLOW_CATCH_UP, .node = o->node, .term = u->term, .target = peer,
+               .index = due, .count = u->late_heartbeats[peer]);
+}
+
+/* A leader may have several timers, and one that is only a tick sends nothing. Timers within half a
+ * heartbeat interval count once, because a follower may do its own work only at its next tick. */
+static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id peer) {
+    if (c->clock_us - u->heartbeat_us[peer] < c->config.heartbeat_us / 2) return false;
+    u->heartbeat_us[peer] = c->clock_us;
+    return true;
+}
+
+void check_catch_up_step(struct checks *k, const struct observation *o) {
+    const struct cluster *c = o->cluster;
+    struct catch_up *u = &k->nodes[o->node].catch_up;
+    if (!c->is_calm || !(c->core >> o->node & 1) || !node_replicates_promptly(c->impl)) return;
+    if (u->term != o->after->term) u->replied = 0;
+    u->term = o->after->term;
+    node_id source = o->step->source;
+    if (source != 0 && !(u->replied >> source & 1)) {
+        u->replied |= node_bit(source);
+        u->due[source] = u->heartbeat_us[source] = u->late_heartbeats[source] = 0;
+    }
+    if (o->step->event != NODE_TIMEOUT) return;
+    node_set peers = u->replied & c->core & node_members_all(shadow_acting(k, o->node));
+    const struct node_effects *e = o->step->effects;
+    for (uint32_t i = 0; i < e->packet_count; i++) {
+        node_id peer = e->packets[i].target;
+        if ((peers >> peer & 1) && is_heartbeat(u, c, peer)) check_heartbeat(k, o, peer);
+    }
+}

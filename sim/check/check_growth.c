@@ -1,0 +1,28 @@
+/* check_growth.c - each entry of a leader has a cause: a request, which may have been forwarded from
+ * any node, or a timer, as for a periodic no-op. A leader whose entries cause further entries never
+ * lets the cluster converge, and would otherwise end the run undecided, at a limit of the simulator. */
+#include "check_growth.h"
+
+enum {
+    ENTRIES_PER_CAUSE = 2,   /* A joint membership change needs two. */
+    ENTRIES_IN_ADVANCE = 512 /* Requests may have waited in queues since before the election. */
+};
+
+static bool is_request(enum node_event_type event) {
+    return event == NODE_PROPOSE || event == NODE_READ || event == NODE_CHANGE ||
+           event == NODE_TRANSFER;
+}
+
+void check_growth_step(struct checks *k, const struct observation *o, uint64_t last) {
+    struct log_growth *g = &k->nodes[o->node].growth;
+    if (is_request(o->step->event)) k->request_count++;
+    if (o->after->role != NODE_LEADER) return;
+    if (g->term != o->after->term)
+        *g = (struct log_growth){o->after->term, o->after->last, k->request_count, 0};
+    if (o->step->event == NODE_TIMEOUT) g->timer_count++;
+    uint64_t requests = k->request_count - g->request_count;
+    if (last <= g->last + ENTRIES_IN_ADVANCE + ENTRIES_PER_CAUSE * (requests + g->timer_count))
+        return;
+    check_fail(&k->found, MESSAGE_ENDLESS_ENTRIES, .node = o->node, .term = g->term,
+               .count = last - g->last, .value = requests);
+}

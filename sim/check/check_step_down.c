@@ -1,0 +1,58 @@
+/* check_step_down.c - "a leader in Raft steps down if an election timeout elapses without a successful
+ * round of heartbeats to a majority of its cluster" (D 6.2).
+ *
+ * Any packet from a voter counts as contact, so the check needs no packet contents. Libraries count
+ * the replies once per election timeout, which takes up to two timeouts to notice a loss. The check
+ * allows three of the longest. */
+#include "check_step_down.h"
+
+#include "node_options.h"
+
+enum { TIMEOUTS_MAX = 3 };
+
+/* Below level 2, the voters are unknown once they may have changed. */
+static bool can_count_replies(const struct observation *o) {
+    const struct cluster *c = o->cluster;
+    return (o->supports & NODE_HAS_CHECK_QUORUM) && !(o->supports & NODE_RELAYS_HEARTBEATS) &&
+           (c->level >= LEVEL_LOG || !c->has_changed);
+}
+
+static uint64_t limit_us(const struct cluster_config *config) {
+    uint32_t longest_us = config->election_us_max > config->heartbeat_us ? config->election_us_max
+                                                                         : config->heartbeat_us;
+    return (uint64_t)TIMEOUTS_MAX * longest_us;
+}
+
+/* A leader may give a new voter a full timeout to reply, so the wait begins again with each
+ * configuration. */
+static void restart_if_changed(struct checks *k, const struct observation *o) {
+    struct quorum_contact *contact = &k->nodes[o->node].contact;
+    const struct node_members *members = shadow_acting(k, o->node);
+    if (contact->term == o->after->term && same_members(&contact->members, members)) return;
+    contact->term = o->after->term;
+    contact->members = *members;
+    contact->idle = (struct idle_time){0};
+    for (node_id id = 1; id <= k->node_count; id++) contact->heard_us[id] = 0;
+}
+
+void check_step_down(struct checks *k, const struct observation *o) {
+    const struct cluster *c = o->cluster;
+    struct quorum_contact *contact = &k->nodes[o->node].contact;
+    if (!can_count_replies(o)) return;
+    restart_if_changed(k, o);
+    idle_time_step(&contact->idle, c, o->node);
+    uint64_t now_us = contact->idle.total_us;
+    contact->heard_us[o->step->source] = now_us;
+    if (o->step->event != NODE_TIMEOUT || c->processes[o->node].is_behind) return;
+
+    node_set heard = node_bit(o->node);
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (now_us - contact->heard_us[id] <= limit_us(&c->config)) heard |= node_bit(id);
+    if (cluster_is_quorum(c, QUORUM_COMMIT, &contact->members, heard) ||
+        cluster_is_quorum(c, QUORUM_ELECTION, &contact->members, heard) ||
+        !node_options(c, o->node).check_quorum)
+        return;
+    struct minority m = shadow_minority(&contact->members, heard);
+    check_fail(&k->found, MESSAGE_LEADS_WITHOUT_QUORUM, .node = o->node, .term = o->after->term,
+               .count = m.count, .size = m.size, .group = m.kind, .time_us = limit_us(&c->config));
+}
