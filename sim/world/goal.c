@@ -16,9 +16,9 @@
  * a chance of 7 % in each timeout. It then needs more than 120 timeouts in 0.02 % of the cases, which
  * is too often, and more than 360 in none that will ever run. */
 enum { SETTLE_ELECTIONS = 360, SETTLE_RETRIES = 4 };
-/* Clients that ask more seldom than this may need so many of their pauses for each node until they have
- * found the leader, and their answer. */
-enum { SELDOM_US = 1000 * 1000, SELDOM_PAUSES = 20 };
+/* A client asks the nodes in turn, and may need this many of its intervals for each node until it has
+ * found the leader and got its reply. */
+enum { SEARCH_INTERVALS = 20 };
 /* The number of longest election timeouts through which a leader must stay, and within which it
  * must hand over. */
 enum { STAY_ELECTIONS = 8, HANDOVER_ELECTIONS = 2 };
@@ -39,11 +39,10 @@ static uint64_t lateness_us(const struct cluster *c) {
 }
 
 static void begin_settle(struct cluster *c) {
-    uint64_t pauses = c->config.client_us < SELDOM_US ? 0 : SELDOM_PAUSES * cluster_count(c);
+    uint64_t search_us = (uint64_t)SEARCH_INTERVALS * cluster_count(c) * c->config.client_us;
     c->goal.stage = GOAL_SETTLE;
     c->goal.due_us = c->clock_us + elections_us(c, SETTLE_ELECTIONS >> c->haste) +
-                     (uint64_t)SETTLE_RETRIES * c->config.retry_us + pauses * c->config.client_us +
-                     lateness_us(c);
+                     (uint64_t)SETTLE_RETRIES * c->config.retry_us + search_us + lateness_us(c);
 }
 
 static uint64_t highest_commit(const struct cluster *c) {
