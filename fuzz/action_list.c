@@ -37,7 +37,8 @@ static size_t make_head(char *out, size_t size, const struct campaign *c, uint64
                                            "set disk manual\n",
                                            "set pre-vote on\nset disk manual\n",
                                            "set batch-max 1\nset window 2\n"};
-    uint32_t smallest = profile_usual_nodes(&c->request), sizes = c->request.nodes_max - smallest + 1;
+    uint32_t smallest = profile_usual_nodes(&c->request),
+             sizes = c->request.nodes_max - smallest + 1;
     uint32_t nodes = smallest + (uint32_t)(random_next(random) % sizes);
     struct text t = text_begin(out, size);
     text_add(&t, "cluster %u\n", nodes);

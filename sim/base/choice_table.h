@@ -175,7 +175,7 @@ struct choice_row {
     /* 1: all clients ask a new leader at once. */                                                 \
     ROW(RUSH, "rush", PARAMETER, .range = {2, {10, 25, 50, 90}})                                   \
     /* The sectors of a write before a crash ends it (all), or a full disk's free bytes (none). */ \
-    ROW(SHORT_WRITE, "short-write", PARAMETER, .percent = 50, .is_scripted = true) \
+    ROW(SHORT_WRITE, "short-write", PARAMETER, .percent = 50, .is_scripted = true)                 \
     /* 1: a step towards re-electing a deposed leader soon after its log is truncated. */          \
     ROW(REELECT, "re-elect", DISTURBANCE, .range = {2, {40, 60, 80, 90}})
 

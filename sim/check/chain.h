@@ -16,16 +16,16 @@ struct chain_entry {
     bool is_skipped; /* Likewise: that node has skipped it. */
     /* Between `applied` and `last`: a node that reports has acknowledged the entry's command. */
     bool is_acknowledged;
-    uint64_t term;   /* The lowest term in which this entry, or a later one, was committed. */
-    uint64_t state;  /* Up to `applied`: the state machine after it. */
+    uint64_t term;  /* The lowest term in which this entry, or a later one, was committed. */
+    uint64_t state; /* Up to `applied`: the state machine after it. */
     /* Up to `applied`: the command that was executed here, or 0, and the last index up to here that
      * has one. Checkpoints lack both, because only nodes that report need them. */
     uint64_t command, executed_at;
 };
 
 struct chain {
-    uint64_t last;    /* The highest index that a leader has committed. */
-    uint64_t applied; /* The highest index that a state machine has applied. */
+    uint64_t last;     /* The highest index that a leader has committed. */
+    uint64_t applied;  /* The highest index that a state machine has applied. */
     uint64_t compared; /* If nodes report: what was applied up to here is what was committed. */
     struct chain_entry entries[TREE_INDEXES_MAX]; /* By index modulo TREE_INDEXES_MAX. */
 };

@@ -23,12 +23,14 @@ static uint64_t limit_us(const struct cluster_config *config) {
     return (uint64_t)TIMEOUTS_MAX * longest_us;
 }
 
-/* A leader may give a new voter a full timeout to reply, so the wait begins again with each
- * configuration. */
+/* A leader may give a new voter a full timeout to reply, and may time a leadership transfer with the
+ * same timer (D 3.10). The wait therefore begins again with each configuration and each transfer. */
 static void restart_if_changed(struct checks *k, const struct observation *o) {
     struct quorum_contact *contact = &k->nodes[o->node].contact;
     const struct node_members *members = shadow_acting(k, o->node);
-    if (contact->term == o->after->term && same_members(&contact->members, members)) return;
+    if (contact->term == o->after->term && same_members(&contact->members, members) &&
+        o->step->event != NODE_TRANSFER)
+        return;
     contact->term = o->after->term;
     contact->members = *members;
     contact->idle = (struct idle_time){0};

@@ -40,7 +40,8 @@ uint32_t plan_cluster_size(uint32_t fraction, uint32_t min, uint32_t max) {
     if (min >= PLAN_USUAL_NODES || max < PLAN_USUAL_NODES) return interpolate(fraction, min, max);
     uint32_t small = (PLAN_USUAL_NODES - min) * SMALL_SHARE;
     if (fraction < small) return min + fraction / SMALL_SHARE;
-    return interpolate(((fraction - small) << 16) / (PLAN_FRACTION_MAX + 1 - small), PLAN_USUAL_NODES, max);
+    return interpolate(((fraction - small) << 16) / (PLAN_FRACTION_MAX + 1 - small),
+                       PLAN_USUAL_NODES, max);
 }
 
 /* ---- probabilities ---- */
@@ -100,10 +101,10 @@ static void apply_rates(const struct plan *plan, const struct plan_limits *limit
 /* A setting without a row has no knob, because it leaves Raft's fault model or restricts the run.
  * setting_value() converts the values of the rows that have a comment. */
 static const struct knob setting_knobs[CONFIG_FIELD_COUNT] = {
-    [INDEX(nodes)] = {0, 0, PLAN_FRACTION_MAX, true},          /* A fraction of the requested range. */
-    [INDEX(batch_max)] = {0, 0, 3, true},           /* The exponent. */
-    [INDEX(compact_after)] = {0, 1, 8, false},      /* The highest bytes: up to half the log. */
-    [INDEX(slack_us)] = {58, 100, 400 * MS, false}, /* The last doubling: no limit. */
+    [INDEX(nodes)] = {0, 0, PLAN_FRACTION_MAX, true}, /* A fraction of the requested range. */
+    [INDEX(batch_max)] = {0, 0, 3, true},             /* The exponent. */
+    [INDEX(compact_after)] = {0, 1, 8, false},        /* The highest bytes: up to half the log. */
+    [INDEX(slack_us)] = {58, 100, 400 * MS, false},   /* The last doubling: no limit. */
     [INDEX(latency_us_min)] = {0, 10, 1 * MS, false},
     [INDEX(latency_us_max)] = {0, 1 * MS, 32 * MS, false},
     [INDEX(delay_us_max)] = {0, 40 * MS, 20000 * MS, false},

@@ -64,7 +64,7 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
         "election-timeout", "heartbeat",   "pre-vote", "check-quorum", "lease",
         "batch-max",        "window",      "snapshot", "chunk",        "reserve",
         "node-seed",        "links",       "disk",     "observe",      "command-size",
-        "strict-names",     "file-errors", "ids",      "voters-min", "install-time"};
+        "strict-names",     "file-errors", "ids",      "voters-min",   "install-time"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
 }
@@ -238,7 +238,7 @@ static void move_to_head(struct scenario *s, size_t first) {
 /* In the calm phase time passes by itself, and clients are as busy as before. */
 static void add_calm_settings(struct scenario *s, const struct cluster_config *config) {
     enum { TWO_THIRDS_US = 2000000 / 3 }; /* As in setup.c. */
-    static const char *const names[] = {"latency", "sync-time", "compact-after", "retry",
+    static const char *const names[] = {"latency",       "sync-time",    "compact-after", "retry",
                                         "liveness-load", "compact-late", "wall-jump"};
     size_t first = s->statement_count;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);

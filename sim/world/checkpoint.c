@@ -98,7 +98,8 @@ static void load_plan(struct process *p, struct bytes_reader *r) {
 static void save_alive(const struct cluster *c, node_id id, struct bytes_writer *w) {
     const struct process *p = &c->processes[id];
     uint64_t base = p->view.snapshot.index;
-    bytes_put(w, p->is_syncing | (uint32_t)p->is_compacting << 1 | (uint32_t)p->has_more << 2 | (uint32_t)p->has_led << 3);
+    bytes_put(w, p->is_syncing | (uint32_t)p->is_compacting << 1 | (uint32_t)p->has_more << 2 |
+                     (uint32_t)p->has_led << 3);
     bytes_put(w, p->taken.index);
     if (p->taken.index != 0) bytes_put_word(w, p->taken.state);
     bytes_put(w, (uint64_t)p->timer);
