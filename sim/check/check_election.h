@@ -23,6 +23,8 @@ uint64_t check_election_oldest(const struct checks *k);
 uint64_t check_election_oldest_of(const struct checks *k, node_id id);
 /* A node that reports its log has changed. Call it after check_election_won(). */
 void check_election_note_log(struct checks *k, const struct observation *o);
+/* A packet with a promise leaves a node that reports. */
+void check_election_grant(struct checks *k, const struct observation *o);
 /* The log of a node that reports has changed. */
 void check_election_replicated(struct checks *k, const struct observation *o);
 

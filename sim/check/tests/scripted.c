@@ -51,6 +51,11 @@ static void call(struct object *o, const struct op *op) {
         h->send(h, (uint32_t)op->a, "", 0, NULL,
                 &(struct host_promise){HOST_PROMISE_APPEND, 0, o->state.status.term, op->b, op->c});
         return;
+    case OP_GRANT:
+        h->send(
+            h, (uint32_t)op->a, "", 0, NULL,
+            &(struct host_promise){HOST_PROMISE_VOTE, (uint32_t)op->a, o->state.status.term, 0, 0});
+        return;
     case OP_APPLY:
         h->apply(h, op->a, commands[op->b].bytes, commands[op->b].size - op->c, HOST_EXECUTED);
         return;

@@ -22,6 +22,7 @@ enum op_type {
     OP_SYNC_ASYNC,
     OP_SEND,
     OP_ACK,
+    OP_GRANT,
     OP_APPLY,
     OP_SNAPSHOT,
     OP_RESTORE,
@@ -42,6 +43,7 @@ struct op {
 #define SEND(to) {OP_SEND, to, 1, 0}
 #define SEND_BYTES(to, size) {OP_SEND, to, size, 0}
 #define ACK(to, index, term) {OP_ACK, to, index, term}
+#define GRANT(candidate) {OP_GRANT, candidate, 0, 0}
 #define APPLY(index, command) {OP_APPLY, index, command, 0}
 #define APPLY_CUT(index, command) {OP_APPLY, index, command, 1}
 #define SNAPSHOT {OP_SNAPSHOT, 0, 0, 0}

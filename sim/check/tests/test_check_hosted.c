@@ -341,34 +341,39 @@ Test(log, a_candidate_may_offer_entries_that_it_got_after_it_started_its_electio
     }
 }
 
-/* n3 has last voted for n1, in term 1, and has got an entry from n2 in term 2. It then saves term 3 but
- * not its new vote, and crashes. The old vote must not elect n1 if n1 lacks that entry. */
+/* n3 has last voted for n1, in term 1, and has got an entry from n2 in term 2. It saves term 3 but not
+ * its new vote, and restarts. Then n1 starts an election in term 3, and n4 votes for it. */
+static void begin_half_vote(uint32_t level, bool has_entry) {
+    declare(level);
+    begin(5);
+    elect(5);
+    for (node_id id = 1; id <= 5; id++) {
+        vote(id, 2, id == 3 ? 0 : 2);
+        store(id);
+    }
+    lead(2);
+    for (node_id id = has_entry ? 1 : 2; id <= 3; id++) {
+        node(id)->log[++node(id)->status.last] = (struct host_entry){.term = 2, .command = 1};
+        store(id);
+    }
+    vote(3, 3, 1);
+    EVENT(3, SAVE, SYNC, SAVE, SYNC);
+    complete(3);
+    crash(3, 0);
+    restart(3);
+    for (node_id id = 1; id <= 4; id += 3) {
+        vote(id, 3, 1);
+        store(id);
+    }
+    EXPECT("");
+}
+
 Test(log, a_vote_that_was_never_cast_elects_no_stale_log) {
     enum { NEEDED, NOT_NEEDED, UP_TO_DATE, VARIANTS };
     for (int variant = NEEDED; variant < VARIANTS; variant++) {
-        declare(2);
-        begin(5);
-        elect(5);
-        for (node_id id = 1; id <= 5; id++) {
-            vote(id, 2, id == 3 ? 0 : 2);
-            store(id);
-        }
-        lead(2);
-        for (node_id id = variant == UP_TO_DATE ? 1 : 2; id <= 3; id++) {
-            node(id)->log[++node(id)->status.last] = (struct host_entry){.term = 2, .command = 1};
-            store(id);
-        }
-        vote(3, 3, 1);
-        EVENT(3, SAVE, SYNC, SAVE, SYNC);
-        complete(3);
-        crash(3, 0);
-        restart(3);
-        for (node_id id = 1; id <= (variant == NOT_NEEDED ? 5 : 4); id++) {
-            if (id == 2 || id == 3) continue;
-            vote(id, 3, 1);
-            store(id);
-        }
-        EXPECT("");
+        begin_half_vote(2, variant == UP_TO_DATE);
+        if (variant == NOT_NEEDED) vote(5, 3, 1);
+        store(5);
         node(1)->log[++node(1)->status.last] = (struct host_entry){.term = 3};
         lead(1);
         EXPECT(variant == NEEDED ? "vote-once/vote-never-cast" : "");
@@ -626,6 +631,14 @@ Test(replication, an_acknowledgement_follows_the_sync) {
     append(2, 2);
     EVENT(2, SAVE, ACK(1, 2, 1), SYNC);
     cr_assert(strstr(finding(), "promise-durable/") != NULL);
+}
+
+Test(replication, a_vote_that_was_never_cast_is_granted_to_no_stale_log) {
+    for (int has_entry = 0; has_entry <= 1; has_entry++) {
+        begin_half_vote(3, has_entry);
+        EVENT(3, GRANT(1));
+        EXPECT(has_entry ? "" : "vote-once/vote-never-cast");
+    }
 }
 
 Test(replication, a_match_index_is_durable_on_the_peer) {
