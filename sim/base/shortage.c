@@ -16,3 +16,9 @@ _Noreturn void shortage_exit(const char *purpose) {
     fprintf(stderr, "raftsim: cannot %s: out of memory\n", purpose);
     _Exit(EXIT_INTERNAL);
 }
+
+void *shortage_realloc(void *memory, size_t size, const char *purpose) {
+    memory = realloc(memory, size);
+    if (memory == NULL) shortage_exit(purpose);
+    return memory;
+}

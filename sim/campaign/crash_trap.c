@@ -12,6 +12,7 @@
 #include "node_pair.h"
 #include "shared_memory.h"
 #include "shared_object.h"
+#include "shortage.h"
 #include "supervisor.h"
 
 static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
@@ -175,6 +176,7 @@ static int dry_run(struct checks *checks, void (*work)(void *context), void *con
     struct subprocess child = {
         .work = work_in_child, .context = shared, .progress = &shared->progress, .is_quiet = true};
     if (!supervisor_start(&child) || subprocess_wait(&child) == SUBPROCESS_DONE) return 0;
+    if (child.state == SUBPROCESS_FAILED) shortage_exit(os_error.operation);
     counted.fatal = shared->calls;
     *crash = shared->progress.crash;
     if (child.signal != 0) return child.signal;

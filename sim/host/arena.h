@@ -3,8 +3,9 @@
 #ifndef ARENA_H
 #define ARENA_H
 
-#include <stdio.h>
 #include <stdlib.h>
+
+#include "shortage.h"
 
 enum { ARENA_ALIGNMENT = 8, ARENA_BYTES_MAX = 128 << 20 };
 
@@ -18,27 +19,19 @@ static inline size_t arena_aligned(size_t size) {
 }
 
 /* Adds room for `size` bytes, rounded up to the alignment, which may move all earlier bytes. NULL:
- * the arena is full, or there is no memory. */
+ * the arena is full. */
 static inline void *arena_add(struct arena *a, size_t size) {
     if (size > ARENA_BYTES_MAX - a->size) return NULL;
     size_t end = a->size + arena_aligned(size);
     if (end > a->capacity || a->bytes == NULL) {
         size_t capacity = a->capacity == 0 ? 4096 : a->capacity;
         while (capacity < end) capacity *= 2;
-        unsigned char *bytes = realloc(a->bytes, capacity);
-        if (bytes == NULL) return NULL;
-        a->bytes = bytes;
+        a->bytes = shortage_realloc(a->bytes, capacity, "store the data of a simulated event");
         a->capacity = capacity;
     }
     void *room = a->bytes + a->size;
     a->size = end;
     return room;
-}
-
-/* For data that cannot be dropped without changing the result of the run. */
-static inline _Noreturn void arena_fail(const char *purpose) {
-    fprintf(stderr, "raftsim: cannot %s: out of memory\n", purpose);
-    abort();
 }
 
 #endif

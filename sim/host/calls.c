@@ -16,9 +16,9 @@ enum {
 
 static bool grow(struct calls *c) {
     uint32_t capacity = c->capacity == 0 ? 64 : 2 * c->capacity;
-    struct call *items = capacity <= CALLS_MAX ? realloc(c->items, capacity * sizeof *items) : NULL;
-    if (items == NULL) return false;
-    c->items = items;
+    if (capacity > CALLS_MAX) return false;
+    c->items =
+        shortage_realloc(c->items, capacity * sizeof *c->items, "record the calls of a node");
     c->capacity = capacity;
     return true;
 }
@@ -366,7 +366,7 @@ static int file_lock(struct host *host, int file) { return files_lock(files_of(h
 
 /* ---- all of them ---- */
 
-bool calls_init(struct calls *c) {
+void calls_init(struct calls *c) {
     c->host = (struct host){.send = send,
                             .set_timer = set_timer,
                             .cancel_timer = cancel_timer,
@@ -394,7 +394,7 @@ bool calls_init(struct calls *c) {
                             .lock = file_lock,
                             .all_syncs_succeeded = true};
     c->files = files_new();
-    return c->files != NULL && grow(c);
+    grow(c);
 }
 
 void calls_free(struct calls *c) {

@@ -90,8 +90,8 @@ struct calls {
     struct timers timers;
 };
 
-/* Returns false if there is no memory. REQUIRES: `c` is all 0. */
-bool calls_init(struct calls *c);
+/* REQUIRES: `c` is all 0. */
+void calls_init(struct calls *c);
 void calls_free(struct calls *c);
 /* Forgets the calls of the last event. */
 void calls_clear(struct calls *c);

@@ -8,9 +8,7 @@
 #include "shortage.h"
 
 void *files_reallocate(void *memory, size_t size) {
-    memory = realloc(memory, size);
-    if (memory == NULL) shortage_exit("store a simulated file");
-    return memory;
+    return shortage_realloc(memory, size, "store a simulated file");
 }
 
 void file_bytes_reserve(struct file_bytes *b, size_t capacity) {

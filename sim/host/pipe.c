@@ -13,6 +13,7 @@
 #include "hash.h"
 #include "pipe_calls.h"
 #include "pipe_child.h"
+#include "shortage.h"
 
 enum { PROTOCOL_VERSION = 1 };
 
@@ -210,8 +211,7 @@ static void put_config(struct pipe_buffer *b, const struct host_config *c) {
 static void *start(struct host *host, const struct host_config *config) {
     struct program *p; /* pipe_open() has allocated it, so it is not really const. */
     memcpy((void *)&p, (const void *)&config->impl, sizeof(struct program *));
-    struct node *n = calloc(1, sizeof *n);
-    if (n == NULL) return NULL;
+    struct node *n = shortage_realloc(NULL, sizeof *n, "start a node");
     if (!p->child.group.is_running || p->is_in_event) start_program(p);
     *n = (struct node){.program = p,
                        .host = host,

@@ -6,19 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "arena.h"
 #include "json_reader.h"
 #include "parse.h"
+#include "shortage.h"
 
 static const char base64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 char *pipe_reserve(struct pipe_buffer *b, size_t size) {
     if (b->bytes != NULL && b->capacity - b->size >= size) return b->bytes + b->size;
     b->capacity = 2 * (b->size + size) + 1;
-    char *bytes = realloc(b->bytes, b->capacity);
-    b->bytes = bytes;
-    if (bytes != NULL) return bytes + b->size;
-    arena_fail("allocate a buffer for the program");
+    b->bytes = shortage_realloc(b->bytes, b->capacity, "allocate a buffer for the program");
+    return b->bytes + b->size;
 }
 
 /* ---- objects ---- */

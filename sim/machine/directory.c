@@ -38,10 +38,10 @@ struct directory {
 static struct files *files_of(struct machine_host *h) { return ((struct directory *)h)->files; }
 static bool is_frozen(struct machine_host *h) { return ((struct directory *)h)->is_frozen; }
 
-static bool add(struct machine_host *h, struct operation operation) {
+static void add(struct machine_host *h, struct operation operation) {
     struct operation *room = arena_add(&((struct directory *)h)->operations, sizeof operation);
-    if (room != NULL) *room = operation;
-    return room != NULL;
+    if (room == NULL) shortage_exit("record the file calls of a state machine");
+    *room = operation;
 }
 
 /* An errno alone would not show that the cause is the simulator. The machine may abort at once, so the
@@ -53,7 +53,6 @@ static void name_limit(struct directory *d) {
     fprintf(stderr, "raftsim: a file call of the state machine fails at the limit of %s\n", limit);
 }
 
-/* Without memory, a change merely cannot be separated from the next one. */
 static int64_t changed(struct machine_host *h, int64_t result) {
     if (result >= 0) add(h, (struct operation){.issued = files_last(files_of(h))});
     else name_limit((struct directory *)h);
@@ -62,7 +61,8 @@ static int64_t changed(struct machine_host *h, int64_t result) {
 
 static int synced(struct machine_host *h, int found, const struct files_sync *sync) {
     if (found <= 0) return found;
-    return add(h, (struct operation){files_last(files_of(h)), true, *sync}) ? 0 : -ENOMEM;
+    add(h, (struct operation){files_last(files_of(h)), true, *sync});
+    return 0;
 }
 
 static int file_open(struct machine_host *h, const char *path, uint32_t flags) {

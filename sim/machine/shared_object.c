@@ -15,8 +15,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "address_space.h"
 #include "gcov.h"
 #include "hash.h"
+#include "shortage.h"
 
 bool shared_fail(struct shared_error *error, const char *format, ...) {
     va_list args;
@@ -43,12 +45,18 @@ static bool hash_file(const char *path, uint64_t *out, struct shared_error *erro
     void *bytes =
         is_file ? mmap(NULL, (size_t)status.st_size, PROT_READ, MAP_PRIVATE, fd, 0) : NULL;
     if (!is_file) shared_fail(error, "it is not a shared library");
+    else if (bytes == MAP_FAILED && errno == ENOMEM) shortage_exit("read the library");
     else if (bytes == MAP_FAILED) shared_fail(error, "%s", strerror(errno));
     close(fd);
     if (!is_file || bytes == MAP_FAILED) return false;
     *out = XXH3_64bits(bytes, (size_t)status.st_size);
     munmap(bytes, (size_t)status.st_size);
     return true;
+}
+
+static void *load(const char *path) {
+    if (!address_space_fits(path)) shortage_exit("load the library within the limit of ulimit -v");
+    return dlopen(path, RTLD_NOW | RTLD_LOCAL);
 }
 
 /* Without a '/', dlopen() would look in the folders of the system. */
@@ -62,7 +70,7 @@ static void *load_file(const char *path) {
         if (strstr(full, tokens[i]) == NULL) continue;
         snprintf(full, sizeof full, "/proc/self/fd/%d", open(path, O_RDONLY | O_CLOEXEC));
     }
-    return dlopen(full, RTLD_NOW | RTLD_LOCAL);
+    return load(full);
 }
 
 /* ---- libraries with a runtime ---- */
@@ -110,7 +118,7 @@ bool shared_renew(struct shared_object *object) {
     if (object->copy_count == 0) return false;
     int copy = object->copies[--object->copy_count];
     snprintf(path, sizeof path, "/proc/self/fd/%d", copy);
-    void *handle = dlopen(path, RTLD_NOW | RTLD_LOCAL);
+    void *handle = load(path);
     object->symbol = handle == NULL ? NULL : dlsym(handle, object->name);
     if (object->symbol != NULL) return true;
     fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());

@@ -15,6 +15,7 @@
 #include "clock.h"
 #include "gcov.h"
 #include "interrupt.h"
+#include "shortage.h"
 
 /* ---- starting ---- */
 
@@ -45,10 +46,19 @@ static bool spawn(struct subprocess *p) {
 
 static struct subprocess_progress *own_progress; /* NULL: this process is not a child. */
 
+static void fail_for_shortage(const char *purpose) {
+    char operation[sizeof os_error.operation]; /* The purpose may be that of a child's failure. */
+    snprintf(operation, sizeof operation, "%s", purpose);
+    errno = ENOMEM;
+    os_fail("%s", operation);
+    subprocess_fail();
+}
+
 bool subprocess_start(struct subprocess *p) {
     memset(p->progress, 0, sizeof *p->progress);
     if (spawn(p)) {
         own_progress = p->progress;
+        shortage_set_handler(fail_for_shortage);
         crash_catch();
         setvbuf(stdout, NULL, _IONBF, 0);
         if (p->prepare != NULL) p->prepare();

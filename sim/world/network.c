@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "shortage.h"
+
 static void __attribute__((cold)) free_large(struct network *n, struct packet *p) {
     free(n->large_bytes[p - n->packets]);
     n->large_size -= p->whole_size;
@@ -40,11 +42,12 @@ static uint32_t take_slot(struct network *n) {
 /* False: the large packets in flight take too much memory, and the slot is free again. */
 static bool __attribute__((cold)) take_large(struct network *n, uint32_t slot, uint32_t size) {
     enum { LARGE_SIZE_MAX = 256 << 20 };
-    n->large_bytes[slot] = n->large_size + size <= LARGE_SIZE_MAX ? malloc(size) : NULL;
-    if (n->large_bytes[slot] != NULL) {
+    if (n->large_size + size <= LARGE_SIZE_MAX) {
+        n->large_bytes[slot] = shortage_realloc(NULL, size, "store a packet");
         n->large_size += size;
         return true;
     }
+    n->large_bytes[slot] = NULL;
     n->packets[slot].whole_size = 0;
     network_free(n, slot);
     return false;

@@ -1,0 +1,14 @@
+/* address_space.h - loads libraries under a limit of the address space (ulimit -v).
+ *
+ * The runtime of Go reserves more than 1 GiB of addresses as it is loaded, and ends the process if it
+ * cannot. That must not look like a crash of the node. */
+#ifndef ADDRESS_SPACE_H
+#define ADDRESS_SPACE_H
+
+#include <stdbool.h>
+
+/* False if the library dies or is refused for lack of memory, or leaves too little of it for a run.
+ * Any other failure is left to the real attempt. If the limit is near, this loads it in a child. */
+bool address_space_fits(const char *path);
+
+#endif
