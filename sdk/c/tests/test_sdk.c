@@ -164,7 +164,7 @@ static void test_interrupted_repair(void) {
     record_log_close(&log);
     const uint32_t count = files_unsynced(fake_files, files_last(fake_files));
     files_tear(fake_files, (struct files_tear){.nth = 1}); /* The sector of the failed sync. */
-    files_tear(fake_files, (struct files_tear){.nth = count, .is_garbage = true});
+    files_tear(fake_files, (struct files_tear){.nth = count, .kind = FILES_TEAR_GARBAGE});
     files_crash(fake_files, files_last(fake_files), count);
     open_log(&log, "wal", "one,");
     record_log_close(&log);

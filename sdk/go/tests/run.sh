@@ -27,7 +27,7 @@ succeeds ./mock_host $node
 sed 's/ ([^ ]*\/\([a-z]*\.go\):[1-9][0-9]*)$/ (\1:LINE)/' out | diff "$sdk/tests/mock_host.txt" - || fail "the calls differ"
 
 command_exits 0 env PROBE=files "$raftsim" replay "$sdk/tests/files.scn" --node $node --trace
-prints 'synced 42' 'recovered ["rewritten" "synced"]'
+prints 'synced 42' 'recovered ["rewritten" "synced"]' 'repaired ["one"]'
 command_exits 0 env PROBE=helpers "$raftsim" replay "$sdk/tests/helpers.scn" --node $node
 prints '1 passed'
 command_exits 0 env PROBE=helpers "$raftsim" replay "$sdk/tests/helpers.scn" --node $node --trace

@@ -24,15 +24,18 @@ else
 fi
 
 # shellcheck disable=SC2086 # The command has several words.
-succeeds $javac "$sdk/tests/Calls.java" "$sdk/tests/Storage.java" "$sdk/tests/Encoding.java"
+succeeds $javac "$sdk/tests/Calls.java" "$sdk/tests/Storage.java" "$sdk/tests/Encoding.java" "$sdk/tests/Retry.java"
 succeeds java -ea -cp target/classes Encoding
-for class in Calls Storage; do
+for class in Calls Storage Retry; do
     edit $node $class.sh "s/sample\.Raft/$class/"
     chmod +x $class.sh
 done
 
 expect 1 'IllegalStateException: all storage tests have passed' run --node ./Storage.sh --seeds 1..1 --no-shrink
 matches out '--known file: panic/.*Storage.main \|'
+
+printf '%s\n' 'cluster 1' 'mode manual' 'disk n1 fail sync' 'propose n1 "x"' settle >retry.scn
+expect 0 '2 failures, 1 kept' replay retry.scn --node ./Retry.sh --trace
 
 # Line numbers and the hash of the classes vary.
 sed -n 's/^> //p' "$sdk/tests/transcript.txt" >events

@@ -74,6 +74,18 @@ def use_record_log(host: Host) -> None:
     log.sync_async(LARGE)
 
 
+def retry_sync(host: Host) -> None:
+    host.waits_for_results = True
+    log, _ = RecordLog.open(host, "retried")
+    log.append(b"one")
+    fails(errno.EIO, lambda: log.sync_async(1))
+    fails(errno.EIO, log.sync)
+    assert not host.all_syncs_succeeded
+    log, records = RecordLog.open(host, "retried")
+    log.sync()
+    print("repaired", records)
+
+
 class Everything(raftsim.Node):
     declaration = raftsim.Declaration(level=3, capabilities=["membership", "reads", "transfers", "sessions"], command_max=100,
                                       variations=["tasks"] if EXERCISE == "tasks" else [],
@@ -105,6 +117,8 @@ class Everything(raftsim.Node):
             use_files(host)
             use_file_objects(host)
             use_record_log(host)
+        elif EXERCISE == "retry":
+            retry_sync(host)
         elif EXERCISE == "clock":
             start = host.now_us()
             assert host.now_us() == start

@@ -13,10 +13,22 @@ import (
 // filesNode tests files and the record log on raftsim's own disk, and panics if a result is wrong.
 type filesNode struct{ host *raftsim.Host }
 
-func (filesNode) Receive(raftsim.ID, []byte)      {}
-func (filesNode) Timer(uint64)                    {}
-func (filesNode) Propose(uint64, raftsim.Command) {}
-func (n filesNode) Synced(token uint64)           { n.host.Logf("synced %d", token) }
+func (filesNode) Receive(raftsim.ID, []byte) {}
+func (filesNode) Timer(uint64)               {}
+func (n filesNode) Synced(token uint64)      { n.host.Logf("synced %d", token) }
+
+// Propose expects the next sync to fail.
+func (n filesNode) Propose(uint64, raftsim.Command) {
+	log, _, err := raftsim.OpenRecordLog(n.host, "retried")
+	must(err)
+	must(log.Append([]byte("one")))
+	assertError(log.SyncAsync(43), syscall.EIO)
+	assertError(log.Sync(), syscall.EIO)
+	log, records, err := raftsim.OpenRecordLog(n.host, "retried")
+	must(err)
+	must(log.Sync())
+	n.host.Logf("repaired %q", records)
+}
 
 func startFiles(h *raftsim.Host, _ raftsim.Config) filesNode {
 	log, records, err := raftsim.OpenRecordLog(h, "durable")

@@ -65,6 +65,8 @@ unsafe extern "C" fn reply(_: *mut ffi::Host, request: u64, outcome: c_int, valu
 mod file {
     use super::*;
 
+    pub const FAILING_TOKEN: u64 = 99;
+
     pub unsafe extern "C" fn open(_: *mut ffi::Host, _: *const c_char, _: u32) -> c_int {
         0
     }
@@ -89,7 +91,11 @@ mod file {
     }
 
     pub unsafe extern "C" fn sync_async(_: *mut ffi::Host, _: c_int, token: u64) -> c_int {
+        const EIO: c_int = 5;
         note(format!("sync {token}"));
+        if token == FAILING_TOKEN {
+            return -EIO;
+        }
         0
     }
 }
@@ -136,6 +142,7 @@ impl Node {
             addr_of_mut!((*raw).sync_directory).write(file::succeed);
             addr_of_mut!((*raw).pwrite).write(file::pwrite);
             addr_of_mut!((*raw).sync_async).write(file::sync_async);
+            (*raw).all_syncs_succeeded = true;
             Host::attach(raw, &config)
         };
         Self { tasks: Executor::new(&host, &config), host, config, _raw: memory }
@@ -333,6 +340,15 @@ fn tasks_share_a_log_and_wait_for_their_own_records() {
     assert_eq!(notes(), "a true");
     node.at(0).synced(2);
     assert_eq!(notes(), "b true");
+}
+
+#[test]
+fn a_log_does_not_retry_a_failed_sync() {
+    let node = Node::new(1);
+    let (log, _) = crate::RecordLog::open(&node.host, "wal").unwrap();
+    assert!(log.sync_async(file::FAILING_TOKEN).is_err());
+    assert!(log.sync().is_err() && log.sync_async(1).is_err());
+    assert_eq!(notes(), "sync 99");
 }
 
 #[test]
