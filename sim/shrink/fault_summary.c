@@ -2,18 +2,15 @@
  * follow from the row of an action. Crashes, partitions and reordering follow from its effects. */
 #include "fault_summary.h"
 
-#include "node_hosted.h"
-
 static_assert((int)FAULT_KIND_COUNT <= 32, "a set of kinds is one word");
 
 #define FAULT_KIND_NAME(kind, name) [FAULT_##kind] = (name),
 static const char *const names[FAULT_KIND_COUNT] = {FAULT_KINDS(FAULT_KIND_NAME)};
 
-/* The liveness phase stops removed nodes, which does not count as a crash. Nor does it in a cluster
- * whose nodes never crash, where no other node is stopped. An interrupted start has no facts. */
+/* The liveness phase stops removed nodes, which does not count as a crash. An interrupted start has no
+ * facts. */
 static bool has_crash(const struct cluster *c, const struct performed *p) {
     if (p->action->type == ACTION_INTERRUPT && !c->processes[p->action->node].is_alive) return true;
-    if (p->action->type == ACTION_STOP && !node_may_crash(c->impl)) return false;
     for (uint32_t i = 0; i < p->fact_count; i++)
         if (p->facts[i].type == FACT_CRASH && !c->is_calm) return true;
     return false;

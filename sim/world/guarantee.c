@@ -1,8 +1,6 @@
 /* guarantee.c - compares the configuration and single actions with the guarantees in force. */
 #include "guarantee.h"
 
-#include "survey.h"
-
 static guarantee_set bit_if(bool condition, enum guarantee g) {
     return condition ? guarantee_bit(g) : 0;
 }
@@ -89,19 +87,6 @@ static guarantee_set broken_by_upgrade(enum node_option option) {
            bit_if(option == OPTION_PRE_VOTE, GUARANTEE_ALWAYS_PRE_VOTE);
 }
 
-/* Shutting down a removed node for good is no crash, because nothing depends on its state. */
-static bool is_crash(const struct cluster *c, const struct action *a) {
-    switch (a->type) {
-    case ACTION_CRASH:
-    case ACTION_CRASH_BEFORE:
-    case ACTION_FAIL: /* These two end the process. */
-    case ACTION_FULL: return true;
-    case ACTION_STOP: return (survey_cluster(c, 0).named >> a->node & 1) != 0;
-    case ACTION_RESTART: return (c->gone >> a->node & 1) && c->processes[a->node].has_memory;
-    default: return false;
-    }
-}
-
 guarantee_set guarantees_broken_by(const struct cluster *c, const struct action *a) {
     guarantee_set in_force = guarantees_in_force(c);
     if (in_force == 0) return 0;
@@ -111,7 +96,12 @@ guarantee_set guarantees_broken_by(const struct cluster *c, const struct action 
     case ACTION_RECONFIGURE: return in_force & broken_by_change(c, a);
     case ACTION_UPGRADE: return in_force & broken_by_upgrade(a->u.option);
     case ACTION_TEAR_FILE: return in_force & guarantee_bit(GUARANTEE_NO_POWER_LOSS);
-    default: return in_force & bit_if(is_crash(c, a), GUARANTEE_NO_CRASHES);
+    case ACTION_CRASH:
+    case ACTION_CRASH_BEFORE:
+    case ACTION_STOP:
+    case ACTION_FAIL: /* A failed write ends the process, too. */
+    case ACTION_FULL: return in_force & guarantee_bit(GUARANTEE_NO_CRASHES);
+    default: return 0;
     }
 }
 
