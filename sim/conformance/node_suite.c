@@ -36,52 +36,148 @@ static bool parse_test(const struct embedded_text *source, const char *node,
     return true;
 }
 
-/* Runs the failed test again, with an observer. A panic or a crash explains itself. */
-static bool diagnose(struct node_test *test) {
-    static struct scenario_job_result again;
-    const struct host_impl *host = test->job.impl->host;
-    const struct violation *v = &test->result.play.violation;
-    if (host == NULL || test->result.has_died || (v->is_found && v->check == CHECK_PANIC))
-        return true;
-    struct evidence *evidence = shared_memory_new(sizeof *evidence);
-    if (evidence == NULL) return false;
-    evidence_begin(evidence);
-    struct scenario_job job = test->job;
-    job.observer = &evidence->observer;
-    job.is_quiet = true;
-    bool is_done = scenario_job_run(&job, &again);
-    test->hint = diagnosis_find(evidence, host, v);
-    shared_memory_free(evidence, sizeof *evidence);
+/* Runs the job with an observer. Returns false after Ctrl-C, or with os_error set. */
+static bool run_observed(struct scenario_job job, struct scenario_job_result *result,
+                         struct evidence *out) {
+    struct evidence *shared = shared_memory_new(sizeof *shared);
+    if (shared == NULL) return false;
+    evidence_begin(shared);
+    job.observer = &shared->observer;
+    bool is_done = scenario_job_run(&job, result);
+    *out = *shared;
+    shared_memory_free(shared, sizeof *shared);
     return is_done;
 }
 
+static bool is_test(const struct node_test *test, const char *name) {
+    return strcmp(test->name, name) == 0;
+}
+
+/* ---- skips ---- */
+
+/* A node may ignore a request for a snapshot, or keep the log that the snapshot covers. It then meets
+ * the expectations of these tests without doing what they are about. */
+static const char *missing_subject(const struct node_test *test, const struct evidence *e) {
+    if (is_test(test, "compaction") && !e->has_snapshot) return "log compaction on request";
+    if (is_test(test, "follower-snapshot") && !e->has_snapshot)
+        return "a follower that applies and compacts entries while the leader hears nothing from "
+               "it";
+    if ((is_test(test, "install") || is_test(test, "lost-snapshot")) && !e->has_installed)
+        return "a leader that compacts its log on request, and then sends its snapshot";
+    if ((is_test(test, "own-snapshot") || is_test(test, "slow-snapshot")) && !e->has_loaded)
+        return "a snapshot on request, from which the node restarts";
+    return NULL;
+}
+
+/* Raft does not say to which peers a node sends first. The first test shows that it sends at all. */
+static const char *missing_packet(const struct node_test *test, const struct evidence *e) {
+    const struct play_result *play = &test->result.play;
+    bool is_delivery = test->scenario.statements[play->statement].form == FORM_DELIVER;
+    return play->outcome == PLAY_IMPOSSIBLE && is_delivery && e->has_sent
+               ? "a candidate that asks all peers at once"
+               : NULL;
+}
+
+static const char *reason_to_skip(const struct node_test *test, const struct subject *node,
+                                  const struct evidence *e) {
+    if (test->result.has_died) return NULL;
+    if (!scenario_job_has_failed(&test->result)) return missing_subject(test, e);
+    const char *unmet = requirement_unmet(&test->scenario, node, &test->result.play);
+    return unmet != NULL ? unmet : missing_packet(test, e);
+}
+
+/* ---- hints ---- */
+
+/* A test gives a timer only twice the election timeout, so a longer run must show whether the node is
+ * mute or only slow. */
+static bool diagnose_silence(struct node_test *test) {
+    static const char text[] = "cluster 3\nrun 60s\n";
+    static struct scenario_job_result result;
+    struct scenario idle;
+    struct scenario_errors errors;
+    struct evidence evidence;
+    if (!scenario_parse(text, strlen(text), &idle, &errors)) return os_fail_allocation();
+    struct scenario_job job = test->job;
+    job.scenario = &idle;
+    job.is_quiet = true;
+    bool is_done = run_observed(job, &result, &evidence);
+    if (is_done && (evidence.has_sent || !scenario_job_has_failed(&result)))
+        test->hint = diagnosis_of_silence(&evidence);
+    scenario_free(&idle);
+    return is_done;
+}
+
+/* A crash, a panic and a breach of the interface explain themselves, and end the run before the node
+ * has shown what it does. Random faults show no single cause. */
+static bool diagnose(struct node_test *test, const struct evidence *e) {
+    const struct host_impl *host = test->job.impl->host;
+    const struct violation *v = &test->result.play.violation;
+    if (host == NULL || test->result.has_died ||
+        scenario_find(&test->scenario, FORM_FAULTS) != NULL)
+        return true;
+    if (v->is_found && (v->check == CHECK_PANIC || v->check == CHECK_CONTRACT)) return true;
+    bool has_peers = scenario_find(&test->scenario, FORM_CLUSTER)->count > 1;
+    if (!e->has_sent && has_peers) return v->is_found || diagnose_silence(test);
+    test->hint = diagnosis_find(e, host, v);
+    return true;
+}
+
+/* ---- determinism ---- */
+
+/* The job has run its seed twice. A third run gets a process of its own. */
+static bool compare_runs(struct node_test *test) {
+    static struct scenario_job_result other;
+    if (test->result.has_died) return true;
+    if (test->result.first_digest != test->result.play.digest) {
+        test->difference = "two runs of one seed in the same process differ";
+        test->hint = "the usual causes are rand() or another generator that config.seed does not "
+                     "seed, a static "
+                     "variable that survives a run, an order that depends on addresses, and "
+                     "iteration over a "
+                     "randomly seeded hash table, such as Rust's HashMap or a map of Go";
+        return true;
+    }
+    struct scenario_job job = test->job;
+    job.is_repeated = false;
+    job.is_quiet = true;
+    if (!scenario_job_run(&job, &other)) return false;
+    if (!other.has_died && other.play.digest == test->result.first_digest) return true;
+    test->difference = "runs of one seed in two processes differ";
+    test->hint =
+        "the usual causes are getpid(), a generator or hash function that is seeded once for each "
+        "process, and real files such as /dev/urandom; derive all random numbers from config.seed";
+    return true;
+}
+
+/* ---- one test ---- */
+
 bool node_test_run(const struct embedded_text *source, const struct subject *node,
                    struct node_test *out) {
+    struct evidence evidence;
     out->name = source->name;
     out->verdict = NODE_TEST_UNSUPPORTED;
-    out->hint = NULL;
+    out->hint = out->difference = NULL;
     if (!parse_test(source, node->impl->name, out)) return false;
     out->missing = requirement_missing(&out->scenario, node);
-    bool finds_leaks = strcmp(out->name, "memory") == 0;
-    if (finds_leaks && program_build(node->impl) != NULL) /* Its heap is in another process. */
-        out->missing = "a node in a shared library";
+    if (is_test(out, "memory") && program_build(node->impl) != NULL)
+        out->missing = "a node in a shared library"; /* Its heap is in another process. */
     if (out->missing != NULL) return true;
     out->job = (struct scenario_job){.scenario = &out->scenario,
                                      .impl = node->impl,
                                      .observe = node->observe,
                                      .first = 1,
                                      .last = 1,
-                                     .finds_leaks = finds_leaks,
+                                     .finds_leaks = is_test(out, "memory"),
+                                     .is_repeated = is_test(out, "determinism"),
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS};
-    if (!scenario_job_run(&out->job, &out->result)) return false;
-    if (!out->result.has_died)
-        out->missing = requirement_unmet(&out->scenario, node, &out->result.play);
+    if (!run_observed(out->job, &out->result, &evidence)) return false;
+    if (out->job.is_repeated && !compare_runs(out)) return false;
+    out->missing = reason_to_skip(out, node, &evidence);
     if (out->missing != NULL) return true;
     bool has_failed = scenario_job_has_failed(&out->result);
-    out->verdict = has_failed || out->result.leaked_bytes > 0 ? NODE_TEST_FAILED : NODE_TEST_PASSED;
-    bool is_random =
-        scenario_find(&out->scenario, FORM_FAULTS) != NULL; /* It shows no single cause. */
-    return !has_failed || is_random || diagnose(out);
+    bool is_good = !has_failed && out->result.leaked_bytes == 0 && out->difference == NULL;
+    out->verdict = is_good ? NODE_TEST_PASSED : NODE_TEST_FAILED;
+    return !has_failed || diagnose(out, &evidence);
 }
 
 bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size) {

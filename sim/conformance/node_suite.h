@@ -5,7 +5,8 @@
  * stickiness and extra heartbeats. A test that awaits a result runs in mode timed, because some nodes
  * work only on their ticks. It avoids `leader` if it can, which a node of level 0 does not reveal.
  * Its first line is a title of the form "A node that ...". A node
- * that lacks a capability which the statements need (requirement.h) is not tested. */
+ * that lacks a capability which the statements need (requirement.h) is not tested, and a test whose
+ * subject has not happened does not count as passed. */
 #ifndef NODE_SUITE_H
 #define NODE_SUITE_H
 
@@ -38,6 +39,7 @@ struct node_test {
     const char
         *missing;     /* NODE_TEST_UNSUPPORTED: what the test needs; borrowed like `description`. */
     const char *hint; /* NODE_TEST_FAILED: the likely mistake (diagnosis.h), or NULL. */
+    const char *difference; /* NODE_TEST_FAILED: which runs of one seed differ; NULL: none do. */
 };
 
 /* Runs one element of node_suite in a child process. Returns false after Ctrl-C, or with os_error

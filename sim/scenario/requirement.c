@@ -60,7 +60,8 @@ static const char *ruled_out_by_host(const struct statement *s, const struct nod
     case FORM_SYNC_HANG:
     case FORM_SYNC_FULL:
     case FORM_SYNC_FAIL:
-        return impl->host->requirements & HOST_NO_POWER_LOSS ? "synced writes" : NULL;
+        return impl->host->requirements & (HOST_NO_POWER_LOSS | HOST_NO_CRASHES) ? "synced writes"
+                                                                                 : NULL;
     default: return NULL;
     }
 }

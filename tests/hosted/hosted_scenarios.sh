@@ -14,11 +14,11 @@ conforms() {
     export VARIANT="$1"
     expect 0 "$2 passed, 0 failed" check-node ./node.so
 }
-conforms "" 15
+conforms "" 20
 prints "level 2: " "checks that are off: " "match-truth" "for level 3: " "not declared, so not tested: HOST_MEMBERSHIP"
-conforms "level1 no_power_loss" 12
+conforms "level1 no_power_loss" 17
 prints "for level 2: " "not before: needs synced writes"
-conforms "level0 seconds ticks unlabelled" 9
+conforms "level0 seconds ticks unlabelled" 14
 prints "level 0: " "for level 1: " "that adds: election-safety" "follow it (5.2): needs level 1"
 
 expect_json 0 'summary | .failures == 0 and .files >= 10' replay "$root/scenarios" --node ./node.so

@@ -65,6 +65,10 @@ static void explain_failure(const struct options *o, const struct node_test *tes
     struct text reason = text_begin(out->reason, sizeof out->reason);
     struct text place = text_begin(out->place, sizeof out->place);
     struct text command = text_begin(out->command, sizeof out->command);
+    if (test->difference != NULL) {
+        text_add(&reason, "nondeterminism: %s", test->difference);
+        return;
+    }
     if (!scenario_job_has_failed(r)) {
         text_add(&reason,
                  "each run leaves %llu bytes allocated; stop() must free all memory of the node",
@@ -98,9 +102,10 @@ static void print_failure(const struct node_test *test, const struct test_failur
     if (f->place[0] != 0) printf("      %s\n", f->place);
     printf("      %s\n", f->reason);
     if (is_first) finding_print_backtrace(test->result.description.backtrace, false);
-    if (is_first && test->hint != NULL) printf("      hint: %s\n", test->hint);
+    if ((is_first || test->difference != NULL) && test->hint != NULL)
+        printf("      hint: %s\n", test->hint);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
-    print_known_line(&test->result);
+    if (test->difference == NULL) print_known_line(&test->result);
 }
 
 static void report_test(const struct options *o, const struct node_test *test,
@@ -113,20 +118,22 @@ static void report_test(const struct options *o, const struct node_test *test,
                     [NODE_TEST_UNSUPPORTED] = {"skip", "not supported", STYLE_PLAIN}};
     static struct test_failure f;
     bool has_failed = test->verdict == NODE_TEST_FAILED;
-    const struct known_entry *known = has_failed ? accept_known(o, &test->result) : NULL;
+    bool has_signature = has_failed && test->difference == NULL;
+    const struct known_entry *known = has_signature ? accept_known(o, &test->result) : NULL;
     totals->line.passed += test->verdict == NODE_TEST_PASSED;
     totals->line.failed += has_failed && known == NULL;
     totals->line.known += known != NULL;
     totals->line.skipped += test->verdict == NODE_TEST_UNSUPPORTED;
     if (has_failed) explain_failure(o, test, &f);
     if (o->format == OUTPUT_JSON) {
+        bool has_hint = totals->line.failed == 1 || test->difference != NULL;
         struct json_writer w = json_begin_line(stdout, "situation");
         json_put_string(&w, "shows", test->description);
         json_put_string(&w, "answer", verdicts[test->verdict].json);
         json_put_string(&w, "reason", has_failed ? f.reason : NULL);
         json_put_string(&w, "needs", test->missing);
-        json_put_string(&w, "hint", totals->line.failed == 1 ? test->hint : NULL);
-        scenario_put_signature(&w, has_failed ? &test->result : NULL);
+        json_put_string(&w, "hint", has_hint ? test->hint : NULL);
+        scenario_put_signature(&w, has_signature ? &test->result : NULL);
         json_put_string(&w, "known", known != NULL ? known->reason : NULL);
         json_put_string(&w, "again", has_failed && f.command[0] != 0 ? f.command : NULL);
         json_end_line(&w);

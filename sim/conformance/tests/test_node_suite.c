@@ -62,8 +62,9 @@ static void start_with_pre_vote(void *node, const struct node_config *config,
 
 /* Goal: the same files fit a node that cannot disable pre-vote. */
 Test(node_suite, allows_for_pre_vote) {
-    static const char *const names[] = {"election", "one-vote", "late-vote", "lost-packets",
-                                        "old-log",  "conflict", "restart",   "slow-snapshot"};
+    static const char *const names[] = {
+        "election", "one-vote",      "late-vote",   "lost-packets", "old-log", "conflict",
+        "restart",  "slow-snapshot", "re-election", "single",       "install", "follower-snapshot"};
     struct node_impl impl = node_raft;
     impl.start = start_with_pre_vote;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
