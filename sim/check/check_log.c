@@ -3,6 +3,31 @@
 
 #include <assert.h>
 
+/* True if the paths to two records of one index and term are the same before that term. */
+static bool part_within_term(const struct checks *k, tree_id one, tree_id other) {
+    const struct tree_record *a = record_of(k, one), *b = record_of(k, other);
+    for (uint64_t term = a->term; a->term == term && b->term == term;) {
+        if (a->parent == b->parent) return true;
+        if (a->index <= k->tree.base) break;
+        a = record_of(k, a->parent);
+        b = record_of(k, b->parent);
+    }
+    return false;
+}
+
+/* A leader that reports may lose entries of its term in a crash, lead that term again, and append
+ * others in their place. That is harmless while no log has the lost ones. If they are still in flight,
+ * they conflict with the leader's log when they arrive. */
+static bool replaces_lost_entry(const struct checks *k, tree_id record, tree_id rival) {
+    const struct tree_record *r = record_of(k, record);
+    if (!k->is_reported || record == 0 || !part_within_term(k, record, rival)) return false;
+    for (node_id id = 1; id <= k->node_count; id++) {
+        tree_id held = chain_record_in(&k->chain, &k->nodes[id].memory, r->index);
+        if (held != 0 && held != record && record_of(k, held)->term == r->term) return false;
+    }
+    return true;
+}
+
 /* Finds or makes the record of an entry that a log now has. "If two logs contain an entry with the
  * same index and term, then the logs are identical in all entries up through the given index"
  * (5.3, Log Matching). */
@@ -15,7 +40,7 @@ static tree_id add_record(struct checks *k, node_id id, tree_id parent,
     if (is_new && record_of(k, record)->index <= top)
         k->found.reach |=
             REACH_PARTS; /* A checkpoint names the records of other logs by their order. */
-    if (rival != 0)
+    if (rival != 0 && !replaces_lost_entry(k, record, rival))
         check_fail(&k->found, MESSAGE_LOGS_DIFFER, .node = id, .index = record_of(k, rival)->index,
                    .entry_term = entry->term);
     if (record == 0) k->found.undecided = "the entry tree is full";
@@ -170,28 +195,6 @@ static void follow_base(struct checks *k, const struct observation *o) {
     log->base_record = record;
 }
 
-static bool is_held_elsewhere(const struct checks *k, node_id id, tree_id record) {
-    uint64_t index = record_of(k, record)->index;
-    if (index <= k->chain.last) return true;
-    for (node_id other = 1; other <= k->node_count; other++) {
-        const struct log_shadow *log = &k->nodes[other].memory;
-        if (other != id && shadow_holds(log, index) && shadow_at(log, index) == record) return true;
-    }
-    return false;
-}
-
-/* A leader that has lost entries of its term in a crash may append others in their place, if it leads
- * that term again. No log differs from another one unless a peer has the lost entries. If they are
- * still in flight, they get new records when they arrive, which conflict with the leader's. */
-static void forget_lost_entries(struct checks *k, const struct observation *o) {
-    uint64_t index = o->changed_from, term = o->after->term;
-    if (o->after->role != NODE_LEADER || index > o->after->last || index > k->tree.top) return;
-    if (index <= k->tree.base || o->cluster->processes[o->node].start_count == 1) return;
-    if (observed_entry(o, index).term != term || index <= o->before->last) return;
-    tree_id lost = tree_find_term(&k->tree, index, term);
-    if (lost != 0 && !is_held_elsewhere(k, o->node, lost)) tree_retract(&k->tree, index - 1, term);
-}
-
 void check_log_report(struct checks *k, struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     struct log_shadow *log = &k->nodes[o->node].memory;
@@ -207,9 +210,7 @@ void check_log_report(struct checks *k, struct observation *o) {
     o->changed_from = same < log->last || same < after->last ? same + 1 : 0;
     if (before->role == NODE_LEADER && after->role == NODE_LEADER && before->term == after->term)
         check_append_only(k, o);
-    if (o->changed_from == 0) return;
-    forget_lost_entries(k, o);
-    append_entries(k, o);
+    if (o->changed_from != 0) append_entries(k, o);
 }
 
 /* ---- starts and comparisons ---- */

@@ -66,12 +66,6 @@ tree_id tree_add(struct entry_tree *t, tree_id parent, const struct node_entry *
     return id;
 }
 
-tree_id tree_find_term(const struct entry_tree *t, uint64_t index, uint64_t term) {
-    tree_id id = t->first[index % TREE_INDEXES_MAX];
-    while (id != 0 && t->records[id].term != term) id = t->records[id].next;
-    return id;
-}
-
 static tree_id find_newest(struct entry_tree *t, tree_id ancestor, uint64_t index, uint64_t term) {
     tree_id best = ancestor;
     uint64_t from = t->records[ancestor].index;

@@ -78,8 +78,6 @@ tree_id tree_add(struct entry_tree *t, tree_id parent, const struct node_entry *
  * leaves `members` in force. REQUIRES: `ancestor` is not forgotten, and is below `index`. */
 tree_id tree_reach(struct entry_tree *t, tree_id ancestor, uint64_t index, uint64_t term,
                    const struct node_members *members);
-/* The newest record of that index and term; 0: there is none. REQUIRES: base <= index <= top. */
-tree_id tree_find_term(const struct entry_tree *t, uint64_t index, uint64_t term);
 /* Forgets all records below `base`, which never falls. REQUIRES: base <= top. */
 void tree_forget(struct entry_tree *t, uint64_t base);
 /* Takes the records of that term above `index` out of the tree, as if no log had ever had them. They

@@ -8,6 +8,7 @@
 #include "json_writer.h"
 #include "last_line.h"
 #include "needs.h"
+#include "node_hosted.h"
 #include "setting.h"
 #include "text.h"
 
@@ -113,6 +114,13 @@ void summary_print_faults(FILE *out, const struct campaign *c) {
     fputs(")\n", out);
 }
 
+/* The level says which checks are off, but this rule of `progress` needs a declaration. */
+static void print_undeclared_rules(FILE *out, const struct campaign *c) {
+    if (c->impl->host == NULL || node_replicates_promptly(c->impl)) return;
+    fputs("the speed of catching up is not checked (at level 2, declare HOST_PROMPT_REPLICATION)\n",
+          out);
+}
+
 void summary_print_disabled(FILE *out, check_set enabled) {
     /* The shorter of the two lists fits a line. */
     bool lists_enabled = __builtin_popcountll(enabled) <= CHECK_COUNT / 2;
@@ -178,6 +186,7 @@ static void print_totals(FILE *out, const struct summary *s) {
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
     summary_print_level(out, campaign_level(c));
     summary_print_faults(out, c);
+    print_undeclared_rules(out, c);
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);

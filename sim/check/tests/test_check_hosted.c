@@ -4,15 +4,8 @@
 #include <string.h>
 
 #include "command.h"
-#include "scripted.h"
+#include "scripted_raft.h"
 #include "transport.h"
-
-#define EXPECT(signature) cr_assert_str_eq(finding(), signature)
-
-static void begin_at(uint32_t level) {
-    declare(level);
-    begin(3);
-}
 
 /* ---- level 0 ---- */
 
@@ -169,26 +162,6 @@ Test(calls, invalid_arguments_break_the_contract) {
 
 /* ---- level 1 ---- */
 
-static void vote(node_id id, uint64_t term, node_id candidate) {
-    node(id)->status.term = term;
-    node(id)->status.vote = candidate;
-    node(id)->status.role = id == candidate ? HOST_CANDIDATE : HOST_FOLLOWER;
-}
-
-static void lead(node_id id) {
-    node(id)->status.role = HOST_LEADER;
-    EVENT(id, NOTHING);
-}
-
-/* n1 wins term 1 with the votes of the nodes up to `voters`. */
-static void elect(node_id voters) {
-    for (node_id id = 1; id <= voters; id++) {
-        vote(id, 1, 1);
-        store(id);
-    }
-    lead(1);
-}
-
 Test(role, a_leader_needs_a_quorum) {
     begin_at(1);
     elect(2);
@@ -293,23 +266,6 @@ Test(role, a_vote_is_not_forgotten) {
 }
 
 /* ---- level 2 ---- */
-
-static void append(node_id id, uint64_t command) {
-    struct scripted *n = node(id);
-    n->log[++n->status.last] = (struct host_entry){.term = 1, .command = command};
-}
-
-static void commit(uint64_t index) {
-    node(1)->status.commit = index;
-    EVENT(1, NOTHING);
-}
-
-static void replicate(node_id nodes, uint64_t command) {
-    for (node_id id = 1; id <= nodes; id++) {
-        append(id, command);
-        store(id);
-    }
-}
 
 /* n2 starts an election in the term that n1 leads, with an empty log. n3 has two entries and has not
  * voted. It may vote for n2 only if n2 can have had both when it built its request. */
@@ -434,29 +390,6 @@ Test(log, two_of_four_commit_if_the_node_declares_it) {
         commit(1);
         cr_assert_eq(finding()[0] == 0, declared == 2, "%s", finding());
     }
-}
-
-static void refuse_change(void *object, uint64_t request, const struct host_members *m, bool j) {
-    (void)object, (void)request, (void)m, (void)j;
-}
-
-/* n1 leads, and the first `copies` nodes hold that configuration as entry 2. */
-static void begin_change(uint32_t variations, uint64_t voters, node_id copies) {
-    struct host_impl *impl = declare(2);
-    impl->variations = variations;
-    impl->capabilities |= HOST_MEMBERSHIP;
-    impl->change = refuse_change;
-    begin(3);
-    for (node_id id = 1; id <= 3; id++) node(id)->status.members.voters = 0xe;
-    elect(2);
-    replicate(3, 0);
-    commit(1);
-    for (node_id id = 1; id <= copies; id++) {
-        append(id, 0);
-        node(id)->log[2].members.voters = node(id)->status.members.voters = voters;
-        store(id);
-    }
-    EXPECT("");
 }
 
 Test(log, tasks_may_count_by_the_previous_configuration_up_to_the_newest) {
@@ -586,24 +519,6 @@ Test(log, an_only_voter_may_append_commit_and_compact_in_one_event) {
     replicate(1, 2);
     commit(3);
     EXPECT("");
-}
-
-/* n1 is the only voter, and leads term 1 twice, with different commands. That is harmless if the crash
- * has taken its term and the first command. */
-Test(log, an_only_voter_may_use_a_lost_term_again) {
-    for (int is_kept = 0; is_kept <= 1; is_kept++) {
-        declare(2);
-        begin(1);
-        for (uint64_t command = 1; command <= 2; command++) {
-            vote(1, 1, 1);
-            if (is_kept) store(1);
-            append(1, command);
-            lead(1);
-            crash(1, 0);
-            restart(1);
-        }
-        EXPECT(is_kept ? "log-matching/logs-differ" : "");
-    }
 }
 
 /* The last entry is unchanged, so a scan from the end would miss the difference. */

@@ -1,0 +1,289 @@
+/* Each check that follows a node of host.h over several events fires on a scripted bug, and is silent
+ * on the legal behaviour that resembles it. */
+#include "command.h"
+#include "scripted_raft.h"
+
+enum { MS = 1000, HEARTBEAT_US = 50 * MS };
+
+static void follow(node_id id, uint64_t index) {
+    node(id)->status.commit = index;
+    EVENT(id, NOTHING);
+}
+
+static void tick(node_id id) {
+    cluster->clock_us += HEARTBEAT_US;
+    ACT(TIMER, id, TIMER(0, HEARTBEAT_US));
+}
+
+/* ---- commands that are not applied ---- */
+
+Test(apply, a_node_skips_only_entries_without_a_command) {
+    for (uint64_t first = 0; first <= 1; first++) {
+        begin_at(2);
+        elect(2);
+        replicate(2, first);
+        replicate(2, 2);
+        commit(2);
+        EVENT(1, APPLY(2, 2));
+        EXPECT(first == 0 ? "" : "state-machine-safety/committed-command-not-applied");
+    }
+}
+
+Test(apply, a_skip_is_found_when_the_view_shows_the_commit) {
+    begin_at(2);
+    elect(2);
+    replicate(2, 1);
+    replicate(2, 2);
+    node(1)->status.commit = 2;
+    EVENT(1, APPLY(2, 2), SAVE, SYNC);
+    EXPECT("");
+    complete(1);
+    EXPECT("state-machine-safety/committed-command-not-applied");
+}
+
+Test(apply, a_command_that_a_blocked_node_applies_is_compared_later) {
+    for (uint64_t command = 1; command <= 2; command++) {
+        begin_at(2);
+        elect(2);
+        replicate(2, 1);
+        node(1)->status.commit = 1;
+        EVENT(1, APPLY(1, command), SAVE, SYNC);
+        complete(1);
+        EXPECT(command == 1 ? "" : "state-machine-safety/applied-uncommitted-command");
+    }
+}
+
+static void ignore_session(void *object, uint64_t request) { (void)object, (void)request; }
+
+Test(apply, a_command_of_a_session_may_be_dropped_unless_it_is_acknowledged) {
+    const uint64_t request = (uint64_t)1 << 33 | 1; /* Command 1 of client 1. */
+    for (int is_acknowledged = 0; is_acknowledged <= 1; is_acknowledged++) {
+        struct host_impl *impl = declare(2);
+        impl->capabilities |= HOST_SESSIONS;
+        impl->open_session = ignore_session;
+        begin(3);
+        elect(2);
+        replicate(2, request);
+        replicate(2, 2);
+        commit(2);
+        if (is_acknowledged) EVENT(1, REPLY(request, HOST_OK));
+        EVENT(1, APPLY(2, 2));
+        EXPECT(is_acknowledged ? "state-machine-safety/committed-command-not-applied" : "");
+    }
+}
+
+/* ---- rollbacks ---- */
+
+Test(rollback, a_state_machine_returns_within_an_election_timeout) {
+    enum { STAYS, RETURNS, WAITS_FOR_DISK, LOSES_NO_COMMAND, VARIANTS };
+    for (int variant = STAYS; variant < VARIANTS; variant++) {
+        begin_at(0);
+        EVENT(1, APPLY(1, 1), SNAPSHOT, TIMER(0, HEARTBEAT_US));
+        if (variant == LOSES_NO_COMMAND) EVENT(1, RESTORE(2));
+        else EVENT(1, APPLY(2, 2));
+        if (variant == WAITS_FOR_DISK) EVENT(1, SAVE, SYNC_ASYNC(1));
+        EVENT(1, RESTORE(1));
+        tick(1);
+        tick(1);
+        EXPECT("");
+        if (variant == RETURNS) EVENT(1, APPLY(2, 2));
+        tick(1);
+        EXPECT(variant == STAYS ? "state-machine-safety/snapshot-rollback" : "");
+    }
+}
+
+/* ---- entries that are deleted ---- */
+
+Test(retention, a_follower_keeps_committed_entries_that_it_has_synced) {
+    enum { COMMITTED, UNCOMMITTED, UNSYNCED, COMPACTED, VARIANTS };
+    for (int variant = COMMITTED; variant < VARIANTS; variant++) {
+        begin_at(2);
+        elect(3);
+        replicate(2, 0);
+        append(3, 0);
+        if (variant == UNSYNCED) EVENT(3, SAVE, SYNC_ASYNC(1));
+        else store(3);
+        if (variant != UNCOMMITTED) commit(1);
+        if (variant == COMPACTED) node(3)->status.base = node(3)->status.base_term = 1;
+        else node(3)->status.last = 0;
+        follow(3, variant == COMPACTED);
+        EXPECT(variant == COMMITTED ? "log-retention/committed-entry-deleted" : "");
+    }
+}
+
+/* Entry 1 is of term 1, and is committed in term 3. Until n3 has reached that term, the leader of term 2
+ * may still overwrite it there (figure 8). */
+Test(retention, a_follower_in_an_earlier_term_may_lose_a_committed_entry) {
+    for (uint64_t term = 2; term <= 3; term++) {
+        begin_at(2);
+        elect(3);
+        replicate(3, 0);
+        vote(3, term, 0);
+        store(3);
+        for (node_id id = 1; id <= 2; id++) {
+            vote(id, 3, 1);
+            store(id);
+        }
+        lead(1);
+        for (node_id id = 1; id <= 2; id++) {
+            node(id)->log[++node(id)->status.last] = (struct host_entry){.term = 3};
+            store(id);
+        }
+        commit(2);
+        node(3)->status.last = 0;
+        store(3);
+        EXPECT(term == 3 ? "log-retention/committed-entry-deleted" : "");
+    }
+}
+
+/* n1 leads term 1 twice, and appends another command the second time. */
+Test(matching, an_entry_may_replace_a_lost_one_that_no_peer_has) {
+    enum { LOST, ON_PEER, IN_FLIGHT, VARIANTS };
+    has_resuming_start = true;
+    for (int variant = LOST; variant < VARIANTS; variant++) {
+        begin_at(2);
+        elect(3);
+        store(1);
+        append(1, 1);
+        EVENT(1, NOTHING);
+        if (variant != LOST) append(2, 1);
+        if (variant == ON_PEER) store(2);
+        crash(1, 0);
+        restart(1);
+        append(1, 2);
+        store(1);
+        EXPECT(variant == ON_PEER ? "log-matching/logs-differ" : "");
+        store(2);
+        EXPECT(variant == LOST ? "" : "log-matching/logs-differ");
+    }
+}
+
+/* Only n3 has the entries of term 1, and it keeps the second one after a snapshot of term 2. */
+Test(matching, an_entry_that_no_peer_has_does_not_follow_another_snapshot) {
+    begin_at(2);
+    append(3, 1);
+    append(3, 2);
+    vote(3, 1, 0);
+    store(3);
+    for (node_id id = 1; id <= 2; id++) {
+        vote(id, 2, 1);
+        store(id);
+    }
+    lead(1);
+    for (node_id id = 1; id <= 2; id++) {
+        node(id)->log[++node(id)->status.last] = (struct host_entry){.term = 2};
+        store(id);
+    }
+    commit(1);
+    EXPECT("");
+    node(3)->status = (struct host_status){.term = 2, .base = 1, .base_term = 2, .last = 2};
+    store(3);
+    EXPECT("log-matching/logs-differ");
+}
+
+/* ---- membership changes ---- */
+
+static void reconfigure(uint64_t voters, uint64_t learners) {
+    struct scripted *n = node(1);
+    append(1, 0);
+    n->status.members = (struct host_members){.voters = voters, .learners = learners};
+    n->log[n->status.last].members = n->status.members;
+    store(1);
+}
+
+/* The first change makes n3 a learner, or changes nothing. It is not committed. */
+Test(members, only_changes_of_the_voters_are_concurrent) {
+    for (int is_demoted = 0; is_demoted <= 1; is_demoted++) {
+        begin_change(0, 0, 0);
+        reconfigure(is_demoted ? 0x6 : 0xe, is_demoted ? 0x8 : 0);
+        reconfigure(is_demoted ? 0x6 : 0xe, 0);
+        EXPECT("");
+        reconfigure(is_demoted ? 0xe : 0x6, 0);
+        EXPECT(is_demoted ? "configuration/concurrent-change" : "");
+    }
+}
+
+/* ---- check-quorum ---- */
+
+Test(step_down, a_leader_that_hears_no_quorum_steps_down) {
+    enum { ALONE, HEARS, STEPS_DOWN, OPTION_OFF, UNDECLARED, LATE_TIMERS, DISK_HANGS, VARIANTS };
+    enum { TICKS = 3 * 300 * MS / HEARTBEAT_US }; /* Three of the longest election timeouts. */
+    for (int variant = ALONE; variant < VARIANTS; variant++) {
+        declare(1)->capabilities |= variant == UNDECLARED ? 0 : HOST_CHECK_QUORUM;
+        begin(3);
+        cluster->config.check_quorum = variant == OPTION_OFF ? 1 << 2 : CONFIG_OPTION_ALL;
+        elect(2);
+        const uint64_t timer_us = variant == LATE_TIMERS ? HEARTBEAT_US / 2 : HEARTBEAT_US;
+        EVENT(1, TIMER(0, timer_us));
+        if (variant == DISK_HANGS) EVENT(1, SAVE, SYNC_ASYNC(1));
+        for (int i = 1; i <= TICKS + 1; i++) {
+            EXPECT("");
+            if (i == TICKS / 2 && variant == HEARS) cr_assert(EVENT(2, SEND(1)) && deliver(2, 1));
+            if (i == TICKS && variant == STEPS_DOWN) node(1)->status.role = HOST_FOLLOWER;
+            cluster->clock_us += HEARTBEAT_US;
+            ACT(TIMER, 1, TIMER(0, timer_us));
+        }
+        EXPECT(variant == ALONE ? "check-quorum/leads-without-quorum" : "");
+    }
+}
+
+Test(step_down, a_learner_is_no_part_of_the_quorum) {
+    for (node_id peer = 2; peer <= 3; peer++) {
+        begin_change(0, 0, 0);
+        reconfigure(0x6, 0x8);
+        cluster->config.check_quorum = CONFIG_OPTION_ALL;
+        EVENT(1, TIMER(0, HEARTBEAT_US));
+        for (int i = 0; i < 20; i++) {
+            cr_assert(EVENT(peer, SEND(1)) && deliver(peer, 1));
+            tick(1);
+        }
+        EXPECT(peer == 3 ? "check-quorum/leads-without-quorum" : "");
+    }
+}
+
+/* ---- catching up ---- */
+
+Test(catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
+    enum { WAITS, UNDECLARED, NO_REPLY, HAS_ALL, IN_FLIGHT, SYNCING, FAULT_PHASE, VARIANTS };
+    for (int variant = WAITS; variant < VARIANTS; variant++) {
+        declare(2)->capabilities |= variant == UNDECLARED ? 0 : HOST_PROMPT_REPLICATION;
+        begin(3);
+        elect(2);
+        replicate(variant == HAS_ALL ? 2 : 1, 1);
+        cluster->is_calm = variant != FAULT_PHASE;
+        EVENT(1, TIMER(0, HEARTBEAT_US));
+        if (variant != NO_REPLY) cr_assert(EVENT(2, SEND(1)) && deliver(2, 1));
+        if (variant == SYNCING) EVENT(2, SAVE, SYNC_ASYNC(1));
+        for (int heartbeat = 1; heartbeat <= 5; heartbeat++) {
+            EXPECT("");
+            cluster->clock_us += HEARTBEAT_US;
+            ACT(TIMER, 1, SEND(2), TIMER(0, HEARTBEAT_US));
+            if (variant != IN_FLIGHT) deliver(1, 2);
+        }
+        EXPECT(variant == WAITS ? "progress/catch-up-waits-for-heartbeats" : "");
+    }
+}
+
+/* ---- logs that grow ---- */
+
+/* The only voter commits and compacts each entry in the event in which it appends it. */
+Test(growth, a_leader_appends_entries_only_for_requests_and_timers) {
+    enum { NO_CAUSE, TIMERS, READS, VARIANTS };
+    for (int variant = NO_CAUSE; variant < VARIANTS; variant++) {
+        declare(2)->requirements = HOST_NO_CRASHES;
+        begin(1);
+        elect(1);
+        EVENT(1, TIMER(0, HEARTBEAT_US));
+        struct host_status *s = &node(1)->status;
+        s->base_term = 1;
+        for (uint64_t index = 1; index <= 600 && finding()[0] == 0; index++) {
+            struct action read = {.type = ACTION_READ, .node = 1};
+            read.u.request.command = command_of(0, index);
+            s->base = s->last = s->commit = index;
+            if (variant == NO_CAUSE) EVENT(1, NOTHING);
+            if (variant == TIMERS) tick(1);
+            if (variant == READS) perform_with(read, NULL);
+        }
+        EXPECT(variant == NO_CAUSE ? "progress/endless-entries" : "");
+    }
+}
