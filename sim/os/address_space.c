@@ -13,17 +13,18 @@
 #include "subprocess.h"
 
 enum {
-    AMPLE_MIB = 3072, /* Twice what Go reserves. */
-    MARGIN_MIB = 256  /* For a simulator, and for further threads and heap arenas of a runtime. */
+    AMPLE_MIB = 1600, /* Go reserves about 1,250 MiB; the rest is for its heap and the simulator. */
+    RUNTIME_MIB = 512, /* Only a runtime reserves this much as it is loaded. */
+    STEP_MIB = 64
 };
 
-static void *reserve(size_t mib) {
-    return mmap(NULL, mib << 20, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-}
-
-static bool has_room(size_t mib) {
-    void *room = reserve(mib);
-    return room != MAP_FAILED && munmap(room, mib << 20) == 0;
+/* The free address space, rounded down, and at most AMPLE_MIB. */
+static size_t room_mib(void) {
+    for (size_t mib = AMPLE_MIB; mib > 0; mib -= STEP_MIB) {
+        void *room = mmap(NULL, mib << 20, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+        if (room != MAP_FAILED && munmap(room, mib << 20) == 0) return mib;
+    }
+    return 0;
 }
 
 struct trial {
@@ -31,26 +32,23 @@ struct trial {
     int output;
 };
 
-/* A library without a runtime needs little room, so the margin never takes the last of it. */
+/* Go ignores the failure of one of its reservations, so a runtime that survives a load without ample
+ * room would still die in a run. */
 static void load(void *context) {
     const struct trial *trial = context;
+    const size_t before_mib = room_mib();
     dup2(trial->output, STDERR_FILENO);
-    if (has_room(2 * (size_t)MARGIN_MIB)) reserve(MARGIN_MIB);
-    if (dlopen(trial->path, RTLD_NOW | RTLD_LOCAL) != NULL) return;
-    fprintf(stderr, "%s\n", dlerror());
+    if (dlopen(trial->path, RTLD_NOW | RTLD_LOCAL) == NULL) fprintf(stderr, "%s\n", dlerror());
+    else if (room_mib() + RUNTIME_MIB <= before_mib) fputs("out of memory\n", stderr);
+    else return;
     _exit(1);
 }
 
 /* These are the words of Go's runtime, of cgo, and of the dynamic loader. */
 static bool mentions_memory(int output) {
-    static const char *const signs[] = {"fatal error: out of memory",
-                                        "runtime: out of memory",
-                                        "runtime: cannot allocate memory",
-                                        "fatal error: failed to reserve",
-                                        "runtime/cgo: pthread_create failed",
-                                        "runtime/cgo: out of memory",
-                                        "failed to map segment",
-                                        "cannot map zero-fill pages"};
+    static const char *const signs[] = {"out of memory",         "cannot allocate memory",
+                                        "failed to reserve",     "pthread_create failed",
+                                        "failed to map segment", "cannot map zero-fill pages"};
     char text[4096] = {0};
     if (pread(output, text, sizeof text - 1, 0) <= 0) return false;
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
@@ -62,10 +60,10 @@ bool address_space_fits(const char *path) {
     struct rlimit limit;
     if (getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return true;
 #ifdef M_ARENA_MAX
-    /* Otherwise each thread takes 64 MiB if it can, and a trial would predict nothing. */
+    /* Otherwise each thread takes 64 MiB if it can, which leaves none for the runtime. */
     mallopt(M_ARENA_MAX, 1);
 #endif
-    if (has_room(AMPLE_MIB)) return true;
+    if (room_mib() == AMPLE_MIB) return true;
     struct trial trial = {path, memfd_create("output", MFD_CLOEXEC)};
     struct subprocess child = {.work = load,
                                .context = &trial,

@@ -44,6 +44,20 @@ matches shrunk.scn 'tear n[0-9] write [0-9]+'
 matches shrunk.scn '# .*loses [0-9]+ writes? \(wal bytes [0-9]+\.\.[0-9]+'
 has shrunk.scn "torn writes"
 
+# A record is one write, and this node dies only if the log ends inside a record of a plausible size.
+sample whole 's/if (size > contents->size - end - RECORD_HEADER_SIZE) break;/if (size > contents->size - end - RECORD_HEADER_SIZE) { if (size >= 32 \&\& size < 60000 \&\& (size - 32) % 80 == 0) abort(); break; }/'
+finds whole
+matches shrunk.scn 'tear n[0-9] write ([0-9]+|in progress) from sector [0-9]+'
+
+# A kill alone does that too, and the correct log survives it.
+edit undeclared.c killed.c 's/\.level = 2,/& .requirements = HOST_NO_POWER_LOSS,/'
+library killed.c killed.so -Iwhole -I"$root/sdk/c/include"
+finds killed --profile crashy
+matches shrunk.scn 'tear n[0-9] write in progress from sector [0-9]+'
+library killed.c spared.so -I"$root/sdk/c/include"
+grep -v '^expect' shrunk.scn >case.scn
+expect 0 "of the write in progress" replay case.scn --node ./spared.so --trace
+
 sample renames_first '/result = host->sync(host, file);/d' \
     's/^    host->close(host, result < 0 ? file.*/    if (result >= 0) result = host->sync(host, file);\n&/'
 finds renames_first
@@ -64,6 +78,16 @@ sample nameless 's/result : record_log_sync_name(log)/result : 0/'
 exits 0 run --node ./nameless.so --seeds 1..50 --profile crashy
 finds nameless --set strict-names=on
 has shrunk.scn "set strict-names on"
+
+# The log is data/wal. Both nodes sync the root for the name of data, but only one of them syncs data for the name of the log.
+sample misplaced 's/slash ? directory : "."/"."/'
+edit undeclared.c nested.c 's|"wal"|"data/wal"|' \
+    's|^static void recover(struct node \*n) {|& struct host *h = n->sim.host; h->mkdir(h, "data/"); h->sync_directory(h, "data/..");|'
+library nested.c nested.so -I"$root/sdk/c/include"
+library nested.c misplaced.so -Imisplaced -I"$root/sdk/c/include"
+exits 0 run --node ./nested.so --seeds 1..100 --profile crashy --set strict-names=on
+exits 0 run --node ./misplaced.so --seeds 1..50 --profile crashy
+finds misplaced --set strict-names=on
 
 sample unrepaired '/!host->all_syncs_succeeded/d'
 library "$data/careful.c" unrepaired.so -Iunrepaired -I"$root/sdk/c/template" -I"$root/sdk/c/include"

@@ -62,9 +62,12 @@ func init() {
 }
 END
 (cd sample && command_exits 0 go build -trimpath -buildmode=c-shared -o ../go.so .)
-for kib in 400000 2000000; do is_short $kib run --node ./go.so --seeds 1..2 -j 1 --no-shrink; done
+for kib in $(seq 400000 200000 2600000); do is_short "$kib" run --node ./go.so --seeds 1..2 -j 1 --no-shrink; done
 limited 3600000 0 run --node ./go.so --seeds 1..2 -j 1
 export FAIL_AT_RELOAD="$PWD/loaded"
-limited 3600000 1 run --node ./go.so --seeds 1..2 -j 1 --no-shrink
-prints "before any node was called" "a bug in init"
+for kib in 2800000 3600000; do
+    rm -f loaded
+    limited $kib 1 run --node ./go.so --seeds 1..2 -j 1 --no-shrink
+    prints "before any node was called"
+done
 finish
