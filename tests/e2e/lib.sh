@@ -234,6 +234,22 @@ behaves_like_naive() {
     done
 }
 
+# levels_are_monotonic FEW MANY TOP OPTION... - if a level has a finding within FEW seeds, then every higher one up to TOP has one
+# within MANY. A higher level aims its faults differently, so the same seed need not fail there.
+levels_are_monotonic() {
+    _seeds=$1 _many=$2 _top=$3 _found_at=
+    shift 3
+    for _level in $(seq 0 "$_top"); do
+        [ -n "$_found_at" ] || [ "$_level" -lt "$_top" ] || break
+        if "$raftsim" run "$@" --level "$_level" --seeds "1..$_seeds" --no-shrink --format json | grep '"type":"finding"' |
+            grep -qv '"kind":"undecided"'; then
+            _seeds=$_many _found_at=${_found_at:-$_level}
+        elif [ -n "$_found_at" ]; then
+            fail "$*: level $_found_at has a finding, but level $_level has none in $_many seeds"
+        fi
+    done
+}
+
 # ---- documentation ----
 
 # check_pages PAGE - runs the commands of a page or of a group of pages (tests/docs/commands.py).

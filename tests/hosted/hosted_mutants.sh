@@ -42,4 +42,19 @@ detects T02 3 transfer
 detects P01 1 promise-durable
 detects C15 2 commit-quorum
 detects P03 3 promise-durable
+
+# edited FILE SCRIPT - builds the core with an edit of raft/FILE and without assertions, as edited.so.
+edited() {
+    rm -rf "$work/edited" && mkdir "$work/edited" && cd "$work/edited" || exit 1
+    cp "$root"/raft/*.c . && rm example.c storage.c
+    edit "$root/raft/$1" "$1" "$2"
+    compile -DNDEBUG "$root/examples/core/core.c" ./*.c
+    ${CC:-cc} -shared ./*.o -o edited.so || fail "cannot link the edit of $1"
+}
+
+edited log.c '/if (commit > snapshot->index) raft_log_commit/d'
+expect 1 monotonic/commit-decreased run --node ./edited.so --seeds 1..3000 --no-shrink
+expect 1 state-machine-safety/snapshot-rollback run --node ./edited.so --level 0 --seeds 1..3000 --no-shrink
+edited change.c 's/if (r->members.outgoing == 0 || !raft_log_is_ready(r))/if (!raft_log_is_ready(r))/'
+expect 3 progress/endless-entries run --node ./edited.so --seeds 1..3000 --no-shrink
 finish

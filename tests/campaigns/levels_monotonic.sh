@@ -1,0 +1,10 @@
+#!/bin/sh
+# levels_monotonic.sh RAFTSIM - each mutant that one level finds in 300 seeds is found by all higher levels.
+# suite: full
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+
+for patch in "$root"/fuzz/mutants/*.patch; do
+    levels_are_monotonic 300 10000 3 --node "mutant:$(sed -n 's/^id: *//p' "$patch")"
+done
+finish
