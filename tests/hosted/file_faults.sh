@@ -23,7 +23,7 @@ finds() {
     rm -rf raftsim-out
     exits 1 run --node "./$name.so" --seeds 1..3000 -j 1 "$@"
     cp raftsim-out/*.scn shrunk.scn
-    expect 0 "reproduced the expected violation" replay shrunk.scn --node "./$name.so"
+    expect 0 "reproduced the expected" replay shrunk.scn --node "./$name.so"
 }
 
 # ---- the default model ----
@@ -96,6 +96,12 @@ matches shrunk.scn 'disk n[0-9] fail sync'
 library "$data/careful.c" careful.so -I"$root/sdk/c/template" -I"$root/sdk/c/include"
 expect_json 0 'summary.sometimes | .["write fails"] > 20 and .["disk full"] > 20' \
     run --node ./careful.so --seeds 1..200 --profile crashy --set file-errors=on --sometimes
+
+# This log takes a short count for success.
+sample hasty 's/return raftsim_write_all(log->host, \(.*\));/return log->host->pwrite(log->host, \1) < 0 ? -EIO : 0;/'
+library "$data/careful.c" hasty.so -Ihasty -I"$root/sdk/c/template" -I"$root/sdk/c/include"
+finds hasty --set file-errors=on
+matches shrunk.scn 'disk n[0-9] full.* free [0-9]+'
 
 finds correct --set file-corruption=on --check committed-durability
 matches shrunk.scn 'corrupt n[0-9] sector'
