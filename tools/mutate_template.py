@@ -130,7 +130,6 @@ class Builder:
     def compile(self, source: Path, output: str, *options: str) -> str:
         """Returns the errors of the source. An interrupted compiler leaves no output."""
         command = ["rustc", "--edition=2021", "-Awarnings", "-Copt-level=1", "-Cdebug-assertions", "-Cstrip=debuginfo"]
-        command.append("-Cincremental=incremental")  # It makes the build of a mutant three times as fast.
         result = subprocess.run([*command, *options, source, "-o", "partial"], cwd=self.directory, capture_output=True, text=True)
         if result.returncode == 0:
             (self.directory / "partial").rename(self.directory / output)
@@ -144,7 +143,9 @@ class Builder:
         rejection = library.with_suffix(".errors")
         if not library.exists() and not rejection.exists():
             (self.directory / "lib.rs").write_text(source)
-            if errors := self.compile(Path("lib.rs"), library.name, "--crate-type=cdylib", "--extern=raftsim=libraftsim.rlib"):
+            # Incremental builds are three times as fast. With ThinLTO, they can reuse stale objects and then fail to link.
+            options = ["--crate-type=cdylib", "--extern=raftsim=libraftsim.rlib", "-Cincremental=incremental", "-Clto=off"]
+            if errors := self.compile(Path("lib.rs"), library.name, *options):
                 rejection.write_text(errors)
         return library if library.exists() else None
 
