@@ -227,7 +227,7 @@ MESSAGE(VOTE_ONCE, VOTE_FORGOTTEN, "vote-forgotten", \
 MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", \
     "{node} changed its vote in term {term} from {previous_vote} to {vote}") \
 MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", \
-    "{node} restarted with a vote for {vote} in term {term} that it had never cast, and granted it although the log of {vote} is less up-to-date than its own") \
+    "{node} restarted with a vote for {vote} in term {term} that it had never cast: {reason}") \
 \
 CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, ROLE, "storage/vote-is-durable.scn", \
     "a node sends a vote or acknowledges a leader's entry only after it is durable") \

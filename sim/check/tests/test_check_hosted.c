@@ -257,6 +257,31 @@ Test(role, a_vote_changes_to_an_unseen_leader_only_if_that_has_a_quorum) {
     }
 }
 
+/* n3 adopts term 2, and restarts with a vote for n1 in it. That is sound if it is merely the vote of term
+ * 1, or if n1 has shown its candidacy, or may have sent its requests in an event that it has not
+ * finished. */
+Test(role, a_vote_that_follows_none_on_the_disk_was_asked_for) {
+    enum { NEVER, LEFT_OVER, SHOWN, BLOCKED, CRASHED, VARIANTS };
+    for (int variant = NEVER; variant < VARIANTS; variant++) {
+        begin_at(1);
+        elect(3);
+        if (variant >= SHOWN) vote(1, 2, 1);
+        if (variant == SHOWN) store(1);
+        if (variant >= BLOCKED) EVENT(1, SEND(3), SAVE, SYNC);
+        if (variant == CRASHED) crash(1, 0);
+        vote(3, 2, variant == LEFT_OVER ? 1 : 0);
+        EVENT(3, SAVE, SYNC, SYNC_ASYNC(1));
+        node(3)->status.vote = 0;
+        complete(3);
+        vote(3, 2, 1);
+        EVENT(3, SAVE, SYNC);
+        crash(3, 2);
+        restart(3);
+        cr_assert_eq(cluster_view(cluster, 3)->vote, 1);
+        EXPECT(variant == NEVER ? "vote-once/vote-never-cast" : "");
+    }
+}
+
 Test(role, a_vote_is_not_forgotten) {
     begin_at(1);
     elect(2);
