@@ -151,7 +151,7 @@ static int fail_rename(struct host *host, const char *from, const char *to) {
     return (void)host, (void)from, (void)to, -EIO;
 }
 
-/* Method: no write of the repair becomes durable, and a power loss turns each one into garbage. */
+/* Method: the repair ends before anything is durable, and a power loss turns its write into garbage. */
 static void test_interrupted_repair(void) {
     struct record_log log;
     struct host interrupted = fake_host;

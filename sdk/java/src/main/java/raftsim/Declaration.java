@@ -23,7 +23,7 @@ public final class Declaration {
         CHECK_QUORUM,
         /** A pending read may be requested again, also at another node. */
         REPEATED_READS,
-        /** A leader sends the entries that a follower lacks at once, not at its next heartbeat. */
+        /** A leader sends what a follower lacks at once, not at its next heartbeat. */
         PROMPT_REPLICATION,
         /** The node syncs a directory to make a name in it durable. */
         STRICT_NAMES,
