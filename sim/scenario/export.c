@@ -11,6 +11,7 @@
 #include "command.h"
 #include "node_pair.h"
 #include "packet_type.h"
+#include "perform.h"
 #include "replies.h"
 #include "scenario_parse.h"
 #include "setting.h"
@@ -226,12 +227,17 @@ static void expect_node(struct scenario *s, const struct cluster *c, node_id id)
     expect_log(s, c, id);
 }
 
-/* Moves the statements from `first` on to the head, behind the title. */
+/* Moves the statements from `first` on to the head, after the title. One that names a node must
+ * follow the declaration of the nodes. */
 static void move_to_head(struct scenario *s, size_t first) {
     for (; first < s->statement_count && !s->has_failed; first++) {
         struct statement moved = s->statements[first];
-        memmove(&s->statements[2], &s->statements[1], (first - 1) * sizeof moved);
-        s->statements[1] = moved;
+        size_t at = 1;
+        while (moved.form == FORM_SET_NODE && at < first &&
+               s->statements[at - 1].form != FORM_MANUAL)
+            at++;
+        memmove(&s->statements[at + 1], &s->statements[at], (first - at) * sizeof moved);
+        s->statements[at] = moved;
     }
 }
 
@@ -314,7 +320,14 @@ void recorder_end(struct recorder *r, const struct cluster *c, int check) {
 void recorder_end_by_death(struct recorder *r, const struct cluster *c) {
     const struct performed last = {.action = &c->unfinished,
                                    .packet = c->unfinished.slot != 0 ? &c->observed.packet : NULL};
-    if (last.action->type != ACTION_TYPE_COUNT) record(&r->observer, c, &last);
+    if (last.action->type != ACTION_TYPE_COUNT) {
+        /* The probe that follows a crash within the step may have died of what that crash left. */
+        struct action plan[ACTION_CRASH_PLAN_MAX];
+        const uint32_t count = action_crash_plan(c, plan);
+        for (uint32_t i = 0; i < count; i++)
+            record(&r->observer, c, &(struct performed){.action = &plan[i]});
+        record(&r->observer, c, &last);
+    }
     add_host_settings(r, c);
     if (!r->needs_times) drop_times(r->scenario);
     add_line(r->scenario, "%s", "");

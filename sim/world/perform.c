@@ -381,18 +381,25 @@ static void report(const struct cluster *c, const struct performed *p) {
     for (struct observer *o = c->observer; o != NULL; o = o->next) o->observe(o, c, p);
 }
 
+uint32_t action_crash_plan(const struct cluster *c, struct action out[ACTION_CRASH_PLAN_MAX]) {
+    if (c->crashed.u.crash.point == CRASH_NONE) return 0;
+    const uint32_t count = c->crashed_loss.tear_count;
+    for (uint32_t i = 0; i < count; i++)
+        out[i] = disk_files_tear(c, c->crashed.node, c->crashed_loss.tears[i]);
+    out[count] = c->crashed;
+    return count + 1;
+}
+
 /* Reports a crash within the step before the action that it interrupts, because whoever performs
  * the actions again must plan the crash first. The fates of packets and the wipe of a disk follow
  * the action. */
 static void report_all(const struct cluster *c, const struct action *a, uint32_t fact_from) {
     const struct fact *facts = c->record.facts + fact_from;
-    if (c->crashed.u.crash.point != CRASH_NONE) {
-        for (uint32_t i = 0; i < c->crashed_loss.tear_count; i++) {
-            struct action tear = disk_files_tear(c, c->crashed.node, c->crashed_loss.tears[i]);
-            report(c, &(struct performed){.action = &tear, .facts = facts, .is_early = true});
-        }
-        report(c, &(struct performed){.action = &c->crashed, .facts = facts});
-    }
+    struct action plan[ACTION_CRASH_PLAN_MAX];
+    const uint32_t count = action_crash_plan(c, plan);
+    for (uint32_t i = 0; i < count; i++)
+        report(c,
+               &(struct performed){.action = &plan[i], .facts = facts, .is_early = i + 1 < count});
     report(c, &(struct performed){.action = a,
                                   .packet = is_about_packet(a->type) ? &c->observed.packet : NULL,
                                   .facts = facts,

@@ -14,4 +14,9 @@
  * of a packet that is now dropped; only cluster_perform() (engine.h) removes it. */
 bool action_perform(struct cluster *c, const struct action *action);
 
+/* Lists the actions that plan the crash within the current step: its tears, and then the crash.
+ * Returns 0 if there is no such crash. REQUIRES: the cluster has an observer. */
+enum { ACTION_CRASH_PLAN_MAX = FILES_TEARS_MAX + 1 };
+uint32_t action_crash_plan(const struct cluster *c, struct action out[ACTION_CRASH_PLAN_MAX]);
+
 #endif

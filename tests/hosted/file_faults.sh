@@ -60,7 +60,8 @@ expect 0 "of the write in progress" replay case.scn --node ./spared.so --trace
 
 sample renames_first '/result = host->sync(host, file);/d' \
     's/^    host->close(host, result < 0 ? file.*/    if (result >= 0) result = host->sync(host, file);\n&/'
-finds renames_first
+# The power must fail within a compaction, which about one default seed in 1,500 does.
+finds renames_first --profile crashy --set compact-after=2 --check committed-durability
 matches shrunk.scn 'tear n[0-9] write'
 
 sample trusting '/result = host->sync(host, log->file);/d'
