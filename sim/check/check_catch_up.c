@@ -59,8 +59,10 @@ static void check_heartbeat(struct checks *k, const struct observation *o, node_
                .index = due, .count = u->late_heartbeats[peer]);
 }
 
-/* A leader may have several timers, and one that is only a tick sends nothing. Timers within half a
- * heartbeat interval count once, because a follower may do its own work only at its next tick. */
+/* A leader may have several timers, and one that is only a tick sends nothing. A timer counts only
+ * after half a heartbeat interval without another one, because a follower may do its own work only at
+ * its next tick. It must also come that long after the follower's last packet: a prompt leader may
+ * reply from a short timer, as when it yields between the chunks of a snapshot. */
 static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id peer) {
     if (c->clock_us - u->heartbeat_us[peer] < c->config.heartbeat_us / 2) return false;
     u->heartbeat_us[peer] = c->clock_us;
@@ -76,8 +78,9 @@ void check_catch_up_step(struct checks *k, const struct observation *o) {
     node_id source = o->step->source;
     if (source != 0 && !(u->replied >> source & 1)) {
         u->replied |= node_bit(source);
-        u->due[source] = u->heartbeat_us[source] = u->late_heartbeats[source] = 0;
+        u->due[source] = u->late_heartbeats[source] = 0;
     }
+    u->heartbeat_us[source] = c->clock_us;
     if (o->step->event != NODE_TIMEOUT) return;
     node_set peers = u->replied & c->core & node_members_all(shadow_acting(k, o->node));
     const struct node_effects *e = o->step->effects;

@@ -264,6 +264,27 @@ Test(catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
     }
 }
 
+/* The follower answers each packet, and the leader sends the next one from a timer. */
+Test(catch_up, a_short_timer_after_a_reply_is_no_heartbeat) {
+    for (int is_short = 0; is_short <= 1; is_short++) {
+        const uint64_t wait_us = is_short ? MS : HEARTBEAT_US - MS;
+        declare(2)->capabilities |= HOST_PROMPT_REPLICATION;
+        begin(3);
+        elect(2);
+        replicate(1, 1);
+        cluster->is_calm = true;
+        for (int round = 1; round <= 5; round++) {
+            cr_assert(EVENT(2, SEND(1)) && deliver(2, 1));
+            EVENT(1, TIMER(0, wait_us));
+            cluster->clock_us += wait_us;
+            ACT(TIMER, 1, SEND(2));
+            cluster->clock_us += HEARTBEAT_US - wait_us;
+            deliver(1, 2);
+        }
+        EXPECT(is_short ? "" : "progress/catch-up-waits-for-heartbeats");
+    }
+}
+
 /* ---- logs that grow ---- */
 
 /* The only voter commits and compacts each entry in the event in which it appends it. */
