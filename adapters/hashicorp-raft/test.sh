@@ -5,6 +5,7 @@
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 "$raftsim" replay "$here/pre-vote-after-vote.scn" --node "$node" # This legal run must give no finding.
+"$raftsim" replay "$here/findings/1.1.0/lease-by-non-voter.scn" --node "$node" --expect pass # It is fixed in the pinned version.
 
 # digest OPTION... - prints the digest of a campaign that passes.
 digest() {

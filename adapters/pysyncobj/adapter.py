@@ -17,6 +17,8 @@ ROLES: tuple[raftsim.Role, ...] = ("follower", "candidate", "leader")
 KINDS = {"request_vote": "vote", "response_vote": "vote-reply", "append_entries": "append", "next_node_idx": "append-reply",
          "apply_command": "forward", "apply_command_response": "forward-reply", "timeout_now": "timeout-now"}
 REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
+# Two to four commands fill this batch, and no single one does. The library's default of 64 KiB would never split a run's entries.
+SMALL_BATCH_BYTES = 256
 
 
 class Mapping:
@@ -132,7 +134,8 @@ class Server(raftsim.Node):
         options = SyncObjConf(
             autoTick=False, useFork=False, journalFile="journal", fullDumpFile="dump", commandsWaitLeader=False,
             raftMinTimeout=config.election_min_us / 1e6, raftMaxTimeout=election_max_us / 1e6, connectionTimeout=election_max_us / 1e6,
-            appendEntriesPeriod=min(config.heartbeat_us, config.election_min_us // 4) / 1e6, logCompactionMinEntries=500)
+            appendEntriesPeriod=min(config.heartbeat_us, config.election_min_us // 4) / 1e6, logCompactionMinEntries=500,
+            appendEntriesBatchSizeBytes=SMALL_BATCH_BYTES if config.batch_max == 1 else SyncObjConf().appendEntriesBatchSizeBytes)
         peers = [Node(peer) for peer in sorted(config.voters - {config.id})] if config.id in config.voters else []
         self.network, self.machine = Network(host, self.promise), Machine()
         self.raft = SyncObj(Node(config.id), peers, options, [self.machine], nodeClass=Node, transport=self.network)

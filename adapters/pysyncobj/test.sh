@@ -6,7 +6,7 @@
 reproduces "$node" "$here"/findings/*.scn
 
 ! PYTHONPATH=$node.d python3 "$here/reproduce/reproduce.py" >out || fail "reproduce.py reproduces nothing"
-[ "$(wc -l <out)" -eq 4 ] || fail "reproduce.py: $(cat out)"
+[ "$(wc -l <out)" -eq 5 ] || fail "reproduce.py: $(cat out)"
 
 # The installed package has the layout of a checkout.
 "$here/build.sh" 'from checkout' --path "$node.d"

@@ -175,9 +175,29 @@ def stale_snapshot(c: Cluster) -> str | None:
     return "the acknowledged value is lost" if "kept" in c.acknowledged and not c.survives("kept", "cb") else None
 
 
+def repeated_batch(c: Cluster) -> str | None:
+    """A follower deletes all entries after prevLogIdx, even if none conflicts with the request."""
+    for value in "x" * 40_000, "y" * 40_000, "z" * 40_000, "kept":  # These need two batches of 64 KiB.
+        c.propose("a", value)
+    c.wait("a")
+    c.queues.clear()
+    for _ in range(2):
+        c.wait("a")
+        c.deliver("a", "c")  # c refuses two heartbeats, and each refusal makes a send all entries.
+    for _ in range(2):
+        c.deliver("c", "a")
+        c.wait("a")
+    while "kept" not in c.acknowledged:
+        c.deliver("a", "c")
+        while c.queues["c", "a"]:
+            c.deliver("c", "a")
+    c.deliver("a", "c")  # a fails after the first batch of the second copy.
+    return "the acknowledged value is lost" if not c.survives("kept", "cb") else None
+
+
 def main() -> int:
     status = 0
-    for case in snapshot_chunk_commits, restart_after_dump, crash_while_trimming, stale_snapshot:
+    for case in snapshot_chunk_commits, restart_after_dump, crash_while_trimming, stale_snapshot, repeated_batch:
         with tempfile.TemporaryDirectory() as directory:
             if result := case(Cluster(directory)):
                 print(f"{case.__name__}: {result}")

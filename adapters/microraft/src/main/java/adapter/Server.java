@@ -58,7 +58,7 @@ final class Server implements Node, RaftNodeExecutor {
                 .toArray(Integer[]::new);
         Raftsim.serve(Declaration.level(3).commitQuorum(quorums)
                 .capabilities(Capability.SNAPSHOTS, Capability.MEMBERSHIP, Capability.READS,
-                        Capability.TRANSFERS)
+                        Capability.TRANSFERS, Capability.PROMPT_REPLICATION)
                 .requirements(Declaration.Requirement.FRESH_IDS)
                 .timeouts(ELECTION, SILENCE.plus(PERIOD), PERIOD), Server::new);
     }
