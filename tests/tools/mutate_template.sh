@@ -1,7 +1,7 @@
 #!/bin/sh
 # mutate_template.sh RAFTSIM - the generator of mechanical mutants is reproducible, and changes only the logic of the Rust template.
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require python3
 tool=$root/tools/mutate_template.py
 

@@ -1,7 +1,7 @@
 #!/bin/sh
 # adapters_build.sh RAFTSIM - `raftsim adapters build` in an installed copy: versions, checkouts, programs, and each way to fail.
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 
 share="$(realpath .)/my usr/share/raftsim"
 command_exits 0 "$root/tools/install_data.py" "$share"

@@ -2,7 +2,7 @@
 # mutate_template_full.sh RAFTSIM - the benchmark of mechanical mutants tells a finding, a survivor and a compiler error apart, and resumes.
 # suite: full
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require python3 rustc
 tool=$root/tools/mutate_template.py
 

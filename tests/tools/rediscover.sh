@@ -1,7 +1,7 @@
 #!/bin/sh
 # rediscover.sh RAFTSIM - the runner of the rediscovery benchmark, on a library whose releases are edits of the naive node.
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require python3
 
 # Version 1 dies at the first proposal, 2 still does, and 3 has the fix.
