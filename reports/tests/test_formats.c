@@ -120,7 +120,7 @@ Test(formats, mermaid_lines_are_participants_notes_and_messages) {
         check_mermaid(o.text, &messages, &crosses);
         free(o.text);
     }
-    cr_assert(whole > 0 && whole <= 15 && messages > 500 && crosses > 5,
+    cr_assert(whole > 0 && whole <= 2 * PROFILE_COUNT && messages > 500 && crosses > 5,
               "%u whole, %u messages, %u lost", whole, messages, crosses);
 }
 

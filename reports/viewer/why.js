@@ -362,6 +362,9 @@ const WHY = {
       eventCard(run, row)];
   },
 
+  'log-retention': (run, row, { node, index }) => [
+    logCard(run, Math.max(0, row - 1), node, index, `Log of n${node} before`), logCard(run, row, node, index, 'Log after'), eventCard(run, row)],
+
   'progress': (run, row, { node, target }) => {
     const leader = run.nodes.filter(id => run.state(id, row).role === 3);
     return [...[...new Set([node, target, ...leader].filter(Boolean))].slice(0, 3).map(id => nodeCard(run, id, row)),
@@ -439,7 +442,8 @@ function lostWritesCard(run) {
 
 // These violations are found in what a node applies, replies or reads back, and lack the fields of their check's cards.
 const GENERAL_MESSAGES = ['applied-uncommitted-command', 'applied-different-command', 'skipped-command', 'restored-wrong-state',
-  'elected-by-volatile-votes', 'acknowledged-unexecuted', 'refused-but-executed', 'not-applied', 'files-unusable'];
+  'elected-by-volatile-votes', 'acknowledged-unexecuted', 'refused-but-executed', 'not-applied', 'files-unusable',
+  'committed-command-not-applied'];
 
 const CARDS_MAX = 4;
 

@@ -458,7 +458,7 @@ const struct option_row option_table[] = {
     OPTION(RUNNING, "continue", "run", "resume from the next seed recorded in FILE, and update it",
            PATH(progress)),
     OPTION(CLUSTER, "nodes", "run detect fuzz",
-           "set the number of voters; each seed picks from a range (default 1..5, mostly 3..5)",
+           "set the number of voters; each seed picks from a range (default 1..5)",
            CUSTOM("5, 3..7", set_nodes, "a number of nodes or a range in 1..63"),
            .is_reproduced = true, .print = print_nodes),
     OPTION(CLUSTER, "steps", "run detect",

@@ -65,7 +65,8 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
         "election-timeout", "heartbeat",   "pre-vote", "check-quorum", "lease",
         "batch-max",        "window",      "snapshot", "chunk",        "reserve",
         "node-seed",        "links",       "disk",     "observe",      "command-size",
-        "strict-names",     "file-errors", "ids",      "voters-min",   "install-time"};
+        "strict-names",     "file-errors", "ids",      "voters-min",   "install-time",
+        "compact-late"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
 }
@@ -244,8 +245,8 @@ static void move_to_head(struct scenario *s, size_t first) {
 /* In the calm phase time passes by itself, and clients are as busy as before. */
 static void add_calm_settings(struct scenario *s, const struct cluster_config *config) {
     enum { TWO_THIRDS_US = 2000000 / 3 }; /* As in setup.c. */
-    static const char *const names[] = {"latency",       "sync-time",    "compact-after", "retry",
-                                        "liveness-load", "compact-late", "wall-jump"};
+    static const char *const names[] = {"latency", "sync-time",     "compact-after",
+                                        "retry",   "liveness-load", "wall-jump"};
     size_t first = s->statement_count;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     uint32_t rate = config->client_us == 0 ? 0 : TWO_THIRDS_US / config->client_us;
@@ -298,9 +299,7 @@ static bool needs_dice(const struct cluster *c, int check) {
 /* A hosted node may compact by itself, even in manual mode. */
 static void add_host_settings(struct recorder *r, const struct cluster *c) {
     size_t first = r->scenario->statement_count;
-    if (c->impl->host == NULL) return;
-    add_setting(r->scenario, &r->config, "compact-after");
-    add_setting(r->scenario, &r->config, "compact-late");
+    if (c->impl->host != NULL) add_setting(r->scenario, &r->config, "compact-after");
     move_to_head(r->scenario, first);
 }
 

@@ -107,7 +107,7 @@ static void begin_stay(struct cluster *c) {
     }
     g->stage = GOAL_STAY;
     g->due_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
-    if (c->config.wall_jump_us != 0) schedule_again(c, 0, EVENT_FAULT, 0);
+    schedule_again(c, 0, EVENT_FAULT, 0);
     if (!has_reads(c)) return;
     struct node_members m;
     c->impl->members(cluster_node_const(c, g->leader), &m);
@@ -235,7 +235,8 @@ static void ask_for_read(struct cluster *c) {
     action_perform(c, &read);
 }
 
-/* Raft measures time only with monotonic clocks, so a jump of a wall clock must not depose a leader. */
+/* Raft measures time only with monotonic clocks, so a jump of a wall clock must not depose a leader.
+ * The ticks also happen without jumps, so that a seed has the same events with and without them. */
 void goal_tick(struct cluster *c) {
     if (c->goal.stage != GOAL_STAY) return;
     fault_move_wall(c);

@@ -25,7 +25,7 @@ warns NODE_HAS_TRANSFERS --profile changes --check all,-transfer
 warns NODE_HAS_READS --set clients=0 --check all,-read-completion
 warns NODE_HAS_SESSIONS --check all,-progress --seeds 1..120
 warns NODE_HAS_PRE_VOTE --set pre-vote=255 --check all,-pre-vote
-warns NODE_HAS_CHECK_QUORUM --set check-quorum=255 --seeds 1..1000
+warns NODE_HAS_CHECK_QUORUM --set check-quorum=255 --check all,-check-quorum --seeds 1..1000
 warns NODE_HAS_RECOVERY --profile crashy --check election-safety
 
 # ---- every format ----

@@ -37,7 +37,7 @@ expect 0 "96 passed, 0 failed (200 steps" fuzz --time 9s --nodes 4..6 --check vo
 prints "node raft, 4..6 nodes, 11 inputs in raftsim-out/corpus/raft" "warning: all checks are disabled except"
 for file in plans lists; do has $file "--node=raft --request=4..6 --check=vote-once --check=progress"; done
 expect 0 "64 passed" fuzz --time 9s --set heartbeat=20ms --machine bank
-has plans "--node=raft+bank --request=3..5 heartbeat=20000"
+has plans "--node=raft+bank --request=1..5 heartbeat=20000"
 rejects "--set: " fuzz --set election-min=2s --set election-max=1s
 
 # The inputs of a corpus in the first release's layout count. Other files do not, nor inputs that a full disk has left empty.

@@ -13,7 +13,7 @@ expect_json 0 'summary | [.runs, .seed_first, .seed_last] == [2, 1, 2]' run --se
 
 # The summary names the options that change the runs. The last value of a setting counts.
 expect 0 "50..400 steps" run --seeds 1..20 --steps 50..400
-prints "3..5 nodes"
+prints "1..5 nodes"
 expect 0 "500 steps" run --seeds 1..20 --steps 500 --check recovery
 set -- run --seeds 1..20 --set lease=5 --set check-quorum=255 --set lease=1000
 expect_json 0 'summary.set == {"lease": 1000, "check-quorum": 255}' "$@"

@@ -62,7 +62,8 @@ static struct artefact sample(void) {
                          .digest = 0x0123456789abcdefu,
                          .choices = {three, 3, 3},
                          .actions = actions};
-    struct profile_request request = {PROFILE_SWARM, 3, 7, 500, 0, 256, false, false};
+    struct profile_request request = {
+        .profile = PROFILE_SWARM, .nodes_min = 3, .nodes_max = 7, .steps = 500, .log_max = 256};
     struct choice_odds odds;
     profile_draw(&request, 42, &a.config, &odds);
     return a;
@@ -118,8 +119,7 @@ Test(artefact, what_is_saved_is_loaded) {
 /* Goal: a run is replayed with the checks that it was saved with. Method: the line "check all" alone,
  * which is what version 0.2.0 wrote, does not enable the later checks. */
 Test(artefact, later_checks_have_lines_of_their_own) {
-    const check_set sets[] = {CHECK_ALL & ~CHECK_OF_READ_HISTORY & ~check_bit(CHECK_PANIC),
-                              CHECK_ALL};
+    const check_set sets[] = {check_bit(CHECK_READ_QUORUM) - 1, CHECK_ALL};
     for (size_t i = 0; i < 2; i++) {
         struct artefact a = sample(), b;
         struct artefact_error error;
@@ -296,13 +296,29 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
             changes[k] +=
                 config_get(&config, &config_fields[k]) != config_get(&first, &config_fields[k]);
     }
-    static const char *const fixed[] = {
-        "latency-min",    "sync-min",          "sync-max",     "heartbeat",
-        "down-max",       "pause-max",         "wipe-same-id", "node-seed",
-        "links",          "excess-corruption", "ids",          "voters-min",
-        "disk",           "liveness-load",     "observe",      "command-size",
-        "wall-jump",      "strict-names",      "garbage",      "file-errors",
-        "file-corruption"};
+    static const char *const fixed[] = {"latency-min",
+                                        "sync-min",
+                                        "sync-max",
+                                        "heartbeat",
+                                        "down-max",
+                                        "pause-max",
+                                        "wipe-same-id",
+                                        "node-seed",
+                                        "links",
+                                        "excess-corruption",
+                                        "ids",
+                                        "voters-min",
+                                        "disk",
+                                        "liveness-load",
+                                        "observe",
+                                        "command-size",
+                                        "wall-jump",
+                                        "strict-names",
+                                        "garbage",
+                                        "file-errors",
+                                        "file-corruption",
+                                        "compact-late",
+                                        "install-time"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)

@@ -154,3 +154,14 @@ Test(plan, a_phase_keeps_the_start_and_replays) {
     }
     simulator_free(&s);
 }
+
+Test(plan, clusters_of_one_and_two_nodes_get_a_twentieth_each) {
+    uint32_t counts[6] = {0};
+    for (uint32_t fraction = 0; fraction <= PLAN_FRACTION_MAX; fraction++)
+        counts[plan_cluster_size(fraction, 1, 5)]++;
+    for (uint32_t size = 1; size <= 5; size++)
+        cr_assert_eq((counts[size] * 100 + PLAN_FRACTION_MAX / 2) / PLAN_FRACTION_MAX,
+                     size <= 2 ? 5 : 30, "%u nodes: %u", size, counts[size]);
+    cr_assert_eq(plan_cluster_size(PLAN_FRACTION_MAX / 2, 1, 2), 1);
+    cr_assert_eq(plan_cluster_size(PLAN_FRACTION_MAX / 2 + 1, 1, 2), 2);
+}

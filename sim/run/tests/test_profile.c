@@ -356,7 +356,9 @@ Test(profile, swarm_moves_every_limit) {
         bool is_fixed = false;
         for (size_t k = 0; k < sizeof fixed / sizeof fixed[0]; k++)
             is_fixed |= strcmp(fixed[k], config_fields[i].name) == 0;
-        cr_assert(is_fixed || changes[i] > SEEDS / 4, "%s changed %u times", config_fields[i].name,
+        /* Only an eighth of the seeds have slow installations. */
+        uint32_t least = strcmp(config_fields[i].name, "install-time") == 0 ? SEEDS / 8 : SEEDS / 4;
+        cr_assert(is_fixed || changes[i] > least, "%s changed %u times", config_fields[i].name,
                   changes[i]);
     }
 }
