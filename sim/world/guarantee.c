@@ -95,7 +95,8 @@ guarantee_set guarantees_broken_by(const struct cluster *c, const struct action 
     case ACTION_DUPLICATE: return in_force & guarantee_bit(GUARANTEE_ORDERED_LINKS);
     case ACTION_RECONFIGURE: return in_force & broken_by_change(c, a);
     case ACTION_UPGRADE: return in_force & broken_by_upgrade(a->u.option);
-    case ACTION_TEAR_FILE: return in_force & guarantee_bit(GUARANTEE_NO_POWER_LOSS);
+    case ACTION_TEAR_FILE:
+        return in_force & bit_if(a->u.tear.kind != FILES_TEAR_KILL, GUARANTEE_NO_POWER_LOSS);
     case ACTION_CRASH:
     case ACTION_CRASH_BEFORE:
     case ACTION_STOP:

@@ -54,6 +54,7 @@ edit undeclared.c killed.c 's/\.level = 2,/& .requirements = HOST_NO_POWER_LOSS,
 library killed.c killed.so -Iwhole -I"$root/sdk/c/include"
 finds killed --profile crashy
 matches shrunk.scn 'tear n[0-9] write in progress from sector [0-9]+'
+lacks shrunk.scn "rules out"
 library killed.c spared.so -I"$root/sdk/c/include"
 grep -v '^expect' shrunk.scn >case.scn
 expect 0 "of the write in progress" replay case.scn --node ./spared.so --trace
