@@ -55,7 +55,7 @@ func (n *network) start(me int) {
 		state, snapshot = old.persister.ReadRaftState(), old.persister.ReadSnapshot()
 		m.applied, m.base = old.base, old.base
 	}
-	m.persister = tester.NewPersister(state, snapshot, func([]byte, []byte, bool) {})
+	m.persister = tester.NewPersister(state, snapshot, func([]byte, []byte) {})
 	m.peer = newPeer(n.makeRaft, me, trialPeers, m.persister, func(to int, method string, args, reply any) bool {
 		return n.call(m, to, method, args, reply)
 	})

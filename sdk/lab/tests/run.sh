@@ -91,8 +91,8 @@ $is_full || finish
 
 # ---- the other editions, bugs and parts ----
 
-exits 0 run --node build/lab/my_lab.so --seeds 1..1000 --no-shrink
-exits 0 run --node build/lab/idioms.so --seeds 1..1000 --no-shrink
+exits 0 run --node build/lab/my_lab.so --nodes 3..5 --seeds 1..1000 --no-shrink
+exits 0 run --node build/lab/idioms.so --nodes 3..5 --seeds 1..1000 --no-shrink
 finds promise-durable/ 2024 persist
 finds election-safety/too-few-votes 2025 stale
 rm -r buggy && solution buggy 2025
@@ -113,7 +113,7 @@ passes() {
 }
 solution part 2023 no-snapshots
 passes "parts A to C"
-exits 0 run --node build/lab/part.so --profile load --seeds 1..8 --no-shrink
+exits 0 run --node build/lab/part.so --nodes 3..5 --profile load --seeds 1..8 --no-shrink
 solution part 2023 no-snapshots no-persistence
 passes "parts A and B"
 expect 1 promise-durable lab part --part C --no-shrink

@@ -8,22 +8,21 @@ import "bytes"
 // preempted outside the solution's own packages.
 type Persister struct {
 	state, snapshot []byte
-	store           func(state, snapshot []byte, isNewSnapshot bool)
+	store           func(state, snapshot []byte)
 }
 
 // NewPersister returns a persister with this content, which passes each Save to store.
-func NewPersister(state, snapshot []byte, store func(state, snapshot []byte, isNewSnapshot bool)) *Persister {
+func NewPersister(state, snapshot []byte, store func(state, snapshot []byte)) *Persister {
 	return &Persister{state, snapshot, store}
 }
 
 // Save replaces the state and the snapshot atomically.
 func (p *Persister) Save(state, snapshot []byte) {
-	isNewSnapshot := !bytes.Equal(snapshot, p.snapshot)
-	if isNewSnapshot {
+	if !bytes.Equal(snapshot, p.snapshot) {
 		p.snapshot = bytes.Clone(snapshot)
 	}
 	p.state = bytes.Clone(state)
-	p.store(p.state, p.snapshot, isNewSnapshot)
+	p.store(p.state, p.snapshot)
 }
 
 // ReadRaftState returns a copy of the state. As in the course, it is never nil.
