@@ -12,8 +12,9 @@ cp node.so other.so
 shrinks_legally() {
     rm -rf raftsim-out
     export BUG=1
-    expect 1 "shrunk scenario" run --node ./node.so --seeds 1..300 -j 1 "$@"
-    cp raftsim-out/*.scn shrunk.scn
+    expect 1 "panicked with injected" run --node ./node.so --seeds 1..300 -j 1 --no-shrink "$@"
+    exits 0 shrink raftsim-out/*.run --time 1 -o shrunk.scn
+    exits 0 shrink shrunk.scn --time 4 -o shrunk.scn # The last strategies are reached only with a short input.
     expect 0 "reproduced the expected violation" replay shrunk.scn
     is_empty err
     unset BUG

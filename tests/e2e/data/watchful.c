@@ -3,7 +3,7 @@
  * Three environment variables select its behaviour:
  *     WATCH     a requirement, as its number. The node panics when it sees that one broken.
  *     DECLARE   if set, the node also declares that requirement.
- *     BUG       if set, the node has a bug that takes a long history. It panics with the same
+ *     BUG       if set, the node has a bug that legal runs reach. It panics with the same
  *               signature, so breaking the requirement is a shortcut that tempts the shrinker. */
 #define raftsim_host inner
 #include <raftsim/record_log.h>
@@ -16,19 +16,20 @@ struct stamp {
 
 static struct watch {
     struct stamp sent, received[HOST_NODE_MAX + 1];
+    uint64_t counts[HOST_NODE_MAX + 1]; /* The packets sent to each peer. */
     uint64_t named, members, changes;
 } watches[HOST_NODE_MAX + 1];
 
-static const void *add_stamp(uint32_t id, const void *bytes, size_t size) {
+static const void *add_stamp(uint32_t id, uint32_t to, const void *bytes, size_t size) {
     static unsigned char packet[sizeof(struct stamp) + HOST_BYTES_MAX];
-    watches[id].sent.number++;
+    watches[id].sent.number = ++watches[id].counts[to];
     memcpy(packet, &watches[id].sent, sizeof(struct stamp));
     memcpy(packet + sizeof(struct stamp), bytes, size);
     return packet;
 }
 
 #define send(host, to, bytes, size, ...)                                                           \
-    send(host, to, add_stamp(n->sim.config.id, bytes, size), sizeof(struct stamp) + size,          \
+    send(host, to, add_stamp(n->sim.config.id, to, bytes, size), sizeof(struct stamp) + size,      \
          __VA_ARGS__)
 #include "core.c"
 #undef raftsim_host
@@ -78,6 +79,13 @@ static struct watch *watch_members(struct node *n) {
     return w;
 }
 
+/* A lost packet is simplest to get by overtaking it. The other bugs need a second election. */
+static bool meets_bug(struct node *n, bool has_gap) {
+    if (watched == HOST_ORDERED_LINKS) return has_gap;
+    const bool needs_changes = watched == HOST_FRESH_IDS;
+    return n->raft.term >= 2 && (!needs_changes || watch_members(n)->changes >= 2);
+}
+
 static void watchful_receive(void *node, uint32_t from, const void *bytes, size_t size) {
     struct node *n = node;
     struct watch *w = watch_members(n);
@@ -85,10 +93,10 @@ static void watchful_receive(void *node, uint32_t from, const void *bytes, size_
     memcpy(&stamp, bytes, sizeof stamp);
     require(n, HOST_ORDERED_LINKS, stamp.seed != last->seed || stamp.number > last->number);
     require(n, HOST_EQUAL_PRE_VOTE, stamp.pre_vote == n->sim.config.pre_vote);
+    const bool has_gap = stamp.seed == last->seed && stamp.number > last->number + 1;
     *last = stamp;
     receive(n, from, (const char *)bytes + sizeof stamp, size - sizeof stamp);
-    const bool has_history = watch_members(n)->changes >= 2 || watched == HOST_NO_CRASHES;
-    if (has_bug && has_history && n->raft.term >= 2) panic(n);
+    if (has_bug && meets_bug(n, has_gap)) panic(n);
 }
 
 static void watchful_change(void *node, uint64_t id, const struct host_members *wanted,
