@@ -103,6 +103,7 @@ struct step_record {
     node_id source;                     /* FACT_STEP: the sender of the packet; 0: no packet. */
     const struct promise *received;     /* The promise of that packet; NULL: none. */
     uint64_t led_term, answered_term;   /* As in that packet; undefined without one. */
+    uint64_t order;                     /* Likewise. */
     uint64_t stamp, echo;               /* Likewise, if the cluster has stamps. */
     uint32_t fact_count;
     uint32_t unhashed_count; /* The number of FACT_PREVOTE and FACT_LOG, which digests leave out. */
@@ -148,10 +149,11 @@ struct process {
     /* Bit 0: the next start is that of the other build. Bit i: option i of enum node_option has
      * another value than in the configuration. */
     uint8_t changed;
-    bool has_pre_vote;  /* The option with which this incarnation has started. */
-    uint64_t resume_us; /* Paused until then; UINT64_MAX: for ever. */
-    uint64_t hung_us;   /* The disk completes no sync until then; UINT64_MAX: for ever. */
-    uint64_t full_us;   /* The disk is full until then, also for later incarnations. */
+    bool has_pre_vote;      /* The option with which this incarnation has started. */
+    uint64_t resume_us;     /* Paused until then; UINT64_MAX: for ever. */
+    uint64_t install_order; /* network_newest() at the start of its last slow restore; 0: none. */
+    uint64_t hung_us;       /* The disk completes no sync until then; UINT64_MAX: for ever. */
+    uint64_t full_us;       /* The disk is full until then, also for later incarnations. */
     uint64_t failed;   /* The newest write that was pending when one failed: none up to here becomes
                         durable any more, unless the node ends. */
     uint64_t durable;  /* The newest durable write of this incarnation. */

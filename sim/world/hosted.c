@@ -198,6 +198,17 @@ static void apply_command(struct cluster *c, node_id id, const struct call *call
     }
 }
 
+/* A leader may send a snapshot with each heartbeat or command until one is acknowledged. If each took
+ * the full time, a correct follower could need longer for that backlog than any limit of the liveness
+ * phase. A packet that has waited through a whole restore is late enough, and costs no more time. */
+static void block_for_restore(struct cluster *c, node_id id) {
+    struct process *p = &c->processes[id];
+    if (c->disks[id].instance->handled_order < p->install_order) return;
+    p->install_order = network_newest(&c->network);
+    /* The stages after convergence have deadlines of a few election timeouts. */
+    if (!c->is_manual && !c->goal.has_settled) p->resume_us = c->clock_us + c->config.install_us;
+}
+
 static void restore_snapshot(struct cluster *c, node_id id, const struct call *call) {
     struct process *p = &c->processes[id];
     struct fact *fact = record_add(c, FACT_RESTORE, id);
@@ -207,9 +218,7 @@ static void restore_snapshot(struct cluster *c, node_id id, const struct call *c
     fact->u.restore.is_whole = call->u.restore.is_whole;
     c->effects.apply_snapshot = true;
     if (p->has_started) cluster_note(c, SOMETIMES_SNAPSHOT_INSTALLED);
-    /* The stages after convergence have deadlines of a few election timeouts. */
-    if (has_slow_restore(c, id) && !c->is_manual && !c->goal.has_settled)
-        p->resume_us = c->clock_us + c->config.install_us;
+    if (has_slow_restore(c, id)) block_for_restore(c, id);
 }
 
 static void end_read(struct cluster *c, node_id id, uint64_t handle, enum host_outcome outcome) {

@@ -90,11 +90,17 @@ exits 0 run --node ./monotonic_clock.so --seeds 1..300
 
 # ---- slow snapshots ----
 
+# Until it is acknowledged, the template sends its newest snapshot with each command. That backlog is finite, even for a follower that
+# installs each copy again.
+reinstalls='s/^    } else if (m->index > last(n) || /&(m->type == SNAPSHOT \&\& m->index == n->base \&\& m->index == last(n)) || /'
+template reinstalls "$reinstalls"
+exits 0 run --node ./reinstalls.so --seeds 1..300 --set install-time=2s
+
 # The leader ignores the acknowledgement of a snapshot after a timeout, and the follower installs each copy again.
 wrong install_times_out progress/ \
     's/^    m.index_term = term_at(n, m.index);/&\n    if (is_compacted) m.commit = raftsim_now(\&n->sim);/' \
     's/^    if (reply.accepted) commit_to.*/&\n    if (m->type == SNAPSHOT) reply.commit = m->commit;/' \
-    's/^    } else if (m->index > last(n) || /&(m->type == SNAPSHOT \&\& m->index == n->base \&\& m->index == last(n)) || /' \
+    "$reinstalls" \
     's/^    const uint64_t next = n->next\[from\];/&\n    if (m->commit != 0 \&\& raftsim_now(\&n->sim) > m->commit + n->sim.config.election_max_us) return;/'
 exits 0 run --node ./install_times_out.so --seeds 1..500 --set install-time=0
 finish
