@@ -440,3 +440,29 @@ Test(checkpoint, that_does_not_fit_is_noticed) {
     }
     close_simulators();
 }
+
+/* Goal: a checkpoint keeps the ids that configurations have named, which no log may show any more. */
+Test(checkpoint, keeps_used_ids) {
+    struct profile_request request = {.profile = PROFILE_CALM,
+                                      .nodes_min = 3,
+                                      .nodes_max = 3,
+                                      .steps = 400,
+                                      .log_max = node_raft.log_max};
+    struct cluster_config config;
+    struct choice_odds odds;
+    struct choices choices;
+    profile_draw(&request, 1, &config, &odds);
+    config.ids = IDS_ONCE;
+    config.spares = 2;
+    open_simulators(&node_raft);
+    choices_random(&choices, 1, &odds, NULL);
+    cr_assert(run_to(&saved, &config, &choices, 10));
+    const node_set cases[] = {node_bit(5), 0};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        saved.cluster->used_ids = cases[i];
+        save_image(&saved, CHECKPOINT_EXACT, &one);
+        cr_assert(load_image(&loaded, &config, &choices, &one));
+        cr_expect_eq(loaded.cluster->used_ids, cases[i]);
+    }
+    close_simulators();
+}

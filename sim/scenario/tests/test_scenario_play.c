@@ -141,8 +141,6 @@ Test(scenario_play, conditions_hold_or_not) {
 #define DIVERGED "start n1 term 1 log 1/1=\"x=1\"\nstart n2 term 1 log 1/1\nstop n3\nrun 2s\n"
 #define REJOINS "mode manual\ntimeout n1\nsettle\nremove n3\nsettle\nreconfigure {n1 n2 n3}\n"
 
-static struct played played[16]; /* Only the shrinker asks for it. */
-
 static const struct {
     const char *text;
     struct play_options options;
@@ -179,9 +177,12 @@ static const struct {
     {"run 1s\nexpect death\n", {.seed = 1}, PLAY_UNMET, "no node has died"},
     {"mode manual\ndeliver n1 -> n2\n", {.seed = 1}, PLAY_IMPOSSIBLE, "no such packet"},
     {"mode manual\ndeliver n1 -> n2\n", {.seed = 1, .is_lenient = true}, PLAY_HELD, ""},
-    {"set ids once\n" REJOINS, {.seed = 1, .played = played}, PLAY_IMPOSSIBLE, "a removed node"},
+    {"set ids once\n" REJOINS,
+     {.seed = 1, .enforced = ~0u},
+     PLAY_IMPOSSIBLE,
+     "the node or a setting"},
     {"set ids once\n" REJOINS, {.seed = 1}, PLAY_HELD, ""},
-    {REJOINS, {.seed = 1, .played = played}, PLAY_HELD, ""},
+    {REJOINS, {.seed = 1, .enforced = ~0u}, PLAY_HELD, ""},
     {"mode manual\ncrash n1\ntimeout n1\n", {.seed = 1}, PLAY_IMPOSSIBLE, "the node is down"},
     {"mode manual\nrestart n1\n", {.seed = 1}, PLAY_IMPOSSIBLE, "the node is not down"},
     {"mode manual\npropose leader \"x\"\n", {.seed = 1}, PLAY_IMPOSSIBLE, "there is no leader"},
