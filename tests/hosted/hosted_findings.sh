@@ -45,6 +45,9 @@ for VARIANT in "level0 seconds ticks" level1 ""; do
 done
 cp node.so other.so
 exits 0 run --node ./node.so --upgrade ./other.so --machine kv --seeds 1..10 --steps 400
+variant earlier 's/HOST_PROMPT_REPLICATION/0/' 's/HOST_FILE_ERRORS/0/'
+exits 0 run --node ./earlier.so --upgrade ./node.so --seeds 1..10 --steps 400
+rejects "declares the same" run --node ./node.so --upgrade ./earlier.so
 
 # ---- log lines and levels ----
 
