@@ -64,8 +64,8 @@ static void check_heartbeat(struct checks *k, const struct observation *o, node_
  * its next tick. It must also come that long after the follower's last packet: a prompt leader may
  * reply from a short timer, as when it yields between the chunks of a snapshot. */
 static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id peer) {
-    if (c->clock_us - u->heartbeat_us[peer] < c->config.heartbeat_us / 2) return false;
-    u->heartbeat_us[peer] = c->clock_us;
+    if (c->clock_us - u->contact_us[peer] < c->config.heartbeat_us / 2) return false;
+    u->contact_us[peer] = c->clock_us;
     return true;
 }
 
@@ -80,7 +80,7 @@ void check_catch_up_step(struct checks *k, const struct observation *o) {
         u->replied |= node_bit(source);
         u->due[source] = u->late_heartbeats[source] = 0;
     }
-    u->heartbeat_us[source] = c->clock_us;
+    u->contact_us[source] = c->clock_us;
     if (o->step->event != NODE_TIMEOUT) return;
     node_set peers = u->replied & c->core & node_members_all(shadow_acting(k, o->node));
     const struct node_effects *e = o->step->effects;

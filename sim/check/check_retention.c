@@ -1,23 +1,21 @@
 /* check_retention.c - a follower deletes an entry only "if an existing entry conflicts with a new one"
  * (figure 2). An entry that was committed in term T is in the log of every leader from T on, so a node
- * that has reached T never has a reason to delete it, whether or not it knows of the commit.
+ * that has reached T has no conflict with it, whether or not it knows of the commit.
  *
- * A node in an earlier term may still follow a stale leader that lacks the entry (figure 8). A node may
- * also give up entries whose sync is still pending, because it has acknowledged none of those. */
+ * A node may still "discard the entire log" for a snapshot whose last entry it lacks (figure 13), even
+ * before it installs that snapshot. This is safe, because a quorum without this node has committed that
+ * entry, and so holds all earlier ones. The check therefore applies only to a node that holds the last
+ * committed entry, whose copy may be part of the quorum. It ignores entries whose sync is still
+ * pending, because the node has acknowledged none of those. */
 #include "check_retention.h"
 
-/* The highest index at which the path to `id` has an entry that was committed by `term`, or an index
- * that the log's snapshot covers. */
-static uint64_t last_committed(const struct checks *k, const struct log_shadow *log, tree_id id,
-                               uint64_t term) {
-    uint64_t floor = log->base > k->tree.base ? log->base : k->tree.base;
-    uint64_t committed = chain_committed_before(&k->chain, floor, term + 1);
-    for (const struct tree_record *r = record_of(k, id); r->index > floor; r = record_of(k, id)) {
-        if (r->index <= committed && chain_at(&k->chain, r->index)->record == id) return r->index;
-        if (r->index == floor + 1) break; /* Its parent may be forgotten. */
-        id = r->parent;
-    }
-    return log->base;
+/* True if the path to `id` has all committed entries, and they were committed by `term`. An entry that
+ * is applied but not in the chain shows that the view of some leader is behind its commit index. */
+static bool has_all_committed(const struct checks *k, tree_id id, uint64_t term) {
+    const struct chain *chain = &k->chain;
+    const struct chain_entry *last = chain_at(chain, chain->last);
+    return chain->applied <= chain->last && chain->last > k->tree.base && last->term <= term &&
+           tree_ancestor(&k->tree, id, chain->last) == last->record;
 }
 
 void check_retention_step(struct checks *k, const struct observation *o) {
@@ -25,8 +23,9 @@ void check_retention_step(struct checks *k, const struct observation *o) {
     const struct log_shadow *log = &n->memory;
     if (n->synced_index > log->base &&
         chain_record_in(&k->chain, log, n->synced_index) != n->synced_record) {
-        uint64_t index = last_committed(k, log, n->synced_record, o->before->term);
-        if (!chain_is_held(&k->chain, log, index))
+        uint64_t index = k->chain.last;
+        if (n->synced_index >= index && !chain_is_held(&k->chain, log, index) &&
+            has_all_committed(k, n->synced_record, o->before->term))
             check_fail(&k->found, MESSAGE_COMMITTED_DROPPED, .node = o->node, .index = index,
                        .commit_term = chain_at(&k->chain, index)->term, .last = log->last);
         n->synced_index = 0;

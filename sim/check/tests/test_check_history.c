@@ -111,29 +111,41 @@ Test(retention, a_follower_keeps_committed_entries_that_it_has_synced) {
     }
 }
 
-/* Entry 1 is of term 1, and is committed in term 3. Until n3 has reached that term, the leader of term 2
- * may still overwrite it there (figure 8). */
-Test(retention, a_follower_in_an_earlier_term_may_lose_a_committed_entry) {
-    for (uint64_t term = 2; term <= 3; term++) {
+/* n3 drops its log for a snapshot that it has yet to install. */
+Test(retention, a_follower_that_lacks_a_committed_entry_may_discard_its_log) {
+    for (node_id copies = 2; copies <= 3; copies++) {
         begin_at(2);
         elect(3);
         replicate(3, 0);
-        vote(3, term, 0);
-        store(3);
-        for (node_id id = 1; id <= 2; id++) {
-            vote(id, 3, 1);
-            store(id);
-        }
-        lead(1);
-        for (node_id id = 1; id <= 2; id++) {
-            node(id)->log[++node(id)->status.last] = (struct host_entry){.term = 3};
-            store(id);
-        }
+        replicate(copies, 0);
         commit(2);
         node(3)->status.last = 0;
         store(3);
-        EXPECT(term == 3 ? "log-retention/committed-entry-deleted" : "");
+        EXPECT(copies == 3 ? "log-retention/committed-entry-deleted" : "");
     }
+}
+
+/* Entry 1 is of term 1, and is committed in term 3. The leader of term 2 may still overwrite it on a node
+ * that has not heard of term 3 (figure 8). */
+Test(retention, a_follower_in_an_earlier_term_may_lose_a_committed_entry) {
+    begin_at(2);
+    elect(3);
+    replicate(3, 0);
+    vote(3, 2, 0);
+    store(3);
+    for (node_id id = 1; id <= 2; id++) {
+        vote(id, 3, 1);
+        store(id);
+    }
+    lead(1);
+    for (node_id id = 1; id <= 2; id++) {
+        node(id)->log[++node(id)->status.last] = (struct host_entry){.term = 3};
+        store(id);
+    }
+    commit(2);
+    node(3)->status.last = 0;
+    store(3);
+    EXPECT("");
 }
 
 /* n1 leads term 1 twice, and appends another command the second time. */
@@ -238,6 +250,51 @@ Test(step_down, a_learner_is_no_part_of_the_quorum) {
             tick(1);
         }
         EXPECT(peer == 3 ? "check-quorum/leads-without-quorum" : "");
+    }
+}
+
+/* ---- commits that only a restart shows ---- */
+
+static void append_voters(node_id copies, uint64_t voters) {
+    for (node_id id = 1; id <= copies; id++) {
+        append(id, 0);
+        node(id)->log[node(id)->status.last].members.voters = voters;
+        store(id);
+    }
+}
+
+static void apply_voters(uint64_t voters) {
+    node(1)->status.members.voters = voters;
+    commit(node(1)->status.last);
+}
+
+/* Only n1 has the last configuration, which is a quorum if n1 was the only voter before it. */
+Test(late_commit, a_restarted_leader_has_counted_by_the_configuration_before_the_entry) {
+    for (int was_alone = 0; was_alone <= 1; was_alone++) {
+        struct host_impl *impl = declare(2);
+        impl->variations = HOST_MEMBERS_ON_APPLY;
+        impl->capabilities |= HOST_MEMBERSHIP;
+        impl->change = refuse_change;
+        begin(3);
+        for (node_id id = 1; id <= 3; id++) node(id)->status.members.voters = 0xe;
+        elect(3);
+        replicate(3, 0);
+        commit(1);
+        append_voters(3, 0x6);
+        apply_voters(0x6);
+        if (was_alone) append_voters(2, 0x2);
+        if (was_alone) apply_voters(0x2);
+        const uint64_t voters = was_alone ? 0x6 : 0xe;
+        append(1, 0);
+        node(1)->log[node(1)->status.last].members.voters = voters;
+        node(1)->status.members.voters = 0xe; /* It will start with the first configuration. */
+        EVENT(1, SAVE, SYNC);
+        crash(1, 1);
+        restart(1);
+        store(1);
+        EXPECT("");
+        apply_voters(voters);
+        EXPECT(was_alone ? "" : "commit-quorum/too-few-copies");
     }
 }
 
