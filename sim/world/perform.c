@@ -255,6 +255,16 @@ static bool pause(struct cluster *c, const struct action *a) {
     return true;
 }
 
+/* A pause without an end drops the events of its node, but the node still waits for its own. */
+static void schedule_own_events(struct cluster *c, node_id id) {
+    const struct process *p = &c->processes[id];
+    if (p->timer != NODE_TIMER_KEEP && p->timer_at_us <= c->clock_us)
+        schedule_again(c, id, EVENT_TIMER, 0);
+    if (p->is_syncing) schedule_again(c, id, EVENT_SYNC, 0);
+    if (p->is_compacting) schedule_again(c, id, EVENT_COMPACT, 0);
+    if (p->has_more) schedule_again(c, id, EVENT_CONTINUE, 0);
+}
+
 /* The events that were postponed until the end of the pause are due now. */
 static bool resume(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];
@@ -267,6 +277,7 @@ static bool resume(struct cluster *c, node_id id) {
         bool has_room = queue_push(&c->queue, event);
         assert(has_room);
     }
+    if (p->resume_us == UINT64_MAX) schedule_own_events(c, id);
     p->resume_us = 0;
     return true;
 }
