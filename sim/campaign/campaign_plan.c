@@ -34,6 +34,15 @@ uint64_t campaign_seeds(const struct campaign *c) {
     return seeds > before ? (seeds - before - 1) / c->shards + 1 : 0;
 }
 
+/* If the plan has used all ids, spares make room for the added voters. */
+static void add_required_voters(struct cluster_config *config) {
+    if (config->nodes >= config->voters_min) return;
+    config->nodes = config->voters_min;
+    uint32_t room = CONFIG_NODES_MAX - config->nodes;
+    if (config->spares > room) config->spares = room;
+    if (config->reserve > room) config->reserve = room;
+}
+
 void campaign_expand(const struct campaign *campaign, const struct plan *plan,
                      struct choice_list *record, struct cluster_config *config,
                      struct choices *choices) {
@@ -49,7 +58,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     }
     config_fit(config, &drawn, set);
     needs_apply(campaign->impl, config);
-    if (config->nodes < config->voters_min) config->nodes = config->voters_min;
+    add_required_voters(config);
     choices_random(choices, plan->seed, &odds, record);
 }
 

@@ -367,6 +367,23 @@ Test(campaign, overrides_take_the_place_of_what_is_drawn) {
     cr_expect_eq(result.tally.runs, result.misfit_seed - 1);
 }
 
+Test(campaign, required_voters_take_the_ids_of_spares) {
+    struct campaign c = plain(&node_raft);
+    c.request.profile = PROFILE_DEFAULT;
+    c.request.nodes_min = c.request.nodes_max = 1;
+    c.overrides[c.override_count++] = (struct campaign_override){config_find("voters-min"), 2};
+    uint32_t spares_max = 0;
+    for (uint64_t seed = 1; seed <= 2000; seed++) {
+        struct cluster_config config;
+        struct choices choices;
+        campaign_draw(&c, seed, NULL, &config, &choices);
+        cr_assert_eq(config.nodes, 2);
+        cr_assert_null(config_problem(&config));
+        if (config.spares > spares_max) spares_max = config.spares;
+    }
+    cr_expect_eq(spares_max, CONFIG_NODES_MAX - 2);
+}
+
 /* Goal: with keep_going, the seeds after one that dies are run. */
 Test(campaign, keeps_going_after_a_death) {
     struct node_impl impl = wrap("abort", step_abort);
