@@ -5,8 +5,8 @@
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 "$raftsim" replay "$here/transfer-expires.scn" --node "$node"
-expect 0 ", links tcp, ids once, voters-min 2, digest " run --node "$node" --nodes 3 --profile calm --seeds 1..50 --check contract \
-    --check-determinism
+expect 0 ", links tcp, ids once, voters-min 2, digest " run --node "$node" --nodes 3 --profile calm --seeds 1..50 \
+    --known "$here/known.txt" --check-determinism
 $is_full || exit 0
 
 # Each check fires in more than one seed of 20. The campaign must get past the library's other bugs.
