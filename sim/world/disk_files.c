@@ -97,10 +97,16 @@ static bool is_writing(const struct instance *in) {
     return in->awaited == 0 && next < in->calls.count && in->calls.items[next].type == CALL_FILE;
 }
 
+/* A node that rules out power losses may rely on whole writes, unless it gets short counts, too. */
+static bool may_cut_write(const struct cluster *c) {
+    return !(c->impl->host->requirements & HOST_NO_POWER_LOSS) || c->config.file_errors != 0;
+}
+
 struct files_loss disk_files_choose_loss(struct cluster *c, node_id id) {
     const struct instance *in = c->disks[id].instance;
-    return is_writing(in) ? files_choose_loss_writing(in->calls.files, in->issued, c->choices, id)
-                          : files_choose_loss(in->calls.files, in->issued, c->choices, id);
+    if (is_writing(in) && may_cut_write(c))
+        return files_choose_loss_writing(in->calls.files, in->issued, c->choices, id);
+    return files_choose_loss(in->calls.files, in->issued, c->choices, id);
 }
 
 uint32_t disk_files_crash(struct cluster *c, node_id id, uint32_t kept) {

@@ -49,9 +49,12 @@ sample whole 's/if (size > contents->size - end - RECORD_HEADER_SIZE) break;/if 
 finds whole
 matches shrunk.scn 'tear n[0-9] write ([0-9]+|in progress) from sector [0-9]+'
 
-# A kill alone does that too, and the correct log survives it.
+# A kill alone does that too, if a node without power losses gets file errors, and the correct log survives it.
 edit undeclared.c killed.c 's/\.level = 2,/& .requirements = HOST_NO_POWER_LOSS,/'
 library killed.c killed.so -Iwhole -I"$root/sdk/c/include"
+exits 0 run --node ./killed.so --profile crashy --seeds 1..200
+edit killed.c errors.c 's/\.capabilities = /&HOST_FILE_ERRORS | /'
+library errors.c killed.so -Iwhole -I"$root/sdk/c/include"
 finds killed --profile crashy
 matches shrunk.scn 'tear n[0-9] write in progress from sector [0-9]+'
 lacks shrunk.scn "rules out"

@@ -5,8 +5,8 @@
  * derives random numbers from config.seed, and keeps no state outside its own object, because one
  * process runs many nodes. Pointers are borrowed for the call, unless a comment says otherwise.
  *
- * A node may crash between any two calls. It then gets stop(), and later start() with the files
- * that survived. "D 6.3" is a section of Ongaro's dissertation. */
+ * A node may crash between any two calls, or within pwrite(). It then gets stop(), and later start()
+ * with the files that survived. "D 6.3" is a section of Ongaro's dissertation. */
 #ifndef RAFTSIM_HOST_H
 #define RAFTSIM_HOST_H
 
