@@ -257,6 +257,8 @@ static bool have_same_state(const struct cluster *c) {
     for (node_set rest = members; rest != 0; rest &= rest - 1) {
         const struct process *p = &c->processes[__builtin_ctzll(rest)];
         if (!p->is_alive || (must_agree && p->state != first->state)) return false;
+        /* A node that is still restoring a snapshot may time out as soon as it resumes. */
+        if (p->resume_us > c->clock_us) return false;
         if (c->level >= LEVEL_ROLE && p->view.term != first->view.term) return false;
     }
     return true;

@@ -151,6 +151,8 @@ struct process {
     uint8_t changed;
     bool has_pre_vote;      /* The option with which this incarnation has started. */
     uint64_t resume_us;     /* Paused until then; UINT64_MAX: for ever. */
+    uint64_t install_index; /* The snapshot of its last slow restore. */
+    uint32_t install_count; /* The different ones in the liveness phase. */
     uint64_t install_order; /* network_newest() at the start of its last slow restore; 0: none. */
     uint64_t hung_us;       /* The disk completes no sync until then; UINT64_MAX: for ever. */
     uint64_t full_us;       /* The disk is full until then, also for later incarnations. */

@@ -198,6 +198,16 @@ static void apply_command(struct cluster *c, node_id id, const struct call *call
     }
 }
 
+/* If each restore outlasts an election timeout or the leader's next compaction, a correct follower may
+ * always need another snapshot. In the liveness phase, only its first few different snapshots are
+ * therefore slow, however often it restores them. The stages after convergence have no time for any. */
+static bool may_block(struct cluster *c, struct process *p) {
+    enum { SNAPSHOTS_MAX = 4 };
+    if (c->is_calm && p->applied != p->install_index) p->install_count++;
+    p->install_index = p->applied;
+    return !c->is_manual && !c->goal.has_settled && p->install_count <= SNAPSHOTS_MAX;
+}
+
 /* A leader may send a snapshot with each heartbeat or command until one is acknowledged. If each took
  * the full time, a correct follower could need longer for that backlog than any limit of the liveness
  * phase. A packet that has waited through a whole restore is late enough, and costs no more time. */
@@ -205,8 +215,7 @@ static void block_for_restore(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];
     if (c->disks[id].instance->handled_order < p->install_order) return;
     p->install_order = network_newest(&c->network);
-    /* The stages after convergence have deadlines of a few election timeouts. */
-    if (!c->is_manual && !c->goal.has_settled) p->resume_us = c->clock_us + c->config.install_us;
+    if (may_block(c, p)) p->resume_us = c->clock_us + c->config.install_us;
 }
 
 static void restore_snapshot(struct cluster *c, node_id id, const struct call *call) {
