@@ -17,7 +17,7 @@ ROLES: tuple[raftsim.Role, ...] = ("follower", "candidate", "leader")
 KINDS = {"request_vote": "vote", "response_vote": "vote-reply", "append_entries": "append", "next_node_idx": "append-reply",
          "apply_command": "forward", "apply_command_response": "forward-reply", "timeout_now": "timeout-now"}
 REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
-# Two to four commands fill this batch, and no single one does. The library's default of 64 KiB would never split a run's entries.
+# Two to four commands fill this batch, and no single one does. The library's default of 64 KiB seldom splits a run's entries.
 SMALL_BATCH_BYTES = 256
 
 
