@@ -53,12 +53,14 @@ static bool is_prompt(const struct observation *o) { return (o->supports & NODE_
 static void note_transfer(struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
     if (o->before->role != NODE_LEADER || o->before->term != v->term) return;
-    if (v->role == NODE_LEADER && v->transfer == 0) return;
+    node_set targets = v->role == NODE_LEADER ? node_bit(v->transfer) : cluster_ids(o->cluster);
+    targets |= o->cluster->processes[o->node].unreported_successors;
+    if ((targets & cluster_ids(o->cluster)) == 0) return;
     k->found.reach |= REACH_PARTS;
     for (node_id id = 1; id <= k->node_count; id++) {
         uint64_t *handed = &k->nodes[id].prevote.handed;
         /* A deposed leader may still be transferring to the same node. */
-        if ((v->role != NODE_LEADER || id == v->transfer) && *handed < v->term) *handed = v->term;
+        if ((targets >> id & 1) && *handed < v->term) *handed = v->term;
     }
 }
 

@@ -178,7 +178,9 @@ struct process {
                              handed over to it. */
     struct node_view view; /* After its last step. */
     /* Of a hosted node. */
-    bool is_behind;          /* It is in the midst of an event, and `view` is from before. */
+    bool is_behind; /* It is in the midst of an event, and `view` is from before. */
+    /* While the view of a leader is behind: the nodes that it may have asked to succeed it. */
+    node_set unreported_successors;
     bool has_started;        /* The event of its start is over. */
     bool wants_exit;         /* It stops at the end of its event. */
     uint32_t recovery_calls; /* It crashes before this file call from now on, from 1; 0: no. */

@@ -122,6 +122,7 @@ static void show_view(struct cluster *c, node_id id, struct instance *in) {
     if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
     p->view = r->view;
     p->is_behind = false;
+    p->unreported_successors = 0;
     if (r->view.term > c->term_max) c->term_max = r->view.term;
     c->disks[id].term = r->view.term; /* The operator asks whether a node has taken part. */
     if (r->changed_from != 0) writes_note_members(c, id, r->changed_from);
@@ -145,7 +146,7 @@ static uint64_t commit_before_halt(const struct process *p, const struct instanc
     return commit;
 }
 
-/* The packets of a leader may announce a commit before its view does. */
+/* The packets of a leader may announce a commit or a leadership transfer before its view does. */
 static void hold_view(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct host_status *s = &in->status.given;
@@ -156,6 +157,9 @@ static void hold_view(struct cluster *c, node_id id, struct instance *in) {
         c->unreported_term = p->view.term + (p->view.role != NODE_LEADER);
     }
     if (!instance_read_status(in)) return;
+    if (p->view.role == NODE_LEADER && s->term == p->view.term)
+        p->unreported_successors =
+            s->role == HOST_LEADER ? node_bit((node_id)s->transfer) : cluster_ids(c);
     uint64_t commit = s->commit > s->base ? s->commit : s->base;
     if (commit <= c->unreported_commit || (s->role != HOST_LEADER && p->view.role != NODE_LEADER))
         return;

@@ -365,3 +365,20 @@ Test(growth, a_leader_appends_entries_only_for_requests_and_timers) {
         EXPECT(variant == NO_CAUSE ? "progress/endless-entries" : "");
     }
 }
+
+/* ---- leadership transfers ---- */
+
+/* n1 is blocked in the event in which it sends TimeoutNow, and n2 handles that packet after a sync. */
+Test(pre_vote, a_transfer_counts_before_the_view_of_the_leader_shows_it) {
+    for (node_id target = 2; target <= 3; target++) {
+        declare(3)->capabilities |= HOST_PRE_VOTE;
+        begin(3);
+        elect(3);
+        cluster->processes[2].has_pre_vote = true;
+        node(1)->status.transfer = target;
+        EVENT(1, SEND(target), SAVE, SYNC);
+        vote(2, 2, 2);
+        store(2);
+        EXPECT(target == 2 ? "" : "pre-vote/too-few-pre-votes");
+    }
+}
