@@ -18,7 +18,7 @@ _Noreturn void shortage_exit(const char *purpose) {
 }
 
 void *shortage_realloc(void *memory, size_t size, const char *purpose) {
-    memory = realloc(memory, size);
-    if (memory == NULL) shortage_exit(purpose);
-    return memory;
+    void *moved = realloc(memory, size);
+    if (moved == NULL) shortage_exit(purpose);
+    return moved;
 }

@@ -49,7 +49,7 @@ public final class Declaration {
         NO_POWER_LOSS,
         /** Nodes never crash or restart, so they need not store anything. */
         NO_CRASHES,
-        /** {@link Config#preVote} is the same at all nodes. It implies that the node has pre-vote. */
+        /** {@link Config#preVote} is the same at all nodes. This implies the capability. */
         EQUAL_PRE_VOTE,
         /** {@link Config#preVote} is always true, because the node cannot disable it. */
         ALWAYS_PRE_VOTE
