@@ -11,8 +11,12 @@ for try in 1 2 3 4 5 6 7 8 9 10; do
     status=0
     "$raftsim" run --machine "$library" --nodes 3..5 --seeds "${try}0001..$((try + 1))0000" --no-shrink --out "$work" \
         --format json >"$work/found" || status=$?
-    [ "$status" -eq 1 ] || { echo "try $try: exit $status, not 1"; exit 1; }
-    check=$(jq -r 'select(.type == "finding").check' "$work/found")
+    # A run that depends on an address need not repeat, and is then rightly reported as nondeterministic.
+    case $status in
+    1) check=$(jq -r 'select(.type == "finding").check' "$work/found") ;;
+    4) check=$(jq -r 'select(.type == "finding").kind' "$work/found") ;;
+    *) echo "try $try: exit $status, not 1" && exit 1 ;;
+    esac
     case " $(field checks) " in
     *" $check "*) ;;
     *) echo "found by '$check', expected one of: $(field checks)"; exit 1 ;;
