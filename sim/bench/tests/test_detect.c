@@ -21,13 +21,16 @@ static void step_abort(void *node, const struct node_event *event, struct node_e
 }
 
 static struct detect_plan plan_of(const struct node_impl *impl, uint32_t method) {
-    return (struct detect_plan){
-        .method = method,
-        .campaign = {.impl = impl,
-                     .request = {PROFILE_SWARM, 3, 5, 300, 0, impl->log_max, false, false},
-                     .enabled = CHECK_ALL,
-                     .seconds = 1,
-                     .hang_seconds = 30}};
+    return (struct detect_plan){.method = method,
+                                .campaign = {.impl = impl,
+                                             .request = {.profile = PROFILE_SWARM,
+                                                         .nodes_min = 3,
+                                                         .nodes_max = 5,
+                                                         .steps = 300,
+                                                         .log_max = impl->log_max},
+                                             .enabled = CHECK_ALL,
+                                             .seconds = 1,
+                                             .hang_seconds = 30}};
 }
 
 /* Goal: campaigns and searches see the death of a node, clients do not; the correct node is silent;
