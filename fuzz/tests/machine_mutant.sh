@@ -11,7 +11,7 @@ for try in 1 2 3 4 5 6 7 8 9 10; do
     status=0
     "$raftsim" run --machine "$library" --nodes 3..5 --seeds "${try}0001..$((try + 1))0000" --no-shrink --out "$work" \
         --format json >"$work/found" || status=$?
-    # A run that depends on an address need not repeat, and is then rightly reported as nondeterministic.
+    # A run that depends on an address need not repeat, and is then rightly reported as nondeterminism.
     case $status in
     1) check=$(jq -r 'select(.type == "finding").check' "$work/found") ;;
     4) check=$(jq -r 'select(.type == "finding").kind' "$work/found") ;;

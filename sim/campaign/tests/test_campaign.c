@@ -120,7 +120,7 @@ static void see_progress(void *context, const struct campaign *c, const struct t
 static struct campaign plain(const struct node_impl *impl) {
     return (struct campaign){
         .impl = impl,
-        .request = {PROFILE_SWARM, 3, 5, 300, 0, impl->log_max, impl->is_strict, false},
+        .request = {PROFILE_SWARM, 3, 5, 300, 0, impl->log_max, impl->is_strict, false, false},
         .enabled = CHECK_ALL,
         .first = 1,
         .last = 200,

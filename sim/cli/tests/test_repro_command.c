@@ -17,7 +17,7 @@ const size_t play_engine_size = 0;
 static struct campaign plain(const struct node_impl *impl) {
     return (struct campaign){
         .impl = impl,
-        .request = {PROFILE_DEFAULT, 3, 3, 300, 0, impl->log_max, impl->is_strict, false},
+        .request = {PROFILE_DEFAULT, 3, 3, 300, 0, impl->log_max, impl->is_strict, false, false},
         .enabled = CHECK_ALL,
         .shard = 1,
         .shards = 1,
