@@ -4,6 +4,9 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 
+# A false positive would count as a finding of every mutant.
+for level in 0 1 2; do exits 0 run --level $level --seeds 1..10000; done
+
 for patch in "$root"/fuzz/mutants/*.patch; do
     levels_are_monotonic 300 10000 3 --node "mutant:$(sed -n 's/^id: *//p' "$patch")"
 done

@@ -8,6 +8,8 @@
 for level in 0 1 2; do
     exits 0 run --level "$level" --seeds 1..200 --nodes 1..7
     prints "level $level; checks that are off: " "(need level 3)"
+    # These runs have snapshots that replace a state machine which is ahead of its commit index.
+    exits 0 run --level "$level" --seeds 1..120 --profile load
 done
 exits 0 run --level 3 --seeds 1..5
 lacks out "checks that are off"
