@@ -99,7 +99,7 @@ static void save_alive(const struct cluster *c, node_id id, struct bytes_writer 
     const struct process *p = &c->processes[id];
     uint64_t base = p->view.snapshot.index;
     bytes_put(w, p->is_syncing | (uint32_t)p->is_compacting << 1 | (uint32_t)p->has_more << 2 |
-                     (uint32_t)p->has_led << 3);
+                     (uint32_t)p->has_led << 3 | (uint32_t)p->is_timer_late << 4);
     bytes_put(w, p->taken.index);
     if (p->taken.index != 0) bytes_put_word(w, p->taken.state);
     bytes_put(w, (uint64_t)p->timer);
@@ -129,11 +129,12 @@ static void load_node(struct cluster *c, node_id id, struct bytes_reader *r) {
 
 static void load_alive(struct cluster *c, node_id id, struct bytes_reader *r) {
     struct process *p = &c->processes[id];
-    uint64_t flags = bytes_get(r, 15);
+    uint64_t flags = bytes_get(r, 31);
     p->is_syncing = flags & 1;
     p->is_compacting = flags & 2;
     p->has_more = flags & 4;
     p->has_led = flags & 8;
+    p->is_timer_late = flags & 16;
     p->taken.index = bytes_get(r, NODE_BYTES_MAX);
     if (p->taken.index != 0) p->taken.state = bytes_get_word(r);
     p->timer = (enum node_timer)bytes_get(r, NODE_TIMER_HEARTBEAT);

@@ -134,9 +134,10 @@ static inline node_id event_node(struct event event) { return (node_id)event.key
 /* The world's side of a node: its timer, state machine, writes and planned faults. */
 struct process {
     bool is_alive, is_syncing, is_compacting;
-    bool has_memory; /* The memory of an incarnation is given back when the next one starts. */
-    bool has_led;    /* This incarnation has been a leader. */
-    bool has_more;   /* It has asked for a step on NODE_CONTINUE. */
+    bool has_memory;    /* The memory of an incarnation is given back when the next one starts. */
+    bool is_timer_late; /* A fault has delayed the timer, which has not been set since. */
+    bool has_led;       /* This incarnation has been a leader. */
+    bool has_more;      /* It has asked for a step on NODE_CONTINUE. */
     enum node_timer timer; /* The timer that was set last. */
     uint64_t timer_us;     /* Its length, if the node chose it; else 0. */
     uint64_t timer_at_us;  /* When it is due, on the cluster's clock. It is not in checkpoints. */

@@ -161,6 +161,9 @@ static void attend_settle(struct cluster *c) {
         return;
     }
     if (!g->has_settled) {
+        /* Followers time out until a heartbeat that a fault has delayed is sent. */
+        const struct process *leader = &c->processes[cluster_leader(c, c->core)];
+        if (leader->is_timer_late && leader->timer != NODE_TIMER_KEEP) return;
         g->has_settled = true;
         g->quiet_us = c->clock_us + elections_us(c, 1);
         schedule_again(c, 0, EVENT_OPERATOR, 0);

@@ -175,8 +175,9 @@ static void delay_other_timers(struct cluster *c, node_id id, uint64_t due_us) {
     for (uint32_t i = c->queue.count; i-- > 0;) {
         struct event event = queue_at(&c->queue, i);
         if (event_type(event) != EVENT_TIMER || event_node(event) == id) continue;
-        if (event.due_us < due_us)
-            schedule_again(c, event_node(event), EVENT_TIMER, due_us - c->clock_us);
+        if (event.due_us >= due_us) continue;
+        schedule_again(c, event_node(event), EVENT_TIMER, due_us - c->clock_us);
+        c->processes[event_node(event)].is_timer_late = true;
     }
 }
 

@@ -74,6 +74,7 @@ void schedule_timer(struct cluster *c, node_id id, enum node_timer timer, uint64
     c->processes[id].timer = timer;
     c->processes[id].timer_us = own_us;
     length_us = length_us * (uint64_t)(PER_MILLE + c->slowness[id]) / PER_MILLE;
+    c->processes[id].is_timer_late = false;
     c->processes[id].timer_at_us = c->clock_us + length_us;
     schedule_again(c, id, EVENT_TIMER, length_us);
 }
