@@ -9,7 +9,7 @@ void behaviour_note_input(void);
 /* Tells the present state: few bits about roles, terms, logs and faults. Which node is which does
  * not matter. */
 void behaviour_note(const struct cluster *c);
-/* Tells what has happened in the whole run, and how often (sometimes.h). */
+/* Tells what has happened in the whole run, and how often (coverage_point.h). */
 void behaviour_note_counts(const struct cluster *c);
 
 #endif

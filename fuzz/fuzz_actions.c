@@ -67,5 +67,5 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (is_played) play(&s, &result);
     scenario_free(&s);
     if (!is_played) return REJECTED;
-    return target_end_run(&result.violation, result.outcome != PLAY_HELD, result.steps);
+    return target_end_run(&result.violation, result.outcome != PLAY_PASSED, result.steps);
 }

@@ -1,12 +1,12 @@
-/* fuzz_artefact.c - libFuzzer over the reader of artefacts, which loads a file or says what is
+/* fuzz_artefact.c - libFuzzer over the reader of saved runs, which loads a file or says what is
  * wrong with it. */
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "artefact.h"
 #include "fuzz.h"
+#include "saved_run.h"
 
 static char path[64];
 
@@ -23,9 +23,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     size_t written = fwrite(data, 1, size, file);
     int status = fclose(file);
     assert(written == size && status == 0);
-    struct artefact a;
-    struct artefact_error error = {{0}};
-    if (artefact_load(path, &a, &error)) artefact_free(&a);
+    struct saved_run a;
+    struct saved_run_error error = {{0}};
+    if (saved_run_load(path, &a, &error)) saved_run_free(&a);
     else assert(strncmp(error.text, path, strlen(path)) == 0);
     unlink(path);
     return 0;

@@ -17,15 +17,15 @@ static size_t head_size;
 int LLVMFuzzerInitialize(int *argc, char ***argv) {
     target_initialize(*argc, *argv);
     struct text t = text_begin(head, sizeof head);
-    text_add(&t, "raftsim-bytes %d %s %s\n%s\n", ARTEFACT_BYTES_VERSION, build_id, target.node,
+    text_add(&t, "raftsim-bytes %d %s %s\n%s\n", SAVED_RUN_BYTES_VERSION, build_id, target.node,
              target.request);
     head_size = t.length;
     return 0;
 }
 
 static bool open_input(const uint8_t *data, size_t size, struct input *out) {
-    static struct artefact a;
-    size_t line = artefact_bytes_head(data, size, &a);
+    static struct saved_run a;
+    size_t line = saved_run_bytes_head(data, size, &a);
     return line > 0 && strcmp(a.node, target.node) == 0 &&
            input_split(a.bytes_version, data + line, size - line, out) &&
            strcmp(out->request, target.request) == 0;
@@ -63,5 +63,5 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (!open_input(data, size, &input)) return REJECTED;
     if (input_draw(&input, target.campaign.impl, NULL, &config, &choices) != NULL) return REJECTED;
     run_execute(&target.simulator, &config, &choices, &result);
-    return target_end_run(&result.violation, result.outcome != RUN_HELD, result.steps);
+    return target_end_run(&result.violation, result.outcome != RUN_PASSED, result.steps);
 }

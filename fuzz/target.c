@@ -9,7 +9,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "ambient.h"
 #include "behaviour.h"
 #include "clock.h"
 #include "exit_code.h"
@@ -17,6 +16,7 @@
 #include "known.h"
 #include "nodes.h"
 #include "process_group.h"
+#include "simulated_libc.h"
 
 struct target target;
 
@@ -43,10 +43,10 @@ static void tick(int signal_number) {
 static struct sigaction engine_alarm;
 
 static void forward_alarm(int signal_number, siginfo_t *info, void *context) {
-    struct ambient *interrupted = ambient_current;
-    ambient_current = NULL;
+    struct simulated_libc *interrupted = simulated_libc_current;
+    simulated_libc_current = NULL;
     engine_alarm.sa_sigaction(signal_number, info, context);
-    ambient_current = interrupted;
+    simulated_libc_current = interrupted;
 }
 
 static void wrap_alarm(void) {

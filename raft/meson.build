@@ -33,7 +33,7 @@ if want_tests
 endif
 
 # A node under any events, for a test and for the fuzzer.
-hammer_source = files('tests/dice.c', 'tests/hammer.c')
+hammer_source = files('tests/random_events.c', 'tests/hammer.c')
 
 if want_tests
   support = static_library('raft_support', 'tests/support.c', 'tests/group.c', hammer_source,

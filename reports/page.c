@@ -158,7 +158,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     json_put_digest(w, "digest", a->digest);
     json_put_uint(w, "nodes", t->node_count);
     json_put_uint(w, "level", t->level);
-    json_put_uint(w, "calmRow", t->calm_row);
+    json_put_uint(w, "calmRow", t->liveness_row);
     json_put_uint(w, "gapRow", t->gap_row);
     json_put_bool(w, "isCut", t->columns.is_full);
     json_begin_array(w, "fields");

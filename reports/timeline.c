@@ -204,7 +204,7 @@ static void note_node(struct timeline *t, const struct cluster *c, const struct 
         is_step = is_step || f->type == FACT_STEP;
         restores = restores || f->type == FACT_RESTORE || f->type == FACT_START ||
                    f->type == FACT_CRASH || f->type == FACT_FILL || f->type == FACT_WIPE ||
-                   f->type == FACT_DAMAGE;
+                   f->type == FACT_CORRUPTION;
     }
     uint64_t base = (uint64_t)now[TIMELINE_FIELD_snapshot];
     if (restores || t->is_resuming || was_alive != (now[TIMELINE_FIELD_alive] != 0))
@@ -281,7 +281,7 @@ static void note_row(struct timeline *t, const struct cluster *c, const struct r
     /* A crash within a step is told before the step, which sends the packets. */
     bool is_before = a->type == ACTION_CRASH_BEFORE || e->performed->is_early;
     if (!(is_lost && a->slot == 0)) t->sender = t->row_count + is_before;
-    if (a->type == ACTION_CALM) t->calm_row = t->row_count + 1;
+    if (a->type == ACTION_END_FAULTS) t->liveness_row = t->row_count + 1;
     for (node_id id = 1; id <= t->node_count && !is_before; id++) note_node(t, c, e->performed, id);
     if (!is_before && !is_lost) note_passes(t, e->performed);
     if (!is_before && !is_lost) note_loads(t, e->performed);

@@ -82,7 +82,7 @@ enum timeline_column { TIMELINE_COLUMNS(TIMELINE_ENUM) TIMELINE_COLUMN_COUNT };
     X(learners)                                                                                    \
     X(paused)                                                                                      \
     X(hung)     /* Its disk completes no write. */                                                 \
-    X(transfer) /* The target of a leader that hands over. */                                      \
+    X(transfer) /* The target of a leader that transfers leadership. */                            \
     X(slow)     /* Its clock, per mille; negative: it is fast. */
 #define TIMELINE_FIELD_ENUM(name) TIMELINE_FIELD_##name,
 enum timeline_field { TIMELINE_FIELDS(TIMELINE_FIELD_ENUM) TIMELINE_FIELD_COUNT };
@@ -99,9 +99,9 @@ struct timeline {
     uint64_t gap_from, gap_to; /* Steps within are left out, both included; 0, 0: none. */
     /* Facts about the rows. */
     uint64_t row_count, message_count;
-    uint64_t sender;   /* The row that sends the packets that are told next. */
-    uint64_t gap_row;  /* The first row behind the gap; 0: there is none. */
-    uint64_t calm_row; /* The row in which the calm phase begins, from 1; 0: none. */
+    uint64_t sender;       /* The row that sends the packets that are told next. */
+    uint64_t gap_row;      /* The first row behind the gap; 0: there is none. */
+    uint64_t liveness_row; /* The row in which the liveness phase begins, from 1; 0: none. */
     uint64_t last_step, last_time_us;
     uint32_t node_count;
     enum level level; /* What the nodes reveal. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "dice.h"
+#include "random_events.h"
 #include "session.h"
 
 /* ---- the disk ---- */
@@ -92,19 +92,19 @@ static const char *wrong_chunk(struct disk *d, const struct node *n,
 
 void hammer_restart(struct hammer *h) {
     struct disk *d = &h->disk;
-    if (roll(&h->dice, 2) ==
+    if (roll(&h->random_source, 2) ==
         0) { /* A new incarnation starts, often with a log that is nearly full. */
-        *d = (struct disk){.count = (uint32_t)roll(&h->dice, RAFT_LOG_MAX + 1)};
-        if (roll(&h->dice, 2) == 0) d->count %= 8;
-        if (roll(&h->dice, 8) > 0) d->snapshot.members = roll_members(&h->dice);
+        *d = (struct disk){.count = (uint32_t)roll(&h->random_source, RAFT_LOG_MAX + 1)};
+        if (roll(&h->random_source, 2) == 0) d->count %= 8;
+        if (roll(&h->random_source, 8) > 0) d->snapshot.members = roll_members(&h->random_source);
         d->term = d->count > 0;
         for (uint32_t i = 0; i < d->count; i++)
             d->entries[i] = (struct raft_entry){.term = 1, .type = RAFT_COMMAND, .command = 1 + i};
     }
     memset(d->writes, 0, sizeof d->writes);
     d->staged = 0;
-    bool is_damaged = d->count > 0 && roll(&h->dice, 8) == 0;
-    if (is_damaged) d->count = (uint32_t)roll(&h->dice, d->count);
+    bool is_damaged = d->count > 0 && roll(&h->random_source, 8) == 0;
+    if (is_damaged) d->count = (uint32_t)roll(&h->random_source, d->count);
     struct raft_durable durable = {.term = d->term,
                                    .vote = d->vote,
                                    .snapshot = &d->snapshot,
@@ -113,7 +113,7 @@ void hammer_restart(struct hammer *h) {
                                    .is_damaged = is_damaged,
                                    .recovering = d->recovering,
                                    .damages = d->damages};
-    struct raft_config config = roll_config(&h->dice);
+    struct raft_config config = roll_config(&h->random_source);
     raft_init(&h->node.raft, &config, &durable, &h->node.effects);
 }
 

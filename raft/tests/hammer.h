@@ -19,7 +19,8 @@ struct disk {
 };
 
 struct hammer {
-    uint64_t dice; /* For hammer_restart(), and for the events of the caller (dice.h). */
+    uint64_t
+        random_source; /* For hammer_restart(), and for the events of the caller (random_events.h). */
     struct node node;
     struct raft before; /* The node before the last event. */
     struct disk disk;

@@ -1,5 +1,5 @@
 #!/bin/sh
-# symbols.sh LIBRARY - the core calls only memory functions and assert: no heap, no stdio, no clock, no dice.
+# symbols.sh LIBRARY - the core calls only memory functions and assert: no heap, no stdio, no clock, no random numbers.
 set -eu
 allowed='memcpy|memmove|memset|__assert_fail|__popcountdi2|_GLOBAL_OFFSET_TABLE_|__stack_chk_fail'
 defined=$(nm --defined-only "$1" | awk 'NF == 3 { print $3 }' | sort -u)

@@ -98,7 +98,7 @@ Test(section_D_4_2_2, removed_leader_leads_until_it_is_committed) {
         cr_assert_eq(sent_nth(&n, RAFT_APPEND, peer, 0)->message.commit, 2, "node %u", peer);
 }
 
-/* A leader that is removed hands over (D 3.10) to a voter that has the longest log. */
+/* A leader that is removed transfers leadership (D 3.10) to a voter that has the longest log. */
 Test(section_D_4_2_2, removed_leader_hands_over) {
     for (raft_id best = 2; best <= 4; best++) {
         struct node n;

@@ -1,11 +1,11 @@
 /* test_progress.c - the progress of one peer (5.3), against a naive twin that remembers every
- * message and its fate. */
+ * message and its side action. */
 #include "progress.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "dice.h"
+#include "random_events.h"
 #include "support.h"
 
 static struct raft_progress replicating(raft_index match) {
@@ -248,9 +248,9 @@ static void leader_receive(struct twin *t, struct raft_progress *p, uint32_t i) 
 
 static void twin_forget(struct twin *t, uint32_t i) { t->traffic[i] = t->traffic[--t->count]; }
 
-static void twin_deliver(struct twin *t, struct raft_progress *p, uint64_t *dice) {
-    uint32_t i = (uint32_t)roll(dice, t->count);
-    bool is_copied = roll(dice, 8) == 0;
+static void twin_deliver(struct twin *t, struct raft_progress *p, uint64_t *random_source) {
+    uint32_t i = (uint32_t)roll(random_source, t->count);
+    bool is_copied = roll(random_source, 8) == 0;
     if (is_copied && t->count < TRAFFIC_MAX) t->traffic[t->count++] = t->traffic[i];
     if (!t->traffic[i].is_answer) {
         peer_receive(t, i);
@@ -270,27 +270,29 @@ static void assert_agrees(const struct twin *t, const struct raft_progress *p, u
 /* Whatever the network does, `match` is the highest acknowledgement, and true; once the network is
  * reliable, heartbeats bring the peer up to date (5.3). */
 Test(progress, agrees_with_a_twin_that_remembers_everything) {
-    uint64_t dice = 3;
+    uint64_t random_source = 3;
     for (uint32_t life = 0; life < 2000; life++) {
-        struct twin t = {.last = 1 + roll(&dice, LAST_MAX / 2)};
-        uint32_t batch = (uint32_t)(1 + roll(&dice, 8)), window = (uint32_t)(1 + roll(&dice, 20));
+        struct twin t = {.last = 1 + roll(&random_source, LAST_MAX / 2)};
+        uint32_t batch = (uint32_t)(1 + roll(&random_source, 8)),
+                 window = (uint32_t)(1 + roll(&random_source, 20));
         struct raft_progress p;
-        t.held = roll(&dice, t.last + 1);
-        t.wrong = roll(&dice, 10);
+        t.held = roll(&random_source, t.last + 1);
+        t.wrong = roll(&random_source, 10);
         raft_progress_reset(&p, t.last + 1);
         for (uint32_t i = 0; i < 300; i++) {
-            uint64_t face = roll(&dice, 8);
+            uint64_t face = roll(&random_source, 8);
             if (face == 0 && t.last < LAST_MAX) t.last++;
             else if (face == 1) leader_heartbeat(&t, &p, batch, window);
-            else if (face == 2 && t.count > 0) twin_forget(&t, (uint32_t)roll(&dice, t.count));
-            else if (face >= 5 && t.count > 0) twin_deliver(&t, &p, &dice);
+            else if (face == 2 && t.count > 0)
+                twin_forget(&t, (uint32_t)roll(&random_source, t.count));
+            else if (face >= 5 && t.count > 0) twin_deliver(&t, &p, &random_source);
             else leader_send(&t, &p, batch, window);
             assert_agrees(&t, &p, i);
         }
         for (uint32_t i = 0; i < 500 && p.match < t.last; i++) {
             if (t.count == 0) leader_heartbeat(&t, &p, batch, window);
             leader_send(&t, &p, batch, window);
-            while (t.count > 0) twin_deliver(&t, &p, &dice);
+            while (t.count > 0) twin_deliver(&t, &p, &random_source);
         }
         cr_assert_eq(p.match, t.last, "life %u", life);
     }

@@ -3,7 +3,7 @@
 
 #include <criterion/criterion.h>
 
-#include "dice.h"
+#include "random_events.h"
 #include "support.h"
 
 static bool naive_majority(raft_set voters, raft_set set) {
@@ -50,34 +50,35 @@ Test(section_6, empty_configuration_has_no_quorum) {
 
 /* A majority of one half is not one of the whole: an even number needs more than half (5.2). */
 Test(section_5_2, two_disjoint_sets_are_never_both_quorums) {
-    uint64_t dice = 1;
+    uint64_t random_source = 1;
     for (uint32_t i = 0; i < 100000; i++) {
-        struct raft_members m = {roll(&dice, UINT64_MAX) & ~(raft_set)1, 0, 0};
-        if (i % 2 == 0) m.outgoing = roll(&dice, UINT64_MAX) & ~(raft_set)1;
-        raft_set set = roll(&dice, UINT64_MAX);
+        struct raft_members m = {roll(&random_source, UINT64_MAX) & ~(raft_set)1, 0, 0};
+        if (i % 2 == 0) m.outgoing = roll(&random_source, UINT64_MAX) & ~(raft_set)1;
+        raft_set set = roll(&random_source, UINT64_MAX);
         cr_assert_eq(raft_quorum(&m, set), naive_quorum(&m, set));
         cr_assert_not(raft_quorum(&m, set) && raft_quorum(&m, ~set));
     }
 }
 
-static void roll_match(uint64_t *dice, raft_index *match, uint64_t bound) {
-    for (raft_id id = 0; id <= RAFT_NODES_MAX; id++) match[id] = roll(dice, bound);
+static void roll_match(uint64_t *random_source, raft_index *match, uint64_t bound) {
+    for (raft_id id = 0; id <= RAFT_NODES_MAX; id++) match[id] = roll(random_source, bound);
 }
 
 /* The index that a quorum has reached: sets of any size, indexes that are equal and that are not,
  * joint configurations and none (5.3, 6). */
 Test(section_5_3, quorum_index_is_reached_by_a_quorum) {
-    uint64_t dice = 2;
+    uint64_t random_source = 2;
     for (uint32_t i = 0; i < 10000; i++) {
         raft_index match[RAFT_NODES_MAX + 1];
-        struct raft_members m = {roll(&dice, UINT64_MAX), roll(&dice, UINT64_MAX), 0};
+        struct raft_members m = {roll(&random_source, UINT64_MAX), roll(&random_source, UINT64_MAX),
+                                 0};
         if (i % 2 == 0) m.outgoing = 0;
         if (i % 3 == 0) m.voters &= 126;
-        if (i % 3 == 0) m.outgoing &= roll(&dice, 128);
+        if (i % 3 == 0) m.outgoing &= roll(&random_source, 128);
         if (i % 100 == 0) m.voters = 0;
         m.voters &= ~(raft_set)1;
         m.outgoing &= ~(raft_set)1;
-        roll_match(&dice, match, i % 5 == 0 ? 3 : 1000);
+        roll_match(&random_source, match, i % 5 == 0 ? 3 : 1000);
         cr_assert_eq(raft_quorum_index(&m, match), naive_index(&m, match), "case %u", i);
     }
 }

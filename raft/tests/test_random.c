@@ -2,8 +2,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "dice.h"
 #include "hammer.h"
+#include "random_events.h"
 
 /* Counts what happened: a test in which nothing happens proves nothing. */
 struct tally {
@@ -64,13 +64,13 @@ static void count_step(struct tally *t, const struct raft *b, const struct node 
  * agrees with the node. */
 Test(random, any_events_do_no_harm) {
     enum { EVENTS = 600000 };
-    static struct hammer h = {.dice = 1};
+    static struct hammer h = {.random_source = 1};
     static struct tally tally;
     hammer_restart(&h);
     for (uint32_t i = 0; i < EVENTS; i++) {
-        if (roll(&h.dice, 300) == 0) hammer_restart(&h);
+        if (roll(&h.random_source, 300) == 0) hammer_restart(&h);
         struct raft_message m;
-        struct raft_event event = roll_event(&h.dice, &h.node.raft, &m);
+        struct raft_event event = roll_event(&h.random_source, &h.node.raft, &m);
         const char *wrong = hammer_step(&h, &event);
         cr_assert_null(wrong, "event %u, of type %d: %s", i, event.type, wrong);
         count_step(&tally, &h.before, &h.node);

@@ -6,7 +6,7 @@
 
 /* Node 1 has followed node 3, the leader of term 2, with the log "1122". The last two entries are
  * lost. */
-static void start_damaged(struct node *n) {
+static void start_corrupted(struct node *n) {
     node_start(n, (struct start){.term = 2, .log = "1122"});
     node_lose(n, 2);
     assert_log(n, "11");
@@ -28,11 +28,11 @@ static bool is_recovering_after(struct node *n, struct raft_message m) {
 }
 
 /* Whatever comes first, the first write holds the mark and cuts off what cannot be read. Until it
- * is durable, a restart finds the same damage. */
+ * is durable, a restart finds the same corruption. */
 Test(recovery, first_write_marks_and_cuts) {
     struct node n;
     for (int event = 0; event < 3; event++) {
-        start_damaged(&n);
+        start_corrupted(&n);
         cr_assert_eq(n.effects.write, 0, "a start only sets a timer");
         if (event == 0) node_timeout(&n);
         if (event == 1) node_receive(&n, message_vote(2, 3, 9, 2));
@@ -52,7 +52,7 @@ Test(recovery, first_write_marks_and_cuts) {
  * write is durable, all of them hold the mark. */
 Test(recovery, mark_survives_torn_writes) {
     struct node n;
-    start_damaged(&n);
+    start_corrupted(&n);
     for (raft_index index = 3; index <= 5; index++) {
         node_receive(&n, message_append(3, 2, "11222", index, index));
         cr_assert_eq(n.effects.write, index - 2);
@@ -62,10 +62,10 @@ Test(recovery, mark_survives_torn_writes) {
 }
 
 /* Not even the best candidate gets a vote or a pre-vote, and no timeout starts an election. A
- * restart changes nothing, and new damage counts from the term at that time. */
+ * restart changes nothing, and new corruption counts from the term at that time. */
 Test(recovery, recovering_node_takes_no_part_in_elections) {
     struct node n;
-    start_damaged(&n);
+    start_corrupted(&n);
     for (raft_term term = 3; term < 6; term++) {
         cr_assert_not(grants(&n, message_prevote(2, term, 9, 2)));
         cr_assert_not(grants(&n, message_vote(2, term, 9, 2)));
@@ -84,7 +84,7 @@ Test(recovery, recovering_node_takes_no_part_in_elections) {
  * does not: that of a new leader is old. */
 Test(recovery, entry_of_later_term_ends_it) {
     struct node n;
-    start_damaged(&n);
+    start_corrupted(&n);
     struct raft_message m = message_append(2, 3, "11223", 3, 4);
     m.commit = 4;
     cr_assert(is_recovering_after(&n, m));
@@ -101,7 +101,7 @@ Test(recovery, entry_of_later_term_ends_it) {
 Test(recovery, snapshot_of_later_term_ends_it) {
     struct node n;
     for (raft_term term = 2; term <= 3; term++) {
-        start_damaged(&n);
+        start_corrupted(&n);
         node_receive(&n, message_snapshot(2, 3, 6, term));
         node_receive(&n, message_snapshot(2, 3, 6, term));
         cr_assert_eq(n.raft.recovering, 2, "the snapshot is not durable yet");
@@ -111,12 +111,12 @@ Test(recovery, snapshot_of_later_term_ends_it) {
 }
 
 /* The leader of term 2 may have committed entries with the copies that are lost. Its word counts
- * if it knows of the damage, and has committed an entry of term 2, and the node durably has
+ * if it knows of the corruption, and has committed an entry of term 2, and the node durably has
  * all up to there. A leader of f9b74b4 never says that it knows. */
 Test(recovery, leader_of_the_same_term_ends_it_with_three_conditions) {
     struct node n;
     for (unsigned missing = 0; missing < 4; missing++) {
-        start_damaged(&n);
+        start_corrupted(&n);
         struct raft_message m = message_append(3, 2, "1122", 3, 3);
         node_receive(&n, m);
         node_save(&n);
@@ -128,7 +128,7 @@ Test(recovery, leader_of_the_same_term_ends_it_with_three_conditions) {
 }
 
 /* The leader takes back what a peer had acknowledged, and ignores acknowledgements that were sent
- * before the damage, even if the peer was removed and added again in between. */
+ * before the corruption, even if the peer was removed and added again in between. */
 Test(recovery, leader_forgets_lost_copies) {
     struct node n;
     node_lead(&n, (struct start){0});
@@ -153,7 +153,7 @@ Test(recovery, leader_forgets_lost_copies) {
     cr_assert_eq(n.raft.peers[2].match, 0);
 }
 
-/* With one of three nodes down, the other two commit as soon as the damaged one has caught up, in
+/* With one of three nodes down, the other two commit as soon as the corrupted one has caught up, in
  * the same term. Then it may lead. */
 static void lose_and_commit(struct group *c, uint32_t count) {
     group_start(c, 3, (struct start){.config.check_quorum = true});
@@ -182,7 +182,7 @@ Test(recovery, leader_of_the_same_term_brings_the_node_back) {
 }
 
 /* A new leader starts with no numbers, and the first reply tells it: nothing is sent twice. */
-Test(recovery, damage_of_earlier_terms_costs_nothing) {
+Test(recovery, corruption_of_earlier_terms_costs_nothing) {
     struct node n;
     node_start(&n, (struct start){.term = 1, .log = "111"});
     node_elect(&n);
@@ -193,7 +193,7 @@ Test(recovery, damage_of_earlier_terms_costs_nothing) {
     cr_assert_eq(n.raft.peers[2].flow, RAFT_REPLICATE);
 }
 
-/* The leader waits with a handover, and with a configuration that could elect nobody, until the
+/* The leader waits with a transfer, and with a configuration that could elect nobody, until the
  * peer says that it votes again. */
 Test(recovery, nothing_may_depend_on_a_recovering_peer) {
     struct node n;
@@ -213,7 +213,7 @@ Test(recovery, nothing_may_depend_on_a_recovering_peer) {
     }
 }
 
-/* A leader that removes itself hands over to a peer that can win. */
+/* A leader that removes itself transfers leadership to a peer that can win. */
 Test(recovery, removed_leader_passes_over_recovering_peers) {
     struct node n;
     node_lead(&n, (struct start){.voter_count = 4});

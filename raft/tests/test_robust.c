@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "dice.h"
+#include "random_events.h"
 #include "support.h"
 
 /* Delivers the message unchanged, with its target. */

@@ -10,8 +10,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "dice.h"
 #include "group.h"
+#include "random_events.h"
 
 /* ---- against a naive twin that keeps all history ---- */
 
@@ -77,30 +77,31 @@ static void assert_same_sessions(const struct twin *t, const struct raft_session
 
 /* Sessions, few or many, open and expire; commands are new, repeated, late, or of an unknown
  * session. */
-static struct raft_entry roll_entry(uint64_t *dice, raft_index index, uint64_t openness) {
+static struct raft_entry roll_entry(uint64_t *random_source, raft_index index, uint64_t openness) {
     struct raft_entry e = {.term = 1, .type = RAFT_COMMAND};
-    if (roll(dice, openness) == 0) {
+    if (roll(random_source, openness) == 0) {
         e.type = RAFT_SESSION;
-    } else if (roll(dice, 16) == 0) {
-        e.type = roll(dice, 2) == 0 ? RAFT_NOOP : RAFT_MEMBERS;
+    } else if (roll(random_source, 16) == 0) {
+        e.type = roll(random_source, 2) == 0 ? RAFT_NOOP : RAFT_MEMBERS;
     } else {
-        raft_index back = roll(dice, 2) == 0 ? 20 : 200;
-        e.session = index > back ? index - roll(dice, back) : roll(dice, index + 1);
-        e.serial = 1 + roll(dice, SERIALS - 1);
+        raft_index back = roll(random_source, 2) == 0 ? 20 : 200;
+        e.session =
+            index > back ? index - roll(random_source, back) : roll(random_source, index + 1);
+        e.serial = 1 + roll(random_source, SERIALS - 1);
     }
     return e;
 }
 
 Test(section_D_6_3, agrees_with_a_twin_that_keeps_all_history) {
-    uint64_t dice = 4;
+    uint64_t random_source = 4;
     unsigned verdicts[3] = {0};
     for (uint32_t life = 0; life < 300; life++) {
         static struct twin t;
         struct raft_session sessions[RAFT_SESSIONS_MAX] = {0};
         memset(&t, 0, sizeof t);
-        uint64_t openness = 2 + roll(&dice, 20);
+        uint64_t openness = 2 + roll(&random_source, 20);
         for (raft_index index = 1; index < HISTORY; index++) {
-            struct raft_entry e = roll_entry(&dice, index, openness);
+            struct raft_entry e = roll_entry(&random_source, index, openness);
             enum raft_verdict verdict = raft_session_apply(sessions, &e, index);
             cr_assert_eq(verdict, twin_apply(&t, &e, index));
             assert_same_sessions(&t, sessions);

@@ -1,6 +1,6 @@
 /* test_storage.c - a node is saved again and again on a disk of sectors, which crashes and is
- * damaged in every way that storage.h names. After a crash the node finds all that it has asked to
- * save before, or that and the save that was interrupted. After damage it has term and vote, and
+ * corrupted in every way that storage.h names. After a crash the node finds all that it has asked to
+ * save before, or that and the save that was interrupted. After corruption it has term and vote, and
  * knows if it has lost entries. */
 #include <criterion/criterion.h>
 #include <string.h>
@@ -146,10 +146,10 @@ Test(storage, crash_leaves_a_save_or_the_one_before) {
         for (uint32_t write = 0; write < saves[i].count; write++) crash_save(&saves[i], write);
 }
 
-/* ---- damage ---- */
+/* ---- corruption ---- */
 
 /* All that was saved is found, or the node knows that its log was longer. */
-static void check_damaged(const struct disk *d, const struct raft *r, const char *what) {
+static void check_corrupted(const struct disk *d, const struct raft *r, const char *what) {
     struct raft_storage found;
     enum raft_storage_state state = load_disk(d, &found);
     if (state == RAFT_STORAGE_GOOD) {
@@ -165,7 +165,7 @@ static void check_damaged(const struct disk *d, const struct raft *r, const char
 }
 
 /* The last record is read from its mark, if it fits in there. */
-Test(storage, damaged_last_record_is_repaired) {
+Test(storage, corrupted_last_record_is_repaired) {
     tell_story();
     const struct save *last = &saves[save_count - 1];
     cr_assert_eq(last->writes[0].size, RAFT_SECTOR);
@@ -194,7 +194,7 @@ static void set_byte_of_marks(size_t offset, uint8_t value) {
 }
 
 /* Without a readable mark nobody knows the last vote. A disk of another format, or of a server with
- * other limits, is told from a damaged one. */
+ * other limits, is told from a corrupted one. */
 Test(storage, unusable_disk_is_refused) {
     tell_story();
     struct raft_storage found;
@@ -221,21 +221,21 @@ Test(storage, unusable_disk_is_refused) {
  * has or had: a lost write, and an old or foreign record in the wrong place. */
 Test(storage, wrong_sector_is_noticed_or_harmless) {
     tell_story();
-    static struct disk damaged;
+    static struct disk corrupted;
     for (uint32_t i = 0; i < save_count; i++) {
         struct disk *now = i + 1 < save_count ? &saves[i + 1].disk : &disk;
-        damaged = *now;
+        corrupted = *now;
         for (uint32_t at = 0; at < RAFT_STORAGE_FILES * FILE_SECTORS; at++) {
-            uint8_t *sector = sector_at(&damaged, at);
+            uint8_t *sector = sector_at(&corrupted, at);
             memset(sector, 0, RAFT_SECTOR);
-            check_damaged(&damaged, &saves[i].raft, "zeros");
+            check_corrupted(&corrupted, &saves[i].raft, "zeros");
             memset(sector, 0xa5, RAFT_SECTOR);
-            check_damaged(&damaged, &saves[i].raft, "noise");
+            check_corrupted(&corrupted, &saves[i].raft, "noise");
             for (uint32_t from = 0; from <= i + 1; from++) {
                 struct disk *old = from < save_count ? &saves[from].disk : &disk;
                 for (uint32_t other = 0; other < RAFT_STORAGE_FILES * FILE_SECTORS; other++) {
                     memcpy(sector, sector_at(old, other), RAFT_SECTOR);
-                    check_damaged(&damaged, &saves[i].raft, "another sector");
+                    check_corrupted(&corrupted, &saves[i].raft, "another sector");
                 }
             }
             memcpy(sector, sector_at(now, at), RAFT_SECTOR);
@@ -247,22 +247,22 @@ Test(storage, wrong_sector_is_noticed_or_harmless) {
  * mark that lands on its own record goes unnoticed: both copies of the last save are gone. */
 Test(storage, misdirected_write_is_noticed_or_harmless) {
     tell_story();
-    static struct disk damaged;
+    static struct disk corrupted;
     for (uint32_t i = 1; i < save_count; i++)
         for (uint32_t lost = 0; lost < saves[i].count; lost++)
             for (uint32_t at = 0; at < RAFT_STORAGE_FILES * FILE_SECTORS; at++) {
-                damaged = saves[i].disk;
+                corrupted = saves[i].disk;
                 for (uint32_t write = 0; write < saves[i].count; write++) {
                     const struct raft_storage_write *w = &saves[i].writes[write];
                     uint64_t from = write == lost ? RAFT_SECTOR : 0;
-                    put_part(&damaged, w, from, w->size - from);
-                    if (write == lost) memcpy(sector_at(&damaged, at), w->bytes, RAFT_SECTOR);
+                    put_part(&corrupted, w, from, w->size - from);
+                    if (write == lost) memcpy(sector_at(&corrupted, at), w->bytes, RAFT_SECTOR);
                 }
                 const struct raft_storage_write *record = &saves[i].writes[0];
                 uint64_t start = record->file * FILE_SECTORS + record->offset / RAFT_SECTOR;
                 bool hits_record = at > start && at < start + record->size / RAFT_SECTOR;
                 if (lost == 0 || !hits_record)
-                    check_damaged(&damaged, &saves[i].raft, "misdirected");
+                    check_corrupted(&corrupted, &saves[i].raft, "misdirected");
             }
 }
 
@@ -280,7 +280,7 @@ Test(storage, flipped_bit_is_noticed_or_harmless) {
         for (uint32_t bit = i % RAFT_SECTOR < PART ? 0 : 7; bit < 8; bit++) {
             uint8_t mask = (uint8_t)(1 << (bit + i) % 8);
             *byte ^= mask;
-            check_damaged(&disk, &node.raft, "a flipped bit");
+            check_corrupted(&disk, &node.raft, "a flipped bit");
             *byte ^= mask;
         }
     }

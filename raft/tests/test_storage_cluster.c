@@ -1,11 +1,11 @@
 /* test_storage_cluster.c - three nodes on disks of sectors, under random crashes, in the middle of a
  * write, too. While a node is down, a sector may lose its content, get that of another one, or have
- * a flipped bit. All nodes commit the same entries nevertheless, and a server that takes damage for
+ * a flipped bit. All nodes commit the same entries nevertheless, and a server that takes corruption for
  * a torn write is found out. */
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "dice.h"
+#include "random_events.h"
 #include "storage.h"
 
 enum { NODES = 3, FILE_SECTORS = 128, FILE_SIZE = FILE_SECTORS * RAFT_SECTOR };
@@ -21,18 +21,18 @@ struct server {
 };
 
 struct tally {
-    uint32_t commits, torn, damaged, recovered, lost;
+    uint32_t commits, torn, corrupted, recovered, lost;
 };
 
 static struct server servers[NODES + 1]; /* By id. */
 static struct raft_message queue[QUEUE_MAX];
 static uint32_t queued;
-static uint64_t dice, commands;
+static uint64_t random_source, commands;
 static struct raft_entry committed[INDEX_MAX];
 static bool is_careless, is_violated;
 static struct tally tally;
 
-static bool one_in(uint64_t bound) { return roll(&dice, bound) == 0; }
+static bool one_in(uint64_t bound) { return roll(&random_source, bound) == 0; }
 
 /* ---- the disk ---- */
 
@@ -55,7 +55,8 @@ static void tear_write(struct server *s, const struct raft_storage_write *w) {
     uint8_t *to = s->files[w->file] + w->offset;
     for (uint64_t at = 0; at < w->size; at += RAFT_SECTOR)
         if (one_in(2)) memcpy(to + at, (const uint8_t *)w->bytes + at, RAFT_SECTOR);
-    if (one_in(2)) memset(to + roll(&dice, w->size / RAFT_SECTOR) * RAFT_SECTOR, 0xa5, RAFT_SECTOR);
+    if (one_in(2))
+        memset(to + roll(&random_source, w->size / RAFT_SECTOR) * RAFT_SECTOR, 0xa5, RAFT_SECTOR);
     s->is_up = false;
     tally.torn++;
 }
@@ -73,16 +74,16 @@ static void save_server(struct server *s) {
     if (one_in(100)) memcpy(s->earlier, s->files, sizeof s->files);
 }
 
-static void damage_sector(struct server *s) {
+static void corruption_sector(struct server *s) {
     uint32_t file = one_in(4) ? 0 : 1 + s->storage.newest.segment % 2;
-    uint64_t sector = roll(&dice, file == 0 ? 2 : s->storage.offset / RAFT_SECTOR + 1);
+    uint64_t sector = roll(&random_source, file == 0 ? 2 : s->storage.offset / RAFT_SECTOR + 1);
     uint8_t *at = s->files[file] + sector % FILE_SECTORS * RAFT_SECTOR;
-    const uint8_t *other = s->files[roll(&dice, RAFT_STORAGE_FILES)];
-    switch (roll(&dice, 4)) {
+    const uint8_t *other = s->files[roll(&random_source, RAFT_STORAGE_FILES)];
+    switch (roll(&random_source, 4)) {
     case 0: memset(at, 0, RAFT_SECTOR); break;
-    case 1: at[roll(&dice, 400)] ^= (uint8_t)(1 << roll(&dice, 8)); break;
+    case 1: at[roll(&random_source, 400)] ^= (uint8_t)(1 << roll(&random_source, 8)); break;
     case 2: memcpy(at, s->earlier[file] + (at - s->files[file]), RAFT_SECTOR); break;
-    default: memmove(at, other + roll(&dice, 20) * RAFT_SECTOR, RAFT_SECTOR);
+    default: memmove(at, other + roll(&random_source, 20) * RAFT_SECTOR, RAFT_SECTOR);
     }
 }
 
@@ -94,7 +95,7 @@ static void send_messages(const struct server *s, bool is_saved) {
     for (uint32_t i = 0; i < s->effects.message_count; i++) {
         const struct raft_outgoing *m = &s->effects.messages[i];
         if ((m->after != 0) != is_saved) continue;
-        queue[queued < QUEUE_MAX ? queued++ : roll(&dice, QUEUE_MAX)] = m->message;
+        queue[queued < QUEUE_MAX ? queued++ : roll(&random_source, QUEUE_MAX)] = m->message;
     }
 }
 
@@ -131,12 +132,12 @@ static void start_server(struct server *s, raft_id id) {
         files[i] = (struct raft_data){s->files[i], FILE_SIZE};
     stored.durable = (struct raft_durable){0};
     if (s->storage.offset > 0) {
-        if (one_in(3)) damage_sector(s);
+        if (one_in(3)) corruption_sector(s);
         s->is_lost = raft_storage_load(&s->storage, files, &stored) == RAFT_STORAGE_LOST;
     }
     tally.lost += s->is_lost;
     if (s->is_lost) return;
-    tally.damaged += stored.durable.is_damaged;
+    tally.corrupted += stored.durable.is_damaged;
     if (is_careless) stored.durable.is_damaged = false;
     if (stored.durable.snapshot == NULL) stored.durable.snapshot = &first;
     raft_init(&s->raft, &config, &stored.durable, &s->effects);
@@ -154,7 +155,7 @@ static void start_server(struct server *s, raft_id id) {
 
 static void deliver_message(void) {
     if (queued == 0) return;
-    uint32_t i = (uint32_t)roll(&dice, queued);
+    uint32_t i = (uint32_t)roll(&random_source, queued);
     struct raft_message m = queue[i];
     if (!one_in(20)) queue[i] = queue[--queued]; /* Otherwise it comes again. */
     struct server *s = &servers[m.target];
@@ -162,7 +163,7 @@ static void deliver_message(void) {
 }
 
 static void disturb_server(struct server *s, raft_id id) {
-    uint64_t face = roll(&dice, 40);
+    uint64_t face = roll(&random_source, 40);
     raft_index commit = s->raft.commit;
     if (!s->is_up) {
         if (face < 4 && !s->is_lost) start_server(s, id);
@@ -182,7 +183,7 @@ static void disturb_server(struct server *s, raft_id id) {
 
 /* Returns false if two nodes have committed different entries, or data was not what was saved. */
 static bool run_cluster(uint64_t seed) {
-    dice = seed;
+    random_source = seed;
     queued = 0;
     commands = 0;
     is_violated = false;
@@ -190,7 +191,7 @@ static bool run_cluster(uint64_t seed) {
     memset(servers, 0, sizeof servers);
     for (raft_id id = 1; id <= NODES; id++) start_server(&servers[id], id);
     for (uint32_t step = 0; step < STEPS && !is_violated; step++) {
-        raft_id id = (raft_id)(1 + roll(&dice, NODES));
+        raft_id id = (raft_id)(1 + roll(&random_source, NODES));
         if (one_in(6)) disturb_server(&servers[id], id);
         else deliver_message();
     }
@@ -200,15 +201,15 @@ static bool run_cluster(uint64_t seed) {
 Test(storage_cluster, nodes_agree_whatever_a_disk_does) {
     for (uint64_t seed = 1; seed <= 1000; seed++)
         cr_assert(run_cluster(seed), "seed %d", (int)seed);
-    cr_log_info("%u %u %u %u %u", tally.commits, tally.torn, tally.damaged, tally.recovered,
+    cr_log_info("%u %u %u %u %u", tally.commits, tally.torn, tally.corrupted, tally.recovered,
                 tally.lost);
     cr_assert_gt(tally.commits, 10000);
     cr_assert_gt(tally.torn, 100);
-    cr_assert_gt(tally.damaged, 100);
+    cr_assert_gt(tally.corrupted, 100);
     cr_assert_gt(tally.recovered, 100);
 }
 
-Test(storage_cluster, damage_that_counts_as_torn_is_found) {
+Test(storage_cluster, corruption_that_counts_as_torn_is_found) {
     is_careless = true;
     uint64_t seed = 1;
     while (seed <= 5000 && run_cluster(seed)) seed++;

@@ -2,7 +2,7 @@
  * including those of its starts. A kill leaves the write visible but unsynced. A power loss leaves
  * each unsynced sector old, new or unreadable. A sync covers only its own write, which is the least
  * that storage.h asks for. */
-#include "dice.h"
+#include "random_events.h"
 #include "storage_support.h"
 #include "support.h"
 

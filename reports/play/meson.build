@@ -16,7 +16,7 @@ if has_wasm
     includes += '-I' + meson.project_source_root() / 'sim' / module
     foreach source : sim_sources[module]
       if not fs.name(source).startswith('pipe') and fs.name(source) not in [
-          'programs.c', 'store.c', 'shared_object.c', 'artefact.c', 'file_list.c', 'scenario_file.c', 'saved_run.c']
+          'programs.c', 'store.c', 'shared_object.c', 'saved_run.c', 'file_list.c', 'scenario_file.c', 'saved_run_source.c']
         sources += source
       endif
     endforeach

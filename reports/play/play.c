@@ -41,7 +41,7 @@ static bool fail(struct play *p, const char *why) {
 
 static const char *name_of(const void *context, uint64_t operation) {
     const struct play *p = context;
-    text_id name = ledger_name(&p->player.ledger, operation);
+    text_id name = client_history_name(&p->player.history, operation);
     return name == 0 ? NULL : scenario_text(&p->scenario, name);
 }
 
@@ -135,7 +135,7 @@ static void begin_again(struct play *p) {
 }
 
 static bool has_ended(const struct play *p) {
-    return p->player.has_ended || p->result.outcome != PLAY_HELD;
+    return p->player.has_ended || p->result.outcome != PLAY_PASSED;
 }
 
 /* The nodes as JSON, to be freed; NULL: there is no memory. */
@@ -284,7 +284,7 @@ bool play_open(struct play *p, const char *text, size_t size) {
 struct seed {
     ull seed;
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     char title[100];
 };
 
@@ -324,7 +324,7 @@ static bool read_seed(struct play *p, const char *request, struct seed *out) {
     if (!is_same && !use_node(p, impl)) return false;
     r.log_max = p->simulator.cluster->impl->log_max;
     r.has_fixed_members = !(p->simulator.cluster->impl->supports & NODE_HAS_CHANGES);
-    profile_draw(&r, out->seed, &out->config, &out->odds);
+    profile_draw(&r, out->seed, &out->config, &out->probabilities);
     snprintf(out->title, sizeof out->title, "Seed %llu, profile %s", out->seed, profile);
     return true;
 }
@@ -332,7 +332,7 @@ static bool read_seed(struct play *p, const char *request, struct seed *out) {
 static void run_seed(struct play *p, const char *request, const struct seed *seed,
                      struct run_result *result) {
     struct choices choices;
-    choices_random(&choices, seed->seed, &seed->odds, NULL);
+    choices_random(&choices, seed->seed, &seed->probabilities, NULL);
     run_execute(&p->simulator, &seed->config, &choices, result);
     json_put_raw(begin_answer(p), NULL, "%s %llu %016llx", request, (ull)result->steps,
                  (ull)result->digest);
@@ -446,7 +446,7 @@ static void say_packets(struct play *p) {
 }
 
 static void say_verdict(struct play *p) {
-    static const char *const outcomes[] = {[PLAY_HELD] = "held",
+    static const char *const outcomes[] = {[PLAY_PASSED] = "held",
                                            [PLAY_UNMET] = "unmet",
                                            [PLAY_IMPOSSIBLE] = "impossible",
                                            [PLAY_VIOLATED] = "violated",

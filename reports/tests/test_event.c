@@ -52,11 +52,11 @@ Test(event, each_message_has_a_beginning_and_one_end) {
                                           .steps = 500,
                                           .log_max = s.cluster->impl->log_max};
         struct cluster_config config;
-        struct choice_odds odds;
+        struct choice_probabilities probabilities;
         struct choices choices;
         struct run_result result;
-        profile_draw(&request, seed, &config, &odds);
-        choices_random(&choices, seed, &odds, NULL);
+        profile_draw(&request, seed, &config, &probabilities);
+        choices_random(&choices, seed, &probabilities, NULL);
         memset(messages, 0, sizeof messages);
         event_source_begin(&source, follow, NULL);
         s.cluster->observer = &source.observer;

@@ -28,7 +28,7 @@ static void play(const struct node_impl *impl, enum profile profile, uint64_t se
                                       .steps = steps,
                                       .log_max = impl->log_max};
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities odds;
     struct choices choices;
     struct run_result result;
     cr_assert(simulator_new(&s, impl, CHECK_ALL));
@@ -362,7 +362,7 @@ Test(formats, perfetto_shows_steps_in_place_of_time) {
     struct profile_request request = {
         .profile = PROFILE_CALM, .nodes_min = 3, .nodes_max = 3, .log_max = node_raft.log_max};
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities odds;
     struct action timeout = {.type = ACTION_TIMEOUT, .node = 1};
     struct simulator s;
     struct output o;

@@ -163,7 +163,7 @@ Test(timeline, last_state_comes_back) {
                                           .steps = 500,
                                           .log_max = s.cluster->impl->log_max};
         struct cluster_config config;
-        struct choice_odds odds;
+        struct choice_probabilities odds;
         struct choices choices;
         struct run_result result;
         struct timeline *t = fresh_pages(sizeof *t);

@@ -36,44 +36,46 @@ static uint32_t scale(uint32_t random, uint32_t bound) {
 static uint32_t next_random(struct choices *c, enum choice_label label, uint16_t subject,
                             uint32_t bound) {
     (void)subject;
-    uint32_t odds = c->u.random.odds.odds[label];
-    if (odds == CHOICE_NEVER) return 0;
+    uint32_t probability = c->u.random.probabilities.by_label[label];
+    if (probability == CHOICE_NEVER) return 0;
     uint64_t random = random_next(&c->u.random.state);
     uint32_t high = (uint32_t)(random >> 32), low = (uint32_t)random;
     /* Branches would be unpredictable. If all answers are equally likely, `high` is never above. */
-    uint32_t least = odds != CHOICE_UNIFORM;
-    uint32_t mask = -(uint32_t)(high <= odds - least);
+    uint32_t least = probability != CHOICE_UNIFORM;
+    uint32_t mask = -(uint32_t)(high <= probability - least);
     return mask & (least + scale(low, bound - least));
 }
 
-static void set_odds(struct choices *c, uint32_t label, uint32_t odds) {
+static void set_probability(struct choices *c, uint32_t label, uint32_t probability) {
     assert(label < CHOICE_LABEL_COUNT);
     uint64_t bit = (uint64_t)1 << label % 64;
-    c->u.random.odds.odds[label] = odds;
+    c->u.random.probabilities.by_label[label] = probability;
     c->defaults[label / 64] &= ~bit;
-    if (odds == CHOICE_NEVER && c->record == NULL) c->defaults[label / 64] |= bit;
+    if (probability == CHOICE_NEVER && c->record == NULL) c->defaults[label / 64] |= bit;
 }
 
-void choices_random(struct choices *c, uint64_t seed, const struct choice_odds *odds,
-                    struct choice_list *record) {
+void choices_random(struct choices *c, uint64_t seed,
+                    const struct choice_probabilities *probabilities, struct choice_list *record) {
     *c = (struct choices){.next = next_random, .record = record};
     c->u.random.state = seed;
-    c->u.random.odds = *odds;
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) set_odds(c, i, odds->odds[i]);
-    assert(odds->phase_count <= CHOICE_PHASES_MAX);
-    c->phases_left = odds->phase_count;
-    if (c->phases_left != 0) c->phase_step = odds->phases[0].step;
+    c->u.random.probabilities = *probabilities;
+    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++)
+        set_probability(c, i, probabilities->by_label[i]);
+    assert(probabilities->phase_count <= CHOICE_PHASES_MAX);
+    c->phases_left = probabilities->phase_count;
+    if (c->phases_left != 0) c->phase_step = probabilities->phases[0].step;
 }
 
 void choices_enter_phase(struct choices *c) {
     assert(c->next == next_random && c->phases_left != 0);
-    const struct choice_odds *odds = &c->u.random.odds;
-    const struct choice_phase *phase = &odds->phases[odds->phase_count - c->phases_left];
+    const struct choice_probabilities *probabilities = &c->u.random.probabilities;
+    const struct choice_phase *phase =
+        &probabilities->phases[probabilities->phase_count - c->phases_left];
     /* The state is scrambled, because otherwise the phase would repeat the start of that seed's run. */
     uint64_t seed = phase->seed;
     c->u.random.state = random_next(&seed);
     for (uint32_t i = 0; i < phase->change_count; i++)
-        set_odds(c, phase->changes[i].label, phase->changes[i].odds);
+        set_probability(c, phase->changes[i].label, phase->changes[i].probability);
     if (--c->phases_left != 0) c->phase_step = phase[1].step;
 }
 

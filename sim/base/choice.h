@@ -49,12 +49,12 @@ enum { CHOICE_PHASES_MAX = 24, CHOICE_PHASE_CHANGES_MAX = 6 };
 struct choice_phase {
     uint32_t step, seed, change_count;
     struct choice_change {
-        uint32_t label, odds;
+        uint32_t label, probability;
     } changes[CHOICE_PHASE_CHANGES_MAX];
 };
 
-struct choice_odds {
-    uint32_t odds[CHOICE_LABEL_COUNT]; /* At the start of the run. */
+struct choice_probabilities {
+    uint32_t by_label[CHOICE_LABEL_COUNT]; /* At the start of the run. */
     uint32_t phase_count;
     struct choice_phase phases[CHOICE_PHASES_MAX]; /* They are entered in this order. */
 };
@@ -76,7 +76,7 @@ struct choices {
     union {
         struct {
             uint64_t state;
-            struct choice_odds odds;
+            struct choice_probabilities probabilities;
         } random;
         struct {
             const struct choice *items;
@@ -100,12 +100,12 @@ struct choices {
     }
 
 /* From here on every answer is 0. */
-static inline void choice_calm(struct choices *c) {
+static inline void choice_end_faults(struct choices *c) {
     c->defaults[0] = c->defaults[1] = UINT64_MAX;
     c->phases_left = 0;
 }
 
-/* Undoes choice_calm(): the source is asked about every label. */
+/* Undoes choice_end_faults(): the source is asked about every label. */
 static inline void choice_ask_all(struct choices *c) { c->defaults[0] = c->defaults[1] = 0; }
 
 void choices_enter_phase(struct choices *c);
@@ -130,10 +130,11 @@ static inline uint32_t choice_take(struct choices *c, enum choice_label label, u
     return value;
 }
 
-/* A seeded source; the odds are copied. Labels without odds take their default answer without
- * asking the source, unless a record is kept: a replay must find every choice there is. */
-void choices_random(struct choices *c, uint64_t seed, const struct choice_odds *odds,
-                    struct choice_list *record);
+/* A seeded source; the probabilities are copied. Labels without probabilities take their default
+ * answer without asking the source, unless a record is kept: a replay must find every choice there
+ * is. */
+void choices_random(struct choices *c, uint64_t seed,
+                    const struct choice_probabilities *probabilities, struct choice_list *record);
 /* A recorded list. The run must ask for the same labels, subjects and bounds; otherwise it has
  * diverged. */
 void choices_replay(struct choices *c, const struct choice *items, size_t count);

@@ -91,7 +91,7 @@ struct choice_row {
     ROW(DRIFT, "drift", PARAMETER, .is_uniform = true)                                             \
     /* 1: the node stays outside the live quorum of the liveness phase. */                         \
     /* A bare quorum has no node that could make up for a stuck one, and settles sooner. */        \
-    ROW(CORE, "core", PARAMETER, .percent = 50, .is_scripted = true)                               \
+    ROW(LIVE_QUORUM, "core", PARAMETER, .percent = 50, .is_scripted = true)                        \
     /* The links of a node outside the live quorum (none). */                                      \
     /* In most seeds it is cut off anyway, because links need options that all nodes have. */      \
     ROW(OUTSIDE, "outside", PARAMETER, .percent = 90, .is_scripted = true)                         \
@@ -101,7 +101,7 @@ struct choice_row {
     /* This is rare because it takes half as many steps as the fault phase. */                     \
     ROW(STAY, "stay", PARAMETER, .percent = 12, .is_scripted = true)                               \
     /* The voter to which the leader must then transfer leadership (none). */                      \
-    ROW(HANDOVER, "handover", PARAMETER, .percent = 12, .is_scripted = true)                       \
+    ROW(FINAL_TRANSFER, "handover", PARAMETER, .percent = 12, .is_scripted = true)                 \
     /* 1: the fault hits the newest leader (the node that was chosen). */                          \
     ROW(VICTIM, "victim", PARAMETER, .is_uniform = true)                                           \
     /* The fault at a critical moment (none). */                                                   \
@@ -139,7 +139,7 @@ struct choice_row {
     /* Microseconds for which a snapshot is written (none). */                                     \
     ROW(SNAPSHOT_TIME, "snapshot-time", PARAMETER, .percent = 50, .is_scripted = true)             \
     /* The record on the disk that a crash corrupts (none); asked only in crashes. */              \
-    ROW(DAMAGE, "corrupt", FAULT, .crashy = 10, .range = {2, {10, 20, 40, 80}})                    \
+    ROW(CORRUPT, "corrupt", FAULT, .crashy = 10, .range = {2, {10, 20, 40, 80}})                   \
     /* The node that exits and starts as its other build (none). */                                \
     ROW(UPGRADE, "upgrade", FAULT)                                                                 \
     /* The option that changes then (none). */                                                     \
@@ -149,9 +149,9 @@ struct choice_row {
     /* The fault that hits a node as it writes a snapshot (none). */                               \
     ROW(SNAPSHOT_FAULT, "snapshot-fault", DISTURBANCE)                                             \
     /* 1: a node crashes as it becomes leader. */                                                  \
-    ROW(TOPPLE, "topple", DISTURBANCE)                                                             \
+    ROW(CRASH_NEW_LEADER, "topple", DISTURBANCE)                                                   \
     /* The next corruption of a corrupt disk, which delays its node's restart (none). */           \
-    ROW(DAMAGE_AGAIN, "corrupt-again", DISTURBANCE, .range = {2, {10, 20, 40, 60}})                \
+    ROW(CORRUPT_AGAIN, "corrupt-again", DISTURBANCE, .range = {2, {10, 20, 40, 60}})               \
     /* The effect of its first step before which a node with a corrupt disk crashes (none). */     \
     ROW(RELAPSE, "relapse", DISTURBANCE, .range = {2, {20, 40, 60, 80}})                           \
     /* 1: the followers of a live leader restart as another node starts an election. */            \

@@ -76,7 +76,7 @@
         "Let crashes wipe disks, and wiped nodes keep their ids, which Raft forbids") \
     ROW("excess-corruption", beyond_promise, WORDS(switch_words), 0, \
         "Let disks lose more data than Raft tolerates") \
-    ROW("node-seed", dice, NUMBER(0, UINT32_MAX), 0, \
+    ROW("node-seed", node_seed, NUMBER(0, UINT32_MAX), 0, \
         "Seed for nodes and state machines that draw their own random numbers") \
     ROW("links", links, WORDS(links_words), LINKS_DATAGRAMS, \
         "Network model; tcp neither reorders nor duplicates packets") \

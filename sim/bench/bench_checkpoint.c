@@ -71,10 +71,10 @@ static void measure_seed(struct simulator *s, uint64_t seed, struct checkpoint_m
                                       .steps = STEPS,
                                       .log_max = s->cluster->impl->log_max};
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices choices;
-    profile_draw(&request, seed, &config, &odds);
-    choices_random(&choices, seed, &odds, NULL);
+    profile_draw(&request, seed, &config, &probabilities);
+    choices_random(&choices, seed, &probabilities, NULL);
     checks_reset(s->checks, s->enabled, &config);
     checks_observe(s->checks, s->cluster, cluster_reset(s->cluster, &config, &choices));
     for (uint64_t due = STEPS_BETWEEN; due <= STEPS; due += STEPS_BETWEEN) {

@@ -48,9 +48,9 @@ static void draw(const struct simulator *s, uint32_t nodes, uint32_t steps, uint
                                       .nodes_max = nodes,
                                       .steps = steps,
                                       .log_max = s->cluster->impl->log_max};
-    struct choice_odds odds;
-    profile_draw(&request, seed, config, &odds);
-    choices_random(choices, seed, &odds, NULL);
+    struct choice_probabilities probabilities;
+    profile_draw(&request, seed, config, &probabilities);
+    choices_random(choices, seed, &probabilities, NULL);
 }
 
 static void run_seed(struct simulator *s, uint32_t nodes, uint32_t steps, uint64_t seed,
@@ -69,7 +69,7 @@ static double measure_steps(struct simulator *s, struct step_measure *m, uint64_
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         run_seed(s, m->nodes, STEPS_LONG, seed, &result);
         steps += result.steps;
-        commits += result.counts[SOMETIMES_COMMIT];
+        commits += result.counts[COVERAGE_COMMIT];
     }
     m->commits_per_1000 = (double)commits * 1000 / (double)steps;
     return (process_groups_cpu_seconds() - start) * 1e9 / (double)steps;

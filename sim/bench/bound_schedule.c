@@ -57,7 +57,7 @@ static uint32_t minimum_of(uint32_t part) { return part == BOUND_TIMEOUTS; }
 
 /* Disk corruption would take time from the search for all other bugs. */
 static uint32_t maximum_of(uint32_t part, uint32_t left) {
-    if (part == BOUND_DAMAGES) return 0;
+    if (part == BOUND_CORRUPTIONS) return 0;
     uint32_t most = part == SCHEDULE_PRE_VOTE ? 1 : BOUND_MAX;
     return left < most ? left : most;
 }

@@ -9,7 +9,7 @@
 void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->impl = impl;
     c->request.log_max = impl->log_max;
-    c->request.has_dice = impl->is_strict || node_has_machine(impl);
+    c->request.has_node_seed = impl->is_strict || node_has_machine(impl);
     c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
     c->request.may_lack_clients = impl->host != NULL && impl->host->level >= LEVEL_ROLE;
 }
@@ -46,8 +46,8 @@ static void add_required_voters(struct cluster_config *config) {
 void campaign_expand(const struct campaign *campaign, const struct plan *plan,
                      struct choice_list *record, struct cluster_config *config,
                      struct choices *choices) {
-    struct choice_odds odds;
-    profile_expand(&campaign->request, plan, config, &odds);
+    struct choice_probabilities probabilities;
+    profile_expand(&campaign->request, plan, config, &probabilities);
     needs_scale(campaign->impl, config);
     needs_draw_faults(campaign->impl, plan->seed, config);
     const struct cluster_config drawn = *config;
@@ -59,7 +59,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     config_fit(config, &drawn, set);
     needs_apply(campaign->impl, config);
     add_required_voters(config);
-    choices_random(choices, plan->seed, &odds, record);
+    choices_random(choices, plan->seed, &probabilities, record);
 }
 
 void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,

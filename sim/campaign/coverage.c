@@ -1,9 +1,9 @@
 /* coverage.c - records the hit-count buckets of each coverage point. */
 #include "coverage.h"
 
-void coverage_add(struct coverage *c, const uint64_t counts[SOMETIMES_COUNT]) {
+void coverage_add(struct coverage *c, const uint64_t counts[COVERAGE_POINT_COUNT]) {
     c->runs++;
-    for (int i = 0; i < SOMETIMES_COUNT; i++) {
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
         if (counts[i] == 0) continue;
         uint64_t bucket = (uint64_t)1 << (63 - __builtin_clzll(counts[i]));
         if ((c->buckets[i] & bucket) == 0) c->newest = c->runs;
@@ -12,7 +12,7 @@ void coverage_add(struct coverage *c, const uint64_t counts[SOMETIMES_COUNT]) {
 }
 
 bool coverage_is_full(const struct coverage *c, uint32_t idle) {
-    for (int i = 0; i < SOMETIMES_COUNT; i++)
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++)
         if (c->buckets[i] == 0) return false;
     return c->runs - c->newest >= idle;
 }

@@ -7,12 +7,12 @@
 #include <stdio.h>
 #include <sys/time.h>
 
-#include "ambient.h"
 #include "library.h"
 #include "node_pair.h"
 #include "shared_memory.h"
 #include "shared_object.h"
 #include "shortage.h"
+#include "simulated_libc.h"
 #include "supervisor.h"
 
 static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
@@ -51,7 +51,7 @@ int crash_trap_call(void (*work)(void *context), void *context, unsigned seconds
     set_timer(seconds);
     int signal_number = sigsetjmp(trap, 1);
     if (signal_number == 0) work(context);
-    ambient_current = NULL; /* The jump may have left a call of a node. */
+    simulated_libc_current = NULL; /* The jump may have left a call of a node. */
     set_timer(0);
     for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(signals[i], &before[i], NULL);
     sigaltstack(&stack_before, NULL);

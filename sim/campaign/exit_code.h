@@ -5,7 +5,7 @@
 #include "finding.h"
 
 enum exit_code {
-    EXIT_HELD = 0,
+    EXIT_PASSED = 0,
     EXIT_VIOLATED = 1,
     EXIT_USAGE = 2,
     EXIT_UNREACHED = 3,

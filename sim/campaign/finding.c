@@ -9,7 +9,7 @@
 
 bool finding_classify(struct finding *finding) {
     switch (finding->result.outcome) {
-    case RUN_HELD: return false;
+    case RUN_PASSED: return false;
     case RUN_VIOLATED: finding->kind = FINDING_VIOLATED; return true;
     case RUN_STALLED: finding->kind = FINDING_STALLED; return true;
     case RUN_UNDECIDED: finding->kind = FINDING_UNDECIDED; return true;

@@ -212,9 +212,10 @@ static bool add_counts(const char *line, struct tally *t) {
     size_t known = 0, names = 0;
     for (const char *at = json_first_name(counts); at != NULL; at = json_next_name(json_value(at)))
         names++;
-    for (int i = 0; i < SOMETIMES_COUNT; i++) {
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
         uint64_t count;
-        if (!json_number(json_member(counts, sometimes_name((enum sometimes)i)), &count)) continue;
+        if (!json_number(json_member(counts, coverage_point_name((enum coverage_point)i)), &count))
+            continue;
         t->counts[i] += count;
         known++;
     }

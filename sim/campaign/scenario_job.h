@@ -10,7 +10,7 @@
 /* The condition under which a run passes. */
 enum scenario_job_verdict {
     JOB_AS_WRITTEN, /* The expectations of the file. */
-    JOB_HELD,       /* No check fires; expectations are ignored. */
+    JOB_PASSED,     /* No check fires; expectations are ignored. */
     JOB_VIOLATED    /* The check `check` fires; expectations are ignored. */
 };
 
@@ -78,7 +78,7 @@ static inline bool scenario_job_has_stalled(const struct scenario_job_result *r)
     return r->play.outcome == PLAY_VIOLATED && v->is_found && v->check == CHECK_PROGRESS;
 }
 static inline bool scenario_job_has_failed(const struct scenario_job_result *r) {
-    return r->has_died || r->play.outcome != PLAY_HELD;
+    return r->has_died || r->play.outcome != PLAY_PASSED;
 }
 
 #endif

@@ -6,7 +6,7 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     tally->steps += result->steps;
     tally->events += result->events;
     tally->digest += result->digest;
-    for (int i = 0; i < SOMETIMES_COUNT; i++) tally->counts[i] += result->counts[i];
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] += result->counts[i];
     /* A run that failed may have ended before an attempt could succeed. */
     for (int i = 0; i < CAPABILITY_COUNT && !has_failed; i++)
         tally->attempted[i] += result->counts[capability_table[i].attempt] > 0;
@@ -30,7 +30,7 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     sum->digest += tally->digest;
     sum->failures += tally->failures;
     sum->steps_to_failure += tally->steps_to_failure;
-    for (int i = 0; i < SOMETIMES_COUNT; i++) sum->counts[i] += tally->counts[i];
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) sum->counts[i] += tally->counts[i];
     for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
     tally_add_sequences(sum, tally->told, tally->most);
 }

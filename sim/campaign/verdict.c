@@ -28,7 +28,7 @@ void verdict_add_finding(struct verdict *v, const struct finding *finding) {
 
 void verdict_check_known(struct verdict *v, const struct campaign_result *result) {
     if (result->known > 0 && result->known == result->tally.runs)
-        verdict_add(v, EXIT_HELD, "known", "every run ended early, at a known finding");
+        verdict_add(v, EXIT_PASSED, "known", "every run ended early, at a known finding");
 }
 
 void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally,
@@ -37,7 +37,7 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
         const struct capability *c = &capability_table[i];
         if (!(supports & c->flag) || tally->attempted[i] < ATTEMPTED_RUNS_MIN) continue;
         if (capability_has_worked(c, tally->counts)) continue;
-        verdict_add(v, is_error ? EXIT_UNREACHED : EXIT_HELD, "capability",
+        verdict_add(v, is_error ? EXIT_UNREACHED : EXIT_PASSED, "capability",
                     "%s never worked: the node declares %s, and %" PRIu64 " runs attempted it",
                     c->name, c->flag_name, tally->attempted[i]);
     }

@@ -9,7 +9,7 @@
 
 struct notice {
     const char *kind;    /* A literal from the table in docs/output.md. */
-    enum exit_code code; /* EXIT_HELD: the notice is a warning. */
+    enum exit_code code; /* EXIT_PASSED: the notice is a warning. */
     char *text;          /* Owned. */
 };
 

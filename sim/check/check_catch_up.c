@@ -72,7 +72,9 @@ static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id pe
 void check_catch_up_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     struct catch_up *u = &k->nodes[o->node].catch_up;
-    if (!c->is_calm || !(c->core >> o->node & 1) || !node_replicates_promptly(c->impl)) return;
+    if (!c->is_liveness_phase || !(c->live_quorum >> o->node & 1) ||
+        !node_replicates_promptly(c->impl))
+        return;
     if (u->term != o->after->term) u->replied = 0;
     u->term = o->after->term;
     node_id source = o->step->source;
@@ -82,7 +84,7 @@ void check_catch_up_step(struct checks *k, const struct observation *o) {
     }
     u->contact_us[source] = c->clock_us;
     if (o->step->event != NODE_TIMEOUT) return;
-    node_set peers = u->replied & c->core & node_members_all(shadow_acting(k, o->node));
+    node_set peers = u->replied & c->live_quorum & node_members_all(shadow_acting(k, o->node));
     const struct node_effects *e = o->step->effects;
     for (uint32_t i = 0; i < e->packet_count; i++) {
         node_id peer = e->packets[i].target;

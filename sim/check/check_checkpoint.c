@@ -181,8 +181,8 @@ static void save_node(const struct checks *k, const struct cluster *c, node_id i
                       struct bytes_writer *w) {
     const struct node_shadow *n = &k->nodes[id];
     bytes_put(w, n->is_alive | (uint32_t)n->is_wiped << 1 | (uint32_t)n->is_recovering << 2 |
-                     (uint32_t)(n->damaged_in != 0) << 3);
-    if (n->damaged_in != 0) bytes_put(w, n->damaged_in);
+                     (uint32_t)(n->corrupted_in != 0) << 3);
+    if (n->corrupted_in != 0) bytes_put(w, n->corrupted_in);
     save_prevote(&n->prevote, w);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
@@ -204,7 +204,7 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
     n->is_alive = flags & 1;
     n->is_wiped = flags & 2;
     n->is_recovering = flags & 4;
-    n->damaged_in = flags & 8 ? bytes_get(r, NODE_BYTES_MAX) : 0;
+    n->corrupted_in = flags & 8 ? bytes_get(r, NODE_BYTES_MAX) : 0;
     n->contact.term = 0;
     load_prevote(&n->prevote, r);
     n->promised_term = bytes_get(r, NODE_BYTES_MAX);
@@ -231,7 +231,7 @@ void checks_save_projection(const struct checks *k, const struct cluster *c, nod
     const struct node_shadow *n = &k->nodes[id];
     bytes_put(w, n->is_alive | (uint32_t)n->is_wiped << 1 | (uint32_t)n->is_recovering << 2 |
                      (uint32_t)n->prevote.is_weaker << 3);
-    bytes_put(w, n->damaged_in);
+    bytes_put(w, n->corrupted_in);
     bytes_put(w, n->reached);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);

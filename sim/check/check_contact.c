@@ -33,7 +33,7 @@ static void note_packet(struct checks *k, const struct observation *o) {
     /* The answer of a node that is no member yet does not count when it becomes one, and that of a
      * node that has lost entries may be older than the loss. */
     bool may_count =
-        !(n->answered >> o->step->source & 1) && k->nodes[o->step->source].damaged_in == 0;
+        !(n->answered >> o->step->source & 1) && k->nodes[o->step->source].corrupted_in == 0;
     if (v->role == NODE_LEADER && o->step->answered_term == v->term && may_count)
         n->answered |= node_bit(o->step->source) & node_members_all(shadow_acting(k, o->node));
 }

@@ -136,7 +136,7 @@ struct disk_change check_disk_durable(struct checks *k, const struct observation
 
 /* ---- recovery ---- */
 
-/* `is_cut`: damage has taken the end of the log. */
+/* `is_cut`: corruption has taken the end of the log. */
 static bool holds_log(const struct checks *k, const struct node_shadow *n, const struct disk *d,
                       bool is_cut) {
     bool has_end = is_cut ? n->disk.last >= disk_last(d) : n->disk.last == disk_last(d);
@@ -158,9 +158,9 @@ static bool holds_snapshot(const struct checks *k, node_id id, const struct disk
 static bool holds_disk(const struct checks *k, const struct observation *o) {
     const struct node_shadow *n = &k->nodes[o->node];
     const struct disk *d = &o->cluster->disks[o->node];
-    bool is_cut = o->fact != NULL && o->fact->type == FACT_DAMAGE;
+    bool is_cut = o->fact != NULL && o->fact->type == FACT_CORRUPTION;
     if (n->term != d->term || n->vote != d->vote) return false;
-    if (is_cut && o->fact->u.damaged == 1) return true; /* The snapshot may be lost, too. */
+    if (is_cut && o->fact->u.corrupted == 1) return true; /* The snapshot may be lost, too. */
     return holds_snapshot(k, o->node, d) && holds_log(k, n, d, is_cut);
 }
 
@@ -181,12 +181,12 @@ void check_disk_recovered(struct checks *k, const struct observation *o) {
 
 /* Without a snapshot the disk holds no entries. The disk of a node that is gone for good holds
  * nothing more either. */
-void check_disk_damaged(struct checks *k, const struct observation *o) {
+void check_disk_corrupted(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
-    uint64_t index = o->fact->u.damaged;
+    uint64_t index = o->fact->u.corrupted;
     n->pending = 0;
     n->is_recovering = true;
-    n->damaged_in = n->term;
+    n->corrupted_in = n->term;
     if (index > n->disk.base) {
         n->disk.last = index - 1;
         return;

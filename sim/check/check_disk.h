@@ -22,8 +22,8 @@ struct disk_change check_disk_durable(struct checks *k, const struct observation
 bool check_disk_lags(const struct checks *k, const struct observation *o);
 /* After a restart: the disk holds what the shadow holds, and the pending writes left are lost. */
 void check_disk_recovered(struct checks *k, const struct observation *o);
-/* FACT_DAMAGE. REQUIRES: no write is pending. */
-void check_disk_damaged(struct checks *k, const struct observation *o);
+/* FACT_CORRUPTION. REQUIRES: no write is pending. */
+void check_disk_corrupted(struct checks *k, const struct observation *o);
 /* FACT_WIPE */
 void check_disk_wiped(struct checks *k, const struct observation *o);
 void check_disk_compare(struct checks *k, const struct observation *o);

@@ -1,11 +1,12 @@
-/* check_goal.c - after the faults: the leader stays, hands over when asked, and the core converges.
+/* check_goal.c - after the faults: the leader stays, transfers leadership when asked, and the live
+ * quorum converges.
  */
 #include "check_goal.h"
 
 #include "describe.h"
 #include "replies.h"
 
-/* The node follows, or is, the leader on which the core has settled. */
+/* The node follows, or is, the leader on which the live quorum has settled. */
 static bool is_undisturbed(const struct goal *g, const struct node_view *v, node_id id) {
     if (v->term != g->term) return false;
     return v->role == (id == g->leader ? NODE_LEADER : NODE_FOLLOWER);
@@ -15,7 +16,7 @@ static void check_stability(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     node_id id = o->node;
-    if (!(o->cluster->core >> id & 1) || is_undisturbed(g, v, id)) return;
+    if (!(o->cluster->live_quorum >> id & 1) || is_undisturbed(g, v, id)) return;
     static const char *const roles[] = {[NODE_FOLLOWER] = "follower",
                                         [NODE_PRECANDIDATE] = "pre-candidate",
                                         [NODE_CANDIDATE] = "candidate",
@@ -25,20 +26,20 @@ static void check_stability(struct checks *k, const struct observation *o) {
 }
 
 /* Only the target may start an election, and only in the next term. */
-static bool is_handover(const struct goal *g, const struct node_view *v, node_id id) {
+static bool is_transfer(const struct goal *g, const struct node_view *v, node_id id) {
     if (v->role == NODE_FOLLOWER) return v->term <= g->term + 1;
     if (id == g->target) return v->term == g->term + 1;
     return v->role == NODE_LEADER && id == g->leader && v->term == g->term;
 }
 
-static void check_handover(struct checks *k, const struct observation *o) {
+static void check_final_transfer(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     node_id id = o->node;
     if (g->is_refused)
         check_fail(&k->found, MESSAGE_TRANSFER_REFUSED, .node = g->leader, .term = g->term,
                    .target = g->target);
-    if (!(o->cluster->core >> id & 1) || is_handover(g, v, id)) return;
+    if (!(o->cluster->live_quorum >> id & 1) || is_transfer(g, v, id)) return;
     check_fail(&k->found, MESSAGE_TRANSFER_DISRUPTED, .node = g->leader, .term = g->term,
                .target = g->target, .candidate = id, .new_term = v->term);
 }
@@ -60,8 +61,8 @@ void check_goal_step(struct checks *k, const struct observation *o) {
     if (o->after->transfer != 0 && o->cluster->level >= LEVEL_REPLICATION) check_transfer(k, o);
     switch (g->stage) {
     case GOAL_STAY: check_stability(k, o); return;
-    case GOAL_HANDOVER:
-        if (g->is_asked) check_handover(k, o);
+    case GOAL_TRANSFER:
+        if (g->is_asked) check_final_transfer(k, o);
         else check_stability(k, o);
         return;
     case GOAL_SETTLE:
@@ -95,16 +96,16 @@ static bool is_full_of_noops(const struct cluster *c, node_id id) {
     return true;
 }
 
-/* Why a full log keeps the core from converging: a limit of the implementation, not a violation. A
- * bounded log can fill up with the no-ops of leaders that fell before they, or anybody who still
- * knows it, learned of a commit. Then no node may lead, and no log may drop an entry, which may
- * have been acknowledged. Nor can the log of an implementation without snapshots take any more
- * commands. NULL: no log is full like that. */
+/* Why a full log keeps the live quorum from converging: a limit of the implementation, not a
+ * violation. A bounded log can fill up with the no-ops of leaders that fell before they, or anybody
+ * who still knows it, learned of a commit. Then no node may lead, and no log may drop an entry,
+ * which may have been acknowledged. Nor can the log of an implementation without snapshots take any
+ * more commands. NULL: no log is full like that. */
 static const char *full_log(const struct cluster *c) {
     uint64_t compacted = 0;
     for (node_id id = 1; id <= cluster_count(c); id++)
         compacted += cluster_view(c, id)->snapshot.index;
-    for (node_set rest = c->core; rest != 0; rest &= rest - 1) {
+    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         const struct node_view *v = cluster_view(c, id);
         if (is_full_of_noops(c, id)) return "a log is full of no-ops that no leader could commit";
@@ -116,7 +117,7 @@ static const char *full_log(const struct cluster *c) {
 
 /* A leader whose disk hangs cannot commit, and stands in the way of others. */
 static void check_led(struct checks *k, const struct cluster *c) {
-    node_id outside = cluster_leader(c, cluster_ids(c) & ~c->core);
+    node_id outside = cluster_leader(c, cluster_ids(c) & ~c->live_quorum);
     if (outside != 0 && c->processes[outside].hung_us > c->clock_us)
         check_fail(&k->found, MESSAGE_LEADER_DISK_HUNG, .node = outside, .time_us = c->clock_us,
                    .waiting_for = describe_waiting_for(c));
@@ -126,7 +127,7 @@ static void check_led(struct checks *k, const struct cluster *c) {
 }
 
 static void check_converged(struct checks *k, const struct cluster *c) {
-    node_id leader = cluster_leader(c, c->core);
+    node_id leader = cluster_leader(c, c->live_quorum);
     if (c->level == LEVEL_CALLS || (c->level == LEVEL_ROLE && leader != 0)) {
         check_fail(&k->found, MESSAGE_NOT_APPLIED, .time_us = c->clock_us,
                    .waiting_for = describe_waiting_for(c));
@@ -151,7 +152,7 @@ static void check_converged(struct checks *k, const struct cluster *c) {
 }
 
 void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events) {
-    bool is_transfer = c->goal.stage == GOAL_HANDOVER;
+    bool is_transfer = c->goal.stage == GOAL_TRANSFER;
     const char *limit = is_transfer ? NULL : full_log(c);
     if (replies_cause_stall(c))
         check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE, .node = c->misdirected_reply.node,

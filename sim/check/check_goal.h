@@ -11,7 +11,7 @@ static inline bool check_goal_is_due(const struct observation *o) {
     return o->after->transfer != 0 || o->cluster->goal.stage != GOAL_SETTLE;
 }
 void check_goal_step(struct checks *k, const struct observation *o);
-/* The calm phase did not reach its goal in time. */
+/* The liveness phase did not reach its goal in time. */
 /* `storm_events` is the exceeded limit of events per node, or 0 if the time ran out. */
 void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events);
 

@@ -7,13 +7,13 @@
 
 void check_machine_reset(struct checks *k, const struct cluster_config *config) {
     check_set checks = CHECK_OF_MACHINES | check_bit(CHECK_CONTRACT);
-    bool is_wanted = k->has_own_machine || config->dice != 0;
+    bool is_wanted = k->has_own_machine || config->node_seed != 0;
     k->has_machine = k->replicas != NULL && is_wanted && (k->found.enabled & checks) != 0;
     if (!k->has_machine) return;
     replicas_set_files_model(k->replicas,
                              (struct files_model){.has_strict_names = config->strict_names != 0,
                                                   .has_garbage = config->garbage != 0});
-    replicas_reset(k->replicas, config->dice);
+    replicas_reset(k->replicas, config->node_seed);
 }
 
 static void start_machine(struct checks *k, const struct observation *o) {
@@ -26,7 +26,7 @@ static void start_machine(struct checks *k, const struct observation *o) {
  * them only after the syncs of its event, so they get the clock that it saw in that event. */
 static void append_entries(struct checks *k, const struct observation *o) {
     const struct instance *in = o->cluster->disks[o->node].instance;
-    if (in != NULL) replicas_set_clocks(k->replicas, in->ambient.monotonic_us, in->ambient.wall_us);
+    if (in != NULL) replicas_set_clocks(k->replicas, in->libc.monotonic_us, in->libc.wall_us);
     uint64_t known = o->before->last_term == o->after->term ? o->before->last : 0;
     if (known < o->after->snapshot.index) known = o->after->snapshot.index;
     for (uint64_t index = o->after->last; index > known; index--) {

@@ -5,7 +5,7 @@
 
 static bool is_probed_match(struct checks *k, const struct cluster *c, node_id id, node_id peer,
                             uint64_t match) {
-    if ((c->ruined >> peer & 1) || match <= k->tree.base) return true;
+    if ((c->unrecoverable >> peer & 1) || match <= k->tree.base) return true;
     tree_id record = chain_record_in(&k->chain, &k->nodes[id].memory, match);
     if (record != 0 &&
         durable_has_entry(k, c, peer, match, record_of(k, record)->term, EVIDENCE_ANY))
@@ -22,7 +22,7 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
     k->found.reach |= REACH_PROJECTIONS;
     if (peer > k->node_count || n->term > cluster_view(c, id)->term) return;
     if (k->is_reported && is_probed_match(k, c, id, peer, match)) return;
-    if (n->is_recovering && n->damaged_in == cluster_view(c, id)->term) return;
+    if (n->is_recovering && n->corrupted_in == cluster_view(c, id)->term) return;
     if (match <= n->disk.last && match <= k->tree.base) return; /* All have compacted it. */
     tree_id record = chain_record_in(&k->chain, &n->disk, match);
     if (record != 0 && record == chain_record_in(&k->chain, &leader->memory, match)) return;
@@ -56,11 +56,11 @@ static bool is_peer(const struct checks *k, const struct observation *o, node_id
     return node_members_all(&acting) >> peer & 1;
 }
 
-/* A leader that has heard of a damage to the peer's disk forgets what the peer had acknowledged. */
+/* A leader that has heard of a corruption to the peer's disk forgets what the peer had acknowledged. */
 static void check_lowered(struct checks *k, const struct observation *o, node_id peer,
                           uint64_t match) {
     k->found.reach |= REACH_PROJECTIONS;
-    if (k->nodes[peer].damaged_in >= o->after->term) return;
+    if (k->nodes[peer].corrupted_in >= o->after->term) return;
     check_fail(&k->found, MESSAGE_MATCH_DECREASED, .node = o->node, .peer = peer,
                .previous = k->nodes[o->node].match[peer], .value = match);
 }

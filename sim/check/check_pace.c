@@ -6,8 +6,8 @@
  *     n1 --entries 1..8--> n2 --acknowledges 8--> n1, whose log ends at 20, sends nothing
  *     n1's heartbeat: n2 lacks entries, has answered, and nothing is in flight between the two.
  *
- * Only the calm phase shows this, since no packet is lost there but those for a node that starts. A
- * leader may need some heartbeats to notice such a loss: the core takes entries for lost after a
+ * Only the liveness phase shows this, since no packet is lost there but those for a node that starts. A
+ * leader may need some heartbeats to notice such a loss: the live quorum takes entries for lost after a
  * heartbeat interval without an acknowledgement. They count from when nothing from before is on its
  * way any more, and the leader knows what its peers hold: an acknowledgement that was lost before is
  * made up for by the answer to a heartbeat. A node that its last configuration removes gets nothing
@@ -51,17 +51,19 @@ static bool has_room(const struct cluster *c, node_id peer) {
 }
 
 void check_pace_start(struct checks *k) {
-    for (node_id id = 1; id <= k->node_count; id++) k->nodes[id].calm_heartbeats = 0;
+    for (node_id id = 1; id <= k->node_count; id++) k->nodes[id].liveness_heartbeats = 0;
 }
 
 void check_pace_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
-    if (!c->is_calm || o->after->role != NODE_LEADER || !(c->core >> o->node & 1)) return;
+    if (!c->is_liveness_phase || o->after->role != NODE_LEADER || !(c->live_quorum >> o->node & 1))
+        return;
     bool is_heartbeat = o->step->source == 0 && o->step->effects->timer != NODE_TIMER_KEEP;
-    if (o->before->role != NODE_LEADER) k->nodes[o->node].calm_heartbeats = 0;
+    if (o->before->role != NODE_LEADER) k->nodes[o->node].liveness_heartbeats = 0;
     if (!is_heartbeat) return;
-    node_set peers = node_members_all(shadow_acting(k, o->node)) & c->core & ~node_bit(o->node);
-    uint32_t *heartbeats = &k->nodes[o->node].calm_heartbeats;
+    node_set peers =
+        node_members_all(shadow_acting(k, o->node)) & c->live_quorum & ~node_bit(o->node);
+    uint32_t *heartbeats = &k->nodes[o->node].liveness_heartbeats;
     if (*heartbeats < HEARTBEATS_FIRST) {
         bool is_settled = !is_busy(c, o->node, peers) && !has_unheard(o, peers);
         *heartbeats = is_settled ? *heartbeats + 1 : 0;

@@ -48,8 +48,8 @@ static void note_received(struct checks *k, const struct observation *o) {
 
 static bool is_prompt(const struct observation *o) { return (o->supports & NODE_IS_PROMPT) != 0; }
 
-/* A leader that steps down in its own term, since it was removed, may hand over to any node in that
- * step. */
+/* A leader that steps down in its own term, since it was removed, may transfer leadership to any
+ * node in that step. */
 static void note_transfer(struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
     if (o->before->role != NODE_LEADER || o->before->term != v->term) return;
@@ -65,7 +65,8 @@ static void note_transfer(struct checks *k, const struct observation *o) {
 }
 
 /* A TimeoutNow (D 3.10), which makes pre-votes needless, comes from the leader of the node's term;
- * a TimeoutNow of an older term is stale (5.1). It may have waited, if that leader did hand over.
+ * a TimeoutNow of an older term is stale (5.1). It may have waited, if that leader did transfer
+ * leadership.
  */
 static bool may_be_transfer(const struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, o->before->term);

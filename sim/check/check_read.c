@@ -53,15 +53,15 @@ void check_read_begin(struct checks *k, const struct observation *o) {
         }
     }
     if (c->goal.stage != GOAL_STAY && handle != c->goal.read) return;
-    if (!(c->core >> o->step->node & 1)) return;
+    if (!(c->live_quorum >> o->step->node & 1)) return;
     k->nodes[o->step->node].read.awaited = handle;
     k->nodes[o->step->node].read.awaited_us = c->clock_us;
 }
 
 /* ---- round trips ---- */
 
-/* The sender's `licensed` may have grown since it sent the packet, but not beyond the stamp that the
- * packet can vouch for. */
+/* The sender's `confirmed_stamp` may have grown since it sent the packet, but not beyond the stamp
+ * that the packet can vouch for. */
 static void note_packet(struct checks *k, const struct observation *o) {
     struct read_shadow *r = &k->nodes[o->node].read;
     node_id source = o->step->source;
@@ -69,9 +69,9 @@ static void note_packet(struct checks *k, const struct observation *o) {
         r->echo[source] = o->step->echo;
         if (o->step->echo > r->confirmed) r->ahead |= node_bit(source);
     }
-    uint64_t licensed = k->nodes[source].read.licensed;
-    if (licensed > o->step->stamp) licensed = o->step->stamp;
-    if (licensed > r->licensed) r->licensed = licensed;
+    uint64_t confirmed_stamp = k->nodes[source].read.confirmed_stamp;
+    if (confirmed_stamp > o->step->stamp) confirmed_stamp = o->step->stamp;
+    if (confirmed_stamp > r->confirmed_stamp) r->confirmed_stamp = confirmed_stamp;
 }
 
 /* Raises `confirmed` to the newest stamp that a quorum has echoed. This cannot wait for a read,
@@ -114,8 +114,8 @@ static void note_leader(struct checks *k, const struct observation *o) {
     struct read_shadow *r = &k->nodes[o->node].read;
     uint64_t now = cluster_stamp(o->cluster);
     confirm(k, o, now);
-    if (r->licensed < r->confirmed) r->licensed = r->confirmed;
-    if (may_have_lease(o, r)) r->licensed = now;
+    if (r->confirmed_stamp < r->confirmed) r->confirmed_stamp = r->confirmed;
+    if (may_have_lease(o, r)) r->confirmed_stamp = now;
     if (o->after->transfer != 0) r->transfer_term = o->after->term;
 }
 
@@ -189,7 +189,7 @@ void check_read_serve(struct checks *k, const struct observation *o) {
     if (o->fact->u.read.is_lease && o->after->role == NODE_LEADER) {
         k->has_lease_read = true;
         check_lease(k, o);
-    } else if (has_direct_replies(o) && k->nodes[o->node].read.licensed < read->stamp) {
+    } else if (has_direct_replies(o) && k->nodes[o->node].read.confirmed_stamp < read->stamp) {
         if (!is_confirmed_late(k, o, read)) report_unconfirmed(k, o, read);
     }
 }

@@ -5,7 +5,7 @@
 #include "probe.h"
 
 node_set durable_excused(const struct checks *k, const struct cluster *c) {
-    node_set set = c->ruined;
+    node_set set = c->unrecoverable;
     for (node_id id = 1; id <= k->node_count; id++)
         if (k->nodes[id].is_recovering || c->disks[id].is_recovering) set |= node_bit(id);
     return set;

@@ -38,7 +38,7 @@ static bool replay_actions(struct fuzz_finding *f, bool *has_finding) {
                                .impl = run->impl,
                                .first = run->seed,
                                .last = run->seed,
-                               .verdict = JOB_HELD,
+                               .verdict = JOB_PASSED,
                                .enabled = run->enabled,
                                .hang_seconds = CAMPAIGN_HANG_SECONDS,
                                .is_quiet = true,
@@ -105,10 +105,10 @@ static bool choose_path(const struct fuzz_finding *f, const struct options *o,
 }
 
 static bool save_run(const struct fuzz_finding *f, const char *origin, const char *path) {
-    struct artefact a;
-    struct artefact_error error;
+    struct saved_run a;
+    struct saved_run_error error;
     if (!run_record_describe(f->record, &f->file.run, &f->finding, origin, &a)) return false;
-    bool is_saved = artefact_save(path, &a, &error);
+    bool is_saved = saved_run_save(path, &a, &error);
     free(a.actions);
     return is_saved || output_fail("%s", error.text);
 }

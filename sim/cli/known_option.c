@@ -19,7 +19,7 @@ static enum exit_code check_entry(const struct known_list *list, const struct kn
                                .impl = impl,
                                .first = setup_seed(&scenario),
                                .last = setup_seed(&scenario),
-                               .verdict = JOB_HELD,
+                               .verdict = JOB_PASSED,
                                .hang_seconds = CAMPAIGN_HANG_SECONDS,
                                .is_quiet = true};
     bool is_done = scenario_job_run(&job, &result);
@@ -30,7 +30,7 @@ static enum exit_code check_entry(const struct known_list *list, const struct kn
         return EXIT_INTERNAL;
     }
     if (scenario_finding(&result, &finding)) finding_signature(&finding, signature);
-    if (known_matches(entry, signature)) return EXIT_HELD;
+    if (known_matches(entry, signature)) return EXIT_PASSED;
     output_remark("%s:%u: stale entry: %s %s%s; remove the entry if the bug is fixed", list->path,
                   entry->line, entry->scenario,
                   signature[0] == 0 ? "no longer fails" : "now fails with ", signature);
@@ -41,7 +41,7 @@ enum exit_code known_option_load(const struct options *o, const struct node_impl
                                  struct known_list *out) {
     char message[OUTPUT_COMMAND_MAX];
     struct text error = text_begin(message, sizeof message);
-    enum exit_code code = EXIT_HELD;
+    enum exit_code code = EXIT_PASSED;
     *out = (struct known_list){0};
     if (o->known == NULL) return code;
     if (!known_load(out, o->known, &error)) {

@@ -15,7 +15,7 @@ static enum exit_code run_command(const struct options *o) {
     if (o->is_help) command_line_help(stdout, o->command);
     else if (o->is_version) printf("raftsim %s (build %s)\n", RAFTSIM_VERSION, build_id);
     else return o->command->run(o);
-    return EXIT_HELD;
+    return EXIT_PASSED;
 }
 
 /* The descriptor of a closed standard stream would be reused for the next file or pipe, which would

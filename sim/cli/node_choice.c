@@ -33,8 +33,8 @@ const struct node_impl *node_of_scenario(const struct options *o, const char *pa
     return add_machine(o, path, setup_node(s), impl);
 }
 
-const struct node_impl *node_of_artefact(const struct options *o, const char *path,
-                                         const char *name) {
+const struct node_impl *node_of_saved_run(const struct options *o, const char *path,
+                                          const char *name) {
     struct node_problem problem;
     bool is_given = o->has_node && shared_is_meant(o->campaign.impl->name);
     const struct node_impl *impl = is_given ? o->campaign.impl : node_open(name, &problem);

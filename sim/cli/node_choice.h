@@ -8,7 +8,7 @@
 const struct node_impl *node_of_scenario(const struct options *o, const char *path,
                                          const struct scenario *s);
 /* The same for a saved run. Its choices belong to its node, so that only a shared library may replace the one that it names, because a library may have been moved or rebuilt. */
-const struct node_impl *node_of_artefact(const struct options *o, const char *path,
-                                         const char *name);
+const struct node_impl *node_of_saved_run(const struct options *o, const char *path,
+                                          const char *name);
 
 #endif

@@ -262,7 +262,7 @@ void option_print_checks(const struct campaign *c, struct text *out) {
 /* "pass", its released spelling "held", or the name of a check. */
 static bool set_expect(struct options *o, const char *value) {
     bool is_held = strcmp(value, "pass") == 0 || strcmp(value, "held") == 0;
-    o->verdict = is_held ? JOB_HELD : JOB_VIOLATED;
+    o->verdict = is_held ? JOB_PASSED : JOB_VIOLATED;
     return is_held || check_find(value, &o->verdict_check);
 }
 
@@ -565,8 +565,8 @@ const struct option_row option_table[] = {
            "allow N crashes; a prefix of the pending writes survives, or all but one",
            BOUND(BOUND_CRASHES)),
     OPTION(BOUNDS, "corruptions", "explore",
-           "allow N corrupt log entries, which a node finds when it restarts", BOUND(BOUND_DAMAGES),
-           .alias = "damages"),
+           "allow N corrupt log entries, which a node finds when it restarts",
+           BOUND(BOUND_CORRUPTIONS), .alias = "damages"),
     OPTION(BOUNDS, "duplicates", "explore", "allow N duplicated packets", BOUND(BOUND_DUPLICATES)),
     OPTION(RUNNING, "depth", "explore", "search only up to N transitions from the start",
            NUMBER("N", explore_limits.depth, 1, UINT32_MAX)),

@@ -4,7 +4,7 @@
 #include "file_list.h"
 #include "input.h"
 #include "node_choice.h"
-#include "saved_run.h"
+#include "saved_run_source.h"
 #include "scenario_file.h"
 #include "setup.h"
 #include "shrink_output.h"
@@ -23,14 +23,15 @@ bool run_file_use_scenario(const struct options *o, const char *path,
 /* Returns true if the run is replayed from its actions. Warns if another build saved it. */
 static bool read_actions(struct run_file *file, const char *path) {
     static struct scenario_errors errors;
-    const struct artefact *a = &file->artefact;
+    const struct saved_run *a = &file->saved_run;
     enum saved_run_source source = saved_run_open(a, file->run.impl, &file->scenario, &errors);
     if (errors.count > 0)
         output_remark("%s: its actions, line %u: %s", path, errors.items[0].line,
                       errors.items[0].text);
     if (source != SAVED_RUN_CHOICES)
         output_remark("%s was saved by build %s, this is %s: %s", path,
-                      a->build[0] != 0 ? a->build : "0.1.0", saved_run_build(a, file->run.impl),
+                      a->build[0] != 0 ? a->build : "0.1.0",
+                      saved_run_present_build(a, file->run.impl),
                       source == SAVED_RUN_ACTIONS
                           ? "replaying its actions instead of its choices"
                           : "it has no actions, and its choices may produce a different run");
@@ -39,7 +40,7 @@ static bool read_actions(struct run_file *file, const char *path) {
 
 const char *run_file_draw_input(const struct run_file *file, struct choice_list *record,
                                 struct cluster_config *config, struct choices *choices) {
-    const struct artefact *a = &file->artefact;
+    const struct saved_run *a = &file->saved_run;
     struct input input;
     if (!input_split(a->bytes_version, a->bytes, a->size, &input))
         return "the file is truncated; expected a line with a range of nodes";
@@ -47,11 +48,11 @@ const char *run_file_draw_input(const struct run_file *file, struct choice_list 
 }
 
 static bool open_saved_run(struct run_file *file, const struct options *o, const char *path) {
-    struct artefact *a = &file->artefact;
+    struct saved_run *a = &file->saved_run;
     struct shrink_input *run = &file->run;
-    struct artefact_error error;
-    if (!artefact_load(path, a, &error)) return output_fail("%s", error.text);
-    run->impl = node_of_artefact(o, path, a->node);
+    struct saved_run_error error;
+    if (!saved_run_load(path, a, &error)) return output_fail("%s", error.text);
+    run->impl = node_of_saved_run(o, path, a->node);
     if (run->impl == NULL) return false;
     run->reference = shrink_reference_for(run->impl);
     run->enabled = o->has_checks ? o->campaign.enabled : a->enabled;
@@ -80,7 +81,7 @@ bool run_file_open(struct run_file *file, const struct options *o, const char *p
 
 void run_file_close(struct run_file *file) {
     scenario_free(&file->scenario);
-    artefact_free(&file->artefact);
+    saved_run_free(&file->saved_run);
 }
 
 bool run_file_export(const struct options *o, struct shrink_input run) {

@@ -2,13 +2,13 @@
 #ifndef RUN_FILE_H
 #define RUN_FILE_H
 
-#include "artefact.h"
 #include "options.h"
+#include "saved_run.h"
 #include "shrink_driver.h"
 
 struct run_file {
     struct shrink_input run; /* Borrows from the fields below, so the struct must not move. */
-    struct artefact artefact;
+    struct saved_run saved_run;
     struct scenario scenario; /* The file, or the actions of a run that another build saved. */
     bool is_scenario;         /* The file is a scenario. */
 };

@@ -15,8 +15,9 @@ static size_t size_of(size_t capacity) {
 /* Memory that is not used is only reserved. */
 struct choice_list *run_record_new(uint32_t nodes, uint32_t steps) {
     const size_t most = (size_t)1 << 26; /* The limit of the reader of saved runs. */
-    enum { CALM_STEPS = 100000, STEP_CHOICES = 16, NODE_CHOICES = 8 }; /* Generous guesses. */
-    size_t capacity = ((size_t)steps + CALM_STEPS) * (STEP_CHOICES + NODE_CHOICES * (size_t)nodes);
+    enum { LIVENESS_STEPS = 100000, STEP_CHOICES = 16, NODE_CHOICES = 8 }; /* Generous guesses. */
+    size_t capacity =
+        ((size_t)steps + LIVENESS_STEPS) * (STEP_CHOICES + NODE_CHOICES * (size_t)nodes);
     if (capacity > most) capacity = most;
     struct choice_list *record = shared_memory_new(size_of(capacity));
     if (record == NULL) return NULL;
@@ -42,12 +43,12 @@ static char *record_actions(struct shrink_input run, const struct finding *findi
 }
 
 bool run_record_describe(const struct choice_list *record, const struct shrink_input *run,
-                         const struct finding *finding, const char *origin, struct artefact *out) {
-    *out = (struct artefact){.enabled = run->enabled,
-                             .config = run->config,
-                             .choices = *record,
-                             .at_step = finding->result.steps,
-                             .digest = finding->result.digest};
+                         const struct finding *finding, const char *origin, struct saved_run *out) {
+    *out = (struct saved_run){.enabled = run->enabled,
+                              .config = run->config,
+                              .choices = *record,
+                              .at_step = finding->result.steps,
+                              .digest = finding->result.digest};
     if (record->count > record->capacity)
         return output_fail("cannot save the run: too many choices");
     out->actions = record_actions(*run, finding);

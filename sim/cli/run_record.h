@@ -2,7 +2,7 @@
 #ifndef RUN_RECORD_H
 #define RUN_RECORD_H
 
-#include "artefact.h"
+#include "saved_run.h"
 #include "shrink_driver.h"
 
 /* Returns an empty list in shared memory, so that it survives the process of the run, with room for
@@ -15,6 +15,6 @@ void run_record_free(struct choice_list *record);
  * the actions are taken. The caller frees out->actions. Returns false, after printing why, if the
  * record is incomplete. */
 bool run_record_describe(const struct choice_list *record, const struct shrink_input *run,
-                         const struct finding *finding, const char *origin, struct artefact *out);
+                         const struct finding *finding, const char *origin, struct saved_run *out);
 
 #endif

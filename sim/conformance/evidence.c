@@ -23,7 +23,7 @@ static void note_fact(struct evidence *e, const struct cluster *c, const struct 
 /* A node may take its snapshot some steps after the request. */
 static bool has_compacted(const struct cluster *c, node_id id) {
     if (c->impl->host != NULL)
-        return c->counts[SOMETIMES_SNAPSHOT_TAKEN] > 0 && c->processes[id].compacted > 0;
+        return c->counts[COVERAGE_SNAPSHOT_TAKEN] > 0 && c->processes[id].compacted > 0;
     const struct node_effects *effects = c->record.node == id ? c->record.effects : NULL;
     return effects != NULL && effects->save_snapshot && !effects->apply_snapshot;
 }
@@ -56,7 +56,7 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     for (uint32_t i = 0; i < p->fact_count; i++) note_fact(e, c, &p->facts[i]);
     for (node_id id = 1; id <= cluster_count(c); id++) note_node(e, c, id);
     e->has_sent = e->has_sent || cluster_sent(c) > 0;
-    e->has_installed = c->counts[SOMETIMES_SNAPSHOT_INSTALLED] > 0;
+    e->has_installed = c->counts[COVERAGE_SNAPSHOT_INSTALLED] > 0;
     e->has_snapshot = e->compacted != 0;
 }
 

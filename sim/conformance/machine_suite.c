@@ -5,13 +5,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "ambient.h"
 #include "choice.h"
 #include "hash.h"
 #include "interrupt.h"
 #include "leak_check.h"
 #include "replicas.h"
 #include "shared_memory.h"
+#include "simulated_libc.h"
 #include "supervisor.h"
 #include "text.h"
 
@@ -60,7 +60,7 @@ static void execute(struct test_context *s, uint32_t node, uint32_t number, bool
                                   .serial = number,
                                   .is_again = is_again};
     record_activity(s, is_again ? "executes again" : "executes", number, false);
-    replicas_set_clocks(s->replicas, now_us, AMBIENT_EPOCH_US + now_us);
+    replicas_set_clocks(s->replicas, now_us, WALL_CLOCK_EPOCH_US + now_us);
     replicas_apply(s->replicas, node, &entry);
 }
 

@@ -145,7 +145,9 @@ static void add_links(struct text *t, const struct cluster *c, node_id id) {
 }
 
 static void add_node(struct text *t, const struct cluster *c, node_id id) {
-    const char *place = !c->is_calm ? "" : c->core >> id & 1 ? " (live quorum)" : " (outside)";
+    const char *place = !c->is_liveness_phase      ? ""
+                        : c->live_quorum >> id & 1 ? " (live quorum)"
+                                                   : " (outside)";
     text_add(t, "n%u%s ", id, place);
     if (c->processes[id].is_alive) add_alive(t, c, id);
     else add_down(t, c, id);
@@ -163,7 +165,7 @@ void describe_node(const struct cluster *c, node_id id, char *text, size_t size)
 /* The kinds of lines that describe a goal. */
 enum wait {
     WAIT_LEADER,
-    WAIT_LEADER_IN_CORE,
+    WAIT_LEADER_IN_LIVE_QUORUM,
     WAIT_OUTSIDE_LEADER,
     WAIT_LOG_SPACE,
     WAIT_TRANSFER,
@@ -184,16 +186,16 @@ enum wait {
 /* Adds text to a line of that kind. */
 #define ADD_WAIT(s, t, kind, ...) ((s)->waits |= 1u << (kind), text_add(t, __VA_ARGS__))
 
-/* The description is about the newest leader of the core and its configuration. */
-struct scene {
+/* The description is about the newest leader of the live quorum and its configuration. */
+struct wait_context {
     uint32_t waits; /* Bit i: a line of kind i was added. */
     const struct cluster *c;
-    node_id leader; /* 0: the core has no leader, and the fields below are not set. */
+    node_id leader; /* 0: the live quorum has no leader, and the fields below are not set. */
     const struct node_view *view;
     struct node_members members;
 };
 
-static void wait_for_clients(struct scene *s, struct text *t) {
+static void wait_for_clients(struct wait_context *s, struct text *t) {
     static const char *const asks[] = {[CLIENT_IDLE] = "has not retried",
                                        [CLIENT_SESSION] = "has no reply to its session request",
                                        [CLIENT_COMMAND] = "has no reply to a command",
@@ -214,28 +216,28 @@ static bool is_log_full(const struct cluster *c, node_id id) {
     return c->processes[id].is_alive && v->last - v->snapshot.index >= c->log_max[id];
 }
 
-static void wait_for_leader(struct scene *s, struct text *t) {
+static void wait_for_leader(struct wait_context *s, struct text *t) {
     const struct cluster *c = s->c;
     if (s->leader != 0 || c->level == LEVEL_CALLS) return;
-    node_id outside = cluster_leader(c, cluster_ids(c) & ~c->core);
-    if (c->core == cluster_ids(c)) ADD_WAIT(s, t, WAIT_LEADER, "nobody leads");
-    else ADD_WAIT(s, t, WAIT_LEADER_IN_CORE, "the live quorum has no leader");
+    node_id outside = cluster_leader(c, cluster_ids(c) & ~c->live_quorum);
+    if (c->live_quorum == cluster_ids(c)) ADD_WAIT(s, t, WAIT_LEADER, "nobody leads");
+    else ADD_WAIT(s, t, WAIT_LEADER_IN_LIVE_QUORUM, "the live quorum has no leader");
     if (outside != 0)
         ADD_WAIT(s, t, WAIT_OUTSIDE_LEADER, ", n%u outside leads term %llu", outside,
                  (ull)cluster_view(c, outside)->term);
     text_add(t, "\n");
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if ((c->core >> id & 1) && is_log_full(c, id))
+        if ((c->live_quorum >> id & 1) && is_log_full(c, id))
             ADD_WAIT(s, t, WAIT_LOG_SPACE, "the log of n%u is full, so it cannot lead\n", id);
 }
 
-static void wait_for_transfer(struct scene *s, struct text *t) {
+static void wait_for_transfer(struct wait_context *s, struct text *t) {
     if (s->leader != 0 && s->view->transfer != 0)
         ADD_WAIT(s, t, WAIT_TRANSFER, "n%u transfers leadership to n%u\n", s->leader,
                  s->view->transfer);
 }
 
-static void wait_for_members(struct scene *s, struct text *t) {
+static void wait_for_members(struct wait_context *s, struct text *t) {
     if (s->leader == 0) return;
     if (s->members.outgoing != 0) {
         ADD_WAIT(s, t, WAIT_JOINT, "the joint configuration has not ended: voters ");
@@ -248,7 +250,7 @@ static void wait_for_members(struct scene *s, struct text *t) {
         ADD_WAIT(s, t, WAIT_STEP_DOWN, "n%u leads, but is not a voter\n", s->leader);
 }
 
-static void wait_for_proposal(struct scene *s, struct text *t) {
+static void wait_for_proposal(struct wait_context *s, struct text *t) {
     if (s->leader == 0 || s->c->level < LEVEL_LOG || s->view->last_term == s->view->term) return;
     if (!cluster_has_new_entry(s->c, s->view)) return; /* Nobody will propose. */
     ADD_WAIT(s, t, WAIT_PROPOSAL,
@@ -257,7 +259,7 @@ static void wait_for_proposal(struct scene *s, struct text *t) {
 }
 
 /* Adds the first difference between the node and the leader. */
-static void wait_for_node(struct scene *s, node_id id, struct text *t) {
+static void wait_for_node(struct wait_context *s, node_id id, struct text *t) {
     const struct process *p = &s->c->processes[id];
     const struct node_view *v = cluster_view(s->c, id), *leader = s->view;
     ull last = (ull)leader->last;
@@ -286,7 +288,7 @@ static void wait_for_node(struct scene *s, node_id id, struct text *t) {
 }
 
 /* Compares each live member with the one that has applied most. */
-static void wait_for_states(struct scene *s, struct text *t) {
+static void wait_for_states(struct wait_context *s, struct text *t) {
     node_set members = cluster_live_members(s->c);
     if (members == 0) return;
     const struct process *all = s->c->processes, *ahead = &all[__builtin_ctzll(members)];
@@ -305,19 +307,20 @@ static void wait_for_states(struct scene *s, struct text *t) {
     }
 }
 
-static void wait_for_logs(struct scene *s, struct text *t) {
-    for (node_set rest = s->c->core & node_members_all(&s->members); rest != 0; rest &= rest - 1)
+static void wait_for_logs(struct wait_context *s, struct text *t) {
+    for (node_set rest = s->c->live_quorum & node_members_all(&s->members); rest != 0;
+         rest &= rest - 1)
         wait_for_node(s, (node_id)__builtin_ctzll(rest), t);
 }
 
-static void wait_for_nodes(struct scene *s, struct text *t) {
+static void wait_for_nodes(struct wait_context *s, struct text *t) {
     uint32_t before = s->waits;
     if (s->leader != 0 && s->c->level >= LEVEL_LOG) wait_for_logs(s, t);
     if (cluster_is_reported(s->c) && s->waits == before) wait_for_states(s, t);
 }
 
 /* Adds what the stages after settling wait for. */
-static void wait_for_stage(struct scene *s, struct text *t) {
+static void wait_for_stage(struct wait_context *s, struct text *t) {
     const struct goal *g = &s->c->goal;
     switch (g->stage) {
     case GOAL_SETTLE:
@@ -331,7 +334,7 @@ static void wait_for_stage(struct scene *s, struct text *t) {
         text_add_seconds(t, g->due_us);
         text_add(t, "\n");
         return;
-    case GOAL_HANDOVER:
+    case GOAL_TRANSFER:
         if (!g->is_asked)
             text_add(t, "n%u learns that n%u has all its entries\n", g->leader, g->target);
         else
@@ -343,8 +346,8 @@ static void wait_for_stage(struct scene *s, struct text *t) {
     assert(false);
 }
 
-static struct scene scene_of(const struct cluster *c) {
-    struct scene s = {.c = c, .leader = cluster_leader(c, c->core)};
+static struct wait_context step_of(const struct cluster *c) {
+    struct wait_context s = {.c = c, .leader = cluster_leader(c, c->live_quorum)};
     if (s.leader == 0) return s;
     s.view = cluster_view(c, s.leader);
     c->impl->members(cluster_node_const(c, s.leader), &s.members);
@@ -354,7 +357,7 @@ static struct scene scene_of(const struct cluster *c) {
 /* Each of these may be the cause of those after it. A missing proposal has no name, because it is
  * never the only one: some node has not committed its last entry either. */
 static const struct {
-    void (*add)(struct scene *, struct text *);
+    void (*add)(struct wait_context *, struct text *);
     const char *name; /* Part of the signature of a stall, so it never changes. */
 } waits[] = {
     {wait_for_leader, "election"},           {wait_for_transfer, "transfer"},
@@ -366,8 +369,8 @@ enum { WAIT_COUNT = sizeof waits / sizeof waits[0] };
 const char *describe_waiting_for(const struct cluster *c) {
     char unused[1];
     struct text t = text_begin(unused, sizeof unused);
-    struct scene s = scene_of(c);
-    if (c->goal.stage == GOAL_HANDOVER) return "transfer";
+    struct wait_context s = step_of(c);
+    if (c->goal.stage == GOAL_TRANSFER) return "transfer";
     for (size_t i = 0; i < WAIT_COUNT && c->goal.stage == GOAL_SETTLE; i++) {
         if (waits[i].name == NULL) continue;
         waits[i].add(&s, &t);
@@ -380,14 +383,14 @@ const char *describe_waiting_for(const struct cluster *c) {
 uint32_t describe_waits(const struct cluster *c) {
     char unused[1];
     struct text t = text_begin(unused, sizeof unused);
-    struct scene s = scene_of(c);
+    struct wait_context s = step_of(c);
     for (size_t i = 0; i < WAIT_COUNT && c->goal.stage == GOAL_SETTLE; i++) waits[i].add(&s, &t);
     return s.waits & ~(1u << WAIT_CLIENT);
 }
 
 void describe_goal(const struct cluster *c, char *text, size_t size) {
     struct text t = text_begin(text, size);
-    struct scene s = scene_of(c);
+    struct wait_context s = step_of(c);
     if (c->goal.stage == GOAL_SETTLE)
         for (size_t i = 0; i < WAIT_COUNT; i++) waits[i].add(&s, &t);
     wait_for_stage(&s, &t);

@@ -1,4 +1,4 @@
-/* describe.h - the state of a cluster in words: one line for each node, and what a calm phase still
+/* describe.h - the state of a cluster in words: one line for each node, and what a liveness phase still
  * waits for. The texts do not influence a run. */
 #ifndef DESCRIBE_H
 #define DESCRIBE_H
@@ -9,7 +9,7 @@
  * "...". */
 struct description {
     char state[16384];    /* A line for each node. */
-    char waits_for[4096]; /* A line for each thing that keeps the calm phase from its goal. */
+    char waits_for[4096]; /* A line for each thing that keeps the liveness phase from its goal. */
     char backtrace[8192]; /* The text of a panic after its first line, or the stacks of tasks. */
 };
 
@@ -23,10 +23,10 @@ void describe_cluster(const struct cluster *c, struct description *out);
 /* The same after a liveness failure, with the stacks of the nodes' tasks. */
 void describe_stall(const struct cluster *c, struct description *out);
 
-/* Writes whether the node is in the core, its role, and what it holds: in memory, or if it is down,
- * on its disk. The text is one line without its end. */
+/* Writes whether the node is in the live quorum, its role, and what it holds: in memory, or if it
+ * is down, on its disk. The text is one line without its end. */
 void describe_node(const struct cluster *c, node_id id, char *text, size_t size);
-/* A line for each thing that keeps the calm phase from its goal, each with its end. At least one
+/* A line for each thing that keeps the liveness phase from its goal, each with its end. At least one
  * until the goal is reached. */
 void describe_goal(const struct cluster *c, char *text, size_t size);
 /* Names the kind of the first of these lines: "election", "transfer", "membership-change",

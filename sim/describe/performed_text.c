@@ -40,17 +40,17 @@ static const char *find_name(const struct operation_names *n, uint64_t operation
     return n->name_of == NULL ? NULL : n->name_of(n->context, operation);
 }
 
-/* Without dice, only a machine that was asked for takes part in the run. */
+/* Without a node seed, only a machine that was asked for takes part in the run. */
 static void add_machine_text(const struct cluster *c, const struct action *a, char *words,
                              size_t size) {
     bool is_request = a->type == ACTION_PROPOSE || a->type == ACTION_READ;
-    if (!is_request || (c->config.dice == 0 && !node_has_machine(c->impl))) return;
+    if (!is_request || (c->config.node_seed == 0 && !node_has_machine(c->impl))) return;
     char text[REQUEST_NOTATION_SIZE];
     struct request request;
-    struct request_dice dice =
-        request_dice(c->config.dice, a->u.request.command, a->type == ACTION_READ);
-    request_draw(node_machine(c->impl), &dice.dice, a->type == ACTION_READ, &request);
-    if (dice.has_recalled) return; /* The text is not known until the request is executed. */
+    struct request_random source =
+        request_random(c->config.node_seed, a->u.request.command, a->type == ACTION_READ);
+    request_draw(node_machine(c->impl), &source.random_source, a->type == ACTION_READ, &request);
+    if (source.has_recalled) return; /* The text is not known until the request is executed. */
     request_print(node_machine(c->impl), &request, text);
     size_t length = strlen(words);
     struct text t = text_begin(words + length, size - length);
@@ -265,9 +265,9 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
         add_item(l);
         performed_text_crash(c, f, l->text);
         return;
-    case FACT_DAMAGE:
-        if (f->u.damaged == 0) ADD(l, "n%u has lost its term and vote permanently", f->node);
-        else ADD(l, "n%u has lost its entries from %llu on", f->node, (ull)f->u.damaged);
+    case FACT_CORRUPTION:
+        if (f->u.corrupted == 0) ADD(l, "n%u has lost its term and vote permanently", f->node);
+        else ADD(l, "n%u has lost its entries from %llu on", f->node, (ull)f->u.corrupted);
         return;
     case FACT_CONTRACT: ADD(l, "breaks the contract: %s", f->u.breach.field); return;
     case FACT_GONE: ADD(l, "reported as durable, but lost: write %llu", (ull)f->u.write); return;
@@ -319,7 +319,7 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     if (is_sync && p->facts[0].type != FACT_DURABLE && p->facts[0].type != FACT_GONE)
         ADD(l, "the write fails");
     const struct action *a = p->action;
-    if (a->type == ACTION_DAMAGE && a->nth != 0 && cluster_files(c, a->node) != NULL) {
+    if (a->type == ACTION_CORRUPT && a->nth != 0 && cluster_files(c, a->node) != NULL) {
         ADD(l, "hits ");
         files_describe(cluster_files(c, a->node), cluster_sector(c, a->node, a->nth), out);
     }

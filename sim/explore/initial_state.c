@@ -62,7 +62,7 @@ enum initial_state_outcome initial_state_reach(struct simulator *s, const struct
     struct replay r = {.simulator = s, .start = start, .hang_seconds = hang_seconds};
     int signal_number = crash_trap_watch(play, is_hung, &r);
     if (signal_number == 0)
-        return r.result.outcome == PLAY_HELD ? INITIAL_STATE_REACHED : INITIAL_STATE_FAILED;
+        return r.result.outcome == PLAY_PASSED ? INITIAL_STATE_REACHED : INITIAL_STATE_FAILED;
     cluster_abandon(s->cluster);
     return signal_number == SIGVTALRM ? INITIAL_STATE_HUNG : INITIAL_STATE_CRASHED;
 }

@@ -17,17 +17,18 @@ const struct bound_name bound_names[BOUND_COUNT] = {
     [BOUND_TRANSFERS] = {"leadership transfer", "leadership transfers", "transfers"},
     [BOUND_SNAPSHOTS] = {"snapshot", "snapshots", "snapshots"},
     [BOUND_CRASHES] = {"crash", "crashes", "crashes"},
-    [BOUND_DAMAGES] = {"corruption", "corruptions", "damaged entries"},
+    [BOUND_CORRUPTIONS] = {"corruption", "corruptions", "damaged entries"},
     [BOUND_DUPLICATES] = {"duplicate", "duplicates", "duplicates"},
 };
 
 static_assert(BOUND_MAX == 8 && BOUND_COUNT == 10, "ten digits of base 9 fit into 32 bits");
 const uint32_t bound_units[BOUND_COUNT + 1] = {
     /* Most searches have only the first three, and few of each: one byte is enough. */
-    [BOUND_TIMEOUTS] = 1,        [BOUND_PROPOSALS] = 9,       [BOUND_CRASHES] = 81,
-    [BOUND_READS] = 729,         [BOUND_CHANGES] = 6561,      [BOUND_SNAPSHOTS] = 59049,
-    [BOUND_DUPLICATES] = 531441, [BOUND_TRANSFERS] = 4782969, [BOUND_HEARTBEATS] = 43046721,
-    [BOUND_DAMAGES] = 387420489};
+    [BOUND_TIMEOUTS] = 1,          [BOUND_PROPOSALS] = 9,
+    [BOUND_CRASHES] = 81,          [BOUND_READS] = 729,
+    [BOUND_CHANGES] = 6561,        [BOUND_SNAPSHOTS] = 59049,
+    [BOUND_DUPLICATES] = 531441,   [BOUND_TRANSFERS] = 4782969,
+    [BOUND_HEARTBEATS] = 43046721, [BOUND_CORRUPTIONS] = 387420489};
 
 struct list {
     const struct cluster *cluster;
@@ -71,14 +72,14 @@ static void add_writes(struct list *l, node_id id) {
 }
 
 /* Corrupting the last entry of the snapshot loses the snapshot. */
-static void add_damages(struct list *l, node_id id) {
+static void add_corruptions(struct list *l, node_id id) {
     const struct disk *disk = &l->cluster->disks[id];
     if (!(l->cluster->impl->supports & NODE_HAS_RECOVERY)) return;
     if (l->cluster->config.disk != DISK_RECORDS) return;
     uint64_t first = disk->snapshot.index > 0 ? disk->snapshot.index : 1;
     for (uint64_t index = first; index <= disk_last(disk); index++)
-        add_transition(l, BOUND_DAMAGES,
-                       (struct action){.type = ACTION_DAMAGE, .node = id, .u.index = index});
+        add_transition(l, BOUND_CORRUPTIONS,
+                       (struct action){.type = ACTION_CORRUPT, .node = id, .u.index = index});
 }
 
 static void add_continuation(struct list *l, node_id id) {
@@ -154,7 +155,7 @@ uint32_t transitions_enabled(const struct cluster *c, node_id id, const struct b
         return l.count;
     }
     add_writes(&l, id);
-    add_damages(&l, id);
+    add_corruptions(&l, id);
     add_continuation(&l, id);
     add_timer(&l, id);
     add_snapshot(&l, id);
@@ -171,12 +172,12 @@ uint32_t transition_actions(const struct transition *transition,
     uint32_t count = 0;
     copy.type = ACTION_DUPLICATE;
     if (transition->bound == BOUND_DUPLICATES) out[count++] = copy;
-    if (transition->bound == BOUND_DAMAGES || transition->action.type == ACTION_UPGRADE)
+    if (transition->bound == BOUND_CORRUPTIONS || transition->action.type == ACTION_UPGRADE)
         out[count++] = (struct action){ACTION_CRASH, .node = id};
     out[count++] = transition->action;
     copy.type = ACTION_CRASH;
     if (transition->action.type == ACTION_TEAR) out[count++] = copy;
-    if (transition->bound == BOUND_CRASHES || transition->bound == BOUND_DAMAGES)
+    if (transition->bound == BOUND_CRASHES || transition->bound == BOUND_CORRUPTIONS)
         out[count++] = (struct action){ACTION_RESTART, .node = id};
     return count;
 }

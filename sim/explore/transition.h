@@ -20,10 +20,10 @@ enum bound {
     BOUND_CHANGES, /* Configurations with one voter more or less. */
     BOUND_TRANSFERS,
     BOUND_SNAPSHOTS,
-    BOUND_CRASHES,    /* Each number of pending writes may survive. A node that has two builds may
+    BOUND_CRASHES,     /* Each number of pending writes may survive. A node that has two builds may
                        * start as the other one. */
-    BOUND_DAMAGES,    /* Entries that a disk cannot read when its node starts again. */
-    BOUND_DUPLICATES, /* Packets that arrive, and stay in flight. */
+    BOUND_CORRUPTIONS, /* Entries that a disk cannot read when its node starts again. */
+    BOUND_DUPLICATES,  /* Packets that arrive, and stay in flight. */
     BOUND_COUNT
 };
 

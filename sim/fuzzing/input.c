@@ -120,7 +120,7 @@ size_t input_plan_write(const struct plan *plan, uint8_t out[INPUT_PLAN_SIZE_MAX
 
 bool input_split(uint32_t version, const uint8_t *bytes, size_t size, struct input *out) {
     *out = (struct input){version, INPUT_REQUEST_DEFAULT, bytes, size};
-    if (version < ARTEFACT_BYTES_VERSION) return true;
+    if (version < SAVED_RUN_BYTES_VERSION) return true;
     const uint8_t *end = memchr(bytes, '\n', size < INPUT_REQUEST_SIZE ? size : INPUT_REQUEST_SIZE);
     if (end == NULL) return false;
     size_t length = (size_t)(end - bytes);
@@ -134,8 +134,8 @@ bool input_split(uint32_t version, const uint8_t *bytes, size_t size, struct inp
 const char *input_draw(const struct input *input, const struct node_impl *impl,
                        struct choice_list *record, struct cluster_config *config,
                        struct choices *choices) {
-    if (input->version < ARTEFACT_BYTES_VERSION) {
-        size_t head = artefact_bytes_config(input->bytes, input->size, impl->log_max, config);
+    if (input->version < SAVED_RUN_BYTES_VERSION) {
+        size_t head = saved_run_bytes_config(input->bytes, input->size, impl->log_max, config);
         choices_bytes(choices, input->bytes + head, input->size - head);
         choices->record = record;
         return NULL;

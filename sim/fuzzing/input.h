@@ -1,6 +1,6 @@
 /* input.h - the inputs of fuzz_cluster. An input holds everything that determines its run:
  *
- *     raftsim-bytes 3 1f0c9a7be2d4-log256 raft     the format, the build and the node (artefact.h)
+ *     raftsim-bytes 3 1f0c9a7be2d4-log256 raft     the format, the build and the node (saved_run.h)
  *     3..5 lease=0                                 the request: the values of --nodes and --set
  *     ...                                          a plan (plan.h), in little-endian binary
  *
@@ -9,9 +9,9 @@
 #ifndef INPUT_H
 #define INPUT_H
 
-#include "artefact.h"
 #include "campaign_plan.h"
 #include "plan.h"
+#include "saved_run.h"
 #include "text.h"
 
 #define INPUT_REQUEST_DEFAULT "3..5"

@@ -11,8 +11,8 @@
 #ifndef INSTANCE_H
 #define INSTANCE_H
 
-#include "ambient.h"
 #include "raftsim/disk.h"
+#include "simulated_libc.h"
 #include "status.h"
 
 /* What NODE_TIMEOUT does. */
@@ -35,7 +35,7 @@ struct instance {
     uint64_t clock_us;       /* The node's clock without them, at the last event. */
     uint64_t wall_offset_us; /* From its clock to its wall clock. Set before each start and step. */
     uint64_t event_count;    /* Of this incarnation. */
-    struct ambient ambient;
+    struct simulated_libc libc;
 
     uint32_t next;        /* The first call that has not been carried out. */
     bool is_in_event;     /* The last event has calls left, or its status has not been read. */

@@ -101,13 +101,15 @@ static size_t describe(void *machine, char *text, size_t max) {
                                    (unsigned long long)b->transfers);
 }
 
-static void draw(struct machine_dice *dice, bool is_question, char *text, size_t max) {
-    char source = (char)('a' + machine_roll(dice, ACCOUNTS));
+static void draw(struct machine_dice *random_source, bool is_question, char *text, size_t max) {
+    char source = (char)('a' + machine_roll(random_source, ACCOUNTS));
     if (!is_question) {
         char target =
-            (char)('a' + (source - 'a' + 1 + (char)machine_roll(dice, ACCOUNTS - 1)) % ACCOUNTS);
-        snprintf(text, max, "transfer %c %c %u", source, target, 1 + machine_roll(dice, 60));
-    } else if (machine_roll(dice, 2) == 0) {
+            (char)('a' +
+                   (source - 'a' + 1 + (char)machine_roll(random_source, ACCOUNTS - 1)) % ACCOUNTS);
+        snprintf(text, max, "transfer %c %c %u", source, target,
+                 1 + machine_roll(random_source, 60));
+    } else if (machine_roll(random_source, 2) == 0) {
         snprintf(text, max, "balance %c", source);
     } else {
         snprintf(text, max, "audit");

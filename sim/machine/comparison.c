@@ -21,7 +21,7 @@ bool comparison_start(struct replicas *r, uint32_t machine, const char *event) {
         return false;
     }
     if (p->directory != NULL) directory_set_model(p->directory, r->files_model);
-    p->ambient.random = hash_apply(r->dice, machine, r->start_count++);
+    p->libc.random = hash_apply(r->node_seed, machine, r->start_count++);
     const char *error = replica_start(p);
     if (error == NULL) return true;
     struct excerpt reason = excerpt_of(error, strlen(error));
@@ -74,13 +74,13 @@ bool comparison_request(struct replicas *r, uint64_t operation, bool is_question
         memcpy(out->bytes, history_data(&r->history, name->request), out->size + 1);
         return true;
     }
-    struct request_dice dice = request_dice(r->dice, operation, is_question);
-    dice.recall = history_recall;
-    dice.context = &r->history;
-    size_t size = request_draw(r->impl, &dice.dice, is_question, out);
+    struct request_random source = request_random(r->node_seed, operation, is_question);
+    source.recall = history_recall;
+    source.context = &r->history;
+    size_t size = request_draw(r->impl, &source.random_source, is_question, out);
     checked(r, "draw_bytes", size, REQUEST_SIZE_MAX);
     if (request_is_allowed(r->impl, out))
-        return is_own || !dice.has_recalled || history_name(&r->history, operation, out);
+        return is_own || !source.has_recalled || history_name(&r->history, operation, out);
     struct excerpt drawn = excerpt_of(out->bytes, out->size);
     REPORT(r, MESSAGE_MACHINE_DRAW, .request = drawn.text);
     return false;
@@ -118,7 +118,7 @@ uint32_t comparison_recall(struct replicas *r, uint32_t record) {
         return SCRATCH;
     struct violation_fields fields = {.index = h->records[record].entry.index,
                                       .event = "a round-trip test",
-                                      .call = scratch->ambient.called};
+                                      .call = scratch->libc.called};
     if (is_loaded) report_bytes(r, SCRATCH, bytes, MESSAGE_LOAD_DIFFERS, fields);
     else comparison_report(r, MESSAGE_LOAD_FAILED, fields);
     return SCRATCH;
@@ -135,7 +135,7 @@ void comparison_report_state(struct replicas *r, uint32_t node, enum message_id 
     char actual[MACHINE_TEXT_MAX], expected[MACHINE_TEXT_MAX];
     uint32_t record = r->positions[node].record;
     fields.node = node;
-    fields.call = r->machines[node].ambient.called;
+    fields.call = r->machines[node].libc.called;
     size_t actual_size = replica_describe(comparison_machine(r, node), actual);
     size_t expected_size =
         replica_describe(comparison_machine(r, comparison_recall(r, record)), expected);

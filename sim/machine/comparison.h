@@ -22,7 +22,7 @@ struct position {
 struct replicas {
     const struct machine_impl *impl, *model;
     struct files_model files_model;
-    uint32_t dice, start_count;
+    uint32_t node_seed, start_count;
     uint32_t node_end;              /* No node from this one on has started in the run. */
     uint64_t monotonic_us, wall_us; /* Of the node that acts. */
     uint64_t last_index;            /* The highest one that any machine has got. */
@@ -62,8 +62,8 @@ static inline struct replica *comparison_machine(struct replicas *r, uint32_t ma
     bool is_node = machine != REFERENCE && machine < REPLICAS_MAX;
     uint64_t ahead_us = is_node ? 0 : comparison_ahead_us(r);
     struct replica *p = &r->machines[machine];
-    p->ambient.monotonic_us = r->monotonic_us + ahead_us;
-    p->ambient.wall_us = r->wall_us + ahead_us;
+    p->libc.monotonic_us = r->monotonic_us + ahead_us;
+    p->libc.wall_us = r->wall_us + ahead_us;
     return p;
 }
 

@@ -207,10 +207,10 @@ static uint32_t choose_kept(struct directory *d, uint64_t issued, struct directo
     if (!crash.is_power_loss) return files_unsynced(d->files, issued);
     if (crash.seed == 0) return 0;
     struct choices choices;
-    struct choice_odds odds = {
-        .odds = {[CHOICE_TEAR] = choice_percent(75), [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM}};
-    if (crash.is_short) odds.odds[CHOICE_SHORT_WRITE] = choice_percent(50);
-    choices_random(&choices, crash.seed, &odds, NULL);
+    struct choice_probabilities probabilities = {
+        .by_label = {[CHOICE_TEAR] = choice_percent(75), [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM}};
+    if (crash.is_short) probabilities.by_label[CHOICE_SHORT_WRITE] = choice_percent(50);
+    choices_random(&choices, crash.seed, &probabilities, NULL);
     return files_choose_crash(d->files, issued, &choices, 0);
 }
 

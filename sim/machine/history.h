@@ -67,7 +67,7 @@ struct name *history_find_name(const struct history *h, uint64_t operation);
 /* Returns the last timestamp of that entry, or NULL. An entry of term 0 matches any term. */
 const struct timestamp *history_find_timestamp(const struct history *h,
                                                const struct replica_entry *entry);
-/* The function `recall` of struct request_dice. */
+/* The function `recall` of struct request_random. */
 bool history_recall(const void *history, uint32_t age, struct machine_exchange *out);
 
 static inline const void *history_data(const struct history *h, struct span span) {

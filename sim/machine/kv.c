@@ -180,13 +180,14 @@ static size_t describe(void *machine, char *text, size_t max) {
 
 /* ---- what clients do ---- */
 
-static void draw(struct machine_dice *dice, bool is_question, char *text, size_t max) {
-    char key = (char)('a' + machine_roll(dice, 3));
-    uint32_t kind = machine_roll(dice, 8), value = machine_roll(dice, 10);
+static void draw(struct machine_dice *random_source, bool is_question, char *text, size_t max) {
+    char key = (char)('a' + machine_roll(random_source, 3));
+    uint32_t kind = machine_roll(random_source, 8), value = machine_roll(random_source, 10);
     if (is_question && kind < 6) snprintf(text, max, "get %c", key);
     else if (is_question) snprintf(text, max, "get a b c");
     else if (kind < 5) snprintf(text, max, "put %c %u", key, value);
-    else if (kind < 7) snprintf(text, max, "cas %c %u %u", key, machine_roll(dice, 10), value);
+    else if (kind < 7)
+        snprintf(text, max, "cas %c %u %u", key, machine_roll(random_source, 10), value);
     else snprintf(text, max, "delete %c", key);
 }
 

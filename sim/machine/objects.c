@@ -149,13 +149,14 @@ static size_t describe(void *machine, char *text, size_t max) {
 
 /* ---- what clients do ---- */
 
-static void draw(struct machine_dice *dice, bool is_question, char *text, size_t max) {
-    char name = (char)('a' + machine_roll(dice, OBJECTS));
-    uint32_t kind = machine_roll(dice, 16), part = machine_roll(dice, 2);
+static void draw(struct machine_dice *random_source, bool is_question, char *text, size_t max) {
+    char name = (char)('a' + machine_roll(random_source, OBJECTS));
+    uint32_t kind = machine_roll(random_source, 16), part = machine_roll(random_source, 2);
     if (is_question && kind < 8) snprintf(text, max, "read %c 0 9", name);
     else if (is_question) snprintf(text, max, "stat %c", name);
     else if (kind < 3) snprintf(text, max, "begin %c %u", name, part + 1);
-    else if (kind < 11) snprintf(text, max, "part %c %u v%u", name, part, machine_roll(dice, 100));
+    else if (kind < 11)
+        snprintf(text, max, "part %c %u v%u", name, part, machine_roll(random_source, 100));
     else if (kind < 15) snprintf(text, max, "complete %c", name);
     else snprintf(text, max, "delete %c", name);
 }

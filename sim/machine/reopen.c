@@ -38,5 +38,5 @@ void reopen_check(struct replicas *r, uint32_t node) {
     else if ((r->impl->supports & MACHINE_IS_DURABLE) && p->record < p->finished)
         REPORT(r, MESSAGE_RECOVERY_BEHIND, .node = node, .index = index,
                .previous = r->history.records[p->finished].entry.index, .event = event);
-    r->machines[node].ambient.called = NULL;
+    r->machines[node].libc.called = NULL;
 }

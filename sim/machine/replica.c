@@ -25,12 +25,12 @@ void replica_free(struct replica *p) {
 }
 
 static void *enter(struct replica *p) {
-    ambient_current = &p->ambient;
+    simulated_libc_current = &p->libc;
     return p->memory;
 }
 
 static uint64_t leave(uint64_t result) {
-    ambient_current = NULL;
+    simulated_libc_current = NULL;
     return result;
 }
 
@@ -38,7 +38,7 @@ const char *replica_start(struct replica *p) {
     const char *error = NULL;
     assert(!p->is_running);
     memset(p->memory, 0, memory_size(p->impl));
-    p->ambient.called = NULL;
+    p->libc.called = NULL;
     if (p->directory == NULL) p->impl->start(enter(p));
     else error = p->impl->open(enter(p), directory_begin_call(p->directory, "open"));
     leave(0);

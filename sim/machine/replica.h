@@ -3,9 +3,9 @@
 #ifndef REPLICA_H
 #define REPLICA_H
 
-#include "ambient.h"
 #include "directory.h"
 #include "request.h"
+#include "simulated_libc.h"
 
 enum { REPLICAS_MAX = 64 }; /* Nodes are numbered from 1 to 63. */
 
@@ -21,7 +21,7 @@ struct replica {
     const struct machine_impl *impl;
     void *memory;                /* NULL: it has never been prepared. */
     struct directory *directory; /* NULL: the machine has no files. */
-    struct ambient ambient;
+    struct simulated_libc libc;
     bool is_running; /* It was started, and not yet stopped. */
 };
 

@@ -46,8 +46,8 @@ void replicas_set_files_model(struct replicas *r, struct files_model model) {
     r->files_model = model;
 }
 
-void replicas_reset(struct replicas *r, uint32_t dice) {
-    r->dice = dice;
+void replicas_reset(struct replicas *r, uint32_t node_seed) {
+    r->node_seed = node_seed;
     r->start_count = 0;
     r->last_index = 0;
     r->violation.is_found = false;
@@ -55,7 +55,7 @@ void replicas_reset(struct replicas *r, uint32_t dice) {
     replicas_stop(r);
     for (uint32_t node = 1; node < r->node_end; node++) replicas_wipe(r, node);
     r->node_end = 1;
-    replicas_set_clocks(r, 0, AMBIENT_EPOCH_US);
+    replicas_set_clocks(r, 0, WALL_CLOCK_EPOCH_US);
     if (comparison_start_empty(r, REFERENCE)) add_record(r, &(struct record){0});
     if (r->model != NULL) comparison_start_empty(r, MODEL);
 }
@@ -206,7 +206,7 @@ static bool advance_reference(struct replicas *r, uint64_t state,
 static void execute(struct replicas *r, uint32_t node, const struct record *record,
                     const struct replica_entry *entry) {
     const struct history *h = &r->history;
-    const char **called = &r->machines[node].ambient.called;
+    const char **called = &r->machines[node].libc.called;
     size_t size = comparison_apply(r, node, record, entry, r->reply);
     bool has_reply = history_equals(h, record->reply, r->reply, size);
     bool has_state = comparison_has_state(r, node);
@@ -292,7 +292,7 @@ void replicas_query(struct replicas *r, uint32_t node, uint64_t operation) {
         if (i == 0)
             REPORT(r, MESSAGE_WRONG_QUERY_REPLY, .node = node, .request = query.text,
                    .actual = replies.actual.text, .expected = replies.expected.text,
-                   .call = r->machines[node].ambient.called);
+                   .call = r->machines[node].libc.called);
         else
             REPORT(r, MESSAGE_QUERY_UNSTABLE, .node = node, .request = query.text,
                    .expected = replies.actual.text, .actual = replies.expected.text);
@@ -303,7 +303,7 @@ void replicas_query(struct replicas *r, uint32_t node, uint64_t operation) {
     if (name != NULL) name->has_reply = history_keep(&r->history, r->reply, size, &name->reply);
     if (!comparison_has_state(r, node))
         comparison_report_state(r, node, MESSAGE_QUERY_WRITES, (struct violation_fields){0});
-    r->machines[node].ambient.called = NULL;
+    r->machines[node].libc.called = NULL;
     if (r->model != NULL && !is_own) model_query(r, &question);
 }
 

@@ -11,34 +11,35 @@
 
 /* ---- drawing ---- */
 
-static uint32_t roll(struct machine_dice *dice, uint32_t bound) {
-    struct request_dice *d = (struct request_dice *)dice;
+static uint32_t roll(struct machine_dice *random_source, uint32_t bound) {
+    struct request_random *d = (struct request_random *)random_source;
     if (d->state == 0) return 0;
     uint64_t words[] = {1};
     d->state = hash_words(d->state, words, 1);
     return (uint32_t)((d->state >> 32) * bound >> 32);
 }
 
-static bool earlier(struct machine_dice *dice, uint32_t age, struct machine_exchange *out) {
-    struct request_dice *d = (struct request_dice *)dice;
+static bool earlier(struct machine_dice *random_source, uint32_t age,
+                    struct machine_exchange *out) {
+    struct request_random *d = (struct request_random *)random_source;
     d->has_recalled = true;
     return d->recall != NULL && d->recall(d->context, age, out);
 }
 
-struct request_dice request_dice(uint32_t seed, uint64_t operation, bool is_question) {
+struct request_random request_random(uint32_t seed, uint64_t operation, bool is_question) {
     uint64_t words[] = {operation, is_question};
-    return (struct request_dice){.dice = {roll, earlier},
-                                 .state = seed != 0 ? hash_words(seed, words, 2) | 1 : 0};
+    return (struct request_random){.random_source = {roll, earlier},
+                                   .state = seed != 0 ? hash_words(seed, words, 2) | 1 : 0};
 }
 
-size_t request_draw(const struct machine_impl *impl, struct machine_dice *dice, bool is_question,
-                    struct request *out) {
+size_t request_draw(const struct machine_impl *impl, struct machine_dice *random_source,
+                    bool is_question, struct request *out) {
     size_t size;
     if (impl->draw_bytes != NULL) {
-        size = impl->draw_bytes(dice, is_question, out->bytes, REQUEST_SIZE_MAX);
+        size = impl->draw_bytes(random_source, is_question, out->bytes, REQUEST_SIZE_MAX);
     } else {
         out->bytes[0] = 0;
-        impl->draw(dice, is_question, out->bytes, REQUEST_SIZE_MAX);
+        impl->draw(random_source, is_question, out->bytes, REQUEST_SIZE_MAX);
         size = strnlen(out->bytes, REQUEST_SIZE_MAX);
     }
     out->size = size <= REQUEST_SIZE_MAX ? size : 0;

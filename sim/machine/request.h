@@ -15,19 +15,19 @@ struct request {
 };
 
 /* The random source of one operation. It knows no earlier commands until `recall` is set. */
-struct request_dice {
-    struct machine_dice dice; /* First, because its functions receive this member. */
-    uint64_t state;           /* 0: every number is 0. */
-    bool has_recalled;        /* draw() has asked for an earlier command. */
+struct request_random {
+    struct machine_dice random_source; /* First, because its functions receive this member. */
+    uint64_t state;                    /* 0: every number is 0. */
+    bool has_recalled;                 /* draw() has asked for an earlier command. */
     bool (*recall)(const void *context, uint32_t age, struct machine_exchange *out);
     const void *context;
 };
 /* `seed` is the setting node-seed; 0 gives the simplest request. */
-struct request_dice request_dice(uint32_t seed, uint64_t operation, bool is_question);
+struct request_random request_random(uint32_t seed, uint64_t operation, bool is_question);
 
 /* Returns the size that the machine claims. If that is above REQUEST_SIZE_MAX, `out` is empty. */
-size_t request_draw(const struct machine_impl *impl, struct machine_dice *dice, bool is_question,
-                    struct request *out);
+size_t request_draw(const struct machine_impl *impl, struct machine_dice *random_source,
+                    bool is_question, struct request *out);
 /* True if the machine's version of machine.h allows the request. */
 bool request_is_allowed(const struct machine_impl *impl, const struct request *request);
 

@@ -1,5 +1,5 @@
 /* node_pair.h - a node together with a state machine: "raft+kv". Such a pair is an implementation
- * like any other, so that campaigns, artefacts and scenarios hold one name for both. */
+ * like any other, so that campaigns, saved runs and scenarios hold one name for both. */
 #ifndef NODE_PAIR_H
 #define NODE_PAIR_H
 

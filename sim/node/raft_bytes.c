@@ -207,20 +207,20 @@ static void load_round(struct raft *r, struct bytes_reader *in) {
 }
 
 /* Most nodes have never lost anything. */
-static void save_damages(const struct raft *r, struct bytes_writer *w) {
-    raft_set damaged = 0;
+static void save_corruptions(const struct raft *r, struct bytes_writer *w) {
+    raft_set corrupted = 0;
     for (raft_id id = 1; id <= RAFT_NODES_MAX; id++)
-        damaged |= (raft_set)(r->peer_damages[id] != 0) << id;
-    bytes_put(w, damaged);
-    if (damaged != 0) bytes_put(w, r->recovering_peers);
-    for (raft_set rest = damaged; rest != 0; rest &= rest - 1)
+        corrupted |= (raft_set)(r->peer_damages[id] != 0) << id;
+    bytes_put(w, corrupted);
+    if (corrupted != 0) bytes_put(w, r->recovering_peers);
+    for (raft_set rest = corrupted; rest != 0; rest &= rest - 1)
         bytes_put(w, r->peer_damages[__builtin_ctzll(rest)]);
 }
 
-static void load_damages(struct raft *r, struct bytes_reader *in) {
-    raft_set damaged = bytes_get(in, UINT64_MAX);
-    if (damaged != 0) r->recovering_peers = bytes_get(in, UINT64_MAX);
-    for (raft_set rest = damaged; rest != 0; rest &= rest - 1)
+static void load_corruptions(struct raft *r, struct bytes_reader *in) {
+    raft_set corrupted = bytes_get(in, UINT64_MAX);
+    if (corrupted != 0) r->recovering_peers = bytes_get(in, UINT64_MAX);
+    for (raft_set rest = corrupted; rest != 0; rest &= rest - 1)
         r->peer_damages[__builtin_ctzll(rest)] = bytes_get(in, UINT64_MAX);
 }
 
@@ -231,7 +231,7 @@ static void save_leader(const struct raft *r, struct bytes_writer *w) {
     bytes_put(w, r->heard);
     bytes_put(w, r->due);
     bytes_put(w, r->open);
-    save_damages(r, w);
+    save_corruptions(r, w);
     save_round(r, w);
     for (raft_set rest = peers_of(r); rest != 0; rest &= rest - 1)
         save_progress(&r->peers[__builtin_ctzll(rest)], w);
@@ -246,7 +246,7 @@ static void load_leader(struct raft *r, struct bytes_reader *in) {
     r->heard = bytes_get(in, UINT64_MAX);
     r->due = bytes_get(in, UINT64_MAX);
     r->open = bytes_get(in, UINT64_MAX);
-    load_damages(r, in);
+    load_corruptions(r, in);
     load_round(r, in);
     for (raft_set rest = peers_of(r); rest != 0; rest &= rest - 1)
         load_progress(&r->peers[__builtin_ctzll(rest)], in);
@@ -275,10 +275,10 @@ static bool is_asking(const struct raft *r) {
 static bool is_loyal(const struct raft *r) { return r->config.check_quorum && r->has_live_leader; }
 
 void raft_bytes_save(const struct raft *r, struct bytes_writer *w) {
-    bool has_damage = r->damages != 0 || r->is_damaged;
+    bool has_corruption = r->damages != 0 || r->is_damaged;
     bytes_put(w, (uint32_t)r->role | (uint32_t)r->has_live_leader << 2 |
-                     (uint32_t)r->has_better_log << 3 | (uint32_t)has_damage << 4);
-    if (has_damage) {
+                     (uint32_t)r->has_better_log << 3 | (uint32_t)has_corruption << 4);
+    if (has_corruption) {
         bytes_put(w, r->damages << 1 | r->is_damaged);
         bytes_put(w, r->recovering);
     }

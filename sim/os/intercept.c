@@ -7,8 +7,8 @@
 #include <sys/random.h>
 #include <sys/select.h>
 
-#include "ambient.h"
 #include "choice.h"
+#include "simulated_libc.h"
 
 /* <sys/time.h> is not included, because the type of `zone` varies with the C library. */
 int gettimeofday(struct timeval *out, void *zone);
@@ -47,13 +47,13 @@ int intercept_real_clock(clockid_t clock, struct timespec *out) {
 
 /* ---- the replacements ---- */
 
-static struct ambient *simulated(enum function function) {
-    if (ambient_current != NULL) ambient_current->called = names[function];
-    return ambient_current;
+static struct simulated_libc *simulated(enum function function) {
+    if (simulated_libc_current != NULL) simulated_libc_current->called = names[function];
+    return simulated_libc_current;
 }
 
 __attribute__((used)) time_t time(time_t *out) {
-    const struct ambient *a = simulated(TIME);
+    const struct simulated_libc *a = simulated(TIME);
     if (a == NULL) return real(TIME).time(out);
     time_t now = (time_t)(a->wall_us / MILLION);
     if (out != NULL) *out = now;
@@ -61,7 +61,7 @@ __attribute__((used)) time_t time(time_t *out) {
 }
 
 __attribute__((used)) int gettimeofday(struct timeval *out, void *zone) {
-    const struct ambient *a = simulated(GETTIMEOFDAY);
+    const struct simulated_libc *a = simulated(GETTIMEOFDAY);
     if (a == NULL) return real(GETTIMEOFDAY).gettimeofday(out, zone);
     if (out != NULL)
         *out =
@@ -72,7 +72,7 @@ __attribute__((used)) int gettimeofday(struct timeval *out, void *zone) {
 
 /* All other clocks, including those of CPU time, follow the monotonic one. */
 __attribute__((used)) int clock_gettime(clockid_t clock, struct timespec *out) {
-    const struct ambient *a = simulated(CLOCK_GETTIME);
+    const struct simulated_libc *a = simulated(CLOCK_GETTIME);
     if (a == NULL) return intercept_real_clock(clock, out);
     bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
                    clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
@@ -82,7 +82,7 @@ __attribute__((used)) int clock_gettime(clockid_t clock, struct timespec *out) {
 }
 
 __attribute__((used)) ssize_t getrandom(void *bytes, size_t size, unsigned flags) {
-    struct ambient *a = simulated(GETRANDOM);
+    struct simulated_libc *a = simulated(GETRANDOM);
     if (a == NULL) return real(GETRANDOM).getrandom(bytes, size, flags);
     for (size_t i = 0; i < size; i++) ((uint8_t *)bytes)[i] = (uint8_t)random_next(&a->random);
     return (ssize_t)size;

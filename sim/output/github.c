@@ -150,7 +150,7 @@ void github_show_scenario(enum output_format format, uint64_t nth,
 }
 
 void github_show_notice(enum output_format format, const struct notice *notice) {
-    bool is_warning = notice->code == EXIT_HELD;
+    bool is_warning = notice->code == EXIT_PASSED;
     annotate(format, &(struct annotation){
                          .title = notice->kind, .text = notice->text, .is_warning = is_warning});
     FILE *out = open_summary();

@@ -197,7 +197,7 @@ void junit_add_notices(struct junit *j, const struct verdict *verdict) {
     for (size_t i = 0; i < verdict->notice_count; i++) {
         const struct notice *n = &verdict->notices[i];
         begin_case(j, "campaign", n->text, 0);
-        if (n->code == EXIT_HELD) {
+        if (n->code == EXIT_PASSED) {
             fputs("<skipped message=\"warning: ", j->cases);
             write_escaped(j->cases, n->text);
             fputs("\"/>", j->cases);

@@ -62,7 +62,7 @@ static void write_page(FILE *out, const struct merge *m, const char *page) {
     if (m->shard_count > 0) write_totals(out, m);
     for (size_t i = 0; i < m->verdict.notice_count; i++) {
         const struct notice *n = &m->verdict.notices[i];
-        fprintf(out, "<p><strong>%s:</strong> ", n->code == EXIT_HELD ? "Warning" : "Error");
+        fprintf(out, "<p><strong>%s:</strong> ", n->code == EXIT_PASSED ? "Warning" : "Error");
         page_add_html(out, n->text);
         fputs("</p>\n", out);
     }

@@ -225,5 +225,5 @@ enum exit_code report_gallery(const struct gallery_input *input) {
     free_site(&site);
     if (interrupt_signal) return EXIT_INTERRUPTED;
     if (is_read && !is_good) return EXIT_INTERNAL;
-    return is_whole ? EXIT_HELD : EXIT_USAGE;
+    return is_whole ? EXIT_PASSED : EXIT_USAGE;
 }

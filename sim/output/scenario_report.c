@@ -13,7 +13,7 @@ enum { STATEMENT_MAX = 8300 };
 /* ---- the outcome ---- */
 
 const char *scenario_outcome(const struct scenario_job_result *r) {
-    static const char *const names[] = {[PLAY_HELD] = "held",
+    static const char *const names[] = {[PLAY_PASSED] = "held",
                                         [PLAY_UNMET] = "unmet",
                                         [PLAY_IMPOSSIBLE] = "impossible",
                                         [PLAY_VIOLATED] = "violation",
@@ -64,7 +64,7 @@ void scenario_explain(const struct scenario_report *report, struct text *out) {
         return;
     }
     switch (r->play.outcome) {
-    case PLAY_HELD: return;
+    case PLAY_PASSED: return;
     case PLAY_UNMET: explain_unmet(report, out); return;
     case PLAY_IMPOSSIBLE: text_add(out, "the action is not possible: %s", r->play.text); return;
     case PLAY_VIOLATED:
@@ -84,7 +84,7 @@ static void print_seconds(uint64_t time_us) {
 /* A bare "pass" would suggest that the node is correct. */
 static void print_expected(const struct scenario_job *job) {
     const struct statement *violation = scenario_find(job->scenario, FORM_VIOLATION);
-    if (job->verdict == JOB_HELD) return;
+    if (job->verdict == JOB_PASSED) return;
     if (job->verdict == JOB_VIOLATED || violation != NULL)
         printf("reproduced the expected violation of %s; ",
                check_table[job->verdict == JOB_VIOLATED ? job->check : violation->word - 1u].name);

@@ -31,8 +31,8 @@ void summary_print_groups(struct finding_table *t) {
 
 static void print_coverage(FILE *out, const struct tally *t) {
     fprintf(out, "\ncoverage points\n");
-    for (int i = 0; i < SOMETIMES_COUNT; i++) {
-        fprintf(out, "  %-36s", sometimes_label((enum sometimes)i));
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
+        fprintf(out, "  %-36s", coverage_point_label((enum coverage_point)i));
         if (t->counts[i] == 0) fprintf(out, "%14s\n", "never");
         else fprintf(out, "%14" PRIu64 "\n", t->counts[i]);
     }
@@ -206,7 +206,7 @@ static void print_totals(FILE *out, const struct summary *s) {
 /* ---- the verdict ---- */
 
 static void print_notice(const struct notice *n, const struct summary_options *o) {
-    bool is_warning = n->code == EXIT_HELD;
+    bool is_warning = n->code == EXIT_PASSED;
     if (o->format == OUTPUT_JSON) {
         struct json_writer w = json_begin_line(stdout, is_warning ? "warning" : "error");
         json_put_string(&w, "kind", n->kind);
@@ -238,8 +238,8 @@ static void print_last_line(const struct verdict *v, const struct summary *s) {
                                   .steps = t->steps,
                                   .seconds = s->seconds};
     }
-    for (size_t i = 0; i < v->notice_count; i++) line.errors += v->notices[i].code != EXIT_HELD;
-    if (v->code != EXIT_HELD && line.failed + line.errors == 0) line.errors = 1;
+    for (size_t i = 0; i < v->notice_count; i++) line.errors += v->notices[i].code != EXIT_PASSED;
+    if (v->code != EXIT_PASSED && line.failed + line.errors == 0) line.errors = 1;
     if (v->code == EXIT_INTERRUPTED) puts("interrupted");
     last_line_print(&line);
 }

@@ -17,8 +17,8 @@ static const char *end_name(const struct campaign *c, const struct campaign_resu
 
 static void put_coverage(struct json_writer *w, const struct campaign *c, const struct tally *t) {
     json_begin_object(w, "sometimes");
-    for (int i = 0; i < SOMETIMES_COUNT; i++)
-        json_put_uint(w, sometimes_name((enum sometimes)i), t->counts[i]);
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++)
+        json_put_uint(w, coverage_point_name((enum coverage_point)i), t->counts[i]);
     json_close(w);
     json_begin_object(w, "capabilities");
     for (size_t i = 0; i < CAPABILITY_COUNT; i++)

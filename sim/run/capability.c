@@ -7,20 +7,20 @@
 #define ONLY(counter) {counter, counter}
 
 const struct capability capability_table[CAPABILITY_COUNT] = {
-    {FLAG(NODE_HAS_SESSIONS, "client sessions"), SOMETIMES_TRY_SESSION,
-     ONLY(SOMETIMES_SESSION_OPENED)},
-    {FLAG(NODE_HAS_READS, "reads"), SOMETIMES_TRY_READ, ONLY(SOMETIMES_READ_SERVED)},
+    {FLAG(NODE_HAS_SESSIONS, "client sessions"), COVERAGE_TRY_SESSION,
+     ONLY(COVERAGE_SESSION_OPENED)},
+    {FLAG(NODE_HAS_READS, "reads"), COVERAGE_TRY_READ, ONLY(COVERAGE_READ_SERVED)},
     {FLAG(NODE_HAS_TRANSFERS, "leadership transfer"),
-     SOMETIMES_TRY_TRANSFER,
-     {SOMETIMES_TRANSFER, SOMETIMES_HANDOVER}},
-    {FLAG(NODE_HAS_CHANGES, "membership changes"), SOMETIMES_TRY_CHANGE, ONLY(SOMETIMES_CHANGE)},
-    {FLAG(NODE_HAS_PRE_VOTE, "pre-vote"), SOMETIMES_TRY_PRE_VOTE, ONLY(SOMETIMES_PREVOTE)},
-    {FLAG(NODE_HAS_CHECK_QUORUM, "check-quorum"), SOMETIMES_TRY_CHECK_QUORUM,
-     ONLY(SOMETIMES_QUORUM_LOST)},
-    {FLAG(NODE_HAS_RECOVERY, "recovery from corruption"), SOMETIMES_TRY_RECOVERY,
-     ONLY(SOMETIMES_RECOVERED)},
-    {CAPABILITY_SNAPSHOTS, "snapshots", "HOST_SNAPSHOTS", SOMETIMES_TRY_SNAPSHOT,
-     ONLY(SOMETIMES_SNAPSHOT_TAKEN)},
+     COVERAGE_TRY_TRANSFER,
+     {COVERAGE_TRANSFER, COVERAGE_FINAL_TRANSFER}},
+    {FLAG(NODE_HAS_CHANGES, "membership changes"), COVERAGE_TRY_CHANGE, ONLY(COVERAGE_CHANGE)},
+    {FLAG(NODE_HAS_PRE_VOTE, "pre-vote"), COVERAGE_TRY_PRE_VOTE, ONLY(COVERAGE_PREVOTE)},
+    {FLAG(NODE_HAS_CHECK_QUORUM, "check-quorum"), COVERAGE_TRY_CHECK_QUORUM,
+     ONLY(COVERAGE_QUORUM_LOST)},
+    {FLAG(NODE_HAS_RECOVERY, "recovery from corruption"), COVERAGE_TRY_RECOVERY,
+     ONLY(COVERAGE_RECOVERED)},
+    {CAPABILITY_SNAPSHOTS, "snapshots", "HOST_SNAPSHOTS", COVERAGE_TRY_SNAPSHOT,
+     ONLY(COVERAGE_SNAPSHOT_TAKEN)},
 };
 
 uint32_t capability_declared(const struct node_impl *impl) {
@@ -28,6 +28,7 @@ uint32_t capability_declared(const struct node_impl *impl) {
     return impl->supports | (has_snapshots ? CAPABILITY_SNAPSHOTS : 0);
 }
 
-bool capability_has_worked(const struct capability *c, const uint64_t counts[SOMETIMES_COUNT]) {
+bool capability_has_worked(const struct capability *c,
+                           const uint64_t counts[COVERAGE_POINT_COUNT]) {
     return counts[c->successes[0]] > 0 || counts[c->successes[1]] > 0;
 }

@@ -6,8 +6,8 @@
 #ifndef CAPABILITY_H
 #define CAPABILITY_H
 
+#include "coverage_point.h"
 #include "raftsim/node.h"
-#include "sometimes.h"
 
 /* node.h has no flag for snapshots, so HOST_SNAPSHOTS takes the one bit that it leaves free. */
 #define CAPABILITY_SNAPSHOTS ((uint32_t)1 << 31)
@@ -15,8 +15,8 @@
 struct capability {
     uint32_t flag; /* Of enum node_support, or CAPABILITY_SNAPSHOTS. */
     const char *name, *flag_name;
-    enum sometimes attempt;
-    enum sometimes successes[2]; /* Either counter is evidence. */
+    enum coverage_point attempt;
+    enum coverage_point successes[2]; /* Either counter is evidence. */
 };
 
 enum { CAPABILITY_COUNT = 8 };
@@ -24,6 +24,6 @@ extern const struct capability capability_table[CAPABILITY_COUNT];
 
 /* The flags of the capabilities that the node declares. */
 uint32_t capability_declared(const struct node_impl *impl);
-bool capability_has_worked(const struct capability *c, const uint64_t counts[SOMETIMES_COUNT]);
+bool capability_has_worked(const struct capability *c, const uint64_t counts[COVERAGE_POINT_COUNT]);
 
 #endif

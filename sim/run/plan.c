@@ -50,12 +50,17 @@ uint32_t plan_cluster_size(uint32_t fraction, uint32_t min, uint32_t max) {
  * whose row has no range, or one that the focused profiles exceed by far. */
 static struct knob rate_knob(uint32_t label) {
     static const struct knob special[CHOICE_LABEL_COUNT] = {
-        [CHOICE_EVENT] = {0, 12, 99, false},        [CHOICE_CRASH] = {55, 2, 60, false},
-        [CHOICE_PARTITION] = {20, 10, 80, false},   [CHOICE_HEAL] = {0, 5, 80, false},
-        [CHOICE_CLIENT_READ] = {20, 24, 95, false}, [CHOICE_VICTIM] = {12, 20, 80, false},
-        [CHOICE_MOMENT] = {60, 1, 60, false},       [CHOICE_CLIENT_AHEAD] = {25, 2, 8, false},
-        [CHOICE_CORE] = {0, 30, 95, true},          [CHOICE_SNAPSHOT_FAULT] = {80, 2, 64, false},
-        [CHOICE_TOPPLE] = {88, 70, 99, true},
+        [CHOICE_EVENT] = {0, 12, 99, false},
+        [CHOICE_CRASH] = {55, 2, 60, false},
+        [CHOICE_PARTITION] = {20, 10, 80, false},
+        [CHOICE_HEAL] = {0, 5, 80, false},
+        [CHOICE_CLIENT_READ] = {20, 24, 95, false},
+        [CHOICE_VICTIM] = {12, 20, 80, false},
+        [CHOICE_MOMENT] = {60, 1, 60, false},
+        [CHOICE_CLIENT_AHEAD] = {25, 2, 8, false},
+        [CHOICE_LIVE_QUORUM] = {0, 30, 95, true},
+        [CHOICE_SNAPSHOT_FAULT] = {80, 2, 64, false},
+        [CHOICE_CRASH_NEW_LEADER] = {88, 70, 99, true},
     };
     if (label >= CHOICE_LABEL_COUNT) return (struct knob){0};
     const struct choice_range *range = &choice_table[label].range;
@@ -71,19 +76,19 @@ bool plan_has_rate(uint32_t label) { return rate_knob(label).high != 0; }
 /* The no-ops of leaders that fall in series would merely use up a small log, after which no bounded
  * log can make progress (check_goal.c). */
 static uint32_t rate_value(uint32_t label, uint8_t byte, const struct plan_limits *limits) {
-    if (label == CHOICE_TOPPLE && limits->log_max < 256) return CHOICE_NEVER;
+    if (label == CHOICE_CRASH_NEW_LEADER && limits->log_max < 256) return CHOICE_NEVER;
     return choice_percent(knob_value(rate_knob(label), byte));
 }
 
 static void apply_rates(const struct plan *plan, const struct plan_limits *limits,
-                        struct choice_odds *odds) {
+                        struct choice_probabilities *probabilities) {
     for (uint32_t label = 0; label < CHOICE_LABEL_COUNT; label++)
         if (plan->rates[label] != 0 && plan_has_rate(label))
-            odds->odds[label] = rate_value(label, plan->rates[label], limits);
+            probabilities->by_label[label] = rate_value(label, plan->rates[label], limits);
     assert(plan->phase_count <= CHOICE_PHASES_MAX);
-    odds->phase_count = plan->phase_count;
+    probabilities->phase_count = plan->phase_count;
     for (uint32_t i = 0; i < plan->phase_count; i++) {
-        struct choice_phase *phase = &odds->phases[i];
+        struct choice_phase *phase = &probabilities->phases[i];
         *phase = (struct choice_phase){.step = plan->phases[i].step, .seed = plan->phases[i].seed};
         for (uint32_t k = 0; k < CHOICE_PHASE_CHANGES_MAX; k++) {
             struct plan_change change = plan->phases[i].changes[k];
@@ -185,10 +190,10 @@ static void apply_settings(const struct plan *plan, const struct plan_limits *li
 }
 
 void plan_apply(const struct plan *plan, const struct plan_limits *limits,
-                struct cluster_config *config, struct choice_odds *odds) {
+                struct cluster_config *config, struct choice_probabilities *probabilities) {
     config->steps = plan->steps;
     apply_settings(plan, limits, config);
-    apply_rates(plan, limits, odds);
+    apply_rates(plan, limits, probabilities);
 }
 
 /* ---- random plans ---- */

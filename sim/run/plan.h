@@ -50,7 +50,7 @@ void plan_add_phase(struct plan *plan, uint32_t step, uint32_t change_count, uin
 
 /* Applies the knobs, the length and the phases to what the plan's profile has drawn. */
 void plan_apply(const struct plan *plan, const struct plan_limits *limits,
-                struct cluster_config *config, struct choice_odds *odds);
+                struct cluster_config *config, struct choice_probabilities *probabilities);
 /* Maps a fraction to a number of voters from `min` to `max`. If the range also has larger clusters,
  * those of one and of two nodes get a twentieth of the fractions each. */
 enum { PLAN_FRACTION_MAX = 0xffff, PLAN_USUAL_NODES = 3 };

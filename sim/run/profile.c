@@ -1,4 +1,4 @@
-/* profile.c - draws configurations and odds from a seed. */
+/* profile.c - draws configurations and probabilities from a seed. */
 #include "profile.h"
 
 #include <assert.h>
@@ -94,8 +94,8 @@ static void set_plain(const struct profile_request *request, uint32_t nodes, uin
 }
 
 /* The probabilities that the rows of choice_table give to a profile, without their ranges. */
-static void set_fixed(enum profile profile, struct choice_odds *odds) {
-    *odds = (struct choice_odds){0};
+static void set_fixed(enum profile profile, struct choice_probabilities *probabilities) {
+    *probabilities = (struct choice_probabilities){0};
     for (int i = 0; i < CHOICE_LABEL_COUNT; i++) {
         const struct choice_row *row = &choice_table[i];
         uint32_t percent = profile == PROFILE_LOSSY    ? row->lossy
@@ -103,11 +103,13 @@ static void set_fixed(enum profile profile, struct choice_odds *odds) {
                            : profile == PROFILE_CRASHY ? row->crashy
                                                        : 0;
         if (percent == 0) percent = row->percent;
-        odds->odds[i] = row->is_uniform ? CHOICE_UNIFORM : choice_percent(percent);
+        probabilities->by_label[i] = row->is_uniform ? CHOICE_UNIFORM : choice_percent(percent);
     }
 }
 
-void profile_uniform(struct choice_odds *odds) { set_fixed(PROFILE_CALM, odds); }
+void profile_uniform(struct choice_probabilities *probabilities) {
+    set_fixed(PROFILE_CALM, probabilities);
+}
 
 static bool draw_is_on(uint64_t *random, enum choice_label label) {
     uint32_t one_in = choice_table[label].range.one_in;
@@ -124,28 +126,29 @@ static uint32_t draw_range(uint64_t *random, enum choice_label label) {
     return is_on ? level : CHOICE_NEVER;
 }
 
-void profile_draw_ranges(uint64_t seed, struct choice_odds *odds) {
+void profile_draw_ranges(uint64_t seed, struct choice_probabilities *probabilities) {
     for (int i = 0; i < CHOICE_LABEL_COUNT; i++) {
         if (choice_table[i].range.one_in == 0) continue;
         uint64_t random = seed ^ 0x72616e6765u ^ (uint64_t)i << 56;
-        odds->odds[i] = draw_range(&random, (enum choice_label)i);
+        probabilities->by_label[i] = draw_range(&random, (enum choice_label)i);
     }
 }
 
 /* Draws the probabilities of requests by clients and by the operator, in all general profiles. */
-static void draw_requests(uint64_t *random, struct choice_odds *odds) {
+static void draw_requests(uint64_t *random, struct choice_probabilities *probabilities) {
     static const enum choice_label labels[] = {
         CHOICE_CHANGE,      CHOICE_TRANSFER, CHOICE_OPERATOR_TARGET, CHOICE_CLIENT_FORGET,
         CHOICE_CLIENT_STAY, CHOICE_RENEW,    CHOICE_CLIENT_READ,     CHOICE_CLIENT_PAUSE};
     for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
-        odds->odds[labels[i]] = draw_range(random, labels[i]);
-    odds->odds[CHOICE_CLIENT_AHEAD] = choice_percent(5);
+        probabilities->by_label[labels[i]] = draw_range(random, labels[i]);
+    probabilities->by_label[CHOICE_CLIENT_AHEAD] = choice_percent(5);
 }
 
-static void draw_swarm_odds(uint64_t seed, uint64_t *random, struct choice_odds *odds) {
-    profile_draw_ranges(seed, odds);
-    odds->odds[CHOICE_HEAL] = choice_percent(between(random, 5, 40));
-    if (coin(random)) odds->odds[CHOICE_EVENT] = choice_percent(20);
+static void draw_swarm_probabilities(uint64_t seed, uint64_t *random,
+                                     struct choice_probabilities *probabilities) {
+    profile_draw_ranges(seed, probabilities);
+    probabilities->by_label[CHOICE_HEAL] = choice_percent(between(random, 5, 40));
+    if (coin(random)) probabilities->by_label[CHOICE_EVENT] = choice_percent(20);
 }
 
 static uint32_t draw_slack(uint64_t *random) {
@@ -232,14 +235,15 @@ static void draw_extensions(uint64_t *random, struct cluster_config *config) {
  * disks slow. (A cluster of three has no such acknowledgement: an entry that one follower
  * acknowledges is committed there.) */
 static void draw_turnover(uint64_t *random, struct cluster_config *config,
-                          struct choice_odds *odds) {
+                          struct choice_probabilities *probabilities) {
     if (coin(random))
-        odds->odds[CHOICE_LOSS] = odds->odds[CHOICE_CRASH] = odds->odds[CHOICE_PAUSE] = 0;
-    odds->odds[CHOICE_DELAY] = choice_percent(between(random, 10, 30));
-    odds->odds[CHOICE_LATE] = choice_percent(between(random, 20, 50));
-    odds->odds[CHOICE_PARTITION] = choice_percent(between(random, 20, 40));
-    odds->odds[CHOICE_HEAL] = choice_percent(between(random, 20, 40));
-    odds->odds[CHOICE_TRANSFER] = choice_percent(40);
+        probabilities->by_label[CHOICE_LOSS] = probabilities->by_label[CHOICE_CRASH] =
+            probabilities->by_label[CHOICE_PAUSE] = 0;
+    probabilities->by_label[CHOICE_DELAY] = choice_percent(between(random, 10, 30));
+    probabilities->by_label[CHOICE_LATE] = choice_percent(between(random, 20, 50));
+    probabilities->by_label[CHOICE_PARTITION] = choice_percent(between(random, 20, 40));
+    probabilities->by_label[CHOICE_HEAL] = choice_percent(between(random, 20, 40));
+    probabilities->by_label[CHOICE_TRANSFER] = choice_percent(40);
     config->delay_us_max = scaled(random, 100 * MS, 20000 * MS);
     config->latency_us_min = scaled(random, 10, 1 * MS);
     config->latency_us_max = scaled(random, 1 * MS, 8 * MS);
@@ -248,14 +252,16 @@ static void draw_turnover(uint64_t *random, struct cluster_config *config,
 }
 
 /* In a seed with a bit of everything, stale leases need more than comes together (draw_lease). Here
- * they come without other faults; in every third seed leaders also hand over, which ends a lease. */
-static void draw_reads(uint64_t *random, struct cluster_config *config, struct choice_odds *odds) {
+ * they come without other faults; in every third seed leaders also transfer leadership, which ends
+ * a lease. */
+static void draw_reads(uint64_t *random, struct cluster_config *config,
+                       struct choice_probabilities *probabilities) {
     uint32_t spread = config->nodes * 10 * MS;
-    profile_uniform(odds);
-    odds->odds[CHOICE_PARTITION] = choice_percent(between(random, 20, 60));
-    odds->odds[CHOICE_HEAL] = choice_percent(between(random, 5, 30));
-    odds->odds[CHOICE_CLIENT_READ] = choice_percent(between(random, 60, 95));
-    odds->odds[CHOICE_CLIENT_STAY] = choice_percent(between(random, 10, 80));
+    profile_uniform(probabilities);
+    probabilities->by_label[CHOICE_PARTITION] = choice_percent(between(random, 20, 60));
+    probabilities->by_label[CHOICE_HEAL] = choice_percent(between(random, 5, 30));
+    probabilities->by_label[CHOICE_CLIENT_READ] = choice_percent(between(random, 60, 95));
+    probabilities->by_label[CHOICE_CLIENT_STAY] = choice_percent(between(random, 10, 80));
     config->pre_vote = coin(random) ? CONFIG_OPTION_ALL : 0;
     config->check_quorum = CONFIG_OPTION_ALL;
     config->election_us_min = between(random, 100 * MS, 300 * MS);
@@ -270,67 +276,75 @@ static void draw_reads(uint64_t *random, struct cluster_config *config, struct c
     config->clients = between(random, 2, 4);
     config->spares = config->reserve = 0;
     config->operator_us = 0;
-    odds->odds[CHOICE_CLIENT_PAUSE] = choice_percent(between(random, 0, 3));
+    probabilities->by_label[CHOICE_CLIENT_PAUSE] = choice_percent(between(random, 0, 3));
     if (between(random, 0, 2) != 0) return;
     config->operator_us = between(random, 50 * MS, 400 * MS);
-    odds->odds[CHOICE_TRANSFER] = odds->odds[CHOICE_SUCCESSION] = choice_percent(80);
+    probabilities->by_label[CHOICE_TRANSFER] = probabilities->by_label[CHOICE_SUCCESSION] =
+        choice_percent(80);
 }
 
 /* Each read needs a round trip here, while requests and replies come late or twice, even from an
  * earlier term of the same leader. Frequent snapshots put chunks among those packets. */
 static void draw_late_replies(uint64_t *random, struct cluster_config *config,
-                              struct choice_odds *odds) {
+                              struct choice_probabilities *probabilities) {
     config->lease_us = 0;
     config->operator_us = between(random, 20 * MS, 100 * MS);
     config->latency_us_max = between(random, 1 * MS, 3 * MS);
     config->delay_us_max = 10000 * MS;
     config->compact_after = 1;
     config->snapshot = 3 * config->chunk;
-    odds->odds[CHOICE_TRANSFER] = odds->odds[CHOICE_ECHO] = choice_percent(90);
-    odds->odds[CHOICE_SUCCESSION] = odds->odds[CHOICE_SNAPSHOT_TIME] = CHOICE_NEVER;
-    odds->odds[CHOICE_DELAY] = choice_percent(between(random, 20, 35));
-    odds->odds[CHOICE_DUPLICATE] = choice_percent(between(random, 0, 10));
-    odds->odds[CHOICE_CLIENT_READ] = odds->odds[CHOICE_REPEAT] = choice_percent(50);
-    if (coin(random)) odds->odds[CHOICE_PARTITION] = CHOICE_NEVER;
+    probabilities->by_label[CHOICE_TRANSFER] = probabilities->by_label[CHOICE_ECHO] =
+        choice_percent(90);
+    probabilities->by_label[CHOICE_SUCCESSION] = probabilities->by_label[CHOICE_SNAPSHOT_TIME] =
+        CHOICE_NEVER;
+    probabilities->by_label[CHOICE_DELAY] = choice_percent(between(random, 20, 35));
+    probabilities->by_label[CHOICE_DUPLICATE] = choice_percent(between(random, 0, 10));
+    probabilities->by_label[CHOICE_CLIENT_READ] = probabilities->by_label[CHOICE_REPEAT] =
+        choice_percent(50);
+    if (coin(random)) probabilities->by_label[CHOICE_PARTITION] = CHOICE_NEVER;
     if (between(random, 0, 2) != 0) return;
     /* Followers forward many reads, and the late copies of those requests meet newer reads. */
-    odds->odds[CHOICE_CLIENT_TARGET] = choice_percent(50);
-    odds->odds[CHOICE_DUPLICATE] = odds->odds[CHOICE_LATE_AT_READ] = choice_percent(30);
-    odds->odds[CHOICE_TRANSFER] = choice_percent(10);
+    probabilities->by_label[CHOICE_CLIENT_TARGET] = choice_percent(50);
+    probabilities->by_label[CHOICE_DUPLICATE] = probabilities->by_label[CHOICE_LATE_AT_READ] =
+        choice_percent(30);
+    probabilities->by_label[CHOICE_TRANSFER] = choice_percent(10);
 }
 
 /* Three of four seeds of the profile `reads` aim at a further cause of stale reads. The draws have a
  * stream of their own, so that they change nothing else in a seed. */
 static void draw_read_faults(uint64_t seed, struct cluster_config *config,
-                             struct choice_odds *odds) {
+                             struct choice_probabilities *probabilities) {
     enum { STEP_DOWN, LATE_REPLIES, RESTARTS, PLAIN };
     uint64_t random = seed ^ 0x61696d6564u;
     random_next(&random);
     uint32_t aim = between(&random, 0, PLAIN);
     if (aim == STEP_DOWN) { /* A leader that removes itself steps down while its lease is valid. */
         config->operator_us = between(&random, 20 * MS, 100 * MS);
-        odds->odds[CHOICE_CHANGE] = choice_percent(80);
+        probabilities->by_label[CHOICE_CHANGE] = choice_percent(80);
     } else if (aim == LATE_REPLIES) {
-        draw_late_replies(&random, config, odds);
+        draw_late_replies(&random, config, probabilities);
     } else if (aim == RESTARTS) { /* Slow clients leave more of the steps to elections. */
         config->client_us = between(&random, 20 * MS, 50 * MS);
         config->fault_us = config->election_us_min / 2;
-        odds->odds[CHOICE_RESTART_VOTERS] = choice_percent(90);
+        probabilities->by_label[CHOICE_RESTART_VOTERS] = choice_percent(90);
     }
 }
 
 /* Bugs of configuration changes need several leaders that each begin a change and are cut off
  * before it is committed. Steps for clients and heartbeats would be wasted. */
 static void draw_changes(uint64_t *random, struct cluster_config *config,
-                         struct choice_odds *odds) {
-    profile_uniform(odds);
-    odds->odds[CHOICE_MOMENT] = choice_percent(between(random, 10, 60));
-    odds->odds[CHOICE_PARTITION] = choice_percent(between(random, 0, 40));
-    odds->odds[CHOICE_HEAL] = choice_percent(between(random, 20, 80));
-    odds->odds[CHOICE_CHANGE] = choice_percent(between(random, 40, 95));
-    odds->odds[CHOICE_RUSH] = choice_percent(25); /* Slow clients would miss the short terms. */
-    odds->odds[CHOICE_TRANSFER] = choice_percent(coin(random) ? between(random, 5, 40) : 0);
-    odds->odds[CHOICE_OPERATOR_TARGET] = choice_percent(coin(random) ? between(random, 5, 40) : 0);
+                         struct choice_probabilities *probabilities) {
+    profile_uniform(probabilities);
+    probabilities->by_label[CHOICE_MOMENT] = choice_percent(between(random, 10, 60));
+    probabilities->by_label[CHOICE_PARTITION] = choice_percent(between(random, 0, 40));
+    probabilities->by_label[CHOICE_HEAL] = choice_percent(between(random, 20, 80));
+    probabilities->by_label[CHOICE_CHANGE] = choice_percent(between(random, 40, 95));
+    probabilities->by_label[CHOICE_RUSH] =
+        choice_percent(25); /* Slow clients would miss the short terms. */
+    probabilities->by_label[CHOICE_TRANSFER] =
+        choice_percent(coin(random) ? between(random, 5, 40) : 0);
+    probabilities->by_label[CHOICE_OPERATOR_TARGET] =
+        choice_percent(coin(random) ? between(random, 5, 40) : 0);
     config->pre_vote = config->check_quorum = 0;
     config->lease_us = 0;
     config->heartbeat_us = 75 * MS;
@@ -347,16 +361,20 @@ static void draw_changes(uint64_t *random, struct cluster_config *config,
  * of two nodes then differ by most of their length if one of them loses a snapshot in a crash. A
  * stall shows only if the liveness phase needs that node, so nearly all have a bare quorum. */
 static void draw_full_logs(uint64_t *random, const struct profile_request *request,
-                           struct cluster_config *config, struct choice_odds *odds) {
-    profile_uniform(odds);
-    odds->odds[CHOICE_SNAPSHOT_TIME] = odds->odds[CHOICE_STORE] = choice_percent(90);
-    odds->odds[CHOICE_SNAPSHOT_FAULT] = choice_percent(between(random, 30, 70));
-    odds->odds[CHOICE_CRASH] = choice_percent(between(random, 15, 40));
-    odds->odds[CHOICE_VICTIM] = choice_percent(80);
-    odds->odds[CHOICE_STOP] = choice_percent(3);
-    odds->odds[CHOICE_TEAR] = choice_percent(10); /* A gap in the log would shorten it again. */
-    odds->odds[CHOICE_CORE] = choice_percent(95);
-    odds->odds[CHOICE_CLIENT_READ] = odds->odds[CHOICE_STAY] = odds->odds[CHOICE_HANDOVER] = 0;
+                           struct cluster_config *config,
+                           struct choice_probabilities *probabilities) {
+    profile_uniform(probabilities);
+    probabilities->by_label[CHOICE_SNAPSHOT_TIME] = probabilities->by_label[CHOICE_STORE] =
+        choice_percent(90);
+    probabilities->by_label[CHOICE_SNAPSHOT_FAULT] = choice_percent(between(random, 30, 70));
+    probabilities->by_label[CHOICE_CRASH] = choice_percent(between(random, 15, 40));
+    probabilities->by_label[CHOICE_VICTIM] = choice_percent(80);
+    probabilities->by_label[CHOICE_STOP] = choice_percent(3);
+    probabilities->by_label[CHOICE_TEAR] =
+        choice_percent(10); /* A gap in the log would shorten it again. */
+    probabilities->by_label[CHOICE_LIVE_QUORUM] = choice_percent(95);
+    probabilities->by_label[CHOICE_CLIENT_READ] = probabilities->by_label[CHOICE_STAY] =
+        probabilities->by_label[CHOICE_FINAL_TRANSFER] = 0;
     config->spares = config->reserve = config->operator_us = config->lease_us = 0;
     config->clients = between(random, 0, 1);
     config->client_us = between(random, 200, 600);
@@ -370,7 +388,7 @@ static void draw_full_logs(uint64_t *random, const struct profile_request *reque
     config->hang_us_max = 3000 * MS;
     /* Commands fill three quarters of a log, and the no-ops of falling leaders some of the rest. */
     if (between(random, 0, 3) == 0)
-        odds->odds[CHOICE_TOPPLE] = choice_percent(between(random, 40, 80));
+        probabilities->by_label[CHOICE_CRASH_NEW_LEADER] = choice_percent(between(random, 40, 80));
     if (request->steps_min == PROFILE_STEPS_MIN && request->steps == PROFILE_STEPS_MAX)
         config->steps *= PROFILE_LOAD_LENGTH;
 }
@@ -378,10 +396,11 @@ static void draw_full_logs(uint64_t *random, const struct profile_request *reque
 /* The transfer of a snapshot takes longer than the clients need to make the leader compact again. The
  * chunks are small, so that `--set chunk=1` still ends in time. */
 static void draw_large_snapshots(uint64_t *random, uint32_t log_max, struct cluster_config *config,
-                                 struct choice_odds *odds) {
-    odds->odds[CHOICE_CRASH] = choice_percent(between(random, 2, 10));
-    odds->odds[CHOICE_LOSS] = choice_percent(between(random, 0, 3));
-    odds->odds[CHOICE_CORE] = choice_percent(10); /* A bare quorum would wait for the transfer. */
+                                 struct choice_probabilities *probabilities) {
+    probabilities->by_label[CHOICE_CRASH] = choice_percent(between(random, 2, 10));
+    probabilities->by_label[CHOICE_LOSS] = choice_percent(between(random, 0, 3));
+    probabilities->by_label[CHOICE_LIVE_QUORUM] =
+        choice_percent(10); /* A bare quorum would wait for the transfer. */
     config->chunk = between(random, 1, 10);
     config->snapshot = config->chunk * between(random, 100, 400);
     config->compact_after = scaled(random, 1, log_max < 64 ? log_max / 8 : 8);
@@ -395,30 +414,31 @@ static void draw_large_snapshots(uint64_t *random, uint32_t log_max, struct clus
  * voters or more. In the other cases the no-ops of so many leaders would merely use up the log, after
  * which no bounded log can make progress (check_goal.c). */
 static void draw_load(uint64_t *random, const struct profile_request *request,
-                      struct cluster_config *config, struct choice_odds *odds) {
+                      struct cluster_config *config, struct choice_probabilities *probabilities) {
     bool may_fill = request->log_max >= 256 && config->nodes >= 3;
     config->liveness_load = 1;
-    if (between(random, 0, 3) != 0 && may_fill) draw_full_logs(random, request, config, odds);
-    else draw_large_snapshots(random, request->log_max, config, odds);
+    if (between(random, 0, 3) != 0 && may_fill)
+        draw_full_logs(random, request, config, probabilities);
+    else draw_large_snapshots(random, request->log_max, config, probabilities);
 }
 
 /* Bugs of recovery need a node that loses entries which it has acknowledged, and that is back while
  * the same leader still leads. Therefore crashes are frequent and short, and mostly hit followers. */
 static void draw_recoveries(uint64_t *random, struct cluster_config *config,
-                            struct choice_odds *odds) {
-    odds->odds[CHOICE_CRASH] = choice_percent(between(random, 20, 50));
-    odds->odds[CHOICE_DAMAGE] = choice_percent(between(random, 40, 80));
-    odds->odds[CHOICE_VICTIM] = choice_percent(20);
+                            struct choice_probabilities *probabilities) {
+    probabilities->by_label[CHOICE_CRASH] = choice_percent(between(random, 20, 50));
+    probabilities->by_label[CHOICE_CORRUPT] = choice_percent(between(random, 40, 80));
+    probabilities->by_label[CHOICE_VICTIM] = choice_percent(20);
     config->down_us_max = scaled(random, 5 * MS, 160 * MS);
 }
 
 /* One seed in eight runs the node's storage code on files, where a step takes about twice as long. A
  * node without a format keeps its disk of records (needs_apply). */
 static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
-                             struct choice_odds *odds) {
+                             struct choice_probabilities *probabilities) {
     uint32_t mode = between(random, 0, 7);
-    if (mode < 5) draw_turnover(random, config, odds);
-    if (mode == 5) draw_recoveries(random, config, odds);
+    if (mode < 5) draw_turnover(random, config, probabilities);
+    if (mode == 5) draw_recoveries(random, config, probabilities);
     config->liveness_load = between(random, 0, 3) == 0;
     if (between(random, 0, 7) == 0) config->disk = DISK_FILES;
 }
@@ -428,18 +448,19 @@ static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
  * to commit the entries of earlier terms. So one seed in four has no clients at all, and its leader must
  * stay. The draw has a stream of its own, so that the other seeds are the same for all nodes. */
 static void draw_no_clients(uint64_t seed, struct cluster_config *config,
-                            struct choice_odds *odds) {
+                            struct choice_probabilities *probabilities) {
     uint64_t random = seed ^ 0x69646c65u;
     random_next(&random);
     if (between(&random, 0, 3) != 0) return;
     config->client_us = 0;
-    odds->odds[CHOICE_STAY] = choice_percent(100);
+    probabilities->by_label[CHOICE_STAY] = choice_percent(100);
 }
 
-static void draw_corruption(uint64_t *random, struct choice_odds *odds) {
-    static const enum choice_label labels[] = {CHOICE_DAMAGE, CHOICE_DAMAGE_AGAIN, CHOICE_RELAPSE};
+static void draw_corruption(uint64_t *random, struct choice_probabilities *probabilities) {
+    static const enum choice_label labels[] = {CHOICE_CORRUPT, CHOICE_CORRUPT_AGAIN,
+                                               CHOICE_RELAPSE};
     for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
-        odds->odds[labels[i]] = draw_range(random, labels[i]);
+        probabilities->by_label[labels[i]] = draw_range(random, labels[i]);
 }
 
 /* With one threshold for all nodes, a leader compacts whatever its followers have compacted, and its
@@ -458,7 +479,7 @@ static void draw_snapshots(uint64_t seed, enum profile profile, struct cluster_c
 /* What a profile draws before the knobs of a plan apply. The knobs of the profile `independent`
  * replace nearly all of it. */
 static void draw_base(const struct profile_request *request, enum profile profile, uint64_t seed,
-                      struct cluster_config *config, struct choice_odds *odds) {
+                      struct cluster_config *config, struct choice_probabilities *probabilities) {
     assert(profile < PROFILE_MIXED);
     assert(request->nodes_min >= 1 && request->nodes_min <= request->nodes_max);
     uint64_t random = seed ^ 0x70726f66696c65u; /* A stream other than that of the choices. */
@@ -466,30 +487,32 @@ static void draw_base(const struct profile_request *request, enum profile profil
     uint32_t fraction = between(&random, 0, PLAN_FRACTION_MAX);
     set_plain(request, plan_cluster_size(fraction, request->nodes_min, request->nodes_max), seed,
               config);
-    set_fixed(profile, odds);
+    set_fixed(profile, probabilities);
     if (profile == PROFILE_SWARM) {
-        draw_swarm_odds(seed, &random, odds);
+        draw_swarm_probabilities(seed, &random, probabilities);
         draw_swarm_config(&random, request->log_max, config);
     }
-    draw_requests(&random, odds);
+    draw_requests(&random, probabilities);
     draw_extensions(&random, config);
-    if (profile == PROFILE_READS) draw_reads(&random, config, odds);
-    if (profile == PROFILE_READS) draw_read_faults(seed, config, odds);
-    if (profile == PROFILE_CHANGES) draw_changes(&random, config, odds);
-    if (profile == PROFILE_CHANGES) draw_corruption(&random, odds);
-    if (profile == PROFILE_LOAD) draw_load(&random, request, config, odds);
-    if (profile == PROFILE_SWARM) draw_swarm_modes(&random, config, odds);
-    if (profile == PROFILE_SWARM && request->may_lack_clients) draw_no_clients(seed, config, odds);
+    if (profile == PROFILE_READS) draw_reads(&random, config, probabilities);
+    if (profile == PROFILE_READS) draw_read_faults(seed, config, probabilities);
+    if (profile == PROFILE_CHANGES) draw_changes(&random, config, probabilities);
+    if (profile == PROFILE_CHANGES) draw_corruption(&random, probabilities);
+    if (profile == PROFILE_LOAD) draw_load(&random, request, config, probabilities);
+    if (profile == PROFILE_SWARM) draw_swarm_modes(&random, config, probabilities);
+    if (profile == PROFILE_SWARM && request->may_lack_clients)
+        draw_no_clients(seed, config, probabilities);
     if (profile == PROFILE_READS || profile == PROFILE_CHANGES)
-        odds->odds[CHOICE_REELECT] = draw_range(&random, CHOICE_REELECT);
+        probabilities->by_label[CHOICE_REELECT] = draw_range(&random, CHOICE_REELECT);
     draw_snapshots(seed, profile, config);
-    odds->odds[CHOICE_UPGRADE] = choice_percent(20); /* Asked only if there are two builds. */
-    odds->odds[CHOICE_OPTION] = choice_percent(50);
-    /* The dice come last: what a seed means does not depend on who needs them. */
-    if (request->has_dice || seed % PROFILE_MACHINE_EVERY == 0)
-        config->dice = between(&random, 1, UINT32_MAX);
+    probabilities->by_label[CHOICE_UPGRADE] =
+        choice_percent(20); /* Asked only if there are two builds. */
+    probabilities->by_label[CHOICE_OPTION] = choice_percent(50);
+    /* The node seed comes last: what a seed means does not depend on who needs it. */
+    if (request->has_node_seed || seed % PROFILE_MACHINE_EVERY == 0)
+        config->node_seed = between(&random, 1, UINT32_MAX);
     /* No built-in node reads a wall clock. */
-    if (request->has_dice && profile != PROFILE_CALM && coin(&random))
+    if (request->has_node_seed && profile != PROFILE_CALM && coin(&random))
         config->wall_jump_us = scaled(&random, 125 * MS, 4000 * MS);
 }
 
@@ -519,8 +542,9 @@ static void draw_phases(uint64_t *random, struct plan *plan) {
 void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan) {
     enum profile profile = profile_of(request->profile, seed);
     struct cluster_config config;
-    struct choice_odds odds;
-    draw_base(request, profile, seed, &config, &odds); /* The length depends on the profile. */
+    struct choice_probabilities probabilities;
+    draw_base(request, profile, seed, &config,
+              &probabilities); /* The length depends on the profile. */
     *plan = (struct plan){.seed = seed, .profile = profile, .steps = config.steps};
     uint64_t random = seed ^ 0x706c616eu;
     random_next(&random);
@@ -530,20 +554,20 @@ void profile_plan(const struct profile_request *request, uint64_t seed, struct p
 }
 
 void profile_expand(const struct profile_request *request, const struct plan *plan,
-                    struct cluster_config *config, struct choice_odds *odds) {
+                    struct cluster_config *config, struct choice_probabilities *probabilities) {
     struct plan_limits limits = {.nodes_min = request->nodes_min,
                                  .nodes_max = request->nodes_max,
                                  .spares_max =
                                      request->has_fixed_members ? SPARES_MAX : CONFIG_NODES_MAX,
                                  .log_max = request->log_max};
-    draw_base(request, (enum profile)plan->profile, plan->seed, config, odds);
-    plan_apply(plan, &limits, config, odds);
+    draw_base(request, (enum profile)plan->profile, plan->seed, config, probabilities);
+    plan_apply(plan, &limits, config, probabilities);
     assert(config_problem(config) == NULL);
 }
 
 void profile_draw(const struct profile_request *request, uint64_t seed,
-                  struct cluster_config *config, struct choice_odds *odds) {
+                  struct cluster_config *config, struct choice_probabilities *probabilities) {
     struct plan plan;
     profile_plan(request, seed, &plan);
-    profile_expand(request, &plan, config, odds);
+    profile_expand(request, &plan, config, probabilities);
 }

@@ -1,5 +1,5 @@
-/* profile.h - a profile draws the configuration of a run and the odds of its faults from a seed. It
- * computes with integers only, so that a seed is the same run on every machine. */
+/* profile.h - a profile draws the configuration of a run and the probabilities of its faults from a
+ * seed. It computes with integers only, so that a seed is the same run on every machine. */
 #ifndef PROFILE_H
 #define PROFILE_H
 
@@ -33,7 +33,7 @@ bool profile_find(const char *name, enum profile *out);
  * fill the log run PROFILE_LOAD_LENGTH times as long. Any other request is followed exactly. */
 enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000, PROFILE_LOAD_LENGTH = 4 };
 
-/* One in so many runs has a state machine that nobody has asked for: see `has_dice`. */
+/* One in so many runs has a state machine that nobody has asked for: see `has_node_seed`. */
 enum { PROFILE_MACHINE_EVERY = 3 };
 
 struct profile_request {
@@ -42,9 +42,9 @@ struct profile_request {
     uint32_t steps, steps_min;     /* steps_min: a range, as for nodes; 0: it is always `steps`. */
     uint32_t log_max;              /* The limit of the implementation's log; at least 8. */
     /* The node draws random numbers itself, or has a state machine of the user. Without it one of
-     * three seeds has dice, and with them the machine kv: it costs 9 % of a step
+     * three seeds has a node seed, and with it the machine kv: it costs 9 % of a step
      * (docs/benchmarks.md). */
-    bool has_dice;
+    bool has_node_seed;
     bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
     bool may_lack_clients;  /* The node is one of host.h that reports its role. */
 };
@@ -60,15 +60,15 @@ void profile_plan(const struct profile_request *request, uint64_t seed, struct p
 /* Computes the configuration, which is valid (config.h), and the probabilities of a plan. The plan's
  * profile and length take the place of those in the request. */
 void profile_expand(const struct profile_request *request, const struct plan *plan,
-                    struct cluster_config *config, struct choice_odds *odds);
+                    struct cluster_config *config, struct choice_probabilities *probabilities);
 /* profile_plan(), then profile_expand(). */
 void profile_draw(const struct profile_request *request, uint64_t seed,
-                  struct cluster_config *config, struct choice_odds *odds);
+                  struct cluster_config *config, struct choice_probabilities *probabilities);
 
-/* Odds without faults: latencies, timeouts and the like vary. */
-void profile_uniform(struct choice_odds *odds);
+/* Probabilities without faults: latencies, timeouts and the like vary. */
+void profile_uniform(struct choice_probabilities *probabilities);
 /* Draws the probability of each label whose row has a range, and leaves the others. Each label has a
  * random stream of its own, so a new row changes no other value that a seed draws. */
-void profile_draw_ranges(uint64_t seed, struct choice_odds *odds);
+void profile_draw_ranges(uint64_t seed, struct choice_probabilities *probabilities);
 
 #endif

@@ -70,31 +70,32 @@ static void describe_state(struct simulator *s) {
     s->description->waits_for[0] = 0;
 }
 
-/* The most events of the calm phase for each node. There are more of them if a timeout, or the pause of
- * a client, has more than 100 heartbeats. */
-static uint64_t calm_events(const struct cluster *c) {
+/* The most events of the liveness phase for each node. There are more of them if a timeout, or the
+ * pause of a client, has more than 100 heartbeats. */
+static uint64_t liveness_events(const struct cluster *c) {
     const struct cluster_config *config = &c->config;
     uint64_t longest = config->election_us_max;
     if (longest < config->client_us) longest = config->client_us;
-    return RUN_CALM_EVENTS * (1 + longest / ((uint64_t)config->heartbeat_us * 100)) >> c->haste;
+    return RUN_LIVENESS_EVENTS * (1 + longest / ((uint64_t)config->heartbeat_us * 100)) >>
+           c->limit_halvings;
 }
 
-static void run_calm(struct simulator *s) {
+static void run_liveness(struct simulator *s) {
     struct cluster *c = s->cluster;
-    if (!c->is_calm) cluster_calm(c);
-    uint64_t events_max = calm_events(c) * cluster_count(c), idle_steps = c->idle_steps;
-    goal_attend(c);
+    if (!c->is_liveness_phase) cluster_begin_liveness(c);
+    uint64_t events_max = liveness_events(c) * cluster_count(c), idle_steps = c->idle_steps;
+    goal_advance(c);
     while (c->goal.stage != GOAL_REACHED) {
         bool is_late = c->goal.stage != GOAL_STAY && c->clock_us > c->goal.due_us;
         bool is_storm = c->events - (c->idle_steps - idle_steps) > c->excused_events + events_max;
         if (is_storm || is_late) {
-            if (is_storm) checks_stalled_by_storm(s->checks, c, calm_events(c));
+            if (is_storm) checks_stalled_by_storm(s->checks, c, liveness_events(c));
             else checks_stalled(s->checks, c);
             if (s->description != NULL) describe_stall(c, s->description);
             return;
         }
         if (!advance(s, cluster_step(c))) return;
-        goal_attend(c);
+        goal_advance(c);
     }
     checks_compare(s->checks, c);
 }
@@ -117,7 +118,7 @@ static void judge(const struct simulator *s, struct run_result *out) {
         out->outcome = RUN_UNDECIDED;
         snprintf(out->reason, sizeof out->reason, "too many choices to record");
     } else {
-        out->outcome = RUN_HELD;
+        out->outcome = RUN_PASSED;
     }
 }
 
@@ -128,10 +129,10 @@ static void open_result(struct simulator *s, struct run_result *out) {
 
 static void run_phases(struct simulator *s, struct run_result *out) {
     struct cluster *c = s->cluster;
-    if (!c->is_calm && !run_faults(s)) return;
-    uint64_t calm_from = c->clock_us;
-    run_calm(s);
-    out->calm_us = c->clock_us - calm_from;
+    if (!c->is_liveness_phase && !run_faults(s)) return;
+    uint64_t liveness_from = c->clock_us;
+    run_liveness(s);
+    out->liveness_us = c->clock_us - liveness_from;
 }
 
 static void close_result(struct simulator *s, struct run_result *out) {

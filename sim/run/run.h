@@ -1,4 +1,4 @@
-/* run.h - one run from its beginning to its verdict: a fault phase, then a calm phase. */
+/* run.h - one run from its beginning to its verdict: a fault phase, then a liveness phase. */
 #ifndef RUN_H
 #define RUN_H
 
@@ -8,9 +8,9 @@
 #include "describe.h"
 
 enum run_outcome {
-    RUN_HELD,      /* Every check held, and the calm phase reached its goal. */
+    RUN_PASSED,    /* Every check held, and the liveness phase reached its goal. */
     RUN_VIOLATED,  /* A safety check found a violation. */
-    RUN_STALLED,   /* The calm phase did not reach its goal: the check progress. */
+    RUN_STALLED,   /* The liveness phase did not reach its goal: the check progress. */
     RUN_UNDECIDED, /* The memory of the checks is full, or the list of recorded choices. */
     RUN_DIVERGED   /* A replay asked for a choice other than the recorded one. */
 };
@@ -20,8 +20,8 @@ struct run_result {
     struct violation violation; /* RUN_VIOLATED, RUN_STALLED */
     char reason[80];            /* RUN_UNDECIDED, RUN_DIVERGED */
     uint64_t steps, events, digest;
-    uint64_t calm_us; /* The length of the calm phase, in virtual time. */
-    uint64_t counts[SOMETIMES_COUNT];
+    uint64_t liveness_us; /* The length of the liveness phase, in virtual time. */
+    uint64_t counts[COVERAGE_POINT_COUNT];
 };
 
 /* The fault phase also ends after this many events for each step that it was to have: otherwise
@@ -33,7 +33,7 @@ enum { RUN_FAULT_EVENTS = 100 };
  * are a storm of messages, which could run for hours before its virtual time is over. Correct nodes take up to 820
  * events (20,000 seeds of 1 to 9 nodes); nodes that stall until their time is over take 11,000
  * (mutant T03). */
-enum { RUN_CALM_EVENTS = 50000 };
+enum { RUN_LIVENESS_EVENTS = 50000 };
 
 /* The digests of a run after each event, to find the first event at which its repetition differs.
  * Only the first RUN_WATCH_MAX events of a run are kept. */
@@ -52,7 +52,7 @@ struct simulator {
     _Atomic uint64_t *heartbeat; /* Increases during a run; may be NULL. */
     struct run_watch *watch;     /* May be NULL. */
     struct cluster_place *place; /* Gets the last call of a node; may be NULL. */
-    /* The cluster at the end of a calm phase that is given up, otherwise empty; may be NULL. */
+    /* The cluster at the end of a liveness phase that is given up, otherwise empty; may be NULL. */
     struct description *description;
 };
 
@@ -64,7 +64,7 @@ void run_execute(struct simulator *s, const struct cluster_config *config, struc
                  struct run_result *out);
 
 /* Goes on to the end with a run that was stopped between two steps, or whose cluster and checks
- * were loaded from a checkpoint. The counts, and the length of the calm phase, begin there. */
+ * were loaded from a checkpoint. The counts, and the length of the liveness phase, begin there. */
 void run_resume(struct simulator *s, struct run_result *out);
 
 #endif

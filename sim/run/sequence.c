@@ -32,11 +32,11 @@ static bool has_quorum(const struct cluster *c, node_id id, node_set set) {
     return node_is_quorum(&m, set);
 }
 
-static bool takes_office(const struct sequence_scene *s) {
+static bool takes_office(const struct sequence_step *s) {
     return s->node != 0 && s->before->role != NODE_LEADER && s->after->role == NODE_LEADER;
 }
 
-static bool appends_members(const struct sequence_scene *s) {
+static bool appends_members(const struct sequence_step *s) {
     if (s->node == 0 || s->after->role != NODE_LEADER) return false;
     uint64_t from = s->cluster->effects.save_from;
     return from != 0 && s->cluster->processes[s->node].members_index >= from;
@@ -44,7 +44,7 @@ static bool appends_members(const struct sequence_scene *s) {
 
 /* ---- a stale leader is asked to read ---- */
 
-static bool leader_is_cut_off(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool leader_is_cut_off(struct sequence_cast *cast, const struct sequence_step *s) {
     const struct cluster *c = s->cluster;
     bool is_cut = s->action->type == ACTION_PARTITION || s->action->type == ACTION_CUT;
     node_id leader = is_cut ? cluster_leader(c, cluster_ids(c)) : 0;
@@ -57,18 +57,18 @@ static bool leader_is_cut_off(struct sequence_cast *cast, const struct sequence_
     return !has_quorum(c, leader, reached);
 }
 
-static bool other_takes_office(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool other_takes_office(struct sequence_cast *cast, const struct sequence_step *s) {
     if (!takes_office(s) || s->node == cast->first) return false;
     cast->second = s->node;
     cast->index = s->after->commit;
     return true;
 }
 
-static bool other_commits(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool other_commits(struct sequence_cast *cast, const struct sequence_step *s) {
     return s->node == cast->second && s->after->commit > cast->index;
 }
 
-static bool first_is_read(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool first_is_read(struct sequence_cast *cast, const struct sequence_step *s) {
     return s->action->type == ACTION_READ && s->node == cast->first;
 }
 
@@ -79,7 +79,7 @@ static bool first_leads_no_more(const struct sequence_cast *cast, const struct c
 /* ---- an old entry on a majority is overwritten (5.4.2) ---- */
 
 /* The last entry before the leader's own. */
-static bool leader_has_old_entry(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool leader_has_old_entry(struct sequence_cast *cast, const struct sequence_step *s) {
     if (!takes_office(s) || s->before->last <= s->after->commit) return false;
     *cast = (struct sequence_cast){.first = s->node,
                                    .office = s->after->term,
@@ -88,7 +88,7 @@ static bool leader_has_old_entry(struct sequence_cast *cast, const struct sequen
     return true;
 }
 
-static bool majority_has_entry(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool majority_has_entry(struct sequence_cast *cast, const struct sequence_step *s) {
     if (s->node == 0 || s->cluster->effects.save_from == 0) return false;
     cast->holders = 0;
     for (node_id id = 1; id <= cluster_count(s->cluster); id++)
@@ -96,11 +96,11 @@ static bool majority_has_entry(struct sequence_cast *cast, const struct sequence
     return has_quorum(s->cluster, cast->first, cast->holders);
 }
 
-static bool first_loses_office(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool first_loses_office(struct sequence_cast *cast, const struct sequence_step *s) {
     return !leads_in(s->cluster, cast->first, cast->office);
 }
 
-static bool holder_drops_entry(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool holder_drops_entry(struct sequence_cast *cast, const struct sequence_step *s) {
     uint64_t from = s->node != 0 ? s->cluster->effects.save_from : 0;
     return from != 0 && from <= cast->index && (cast->holders >> s->node & 1) &&
            !holds_entry(s->cluster, s->node, cast->index, cast->term);
@@ -112,7 +112,7 @@ static bool entry_is_committed(const struct sequence_cast *cast, const struct cl
 
 /* ---- two leaders change the members (D 4.1) ---- */
 
-static bool leader_appends_members(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool leader_appends_members(struct sequence_cast *cast, const struct sequence_step *s) {
     if (!appends_members(s)) return false;
     *cast = (struct sequence_cast){.first = s->node,
                                    .term = s->after->term,
@@ -120,12 +120,12 @@ static bool leader_appends_members(struct sequence_cast *cast, const struct sequ
     return true;
 }
 
-static bool other_appends_members(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool other_appends_members(struct sequence_cast *cast, const struct sequence_step *s) {
     return appends_members(s) && s->node != cast->first &&
            !holds_entry(s->cluster, s->node, cast->index, cast->term);
 }
 
-static bool first_drops_entry(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool first_drops_entry(struct sequence_cast *cast, const struct sequence_step *s) {
     return s->node == cast->first && !holds_entry(s->cluster, s->node, cast->index, cast->term);
 }
 
@@ -135,7 +135,7 @@ static bool first_has_no_entry(const struct sequence_cast *cast, const struct cl
 
 /* ---- a vote survives a crash (5.2) ---- */
 
-static bool node_votes(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool node_votes(struct sequence_cast *cast, const struct sequence_step *s) {
     if (s->node == 0 || s->after->vote == 0 || s->after->vote == s->node) return false;
     if (s->before->term == s->after->term && s->before->vote == s->after->vote) return false;
     *cast =
@@ -143,13 +143,13 @@ static bool node_votes(struct sequence_cast *cast, const struct sequence_scene *
     return true;
 }
 
-static bool first_restarts_with_vote(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool first_restarts_with_vote(struct sequence_cast *cast, const struct sequence_step *s) {
     const struct node_view *v = cluster_view(s->cluster, cast->first);
     return s->action->type == ACTION_RESTART && s->action->node == cast->first &&
            v->term == cast->term && v->vote == cast->second;
 }
 
-static bool other_candidate_asks(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool other_candidate_asks(struct sequence_cast *cast, const struct sequence_step *s) {
     node_id source = s->action->source;
     if (s->action->type != ACTION_DELIVER || s->node != cast->first || source == cast->second)
         return false;
@@ -163,19 +163,18 @@ static bool term_is_over(const struct sequence_cast *cast, const struct cluster 
 
 /* ---- an acknowledgement outlives a leadership (5.3) ---- */
 
-static bool leader_is_deposed(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool leader_is_deposed(struct sequence_cast *cast, const struct sequence_step *s) {
     if (s->node == 0 || s->before->role != NODE_LEADER || s->after->role == NODE_LEADER)
         return false;
     *cast = (struct sequence_cast){.first = s->node, .term = s->before->term};
     return true;
 }
 
-static bool first_takes_office(struct sequence_cast *cast, const struct sequence_scene *s) {
+static bool first_takes_office(struct sequence_cast *cast, const struct sequence_step *s) {
     return takes_office(s) && s->node == cast->first;
 }
 
-static bool old_acknowledgement_arrives(struct sequence_cast *cast,
-                                        const struct sequence_scene *s) {
+static bool old_acknowledgement_arrives(struct sequence_cast *cast, const struct sequence_step *s) {
     if (s->action->type != ACTION_DELIVER || s->node != cast->first) return false;
     const struct promise *promise = &s->packet->promise;
     return s->packet->has_promise && promise->type == PROMISE_APPEND && promise->term == cast->term;
@@ -226,7 +225,7 @@ uint32_t sequence_length(const struct sequence *sequence) {
 /* ---- the observer ---- */
 
 /* While only the first situation has come, a later one of its kind takes its place. */
-static void follow_sequence(struct sequence_watch *w, uint32_t i, const struct sequence_scene *s) {
+static void follow_sequence(struct sequence_watch *w, uint32_t i, const struct sequence_step *s) {
     const struct sequence *sequence = &sequence_table[i];
     struct sequence_cast *cast = &w->casts[i], fresh;
     uint32_t *reached = &w->reached[i];
@@ -251,7 +250,7 @@ static node_id find_step(const struct performed *p) {
 
 static void observe_action(struct observer *self, const struct cluster *c,
                            const struct performed *p) {
-    struct sequence_scene s = {
+    struct sequence_step s = {
         .cluster = c, .action = p->action, .packet = p->packet, .node = find_step(p)};
     if (s.node != 0 && c->processes[s.node].has_breached) return;
     if (s.node != 0) {

@@ -1,5 +1,5 @@
 /* sequence.h - situations that should come one after the other in some runs, as in the stories of
- * figure 8 or of a stale read. A counter of sometimes.h tells only that each of them came.
+ * figure 8 or of a stale read. A counter of coverage_point.h tells only that each of them came.
  *
  * They are recognized by an observer of the cluster. A campaign attaches it only when it is asked
  * to, since other runs are to cost nothing more. */
@@ -19,7 +19,7 @@ struct sequence_cast {
 };
 
 /* The effects of an action. */
-struct sequence_scene {
+struct sequence_step {
     const struct cluster *cluster;
     const struct action *action;
     const struct packet *packet;            /* NULL: the action is about no packet. */
@@ -33,7 +33,7 @@ struct sequence {
     bool (*is_lost)(const struct sequence_cast *, const struct cluster *);
     struct {
         const char *text; /* NULL: the sequence has no such situation. */
-        bool (*comes)(struct sequence_cast *, const struct sequence_scene *);
+        bool (*comes)(struct sequence_cast *, const struct sequence_step *);
     } situations[SEQUENCE_LENGTH_MAX];
 };
 extern const struct sequence sequence_table[SEQUENCE_COUNT];

@@ -105,7 +105,7 @@ static bool has_content(const struct question *q, const struct scenario_item *it
     }
     if (item->name == 0) return true;
     bool is_it = entry.type == NODE_COMMAND &&
-                 ledger_has_name(&q->player->ledger, s, entry.command, item->name);
+                 client_history_has_name(&q->player->history, s, entry.command, item->name);
     if (!is_it) SAY(q, "; entry %llu is not %s", (ull)item->index, scenario_text(s, item->name));
     return is_it;
 }
@@ -176,7 +176,7 @@ static bool is_progress(const struct question *q) {
 
 static bool has_applied(const struct question *q) {
     const struct scenario *s = q->player->scenario;
-    const struct ledger *l = &q->player->ledger;
+    const struct client_history *l = &q->player->history;
     const struct scenario_item *items = scenario_items(s, q->statement);
     uint32_t count = 0;
     bool is_same = true;
@@ -195,8 +195,8 @@ static bool has_applied(const struct question *q) {
 
 static bool has_become(const struct question *q) {
     const char *name = scenario_text(q->player->scenario, q->statement->name);
-    const struct ledger_command *command =
-        ledger_command(&q->player->ledger, q->player->scenario, q->statement->name);
+    const struct client_history_command *command =
+        client_history_command(&q->player->history, q->player->scenario, q->statement->name);
     if (command == NULL) {
         SAY(q, "%s was not proposed", name);
         return false;
@@ -214,7 +214,7 @@ static bool has_become(const struct question *q) {
 }
 
 static bool is_request_refused(const struct question *q) {
-    const struct ledger *l = &q->player->ledger;
+    const struct client_history *l = &q->player->history;
     bool is_refused =
         q->statement->form == FORM_REFUSED_CHANGE ? l->is_change_refused : l->is_transfer_refused;
     SAY(q, "the last request was %s", is_refused ? "refused" : "accepted");
@@ -222,7 +222,7 @@ static bool is_request_refused(const struct question *q) {
 }
 
 /* The name of the last command that had been executed up to that index; 0: none. */
-static text_id value_at(const struct ledger *l, uint64_t index) {
+static text_id value_at(const struct client_history *l, uint64_t index) {
     text_id value = 0;
     for (uint32_t i = 0; i < l->executed_count && l->executed[i].index <= index; i++)
         value = l->executed[i].name;
@@ -231,17 +231,18 @@ static text_id value_at(const struct ledger *l, uint64_t index) {
 
 static bool has_read(const struct question *q) {
     const struct scenario *s = q->player->scenario;
-    const struct ledger_read *read = ledger_find_read(&q->player->ledger, s, q->statement->value);
+    const struct client_history_read *read =
+        client_history_find_read(&q->player->history, s, q->statement->value);
     if (read == NULL) {
         SAY(q, "the read was not requested");
         return false;
     }
-    if (read->state != LEDGER_READ_SERVED) {
-        bool is_pending = read->state == LEDGER_READ_PENDING;
+    if (read->state != CLIENT_HISTORY_READ_SERVED) {
+        bool is_pending = read->state == CLIENT_HISTORY_READ_PENDING;
         SAY(q, "the read is %s", is_pending ? "pending" : "refused");
         return q->statement->form == (is_pending ? FORM_READ_PENDING : FORM_READ_REFUSED);
     }
-    text_id value = value_at(&q->player->ledger, read->index);
+    text_id value = value_at(&q->player->history, read->index);
     SAY(q, "the read was served at index %llu and gave %s", (ull)read->index,
         value == 0 ? "nothing" : scenario_text(s, value));
     if (value == 0) return q->statement->form == FORM_READ_NOTHING;
@@ -264,9 +265,10 @@ static bool is_reply(const struct question *q) {
     bool is_read = s->form == FORM_REPLY_READ;
     char quoted[REPLICA_REPLY_SIZE];
     const char *expected = scenario_text(p->scenario, is_read ? s->name : s->value);
-    uint64_t operation = ledger_operation(&p->ledger, p->scenario, s->name);
+    uint64_t operation = client_history_operation(&p->history, p->scenario, s->name);
     if (is_read) {
-        const struct ledger_read *read = ledger_find_read(&p->ledger, p->scenario, s->value);
+        const struct client_history_read *read =
+            client_history_find_read(&p->history, p->scenario, s->value);
         operation = read == NULL ? 0 : read->handle;
     }
     if (!checks_reply(p->simulator->checks, operation, quoted, sizeof quoted)) {
@@ -323,7 +325,7 @@ static bool is_alive(const struct question *q) {
 }
 
 static bool has_lost_disk(const struct question *q) {
-    bool is_lost = q->player->ledger.lost_disks >> q->node & 1;
+    bool is_lost = q->player->history.lost_disks >> q->node & 1;
     SAY(q, "%s leader has reported that of n%u", is_lost ? "a" : "no", q->node);
     return is_lost;
 }

@@ -95,11 +95,11 @@ static void add_syncs(struct list *l) {
 }
 
 /* The last entry, which may not be committed yet, is what matters most. */
-static void add_damage(struct list *l, node_id id) {
+static void add_corruption(struct list *l, node_id id) {
     const struct disk *disk = &l->cluster->disks[id];
     if (l->cluster->config.disk != DISK_RECORDS) return;
     if (disk->entry_count == 0 || !(l->cluster->impl->supports & NODE_HAS_RECOVERY)) return;
-    add_one(l, (struct statement){.form = FORM_DAMAGE, .node = id, .count = disk_last(disk)});
+    add_one(l, (struct statement){.form = FORM_CORRUPT, .node = id, .count = disk_last(disk)});
 }
 
 /* Each number of pending writes may survive. */
@@ -108,8 +108,8 @@ static void add_crashes(struct list *l) {
         if (!is_up(l, id)) {
             if (l->cluster->impl->supports & NODE_HAS_STORE) add_node(l, FORM_STORE, id);
             if (l->cluster->impl->supports & NODE_HAS_BUILDS) add_node(l, FORM_UPGRADE, id);
-            if (!(l->cluster->ruined >> id & 1)) add_node(l, FORM_RESTART, id);
-            add_damage(l, id);
+            if (!(l->cluster->unrecoverable >> id & 1)) add_node(l, FORM_RESTART, id);
+            add_corruption(l, id);
             continue;
         }
         if (l->cluster->impl->supports & NODE_SURVIVES_TEARS)
@@ -162,7 +162,7 @@ static void add_links(struct list *l) {
 
 /* Whether the run knows that name, of a command, a session or a read. */
 static bool is_taken(const struct player *p, const char *name) {
-    const struct ledger *l = &p->ledger;
+    const struct client_history *l = &p->history;
     for (uint32_t i = 0; i < l->command_count; i++)
         if (strcmp(scenario_text(p->scenario, l->commands[i].name), name) == 0) return true;
     for (uint32_t i = 0; i < l->session_count; i++)
@@ -184,12 +184,12 @@ __attribute__((format(printf, 2, 0))) static text_id new_name(struct list *l, co
 
 /* Commands alone, and in each session that is open. */
 static void add_proposals(struct list *l, node_id id) {
-    const struct ledger *ledger = &l->player->ledger;
+    const struct client_history *history = &l->player->history;
     text_id name = new_name(l, "\"x=%u\"");
     add_one(l, (struct statement){.form = FORM_PROPOSE, .node = id, .name = name});
-    for (uint32_t i = 0; i < ledger->session_count; i++) {
-        if (ledger->sessions[i].index == 0) continue;
-        const char *session = scenario_text(l->player->scenario, ledger->sessions[i].name);
+    for (uint32_t i = 0; i < history->session_count; i++) {
+        if (history->sessions[i].index == 0) continue;
+        const char *session = scenario_text(l->player->scenario, history->sessions[i].name);
         char copy[200]; /* The text may move when another one is added. */
         int length = snprintf(copy, sizeof copy, "%s", session);
         if ((size_t)length >= sizeof copy) continue;

@@ -11,7 +11,7 @@
 
 /* Adds the statements to `out`: first those that move the cluster on, then faults, then requests.
  * A new command, session or read gets a name that the run has not used. `out` may be the scenario
- * that is played. Nothing is added once the run has ended, or the calm phase has begun. */
+ * that is played. Nothing is added once the run has ended, or the liveness phase has begun. */
 void enabled_list(const struct player *p, struct scenario *out);
 
 #endif

@@ -94,20 +94,20 @@ static bool matters(const struct action *a) {
     return a->type != ACTION_PAUSE && a->type != ACTION_RESUME;
 }
 
-/* The actions at the beginning of the calm phase show which nodes are outside the core: each of
- * them is cut off, and then some get a link back, or all links and a disk that hangs. */
-static void note_calm(struct recorder *r, const struct cluster *c, const struct action *a) {
-    if (a->type == ACTION_CALM) {
-        r->calm_from = r->scenario->statement_count;
-        r->calm.is_steady = c->goal.has_stay;
-        r->calm.target = c->goal.target;
+/* The actions at the beginning of the liveness phase show which nodes are outside the live quorum:
+ * each of them is cut off, and then some get a link back, or all links and a disk that hangs. */
+static void note_liveness(struct recorder *r, const struct cluster *c, const struct action *a) {
+    if (a->type == ACTION_END_FAULTS) {
+        r->liveness_from = r->scenario->statement_count;
+        r->liveness.is_steady = c->goal.has_stay;
+        r->liveness.target = c->goal.target;
     }
-    if (r->calm_from == 0) return;
+    if (r->liveness_from == 0) return;
     if (a->type == ACTION_JOIN) {
-        r->calm.places[a->source] = CALM_LINKED;
-        r->calm.links[a->source] = a->node;
+        r->liveness.places[a->source] = OUTSIDE_LINKED;
+        r->liveness.links[a->source] = a->node;
     }
-    if (a->type == ACTION_HANG) r->calm.places[a->node] = CALM_HUNG;
+    if (a->type == ACTION_HANG) r->liveness.places[a->node] = OUTSIDE_HUNG;
 }
 
 /* A session goes by the operation that has opened it, not by the index where that entry happened to
@@ -115,9 +115,9 @@ static void note_calm(struct recorder *r, const struct cluster *c, const struct 
 static void name_session(struct recorder *r, const struct action *a, struct statement *s) {
     char name[40];
     struct text t = text_begin(name, sizeof name);
-    for (uint32_t i = 0; i < r->ledger.opened_count; i++) {
-        uint64_t operation = r->ledger.opened[i].operation;
-        if (r->ledger.opened[i].index != a->u.request.session) continue;
+    for (uint32_t i = 0; i < r->history.opened_count; i++) {
+        uint64_t operation = r->history.opened[i].operation;
+        if (r->history.opened[i].index != a->u.request.session) continue;
         text_add(&t, "c%u.%llu", client_of(operation), (ull)number_of(operation));
         s->value = scenario_add_text(r->scenario, name, t.length);
         return;
@@ -128,9 +128,9 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     struct recorder *r = (struct recorder *)self;
     char line[ACTION_TEXT_MAX];
     struct scenario_error error;
-    ledger_observe(&r->ledger, c);
+    client_history_observe(&r->history, c);
     if (!matters(p->action)) return;
-    note_calm(r, c, p->action);
+    note_liveness(r, c, p->action);
     enum action_type type = p->action->type;
     bool may_check = type == ACTION_UPGRADE; /* Check-quorum reads clocks. */
     if (action_table[type].operand == OPERAND_UNTIL || may_check || c->impl->is_strict ||
@@ -153,7 +153,7 @@ void recorder_begin(struct recorder *r, struct scenario *out, const char *title,
                            .scenario = out,
                            .config = *config,
                            .needs_times = config->lease_us > 0 || config->check_quorum != 0};
-    ledger_begin(&r->ledger);
+    client_history_begin(&r->history);
     scenario_begin(out);
     add_line(out, "title \"%s\"", title);
     add_line(out, "cluster %u", config->nodes);
@@ -242,8 +242,8 @@ static void move_to_head(struct scenario *s, size_t first) {
     }
 }
 
-/* In the calm phase time passes by itself, and clients are as busy as before. */
-static void add_calm_settings(struct scenario *s, const struct cluster_config *config) {
+/* In the liveness phase time passes by itself, and clients are as busy as before. */
+static void add_liveness_settings(struct scenario *s, const struct cluster_config *config) {
     enum { TWO_THIRDS_US = 2000000 / 3 }; /* As in setup.c. */
     static const char *const names[] = {"latency", "sync-time",     "compact-after",
                                         "retry",   "liveness-load", "wall-jump"};
@@ -255,32 +255,32 @@ static void add_calm_settings(struct scenario *s, const struct cluster_config *c
     move_to_head(s, first);
 }
 
-/* The goals of the calm phase are judged only in one. Its actions are left out, unless the caller
+/* The goals of the liveness phase are judged only in one. Its actions are left out, unless the caller
  * wants them: the phase itself runs again. */
-static void end_with_calm(struct recorder *r, const struct cluster *c) {
+static void end_with_liveness(struct recorder *r, const struct cluster *c) {
     struct scenario *s = r->scenario;
-    if (!r->keeps_calm) s->statement_count = r->calm_from;
-    for (node_set rest = cluster_ids(c) & ~c->core; rest != 0; rest &= rest - 1) {
+    if (!r->keeps_liveness) s->statement_count = r->liveness_from;
+    for (node_set rest = cluster_ids(c) & ~c->live_quorum; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
-        enum calm_place place = r->calm.places[id];
-        if (place == CALM_LINKED) add_line(s, "outside n%u link n%u", id, r->calm.links[id]);
-        else add_line(s, place == CALM_HUNG ? "outside n%u hung" : "outside n%u", id);
+        enum outside_place place = r->liveness.places[id];
+        if (place == OUTSIDE_LINKED) add_line(s, "outside n%u link n%u", id, r->liveness.links[id]);
+        else add_line(s, place == OUTSIDE_HUNG ? "outside n%u hung" : "outside n%u", id);
     }
-    add_line(s, r->calm.is_steady ? "liveness steady" : "liveness");
-    if (r->calm.target != 0) s->statements[s->statement_count - 1].node = r->calm.target;
+    add_line(s, r->liveness.is_steady ? "liveness steady" : "liveness");
+    if (r->liveness.target != 0) s->statements[s->statement_count - 1].node = r->liveness.target;
     if (c->goal.is_idle) r->config.client_us = 0;
-    add_calm_settings(s, &r->config);
+    add_liveness_settings(s, &r->config);
 }
 
 /* The checks `contract` and `transfer` also apply apart from the goals of that phase. */
 static bool is_goal(const struct cluster *c, int check) {
     if (check == CHECK_CONTRACT) return replies_cause_stall(c);
-    if (check == CHECK_TRANSFER) return c->goal.stage == GOAL_HANDOVER;
+    if (check == CHECK_TRANSFER) return c->goal.stage == GOAL_TRANSFER;
     return check == CHECK_STABILITY || check == CHECK_PROGRESS || check == CHECK_READ_COMPLETION;
 }
 
-/* The dice of a node of this program decide nothing but the commands for its state machine. */
-static void drop_dice(struct scenario *s) {
+/* The node seed of a built-in node decides nothing but the commands for its state machine. */
+static void drop_node_seed(struct scenario *s) {
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *set = &s->statements[i];
         if (set->form != FORM_SET || strcmp(scenario_text(s, set->name), "node-seed") != 0)
@@ -291,7 +291,7 @@ static void drop_dice(struct scenario *s) {
     }
 }
 
-static bool needs_dice(const struct cluster *c, int check) {
+static bool needs_node_seed(const struct cluster *c, int check) {
     bool is_of_machine = check >= 0 && (CHECK_OF_MACHINES >> check & 1) != 0;
     return c->impl->is_strict || node_has_machine(c->impl) || is_of_machine;
 }
@@ -304,9 +304,9 @@ static void add_host_settings(struct recorder *r, const struct cluster *c) {
 }
 
 void recorder_end(struct recorder *r, const struct cluster *c, int check) {
-    if (is_goal(c, check) && r->calm_from > 0) end_with_calm(r, c);
+    if (is_goal(c, check) && r->liveness_from > 0) end_with_liveness(r, c);
     else add_host_settings(r, c);
-    if (!needs_dice(c, check)) drop_dice(r->scenario);
+    if (!needs_node_seed(c, check)) drop_node_seed(r->scenario);
     if (!r->needs_times) drop_times(r->scenario);
     add_line(r->scenario, "%s", "");
     if (check >= 0) {

@@ -4,8 +4,8 @@
 #ifndef EXPORT_H
 #define EXPORT_H
 
-#include "calm_script.h"
-#include "ledger.h"
+#include "client_history.h"
+#include "liveness_script.h"
 #include "scenario.h"
 
 struct recorder {
@@ -14,11 +14,11 @@ struct recorder {
     struct cluster_config config;
     bool needs_times; /* A clock matters: for leases and loyalty, for a disk that hangs, and maybe
                            * for any node from a library, which may read it as it likes. */
-    size_t calm_from; /* The statement with which the calm phase began; 0: it did not. */
-    bool keeps_calm;  /* Set by the caller: a run that misses a goal keeps the actions of its
-                           * calm phase, and another calm phase follows. */
-    struct ledger ledger;    /* Tells which operation has opened a session. */
-    struct calm_script calm; /* The choices about the calm phase. */
+    size_t liveness_from; /* The statement with which the liveness phase began; 0: it did not. */
+    bool keeps_liveness;  /* Set by the caller: a run that misses a goal keeps the actions of its
+                           * liveness phase, and another liveness phase follows. */
+    struct client_history history;   /* Tells which operation has opened a session. */
+    struct liveness_script liveness; /* The choices about the liveness phase. */
 };
 
 /* Begins with the head. The recorder then observes the cluster, from its reset on. `title` and

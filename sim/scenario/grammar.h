@@ -136,21 +136,21 @@ enum form_kind {
          "make all that a crashed node had applied durable in its state machine",                  \
          .capability = NODE_HAS_STORE)                                                             \
     FORM(WIPE, DOES(WIPE), "wipe NODE", "wipe n1", "erase the disk of a crashed node")             \
-    FORM(DAMAGE_VOTE, DOES(DAMAGE), "corrupt NODE vote", "corrupt n1 vote",                        \
+    FORM(CORRUPT_VOTE, DOES(CORRUPT), "corrupt NODE vote", "corrupt n1 vote",                      \
          "corrupt the term and vote of a crashed node, which never starts again",                  \
          .released = "damage NODE vote")                                                           \
-    FORM(DAMAGE, DOES(DAMAGE), "corrupt NODE entry COUNT", "corrupt n1 entry 3",                   \
+    FORM(CORRUPT, DOES(CORRUPT), "corrupt NODE entry COUNT", "corrupt n1 entry 3",                 \
          "corrupt this entry, or the snapshot that covers it; later entries are lost too",         \
          .capability = NODE_HAS_RECOVERY, .released = "damage NODE entry COUNT")                   \
-    FORM(DAMAGE_SECTOR, DOES(DAMAGE), "corrupt NODE sector NTH [bit COUNT]",                       \
+    FORM(CORRUPT_SECTOR, DOES(CORRUPT), "corrupt NODE sector NTH [bit COUNT]",                     \
          "corrupt n1 sector 3",                                                                    \
          "make a sector of a crashed node's files unreadable, or flip one bit",                    \
          .released = "damage NODE sector NTH [bit COUNT]")                                         \
-    FORM(DAMAGE_PLACE, DOES(DAMAGE), "corrupt NODE sector NTH gets COUNT",                         \
+    FORM(CORRUPT_PLACE, DOES(CORRUPT), "corrupt NODE sector NTH gets COUNT",                       \
          "corrupt n1 sector 3 gets 5",                                                             \
          "misdirect a write: the sector gets the contents of the other sector",                    \
          .released = "damage NODE sector NTH gets COUNT")                                          \
-    FORM(DAMAGE_FOREIGN, DOES(DAMAGE), "corrupt NODE sector NTH foreign",                          \
+    FORM(CORRUPT_FOREIGN, DOES(CORRUPT), "corrupt NODE sector NTH foreign",                        \
          "corrupt n1 sector 3 foreign",                                                            \
          "put the node's last record there, as another Raft group wrote it in an earlier term",    \
          .capability = NODE_HAS_FORMAT, .released = "damage NODE sector NTH foreign")              \
@@ -219,7 +219,7 @@ enum form_kind {
          "move only its wall clock forward")                                                       \
     FORM(WALL_BACK, DOES(WALL), "clock NODE wall back TIME", "clock n1 wall back 900ms",           \
          "move only its wall clock back")                                                          \
-    FORM(END_FAULTS, DOES(CALM), "end faults", "end faults",                                       \
+    FORM(END_FAULTS, DOES(END_FAULTS), "end faults", "end faults",                                 \
          "restore links and disks, resume paused nodes, cancel planned crashes")                   \
     FORM(RUN, ACTION, "run TIME", "run 2s", "run the cluster for this time")                       \
     FORM(OUTSIDE_LINKED, ACTION, "outside NODE link SOURCE", "outside n1 link n2",                 \
@@ -228,7 +228,7 @@ enum form_kind {
          "in the liveness phase, the node's disk hangs forever")                                   \
     FORM(OUTSIDE, ACTION, "outside NODE", "outside n1",                                            \
          "in the liveness phase, the node is isolated")                                            \
-    FORM(CALM, ACTION, "liveness [quorum SET] [STEADY] [transfer NODE] [within TIME]",             \
+    FORM(LIVENESS, ACTION, "liveness [quorum SET] [STEADY] [transfer NODE] [within TIME]",         \
          "liveness steady within 20s",                                                             \
          "run the liveness phase: the live quorum must converge; with `steady` it must keep its "  \
          "leader, and with `transfer` transfer leadership",                                        \

@@ -51,7 +51,7 @@ static void narrate(struct observer *self, const struct cluster *c, const struct
     struct narrator *n = (struct narrator *)self;
     if (n->player->result->statement != n->statement) write_comment(n);
     n->statement = n->player->result->statement;
-    if (c->is_calm) return; /* The statement `calm` says it all. */
+    if (c->is_liveness_phase) return; /* The statement `liveness` says it all. */
     const char *lost = performed_text_start_loss(c, p->action);
     if (lost[0] != '\0') TELL(n, "n%u loses %s", p->action->node, lost);
     for (const struct fact *fact = p->facts; fact < p->facts + p->fact_count; fact++) {

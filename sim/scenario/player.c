@@ -1,4 +1,5 @@
-/* player.c - performs single actions and events, and passes each step to the checks and the ledger. */
+/* player.c - performs single actions and events, and passes each step to the checks and the client
+ * history. */
 #include "player.h"
 
 #include <ctype.h>
@@ -12,7 +13,7 @@
 
 void player_begin(struct player *p, struct simulator *simulator, const struct scenario *scenario,
                   const struct play_options *options, struct play_result *out) {
-    *out = (struct play_result){.outcome = PLAY_HELD};
+    *out = (struct play_result){.outcome = PLAY_PASSED};
     p->simulator = simulator;
     p->scenario = scenario;
     p->options = options;
@@ -30,8 +31,8 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->stopped = p->doomed = 0;
     memset(p->held, 0, sizeof p->held);
     p->next = p->deferred_at = 0;
-    ledger_begin(&p->ledger);
-    calm_script_begin(&p->calm, simulator->cluster);
+    client_history_begin(&p->history);
+    liveness_script_begin(&p->liveness, simulator->cluster);
 }
 
 /* ---- names ---- */
@@ -59,7 +60,7 @@ void player_name(struct player *p, uint64_t operation, text_id name) {
     const char *from = scenario_text(p->scenario, name);
     int length = (int)strlen(from);
     bool is_quoted = from[0] == '"';
-    if (length == 0 || ledger_recorded(from) != 0) return;
+    if (length == 0 || client_history_recorded(from) != 0) return;
     int digits = length -= 2 * is_quoted;
     from += is_quoted;
     while (digits > 0 && isdigit((unsigned char)from[digits - 1])) digits--;
@@ -74,7 +75,7 @@ void player_name(struct player *p, uint64_t operation, text_id name) {
 void player_observe(struct player *p) {
     const struct cluster *c = p->simulator->cluster;
     checks_observe(p->simulator->checks, c, &c->record);
-    ledger_observe(&p->ledger, c);
+    client_history_observe(&p->history, c);
     if (p->simulator->heartbeat != NULL)
         atomic_fetch_add_explicit(p->simulator->heartbeat, 1, memory_order_relaxed);
     uint64_t events_max = p->options->events_max == 0 ? PLAY_EVENTS_MAX : p->options->events_max;
@@ -91,7 +92,7 @@ static bool perform(struct player *p, struct action *a) {
     a->at_us = c->clock_us;
     bool is_possible = cluster_perform(c, a);
     if (!is_possible) p->result->broken = broken_before;
-    if (is_possible) ledger_note_request(&p->ledger, c, a);
+    if (is_possible) client_history_note_request(&p->history, c, a);
     player_observe(p);
     return is_possible;
 }

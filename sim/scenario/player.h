@@ -9,15 +9,15 @@
 #ifndef PLAYER_H
 #define PLAYER_H
 
-#include "calm_script.h"
+#include "client_history.h"
 #include "guarantee.h"
-#include "ledger.h"
+#include "liveness_script.h"
 #include "run.h"
 #include "scenario.h"
 #include "setup.h"
 
 enum play_outcome {
-    PLAY_HELD,       /* All expectations were met. */
+    PLAY_PASSED,     /* All expectations were met. */
     PLAY_UNMET,      /* An expectation was not met. */
     PLAY_IMPOSSIBLE, /* A statement was not enabled in that state. */
     PLAY_VIOLATED,   /* A check found a violation that the scenario does not expect. */
@@ -70,15 +70,15 @@ struct player {
     uint32_t
         written_us; /* The election timeout for which the times of the scenario were written. */
     struct choices choices;
-    struct ledger ledger;
+    struct client_history history;
     struct play_result *result;
-    struct calm_script calm;
+    struct liveness_script liveness;
     size_t deferred_at; /* The last statement that began without a deferred violation. */
     size_t next;        /* The statement that comes next. */
     guarantee_set enforced;
     bool is_reproducer;
     bool has_ended;   /* By a check, or by the number of events. */
-    node_set stopped; /* By `stop`: the calm phase leaves them down. */
+    node_set stopped; /* By `stop`: the liveness phase leaves them down. */
     node_set doomed;  /* They crash in the first step that gets there, and stay down. */
     /* By source and target: `settle` leaves the packets up to this `order` (network.h) in flight. */
     uint64_t held[NODE_MAX + 1][NODE_MAX + 1];
@@ -98,7 +98,7 @@ uint64_t player_us(const struct player *p, uint64_t us);
  * equal texts ("put a 1 #2"). A recorded operation, such as c1.3, already has a text. */
 void player_name(struct player *p, uint64_t operation, text_id name);
 
-/* Passes the last step of the cluster to the checks and the ledger, and updates `has_ended`. */
+/* Passes the last step of the cluster to the checks and the client history, and updates `has_ended`. */
 void player_observe(struct player *p);
 /* Performs the action now. Returns false if it is not enabled. */
 bool player_act(struct player *p, struct action *a);

@@ -51,19 +51,19 @@ static const char *check_timer(const struct player *p, enum form form, node_id i
     return is_heartbeat ? "it leads, and has no election timer" : NULL;
 }
 
-static void set_damage(const struct statement *s, struct action *a) {
+static void set_corruption(const struct statement *s, struct action *a) {
     a->nth = s->nth;
-    if (s->form == FORM_DAMAGE) a->u.index = s->count;
-    if (s->form == FORM_DAMAGE_SECTOR) a->u.sector.bit = (uint32_t)s->count;
-    if (s->form == FORM_DAMAGE_PLACE) a->u.sector.from = (uint32_t)s->count;
-    if (s->form == FORM_DAMAGE_FOREIGN) a->u.sector.is_foreign = true;
+    if (s->form == FORM_CORRUPT) a->u.index = s->count;
+    if (s->form == FORM_CORRUPT_SECTOR) a->u.sector.bit = (uint32_t)s->count;
+    if (s->form == FORM_CORRUPT_PLACE) a->u.sector.from = (uint32_t)s->count;
+    if (s->form == FORM_CORRUPT_FOREIGN) a->u.sector.is_foreign = true;
 }
 
 static const char *set_request(struct player *p, const struct statement *s, struct action *a) {
-    if (s->form == FORM_PROPOSE) return ledger_propose(&p->ledger, p->scenario, s, a);
-    if (s->form == FORM_OPEN) return ledger_open(&p->ledger, p->scenario, s, a);
-    if (s->form == FORM_READ) return ledger_read(&p->ledger, p->scenario, s, a);
-    return ledger_read_again(&p->ledger, p->scenario, s, a);
+    if (s->form == FORM_PROPOSE) return client_history_propose(&p->history, p->scenario, s, a);
+    if (s->form == FORM_OPEN) return client_history_open(&p->history, p->scenario, s, a);
+    if (s->form == FORM_READ) return client_history_read(&p->history, p->scenario, s, a);
+    return client_history_read_again(&p->history, p->scenario, s, a);
 }
 
 /* Returns NULL, or why the state does not allow the action. */
@@ -111,7 +111,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
                                               .is_short = s->has_option};
         return NULL;
     case OPERAND_LINKS: set_links(p, s, a); return NULL;
-    case OPERAND_CORRUPTION: set_damage(s, a); return NULL;
+    case OPERAND_CORRUPTION: set_corruption(s, a); return NULL;
     case OPERAND_TEAR:
         a->nth = s->nth;
         a->u.tear.sector = s->count < UINT32_MAX ? (uint32_t)s->count : UINT32_MAX;
@@ -169,10 +169,10 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (a.type == ACTION_WALL) return "the wall clock would be off by more than 50 years";
     if (s->form == FORM_CONTINUE) return "the node has nothing more to do";
     if (s->form == FORM_SNAPSHOT_BEGIN) return "it has applied nothing since its last snapshot";
-    if (p->simulator->cluster->ruined >> a.node & 1)
+    if (p->simulator->cluster->unrecoverable >> a.node & 1)
         return "its term and vote are permanently lost";
     bool is_alive = p->simulator->cluster->processes[a.node].is_alive;
-    if (a.type == ACTION_DAMAGE && !is_alive) return "its disk has no such entry or sector";
+    if (a.type == ACTION_CORRUPT && !is_alive) return "its disk has no such entry or sector";
     if (a.type == ACTION_TEAR_FILE && is_alive)
         return "it needs a node with files, and a crash has at most 32 tears";
     if (a.type == ACTION_FAIL_WRITE || a.type == ACTION_FAIL_SYNC)
@@ -311,16 +311,16 @@ static const char *do_member(struct player *p, const struct statement *s) {
     return NULL;
 }
 
-/* ---- the calm phase, before it begins ---- */
+/* ---- the liveness phase, before it begins ---- */
 
 static const char *place_outside(struct player *p, const struct statement *s) {
     node_id id = player_node(p, s->node);
     if (id == 0) return no_leader;
-    p->calm.outside |= node_bit(id);
-    p->calm.links[id] = player_node(p, s->source);
-    p->calm.places[id] = s->form == FORM_OUTSIDE_LINKED ? CALM_LINKED
-                         : s->form == FORM_OUTSIDE_HUNG ? CALM_HUNG
-                                                        : CALM_CUT_OFF;
+    p->liveness.outside |= node_bit(id);
+    p->liveness.links[id] = player_node(p, s->source);
+    p->liveness.places[id] = s->form == FORM_OUTSIDE_LINKED ? OUTSIDE_LINKED
+                             : s->form == FORM_OUTSIDE_HUNG ? OUTSIDE_HUNG
+                                                            : OUTSIDE_CUT_OFF;
     return NULL;
 }
 

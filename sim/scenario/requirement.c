@@ -77,7 +77,7 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     if (s->form == FORM_FAIL_WRITE || s->form == FORM_FAIL_SYNC || s->form == FORM_TEAR_KILL)
         return "the files of host.h";
     bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
-                       s->form == FORM_DAMAGE_SECTOR || s->form == FORM_DAMAGE_PLACE;
+                       s->form == FORM_CORRUPT_SECTOR || s->form == FORM_CORRUPT_PLACE;
     if (is_of_files && !(impl->supports & NODE_HAS_FORMAT)) return "files";
     if (s->form == FORM_START && (impl->supports & NODE_LOGS_FIRST_MEMBERS))
         return "a log that does not begin with a configuration";

@@ -87,7 +87,7 @@ struct scenario {
     char *text; /* Texts, each with a 0 at its end; the first one is empty. */
     size_t text_size, text_capacity;
     bool has_failed;            /* There was no memory for an addition, which was left out. */
-    bool has_released_spelling; /* The printer writes `damage` for `corrupt`, and so on. */
+    bool has_released_spelling; /* The printer writes `corruption` for `corrupt`, and so on. */
 };
 
 /* A scenario without lines. */

@@ -147,7 +147,7 @@ struct parser {
     struct scenario *scenario;
     struct settings settings; /* Those so far. */
     node_set started;         /* Nodes with a line `start`. */
-    bool has_cluster, has_action, has_calm;
+    bool has_cluster, has_action, has_liveness;
     enum form end; /* `expect violation` or `expect death`, which ends the scenario. */
 };
 
@@ -368,7 +368,7 @@ static bool check_line(struct parser *p, const struct statement *s) {
     if (p->end != FORM_NONE)
         return reader_complain(r, r->line, "nothing follows 'expect %s'",
                                p->end == FORM_DEATH ? "death" : "violation");
-    if (p->has_calm && s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_REFUTE)
+    if (p->has_liveness && s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_REFUTE)
         return reader_complain(r, r->line, "only expectations may follow 'liveness'");
     if (is_head && p->has_action)
         return reader_complain(r, r->line, "this statement must come before all actions");
@@ -378,7 +378,7 @@ static bool check_line(struct parser *p, const struct statement *s) {
         return reader_complain(r, r->line, "this statement needs 'mode manual'");
     p->has_action = p->has_action || !is_head;
     if (s->form == FORM_VIOLATION || s->form == FORM_DEATH) p->end = s->form;
-    p->has_calm = p->has_calm || s->form == FORM_CALM;
+    p->has_liveness = p->has_liveness || s->form == FORM_LIVENESS;
     return is_head ? check_head(p, s) : check_names(p, s);
 }
 

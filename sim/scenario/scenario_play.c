@@ -27,18 +27,18 @@ static bool run_until(struct player *p, const struct statement *s, uint64_t unti
     return condition_holds(p, s, NULL);
 }
 
-/* ---- the calm phase ---- */
+/* ---- the liveness phase ---- */
 
-/* The ledger follows the calm phase, which run_resume() drives. */
-struct calm_observer {
+/* The client history follows the liveness phase, which run_resume() drives. */
+struct liveness_observer {
     struct observer observer; /* First: the observer is this. */
     struct player *player;
 };
 
-static void observe_calm(struct observer *self, const struct cluster *c,
-                         const struct performed *performed) {
+static void observe_liveness(struct observer *self, const struct cluster *c,
+                             const struct performed *performed) {
     (void)performed;
-    ledger_observe(&((struct calm_observer *)self)->player->ledger, c);
+    client_history_observe(&((struct liveness_observer *)self)->player->history, c);
 }
 
 /* Nodes that crashed come back, unless they were stopped or have lost their vote, and nodes that were
@@ -49,7 +49,7 @@ static void revive(struct player *p) {
         struct action resume = {.type = ACTION_RESUME, .node = id};
         if (c->processes[id].resume_us > c->clock_us) player_act(p, &resume);
     }
-    c->gone = p->stopped | c->ruined;
+    c->gone = p->stopped | c->unrecoverable;
 }
 
 /* Clients of the workload go on with the numbers of recorded ones. */
@@ -57,28 +57,28 @@ static void release(struct player *p) {
     struct cluster *c = p->simulator->cluster;
     cluster_release(c, &p->choices);
     for (int i = 0; i <= CONFIG_CLIENTS_MAX; i++)
-        c->clients[i].number = p->ledger.recorded[i].number;
+        c->clients[i].number = p->history.recorded[i].number;
 }
 
-static void run_calm(struct player *p, const struct statement *s) {
+static void run_liveness(struct player *p, const struct statement *s) {
     struct cluster *c = p->simulator->cluster;
-    struct calm_observer observer = {.observer = {observe_calm, c->observer}, .player = p};
+    struct liveness_observer observer = {.observer = {observe_liveness, c->observer}, .player = p};
     struct run_result result;
     revive(p);
     if (p->has_ended) return;
     if (c->is_manual) release(p);
-    if (s->set != 0) p->calm.outside |= cluster_ids(c) & ~player_set(p, s->set);
-    p->calm.is_steady = s->has_option;
-    p->calm.target = player_node(p, s->node);
-    c->choices = &p->calm.choices;
+    if (s->set != 0) p->liveness.outside |= cluster_ids(c) & ~player_set(p, s->set);
+    p->liveness.is_steady = s->has_option;
+    p->liveness.target = player_node(p, s->node);
+    c->choices = &p->liveness.choices;
     c->observer = &observer.observer;
     run_resume(p->simulator, &result);
     c->observer = observer.observer.next;
-    p->has_ended = result.outcome != RUN_HELD;
-    if (s->time_us == 0 || result.calm_us <= player_us(p, s->time_us) || p->has_ended) return;
+    p->has_ended = result.outcome != RUN_PASSED;
+    if (s->time_us == 0 || result.liveness_us <= player_us(p, s->time_us) || p->has_ended) return;
     struct text t = text_begin(p->result->text, sizeof p->result->text);
     text_add(&t, "it took ");
-    text_add_seconds(&t, result.calm_us);
+    text_add_seconds(&t, result.liveness_us);
     p->result->outcome = PLAY_UNMET;
 }
 
@@ -137,8 +137,8 @@ static void play(struct player *p, const struct statement *s) {
     if (p->has_ended || s->form == FORM_NONE) return;
     if (s->form == FORM_RUN) {
         player_run(p, after(p, s->time_us));
-    } else if (s->form == FORM_CALM) {
-        run_calm(p, s);
+    } else if (s->form == FORM_LIVENESS) {
+        run_liveness(p, s);
     } else {
         const char *problem = player_do(p, s);
         if (problem == NULL) return;
@@ -159,7 +159,7 @@ static struct node_entry entry_of(struct player *p, const struct scenario_item *
         entry.type = NODE_MEMBERS;
         entry.members.voters = player_set(p, item->voters);
     } else if (item->name != 0) {
-        entry.command = ledger_begin_with(&p->ledger, p->scenario, item);
+        entry.command = client_history_begin_with(&p->history, p->scenario, item);
         player_name(p, entry.command, item->name);
     } else {
         entry.command = (uint64_t)UINT16_MAX << 48 | item->term << 24 | index;
@@ -202,15 +202,15 @@ static void begin(struct player *p) {
     struct simulator *sim = p->simulator;
     struct cluster_config *config = &p->setup.settings.config;
     const struct node_impl *impl = sim->cluster->impl;
-    bool has_dice = impl->is_strict || node_has_machine(impl);
-    if (config->dice == 0 && has_dice && !p->setup.is_manual)
-        config->dice = (uint32_t)p->setup.seed;
+    bool has_node_seed = impl->is_strict || node_has_machine(impl);
+    if (config->node_seed == 0 && has_node_seed && !p->setup.is_manual)
+        config->node_seed = (uint32_t)p->setup.seed;
     check_set listed = check_list_read(p->scenario);
     if (expects_death(p)) listed |= check_bit(CHECK_PANIC);
     checks_reset(sim->checks, sim->enabled & listed, config);
     uint32_t awaited = awaited_check(p);
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
-    choices_random(&p->choices, p->setup.seed, &p->setup.odds, NULL);
+    choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, NULL);
     sim->cluster->is_scripted = true;
     if (p->setup.is_manual) cluster_reset_manual(sim->cluster, config);
     else cluster_reset(sim->cluster, config, &p->choices);
@@ -270,7 +270,7 @@ void scenario_play_begin(struct player *p, struct simulator *simulator,
 void scenario_play_to(struct player *p, size_t count) {
     struct play_result *out = p->result;
     const struct checks *checks = p->simulator->checks;
-    while (p->next < count && out->outcome == PLAY_HELD) {
+    while (p->next < count && out->outcome == PLAY_PASSED) {
         const struct statement *s = &p->scenario->statements[p->next++];
         if (p->options->played != NULL)
             p->options->played[p->next - 1].since = network_newest(&p->simulator->cluster->network);
@@ -282,9 +282,9 @@ void scenario_play_to(struct player *p, size_t count) {
         play(p, s);
         if (p->has_ended) break;
     }
-    if (p->has_ended && out->outcome == PLAY_HELD) judge(p);
+    if (p->has_ended && out->outcome == PLAY_PASSED) judge(p);
     out->deferred = checks_deferred_set(checks);
-    bool is_over = out->outcome != PLAY_HELD || p->next == p->scenario->statement_count;
+    bool is_over = out->outcome != PLAY_PASSED || p->next == p->scenario->statement_count;
     if (is_over && out->deferred != 0 && checks_violation(checks) == NULL) judge_deferred(p);
     const struct cluster *c = p->simulator->cluster;
     out->steps = c->steps;

@@ -1,4 +1,4 @@
-/* setup.c - turns the head of a scenario into a configuration and odds. */
+/* setup.c - turns the head of a scenario into a configuration and probabilities. */
 #include "setup.h"
 
 #include <assert.h>
@@ -10,33 +10,33 @@
 /* ---- faults ---- */
 
 static void set_shares(const struct scenario *scenario, const struct statement *s,
-                       struct choice_odds *odds) {
+                       struct choice_probabilities *probabilities) {
     const struct scenario_item *items = scenario_items(scenario, s);
     for (uint32_t i = 0; i < s->item_count; i++) {
         enum choice_label label = choice_label_find(scenario_text(scenario, items[i].name));
         assert(label < CHOICE_LABEL_COUNT); /* The parser has checked the name. */
-        odds->odds[label] = choice_percent((uint32_t)items[i].count);
+        probabilities->by_label[label] = choice_percent((uint32_t)items[i].count);
     }
 }
 
-/* The odds alone: the file says all else. */
+/* The probabilities alone: the file says all else. */
 static void draw_swarm(const struct cluster_config *config, uint64_t seed,
-                       struct choice_odds *odds) {
+                       struct choice_probabilities *probabilities) {
     enum { LOG_MAX = 256 }; /* Only for settings that are thrown away. */
     struct cluster_config drawn;
     struct profile_request request = {.profile = PROFILE_SWARM,
                                       .nodes_min = config->nodes,
                                       .nodes_max = config->nodes,
                                       .log_max = LOG_MAX};
-    profile_draw(&request, seed, &drawn, odds);
+    profile_draw(&request, seed, &drawn, probabilities);
 }
 
 /* These are up to the scenario: a stopped node starts only when a line says so, a snapshot takes no
- * time, and the calm phase leaves nobody outside by chance and asks for no more than the core
- * settles. */
-static void leave_to_lines(struct choice_odds *odds) {
+ * time, and the liveness phase leaves nobody outside by chance and asks for no more than the live
+ * quorum settles. */
+static void leave_to_lines(struct choice_probabilities *probabilities) {
     for (int i = 0; i < CHOICE_LABEL_COUNT; i++)
-        if (choice_table[i].is_scripted) odds->odds[i] = CHOICE_NEVER;
+        if (choice_table[i].is_scripted) probabilities->by_label[i] = CHOICE_NEVER;
 }
 
 /* ---- lines ---- */
@@ -71,8 +71,8 @@ static void read_line(const struct scenario *scenario, const struct statement *s
     case FORM_MANUAL: out->is_manual = true; return;
     case FORM_SET:
     case FORM_SET_NODE: apply_setting(scenario, s, &out->settings); return;
-    case FORM_FAULTS_SWARM: draw_swarm(config, out->seed, &out->odds); return;
-    case FORM_FAULTS: set_shares(scenario, s, &out->odds); return;
+    case FORM_FAULTS_SWARM: draw_swarm(config, out->seed, &out->probabilities); return;
+    case FORM_FAULTS: set_shares(scenario, s, &out->probabilities); return;
     case FORM_WORKLOAD: set_workload(s, config); return;
     default: return; /* The others are for readers, or say what happens. */
     }
@@ -80,9 +80,9 @@ static void read_line(const struct scenario *scenario, const struct statement *s
 
 struct setup setup_read(const struct scenario *s, uint64_t seed) {
     struct setup out = {.settings = setting_defaults(), .seed = seed, .node = setup_node(s)};
-    profile_uniform(&out.odds);
+    profile_uniform(&out.probabilities);
     for (size_t i = 0; i < s->statement_count; i++) read_line(s, &s->statements[i], &out);
-    leave_to_lines(&out.odds);
+    leave_to_lines(&out.probabilities);
     return out;
 }
 
@@ -116,7 +116,7 @@ uint32_t setup_ability(const struct scenario *s, const struct statement *stateme
     switch (statement->form) {
     case FORM_SET:
     case FORM_SET_NODE: return ability_of_setting(s, statement);
-    case FORM_CALM: return statement->node != 0 ? NODE_HAS_TRANSFERS : 0;
+    case FORM_LIVENESS: return statement->node != 0 ? NODE_HAS_TRANSFERS : 0;
     default: return grammar_table[statement->form].capability;
     }
 }

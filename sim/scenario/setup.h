@@ -8,13 +8,13 @@
 
 struct setup {
     struct settings settings;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     uint64_t seed;
     bool is_manual;
     const char *node; /* The name of the implementation; borrowed from the scenario. */
 };
 
-/* Nothing but the size of the cluster and the odds of `faults swarm` depends on the seed. */
+/* Nothing but the size of the cluster and the probabilities of `faults swarm` depends on the seed. */
 struct setup setup_read(const struct scenario *s, uint64_t seed);
 /* The seed that the file names, or 1. */
 uint64_t setup_seed(const struct scenario *s);

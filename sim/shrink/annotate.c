@@ -174,7 +174,8 @@ static void replace_sessions(struct shrinker *k) {
         *c = s->statements[i];
         if (c->form != FORM_OPEN || is_used(s, c->value)) continue;
         /* Only a recorded operation gets a generated text; "s1" would itself be the command. */
-        if (shrink_has_machine(k) && ledger_recorded(scenario_text(s, c->value)) == 0) continue;
+        if (shrink_has_machine(k) && client_history_recorded(scenario_text(s, c->value)) == 0)
+            continue;
         c->form = FORM_PROPOSE;
         c->name = c->value;
         c->value = 0;

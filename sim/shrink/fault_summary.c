@@ -12,7 +12,7 @@ static const char *const names[FAULT_KIND_COUNT] = {FAULT_KINDS(FAULT_KIND_NAME)
 static bool has_crash(const struct cluster *c, const struct performed *p) {
     if (p->action->type == ACTION_INTERRUPT && !c->processes[p->action->node].is_alive) return true;
     for (uint32_t i = 0; i < p->fact_count; i++)
-        if (p->facts[i].type == FACT_CRASH && !c->is_calm) return true;
+        if (p->facts[i].type == FACT_CRASH && !c->is_liveness_phase) return true;
     return false;
 }
 

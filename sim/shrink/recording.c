@@ -32,8 +32,8 @@ static void run(void *context) {
 
 /* The name that the played scenario gave a recorded operation, or the recorded name itself. */
 static text_id given_name(const struct scenario *played, text_id recorded, struct scenario *out) {
-    uint64_t operation = ledger_recorded(scenario_text(out, recorded));
-    text_id given = operation != 0 ? ledger_name(&player.ledger, operation) : 0;
+    uint64_t operation = client_history_recorded(scenario_text(out, recorded));
+    text_id given = operation != 0 ? client_history_name(&player.history, operation) : 0;
     if (given == 0) return recorded;
     const char *name = scenario_text(played, given);
     return scenario_add_text(out, name, strlen(name));
@@ -50,14 +50,14 @@ static void restore_texts(const struct simulator *s, const struct scenario *play
             line->value = given_name(played, line->value, out);
         if (line->form != FORM_READ) continue;
         char query[REQUEST_NOTATION_SIZE];
-        uint64_t operation = ledger_recorded(scenario_text(out, line->value));
+        uint64_t operation = client_history_recorded(scenario_text(out, line->value));
         if (checks_text(s->checks, operation, true, query, sizeof query))
             line->name = scenario_add_text(out, query, strlen(query));
     }
 }
 
 static void record_once(struct recorded *r, const char *title, const struct cluster_config *config,
-                        bool keeps_calm, struct recording *out) {
+                        bool keeps_liveness, struct recording *out) {
     struct recorder recorder;
     struct cluster *c = r->simulator->cluster;
     struct crash crash;
@@ -66,7 +66,7 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     if (r->scenario != NULL) recorder_copy_head(r->scenario, &out->scenario);
     if (r->scenario != NULL) enabled &= check_list_read(r->scenario);
     check_list_add(&out->scenario, enabled);
-    recorder.keeps_calm = keeps_calm;
+    recorder.keeps_liveness = keeps_liveness;
     c->observer = &recorder.observer;
     int signal_number = crash_trap_play(r->simulator, run, r, SECONDS_MAX, &crash);
     c->observer = NULL;
@@ -88,7 +88,7 @@ static bool reproduces(struct simulator *s, const struct recording *recording) {
     return signature_matches(&f, &recording->failure);
 }
 
-/* The calm phase of the recording draws other times, with one seed after the other. A hosted node
+/* The liveness phase of the recording draws other times, with one seed after the other. A hosted node
  * may take seconds for each, so its events are limited, too. */
 static void find_seed(struct simulator *s, struct recording *recording) {
     enum { SEEDS_MAX = 100, HOSTED_EVENTS_MAX = 300000 };
@@ -115,7 +115,8 @@ static void record(struct recorded *r, const char *title, const struct cluster_c
     struct choices choices = {0};
     if (r->choices != NULL) choices = *r->choices; /* They are used up. */
     record_once(r, title, config, false, out);
-    if (scenario_find(&out->scenario, FORM_CALM) == NULL || reproduces(r->simulator, out)) return;
+    if (scenario_find(&out->scenario, FORM_LIVENESS) == NULL || reproduces(r->simulator, out))
+        return;
     scenario_free(&out->scenario);
     if (r->choices != NULL) *r->choices = choices;
     record_once(r, title, config, true, out);

@@ -2,9 +2,9 @@
 #ifndef RECORDING_H
 #define RECORDING_H
 
-#include "artefact.h"
 #include "campaign.h"
 #include "export.h"
+#include "saved_run.h"
 #include "scenario_play.h"
 #include "signature.h"
 

@@ -59,7 +59,7 @@ static void report_progress(struct shrinker *k) {
     struct shrink_state *state = k->context;
     state->replays++;
     state->progress.heartbeat++;
-    if (k->simulator->cluster->haste != 0) return; /* The scenario is not confirmed. */
+    if (k->simulator->cluster->limit_halvings != 0) return; /* The scenario is not confirmed. */
     bool is_better = state->version == 0 || cost_of(&k->scenario) < state->cost;
     if (!is_better || clock_seconds() < published + pause) return;
     published = clock_seconds();
@@ -131,7 +131,7 @@ static void confirm(struct session *a, struct recording *recorded, const struct 
                     const struct shrink_input *original) {
     struct shrinker *k = &a->shrinker;
     bool is_confirmed = shrink_begin(k, a->simulator, NULL, &recorded->scenario, failure);
-    bool is_published = is_confirmed && a->simulator->cluster->haste == 0;
+    bool is_published = is_confirmed && a->simulator->cluster->limit_halvings == 0;
     k->original_faults |= a->driver->original_faults;
     is_published = is_published && annotate_scenario(k);
     recorded->scenario = shrink_end(k);
@@ -166,17 +166,17 @@ static void shorten_run(struct session *a, struct recording *recorded) {
  * round therefore gives up after a sixteenth of it. Its result counts only if it also fails with the
  * full limits; otherwise the original run is recorded again. */
 static void screen_stall(struct session *a, struct recording *recorded) {
-    enum { HASTE = 4 };
+    enum { LIMIT_HALVINGS = 4 };
     const double share = 0.7; /* Of the time limit. */
     struct shrink_driver *r = a->driver;
     const struct shrink_input original = r->input;
     const struct signature failure = recorded->failure;
     const double until = a->until;
     if (until > 0) a->until = clock_seconds() + share * original.seconds;
-    a->simulator->cluster->haste = HASTE;
+    a->simulator->cluster->limit_halvings = LIMIT_HALVINGS;
     shorten_run(a, recorded);
     shrink_once(a, recorded);
-    a->simulator->cluster->haste = 0;
+    a->simulator->cluster->limit_halvings = 0;
     a->until = a->shrinker.until = until;
     r->input = original;
     confirm(a, recorded, &failure, &original);
@@ -199,7 +199,7 @@ static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator
     a.shrinker.voters_min = USUAL_VOTERS;
     a.shrinker.until = a.until;
     a.shrinker.stops = &r->state->stops;
-    bool may_stall = scenario_find(&recorded->scenario, FORM_CALM) != NULL;
+    bool may_stall = scenario_find(&recorded->scenario, FORM_LIVENESS) != NULL;
     if (may_stall && r->input.impl->host != NULL) screen_stall(&a, recorded);
     else shorten_run(&a, recorded);
     /* A round takes five replays even after the limit, and those of a stall take seconds each. */

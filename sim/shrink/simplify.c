@@ -285,7 +285,7 @@ static bool lower(struct statement *s, int rule) {
         if (s->form == FORM_RECONFIGURE) s->other = 0;
         break;
     case 6:
-        if (s->form == FORM_CALM) s->node = 0; /* No leader has to hand over. */
+        if (s->form == FORM_LIVENESS) s->node = 0; /* No leader has to transfer leadership. */
         break;
     default: break;
     }

@@ -45,16 +45,16 @@ static void make_name(const struct scenario *s, const text_id *taken, size_t cou
  * draw() breaks its contract. */
 static bool draw_text(const struct shrinker *k, text_id recorded, bool is_query,
                       char text[REQUEST_NOTATION_SIZE]) {
-    uint64_t operation = ledger_recorded(scenario_text(&k->scenario, recorded));
+    uint64_t operation = client_history_recorded(scenario_text(&k->scenario, recorded));
     if (operation == 0) return false;
     if (checks_text(k->simulator->checks, operation, is_query, text, REQUEST_NOTATION_SIZE))
         return true;
     /* With its checks off the machine has not run, so there are no earlier replies. */
     const struct cluster *c = k->simulator->cluster;
     const struct machine_impl *impl = node_machine(c->impl);
-    struct request_dice dice = request_dice(c->config.dice, operation, is_query);
+    struct request_random source = request_random(c->config.node_seed, operation, is_query);
     struct request request;
-    request_draw(impl, &dice.dice, is_query, &request);
+    request_draw(impl, &source.random_source, is_query, &request);
     request_print(impl, &request, text);
     return request_is_allowed(impl, &request);
 }

@@ -67,7 +67,7 @@ struct packet;
     ROW(HEAL, "heal", NONE)                                                                        \
     ROW(JOIN, "heal SOURCE -- NODE", NONE)                                                         \
     /* The liveness phase begins: links and disks work, pauses and planned crashes end. */         \
-    ROW(CALM, "end faults", NONE)                                                                  \
+    ROW(END_FAULTS, "end faults", NONE)                                                            \
     /* The node takes the step that it has asked for. */                                           \
     ROW(CONTINUE, "continue NODE", NONE)                                                           \
     /* The next ACTION_SNAPSHOT offers the present state of the state machine. */                  \
@@ -81,7 +81,7 @@ struct packet;
     /* The state machine durably holds all that it had applied. */                                 \
     ROW(STORE, "store NODE", NONE, .needs_down = true)                                             \
     /* A record or a sector of the disk is corrupted. */                                           \
-    ROW(DAMAGE, "corrupt NODE", CORRUPTION, .needs_down = true, .fault = FAULT_CORRUPTION)         \
+    ROW(CORRUPT, "corrupt NODE", CORRUPTION, .needs_down = true, .fault = FAULT_CORRUPTION)        \
     /* The node starts next as its other build; `option` changes, too. */                          \
     ROW(UPGRADE, "upgrade NODE", OPTION, .needs_down = true, .fault = FAULT_UPGRADE)               \
     /* The node is killed or loses power after the nth write of a start, or of its last save. */   \
@@ -180,7 +180,7 @@ struct action {
     node_id source; /* DELIVER, DROP, DUPLICATE: the sender. JOIN: the other end of the link.
                      * TRANSFER: the leader that is asked. */
     uint32_t nth;   /* DELIVER, DROP, DUPLICATE: the packet is the nth oldest in flight on its link,
-                     * from 1. CRASH_BEFORE: the nth packet of the step, from 1. DAMAGE: in files, the
+                     * from 1. CRASH_BEFORE: the nth packet of the step, from 1. CORRUPT: in files, the
                      * sector, from 1; otherwise 0. */
     uint32_t slot; /* The slot of the packet, if it is known; 0: the packet is found by its name. */
     uint64_t at_us; /* When the action is performed, on the clock of the cluster. */
@@ -216,7 +216,7 @@ struct action {
             uint32_t from;   /* The sector holds what belongs into that one; 0: no. */
             uint32_t bit;    /* This bit of it is flipped, from 1; 0: none. */
             bool is_foreign; /* It holds a record of another Raft group. */
-        } sector;            /* DAMAGE. If all are 0, the sector cannot be read. */
+        } sector;            /* CORRUPT. If all are 0, the sector cannot be read. */
     } u;
 };
 

@@ -94,7 +94,7 @@ static void load_plan(struct process *p, struct bytes_reader *r) {
 }
 
 /* A configuration that the snapshot covers is written as none. `members_before`, `staging.source`
- * and `handed_term` are left out: only the step that sets them and the counters need them. */
+ * and `transfer_term` are left out: only the step that sets them and the counters need them. */
 static void save_alive(const struct cluster *c, node_id id, struct bytes_writer *w) {
     const struct process *p = &c->processes[id];
     uint64_t base = p->view.snapshot.index;
@@ -231,26 +231,26 @@ static void load_client(const struct cluster *c, struct client *client, struct b
     client->retry_us = bytes_get(r, UINT64_MAX);
 }
 
-static void save_wish(const struct cluster *c, struct bytes_writer *w) {
+static void save_request(const struct cluster *c, struct bytes_writer *w) {
     bytes_put(w, c->operator_tries);
     if (c->operator_tries == 0) return;
-    bytes_put(w, c->operator_wish.u.wanted.voters);
-    bytes_put(w, c->operator_wish.u.wanted.learners);
-    bytes_put(w, c->operator_wish.u.wanted.is_joint);
+    bytes_put(w, c->operator_request.u.wanted.voters);
+    bytes_put(w, c->operator_request.u.wanted.learners);
+    bytes_put(w, c->operator_request.u.wanted.is_joint);
 }
 
-static void load_wish(struct cluster *c, struct bytes_reader *r) {
-    c->operator_wish = (struct action){.type = ACTION_RECONFIGURE};
+static void load_request(struct cluster *c, struct bytes_reader *r) {
+    c->operator_request = (struct action){.type = ACTION_RECONFIGURE};
     c->operator_tries = (uint32_t)bytes_get(r, UINT32_MAX);
     if (c->operator_tries == 0) return;
-    c->operator_wish.u.wanted.voters = bytes_get(r, UINT64_MAX);
-    c->operator_wish.u.wanted.learners = bytes_get(r, UINT64_MAX);
-    c->operator_wish.u.wanted.is_joint = bytes_get_bool(r);
+    c->operator_request.u.wanted.voters = bytes_get(r, UINT64_MAX);
+    c->operator_request.u.wanted.learners = bytes_get(r, UINT64_MAX);
+    c->operator_request.u.wanted.is_joint = bytes_get_bool(r);
 }
 
 static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, (uint64_t)g->stage);
-    bytes_put(w, g->has_stay | (uint32_t)g->has_handover << 1 | (uint32_t)g->has_settled << 2 |
+    bytes_put(w, g->has_stay | (uint32_t)g->has_transfer << 1 | (uint32_t)g->has_settled << 2 |
                      (uint32_t)g->is_asked << 3 | (uint32_t)g->is_refused << 4 |
                      (uint32_t)g->is_idle << 5);
     bytes_put(w, g->quiet_us);
@@ -268,7 +268,7 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->stage = (enum goal_stage)bytes_get(r, GOAL_REACHED);
     uint64_t flags = bytes_get(r, 63);
     g->has_stay = flags & 1;
-    g->has_handover = flags & 2;
+    g->has_transfer = flags & 2;
     g->has_settled = flags & 4;
     g->is_asked = flags & 8;
     g->is_refused = flags & 16;
@@ -351,14 +351,15 @@ static void load_queue(struct cluster *c, struct packet_order *order, struct byt
 static void save_head(const struct cluster *c, enum checkpoint_detail detail,
                       struct bytes_writer *w) {
     bytes_put(w, cluster_count(c));
-    bytes_put(w, (uint32_t)detail | (uint32_t)c->is_manual << 1 | (uint32_t)c->is_calm << 2 |
-                     (uint32_t)c->has_changed << 3 | (uint32_t)(c->used_ids != 0) << 4);
+    bytes_put(w, (uint32_t)detail | (uint32_t)c->is_manual << 1 |
+                     (uint32_t)c->is_liveness_phase << 2 | (uint32_t)c->has_changed << 3 |
+                     (uint32_t)(c->used_ids != 0) << 4);
     bytes_put(w, c->clock_us);
     bytes_put(w, c->term_max);
-    bytes_put(w, c->core);
+    bytes_put(w, c->live_quorum);
     bytes_put(w, c->reach);
     bytes_put(w, c->gone);
-    bytes_put(w, c->ruined);
+    bytes_put(w, c->unrecoverable);
     if (c->used_ids != 0) bytes_put(w, c->used_ids);
     if (detail == CHECKPOINT_STATE) return;
     bytes_put(w, c->steps);
@@ -372,14 +373,14 @@ static enum checkpoint_detail load_head(struct cluster *c, struct bytes_reader *
     uint64_t flags = bytes_get(r, 31);
     enum checkpoint_detail detail = flags & 1 ? CHECKPOINT_EXACT : CHECKPOINT_STATE;
     c->is_manual = flags & 2;
-    c->is_calm = flags & 4;
+    c->is_liveness_phase = flags & 4;
     c->has_changed = flags & 8;
     c->clock_us = bytes_get(r, TIME_MAX_US);
     c->term_max = bytes_get(r, NODE_BYTES_MAX);
-    c->core = bytes_get(r, UINT64_MAX) & cluster_ids(c);
+    c->live_quorum = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     c->reach = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     c->gone = bytes_get(r, UINT64_MAX) & cluster_ids(c);
-    c->ruined = bytes_get(r, UINT64_MAX) & c->gone;
+    c->unrecoverable = bytes_get(r, UINT64_MAX) & c->gone;
     c->used_ids = flags & 16 ? bytes_get(r, UINT64_MAX) & cluster_ids(c) : 0;
     c->steps = c->events = c->excused_events = c->digest = 0;
     if (detail == CHECKPOINT_STATE) return detail;
@@ -400,8 +401,8 @@ void cluster_save(const struct cluster *c, enum checkpoint_detail detail, struct
     if (c->is_manual) return;
     save_queue(c, &order, w);
     for (uint32_t i = 0; i <= client_last(c); i++) save_client(&c->clients[i], w);
-    save_wish(c, w);
-    if (c->is_calm) save_goal(&c->goal, w);
+    save_request(c, w);
+    if (c->is_liveness_phase) save_goal(&c->goal, w);
 }
 
 /* Resets the fields that load_all() does not set to their values at the beginning of a run. */
@@ -419,7 +420,7 @@ static void clear_state(struct cluster *c) {
     c->record.fact_count = c->record.unhashed_count = 0;
     c->record.has_answers = false;
     c->crashed.u.crash.point = CRASH_NONE;
-    c->fate_count = 0;
+    c->side_action_count = 0;
 }
 
 static void load_all(struct cluster *c, struct bytes_reader *r) {
@@ -431,8 +432,8 @@ static void load_all(struct cluster *c, struct bytes_reader *r) {
     if (c->is_manual) return;
     load_queue(c, &order, r);
     for (uint32_t i = 0; i <= client_last(c); i++) load_client(c, &c->clients[i], r);
-    load_wish(c, r);
-    if (c->is_calm) load_goal(c, &c->goal, r);
+    load_request(c, r);
+    if (c->is_liveness_phase) load_goal(c, &c->goal, r);
 }
 
 bool cluster_load(struct cluster *c, const struct cluster_config *config, struct choices *choices,

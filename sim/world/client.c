@@ -58,7 +58,7 @@ static bool has_room(const struct cluster *c, node_id id) {
     enum { BACKLOG_MAX = 4 };
     if (c->impl->host != NULL && cluster_backlog(c, id) > BACKLOG_MAX) return false;
     const struct node_view *v = cluster_view(c, id);
-    bool is_before_load = c->config.liveness_load != 0 && !c->is_calm;
+    bool is_before_load = c->config.liveness_load != 0 && !c->is_liveness_phase;
     if (is_before_load && v->snapshot.index == 0 && v->last >= c->log_max[id] / 4 * 3) return false;
     return !supports(c, NODE_LOGS_WITHOUT_LIMIT) || v->role != NODE_LEADER ||
            v->last - v->commit <= c->log_max[id] / 4 || v->last_term != v->term;
@@ -75,7 +75,7 @@ static bool find_target(struct cluster *c, uint32_t number, node_id *out) {
     if (!client->is_named) client->turn = client->leader;
     *out = client->leader;
     if (cluster_listens(c, *out)) return has_room(c, *out);
-    cluster_note(c, SOMETIMES_UNHEARD);
+    cluster_cover(c, COVERAGE_UNHEARD);
     follow(c, client, 0);
     return false;
 }
@@ -89,18 +89,18 @@ static bool send_request(struct cluster *c, struct client *client, const struct 
         client->turn = client->leader;
         return false;
     }
-    cluster_note(c, SOMETIMES_REFUSED);
+    cluster_cover(c, COVERAGE_REFUSED);
     follow(c, client, c->effects.leader);
     return true;
 }
 
 /* ---- the wait for an answer ---- */
 
-/* In the calm phase a client waits for as long as an election may take: a client that gives up
+/* In the liveness phase a client waits for as long as an election may take: a client that gives up
  * sooner would never be served. */
 static uint64_t patience_us(const struct cluster *c) {
     uint32_t election_us = c->config.election_us_max, retry_us = c->config.retry_us;
-    return c->is_calm && election_us > retry_us ? election_us : retry_us;
+    return c->is_liveness_phase && election_us > retry_us ? election_us : retry_us;
 }
 
 /* ---- client 0 ---- */
@@ -108,7 +108,7 @@ static uint64_t patience_us(const struct cluster *c) {
 /* Client 0 reads, too, if no other client does. It does not wait for the answer, but its last
  * read counts as pending until it ends, so that it can be repeated (fault.c). */
 static bool reads_alone(struct cluster *c) {
-    if (c->is_calm || client_last(c) > 0 || !supports(c, NODE_HAS_READS)) return false;
+    if (c->is_liveness_phase || client_last(c) > 0 || !supports(c, NODE_HAS_READS)) return false;
     return choice_take(c->choices, CHOICE_CLIENT_READ, 0, 2) != 0;
 }
 
@@ -130,13 +130,13 @@ static void propose_next(struct cluster *c) {
 
 static bool wants_read(struct cluster *c, uint32_t number) {
     if (!supports(c, NODE_HAS_READS)) return false;
-    if (c->is_calm) return c->clients[number].has_written;
+    if (c->is_liveness_phase) return c->clients[number].has_written;
     return choice_take(c->choices, CHOICE_CLIENT_READ, (uint16_t)number, 2) != 0;
 }
 
 /* True if the client has two commands in flight, and the later one comes first. */
 static bool sends_ahead(struct cluster *c, uint32_t number) {
-    if (c->is_calm) return false;
+    if (c->is_liveness_phase) return false;
     return choice_take(c->choices, CHOICE_CLIENT_AHEAD, (uint16_t)number, 2) != 0;
 }
 
@@ -172,7 +172,7 @@ static void stop_waiting(struct client *client) {
 
 /* The client has waited too long and will retry. A read is retried under a new number. */
 static void give_up(struct cluster *c, struct client *client) {
-    cluster_note(c, SOMETIMES_RETRY);
+    cluster_cover(c, COVERAGE_RETRY);
     follow(c, client, 0);
     client->retry_us = 0;
     if (client->wait == CLIENT_READ) stop_waiting(client);
@@ -225,13 +225,13 @@ static void pursue(struct cluster *c, uint32_t number) {
  * may have expired alone: the next one tells whether the session has, too. */
 static void finish(struct cluster *c, struct client *client, const struct fact *fact) {
     if (client->wait == CLIENT_SESSION) {
-        cluster_note(c, SOMETIMES_SESSION_OPENED);
+        cluster_cover(c, COVERAGE_SESSION_OPENED);
         client->session = fact->u.applied.index;
         client->serial = 0;
     } else if (fact->u.applied.verdict == NODE_EXPIRED) {
         if (client->wait != CLIENT_OVERTAKEN) client->session = 0;
     } else {
-        client->has_written = c->is_calm;
+        client->has_written = c->is_liveness_phase;
     }
     stop_waiting(client);
 }
@@ -240,13 +240,13 @@ static void hear_answer(struct cluster *c, const struct fact *fact) {
     uint64_t command = fact->u.applied.entry.command;
     uint32_t number = client_of(command);
     if (fact->u.applied.is_misdirected) return;
-    if (fact->u.applied.verdict != NODE_EXPIRED) cluster_note(c, SOMETIMES_ACKNOWLEDGED);
+    if (fact->u.applied.verdict != NODE_EXPIRED) cluster_cover(c, COVERAGE_ACKNOWLEDGED);
     c->answerer = fact->node;
     if (number > CONFIG_CLIENTS_MAX) return; /* A node made it up. */
     struct client *client = &c->clients[number];
     bool is_awaited = client->wait != CLIENT_IDLE && client->wait != CLIENT_READ;
     if (number == 0) {
-        client->has_written = c->is_calm;
+        client->has_written = c->is_liveness_phase;
         client->retry_us = c->clock_us + patience_us(c);
     } else if (is_awaited && client->number == number_of(command)) {
         finish(c, client, fact);
@@ -263,7 +263,7 @@ static void hear_refusal(struct cluster *c, const struct fact *fact) {
     if (number != 0 &&
         (client->wait == CLIENT_IDLE || client->number != number_of(refusal->operation)))
         return;
-    cluster_note(c, SOMETIMES_REFUSED);
+    cluster_cover(c, COVERAGE_REFUSED);
     follow(c, client, refusal->leader);
     if (number != 0) client->retry_us = 0;
 }
@@ -278,7 +278,7 @@ static void hear_read_end(struct cluster *c, node_id id, const struct node_read 
         return;
     }
     stop_waiting(client);
-    if (read->is_served) client->has_read = c->is_calm;
+    if (read->is_served) client->has_read = c->is_liveness_phase;
     else follow(c, client, cluster_view(c, id)->leader);
 }
 
@@ -301,12 +301,12 @@ static void schedule(struct cluster *c, uint32_t number, uint64_t more_us) {
 
 /* True if client 0 must propose even after it has written once. Either the leader's last entry is
  * of an earlier term, so that nothing can be committed before there is another entry (5.4.2); or
- * the leader is the node outside the core whose disk hangs, which shows only when it writes. */
+ * the leader is the node outside the live quorum whose disk hangs, which shows only when it writes. */
 static bool needs_proposal(const struct cluster *c) {
     if (c->level < LEVEL_LOG) return false;
     node_id leader = cluster_leader(c, c->reach);
     if (leader == 0) return false;
-    bool is_outside = !(c->core >> leader & 1);
+    bool is_outside = !(c->live_quorum >> leader & 1);
     return is_outside || cluster_view(c, leader)->last_term != cluster_view(c, leader)->term;
 }
 
@@ -368,14 +368,14 @@ void client_occasion(struct cluster *c, uint32_t number) {
     if (c->goal.is_idle && number != 0) return;
     if (number == 0 && choice_take(c->choices, CHOICE_CLIENT_PAUSE, 0, 2) != 0) {
         uint64_t more_us = choice_take(c->choices, CHOICE_PAUSE_TIME, 0, c->config.pause_us_max);
-        cluster_note(c, SOMETIMES_CLIENTS_PAUSE);
+        cluster_cover(c, COVERAGE_CLIENTS_PAUSE);
         pause_others(c, more_us);
         schedule(c, 0, more_us);
         return;
     }
     if (c->level < LEVEL_LOG) write_again_if_unsettled(c);
     bool is_load = number == 0 && c->goal.load_index != 0;
-    bool is_asked = is_load || (number == 0 && c->is_calm && needs_proposal(c));
+    bool is_asked = is_load || (number == 0 && c->is_liveness_phase && needs_proposal(c));
     if ((!client_is_done(c, number) && !c->goal.is_idle) || is_asked) {
         if (number == 0) propose_next(c);
         else pursue(c, number);

@@ -20,7 +20,7 @@ void client_rush(struct cluster *c, node_id leader);
 /* Delivers the answers and the ends of reads that are in the step record. To be called after a
  * step. */
 void client_hear(struct cluster *c);
-/* True if the client has written and, where reads are supported, read in the calm phase. */
+/* True if the client has written and, where reads are supported, read in the liveness phase. */
 bool client_is_done(const struct cluster *c, uint32_t number);
 bool client_all_are_done(const struct cluster *c);
 /* The highest number of a client; the lowest is 0. */

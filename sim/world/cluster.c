@@ -41,12 +41,12 @@ node_id cluster_presumed_leader(const struct cluster *c, node_set among) {
 
 /* A node that can change its members reveals them, even if the checks are limited to less. */
 node_set cluster_live_members(const struct cluster *c) {
-    if (c->level == LEVEL_CALLS && !c->has_changed) return c->core & cluster_voters(c);
-    node_id leader = cluster_leader(c, c->core);
+    if (c->level == LEVEL_CALLS && !c->has_changed) return c->live_quorum & cluster_voters(c);
+    node_id leader = cluster_leader(c, c->live_quorum);
     if (leader == 0) return 0;
     struct node_members members;
     c->impl->members(cluster_node_const(c, leader), &members);
-    return (c->core & node_members_all(&members)) | node_bit(leader);
+    return (c->live_quorum & node_members_all(&members)) | node_bit(leader);
 }
 
 uint64_t cluster_progress(const struct cluster *c, node_id id) {
@@ -99,11 +99,12 @@ struct files_place cluster_sector(const struct cluster *c, node_id id, uint32_t 
     return files_sector(cluster_files(c, id), c->impl->format->paths[order[place]], nth - 1);
 }
 
-void cluster_add_fate(struct cluster *c, struct action fate, const struct packet *packet) {
-    assert(c->fate_count < CLUSTER_FATES_MAX);
-    fate.at_us = c->clock_us;
-    if (packet != NULL) packet_keep(packet, &c->fate_packets[c->fate_count]);
-    c->fates[c->fate_count++] = fate;
+void cluster_add_side_action(struct cluster *c, struct action side_action,
+                             const struct packet *packet) {
+    assert(c->side_action_count < CLUSTER_SIDE_ACTIONS_MAX);
+    side_action.at_us = c->clock_us;
+    if (packet != NULL) packet_keep(packet, &c->side_action_packets[c->side_action_count]);
+    c->side_actions[c->side_action_count++] = side_action;
 }
 
 uint32_t cluster_sent(const struct cluster *c) {

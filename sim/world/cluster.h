@@ -9,16 +9,16 @@
 #include <assert.h>
 
 #include "action.h"
-#include "ambient.h"
 #include "choice.h"
 #include "config.h"
+#include "coverage_point.h"
 #include "file_disk.h"
 #include "files.h"
 #include "network.h"
 #include "queue.h"
 #include "raftsim/disk.h"
 #include "raftsim/host.h"
-#include "sometimes.h"
+#include "simulated_libc.h"
 #include "violation.h"
 
 /* The facts of a step record stand in the order in which they happened. */
@@ -38,13 +38,15 @@ enum fact_type {
     FACT_FILL, /* The disk of the node, which is down and was empty, holds a term, a vote and a log
                 * that a script has given it. */
     FACT_WIPE, /* The disk of the node, which is down, is empty from here on. */
-    FACT_GONE, /* The write `u.write`, which had failed, is reported as durable: the disk lacks it. */
-    FACT_DAMAGE, /* The disk of the node, which is down, has lost the entries from `u.damaged` on; 0:
-                  * it has lost term and vote, and the node never starts again. */
-    FACT_REFUSE,   /* A hosted node ends a request without success, as `u.refusal` says. */
-    FACT_LOG,      /* A hosted node logs `u.text`, which is borrowed until its next step. */
-    FACT_PANIC,    /* A hosted node reports the exception `u.panic`, and the run must end. */
-    FACT_UNUSABLE, /* The storage code of a built-in node fails as `u.text` says; the run must end. */
+    FACT_GONE, /* The write `u.write`, which had failed, is reported as durable: the disk lacks it.
+                */
+    FACT_CORRUPTION, /* The disk of the node, which is down, has lost the entries from `u.corrupted`
+                      * on; 0: it has lost term and vote, and the node never starts again. */
+    FACT_REFUSE,     /* A hosted node ends a request without success, as `u.refusal` says. */
+    FACT_LOG,        /* A hosted node logs `u.text`, which is borrowed until its next step. */
+    FACT_PANIC,      /* A hosted node reports the exception `u.panic`, and the run must end. */
+    FACT_UNUSABLE, /* The storage code of a built-in node fails as `u.text` says; the run must end.
+                    */
     FACT_CONTRACT /* The node breaks the rule of node.h that `u.breach` names. Its remaining effects
                      are not carried out, and the run must end. */
 };
@@ -68,7 +70,7 @@ struct fact {
     enum fact_type type;
     node_id node;
     union {
-        uint64_t write, damaged;
+        uint64_t write, corrupted;
         struct promise promise;
         struct contract_breach breach;
         struct refusal refusal;
@@ -175,9 +177,9 @@ struct process {
         uint64_t state, size, bytes;
         node_id source; /* The sender of the last chunk. */
     } staging;
-    uint64_t handed_term;  /* The last term in which the node started an election because a leader
-                             handed over to it. */
-    struct node_view view; /* After its last step. */
+    uint64_t transfer_term; /* The last term in which the node started an election because a leader
+                             transferred leadership to it. */
+    struct node_view view;  /* After its last step. */
     /* Of a hosted node. */
     bool is_behind; /* It is in the midst of an event, and `view` is from before. */
     /* While the view of a leader is behind: the nodes that it may have asked to succeed it. */
@@ -207,33 +209,36 @@ struct client {
     uint64_t serial;  /* The serial number of its last command in that session. */
     enum client_wait wait;
     uint64_t retry_us; /* The end of the wait for an answer; 0: no node works on a request. */
-    bool has_written, has_read; /* The client has written, or read, in the calm phase. */
+    bool has_written, has_read; /* The client has written, or read, in the liveness phase. */
 };
 
-/* The goals of the calm phase, which are reached one after the other. */
+/* The goals of the liveness phase, which are reached one after the other. */
 enum goal_stage {
-    GOAL_SETTLE,   /* The core settles: calm_is_settled(). */
+    GOAL_SETTLE,   /* The live quorum settles: liveness_has_converged(). */
     GOAL_STAY,     /* The leader stays, and nobody campaigns, until `due_us`. */
-    GOAL_HANDOVER, /* The leader hands over to `target` by `due_us`, once it was asked. */
+    GOAL_TRANSFER, /* The leader transfers leadership to `target` by `due_us`, once it was asked. */
     GOAL_REACHED
 };
 
 struct goal {
     enum goal_stage stage;
-    bool has_stay, has_handover; /* These stages come after settling; chosen once for a run. */
-    bool has_settled;            /* The core has settled, and a quiet time runs until `quiet_us`. */
-    bool is_idle;              /* Clients propose only to a leader without an entry of its term. */
-    bool is_asked, is_refused; /* Handover: the leader was asked to hand over; it refused. */
-    uint64_t quiet_us;         /* When the quiet time ends. */
-    uint64_t due_us;           /* Settle, handover: the deadline of the stage. Stay: its end. */
-    uint64_t term; /* Stay, handover: the term of the leader with which the core has settled. */
-    /* Settle: a client keeps writing until every member in the core has committed this index, which
-     * no node had committed when the faults ended; 0: there is no such load, or no longer. */
+    bool has_stay, has_transfer; /* These stages come after settling; chosen once for a run. */
+    bool has_settled; /* The live quorum has settled, and a quiet time runs until `quiet_us`. */
+    bool is_idle;     /* Clients propose only to a leader without an entry of its term. */
+    bool is_asked,
+        is_refused;    /* Transfer: the leader was asked to transfer leadership; it refused. */
+    uint64_t quiet_us; /* When the quiet time ends. */
+    uint64_t due_us;   /* Settle, transfer: the deadline of the stage. Stay: its end. */
+    uint64_t
+        term; /* Stay, transfer: the term of the leader with which the live quorum has settled. */
+    /* Settle: a client keeps writing until every member in the live quorum has committed this
+     * index, which no node had committed when the faults ended; 0: there is no such load, or no
+     * longer. */
     uint64_t load_index;
     node_id leader, target;
     node_set unread;         /* The members that have yet to be asked for a read. */
     uint64_t read;           /* Settle: the pending read of the transfer's target; 0: none. */
-    uint32_t proposals_left; /* Handover: the commands that the old leader has yet to get. */
+    uint32_t proposals_left; /* Transfer: the commands that the old leader has yet to get. */
 };
 
 /* The call of a node that is in progress, or the last one. It is all that is known of a run whose
@@ -261,7 +266,7 @@ struct misdirected_reply {
     uint64_t at_us;
 };
 
-enum { CLUSTER_FATES_MAX = 2 * NETWORK_PACKETS_MAX + 1 };
+enum { CLUSTER_SIDE_ACTIONS_MAX = 2 * NETWORK_PACKETS_MAX + 1 };
 
 struct cluster {
     const struct node_impl *impl;
@@ -270,7 +275,7 @@ struct cluster {
     enum level level; /* What checks and faults may see of the nodes. */
     /* The limits of the liveness phase are halved this often. Only the shrinker sets it, to screen
      * candidates, because a correct node may need the full limits. */
-    uint32_t haste;
+    uint32_t limit_halvings;
     bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
     struct choices *choices;     /* Borrowed from reset to reset. */
     struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */
@@ -285,12 +290,12 @@ struct cluster {
     uint64_t digest; /* A hash over all events: equal runs have equal digests. */
     bool is_manual;  /* Only cluster_perform() drives the cluster: it has no queue and takes no
                        choice. */
-    bool is_calm;
-    bool has_changed; /* A configuration was appended to some log. */
-    node_set core;    /* In the calm phase: the nodes that must make progress. */
-    node_set reach;   /* The nodes that requests of clients reach. */
-    node_set gone;    /* Nodes that are down and do not restart. */
-    node_set ruined;  /* Those of them that never can, since their term and vote are lost. */
+    bool is_liveness_phase;
+    bool has_changed;       /* A configuration was appended to some log. */
+    node_set live_quorum;   /* In the liveness phase: the nodes that must make progress. */
+    node_set reach;         /* The nodes that requests of clients reach. */
+    node_set gone;          /* Nodes that are down and do not restart. */
+    node_set unrecoverable; /* Those of them that never can, since their term and vote are lost. */
     /* With ids=once: the ids that some configuration has named, in addition to the first voters. */
     node_set used_ids;
     node_id answerer; /* The node that has acknowledged a command last. */
@@ -305,9 +310,10 @@ struct cluster {
     struct probes *probes; /* A cache, which even a const cluster may fill (probe.h). */
     struct goal goal;
     struct client clients[CONFIG_CLIENTS_MAX + 1];
-    struct action operator_wish; /* The configuration change that the operator asks for. */
-    uint32_t operator_tries;     /* Remaining attempts to get it accepted; 0: there is no wish. */
-    uint64_t counts[SOMETIMES_COUNT]; /* Coverage counters: they decide nothing (modules.sh). */
+    struct action operator_request; /* The configuration change that the operator asks for. */
+    uint32_t operator_tries; /* Remaining attempts to get it accepted; 0: there is no request. */
+    uint64_t
+        counts[COVERAGE_POINT_COUNT]; /* Coverage counters: they decide nothing (modules.sh). */
     /* Slowness of each node's clock and timers in per mille; negative: they are fast. */
     int32_t slowness[NODE_MAX + 1];
     /* An offset of each node's clock, modulo 2^64, after jumps and changes of the rate. */
@@ -325,17 +331,17 @@ struct cluster {
     struct step_record record;
     struct node_effects effects;
     struct observer *observer; /* The first observer, borrowed; NULL: there is none. */
-    /* For observers: the crash within the current action, and the fates of the packets that left in
-     * it. */
+    /* For observers: the crash within the current action, and the side actions of the packets that
+     * left in it. */
     struct action crashed;
     struct files_loss crashed_loss; /* The tears that were chosen for that crash. */
     struct kept_packet observed;    /* The packet that the action is about. */
     /* For observers: the action that is being performed; none if its type is ACTION_TYPE_COUNT.
      * If a node ends the process, this is the last action of the run. */
     struct action unfinished;
-    uint32_t fate_count;
-    struct action fates[CLUSTER_FATES_MAX];
-    struct kept_packet fate_packets[CLUSTER_FATES_MAX];
+    uint32_t side_action_count;
+    struct action side_actions[CLUSTER_SIDE_ACTIONS_MAX];
+    struct kept_packet side_action_packets[CLUSTER_SIDE_ACTIONS_MAX];
     /* By target and source: the newest stamp that has arrived. It is valid if `has_stamps`. */
     uint64_t newest_stamp[NODE_MAX + 1][NODE_MAX + 1];
     /* The sum of the jumps of each node's wall clock. */
@@ -361,8 +367,8 @@ node_id cluster_leader(const struct cluster *c, node_set among);
 /* The node among those that faults and requests aim at as the leader. If the nodes do not reveal
  * their roles, it is the one that has acknowledged a command last. 0: there is none. */
 node_id cluster_presumed_leader(const struct cluster *c, node_set among);
-/* The nodes that must converge in the liveness phase: the members in the core, and their leader. The
- * set is empty if that needs a leader, and there is none. */
+/* The nodes that must converge in the liveness phase: the members in the live quorum, and their
+ * leader. The set is empty if that needs a leader, and there is none. */
 node_set cluster_live_members(const struct cluster *c);
 /* How far the node has come: its commit index or, if it does not reveal that, its applied index. */
 uint64_t cluster_progress(const struct cluster *c, node_id id);
@@ -381,19 +387,21 @@ struct files_place cluster_sector(const struct cluster *c, node_id id, uint32_t 
  * the file that holds the log, and then those of the other one. */
 uint32_t cluster_file_sectors(const struct cluster *c, node_id id, uint32_t file);
 
-/* True if the leader has an entry of its own term in the calm phase, or will have one. Without such
+/* True if the leader has an entry of its own term in the liveness phase, or will have one. Without such
  * an entry a leader commits nothing (5.4.2), and no node removes what it has in excess. A leader
  * that appends none by itself gets none when there are no clients. */
 bool cluster_has_new_entry(const struct cluster *c, const struct node_view *leader);
-/* The index up to which the core must commit in the calm phase: the last of that leader's log, or
- * its commit index, if that has to stay. */
+/* The index up to which the live quorum must commit in the liveness phase: the last of that
+ * leader's log, or its commit index, if that has to stay. */
 uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *leader);
 
 /* Those of the members that have not reached goal.load_index yet. */
 node_set cluster_behind_load(const struct cluster *c, node_set members);
 
 /* Counts an event that should happen in some runs. No decision and no check may read a counter. */
-static inline void cluster_note(struct cluster *c, enum sometimes event) { c->counts[event]++; }
+static inline void cluster_cover(struct cluster *c, enum coverage_point event) {
+    c->counts[event]++;
+}
 /* A new fact of the step record; the caller fills what its type says. */
 static inline struct fact *record_add(struct cluster *c, enum fact_type type, node_id id) {
     assert(c->record.fact_count < RECORD_FACTS_MAX);
@@ -403,11 +411,12 @@ static inline struct fact *record_add(struct cluster *c, enum fact_type type, no
     return fact;
 }
 /* Records for observers what became of a packet or a disk within the current action. */
-void cluster_add_fate(struct cluster *c, struct action fate, const struct packet *packet);
+void cluster_add_side_action(struct cluster *c, struct action side_action,
+                             const struct packet *packet);
 /* For observers: the number of packets that the last step sent, at once or after a write, before
  * its node crashed, if it did. */
 uint32_t cluster_sent(const struct cluster *c);
-/* True if requests reach the node: it is alive, not paused, and in the calm phase in `reach`. */
+/* True if requests reach the node: it is alive, not paused, and in the liveness phase in `reach`. */
 static inline bool cluster_listens(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     return (c->reach >> id & 1) && p->is_alive && p->resume_us <= c->clock_us;
@@ -426,7 +435,7 @@ static inline uint64_t cluster_node_us(const struct cluster *c, node_id id) {
 
 /* The distance from the node's own clock to its wall clock. */
 static inline uint64_t cluster_wall_offset_us(const struct cluster *c, node_id id) {
-    return AMBIENT_EPOCH_US + (uint64_t)c->wall_ahead_us[id];
+    return WALL_CLOCK_EPOCH_US + (uint64_t)c->wall_ahead_us[id];
 }
 
 /* A stamp never decreases, and grows with each read, so it tells whether a packet was sent before a

@@ -1,16 +1,16 @@
-/* count.c - recognizes the events of sometimes.h by the views and effects of nodes. */
+/* count.c - recognizes the events of coverage_point.h by the views and effects of nodes. */
 #include "count.h"
 
 /* ---- configurations ---- */
 
 void count_members(struct cluster *c, node_id id, const struct node_members *before,
                    const struct node_members *m) {
-    if (m->learners != 0) cluster_note(c, SOMETIMES_LEARNER);
+    if (m->learners != 0) cluster_cover(c, COVERAGE_LEARNER);
     if (cluster_view(c, id)->role != NODE_LEADER) return;
-    cluster_note(c, SOMETIMES_CHANGE);
-    if (m->outgoing != 0) cluster_note(c, SOMETIMES_CHANGE_JOINT);
-    else if (before->outgoing != 0) cluster_note(c, SOMETIMES_JOINT_LEFT);
-    if (!((m->voters | m->outgoing) >> id & 1)) cluster_note(c, SOMETIMES_LEADER_REMOVED);
+    cluster_cover(c, COVERAGE_CHANGE);
+    if (m->outgoing != 0) cluster_cover(c, COVERAGE_CHANGE_JOINT);
+    else if (before->outgoing != 0) cluster_cover(c, COVERAGE_JOINT_LEFT);
+    if (!((m->voters | m->outgoing) >> id & 1)) cluster_cover(c, COVERAGE_LEADER_REMOVED);
 }
 
 /* ---- steps ---- */
@@ -46,16 +46,16 @@ static bool follows_fallen_leaders(struct cluster *c, node_id id) {
 static void count_role(struct cluster *c, node_id id, enum node_role role) {
     switch (role) {
     case NODE_FOLLOWER: return;
-    case NODE_PRECANDIDATE: cluster_note(c, SOMETIMES_PREVOTE); break;
+    case NODE_PRECANDIDATE: cluster_cover(c, COVERAGE_PREVOTE); break;
     case NODE_CANDIDATE: break;
     case NODE_LEADER:
-        cluster_note(c, SOMETIMES_ELECTION);
-        if (other_leads(c, id)) cluster_note(c, SOMETIMES_TWO_LEADERS);
-        if (id > 31) cluster_note(c, SOMETIMES_HIGH_ID);
-        if (follows_fallen_leaders(c, id)) cluster_note(c, SOMETIMES_FALLEN_LEADERS);
+        cluster_cover(c, COVERAGE_ELECTION);
+        if (other_leads(c, id)) cluster_cover(c, COVERAGE_TWO_LEADERS);
+        if (id > 31) cluster_cover(c, COVERAGE_HIGH_ID);
+        if (follows_fallen_leaders(c, id)) cluster_cover(c, COVERAGE_FALLEN_LEADERS);
         return;
     }
-    if (is_outsider(c, id)) cluster_note(c, SOMETIMES_OUTSIDER_CANDIDATE);
+    if (is_outsider(c, id)) cluster_cover(c, COVERAGE_OUTSIDER_CANDIDATE);
 }
 
 /* True if this step is about the leader's request to start an election. The packet then came from
@@ -73,11 +73,11 @@ static void count_transfer(struct cluster *c, node_id id, const struct node_view
     const struct node_view *after = cluster_view(c, id);
     struct process *p = &c->processes[id];
     if (after->term == before->term + 1 && is_handed_over(c, id, before->term))
-        p->handed_term = after->term;
+        p->transfer_term = after->term;
     bool is_elected = before->role != NODE_LEADER && after->role == NODE_LEADER;
-    if (is_elected && after->term == p->handed_term) cluster_note(c, SOMETIMES_TRANSFER_DONE);
+    if (is_elected && after->term == p->transfer_term) cluster_cover(c, COVERAGE_TRANSFER_DONE);
     if (before->transfer != after->transfer && after->role == NODE_LEADER)
-        cluster_note(c, after->transfer != 0 ? SOMETIMES_TRANSFER : SOMETIMES_TRANSFER_GIVEN_UP);
+        cluster_cover(c, after->transfer != 0 ? COVERAGE_TRANSFER : COVERAGE_TRANSFER_GIVEN_UP);
 }
 
 static void count_roles(struct cluster *c, node_id id, const struct node_view *before) {
@@ -88,30 +88,30 @@ static void count_roles(struct cluster *c, node_id id, const struct node_view *b
     if (!is_new_term && !is_new_role) return;
     bool stands = after->role == NODE_PRECANDIDATE || after->role == NODE_CANDIDATE;
     if (before->role == NODE_CANDIDATE && stands && (is_new_term || is_new_role))
-        cluster_note(c, SOMETIMES_SPLIT_VOTE);
-    if (before->role == NODE_LEADER && is_new_term) cluster_note(c, SOMETIMES_DEPOSED);
+        cluster_cover(c, COVERAGE_SPLIT_VOTE);
+    if (before->role == NODE_LEADER && is_new_term) cluster_cover(c, COVERAGE_DEPOSED);
     if (!is_new_role) return;
     if (before->role == NODE_LEADER && !is_new_term && !is_outsider(c, id))
-        cluster_note(c, SOMETIMES_QUORUM_LOST);
+        cluster_cover(c, COVERAGE_QUORUM_LOST);
     count_role(c, id, after->role);
 }
 
 static void count_log(struct cluster *c, node_id id, const struct node_view *before) {
     const struct node_effects *e = &c->effects;
     const struct node_view *after = cluster_view(c, id);
-    if (e->save_from != 0 && e->save_from <= before->last) cluster_note(c, SOMETIMES_TRUNCATED);
+    if (e->save_from != 0 && e->save_from <= before->last) cluster_cover(c, COVERAGE_TRUNCATED);
     if (e->save_from != 0 && after->last - after->snapshot.index > c->log_max[id] / 4 * 3)
-        cluster_note(c, SOMETIMES_LOG_NEARLY_FULL);
+        cluster_cover(c, COVERAGE_LOG_NEARLY_FULL);
     if (e->save_snapshot && !e->apply_snapshot && c->impl->host == NULL)
-        cluster_note(c, SOMETIMES_SNAPSHOT_TAKEN);
+        cluster_cover(c, COVERAGE_SNAPSHOT_TAKEN);
     if (after->role != NODE_LEADER || after->commit == before->commit) return;
-    cluster_note(c, SOMETIMES_COMMIT);
-    if (e->apply_to != 0 && e->answer_from != e->apply_from) cluster_note(c, SOMETIMES_OLD_TERM);
+    cluster_cover(c, COVERAGE_COMMIT);
+    if (e->apply_to != 0 && e->answer_from != e->apply_from) cluster_cover(c, COVERAGE_OLD_TERM);
 }
 
 void count_step(struct cluster *c, node_id id, const struct node_view *before) {
     if (before->is_recovering && !cluster_view(c, id)->is_recovering)
-        cluster_note(c, SOMETIMES_RECOVERED);
+        cluster_cover(c, COVERAGE_RECOVERED);
     count_roles(c, id, before);
     count_log(c, id, before);
 }
@@ -137,30 +137,31 @@ static bool is_fair_change(struct cluster *c, node_id id, const struct node_view
  * pre-vote nor contact with other nodes. */
 static void count_timeout(struct cluster *c, node_id id, const struct node_view *before) {
     enum node_role role = cluster_view(c, id)->role;
-    bool is_cut_off = before->role == NODE_LEADER && c->is_calm && !(c->reach >> id & 1) &&
+    bool is_cut_off = before->role == NODE_LEADER && c->is_liveness_phase &&
+                      !(c->reach >> id & 1) &&
                       (c->config.check_quorum & CONFIG_OPTION_ALL) == CONFIG_OPTION_ALL;
     bool starts_election = before->role == NODE_FOLLOWER && c->processes[id].has_pre_vote &&
                            (role == NODE_PRECANDIDATE || role == NODE_CANDIDATE);
     if (!is_cut_off && !starts_election) return;
     if ((members_of(c, id).voters & ~node_bit(id)) == 0) return;
-    cluster_note(c, is_cut_off ? SOMETIMES_TRY_CHECK_QUORUM : SOMETIMES_TRY_PRE_VOTE);
+    cluster_cover(c, is_cut_off ? COVERAGE_TRY_CHECK_QUORUM : COVERAGE_TRY_PRE_VOTE);
 }
 
 void count_attempt(struct cluster *c, node_id id, const struct node_view *before,
                    const struct node_event *event) {
-    if (event->type == NODE_COMPACT) cluster_note(c, SOMETIMES_TRY_SNAPSHOT);
+    if (event->type == NODE_COMPACT) cluster_cover(c, COVERAGE_TRY_SNAPSHOT);
     if (event->type == NODE_TIMEOUT) count_timeout(c, id, before);
     if (event->type == NODE_RECEIVE && before->is_recovering &&
         c->processes[event->u.packet.source].is_alive &&
         cluster_view(c, event->u.packet.source)->role == NODE_LEADER)
-        cluster_note(c, SOMETIMES_TRY_RECOVERY);
+        cluster_cover(c, COVERAGE_TRY_RECOVERY);
     if (before->role != NODE_LEADER) return;
-    if (event->type == NODE_READ) cluster_note(c, SOMETIMES_TRY_READ);
+    if (event->type == NODE_READ) cluster_cover(c, COVERAGE_TRY_READ);
     if (event->type == NODE_PROPOSE && event->u.propose.type == NODE_SESSION)
-        cluster_note(c, SOMETIMES_TRY_SESSION);
+        cluster_cover(c, COVERAGE_TRY_SESSION);
     if (event->type == NODE_CHANGE && is_fair_change(c, id, before, event))
-        cluster_note(c, SOMETIMES_TRY_CHANGE);
+        cluster_cover(c, COVERAGE_TRY_CHANGE);
     if (event->type == NODE_TRANSFER && event->u.target != id &&
         (members_of(c, id).voters >> event->u.target & 1))
-        cluster_note(c, SOMETIMES_TRY_TRANSFER);
+        cluster_cover(c, COVERAGE_TRY_TRANSFER);
 }

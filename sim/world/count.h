@@ -1,4 +1,4 @@
-/* count.h - counts the events of sometimes.h that a step of a node shows. Part of the cluster. */
+/* count.h - counts the events of coverage_point.h that a step of a node shows. Part of the cluster. */
 #ifndef COUNT_H
 #define COUNT_H
 

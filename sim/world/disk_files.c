@@ -54,7 +54,8 @@ bool disk_files_load(struct cluster *c, node_id id) {
 /* A disk with a corrupt sector is spared, because the two faults together may cost more entries than
  * the checks were told of. */
 bool disk_files_may_interrupt(const struct cluster *c, node_id id) {
-    return !c->file_disks[id].is_corrupt && !c->disks[id].is_damaged && !(c->ruined >> id & 1);
+    return !c->file_disks[id].is_corrupt && !c->disks[id].is_damaged &&
+           !(c->unrecoverable >> id & 1);
 }
 
 /* The node never takes a step, so the checks compare its disk at its next complete start. */
@@ -137,42 +138,46 @@ static uint32_t newest_sector(const struct cluster *c, node_id id) {
  * corruptions that cut the log short, because storage.h does not promise to detect the loss of a record
  * along with its mark, and because a lost sector could hide a misplaced one. An interrupted save also
  * leaves the last record without its mark, so that record is spared. */
-static bool choose_further_sector(struct cluster *c, node_id id, struct action *damage) {
+static bool choose_further_sector(struct cluster *c, node_id id, struct action *corruption) {
     const struct file_disk *d = &c->file_disks[id];
     if (d->is_ambiguous) return false;
     uint32_t chosen =
-        choice_take(c->choices, CHOICE_DAMAGE_AGAIN, id, 1 + cluster_file_sectors(c, id, d->log));
-    damage->nth = cluster_file_sectors(c, id, 0) + chosen;
-    return chosen != 0 && !(d->is_torn && damage->nth >= newest_sector(c, id));
+        choice_take(c->choices, CHOICE_CORRUPT_AGAIN, id, 1 + cluster_file_sectors(c, id, d->log));
+    corruption->nth = cluster_file_sectors(c, id, 0) + chosen;
+    return chosen != 0 && !(d->is_torn && corruption->nth >= newest_sector(c, id));
 }
 
 /* A sector reads as zeros, has a flipped bit, or holds what belongs into another one. Only the format
  * of a built-in node can forge a foreign sector. */
-bool disk_files_choose_damage(struct cluster *c, enum choice_label label, struct action *damage) {
+bool disk_files_choose_corruption(struct cluster *c, enum choice_label label,
+                                  struct action *corruption) {
     enum { ZEROS, FLIPPED, MISDIRECTED, FOREIGN };
-    const node_id id = damage->node;
+    const node_id id = corruption->node;
     const bool is_hosted = c->impl->host != NULL;
-    if (!is_hosted && label == CHOICE_DAMAGE_AGAIN) return choose_further_sector(c, id, damage);
+    if (!is_hosted && label == CHOICE_CORRUPT_AGAIN)
+        return choose_further_sector(c, id, corruption);
     const uint32_t count = cluster_sector_count(c, id), kinds = is_hosted ? FOREIGN : FOREIGN + 1;
     const uint32_t chosen = choice_take(c->choices, label, id, 1 + count * kinds);
     if (chosen == 0) return false;
-    damage->nth = 1 + (chosen - 1) % count;
+    corruption->nth = 1 + (chosen - 1) % count;
     const uint32_t kind = (chosen - 1) / count;
     if (kind == FLIPPED)
-        damage->u.sector.bit = 1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, 8 * FILES_SECTOR);
+        corruption->u.sector.bit =
+            1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, 8 * FILES_SECTOR);
     if (kind == MISDIRECTED)
-        damage->u.sector.from = 1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, count);
-    damage->u.sector.is_foreign = kind == FOREIGN;
+        corruption->u.sector.from = 1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, count);
+    corruption->u.sector.is_foreign = kind == FOREIGN;
     /* A foreign sector is only mistaken for a record in the place for which it was written. A
      * power loss may have taken that place along with the last write. */
     if (kind != FOREIGN ||
         c->file_disks[id].newest >= cluster_file_sectors(c, id, c->file_disks[id].log))
         return true;
-    if (choice_take(c->choices, CHOICE_CRASH_KEEP, id, 4) != 0) damage->nth = newest_sector(c, id);
+    if (choice_take(c->choices, CHOICE_CRASH_KEEP, id, 4) != 0)
+        corruption->nth = newest_sector(c, id);
     return true;
 }
 
-static void note_damage(struct cluster *c, const struct action *a) {
+static void note_corruption(struct cluster *c, const struct action *a) {
     struct file_disk *d = &c->file_disks[a->node];
     const bool is_mark = a->nth <= cluster_file_sectors(c, a->node, 0);
     d->is_corrupt = true;
@@ -181,7 +186,7 @@ static void note_damage(struct cluster *c, const struct action *a) {
     d->is_ambiguous |= is_mark || a->u.sector.from != 0 || a->u.sector.is_foreign;
 }
 
-bool disk_files_damage(struct cluster *c, const struct action *a) {
+bool disk_files_corrupt(struct cluster *c, const struct action *a) {
     const node_id id = a->node;
     struct files *files = cluster_files(c, id);
     const struct files_place place = cluster_sector(c, id, a->nth);
@@ -197,6 +202,6 @@ bool disk_files_damage(struct cluster *c, const struct action *a) {
     files_corrupt(files, place, bytes);
     c->processes[id].is_corrupt = true;
     if (c->impl->host != NULL) return !probe_durable(c, id)->has_exited;
-    note_damage(c, a);
+    note_corruption(c, a);
     return disk_files_load(c, id);
 }

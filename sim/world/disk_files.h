@@ -36,10 +36,10 @@ uint32_t disk_files_crash(struct cluster *c, node_id id, uint32_t kept);
 /* A hosted node that has just restarted may crash at one of the file calls of its recovery. */
 void disk_files_interrupt_recovery(struct cluster *c, node_id id) __attribute__((cold));
 
-/* Chooses the sector of an ACTION_DAMAGE, and what happens to it. False: none was chosen. */
-bool disk_files_choose_damage(struct cluster *c, enum choice_label label, struct action *damage)
-    __attribute__((cold));
+/* Chooses the sector of an ACTION_CORRUPT, and what happens to it. False: none was chosen. */
+bool disk_files_choose_corruption(struct cluster *c, enum choice_label label,
+                                  struct action *corruption) __attribute__((cold));
 /* Carries out that action. False: the node refuses to start from the result. */
-bool disk_files_damage(struct cluster *c, const struct action *damage) __attribute__((cold));
+bool disk_files_corrupt(struct cluster *c, const struct action *corruption) __attribute__((cold));
 
 #endif

@@ -19,13 +19,13 @@ const struct step_record *cluster_reset(struct cluster *c, const struct cluster_
  * valid until the next call. */
 const struct step_record *cluster_step(struct cluster *c);
 
-/* Ends the faults: links heal, and nodes resume and restart. Some choices about the calm phase are
+/* Ends the faults: links heal, and nodes resume and restart. Some choices about the liveness phase are
  * taken; every later choice has its default answer. Chosen nodes stay outside; the others, the
- * core, hold a quorum of every configuration that is still in any log. A node outside is cut off
+ * live quorum, hold a quorum of every configuration that is still in any log. A node outside is cut off
  * from all others. If all nodes have pre-vote and check-quorum, it may keep a link to one node of
- * the core; if all nodes have check-quorum, it may keep its links, but its disk then hangs for
+ * the live quorum; if all nodes have check-quorum, it may keep its links, but its disk then hangs for
  * ever. */
-void cluster_calm(struct cluster *c);
+void cluster_begin_liveness(struct cluster *c);
 
 /* ---- Scripts ---- */
 

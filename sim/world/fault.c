@@ -7,6 +7,7 @@
 
 #include <assert.h>
 
+#include "active_members.h"
 #include "client.h"
 #include "command.h"
 #include "disk_files.h"
@@ -17,7 +18,6 @@
 #include "perform.h"
 #include "process.h"
 #include "schedule.h"
-#include "survey.h"
 
 enum { CRASH_POINTS = 8 };
 
@@ -102,7 +102,7 @@ void fault_pause(struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     struct action pause = {.type = ACTION_PAUSE, .node = id};
     if (!p->is_alive || p->resume_us > c->clock_us) return;
-    cluster_note(c, SOMETIMES_PAUSE);
+    cluster_cover(c, COVERAGE_PAUSE);
     uint32_t more = choice_take(c->choices, CHOICE_PAUSE_TIME, id, c->config.pause_us_max);
     pause.u.until_us = c->clock_us + 1 + more;
     action_perform(c, &pause);
@@ -119,7 +119,7 @@ void fault_hang(struct cluster *c, node_id id) {
 
 void fault_isolate(struct cluster *c, node_id id) {
     struct partition p = {.shape = PARTITION_ISOLATE, .first = id, .second = id};
-    cluster_note(c, SOMETIMES_ISOLATE);
+    cluster_cover(c, COVERAGE_ISOLATE);
     fault_partition(c, &p);
 }
 
@@ -152,12 +152,12 @@ bool fault_sync(struct cluster *c, node_id id) {
 void fault_restart(struct cluster *c, node_id id) {
     enum { AGAIN_US = 1000 };
     bool is_corrupt = c->processes[id].is_corrupt || c->disks[id].is_damaged;
-    struct action damage = {.type = ACTION_DAMAGE, .node = id};
+    struct action corruption = {.type = ACTION_CORRUPT, .node = id};
     bool may_corrupt = is_corrupt || (c->config.file_corruption != 0 && c->impl->host != NULL);
-    enum choice_label label = is_corrupt ? CHOICE_DAMAGE_AGAIN : CHOICE_DAMAGE;
-    if (may_corrupt && process_choose_damage(c, label, &damage)) {
-        if (is_corrupt) cluster_note(c, SOMETIMES_DAMAGED_AGAIN);
-        action_perform(c, &damage);
+    enum choice_label label = is_corrupt ? CHOICE_CORRUPT_AGAIN : CHOICE_CORRUPT;
+    if (may_corrupt && process_choose_corruption(c, label, &corruption)) {
+        if (is_corrupt) cluster_cover(c, COVERAGE_CORRUPTED_AGAIN);
+        action_perform(c, &corruption);
         if (!(c->gone >> id & 1)) schedule_event(c, id, EVENT_RESTART, AGAIN_US);
         return;
     }
@@ -193,7 +193,7 @@ void fault_schedule(struct cluster *c, node_id id) {
 /* The jumps follow from the setting node-seed and the time, not from choices, so that a seed has the
  * same schedule whether or not anything reads a wall clock. */
 static uint64_t wall_random(const struct cluster *c, node_id id) {
-    uint64_t words[] = {c->config.dice, c->clock_us, id, ACTION_WALL};
+    uint64_t words[] = {c->config.node_seed, c->clock_us, id, ACTION_WALL};
     return hash_words(0, words, sizeof words / sizeof words[0]);
 }
 
@@ -263,8 +263,8 @@ static void stop(struct cluster *c) {
     node_id id = choose_victim(c, CHOICE_STOP);
     if (id == 0) return;
     node_set others = cluster_electors(c) & ~node_bit(id);
-    if (!survey_cluster(c, others).is_quorum) return;
-    cluster_note(c, SOMETIMES_STOPPED);
+    if (!active_members_find(c, others).is_quorum) return;
+    cluster_cover(c, COVERAGE_STOPPED);
     fault_stop(c, id);
 }
 
@@ -273,12 +273,12 @@ static void stop(struct cluster *c) {
  * since the other nodes stopped. */
 static void start_again(struct cluster *c) {
     bool has_any = false;
-    for (node_set rest = c->gone & ~c->ruined; rest != 0; rest &= rest - 1)
+    for (node_set rest = c->gone & ~c->unrecoverable; rest != 0; rest &= rest - 1)
         has_any = has_any || c->processes[__builtin_ctzll(rest)].has_memory;
     if (!has_any) return; /* Ids that were never used stay unused. */
     node_id id = (node_id)choice_take(c->choices, CHOICE_RETURN, 0, cluster_count(c) + 1);
     if (id == 0 || !(c->gone >> id & 1) || !c->processes[id].has_memory) return;
-    cluster_note(c, SOMETIMES_RETURNED);
+    cluster_cover(c, COVERAGE_RETURNED);
     action_perform(c, &(struct action){.type = ACTION_RESTART, .node = id});
 }
 
@@ -286,10 +286,10 @@ static node_id choose_node(struct cluster *c, uint16_t subject) {
     return (node_id)(1 + choice_take(c->choices, CHOICE_PARTITION_NODE, subject, cluster_count(c)));
 }
 
-static enum sometimes shape_count(enum partition_shape shape) {
-    static_assert((int)SOMETIMES_ONE_WAY - (int)SOMETIMES_HALVES == (int)PARTITION_ONE_WAY,
+static enum coverage_point shape_count(enum partition_shape shape) {
+    static_assert((int)COVERAGE_ONE_WAY - (int)COVERAGE_HALVES == (int)PARTITION_ONE_WAY,
                   "the shapes stand in the same order");
-    return (enum sometimes)((int)SOMETIMES_HALVES + (int)shape);
+    return (enum coverage_point)((int)COVERAGE_HALVES + (int)shape);
 }
 
 static void partition(struct cluster *c) {
@@ -302,12 +302,12 @@ static void partition(struct cluster *c) {
         for (node_id id = 1; id <= cluster_count(c); id++)
             if (choice_take(c->choices, CHOICE_PARTITION_NODE, id, 2) != 0) p.side |= node_bit(id);
     fault_partition(c, &p);
-    cluster_note(c, shape_count(p.shape));
+    cluster_cover(c, shape_count(p.shape));
 }
 
 static void heal(struct cluster *c) {
     if (choice_take(c->choices, CHOICE_HEAL, 0, 2) == 0) return;
-    cluster_note(c, SOMETIMES_HEAL);
+    cluster_cover(c, COVERAGE_HEAL);
     action_perform(c, &(struct action){.type = ACTION_HEAL});
 }
 
@@ -348,12 +348,12 @@ static void repeat_read(struct cluster *c) {
     struct action read = {.type = ACTION_READ, .node = choose_node(c, 3)};
     read.u.request.command = command_of(number, client->number);
     if (!cluster_listens(c, read.node)) return;
-    cluster_note(c, SOMETIMES_READ_REPEATED);
+    cluster_cover(c, COVERAGE_READ_REPEATED);
     action_perform(c, &read);
 }
 
 void fault_tick(struct cluster *c) {
-    assert(!c->is_calm);
+    assert(!c->is_liveness_phase);
     fault_move_wall(c);
     heal(c);
     partition(c);

@@ -197,8 +197,8 @@ static void apply_command(struct cluster *c, node_id id, const struct call *call
     c->effects.apply_to = p->applied;
     switch (call->u.apply.verdict) {
     case NODE_EXECUTED: p->state = hash_apply(p->state, 0, call->u.apply.entry.command); break;
-    case NODE_DUPLICATE: cluster_note(c, SOMETIMES_DUPLICATE_COMMAND); break;
-    case NODE_EXPIRED: cluster_note(c, SOMETIMES_SESSION_EXPIRED); break;
+    case NODE_DUPLICATE: cluster_cover(c, COVERAGE_DUPLICATE_COMMAND); break;
+    case NODE_EXPIRED: cluster_cover(c, COVERAGE_SESSION_EXPIRED); break;
     }
 }
 
@@ -207,7 +207,7 @@ static void apply_command(struct cluster *c, node_id id, const struct call *call
  * therefore slow, however often it restores them. The stages after convergence have no time for any. */
 static bool may_block(struct cluster *c, struct process *p) {
     enum { SNAPSHOTS_MAX = 4 };
-    if (c->is_calm && p->applied != p->install_index) p->install_count++;
+    if (c->is_liveness_phase && p->applied != p->install_index) p->install_count++;
     p->install_index = p->applied;
     return !c->is_manual && !c->goal.has_settled && p->install_count <= SNAPSHOTS_MAX;
 }
@@ -230,7 +230,7 @@ static void restore_snapshot(struct cluster *c, node_id id, const struct call *c
     fact->u.restore.snapshot = (struct node_snapshot){.index = p->applied, .state = p->state};
     fact->u.restore.is_whole = call->u.restore.is_whole;
     c->effects.apply_snapshot = true;
-    if (p->has_started) cluster_note(c, SOMETIMES_SNAPSHOT_INSTALLED);
+    if (p->has_started) cluster_cover(c, COVERAGE_SNAPSHOT_INSTALLED);
     if (has_slow_restore(c, id)) block_for_restore(c, id);
 }
 
@@ -318,7 +318,7 @@ static void carry_out(struct cluster *c, node_id id, struct instance *in,
     case CALL_APPLY: apply_command(c, id, call); return;
     case CALL_SNAPSHOT:
         c->processes[id].compacted = c->processes[id].applied;
-        cluster_note(c, SOMETIMES_SNAPSHOT_TAKEN);
+        cluster_cover(c, COVERAGE_SNAPSHOT_TAKEN);
         return;
     case CALL_RESTORE: restore_snapshot(c, id, call); return;
     case CALL_REPLY: reply(c, id, call, asked); return;

@@ -15,9 +15,9 @@ void machine_stage_chunk(struct cluster *c, node_id id) {
     const struct node_effects *e = &c->effects;
     bool is_next = e->chunk.state == p->staging.state && e->chunk.size == p->staging.size &&
                    e->chunk.offset == p->staging.bytes;
-    if (e->chunk.offset > 0) cluster_note(c, SOMETIMES_CHUNK);
+    if (e->chunk.offset > 0) cluster_cover(c, COVERAGE_CHUNK);
     if (e->chunk.offset > 0 && is_next && c->record.source != p->staging.source)
-        cluster_note(c, SOMETIMES_SNAPSHOT_RESUMED);
+        cluster_cover(c, COVERAGE_SNAPSHOT_RESUMED);
     if (e->chunk.offset == 0 || !is_next) p->staging.bytes = 0;
     if (e->chunk.offset == 0 || is_next) p->staging.bytes += e->chunk.length;
     p->staging.state = e->chunk.state;
@@ -31,7 +31,7 @@ void machine_restore(struct cluster *c, node_id id) {
     p->applied = s->index;
     p->state = s->state;
     p->taken.index = 0; /* The state that is being written is that of another machine. */
-    cluster_note(c, SOMETIMES_SNAPSHOT_INSTALLED);
+    cluster_cover(c, COVERAGE_SNAPSHOT_INSTALLED);
     struct fact *fact = record_add(c, FACT_RESTORE, id);
     fact->u.restore.snapshot = *s;
     fact->u.restore.is_whole =
@@ -50,7 +50,7 @@ struct node_event machine_end_snapshot(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];
     struct node_event event = {.type = NODE_COMPACT};
     if (p->taken.index == 0) machine_begin_snapshot(c, id); /* It takes no time. */
-    if (p->taken.index < p->applied) cluster_note(c, SOMETIMES_SNAPSHOT_LATE);
+    if (p->taken.index < p->applied) cluster_cover(c, COVERAGE_SNAPSHOT_LATE);
     event.u.compact.index = p->taken.index;
     event.u.compact.state = p->taken.state;
     event.u.compact.size = c->config.snapshot;
@@ -75,7 +75,8 @@ void machine_compact_if_due(struct cluster *c, node_id id) {
     if (write_us == 0 || host != NULL) return; /* A hosted node begins when it gets the offer. */
     machine_begin_snapshot(c, id);
     if (c->observer != NULL)
-        cluster_add_fate(c, (struct action){.type = ACTION_SNAPSHOT_BEGIN, .node = id}, NULL);
+        cluster_add_side_action(c, (struct action){.type = ACTION_SNAPSHOT_BEGIN, .node = id},
+                                NULL);
 }
 
 void machine_want_snapshot(struct cluster *c, node_id id) {
@@ -96,11 +97,11 @@ bool machine_has_files(const struct cluster *c) { return node_machine(c->origin)
 void machine_crash(struct cluster *c, node_id id) {
     c->store_crashes[id] = (struct directory_crash){0};
     if (c->is_scripted || c->is_manual || !machine_has_files(c)) return;
-    uint64_t words[] = {c->config.dice, c->clock_us, id, ACTION_STORE_CRASH};
+    uint64_t words[] = {c->config.node_seed, c->clock_us, id, ACTION_STORE_CRASH};
     struct action a = {.type = ACTION_STORE_CRASH, .node = id};
     a.u.store = directory_random_crash(hash_words(0, words, sizeof words / sizeof words[0]));
     c->store_crashes[id] = a.u.store;
-    if (c->observer != NULL) cluster_add_fate(c, a, NULL);
+    if (c->observer != NULL) cluster_add_side_action(c, a, NULL);
 }
 
 /* ---- entries ---- */
@@ -127,8 +128,8 @@ void machine_apply(struct cluster *c, node_id id) {
         case NODE_EXECUTED:
             if (e->type == NODE_COMMAND) p->state = hash_apply(p->state, e->term, e->command);
             break;
-        case NODE_DUPLICATE: cluster_note(c, SOMETIMES_DUPLICATE_COMMAND); break;
-        case NODE_EXPIRED: cluster_note(c, SOMETIMES_SESSION_EXPIRED); break;
+        case NODE_DUPLICATE: cluster_cover(c, COVERAGE_DUPLICATE_COMMAND); break;
+        case NODE_EXPIRED: cluster_cover(c, COVERAGE_SESSION_EXPIRED); break;
         }
     }
 }
@@ -145,16 +146,16 @@ static void answer_clients(struct cluster *c, node_id id) {
 
 void machine_end_read(struct cluster *c, node_id id, const struct node_read *read) {
     if (!read->is_served) {
-        cluster_note(c, SOMETIMES_READ_REFUSED);
+        cluster_cover(c, COVERAGE_READ_REFUSED);
         return;
     }
     struct fact *fact = record_add(c, FACT_SERVE, id);
     fact->u.read.handle = read->handle;
     fact->u.read.index = c->processes[id].applied;
     fact->u.read.is_lease = read->is_lease;
-    cluster_note(c, SOMETIMES_READ_SERVED);
-    if (read->is_lease) cluster_note(c, SOMETIMES_READ_LEASE);
-    if (cluster_view(c, id)->role != NODE_LEADER) cluster_note(c, SOMETIMES_READ_FOLLOWER);
+    cluster_cover(c, COVERAGE_READ_SERVED);
+    if (read->is_lease) cluster_cover(c, COVERAGE_READ_LEASE);
+    if (cluster_view(c, id)->role != NODE_LEADER) cluster_cover(c, COVERAGE_READ_FOLLOWER);
 }
 
 void machine_answer(struct cluster *c, node_id id) {

@@ -11,7 +11,7 @@
 /* A moment is about one node, and may involve another one. */
 enum moment {
     MOMENT_OFFICE,   /* A node becomes leader; the other one is an older leader that still leads. */
-    MOMENT_TRANSFER, /* A leader begins to hand over to the other one. */
+    MOMENT_TRANSFER, /* A leader begins to transfer leadership to the other one. */
     MOMENT_CHANGE,   /* A leader has appended a configuration, in which the other one is new. */
     MOMENT_INSTALL,  /* A node receives a snapshot from the other one. */
     MOMENT_MINORITY, /* A leader has appended an entry that no other node has. */
@@ -19,7 +19,7 @@ enum moment {
     MOMENT_NONE
 };
 
-static_assert((int)SOMETIMES_MOMENT_SYNCED - (int)SOMETIMES_MOMENT_OFFICE == (int)MOMENT_SYNCED,
+static_assert((int)COVERAGE_MOMENT_SYNCED - (int)COVERAGE_MOMENT_OFFICE == (int)MOMENT_SYNCED,
               "the counts stand in the same order");
 
 static node_id lowest(node_set set) { return set == 0 ? 0 : (node_id)__builtin_ctzll(set); }
@@ -73,47 +73,48 @@ static node_id other_node(struct cluster *c, enum moment moment, node_id id) {
 }
 
 /* The faults that may be chosen for a moment. */
-enum hurt {
-    HURT_NOTHING,
-    HURT_CRASH,
-    HURT_ISOLATE,
-    HURT_PAUSE,
-    HURT_CRASH_OTHER,
-    HURT_ISOLATE_OTHER,
-    HURT_PAUSE_OTHER,
-    HURT_COUNT
+enum moment_fault {
+    MOMENT_FAULT_NOTHING,
+    MOMENT_FAULT_CRASH,
+    MOMENT_FAULT_ISOLATE,
+    MOMENT_FAULT_PAUSE,
+    MOMENT_FAULT_CRASH_OTHER,
+    MOMENT_FAULT_ISOLATE_OTHER,
+    MOMENT_FAULT_PAUSE_OTHER,
+    MOMENT_FAULT_COUNT
 };
 
-static void hurt_node(struct cluster *c, enum hurt hurt, node_id id) {
-    switch (hurt) {
-    case HURT_CRASH: fault_crash(c, id); return;
-    case HURT_ISOLATE: fault_isolate(c, id); return;
-    case HURT_PAUSE: fault_pause(c, id); return;
-    case HURT_NOTHING:
-    case HURT_CRASH_OTHER:
-    case HURT_ISOLATE_OTHER:
-    case HURT_PAUSE_OTHER:
-    case HURT_COUNT: break;
+static void inject_fault(struct cluster *c, enum moment_fault fault, node_id id) {
+    switch (fault) {
+    case MOMENT_FAULT_CRASH: fault_crash(c, id); return;
+    case MOMENT_FAULT_ISOLATE: fault_isolate(c, id); return;
+    case MOMENT_FAULT_PAUSE: fault_pause(c, id); return;
+    case MOMENT_FAULT_NOTHING:
+    case MOMENT_FAULT_CRASH_OTHER:
+    case MOMENT_FAULT_ISOLATE_OTHER:
+    case MOMENT_FAULT_PAUSE_OTHER:
+    case MOMENT_FAULT_COUNT: break;
     }
     assert(false);
 }
 
-static void hurt_at(struct cluster *c, enum moment moment, enum hurt hurt, node_id id) {
-    cluster_note(c, (enum sometimes)((int)SOMETIMES_MOMENT_OFFICE + (int)moment));
+static void inject_at(struct cluster *c, enum moment moment, enum moment_fault fault, node_id id) {
+    cluster_cover(c, (enum coverage_point)((int)COVERAGE_MOMENT_OFFICE + (int)moment));
     /* The node then times out while its log is gone and the snapshot is not stored yet. */
-    if (moment == MOMENT_INSTALL && hurt == HURT_ISOLATE) fault_hang(c, id);
-    if (hurt <= HURT_PAUSE) {
-        hurt_node(c, hurt, id);
+    if (moment == MOMENT_INSTALL && fault == MOMENT_FAULT_ISOLATE) fault_hang(c, id);
+    if (fault <= MOMENT_FAULT_PAUSE) {
+        inject_fault(c, fault, id);
         return;
     }
     node_id other = other_node(c, moment, id);
-    if (other != 0) hurt_node(c, (enum hurt)((int)hurt - (int)HURT_PAUSE), other);
+    if (other != 0)
+        inject_fault(c, (enum moment_fault)((int)fault - (int)MOMENT_FAULT_PAUSE), other);
 }
 
 /* Lets packets arrive soon that would stay in flight for long. They may be replies from an earlier
  * term in which the node led, too. Such a reply is dangerous when the node has just become leader
  * again, or when its log has grown to the length that it had in that term. */
-static void hasten_packets(struct cluster *c, node_id id) {
+static void expedite_packets(struct cluster *c, node_id id) {
     uint64_t soon_us = c->clock_us + c->config.latency_us_max;
     for (uint32_t i = 0; i < c->queue.count; i++) {
         struct event event = queue_at(&c->queue, i);
@@ -122,26 +123,26 @@ static void hasten_packets(struct cluster *c, node_id id) {
         event.due_us = soon_us;
         bool has_room = queue_push(&c->queue, event);
         assert(has_room);
-        cluster_note(c, SOMETIMES_HASTENED);
+        cluster_cover(c, COVERAGE_EXPEDITED);
     }
 }
 
 /* A leader whose successor starts is deposed by the first packet that it gets. Until then it may
  * serve reads that it must not serve any more (D 6.4.1), and only if it is cut off at once does that
  * take long enough for the successor to commit something. */
-static void attend_succession(struct cluster *c, node_id id) {
+static void handle_succession(struct cluster *c, node_id id) {
     uint64_t term = cluster_view(c, id)->term;
     node_id leader = c->record.source;
-    if (term == c->record.before->term || term != c->processes[id].handed_term) return;
+    if (term == c->record.before->term || term != c->processes[id].transfer_term) return;
     if (choice_take(c->choices, CHOICE_SUCCESSION, leader, 2) == 0) return;
-    cluster_note(c, SOMETIMES_SUCCESSION);
+    cluster_cover(c, COVERAGE_SUCCESSION);
     fault_isolate(c, leader);
 }
 
 /* Compaction is where a log and a snapshot must agree on the disk. While the write of the snapshot is
  * pending on a hung disk, later writes pile up, and a crash may keep them without it. A node that
  * crashes at once may restart with a much longer log than its peers. */
-static void attend_snapshot(struct cluster *c, node_id id) {
+static void handle_snapshot(struct cluster *c, node_id id) {
     enum { NO_FAULT, HANG, CRASH, FAULT_COUNT };
     uint32_t fault = choice_take(c->choices, CHOICE_SNAPSHOT_FAULT, id, FAULT_COUNT);
     if (fault == CRASH) fault_crash(c, id);
@@ -155,7 +156,7 @@ static void attend_snapshot(struct cluster *c, node_id id) {
 /* A voter must keep its promise to the leader across a restart (D 6.4.1). A broken promise shows only
  * if the voter is asked for its vote before the leader's next heartbeat arrives, so the voters that
  * both nodes reach restart while the requests are in flight. */
-static void attend_election(struct cluster *c, node_id id) {
+static void handle_election(struct cluster *c, node_id id) {
     enum node_role role = cluster_view(c, id)->role;
     if (role != NODE_PRECANDIDATE && role != NODE_CANDIDATE) return;
     node_id leader = cluster_leader(c, cluster_ids(c));
@@ -164,7 +165,7 @@ static void attend_election(struct cluster *c, node_id id) {
         if (voter == id || voter == leader || !c->processes[voter].is_alive) continue;
         if (network_is_cut(&c->network, leader, voter) || network_is_cut(&c->network, id, voter))
             continue;
-        cluster_note(c, SOMETIMES_RESTART_VOTERS);
+        cluster_cover(c, COVERAGE_RESTART_VOTERS);
         fault_crash(c, voter);
         if (!(c->gone >> voter & 1)) schedule_again(c, voter, EVENT_RESTART, 0);
     }
@@ -187,18 +188,18 @@ static void delay_other_timers(struct cluster *c, node_id id, uint64_t due_us) {
  *      leader still reaches keep the entries that it is about to lose.
  *   2. When its log is truncated, the successor is isolated and all other links are healed. No other
  *      node times out until the old leader has had an election timeout and a round trip. */
-static void attend_successor(struct cluster *c, node_id id) {
+static void handle_successor(struct cluster *c, node_id id) {
     node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(id));
     if (old == 0 || choice_take(c->choices, CHOICE_REELECT, old, 2) == 0) return;
     action_perform(c, &(struct action){.type = ACTION_JOIN, .source = id, .node = old});
 }
 
-static void attend_truncation(struct cluster *c, node_id id) {
+static void handle_truncation(struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     if (!p->has_led || p->view.last >= c->record.before->last) return;
     node_id successor = cluster_leader(c, cluster_ids(c));
     if (successor == 0 || choice_take(c->choices, CHOICE_REELECT, id, 2) == 0) return;
-    cluster_note(c, SOMETIMES_REELECT);
+    cluster_cover(c, COVERAGE_REELECT);
     action_perform(c, &(struct action){.type = ACTION_HEAL});
     fault_isolate(c, successor);
     delay_other_timers(c, id, c->clock_us + c->config.election_us_max + c->config.heartbeat_us);
@@ -218,46 +219,46 @@ static void echo_old_packets(struct cluster *c, node_id id) {
         if (is_old && !p->is_copy) slots[count++] = event.item;
     }
     if (count == 0 || choice_take(c->choices, CHOICE_ECHO, id, 2) == 0) return;
-    cluster_note(c, SOMETIMES_ECHO);
+    cluster_cover(c, COVERAGE_ECHO);
     for (uint32_t i = 0; i < count; i++)
         action_perform(c, &(struct action){.type = ACTION_DUPLICATE, .slot = slots[i]});
 }
 
 /* A late request of a follower, or a late reply, is dangerous only while a newer read is waiting for
  * its round of heartbeats. */
-static void attend_read(struct cluster *c, node_id id) {
+static void handle_read(struct cluster *c, node_id id) {
     if (cluster_view(c, id)->role != NODE_LEADER || c->effects.packet_count == 0) return;
     if (c->config.links != LINKS_TCP) echo_old_packets(c, id);
-    if (choice_take(c->choices, CHOICE_LATE_AT_READ, id, 2) != 0) hasten_packets(c, id);
+    if (choice_take(c->choices, CHOICE_LATE_AT_READ, id, 2) != 0) expedite_packets(c, id);
 }
 
-void moment_attend(struct cluster *c, enum event_type type) {
+void moment_inject_faults(struct cluster *c, enum event_type type) {
     node_id id = c->record.node;
     if (!c->processes[id].is_alive) return;
     if (c->level >= LEVEL_ROLE) {
-        attend_succession(c, id);
-        if (type == EVENT_TIMER && c->config.lease_us > 0) attend_election(c, id);
-        if (c->record.facts[0].type == FACT_READ) attend_read(c, id);
+        handle_succession(c, id);
+        if (type == EVENT_TIMER && c->config.lease_us > 0) handle_election(c, id);
+        if (c->record.facts[0].type == FACT_READ) handle_read(c, id);
     }
-    if (c->level >= LEVEL_LOG) attend_truncation(c, id);
-    if (c->effects.save_snapshot) attend_snapshot(c, id);
+    if (c->level >= LEVEL_LOG) handle_truncation(c, id);
+    if (c->effects.save_snapshot) handle_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);
     if (moment == MOMENT_NONE) return;
     /* The new leader's first entry is on its way to the followers, but it cannot commit it. */
-    if (moment == MOMENT_OFFICE && choice_take(c->choices, CHOICE_TOPPLE, id, 2) != 0) {
-        hurt_at(c, moment, HURT_CRASH, id);
+    if (moment == MOMENT_OFFICE && choice_take(c->choices, CHOICE_CRASH_NEW_LEADER, id, 2) != 0) {
+        inject_at(c, moment, MOMENT_FAULT_CRASH, id);
         return;
     }
     /* Until its first commit, a leader does not know what is committed (D 6.4). Clients that search
      * for it seldom arrive that early. */
     if (moment == MOMENT_OFFICE && choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
-        cluster_note(c, SOMETIMES_RUSH);
+        cluster_cover(c, COVERAGE_RUSH);
         client_rush(c, id);
     }
-    if (moment == MOMENT_OFFICE && c->level >= LEVEL_LOG) attend_successor(c, id);
+    if (moment == MOMENT_OFFICE && c->level >= LEVEL_LOG) handle_successor(c, id);
     bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;
-    if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) hasten_packets(c, id);
-    uint32_t hurt = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, HURT_COUNT);
-    if (hurt != HURT_NOTHING) hurt_at(c, moment, (enum hurt)hurt, id);
+    if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) expedite_packets(c, id);
+    uint32_t fault = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, MOMENT_FAULT_COUNT);
+    if (fault != MOMENT_FAULT_NOTHING) inject_at(c, moment, (enum moment_fault)fault, id);
 }

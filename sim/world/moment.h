@@ -9,6 +9,6 @@
 
 /* Chooses a fault if the last step, which an event of that type has caused, was a critical moment.
  * Called after each step of the fault phase. */
-void moment_attend(struct cluster *c, enum event_type type);
+void moment_inject_faults(struct cluster *c, enum event_type type);
 
 #endif

@@ -8,7 +8,7 @@
 /* The disk tells one incarnation from the next, in a scenario as well as in a seeded run. */
 static uint64_t node_seed(const struct cluster *c, node_id id) {
     const struct disk *disk = &c->disks[id];
-    uint64_t words[] = {c->config.dice, id, disk->term, disk_last(disk)};
+    uint64_t words[] = {c->config.node_seed, id, disk->term, disk_last(disk)};
     return hash_words(0, words, sizeof words / sizeof words[0]);
 }
 
@@ -54,7 +54,7 @@ void node_options_set_instance(const struct cluster *c, const struct node_config
     enum { COMMAND_MAX_DEFAULT = 64 };
     const struct cluster_config *config = &c->config;
     const struct host_impl *impl = node_host(c->origin, options->self, options->build);
-    uint64_t words[] = {config->dice, options->self, options->start_count};
+    uint64_t words[] = {config->node_seed, options->self, options->start_count};
     in->config = (struct host_config){
         .impl = impl,
         .id = options->self,
@@ -74,7 +74,7 @@ void node_options_set_instance(const struct cluster *c, const struct node_config
         .is_tracing = c->observer != NULL || c->is_scripted,
     };
     in->calls.sizes = (struct payload_sizes){
-        .seed = config->dice,
+        .seed = config->node_seed,
         .command = config->command_size != 0 ? at_least(config->command_size, COMMAND_SIZE_MIN) : 0,
         .command_max = impl->command_max != 0 ? impl->command_max : COMMAND_MAX_DEFAULT,
         .snapshot = at_least(config->snapshot, SNAPSHOT_SIZE_MIN),

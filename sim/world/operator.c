@@ -3,11 +3,11 @@
 
 #include <assert.h>
 
+#include "active_members.h"
 #include "fault.h"
 #include "guarantee.h"
 #include "perform.h"
 #include "schedule.h"
-#include "survey.h"
 
 enum { OPERATOR_TRIES = 8 };
 
@@ -97,12 +97,12 @@ static node_id choose_leader(struct cluster *c) {
 
 /* An operator never asks for a configuration that could elect nobody now, nor for one that breaks a
  * guarantee. */
-static bool is_allowed(const struct cluster *c, const struct action *wish) {
-    struct node_members wanted = {.voters = wish->u.wanted.voters};
+static bool is_allowed(const struct cluster *c, const struct action *request) {
+    struct node_members wanted = {.voters = request->u.wanted.voters};
     if (!cluster_is_quorum(c, QUORUM_ELECTION, &wanted, cluster_electors(c)) ||
         !cluster_is_quorum(c, QUORUM_COMMIT, &wanted, cluster_electors(c)))
         return false;
-    return guarantees_broken_by(c, wish) == 0;
+    return guarantees_broken_by(c, request) == 0;
 }
 
 static void choose_change(struct cluster *c, node_id leader) {
@@ -114,19 +114,19 @@ static void choose_change(struct cluster *c, node_id leader) {
     struct action change = change_of(c, (enum change_kind)kind, &m);
     bool is_none = change.u.wanted.voters == m.voters && change.u.wanted.learners == m.learners;
     if (kind == CHANGE_HEAL && is_none) return;
-    if (kind == CHANGE_HEAL) cluster_note(c, SOMETIMES_REPLACED);
-    c->operator_wish = change;
+    if (kind == CHANGE_HEAL) cluster_cover(c, COVERAGE_REPLACED);
+    c->operator_request = change;
     c->operator_tries = OPERATOR_TRIES;
 }
 
 /* A change that is refused is asked for again: an operator waits for the leader to be ready. */
 static void ask_for_change(struct cluster *c, node_id leader) {
     if (c->operator_tries == 0) choose_change(c, leader);
-    c->operator_wish.node = leader;
-    if (c->operator_tries > 0 && !is_allowed(c, &c->operator_wish)) c->operator_tries = 0;
+    c->operator_request.node = leader;
+    if (c->operator_tries > 0 && !is_allowed(c, &c->operator_request)) c->operator_tries = 0;
     if (c->operator_tries == 0) return;
-    if (action_perform(c, &c->operator_wish) && c->effects.refused) {
-        cluster_note(c, SOMETIMES_CHANGE_REFUSED);
+    if (action_perform(c, &c->operator_request) && c->effects.refused) {
+        cluster_cover(c, COVERAGE_CHANGE_REFUSED);
         c->operator_tries--;
     } else {
         c->operator_tries = 0;
@@ -148,7 +148,7 @@ static bool transfer(struct cluster *c, node_id leader) {
 
 /* A node that has taken part, is in no configuration that matters, and is not gone. */
 static node_id find_removed(const struct cluster *c) {
-    node_set rest = cluster_ids(c) & ~c->gone & ~survey_cluster(c, 0).named;
+    node_set rest = cluster_ids(c) & ~c->gone & ~active_members_find(c, 0).named;
     for (; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         if (c->disks[id].term > 0) return id;
@@ -173,14 +173,14 @@ static void renew(struct cluster *c) {
         if (!c->processes[removed].is_alive)
             action_perform(c, &(struct action){.type = ACTION_WIPE, .node = removed});
     } else if (unused != 0) {
-        cluster_note(c, SOMETIMES_RENEWED);
+        cluster_cover(c, COVERAGE_RENEWED);
         fault_stop(c, removed);
         action_perform(c, &(struct action){.type = ACTION_RESTART, .node = unused});
     }
 }
 
 void operator_occasion(struct cluster *c) {
-    assert(!c->is_calm);
+    assert(!c->is_liveness_phase);
     if (choice_take(c->choices, CHOICE_RENEW, 0, 2) != 0) {
         renew(c);
         return;

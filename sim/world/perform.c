@@ -51,7 +51,7 @@ static bool set_schedule(struct cluster *c, const struct action *a) {
 static bool fail(struct cluster *c, node_id id) {
     struct node_event event = {.type = NODE_FAILED};
     if (!c->processes[id].is_alive || c->disks[id].pending == 0) return false;
-    cluster_note(c, SOMETIMES_WRITE_FAILED);
+    cluster_cover(c, COVERAGE_WRITE_FAILED);
     if (c->impl->supports & NODE_HEARS_FAILURES) {
         event.u.failed = writes_fail(c, id);
         return step_node(c, id, &event);
@@ -129,7 +129,7 @@ static bool transfer(struct cluster *c, const struct action *a) {
 /* ---- nodes ---- */
 
 static bool restart(struct cluster *c, node_id id) {
-    if (c->processes[id].is_alive || (c->ruined >> id & 1)) return false;
+    if (c->processes[id].is_alive || (c->unrecoverable >> id & 1)) return false;
     c->gone &= ~node_bit(id);
     process_start(c, id);
     return true;
@@ -188,7 +188,7 @@ static bool tear_file(struct cluster *c, const struct action *a) {
 
 static bool fail_call(struct cluster *c, node_id id, enum files_call call) {
     if (c->impl->host == NULL) return false;
-    cluster_note(c, SOMETIMES_WRITE_FAILED);
+    cluster_cover(c, COVERAGE_WRITE_FAILED);
     files_fail_next(cluster_files(c, id), call);
     return true;
 }
@@ -218,11 +218,11 @@ static bool has_record(const struct cluster *c, const struct action *a) {
     return index <= disk_last(disk) && (c->impl->supports & NODE_HAS_RECOVERY) != 0;
 }
 
-static bool damage(struct cluster *c, const struct action *a) {
+static bool corruption(struct cluster *c, const struct action *a) {
     if (c->processes[a->node].is_alive) return false;
     bool is_of_sector = c->config.disk != DISK_RECORDS || (c->impl->host != NULL && a->nth != 0);
     if (!(is_of_sector ? has_sector(c, a) : has_record(c, a))) return false;
-    process_damage(c, a);
+    process_corrupt(c, a);
     return true;
 }
 
@@ -243,7 +243,7 @@ static bool hang(struct cluster *c, const struct action *a) {
 }
 
 static bool fill(struct cluster *c, const struct action *a) {
-    cluster_note(c, SOMETIMES_DISK_FULL);
+    cluster_cover(c, COVERAGE_DISK_FULL);
     c->processes[a->node].full_us = a->u.until_us;
     if (c->impl->host != NULL) files_set_free(cluster_files(c, a->node), a->nth);
     return true;
@@ -303,8 +303,8 @@ static bool duplicate(struct cluster *c, uint32_t slot) {
     return slot != 0 && transport_duplicate(c, slot);
 }
 
-/* The calm phase begins for the nodes and the network; nothing is chosen here. */
-static bool calm(struct cluster *c) {
+/* The liveness phase begins for the nodes and the network; nothing is chosen here. */
+static bool liveness(struct cluster *c) {
     network_heal(&c->network);
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct process *p = &c->processes[id];
@@ -354,7 +354,7 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_STORE: return store(c, a->node);
     case ACTION_STORE_CRASH: return interrupt_store(c, a);
     case ACTION_WIPE: return wipe(c, a->node);
-    case ACTION_DAMAGE: return damage(c, a);
+    case ACTION_CORRUPT: return corruption(c, a);
     case ACTION_UPGRADE: return upgrade(c, a);
     case ACTION_INTERRUPT: return disk_files_interrupt(c, a);
     case ACTION_PAUSE: return pause(c, a);
@@ -375,7 +375,7 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_CUT: network_cut(&c->network, a->u.links.side, a->u.links.other); return true;
     case ACTION_HEAL: network_heal(&c->network); return true;
     case ACTION_JOIN: network_join(&c->network, a->source, a->node); return true;
-    case ACTION_CALM: return calm(c);
+    case ACTION_END_FAULTS: return liveness(c);
     case ACTION_TYPE_COUNT: break;
     }
     assert(false);
@@ -402,8 +402,8 @@ uint32_t action_crash_plan(const struct cluster *c, struct action out[ACTION_CRA
 }
 
 /* Reports a crash within the step before the action that it interrupts, because whoever performs
- * the actions again must plan the crash first. The fates of packets and the wipe of a disk follow
- * the action. */
+ * the actions again must plan the crash first. The side actions of packets and the wipe of a disk
+ * follow the action. */
 static void report_all(const struct cluster *c, const struct action *a, uint32_t fact_from) {
     const struct fact *facts = c->record.facts + fact_from;
     struct action plan[ACTION_CRASH_PLAN_MAX];
@@ -415,10 +415,11 @@ static void report_all(const struct cluster *c, const struct action *a, uint32_t
                                   .packet = is_about_packet(a->type) ? &c->observed.packet : NULL,
                                   .facts = facts,
                                   .fact_count = c->record.fact_count - fact_from});
-    for (uint32_t i = 0; i < c->fate_count; i++) {
+    for (uint32_t i = 0; i < c->side_action_count; i++) {
         const struct packet *packet =
-            is_about_packet(c->fates[i].type) ? &c->fate_packets[i].packet : NULL;
-        report(c, &(struct performed){.action = &c->fates[i], .packet = packet, .facts = facts});
+            is_about_packet(c->side_actions[i].type) ? &c->side_action_packets[i].packet : NULL;
+        report(c, &(struct performed){
+                      .action = &c->side_actions[i], .packet = packet, .facts = facts});
     }
 }
 
@@ -442,7 +443,7 @@ bool action_perform(struct cluster *c, const struct action *action) {
     struct action named = *action;
     name_action(c, &named, slot);
     c->crashed.u.crash.point = CRASH_NONE;
-    c->fate_count = 0;
+    c->side_action_count = 0;
     c->unfinished = named;
     bool is_possible = perform(c, &named, slot);
     c->unfinished.type = ACTION_TYPE_COUNT;

@@ -19,13 +19,13 @@ struct files_loss process_choose_loss(struct cluster *c, node_id id) __attribute
 void process_store(struct cluster *c, node_id id) __attribute__((cold));
 /* Empties the disk of a node that is down. */
 void process_wipe(struct cluster *c, node_id id) __attribute__((cold));
-/* Chooses a corruption for the node of the action, which is down, with CHOICE_DAMAGE or
- * CHOICE_DAMAGE_AGAIN. Returns false if none was chosen, or if Raft would not survive it. */
-bool process_choose_damage(struct cluster *c, enum choice_label label, struct action *damage)
-    __attribute__((cold));
-/* The disk of a node that is down is damaged as the action says. It loses entries, or the node is gone
- * for good; damage to a sector may also cost nothing. */
-void process_damage(struct cluster *c, const struct action *damage) __attribute__((cold));
+/* Chooses a corruption for the node of the action, which is down, with CHOICE_CORRUPT or
+ * CHOICE_CORRUPT_AGAIN. Returns false if none was chosen, or if Raft would not survive it. */
+bool process_choose_corruption(struct cluster *c, enum choice_label label,
+                               struct action *corruption) __attribute__((cold));
+/* The disk of a node that is down is corrupted as the action says. It loses entries, or the node is
+ * gone for good; corruption to a sector may also cost nothing. */
+void process_corrupt(struct cluster *c, const struct action *corruption) __attribute__((cold));
 /* Lets the node take a step on the event, which gets the time of the node's own clock, and carries
  * out the effects until the node crashes. REQUIRES: the node is alive. */
 void process_step(struct cluster *c, node_id id, struct node_event *event);

@@ -39,7 +39,7 @@ bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation) {
 bool replies_cause_stall(const struct cluster *c) {
     enum { RECENT_TIMEOUTS = 32 };
     const struct misdirected_reply *reply = &c->misdirected_reply;
-    if (reply->node == 0 || !c->is_calm || c->clock_us <= c->goal.due_us) return false;
+    if (reply->node == 0 || !c->is_liveness_phase || c->clock_us <= c->goal.due_us) return false;
     return !c->clients[0].has_written &&
            c->clock_us - reply->at_us < (uint64_t)RECENT_TIMEOUTS * c->config.election_us_max;
 }

@@ -48,11 +48,11 @@ static uint32_t scatter(const struct cluster *c, node_id id, uint32_t range) {
     return (uint32_t)(hash_words(0, words, sizeof words / sizeof words[0]) % range);
 }
 
-/* The default election timeout is an offset that is unique to the node. In the calm phase every
+/* The default election timeout is an offset that is unique to the node. In the liveness phase every
  * choice takes its default, so the offset must vary over time: otherwise a node that cannot win
  * could time out first in every term, and keep deposing the node that can. */
 static uint32_t default_offset(const struct cluster *c, node_id id, uint32_t range) {
-    if (!c->is_calm) return (uint32_t)((uint64_t)range * (id - 1u) / cluster_count(c));
+    if (!c->is_liveness_phase) return (uint32_t)((uint64_t)range * (id - 1u) / cluster_count(c));
     return scatter(c, id, range + widening_us(c));
 }
 
@@ -69,7 +69,8 @@ void schedule_timer(struct cluster *c, node_id id, enum node_timer timer, uint64
     uint64_t length_us = own_us;
     if (own_us == 0 && timer == NODE_TIMER_HEARTBEAT) length_us = c->config.heartbeat_us;
     else if (own_us == 0) length_us = election_us(c, id);
-    else if (c->is_calm && timer == NODE_TIMER_ELECTION && own_us >= c->config.election_us_min)
+    else if (c->is_liveness_phase && timer == NODE_TIMER_ELECTION &&
+             own_us >= c->config.election_us_min)
         length_us += scatter(c, id, widening_us(c) + 1); /* A shorter timer is only a tick. */
     c->processes[id].timer = timer;
     c->processes[id].timer_us = own_us;

@@ -59,7 +59,7 @@ void writes_sync(struct cluster *c, node_id id, uint32_t write_count) {
     for (uint32_t i = 0; i < write_count; i++) make_durable(c, id);
     c->processes[id].is_syncing = false;
     if (disk->pending == 0) return;
-    cluster_note(c, SOMETIMES_SYNC_PART);
+    cluster_cover(c, COVERAGE_SYNC_PART);
     start_sync(c, id);
 }
 
@@ -90,7 +90,7 @@ static void block_if_full(struct cluster *c, node_id id) {
 
 void writes_hang(struct cluster *c, node_id id, uint64_t until_us) {
     assert(c->processes[id].is_alive);
-    cluster_note(c, SOMETIMES_HANG);
+    cluster_cover(c, COVERAGE_HANG);
     c->processes[id].hung_us = until_us;
     block_if_full(c, id);
 }
@@ -130,7 +130,7 @@ static void note_members(struct cluster *c, node_id id, uint64_t index,
 
 static void roll_back_members(struct cluster *c, node_id id, uint64_t from) {
     if (from > c->processes[id].members_index) return;
-    cluster_note(c, SOMETIMES_CHANGE_ROLLED_BACK);
+    cluster_cover(c, COVERAGE_CHANGE_ROLLED_BACK);
     find_members(c, id, from - 1);
 }
 

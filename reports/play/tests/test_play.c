@@ -72,13 +72,13 @@ Test(play, records_what_moves_by_itself) {
     open_text("cluster 3\n# nobody leads yet\nrun until leader any within 5s\nrun 1s\n");
     expect_answer(play_lines, "[\"none\",\"\",\"nobody leads yet\"]");
     play_go(&play, play.scenario.statement_count);
-    cr_assert(play.result.outcome == PLAY_HELD, "%s", play.result.text);
+    cr_assert(play.result.outcome == PLAY_PASSED, "%s", play.result.text);
     expect_answer(play_state, "\"role\":\"leader\"");
     cr_assert(play_open_seed(&play, "1 calm 3..7 raft"));
     char answer[100];
     snprintf(answer, sizeof answer, "%s", play.answer);
     play_go(&play, play.scenario.statement_count);
-    cr_assert(play.result.outcome == PLAY_HELD, "%s", play.result.text);
+    cr_assert(play.result.outcome == PLAY_PASSED, "%s", play.result.text);
     cr_assert(play_digest(&play, "1 calm 3..7 raft"));
     cr_assert_str_eq(play.answer, answer);
     static const char *const wrong[] = {"",

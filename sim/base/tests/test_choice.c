@@ -8,19 +8,19 @@ static uint32_t roll(uint64_t *random, uint32_t bound) {
     return (uint32_t)((random_next(random) >> 32) * bound >> 32);
 }
 
-/* The same odds for all labels. */
-static struct choice_odds all_odds(uint32_t odds) {
-    struct choice_odds result = {0};
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) result.odds[i] = odds;
+/* The same probabilities for all labels. */
+static struct choice_probabilities all_probabilities(uint32_t probabilities) {
+    struct choice_probabilities result = {0};
+    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) result.by_label[i] = probabilities;
     return result;
 }
 
-/* A third of the labels has no odds, a third is uniform, a third has random odds. */
-static struct choice_odds mixed_odds(uint64_t *random) {
-    struct choice_odds result = {0};
+/* A third of the labels has no probabilities, a third is uniform, a third has random probabilities. */
+static struct choice_probabilities mixed_probabilities(uint64_t *random) {
+    struct choice_probabilities result = {0};
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
         uint32_t kind = roll(random, 3), fraction = 1 + roll(random, UINT32_MAX - 1);
-        result.odds[i] = kind == 0 ? CHOICE_NEVER : kind == 1 ? CHOICE_UNIFORM : fraction;
+        result.by_label[i] = kind == 0 ? CHOICE_NEVER : kind == 1 ? CHOICE_UNIFORM : fraction;
     }
     return result;
 }
@@ -90,8 +90,8 @@ static bool is_near(uint64_t hits, uint64_t draws, uint64_t num) {
     return difference * difference <= 25 * variance;
 }
 
-static uint64_t count_hits(uint64_t seed, uint32_t odds, uint32_t bound) {
-    struct choice_odds table = all_odds(odds);
+static uint64_t count_hits(uint64_t seed, uint32_t probabilities, uint32_t bound) {
+    struct choice_probabilities table = all_probabilities(probabilities);
     struct choices c;
     choices_random(&c, seed, &table, NULL);
     uint64_t hits = 0;
@@ -104,26 +104,29 @@ static uint64_t count_hits(uint64_t seed, uint32_t odds, uint32_t bound) {
     return hits;
 }
 
-/* Goal: a fault is as frequent as the profile says. Method: count the answers above 0 for odds from
- * never to nearly always, over all labels; five standard deviations either way, in integers. */
-Test(choice, random_respects_odds) {
-    static const uint32_t odds[] = {1u << 22, 1u << 26, 1u << 30, 1u << 31, 0xf0000000u};
+/* Goal: a fault is as frequent as the profile says. Method: count the answers above 0 for
+ * probabilities from never to nearly always, over all labels; five standard deviations either way,
+ * in integers. */
+Test(choice, random_respects_probabilities) {
+    static const uint32_t probabilities[] = {1u << 22, 1u << 26, 1u << 30, 1u << 31, 0xf0000000u};
     static const uint32_t bounds[] = {2, 3, 64, UINT32_MAX};
     for (uint32_t b = 0; b < 4; b++) {
         cr_assert(count_hits(b, CHOICE_NEVER, bounds[b]) == 0);
         for (uint32_t i = 0; i < 5; i++) {
-            uint64_t hits = count_hits(100 * b + i, odds[i], bounds[b]);
-            cr_assert(is_near(hits, DRAWS, odds[i]), "%u hits for odds %u of 2^32, bound %u",
-                      (unsigned)hits, odds[i], bounds[b]);
+            uint64_t hits = count_hits(100 * b + i, probabilities[i], bounds[b]);
+            cr_assert(is_near(hits, DRAWS, probabilities[i]),
+                      "%u hits for odds %u of 2^32, bound %u", (unsigned)hits, probabilities[i],
+                      bounds[b]);
         }
     }
 }
 
-/* Goal: no answer is favoured. Method: count each answer; with uniform odds 0 is as frequent as
- * the others, with a fraction the others share the fraction equally. */
+/* Goal: no answer is favoured. Method: count each answer; with uniform probabilities 0 is as
+ * frequent as the others, with a fraction the others share the fraction equally. */
 Test(choice, random_covers_all_answers_alike) {
     for (uint32_t bound = 2; bound <= 40; bound++) {
-        struct choice_odds uniform = all_odds(CHOICE_UNIFORM), half = all_odds(1u << 31);
+        struct choice_probabilities uniform = all_probabilities(CHOICE_UNIFORM),
+                                    half = all_probabilities(1u << 31);
         uint64_t uniform_hits[40] = {0}, half_hits[40] = {0};
         struct choices a, b;
         choices_random(&a, bound, &uniform, NULL);
@@ -145,12 +148,12 @@ Test(choice, random_covers_all_answers_alike) {
 Test(choice, random_same_seed_same_stream) {
     for (uint64_t seed = 0; seed < 200; seed++) {
         uint64_t random = seed;
-        struct choice_odds odds = mixed_odds(&random);
-        odds.odds[CHOICE_LATENCY] = CHOICE_UNIFORM;
+        struct choice_probabilities probabilities = mixed_probabilities(&random);
+        probabilities.by_label[CHOICE_LATENCY] = CHOICE_UNIFORM;
         struct choices a, b, other;
-        choices_random(&a, seed, &odds, NULL);
-        choices_random(&b, seed, &odds, NULL);
-        choices_random(&other, seed + 1, &odds, NULL);
+        choices_random(&a, seed, &probabilities, NULL);
+        choices_random(&b, seed, &probabilities, NULL);
+        choices_random(&other, seed + 1, &probabilities, NULL);
         uint32_t equal = 0;
         for (uint32_t i = 0; i < 500; i++) {
             struct choice question = any_question(&random);
@@ -167,17 +170,17 @@ Test(choice, random_same_seed_same_stream) {
 
 /* Goal: a failing seed that is run again with recording fails again. Method: the same questions
  * to a source that records and to a source that does not; the record then holds each question
- * with two or more answers, even for labels without odds, and no other. */
+ * with two or more answers, even for labels without probabilities, and no other. */
 Test(choice, recording_changes_no_answer) {
     enum { QUESTIONS = 2000 };
     static struct choice items[QUESTIONS];
     for (uint64_t seed = 0; seed < 200; seed++) {
         uint64_t random = seed;
-        struct choice_odds odds = mixed_odds(&random);
+        struct choice_probabilities probabilities = mixed_probabilities(&random);
         struct choice_list list = {.items = items, .capacity = QUESTIONS};
         struct choices silent, recorded;
-        choices_random(&silent, seed, &odds, NULL);
-        choices_random(&recorded, seed, &odds, &list);
+        choices_random(&silent, seed, &probabilities, NULL);
+        choices_random(&recorded, seed, &probabilities, &list);
         size_t expected = 0;
         for (uint32_t i = 0; i < QUESTIONS; i++) {
             struct choice question = any_question(&random);
@@ -200,9 +203,9 @@ Test(choice, full_list_counts_what_it_does_not_keep) {
         memset(items, 0xee, sizeof items);
         struct choice canary = items[0];
         struct choice_list list = {.items = items, .capacity = capacity};
-        struct choice_odds odds = all_odds(CHOICE_UNIFORM);
+        struct choice_probabilities probabilities = all_probabilities(CHOICE_UNIFORM);
         struct choices c;
-        choices_random(&c, capacity, &odds, &list);
+        choices_random(&c, capacity, &probabilities, &list);
         for (uint16_t i = 0; i < QUESTIONS; i++) choice_take(&c, CHOICE_LOSS, i, 2);
         cr_assert(list.count == QUESTIONS);
         for (uint32_t i = 0; i < QUESTIONS; i++)
@@ -225,16 +228,16 @@ Test(choice, one_answer_is_no_choice) {
     cr_assert(times_asked == 1 && list.count == 1);
 }
 
-/* Goal: no source can fake a stall in the calm phase. Method: once calm, a source that always
+/* Goal: no source can fake a stall in the liveness phase. Method: once calm, a source that always
  * gives the highest answer is not asked any more; a set of labels with default answers silences
  * exactly those labels. */
-Test(choice, calm_and_default_labels_are_not_asked) {
+Test(choice, liveness_and_default_labels_are_not_asked) {
     struct choice items[4];
     struct choice_list list = {.items = items, .capacity = 4};
-    struct choices calm = {.next = next_counted, .record = &list};
-    choice_calm(&calm);
+    struct choices liveness = {.next = next_counted, .record = &list};
+    choice_end_faults(&liveness);
     for (uint32_t label = 0; label < CHOICE_LABEL_COUNT; label++) {
-        cr_assert(choice_take(&calm, (enum choice_label)label, 0, 9) == 0, "label %u", label);
+        cr_assert(choice_take(&liveness, (enum choice_label)label, 0, 9) == 0, "label %u", label);
         struct choices c = {.next = next_counted};
         c.defaults[label / 64] = (uint64_t)1 << label % 64;
         for (uint32_t other = 0; other < CHOICE_LABEL_COUNT; other++)
@@ -246,25 +249,25 @@ Test(choice, calm_and_default_labels_are_not_asked) {
 /* Goal: a phase changes the probabilities from its step on, with and without a record, and never
  * after the faults have ended. Method: loss is certain only in the first of two phases. */
 Test(choice, phases_change_probabilities_at_their_steps) {
-    struct choice_odds odds = all_odds(CHOICE_NEVER);
-    odds.phase_count = 2;
-    odds.phases[0] = (struct choice_phase){10, 1, 1, {{CHOICE_LOSS, UINT32_MAX - 1}}};
-    odds.phases[1] = (struct choice_phase){20, 2, 1, {{CHOICE_LOSS, CHOICE_NEVER}}};
+    struct choice_probabilities probabilities = all_probabilities(CHOICE_NEVER);
+    probabilities.phase_count = 2;
+    probabilities.phases[0] = (struct choice_phase){10, 1, 1, {{CHOICE_LOSS, UINT32_MAX - 1}}};
+    probabilities.phases[1] = (struct choice_phase){20, 2, 1, {{CHOICE_LOSS, CHOICE_NEVER}}};
     for (int has_record = 0; has_record < 2; has_record++) {
         struct choice_list list = {0};
         struct choices c;
-        choices_random(&c, 7, &odds, has_record ? &list : NULL);
+        choices_random(&c, 7, &probabilities, has_record ? &list : NULL);
         for (uint32_t step = 0; step < 30; step++) {
             choices_reach(&c, step);
             cr_assert(choice_take(&c, CHOICE_LOSS, 0, 2) == (step / 10 == 1), "step %u", step);
         }
         cr_assert(list.count == (has_record ? 30 : 0));
     }
-    struct choices calm;
-    choices_random(&calm, 7, &odds, NULL);
-    choice_calm(&calm);
-    choices_reach(&calm, 15);
-    cr_assert(choice_take(&calm, CHOICE_LOSS, 0, 2) == 0);
+    struct choices liveness;
+    choices_random(&liveness, 7, &probabilities, NULL);
+    choice_end_faults(&liveness);
+    choices_reach(&liveness, 15);
+    cr_assert(choice_take(&liveness, CHOICE_LOSS, 0, 2) == 0);
 }
 
 /* ---- replay ---- */
@@ -299,11 +302,11 @@ Test(choice, replay_answers_as_recorded) {
     struct choice items[REPLAYED];
     for (uint64_t seed = 0; seed < 100; seed++) {
         uint64_t random = seed;
-        struct choice_odds odds = mixed_odds(&random);
+        struct choice_probabilities probabilities = mixed_probabilities(&random);
         uint8_t bytes[REPLAYED];
         for (uint32_t i = 0; i < REPLAYED; i++) bytes[i] = (uint8_t)roll(&random, 256);
         struct choices c;
-        choices_random(&c, seed, &odds, NULL);
+        choices_random(&c, seed, &probabilities, NULL);
         choice_ask_all(&c); /* A source that records asks for every label, too. */
         record_some(&c, seed, items);
         check_replay(items, "random");
@@ -387,7 +390,7 @@ Test(choice, bytes_reach_every_answer) {
                                                CHOICE_STOP,
                                                CHOICE_RENEW,
                                                CHOICE_WIPE,
-                                               CHOICE_DAMAGE,
+                                               CHOICE_CORRUPT,
                                                CHOICE_RETURN,
                                                CHOICE_UPGRADE,
                                                CHOICE_CLIENT_PAUSE,
@@ -523,7 +526,7 @@ Test(choice, all_enumerates_each_sequence_once) {
 
 /* Goal: the next sequence starts afresh, even if the last run ended calm. Method: three binary
  * choices, calm after each run: eight runs. */
-Test(choice, all_wakes_up_after_a_calm_end) {
+Test(choice, all_wakes_up_after_a_liveness_end) {
     struct choices c;
     choices_all(&c, CHOICE_ALL_DEPTH_MAX);
     uint32_t seen = 0;
@@ -531,7 +534,7 @@ Test(choice, all_wakes_up_after_a_calm_end) {
         uint32_t bits = 0;
         for (uint32_t i = 0; i < 3; i++) bits = bits << 1 | choice_take(&c, CHOICE_LOSS, 0, 2);
         seen |= 1u << bits;
-        choice_calm(&c);
+        choice_end_faults(&c);
     } while (choices_all_next(&c));
     cr_assert(seen == 0xff, "%x", seen);
 }

@@ -182,7 +182,7 @@ Test(batch, judges_by_the_checks_alone) {
     parse(text, &s);
     struct scenario_job trials[] = {
         {.verdict = JOB_AS_WRITTEN},
-        {.verdict = JOB_HELD},
+        {.verdict = JOB_PASSED},
         {.verdict = JOB_VIOLATED, .check = CHECK_LOG_MATCHING},
         {.verdict = JOB_VIOLATED, .check = CHECK_VOTE_ONCE},
     };

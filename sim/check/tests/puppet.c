@@ -336,9 +336,9 @@ void wipes(struct world *w, node_id id) {
 }
 
 void loses(struct world *w, node_id id, uint32_t count) {
-    w->answers[CHOICE_DAMAGE] = 1 + count;
+    w->answers[CHOICE_CORRUPT] = 1 + count;
     crashes(w, id, w->cluster->disks[id].pending);
-    w->answers[CHOICE_DAMAGE] = 0;
+    w->answers[CHOICE_CORRUPT] = 0;
 }
 
 void crashes_before(struct world *w, node_id id, uint32_t effect) {

@@ -137,7 +137,7 @@ enum { NUMBERS = 200, STEPS = 150 };
 
 /* Executes the numbers one after the other. True if the check fires, which must be at the last
  * one. */
-static bool is_judged(const uint64_t *numbers, uint32_t count, enum check_id check) {
+static bool checks_contract(const uint64_t *numbers, uint32_t count, enum check_id check) {
     world_reset(&world, 3, check_bit(check));
     elects(&world, 1, 1, nodes(1, 2));
     for (uint32_t i = 0; i < count; i++) executes(&world, i + 1, 1, numbers[i]);
@@ -165,8 +165,9 @@ Test(client_order, does_as_the_definition) {
         uint64_t top = numbers[count - 1];
         bool is_far = last + 64 <= top;
         numbers[count++] = last;
-        cr_assert_eq(is_judged(numbers, count, CHECK_EXACTLY_ONCE), was_there[last] || is_far);
-        cr_assert_eq(is_judged(numbers, count, CHECK_CLIENT_ORDER),
+        cr_assert_eq(checks_contract(numbers, count, CHECK_EXACTLY_ONCE),
+                     was_there[last] || is_far);
+        cr_assert_eq(checks_contract(numbers, count, CHECK_CLIENT_ORDER),
                      last < top && (!was_there[last] || is_far));
     }
 }

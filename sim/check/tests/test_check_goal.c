@@ -1,5 +1,5 @@
-/* test_check_goal.c - the checks of the calm phase (story.h). The test sets the goal of the calm
- * phase by hand; each story begins there. */
+/* test_check_goal.c - the checks of the liveness phase (story.h). The test sets the goal of the
+ * liveness phase by hand; each story begins there. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -11,8 +11,8 @@ TestSuite(goal, .init = open_world, .fini = close_world);
 static enum goal_stage stage;
 static node_id hero;
 
-/* n1 leads term 1, the others follow it, and the calm phase has reached that stage: n1 shall
- * stay, or hand over to n2. */
+/* n1 leads term 1, the others follow it, and the liveness phase has reached that stage: n1 shall
+ * stay, or transfer leadership to n2. */
 static void reach(struct world *w, bool is_asked) {
     elects(w, 1, 1, three(1, 2, 3));
     follows(w, 4, 1);
@@ -42,11 +42,12 @@ static void tell_disturbance(struct world *w, uint32_t variant) {
     disturb(w, variant);
 }
 
-/* Goal: while the leader shall stay, the core is quiet. Method: each node of the core, the leader
- * too, asks for pre-votes or votes, goes to another term, leads one, or changes its role in the
- * same term; while the leader is watched and until it is asked to hand over. */
-Test(goal, core_is_quiet) {
-    const enum goal_stage stages[] = {GOAL_STAY, GOAL_HANDOVER};
+/* Goal: while the leader shall stay, the live quorum is quiet. Method: each node of the live
+ * quorum, the leader too, asks for pre-votes or votes, goes to another term, leads one, or changes
+ * its role in the same term; while the leader is watched and until it is asked to transfer
+ * leadership. */
+Test(goal, live_quorum_is_quiet) {
+    const enum goal_stage stages[] = {GOAL_STAY, GOAL_TRANSFER};
     for (uint32_t i = 0; i < 2; i++)
         for (hero = 1; hero <= 5; hero++) {
             stage = stages[i];
@@ -54,7 +55,7 @@ Test(goal, core_is_quiet) {
         }
 }
 
-/* Goal: before the core has settled, and when all goals are reached, any node may campaign.
+/* Goal: before the live quorum has settled, and when all goals are reached, any node may campaign.
  * Method: as before, in the other stages. */
 Test(goal, other_stages_are_not_quiet) {
     const enum goal_stage stages[] = {GOAL_SETTLE, GOAL_REACHED};
@@ -67,23 +68,23 @@ Test(goal, other_stages_are_not_quiet) {
 }
 
 static void tell_outsider(struct world *w, uint32_t variant) {
-    reach(w, stage == GOAL_HANDOVER);
-    w->cluster->core &= ~node_bit(5);
+    reach(w, stage == GOAL_TRANSFER);
+    w->cluster->live_quorum &= ~node_bit(5);
     disturb(w, variant);
 }
 
-/* Goal: a node outside the core is not judged. Method: as before, for n5, which is not in the
- * core; for n4, which is in the core, the check fires. */
+/* Goal: a node outside the live quorum is not judged. Method: as before, for n5, which is not in the
+ * live quorum; for n4, which is in the live quorum, the check fires. */
 Test(goal, outsiders_do_as_they_like) {
     const check_set checks = check_bit(CHECK_STABILITY) | check_bit(CHECK_TRANSFER);
-    const enum goal_stage stages[] = {GOAL_STAY, GOAL_HANDOVER};
+    const enum goal_stage stages[] = {GOAL_STAY, GOAL_TRANSFER};
     for (uint32_t i = 0; i < 2; i++)
         for (uint32_t variant = FORGED; variant <= FORGED_5; variant++) {
             stage = stages[i];
             hero = 5;
             silent_with(checks, 5, tell_outsider, variant);
             hero = 4;
-            bool may = stage == GOAL_HANDOVER && variant == FORGED_3; /* A vote for the target. */
+            bool may = stage == GOAL_TRANSFER && variant == FORGED_3; /* A vote for the target. */
             if (may) silent_with(checks, 5, tell_outsider, variant);
             else fires_with(checks, CHECK_STABILITY, 5, tell_outsider, variant);
         }
@@ -102,8 +103,8 @@ static void tell_deposed_transfer(struct world *w, uint32_t variant) {
     steps(w, hero);
 }
 
-/* Goal: only a leader hands over, in any stage (D 3.10). Method: the leader shows a transfer, or
- * a node of any other role does. */
+/* Goal: only a leader transfers leadership, in any stage (D 3.10). Method: the leader shows a
+ * transfer, or a node of any other role does. */
 Test(goal, only_leaders_hand_over) {
     for (hero = 2; hero <= 3; hero++)
         for (int i = GOAL_SETTLE; i <= GOAL_REACHED; i++) {
@@ -118,12 +119,12 @@ static void tell_target(struct world *w, uint32_t variant) {
     steps(w, 1);
 }
 
-/* Goal: a leader hands over to voters only. Method: the target is a voter or a learner. */
+/* Goal: a leader transfers leadership to voters only. Method: the target is a voter or a learner. */
 Test(goal, successor_has_a_vote) { judge(CHECK_TRANSFER, 3, tell_target, FORGED); }
 
 /* The target wins an election in the next term, and all others follow it. */
-static void tell_handover(struct world *w, uint32_t variant) {
-    stage = GOAL_HANDOVER;
+static void tell_transfer(struct world *w, uint32_t variant) {
+    stage = GOAL_TRANSFER;
     reach(w, true);
     steps(w, 1);
     w->cluster->goal.is_refused = variant == FORGED_6;
@@ -147,14 +148,14 @@ static void tell_handover(struct world *w, uint32_t variant) {
     follows(w, 5, 2);
 }
 
-/* Goal: an undisturbed handover makes the target the leader of exactly the next term (D 3.10).
- * Method: the whole handover is silent; in the forged variants another node campaigns, or the
+/* Goal: an undisturbed transfer makes the target the leader of exactly the next term (D 3.10).
+ * Method: the whole transfer is silent; in the forged variants another node campaigns, or the
  * target in a later term, or the old leader; a follower is in a later term; the target asks for
  * pre-votes; the leader refuses. */
-Test(goal, handover) { judge(CHECK_TRANSFER, 5, tell_handover, FORGED_6); }
+Test(goal, final_transfer) { judge(CHECK_TRANSFER, 5, tell_transfer, FORGED_6); }
 
 static void tell_old_leader(struct world *w, uint32_t variant) {
-    stage = GOAL_HANDOVER;
+    stage = GOAL_TRANSFER;
     reach(w, true);
     steps(w, 1);
     node_id id = variant == FORGED_3 ? 3 : 1;
@@ -182,13 +183,13 @@ static const struct violation *stall(enum goal_stage at, bool is_asked) {
     return violation;
 }
 
-/* Goal: the text of a late handover names the cause. Method: the stage is late after the leader
- * was asked, before it could be asked, and while the core settles, before the handover and after
+/* Goal: the text of a late transfer names the cause. Method: the stage is late after the leader
+ * was asked, before it could be asked, and while the live quorum settles, before the transfer and after
  * it. */
-Test(goal, late_handover) {
-    const struct violation *asked = stall(GOAL_HANDOVER, true);
+Test(goal, late_transfer) {
+    const struct violation *asked = stall(GOAL_TRANSFER, true);
     cr_assert(asked->message == MESSAGE_TRANSFER_TIMED_OUT && strstr(asked->text, "to n2"));
-    const struct violation *unasked = stall(GOAL_HANDOVER, false);
+    const struct violation *unasked = stall(GOAL_TRANSFER, false);
     cr_assert(unasked->message == MESSAGE_MATCH_UNKNOWN && strstr(unasked->text, "log of n2"));
     for (int is_asked = 0; is_asked < 2; is_asked++) {
         const struct violation *late = stall(GOAL_SETTLE, is_asked != 0);

@@ -307,7 +307,7 @@ Test(catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
         begin(3);
         elect(2);
         replicate(variant == HAS_ALL ? 2 : 1, 1);
-        cluster->is_calm = variant != FAULT_PHASE;
+        cluster->is_liveness_phase = variant != FAULT_PHASE;
         EVENT(1, TIMER(0, HEARTBEAT_US));
         if (variant != NO_REPLY) cr_assert(EVENT(2, SEND(1)) && deliver(2, 1));
         if (variant == SYNCING) EVENT(2, SAVE, SYNC_ASYNC(1));
@@ -329,7 +329,7 @@ Test(catch_up, a_short_timer_after_a_reply_is_no_heartbeat) {
         begin(3);
         elect(2);
         replicate(1, 1);
-        cluster->is_calm = true;
+        cluster->is_liveness_phase = true;
         for (int round = 1; round <= 5; round++) {
             cr_assert(EVENT(2, SEND(1)) && deliver(2, 1));
             EVENT(1, TIMER(0, wait_us));

@@ -15,7 +15,7 @@ enum reason {
     LOG_IS_FULL,
     OUTSIDE,
     REMOVED,
-    NOT_CALM,
+    NOT_LIVENESS,
     REASON_COUNT
 };
 static enum reason reason;
@@ -34,8 +34,8 @@ static void tell_heartbeats(struct world *w, uint32_t variant) {
     if (puppet(w, 1)->view.last == 1) replicates(w, nodes(1, 1), 2, 1);
     learns(w, 1, 2, is_legal && reason == LACKS_NOTHING ? 2 : 1);
     if (is_legal && reason == REMOVED) commits(w, 1, 1);
-    w->cluster->is_calm = !is_legal || reason != NOT_CALM;
-    if (is_legal && reason == OUTSIDE) w->cluster->core &= ~node_bit(2);
+    w->cluster->is_liveness_phase = !is_legal || reason != NOT_LIVENESS;
+    if (is_legal && reason == OUTSIDE) w->cluster->live_quorum &= ~node_bit(2);
     w->cluster->log_max[2] = is_legal && reason == LOG_IS_FULL ? 2 : NODE_LOG_MAX;
     struct network *n = &w->cluster->network;
     network_drop_all(n); /* The votes. */
@@ -50,8 +50,8 @@ static void tell_heartbeats(struct world *w, uint32_t variant) {
     }
 }
 
-/* Goal: in the calm phase a leader does not wait for its next heartbeat (5.3). Method: n2 has answered
- * and lacks an entry; or there is a reason why nothing is in flight. */
+/* Goal: in the liveness phase a leader does not wait for its next heartbeat (5.3). Method: n2 has
+ * answered and lacks an entry; or there is a reason why nothing is in flight. */
 Test(pace, leader_sends_what_is_lacking) {
     for (int i = 0; i < REASON_COUNT; i++) {
         reason = (enum reason)i;

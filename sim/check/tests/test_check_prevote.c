@@ -142,7 +142,8 @@ static void open_world_with_queues(void) {
     world.cluster->impl = &queueing;
 }
 
-/* n1 hands over to n3, which campaigns in a later step than the one on which the packet arrived. */
+/* n1 transfers leadership to n3, which campaigns in a later step than the one on which the packet
+ * arrived. */
 static void tell_late_transfer(struct world *w, uint32_t variant) {
     begin(w, true);
     w->cluster->processes[3].has_pre_vote = true;
@@ -153,7 +154,7 @@ static void tell_late_transfer(struct world *w, uint32_t variant) {
     steps(w, 3);
 }
 
-/* Only a leader that does hand over to the node excuses a campaign in a later step. */
+/* Only a leader that does transfer leadership to the node excuses a campaign in a later step. */
 Test(pre_vote, late_transfer, .init = open_world_with_queues) {
     judge(CHECK_PREVOTE, 3, tell_late_transfer, FORGED_2);
 }

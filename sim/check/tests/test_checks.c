@@ -14,7 +14,7 @@ TestSuite(progress, .init = open_world, .fini = close_world);
 static void stall(check_set enabled, node_set core) {
     world_reset(&world, 3, enabled);
     elects(&world, 1, 1, nodes(1, 2));
-    world.cluster->core = core;
+    world.cluster->live_quorum = core;
     checks_stalled(world.checks, world.cluster);
 }
 
@@ -25,7 +25,7 @@ static void expect_signature(const char *expected) {
     cr_assert_str_eq(signature, expected);
 }
 
-/* The calm phase has not reached its goal, with a leader in the core or without; only the check
+/* The liveness phase has not reached its goal, with a leader in the core or without; only the check
  * of progress fires (5.2). */
 Test(progress, stalled) {
     stall(CHECK_ALL & ~check_bit(CHECK_PROGRESS), nodes(1, 2));
@@ -42,7 +42,7 @@ Test(progress, stalled) {
 Test(progress, stalled_by_a_disk_that_hangs) {
     world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     elects(&world, 1, 1, nodes(1, 2));
-    world.cluster->core = nodes(2, 3);
+    world.cluster->live_quorum = nodes(2, 3);
     world.cluster->processes[1].hung_us = UINT64_MAX;
     checks_stalled(world.checks, world.cluster);
     expect_signature("progress/leader-disk-hung/election");
@@ -72,7 +72,7 @@ Test(progress, full_of_committed) {
             for (node_id id = 1; id <= 2; id++) write_batch(&world, id, i, 1);
         learns(&world, 1, 2, NODE_LOG_MAX);
         for (node_id id = 1; id <= 2 && variant != LEGAL; id++) commits(&world, id, NODE_LOG_MAX);
-        world.cluster->core = nodes(1, 2);
+        world.cluster->live_quorum = nodes(1, 2);
         world.cluster->processes[3].view.snapshot.index = variant == FORGED;
         checks_stalled(world.checks, world.cluster);
         if (variant == FORGED) expect_violation(&world, CHECK_PROGRESS, variant);
@@ -255,7 +255,7 @@ Test(undecided, full_log) {
     for (uint32_t variant = LEGAL; variant <= FORGED_2; variant++) {
         world_reset(&world, 3, CHECK_ALL);
         fill_log(&world, variant == FORGED ? 3 : 1, CLIENTS_MAX + (variant == FORGED_2));
-        world.cluster->core = nodes(1, 2);
+        world.cluster->live_quorum = nodes(1, 2);
         world.cluster->processes[3].view.snapshot.index = 1; /* Logs can be compacted. */
         checks_stalled(world.checks, world.cluster);
         cr_assert_eq(checks_undecided(world.checks) != NULL, variant == LEGAL, "%u", variant);

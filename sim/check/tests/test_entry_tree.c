@@ -172,11 +172,11 @@ Test(entry_tree, does_as_the_twin) {
     uint64_t random = 1;
     for (uint32_t round = 0; round < 300; round++) {
         reset_both();
-        uint32_t forget_odds = 5 + roll(&random, 100);
+        uint32_t forget_probabilities = 5 + roll(&random, 100);
         for (uint32_t n = 0; n < 1500; n++) {
             add_any(&random);
             if (n % 8 == 0) check_ancestors(&random);
-            if (roll(&random, forget_odds) == 0) forget_any(&random);
+            if (roll(&random, forget_probabilities) == 0) forget_any(&random);
         }
     }
 }

@@ -203,6 +203,6 @@ Test(schedule, ends_with_a_crash_or_the_fault_phase) {
     restart(1);
     cr_assert_not(has_schedule(1));
     set_schedule(1);
-    ACT(CALM, 0, NOTHING);
+    ACT(END_FAULTS, 0, NOTHING);
     cr_assert_not(has_schedule(1));
 }

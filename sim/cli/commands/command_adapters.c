@@ -89,7 +89,7 @@ static enum exit_code list_adapters(const char *directory) {
         free(entries[i]);
     }
     free((void *)entries);
-    return EXIT_HELD;
+    return EXIT_PASSED;
 }
 
 /* The script replaces this process, so that it gets the terminal and the signals. */

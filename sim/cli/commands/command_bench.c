@@ -109,5 +109,5 @@ enum exit_code command_bench(const struct options *o) {
     for (uint32_t i = 0; i < checkpoint_count; i++) show_checkpoint(&checkpoints[i], o->format);
     if (!is_settled)
         fprintf(stderr, "raftsim: warning: the timings vary too much; repeat on an idle machine\n");
-    return EXIT_HELD;
+    return EXIT_PASSED;
 }

@@ -103,5 +103,5 @@ enum exit_code command_check_machine(const struct options *o) {
         if (line.failed == 0) print_next(o);
         last_line_print(&line);
     }
-    return line.failed == 0 ? EXIT_HELD : EXIT_VIOLATED;
+    return line.failed == 0 ? EXIT_PASSED : EXIT_VIOLATED;
 }

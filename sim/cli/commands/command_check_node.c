@@ -182,7 +182,7 @@ static enum exit_code check_conformance(const struct options *o, const struct no
     }
     totals.line.seconds = clock_seconds() - start;
     if (o->format == OUTPUT_TEXT) print_totals(o, impl, &totals);
-    return totals.line.failed == 0 ? EXIT_HELD : EXIT_VIOLATED;
+    return totals.line.failed == 0 ? EXIT_PASSED : EXIT_VIOLATED;
 }
 
 /* ---- known bugs ---- */
@@ -313,7 +313,7 @@ static enum exit_code check_bugs(const struct options *o, const struct node_impl
                counts[BUG_INCONCLUSIVE]);
         last_line_print(&line);
     }
-    return line.failed > 0 ? EXIT_VIOLATED : EXIT_HELD;
+    return line.failed > 0 ? EXIT_VIOLATED : EXIT_PASSED;
 }
 
 static enum exit_code check_known_bugs(const struct options *o, const struct node_impl *impl) {
@@ -345,7 +345,7 @@ enum exit_code command_check_node(const struct options *o) {
     struct known_list known;
     options.campaign.known = &known;
     enum exit_code code = known_option_load(o, impl, &known);
-    if (code == EXIT_HELD)
+    if (code == EXIT_PASSED)
         code = o->campaign.has_known_bugs ? check_known_bugs(&options, impl)
                                           : check_conformance(&options, impl);
     known_free(&known);

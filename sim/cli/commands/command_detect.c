@@ -98,7 +98,7 @@ static enum exit_code detection_exit_code(const struct detection *d) {
         if (impl == &node_raft && s.detected > 0) return EXIT_VIOLATED;
         if (impl != &node_raft && !is_always_found(d, impl)) is_missed = true;
     }
-    return is_missed ? EXIT_UNREACHED : EXIT_HELD;
+    return is_missed ? EXIT_UNREACHED : EXIT_PASSED;
 }
 
 static enum exit_code run_benchmark(const struct options *o, struct detection *d) {

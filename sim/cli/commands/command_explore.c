@@ -57,7 +57,7 @@ static enum exit_code open_simulator(struct session *s, const char *name) {
                     "history of packets; use 'raftsim run' instead");
     if (!simulator_new(&s->simulator, s->impl, s->options->campaign.enabled))
         return fail(EXIT_INTERNAL, name, "cannot allocate the simulator: out of memory");
-    return EXIT_HELD;
+    return EXIT_PASSED;
 }
 
 /* Brings the simulator into the initial state of the search. */
@@ -68,17 +68,17 @@ static enum exit_code open_start(struct session *s) {
     if (o->file != NULL && !scenario_load(o->file, &file, stderr)) return EXIT_USAGE;
     if (o->file != NULL) s->impl = node_of_scenario(o, o->file, &file);
     enum exit_code code = s->impl == NULL ? EXIT_USAGE : open_simulator(s, s->impl->name);
-    if (code == EXIT_HELD && o->file != NULL &&
+    if (code == EXIT_PASSED && o->file != NULL &&
         setup_read(&file, 1).settings.config.observe != OBSERVE_ALL)
         code = fail(EXIT_USAGE, o->file,
                     "cannot explore at a lowered level, because the model checker's states do not "
                     "hold what those checks remember; remove `set observe`");
     bool is_good =
-        code == EXIT_HELD &&
+        code == EXIT_PASSED &&
         (o->file != NULL ? initial_state_record(&s->simulator, &file, &s->start)
                          : initial_state_new(&s->simulator, o->explore_nodes, &s->start));
     if (o->file != NULL) scenario_free(&file);
-    if (code != EXIT_HELD) return code;
+    if (code != EXIT_PASSED) return code;
     double hang_seconds = o->campaign.hang_seconds, limit = o->explore_limits.seconds;
     if (limit > 0 && limit < hang_seconds) hang_seconds = limit;
     enum initial_state_outcome outcome =
@@ -91,7 +91,7 @@ static enum exit_code open_start(struct session *s) {
     if (outcome == INITIAL_STATE_FAILED)
         return fail(EXIT_USAGE, o->file != NULL ? o->file : "start",
                     "the scenario fails before the search begins");
-    if (s->simulator.cluster->config.lease_us == 0) return EXIT_HELD;
+    if (s->simulator.cluster->config.lease_us == 0) return EXIT_PASSED;
     return fail(EXIT_USAGE, o->file,
                 "cannot explore lease reads: the model checker does not model time");
 }
@@ -256,11 +256,11 @@ static enum exit_code report_failure(struct session *s, enum explore_end end) {
 static enum exit_code open_saved(struct session *s) {
     const char *path = s->options->progress;
     struct store_error error = {.text = "out of memory"};
-    if (path == NULL) return EXIT_HELD;
+    if (path == NULL) return EXIT_PASSED;
     s->about = explore_describe(&s->explorer, &s->start);
     bool is_good = s->about != NULL && store_probe_file(path, &error) &&
                    (access(path, F_OK) != 0 || explore_load(&s->explorer, s->about, path, &error));
-    return is_good ? EXIT_HELD : fail(EXIT_USAGE, "--continue", error.text);
+    return is_good ? EXIT_PASSED : fail(EXIT_USAGE, "--continue", error.text);
 }
 
 /* Saves a search that has stopped before its end. */
@@ -282,7 +282,7 @@ static enum exit_code save_search(struct session *s, enum explore_end end, enum 
 static enum exit_code code_of(enum explore_end end) {
     switch (end) {
     case EXPLORE_COMPLETE:
-    case EXPLORE_DEPTH: return EXIT_HELD;
+    case EXPLORE_DEPTH: return EXIT_PASSED;
     case EXPLORE_TIME:
     case EXPLORE_MEMORY:
     case EXPLORE_UNDECIDED: return EXIT_UNREACHED;
@@ -299,7 +299,7 @@ static enum exit_code explore(struct session *s) {
                        initial_state_is_symmetric(&s->start)))
         return fail(EXIT_INTERNAL, "explore", "cannot start the search: out of memory");
     enum exit_code code = open_saved(s);
-    if (code != EXIT_HELD) return code;
+    if (code != EXIT_PASSED) return code;
     s->explorer.progress = show_progress;
     s->explorer.context = s;
     s->explorer.threads = o->campaign.workers;
@@ -326,7 +326,7 @@ enum exit_code command_explore(const struct options *o) {
     s.options = o;
     if (!store_probe(o->out_dir, &error)) return fail(EXIT_USAGE, "--out", error.text);
     enum exit_code code = open_start(&s);
-    if (code == EXIT_HELD) code = explore(&s);
+    if (code == EXIT_PASSED) code = explore(&s);
     explore_free(&s.explorer);
     free(s.about);
     scenario_free(&s.start);

@@ -15,7 +15,7 @@ static enum exit_code rewrite_file(const struct options *o, const char *path, co
     struct store_error error;
     puts(path);
     if (o->is_checked) return EXIT_VIOLATED;
-    if (store_file(path, text, size, &error)) return EXIT_HELD;
+    if (store_file(path, text, size, &error)) return EXIT_PASSED;
     output_remark("%s", error.text);
     return EXIT_INTERNAL;
 }
@@ -40,7 +40,7 @@ static enum exit_code format_file(const struct options *o, const char *path) {
     if (!is_same && o->is_checked) is_same = has_released_form(&scenario, own, own_size);
     scenario_free(&scenario);
     free(own);
-    enum exit_code code = EXIT_HELD;
+    enum exit_code code = EXIT_PASSED;
     if (!o->is_written && !o->is_checked) fwrite(text, 1, size, stdout);
     else if (!is_same) code = rewrite_file(o, path, text, size);
     free(text);
@@ -59,7 +59,7 @@ enum exit_code command_fmt(const struct options *o) {
         os_error_print("list the scenarios");
         return EXIT_USAGE;
     }
-    enum exit_code code = EXIT_HELD;
+    enum exit_code code = EXIT_PASSED;
     for (size_t i = 0; i < files.count; i++) {
         enum exit_code one = format_file(o, files.paths[i]);
         if (one > code) code = one;

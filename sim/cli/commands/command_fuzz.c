@@ -318,7 +318,7 @@ static void check_result(struct fuzzing *f, uint32_t lost) {
         output_remark("fuzzing was interrupted");
         stop_with_error(f, EXIT_INTERRUPTED);
     }
-    if (f->code != EXIT_HELD || count_totals(f).passed > 0) return;
+    if (f->code != EXIT_PASSED || count_totals(f).passed > 0) return;
     output_remark("inconclusive: %s", f->known_runs > 0
                                           ? "every run ended in a known finding"
                                           : "no run was completed; try a longer --time");
@@ -381,7 +381,7 @@ enum exit_code command_fuzz(const struct options *o) {
     if (!check_settings(&o->campaign) || !prepare_corpus(&f)) return EXIT_USAGE;
     interrupt_catch();
     enum exit_code code = known_option_load(o, o->campaign.impl, &f.known);
-    if (code == EXIT_HELD) code = fuzz(&f);
+    if (code == EXIT_PASSED) code = fuzz(&f);
     known_free(&f.known);
     finding_table_free(&f.groups);
     return code;

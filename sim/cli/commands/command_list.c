@@ -73,12 +73,14 @@ static void list_config(void) { list_setting_rows(false); }
 static void list_settings(void) { list_setting_rows(true); }
 
 static void list_coverage(void) {
-    for (int i = 0; i < SOMETIMES_COUNT; i++) puts(sometimes_label((enum sometimes)i));
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++)
+        puts(coverage_point_label((enum coverage_point)i));
 }
 
 /* The keys of the JSON member "sometimes", which keep their released spelling. */
 static void list_coverage_keys(void) {
-    for (int i = 0; i < SOMETIMES_COUNT; i++) puts(sometimes_name((enum sometimes)i));
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++)
+        puts(coverage_point_name((enum coverage_point)i));
 }
 
 /* Several arguments of one kind have names of their own in the patterns: a reader needs only the
@@ -201,7 +203,7 @@ enum exit_code command_list(const struct options *o) {
     }
     if (o->file == NULL || list_topic(topics, TOPIC_COUNT, o->file) ||
         list_topic(unlisted, UNLISTED_COUNT, o->file))
-        return EXIT_HELD;
+        return EXIT_PASSED;
     fprintf(stderr, "raftsim: unknown topic '%s'; see 'raftsim list --help'\n", o->file);
     return EXIT_USAGE;
 }

@@ -96,7 +96,7 @@ enum exit_code command_merge(const struct options *o) {
     struct merge m;
     struct known_list known;
     enum exit_code code = known_option_load(o, NULL, &known);
-    if (code != EXIT_HELD) {
+    if (code != EXIT_PASSED) {
         known_free(&known);
         return code;
     }

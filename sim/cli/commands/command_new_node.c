@@ -151,7 +151,7 @@ enum exit_code command_new_node(const struct options *o) {
         if (strcmp(languages[i], o->files[0]) != 0) continue;
         if (!create_project(languages[i], o->files[1])) return EXIT_USAGE;
         print_commands(o->files[1], o->program);
-        return EXIT_HELD;
+        return EXIT_PASSED;
     }
     output_remark("unknown language '%s': expected c, cpp, rust, go, python or java", o->files[0]);
     return EXIT_USAGE;

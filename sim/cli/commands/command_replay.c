@@ -12,14 +12,14 @@
 #include "last_line.h"
 #include "os_error.h"
 #include "run_file.h"
-#include "saved_run.h"
+#include "saved_run_source.h"
 #include "single_run.h"
 #include "tracing.h"
 
 /* The replay of a saved run. */
 struct replay {
     const struct options *options;
-    const struct artefact *artefact;
+    const struct saved_run *saved_run;
     const struct shrink_input *run; /* It has a scenario if the actions are replayed. */
     struct tracing tracing;
     struct description description;
@@ -57,7 +57,7 @@ static bool replay_actions(struct replay *r) {
     static struct scenario_job_result ended;
     struct scenario_job job = {.scenario = r->run->scenario,
                                .impl = r->run->impl,
-                               .verdict = JOB_HELD,
+                               .verdict = JOB_PASSED,
                                .enabled = r->run->enabled,
                                .hang_seconds = CAMPAIGN_HANG_SECONDS,
                                .trace = &r->tracing.trace};
@@ -65,7 +65,7 @@ static bool replay_actions(struct replay *r) {
     bool is_done = r->options->no_fork ? scenario_job_run_unforked(&job, &ended)
                                        : scenario_job_run(&job, &ended);
     r->finding = finding_of(&ended);
-    r->finding.nodes = r->artefact->config.nodes;
+    r->finding.nodes = r->saved_run->config.nodes;
     r->has_finding = scenario_job_has_failed(&ended);
     r->description = ended.description;
     return is_done;
@@ -75,11 +75,11 @@ static bool replay_actions(struct replay *r) {
  * digest. Actions lead to the same failure, on a clock of their own. With other checks than those
  * of the run it may end anywhere. */
 static bool is_same(const struct replay *r, const char *outcome) {
-    const struct artefact *a = r->artefact;
+    const struct saved_run *a = r->saved_run;
     const struct finding *f = &r->finding;
     if (r->options->has_checks) return true;
     if (a->is_bytes)
-        return r->has_finding || strcmp(a->build, saved_run_build(a, r->run->impl)) == 0;
+        return r->has_finding || strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
     if (strcmp(outcome, a->outcome) != 0) return false;
     if (r->run->scenario != NULL || f->kind == FINDING_ABORTED || f->kind == FINDING_HUNG)
         return true;
@@ -96,9 +96,9 @@ static void print_advice(const struct replay *r) {
 }
 
 static enum exit_code report_mismatch(const struct replay *r, const char *outcome) {
-    const struct artefact *a = r->artefact;
+    const struct saved_run *a = r->saved_run;
     const struct run_result *now = &r->finding.result;
-    bool is_same_build = strcmp(a->build, saved_run_build(a, r->run->impl)) == 0;
+    bool is_same_build = strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
     fprintf(stderr, "raftsim: %s: ", r->options->file);
     if (!a->is_bytes)
         fprintf(stderr, "saved as '%s' at step %" PRIu64 ", digest %016" PRIx64 "; ", a->outcome,
@@ -120,7 +120,7 @@ static void show(const struct replay *r) {
     struct finding_context about = {.node = r->run->impl->name,
                                     .is_verbose = o->is_verbose,
                                     .build = node_build_id(r->run->impl),
-                                    .origin = r->artefact->origin,
+                                    .origin = r->saved_run->origin,
                                     .program = o->program,
                                     .saved_run = o->file,
                                     .description = &r->description,
@@ -161,13 +161,13 @@ static enum exit_code report_outcome(const struct replay *r, double seconds) {
                                             .steps = r->finding.result.steps,
                                             .seconds = seconds});
     if (!is_saved) return EXIT_INTERNAL;
-    return r->has_finding ? exit_code_of(r->finding.kind) : EXIT_HELD;
+    return r->has_finding ? exit_code_of(r->finding.kind) : EXIT_PASSED;
 }
 
 static enum exit_code replay(const struct options *o, const struct run_file *file) {
     static struct replay r;
     r.options = o;
-    r.artefact = &file->artefact;
+    r.saved_run = &file->saved_run;
     r.run = &file->run;
     tracing_begin(&r.tracing, o);
     double start = clock_seconds();
@@ -208,7 +208,7 @@ enum exit_code command_replay(const struct options *o) {
     }
     struct run_file file;
     if (!run_file_open(&file, o, o->file)) return EXIT_USAGE;
-    struct artefact *a = &file.artefact;
+    struct saved_run *a = &file.saved_run;
     if (a->is_bytes) snprintf(a->origin, sizeof a->origin, "%zu bytes", a->size);
     enum exit_code code = replay(o, &file);
     run_file_close(&file);

@@ -78,7 +78,7 @@ static enum exit_code report_file(const struct options *o, const struct run_file
     bool is_written = format->write(&run, path);
     if (is_written) printf("%s\n", path);
     if (interrupt_signal) return EXIT_INTERRUPTED;
-    return is_written ? EXIT_HELD : EXIT_INTERNAL;
+    return is_written ? EXIT_PASSED : EXIT_INTERNAL;
 }
 
 enum exit_code command_report(const struct options *o) {

@@ -142,7 +142,7 @@ static void trace_again(struct session *s, const struct scenario_job *job,
 /* ---- results ---- */
 
 static enum exit_code code_of(const struct scenario_job_result *failure) {
-    if (failure == NULL) return EXIT_HELD;
+    if (failure == NULL) return EXIT_PASSED;
     if (failure->has_died) return EXIT_VIOLATED;
     bool is_undecided = failure->play.outcome == PLAY_UNDECIDED;
     return is_undecided || scenario_job_has_stalled(failure) ? EXIT_UNREACHED : EXIT_VIOLATED;
@@ -160,7 +160,7 @@ static void add_repro(const struct options *o, const struct scenario_report *rep
     if (o->has_seeds) text_add(out, " --seed %" PRIu64, report->result->failure->seed);
     option_print_checks(&o->campaign, out);
     option_print_level(o, out);
-    if (job->verdict == JOB_HELD) text_add(out, " --expect pass");
+    if (job->verdict == JOB_PASSED) text_add(out, " --expect pass");
     if (job->verdict == JOB_VIOLATED) text_add(out, " --expect %s", check_table[job->check].name);
 }
 

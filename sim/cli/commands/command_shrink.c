@@ -21,7 +21,7 @@ static enum exit_code show(const struct options *o, const struct shrink_result *
     fprintf(stderr, "%zu statements instead of %zu, after %llu replays in %.1f s%s%s\n",
             r->state->length, r->state->length_first, (unsigned long long)r->state->replays,
             r->seconds, o->output != NULL ? ": " : "", o->output != NULL ? o->output : "");
-    return EXIT_HELD;
+    return EXIT_PASSED;
 }
 
 enum exit_code command_shrink(const struct options *o) {

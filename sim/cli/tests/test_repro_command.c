@@ -89,7 +89,7 @@ static const char *stem(const struct campaign *c, const struct finding *finding)
     return out;
 }
 
-Test(again, names_artefacts) {
+Test(again, names_saved_runs) {
     struct node_impl impl = node_raft;
     impl.name = "mutant:C01";
     struct campaign c = plain(&impl);

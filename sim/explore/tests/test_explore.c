@@ -84,7 +84,7 @@ static void replay(struct explorer *x, const struct quarry *q) {
     cr_assert(scenario_parse_line(&s, "set disk manual", &error));
     counterexample_add(x, &s);
     scenario_play(&player, x->cache.codec.simulator, &s, &options, &result);
-    cr_expect(result.outcome == PLAY_HELD && result.violation.is_found, "%s: %s", q->mutant,
+    cr_expect(result.outcome == PLAY_PASSED && result.violation.is_found, "%s: %s", q->mutant,
               result.text);
     cr_expect_eq(result.violation.check, q->check);
     open_simulator(&correct, &node_raft);

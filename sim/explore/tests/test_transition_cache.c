@@ -233,10 +233,10 @@ Test(transition_cache, checks_report_their_reach, .timeout = 300) {
         .command_first = 1};
     const struct bounds timeout = {.most[BOUND_TIMEOUTS] = 1};
     const struct bounds timeouts = {.most[BOUND_TIMEOUTS] = 2};
-    const struct bounds damage = {
-        .most = {[BOUND_TIMEOUTS] = 1, [BOUND_CRASHES] = 1, [BOUND_DAMAGES] = 1}};
+    const struct bounds corruption = {
+        .most = {[BOUND_TIMEOUTS] = 1, [BOUND_CRASHES] = 1, [BOUND_CORRUPTIONS] = 1}};
     exchange_in_search(0, &crash);
-    exchange_in_search(0, &damage);
+    exchange_in_search(0, &corruption);
     exchange_in_search(0, &timeouts);
     exchange_in_search(CONFIG_OPTION_ALL, &timeout);
 }

@@ -44,7 +44,7 @@ Test(input, any_bytes_are_a_plan) {
         struct input input;
         struct cluster_config config;
         struct choices choices;
-        cr_assert(input_split(ARTEFACT_BYTES_VERSION, bytes, size, &input));
+        cr_assert(input_split(SAVED_RUN_BYTES_VERSION, bytes, size, &input));
         cr_assert_null(input_draw(&input, &node_raft, NULL, &config, &choices));
         cr_assert(config.nodes >= 2 && config.nodes <= 4 && config.batch_max == 3);
         cr_assert(config.steps <= INPUT_STEPS_MAX);

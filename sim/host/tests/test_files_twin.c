@@ -41,7 +41,7 @@ static struct twin {
         bool is_durable, is_undone;
         bool is_size_lost; /* All that survives of this truncation is `zeroes`. */
         bool zeroes[SECTORS];
-        enum fate { WRITTEN, LOST, GARBLED, UNDECIDED } fates[SECTORS];
+        enum side_action { WRITTEN, LOST, GARBLED, UNDECIDED } side_actions[SECTORS];
     } operations[STEPS + 1];
     uint64_t last, issued;
     int open[HANDLES + 1];
@@ -100,9 +100,9 @@ static void apply(struct twin_image *image, uint64_t number, bool is_durable) {
         image->size[o->file] = o->size;
     } else {
         for (size_t at = o->offset; at < o->offset + o->size; at++) {
-            const enum fate fate = o->fates[at / SECTOR_CELLS];
-            if (fate == LOST || (fate == UNDECIDED && is_durable)) continue;
-            image->bytes[o->file][at] = fate == GARBLED ? GARBAGE : o->byte;
+            const enum side_action side_action = o->side_actions[at / SECTOR_CELLS];
+            if (side_action == LOST || (side_action == UNDECIDED && is_durable)) continue;
+            image->bytes[o->file][at] = side_action == GARBLED ? GARBAGE : o->byte;
         }
         if (o->offset + o->size > image->size[o->file]) image->size[o->file] = o->offset + o->size;
     }
@@ -236,11 +236,11 @@ static uint32_t find_undecided(int file, size_t sector) {
     return i;
 }
 
-static void decide(uint32_t i, enum fate fate) {
+static void decide(uint32_t i, enum side_action side_action) {
     const struct twin_place place = t.undecided[i];
     for (struct twin_operation *o = t.operations; o <= &t.operations[t.last]; o++)
-        if (o->file == place.file && o->fates[place.sector] == UNDECIDED)
-            o->fates[place.sector] = fate;
+        if (o->file == place.file && o->side_actions[place.sector] == UNDECIDED)
+            o->side_actions[place.sector] = side_action;
     memmove(t.undecided + i, t.undecided + i + 1, (--t.undecided_count - i) * sizeof place);
 }
 
@@ -252,7 +252,7 @@ static void make_durable(uint64_t number, bool has_failed) {
         const bool is_written = o->change == FILE_WRITE && touches(o, sector);
         const bool is_cut = o->change == FILE_RESIZE && o->size <= sector * SECTOR_CELLS;
         if (is_written && has_failed) {
-            o->fates[sector] = UNDECIDED;
+            o->side_actions[sector] = UNDECIDED;
             if (i == t.undecided_count)
                 t.undecided[t.undecided_count++] = (struct twin_place){o->file, sector};
         } else if ((is_written || is_cut) && i < t.undecided_count) {
@@ -374,7 +374,7 @@ static void write_back(void) {
 static void lose_later(uint64_t i, size_t sector) {
     for (uint64_t later = i + 1; later <= t.last; later++)
         if (is_pending(later) && t.operations[later].file == t.operations[i].file)
-            t.operations[later].fates[sector] = LOST;
+            t.operations[later].side_actions[sector] = LOST;
 }
 
 /* The files whose size a power loss no longer changes. */
@@ -393,7 +393,7 @@ static void fix_size(int file, struct twin_operation *cut) {
     fixed_sizes[file] = (struct fixed_size){true, limit, cut};
 }
 
-/* The first tear of a whole write decides its fate; otherwise the first one of each sector does.
+/* The first tear of a whole write decides its side action; otherwise the first one of each sector does.
  * Returns the sector at which a tear ends the write, or SECTORS. */
 static size_t tear_write(uint64_t i, uint32_t nth, const struct files_loss *loss) {
     struct twin_operation *o = &t.operations[i];
@@ -409,7 +409,7 @@ static size_t tear_write(uint64_t i, uint32_t nth, const struct files_loss *loss
         if (!touches(o, sector)) continue;
         const struct files_tear *x =
             first[0] != NULL ? first[0] : first[1 + sector - o->offset / SECTOR_CELLS];
-        if (x != NULL) o->fates[sector] = x->kind == FILES_TEAR_GARBAGE ? GARBLED : LOST;
+        if (x != NULL) o->side_actions[sector] = x->kind == FILES_TEAR_GARBAGE ? GARBLED : LOST;
         if (x != NULL || sector >= end) lose_later(i, sector);
     }
     return end;
@@ -427,7 +427,7 @@ static bool lose_write(uint64_t i, uint32_t nth, const struct files_loss *loss) 
     bool is_lost = o->is_undone || o->size < size;
     for (size_t sector = 0; sector < SECTORS && o->is_durable; sector++) {
         if (!touches(o, sector)) continue;
-        if (o->fates[sector] != WRITTEN) is_lost = true;
+        if (o->side_actions[sector] != WRITTEN) is_lost = true;
         else if (fixed->cut != NULL) fixed->cut->zeroes[sector] = true;
     }
     if (end < SECTORS && !fixed->is_fixed) fix_size(o->file, NULL);
@@ -459,7 +459,7 @@ static uint32_t lose_undecided(const struct files_loss *loss) {
             is_lost |= loss->tears[i].nth == nth && loss->tears[i].sector <= 1;
         for (uint64_t i = 1; is_lost && i <= t.last; i++)
             if (is_pending(i) && t.operations[i].file == place.file)
-                t.operations[i].fates[place.sector] = LOST;
+                t.operations[i].side_actions[place.sector] = LOST;
         decide(0, is_lost ? LOST : WRITTEN);
         lost += is_lost;
     }
@@ -487,11 +487,12 @@ static uint32_t lose_power(const struct files_loss *loss) {
 }
 
 static void crash(void) {
-    struct choice_odds odds = {.odds = {[CHOICE_TEAR] = choice_percent(70),
-                                        [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM,
-                                        [CHOICE_SHORT_WRITE] = choice_percent(40)}};
+    struct choice_probabilities probabilities = {
+        .by_label = {[CHOICE_TEAR] = choice_percent(70),
+                     [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM,
+                     [CHOICE_SHORT_WRITE] = choice_percent(40)}};
     struct choices choices;
-    choices_random(&choices, below(UINT32_MAX), &odds, NULL);
+    choices_random(&choices, below(UINT32_MAX), &probabilities, NULL);
     const struct files_loss loss = files_choose_loss_writing(f, t.issued, &choices, 1);
     for (uint32_t i = 0; i < loss.tear_count; i++) SAME(files_tear(f, loss.tears[i]), true);
     const uint32_t lost = files_crash_writing(f, t.issued, loss.kept);

@@ -90,12 +90,12 @@ Test(machines, objects) {
 
 /* ---- any commands ---- */
 
-struct test_dice {
-    struct machine_dice dice;
+struct test_random {
+    struct machine_dice random_source;
     uint64_t state;
 };
-static uint32_t roll(struct machine_dice *dice, uint32_t bound) {
-    struct test_dice *d = (struct test_dice *)dice;
+static uint32_t roll(struct machine_dice *random_source, uint32_t bound) {
+    struct test_random *d = (struct test_random *)random_source;
     d->state = d->state * 6364136223846793005u + 1442695040888963407u;
     return (uint32_t)((d->state >> 33) % bound);
 }
@@ -104,7 +104,7 @@ static uint32_t roll(struct machine_dice *dice, uint32_t bound) {
  * execute the same drawn commands, also after the twin was in use for something else. */
 static void compare_twins(const char *name) {
     struct machine m = begin(name), twin = begin(name);
-    struct test_dice dice = {{.roll = roll}, 1};
+    struct test_random random_source = {{.roll = roll}, 1};
     unsigned char bytes[MEMORY_MAX], again[MEMORY_MAX];
     char text[MACHINE_TEXT_MAX], reply[MACHINE_REPLY_MAX];
     for (uint64_t i = 1; i <= 3000; i++) {
@@ -117,11 +117,11 @@ static void compare_twins(const char *name) {
             cr_assert_not(twin.impl->load(twin.memory, bytes, 3));
             cr_assert(twin.impl->load(twin.memory, bytes, size));
         }
-        m.impl->draw(&dice.dice, false, text, sizeof text);
+        m.impl->draw(&random_source.random_source, false, text, sizeof text);
         snprintf(reply, sizeof reply, "%s", tell(&m, i % 3, i, text));
         twin.index = m.index - 1;
         cr_assert_str_eq(tell(&twin, i % 3, i, text), reply);
-        m.impl->draw(&dice.dice, true, text, sizeof text);
+        m.impl->draw(&random_source.random_source, true, text, sizeof text);
         snprintf(reply, sizeof reply, "%s", ask(&m, text));
         cr_assert_str_eq(ask(&twin, text), reply);
         cr_assert_lt(m.impl->describe(m.memory, text, sizeof text), sizeof text);

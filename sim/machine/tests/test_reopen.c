@@ -75,8 +75,8 @@ static bool load(void *machine, const void *bytes, size_t size) {
     return true;
 }
 
-static void draw(struct machine_dice *dice, bool is_question, char *text, size_t max) {
-    (void)dice, (void)is_question, (void)max;
+static void draw(struct machine_dice *random_source, bool is_question, char *text, size_t max) {
+    (void)random_source, (void)is_question, (void)max;
     memcpy(text, "add", 4);
 }
 

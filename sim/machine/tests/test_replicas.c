@@ -76,8 +76,9 @@ static size_t complain(void *m, char *text, size_t max) {
     memcpy(text, "it is broken", 12);
     return 12;
 }
-static void draw_lines(struct machine_dice *dice, bool is_question, char *text, size_t max) {
-    (void)dice, (void)is_question;
+static void draw_lines(struct machine_dice *random_source, bool is_question, char *text,
+                       size_t max) {
+    (void)random_source, (void)is_question;
     snprintf(text, max, "two\nlines");
 }
 
@@ -290,7 +291,7 @@ static const char *text_of(struct replicas *r, uint64_t operation, bool is_quest
     return text;
 }
 
-/* Without names, the same dice give the same commands, and other dice others. */
+/* Without names, the same node seed gives the same commands, and another seed others. */
 Test(replicas, drawn_texts) {
     struct replicas *r = replicas_new(right, NULL);
     char first[REQUEST_NOTATION_SIZE];
@@ -389,10 +390,11 @@ Test(replicas, query_that_differs_from_the_model) {
 /* ---- bytes, timestamps and earlier replies ---- */
 
 /* The command is a NUL and the last reply, and the reply is the command's size and timestamp. */
-static size_t draw_echo(struct machine_dice *dice, bool is_question, void *bytes, size_t max) {
+static size_t draw_echo(struct machine_dice *random_source, bool is_question, void *bytes,
+                        size_t max) {
     (void)is_question, (void)max;
     struct machine_exchange last = {.reply = ""};
-    machine_earlier(dice, 0, &last);
+    machine_earlier(random_source, 0, &last);
     *(char *)bytes = 0;
     memcpy((char *)bytes + 1, last.reply, last.reply_size);
     return 1 + last.reply_size;
@@ -430,8 +432,9 @@ Test(replicas, workload_of_version_2) {
     replicas_free(r);
 }
 
-static size_t draw_long(struct machine_dice *dice, bool is_question, void *bytes, size_t max) {
-    (void)dice, (void)is_question, (void)bytes;
+static size_t draw_long(struct machine_dice *random_source, bool is_question, void *bytes,
+                        size_t max) {
+    (void)random_source, (void)is_question, (void)bytes;
     return max + 1;
 }
 

@@ -16,10 +16,10 @@ static void execute(struct simulator *s, enum profile profile, uint64_t seed,
         .profile = profile, .nodes_min = 2, .nodes_max = 7, .steps = STEPS};
     request.log_max = node_raft.log_max;
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices c;
-    profile_draw(&request, seed, &config, &odds);
-    choices_random(&c, seed, &odds, NULL);
+    profile_draw(&request, seed, &config, &probabilities);
+    choices_random(&c, seed, &probabilities, NULL);
     run_execute(s, &config, &c, out);
 }
 

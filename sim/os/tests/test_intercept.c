@@ -5,46 +5,46 @@
 #include <sys/random.h>
 #include <sys/time.h>
 
-#include "ambient.h"
 #include "clock.h"
 #include "intercept.h"
+#include "simulated_libc.h"
 
 /* No real wall clock shows a time in the first day of 1970. */
 enum { DAY = 86400 };
-static struct ambient ambient = {.monotonic_us = 1000002, .wall_us = 3000004, .random = 1};
+static struct simulated_libc libc = {.monotonic_us = 1000002, .wall_us = 3000004, .random = 1};
 
 Test(intercept, clocks) {
     struct timespec monotonic, wall;
     struct timeval day;
     time_t stored;
-    ambient_current = &ambient;
+    simulated_libc_current = &libc;
     clock_gettime(CLOCK_BOOTTIME, &monotonic);
     clock_gettime(CLOCK_REALTIME, &wall);
     gettimeofday(&day, NULL);
     time_t returned = time(&stored);
-    ambient_current = NULL;
+    simulated_libc_current = NULL;
     cr_assert(monotonic.tv_sec == 1 && monotonic.tv_nsec == 2000);
     cr_assert(wall.tv_sec == 3 && wall.tv_nsec == 4000 && day.tv_sec == 3 && day.tv_usec == 4);
     cr_assert(returned == 3 && stored == 3);
-    cr_assert_str_eq(ambient.called, "time");
+    cr_assert_str_eq(libc.called, "time");
     cr_assert(clock_gettime(CLOCK_REALTIME, &wall) == 0 && wall.tv_sec > DAY);
     cr_assert(gettimeofday(&day, NULL) == 0 && day.tv_sec > DAY && time(NULL) > DAY);
 }
 
-static uint64_t random_from(struct ambient *a) {
+static uint64_t random_from(struct simulated_libc *a) {
     uint64_t number;
-    ambient_current = a;
+    simulated_libc_current = a;
     ssize_t size = getrandom(&number, sizeof number, 0);
-    ambient_current = NULL;
+    simulated_libc_current = NULL;
     cr_assert_eq(size, sizeof number);
     return number;
 }
 
 Test(intercept, random_bytes) {
-    struct ambient twin = ambient;
-    uint64_t first = random_from(&ambient);
+    struct simulated_libc twin = libc;
+    uint64_t first = random_from(&libc);
     cr_assert_eq(random_from(&twin), first);
-    cr_assert_neq(random_from(&ambient), first);
+    cr_assert_neq(random_from(&libc), first);
     cr_assert_neq(random_from(NULL), random_from(NULL));
 }
 
@@ -57,9 +57,9 @@ Test(intercept, spares_other_threads_and_raftsim) {
     pthread_t thread;
     time_t other = 0;
     double before = clock_seconds();
-    ambient_current = &ambient;
+    simulated_libc_current = &libc;
     if (pthread_create(&thread, NULL, read_time, &other) == 0) pthread_join(thread, NULL);
     double own = clock_seconds();
-    ambient_current = NULL;
-    cr_assert(other > DAY && own >= before && ambient.called == NULL);
+    simulated_libc_current = NULL;
+    cr_assert(other > DAY && own >= before && libc.called == NULL);
 }

@@ -10,8 +10,8 @@
 #include <unistd.h>
 #include <zlib.h>
 
-#include "artefact.h"
 #include "profile.h"
+#include "saved_run.h"
 
 /* A folder of this test alone, and a file in it. */
 static char folder[64], path[96];
@@ -46,25 +46,25 @@ static void end(void) {
 static struct choice three[] = {
     {CHOICE_EVENT, 0, 7, 3},
     {CHOICE_LATENCY, 1 << 8 | 63, UINT32_MAX, UINT32_MAX - 1},
-    {CHOICE_CORE, 3, 2, 0},
+    {CHOICE_LIVE_QUORUM, 3, 2, 0},
 };
 
 static char actions[] = "cluster 3\nmode manual\n\ntimeout n1\n";
 
-static struct artefact sample(void) {
-    struct artefact a = {.build = "abc-log256",
-                         .node = "raft",
-                         .origin = "seed 42, profile swarm",
-                         .enabled = check_bit(CHECK_RECOVERY) | check_bit(CHECK_PROGRESS),
-                         .outcome = "violation recovery",
-                         .text = "n1 reads back what it had not saved",
-                         .at_step = UINT64_MAX,
-                         .digest = 0x0123456789abcdefu,
-                         .choices = {three, 3, 3},
-                         .actions = actions};
+static struct saved_run sample(void) {
+    struct saved_run a = {.build = "abc-log256",
+                          .node = "raft",
+                          .origin = "seed 42, profile swarm",
+                          .enabled = check_bit(CHECK_RECOVERY) | check_bit(CHECK_PROGRESS),
+                          .outcome = "violation recovery",
+                          .text = "n1 reads back what it had not saved",
+                          .at_step = UINT64_MAX,
+                          .digest = 0x0123456789abcdefu,
+                          .choices = {three, 3, 3},
+                          .actions = actions};
     struct profile_request request = {
         .profile = PROFILE_SWARM, .nodes_min = 3, .nodes_max = 7, .steps = 500, .log_max = 256};
-    struct choice_odds odds;
+    struct choice_probabilities odds;
     profile_draw(&request, 42, &a.config, &odds);
     return a;
 }
@@ -86,10 +86,10 @@ static void write_plain(const char *text, size_t size) {
     cr_assert_eq(fclose(file), 0);
 }
 
-static bool load(struct artefact_error *error) {
-    struct artefact a;
-    bool is_good = artefact_load(path, &a, error);
-    if (is_good) artefact_free(&a);
+static bool load(struct saved_run_error *error) {
+    struct saved_run a;
+    bool is_good = saved_run_load(path, &a, error);
+    if (is_good) saved_run_free(&a);
     return is_good;
 }
 
@@ -97,10 +97,10 @@ TestSuite(artefact, .init = begin, .fini = end);
 
 /* Goal: an artefact that is saved and loaded is the same. */
 Test(artefact, what_is_saved_is_loaded) {
-    struct artefact a = sample(), b;
-    struct artefact_error error;
-    cr_assert(artefact_save(path, &a, &error), "%s", error.text);
-    cr_assert(artefact_load(path, &b, &error), "%s", error.text);
+    struct saved_run a = sample(), b;
+    struct saved_run_error error;
+    cr_assert(saved_run_save(path, &a, &error), "%s", error.text);
+    cr_assert(saved_run_load(path, &b, &error), "%s", error.text);
     cr_expect_str_eq(a.build, b.build);
     cr_expect_str_eq(a.node, b.node);
     cr_expect_str_eq(a.origin, b.origin);
@@ -113,7 +113,7 @@ Test(artefact, what_is_saved_is_loaded) {
     cr_assert_eq(b.choices.count, 3);
     cr_expect_eq(memcmp(a.choices.items, b.choices.items, sizeof three), 0);
     cr_expect_str_eq(b.actions, actions);
-    artefact_free(&b);
+    saved_run_free(&b);
 }
 
 /* Goal: a run is replayed with the checks that it was saved with. Method: the line "check all" alone,
@@ -121,45 +121,45 @@ Test(artefact, what_is_saved_is_loaded) {
 Test(artefact, later_checks_have_lines_of_their_own) {
     const check_set sets[] = {check_bit(CHECK_READ_QUORUM) - 1, CHECK_ALL};
     for (size_t i = 0; i < 2; i++) {
-        struct artefact a = sample(), b;
-        struct artefact_error error;
+        struct saved_run a = sample(), b;
+        struct saved_run_error error;
         size_t size;
         a.enabled = sets[i];
-        cr_assert(artefact_save(path, &a, &error), "%s", error.text);
+        cr_assert(saved_run_save(path, &a, &error), "%s", error.text);
         const char *lines = i == 0 ? "\ncheck all\norigin " : "\ncheck all\ncheck read-quorum\n";
         cr_assert_not_null(strstr(slurp(&size), lines));
-        cr_assert(artefact_load(path, &b, &error), "%s", error.text);
+        cr_assert(saved_run_load(path, &b, &error), "%s", error.text);
         cr_assert_eq(b.enabled, sets[i]);
-        artefact_free(&b);
+        saved_run_free(&b);
     }
 }
 
 /* Goal: a run of a build that had fewer fields, and saved no actions, is read. */
 Test(artefact, what_an_older_build_did_not_save_has_a_default) {
-    struct artefact a = sample(), b;
-    struct artefact_error error;
+    struct saved_run a = sample(), b;
+    struct saved_run_error error;
     a.actions = NULL;
     a.config.hang_us_max = 77;
-    cr_assert(artefact_save(path, &a, &error), "%s", error.text);
+    cr_assert(saved_run_save(path, &a, &error), "%s", error.text);
     size_t size;
     char *text = slurp(&size), *line = strstr(text, "hang-max 77\n");
     cr_assert_not_null(line);
     size_t length = strlen("hang-max 77\n");
     memmove(line, line + length, size - (size_t)(line - text) - length);
     write_plain(text, size - length);
-    cr_assert(artefact_load(path, &b, &error), "%s", error.text);
+    cr_assert(saved_run_load(path, &b, &error), "%s", error.text);
     cr_expect_null(b.actions);
     cr_expect_eq(b.config.hang_us_max, 0);
     a.config.hang_us_max = 0;
     cr_expect_eq(memcmp(&a.config, &b.config, sizeof a.config), 0);
-    artefact_free(&b);
+    saved_run_free(&b);
 }
 
 /* Goal: every truncation is refused, plain or compressed, with the file's name in front. */
 Test(artefact, every_truncation_is_refused) {
-    struct artefact a = sample();
-    struct artefact_error error;
-    cr_assert(artefact_save(path, &a, &error));
+    struct saved_run a = sample();
+    struct saved_run_error error;
+    cr_assert(saved_run_save(path, &a, &error));
     size_t size;
     char *text = slurp(&size);
     for (size_t n = 0; n < size; n++) {
@@ -172,9 +172,9 @@ Test(artefact, every_truncation_is_refused) {
 }
 
 Test(artefact, every_truncation_of_the_compressed_file_is_refused) {
-    struct artefact a = sample();
-    struct artefact_error error;
-    cr_assert(artefact_save(path, &a, &error));
+    struct saved_run a = sample();
+    struct saved_run_error error;
+    cr_assert(saved_run_save(path, &a, &error));
     static char packed[1 << 14];
     FILE *file = fopen(path, "rb");
     size_t size = fread(packed, 1, sizeof packed, file);
@@ -212,9 +212,9 @@ Test(artefact, wrong_lines_are_refused_with_their_position) {
         {"end\n", "end\nmore\n", "expected the end of the file"},
         {"digest 0123", "digest zzzz", "is not digest"},
     };
-    struct artefact a = sample();
-    struct artefact_error error;
-    cr_assert(artefact_save(path, &a, &error));
+    struct saved_run a = sample();
+    struct saved_run_error error;
+    cr_assert(saved_run_save(path, &a, &error));
     size_t size;
     char *text = slurp(&size);
     text[size] = 0;
@@ -233,9 +233,9 @@ Test(artefact, wrong_lines_are_refused_with_their_position) {
 
 /* Goal: no change of one byte crashes the reader. */
 Test(artefact, any_changed_byte_is_read_or_refused) {
-    struct artefact a = sample();
-    struct artefact_error error;
-    cr_assert(artefact_save(path, &a, &error));
+    struct saved_run a = sample();
+    struct saved_run_error error;
+    cr_assert(saved_run_save(path, &a, &error));
     size_t size;
     char *text = slurp(&size);
     static const char bytes[] = {0, ' ', '\n', '9', 'x', (char)0xff};
@@ -252,8 +252,8 @@ Test(artefact, any_changed_byte_is_read_or_refused) {
 
 /* Goal: an input of the fuzzer is an artefact if its first line is right. */
 Test(artefact, fuzzer_inputs_are_artefacts) {
-    struct artefact a;
-    struct artefact_error error;
+    struct saved_run a;
+    struct saved_run_error error;
     static const struct {
         const char *head, *build;
     } good[] = {{"raftsim-bytes 1 mutant:C01\n", ""}, {"raftsim-bytes 2 abc mutant:C01\n", "abc"}};
@@ -261,13 +261,13 @@ Test(artefact, fuzzer_inputs_are_artefacts) {
         char input[64];
         int length = snprintf(input, sizeof input, "%sab%cc", good[i].head, 0);
         write_plain(input, (size_t)length);
-        cr_assert(artefact_load(path, &a, &error), "%s", error.text);
+        cr_assert(saved_run_load(path, &a, &error), "%s", error.text);
         cr_expect(a.is_bytes);
         cr_expect_str_eq(a.build, good[i].build);
         cr_expect_str_eq(a.node, "mutant:C01");
         cr_expect_eq(a.size, 4);
         cr_expect_eq(memcmp(a.bytes, "ab\0c", 4), 0);
-        artefact_free(&a);
+        saved_run_free(&a);
     }
     static const char *const wrong[] = {"raftsim-bytes 2 raft\nab", "raftsim-bytes 2 abc \nab",
                                         "raftsim-bytes 1 \nab", "raftsim-bytes 4 abc raft\nab",
@@ -284,12 +284,12 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
     uint64_t random = 1;
     uint32_t changes[CONFIG_FIELD_COUNT] = {0};
     struct cluster_config first, config;
-    artefact_bytes_config(NULL, 0, 256, &first);
+    saved_run_bytes_config(NULL, 0, 256, &first);
     for (unsigned i = 0; i < 20000; i++) {
         uint64_t bytes[8];
         for (unsigned k = 0; k < 8; k++) bytes[k] = random_next(&random);
         size_t size = i % (sizeof bytes + 1);
-        size_t head = artefact_bytes_config((uint8_t *)bytes, size, i % 2 ? 256 : 16, &config);
+        size_t head = saved_run_bytes_config((uint8_t *)bytes, size, i % 2 ? 256 : 16, &config);
         cr_assert(head <= size);
         cr_assert_null(config_problem(&config));
         for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++)
@@ -329,18 +329,18 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
 
 /* Goal: a path that cannot be opened or written is an error, and an older file stays. */
 Test(artefact, files_that_cannot_be_are_errors) {
-    struct artefact a = sample(), b;
-    struct artefact_error error;
-    cr_expect(!artefact_load("no/such/file", &b, &error));
+    struct saved_run a = sample(), b;
+    struct saved_run_error error;
+    cr_expect(!saved_run_load("no/such/file", &b, &error));
     cr_expect_str_eq(error.text, "no/such/file: No such file or directory");
-    cr_expect(!artefact_load(folder, &b, &error));
-    cr_expect(!artefact_save("no/such/dir/x", &a, &error));
+    cr_expect(!saved_run_load(folder, &b, &error));
+    cr_expect(!saved_run_save("no/such/dir/x", &a, &error));
     cr_assert_eq(mkdir(path, 0777), 0);
-    cr_expect(!artefact_save(path, &a, &error));
+    cr_expect(!saved_run_save(path, &a, &error));
     cr_expect(strstr(error.text, "it is a directory") != NULL, "%s", error.text);
     cr_assert_eq(rmdir(path), 0);
     cr_assert_eq(mkfifo(path, 0777), 0);
-    cr_expect(!artefact_save(path, &a, &error));
+    cr_expect(!saved_run_save(path, &a, &error));
     cr_expect(strstr(error.text, "not a regular file") != NULL, "%s", error.text);
     struct stat status;
     cr_expect(stat(path, &status) == 0 && S_ISFIFO(status.st_mode));
@@ -351,14 +351,14 @@ Test(artefact, files_that_cannot_be_are_errors) {
  * everything, so the test becomes another user, who owns the folder. */
 Test(artefact, a_file_that_must_not_be_written_stays) {
     enum { NOBODY = 65534 };
-    struct artefact a = sample();
-    struct artefact_error error;
+    struct saved_run a = sample();
+    struct saved_run_error error;
     write_plain("mine", 4);
     cr_assert_eq(chmod(path, 0444), 0);
     bool is_root = geteuid() == 0;
     if (is_root) cr_assert_eq(chown(folder, NOBODY, NOBODY), 0);
     if (is_root) cr_assert_eq(setresuid(NOBODY, NOBODY, 0), 0);
-    cr_expect(!artefact_save(path, &a, &error));
+    cr_expect(!saved_run_save(path, &a, &error));
     cr_expect(strstr(error.text, "Permission denied") != NULL, "%s", error.text);
     if (is_root) cr_assert_eq(setresuid(0, 0, 0), 0);
     size_t size;
@@ -369,10 +369,10 @@ Test(artefact, a_file_that_must_not_be_written_stays) {
 /* Goal: on a full disk an older artefact stays, and no part of the new one does. Method: a limit of
  * the size of files, from nothing to all of the artefact. */
 Test(artefact, a_full_disk_loses_nothing) {
-    struct artefact old = sample(), new = sample(), loaded;
-    struct artefact_error error;
+    struct saved_run old = sample(), new = sample(), loaded;
+    struct saved_run_error error;
     new.at_step = 7;
-    cr_assert(artefact_save(path, &old, &error), "%s", error.text);
+    cr_assert(saved_run_save(path, &old, &error), "%s", error.text);
     struct stat status;
     cr_assert_eq(stat(path, &status), 0);
     signal(SIGXFSZ, SIG_IGN);
@@ -380,35 +380,35 @@ Test(artefact, a_full_disk_loses_nothing) {
     cr_assert_eq(getrlimit(RLIMIT_FSIZE, &before), 0);
     for (rlim_t size = 0; size + 20 < (rlim_t)status.st_size; size += 50) {
         cr_assert_eq(setrlimit(RLIMIT_FSIZE, &(struct rlimit){size, before.rlim_max}), 0);
-        bool is_saved = artefact_save(path, &new, &error);
+        bool is_saved = saved_run_save(path, &new, &error);
         cr_assert_eq(setrlimit(RLIMIT_FSIZE, &before), 0);
         cr_expect(!is_saved, "saved in %d bytes", (int)size);
         cr_expect(strstr(error.text, "File too large") != NULL, "%s", error.text);
-        cr_assert(artefact_load(path, &loaded, &error), "%s", error.text);
+        cr_assert(saved_run_load(path, &loaded, &error), "%s", error.text);
         cr_expect_eq(loaded.at_step, old.at_step);
-        artefact_free(&loaded);
+        saved_run_free(&loaded);
         cr_expect_eq(each_file(NULL), 1);
     }
-    cr_assert(artefact_save(path, &new, &error), "%s", error.text);
-    cr_assert(artefact_load(path, &loaded, &error), "%s", error.text);
+    cr_assert(saved_run_save(path, &new, &error), "%s", error.text);
+    cr_assert(saved_run_load(path, &loaded, &error), "%s", error.text);
     cr_expect_eq(loaded.at_step, 7);
-    artefact_free(&loaded);
+    saved_run_free(&loaded);
     cr_expect_eq(each_file(NULL), 1);
 }
 
-static const char *free_path(const struct artefact *a) {
+static const char *free_path(const struct saved_run *a) {
     static char found[128];
-    struct artefact_error error;
-    cr_assert(artefact_path(folder, "a", a, found, sizeof found, &error), "%s", error.text);
+    struct saved_run_error error;
+    cr_assert(saved_run_path(folder, "a", a, found, sizeof found, &error), "%s", error.text);
     return found + strlen(folder) + 1;
 }
 
 /* Goal: an artefact replaces one of the same run, and no other file. */
 Test(artefact, only_the_same_run_is_replaced) {
-    struct artefact a = sample(), other = sample();
-    struct artefact_error error;
+    struct saved_run a = sample(), other = sample();
+    struct saved_run_error error;
     cr_expect_str_eq(free_path(&a), "a.run");
-    cr_assert(artefact_save(path, &a, &error));
+    cr_assert(saved_run_save(path, &a, &error));
     snprintf(a.build, sizeof a.build, "another build");
     cr_expect_str_eq(free_path(&a), "a.run");
     other.config.client_us++;

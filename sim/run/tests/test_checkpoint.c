@@ -74,13 +74,13 @@ static bool has_ended(const struct simulator *s) {
 
 static void advance(struct simulator *s) {
     struct cluster *c = s->cluster;
-    if (!c->is_calm && c->steps >= c->config.steps) {
-        cluster_calm(c);
-        goal_attend(c);
+    if (!c->is_liveness_phase && c->steps >= c->config.steps) {
+        cluster_begin_liveness(c);
+        goal_advance(c);
         return;
     }
     checks_observe(s->checks, c, cluster_step(c));
-    if (c->is_calm && !has_ended(s)) goal_attend(c);
+    if (c->is_liveness_phase && !has_ended(s)) goal_advance(c);
 }
 
 /* False: the run has ended before that event. */
@@ -104,7 +104,7 @@ static void compare_results(const struct run_result *a, const struct run_result 
 }
 
 struct tally {
-    uint32_t runs, calm, found;
+    uint32_t runs, liveness, found;
 };
 
 /* Saves the run of the seed at a random event, and goes on with the saved and the loaded one. */
@@ -116,27 +116,27 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
                                       .steps = 400,
                                       .log_max = impl->log_max};
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices choices;
     struct run_result whole, rest, again;
     char what[100];
     snprintf(what, sizeof what, "%s, %s, seed %u", impl->name, profile_table[profile].name,
              (unsigned)seed);
-    profile_draw(&request, seed, &config, &odds);
+    profile_draw(&request, seed, &config, &probabilities);
     /* A mutant of the log format leaves traces in the sectors, which loading would remove. */
     if (impl->supports & NODE_IS_MUTANT) config.disk = DISK_RECORDS;
     /* Loading writes sectors anew (checkpoint.h), so their faults would hit other data. */
     if (config.disk != DISK_RECORDS)
-        odds.odds[CHOICE_DAMAGE] = odds.odds[CHOICE_TEAR] = odds.odds[CHOICE_INTERRUPT] =
-            odds.phase_count = 0;
-    choices_random(&choices, seed, &odds, NULL);
+        probabilities.by_label[CHOICE_CORRUPT] = probabilities.by_label[CHOICE_TEAR] =
+            probabilities.by_label[CHOICE_INTERRUPT] = probabilities.phase_count = 0;
+    choices_random(&choices, seed, &probabilities, NULL);
     run_execute(&saved, &config, &choices, &whole);
     uint64_t random = seed;
-    choices_random(&choices, seed, &odds, NULL);
+    choices_random(&choices, seed, &probabilities, NULL);
     if (!run_to(&saved, &config, &choices, roll(&random, (uint32_t)whole.events))) return;
     t->runs++;
-    t->calm += saved.cluster->is_calm;
-    t->found += whole.outcome != RUN_HELD;
+    t->liveness += saved.cluster->is_liveness_phase;
+    t->found += whole.outcome != RUN_PASSED;
     struct choices copy = choices;
     save_image(&saved, CHECKPOINT_EXACT, &one);
     run_resume(&saved, &rest);
@@ -160,7 +160,7 @@ Test(checkpoint, goes_on_as_before, .timeout = 280) {
         close_simulators();
     }
     cr_assert(t.runs >= 700, "%u", t.runs);
-    cr_assert(t.calm >= 50, "%u", t.calm);
+    cr_assert(t.liveness >= 50, "%u", t.liveness);
 }
 
 /* Goal: the same for nodes with bugs, until a check fires: they break the rules of the core that
@@ -361,10 +361,10 @@ static void run_some(uint64_t seed, struct cluster_config *config, struct choice
                                       .nodes_max = 5,
                                       .steps = 1000,
                                       .log_max = node_raft.log_max};
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     uint64_t random = seed;
-    profile_draw(&request, seed, config, &odds);
-    choices_random(choices, seed, &odds, NULL);
+    profile_draw(&request, seed, config, &probabilities);
+    choices_random(choices, seed, &probabilities, NULL);
     cr_assert(run_to(&saved, config, choices, 100 + roll(&random, 900)));
     save_image(&saved, seed % 2 != 0 ? CHECKPOINT_EXACT : CHECKPOINT_STATE, &one);
 }
@@ -449,13 +449,13 @@ Test(checkpoint, keeps_used_ids) {
                                       .steps = 400,
                                       .log_max = node_raft.log_max};
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices choices;
-    profile_draw(&request, 1, &config, &odds);
+    profile_draw(&request, 1, &config, &probabilities);
     config.ids = IDS_ONCE;
     config.spares = 2;
     open_simulators(&node_raft);
-    choices_random(&choices, 1, &odds, NULL);
+    choices_random(&choices, 1, &probabilities, NULL);
     cr_assert(run_to(&saved, &config, &choices, 10));
     const node_set cases[] = {node_bit(5), 0};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

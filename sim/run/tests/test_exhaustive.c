@@ -1,5 +1,5 @@
 /* test_exhaustive.c - small clusters of the real node under every sequence of answers to the first
- * choices of a run: no check fires, and in the calm phase the cluster settles.
+ * choices of a run: no check fires, and in the liveness phase the cluster settles.
  *
  * A run answers its first `quiet` choices with 0, the default, then the next `depth` choices in
  * every possible way, then with 0 again. Only the labels that a test names are asked. */
@@ -31,7 +31,7 @@ struct exploration {
 };
 
 static struct simulator simulator;
-static uint64_t counts[SOMETIMES_COUNT]; /* Sums over all runs. */
+static uint64_t counts[COVERAGE_POINT_COUNT]; /* Sums over all runs. */
 
 static void open_simulator(void) { cr_assert(simulator_new(&simulator, &node_raft, CHECK_ALL)); }
 static void close_simulator(void) { simulator_free(&simulator); }
@@ -48,8 +48,8 @@ static void run_one(const struct exploration *x, struct explorer *e) {
     struct run_result result;
     e->asked = 0;
     run_execute(&simulator, &x->config, &e->choices, &result);
-    for (int i = 0; i < SOMETIMES_COUNT; i++) counts[i] += result.counts[i];
-    if (result.outcome == RUN_HELD) return;
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) counts[i] += result.counts[i];
+    if (result.outcome == RUN_PASSED) return;
     char answers[200];
     describe(e, answers, sizeof answers);
     cr_assert_fail("%s: outcome %d: %s%s; after %u dull answers:%s", x->name, result.outcome,
@@ -78,8 +78,8 @@ static void explore(const struct exploration *x) {
     cr_assert_gt(runs, 1000);
 }
 
-static void expect_some(enum sometimes event) {
-    cr_assert_gt(counts[event], 0, "never: %s", sometimes_name(event));
+static void expect_some(enum coverage_point event) {
+    cr_assert_gt(counts[event], 0, "never: %s", coverage_point_name(event));
 }
 
 enum {
@@ -122,31 +122,31 @@ static struct cluster_config config_of(uint32_t node_count) {
 Test(exhaustive, order_from_the_start) {
     explore(&(struct exploration){"order, two nodes", ORDER, 6, 0, 1, config_of(2)});
     explore(&(struct exploration){"order, three nodes", ORDER, 6, 0, 1, config_of(3)});
-    expect_some(SOMETIMES_ELECTION);
-    expect_some(SOMETIMES_SPLIT_VOTE);
-    expect_some(SOMETIMES_ACKNOWLEDGED);
+    expect_some(COVERAGE_ELECTION);
+    expect_some(COVERAGE_SPLIT_VOTE);
+    expect_some(COVERAGE_ACKNOWLEDGED);
 }
 
 /* Three nodes: any order of some events, in every phase of the first election and commits (5). */
 Test(exhaustive, order_on_the_way) {
     explore(&(struct exploration){"order on the way", ORDER, 4, 60, 3, config_of(3)});
-    expect_some(SOMETIMES_DEPOSED);
-    expect_some(SOMETIMES_TRUNCATED);
-    expect_some(SOMETIMES_OLD_TERM);
+    expect_some(COVERAGE_DEPOSED);
+    expect_some(COVERAGE_TRUNCATED);
+    expect_some(COVERAGE_OLD_TERM);
 }
 
 /* Crashes before any effect, which keep any part of the pending writes (5.1). */
 Test(exhaustive, crashes) {
     explore(&(struct exploration){"crashes, two nodes", CRASHES, 5, 40, 10, config_of(2)});
     explore(&(struct exploration){"crashes, three nodes", CRASHES, 4, 60, 5, config_of(3)});
-    expect_some(SOMETIMES_CRASH_BEFORE_SAVE);
-    expect_some(SOMETIMES_CRASH_BEFORE_SEND);
-    expect_some(SOMETIMES_CRASH_MIDST_SEND);
-    expect_some(SOMETIMES_CRASH_BEFORE_APPLY);
-    expect_some(SOMETIMES_CRASH_BEFORE_ANSWER);
-    expect_some(SOMETIMES_WRITE_LOST);
-    expect_some(SOMETIMES_WRITE_KEPT);
-    expect_some(SOMETIMES_HELD_LOST);
+    expect_some(COVERAGE_CRASH_BEFORE_SAVE);
+    expect_some(COVERAGE_CRASH_BEFORE_SEND);
+    expect_some(COVERAGE_CRASH_MIDST_SEND);
+    expect_some(COVERAGE_CRASH_BEFORE_APPLY);
+    expect_some(COVERAGE_CRASH_BEFORE_ANSWER);
+    expect_some(COVERAGE_WRITE_LOST);
+    expect_some(COVERAGE_WRITE_KEPT);
+    expect_some(COVERAGE_HELD_LOST);
 }
 
 /* Crashes, and syncs that leave some writes pending (5.1). */
@@ -154,23 +154,23 @@ Test(exhaustive, slow_disks) {
     struct cluster_config config = config_of(3);
     config.sync_us_min = config.sync_us_max = 4000;
     explore(&(struct exploration){"slow disks", DISKS, 4, 60, 4, config});
-    expect_some(SOMETIMES_SYNC_PART);
-    expect_some(SOMETIMES_WRITE_KEPT);
+    expect_some(COVERAGE_SYNC_PART);
+    expect_some(COVERAGE_WRITE_KEPT);
 }
 
 /* Packets are lost and duplicated (5.3). */
 Test(exhaustive, losses) {
     explore(&(struct exploration){"losses", LOSSES, 5, 60, 6, config_of(3)});
-    expect_some(SOMETIMES_LOSS);
-    expect_some(SOMETIMES_DUPLICATE);
+    expect_some(COVERAGE_LOSS);
+    expect_some(COVERAGE_DUPLICATE);
 }
 
 /* All shapes of partitions, and snapshots for nodes that fall behind (7). */
 Test(exhaustive, partitions) {
     explore(&(struct exploration){"partitions", PARTITIONS, 4, 60, 5, config_of(3)});
-    expect_some(SOMETIMES_BRIDGE);
-    expect_some(SOMETIMES_HEAL);
-    expect_some(SOMETIMES_SNAPSHOT_INSTALLED);
+    expect_some(COVERAGE_BRIDGE);
+    expect_some(COVERAGE_HEAL);
+    expect_some(COVERAGE_SNAPSHOT_INSTALLED);
 }
 
 /* Configuration changes of all kinds and transfers, in any order (6, D 3.10, D 4). */
@@ -179,12 +179,12 @@ Test(exhaustive, changes) {
     config.spares = 1;
     config.operator_us = 5000;
     explore(&(struct exploration){"changes", CHANGES, 4, 60, 5, config});
-    expect_some(SOMETIMES_CHANGE);
-    expect_some(SOMETIMES_CHANGE_JOINT);
-    expect_some(SOMETIMES_JOINT_LEFT);
-    expect_some(SOMETIMES_LEADER_REMOVED);
-    expect_some(SOMETIMES_TRANSFER);
-    expect_some(SOMETIMES_RETIRED);
+    expect_some(COVERAGE_CHANGE);
+    expect_some(COVERAGE_CHANGE_JOINT);
+    expect_some(COVERAGE_JOINT_LEFT);
+    expect_some(COVERAGE_LEADER_REMOVED);
+    expect_some(COVERAGE_TRANSFER);
+    expect_some(COVERAGE_RETIRED);
 }
 
 /* A client with a session reads or forgets its session while packets are lost (8, D 6). */
@@ -194,8 +194,8 @@ Test(exhaustive, clients) {
     config.steps = 90;
     config.retry_us = 100;
     explore(&(struct exploration){"clients", CLIENTS, 5, 80, 20, config});
-    expect_some(SOMETIMES_SESSION_OPENED);
-    expect_some(SOMETIMES_READ_SERVED);
-    expect_some(SOMETIMES_RETRY);
-    expect_some(SOMETIMES_DUPLICATE_COMMAND);
+    expect_some(COVERAGE_SESSION_OPENED);
+    expect_some(COVERAGE_READ_SERVED);
+    expect_some(COVERAGE_RETRY);
+    expect_some(COVERAGE_DUPLICATE_COMMAND);
 }

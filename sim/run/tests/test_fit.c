@@ -8,7 +8,8 @@
 #include "profile.h"
 #include "run.h"
 
-static struct choice_odds odds; /* They belong to the configuration that was drawn last. */
+static struct choice_probabilities
+    probabilities; /* They belong to the configuration that was drawn last. */
 
 static struct cluster_config draw(enum profile profile, uint64_t seed) {
     const struct profile_request request = {.profile = profile,
@@ -17,7 +18,7 @@ static struct cluster_config draw(enum profile profile, uint64_t seed) {
                                             .steps = 1000,
                                             .log_max = node_raft.log_max};
     struct cluster_config config;
-    profile_draw(&request, seed, &config, &odds);
+    profile_draw(&request, seed, &config, &probabilities);
     return config;
 }
 
@@ -108,11 +109,11 @@ Test(fit, correct_nodes_are_not_accused) {
             struct cluster_config drawn = draw(PROFILE_MIXED, seed), config = drawn;
             struct choices choices;
             struct run_result result;
-            choices_random(&choices, seed, &odds, NULL);
+            choices_random(&choices, seed, &probabilities, NULL);
             config_set(&config, field, settings[i].value);
             config_fit(&config, &drawn, config_bit(field));
             run_execute(&s, &config, &choices, &result);
-            cr_expect(result.outcome == RUN_HELD || result.outcome == RUN_UNDECIDED,
+            cr_expect(result.outcome == RUN_PASSED || result.outcome == RUN_UNDECIDED,
                       "%s %u, seed %u: %s", field->name, settings[i].value, (unsigned)seed,
                       result.violation.text);
         }

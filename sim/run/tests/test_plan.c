@@ -35,13 +35,13 @@ Test(plan, any_bytes_give_a_valid_configuration) {
             plan.rates[k] = (uint8_t)random_next(&random);
         plan.phases[0].changes[0] = (struct plan_change){(uint8_t)i, (uint8_t)(i >> 8)};
         struct cluster_config config;
-        struct choice_odds odds;
-        profile_expand(&r, &plan, &config, &odds);
+        struct choice_probabilities probabilities;
+        profile_expand(&r, &plan, &config, &probabilities);
         cr_assert_null(config_problem(&config), "plan %u", i);
         cr_assert(config.nodes >= r.nodes_min && config.nodes <= r.nodes_max, "plan %u", i);
         if (plan.profile != PROFILE_LOAD) /* Its snapshots may be too large for a slow network. */
             cr_assert_null(config_liveness_problem(&config), "plan %u", i);
-        cr_assert(odds.phases[0].changes[0].label < CHOICE_LABEL_COUNT);
+        cr_assert(probabilities.phases[0].changes[0].label < CHOICE_LABEL_COUNT);
     }
 }
 
@@ -52,8 +52,8 @@ Test(plan, every_fault_meets_every_feature) {
     struct profile_request r = request(PROFILE_INDEPENDENT);
     for (uint32_t seed = 0; seed < 10000; seed++) {
         struct cluster_config c;
-        struct choice_odds odds;
-        profile_draw(&r, seed, &c, &odds);
+        struct choice_probabilities probabilities;
+        profile_draw(&r, seed, &c, &probabilities);
         const bool features[FEATURES] = {c.lease_us > 0,
                                          c.links == LINKS_TCP,
                                          c.disk == DISK_FILES,
@@ -64,7 +64,7 @@ Test(plan, every_fault_meets_every_feature) {
                                          c.nodes + c.spares == CONFIG_NODES_MAX};
         for (uint32_t label = 0; label < CHOICE_LABEL_COUNT; label++)
             for (uint32_t f = 0; f < FEATURES; f++)
-                pairs[label][f] += features[f] && odds.odds[label] != CHOICE_NEVER;
+                pairs[label][f] += features[f] && probabilities.by_label[label] != CHOICE_NEVER;
     }
     for (uint32_t label = 0; label < CHOICE_LABEL_COUNT; label++)
         for (uint32_t f = 0; f < FEATURES && choice_table[label].kind == CHOICE_KIND_FAULT; f++)
@@ -77,8 +77,8 @@ Test(plan, fixed_members_get_few_spares) {
     r.has_fixed_members = true;
     for (uint32_t seed = 0; seed < 2000; seed++) {
         struct cluster_config config;
-        struct choice_odds odds;
-        profile_draw(&r, seed, &config, &odds);
+        struct choice_probabilities probabilities;
+        profile_draw(&r, seed, &config, &probabilities);
         cr_assert_leq(config.spares, 3);
     }
 }
@@ -108,11 +108,11 @@ enum { RECORD_MAX = 1 << 18 };
 static struct run_result record(struct simulator *s, const struct plan *plan,
                                 struct cluster_config *config, struct choice_list *list) {
     struct profile_request r = request(PROFILE_MIXED);
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices choices;
     struct run_result result;
-    profile_expand(&r, plan, config, &odds);
-    choices_random(&choices, plan->seed, &odds, list);
+    profile_expand(&r, plan, config, &probabilities);
+    choices_random(&choices, plan->seed, &probabilities, list);
     run_execute(s, config, &choices, &result);
     return result;
 }

@@ -25,8 +25,8 @@ Test(profile, every_draw_is_valid) {
             r.steps = seed;
             r.log_max = log_max[seed % 5];
             struct cluster_config config;
-            struct choice_odds odds;
-            profile_draw(&r, seed, &config, &odds);
+            struct choice_probabilities probabilities;
+            profile_draw(&r, seed, &config, &probabilities);
             const char *problem = config_problem(&config);
             cr_assert(problem == NULL, "%s, seed %u: %s", profile_table[p].name, seed, problem);
             cr_assert(config.nodes >= r.nodes_min && config.nodes <= r.nodes_max);
@@ -43,8 +43,8 @@ Test(profile, every_node_count_comes) {
         struct profile_request r = request(PROFILE_SWARM, 1, max);
         for (uint32_t seed = 0; seed < SEEDS; seed++) {
             struct cluster_config config;
-            struct choice_odds odds;
-            profile_draw(&r, seed, &config, &odds);
+            struct choice_probabilities probabilities;
+            profile_draw(&r, seed, &config, &probabilities);
             hits[config.nodes]++;
         }
         for (uint32_t n = 1; n <= max; n++)
@@ -62,14 +62,14 @@ Test(profile, every_length_comes) {
     range.steps = 2000;
     for (uint32_t seed = 0; seed < SEEDS; seed++) {
         struct cluster_config drawn, fixed;
-        struct choice_odds odds;
-        profile_draw(&range, seed, &drawn, &odds);
+        struct choice_probabilities probabilities;
+        profile_draw(&range, seed, &drawn, &probabilities);
         bool is_load = seed % 8 == 4;
         cr_assert_geq(drawn.steps, range.steps_min);
         cr_assert_leq(drawn.steps, range.steps * (is_load ? PROFILE_LOAD_LENGTH : 1));
         hits[(drawn.steps >= least[1]) + (drawn.steps >= least[2])]++;
         one.steps = drawn.steps;
-        profile_draw(&one, seed, &fixed, &odds);
+        profile_draw(&one, seed, &fixed, &probabilities);
         cr_assert_arr_eq(&drawn, &fixed, sizeof drawn);
     }
     for (int i = 0; i < 3; i++)
@@ -77,19 +77,19 @@ Test(profile, every_length_comes) {
 }
 
 /* Goal: a seed is always the same run. Method: drawn twice into memory with different garbage, the
- * configuration and odds are the same to the last byte; those of the next seed are not. */
+ * configuration and probabilities are the same to the last byte; those of the next seed are not. */
 Test(profile, same_seed_same_weather) {
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     for (uint32_t seed = 0; seed < SEEDS; seed++) {
         struct weather {
             struct cluster_config config;
-            struct choice_odds odds;
+            struct choice_probabilities probabilities;
         } a, b, other;
         memset(&a, 0x55, sizeof a);
         memset(&b, 0xaa, sizeof b);
-        profile_draw(&r, seed, &a.config, &a.odds);
-        profile_draw(&r, seed, &b.config, &b.odds);
-        profile_draw(&r, seed + 1, &other.config, &other.odds);
+        profile_draw(&r, seed, &a.config, &a.probabilities);
+        profile_draw(&r, seed, &b.config, &b.probabilities);
+        profile_draw(&r, seed + 1, &other.config, &other.probabilities);
         cr_assert(memcmp(&a, &b, sizeof a) == 0, "seed %u", seed);
         cr_assert(memcmp(&a, &other, sizeof a) != 0, "seed %u", seed);
     }
@@ -109,7 +109,7 @@ static uint64_t lossy(void) { return SET(CHOICE_LOSS, CHOICE_DUPLICATE, CHOICE_D
 static uint64_t split(void) { return SET(CHOICE_PARTITION, CHOICE_HEAL); }
 static uint64_t crashy(void) {
     return SET(CHOICE_CRASH, CHOICE_PAUSE, CHOICE_SYNC_LEFT, CHOICE_HANG, CHOICE_STOP, CHOICE_FAIL,
-               CHOICE_DAMAGE);
+               CHOICE_CORRUPT);
 }
 static uint64_t swarm(void) {
     return lossy() | crashy() |
@@ -124,35 +124,35 @@ static uint64_t requests(void) {
 /* The sets of this file hold the first 64 labels, which include all that it names. */
 enum { SET_LABELS = CHOICE_LABEL_COUNT < 64 ? CHOICE_LABEL_COUNT : 64 };
 
-static uint64_t labels_on(const struct choice_odds *odds) {
+static uint64_t labels_on(const struct choice_probabilities *probabilities) {
     uint64_t set = 0;
     for (uint32_t i = 0; i < SET_LABELS; i++)
-        if (odds->odds[i] != CHOICE_NEVER) set |= (uint64_t)1 << i;
+        if (probabilities->by_label[i] != CHOICE_NEVER) set |= (uint64_t)1 << i;
     return set;
 }
 
-/* Goal: a profile has the faults that its help promises. Method: the faults that its odds allow, in
- * every seed; choices that do no harm vary in all profiles. */
+/* Goal: a profile has the faults that its help promises. Method: the faults that its probabilities
+ * allow, in every seed; choices that do no harm vary in all profiles. */
 Test(profile, faults_are_those_of_the_name) {
     const uint64_t faults[] = {[PROFILE_CALM] = 0,
                                [PROFILE_LOSSY] = lossy(),
                                [PROFILE_SPLIT] = split(),
                                [PROFILE_CRASHY] = crashy()};
-    const uint64_t all =
-        swarm() | split() | SET(CHOICE_SNAPSHOT_FAULT, CHOICE_TOPPLE, CHOICE_LATE_AT_READ);
+    const uint64_t all = swarm() | split() |
+                         SET(CHOICE_SNAPSHOT_FAULT, CHOICE_CRASH_NEW_LEADER, CHOICE_LATE_AT_READ);
     for (uint32_t p = PROFILE_CALM; p <= PROFILE_CRASHY; p++)
         for (uint32_t seed = 0; seed < 1000; seed++) {
             struct profile_request r = request((enum profile)p, 1, 9);
             struct cluster_config config;
-            struct choice_odds odds;
-            profile_draw(&r, seed, &config, &odds);
-            uint64_t on = labels_on(&odds);
+            struct choice_probabilities probabilities;
+            profile_draw(&r, seed, &config, &probabilities);
+            uint64_t on = labels_on(&probabilities);
             cr_assert((on & all) == faults[p], "%s", profile_table[p].name);
             for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
                 if (i < SET_LABELS && (all >> i & 1))
-                    cr_assert(odds.odds[i] <= 1u << 31, "label %u", i);
+                    cr_assert(probabilities.by_label[i] <= 1u << 31, "label %u", i);
                 else if (choice_table[i].range.one_in == 0)
-                    cr_assert(odds.odds[i] != CHOICE_NEVER, "label %u", i);
+                    cr_assert(probabilities.by_label[i] != CHOICE_NEVER, "label %u", i);
             }
         }
 }
@@ -167,15 +167,15 @@ Test(profile, general_profiles_try_the_whole_core) {
         for (uint32_t seed = 0; seed < 1000; seed++) {
             struct profile_request r = request((enum profile)p, 1, 9);
             struct cluster_config config;
-            struct choice_odds odds;
-            profile_draw(&r, seed, &config, &odds);
+            struct choice_probabilities probabilities;
+            profile_draw(&r, seed, &config, &probabilities);
             spares += config.spares > 0 && config.operator_us > 0;
             reserves += config.reserve > 0;
             clients += config.clients > 0;
             leases += config.lease_us > 0;
             mixed += config.pre_vote != 0 && config.pre_vote != CONFIG_OPTION_ALL;
-            ever |= labels_on(&odds);
-            always &= labels_on(&odds);
+            ever |= labels_on(&probabilities);
+            always &= labels_on(&probabilities);
         }
         cr_assert(spares > 500 && reserves > 250 && clients > 500 && leases > 150 && mixed > 100,
                   "%s: %u %u %u %u %u", profile_table[p].name, spares, reserves, clients, leases,
@@ -193,24 +193,26 @@ Test(profile, subjects_are_kept) {
     for (uint32_t seed = 0; seed < 1000; seed++) {
         struct profile_request r = request(PROFILE_READS, 1, 63);
         struct cluster_config config;
-        struct choice_odds odds;
-        profile_draw(&r, seed, &config, &odds);
-        uint64_t on = labels_on(&odds);
+        struct choice_probabilities probabilities;
+        profile_draw(&r, seed, &config, &probabilities);
+        uint64_t on = labels_on(&probabilities);
         bool has_transfers = (on & SET(CHOICE_TRANSFER)) != 0;
-        bool has_changes = (on & SET(CHOICE_CHANGE)) != 0, is_late = odds.odds[CHOICE_ECHO] > 0;
+        bool has_changes = (on & SET(CHOICE_CHANGE)) != 0,
+             is_late = probabilities.by_label[CHOICE_ECHO] > 0;
         cr_assert((config.lease_us > 0) == !is_late && config.clients >= 2);
         cr_assert((config.operator_us > 0) == (has_transfers || has_changes));
-        if (is_late) cr_assert(has_transfers && odds.odds[CHOICE_DELAY] > 0);
-        else cr_assert(odds.odds[CHOICE_PARTITION] > 0 && (on & lossy()) == 0);
+        if (is_late) cr_assert(has_transfers && probabilities.by_label[CHOICE_DELAY] > 0);
+        else cr_assert(probabilities.by_label[CHOICE_PARTITION] > 0 && (on & lossy()) == 0);
         transfers += has_transfers && !is_late;
         late += is_late;
         changes += has_changes;
-        restarts += odds.odds[CHOICE_RESTART_VOTERS] > 0;
-        duplicates += odds.odds[CHOICE_DUPLICATE] > 0;
+        restarts += probabilities.by_label[CHOICE_RESTART_VOTERS] > 0;
+        duplicates += probabilities.by_label[CHOICE_DUPLICATE] > 0;
         r.profile = PROFILE_CHANGES;
-        profile_draw(&r, seed, &config, &odds);
+        profile_draw(&r, seed, &config, &probabilities);
         cr_assert(config.lease_us == 0 && config.operator_us > 0);
-        cr_assert(odds.odds[CHOICE_CHANGE] > 1u << 30 && (labels_on(&odds) & lossy()) == 0);
+        cr_assert(probabilities.by_label[CHOICE_CHANGE] > 1u << 30 &&
+                  (labels_on(&probabilities) & lossy()) == 0);
     }
     cr_assert(transfers > 190 && transfers < 375, "%u", transfers);
     cr_assert(late > 200 && changes > 200 && restarts > 200 && late + changes + restarts < 800);
@@ -226,8 +228,8 @@ Test(profile, load_fills_logs_and_sends_large_snapshots) {
     r.steps = PROFILE_STEPS_MAX;
     for (uint32_t seed = 0; seed < 1000; seed++) {
         struct cluster_config config;
-        struct choice_odds odds;
-        profile_draw(&r, seed, &config, &odds);
+        struct choice_probabilities probabilities;
+        profile_draw(&r, seed, &config, &probabilities);
         cr_assert(config.liveness_load);
         late += config.compact_after >= r.log_max / 4 && config.steps > PROFILE_STEPS_MAX;
         large += config.snapshot / config.chunk >= 100;
@@ -247,14 +249,15 @@ Test(profile, mixed_takes_turns) {
     for (uint32_t seed = 0; seed < 1600; seed++) {
         struct profile_request mixed = request(PROFILE_MIXED, 3, 5), one = mixed;
         struct cluster_config a, b;
-        struct choice_odds odds_a, odds_b;
+        struct choice_probabilities probabilities_a, probabilities_b;
         struct plan plan;
         profile_plan(&mixed, seed, &plan);
         one.profile = (enum profile)plan.profile;
         counts[plan.profile]++;
-        profile_draw(&mixed, seed, &a, &odds_a);
-        profile_draw(&one, seed, &b, &odds_b);
-        cr_assert(memcmp(&a, &b, sizeof a) == 0 && memcmp(&odds_a, &odds_b, sizeof odds_a) == 0);
+        profile_draw(&mixed, seed, &a, &probabilities_a);
+        profile_draw(&one, seed, &b, &probabilities_b);
+        cr_assert(memcmp(&a, &b, sizeof a) == 0 &&
+                  memcmp(&probabilities_a, &probabilities_b, sizeof probabilities_a) == 0);
     }
     for (uint32_t p = 0; p < PROFILE_COUNT; p++) cr_assert_eq(counts[p], 100 * shares[p]);
 }
@@ -268,13 +271,14 @@ Test(profile, swarm_turns_each_fault_on_and_off) {
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     for (uint32_t seed = 0; seed < SEEDS; seed++) {
         struct cluster_config config;
-        struct choice_odds odds;
-        profile_draw(&r, seed, &config, &odds);
-        uint64_t on = labels_on(&odds);
+        struct choice_probabilities probabilities;
+        profile_draw(&r, seed, &config, &probabilities);
+        uint64_t on = labels_on(&probabilities);
         cr_assert(on >> CHOICE_HEAL & 1, "without healing, all partitions stay");
         for (uint32_t i = 0; i < SET_LABELS; i++) {
             for (uint32_t j = 0; j < i; j++) pairs[i][j][(on >> i & 1) * 2 + (on >> j & 1)]++;
-            uint32_t of_100 = (uint32_t)(((uint64_t)odds.odds[i] * 100 + (1u << 31)) >> 32);
+            uint32_t of_100 =
+                (uint32_t)(((uint64_t)probabilities.by_label[i] * 100 + (1u << 31)) >> 32);
             levels[i][of_100 > 20 ? 3 : of_100 > 6 ? 2 : of_100 > 2 ? 1 : 0]++;
         }
     }
@@ -304,16 +308,16 @@ Test(profile, ranges_follow_their_rows) {
     enum { UNTOUCHED = 7 };
     uint32_t on[CHOICE_LABEL_COUNT] = {0}, with_loss[CHOICE_LABEL_COUNT] = {0};
     for (uint32_t seed = 0; seed < SEEDS; seed++) {
-        struct choice_odds odds;
-        for (int i = 0; i < CHOICE_LABEL_COUNT; i++) odds.odds[i] = UNTOUCHED;
-        profile_draw_ranges(seed, &odds);
+        struct choice_probabilities probabilities;
+        for (int i = 0; i < CHOICE_LABEL_COUNT; i++) probabilities.by_label[i] = UNTOUCHED;
+        profile_draw_ranges(seed, &probabilities);
         for (int i = 0; i < CHOICE_LABEL_COUNT; i++) {
             const struct choice_range *range = &choice_table[i].range;
-            uint32_t drawn = odds.odds[i];
+            uint32_t drawn = probabilities.by_label[i];
             if (range->one_in == 0 ? drawn != UNTOUCHED : drawn != 0 && !is_level(range, drawn))
                 cr_assert_fail("%s, seed %u: %u", choice_table[i].name, seed, drawn);
             on[i] += drawn != 0;
-            with_loss[i] += drawn != 0 && odds.odds[CHOICE_LOSS] != 0;
+            with_loss[i] += drawn != 0 && probabilities.by_label[CHOICE_LOSS] != 0;
         }
     }
     for (int i = 0; i < CHOICE_LABEL_COUNT; i++) {
@@ -337,13 +341,13 @@ Test(profile, swarm_moves_every_limit) {
         "ids",          "voters-min", "disk",         "observe",        "command-size",
         "strict-names", "garbage",    "file-errors",  "file-corruption"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
-    r.has_dice = true;
+    r.has_node_seed = true;
     uint32_t slack_none = 0, slack_all = 0;
     uint32_t changes[CONFIG_FIELD_COUNT] = {0};
     struct cluster_config before = {0}, config;
     for (uint32_t seed = 0; seed < SEEDS; seed++, before = config) {
-        struct choice_odds odds;
-        profile_draw(&r, seed, &config, &odds);
+        struct choice_probabilities probabilities;
+        profile_draw(&r, seed, &config, &probabilities);
         slack_none += config.slack_us == 0;
         slack_all += config.slack_us == UINT32_MAX;
         for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
@@ -396,8 +400,8 @@ Test(config, table_covers_the_struct) {
 static struct cluster_config good_config(void) {
     struct profile_request r = request(PROFILE_CALM, 3, 3);
     struct cluster_config config;
-    struct choice_odds odds;
-    profile_draw(&r, 1, &config, &odds);
+    struct choice_probabilities probabilities;
+    profile_draw(&r, 1, &config, &probabilities);
     return config;
 }
 
@@ -499,13 +503,13 @@ Test(profile, some_seeds_have_no_clients_if_the_node_allows_it) {
     for (uint32_t seed = 0; seed < SEEDS; seed++) {
         struct profile_request r = request(PROFILE_MIXED, 3, 5);
         struct cluster_config usual, config;
-        struct choice_odds odds;
-        profile_draw(&r, seed, &usual, &odds);
+        struct choice_probabilities probabilities;
+        profile_draw(&r, seed, &usual, &probabilities);
         r.may_lack_clients = true;
-        profile_draw(&r, seed, &config, &odds);
+        profile_draw(&r, seed, &config, &probabilities);
         if (config.client_us == usual.client_us) continue;
         cr_assert_eq(config.client_us, 0);
-        cr_assert_eq(odds.odds[CHOICE_STAY], choice_percent(100));
+        cr_assert_eq(probabilities.by_label[CHOICE_STAY], choice_percent(100));
         count++;
     }
     cr_assert(count > SEEDS / 20 && count < SEEDS / 12, "%u", count);

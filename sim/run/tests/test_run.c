@@ -24,22 +24,22 @@ static const struct setup setups[] = {
 enum { SETUP_COUNT = sizeof setups / sizeof setups[0] };
 
 static void draw(const struct setup *w, uint64_t seed, struct cluster_config *config,
-                 struct choice_odds *odds) {
+                 struct choice_probabilities *probabilities) {
     struct profile_request request = {.profile = w->profile,
                                       .nodes_min = w->nodes,
                                       .nodes_max = w->nodes,
                                       .steps = w->steps,
                                       .log_max = node_raft.log_max};
-    profile_draw(&request, seed, config, odds);
+    profile_draw(&request, seed, config, probabilities);
 }
 
 static void execute(struct simulator *s, const struct setup *w, uint64_t seed,
                     struct choice_list *record, struct run_result *out) {
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices c;
-    draw(w, seed, &config, &odds);
-    choices_random(&c, seed, &odds, record);
+    draw(w, seed, &config, &probabilities);
+    choices_random(&c, seed, &probabilities, record);
     run_execute(s, &config, &c, out);
 }
 
@@ -54,7 +54,7 @@ static void check_same(const struct run_result *a, const struct run_result *b, u
                        uint64_t seed) {
     cr_assert(a->digest == b->digest && a->steps == b->steps && a->events == b->events,
               "setup %u, seed %u", setup, (unsigned)seed);
-    cr_assert(a->outcome == b->outcome && a->calm_us == b->calm_us);
+    cr_assert(a->outcome == b->outcome && a->liveness_us == b->liveness_us);
     cr_assert(memcmp(a->counts, b->counts, sizeof a->counts) == 0);
 }
 
@@ -108,8 +108,8 @@ Test(run, replay_is_the_same_run) {
         cr_assert(list.count <= CHOICES_MAX);
         check_same(&plain, &recorded, w, 9);
         struct cluster_config config;
-        struct choice_odds odds;
-        draw(&setups[w], 9, &config, &odds);
+        struct choice_probabilities probabilities;
+        draw(&setups[w], 9, &config, &probabilities);
         struct choices c;
         choices_replay(&c, items, list.count);
         run_execute(&s, &config, &c, &replayed);
@@ -160,24 +160,24 @@ static void check_process(const struct cluster *c, node_id id) {
 
 /* Goal: in any setup the clock never goes back, no packet is lost track of, and the pending events
  * fit the nodes. Method: swarm runs, half of them with an infinite slack and any event chosen;
- * slots and events are checked every few events, in the calm phase, too. */
+ * slots and events are checked every few events, in the liveness phase, too. */
 Test(run, books_balance) {
     struct cluster *c = cluster_new(&node_raft);
     cr_assert(c != NULL);
     for (uint64_t seed = 0; seed < 60; seed++) {
         struct cluster_config config;
-        struct choice_odds odds;
+        struct choice_probabilities probabilities;
         struct choices source;
-        draw(&setups[seed % 3], seed, &config, &odds);
+        draw(&setups[seed % 3], seed, &config, &probabilities);
         if (seed % 2 == 0) config.slack_us = UINT32_MAX;
-        if (seed % 2 == 0) odds.odds[CHOICE_EVENT] = CHOICE_UNIFORM;
-        choices_random(&source, seed, &odds, NULL);
+        if (seed % 2 == 0) probabilities.by_label[CHOICE_EVENT] = CHOICE_UNIFORM;
+        choices_random(&source, seed, &probabilities, NULL);
         cluster_reset(c, &config, &source);
         for (uint32_t n = 0; n < 6000; n++) {
             uint64_t clock_us = c->clock_us;
             cluster_step(c);
             cr_assert(c->clock_us >= clock_us && c->events == n + 1);
-            if (n == 4000) cluster_calm(c);
+            if (n == 4000) cluster_begin_liveness(c);
             if (n % 32 != 0) continue;
             check_slots(c);
             for (node_id id = 1; id <= cluster_count(c); id++) check_process(c, id);
@@ -235,7 +235,7 @@ static bool flood_promise(const void *bytes, size_t size, struct promise *out) {
     return false;
 }
 
-/* Goal: a calm phase in which messages multiply ends after a bounded number of events, long before
+/* Goal: a liveness phase in which messages multiply ends after a bounded number of events, long before
  * its time is over, and the text says so. */
 Test(run, a_storm_of_messages_is_bounded) {
     struct node_impl impl = {.name = "flood",
@@ -248,20 +248,20 @@ Test(run, a_storm_of_messages_is_bounded) {
                              .members = flood_members,
                              .image = flood_image,
                              .promise = flood_promise};
-    struct setup calm = {PROFILE_CALM, 3, 100};
+    struct setup liveness = {PROFILE_CALM, 3, 100};
     struct simulator s;
     struct run_result result;
     cr_assert(simulator_new(&s, &impl, check_bit(CHECK_PROGRESS)));
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices choices;
-    draw(&calm, 1, &config, &odds);
+    draw(&liveness, 1, &config, &probabilities);
     config.spares = config.reserve = config.operator_us = 0;
-    choices_random(&choices, 1, &odds, NULL);
+    choices_random(&choices, 1, &probabilities, NULL);
     run_execute(&s, &config, &choices, &result);
     cr_expect_eq(result.outcome, RUN_STALLED);
     cr_expect(result.violation.message == MESSAGE_STORM, "%s", result.violation.text);
-    cr_expect_lt(result.events, 2 * 3 * RUN_CALM_EVENTS);
+    cr_expect_lt(result.events, 2 * 3 * RUN_LIVENESS_EVENTS);
     simulator_free(&s);
 }
 
@@ -273,14 +273,14 @@ Test(run, faults_end_without_steps) {
     struct run_result result;
     cr_assert(simulator_new(&s, &node_raft, CHECK_ALL));
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices choices;
-    draw(&crashy, 1, &config, &odds);
+    draw(&crashy, 1, &config, &probabilities);
     config.fault_us = 100;
-    choices_random(&choices, 1, &odds, NULL);
+    choices_random(&choices, 1, &probabilities, NULL);
     run_execute(&s, &config, &choices, &result);
-    cr_expect_eq(result.outcome, RUN_HELD);
+    cr_expect_eq(result.outcome, RUN_PASSED);
     cr_expect_lt(result.steps, 1000);
-    cr_expect_lt(result.events, 1000 * RUN_FAULT_EVENTS + RUN_CALM_EVENTS);
+    cr_expect_lt(result.events, 1000 * RUN_FAULT_EVENTS + RUN_LIVENESS_EVENTS);
     simulator_free(&s);
 }

@@ -29,7 +29,7 @@ Test(trace_ring, a_partial_entry_is_not_printed) {
     cr_assert(simulator_new(&s, &node_raft, CHECK_ALL));
     for (int i = 0; i < 2; i++) {
         struct cluster_config config;
-        struct choice_odds odds;
+        struct choice_probabilities probabilities;
         struct choices choices;
         struct run_result result;
         struct trace trace;
@@ -38,8 +38,8 @@ Test(trace_ring, a_partial_entry_is_not_printed) {
         trace.ring = rings[i] = calloc(1, trace_ring_size(CAPACITY));
         rings[i]->capacity = CAPACITY;
         s.cluster->observer = &trace.observer;
-        profile_draw(&request, 1, &config, &odds);
-        choices_random(&choices, 1, &odds, NULL);
+        profile_draw(&request, 1, &config, &probabilities);
+        choices_random(&choices, 1, &probabilities, NULL);
         run_execute(&s, &config, &choices, &result);
     }
     cr_assert_eq(rings[1]->count--, rings[0]->count + 1);

@@ -28,10 +28,10 @@ struct mirror {
     char difference[ACTION_TEXT_MAX + 600];
 };
 
-/* A disk that is damaged in a crash is damaged when the crash is reported; the action follows. */
-static bool is_damaged_next(const struct cluster *c, node_id id) {
-    for (uint32_t i = 0; i < c->fate_count; i++)
-        if (c->fates[i].type == ACTION_DAMAGE && c->fates[i].node == id) return true;
+/* A disk that is corrupted in a crash is corrupted when the crash is reported; the action follows. */
+static bool is_corrupted_next(const struct cluster *c, node_id id) {
+    for (uint32_t i = 0; i < c->side_action_count; i++)
+        if (c->side_actions[i].type == ACTION_CORRUPT && c->side_actions[i].node == id) return true;
     return false;
 }
 
@@ -63,15 +63,15 @@ static void reflect(struct observer *self, const struct cluster *c, const struct
         differ(m, action, action->node, "ability to do it");
         return;
     }
-    /* A crash within a step and the fates of packets are reported before and after that step, and
-     * clocks are set while the nodes start. */
+    /* A crash within a step and the side actions of packets are reported before and after that
+     * step, and clocks are set while the nodes start. */
     if (action->type == ACTION_CRASH_BEFORE || action->type == ACTION_DROP ||
         action->type == ACTION_DUPLICATE || action->type == ACTION_WIPE ||
         action->type == ACTION_CLOCK)
         return;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         const char *what = same_state_difference(c, m->simulator.cluster, id);
-        if (what == NULL || (action->type != ACTION_DAMAGE && is_damaged_next(c, id))) continue;
+        if (what == NULL || (action->type != ACTION_CORRUPT && is_corrupted_next(c, id))) continue;
         differ(m, action, id, what);
         return;
     }
@@ -105,10 +105,10 @@ static struct cluster_config draw(const struct pair *p, enum profile profile, ui
                                       .steps = steps,
                                       .log_max = p->simulator.cluster->impl->log_max};
     struct cluster_config config;
-    struct choice_odds odds;
-    profile_draw(&request, seed, &config, &odds);
+    struct choice_probabilities probabilities;
+    profile_draw(&request, seed, &config, &probabilities);
     config.links = seed % 2 == 0 ? LINKS_DATAGRAMS : LINKS_TCP;
-    choices_random(choices, seed, &odds, NULL);
+    choices_random(choices, seed, &probabilities, NULL);
     return config;
 }
 

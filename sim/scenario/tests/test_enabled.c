@@ -39,7 +39,7 @@ static const char *try_line(const struct scenario *s, const char *line,
     scenario_begin(&one);
     cr_assert(scenario_parse_line(&one, line, &error), "%s: %s", line, error.text);
     player.scenario = &one;
-    player.ledger.command_count = player.ledger.session_count = player.ledger.read_count = 0;
+    player.history.command_count = player.history.session_count = player.history.read_count = 0;
     const char *problem = player_do(&player, &one.statements[0]);
     scenario_free(&one);
     return problem;
@@ -56,8 +56,8 @@ static void walk(const char *head, uint64_t seed, uint32_t length) {
     for (uint32_t i = 0; i < length; i++) {
         struct scenario_error error;
         scenario_play(&player, &simulator, &s, &options, &result);
-        cr_assert(result.outcome == PLAY_HELD, "seed %llu: %s: %s", (unsigned long long)seed, line,
-                  result.text);
+        cr_assert(result.outcome == PLAY_PASSED, "seed %llu: %s: %s", (unsigned long long)seed,
+                  line, result.text);
         scenario_begin(&list);
         enabled_list(&player, &list);
         cr_assert(list.statement_count > 0);
@@ -132,12 +132,12 @@ static void record_seed(uint64_t seed, struct scenario *out) {
                                       .steps = 300,
                                       .log_max = simulator.cluster->impl->log_max};
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices choices;
     struct recorder recorder;
     struct run_result result;
-    profile_draw(&request, seed, &config, &odds);
-    choices_random(&choices, seed, &odds, NULL);
+    profile_draw(&request, seed, &config, &probabilities);
+    choices_random(&choices, seed, &probabilities, NULL);
     recorder_begin(&recorder, out, "A recorded run", simulator.cluster->impl->name, &config);
     simulator.cluster->observer = &recorder.observer;
     run_execute(&simulator, &config, &choices, &result);
@@ -161,7 +161,7 @@ static void compare_runs(const struct node_impl *node, uint64_t count) {
             if (is_listed(&player, &s.statements[i])) find_in_list(&player, &s.statements[i], seed);
             scenario_play_to(&player, i + 1);
         }
-        cr_assert(result.outcome == PLAY_HELD, "seed %llu: %s", (unsigned long long)seed,
+        cr_assert(result.outcome == PLAY_PASSED, "seed %llu: %s", (unsigned long long)seed,
                   result.text);
         scenario_free(&s);
     }

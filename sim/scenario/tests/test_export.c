@@ -30,9 +30,9 @@ static struct cluster_config draw(enum profile profile, uint64_t seed, struct ch
                                       .steps = 300,
                                       .log_max = original.cluster->impl->log_max};
     struct cluster_config config;
-    struct choice_odds odds;
-    profile_draw(&request, seed, &config, &odds);
-    choices_random(choices, seed, &odds, NULL);
+    struct choice_probabilities probabilities;
+    profile_draw(&request, seed, &config, &probabilities);
+    choices_random(choices, seed, &probabilities, NULL);
     return config;
 }
 
@@ -78,7 +78,7 @@ static void play_copy(struct scenario *s, enum profile profile, uint64_t seed) {
     struct play_options options = {.seed = 1};
     struct play_result result;
     scenario_play(&player, &copy, s, &options, &result);
-    cr_assert(result.outcome == PLAY_HELD, "%s, profile %s, seed %llu, statement %zu: %s",
+    cr_assert(result.outcome == PLAY_PASSED, "%s, profile %s, seed %llu, statement %zu: %s",
               copy.cluster->impl->name, profile_table[profile].name, (unsigned long long)seed,
               result.statement, result.text);
 }

@@ -122,11 +122,11 @@ Test(scenario_play, conditions_hold_or_not) {
     bool is_there[FORM_COUNT] = {false};
     for (size_t i = 0; i < sizeof conditions / sizeof conditions[0]; i++) {
         const char *story = conditions[i].story;
-        check_condition(story, "expect", conditions[i].holds, PLAY_HELD);
+        check_condition(story, "expect", conditions[i].holds, PLAY_PASSED);
         check_condition(story, "expect", conditions[i].fails, PLAY_UNMET);
         if (strncmp(conditions[i].fails, "violation", 9) == 0) continue;
         check_condition(story, "expect not", conditions[i].holds, PLAY_UNMET);
-        check_condition(story, "expect not", conditions[i].fails, PLAY_HELD);
+        check_condition(story, "expect not", conditions[i].fails, PLAY_PASSED);
         is_there[conditions[i].form] = true;
     }
     is_there[FORM_VIOLATION] = true; /* It ends the play: see below. */
@@ -150,7 +150,7 @@ static const struct {
     /* Two disks that no run of Raft leaves behind. */
     {"start n1 term 1 log 1/1=\"x=1\"\nstart n2 term 1 log 1/1\nexpect violation log-matching\n",
      {.seed = 1},
-     PLAY_HELD,
+     PLAY_PASSED,
      ""},
     {"start n1 term 1 log 1/1=\"x=1\"\nstart n2 term 1 log 1/1\nrun 1s\n",
      {.seed = 1},
@@ -167,29 +167,29 @@ static const struct {
     {"cluster 1\nmode manual\nstart n1 term 1 log 1/1={n1} 1/2=\"x=1\"\ntimeout n1\nsettle\n"
      "expect applied n1 \"x=1\"\nexpect log n1 1/1={n1} 1/2=\"x=1\" 2/3\n",
      {.seed = 1},
-     PLAY_HELD,
+     PLAY_PASSED,
      ""},
     /* log-matching fires at the start. Only later do the nodes apply different commands. */
-    {DIVERGED "expect violation state-machine-safety\n", {.seed = 1}, PLAY_HELD, ""},
+    {DIVERGED "expect violation state-machine-safety\n", {.seed = 1}, PLAY_PASSED, ""},
     {DIVERGED "expect violation vote-once\n", {.seed = 1}, PLAY_VIOLATED, ""},
     {"run 1s\nexpect violation log-matching\n", {.seed = 1}, PLAY_UNMET, "every check held"},
-    {"run 1s\nexpect violation log-matching\n", {.seed = 1, .is_lenient = true}, PLAY_HELD, ""},
+    {"run 1s\nexpect violation log-matching\n", {.seed = 1, .is_lenient = true}, PLAY_PASSED, ""},
     {"run 1s\nexpect death\n", {.seed = 1}, PLAY_UNMET, "no node has died"},
     {"mode manual\ndeliver n1 -> n2\n", {.seed = 1}, PLAY_IMPOSSIBLE, "no such packet"},
-    {"mode manual\ndeliver n1 -> n2\n", {.seed = 1, .is_lenient = true}, PLAY_HELD, ""},
+    {"mode manual\ndeliver n1 -> n2\n", {.seed = 1, .is_lenient = true}, PLAY_PASSED, ""},
     {"set ids once\n" REJOINS,
      {.seed = 1, .enforced = ~0u},
      PLAY_IMPOSSIBLE,
      "the node or a setting"},
-    {"set ids once\n" REJOINS, {.seed = 1}, PLAY_HELD, ""},
-    {REJOINS, {.seed = 1, .enforced = ~0u}, PLAY_HELD, ""},
+    {"set ids once\n" REJOINS, {.seed = 1}, PLAY_PASSED, ""},
+    {REJOINS, {.seed = 1, .enforced = ~0u}, PLAY_PASSED, ""},
     {"mode manual\ncrash n1\ntimeout n1\n", {.seed = 1}, PLAY_IMPOSSIBLE, "the node is down"},
     {"mode manual\nrestart n1\n", {.seed = 1}, PLAY_IMPOSSIBLE, "the node is not down"},
     {"mode manual\npropose leader \"x\"\n", {.seed = 1}, PLAY_IMPOSSIBLE, "there is no leader"},
     {"mode manual\ntimeout n1\nsettle {n2}\nexpect waiting n1 -> n3 vote 1\n"
      "expect waiting n2 -> n1 1\nsettle {n1}\nexpect leader n1\nexpect vote n3 none\n",
      {.seed = 1},
-     PLAY_HELD,
+     PLAY_PASSED,
      ""},
     {"mode manual\ntimeout n1\nsettle\nopen n1 s1\nsettle\n"
      "propose n1 \"x=1\" session s1 serial 3\npropose n1 \"x=1\" session s1 serial 3\n"
@@ -197,11 +197,11 @@ static const struct {
      {.seed = 1},
      PLAY_IMPOSSIBLE,
      "the session has had a command with this serial number"},
-    {"mode manual\ntimeout n1\npropose n1 \"x=1\" serial 3\n", {.seed = 1}, PLAY_HELD, ""},
+    {"mode manual\ntimeout n1\npropose n1 \"x=1\" serial 3\n", {.seed = 1}, PLAY_PASSED, ""},
     {"mode manual\ntimeout n1\nrun until vote n2 n1\nexpect vote n3 none\n"
      "expect waiting n2 -> n1 1\nrun until leader n1\n",
      {.seed = 1},
-     PLAY_HELD,
+     PLAY_PASSED,
      ""},
     {"mode manual\nrun until leader n1\n", {.seed = 1}, PLAY_UNMET, "no live node leads"},
     /* The first copy is late, and the second one is not. */
@@ -209,16 +209,16 @@ static const struct {
      "expect vote n2 n1\nexpect waiting n1 -> n2 1\ndeliver n1 -> n2 all\n"
      "expect waiting n1 -> n2 0\n",
      {.seed = 1},
-     PLAY_HELD,
+     PLAY_PASSED,
      ""},
     {"mode manual\nhold n1 -> n2\n", {.seed = 1}, PLAY_IMPOSSIBLE, "no such packet"},
     {"run 2s\nat 1s heal\n", {.seed = 1}, PLAY_IMPOSSIBLE, "that time has already passed"},
     {"run 10s\n", {.seed = 1, .events_max = 9}, PLAY_UNDECIDED, "the run takes too many events"},
-    {"run until leader any within 2s\n", {.seed = 1}, PLAY_HELD, ""},
+    {"run until leader any within 2s\n", {.seed = 1}, PLAY_PASSED, ""},
     {"run until leader any within 1ms\n", {.seed = 1}, PLAY_UNMET, "no live node leads"},
-    {"expect leader any within 2s\n", {.seed = 1}, PLAY_HELD, ""},
+    {"expect leader any within 2s\n", {.seed = 1}, PLAY_PASSED, ""},
     {"expect leader any within 1ms\n", {.seed = 1}, PLAY_UNMET, "no live node leads"},
-    {"calm within 20s\n", {.seed = 1}, PLAY_HELD, ""},
+    {"calm within 20s\n", {.seed = 1}, PLAY_PASSED, ""},
     {"calm within 1ms\n", {.seed = 1}, PLAY_UNMET, "it took "},
 };
 
@@ -257,7 +257,7 @@ Test(scenario_play, hung_disk_with_nothing_to_write) {
     struct play_result result = play("cluster 3\nmode manual\nset check-quorum on\n"
                                      "timeout n1\nsettle\noutside n1 hung\ncalm\n",
                                      &plain);
-    cr_assert_eq(result.outcome, PLAY_HELD, "%s", result.text);
+    cr_assert_eq(result.outcome, PLAY_PASSED, "%s", result.text);
 }
 
 /* Goal: a packet that goes by its origin is found, though an older one is never sent. Method: the
@@ -281,7 +281,7 @@ Test(scenario_play, packet_goes_by_its_origin) {
     s.statement_count--;
     options.played = after;
     scenario_play(&player, &simulator, &s, &options, &result);
-    cr_expect_eq(result.outcome, PLAY_HELD, "%s", result.text);
+    cr_expect_eq(result.outcome, PLAY_PASSED, "%s", result.text);
     cr_expect_eq(after[DELIVERY - 1].nth, 1);
     scenario_free(&s);
 }

@@ -50,7 +50,7 @@ static bool passes(struct story *s) {
     enum { SECONDS_MAX = 20 };
     static struct crash crash;
     crash_keep(&crash); /* Where a rule is broken, it is expected. */
-    return crash_trap_call(play, s, SECONDS_MAX) == 0 && s->result.outcome == PLAY_HELD;
+    return crash_trap_call(play, s, SECONDS_MAX) == 0 && s->result.outcome == PLAY_PASSED;
 }
 
 /* The rule that the n-th name of a story means; NULL: there is none. */
@@ -123,9 +123,9 @@ Test(stories, guide_names_the_limits) {
                   {"lines", SCENARIO_LINES_MAX},
                   {"bytes of a line", SCENARIO_LINE_MAX},
                   {"nodes, with the spare ones", CONFIG_NODES_MAX},
-                  {"named commands", LEDGER_COMMANDS_MAX},
-                  {"named sessions", LEDGER_SESSIONS_MAX},
-                  {"named reads", LEDGER_READS_MAX},
+                  {"named commands", CLIENT_HISTORY_COMMANDS_MAX},
+                  {"named sessions", CLIENT_HISTORY_SESSIONS_MAX},
+                  {"named reads", CLIENT_HISTORY_READS_MAX},
                   {"bytes of the name of a session or a read", SCENARIO_NAME_MAX},
                   {"entries in a log at the start", SCENARIO_START_MAX},
                   {"clients of the workload", CONFIG_CLIENTS_MAX},

@@ -88,10 +88,10 @@ static size_t shrink_with_strategy(const struct budget *b, int strategy) {
               "%s, way %d: %llu replays", b->mutant, strategy, (unsigned long long)k.replays);
     reread(&s);
     struct play_result result = play(&faulty, &s, false);
-    cr_expect(result.outcome == PLAY_HELD && result.violation.is_found, "%s, way %d: %s", b->mutant,
-              strategy, result.text);
+    cr_expect(result.outcome == PLAY_PASSED && result.violation.is_found, "%s, way %d: %s",
+              b->mutant, strategy, result.text);
     result = play(&correct, &s, true);
-    cr_expect(result.outcome == PLAY_HELD && !result.violation.is_found,
+    cr_expect(result.outcome == PLAY_PASSED && !result.violation.is_found,
               "%s, way %d, correct core: %s", b->mutant, strategy, result.text);
     scenario_free(&s);
     simulator_free(&faulty);
@@ -242,7 +242,7 @@ Test(shrink, slow_leader_is_no_stall) {
 }
 
 /* Goal: a stall that depends on the timers at the end of the faults can be shrunk. Method: many
- * stalls, of which some reach their goals if their calm phase is played with other timers. */
+ * stalls, of which some reach their goals if their liveness phase is played with other timers. */
 Test(shrink, stall_that_needs_its_timers) {
     enum { STALLS = 8, SEEDS_MAX = 20000 };
     static struct shrinker k;
@@ -254,12 +254,12 @@ Test(shrink, stall_that_needs_its_timers) {
     cr_assert(simulator_new(&faulty, node_find("mutant:L03"), CHECK_ALL));
     for (uint64_t seed = 1, stalls = 0; stalls < STALLS; seed++) {
         struct cluster_config config;
-        struct choice_odds odds;
+        struct choice_probabilities probabilities;
         struct choices choices;
         struct recording r;
         cr_assert_leq(seed, SEEDS_MAX);
-        profile_draw(&request, seed, &config, &odds);
-        choices_random(&choices, seed, &odds, NULL);
+        profile_draw(&request, seed, &config, &probabilities);
+        choices_random(&choices, seed, &probabilities, NULL);
         recording_of_run(&faulty, &config, &choices, "A run", &r);
         if (r.failure.is_found && r.failure.check == CHECK_PROGRESS) {
             stalls++;
@@ -271,9 +271,9 @@ Test(shrink, stall_that_needs_its_timers) {
     simulator_free(&faulty);
 }
 
-/* Goal: numbers that were drawn become round, and the calm phase asks for no more than the failure
+/* Goal: numbers that were drawn become round, and the liveness phase asks for no more than the failure
  * needs. */
-Test(shrink, plain_numbers_and_a_plain_calm_phase) {
+Test(shrink, plain_numbers_and_a_plain_liveness_phase) {
     static struct shrinker k;
     struct scenario s;
     char *text = NULL;
@@ -310,10 +310,10 @@ static void record_seed(uint64_t seed, struct recording *out) {
                                       .steps = 1000,
                                       .log_max = faulty.cluster->impl->log_max};
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities probabilities;
     struct choices choices;
-    profile_draw(&request, seed, &config, &odds);
-    choices_random(&choices, seed, &odds, NULL);
+    profile_draw(&request, seed, &config, &probabilities);
+    choices_random(&choices, seed, &probabilities, NULL);
     recording_of_run(&faulty, &config, &choices, "A run", out);
 }
 

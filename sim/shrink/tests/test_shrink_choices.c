@@ -32,9 +32,9 @@ static struct signature run_seed(uint64_t seed) {
                                       .nodes_max = 5,
                                       .steps = 1000,
                                       .log_max = simulator.cluster->impl->log_max};
-    struct choice_odds odds;
-    profile_draw(&request, seed, &config, &odds);
-    choices_random(&choices, seed, &odds, NULL);
+    struct choice_probabilities probabilities;
+    profile_draw(&request, seed, &config, &probabilities);
+    choices_random(&choices, seed, &probabilities, NULL);
     return run(&config, choices);
 }
 

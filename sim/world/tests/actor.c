@@ -178,7 +178,7 @@ static uint32_t next_forced(struct choices *c, enum choice_label label, uint16_t
     (void)c;
     asked[label]++;
     bound_asked[label] = bound;
-    if (label == CHOICE_CORE) return outside >> subject & 1;
+    if (label == CHOICE_LIVE_QUORUM) return outside >> subject & 1;
     return forced[label] < bound ? forced[label] : bound - 1;
 }
 
@@ -366,7 +366,7 @@ static uint64_t fact_value(const struct fact *fact) {
     case FACT_PANIC:
     case FACT_UNUSABLE:
     case FACT_CONTRACT: return 0;
-    case FACT_DAMAGE: return fact->u.damaged;
+    case FACT_CORRUPTION: return fact->u.corrupted;
     }
     cr_assert(false);
     return 0;
@@ -374,12 +374,12 @@ static uint64_t fact_value(const struct fact *fact) {
 
 const char *facts(const struct step_record *record) {
     static const char *const names[] = {
-        [FACT_START] = "start",      [FACT_STEP] = "step",     [FACT_WRITE] = "write",
-        [FACT_DURABLE] = "durable",  [FACT_LEAVE] = "leave",   [FACT_RESTORE] = "restore",
-        [FACT_APPLY] = "apply",      [FACT_ANSWER] = "answer", [FACT_READ] = "read",
-        [FACT_SERVE] = "serve",      [FACT_CRASH] = "crash",   [FACT_WIPE] = "wipe",
-        [FACT_GONE] = "gone",        [FACT_FILL] = "fill",     [FACT_CONTRACT] = "contract",
-        [FACT_PREVOTE] = "pre-vote", [FACT_DAMAGE] = "damage"};
+        [FACT_START] = "start",      [FACT_STEP] = "step",        [FACT_WRITE] = "write",
+        [FACT_DURABLE] = "durable",  [FACT_LEAVE] = "leave",      [FACT_RESTORE] = "restore",
+        [FACT_APPLY] = "apply",      [FACT_ANSWER] = "answer",    [FACT_READ] = "read",
+        [FACT_SERVE] = "serve",      [FACT_CRASH] = "crash",      [FACT_WIPE] = "wipe",
+        [FACT_GONE] = "gone",        [FACT_FILL] = "fill",        [FACT_CONTRACT] = "contract",
+        [FACT_PREVOTE] = "pre-vote", [FACT_CORRUPTION] = "damage"};
     static struct text t;
     t = (struct text){0};
     for (uint32_t i = 0; i < record->fact_count; i++)

@@ -66,7 +66,7 @@ extern struct choices stage_choices;
  * bound of the last question. */
 extern uint32_t forced[CHOICE_LABEL_COUNT], asked[CHOICE_LABEL_COUNT];
 extern uint32_t bound_asked[CHOICE_LABEL_COUNT];
-/* The answers to CHOICE_CORE. */
+/* The answers to CHOICE_LIVE_QUORUM. */
 extern node_set outside;
 
 /* ---- The stage. ---- */

@@ -4,10 +4,10 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "active_members.h"
 #include "actor.h"
 #include "acts.h"
 #include "process.h"
-#include "survey.h"
 
 static uint32_t roll(uint64_t *random, uint32_t bound) {
     return (uint32_t)((random_next(random) >> 32) * bound >> 32);
@@ -113,7 +113,8 @@ static void place(node_id id, const struct holding *h) {
 static void check_links(void) {
     for (node_id s = 1; s <= COUNT; s++)
         for (node_id t = 1; t <= COUNT; t++) {
-            bool is_linked = s == t || ((world->core >> s & 1) && (world->core >> t & 1));
+            bool is_linked =
+                s == t || ((world->live_quorum >> s & 1) && (world->live_quorum >> t & 1));
             cr_assert(network_is_cut(&world->network, s, t) == !is_linked, "%u to %u", s, t);
         }
 }
@@ -134,14 +135,15 @@ Test(cluster, core_holds_every_quorum) {
         }
         outside = random_next(&random) & random_next(&random);
         memset(world->counts, 0, sizeof world->counts);
-        cluster_calm(world);
+        cluster_begin_liveness(world);
         node_set named, rest;
-        cr_assert(twin_is_quorum(h, world->core, &named) && (world->core & ~named) == 0);
-        cr_assert((named & ~world->core & ~outside) == 0, "nobody chose that");
-        for (rest = world->core & outside; rest != 0; rest &= rest - 1, kept++)
-            cr_assert(!twin_is_quorum(h, world->core & ~(rest & -rest), &named));
-        cr_assert(world->counts[SOMETIMES_CORE_PART] == (world->core != named));
-        parts += world->core != named;
+        cr_assert(twin_is_quorum(h, world->live_quorum, &named) &&
+                  (world->live_quorum & ~named) == 0);
+        cr_assert((named & ~world->live_quorum & ~outside) == 0, "nobody chose that");
+        for (rest = world->live_quorum & outside; rest != 0; rest &= rest - 1, kept++)
+            cr_assert(!twin_is_quorum(h, world->live_quorum & ~(rest & -rest), &named));
+        cr_assert(world->counts[COVERAGE_PARTIAL_LIVE_QUORUM] == (world->live_quorum != named));
+        parts += world->live_quorum != named;
         check_links();
     }
     cr_assert(parts > 500 && kept > 500, "%u parts, %u kept", parts, kept);
@@ -151,9 +153,9 @@ Test(cluster, core_holds_every_quorum) {
  * other nodes. */
 Test(cluster, spares_stay_outside) {
     begin();
-    cluster_calm(world);
-    cr_assert(world->core == cluster_voters(world));
-    cr_assert(world->counts[SOMETIMES_CORE_PART] == 0);
+    cluster_begin_liveness(world);
+    cr_assert(world->live_quorum == cluster_voters(world));
+    cr_assert(world->counts[COVERAGE_PARTIAL_LIVE_QUORUM] == 0);
     check_links();
 }
 
@@ -172,10 +174,10 @@ Test(cluster, packets_that_matter_do_not_survive) {
         poke(1);
         run_for(0);
         forced[CHOICE_STAY] = way == STAY;
-        forced[CHOICE_HANDOVER] = way == HANDOVER ? 3 : 0;
-        cluster_calm(world);
+        forced[CHOICE_FINAL_TRANSFER] = way == HANDOVER ? 3 : 0;
+        cluster_begin_liveness(world);
         cr_assert(slots_in_use(&world->network) == (way == PLAIN ? 3 : 0));
-        cr_assert(world->counts[SOMETIMES_LOSS] == (way == PLAIN ? 0 : 3));
+        cr_assert(world->counts[COVERAGE_LOSS] == (way == PLAIN ? 0 : 3));
         heard_count = 0;
         run_for(2 * LATENCY_US);
         for (node_id id = 2; id <= 4; id++)
@@ -221,15 +223,15 @@ Test(cluster, outside_node_keeps_a_link) {
         begin_outside(CONFIG_OPTION_ALL, CONFIG_OPTION_ALL, LINKED);
         outside = node_bit(2);
         forced[CHOICE_OUTSIDE_LINK] = nth;
-        cluster_calm(world);
+        cluster_begin_liveness(world);
         const node_id core[] = {1, 3, 4, 5};
         const node_set all = node_bit(2) | nodes(6, 7, 8); /* Spare nodes are outside. */
-        cr_assert(world->core == 0x3a && world->reach == world->core);
+        cr_assert(world->live_quorum == 0x3a && world->reach == world->live_quorum);
         for (node_id id = 6; id <= 8; id++) cr_assert(links_of(id) == node_bit(core[nth]));
         cr_assert(links_of(2) == node_bit(core[nth]));
-        cr_assert(world->counts[SOMETIMES_OUTSIDE_LINKED] == 4);
+        cr_assert(world->counts[COVERAGE_OUTSIDE_LINKED] == 4);
         for (uint32_t i = 0; i < 4; i++) {
-            node_set others = world->core & ~node_bit(core[i]);
+            node_set others = world->live_quorum & ~node_bit(core[i]);
             cr_assert(links_of(core[i]) == (others | (i == nth ? all : 0)));
         }
         cr_assert(asked[CHOICE_OUTSIDE_LINK] == 4 && bound_asked[CHOICE_OUTSIDE_LINK] == 4);
@@ -253,10 +255,10 @@ Test(cluster, outside_pair_is_no_quorum) {
             if (way % 2 != 0) crash_now(4);
             outside = node_bit(5);
             forced[CHOICE_OUTSIDE_LINK] = id - 1u;
-            cluster_calm(world);
-            cr_assert(world->core == 0x1e);
+            cluster_begin_liveness(world);
+            cr_assert(world->live_quorum == 0x1e);
             cr_assert(links_of(5) == (id >= 3 ? node_bit(id) : 0), "n%u", id);
-            cr_assert(world->counts[SOMETIMES_OUTSIDE_LINKED] >= (id >= 3));
+            cr_assert(world->counts[COVERAGE_OUTSIDE_LINKED] >= (id >= 3));
         }
 }
 
@@ -268,7 +270,7 @@ static node_set links_without(uint32_t features) {
     part.supports &= ~features;
     world->impl = &part;
     outside = node_bit(5);
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     world->impl = whole;
     return links_of(5);
 }
@@ -293,7 +295,7 @@ Test(cluster, outside_nodes_need_the_options) {
         cr_assert(links_without(rows[i].lacks) == (rows[i].may_link ? node_bit(1) : 0), "%u", i);
         begin_outside(rows[i].pre_vote, rows[i].check_quorum, HUNG);
         cr_assert(links_without(rows[i].lacks) == (rows[i].may_hang ? 0x1e : 0), "%u", i);
-        cr_assert(world->counts[SOMETIMES_OUTSIDE_HUNG] == rows[i].may_hang);
+        cr_assert(world->counts[COVERAGE_OUTSIDE_HUNG] == rows[i].may_hang);
         cr_assert((world->processes[5].hung_us == UINT64_MAX) == rows[i].may_hang);
         begin_outside(rows[i].pre_vote, rows[i].check_quorum, CUT_OFF);
         cr_assert(links_without(rows[i].lacks) == 0);
@@ -310,11 +312,12 @@ Test(cluster, outside_node_hangs) {
         order_write(hung, 1);
         poke(hung);
         outside = node_bit(4) | node_bit(5);
-        cluster_calm(world);
-        cr_assert(world->core == 0xe && world->reach == (world->core | node_bit(hung)));
+        cluster_begin_liveness(world);
+        cr_assert(world->live_quorum == 0xe &&
+                  world->reach == (world->live_quorum | node_bit(hung)));
         for (node_id id = 4; id <= COUNT; id++)
-            cr_assert(links_of(id) == (id == hung ? world->core : 0), "n%u", id);
-        cr_assert(world->counts[SOMETIMES_OUTSIDE_HUNG] == 1);
+            cr_assert(links_of(id) == (id == hung ? world->live_quorum : 0), "n%u", id);
+        cr_assert(world->counts[COVERAGE_OUTSIDE_HUNG] == 1);
         run_for(0); /* Node 4 starts again. */
         world->clients[0].leader = hung;
         cr_assert_str_eq(ask_client(hung), "propose:1");
@@ -343,7 +346,7 @@ Test(cluster, calm_phase_ends_a_hang) {
         run_for(2 * SYNC_US);
         cr_assert(world->disks[2].pending == 1);
         heard_count = 0;
-        cluster_calm(world);
+        cluster_begin_liveness(world);
         run_for(SYNC_US);
         cr_assert_str_eq(heard_by(2), "saved:1");
         cr_assert(world->disks[2].pending == 0 && world->disks[2].term == 1);
@@ -364,13 +367,13 @@ Test(cluster, core_knows_what_nodes_act_on) {
         place(id, &h);
     }
     node_set two = node_bit(1) | node_bit(2);
-    cr_assert(survey_cluster(world, two).is_quorum);
+    cr_assert(active_members_find(world, two).is_quorum);
     applying = *world->impl;
     applying.supports |= NODE_APPLIES_MEMBERS;
     const struct node_impl *before = world->impl;
     world->impl = &applying;
-    cr_assert(!survey_cluster(world, two).is_quorum);
-    cr_assert(survey_cluster(world, cluster_voters(world)).is_quorum);
+    cr_assert(!active_members_find(world, two).is_quorum);
+    cr_assert(active_members_find(world, cluster_voters(world)).is_quorum);
     world->impl = before;
 }
 
@@ -382,7 +385,7 @@ Test(cluster, end_of_faults_ends_a_pause) {
     cr_assert(cluster_perform(world, &pause));
     run_for(2 * QUIET_US);
     cr_assert_str_eq(heard_by(2), "");
-    struct action end = {.type = ACTION_CALM, .at_us = world->clock_us};
+    struct action end = {.type = ACTION_END_FAULTS, .at_us = world->clock_us};
     cr_assert(cluster_perform(world, &end));
     run_for(0);
     cr_assert_str_eq(heard_by(2), "timeout");
@@ -396,9 +399,9 @@ Test(cluster, gone_nodes_stay_away_unless_needed) {
         begin_outside(CONFIG_OPTION_ALL, CONFIG_OPTION_ALL, LINKED);
         for (node_id id = 1; id <= count; id++) fault_stop(world, id);
         fault_stop(world, 7);
-        cluster_calm(world);
+        cluster_begin_liveness(world);
         bool are_needed = count == 3;
-        cr_assert(world->core == (are_needed ? 0x3e : 0x38));
+        cr_assert(world->live_quorum == (are_needed ? 0x3e : 0x38));
         cr_assert(world->gone == ((are_needed ? 0 : 0x6) | node_bit(7)));
         cr_assert(links_of(7) == 0 && (are_needed || links_of(1) == 0));
         run_for(QUIET_US / 2);
@@ -420,8 +423,8 @@ static void commit_removal(uint64_t commit, bool is_wanted_again) {
     poke(1);
     if (is_wanted_again) order_change(2, 4, with);
     if (is_wanted_again) poke(2);
-    cluster_calm(world);
-    cr_assert(world->core == 0x3e);
+    cluster_begin_liveness(world);
+    cr_assert(world->live_quorum == 0x3e);
     stages[1].view.commit = commit;
     heard_count = 0;
     poke(1);
@@ -435,8 +438,8 @@ Test(cluster, removed_nodes_retire) {
     for (uint32_t bits = 0; bits < 4; bits++) {
         bool is_committed = bits & 1, is_wanted = bits & 2, retires = is_committed && !is_wanted;
         commit_removal(is_committed ? 3 : 2, is_wanted);
-        cr_assert(world->counts[SOMETIMES_RETIRED] == retires);
-        cr_assert(world->core == (retires ? 0x1e : 0x3e));
+        cr_assert(world->counts[COVERAGE_RETIRED] == retires);
+        cr_assert(world->live_quorum == (retires ? 0x1e : 0x3e));
         cr_assert(world->processes[5].is_alive == !retires);
         cr_assert_str_eq(facts(&world->record), retires ? "step crash" : "step");
         order_packet(1, 5, 7, 0);
@@ -455,12 +458,12 @@ Test(cluster, removed_leader_retires) {
     poke(1);
     order_change(1, 3, (struct node_members){.voters = 0x3c});
     poke(1);
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     stages[1].view.commit = 3;
     stages[1].view.role = NODE_FOLLOWER;
     poke(1);
-    cr_assert(!world->processes[1].is_alive && world->core == 0x3c);
-    cr_assert(pending(EVENT_RESTART, 1) == 0 && world->counts[SOMETIMES_RETIRED] == 1);
+    cr_assert(!world->processes[1].is_alive && world->live_quorum == 0x3c);
+    cr_assert(pending(EVENT_RESTART, 1) == 0 && world->counts[COVERAGE_RETIRED] == 1);
 }
 
 /* Goal: a node that is down can be shut down for good. Method: the removed node has crashed, and a
@@ -472,12 +475,12 @@ Test(cluster, dead_nodes_retire) {
     order_change(1, 3, (struct node_members){.voters = 0x1e});
     poke(1);
     crash_now(5);
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     cr_assert(queue_reset(&world->queue,
                           (struct event){.due_us = 9000, .key = event_key(EVENT_RESTART, 5)}));
     stages[1].view.commit = 3;
     poke(1);
-    cr_assert(world->counts[SOMETIMES_RETIRED] == 1 && world->core == 0x1e);
+    cr_assert(world->counts[COVERAGE_RETIRED] == 1 && world->live_quorum == 0x1e);
     run_for(QUIET_US / 2);
     cr_assert(!world->processes[5].is_alive);
 }

@@ -55,7 +55,7 @@ static void open_session(void) {
     cr_assert(request.u.propose.type == NODE_SESSION);
     cr_assert(request.u.propose.session == 0 && request.u.propose.serial == 0);
     cr_assert_str_eq(facts(answers(1, 11, &request, NODE_EXECUTED)), "step apply:11 answer:11");
-    cr_assert(client()->session == 11 && world->counts[SOMETIMES_SESSION_OPENED] == 1);
+    cr_assert(client()->session == 11 && world->counts[COVERAGE_SESSION_OPENED] == 1);
 }
 
 static bool same_request(const struct node_event *a, const struct node_event *b) {
@@ -80,7 +80,7 @@ Test(cluster, client_works_in_its_session) {
         is_silent(); /* The client waits. */
         answers(1, 11 + serial, &request, NODE_EXECUTED);
     }
-    cr_assert(world->counts[SOMETIMES_ACKNOWLEDGED] == 4 && world->counts[SOMETIMES_RETRY] == 0);
+    cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == 4 && world->counts[COVERAGE_RETRY] == 0);
 }
 
 /* Goal: a lost answer neither loses a command nor executes it twice. Method: the first node applies
@@ -98,9 +98,9 @@ Test(cluster, client_asks_again_for_the_same) {
     run_for(RETRY_US - 1);
     is_silent();
     run_for(1);
-    cr_assert(same_request(asks(2, "propose"), &first) && world->counts[SOMETIMES_RETRY] == 1);
+    cr_assert(same_request(asks(2, "propose"), &first) && world->counts[COVERAGE_RETRY] == 1);
     run_for(RETRY_US);
-    cr_assert(same_request(asks(3, "propose"), &first) && world->counts[SOMETIMES_RETRY] == 2);
+    cr_assert(same_request(asks(3, "propose"), &first) && world->counts[COVERAGE_RETRY] == 2);
     answers(3, 13, &first, NODE_DUPLICATE);
     cr_assert(client()->wait == CLIENT_IDLE && client()->session == 11);
     cr_assert(asks(3, "propose")->u.propose.serial == 2);
@@ -115,8 +115,8 @@ Test(cluster, client_opens_another_session) {
     open_session();
     struct node_event request = *asks(1, "propose");
     answers(1, 12, &request, NODE_EXPIRED);
-    cr_assert(client()->session == 0 && world->counts[SOMETIMES_SESSION_EXPIRED] == 1);
-    cr_assert(world->counts[SOMETIMES_ACKNOWLEDGED] == 1);
+    cr_assert(client()->session == 0 && world->counts[COVERAGE_SESSION_EXPIRED] == 1);
+    cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == 1);
     request = *asks(1, "propose");
     cr_assert(request.u.propose.type == NODE_SESSION && number_of(request.u.propose.command) == 3);
     answers(1, 13, &request, NODE_EXECUTED);
@@ -196,9 +196,9 @@ Test(cluster, reads_are_told) {
         const struct fact *serve = &record->facts[record->fact_count - 1];
         cr_assert(serve->type == FACT_SERVE && serve->node == 1);
         cr_assert(serve->u.read.handle == handle && serve->u.read.index == 13);
-        cr_assert(world->counts[SOMETIMES_READ_SERVED] == 1);
-        cr_assert(world->counts[SOMETIMES_READ_LEASE] == is_lease);
-        cr_assert(world->counts[SOMETIMES_READ_FOLLOWER] == !leads);
+        cr_assert(world->counts[COVERAGE_READ_SERVED] == 1);
+        cr_assert(world->counts[COVERAGE_READ_LEASE] == is_lease);
+        cr_assert(world->counts[COVERAGE_READ_FOLLOWER] == !leads);
         asks(1, "read"); /* The next read. */
     }
 }
@@ -213,15 +213,15 @@ Test(cluster, reads_are_given_up) {
     stages[1].view.leader = 3;
     end_read(1, first, false, false);
     cr_assert_str_eq(facts(poke(1)), "step");
-    cr_assert(world->counts[SOMETIMES_READ_REFUSED] == 1);
+    cr_assert(world->counts[COVERAGE_READ_REFUSED] == 1);
     uint64_t second = asks(3, "read")->u.read;
     cr_assert(second != first);
     run_for(RETRY_US);
     uint64_t third = asks(1, "read")->u.read;
-    cr_assert(third != second && world->counts[SOMETIMES_RETRY] == 1);
+    cr_assert(third != second && world->counts[COVERAGE_RETRY] == 1);
     end_read(3, second, true, false);
     poke(3);
-    cr_assert(client()->wait == CLIENT_READ && world->counts[SOMETIMES_READ_SERVED] == 1);
+    cr_assert(client()->wait == CLIENT_READ && world->counts[COVERAGE_READ_SERVED] == 1);
 }
 
 /* Goal: the only client of a node without sessions repeats its read. Method: the fault is chosen
@@ -242,7 +242,7 @@ Test(cluster, read_is_repeated_without_sessions) {
     end_read(1, 1, true, false);
     poke(1);
     fault_now();
-    cr_assert(world->counts[SOMETIMES_READ_REPEATED] == 1);
+    cr_assert(world->counts[COVERAGE_READ_REPEATED] == 1);
 }
 
 /* Goal: clients find the leader, whatever other nodes answer. Method: two nodes always name each
@@ -339,12 +339,12 @@ Test(cluster, calm_client_0_proposes_while_it_is_needed) {
     enum { OLD_ENTRY, OWN_ENTRY, NO_LEADER, OUTSIDE, UNREACHED, WAYS };
     for (uint32_t way = OLD_ENTRY; way < WAYS; way++) {
         begin();
-        cluster_calm(world);
+        cluster_begin_liveness(world);
         for (uint32_t i = 0; i < 2; i++) {
             world->clients[i].leader = 2;
             world->clients[i].has_written = world->clients[i].has_read = true;
         }
-        if (way >= OUTSIDE) world->core &= ~node_bit(2);
+        if (way >= OUTSIDE) world->live_quorum &= ~node_bit(2);
         if (way == UNREACHED) world->reach &= ~node_bit(2);
         struct node_view *v = &world->processes[2].view;
         v->role = way == NO_LEADER ? NODE_CANDIDATE : NODE_LEADER;
@@ -353,7 +353,7 @@ Test(cluster, calm_client_0_proposes_while_it_is_needed) {
         bool is_needed = way == OLD_ENTRY || way == OUTSIDE;
         cr_assert_str_eq(ask_as(1), "");
         cr_assert_str_eq(ask_as(0), is_needed ? "2 propose:1" : "", "%u", way);
-        cr_assert(world->counts[SOMETIMES_UNHEARD] == 0, "nobody asks in vain");
+        cr_assert(world->counts[COVERAGE_UNHEARD] == 0, "nobody asks in vain");
     }
 }
 
@@ -362,7 +362,7 @@ Test(cluster, calm_client_0_proposes_while_it_is_needed) {
 Test(cluster, calm_client_writes_and_reads) {
     begin();
     world->clients[0].has_written = true;
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     open_session();
     cr_assert(!client_all_are_done(world));
     struct node_event request = *asks(1, "propose");
@@ -379,7 +379,7 @@ Test(cluster, calm_client_writes_and_reads) {
 Test(cluster, calm_client_is_patient) {
     begin();
     world->clients[0].has_written = true;
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     asks(1, "propose");
     run_for(QUIET_US);
     is_silent();
@@ -451,7 +451,7 @@ Test(cluster, clients_pause_together) {
     cr_assert(heard_count > 0);
     forced[CHOICE_CLIENT_PAUSE] = 1;
     forced[CHOICE_PAUSE_TIME] = PAUSE_US;
-    while (world->counts[SOMETIMES_CLIENTS_PAUSE] == 0) cluster_step(world);
+    while (world->counts[COVERAGE_CLIENTS_PAUSE] == 0) cluster_step(world);
     forced[CHOICE_CLIENT_PAUSE] = 0;
     heard_count = 0;
     run_for(PAUSE_US - 1);

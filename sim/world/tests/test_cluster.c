@@ -27,9 +27,9 @@ static void check_travel(uint32_t latency, uint32_t delay, bool is_lost, bool is
     for (uint32_t i = 0; i < expected; i++)
         cr_assert(heard[i].node == 2 && heard[i].value == 5 && heard[i].at_us == at_us);
     cr_assert(slots_in_use(&world->network) == 0);
-    cr_assert(world->counts[SOMETIMES_LOSS] == is_lost);
-    cr_assert(world->counts[SOMETIMES_DUPLICATE] == (expected == 2));
-    cr_assert(world->counts[SOMETIMES_DELAY] == (delay > 0 ? expected : 0));
+    cr_assert(world->counts[COVERAGE_LOSS] == is_lost);
+    cr_assert(world->counts[COVERAGE_DUPLICATE] == (expected == 2));
+    cr_assert(world->counts[COVERAGE_DELAY] == (delay > 0 ? expected : 0));
 }
 
 /* Goal: a packet is lost, delayed or duplicated exactly as chosen. Method: all combinations of
@@ -59,7 +59,7 @@ Test(cluster, dead_nodes_do_not_hear) {
     run_for(LATENCY_US);
     cr_assert_str_eq(heard_by(2), "receive:11");
     cr_assert_str_eq(heard_by(3), "");
-    cr_assert(world->counts[SOMETIMES_DROP_DEAD] == 1);
+    cr_assert(world->counts[COVERAGE_DROP_DEAD] == 1);
     order_packet(2, 3, 14, 0); /* This packet arrives while node 3 is down. */
     poke(2);
     run_for(9000);
@@ -68,7 +68,7 @@ Test(cluster, dead_nodes_do_not_hear) {
     run_for(LATENCY_US);
     cr_assert_str_eq(heard_by(3), "receive:15");
     cr_assert_str_eq(heard_by(1), "receive:13"); /* Node 1 had restarted. */
-    cr_assert(world->counts[SOMETIMES_DROP_DEAD] == 2 && slots_in_use(&world->network) == 0);
+    cr_assert(world->counts[COVERAGE_DROP_DEAD] == 2 && slots_in_use(&world->network) == 0);
 }
 
 /* Goal: a cut link drops packets that are sent and packets in flight, in one direction only.
@@ -91,7 +91,7 @@ Test(cluster, cut_links_drop_at_both_ends) {
         run_for(LATENCY_US / 2);
         cr_assert_str_eq(heard_by(2), arrives ? "timeout receive:21" : "timeout", "%u", bits);
         cr_assert_str_eq(heard_by(1), "timeout receive:22");
-        cr_assert(world->counts[SOMETIMES_DROP_CUT] == !arrives);
+        cr_assert(world->counts[COVERAGE_DROP_CUT] == !arrives);
         cr_assert(slots_in_use(&world->network) == 0);
     }
 }
@@ -237,7 +237,7 @@ Test(cluster, a_snapshot_takes_time) {
     run_for(700);
     cr_assert_str_eq(heard_by(1), "compact:4");
     cr_assert(stages[1].event.u.compact.state == state);
-    cr_assert(world->counts[SOMETIMES_SNAPSHOT_LATE] == 1);
+    cr_assert(world->counts[COVERAGE_SNAPSHOT_LATE] == 1);
 
     order_apply(1, 7, 7);
     poke(1);
@@ -250,7 +250,7 @@ Test(cluster, a_snapshot_takes_time) {
     run_for(700);
     cr_assert_str_eq(heard_by(1), "saved:1 compact:12");
     cr_assert(stages[1].event.u.compact.state == 33);
-    cr_assert(world->counts[SOMETIMES_SNAPSHOT_LATE] == 1);
+    cr_assert(world->counts[COVERAGE_SNAPSHOT_LATE] == 1);
 }
 
 /* Goal: the memory of an incarnation is freed before the next one begins. A node starts with its
@@ -332,13 +332,13 @@ Test(cluster, client_follows_the_leader) {
     cr_assert_str_eq(ask_client(1), "propose:2");
     stages[3].effects.refused = true;
     cr_assert_str_eq(ask_client(3), "propose:3");
-    cr_assert(world->counts[SOMETIMES_REFUSED] == 2);
+    cr_assert(world->counts[COVERAGE_REFUSED] == 2);
     crash_now(2);
     cr_assert_str_eq(ask_client(2), ""); /* Command 4 goes to the node after 1. */
     forced[CHOICE_PAUSE] = 3;
     fault_now();
     cr_assert_str_eq(ask_client(3), ""); /* Command 5. */
-    cr_assert(world->counts[SOMETIMES_UNHEARD] == 2);
+    cr_assert(world->counts[COVERAGE_UNHEARD] == 2);
     cr_assert_str_eq(ask_client(1), "propose:6");
     cr_assert_str_eq(ask_client(1), "propose:7");
     run_for(DOWN_US);
@@ -354,7 +354,7 @@ Test(cluster, client_follows_the_leader) {
 Test(cluster, client_does_not_reach_beyond_the_core) {
     stage_begin(quiet(3));
     outside = node_bit(1);
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     cr_assert_str_eq(ask_client(1), "");
     cr_assert_str_eq(ask_client(2), "propose:2");
 }

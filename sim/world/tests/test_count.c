@@ -40,16 +40,16 @@ static void take_move(const struct move *move) {
     poke(1);
 }
 
-static uint64_t counted(enum sometimes event) { return (uint64_t)1 << event; }
+static uint64_t counted(enum coverage_point event) { return (uint64_t)1 << event; }
 
 /* Goal: each step increments exactly the counters for its kind. Method: steps that a counter is
  * about, and similar steps that it is not about. */
 Test(cluster, steps_are_counted_for_what_they_are) {
     enum node_role F = NODE_FOLLOWER, C = NODE_CANDIDATE, L = NODE_LEADER, P = NODE_PRECANDIDATE;
-    uint64_t outsider = counted(SOMETIMES_OUTSIDER_CANDIDATE);
-    uint64_t prevote = counted(SOMETIMES_PREVOTE), split = counted(SOMETIMES_SPLIT_VOTE);
-    uint64_t election = counted(SOMETIMES_ELECTION), two = counted(SOMETIMES_TWO_LEADERS);
-    uint64_t commit = counted(SOMETIMES_COMMIT) | counted(SOMETIMES_ACKNOWLEDGED);
+    uint64_t outsider = counted(COVERAGE_OUTSIDER_CANDIDATE);
+    uint64_t prevote = counted(COVERAGE_PREVOTE), split = counted(COVERAGE_SPLIT_VOTE);
+    uint64_t election = counted(COVERAGE_ELECTION), two = counted(COVERAGE_TWO_LEADERS);
+    uint64_t commit = counted(COVERAGE_COMMIT) | counted(COVERAGE_ACKNOWLEDGED);
     const struct move moves[] = {
         {F, F, 5, 6, 0, .commit = 4, .save_from = 5},
         {F, C, 5, 6, .counted = 0},
@@ -60,27 +60,27 @@ Test(cluster, steps_are_counted_for_what_they_are) {
         {F, P, 5, 5, .counted = prevote | outsider, .is_outsider = true},
         {P, C, 5, 6, .counted = 0},
         {C, P, 5, 5, .counted = prevote | split},
-        {L, F, 5, 5, .counted = counted(SOMETIMES_QUORUM_LOST)},
+        {L, F, 5, 5, .counted = counted(COVERAGE_QUORUM_LOST)},
         {L, F, 5, 5, .counted = 0, .is_outsider = true},
-        {L, L, 5, 5, .counted = counted(SOMETIMES_TRANSFER), .transfer = 3},
+        {L, L, 5, 5, .counted = counted(COVERAGE_TRANSFER), .transfer = 3},
         {L, L, 5, 5, .counted = 0, .transfer_before = 3, .transfer = 3},
-        {L, L, 5, 5, .counted = counted(SOMETIMES_TRANSFER_GIVEN_UP), .transfer_before = 3},
-        {L, F, 5, 6, .counted = counted(SOMETIMES_DEPOSED), .transfer_before = 3},
+        {L, L, 5, 5, .counted = counted(COVERAGE_TRANSFER_GIVEN_UP), .transfer_before = 3},
+        {L, F, 5, 6, .counted = counted(COVERAGE_DEPOSED), .transfer_before = 3},
         {C, L, 5, 5, election | two, .save_from = 5},
         {C, L, 5, 5, election, .other_is_dead = true},
         {L, L, 5, 5, 0, .save_from = 5},
         {L, L, 5, 5, commit, .commit = 4, .answer_from = 1},
-        {L, L, 5, 5, commit | counted(SOMETIMES_OLD_TERM), .commit = 4, .answer_from = 3},
-        {L, F, 5, 6, counted(SOMETIMES_DEPOSED), .commit = 4},
-        {F, F, 5, 5, counted(SOMETIMES_TRUNCATED), .save_from = 4},
-        {F, F, 5, 5, counted(SOMETIMES_SNAPSHOT_TAKEN), .takes_snapshot = true},
-        {F, F, 5, 5, counted(SOMETIMES_SNAPSHOT_INSTALLED), .installs_snapshot = true},
+        {L, L, 5, 5, commit | counted(COVERAGE_OLD_TERM), .commit = 4, .answer_from = 3},
+        {L, F, 5, 6, counted(COVERAGE_DEPOSED), .commit = 4},
+        {F, F, 5, 5, counted(COVERAGE_TRUNCATED), .save_from = 4},
+        {F, F, 5, 5, counted(COVERAGE_SNAPSHOT_TAKEN), .takes_snapshot = true},
+        {F, F, 5, 5, counted(COVERAGE_SNAPSHOT_INSTALLED), .installs_snapshot = true},
     };
     for (uint32_t i = 0; i < sizeof moves / sizeof moves[0]; i++) {
         take_move(&moves[i]);
-        for (uint32_t k = 0; k < SOMETIMES_COUNT; k++)
+        for (uint32_t k = 0; k < COVERAGE_POINT_COUNT; k++)
             cr_assert((world->counts[k] > 0) == (k < 64 && (moves[i].counted >> k & 1)),
-                      "move %u, %s", i, sometimes_name((enum sometimes)k));
+                      "move %u, %s", i, coverage_point_name((enum coverage_point)k));
     }
 }
 
@@ -122,8 +122,8 @@ Test(cluster, transfer_is_done_by_the_wish_of_the_leader) {
         if (how == IN_A_LATER_TERM) poke(3);
         stages[3].view.role = NODE_LEADER;
         poke(3);
-        cr_assert(world->counts[SOMETIMES_ELECTION] == 2);
-        cr_assert(world->counts[SOMETIMES_TRANSFER_DONE] == (how == BY_WISH), "%u", how);
+        cr_assert(world->counts[COVERAGE_ELECTION] == 2);
+        cr_assert(world->counts[COVERAGE_TRANSFER_DONE] == (how == BY_WISH), "%u", how);
     }
 }
 
@@ -143,8 +143,8 @@ static uint64_t append_change(enum node_role role, struct node_members before,
     order_change(1, 6, after);
     poke(1);
     uint64_t set = 0;
-    for (uint32_t i = 0; i < SOMETIMES_COUNT; i++)
-        if (world->counts[i] > 0) set |= counted((enum sometimes)i);
+    for (uint32_t i = 0; i < COVERAGE_POINT_COUNT; i++)
+        if (world->counts[i] > 0) set |= counted((enum coverage_point)i);
     return set;
 }
 
@@ -154,9 +154,9 @@ Test(cluster, changes_are_counted_for_what_they_are) {
     const struct node_members plain = {.voters = 14}, joint = {.voters = 12, .outgoing = 14},
                               learning = {.voters = 6, .learners = 8}, gone = {.voters = 12},
                               joint_gone = {.voters = 12, .outgoing = 10};
-    uint64_t change = counted(SOMETIMES_CHANGE), left = counted(SOMETIMES_JOINT_LEFT);
-    uint64_t into = counted(SOMETIMES_CHANGE_JOINT), removed = counted(SOMETIMES_LEADER_REMOVED);
-    uint64_t learner = counted(SOMETIMES_LEARNER);
+    uint64_t change = counted(COVERAGE_CHANGE), left = counted(COVERAGE_JOINT_LEFT);
+    uint64_t into = counted(COVERAGE_CHANGE_JOINT), removed = counted(COVERAGE_LEADER_REMOVED);
+    uint64_t learner = counted(COVERAGE_LEARNER);
     enum node_role L = NODE_LEADER, F = NODE_FOLLOWER;
     for (uint32_t is_compacted = 0; is_compacted < 2; is_compacted++) {
         cr_assert(append_change(L, plain, plain, is_compacted) == change);
@@ -185,7 +185,7 @@ Test(cluster, changes_are_rolled_back) {
         order_write(1, 3);
         stages[1].effects.save_from = from;
         poke(1);
-        cr_assert(world->counts[SOMETIMES_CHANGE_ROLLED_BACK] == (from <= 6), "%u", (unsigned)from);
+        cr_assert(world->counts[COVERAGE_CHANGE_ROLLED_BACK] == (from <= 6), "%u", (unsigned)from);
         uint64_t expected = from > 6 ? 6 : from > 3 ? 3 : 0;
         cr_assert(world->processes[1].members_index == expected, "%u", (unsigned)from);
     }

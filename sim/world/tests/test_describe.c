@@ -8,7 +8,7 @@
 
 #include "actor.h"
 #include "acts.h"
-#include "calm.h"
+#include "liveness.h"
 #include "process.h"
 
 static struct node_members voters(node_set set) { return (struct node_members){.voters = set}; }
@@ -32,8 +32,8 @@ static void begin_settled(void) {
         world->processes[id].view = stages[id].view;
         world->processes[id].applied = 44;
     }
-    cluster_calm(world);
-    world->core = 0xe;
+    cluster_begin_liveness(world);
+    world->live_quorum = 0xe;
     for (uint32_t i = 0; i <= 2; i++) {
         world->clients[i].has_written = world->clients[i].has_read = true;
         world->clients[i].leader = 1;
@@ -52,12 +52,12 @@ static const char *goal(void) {
  * the goal. */
 Test(cluster, settled_core_waits_for_its_stage) {
     begin_settled();
-    cr_assert(calm_is_settled(world));
+    cr_assert(liveness_has_converged(world));
     world->goal.quiet_us = 77;
     cr_assert_str_eq(goal(), "the live quorum stays converged until 0.000077 s\n");
     world->goal = (struct goal){.stage = GOAL_STAY, .leader = 1, .term = 5, .due_us = 88};
     cr_assert_str_eq(goal(), "n1 stays the leader of term 5 until 0.000088 s\n");
-    world->goal = (struct goal){.stage = GOAL_HANDOVER, .leader = 1, .target = 3};
+    world->goal = (struct goal){.stage = GOAL_TRANSFER, .leader = 1, .target = 3};
     cr_assert_str_eq(goal(), "n1 learns that n3 has all its entries\n");
     world->goal.is_asked = true;
     cr_assert_str_eq(goal(), "n1 completes the requested leadership transfer to n3\n");
@@ -74,9 +74,9 @@ Test(cluster, nobody_leads) {
     view(2)->last = view(2)->snapshot.index + world->impl->log_max;
     cr_assert_str_eq(goal(), "nobody leads\nthe log of n2 is full, so it cannot lead\n");
     begin_settled();
-    world->core = 0xc;
+    world->live_quorum = 0xc;
     cr_assert_str_eq(goal(), "the live quorum has no leader, n1 outside leads term 5\n");
-    world->core = 0xe;
+    world->live_quorum = 0xe;
     fault_crash(world, 1);
     cr_assert_str_eq(goal(), "nobody leads\n");
 }
@@ -127,7 +127,7 @@ Test(cluster, node_lags_behind) {
     begin_settled();
     fault_crash(world, 3);
     cr_assert_str_eq(goal(), "n3 is down\n");
-    world->core = 0x6;
+    world->live_quorum = 0x6;
     cr_assert(strstr(goal(), "n3") == NULL);
 }
 
@@ -176,7 +176,7 @@ Test(cluster, unsettled_core_waits_for_something) {
             case 7: view(id)->is_recovering = true; break;
             }
         }
-        bool is_settled = calm_is_settled(world);
+        bool is_settled = liveness_has_converged(world);
         bool says_so = strncmp(goal(), "the live quorum stays converged", 31) == 0;
         cr_assert(is_settled == says_so, "%s", goal());
         settled += is_settled;
@@ -205,7 +205,7 @@ Test(cluster, node_in_a_line) {
         "n1 (live quorum) leads term 5, transfers leadership to n2, vote for n1, commit 44, "
         "applied 44, last entry 44 of term 5, snapshot at 30 of term 4, "
         "voters {n1 n2 n3}");
-    world->core = 0x6;
+    world->live_quorum = 0x6;
     cut_shape(&world->network, PARTITION_ISOLATE, 3, 3, 3, 0);
     world->processes[3].resume_us = world->clock_us + 9;
     world->processes[3].hung_us = UINT64_MAX;

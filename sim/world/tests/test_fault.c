@@ -5,8 +5,8 @@
 
 #include "actor.h"
 #include "acts.h"
-#include "calm.h"
 #include "fault.h"
+#include "liveness.h"
 
 /* ---- faults ---- */
 
@@ -112,9 +112,9 @@ static void begin_occasion(struct twin *t, uint64_t seed) {
  * disks hang. If there is a leader, half of the faults are aimed at it. */
 Test(cluster, faults_hit_as_chosen) {
     struct choice items[128];
-    struct choice_odds odds = {0};
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) odds.odds[i] = CHOICE_UNIFORM;
-    odds.odds[CHOICE_STOP] = odds.odds[CHOICE_DAMAGE] = CHOICE_NEVER;
+    struct choice_probabilities odds = {0};
+    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) odds.by_label[i] = CHOICE_UNIFORM;
+    odds.by_label[CHOICE_STOP] = odds.by_label[CHOICE_CORRUPT] = CHOICE_NEVER;
     for (uint64_t seed = 0; seed < 3000; seed++) {
         struct cluster_config config = quiet(3 + (uint32_t)(seed % 7));
         config.spares = (uint32_t)(seed / 7 % 3);
@@ -186,7 +186,7 @@ Test(cluster, stopped_nodes_start_again) {
     forced[CHOICE_RETURN] = 1;
     cr_assert_str_eq(facts(fault_now()), "start");
     cr_assert(world->gone == node_bit(4) && world->processes[1].is_alive);
-    cr_assert(world->counts[SOMETIMES_RETURNED] == 1);
+    cr_assert(world->counts[COVERAGE_RETURNED] == 1);
 }
 
 /* Goal: a pause is not prolonged. Method: a second pause before the end of the first one, and
@@ -195,13 +195,13 @@ Test(cluster, a_pause_is_not_prolonged) {
     stage_begin(quiet(3));
     fault_pause(world, 1);
     uint64_t end_us = world->processes[1].resume_us;
-    cr_assert(end_us > world->clock_us && world->counts[SOMETIMES_PAUSE] == 1);
+    cr_assert(end_us > world->clock_us && world->counts[COVERAGE_PAUSE] == 1);
     world->clock_us = end_us - 1;
     fault_pause(world, 1);
-    cr_assert(world->processes[1].resume_us == end_us && world->counts[SOMETIMES_PAUSE] == 1);
+    cr_assert(world->processes[1].resume_us == end_us && world->counts[COVERAGE_PAUSE] == 1);
     world->clock_us = end_us;
     fault_pause(world, 1);
-    cr_assert(world->processes[1].resume_us > end_us && world->counts[SOMETIMES_PAUSE] == 2);
+    cr_assert(world->processes[1].resume_us > end_us && world->counts[COVERAGE_PAUSE] == 2);
 }
 
 /* Goal: a crash and a pause of a node that is down have no effect. Method: the state before and
@@ -230,7 +230,7 @@ static node_set expected_core(uint32_t nodes) {
 }
 
 static void check_core(uint32_t nodes, node_set core) {
-    cr_assert(world->core == core && (uint32_t)__builtin_popcountll(core) * 2 > nodes);
+    cr_assert(world->live_quorum == core && (uint32_t)__builtin_popcountll(core) * 2 > nodes);
     for (uint32_t s = 1; s <= nodes; s++)
         for (uint32_t t = 1; t <= nodes; t++) {
             bool is_linked = s == t || ((core >> s & 1) && (core >> t & 1));
@@ -263,7 +263,7 @@ Test(cluster, calm_ends_all_faults) {
             harm(n);
             outside = kind == 0 ? 0 : kind == 1 ? ~(node_set)0 : (node_set)0xaaaaaaaaaaaaaaaa;
             for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) forced[i] = 1;
-            cluster_calm(world);
+            cluster_begin_liveness(world);
             check_core(n, expected_core(n));
             memset(asked, 0, sizeof asked);
             run_for(0);
@@ -273,7 +273,7 @@ Test(cluster, calm_ends_all_faults) {
             poke((node_id)n);
             run_for(QUIET_US / 2);
             for (uint32_t id = 1; id < n; id++) {
-                bool is_linked = (world->core >> n & 1) && (world->core >> id & 1);
+                bool is_linked = (world->live_quorum >> n & 1) && (world->live_quorum >> id & 1);
                 cr_assert_str_eq(heard_by((node_id)id), is_linked ? "receive:1" : "");
             }
             for (uint32_t id = 1; id <= n; id++) cr_assert(world->processes[id].is_alive);
@@ -285,7 +285,7 @@ Test(cluster, calm_ends_all_faults) {
 /* Makes a core of all three nodes settle. */
 static void settle(void) {
     stage_begin(quiet(3));
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     world->clients[0].has_written = true;
     for (uint32_t id = 1; id <= 3; id++) {
         struct process *p = &world->processes[id];
@@ -300,9 +300,9 @@ static void settle(void) {
  * outside, do not matter; a transfer and the configuration matter at the leader only. */
 Test(cluster, settled_needs_every_part_of_the_goal) {
     settle();
-    cr_assert(calm_is_settled(world));
+    cr_assert(liveness_has_converged(world));
     world->clients[0].has_written = false;
-    cr_assert(!calm_is_settled(world));
+    cr_assert(!liveness_has_converged(world));
     for (uint32_t id = 1; id <= 3; id++)
         for (uint32_t wrong = 0; wrong < 11; wrong++) {
             settle();
@@ -320,9 +320,9 @@ Test(cluster, settled_needs_every_part_of_the_goal) {
             if (wrong == 9) stages[id].image.members.voters &= ~node_bit(id);
             if (wrong == 10) stages[id].image.members.learners = node_bit(4);
             bool is_fine = wrong == 10 || (wrong >= 6 && id != 2);
-            cr_assert(calm_is_settled(world) == is_fine, "n%u, %u", id, wrong);
-            world->core &= ~node_bit((node_id)id);
-            cr_assert(calm_is_settled(world) == (id != 2), "n%u, %u", id, wrong);
+            cr_assert(liveness_has_converged(world) == is_fine, "n%u, %u", id, wrong);
+            world->live_quorum &= ~node_bit((node_id)id);
+            cr_assert(liveness_has_converged(world) == (id != 2), "n%u, %u", id, wrong);
         }
 }
 
@@ -342,10 +342,11 @@ Test(cluster, settled_without_an_entry_of_the_term) {
             world->processes[id].view.commit = world->processes[id].applied = 7;
         }
         world->impl = &impl;
-        cr_assert(calm_is_settled(world) == (!has_noop && !has_clients), "%u", bits);
+        cr_assert(liveness_has_converged(world) == (!has_noop && !has_clients), "%u", bits);
         world->processes[3].view.last = 9;
         world->processes[3].view.last_term = 3;
-        cr_assert(calm_is_settled(world) == (!has_noop && !has_clients), "%u, longer log", bits);
+        cr_assert(liveness_has_converged(world) == (!has_noop && !has_clients), "%u, longer log",
+                  bits);
         world->impl = whole;
     }
 }
@@ -358,10 +359,10 @@ Test(cluster, calm_client_wants_one_answer) {
         order_apply(1, i + 1, i + 1);
         stages[1].effects.answer_from = i + 1;
         poke(1);
-        cr_assert(world->counts[SOMETIMES_ACKNOWLEDGED] == i + 1);
+        cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == i + 1);
         cr_assert(world->clients[0].has_written == (i == 1));
         cr_assert_str_eq(ask_client(1), i == 0 ? "propose:1" : "");
-        if (i == 0) cluster_calm(world);
+        if (i == 0) cluster_begin_liveness(world);
     }
 }
 

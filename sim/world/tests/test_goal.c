@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "actor.h"
-#include "calm.h"
 #include "goal.h"
+#include "liveness.h"
 #include "nodes.h"
 
 enum { VOTERS = 5, SPARE = VOTERS + 1, LEADER = 2, TERM = 5, LAST = 8 };
@@ -23,8 +23,8 @@ static void begin_with(uint32_t stay, node_id handover, uint32_t drift) {
     stage_begin(config);
     world->clock_us = 1000;
     forced[CHOICE_STAY] = stay;
-    forced[CHOICE_HANDOVER] = handover;
-    cluster_calm(world);
+    forced[CHOICE_FINAL_TRANSFER] = handover;
+    cluster_begin_liveness(world);
 }
 
 static void begin(uint32_t stay, node_id handover) { begin_with(stay, handover, 0); }
@@ -42,19 +42,19 @@ static void settle(node_id leader, uint64_t term) {
         world->processes[id].applied = LAST;
         stages[leader].match[id] = LAST;
     }
-    cr_assert(calm_is_settled(world));
+    cr_assert(liveness_has_converged(world));
 }
 
 /* Makes one node lag behind with its applied entries. */
 static void unsettle(void) {
     world->processes[1].applied = LAST - 1;
-    cr_assert(!calm_is_settled(world));
+    cr_assert(!liveness_has_converged(world));
 }
 
 /* The stage of the calm phase after that time. */
 static enum goal_stage after(uint64_t us) {
     world->clock_us += us;
-    goal_attend(world);
+    goal_advance(world);
     return world->goal.stage;
 }
 
@@ -105,23 +105,23 @@ static void check_staying(void) {
     cr_assert(after(0) == GOAL_STAY && g->leader == LEADER && g->term == TERM);
     cr_assert(g->due_us == world->clock_us + elections_us(8));
     unsettle(); /* Clients may still write. */
-    cr_assert(after(elections_us(8)) == GOAL_STAY && world->counts[SOMETIMES_STAY] == 0);
+    cr_assert(after(elections_us(8)) == GOAL_STAY && world->counts[COVERAGE_STAY] == 0);
     settle(LEADER, TERM);
     after(1);
-    cr_assert(g->stage != GOAL_STAY && world->counts[SOMETIMES_STAY] == 1);
+    cr_assert(g->stage != GOAL_STAY && world->counts[COVERAGE_STAY] == 1);
 }
 
 static void check_handing_over(node_id target) {
     struct goal *g = &world->goal;
-    cr_assert(after(0) == GOAL_HANDOVER && !g->is_asked && g->target == target);
+    cr_assert(after(0) == GOAL_TRANSFER && !g->is_asked && g->target == target);
     cr_assert(g->leader == LEADER && g->term == TERM);
     cr_assert(g->due_us == world->clock_us + elections_us(2));
     cr_assert(pending(EVENT_OPERATOR, 0) == world->clock_us);
     cr_assert(*occasion() == 't' && g->is_asked);
-    cr_assert(after(1) == GOAL_HANDOVER && world->counts[SOMETIMES_HANDOVER] == 0);
+    cr_assert(after(1) == GOAL_TRANSFER && world->counts[COVERAGE_FINAL_TRANSFER] == 0);
     world->processes[target].view.role = NODE_LEADER;
     world->processes[target].view.term = TERM + 1;
-    cr_assert(after(1) == GOAL_SETTLE && world->counts[SOMETIMES_HANDOVER] == 1);
+    cr_assert(after(1) == GOAL_SETTLE && world->counts[COVERAGE_FINAL_TRANSFER] == 1);
     cr_assert(g->due_us > world->clock_us + elections_us(360));
     cr_assert(after(1) == GOAL_SETTLE);
     settle(target, TERM + 1);
@@ -134,16 +134,16 @@ static void check_handing_over(node_id target) {
  * just before its end, and after it. */
 Test(cluster, stages_come_in_order) {
     for (uint32_t bits = 0; bits < 8; bits++) {
-        bool has_stay = bits & 1, has_handover = bits & 2;
-        begin_with(has_stay, has_handover ? 3 : 0, bits & 4 ? 100 : 0);
-        cr_assert(asked[CHOICE_STAY] == 1 && asked[CHOICE_HANDOVER] == 1);
-        cr_assert(bound_asked[CHOICE_HANDOVER] == SPARE + 1);
-        check_settling(!has_stay && !has_handover);
+        bool has_stay = bits & 1, has_transfer = bits & 2;
+        begin_with(has_stay, has_transfer ? 3 : 0, bits & 4 ? 100 : 0);
+        cr_assert(asked[CHOICE_STAY] == 1 && asked[CHOICE_FINAL_TRANSFER] == 1);
+        cr_assert(bound_asked[CHOICE_FINAL_TRANSFER] == SPARE + 1);
+        check_settling(!has_stay && !has_transfer);
         if (has_stay) check_staying();
-        if (has_handover) check_handing_over(3);
+        if (has_transfer) check_handing_over(3);
         cr_assert(after(1) == GOAL_REACHED && after(elections_us(200)) == GOAL_REACHED);
-        cr_assert(world->counts[SOMETIMES_STAY] == has_stay);
-        cr_assert(world->counts[SOMETIMES_HANDOVER] == has_handover);
+        cr_assert(world->counts[COVERAGE_STAY] == has_stay);
+        cr_assert(world->counts[COVERAGE_FINAL_TRANSFER] == has_transfer);
     }
 }
 
@@ -156,10 +156,10 @@ Test(cluster, nobody_hands_over_who_cannot) {
     choice_ask_all(&stage_choices);
     struct cluster_config config = quiet(3);
     cluster_reset(naive, &config, &stage_choices);
-    asked[CHOICE_STAY] = asked[CHOICE_HANDOVER] = 0;
-    cluster_calm(naive);
+    asked[CHOICE_STAY] = asked[CHOICE_FINAL_TRANSFER] = 0;
+    cluster_begin_liveness(naive);
     cr_assert(asked[CHOICE_STAY] == 1 && naive->goal.has_stay);
-    cr_assert(asked[CHOICE_HANDOVER] == 0 && !naive->goal.has_handover);
+    cr_assert(asked[CHOICE_FINAL_TRANSFER] == 0 && !naive->goal.has_transfer);
     cluster_free(naive);
 }
 
@@ -180,7 +180,7 @@ Test(cluster, removed_nodes_leave_in_the_quiet_time) {
     for (uint32_t variant = 0; variant < 3; variant++) {
         remove_4();
         if (variant == 1) stages[LEADER].image.members.learners = node_bit(4);
-        node_set core = world->core;
+        node_set core = world->live_quorum;
         cr_assert(after(1) == GOAL_SETTLE && pending(EVENT_OPERATOR, 0) == world->clock_us);
         if (variant == 2) unsettle();
         cr_assert(world->processes[4].is_alive);
@@ -188,9 +188,9 @@ Test(cluster, removed_nodes_leave_in_the_quiet_time) {
         bool leaves = variant == 0;
         cr_assert(world->processes[4].is_alive == !leaves &&
                   world->gone == (leaves ? node_bit(4) : 0));
-        cr_assert(world->core == (leaves ? core & ~node_bit(4) : core));
-        cr_assert(world->reach == world->core);
-        cr_assert(world->counts[SOMETIMES_RETIRED] == leaves);
+        cr_assert(world->live_quorum == (leaves ? core & ~node_bit(4) : core));
+        cr_assert(world->reach == world->live_quorum);
+        cr_assert(world->counts[COVERAGE_RETIRED] == leaves);
         cr_assert(pending(EVENT_RESTART, 4) == 0);
     }
 }
@@ -222,10 +222,10 @@ Test(cluster, target_can_become_leader) {
         outside = node_bit(4);
         begin(0, chosen);
         outside = 0;
-        world->core &= ~node_bit(4);
+        world->live_quorum &= ~node_bit(4);
         stages[LEADER].image.members =
             (struct node_members){.voters = 0x1e, .outgoing = 0, .learners = node_bit(5)};
-        cr_assert(pass_stay() == GOAL_HANDOVER);
+        cr_assert(pass_stay() == GOAL_TRANSFER);
         cr_assert(world->goal.target == (chosen == 3 ? 3 : 1), "n%u", chosen);
     }
 }
@@ -242,7 +242,7 @@ Test(cluster, handover_needs_room_and_a_target) {
         struct node_members *m = &stages[LEADER].image.members;
         if (way == NO_VOTER) m->voters = node_bit(LEADER);
         if (way == ONE_VOTER) m->voters = node_bit(LEADER) | node_bit(4);
-        if (way == NO_CORE) world->core = node_bit(LEADER);
+        if (way == NO_CORE) world->live_quorum = node_bit(LEADER);
         uint64_t room = way == NO_ROOM ? NODE_LOG_MAX / 2 : NODE_LOG_MAX / 2 - 1;
         for (node_id id = 1; id <= VOTERS && (way == NO_ROOM || way == SOME_ROOM); id++) {
             struct node_view *v = &world->processes[id].view;
@@ -250,7 +250,7 @@ Test(cluster, handover_needs_room_and_a_target) {
             v->last = v->commit = world->processes[id].applied = 100 + room;
         }
         bool is_possible = way == ONE_VOTER || way == SOME_ROOM;
-        cr_assert(after(elections_us(1)) == (is_possible ? GOAL_HANDOVER : GOAL_REACHED), "%u",
+        cr_assert(after(elections_us(1)) == (is_possible ? GOAL_TRANSFER : GOAL_REACHED), "%u",
                   way);
         cr_assert(!is_possible || world->goal.target == (way == ONE_VOTER ? 4 : 1));
         if (!is_possible) cr_assert(world->goal.target == 0);
@@ -262,7 +262,7 @@ Test(cluster, handover_needs_room_and_a_target) {
  * the deadline counts from the request. */
 Test(cluster, handover_waits_for_the_match) {
     begin(0, 3);
-    cr_assert(pass_stay() == GOAL_HANDOVER);
+    cr_assert(pass_stay() == GOAL_TRANSFER);
     uint64_t due_us = world->goal.due_us;
     stages[LEADER].match[3] = LAST - 1;
     for (uint32_t i = 0; i < 3; i++) {
@@ -318,7 +318,7 @@ Test(cluster, clients_may_be_idle) {
         config.liveness_load = variant == 2;
         stage_begin(config);
         forced[CHOICE_IDLE] = variant != 0;
-        cluster_calm(world);
+        cluster_begin_liveness(world);
         settle(LEADER, TERM);
         world->clients[0] =
             (struct client){.leader = LEADER, .turn = LEADER, .retry_us = UINT64_MAX};
@@ -347,7 +347,7 @@ Test(cluster, only_the_leader_is_asked) {
     world->processes[3].view.role = NODE_LEADER;
     cr_assert_str_eq(occasion(), "");
     cr_assert(!world->goal.is_asked && pending(EVENT_OPERATOR, 0) == 0);
-    cr_assert(after(1) == GOAL_HANDOVER);
+    cr_assert(after(1) == GOAL_TRANSFER);
 }
 
 /* Goal: with liveness-load a client keeps writing until every member has committed a new entry.
@@ -357,7 +357,7 @@ Test(cluster, load_ends_when_all_members_have_advanced) {
     config.liveness_load = 1;
     stage_begin(config);
     settle(LEADER, TERM);
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     world->clients[0] = (struct client){
         .leader = LEADER, .turn = LEADER, .retry_us = UINT64_MAX, .has_written = true};
     for (node_id id = 1; id <= VOTERS; id++) {

@@ -50,7 +50,7 @@ Test(cluster, hung_disk_completes_nothing_until_its_time) {
         cr_assert_str_eq(heard_by(1), "saved:3");
         run_for(LATENCY_US);
         cr_assert_str_eq(heard_by(2), "receive:101 receive:102 receive:103");
-        cr_assert(world->counts[SOMETIMES_HANG] == 1);
+        cr_assert(world->counts[COVERAGE_HANG] == 1);
         cr_assert_str_eq(write_one(4), "step write:4");
         run_for(SYNC_US);
         cr_assert(world->disks[1].pending == 0);
@@ -97,10 +97,10 @@ Test(cluster, hang_is_not_prolonged) {
     fault_now();
     run_for(50);
     fault_now();
-    cr_assert(world->processes[1].hung_us == 100 && world->counts[SOMETIMES_HANG] == 1);
+    cr_assert(world->processes[1].hung_us == 100 && world->counts[COVERAGE_HANG] == 1);
     run_for(50);
     fault_now();
-    cr_assert(world->processes[1].hung_us == 200 && world->counts[SOMETIMES_HANG] == 2);
+    cr_assert(world->processes[1].hung_us == 200 && world->counts[COVERAGE_HANG] == 2);
 }
 
 /* ---- writes that fail ---- */
@@ -150,7 +150,7 @@ Test(cluster, a_sync_that_is_repeated_brings_nothing_back) {
 /* Goal: a full disk lets every write fail until it has room again, in later incarnations, too. Method:
  * syncs before and after that time; the beginning of the calm phase. */
 Test(cluster, a_full_disk_has_room_again) {
-    for (uint32_t is_calm = 0; is_calm < 2; is_calm++) {
+    for (uint32_t is_liveness_phase = 0; is_liveness_phase < 2; is_liveness_phase++) {
         stage_begin(quiet(2));
         uint64_t until_us = 3 * DOWN_US;
         action_perform(world,
@@ -162,8 +162,8 @@ Test(cluster, a_full_disk_has_room_again) {
             run_for(DOWN_US);
             cr_assert(world->processes[1].is_alive);
         }
-        cr_assert(world->counts[SOMETIMES_WRITE_FAILED] == 2);
-        if (is_calm) do_action(world, ACTION_CALM, 0);
+        cr_assert(world->counts[COVERAGE_WRITE_FAILED] == 2);
+        if (is_liveness_phase) do_action(world, ACTION_END_FAULTS, 0);
         else run_for(until_us);
         write_one(1);
         run_for(SYNC_US);
@@ -336,7 +336,7 @@ Test(cluster, few_packets_wait_for_a_hung_disk) {
         uint32_t count = is_hung ? HELD_MAX : HELD_MAX + 6;
         cr_assert(world->network.held_count[1] == count);
         cr_assert(slots_in_use(&world->network) == count);
-        cr_assert(world->counts[SOMETIMES_LOSS] == (is_hung ? 6 : 0));
+        cr_assert(world->counts[COVERAGE_LOSS] == (is_hung ? 6 : 0));
         heard_count = 0;
         run_for(HANG_US + LATENCY_US);
         struct text expected = {0};
@@ -384,7 +384,7 @@ Test(cluster, stopped_node_stays_away) {
         if (way != CONTROL) fault_stop(world, 1);
         cr_assert(world->gone == (way == CONTROL ? 0 : node_bit(1)));
         cr_assert(asked[CHOICE_DOWN_TIME] == (way >= DOWN), "how long is chosen if it comes back");
-        cr_assert(!world->processes[1].is_alive && world->counts[SOMETIMES_CRASH] == 1);
+        cr_assert(!world->processes[1].is_alive && world->counts[COVERAGE_CRASH] == 1);
         run_for(QUIET_US / 2);
         cr_assert(world->processes[1].is_alive == (way == CONTROL));
         for (enum event_type type = EVENT_PACKET; type <= EVENT_COMPACT; type++)

@@ -17,7 +17,7 @@ static void begin(enum profile profile, uint64_t seed, struct choices *choices) 
                                       .steps = 1000,
                                       .log_max = node_raft.log_max};
     struct cluster_config config;
-    struct choice_odds odds;
+    struct choice_probabilities odds;
     profile_draw(&request, seed, &config, &odds);
     choices_random(choices, seed, &odds, NULL);
     cluster_reset(world, &config, choices);

@@ -123,8 +123,7 @@ static void check_hurt(uint32_t moment, uint32_t hurt) {
     cr_assert(paused() == (kind == PAUSE ? victim : 0), "%u, %u", moment, hurt);
     for (uint32_t i = 0; i < MOMENT_COUNT; i++) {
         bool is_counted = i == moment && hurt != NOTHING;
-        cr_assert(world->counts[SOMETIMES_MOMENT_OFFICE + i] == is_counted, "%u, not %u", i,
-                  moment);
+        cr_assert(world->counts[COVERAGE_MOMENT_OFFICE + i] == is_counted, "%u, not %u", i, moment);
     }
 }
 
@@ -150,7 +149,7 @@ static uint32_t moment_of(void (*play)(void), uint32_t hurt) {
         cr_assert(world->record.facts[i].type != FACT_CONTRACT);
     if (asked[CHOICE_MOMENT] == 0) return NONE;
     for (uint32_t i = 0; i < MOMENT_COUNT; i++)
-        if (world->counts[SOMETIMES_MOMENT_OFFICE + i] != 0) return i;
+        if (world->counts[COVERAGE_MOMENT_OFFICE + i] != 0) return i;
     cr_assert(false);
     return NONE;
 }
@@ -205,7 +204,7 @@ static void sync_does_not_end(void) {
 }
 
 static void append_in_calm_phase(void) {
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     choice_ask_all(&stage_choices); /* The test answers again. */
     append();
 }
@@ -265,7 +264,7 @@ Test(cluster, nobody_is_hurt_where_nobody_is_concerned) {
             begin();
             cr_assert(moment_of(plays[i], hurt) == moments[i], "play %u", i);
             cr_assert(crashed() == 0 && isolated() == 0 && paused() == 0);
-            cr_assert(world->counts[SOMETIMES_ISOLATE] == 0);
+            cr_assert(world->counts[COVERAGE_ISOLATE] == 0);
         }
 }
 
@@ -287,7 +286,7 @@ Test(cluster, leader_is_cut_off_as_its_successor_starts) {
         receive(1, 3);
         cr_assert(asked[CHOICE_SUCCESSION] == is_successor);
         cr_assert(isolated() == (is_chosen && is_successor ? 3 : 0));
-        cr_assert(world->counts[SOMETIMES_SUCCESSION] == (is_chosen && is_successor));
+        cr_assert(world->counts[COVERAGE_SUCCESSION] == (is_chosen && is_successor));
     }
 }
 
@@ -317,7 +316,7 @@ Test(cluster, late_packets_reach_a_new_leader) {
         forced[CHOICE_LATE] = is_chosen;
         take_office_alone();
         cr_assert(asked[CHOICE_LATE] == is_new);
-        cr_assert(world->counts[SOMETIMES_HASTENED] == (is_hastened ? COUNT : 0));
+        cr_assert(world->counts[COVERAGE_EXPEDITED] == (is_hastened ? COUNT : 0));
         heard_count = 0;
         run_for(LATENCY_US);
         cr_assert_str_eq(heard_by(1), "receive:1");
@@ -384,7 +383,7 @@ Test(cluster, old_packets_echo_during_a_read) {
         struct action read = {.type = ACTION_READ, .node = 1, .at_us = world->clock_us};
         order_packet(1, 3, 1 + reads, 0);
         cr_assert(cluster_perform(world, &read));
-        moment_attend(world, EVENT_CLIENT);
+        moment_inject_faults(world, EVENT_CLIENT);
         cr_assert(slots_in_use(&world->network) == 1 + 2 * reads);
         cr_assert(network_find(&world->network, 1, 2, 1 + reads) != 0);
     }
@@ -404,7 +403,7 @@ Test(cluster, late_packets_arrive_during_a_read) {
         order_packet(1, 3, 2, 0);
         struct action read = {.type = ACTION_READ, .node = 1, .at_us = world->clock_us};
         cr_assert(cluster_perform(world, &read));
-        moment_attend(world, EVENT_CLIENT);
+        moment_inject_faults(world, EVENT_CLIENT);
         cr_assert((pending(EVENT_PACKET, 1) <= world->clock_us + config.latency_us_max) ==
                   is_chosen);
     }
@@ -426,7 +425,7 @@ Test(cluster, clients_rush_to_a_new_leader) {
         run_for(1);
         cr_assert_eq(strstr(heard_by(1), "read") != NULL, is_chosen, "%s", heard_by(1));
         cr_assert_eq(strstr(heard_by(1), "propose") != NULL, is_chosen);
-        cr_assert_eq(world->counts[SOMETIMES_RUSH], is_chosen);
+        cr_assert_eq(world->counts[COVERAGE_RUSH], is_chosen);
     }
 }
 

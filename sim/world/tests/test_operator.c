@@ -65,9 +65,9 @@ Test(cluster, operator_asks_for_what_it_chose) {
  * random choices. Each kind occurs, also sets of voters that differ in more than two nodes, and no
  * set is empty. */
 Test(cluster, operator_never_asks_for_nobody) {
-    struct choice_odds odds = {0};
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) odds.odds[i] = CHOICE_NEVER;
-    odds.odds[CHOICE_CHANGE] = odds.odds[CHOICE_CHANGE_NODE] = CHOICE_UNIFORM;
+    struct choice_probabilities odds = {0};
+    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) odds.by_label[i] = CHOICE_NEVER;
+    odds.by_label[CHOICE_CHANGE] = odds.by_label[CHOICE_CHANGE_NODE] = CHOICE_UNIFORM;
     uint32_t changes = 0, joint = 0, far = 0;
     for (uint64_t seed = 0; seed < 2000; seed++) {
         begin();
@@ -151,7 +151,7 @@ Test(cluster, operator_asks_again) {
         if (heard_count == 0) break;
         cr_assert(stages[2].event.u.change.voters == wanted);
     }
-    cr_assert(times >= 2 && times <= 16 && world->counts[SOMETIMES_CHANGE_REFUSED] == times);
+    cr_assert(times >= 2 && times <= 16 && world->counts[COVERAGE_CHANGE_REFUSED] == times);
     stages[2].effects.refused = false;
     choose(REMOVE, 1);
     uint64_t fault_us = pending(EVENT_FAULT, 0);
@@ -192,7 +192,7 @@ Test(cluster, operator_replaces_the_dead) {
         choose(HEAL, 2);
         occasion(2);
         bool is_asked = rows[i].voters != 0;
-        cr_assert(heard_count == is_asked && world->counts[SOMETIMES_REPLACED] == is_asked);
+        cr_assert(heard_count == is_asked && world->counts[COVERAGE_REPLACED] == is_asked);
         if (!is_asked) continue;
         const struct node_event *e = &stages[2].event;
         cr_assert(e->type == NODE_CHANGE && !e->u.change.is_joint);
@@ -277,7 +277,7 @@ static const char *renewal(void) {
 Test(cluster, removed_machine_gets_a_new_id) {
     begin_removed(0);
     cr_assert_str_eq(renewal(), "crash start");
-    cr_assert(world->counts[SOMETIMES_RENEWED] == 1 && world->gone == node_bit(4));
+    cr_assert(world->counts[COVERAGE_RENEWED] == 1 && world->gone == node_bit(4));
     cr_assert(world->processes[6].is_alive && stages[6].view.term == 0);
     order_write(5, 1);
     poke(5);
@@ -286,7 +286,7 @@ Test(cluster, removed_machine_gets_a_new_id) {
     cr_assert_str_eq(renewal(), "");
     run_for(QUIET_US / 2);
     cr_assert(!world->processes[4].is_alive && world->processes[5].is_alive);
-    cr_assert(world->counts[SOMETIMES_RENEWED] == 1 && world->gone == node_bit(4));
+    cr_assert(world->counts[COVERAGE_RENEWED] == 1 && world->gone == node_bit(4));
 }
 
 /* Goal: only removed machines are renewed. Method: the removal is not committed, or the machine was
@@ -298,7 +298,7 @@ Test(cluster, members_keep_their_machines) {
     world->processes[2].view.commit = 1;
     world->disks[4].term = 0;
     cr_assert_str_eq(renewal(), "");
-    cr_assert(world->gone == node_bit(6) && world->counts[SOMETIMES_RENEWED] == 0);
+    cr_assert(world->gone == node_bit(6) && world->counts[COVERAGE_RENEWED] == 0);
 }
 
 /* Goal: with wipe-same-id, a removed machine is wiped and starts again under its old id, which is
@@ -310,7 +310,7 @@ Test(cluster, wiped_machine_keeps_its_id_if_asked_to) {
         cr_assert_str_eq(renewal(), is_down ? "wipe" : "crash wipe");
         cr_assert(world->disks[4].term == 0 && world->gone == node_bit(6));
         run_for(DOWN_US);
-        cr_assert(world->processes[4].is_alive && world->counts[SOMETIMES_RENEWED] == 0);
+        cr_assert(world->processes[4].is_alive && world->counts[COVERAGE_RENEWED] == 0);
     }
 }
 
@@ -319,7 +319,7 @@ Test(cluster, wiped_machine_keeps_its_id_if_asked_to) {
 Test(cluster, operator_leaves_in_the_end) {
     begin();
     cr_assert(pending(EVENT_OPERATOR, 0) > 0);
-    cluster_calm(world);
+    cluster_begin_liveness(world);
     cr_assert(pending(EVENT_OPERATOR, 0) == 0);
     stage_begin(quiet(3));
     cr_assert(pending(EVENT_OPERATOR, 0) == 0);

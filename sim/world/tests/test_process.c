@@ -35,23 +35,25 @@ static void order_plan(const struct plan *plan) {
 struct story {
     struct text text;
     uint32_t effects;
-    enum sometimes
+    enum coverage_point
         crash_point; /* The counter of the crash; SOMETIMES_CRASH: it happens after all effects. */
 };
 
 /* Adds an effect; false: the node crashes before it. */
-static bool survives(struct story *story, const struct plan *plan, enum sometimes crash_point) {
+static bool survives(struct story *story, const struct plan *plan,
+                     enum coverage_point crash_point) {
     if (++story->effects != plan->crash_before) return true;
     story->crash_point = crash_point;
     return false;
 }
 
 static bool tell_sends(struct story *story, const struct plan *plan) {
-    if (plan->has_write && !survives(story, plan, SOMETIMES_CRASH_BEFORE_SAVE)) return false;
+    if (plan->has_write && !survives(story, plan, COVERAGE_CRASH_BEFORE_SAVE)) return false;
     if (plan->has_write) tell(&story->text, "write", 1);
     for (uint32_t i = 0; i < plan->packets; i++) {
         bool is_first = i == 0 && plan->has_write;
-        enum sometimes point = is_first ? SOMETIMES_CRASH_BEFORE_SEND : SOMETIMES_CRASH_MIDST_SEND;
+        enum coverage_point point =
+            is_first ? COVERAGE_CRASH_BEFORE_SEND : COVERAGE_CRASH_MIDST_SEND;
         if (!survives(story, plan, point)) return false;
         tell(&story->text, "leave", i + 1);
     }
@@ -64,27 +66,27 @@ static bool tell_plan(struct story *story, const struct plan *plan) {
     tell(&story->text, "step", 0);
     if (!tell_sends(story, plan)) return false;
     bool has_apply = plan->has_snapshot || plan->has_entries;
-    if (has_apply && !survives(story, plan, SOMETIMES_CRASH_BEFORE_APPLY)) return false;
+    if (has_apply && !survives(story, plan, COVERAGE_CRASH_BEFORE_APPLY)) return false;
     if (plan->has_snapshot) tell(&story->text, "restore", 2);
     for (uint64_t i = 3; i <= 6 && plan->has_entries; i++) tell(&story->text, "apply", i);
     if (!plan->has_answer) return true;
-    if (!survives(story, plan, SOMETIMES_CRASH_BEFORE_ANSWER)) return false;
+    if (!survives(story, plan, COVERAGE_CRASH_BEFORE_ANSWER)) return false;
     tell(&story->text, "answer", 4); /* Entry 5 is a no-op, for which no client waits. */
     tell(&story->text, "answer", 6);
     return true;
 }
 
 /* Checks the counters of crashes. */
-static void check_crash_counts(const struct plan *plan, enum sometimes crash_point) {
-    cr_assert(world->counts[SOMETIMES_CRASH] == (plan->crash_before != 0));
-    for (uint32_t i = SOMETIMES_CRASH_BEFORE_SAVE; i <= SOMETIMES_CRASH_BEFORE_ANSWER; i++)
+static void check_crash_counts(const struct plan *plan, enum coverage_point crash_point) {
+    cr_assert(world->counts[COVERAGE_CRASH] == (plan->crash_before != 0));
+    for (uint32_t i = COVERAGE_CRASH_BEFORE_SAVE; i <= COVERAGE_CRASH_BEFORE_ANSWER; i++)
         cr_assert(world->counts[i] == (i == crash_point), "counter %u", i);
 }
 
 static void check_plan(const struct plan *plan) {
     stage_begin(quiet(5));
     order_plan(plan);
-    struct story story = {.crash_point = SOMETIMES_CRASH};
+    struct story story = {.crash_point = COVERAGE_CRASH};
     bool is_whole = tell_plan(&story, plan), is_alive = plan->crash_before == 0;
     if (!is_alive) tell(&story.text, "crash", 0);
     cr_assert_str_eq(facts(poke(1)), story.text.line);
@@ -97,7 +99,7 @@ static void check_plan(const struct plan *plan) {
     cr_assert(world->processes[1].crash_before == 0 && slots_in_use(&world->network) <= 3);
     if (is_whole && plan->has_entries) cr_assert(world->processes[1].applied == 6);
     uint64_t acknowledged = is_whole && plan->has_answer ? 2 : 0;
-    cr_assert(world->counts[SOMETIMES_ACKNOWLEDGED] == acknowledged);
+    cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == acknowledged);
 }
 
 /* Goal: effects are carried out in their order, and a crash before any of them leaves only those
@@ -140,8 +142,8 @@ Test(cluster, state_machine_follows_applies) {
         cr_assert(world->processes[1].applied == 14 && world->processes[1].state == state);
         for (uint32_t i = 1; i <= 3; i++) cr_assert(record->facts[i].u.applied.verdict == v);
     }
-    cr_assert(world->counts[SOMETIMES_DUPLICATE_COMMAND] == 3);
-    cr_assert(world->counts[SOMETIMES_SESSION_EXPIRED] == 3);
+    cr_assert(world->counts[COVERAGE_DUPLICATE_COMMAND] == 3);
+    cr_assert(world->counts[COVERAGE_SESSION_EXPIRED] == 3);
 }
 
 /* Goal: a write holds the state of the node at the step that issues it. Method: two writes with
@@ -241,8 +243,8 @@ Test(cluster, chunks_make_a_snapshot) {
             later += arrivals[i].offset > 0;
             resumed += arrivals[i].is_resumed;
         }
-        cr_assert(world->counts[SOMETIMES_CHUNK] == later);
-        cr_assert(world->counts[SOMETIMES_SNAPSHOT_RESUMED] == resumed);
+        cr_assert(world->counts[COVERAGE_CHUNK] == later);
+        cr_assert(world->counts[COVERAGE_SNAPSHOT_RESUMED] == resumed);
         cr_assert(is_whole(5) == arrivals[n - 1].is_whole, "after chunk %u", n);
         cr_assert(!is_whole(4)); /* No other snapshot is complete. */
     }
@@ -371,9 +373,9 @@ Test(cluster, crash_keeps_the_chosen_prefix) {
             forced[CHOICE_CRASH_KEEP] = kept;
             crash_now(1);
             cr_assert(world->disks[1].term == kept && world->disks[1].pending == 0);
-            cr_assert(world->counts[SOMETIMES_WRITE_KEPT] == (kept > 0));
-            cr_assert(world->counts[SOMETIMES_WRITE_LOST] == (kept < written));
-            cr_assert(world->counts[SOMETIMES_HELD_LOST] == (written > 0));
+            cr_assert(world->counts[COVERAGE_WRITE_KEPT] == (kept > 0));
+            cr_assert(world->counts[COVERAGE_WRITE_LOST] == (kept < written));
+            cr_assert(world->counts[COVERAGE_HELD_LOST] == (written > 0));
             cr_assert(slots_in_use(&world->network) == 0);
             heard_count = 0;
             cr_assert_str_eq(facts(cluster_step(world)), "start");

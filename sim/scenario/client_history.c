@@ -1,5 +1,5 @@
-/* ledger.c - gives names of a scenario the numbers that nodes see, and follows them. */
-#include "ledger.h"
+/* client_history.c - gives names of a scenario the numbers that nodes see, and follows them. */
+#include "client_history.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -8,7 +8,7 @@
 
 #include "command.h"
 
-void ledger_begin(struct ledger *l) {
+void client_history_begin(struct client_history *l) {
     l->command_count = l->session_count = l->read_count = l->executed_count = 0;
     l->applied = 0;
     l->is_change_refused = l->is_transfer_refused = false;
@@ -24,43 +24,43 @@ static bool is_same(const struct scenario *s, text_id a, text_id b) {
 }
 
 /* Without a session, each proposal of a name is a request of its own, because one may be refused
- * and another executed. Their numbers differ by multiples of LEDGER_COMMANDS_MAX. */
-static bool is_request_of(const struct ledger_command *command, uint64_t operation) {
+ * and another executed. Their numbers differ by multiples of CLIENT_HISTORY_COMMANDS_MAX. */
+static bool is_request_of(const struct client_history_command *command, uint64_t operation) {
     uint64_t back = command->command - operation;
     if (command->session != 0 || client_of(operation) != client_of(command->command))
         return back == 0;
-    return operation <= command->command && back % LEDGER_COMMANDS_MAX == 0;
+    return operation <= command->command && back % CLIENT_HISTORY_COMMANDS_MAX == 0;
 }
 
-static struct ledger_command *find_command(struct ledger *l, const struct scenario *s,
-                                           text_id name) {
+static struct client_history_command *find_command(struct client_history *l,
+                                                   const struct scenario *s, text_id name) {
     for (uint32_t i = 0; i < l->command_count; i++)
         if (is_same(s, l->commands[i].name, name)) return &l->commands[i];
     return NULL;
 }
 
-static struct ledger_session *find_session(struct ledger *l, const struct scenario *s,
-                                           text_id name) {
+static struct client_history_session *find_session(struct client_history *l,
+                                                   const struct scenario *s, text_id name) {
     for (uint32_t i = 0; i < l->session_count; i++)
         if (is_same(s, l->sessions[i].name, name)) return &l->sessions[i];
     return NULL;
 }
 
-const struct ledger_command *ledger_command(const struct ledger *l, const struct scenario *s,
-                                            text_id name) {
+const struct client_history_command *
+client_history_command(const struct client_history *l, const struct scenario *s, text_id name) {
     for (uint32_t i = 0; i < l->command_count; i++)
         if (is_same(s, l->commands[i].name, name)) return &l->commands[i];
     return NULL;
 }
 
-const struct ledger_read *ledger_find_read(const struct ledger *l, const struct scenario *s,
-                                           text_id name) {
+const struct client_history_read *client_history_find_read(const struct client_history *l,
+                                                           const struct scenario *s, text_id name) {
     for (uint32_t i = 0; i < l->read_count; i++)
         if (is_same(s, l->reads[i].name, name)) return &l->reads[i];
     return NULL;
 }
 
-text_id ledger_name(const struct ledger *l, uint64_t operation) {
+text_id client_history_name(const struct client_history *l, uint64_t operation) {
     for (uint32_t i = 0; i < l->command_count; i++)
         if (is_request_of(&l->commands[i], operation)) return l->commands[i].name;
     for (uint32_t i = 0; i < l->session_count; i++)
@@ -70,7 +70,7 @@ text_id ledger_name(const struct ledger *l, uint64_t operation) {
     return 0;
 }
 
-uint64_t ledger_recorded(const char *text) {
+uint64_t client_history_recorded(const char *text) {
     char *end;
     if (text[0] != 'c' || !isdigit((unsigned char)text[1])) return 0;
     unsigned long client = strtoul(text + 1, &end, 10);
@@ -78,21 +78,22 @@ uint64_t ledger_recorded(const char *text) {
     return command_of((uint32_t)client, strtoull(end + 1, NULL, 10));
 }
 
-uint64_t ledger_operation(const struct ledger *l, const struct scenario *s, text_id name) {
-    const struct ledger_command *command = ledger_command(l, s, name);
-    return command != NULL ? command->command : ledger_recorded(scenario_text(s, name));
+uint64_t client_history_operation(const struct client_history *l, const struct scenario *s,
+                                  text_id name) {
+    const struct client_history_command *command = client_history_command(l, s, name);
+    return command != NULL ? command->command : client_history_recorded(scenario_text(s, name));
 }
 
-bool ledger_has_name(const struct ledger *l, const struct scenario *s, uint64_t operation,
-                     text_id name) {
-    const struct ledger_command *command = ledger_command(l, s, name);
+bool client_history_has_name(const struct client_history *l, const struct scenario *s,
+                             uint64_t operation, text_id name) {
+    const struct client_history_command *command = client_history_command(l, s, name);
     if (command != NULL) return is_request_of(command, operation);
-    return operation == ledger_recorded(scenario_text(s, name));
+    return operation == client_history_recorded(scenario_text(s, name));
 }
 
 /* A client numbers its operations, and repeats only the last one, in its session: the checks rely
  * on it. Otherwise a shrinker would blame the node for what no client does. */
-static bool is_in_order(struct ledger *l, const struct action *a) {
+static bool is_in_order(struct client_history *l, const struct action *a) {
     uint64_t operation = a->u.request.command, number = number_of(operation);
     uint64_t session = a->u.request.session, serial = a->u.request.serial;
     uint32_t client = client_of(operation);
@@ -111,15 +112,17 @@ static bool is_in_order(struct ledger *l, const struct action *a) {
 /* The checks judge the commands of a session: they belong to one client, which numbers them. The
  * workload has the lowest clients. The checks know no more than CONFIG_CLIENTS_MAX: the sessions
  * after that many have clients above the one of commands without a session. */
-static uint32_t client_of_session(const struct ledger *l, const struct ledger_session *session) {
+static uint32_t client_of_session(const struct client_history *l,
+                                  const struct client_history_session *session) {
     uint32_t place = (uint32_t)(session - l->sessions);
     return place < CONFIG_CLIENTS_MAX ? CONFIG_CLIENTS_MAX - place : place + 2;
 }
 
 /* A client repeats only its last command: the check of client-order relies on it. `serial` is the
  * number that the statement gives the command; 0: the next one of the session. */
-static const char *propose_in_session(struct ledger *l, struct ledger_session *session,
-                                      struct ledger_command *command, bool is_new,
+static const char *propose_in_session(struct client_history *l,
+                                      struct client_history_session *session,
+                                      struct client_history_command *command, bool is_new,
                                       uint64_t serial) {
     if (session->index == 0) return "the session is not open yet";
     if (is_new) {
@@ -135,18 +138,19 @@ static const char *propose_in_session(struct ledger *l, struct ledger_session *s
     return NULL;
 }
 
-static const char *propose_named(struct ledger *l, const struct scenario *s,
+static const char *propose_named(struct client_history *l, const struct scenario *s,
                                  const struct statement *statement, struct action *out) {
-    struct ledger_command *command = find_command(l, s, statement->name);
-    struct ledger_session *session = find_session(l, s, statement->value);
+    struct client_history_command *command = find_command(l, s, statement->name);
+    struct client_history_session *session = find_session(l, s, statement->value);
     bool is_new = command == NULL;
     if (is_new) {
-        if (l->command_count == LEDGER_COMMANDS_MAX) return "there are too many named commands";
+        if (l->command_count == CLIENT_HISTORY_COMMANDS_MAX)
+            return "there are too many named commands";
         command = &l->commands[l->command_count];
-        *command = (struct ledger_command){.name = statement->name};
+        *command = (struct client_history_command){.name = statement->name};
         command->command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count + 1);
     }
-    if (!is_new && command->session == 0) command->command += LEDGER_COMMANDS_MAX;
+    if (!is_new && command->session == 0) command->command += CLIENT_HISTORY_COMMANDS_MAX;
     if (statement->value != 0 && session == NULL) return "the session was never opened";
     const char *problem =
         session == NULL ? NULL : propose_in_session(l, session, command, is_new, statement->count);
@@ -160,17 +164,17 @@ static const char *propose_named(struct ledger *l, const struct scenario *s,
 
 /* The session that the text names by its number, or by the recorded operation that has opened it;
  * 0: there is none. */
-static uint64_t recorded_session(const struct ledger *l, const char *text) {
-    uint64_t operation = ledger_recorded(text);
+static uint64_t recorded_session(const struct client_history *l, const char *text) {
+    uint64_t operation = client_history_recorded(text);
     if (operation == 0) return strtoull(text, NULL, 10);
     for (uint32_t i = 0; i < l->opened_count; i++)
         if (l->opened[i].operation == operation) return l->opened[i].index;
     return 0;
 }
 
-const char *ledger_propose(struct ledger *l, const struct scenario *s,
-                           const struct statement *statement, struct action *out) {
-    uint64_t recorded = ledger_recorded(scenario_text(s, statement->name));
+const char *client_history_propose(struct client_history *l, const struct scenario *s,
+                                   const struct statement *statement, struct action *out) {
+    uint64_t recorded = client_history_recorded(scenario_text(s, statement->name));
     if (recorded == 0) return propose_named(l, s, statement, out);
     out->u.request.command = recorded;
     out->u.request.session = recorded_session(l, scenario_text(s, statement->value));
@@ -179,15 +183,15 @@ const char *ledger_propose(struct ledger *l, const struct scenario *s,
     return is_in_order(l, out) ? NULL : "a client repeats only its last command, in its session";
 }
 
-const char *ledger_open(struct ledger *l, const struct scenario *s,
-                        const struct statement *statement, struct action *out) {
-    out->u.request.command = ledger_recorded(scenario_text(s, statement->value));
+const char *client_history_open(struct client_history *l, const struct scenario *s,
+                                const struct statement *statement, struct action *out) {
+    out->u.request.command = client_history_recorded(scenario_text(s, statement->value));
     if (out->u.request.command != 0) return NULL;
-    struct ledger_session *session = find_session(l, s, statement->value);
+    struct client_history_session *session = find_session(l, s, statement->value);
     if (session == NULL) {
-        if (l->session_count == LEDGER_SESSIONS_MAX) return "there are at most 16 sessions";
+        if (l->session_count == CLIENT_HISTORY_SESSIONS_MAX) return "there are at most 16 sessions";
         session = &l->sessions[l->session_count++];
-        *session = (struct ledger_session){.name = statement->value};
+        *session = (struct client_history_session){.name = statement->value};
         session->command = command_of(client_of_session(l, session), 1);
     }
     out->u.request.command = session->command;
@@ -195,58 +199,58 @@ const char *ledger_open(struct ledger *l, const struct scenario *s,
 }
 
 /* The checks judge the reads of as many clients as there are; each has one pending read. */
-const char *ledger_read(struct ledger *l, const struct scenario *s,
-                        const struct statement *statement, struct action *out) {
+const char *client_history_read(struct client_history *l, const struct scenario *s,
+                                const struct statement *statement, struct action *out) {
     /* It is above the numbers of all other operations, and fits the id of a hosted request. */
     const uint64_t first = (uint64_t)1 << 31;
-    out->u.request.command = ledger_recorded(scenario_text(s, statement->value));
+    out->u.request.command = client_history_recorded(scenario_text(s, statement->value));
     if (out->u.request.command != 0) return NULL;
-    if (l->read_count == LEDGER_READS_MAX) return "there are too many named reads";
+    if (l->read_count == CLIENT_HISTORY_READS_MAX) return "there are too many named reads";
     uint32_t client = l->read_count % (CONFIG_CLIENTS_MAX + 1);
-    struct ledger_read *read = &l->reads[l->read_count++];
-    *read = (struct ledger_read){.name = statement->value,
-                                 .handle = command_of(client, first + l->read_count)};
+    struct client_history_read *read = &l->reads[l->read_count++];
+    *read = (struct client_history_read){.name = statement->value,
+                                         .handle = command_of(client, first + l->read_count)};
     out->u.request.command = read->handle;
     return NULL;
 }
 
-const char *ledger_read_again(const struct ledger *l, const struct scenario *s,
-                              const struct statement *statement, struct action *out) {
-    const struct ledger_read *read = ledger_find_read(l, s, statement->value);
-    if (read == NULL || read->state != LEDGER_READ_PENDING)
+const char *client_history_read_again(const struct client_history *l, const struct scenario *s,
+                                      const struct statement *statement, struct action *out) {
+    const struct client_history_read *read = client_history_find_read(l, s, statement->value);
+    if (read == NULL || read->state != CLIENT_HISTORY_READ_PENDING)
         return "no read of that name is pending";
     out->u.request.command = read->handle;
     return NULL;
 }
 
 /* There is room: a start has fewer entries than there may be commands. */
-uint64_t ledger_begin_with(struct ledger *l, const struct scenario *s,
-                           const struct scenario_item *entry) {
-    uint64_t recorded = ledger_recorded(scenario_text(s, entry->name));
+uint64_t client_history_begin_with(struct client_history *l, const struct scenario *s,
+                                   const struct scenario_item *entry) {
+    uint64_t recorded = client_history_recorded(scenario_text(s, entry->name));
     if (recorded != 0) return recorded;
-    struct ledger_command *command = find_command(l, s, entry->name);
+    struct client_history_command *command = find_command(l, s, entry->name);
     if (command != NULL) return command->command;
-    assert(l->command_count < LEDGER_COMMANDS_MAX);
+    assert(l->command_count < CLIENT_HISTORY_COMMANDS_MAX);
     command = &l->commands[l->command_count++];
-    *command =
-        (struct ledger_command){.name = entry->name,
-                                .command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count),
-                                .term = entry->term,
-                                .index = entry->index};
+    *command = (struct client_history_command){
+        .name = entry->name,
+        .command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count),
+        .term = entry->term,
+        .index = entry->index};
     return command->command;
 }
 
 /* ---- what became of them ---- */
 
-static struct ledger_command *command_of_number(struct ledger *l, uint64_t number) {
+static struct client_history_command *command_of_number(struct client_history *l, uint64_t number) {
     for (uint32_t i = 0; i < l->command_count; i++)
         if (is_request_of(&l->commands[i], number)) return &l->commands[i];
     return NULL;
 }
 
-static void note_proposal(struct ledger *l, const struct cluster *c, const struct action *a,
+static void note_proposal(struct client_history *l, const struct cluster *c, const struct action *a,
                           bool is_refused) {
-    struct ledger_command *command = command_of_number(l, a->u.request.command);
+    struct client_history_command *command = command_of_number(l, a->u.request.command);
     if (command == NULL) return;
     command->is_refused = is_refused;
     const struct node_view *v = cluster_view(c, a->node);
@@ -258,7 +262,8 @@ static void note_proposal(struct ledger *l, const struct cluster *c, const struc
     command->is_lost = v->last <= l->applied; /* A leader that is cut off appends it too late. */
 }
 
-void ledger_note_request(struct ledger *l, const struct cluster *c, const struct action *a) {
+void client_history_note_request(struct client_history *l, const struct cluster *c,
+                                 const struct action *a) {
     const struct node_effects *effects = c->record.effects;
     bool is_refused = effects != NULL && effects->refused;
     if (a->type == ACTION_PROPOSE) note_proposal(l, c, a, is_refused);
@@ -267,13 +272,13 @@ void ledger_note_request(struct ledger *l, const struct cluster *c, const struct
 }
 
 /* A hosted node may show the entry of a command several steps after the request. */
-static void note_appended(struct ledger *l, const struct cluster *c, node_id id) {
+static void note_appended(struct client_history *l, const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     uint64_t from = c->record.effects->save_from;
     if (c->impl->host == NULL || from == 0 || v->role != NODE_LEADER) return;
     for (uint64_t index = from; index <= v->last && index > v->snapshot.index; index++) {
         struct node_entry entry = c->impl->entry(cluster_node_const(c, id), index);
-        struct ledger_command *command = command_of_number(l, entry.command);
+        struct client_history_command *command = command_of_number(l, entry.command);
         if (entry.type != NODE_COMMAND || command == NULL) continue;
         command->term = entry.term;
         command->index = index;
@@ -281,27 +286,27 @@ static void note_appended(struct ledger *l, const struct cluster *c, node_id id)
     }
 }
 
-static void note_late_refusal(struct ledger *l, const struct refusal *refusal) {
-    struct ledger_command *command = command_of_number(l, refusal->operation);
+static void note_late_refusal(struct client_history *l, const struct refusal *refusal) {
+    struct client_history_command *command = command_of_number(l, refusal->operation);
     bool is_last = command != NULL && command->command == refusal->operation;
     if (is_last && refusal->is_late && refusal->is_definite) command->is_refused = true;
 }
 
-static void note_executed(struct ledger *l, uint64_t index, text_id name) {
-    if (l->executed_count == LEDGER_EXECUTED_MAX) return;
+static void note_executed(struct client_history *l, uint64_t index, text_id name) {
+    if (l->executed_count == CLIENT_HISTORY_EXECUTED_MAX) return;
     l->executed[l->executed_count].index = index;
     l->executed[l->executed_count++].name = name;
 }
 
 /* Every state machine applies the same entries: the first one that does tells what they are. */
-static void note_applied(struct ledger *l, const struct fact *fact) {
+static void note_applied(struct client_history *l, const struct fact *fact) {
     const struct node_entry *entry = &fact->u.applied.entry;
     uint64_t index = fact->u.applied.index;
     if (index <= l->applied) return;
     uint64_t skipped_from = l->applied + 1; /* A hosted node applies only commands. */
     l->applied = index;
     for (uint32_t i = 0; i < l->command_count; i++) {
-        struct ledger_command *command = &l->commands[i];
+        struct client_history_command *command = &l->commands[i];
         bool is_it = entry->type == NODE_COMMAND && is_request_of(command, entry->command);
         bool is_other_term =
             entry->term != command->term && entry->term != 0; /* 0: not reported. */
@@ -315,43 +320,43 @@ static void note_applied(struct ledger *l, const struct fact *fact) {
 }
 
 /* A client uses the session of the first answer. */
-static void note_opened(struct ledger *l, uint64_t operation, uint64_t index) {
+static void note_opened(struct client_history *l, uint64_t operation, uint64_t index) {
     for (uint32_t i = 0; i < l->opened_count; i++)
         if (l->opened[i].operation == operation) return;
-    if (l->opened_count == LEDGER_OPENED_MAX) return;
-    l->opened[l->opened_count++] = (struct ledger_opened){operation, index};
+    if (l->opened_count == CLIENT_HISTORY_OPENED_MAX) return;
+    l->opened[l->opened_count++] = (struct client_history_opened){operation, index};
 }
 
-static void note_answer(struct ledger *l, const struct fact *fact) {
+static void note_answer(struct client_history *l, const struct fact *fact) {
     uint64_t number = fact->u.applied.entry.command;
     if (fact->u.applied.entry.type == NODE_SESSION) note_opened(l, number, fact->u.applied.index);
-    struct ledger_command *command = command_of_number(l, number);
+    struct client_history_command *command = command_of_number(l, number);
     if (command != NULL && fact->u.applied.verdict != NODE_EXPIRED) command->is_acknowledged = true;
     for (uint32_t i = 0; i < l->session_count; i++)
         if (l->sessions[i].command == number) l->sessions[i].index = fact->u.applied.index;
 }
 
-static struct ledger_read *read_of_handle(struct ledger *l, uint64_t handle) {
+static struct client_history_read *read_of_handle(struct client_history *l, uint64_t handle) {
     for (uint32_t i = 0; i < l->read_count; i++)
         if (l->reads[i].handle == handle) return &l->reads[i];
     return NULL;
 }
 
-static void note_served(struct ledger *l, const struct fact *fact) {
-    struct ledger_read *read = read_of_handle(l, fact->u.read.handle);
+static void note_served(struct client_history *l, const struct fact *fact) {
+    struct client_history_read *read = read_of_handle(l, fact->u.read.handle);
     if (read == NULL) return;
-    read->state = LEDGER_READ_SERVED;
+    read->state = CLIENT_HISTORY_READ_SERVED;
     read->index = fact->u.read.index;
 }
 
-static void note_refused_reads(struct ledger *l, const struct node_effects *effects) {
+static void note_refused_reads(struct client_history *l, const struct node_effects *effects) {
     for (uint32_t i = 0; i < effects->read_count; i++) {
-        struct ledger_read *read = read_of_handle(l, effects->reads[i].handle);
-        if (read != NULL && !effects->reads[i].is_served) read->state = LEDGER_READ_REFUSED;
+        struct client_history_read *read = read_of_handle(l, effects->reads[i].handle);
+        if (read != NULL && !effects->reads[i].is_served) read->state = CLIENT_HISTORY_READ_REFUSED;
     }
 }
 
-void ledger_observe(struct ledger *l, const struct cluster *c) {
+void client_history_observe(struct client_history *l, const struct cluster *c) {
     const struct step_record *record = &c->record;
     for (uint32_t i = 0; i < record->fact_count; i++) {
         const struct fact *fact = &record->facts[i];

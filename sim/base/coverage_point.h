@@ -1,10 +1,10 @@
-/* sometimes.h - coverage points: events that should happen in some runs of a campaign. A campaign
- * in which they never happen proves nothing. cluster_note() counts them. */
-#ifndef SOMETIMES_H
-#define SOMETIMES_H
+/* coverage_point.h - coverage points: events that should happen in some runs of a campaign. A campaign
+ * in which they never happen proves nothing. cluster_cover() counts them. */
+#ifndef COVERAGE_POINT_H
+#define COVERAGE_POINT_H
 
 /* ROW(point, name). The names are keys of the JSON summary and of stored shard results. */
-#define SOMETIMES_ROWS(ROW)                                                                        \
+#define COVERAGE_POINT_ROWS(ROW)                                                                   \
     ROW(ELECTION, "election won")                                                                  \
     ROW(SPLIT_VOTE, "split vote") /* A candidate times out and tries again. */                     \
     ROW(DEPOSED, "leader deposed")                                                                 \
@@ -77,10 +77,10 @@
     ROW(WRITE_TORN, "torn write in a crash") /* A write is lost; a later one survives. */          \
     ROW(STORE, "store above the snapshot")   /* A state machine is durable by itself. */           \
     ROW(STORE_AHEAD, "store ahead of its log")                                                     \
-    ROW(DAMAGED, "durable entries damaged")                                                        \
+    ROW(CORRUPTED, "durable entries damaged")                                                      \
     ROW(SNAPSHOT_LOST, "snapshot damaged")  /* All entries are lost with it. */                    \
     ROW(RECOVERED, "recovered from damage") /* The node votes again. */                            \
-    ROW(RUINED, "term and vote damaged")                                                           \
+    ROW(UNRECOVERABLE, "term and vote damaged")                                                    \
     ROW(STOPPED, "node stopped for good")                                                          \
     ROW(RETURNED, "stopped node started again")                                                    \
     ROW(RENEWED, "removed machine under a new id")                                                 \
@@ -95,21 +95,21 @@
     ROW(SUCCESSION, "leader is cut off as its successor starts")                                   \
     ROW(RESTART_VOTERS, "voters restart during an election")                                       \
     ROW(ECHO, "old packet duplicated during a read")                                               \
-    ROW(HASTENED, "late packet at a new leader")                                                   \
+    ROW(EXPEDITED, "late packet at a new leader")                                                  \
     ROW(RUSH, "clients rush to a new leader")                                                      \
     ROW(REELECT, "deposed leader times out first")                                                 \
     ROW(IDLE, "liveness phase without clients")                                                    \
-    ROW(CORE_PART, "calm with nodes outside the core")                                             \
+    ROW(PARTIAL_LIVE_QUORUM, "calm with nodes outside the core")                                   \
     ROW(OUTSIDE_LINKED, "calm with a node on one link")                                            \
     ROW(OUTSIDE_HUNG, "calm with a disk that hangs")                                               \
-    ROW(STAY, "leader stays when all is calm") /* The end of GOAL_STAY. */                         \
-    ROW(HANDOVER, "handover when all is calm") /* The end of GOAL_HANDOVER. */                     \
+    ROW(STAY, "leader stays when all is calm")       /* The end of GOAL_STAY. */                   \
+    ROW(FINAL_TRANSFER, "handover when all is calm") /* The end of GOAL_TRANSFER. */               \
     /* States at the limits. */                                                                    \
     ROW(LOG_NEARLY_FULL, "log more than 3/4 full")                                                 \
     ROW(FALLEN_LEADERS, "8 leaders in a row without a commit")                                     \
     ROW(HIGH_ID, "leader with an id above 31")                                                     \
-    ROW(DAMAGED_AGAIN, "several corruptions of one disk")                                          \
-    ROW(DAMAGED_UNWRITTEN,                                                                         \
+    ROW(CORRUPTED_AGAIN, "several corruptions of one disk")                                        \
+    ROW(CORRUPTED_UNWRITTEN,                                                                       \
         "corruption before a first write") /* After a restart from corruption. */                  \
     /* Attempts to use a capability that a correct node should honor (capability.h). */            \
     ROW(TRY_CHANGE, "idle leader asked for a change")                                              \
@@ -121,11 +121,11 @@
     ROW(TRY_SNAPSHOT, "node asked for a snapshot")                                                 \
     ROW(TRY_RECOVERY, "recovering node hears a leader")
 
-#define SOMETIMES_ID(point, name) SOMETIMES_##point,
-enum sometimes { SOMETIMES_ROWS(SOMETIMES_ID) SOMETIMES_COUNT };
+#define COVERAGE_POINT_ID(point, name) COVERAGE_##point,
+enum coverage_point { COVERAGE_POINT_ROWS(COVERAGE_POINT_ID) COVERAGE_POINT_COUNT };
 
-const char *sometimes_name(enum sometimes event);
+const char *coverage_point_name(enum coverage_point event);
 /* Returns the text for users, which differs from the name where that has an outdated term. */
-const char *sometimes_label(enum sometimes event);
+const char *coverage_point_label(enum coverage_point event);
 
 #endif

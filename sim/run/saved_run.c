@@ -1,6 +1,6 @@
-/* artefact.c - writes and reads saved runs. The reader validates every field, because the file
+/* saved_run.c - writes and reads saved runs. The reader validates every field, because the file
  * may be truncated, corrupt or edited. */
-#include "artefact.h"
+#include "saved_run.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -38,8 +38,8 @@ static void write_checks(gzFile file, check_set enabled) {
         if (enabled >> i & 1) gzprintf(file, "check %s\n", check_table[i].name);
 }
 
-static void write_all(gzFile file, const struct artefact *a) {
-    gzprintf(file, "%s%d\nbuild %s\nnode %s\n", magic_run, ARTEFACT_VERSION, a->build, a->node);
+static void write_all(gzFile file, const struct saved_run *a) {
+    gzprintf(file, "%s%d\nbuild %s\nnode %s\n", magic_run, SAVED_RUN_VERSION, a->build, a->node);
     write_checks(file, a->enabled);
     gzprintf(file, "origin %s\n", a->origin);
     for (size_t i = 0; i < CONFIG_FIELD_COUNT; i++)
@@ -62,7 +62,7 @@ static void write_all(gzFile file, const struct artefact *a) {
 }
 
 /* Writes all bytes to the file, which stays open. False: errno has the reason, or is 0. */
-static bool write_packed(int fd, const struct artefact *a) {
+static bool write_packed(int fd, const struct saved_run *a) {
     errno = 0;
     int copy = dup(fd);
     gzFile file = copy >= 0 ? gzdopen(copy, "wb") : NULL;
@@ -76,7 +76,7 @@ static bool write_packed(int fd, const struct artefact *a) {
     return gzclose(file) == Z_OK && status == Z_OK;
 }
 
-bool artefact_save(const char *path, const struct artefact *a, struct artefact_error *error) {
+bool saved_run_save(const char *path, const struct saved_run *a, struct saved_run_error *error) {
     assert(!a->is_bytes);
     struct store s;
     struct store_error why;
@@ -92,19 +92,19 @@ bool artefact_save(const char *path, const struct artefact *a, struct artefact_e
 }
 
 /* The file holds a run of the same command, even if another build gave another end to it. */
-static bool is_same_run(const char *path, const struct artefact *a) {
-    struct artefact other;
-    struct artefact_error error;
-    if (!artefact_load(path, &other, &error)) return false;
+static bool is_same_run(const char *path, const struct saved_run *a) {
+    struct saved_run other;
+    struct saved_run_error error;
+    if (!saved_run_load(path, &other, &error)) return false;
     bool is_same = !other.is_bytes && strcmp(other.node, a->node) == 0 &&
                    strcmp(other.origin, a->origin) == 0 && other.enabled == a->enabled &&
                    memcmp(&other.config, &a->config, sizeof a->config) == 0;
-    artefact_free(&other);
+    saved_run_free(&other);
     return is_same;
 }
 
-bool artefact_path(const char *directory, const char *stem, const struct artefact *a, char *path,
-                   size_t size, struct artefact_error *error) {
+bool saved_run_path(const char *directory, const char *stem, const struct saved_run *a, char *path,
+                    size_t size, struct saved_run_error *error) {
     enum { TRIES_MAX = 1000 };
     for (int i = 1; i <= TRIES_MAX; i++) {
         struct text t = text_begin(path, size);
@@ -128,7 +128,7 @@ struct reader {
     size_t size, position;
     unsigned line;
     char *start, *word; /* The beginning of the current line, and its next word. */
-    struct artefact_error *error;
+    struct saved_run_error *error;
 };
 
 __attribute__((format(printf, 2, 3))) static bool fail(struct reader *r, const char *format, ...) {
@@ -250,8 +250,9 @@ static bool read_version(struct reader *r) {
     char *at = r->word;
     if (!next_number(r, "a version", UINT32_MAX, 10, &version) || !end_of_line(r)) return false;
     r->word = at;
-    return version == ARTEFACT_VERSION ||
-           fail(r, "the saved run has version %" PRIu64 "; expected %d", version, ARTEFACT_VERSION);
+    return version == SAVED_RUN_VERSION ||
+           fail(r, "the saved run has version %" PRIu64 "; expected %d", version,
+                SAVED_RUN_VERSION);
 }
 
 static bool next_is(const struct reader *r, const char *key) {
@@ -259,7 +260,7 @@ static bool next_is(const struct reader *r, const char *key) {
 }
 
 /* Lines "check NAME", up to the line "origin ...". */
-static bool read_checks(struct reader *r, struct artefact *a) {
+static bool read_checks(struct reader *r, struct saved_run *a) {
     a->enabled = 0;
     while (next_is(r, "check ")) {
         char *name = NULL;
@@ -313,7 +314,7 @@ static bool read_choice(struct reader *r, struct choice *out) {
     return end_of_line(r);
 }
 
-static bool read_choices(struct reader *r, struct artefact *a) {
+static bool read_choices(struct reader *r, struct saved_run *a) {
     uint64_t count = 0;
     if (!read_number(r, "choices", r->size, 10, &count)) return false;
     a->choices.items = malloc((count + 1) * sizeof a->choices.items[0]);
@@ -325,7 +326,7 @@ static bool read_choices(struct reader *r, struct artefact *a) {
     return true;
 }
 
-static bool read_actions(struct reader *r, struct artefact *a) {
+static bool read_actions(struct reader *r, struct saved_run *a) {
     uint64_t size = 0;
     if (!next_is(r, "actions ")) return true;
     if (!read_number(r, "actions", UINT64_MAX, 10, &size)) return false;
@@ -343,7 +344,7 @@ static bool read_end(struct reader *r) {
            (r->position == r->size || fail(r, "unexpected text; expected the end of the file"));
 }
 
-static bool read_run(struct reader *r, struct artefact *a) {
+static bool read_run(struct reader *r, struct saved_run *a) {
     return read_version(r) && read_text(r, "build", a->build, sizeof a->build) &&
            read_text(r, "node", a->node, sizeof a->node) && read_checks(r, a) &&
            read_text(r, "origin", a->origin, sizeof a->origin) && read_config(r, &a->config) &&
@@ -358,8 +359,8 @@ static bool starts_with(const struct reader *r, const char *magic) {
     return r->size >= strlen(magic) && memcmp(r->text, magic, strlen(magic)) == 0;
 }
 
-static bool read_bytes(struct reader *r, struct artefact *a) {
-    size_t head = artefact_bytes_head((uint8_t *)r->text, r->size, a);
+static bool read_bytes(struct reader *r, struct saved_run *a) {
+    size_t head = saved_run_bytes_head((uint8_t *)r->text, r->size, a);
     r->line = 1;
     if (head == 0)
         return fail(r, "not the header of a fuzz input; expected 'raftsim-bytes 3 BUILD NODE'");
@@ -372,9 +373,9 @@ static bool read_bytes(struct reader *r, struct artefact *a) {
     return true;
 }
 
-bool artefact_load(const char *path, struct artefact *a, struct artefact_error *error) {
+bool saved_run_load(const char *path, struct saved_run *a, struct saved_run_error *error) {
     struct reader r = {.path = path, .error = error};
-    *a = (struct artefact){0};
+    *a = (struct saved_run){0};
     if (!slurp(&r)) return false;
     bool is_good = false;
     if (starts_with(&r, magic_bytes)) is_good = read_bytes(&r, a);
@@ -382,22 +383,22 @@ bool artefact_load(const char *path, struct artefact *a, struct artefact_error *
     else
         snprintf(error->text, sizeof error->text,
                  "%s:1:1: not a saved run; expected '%s%d' or '%s%d BUILD NODE'", path, magic_run,
-                 ARTEFACT_VERSION, magic_bytes, ARTEFACT_BYTES_VERSION);
+                 SAVED_RUN_VERSION, magic_bytes, SAVED_RUN_BYTES_VERSION);
     free(r.text);
-    if (!is_good) artefact_free(a);
+    if (!is_good) saved_run_free(a);
     return is_good;
 }
 
-void artefact_free(struct artefact *a) {
+void saved_run_free(struct saved_run *a) {
     free(a->choices.items);
     free(a->actions);
     free(a->bytes);
-    *a = (struct artefact){0};
+    *a = (struct saved_run){0};
 }
 
 /* ---- inputs of the fuzzer ---- */
 
-size_t artefact_bytes_head(const uint8_t *bytes, size_t size, struct artefact *a) {
+size_t saved_run_bytes_head(const uint8_t *bytes, size_t size, struct saved_run *a) {
     char line[sizeof a->build + sizeof a->node + 32];
     const size_t magic = strlen(magic_bytes), prefix = magic + strlen("2 ");
     const uint8_t *end = memchr(bytes, '\n', size < sizeof line ? size : sizeof line);
@@ -407,7 +408,7 @@ size_t artefact_bytes_head(const uint8_t *bytes, size_t size, struct artefact *a
     line[length] = 0;
     uint32_t version = (uint32_t)(line[magic] - '0');
     if (memcmp(line, magic_bytes, magic) != 0 || line[magic + 1] != ' ') return 0;
-    if (version < 1 || version > ARTEFACT_BYTES_VERSION) return 0;
+    if (version < 1 || version > SAVED_RUN_BYTES_VERSION) return 0;
     bool has_build = version > 1;
     size_t build = has_build ? strcspn(line + prefix, " ") : 0;
     const char *node = line + prefix + build + has_build;
@@ -464,8 +465,8 @@ static void apply_head(const uint8_t *bytes, size_t size, struct cluster_config 
     if (config->check_quorum != CONFIG_OPTION_ALL) config->lease_us = 0;
 }
 
-size_t artefact_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max,
-                             struct cluster_config *config) {
+size_t saved_run_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max,
+                              struct cluster_config *config) {
     struct profile_request request = {
         .profile = PROFILE_CALM,
         .nodes_min = 3,
@@ -473,8 +474,8 @@ size_t artefact_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max
         .steps = 50 + (uint32_t)(size < 4096 ? size : 4096),
         .log_max = log_max,
     };
-    struct choice_odds odds;
-    profile_draw(&request, 0, config, &odds);
+    struct choice_probabilities probabilities;
+    profile_draw(&request, 0, config, &probabilities);
     uint32_t compact_max = config->compact_after;
     apply_head(bytes, size, config);
     if (config->compact_after > compact_max) config->compact_after = compact_max;

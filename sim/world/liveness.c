@@ -1,6 +1,6 @@
-/* calm.c - the calm phase: its core, the nodes outside, and when it has settled. How long it may
- * take is in goal.c. */
-#include "calm.h"
+/* liveness.c - the liveness phase: its live quorum, the nodes outside, and when it has settled. How
+ * long it may take is in goal.c. */
+#include "liveness.h"
 
 #include <assert.h>
 
@@ -9,42 +9,44 @@
 #include "node_options.h"
 #include "perform.h"
 
+#include "active_members.h"
 #include "schedule.h"
-#include "survey.h"
 
-/* ---- the core ---- */
+/* ---- the live quorum ---- */
 
 /* A packet in flight may hold a configuration that is in no log any more because its sender has
- * crashed. A node that adopted this configuration could need votes from outside the core. A late
- * packet, such as an old leader's request to start an election, could disturb a core that has
+ * crashed. A node that adopted this configuration could need votes from outside the live quorum. A late
+ * packet, such as an old leader's request to start an election, could disturb a live quorum that has
  * settled. */
 static void drop_packets(struct cluster *c) {
     for (uint32_t position = c->queue.count; position-- > 0;) {
         struct event event = queue_at(&c->queue, position);
         if (event_type(event) != EVENT_PACKET) continue;
         queue_take(&c->queue, position);
-        cluster_note(c, SOMETIMES_LOSS);
+        cluster_cover(c, COVERAGE_LOSS);
     }
     action_perform(c, &(struct action){.type = ACTION_DROP_ALL});
 }
 
-/* The core is the set of nodes in any configuration that still matters, without nodes that are
+/* The live quorum is the set of nodes in any configuration that still matters, without nodes that are
  * chosen to stay outside. Those of it that take part in elections hold a quorum of each of these
  * configurations. Nodes that are gone stay outside; if a quorum needs them, all that can start
  * again. */
-static void choose_core(struct cluster *c) {
-    node_set named = survey_cluster(c, 0).named & cluster_ids(c);
-    if (!survey_cluster(c, named & cluster_electors(c)).is_quorum) c->gone &= ~named | c->ruined;
+static void choose_live_quorum(struct cluster *c) {
+    node_set named = active_members_find(c, 0).named & cluster_ids(c);
+    if (!active_members_find(c, named & cluster_electors(c)).is_quorum)
+        c->gone &= ~named | c->unrecoverable;
     node_set electors = cluster_electors(c);
-    c->core = named & ~c->gone;
+    c->live_quorum = named & ~c->gone;
     for (node_id id = 1; id <= cluster_count(c); id++) {
-        node_set rest = c->core & ~node_bit(id);
-        if (rest == c->core || choice_take(c->choices, CHOICE_CORE, id, 2) == 0) continue;
-        if (survey_cluster(c, rest & electors).is_quorum) c->core = rest;
+        node_set rest = c->live_quorum & ~node_bit(id);
+        if (rest == c->live_quorum || choice_take(c->choices, CHOICE_LIVE_QUORUM, id, 2) == 0)
+            continue;
+        if (active_members_find(c, rest & electors).is_quorum) c->live_quorum = rest;
     }
-    /* More disks are damaged than Raft survives: nobody can be elected, and only safety counts. */
-    if (!survey_cluster(c, c->core & electors).is_quorum) c->goal.stage = GOAL_REACHED;
-    if (c->core != named) cluster_note(c, SOMETIMES_CORE_PART);
+    /* More disks are corrupted than Raft survives: nobody can be elected, and only safety counts. */
+    if (!active_members_find(c, c->live_quorum & electors).is_quorum) c->goal.stage = GOAL_REACHED;
+    if (c->live_quorum != named) cluster_cover(c, COVERAGE_PARTIAL_LIVE_QUORUM);
 }
 
 /* ---- the nodes outside ---- */
@@ -60,19 +62,19 @@ static void join(struct cluster *c, node_id a, node_id b) {
     action_perform(c, &(struct action){.type = ACTION_JOIN, .source = a, .node = b});
 }
 
-/* Gives a node outside a link to one node of the core. With pre-vote and check-quorum on all nodes
- * it cannot disturb the core, unless the two nodes are a quorum: then it may become leader without
- * the rest of the core hearing of it. */
+/* Gives a node outside a link to one node of the live quorum. With pre-vote and check-quorum on all
+ * nodes it cannot disturb the live quorum, unless the two nodes are a quorum: then it may become
+ * leader without the rest of the live quorum hearing of it. */
 static void keep_link(struct cluster *c, node_id id) {
     if (!has_option(c, NODE_HAS_PRE_VOTE, c->config.pre_vote)) return;
     if (!has_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
-    uint32_t count = (uint32_t)__builtin_popcountll(c->core);
+    uint32_t count = (uint32_t)__builtin_popcountll(c->live_quorum);
     uint32_t nth = choice_take(c->choices, CHOICE_OUTSIDE_LINK, id, count);
-    node_set rest = c->core;
+    node_set rest = c->live_quorum;
     for (; nth > 0; nth--) rest &= rest - 1;
-    if (rest == 0 || survey_cluster(c, node_bit(id) | (rest & -rest)).is_any_quorum) return;
+    if (rest == 0 || active_members_find(c, node_bit(id) | (rest & -rest)).is_any_quorum) return;
     join(c, id, (node_id)__builtin_ctzll(rest));
-    cluster_note(c, SOMETIMES_OUTSIDE_LINKED);
+    cluster_cover(c, COVERAGE_OUTSIDE_LINKED);
 }
 
 /* Gives a node outside all its links, but a disk that hangs. Requests of clients still reach the
@@ -83,21 +85,22 @@ static void keep_hung(struct cluster *c, node_id id) {
     if (c->goal.is_idle || (c->config.client_us == 0 && c->disks[id].pending == 0)) return;
     if (!has_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
     if (!(c->impl->supports & NODE_HAS_PENDING_WRITES)) return;
-    if (!c->processes[id].is_alive || c->reach != c->core) return; /* At most one disk hangs. */
-    for (node_set rest = c->core; rest != 0; rest &= rest - 1)
+    if (!c->processes[id].is_alive || c->reach != c->live_quorum)
+        return; /* At most one disk hangs. */
+    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1)
         join(c, id, (node_id)__builtin_ctzll(rest));
     c->reach |= node_bit(id);
     struct action hang = {.type = ACTION_HANG, .node = id, .u.until_us = UINT64_MAX};
     action_perform(c, &hang);
-    cluster_note(c, SOMETIMES_OUTSIDE_HUNG);
+    cluster_cover(c, COVERAGE_OUTSIDE_HUNG);
 }
 
 static void place_outside(struct cluster *c, node_id id) {
     fault_partition(c, &(struct partition){.shape = PARTITION_ISOLATE, .first = id, .second = id});
     if (c->gone >> id & 1) return;
-    uint32_t way = choice_take(c->choices, CHOICE_OUTSIDE, id, CALM_PLACE_COUNT);
-    if (way == CALM_LINKED) keep_link(c, id);
-    if (way == CALM_HUNG) keep_hung(c, id);
+    uint32_t way = choice_take(c->choices, CHOICE_OUTSIDE, id, OUTSIDE_PLACE_COUNT);
+    if (way == OUTSIDE_LINKED) keep_link(c, id);
+    if (way == OUTSIDE_HUNG) keep_hung(c, id);
 }
 
 /* ---- the beginning ---- */
@@ -109,17 +112,17 @@ static void revive(struct cluster *c, node_id id) {
     if (!p->is_alive && !(c->gone >> id & 1)) schedule_again(c, id, EVENT_RESTART, 0);
 }
 
-void calm_begin(struct cluster *c) {
-    action_perform(c, &(struct action){.type = ACTION_CALM});
-    if (c->has_changed || c->goal.has_stay || c->goal.has_handover) drop_packets(c);
-    choose_core(c);
-    c->reach = c->core;
+void liveness_begin(struct cluster *c) {
+    action_perform(c, &(struct action){.type = ACTION_END_FAULTS});
+    if (c->has_changed || c->goal.has_stay || c->goal.has_transfer) drop_packets(c);
+    choose_live_quorum(c);
+    c->reach = c->live_quorum;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         revive(c, id);
-        if (!(c->core >> id & 1)) place_outside(c, id);
+        if (!(c->live_quorum >> id & 1)) place_outside(c, id);
     }
-    c->is_calm = true;
-    choice_calm(c->choices);
+    c->is_liveness_phase = true;
+    choice_end_faults(c->choices);
     queue_remove(&c->queue, event_key(EVENT_FAULT, 0));
     queue_remove(&c->queue, event_key(EVENT_OPERATOR, 0));
 }
@@ -128,9 +131,9 @@ void calm_begin(struct cluster *c) {
 
 static void retire(struct cluster *c, node_id id) {
     fault_stop(c, id);
-    c->core &= ~node_bit(id);
+    c->live_quorum &= ~node_bit(id);
     c->reach &= ~node_bit(id);
-    cluster_note(c, SOMETIMES_RETIRED);
+    cluster_cover(c, COVERAGE_RETIRED);
 }
 
 static void retire_all(struct cluster *c, node_set set) {
@@ -138,14 +141,15 @@ static void retire_all(struct cluster *c, node_set set) {
         retire(c, (node_id)__builtin_ctzll(rest));
 }
 
-void calm_retire(struct cluster *c) {
-    if (c->has_changed) retire_all(c, c->core & ~survey_cluster(c, c->core).named);
+void liveness_retire(struct cluster *c) {
+    if (c->has_changed)
+        retire_all(c, c->live_quorum & ~active_members_find(c, c->live_quorum).named);
 }
 
-void calm_retire_others(struct cluster *c) {
+void liveness_retire_others(struct cluster *c) {
     struct node_members m;
-    c->impl->members(cluster_node_const(c, cluster_leader(c, c->core)), &m);
-    retire_all(c, c->core & ~node_members_all(&m));
+    c->impl->members(cluster_node_const(c, cluster_leader(c, c->live_quorum)), &m);
+    retire_all(c, c->live_quorum & ~node_members_all(&m));
 }
 
 /* ---- stalls in which no node breaks a rule ---- */
@@ -166,7 +170,7 @@ static bool has_check_quorum(const struct cluster *c, node_id id) {
 }
 
 static bool has_sticky_follower(const struct cluster *c, node_id leader) {
-    for (node_set rest = c->core; rest != 0; rest &= rest - 1) {
+    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         if (cluster_view(c, id)->leader == leader && has_check_quorum(c, id)) return true;
     }
@@ -179,12 +183,12 @@ static bool has_sticky_follower(const struct cluster *c, node_id leader) {
  *   3. A, C and E are a quorum, in which only C can win. But A keeps sending heartbeats to E, which
  *      has check-quorum, and so refuses C's pre-votes. A never writes to C, and learns no new term. */
 static node_id find_blocking_leader(const struct cluster *c) {
-    for (node_set rest = c->core; rest != 0; rest &= rest - 1) {
+    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) continue;
         if (has_check_quorum(c, id) || !has_sticky_follower(c, id)) continue;
         struct node_members m = members_of(c, id);
-        if (!is_quorum_of(&m, c->core)) return id;
+        if (!is_quorum_of(&m, c->live_quorum)) return id;
     }
     return 0;
 }
@@ -197,7 +201,7 @@ static node_set find_disruptors(const struct cluster *c) {
     if (!c->has_changed || c->config.snapshot <= c->config.chunk) return 0;
     node_id best = 0;
     uint64_t shortest = UINT64_MAX, compacted = 0;
-    for (node_set rest = c->core; rest != 0; rest &= rest - 1) {
+    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         const struct node_view *v = cluster_view(c, id), *b = cluster_view(c, best);
         if (!c->processes[id].is_alive) continue;
@@ -208,20 +212,21 @@ static node_set find_disruptors(const struct cluster *c) {
     }
     if (best == 0) return 0;
     struct node_members m = members_of(c, best);
-    node_set kept = c->core & (node_members_all(&m) | node_bit(best));
+    node_set kept = c->live_quorum & (node_members_all(&m) | node_bit(best));
     for (node_set rest = kept; rest != 0; rest &= rest - 1) {
         uint64_t last = cluster_view(c, (node_id)__builtin_ctzll(rest))->last;
         if (last < shortest) shortest = last;
     }
-    return shortest < compacted && is_quorum_of(&m, kept & cluster_electors(c)) ? c->core & ~kept
-                                                                                : 0;
+    return shortest < compacted && is_quorum_of(&m, kept & cluster_electors(c))
+               ? c->live_quorum & ~kept
+               : 0;
 }
 
-bool calm_is_blocked(const struct cluster *c) {
+bool liveness_is_blocked(const struct cluster *c) {
     return find_blocking_leader(c) != 0 || find_disruptors(c) != 0;
 }
 
-void calm_unblock(struct cluster *c) {
+void liveness_unblock(struct cluster *c) {
     node_id leader = find_blocking_leader(c);
     if (leader != 0) fault_crash(c, leader);
     else retire_all(c, find_disruptors(c));
@@ -264,17 +269,17 @@ static bool have_same_state(const struct cluster *c) {
     return true;
 }
 
-bool calm_is_settled(const struct cluster *c) {
+bool liveness_has_converged(const struct cluster *c) {
     if (!client_all_are_done(c)) return false;
     if (cluster_is_reported(c) && !have_same_state(c)) return false;
     if (c->level < LEVEL_LOG && !c->has_changed) return true;
-    node_id leader = cluster_leader(c, c->core);
+    node_id leader = cluster_leader(c, c->live_quorum);
     if (leader == 0 || cluster_view(c, leader)->transfer != 0) return false;
     struct node_members m;
     c->impl->members(cluster_node_const(c, leader), &m);
     if (m.outgoing != 0 || !(m.voters >> leader & 1)) return false;
     if (c->level < LEVEL_LOG) return true;
-    for (node_set rest = c->core & node_members_all(&m); rest != 0; rest &= rest - 1)
+    for (node_set rest = c->live_quorum & node_members_all(&m); rest != 0; rest &= rest - 1)
         if (!has_converged(c, (node_id)__builtin_ctzll(rest), cluster_view(c, leader)))
             return false;
     return true;

@@ -1,5 +1,5 @@
-/* survey.c - reads the logs of all nodes for the configurations that still matter. */
-#include "survey.h"
+/* active_members.c - reads the logs of all nodes for the configurations that still matter. */
+#include "active_members.h"
 
 #include "node_hosted.h"
 
@@ -46,15 +46,15 @@ static struct node_members members_at(const struct cluster *c, node_id id, uint6
     return base_members(c, id);
 }
 
-/* ---- the survey ---- */
+/* ---- all nodes ---- */
 
 static bool can_act(const struct cluster *c, const struct node_members *m, node_set set) {
     return cluster_is_quorum(c, QUORUM_ELECTION, m, set) ||
            cluster_is_quorum(c, QUORUM_COMMIT, m, set);
 }
 
-static void survey_members(const struct cluster *c, struct survey *s,
-                           const struct node_members *m) {
+static void include_members(const struct cluster *c, struct active_members *s,
+                            const struct node_members *m) {
     s->named |= node_members_all(m);
     s->is_quorum = s->is_quorum && cluster_is_quorum(c, QUORUM_ELECTION, m, s->set) &&
                    cluster_is_quorum(c, QUORUM_COMMIT, m, s->set);
@@ -65,37 +65,37 @@ static void survey_members(const struct cluster *c, struct survey *s,
 
 /* A hosted node that is busy may hold a configuration that its view does not show yet. One with
  * tasks may be busy at any time. */
-static void survey_hosted(const struct cluster *c, struct survey *s) {
-    survey_members(c, s, &c->committed_members);
-    if (node_has_tasks(c->impl)) survey_members(c, s, &c->requested_members);
+static void include_hosted(const struct cluster *c, struct active_members *s) {
+    include_members(c, s, &c->committed_members);
+    if (node_has_tasks(c->impl)) include_members(c, s, &c->requested_members);
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if (cluster_backlog(c, id) > 0) survey_members(c, s, &c->requested_members);
+        if (cluster_backlog(c, id) > 0) include_members(c, s, &c->requested_members);
 }
 
 /* A node that applies configurations campaigns by an earlier one until it knows that the last one is
  * committed. It may win if its log holds all that is. */
-static void survey_acting(const struct cluster *c, uint64_t commit, struct survey *s) {
+static void include_acting(const struct cluster *c, uint64_t commit, struct active_members *s) {
     for (node_id id = 1; id <= cluster_count(c); id++) {
         if (last_of(c, id) < commit) continue;
         struct node_members acting = members_at(c, id, commit_of(c, id));
-        survey_members(c, s, &acting);
+        include_members(c, s, &acting);
     }
 }
 
-struct survey survey_cluster(const struct cluster *c, node_set set) {
-    struct survey s = {.set = set, .is_quorum = true};
+struct active_members active_members_find(const struct cluster *c, node_set set) {
+    struct active_members s = {.set = set, .is_quorum = true};
     node_id ahead = 1;
     for (node_id id = 2; id <= cluster_count(c); id++)
         if (commit_of(c, id) > commit_of(c, ahead)) ahead = id;
     uint64_t commit = commit_of(c, ahead);
     struct node_members committed = members_at(c, ahead, commit);
-    survey_members(c, &s, &committed);
+    include_members(c, &s, &committed);
     for (node_id id = 1; id <= cluster_count(c); id++)
         for (uint64_t i = commit + 1; i <= last_of(c, id); i++) {
             struct node_entry entry = entry_of(c, id, i);
-            if (entry.type == NODE_MEMBERS) survey_members(c, &s, &entry.members);
+            if (entry.type == NODE_MEMBERS) include_members(c, &s, &entry.members);
         }
-    if ((c->impl->supports & NODE_APPLIES_MEMBERS) != 0) survey_acting(c, commit, &s);
-    if (c->impl->host != NULL) survey_hosted(c, &s);
+    if ((c->impl->supports & NODE_APPLIES_MEMBERS) != 0) include_acting(c, commit, &s);
+    if (c->impl->host != NULL) include_hosted(c, &s);
     return s;
 }

@@ -1,4 +1,4 @@
-/* test_damage.c - a crash may damage one record of the disk, and only as long as the nodes that
+/* test_corruption.c - a crash may corrupt one record of the disk, and only as long as the nodes that
  * still take part in elections are a quorum. */
 #include <criterion/criterion.h>
 #include <stdio.h>
@@ -9,7 +9,7 @@
 #include "nodes.h"
 #include "process.h"
 
-/* What CHOICE_DAMAGE asks for; from ENTRY on, the last entry, the one before it, and so on. */
+/* What CHOICE_CORRUPT asks for; from ENTRY on, the last entry, the one before it, and so on. */
 enum { NOTHING, VOTE, ENTRY };
 
 static struct node_impl able; /* The actors, with NODE_HAS_RECOVERY. */
@@ -33,16 +33,16 @@ static void begin(struct cluster_config config, bool can_recover) {
     cr_assert(disk_last(&world->disks[1]) == 6);
 }
 
-static const char *crash_with(uint32_t damage) {
-    forced[CHOICE_DAMAGE] = damage;
+static const char *crash_with(uint32_t corruption) {
+    forced[CHOICE_CORRUPT] = corruption;
     crash_now(1);
     return facts(&world->record);
 }
 
-/* Goal: a damaged entry is lost with those above it, and the node starts from the rest. The disk
- * says so until the log is written again. Method: each entry is damaged, and then the snapshot, with
+/* Goal: a corrupted entry is lost with those above it, and the node starts from the rest. The disk
+ * says so until the log is written again. Method: each entry is corrupted, and then the snapshot, with
  * which all is lost but the first configuration. */
-Test(cluster, damaged_entry_ends_the_log) {
+Test(cluster, corrupted_entry_ends_the_log) {
     for (uint32_t nth = 0; nth <= 4; nth++) {
         begin(quiet(3), true);
         const struct disk *disk = &world->disks[1];
@@ -71,12 +71,12 @@ Test(cluster, damaged_entry_ends_the_log) {
 
 /* Goal: a node that has lost its term and vote never starts again, and neither does one that has
  * lost entries and cannot recover. Only another disk brings the machine back. */
-Test(cluster, ruined_node_never_starts) {
-    for (uint32_t damage = VOTE; damage <= ENTRY; damage++) {
-        begin(quiet(3), damage == VOTE);
-        cr_assert_str_eq(crash_with(damage), "crash damage");
+Test(cluster, unrecoverable_node_never_starts) {
+    for (uint32_t corruption = VOTE; corruption <= ENTRY; corruption++) {
+        begin(quiet(3), corruption == VOTE);
+        cr_assert_str_eq(crash_with(corruption), "crash damage");
         cr_assert(pending(EVENT_RESTART, 1) == 0);
-        cr_assert(world->gone == node_bit(1) && world->ruined == node_bit(1));
+        cr_assert(world->gone == node_bit(1) && world->unrecoverable == node_bit(1));
         struct action restart = {.type = ACTION_RESTART, .node = 1, .at_us = world->clock_us};
         cr_assert_not(cluster_perform(world, &restart));
         do_action(world, ACTION_WIPE, 1);
@@ -84,10 +84,10 @@ Test(cluster, ruined_node_never_starts) {
     }
 }
 
-/* Goal: damage stays within what Raft survives, unless the configuration says otherwise. Method:
- * node 2 is gone, or is recovering, too. Then nobody can be elected, and the calm phase demands
+/* Goal: corruption stays within what Raft survives, unless the configuration says otherwise. Method:
+ * node 2 is gone, or is recovering, too. Then nobody can be elected, and the liveness phase demands
  * nothing. */
-Test(cluster, damage_leaves_a_quorum) {
+Test(cluster, corruption_leaves_a_quorum) {
     for (uint32_t way = 0; way < 4; way++) {
         struct cluster_config config = quiet(3);
         config.beyond_promise = way & 1;
@@ -95,15 +95,15 @@ Test(cluster, damage_leaves_a_quorum) {
         if (way < 2) fault_stop(world, 2);
         else world->disks[2].is_recovering = true;
         cr_assert_str_eq(crash_with(ENTRY), config.beyond_promise ? "crash damage:6" : "crash");
-        cluster_calm(world);
-        bool is_judged = way != 3; /* A node that is gone starts again if it is needed. */
-        cr_assert((world->goal.stage == GOAL_REACHED) != is_judged, "way %u", way);
+        cluster_begin_liveness(world);
+        bool checks_contract = way != 3; /* A node that is gone starts again if it is needed. */
+        cr_assert((world->goal.stage == GOAL_REACHED) != checks_contract, "way %u", way);
     }
 }
 
-/* Goal: without a snapshot and entries there is nothing to damage. A state machine that is durable by
+/* Goal: without a snapshot and entries there is nothing to corrupt. A state machine that is durable by
  * itself survives the loss of a snapshot only if it is ahead of it. */
-Test(cluster, damaged_snapshot_is_lost_alone) {
+Test(cluster, corrupted_snapshot_is_lost_alone) {
     struct cluster_config config = quiet(3);
     begin(config, true);
     disk_bootstrap(&world->disks[1], cluster_first(3));
@@ -157,8 +157,9 @@ Test(further_corruption, spares_a_record_whose_mark_is_torn) {
         c->choices = &choices;
         choices_all(&choices, 1);
         do {
-            struct action damage = {.type = ACTION_DAMAGE, .node = 1};
-            if (process_choose_damage(c, CHOICE_DAMAGE_AGAIN, &damage)) hit |= 1u << damage.nth;
+            struct action corruption = {.type = ACTION_CORRUPT, .node = 1};
+            if (process_choose_corruption(c, CHOICE_CORRUPT_AGAIN, &corruption))
+                hit |= 1u << corruption.nth;
         } while (choices_all_next(&choices));
         cr_expect_eq(hit, is_torn ? 0x18 : 0x38);
     }
