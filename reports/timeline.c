@@ -7,6 +7,7 @@
 #include "action_text.h"
 #include "command.h"
 #include "node_hosted.h"
+#include "node_set.h"
 #include "probe.h"
 
 #define NAME_OF(name) #name,
@@ -101,9 +102,7 @@ static void note_progress(struct timeline *t, const struct cluster *c, node_id l
     struct node_members members;
     const void *node = cluster_node_const(c, leader);
     c->impl->members(node, &members);
-    for (node_set rest = node_members_all(&members) & ~node_bit(leader); rest != 0;
-         rest &= rest - 1) {
-        node_id peer = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (peer, node_members_all(&members) & ~node_bit(leader)) {
         struct node_progress now = c->impl->progress(node, peer),
                              *known = &t->progress[leader][peer];
         if (now.match == known->match && now.next == known->next) continue;

@@ -72,13 +72,13 @@ static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id pe
 void check_catch_up_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     struct catch_up *u = &k->nodes[o->node].catch_up;
-    if (!c->is_liveness_phase || !(c->live_quorum >> o->node & 1) ||
+    if (!c->is_liveness_phase || !node_set_has(c->live_quorum, o->node) ||
         !node_replicates_promptly(c->impl))
         return;
     if (u->term != o->after->term) u->replied = 0;
     u->term = o->after->term;
     node_id source = o->step->source;
-    if (source != 0 && !(u->replied >> source & 1)) {
+    if (source != 0 && !node_set_has(u->replied, source)) {
         u->replied |= node_bit(source);
         u->due[source] = u->late_heartbeats[source] = 0;
     }
@@ -88,6 +88,6 @@ void check_catch_up_step(struct checks *k, const struct observation *o) {
     const struct node_effects *e = o->step->effects;
     for (uint32_t i = 0; i < e->packet_count; i++) {
         node_id peer = e->packets[i].target;
-        if ((peers >> peer & 1) && is_heartbeat(u, c, peer)) check_heartbeat(k, o, peer);
+        if (node_set_has(peers, peer) && is_heartbeat(u, c, peer)) check_heartbeat(k, o, peer);
     }
 }

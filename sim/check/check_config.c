@@ -1,18 +1,16 @@
 /* check_config.c - configurations in logs, and the leaders that act on them. */
 #include "check_config.h"
 
-static uint32_t size_of(node_set set) { return (uint32_t)__builtin_popcountll(set); }
-
 /* The least number of common members in a majority of `set`. */
 static uint32_t least_common(node_set set, node_set common) {
-    uint32_t majority = size_of(set) / 2 + 1, others = size_of(set & ~common);
+    uint32_t majority = node_set_count(set) / 2 + 1, others = node_set_count(set & ~common);
     return majority > others ? majority - others : 0;
 }
 
 /* Every majority of `a` has a member in common with every majority of `b`. */
 static bool majorities_meet(node_set a, node_set b) {
     node_set common = a & b;
-    return least_common(a, common) + least_common(b, common) > size_of(common);
+    return least_common(a, common) + least_common(b, common) > node_set_count(common);
 }
 
 /* A quorum of a joint configuration holds a majority of each of its halves (D 4.3), so two
@@ -73,7 +71,7 @@ static void check_change(struct checks *k, const struct observation *o, uint64_t
 static void forget_peers(struct node_shadow *n, const struct node_members *members) {
     node_set all = node_members_all(members);
     for (node_id peer = 1; peer <= NODE_MAX; peer++)
-        if (!(all >> peer & 1)) n->match[peer] = 0;
+        if (!node_set_has(all, peer)) n->match[peer] = 0;
 }
 
 /* A leader changes the voters directly only once it has committed an entry of its own term:

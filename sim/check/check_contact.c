@@ -57,7 +57,7 @@ static void check_leader(struct checks *k, const struct observation *o) {
     if (!has_left || o->after->term != o->before->term || o->step->effects->shut_down) return;
     const struct node_members *m = shadow_acting(k, o->node);
     node_set heard = k->nodes[o->node].answered | node_bit(o->node);
-    if (!(m->voters >> o->node & 1) || k->nodes[o->node].pending > 0) return;
+    if (!node_set_has(m->voters, o->node) || k->nodes[o->node].pending > 0) return;
     if (!node_is_quorum(m, heard) || !is_recent(k, o)) return;
     check_fail(&k->found, MESSAGE_NEEDLESS_STEP_DOWN, .node = o->node, .term = o->after->term);
 }

@@ -14,8 +14,7 @@ static const struct log_shadow *log_of_voter(const struct checks *k, node_id id)
 static struct log_key electable_by(const struct checks *k, node_set voters) {
     struct log_key keys[NODE_MAX];
     uint32_t count = 0;
-    for (node_set rest = voters; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, voters) {
         struct log_key key = {UINT64_MAX, UINT64_MAX};
         const struct log_shadow *log = id <= k->node_count ? log_of_voter(k, id) : NULL;
         if (log != NULL) key = shadow_key(&k->tree, log);

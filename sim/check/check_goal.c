@@ -16,7 +16,7 @@ static void check_stability(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     node_id id = o->node;
-    if (!(o->cluster->live_quorum >> id & 1) || is_undisturbed(g, v, id)) return;
+    if (!node_set_has(o->cluster->live_quorum, id) || is_undisturbed(g, v, id)) return;
     static const char *const roles[] = {[NODE_FOLLOWER] = "follower",
                                         [NODE_PRECANDIDATE] = "pre-candidate",
                                         [NODE_CANDIDATE] = "candidate",
@@ -39,7 +39,7 @@ static void check_final_transfer(struct checks *k, const struct observation *o) 
     if (g->is_refused)
         check_fail(&k->found, MESSAGE_TRANSFER_REFUSED, .node = g->leader, .term = g->term,
                    .target = g->target);
-    if (!(o->cluster->live_quorum >> id & 1) || is_transfer(g, v, id)) return;
+    if (!node_set_has(o->cluster->live_quorum, id) || is_transfer(g, v, id)) return;
     check_fail(&k->found, MESSAGE_TRANSFER_DISRUPTED, .node = g->leader, .term = g->term,
                .target = g->target, .candidate = id, .new_term = v->term);
 }
@@ -105,8 +105,7 @@ static const char *full_log(const struct cluster *c) {
     uint64_t compacted = 0;
     for (node_id id = 1; id <= cluster_count(c); id++)
         compacted += cluster_view(c, id)->snapshot.index;
-    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, c->live_quorum) {
         const struct node_view *v = cluster_view(c, id);
         if (is_full_of_noops(c, id)) return "a log is full of no-ops that no leader could commit";
         if (compacted == 0 && v->last - v->snapshot.index >= c->log_max[id])
@@ -139,8 +138,8 @@ static void check_converged(struct checks *k, const struct cluster *c) {
     }
     const struct node_view *v = cluster_view(c, leader);
     node_set behind = c->goal.load_index != 0 ? cluster_behind_load(c, cluster_live_members(c)) : 0;
-    if (behind != 0 && !(behind >> leader & 1)) {
-        node_id id = (node_id)__builtin_ctzll(behind);
+    if (behind != 0 && !node_set_has(behind, leader)) {
+        node_id id = node_set_first(behind);
         check_fail(&k->found, MESSAGE_STARVED, .node = id, .commit = cluster_view(c, id)->commit,
                    .leader = leader, .leader_commit = v->commit, .time_us = c->clock_us,
                    .waiting_for = describe_waiting_for(c));

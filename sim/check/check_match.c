@@ -5,7 +5,7 @@
 
 static bool is_probed_match(struct checks *k, const struct cluster *c, node_id id, node_id peer,
                             uint64_t match) {
-    if ((c->unrecoverable >> peer & 1) || match <= k->tree.base) return true;
+    if (node_set_has(c->unrecoverable, peer) || match <= k->tree.base) return true;
     tree_id record = chain_record_in(&k->chain, &k->nodes[id].memory, match);
     if (record != 0 &&
         durable_has_entry(k, c, peer, match, record_of(k, record)->term, EVIDENCE_ANY))

@@ -19,8 +19,8 @@ enum { HEARTBEATS_FIRST = 3 }; /* Those that a leader may use for entries that w
 /* A packet between the node and one of its peers left before this step, or waits for a disk. */
 static bool is_busy(const struct cluster *c, node_id id, node_set peers) {
     const struct network *n = &c->network;
-    for (node_set rest = peers | node_bit(id); rest != 0; rest &= rest - 1)
-        if (n->held_count[__builtin_ctzll(rest)] > 0) return true;
+    FOR_EACH_NODE (node, peers | node_bit(id))
+        if (n->held_count[node] > 0) return true;
     for (uint32_t slot = network_after(n, 0); slot != 0;
          slot = network_after(n, n->packets[slot].order)) {
         const struct packet *p = &n->packets[slot];
@@ -34,8 +34,7 @@ static bool is_busy(const struct cluster *c, node_id id, node_set peers) {
 /* A peer holds more than the leader knows of. */
 static bool has_unheard(const struct observation *o, node_set peers) {
     const struct cluster *c = o->cluster;
-    for (node_set rest = peers; rest != 0; rest &= rest - 1) {
-        node_id peer = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (peer, peers) {
         if (cluster_view(c, peer)->last > c->impl->progress(observed_node(o), peer).match)
             return true;
     }
@@ -56,7 +55,8 @@ void check_pace_start(struct checks *k) {
 
 void check_pace_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
-    if (!c->is_liveness_phase || o->after->role != NODE_LEADER || !(c->live_quorum >> o->node & 1))
+    if (!c->is_liveness_phase || o->after->role != NODE_LEADER ||
+        !node_set_has(c->live_quorum, o->node))
         return;
     bool is_heartbeat = o->step->source == 0 && o->step->effects->timer != NODE_TIMER_KEEP;
     if (o->before->role != NODE_LEADER) k->nodes[o->node].liveness_heartbeats = 0;
@@ -69,8 +69,7 @@ void check_pace_step(struct checks *k, const struct observation *o) {
         *heartbeats = is_settled ? *heartbeats + 1 : 0;
         return;
     }
-    for (node_set rest = k->nodes[o->node].answered & peers; rest != 0; rest &= rest - 1) {
-        node_id peer = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (peer, k->nodes[o->node].answered & peers) {
         uint64_t match = c->impl->progress(observed_node(o), peer).match;
         if (match >= o->before->last || !has_room(c, peer) || is_busy(c, o->node, node_bit(peer)))
             continue;

@@ -60,7 +60,7 @@ static void note_transfer(struct checks *k, const struct observation *o) {
     for (node_id id = 1; id <= k->node_count; id++) {
         uint64_t *handed = &k->nodes[id].prevote.handed;
         /* A deposed leader may still be transferring to the same node. */
-        if ((targets >> id & 1) && *handed < v->term) *handed = v->term;
+        if (node_set_has(targets, id) && *handed < v->term) *handed = v->term;
     }
 }
 

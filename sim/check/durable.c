@@ -13,7 +13,7 @@ node_set durable_excused(const struct checks *k, const struct cluster *c) {
 
 node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index) {
     for (node_set rest = nodes; rest != 0; rest &= rest - 1)
-        if (!probe_is_synced(c, (node_id)__builtin_ctzll(rest), index)) nodes &= ~(rest & -rest);
+        if (!probe_is_synced(c, node_set_first(rest), index)) nodes &= ~(rest & -rest);
     return nodes;
 }
 

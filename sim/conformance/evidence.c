@@ -1,6 +1,8 @@
 /* evidence.c - collects the evidence from the facts and the state after each action. */
 #include "evidence.h"
 
+#include "node_set.h"
+
 static void note_fact(struct evidence *e, const struct cluster *c, const struct fact *fact) {
     node_set node = node_bit(fact->node);
     switch (fact->type) {
@@ -46,8 +48,8 @@ static void note_node(struct evidence *e, const struct cluster *c, node_id id) {
     e->has_entry = e->has_entry || p->view.last > 0;
     e->has_commit = e->has_commit || p->view.commit > 0;
     e->has_committed_command = e->has_committed_command || commits_command(c, id);
-    if ((e->asked >> id & 1) && has_compacted(c, id)) e->compacted |= node_bit(id);
-    e->has_skipped_load = e->has_skipped_load || (e->restarting >> id & 1);
+    if (node_set_has(e->asked, id) && has_compacted(c, id)) e->compacted |= node_bit(id);
+    e->has_skipped_load = e->has_skipped_load || node_set_has(e->restarting, id);
 }
 
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {

@@ -40,7 +40,7 @@ static void add_set(struct text *t, node_set set) {
         if (last - first < 3) last = first; /* Up to three nodes in a row are listed one by one. */
         text_add(t, "%sn%u", rest == set ? "" : " ", first);
         if (last > first) text_add(t, "..n%u", last);
-        rest &= ~(cluster_first(last) & ~cluster_first(first - 1));
+        rest &= ~(node_set_up_to(last) & ~node_set_up_to(first - 1));
     }
     text_add(t, "}");
 }
@@ -118,7 +118,7 @@ static void add_down(struct text *t, const struct cluster *c, node_id id) {
     const struct disk *d = &c->disks[id];
     bool has_entries = d->entry_count > 0;
     uint64_t last_term = has_entries ? d->entries[d->entry_count - 1].term : d->snapshot.term;
-    text_add(t, "is down%s", c->gone >> id & 1 ? " permanently" : "");
+    text_add(t, "is down%s", node_set_has(c->gone, id) ? " permanently" : "");
     if (node_level(c->impl) < LEVEL_ROLE) return;
     text_add(t, ", term %llu on its disk", (ull)d->term);
     add_vote(t, d->vote);
@@ -127,8 +127,7 @@ static void add_down(struct text *t, const struct cluster *c, node_id id) {
 
 static void add_links(struct text *t, const struct cluster *c, node_id id) {
     node_set others = cluster_ids(c) & ~node_bit(id), mute = c->network.cut[id] & others, deaf = 0;
-    for (node_set rest = others; rest != 0; rest &= rest - 1) {
-        node_id other = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (other, others) {
         if (network_is_cut(&c->network, other, id)) deaf |= node_bit(other);
     }
     const struct {
@@ -145,9 +144,9 @@ static void add_links(struct text *t, const struct cluster *c, node_id id) {
 }
 
 static void add_node(struct text *t, const struct cluster *c, node_id id) {
-    const char *place = !c->is_liveness_phase      ? ""
-                        : c->live_quorum >> id & 1 ? " (live quorum)"
-                                                   : " (outside)";
+    const char *place = !c->is_liveness_phase              ? ""
+                        : node_set_has(c->live_quorum, id) ? " (live quorum)"
+                                                           : " (outside)";
     text_add(t, "n%u%s ", id, place);
     if (c->processes[id].is_alive) add_alive(t, c, id);
     else add_down(t, c, id);
@@ -227,7 +226,7 @@ static void wait_for_leader(struct wait_context *s, struct text *t) {
                  (ull)cluster_view(c, outside)->term);
     text_add(t, "\n");
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if ((c->live_quorum >> id & 1) && is_log_full(c, id))
+        if (node_set_has(c->live_quorum, id) && is_log_full(c, id))
             ADD_WAIT(s, t, WAIT_LOG_SPACE, "the log of n%u is full, so it cannot lead\n", id);
 }
 
@@ -292,11 +291,9 @@ static void wait_for_states(struct wait_context *s, struct text *t) {
     node_set members = cluster_live_members(s->c);
     if (members == 0) return;
     const struct process *all = s->c->processes, *ahead = &all[__builtin_ctzll(members)];
-    for (node_set rest = members; rest != 0; rest &= rest - 1)
-        if (all[__builtin_ctzll(rest)].applied > ahead->applied)
-            ahead = &all[__builtin_ctzll(rest)];
-    for (node_set rest = members; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (node, members)
+        if (all[node].applied > ahead->applied) ahead = &all[node];
+    FOR_EACH_NODE (id, members) {
         if (!all[id].is_alive) ADD_WAIT(s, t, WAIT_RESTART, "n%u is down\n", id);
         else if (s->leader != 0 && s->c->level >= LEVEL_ROLE && all[id].view.term != s->view->term)
             ADD_WAIT(s, t, WAIT_TERM, "n%u is in term %llu, and n%u leads term %llu\n", id,
@@ -308,9 +305,8 @@ static void wait_for_states(struct wait_context *s, struct text *t) {
 }
 
 static void wait_for_logs(struct wait_context *s, struct text *t) {
-    for (node_set rest = s->c->live_quorum & node_members_all(&s->members); rest != 0;
-         rest &= rest - 1)
-        wait_for_node(s, (node_id)__builtin_ctzll(rest), t);
+    FOR_EACH_NODE (node, s->c->live_quorum & node_members_all(&s->members))
+        wait_for_node(s, node, t);
 }
 
 static void wait_for_nodes(struct wait_context *s, struct text *t) {

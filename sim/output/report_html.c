@@ -9,6 +9,7 @@
 
 #include "embedded_text.h"
 #include "file_list.h"
+#include "node_set.h"
 #include "nodes.h"
 #include "os_error.h"
 #include "output.h"
@@ -166,7 +167,7 @@ static bool is_comparable(const struct node_impl *impl, const char *check) {
     const struct node_pair *pair = node_pair_find(impl);
     enum check_id id;
     if (check == NULL || !check_find(check, &id)) return false;
-    if (pair != NULL && (id == CHECK_CONTRACT || (CHECK_OF_MACHINES >> id & 1) != 0)) return false;
+    if (pair != NULL && (id == CHECK_CONTRACT || (CHECK_OF_MACHINES >> id & 1))) return false;
     for (size_t i = 0; i < mutant_count; i++)
         if (mutant_table[i].impl == (pair != NULL ? pair->node : impl)) return true;
     return false;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node_hosted.h"
+#include "node_set.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -87,7 +88,7 @@ static void add_cell(struct cells *cells, node_id id, const struct trace_cell *w
 }
 
 static bool has_column(const struct trace *t, node_id id) {
-    return t->nodes == 0 || (t->nodes >> id & 1) != 0;
+    return t->nodes == 0 || node_set_has(t->nodes, id);
 }
 
 /* Begins a new line after every fifth node. */

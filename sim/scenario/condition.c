@@ -8,6 +8,7 @@
 #include "action_text.h"
 #include "argument.h"
 #include "excerpt.h"
+#include "node_set.h"
 #include "node_table.h"
 #include "packet_type.h"
 #include "replicas.h"
@@ -161,7 +162,7 @@ static bool is_progress(const struct question *q) {
     struct node_members m;
     q->cluster->impl->members(node, &m);
     node_set peers = node_members_all(&m) & ~node_bit(q->node);
-    if (view_of(q)->role != NODE_LEADER || (peers >> peer & 1) == 0) {
+    if (view_of(q)->role != NODE_LEADER || !node_set_has(peers, peer)) {
         SAY(q, "n%u %s", q->node,
             view_of(q)->role == NODE_LEADER ? "has no such peer" : "does not lead");
         return false;
@@ -334,8 +335,7 @@ static bool has_lost_disk(const struct question *q) {
 static bool have_same_state(const struct question *q) {
     const struct cluster *c = q->cluster;
     node_id first = 0;
-    for (node_set rest = cluster_live_members(c); rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, cluster_live_members(c)) {
         const struct process *p = &c->processes[id], *other = &c->processes[first];
         if (!p->is_alive) continue;
         bool has_other_term = c->level >= LEVEL_ROLE && p->view.term != other->view.term;
@@ -362,8 +362,7 @@ static bool has_converged(const struct question *q) {
     struct node_members m;
     c->impl->members(cluster_node_const(c, leader), &m);
     const struct node_view *v = cluster_view(c, leader);
-    for (node_set rest = node_members_all(&m) | node_bit(leader); rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, node_members_all(&m) | node_bit(leader)) {
         const struct process *p = &c->processes[id];
         if (!p->is_alive) continue;
         bool has_same_log =

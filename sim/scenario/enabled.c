@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node_mixed.h"
+#include "node_set.h"
 #include "packet_type.h"
 
 struct list {
@@ -108,7 +109,7 @@ static void add_crashes(struct list *l) {
         if (!is_up(l, id)) {
             if (l->cluster->impl->supports & NODE_HAS_STORE) add_node(l, FORM_STORE, id);
             if (l->cluster->impl->supports & NODE_HAS_BUILDS) add_node(l, FORM_UPGRADE, id);
-            if (!(l->cluster->unrecoverable >> id & 1)) add_node(l, FORM_RESTART, id);
+            if (!node_set_has(l->cluster->unrecoverable, id)) add_node(l, FORM_RESTART, id);
             add_corruption(l, id);
             continue;
         }
@@ -202,7 +203,7 @@ static void add_proposals(struct list *l, node_id id) {
 
 static void add_transfers(struct list *l, node_id leader, const struct node_members *m) {
     for (node_id id = 1; id <= cluster_count(l->cluster); id++)
-        if (id != leader && (m->voters >> id & 1)) add_pair(l, FORM_TRANSFER, leader, id);
+        if (id != leader && node_set_has(m->voters, id)) add_pair(l, FORM_TRANSFER, leader, id);
 }
 
 /* The leader of the highest term is asked unless the statement names another node. */
@@ -211,7 +212,7 @@ static void add_changes(struct list *l, node_id leader, const struct node_member
     node_id via = leader == usual ? 0 : leader;
     if (m->outgoing != 0) return; /* One change at a time. */
     for (node_id id = 1; id <= cluster_count(l->cluster); id++) {
-        bool is_voter = m->voters >> id & 1, is_learner = m->learners >> id & 1;
+        bool is_voter = node_set_has(m->voters, id), is_learner = node_set_has(m->learners, id);
         if (!is_voter && !is_learner) add_pair(l, FORM_ADD, via, id);
         if (!is_voter && !is_learner) add_pair(l, FORM_ADD_LEARNER, via, id);
         if (is_learner) add_pair(l, FORM_PROMOTE, via, id);

@@ -10,6 +10,7 @@
 #include "argument.h"
 #include "command.h"
 #include "node_pair.h"
+#include "node_set.h"
 #include "packet_type.h"
 #include "perform.h"
 #include "replies.h"
@@ -260,8 +261,7 @@ static void add_liveness_settings(struct scenario *s, const struct cluster_confi
 static void end_with_liveness(struct recorder *r, const struct cluster *c) {
     struct scenario *s = r->scenario;
     if (!r->keeps_liveness) s->statement_count = r->liveness_from;
-    for (node_set rest = cluster_ids(c) & ~c->live_quorum; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, cluster_ids(c) & ~c->live_quorum) {
         enum outside_place place = r->liveness.places[id];
         if (place == OUTSIDE_LINKED) add_line(s, "outside n%u link n%u", id, r->liveness.links[id]);
         else add_line(s, place == OUTSIDE_HUNG ? "outside n%u hung" : "outside n%u", id);

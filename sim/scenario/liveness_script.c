@@ -1,9 +1,11 @@
 /* liveness_script.c - answers the choices about the liveness phase. */
 #include "liveness_script.h"
 
+#include "node_set.h"
+
 /* The place of that node in the live quorum, from 0. */
 static uint32_t place_in_live_quorum(const struct cluster *c, node_id id) {
-    return (uint32_t)__builtin_popcountll(c->live_quorum & (node_bit(id) - 1));
+    return node_set_count(c->live_quorum & (node_bit(id) - 1));
 }
 
 static uint32_t answer(const struct liveness_script *s, enum choice_label label, uint16_t subject) {

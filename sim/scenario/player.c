@@ -9,6 +9,7 @@
 #include "engine.h"
 #include "instance.h"
 #include "needs.h"
+#include "node_set.h"
 #include "request.h"
 
 void player_begin(struct player *p, struct simulator *simulator, const struct scenario *scenario,
@@ -142,8 +143,7 @@ static void repeat_ticks(struct player *p, struct action *a) {
 
 /* In mode timed a node that the scenario crashes stays down until the scenario restarts it. */
 static void stay_down(struct player *p) {
-    for (node_set rest = p->doomed; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, p->doomed) {
         if (p->simulator->cluster->processes[id].is_alive) continue;
         p->doomed &= ~node_bit(id);
         perform(p, &(struct action){.type = ACTION_STOP, .node = id});

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "condition.h"
+#include "node_set.h"
 #include "packet_origin.h"
 
 static const char no_leader[] = "there is no leader";
@@ -245,8 +246,7 @@ static const char *hold_back(struct player *p, const struct statement *s) {
 /* Makes all pending writes of one of the nodes durable. False: there is none. */
 static bool sync_one(struct player *p, node_set nodes) {
     const struct cluster *c = p->simulator->cluster;
-    for (node_set rest = nodes; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, nodes) {
         bool is_hung = c->processes[id].hung_us > c->clock_us;
         if (!c->processes[id].is_alive || is_hung || c->disks[id].pending == 0) continue;
         struct action sync = {.type = ACTION_SYNC, .node = id};
@@ -259,8 +259,7 @@ static bool sync_one(struct player *p, node_set nodes) {
 /* Lets one of the nodes take a step that it has asked for. False: none has. */
 static bool continue_one(struct player *p, node_set nodes) {
     const struct cluster *c = p->simulator->cluster;
-    for (node_set rest = nodes; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, nodes) {
         if (c->processes[id].has_more)
             return player_act(p, &(struct action){.type = ACTION_CONTINUE, .node = id});
     }

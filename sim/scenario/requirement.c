@@ -6,6 +6,7 @@
 #include "needs.h"
 #include "node_hosted.h"
 #include "node_mixed.h"
+#include "node_set.h"
 
 /* ---- capabilities ---- */
 
@@ -69,7 +70,7 @@ static const char *ruled_out_by_host(const struct statement *s, const struct nod
 /* The statement would break a promise that raftsim makes to the node. */
 static const char *ruled_out(const struct statement *s, const struct node_impl *impl) {
     bool has_one_voter = (s->form == FORM_CLUSTER && s->count == 1) ||
-                         (s->form == FORM_RECONFIGURE && __builtin_popcountll(s->set) == 1);
+                         (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1);
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
     bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
     if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "argument.h"
+#include "node_set.h"
 #include "setting.h"
 
 /* ---- patterns ---- */
@@ -255,7 +256,7 @@ static bool check_cluster(struct parser *p, const struct statement *s) {
 
 static bool check_spares(struct parser *p, const struct statement *s) {
     struct reader *r = &p->reader;
-    uint32_t count = (uint32_t)__builtin_popcountll(s->set);
+    uint32_t count = node_set_count(s->set);
     node_set expected = ((node_bit((node_id)count) - 1) << 1) << r->node_count;
     if (r->node_count + count <= CONFIG_NODES_MAX && s->set == expected) {
         r->node_count = (node_id)(r->node_count + count);

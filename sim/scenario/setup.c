@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node_mixed.h"
+#include "node_set.h"
 #include "profile.h"
 
 /* ---- faults ---- */
@@ -67,7 +68,7 @@ static void read_line(const struct scenario *scenario, const struct statement *s
     struct cluster_config *config = &out->settings.config;
     switch (s->form) {
     case FORM_CLUSTER: config->nodes = draw_size(s, out->seed); return;
-    case FORM_SPARE: config->spares += (uint32_t)__builtin_popcountll(s->set); return;
+    case FORM_SPARE: config->spares += node_set_count(s->set); return;
     case FORM_MANUAL: out->is_manual = true; return;
     case FORM_SET:
     case FORM_SET_NODE: apply_setting(scenario, s, &out->settings); return;

@@ -6,6 +6,7 @@
 
 #include "fault_summary.h"
 #include "narrator.h"
+#include "node_set.h"
 #include "simplify_commands.h"
 
 /* ---- names of nodes ---- */
@@ -34,8 +35,7 @@ static void note_statement(struct renaming *r, const struct statement *s) {
 static node_set rename_set(const struct renaming *r, node_set set) {
     node_set renamed = 0;
     if (set == SCENARIO_ALL || set == SCENARIO_FOLLOWERS) return set;
-    for (node_set rest = set; rest != 0; rest &= rest - 1)
-        renamed |= node_bit(r->to[__builtin_ctzll(rest)]);
+    FOR_EACH_NODE (node, set) renamed |= node_bit(r->to[node]);
     return renamed;
 }
 
@@ -49,7 +49,7 @@ static void rename_statement(const struct renaming *r, struct statement *s) {
 
 static uint32_t count_spares(const struct scenario *s) {
     const struct statement *spare = scenario_find(s, FORM_SPARE);
-    return spare == NULL ? 0 : (uint32_t)__builtin_popcountll(spare->set);
+    return spare == NULL ? 0 : node_set_count(spare->set);
 }
 
 /* Voters stay voters, and spare nodes spare. */

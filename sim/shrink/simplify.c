@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node_set.h"
 #include "setting.h"
 
 /* ---- candidates ---- */
@@ -155,7 +156,7 @@ static void drop_node(struct shrinker *k, node_id removed, bool is_voter) {
 static void drop_nodes(struct shrinker *k) {
     const struct statement *cluster = scenario_find(&k->scenario, FORM_CLUSTER);
     const struct statement *spare = scenario_find(&k->scenario, FORM_SPARE);
-    uint32_t spares = spare == NULL ? 0 : (uint32_t)__builtin_popcountll(spare->set);
+    uint32_t spares = spare == NULL ? 0 : node_set_count(spare->set);
     /* In a mixed cluster, a number stands for an implementation. */
     if (cluster == NULL || scenario_find(&k->scenario, FORM_NODE_ONE) != NULL) return;
     for (uint32_t id = (uint32_t)cluster->count + spares; id > 0; id--) {

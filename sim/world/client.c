@@ -306,7 +306,7 @@ static bool needs_proposal(const struct cluster *c) {
     if (c->level < LEVEL_LOG) return false;
     node_id leader = cluster_leader(c, c->reach);
     if (leader == 0) return false;
-    bool is_outside = !(c->live_quorum >> leader & 1);
+    bool is_outside = !node_set_has(c->live_quorum, leader);
     return is_outside || cluster_view(c, leader)->last_term != cluster_view(c, leader)->term;
 }
 

@@ -26,8 +26,7 @@ void cluster_abandon(struct cluster *c) {
 
 node_id cluster_leader(const struct cluster *c, node_set among) {
     node_id leader = 0;
-    for (node_set rest = among & cluster_ids(c); rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, among & cluster_ids(c)) {
         if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) continue;
         if (leader == 0 || cluster_view(c, id)->term > cluster_view(c, leader)->term) leader = id;
     }
@@ -132,7 +131,7 @@ uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *l
 
 node_set cluster_behind_load(const struct cluster *c, node_set members) {
     for (node_set rest = members; rest != 0; rest &= rest - 1)
-        if (cluster_progress(c, (node_id)__builtin_ctzll(rest)) >= c->goal.load_index)
+        if (cluster_progress(c, node_set_first(rest)) >= c->goal.load_index)
             members &= ~(rest & -rest);
     return members;
 }

@@ -15,6 +15,7 @@
 #include "file_disk.h"
 #include "files.h"
 #include "network.h"
+#include "node_set.h"
 #include "queue.h"
 #include "raftsim/disk.h"
 #include "raftsim/host.h"
@@ -419,7 +420,7 @@ uint32_t cluster_sent(const struct cluster *c);
 /* True if requests reach the node: it is alive, not paused, and in the liveness phase in `reach`. */
 static inline bool cluster_listens(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
-    return (c->reach >> id & 1) && p->is_alive && p->resume_us <= c->clock_us;
+    return node_set_has(c->reach, id) && p->is_alive && p->resume_us <= c->clock_us;
 }
 
 static inline bool cluster_has_clients(const struct cluster *c) {
@@ -464,12 +465,8 @@ static inline bool cluster_may_compact(const struct cluster *c, node_id id) {
 static inline uint32_t cluster_count(const struct cluster *c) {
     return c->config.nodes + c->config.spares;
 }
-/* The ids from 1 to `count`. */
-static inline node_set cluster_first(uint32_t count) {
-    return (~(node_set)0 >> (NODE_MAX - count)) & ~(node_set)1;
-}
 static inline node_set cluster_ids(const struct cluster *c) {
-    return cluster_first(cluster_count(c));
+    return node_set_up_to(cluster_count(c));
 }
 /* The nodes that take part in elections: they are not gone, and have not lost entries. */
 static inline node_set cluster_electors(const struct cluster *c) {
@@ -496,7 +493,7 @@ enum quorum { QUORUM_ELECTION, QUORUM_COMMIT };
 static inline uint32_t cluster_quorum_size(const struct cluster *c, enum quorum kind,
                                            node_set voters) {
     const struct host_impl *host = c->impl->host;
-    uint32_t count = (uint32_t)__builtin_popcountll(voters), declared = 0;
+    uint32_t count = node_set_count(voters), declared = 0;
     if (host != NULL)
         declared = (kind == QUORUM_COMMIT ? host->commit_quorum : host->election_quorum)[count];
     return declared != 0 ? declared : count / 2 + 1;
@@ -504,15 +501,15 @@ static inline uint32_t cluster_quorum_size(const struct cluster *c, enum quorum 
 static inline bool cluster_is_quorum(const struct cluster *c, enum quorum kind,
                                      const struct node_members *m, node_set set) {
     if (c->impl->host == NULL) return node_is_quorum(m, set);
-    uint32_t voters = (uint32_t)__builtin_popcountll(m->voters & set);
-    uint32_t outgoing = (uint32_t)__builtin_popcountll(m->outgoing & set);
+    uint32_t voters = node_set_count(m->voters & set);
+    uint32_t outgoing = node_set_count(m->outgoing & set);
     return voters >= cluster_quorum_size(c, kind, m->voters) &&
            (m->outgoing == 0 || outgoing >= cluster_quorum_size(c, kind, m->outgoing));
 }
 
 /* The voters of the first configuration. */
 static inline node_set cluster_voters(const struct cluster *c) {
-    return cluster_first(c->config.nodes);
+    return node_set_up_to(c->config.nodes);
 }
 
 #endif

@@ -138,7 +138,7 @@ static bool is_fair_change(struct cluster *c, node_id id, const struct node_view
 static void count_timeout(struct cluster *c, node_id id, const struct node_view *before) {
     enum node_role role = cluster_view(c, id)->role;
     bool is_cut_off = before->role == NODE_LEADER && c->is_liveness_phase &&
-                      !(c->reach >> id & 1) &&
+                      !node_set_has(c->reach, id) &&
                       (c->config.check_quorum & CONFIG_OPTION_ALL) == CONFIG_OPTION_ALL;
     bool starts_election = before->role == NODE_FOLLOWER && c->processes[id].has_pre_vote &&
                            (role == NODE_PRECANDIDATE || role == NODE_CANDIDATE);

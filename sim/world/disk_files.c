@@ -55,7 +55,7 @@ bool disk_files_load(struct cluster *c, node_id id) {
  * the checks were told of. */
 bool disk_files_may_interrupt(const struct cluster *c, node_id id) {
     return !c->file_disks[id].is_corrupt && !c->disks[id].is_damaged &&
-           !(c->unrecoverable >> id & 1);
+           !node_set_has(c->unrecoverable, id);
 }
 
 /* The node never takes a step, so the checks compare its disk at its next complete start. */

@@ -158,7 +158,7 @@ void fault_restart(struct cluster *c, node_id id) {
     if (may_corrupt && process_choose_corruption(c, label, &corruption)) {
         if (is_corrupt) cluster_cover(c, COVERAGE_CORRUPTED_AGAIN);
         action_perform(c, &corruption);
-        if (!(c->gone >> id & 1)) schedule_event(c, id, EVENT_RESTART, AGAIN_US);
+        if (!node_set_has(c->gone, id)) schedule_event(c, id, EVENT_RESTART, AGAIN_US);
         return;
     }
     action_perform(c, &(struct action){.type = ACTION_RESTART, .node = id});
@@ -273,11 +273,11 @@ static void stop(struct cluster *c) {
  * since the other nodes stopped. */
 static void start_again(struct cluster *c) {
     bool has_any = false;
-    for (node_set rest = c->gone & ~c->unrecoverable; rest != 0; rest &= rest - 1)
-        has_any = has_any || c->processes[__builtin_ctzll(rest)].has_memory;
+    FOR_EACH_NODE (node, c->gone & ~c->unrecoverable)
+        has_any = has_any || c->processes[node].has_memory;
     if (!has_any) return; /* Ids that were never used stay unused. */
     node_id id = (node_id)choice_take(c->choices, CHOICE_RETURN, 0, cluster_count(c) + 1);
-    if (id == 0 || !(c->gone >> id & 1) || !c->processes[id].has_memory) return;
+    if (id == 0 || !node_set_has(c->gone, id) || !c->processes[id].has_memory) return;
     cluster_cover(c, COVERAGE_RETURNED);
     action_perform(c, &(struct action){.type = ACTION_RESTART, .node = id});
 }
@@ -330,7 +330,7 @@ static void interrupt_starts(struct cluster *c) {
     for (node_id id = 1; id <= cluster_count(c); id++) {
         bool is_new =
             id == cluster_count(c) + 1 - c->config.reserve && !c->file_disks[id].has_started;
-        if (c->processes[id].is_alive || ((c->gone >> id & 1) && !is_new)) continue;
+        if (c->processes[id].is_alive || (node_set_has(c->gone, id) && !is_new)) continue;
         for (uint32_t attempt = 0; attempt < ATTEMPTS_MAX && disk_files_may_interrupt(c, id);
              attempt++)
             if (!interrupt(c, id, CHOICE_INTERRUPT, FILE_DISK_START_WRITES)) break;

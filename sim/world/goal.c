@@ -81,7 +81,7 @@ static node_id find_target(const struct cluster *c) {
     node_set able = m.voters & c->live_quorum & cluster_electors(c) & ~node_bit(g->leader);
     const struct node_view *v = cluster_view(c, g->leader);
     if (able == 0 || v->last - v->snapshot.index >= c->log_max[g->leader] / 2) return 0;
-    return able >> g->target & 1 ? g->target : (node_id)__builtin_ctzll(able);
+    return able >> g->target & 1 ? g->target : node_set_first(able);
 }
 
 static void begin_transfer(struct cluster *c) {
@@ -231,7 +231,7 @@ static void propose_in_transfer(struct cluster *c) {
  * gets one read. They come one by one, because an event has room for only one step. */
 static void ask_for_read(struct cluster *c) {
     struct goal *g = &c->goal;
-    struct action read = {.type = ACTION_READ, .node = (node_id)__builtin_ctzll(g->unread)};
+    struct action read = {.type = ACTION_READ, .node = node_set_first(g->unread)};
     read.u.request.command = command_of(0, ++c->clients[0].number);
     g->unread &= g->unread - 1;
     if (g->stage == GOAL_SETTLE) g->read = read.u.request.command;

@@ -76,7 +76,7 @@ static bool reuses_id(const struct cluster *c, const struct action *change) {
 }
 
 static guarantee_set broken_by_change(const struct cluster *c, const struct action *change) {
-    uint32_t voters = (uint32_t)__builtin_popcountll(change->u.wanted.voters);
+    uint32_t voters = node_set_count(change->u.wanted.voters);
     return bit_if(voters < c->config.voters_min, GUARANTEE_VOTERS_MIN) |
            bit_if(reuses_id(c, change), GUARANTEE_FRESH_IDS);
 }

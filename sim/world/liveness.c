@@ -68,12 +68,12 @@ static void join(struct cluster *c, node_id a, node_id b) {
 static void keep_link(struct cluster *c, node_id id) {
     if (!has_option(c, NODE_HAS_PRE_VOTE, c->config.pre_vote)) return;
     if (!has_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
-    uint32_t count = (uint32_t)__builtin_popcountll(c->live_quorum);
+    uint32_t count = node_set_count(c->live_quorum);
     uint32_t nth = choice_take(c->choices, CHOICE_OUTSIDE_LINK, id, count);
     node_set rest = c->live_quorum;
     for (; nth > 0; nth--) rest &= rest - 1;
     if (rest == 0 || active_members_find(c, node_bit(id) | (rest & -rest)).is_any_quorum) return;
-    join(c, id, (node_id)__builtin_ctzll(rest));
+    join(c, id, node_set_first(rest));
     cluster_cover(c, COVERAGE_OUTSIDE_LINKED);
 }
 
@@ -87,8 +87,7 @@ static void keep_hung(struct cluster *c, node_id id) {
     if (!(c->impl->supports & NODE_HAS_PENDING_WRITES)) return;
     if (!c->processes[id].is_alive || c->reach != c->live_quorum)
         return; /* At most one disk hangs. */
-    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1)
-        join(c, id, (node_id)__builtin_ctzll(rest));
+    FOR_EACH_NODE (node, c->live_quorum) join(c, id, node);
     c->reach |= node_bit(id);
     struct action hang = {.type = ACTION_HANG, .node = id, .u.until_us = UINT64_MAX};
     action_perform(c, &hang);
@@ -97,7 +96,7 @@ static void keep_hung(struct cluster *c, node_id id) {
 
 static void place_outside(struct cluster *c, node_id id) {
     fault_partition(c, &(struct partition){.shape = PARTITION_ISOLATE, .first = id, .second = id});
-    if (c->gone >> id & 1) return;
+    if (node_set_has(c->gone, id)) return;
     uint32_t way = choice_take(c->choices, CHOICE_OUTSIDE, id, OUTSIDE_PLACE_COUNT);
     if (way == OUTSIDE_LINKED) keep_link(c, id);
     if (way == OUTSIDE_HUNG) keep_hung(c, id);
@@ -109,7 +108,7 @@ static void place_outside(struct cluster *c, node_id id) {
 static void revive(struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     if (p->is_alive && p->is_syncing) schedule_again(c, id, EVENT_SYNC, c->config.sync_us_min);
-    if (!p->is_alive && !(c->gone >> id & 1)) schedule_again(c, id, EVENT_RESTART, 0);
+    if (!p->is_alive && !node_set_has(c->gone, id)) schedule_again(c, id, EVENT_RESTART, 0);
 }
 
 void liveness_begin(struct cluster *c) {
@@ -119,7 +118,7 @@ void liveness_begin(struct cluster *c) {
     c->reach = c->live_quorum;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         revive(c, id);
-        if (!(c->live_quorum >> id & 1)) place_outside(c, id);
+        if (!node_set_has(c->live_quorum, id)) place_outside(c, id);
     }
     c->is_liveness_phase = true;
     choice_end_faults(c->choices);
@@ -137,8 +136,7 @@ static void retire(struct cluster *c, node_id id) {
 }
 
 static void retire_all(struct cluster *c, node_set set) {
-    for (node_set rest = set; rest != 0; rest &= rest - 1)
-        retire(c, (node_id)__builtin_ctzll(rest));
+    FOR_EACH_NODE (node, set) retire(c, node);
 }
 
 void liveness_retire(struct cluster *c) {
@@ -170,8 +168,7 @@ static bool has_check_quorum(const struct cluster *c, node_id id) {
 }
 
 static bool has_sticky_follower(const struct cluster *c, node_id leader) {
-    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, c->live_quorum) {
         if (cluster_view(c, id)->leader == leader && has_check_quorum(c, id)) return true;
     }
     return false;
@@ -183,8 +180,7 @@ static bool has_sticky_follower(const struct cluster *c, node_id leader) {
  *   3. A, C and E are a quorum, in which only C can win. But A keeps sending heartbeats to E, which
  *      has check-quorum, and so refuses C's pre-votes. A never writes to C, and learns no new term. */
 static node_id find_blocking_leader(const struct cluster *c) {
-    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, c->live_quorum) {
         if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) continue;
         if (has_check_quorum(c, id) || !has_sticky_follower(c, id)) continue;
         struct node_members m = members_of(c, id);
@@ -201,8 +197,7 @@ static node_set find_disruptors(const struct cluster *c) {
     if (!c->has_changed || c->config.snapshot <= c->config.chunk) return 0;
     node_id best = 0;
     uint64_t shortest = UINT64_MAX, compacted = 0;
-    for (node_set rest = c->live_quorum; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (id, c->live_quorum) {
         const struct node_view *v = cluster_view(c, id), *b = cluster_view(c, best);
         if (!c->processes[id].is_alive) continue;
         if (v->snapshot.index > compacted) compacted = v->snapshot.index;
@@ -214,7 +209,7 @@ static node_set find_disruptors(const struct cluster *c) {
     struct node_members m = members_of(c, best);
     node_set kept = c->live_quorum & (node_members_all(&m) | node_bit(best));
     for (node_set rest = kept; rest != 0; rest &= rest - 1) {
-        uint64_t last = cluster_view(c, (node_id)__builtin_ctzll(rest))->last;
+        uint64_t last = cluster_view(c, node_set_first(rest))->last;
         if (last < shortest) shortest = last;
     }
     return shortest < compacted && is_quorum_of(&m, kept & cluster_electors(c))
@@ -277,10 +272,9 @@ bool liveness_has_converged(const struct cluster *c) {
     if (leader == 0 || cluster_view(c, leader)->transfer != 0) return false;
     struct node_members m;
     c->impl->members(cluster_node_const(c, leader), &m);
-    if (m.outgoing != 0 || !(m.voters >> leader & 1)) return false;
+    if (m.outgoing != 0 || !node_set_has(m.voters, leader)) return false;
     if (c->level < LEVEL_LOG) return true;
-    for (node_set rest = c->live_quorum & node_members_all(&m); rest != 0; rest &= rest - 1)
-        if (!has_converged(c, (node_id)__builtin_ctzll(rest), cluster_view(c, leader)))
-            return false;
+    FOR_EACH_NODE (node, c->live_quorum & node_members_all(&m))
+        if (!has_converged(c, node, cluster_view(c, leader))) return false;
     return true;
 }

@@ -22,7 +22,7 @@ enum moment {
 static_assert((int)COVERAGE_MOMENT_SYNCED - (int)COVERAGE_MOMENT_OFFICE == (int)MOMENT_SYNCED,
               "the counts stand in the same order");
 
-static node_id lowest(node_set set) { return set == 0 ? 0 : (node_id)__builtin_ctzll(set); }
+static node_id lowest(node_set set) { return set == 0 ? 0 : node_set_first(set); }
 
 /* A node that is in the configuration, but not in the one before it. */
 static node_id newcomer(struct cluster *c, node_id id) {
@@ -167,7 +167,7 @@ static void handle_election(struct cluster *c, node_id id) {
             continue;
         cluster_cover(c, COVERAGE_RESTART_VOTERS);
         fault_crash(c, voter);
-        if (!(c->gone >> voter & 1)) schedule_again(c, voter, EVENT_RESTART, 0);
+        if (!node_set_has(c->gone, voter)) schedule_again(c, voter, EVENT_RESTART, 0);
     }
 }
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node_set.h"
 #include "shortage.h"
 
 static void __attribute__((cold)) free_large(struct network *n, struct packet *p) {
@@ -20,7 +21,7 @@ void network_clear(struct network *n) {
 }
 
 void network_cut(struct network *n, node_set side, node_set other) {
-    for (node_set rest = side; rest != 0; rest &= rest - 1) n->cut[__builtin_ctzll(rest)] |= other;
+    FOR_EACH_NODE (node, side) n->cut[node] |= other;
 }
 
 void network_join(struct network *n, node_id a, node_id b) {

@@ -3,6 +3,7 @@
 #ifndef NETWORK_H
 #define NETWORK_H
 
+#include "node_set.h"
 #include "raftsim/node.h"
 
 enum { NETWORK_PACKETS_MAX = 2048 }; /* In flight and held back; further packets are dropped. */
@@ -55,7 +56,7 @@ struct network {
 void network_clear(struct network *n);
 
 static inline bool network_is_cut(const struct network *n, node_id source, node_id target) {
-    return n->cut[source] >> target & 1;
+    return node_set_has(n->cut[source], target);
 }
 static inline struct packet *network_packet(struct network *n, uint32_t slot) {
     return &n->packets[slot];

@@ -150,7 +150,7 @@ static bool transfer(struct cluster *c, node_id leader) {
 static node_id find_removed(const struct cluster *c) {
     node_set rest = cluster_ids(c) & ~c->gone & ~active_members_find(c, 0).named;
     for (; rest != 0; rest &= rest - 1) {
-        node_id id = (node_id)__builtin_ctzll(rest);
+        node_id id = node_set_first(rest);
         if (c->disks[id].term > 0) return id;
     }
     return 0;
@@ -158,8 +158,8 @@ static node_id find_removed(const struct cluster *c) {
 
 /* An id that was never used. */
 static node_id find_unused(const struct cluster *c) {
-    for (node_set rest = c->gone; rest != 0; rest &= rest - 1)
-        if (!c->processes[__builtin_ctzll(rest)].has_memory) return (node_id)__builtin_ctzll(rest);
+    FOR_EACH_NODE (node, c->gone)
+        if (!c->processes[node].has_memory) return node;
     return 0;
 }
 

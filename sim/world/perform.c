@@ -129,7 +129,7 @@ static bool transfer(struct cluster *c, const struct action *a) {
 /* ---- nodes ---- */
 
 static bool restart(struct cluster *c, node_id id) {
-    if (c->processes[id].is_alive || (c->unrecoverable >> id & 1)) return false;
+    if (c->processes[id].is_alive || node_set_has(c->unrecoverable, id)) return false;
     c->gone &= ~node_bit(id);
     process_start(c, id);
     return true;

@@ -28,9 +28,8 @@ void replies_note_request(struct cluster *c, node_id id, const struct node_event
 bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation) {
     const struct request_record *r = slot_of(c, operation);
     if (c->impl->host->variations & HOST_FORWARDS) return true;
-    if (r->operation != operation || r->nodes == 0 || (r->nodes >> id & 1)) return true;
-    c->misdirected_reply =
-        (struct misdirected_reply){id, (node_id)__builtin_ctzll(r->nodes), c->clock_us};
+    if (r->operation != operation || r->nodes == 0 || node_set_has(r->nodes, id)) return true;
+    c->misdirected_reply = (struct misdirected_reply){id, node_set_first(r->nodes), c->clock_us};
     return false;
 }
 

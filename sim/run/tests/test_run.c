@@ -220,7 +220,7 @@ static void flood_view(const void *node, struct node_view *out) {
 
 static void flood_members(const void *node, struct node_members *out) {
     (void)node;
-    *out = (struct node_members){.voters = cluster_first(3)};
+    *out = (struct node_members){.voters = node_set_up_to(3)};
 }
 
 static void flood_image(const void *node, struct node_image *out) {

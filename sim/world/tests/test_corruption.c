@@ -52,10 +52,10 @@ Test(cluster, corrupted_entry_ends_the_log) {
         cr_assert_str_eq(crash_with(ENTRY + nth), expected);
         cr_assert(disk_last(disk) == lost - 1 && disk->is_damaged);
         cr_assert(disk->snapshot.index == (nth < 4 ? 2 : 0));
-        if (nth == 4) cr_assert(disk->image.members.voters == cluster_first(3));
+        if (nth == 4) cr_assert(disk->image.members.voters == node_set_up_to(3));
         run_for(DOWN_US);
         cr_assert(world->processes[1].is_alive && stages[1].view.last == disk_last(disk));
-        cr_assert(cluster_electors(world) == cluster_first(3) - node_bit(1));
+        cr_assert(cluster_electors(world) == node_set_up_to(3) - node_bit(1));
         order_write(1, 1);
         poke(1);
         run_for(SYNC_US);
@@ -65,7 +65,7 @@ Test(cluster, corrupted_entry_ends_the_log) {
         poke(1);
         run_for(SYNC_US);
         cr_assert(!disk->is_damaged);
-        cr_assert(cluster_electors(world) == cluster_first(3), "the node does not say otherwise");
+        cr_assert(cluster_electors(world) == node_set_up_to(3), "the node does not say otherwise");
     }
 }
 
@@ -106,7 +106,7 @@ Test(cluster, corruption_leaves_a_quorum) {
 Test(cluster, corrupted_snapshot_is_lost_alone) {
     struct cluster_config config = quiet(3);
     begin(config, true);
-    disk_bootstrap(&world->disks[1], cluster_first(3));
+    disk_bootstrap(&world->disks[1], node_set_up_to(3));
     cr_assert_str_eq(crash_with(ENTRY), "crash");
     for (uint64_t applied = 2; applied <= 3; applied++) {
         begin(config, true);
