@@ -12,8 +12,8 @@ sim_include = [public_include] # In the end: of all modules.
 sim = [] # The library of the top one, which brings those below it.
 sim_sources = {}
 adapter_include = []
-foreach name : ['base', 'os', 'host', 'machine', 'node', 'world', 'describe', 'check', 'run', 'scenario', 'campaign', 'shrink', 'explore', 'fuzzing',
-                'conformance', 'bench', 'output', 'cli']
+foreach name : ['base', 'os', 'files', 'host', 'machine', 'node', 'world', 'faults', 'liveness', 'engine', 'describe', 'check', 'run',
+                'scenario', 'campaign', 'shrink', 'explore', 'fuzzing', 'conformance', 'bench', 'output', 'cli']
   subdir(name)
   sim_sources += {name: module_sources}
   sim_include += include_directories(name, name == 'cli' ? ['cli/commands'] : [])

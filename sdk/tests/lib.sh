@@ -35,7 +35,7 @@ compile_files() {
         set -- "$@" "$root/sim/$_file.c"
     done
     # shellcheck disable=SC2086 # CC may have several words.
-    succeeds ${CC:-cc} -c -D_GNU_SOURCE -I"$root/include" -I"$root/sim/host" -I"$root/sim/base" "$@"
+    succeeds ${CC:-cc} -c -D_GNU_SOURCE -I"$root/include" -I"$root/sim/files" -I"$root/sim/base" "$@"
 }
 
 # generate [DIRECTORY] - creates a project in $work, and changes to it.

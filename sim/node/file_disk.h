@@ -1,6 +1,6 @@
 /* file_disk.h - with disk=files or disk=sectors: the files in which a built-in node stores its disk.
  *
- *     struct disk -- save --> the node's storage code --> files (sim/host/files.h)
+ *     struct disk -- save --> the node's storage code --> files (sim/files/files.h)
  *                 <-- load --                         <-- after a crash or a corruption
  *
  * Each write that becomes durable goes through the storage code, which makes the POSIX calls below.

@@ -1,4 +1,4 @@
-/* disk_files.h - the disks that consist of files (sim/host/files.h), and their faults. A hosted node
+/* disk_files.h - the disks that consist of files (sim/files/files.h), and their faults. A hosted node
  * always has one, and a built-in node with disk=files or disk=sectors (sim/node/file_disk.h). Part of
  * the cluster: only its files use it. */
 #ifndef DISK_FILES_H

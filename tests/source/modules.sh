@@ -55,14 +55,14 @@ finds crowded /os
 # Prints each line in the tree $1 that reads a coverage counter where clusters decide or are judged. Only
 # cluster_cover() in cluster.h touches a counter there; a reset clears them all.
 counter_reads() {
-    (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] check/*.[ch] |
+    (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] faults/*.[ch] liveness/*.[ch] engine/*.[ch] check/*.[ch] |
         grep -vE '^world/cluster\.h:[0-9]+:static inline void cluster_cover\(|: *memset\(c->counts, 0, ') || true
 }
 
 found=$(counter_reads "$sim")
 [ -z "$found" ] || { echo "FAILED: a coverage counter decides nothing, but is read:"; echo "$found"; exit 1; }
-echo 'static bool is_late(struct cluster *c) { return c->counts[COVERAGE_CRASH] > 0; }' >>"$work/sim/world/liveness.c"
-counter_reads "$work/sim" | grep -q '^world/liveness.c:[0-9]*:static bool is_late' ||
+echo 'static bool is_late(struct cluster *c) { return c->counts[COVERAGE_CRASH] > 0; }' >>"$work/sim/liveness/liveness.c"
+counter_reads "$work/sim" | grep -q '^liveness/liveness.c:[0-9]*:static bool is_late' ||
     { echo "FAILED: a counter that is read is not found"; exit 1; }
 
 # Each name of a file is unique, so that it is found by its name.

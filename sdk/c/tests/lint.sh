@@ -9,7 +9,7 @@ for file in template/node.c tests/test_sdk.c tests/fake_host.c; do
     *) checks= ;;
     esac
     succeeds "${CLANG_TIDY:-clang-tidy-19}" --quiet --header-filter=sdk/c/ --checks="$checks" "$sdk/$file" -- \
-        -std=c11 -I"$root/include" -I"$sdk/include" -I"$root/sim/host" -I"$root/sim/base"
+        -std=c11 -I"$root/include" -I"$sdk/include" -I"$root/sim/files" -I"$root/sim/base"
 done
 succeeds shellcheck "$sdk/raftsim-test"
 finish

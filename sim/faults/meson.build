@@ -1,0 +1,2 @@
+module_sources = files(
+  'fault.c', 'moment.c', 'partition.c')

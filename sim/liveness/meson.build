@@ -1,0 +1,2 @@
+module_sources = files(
+  'goal.c', 'liveness.c')
