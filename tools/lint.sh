@@ -47,9 +47,7 @@ lint_outside() {
             echo "$directory is not checked: it does not compile with this version of libraft (.ci/skips)"
             continue
         fi
-        core= # Elsewhere, raft/raft.h would hide libraft's <raft.h>.
-        [ "$directory" != examples/core ] || core=-Iraft
-        sources '*.c' "$directory" | clang_tidy -- -Iinclude -Isdk/c/include "-I$directory" $core || code=1
+        sources '*.c' "$directory" | clang_tidy -- -Iinclude -Isdk/c/include "-I$directory" || code=1
     done
     return $code
 }

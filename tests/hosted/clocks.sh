@@ -6,15 +6,15 @@
 require jq
 
 compile() {
-    ${CC:-cc} -fPIC -O0 -w -I"$root/include" -I"$root/raft" -I"$root/sdk/c/include" -I"$root/examples/core" "$@" ||
+    ${CC:-cc} -fPIC -O0 -w -I"$root/include" -I"$root/raft" -I"$root/sdk/c/include" -I"$root/raft/host" "$@" ||
         fail "cannot compile $*"
 }
 compile -c "$root"/raft/*.c
 rm example.o storage.o
 
-# core NAME EXPRESSION - builds examples/core, which takes its time in microseconds from the expression.
+# core NAME EXPRESSION - builds raft/host/core.c, which takes its time in microseconds from the expression.
 core() {
-    edit "$root/examples/core/core.c" "$1.c" "s/now_us = raftsim_now(&n->sim)/now_us = $2/"
+    edit "$root/raft/host/core.c" "$1.c" "s/now_us = raftsim_now(&n->sim)/now_us = $2/"
     compile -shared -include time.h "$1.c" ./*.o -o "$1.so"
 }
 read_clock() { echo "({ struct timespec t; clock_gettime($1, \\&t); t.tv_sec * 1000000 + t.tv_nsec \\/ 1000; })"; }

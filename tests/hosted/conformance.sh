@@ -44,9 +44,9 @@ expect 1 "the state machines differ, although the logs agree" replay late.scn --
 
 # This core serves reads only as the leader.
 mkdir core && cp "$root"/raft/*.c core && rm core/example.c core/storage.c
-edit "$root/examples/core/core.c" leader_reads.c \
+edit "$root/raft/host/core.c" leader_reads.c \
     's/^static void read_state(.*/&\n    struct node *n = node;\n    if (n->raft.role != RAFT_LEADER) return n->sim.host->reply(n->sim.host, id, HOST_REFUSED, 0);/'
-library leader_reads.c leader_reads.so -O0 -I"$root/examples/core" -I"$root/raft" -I"$root/sdk/c/include" core/*.c
+library leader_reads.c leader_reads.so -O0 -I"$root/raft/host" -I"$root/raft" -I"$root/sdk/c/include" core/*.c
 expect 0 "needs reads at a follower" replay "$root/scenarios/machines/snapshot.scn" --node ./leader_reads.so
 
 # ---- tests whose subject does not happen ----

@@ -11,7 +11,7 @@ compile() {
 }
 
 mkdir correct && cd correct || exit 1
-compile "$root/examples/core/core.c" "$root"/raft/*.c
+compile "$root/raft/host/core.c" "$root"/raft/*.c
 rm example.o storage.o
 
 # detects MUTANT LEVEL CHECK [EXIT_CODE]
@@ -48,7 +48,7 @@ edited() {
     rm -rf "$work/edited" && mkdir "$work/edited" && cd "$work/edited" || exit 1
     cp "$root"/raft/*.c . && rm example.c storage.c
     edit "$root/raft/$1" "$1" "$2"
-    compile -DNDEBUG "$root/examples/core/core.c" ./*.c
+    compile -DNDEBUG "$root/raft/host/core.c" ./*.c
     ${CC:-cc} -shared ./*.o -o edited.so || fail "cannot link the edit of $1"
 }
 

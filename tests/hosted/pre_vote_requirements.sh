@@ -31,9 +31,9 @@ expect 1 unequal replay mixed.scn --node ./undeclared.so
 expect 0 "needs pre-vote on some nodes only" replay mixed.scn --node ./equal.so
 
 # This core does not declare the capability, and fails if it is asked to run without pre-vote.
-edit "$root/examples/core/core.c" always.c 's/HOST_PRE_VOTE | //' 's/^    .level = 3,/& .requirements = HOST_ALWAYS_PRE_VOTE,/' \
+edit "$root/raft/host/core.c" always.c 's/HOST_PRE_VOTE | //' 's/^    .level = 3,/& .requirements = HOST_ALWAYS_PRE_VOTE,/' \
     's/^    raftsim_init(.*/& assert(config->pre_vote);/'
-library always.c always.so -O0 -I"$root/sdk/c/include" -I"$root/examples/core" -I"$root/raft" "$root"/raft/*.c
+library always.c always.so -O0 -I"$root/sdk/c/include" -I"$root/raft/host" -I"$root/raft" "$root"/raft/*.c
 expect 0 ", pre-vote on," run --node ./always.so --seeds 1..50
 exits 0 run --node ./always.so --upgrade ./always.so --set pre-vote=off --seeds 1..30
 expect 0 "needs pre-vote on some nodes only" replay mixed.scn --node ./always.so

@@ -5,7 +5,7 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 mkdir core && cp "$root"/raft/*.c core && rm core/example.c core/storage.c
-library "$data/watchful.c" node.so -O0 -I"$root/examples/core" -I"$root/raft" -I"$root/sdk/c/include" core/*.c
+library "$data/watchful.c" node.so -O0 -I"$root/raft/host" -I"$root/raft" -I"$root/sdk/c/include" core/*.c
 cp node.so other.so
 
 # shrinks_legally OPTION... - the shrunk scenario of the injected bug reproduces it, and passes once the bug is fixed.

@@ -1,4 +1,4 @@
-/* watchful.c - the core of examples/core, which notices when a requirement of host.h is broken.
+/* watchful.c - the core of raft/host/core.c, which notices when a requirement of host.h is broken.
  *
  * Three environment variables select its behaviour:
  *     WATCH     a requirement, as its number. The node panics when it sees that one broken.
