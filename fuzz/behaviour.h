@@ -1,4 +1,4 @@
-/* behaviour.h - tells the fuzzer what a cluster does (feedback.h). */
+/* behaviour.h - reports to the fuzzer what a cluster does (feedback.h). */
 #ifndef BEHAVIOUR_H
 #define BEHAVIOUR_H
 
@@ -6,10 +6,10 @@
 
 /* Reports that an input has begun. libFuzzer 14 exits if its first input has no coverage at all. */
 void behaviour_note_input(void);
-/* Tells the present state: few bits about roles, terms, logs and faults. Which node is which does
+/* Reports the present state: few bits about roles, terms, logs and faults. Which node is which does
  * not matter. */
 void behaviour_note(const struct cluster *c);
-/* Tells what has happened in the whole run, and how often (coverage_point.h). */
+/* Reports what has happened in the whole run, and how often (coverage_point.h). */
 void behaviour_note_counts(const struct cluster *c);
 
 #endif

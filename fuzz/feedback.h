@@ -1,4 +1,4 @@
-/* feedback.h - tells the fuzzer what a run has shown that the coverage of code does not tell.
+/* feedback.h - reports to the fuzzer what a run has shown that the coverage of code does not show.
  *
  *     feedback_state(hash)       the run has been in this abstract state
  *     feedback_max(id, value)    the run has reached this value of a quantity
@@ -15,14 +15,14 @@
 
 #include <stdint.h>
 
-/* libFuzzer reads and clears all marks after each run: a target that tells no states is built with few. */
+/* libFuzzer reads and clears all marks after each run: a target that reports no states is built with few. */
 #ifndef FEEDBACK_STATES
 #define FEEDBACK_STATES (1 << 14)
 #endif
 
 enum {
     FEEDBACK_IDS = 128,   /* Quantities. */
-    FEEDBACK_VALUES = 32, /* Values of a quantity that are told apart. */
+    FEEDBACK_VALUES = 32, /* Values of a quantity that are distinguished. */
     FEEDBACK_MARKS = FEEDBACK_STATES + FEEDBACK_IDS * FEEDBACK_VALUES
 };
 
@@ -49,7 +49,7 @@ static inline void feedback_state(uint64_t hash) {
     feedback_mark((uint32_t)((hash * 0x9e3779b97f4a7c15) >> 32) % FEEDBACK_STATES);
 }
 
-/* Values from 16 on are told apart by their number of bits. */
+/* Values from 16 on are distinguished by their number of bits. */
 static inline void feedback_max(uint32_t id, uint64_t value) {
     uint32_t rank = value < 16 ? (uint32_t)value : 75 - (uint32_t)__builtin_clzll(value);
     if (rank >= FEEDBACK_VALUES) rank = FEEDBACK_VALUES - 1;

@@ -22,7 +22,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv) {
 
 static uint64_t read_random(const uint8_t *bytes) { return bytes[0] | (uint64_t)bytes[1] << 8; }
 
-/* `number` tells this event from all others. */
+/* `number` distinguishes this event from all others. */
 static const char *play_event(struct hammer *h, const uint8_t *bytes, size_t number) {
     struct raft_message m;
     h->random_source = read_random(bytes);

@@ -38,7 +38,7 @@ hammer_source = files('tests/random_events.c', 'tests/hammer.c')
 if want_tests
   support = static_library('raft_support', 'tests/support.c', 'tests/group.c', hammer_source,
     include_directories: raft_include, dependencies: criterion, c_args: test_args)
-  foreach name : ['paper_rpcs', 'paper_rules', 'election', 'prevote', 'loyalty', 'deadlock',
+  foreach name : ['paper_rpcs', 'paper_rules', 'election', 'prevote', 'stickiness', 'deadlock',
       'hung_disk', 'lost_storage', 'recovery', 'replication', 'commit', 'flow', 'snapshot', 'chunk', 'catch_up', 'start', 'members', 'joining', 'joint', 'transfer',
       'read', 'lease', 'session', 'quorum', 'progress', 'robust', 'random', 'storage', 'storage_cluster', 'storage_crashes',
       'storage_foreign', 'crc32c']

@@ -28,7 +28,7 @@ static uint32_t find_original(const struct network *n, const struct packet *copy
 }
 
 /* `slot` is 0 if the packet is lost as it leaves. */
-static void tell_send(struct event_source *s, const struct cluster *c, const struct performed *p,
+static void emit_send(struct event_source *s, const struct cluster *c, const struct performed *p,
                       const struct packet *packet, uint32_t slot) {
     struct report_event event = begin(REPORT_SEND, c, p);
     event.slot = slot;
@@ -38,10 +38,10 @@ static void tell_send(struct event_source *s, const struct cluster *c, const str
     event.message = ++s->message_count;
     event.is_copy = packet->is_copy;
     performed_text_packet(c, packet, event.words, sizeof event.words);
-    s->tell(s->context, c, &event);
+    s->emit(s->context, c, &event);
 }
 
-static void tell_end(struct event_source *s, const struct cluster *c, const struct performed *p,
+static void emit_end(struct event_source *s, const struct cluster *c, const struct performed *p,
                      const struct packet *packet, enum report_kind kind, uint64_t message) {
     struct report_event event = begin(kind, c, p);
     event.node = packet->target;
@@ -50,32 +50,32 @@ static void tell_end(struct event_source *s, const struct cluster *c, const stru
     event.slot = packet == p->packet ? p->action->slot : 0;
     event.is_copy = packet->is_copy;
     performed_text_packet(c, packet, event.words, sizeof event.words);
-    s->tell(s->context, c, &event);
+    s->emit(s->context, c, &event);
 }
 
 /* Packets that have left in this action and are still in flight. */
-static void tell_sent(struct event_source *s, const struct cluster *c, const struct performed *p) {
+static void emit_sent(struct event_source *s, const struct cluster *c, const struct performed *p) {
     for (uint32_t slot; (slot = network_after(&c->network, s->last_order)) != 0;) {
         const struct packet *packet = &c->network.packets[slot];
         s->last_order = packet->order;
-        tell_send(s, c, p, packet, slot);
+        emit_send(s, c, p, packet, slot);
         s->messages[slot] = s->message_count;
     }
 }
 
-/* The network loses a packet as it leaves, and tells so behind the action that sent it. */
-static void tell_lost(struct event_source *s, const struct cluster *c, const struct performed *p) {
+/* The network loses a packet as it leaves, and reports that after the action that sent it. */
+static void emit_lost(struct event_source *s, const struct cluster *c, const struct performed *p) {
     if (p->action->slot != 0) {
-        tell_end(s, c, p, p->packet, REPORT_LOSE, s->messages[p->action->slot]);
+        emit_end(s, c, p, p->packet, REPORT_LOSE, s->messages[p->action->slot]);
         return;
     }
-    tell_send(s, c, p, p->packet, 0);
-    tell_end(s, c, p, p->packet, REPORT_LOSE, s->message_count);
+    emit_send(s, c, p, p->packet, 0);
+    emit_end(s, c, p, p->packet, REPORT_LOSE, s->message_count);
 }
 
 /* Packets that met a cut link as they left. The network says nothing of them; those that had waited
- * for a write are not told. */
-static void tell_cut(struct event_source *s, const struct cluster *c, const struct performed *p) {
+ * for a write are not reported. */
+static void emit_cut(struct event_source *s, const struct cluster *c, const struct performed *p) {
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
         if (f->type != FACT_STEP) continue;
         for (uint32_t i = 0; i < cluster_sent(c); i++) {
@@ -85,13 +85,13 @@ static void tell_cut(struct event_source *s, const struct cluster *c, const stru
             struct packet packet = {.source = f->node, .target = sent->target, .size = sent->size};
             alignas(8) unsigned char bytes[NODE_PACKET_MAX]; /* The node's may lie anywhere. */
             packet.bytes = memcpy(bytes, sent->bytes, sent->size);
-            tell_send(s, c, p, &packet, 0);
-            tell_end(s, c, p, &packet, REPORT_LOSE, s->message_count);
+            emit_send(s, c, p, &packet, 0);
+            emit_end(s, c, p, &packet, REPORT_LOSE, s->message_count);
         }
     }
 }
 
-static void tell_action(struct event_source *s, const struct cluster *c,
+static void emit_action(struct event_source *s, const struct cluster *c,
                         const struct performed *p) {
     struct report_event event = begin(REPORT_ACTION, c, p);
     /* The leader, `source`, takes the step. */
@@ -99,26 +99,26 @@ static void tell_action(struct event_source *s, const struct cluster *c,
     event.node = is_transfer ? p->action->source : p->action->node;
     event.peer = is_transfer ? p->action->node : p->action->source;
     performed_text_alone(&s->names, c, p->action, event.words, sizeof event.words);
-    s->tell(s->context, c, &event);
+    s->emit(s->context, c, &event);
 }
 
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct event_source *s = (struct event_source *)self;
     switch (p->action->type) {
     case ACTION_DELIVER: /* Without a fact, the target was down or the link cut. */
-        tell_end(s, c, p, p->packet, p->fact_count > 0 ? REPORT_RECEIVE : REPORT_LOSE,
+        emit_end(s, c, p, p->packet, p->fact_count > 0 ? REPORT_RECEIVE : REPORT_LOSE,
                  s->messages[p->action->slot]);
         break;
-    case ACTION_DROP: tell_lost(s, c, p); break;
+    case ACTION_DROP: emit_lost(s, c, p); break;
     case ACTION_DUPLICATE: break; /* The copy itself is sent. */
     case ACTION_CRASH_BEFORE:     /* The action that the crash interrupts follows, and has sent. */
-        tell_action(s, c, p);
+        emit_action(s, c, p);
         return;
-    default: tell_action(s, c, p); break;
+    default: emit_action(s, c, p); break;
     }
     if (p->is_early) return;
-    tell_sent(s, c, p);
-    tell_cut(s, c, p);
+    emit_sent(s, c, p);
+    emit_cut(s, c, p);
 }
 
 /* ---- for writers ---- */
@@ -149,7 +149,7 @@ struct node_state event_node_before(const struct cluster *c, const struct report
 }
 
 void event_source_begin(struct event_source *s,
-                        void (*tell)(void *, const struct cluster *, const struct report_event *),
+                        void (*emit)(void *, const struct cluster *, const struct report_event *),
                         void *context) {
-    *s = (struct event_source){.observer.observe = observe, .tell = tell, .context = context};
+    *s = (struct event_source){.observer.observe = observe, .emit = emit, .context = context};
 }

@@ -36,7 +36,7 @@ struct report_event {
 
 struct event_source {
     struct observer observer; /* First: the observer is the source. */
-    void (*tell)(void *context, const struct cluster *c, const struct report_event *event);
+    void (*emit)(void *context, const struct cluster *c, const struct report_event *event);
     void *context;
     struct operation_names names; /* May be set after event_source_begin(). */
     uint64_t message_count;
@@ -45,7 +45,7 @@ struct event_source {
 };
 
 void event_source_begin(struct event_source *s,
-                        void (*tell)(void *, const struct cluster *, const struct report_event *),
+                        void (*emit)(void *, const struct cluster *, const struct report_event *),
                         void *context);
 
 /* ---- For writers. ---- */

@@ -7,7 +7,7 @@
 #include "page_template.h"
 
 static bool is_first(const struct gallery *g, size_t i) {
-    return i == 0 || strcmp(g->stories[i].group, g->stories[i - 1].group) != 0;
+    return i == 0 || strcmp(g->entries[i].group, g->entries[i - 1].group) != 0;
 }
 
 static size_t group_size(const struct gallery *g, size_t first) {
@@ -23,14 +23,14 @@ static void write_name(FILE *out, const char *group) {
 static void write_groups(FILE *out, const struct gallery *g) {
     for (size_t i = 0; i < g->count; i += group_size(g, i)) {
         fputs("<li><a href=\"#", out);
-        write_name(out, g->stories[i].group);
+        write_name(out, g->entries[i].group);
         fputs("\">", out);
-        write_name(out, g->stories[i].group);
+        write_name(out, g->entries[i].group);
         fprintf(out, "</a> <small>%zu</small>\n", group_size(g, i));
     }
 }
 
-static void write_story(FILE *out, const struct gallery_story *s) {
+static void write_entry(FILE *out, const struct gallery_entry *s) {
     fputs("<li data-words=\"", out);
     page_add_html(out, s->covers);
     fputc(' ', out);
@@ -48,9 +48,9 @@ static void write_story(FILE *out, const struct gallery_story *s) {
     fputc('\n', out);
 }
 
-static void write_stories(FILE *out, const struct gallery *g) {
+static void write_entries(FILE *out, const struct gallery *g) {
     for (size_t i = 0; i < g->count; i++) {
-        const char *group = g->stories[i].group;
+        const char *group = g->entries[i].group;
         if (is_first(g, i)) {
             fputs(i > 0 ? "</ol></section>\n<section id=\"" : "<section id=\"", out);
             write_name(out, group);
@@ -60,7 +60,7 @@ static void write_stories(FILE *out, const struct gallery *g) {
             page_add_html(out, g->about_group(g->context, group));
             fputs("</p><ol>\n", out);
         }
-        write_story(out, &g->stories[i]);
+        write_entry(out, &g->entries[i]);
     }
     if (g->count > 0) fputs("</ol></section>\n", out);
 }
@@ -75,6 +75,6 @@ void gallery_write(FILE *out, const struct gallery *g) {
     rest = page_write_until(out, rest, "@groups@");
     write_groups(out, g);
     rest = page_write_until(out, rest, "@stories@");
-    write_stories(out, g);
+    write_entries(out, g);
     fputs(rest, out);
 }

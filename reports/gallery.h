@@ -1,4 +1,4 @@
-/* gallery.h - the page that shows the way to the pages of many stories. */
+/* gallery.h - the page that shows the way to the pages of many scenarios. */
 #ifndef GALLERY_H
 #define GALLERY_H
 
@@ -7,8 +7,8 @@
 #include <stdio.h>
 
 /* Texts are borrowed; NULL or empty: there is none. */
-struct gallery_story {
-    const char *group; /* Its folder: "election"; empty: it is in none. */
+struct gallery_entry {
+    const char *group; /* Its directory: "election"; empty: it is in none. */
     const char *path;  /* Its page, from this one on: "election/campaign.html". */
     const char *title, *reference;
     const char *covers;  /* The rules that it shows; only the search looks at them. */
@@ -18,7 +18,7 @@ struct gallery_story {
 
 struct gallery {
     const char *title, *about;           /* The second one is a sentence or more. */
-    const struct gallery_story *stories; /* Those of one group are neighbours. */
+    const struct gallery_entry *entries; /* Those of one group are neighbours. */
     size_t count;
     /* A sentence about a group; NULL: there is none. */
     const char *(*about_group)(const void *context, const char *group);

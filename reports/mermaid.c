@@ -79,7 +79,7 @@ static void write_head(struct mermaid *m, const struct cluster *c, const struct 
 
 /* Heartbeats and disks only lead to messages, which are shown; a request that is refused leads to
  * nothing. */
-static bool is_told(const struct cluster *c, const struct report_event *e) {
+static bool is_shown(const struct cluster *c, const struct report_event *e) {
     if (e->kind != REPORT_ACTION) return false;
     switch (e->performed->action->type) {
     case ACTION_HEARTBEAT:
@@ -93,13 +93,13 @@ static bool is_told(const struct cluster *c, const struct report_event *e) {
 }
 
 /* The changes of a node, and the action that it was asked for. */
-static void tell_node(struct mermaid *m, const struct cluster *c, const struct report_event *e,
-                      node_id id) {
+static void write_node(struct mermaid *m, const struct cluster *c, const struct report_event *e,
+                       node_id id) {
     struct node_state was = m->states[id], is = event_node_state(c, id);
     char words[96];
     struct note note;
     note.text = text_begin(note.words, sizeof note.words);
-    if (is_told(c, e) && event_host(e) == id) note_line(&note, e->words);
+    if (is_shown(c, e) && event_host(e) == id) note_line(&note, e->words);
     m->states[id] = is;
     if (strcmp(was.role, is.role) != 0 || was.term != is.term) {
         snprintf(words, sizeof words, "%s of term %" PRIu64, is.role, is.term);
@@ -113,18 +113,18 @@ static void tell_node(struct mermaid *m, const struct cluster *c, const struct r
     if (note.text.length > 0) write_note(m, id, id, note.words);
 }
 
-void mermaid_tell(void *context, const struct cluster *c, const struct report_event *e) {
+void mermaid_write_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct mermaid *m = context;
     if (m->is_too_long) return;
     if (!m->has_begun) write_head(m, c, e);
     if (e->kind == REPORT_RECEIVE || e->kind == REPORT_LOSE) write_message(m, e);
-    if (is_told(c, e) && event_host(e) == 0) {
+    if (is_shown(c, e) && event_host(e) == 0) {
         struct note note;
         note.text = text_begin(note.words, sizeof note.words);
         note_line(&note, e->words);
         write_note(m, 1, (node_id)cluster_count(c), note.words);
     }
-    for (node_id id = 1; id <= cluster_count(c); id++) tell_node(m, c, e, id);
+    for (node_id id = 1; id <= cluster_count(c); id++) write_node(m, c, e, id);
     fflush(m->out); /* The node may end the process at any time. */
 }
 

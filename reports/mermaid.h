@@ -24,12 +24,12 @@ struct mermaid {
     FILE *out;
     uint32_t messages, notes;
     bool has_begun, is_too_long;
-    struct node_state states[NODE_MAX + 1]; /* As the notes have told them. */
+    struct node_state states[NODE_MAX + 1]; /* As the notes have shown them. */
 };
 
 void mermaid_begin(struct mermaid *m, FILE *out);
-/* The `tell` of an event source, with a mermaid as its context. */
-void mermaid_tell(void *context, const struct cluster *c, const struct report_event *event);
+/* The `emit` of an event source, with a mermaid as its context. */
+void mermaid_write_event(void *context, const struct cluster *c, const struct report_event *event);
 /* Ends the diagram with the verdict, unless that is NULL. False: the run is too long, and the text
  * is only its beginning. */
 bool mermaid_end(struct mermaid *m, const char *verdict);

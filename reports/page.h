@@ -2,7 +2,7 @@
  *
  *     template (reports/viewer) + verdict and last events as HTML + timelines as data
  *
- * Without scripts the page still tells what broke, the last events, and the shrunk scenario. */
+ * Without scripts the page still shows what broke, the last events, and the shrunk scenario. */
 #ifndef PAGE_H
 #define PAGE_H
 
@@ -15,7 +15,7 @@ enum page_role {
     PAGE_ORIGINAL,  /* The run that the report is about. */
     PAGE_SHRUNK,    /* The shortest scenario that fails in the same way. */
     PAGE_REFERENCE, /* The same scenario, played by a correct implementation. */
-    PAGE_RULE       /* Another scenario, which tells the rule that was broken. */
+    PAGE_RULE       /* Another scenario, which shows the rule that was broken. */
 };
 
 struct page_run {
@@ -24,7 +24,7 @@ struct page_run {
     const struct timeline *timeline;
 };
 
-/* A page of a gallery leads to others. Paths begin at the folder of the gallery. */
+/* A page of a gallery leads to others. Paths begin at the directory of the gallery. */
 struct page_link {
     const char *path, *title; /* NULL: there is none. */
 };

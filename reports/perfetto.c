@@ -248,7 +248,7 @@ static void write_tracks(struct perfetto *p, const struct cluster *c) {
 
 enum { STEP_US = 1000 }; /* The time that a step of mode manual seems to take. */
 
-void perfetto_tell(void *context, const struct cluster *c, const struct report_event *e) {
+void perfetto_write_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct perfetto *p = context;
     if (!p->has_begun) write_tracks(p, c);
     if (c->is_manual) p->by_hand_us = e->step * STEP_US;

@@ -32,8 +32,8 @@ struct perfetto {
 };
 
 void perfetto_begin(struct perfetto *p, FILE *out);
-/* The `tell` of an event source, with a perfetto as its context. */
-void perfetto_tell(void *context, const struct cluster *c, const struct report_event *event);
+/* The `emit` of an event source, with a perfetto as its context. */
+void perfetto_write_event(void *context, const struct cluster *c, const struct report_event *event);
 /* Ends what the tracks show, and adds the verdict, unless that is NULL. */
 void perfetto_end(struct perfetto *p, const char *verdict);
 

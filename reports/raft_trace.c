@@ -90,7 +90,7 @@ static const struct message_type *find_type(const char *words) {
     return NULL;
 }
 
-/* The contents of a packet, as its words tell them. */
+/* The contents of a packet, as its words describe them. */
 struct message_words {
     uint64_t term, commit, entries, log_term, index, hint;
     bool is_rejected;
@@ -127,8 +127,8 @@ static struct message_words read_words(const char *words, const struct message_t
     return m;
 }
 
-static void tell_message(struct raft_trace *t, const struct cluster *c,
-                         const struct report_event *e, const struct node_view *v) {
+static void write_message(struct raft_trace *t, const struct cluster *c,
+                          const struct report_event *e, const struct node_view *v) {
     const struct message_type *type = find_type(e->words);
     if (type == NULL) return;
     bool is_sent = e->kind == REPORT_SEND;
@@ -178,7 +178,7 @@ static void put_changes(struct json_writer *w, node_set set, const char *action)
 }
 
 /* The leader has accepted a configuration change. A change of roles alone has no name there. */
-static void tell_change(struct raft_trace *t, const struct cluster *c, const struct action *a) {
+static void write_change(struct raft_trace *t, const struct cluster *c, const struct action *a) {
     node_set before = c->processes[a->node].members_before;
     node_set wanted = a->u.wanted.voters | a->u.wanted.learners;
     if (before == wanted) return;
@@ -192,7 +192,7 @@ static void tell_change(struct raft_trace *t, const struct cluster *c, const str
     json_end_line(&w);
 }
 
-static void tell_role(struct raft_trace *t, const struct cluster *c, node_id id) {
+static void write_role(struct raft_trace *t, const struct cluster *c, node_id id) {
     const struct node_view *before = c->record.before, *v = cluster_view(c, id);
     if (before->role == v->role && before->term == v->term) return;
     switch (v->role) {
@@ -206,17 +206,17 @@ static void tell_role(struct raft_trace *t, const struct cluster *c, node_id id)
     }
 }
 
-static void tell_step(struct raft_trace *t, const struct cluster *c, const struct performed *p,
-                      node_id id) {
+static void write_step(struct raft_trace *t, const struct cluster *c, const struct performed *p,
+                       node_id id) {
     const struct node_view *before = c->record.before, *v = cluster_view(c, id);
-    tell_role(t, c, id);
+    write_role(t, c, id);
     if (v->role == NODE_LEADER)
         for (uint64_t i = before->last; i < v->last; i++) write_line(t, c, "Replicate", id);
-    if (p->action->type == ACTION_RECONFIGURE && !c->effects.refused) tell_change(t, c, p->action);
+    if (p->action->type == ACTION_RECONFIGURE && !c->effects.refused) write_change(t, c, p->action);
     if (v->commit > before->commit) write_line(t, c, "Commit", id);
 }
 
-static void tell_applied(struct raft_trace *t, const struct cluster *c, const struct fact *f) {
+static void write_applied(struct raft_trace *t, const struct cluster *c, const struct fact *f) {
     const struct node_entry *entry = &f->u.applied.entry;
     if (entry->type != NODE_MEMBERS) return;
     struct json_writer w = begin_line(t, c, "ApplyConfChange", f->node, cluster_view(c, f->node));
@@ -226,13 +226,13 @@ static void tell_applied(struct raft_trace *t, const struct cluster *c, const st
     json_end_line(&w);
 }
 
-static void tell_fact(struct raft_trace *t, const struct cluster *c, const struct performed *p,
-                      const struct fact *f) {
+static void write_fact(struct raft_trace *t, const struct cluster *c, const struct performed *p,
+                       const struct fact *f) {
     switch (f->type) {
     case FACT_START: write_line(t, c, "InitState", f->node); return;
-    case FACT_STEP: tell_step(t, c, p, f->node); return;
+    case FACT_STEP: write_step(t, c, p, f->node); return;
     case FACT_DURABLE: write_line(t, c, "Ready", f->node); return;
-    case FACT_APPLY: tell_applied(t, c, f); return;
+    case FACT_APPLY: write_applied(t, c, f); return;
     default: return;
     }
 }
@@ -246,7 +246,7 @@ static const struct node_view *view_before(const struct cluster *c, const struct
 }
 
 /* The first starts are before the first event. */
-static void tell_starts(struct raft_trace *t, const struct cluster *c, const struct performed *p) {
+static void write_starts(struct raft_trace *t, const struct cluster *c, const struct performed *p) {
     t->has_begun = true;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct json_writer w = begin_line(t, c, "InitState", id, view_before(c, p, id));
@@ -254,13 +254,13 @@ static void tell_starts(struct raft_trace *t, const struct cluster *c, const str
     }
 }
 
-void raft_trace_tell(void *context, const struct cluster *c, const struct report_event *e) {
+void raft_trace_write_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct raft_trace *t = context;
-    if (!t->has_begun) tell_starts(t, c, e->performed);
-    if (e->kind == REPORT_SEND && !e->is_copy) tell_message(t, c, e, cluster_view(c, e->node));
-    if (e->kind == REPORT_RECEIVE) tell_message(t, c, e, view_before(c, e->performed, e->node));
+    if (!t->has_begun) write_starts(t, c, e->performed);
+    if (e->kind == REPORT_SEND && !e->is_copy) write_message(t, c, e, cluster_view(c, e->node));
+    if (e->kind == REPORT_RECEIVE) write_message(t, c, e, view_before(c, e->performed, e->node));
     if (e->kind == REPORT_ACTION || e->kind == REPORT_RECEIVE)
         for (uint32_t i = 0; i < e->performed->fact_count; i++)
-            tell_fact(t, c, e->performed, &e->performed->facts[i]);
+            write_fact(t, c, e->performed, &e->performed->facts[i]);
     fflush(t->out); /* The node may end the process at any time. */
 }

@@ -22,7 +22,8 @@ struct raft_trace {
 };
 
 void raft_trace_begin(struct raft_trace *t, FILE *out);
-/* The `tell` of an event source, with a raft_trace as its context. */
-void raft_trace_tell(void *context, const struct cluster *c, const struct report_event *event);
+/* The `emit` of an event source, with a raft_trace as its context. */
+void raft_trace_write_event(void *context, const struct cluster *c,
+                            const struct report_event *event);
 
 #endif

@@ -44,7 +44,7 @@ static void write_event(struct shiviz *s, const struct report_event *e, node_id 
             e->time_us / 1000000, e->time_us % 1000000);
 }
 
-void shiviz_tell(void *context, const struct cluster *c, const struct report_event *e) {
+void shiviz_write_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct shiviz *s = context;
     (void)c;
     switch (e->kind) {

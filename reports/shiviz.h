@@ -27,7 +27,7 @@ struct shiviz {
 
 /* Writes the two lines that tell ShiViz how to read the log. */
 void shiviz_begin(struct shiviz *s, FILE *out);
-/* The `tell` of an event source, with a shiviz as its context. */
-void shiviz_tell(void *context, const struct cluster *c, const struct report_event *event);
+/* The `emit` of an event source, with a shiviz as its context. */
+void shiviz_write_event(void *context, const struct cluster *c, const struct report_event *event);
 
 #endif

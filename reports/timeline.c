@@ -277,7 +277,7 @@ static void note_row(struct timeline *t, const struct cluster *c, const struct r
     if (e->message != 0) CHANGE(t, row_message, e->message);
     CHANGE(t, row_line, t->line_of == NULL ? 0 : t->line_of(t->line_context));
     note_words(t, c, e);
-    /* A crash within a step is told before the step, which sends the packets. */
+    /* A crash within a step is reported before the step, which sends the packets. */
     bool is_before = a->type == ACTION_CRASH_BEFORE || e->performed->is_early;
     if (!(is_lost && a->slot == 0)) t->sender = t->row_count + is_before;
     if (a->type == ACTION_END_FAULTS) t->liveness_row = t->row_count + 1;

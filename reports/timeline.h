@@ -99,7 +99,7 @@ struct timeline {
     uint64_t gap_from, gap_to; /* Steps within are left out, both included; 0, 0: none. */
     /* Facts about the rows. */
     uint64_t row_count, message_count;
-    uint64_t sender;       /* The row that sends the packets that are told next. */
+    uint64_t sender;       /* The row that sends the packets that are reported next. */
     uint64_t gap_row;      /* The first row behind the gap; 0: there is none. */
     uint64_t liveness_row; /* The row in which the liveness phase begins, from 1; 0: none. */
     uint64_t last_step, last_time_us;

@@ -16,9 +16,9 @@ struct group {
     raft_id node_count;
     raft_set cut;                       /* Nodes whose messages, both ways, are lost. */
     raft_set lost[GROUP_NODES_MAX + 1]; /* By source: nodes that do not receive its messages. */
-    raft_set hung;   /* Nodes whose writes, and the messages that wait for them, stay pending. */
-    raft_set told;   /* Nodes that a leader has reported as having lost entries. */
-    uint64_t now_us; /* Clock of all nodes. */
+    raft_set hung;     /* Nodes whose writes, and the messages that wait for them, stay pending. */
+    raft_set reported; /* Nodes that a leader has reported as having lost entries. */
+    uint64_t now_us;   /* Clock of all nodes. */
     enum raft_refusal refusal; /* Refusal of the last request. */
     uint32_t read_count;       /* Number of reads that have ended. */
     struct raft_read reads[GROUP_READS_MAX];
@@ -48,7 +48,7 @@ void group_receive(struct group *c, raft_id id, struct raft_message m);
 void group_settle(struct group *c); /* Runs until no message is in flight. */
 /* Runs a timeout and all its consequences, `count` times. */
 void group_run(struct group *c, raft_id id, unsigned count);
-/* Makes the node leader, even if the others were loyal to another one. */
+/* Makes the node leader, even if the others stick to another one. */
 void group_elect(struct group *c, raft_id id);
 void group_link(struct group *c, raft_id a, raft_id b, bool is_up); /* Both ways. */
 raft_id group_leader(const struct group *c); /* Leader of the highest term; 0: none. */

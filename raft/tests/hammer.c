@@ -57,7 +57,8 @@ static struct raft_members disk_members(const struct disk *d) {
 static const char *wrong_disk(const struct disk *d, const struct raft *r) {
     struct raft_members members = disk_members(d);
     if (d->term != r->term || d->vote != r->vote) return "term and vote are saved";
-    if (d->recovering != r->recovering || d->damages != r->damages) return "damage is remembered";
+    if (d->recovering != r->recovering || d->damages != r->damages)
+        return "corruption is remembered";
     if (memcmp(&d->snapshot, &r->snapshot, sizeof d->snapshot) != 0) return "the snapshot is saved";
     if (d->snapshot.index + d->count != r->last) return "the length of the log is saved";
     if (memcmp(d->entries, r->log, d->count * sizeof d->entries[0]) != 0) return "the log is saved";
@@ -245,7 +246,7 @@ static const char *wrong_reply(const struct raft *r, const struct raft_outgoing 
     if (m->type == RAFT_VOTE_REPLY)
         return r->vote == m->target ? NULL : "the vote belongs to another";
     if (m->type == RAFT_PREVOTE_REPLY)
-        return r->role == RAFT_LEADER && r->config.check_quorum ? "a leader is loyal to itself"
+        return r->role == RAFT_LEADER && r->config.check_quorum ? "a leader sticks to itself"
                                                                 : NULL;
     if (m->index > r->last) return "what is acknowledged is in the log";
     if (m->type == RAFT_READ_REPLY)

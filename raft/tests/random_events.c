@@ -23,9 +23,9 @@ static uint64_t roll_number(uint64_t *random_source, uint64_t low, uint64_t high
 }
 
 static raft_term roll_term(uint64_t *random_source, const struct raft *r) {
-    uint64_t face = roll(random_source, 16);
-    if (face == 0) return roll_number(random_source, r->term, r->term + 2);
-    if (face <= 2) return roll_number(random_source, r->term > 2 ? r->term - 2 : 0, r->term);
+    uint64_t pick = roll(random_source, 16);
+    if (pick == 0) return roll_number(random_source, r->term, r->term + 2);
+    if (pick <= 2) return roll_number(random_source, r->term > 2 ? r->term - 2 : 0, r->term);
     return r->term;
 }
 
@@ -49,9 +49,9 @@ static uint8_t roll_byte(uint64_t *random_source, uint64_t usual) {
 struct raft_members roll_members(uint64_t *random_source) {
     struct raft_members m = {0};
     for (raft_id id = 1; id <= 6; id++) {
-        uint64_t face = roll(random_source, 8);
-        if (face < 5) m.voters |= (raft_set)1 << id;
-        if (face == 5) m.learners |= (raft_set)1 << id;
+        uint64_t pick = roll(random_source, 8);
+        if (pick < 5) m.voters |= (raft_set)1 << id;
+        if (pick == 5) m.learners |= (raft_set)1 << id;
     }
     if (m.voters == 0) m.voters = 2;
     m.learners &= ~m.voters;
@@ -76,14 +76,14 @@ struct raft_config roll_config(uint64_t *random_source) {
 static struct raft_entry roll_entry(uint64_t *random_source, const struct raft *r,
                                     raft_index index) {
     struct raft_entry e = {.term = roll_term_at(random_source, r, index)};
-    uint64_t face = roll(random_source, 16);
-    e.type = face < 12 ? RAFT_COMMAND : face < 14 ? RAFT_SESSION : RAFT_NOOP;
+    uint64_t pick = roll(random_source, 16);
+    e.type = pick < 12 ? RAFT_COMMAND : pick < 14 ? RAFT_SESSION : RAFT_NOOP;
     e.command = 1 + roll(random_source, 1000);
-    if (face < 8) e.session = roll_index(random_source, r);
-    if (face < 8) e.serial = roll(random_source, 8);
-    if (face == 15) e = (struct raft_entry){.term = e.term, .type = RAFT_MEMBERS};
-    if (face == 15) e.members = roll_members(random_source);
-    if (face == 15 && one_in(random_source, 16)) e.members.voters = roll(random_source, 128);
+    if (pick < 8) e.session = roll_index(random_source, r);
+    if (pick < 8) e.serial = roll(random_source, 8);
+    if (pick == 15) e = (struct raft_entry){.term = e.term, .type = RAFT_MEMBERS};
+    if (pick == 15) e.members = roll_members(random_source);
+    if (pick == 15 && one_in(random_source, 16)) e.members.voters = roll(random_source, 128);
     if (one_in(random_source, 512)) e.type = next(random_source);
     return e;
 }
@@ -167,25 +167,25 @@ struct raft_event roll_event(uint64_t *random_source, const struct raft *r,
                              struct raft_message *m) {
     struct raft_event event = {.type = RAFT_RECEIVE, .now_us = r->now_us + roll(random_source, 50)};
     if (one_in(random_source, 64)) event.now_us = next(random_source);
-    uint64_t face = roll(random_source, 32);
-    if (face < 3) {
+    uint64_t pick = roll(random_source, 32);
+    if (pick < 3) {
         roll_propose(random_source, r, &event);
-    } else if (face < 8) {
+    } else if (pick < 8) {
         event.type = RAFT_SAVED;
         event.u.saved = one_in(random_source, 2) ? r->written : roll(random_source, r->written + 1);
-    } else if (face < 10) {
+    } else if (pick < 10) {
         event.type = RAFT_COMPACT;
         event.u.compact.index = roll_index(random_source, r);
         event.u.compact.state = next(random_source);
         event.u.compact.size = 1 + roll(random_source, 64);
-    } else if (face < 12) {
+    } else if (pick < 12) {
         event.type = RAFT_TIMEOUT;
-    } else if (face < 14) {
+    } else if (pick < 14) {
         event.type = RAFT_READ;
         event.u.read = *random_source;
-    } else if (face == 14) {
+    } else if (pick == 14) {
         roll_change(random_source, r, &event);
-    } else if (face == 15 && one_in(random_source, 4)) {
+    } else if (pick == 15 && one_in(random_source, 4)) {
         event.type = RAFT_TRANSFER;
         event.u.target = roll_byte(random_source, 1 + roll(random_source, 4));
     } else {

@@ -303,7 +303,7 @@ Test(section_7, sender_goes_where_the_peer_is) {
 }
 
 /* Requests for offsets that do not exist, or of another snapshot, are ignored. */
-Test(section_7, other_wishes_are_ignored) {
+Test(section_7, other_requests_are_ignored) {
     struct node n;
     start_sender(&n);
     const struct raft_message rows[] = {message_chunk_reply(2, 2, 3, false, SNAPSHOT_SIZE),

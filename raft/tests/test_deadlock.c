@@ -61,7 +61,7 @@ Test(deadlocks, one_ahead_by_term_the_other_by_log) {
 }
 
 /* Five nodes: E is down, the leader D is linked to B alone, A, B and C are connected. Without its
- * check D would keep B loyal forever, and A and C would be two of five (Howard, Cloudflare 2020).
+ * check D would make B stick to it forever, and A and C would be two of five (Howard, Cloudflare 2020).
  */
 Test(deadlocks, partial_partition_that_lasts) {
     enum { A = 1, B, C, D, E };

@@ -80,7 +80,7 @@ Test(section_5_3, probe_waits_for_its_answer) {
 }
 
 /* The peer cannot know that the end of the log was lost: heartbeats without a new acknowledgement
- * tell the leader. */
+ * inform the leader. */
 Test(section_5_3, lost_tail_is_sent_again) {
     static struct group c;
     group_start(&c, 3, (struct start){0});

@@ -1,5 +1,5 @@
 /* test_hung_disk.c - a leader whose disk hangs steps down (D 6.2), since its messages, which do not
- * wait for the disk, would keep the others loyal to a node that can serve no client. */
+ * wait for the disk, would make the others stick to a node that can serve no client. */
 #include <criterion/criterion.h>
 
 #include "group.h"
@@ -113,14 +113,14 @@ Test(hung_disk, node_does_not_campaign_before_a_write_is_durable) {
             cr_assert_eq(n.effects.message_count, 0);
             cr_assert_eq(n.effects.timer, RAFT_TIMER_ELECTION);
         }
-        struct raft_message wish = {.type = RAFT_TIMEOUT_NOW, .source = 2, .term = 2};
+        struct raft_message timeout_now = {.type = RAFT_TIMEOUT_NOW, .source = 2, .term = 2};
         node_receive(&n, message_append(2, 2, "11", 3, 2));
         cr_assert_eq(n.raft.term, 2);
-        node_receive(&n, wish);
+        node_receive(&n, timeout_now);
         cr_assert_eq(n.raft.role, RAFT_FOLLOWER);
         if (is_restart) node_restart(&n);
         else node_saved(&n, n.raft.durable + 1);
-        if (is_transfer) node_receive(&n, wish);
+        if (is_transfer) node_receive(&n, timeout_now);
         else node_timeout(&n);
         cr_assert_neq(n.raft.role, RAFT_FOLLOWER);
     }

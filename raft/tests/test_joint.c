@@ -97,7 +97,7 @@ Test(section_6, committed_joint_configuration_is_left) {
 }
 
 /* A joint configuration is used on request even if only one voter, or only learners, differ. */
-Test(section_D_4_3, joint_configuration_may_be_wished) {
+Test(section_D_4_3, joint_configuration_may_be_requested) {
     struct node n;
     node_lead(&n, (struct start){0});
     change_jointly(&n, ids("1234"), 0);

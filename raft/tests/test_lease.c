@@ -34,7 +34,7 @@ Test(section_D_6_4_1, lease_lasts_as_long_as_it_is) {
     assert_lease(&n, UINT64_MAX, false);
 }
 
-/* A lease counts from the start of the round: replies come later, and the loyalty of the nodes that
+/* A lease counts from the start of the round: replies come later, and the stickiness of the nodes that
  * sent them may have begun earlier. A round that heartbeats repeat is as old as its first message.
  */
 Test(section_D_6_4_1, lease_begins_with_the_round) {

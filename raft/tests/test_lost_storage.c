@@ -42,7 +42,7 @@ Test(lost_storage, rejection_after_the_acknowledgement_names_the_peer) {
         }
     }
     node_timeout(&n);
-    cr_assert_eq(n.effects.lost_peer, 0, "it is told once for each answer");
+    cr_assert_eq(n.effects.lost_peer, 0, "it is reported once for each answer");
 }
 
 /* Rejections of messages that were sent before the acknowledgement arrived are late: those of its
@@ -113,15 +113,15 @@ Test(lost_storage, emptied_peer_is_named_and_replaced) {
     group_elect(&c, 1);
     group_propose(&c, 1, 77);
     group_run(&c, 1, 2);
-    cr_assert_eq(c.told, 0);
+    cr_assert_eq(c.reported, 0);
     group_replace(&c, 3, (struct start){.config.check_quorum = true, .joins = true});
     group_run(&c, 1, 2);
-    cr_assert_eq(c.told, ids("3"));
+    cr_assert_eq(c.reported, ids("3"));
     group_change(&c, 1, "124", "");
     group_settle(&c);
     group_run(&c, 1, 3);
     assert_members(&c.nodes[1].raft.members, "124", "", "");
-    c.told = 0;
+    c.reported = 0;
     c.cut = ids("3");
     group_run(&c, 1, 3);
     group_assert_converged(&c);

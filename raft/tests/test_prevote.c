@@ -2,9 +2,9 @@
  *
  *     the term is raised only after a majority would vote
  *     a node would vote for an up-to-date log, if it hears from no leader
- *     the answer changes nothing; it tells a higher term
+ *     the answer changes nothing; it reports a higher term
  *
- * Loyalty to a live leader is in test_loyalty.c. */
+ * Leader stickiness is in test_stickiness.c. */
 #include <criterion/criterion.h>
 
 #include "support.h"
@@ -192,7 +192,7 @@ Test(section_D_9_6, many_may_be_answered_yes) {
 
 /* A refusal carries a higher term. A pre-candidate adopts it and asks again at once, since the
  * other node may raise its term again. Any other node adopts it and waits. */
-Test(section_D_9_6, refusal_tells_a_higher_term) {
+Test(section_D_9_6, refusal_reports_a_higher_term) {
     for (int asks = 0; asks <= 1; asks++) {
         struct node n;
         node_start(&n, (struct start){.config = asking, .term = 3});

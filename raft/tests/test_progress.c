@@ -280,12 +280,12 @@ Test(progress, agrees_with_a_twin_that_remembers_everything) {
         t.wrong = roll(&random_source, 10);
         raft_progress_reset(&p, t.last + 1);
         for (uint32_t i = 0; i < 300; i++) {
-            uint64_t face = roll(&random_source, 8);
-            if (face == 0 && t.last < LAST_MAX) t.last++;
-            else if (face == 1) leader_heartbeat(&t, &p, batch, window);
-            else if (face == 2 && t.count > 0)
+            uint64_t pick = roll(&random_source, 8);
+            if (pick == 0 && t.last < LAST_MAX) t.last++;
+            else if (pick == 1) leader_heartbeat(&t, &p, batch, window);
+            else if (pick == 2 && t.count > 0)
                 twin_forget(&t, (uint32_t)roll(&random_source, t.count));
-            else if (face >= 5 && t.count > 0) twin_deliver(&t, &p, &random_source);
+            else if (pick >= 5 && t.count > 0) twin_deliver(&t, &p, &random_source);
             else leader_send(&t, &p, batch, window);
             assert_agrees(&t, &p, i);
         }

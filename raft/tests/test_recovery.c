@@ -170,7 +170,7 @@ static void lose_and_commit(struct group *c, uint32_t count) {
     group_assert_converged(c);
     cr_assert_eq(c->nodes[1].raft.term, term);
     cr_assert_eq(c->nodes[2].raft.recovering, 0);
-    cr_assert_eq(c->told, 0);
+    cr_assert_eq(c->reported, 0);
 }
 
 Test(recovery, leader_of_the_same_term_brings_the_node_back) {
@@ -181,7 +181,7 @@ Test(recovery, leader_of_the_same_term_brings_the_node_back) {
     group_assert_converged(&c);
 }
 
-/* A new leader starts with no numbers, and the first reply tells it: nothing is sent twice. */
+/* A new leader starts with no numbers, and the first reply informs it: nothing is sent twice. */
 Test(recovery, corruption_of_earlier_terms_costs_nothing) {
     struct node n;
     node_start(&n, (struct start){.term = 1, .log = "111"});

@@ -56,7 +56,7 @@ static void receive_and_save(struct raft_message m) {
     save_node();
 }
 
-/* The story of a node with votes, commands, long ones, a snapshot, and entries that are replaced. */
+/* The history of a node with votes, commands, long ones, a snapshot, and entries that are replaced. */
 static void tell_story(void) {
     save_count = 0;
     storage = (struct raft_storage){0};
@@ -194,7 +194,7 @@ static void set_byte_of_marks(size_t offset, uint8_t value) {
 }
 
 /* Without a readable mark nobody knows the last vote. A disk of another format, or of a server with
- * other limits, is told from a corrupted one. */
+ * other limits, is distinguished from a corrupted one. */
 Test(storage, unusable_disk_is_refused) {
     tell_story();
     struct raft_storage found;

@@ -163,13 +163,13 @@ static void deliver_message(void) {
 }
 
 static void disturb_server(struct server *s, raft_id id) {
-    uint64_t face = roll(&random_source, 40);
+    uint64_t pick = roll(&random_source, 40);
     raft_index commit = s->raft.commit;
     if (!s->is_up) {
-        if (face < 4 && !s->is_lost) start_server(s, id);
-    } else if (face == 0) {
+        if (pick < 4 && !s->is_lost) start_server(s, id);
+    } else if (pick == 0) {
         s->is_up = false;
-    } else if (face < 6) {
+    } else if (pick < 6) {
         if (s->raft.role == RAFT_LEADER || one_in(4))
             step_server(s, (struct raft_event){.type = RAFT_TIMEOUT});
     } else if (commit >= s->raft.snapshot.index + COMPACT_AFTER) {

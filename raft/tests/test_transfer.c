@@ -90,7 +90,7 @@ Test(section_D_3_10, step_2_target_that_lags_gets_what_it_lacks) {
 }
 
 /* "3. TimeoutNow ... has the same effect as the target server's election timer firing: it starts a
- * new election": there is no pre-vote, and a flag lets loyal nodes vote. */
+ * new election": there is no pre-vote, and a flag overrides leader stickiness. */
 Test(section_D_3_10, step_3_target_campaigns_at_once) {
     static const struct raft_config configs[] = {
         {.pre_vote = false}, {.pre_vote = true}, {.pre_vote = true, .check_quorum = true}};
@@ -117,31 +117,31 @@ Test(section_D_3_10, step_3_target_campaigns_at_once) {
 
 /* A TimeoutNow of another term is ignored, and so is one to a candidate, to a leader, to a node
  * without a vote, or to a node whose log is full. */
-Test(section_D_3_10, step_3_other_wishes_are_ignored) {
-    struct raft_message wish = {.type = RAFT_TIMEOUT_NOW, .source = 2, .term = 4};
+Test(section_D_3_10, step_3_other_requests_are_ignored) {
+    struct raft_message timeout_now = {.type = RAFT_TIMEOUT_NOW, .source = 2, .term = 4};
     struct node n;
     for (raft_term term = 1; term <= 6; term++) {
         if (term == 4) continue;
         node_start_as(&n, RAFT_FOLLOWER);
-        wish.term = term;
-        node_receive(&n, wish);
+        timeout_now.term = term;
+        node_receive(&n, timeout_now);
         assert_no_effects(&n);
     }
     for (unsigned role = RAFT_CANDIDATE; role <= RAFT_LEADER; role++) {
         node_start_as(&n, (enum raft_role)role);
-        wish.term = n.raft.term;
-        node_receive(&n, wish);
+        timeout_now.term = n.raft.term;
+        node_receive(&n, timeout_now);
         assert_no_effects(&n);
         cr_assert_eq(n.raft.role, role);
     }
-    wish.term = 4;
+    timeout_now.term = 4;
     struct raft_members learner = {ids("23"), 0, ids("1")};
     node_start(&n, (struct start){.term = 4, .members = learner});
-    node_receive(&n, wish);
+    node_receive(&n, timeout_now);
     assert_no_effects(&n);
     char log[RAFT_LOG_MAX + 1];
     node_start(&n, (struct start){.term = 4, .log = log_repeat(log, '1', RAFT_LOG_MAX)});
-    node_receive(&n, wish);
+    node_receive(&n, timeout_now);
     assert_no_effects(&n);
 }
 

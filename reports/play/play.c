@@ -4,13 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cast.h"
 #include "command.h"
 #include "enabled.h"
 #include "export.h"
 #include "nodes.h"
 #include "packet_type.h"
 #include "profile.h"
+#include "scenario_impl.h"
 #include "scenario_parse.h"
 #include "scenario_print.h"
 
@@ -264,13 +264,13 @@ static void record_scenario(struct play *p, struct scenario *s) {
 bool play_open(struct play *p, const char *text, size_t size) {
     struct scenario s;
     struct scenario_errors errors;
-    struct cast_error unknown;
+    struct scenario_impl_error unknown;
     char why[480];
     if (!scenario_parse(text, size, &s, &errors)) {
         snprintf(why, sizeof why, "line %u: %s", errors.items[0].line, errors.items[0].text);
         return fail(p, why);
     }
-    if (!use_node(p, cast_impl(&s, &unknown))) {
+    if (!use_node(p, scenario_impl(&s, &unknown))) {
         scenario_free(&s);
         return false;
     }

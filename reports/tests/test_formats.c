@@ -114,7 +114,8 @@ Test(formats, mermaid_lines_are_participants_notes_and_messages) {
         struct mermaid m;
         output_begin(&o);
         mermaid_begin(&m, o.file);
-        play(impl_of(seed), (enum profile)profile, seed, seed % 2 == 0 ? 0 : 500, mermaid_tell, &m);
+        play(impl_of(seed), (enum profile)profile, seed, seed % 2 == 0 ? 0 : 500,
+             mermaid_write_event, &m);
         whole += mermaid_end(&m, "commit-quorum: \"x\" <is> #1; lost");
         output_end(&o);
         check_mermaid(o.text, &messages, &crosses);
@@ -151,7 +152,7 @@ static void add_past(struct past *past, const struct log *log, uint32_t line) {
 static void log_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct log *log = context;
     if (log->count + 1 == LINES_MAX) return;
-    shiviz_tell(&log->writer, c, e);
+    shiviz_write_event(&log->writer, c, e);
     if (e->kind == REPORT_LOSE) return;
     if (e->kind == REPORT_SEND && e->is_copy) {
         log->sends[e->slot] = log->sends[e->original];
@@ -342,7 +343,7 @@ Test(formats, perfetto_tracks_slices_and_flows_are_whole) {
         struct output o;
         output_begin(&o);
         perfetto_begin(&p, o.file);
-        play(impl_of(seed), (enum profile)profile, seed, 500, perfetto_tell, &p);
+        play(impl_of(seed), (enum profile)profile, seed, 500, perfetto_write_event, &p);
         perfetto_end(&p, "held");
         output_end(&o);
         read_trace(r, &o);
@@ -369,7 +370,7 @@ Test(formats, perfetto_shows_steps_in_place_of_time) {
     cr_assert(simulator_new(&s, &node_raft, CHECK_ALL));
     output_begin(&o);
     perfetto_begin(&p, o.file);
-    event_source_begin(&source, perfetto_tell, &p);
+    event_source_begin(&source, perfetto_write_event, &p);
     s.cluster->observer = &source.observer;
     profile_draw(&request, 1, &config, &odds);
     cluster_reset_manual(s.cluster, &config);
@@ -431,7 +432,7 @@ Test(formats, raft_trace_lines_have_the_shape_of_etcd, .timeout = 120) {
         struct raft_trace t;
         output_begin(&o);
         raft_trace_begin(&t, o.file);
-        play(impl_of(seed), (enum profile)profile, seed, 300, raft_trace_tell, &t);
+        play(impl_of(seed), (enum profile)profile, seed, 300, raft_trace_write_event, &t);
         output_end(&o);
         char *rest = o.text;
         const char *before = "";
@@ -479,7 +480,7 @@ static void retell(void *context, const struct cluster *c, const struct report_e
     if (e->kind != REPORT_SEND || e->is_copy || r->count == WORDS) return;
     struct report_event other = *e;
     snprintf(other.words, sizeof other.words, "%s", words[r->count++][0]);
-    raft_trace_tell(&r->trace, c, &other);
+    raft_trace_write_event(&r->trace, c, &other);
 }
 
 /* Goal: the members of a message say what its words say. Method: each kind of message. */

@@ -37,7 +37,7 @@ void store_abandon(struct store *s, int why, struct store_error *error);
 /* All of it at once: the file gets these bytes. */
 bool store_file(const char *path, const char *bytes, size_t size, struct store_error *error);
 
-/* True if the file can be written; it stays as it is. Before long work, this tells a wrong path. */
+/* True if the file can be written; it stays as it is. Before long work, this detects a wrong path. */
 bool store_probe_file(const char *path, struct store_error *error);
 
 /* True if files can be written in the directory or, if it does not exist, it can be made. Leaves

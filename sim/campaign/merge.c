@@ -223,7 +223,7 @@ static bool add_counts(const char *line, struct tally *t) {
         const char *sequence = json_member(sequences, sequence_table[i].name);
         if (sequence == NULL) return false;
         uint64_t most = number_member(sequence, "reached");
-        t->told[i] += number_member(sequence, "told");
+        t->completions[i] += number_member(sequence, "told");
         if (most > t->most[i]) t->most[i] = most;
     }
     return names == known;

@@ -18,7 +18,7 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
 void tally_add_sequences(struct tally *tally, const uint64_t completed[SEQUENCE_COUNT],
                          const uint64_t longest[SEQUENCE_COUNT]) {
     for (int i = 0; i < SEQUENCE_COUNT; i++) {
-        tally->told[i] += completed[i];
+        tally->completions[i] += completed[i];
         if (tally->most[i] < longest[i]) tally->most[i] = longest[i];
     }
 }
@@ -32,5 +32,5 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     sum->steps_to_failure += tally->steps_to_failure;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) sum->counts[i] += tally->counts[i];
     for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
-    tally_add_sequences(sum, tally->told, tally->most);
+    tally_add_sequences(sum, tally->completions, tally->most);
 }

@@ -12,7 +12,7 @@ struct tally {
     uint64_t digest; /* The sum over all runs: the same however the seeds are split. */
     uint64_t counts[COVERAGE_POINT_COUNT];
     uint64_t attempted[CAPABILITY_COUNT]; /* Passing runs that attempted each capability. */
-    uint64_t told[SEQUENCE_COUNT];        /* Completions of each sequence. */
+    uint64_t completions[SEQUENCE_COUNT]; /* Completions of each sequence. */
     uint64_t most[SEQUENCE_COUNT];        /* The longest prefix of each sequence in one run. */
     uint64_t failures, steps_to_failure;  /* Runs that failed, and the sum of their steps. */
 };

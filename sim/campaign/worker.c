@@ -54,7 +54,8 @@ static void run_chunk(const struct campaign *campaign, struct simulator *s,
         *finding = (struct finding){0};
         if (sequences != NULL) sequence_watch_begin(sequences);
         run_seed(campaign, s, seed, finding);
-        if (sequences != NULL) tally_add_sequences(&chunk->tally, sequences->told, sequences->most);
+        if (sequences != NULL)
+            tally_add_sequences(&chunk->tally, sequences->completions, sequences->most);
         bool is_found = finding_classify(finding);
         tally_add_run(&chunk->tally, &finding->result, is_found);
         if (campaign->check_determinism && differs_when_repeated(campaign, s, finding)) {

@@ -1,7 +1,7 @@
 /* node_choice.c - --node and --machine take precedence over the names in a file. */
 #include "node_choice.h"
 
-#include "cast.h"
+#include "scenario_impl.h"
 #include "setup.h"
 
 static const struct node_impl *fail(const char *path, const char *name,
@@ -27,8 +27,8 @@ static const struct node_impl *add_machine(const struct options *o, const char *
 
 const struct node_impl *node_of_scenario(const struct options *o, const char *path,
                                          const struct scenario *s) {
-    struct cast_error error = {0};
-    const struct node_impl *impl = o->has_node ? o->campaign.impl : cast_impl(s, &error);
+    struct scenario_impl_error error = {0};
+    const struct node_impl *impl = o->has_node ? o->campaign.impl : scenario_impl(s, &error);
     if (impl == NULL) return fail(path, error.name, &error.problem);
     return add_machine(o, path, setup_node(s), impl);
 }

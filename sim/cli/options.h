@@ -27,11 +27,11 @@ struct options {
     struct campaign campaign;
     /* detect: the chosen ones of mutant_table; without any, all of them and the correct node. */
     bool has_mutants, mutants[OPTIONS_MUTANTS_MAX];
-    uint32_t methods;      /* detect: bit i: method i of detect_trial.h. */
-    uint32_t tries;        /* detect */
-    uint32_t observe;      /* --level, as a value of the setting `observe`. */
-    bool has_client;       /* detect */
-    uint32_t shrunk_tries; /* detect: so many runs of each row are shrunk. */
+    uint32_t methods;       /* detect: bit i: method i of detect_trial.h. */
+    uint32_t trials;        /* detect */
+    uint32_t observe;       /* --level, as a value of the setting `observe`. */
+    bool has_client;        /* detect */
+    uint32_t shrunk_trials; /* detect: so many runs of each row are shrunk. */
     const char *out_dir;
     const char *checkout; /* adapters: --path; NULL: a release of the library. */
     const char *progress; /* run: the file of --continue; NULL: none. */

@@ -15,8 +15,8 @@ struct operation_names {
 
 extern const char *const performed_role_names[]; /* By enum node_role. */
 
-/* The action without its packet. A command or a question that no scenario has named is followed by
- * what it tells the state machine. */
+/* The action without its packet. A command or a query that no scenario has named is followed by
+ * its text for the state machine. */
 void performed_text_alone(const struct operation_names *names, const struct cluster *c,
                           const struct action *a, char *words, size_t size);
 /* The packet in words: first the type of its message. */

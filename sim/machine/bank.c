@@ -1,8 +1,8 @@
 /* bank.c - a bank as a state machine for the simulator raftsim.
  *
  *     transfer a b 30   the new balance of a; refused, if a has less
- *     balance a         a question
- *     audit             the sum of all accounts and the number of transfers, for a question
+ *     balance a         a query
+ *     audit             the sum of all accounts and the number of transfers, for a query
  *
  * A transfer changes two accounts in one command: the sum of all accounts stays. raftsim/machine.h
  * explains the interface. */
@@ -62,10 +62,10 @@ static int64_t sum_of(const struct bank *b) {
     return sum;
 }
 
-static size_t query(void *machine, const char *question, char *reply, size_t max) {
+static size_t query(void *machine, const char *text, char *reply, size_t max) {
     const struct bank *b = machine;
     char name;
-    if (sscanf(question, "balance %c", &name) == 1 && is_account(name))
+    if (sscanf(text, "balance %c", &name) == 1 && is_account(name))
         return (size_t)snprintf(reply, max, "%lld", (long long)b->balances[name - 'a']);
     return (size_t)snprintf(reply, max, "%lld in all, %llu transfers", (long long)sum_of(b),
                             (unsigned long long)b->transfers);
@@ -101,9 +101,9 @@ static size_t describe(void *machine, char *text, size_t max) {
                                    (unsigned long long)b->transfers);
 }
 
-static void draw(struct machine_dice *random_source, bool is_question, char *text, size_t max) {
+static void draw(struct machine_dice *random_source, bool is_query, char *text, size_t max) {
     char source = (char)('a' + machine_roll(random_source, ACCOUNTS));
-    if (!is_question) {
+    if (!is_query) {
         char target =
             (char)('a' +
                    (source - 'a' + 1 + (char)machine_roll(random_source, ACCOUNTS - 1)) % ACCOUNTS);

@@ -59,25 +59,25 @@ size_t comparison_apply(struct replicas *r, uint32_t machine, const struct recor
     return checked(r, "apply", size, MACHINE_REPLY_MAX);
 }
 
-size_t comparison_query(struct replicas *r, uint32_t machine, const struct request *question,
+size_t comparison_query(struct replicas *r, uint32_t machine, const struct request *request,
                         char reply[MACHINE_REPLY_MAX]) {
-    size_t size = replica_query(comparison_machine(r, machine), question, reply);
+    size_t size = replica_query(comparison_machine(r, machine), request, reply);
     return checked(r, "query", size, MACHINE_REPLY_MAX);
 }
 
-bool comparison_request(struct replicas *r, uint64_t operation, bool is_question,
+bool comparison_request(struct replicas *r, uint64_t operation, bool is_query,
                         struct request *out) {
-    bool is_own = operation >= comparison_question(QUESTIONS - 1);
+    bool is_own = operation >= comparison_own_query(OWN_QUERIES - 1);
     const struct name *name = is_own ? NULL : history_find_name(&r->history, operation);
     if (name != NULL) {
         out->size = name->request.size;
         memcpy(out->bytes, history_data(&r->history, name->request), out->size + 1);
         return true;
     }
-    struct request_random source = request_random(r->node_seed, operation, is_question);
+    struct request_random source = request_random(r->node_seed, operation, is_query);
     source.recall = history_recall;
     source.context = &r->history;
-    size_t size = request_draw(r->impl, &source.random_source, is_question, out);
+    size_t size = request_draw(r->impl, &source.random_source, is_query, out);
     checked(r, "draw_bytes", size, REQUEST_SIZE_MAX);
     if (request_is_allowed(r->impl, out))
         return is_own || !source.has_recalled || history_name(&r->history, operation, out);

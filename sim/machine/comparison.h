@@ -77,17 +77,16 @@ bool comparison_start_empty(struct replicas *r, uint32_t machine);
 size_t comparison_save(struct replicas *r, uint32_t machine); /* Into r->saved. */
 size_t comparison_apply(struct replicas *r, uint32_t machine, const struct record *record,
                         const struct replica_entry *entry, char reply[MACHINE_REPLY_MAX]);
-size_t comparison_query(struct replicas *r, uint32_t machine, const struct request *question,
+size_t comparison_query(struct replicas *r, uint32_t machine, const struct request *request,
                         char reply[MACHINE_REPLY_MAX]);
 
 /* Gets the named or drawn request of an operation. False: draw() broke its contract. */
-bool comparison_request(struct replicas *r, uint64_t operation, bool is_question,
-                        struct request *out);
+bool comparison_request(struct replicas *r, uint64_t operation, bool is_query, struct request *out);
 /* Clients ask seldom, so the checks have some queries of their own. Their operations are the same in
  * the whole run, and do not depend on those of clients, so that a scenario can be shortened. */
-enum { QUESTIONS = 8 };
-static inline uint64_t comparison_question(uint64_t number) {
-    return UINT64_MAX - number % QUESTIONS;
+enum { OWN_QUERIES = 8 };
+static inline uint64_t comparison_own_query(uint64_t number) {
+    return UINT64_MAX - number % OWN_QUERIES;
 }
 
 /* Returns a machine in the state of the record: the reference, or the scratch machine. */

@@ -1,7 +1,7 @@
 /* kv.c - a key-value store as a state machine for the simulator raftsim.
  *
  *     put a 1        ok             cas a 1 2      yes, if a was 1; else no
- *     delete a       yes, or no     get a b        the values, for a question
+ *     delete a       yes, or no     get a b        the values, for a query
  *
  * Clients retry: the store remembers the last command of each client with its reply, and never
  * executes a command twice. raftsim/machine.h explains the interface. */
@@ -119,7 +119,7 @@ static size_t apply(void *machine, const struct machine_command *c, char *reply,
     return answer(reply, max, session->reply);
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
 static const char *get(struct store *s, const char key[WORD]) {
     if (memcmp(s->recent.key, key, WORD) != 0) {
@@ -180,11 +180,11 @@ static size_t describe(void *machine, char *text, size_t max) {
 
 /* ---- what clients do ---- */
 
-static void draw(struct machine_dice *random_source, bool is_question, char *text, size_t max) {
+static void draw(struct machine_dice *random_source, bool is_query, char *text, size_t max) {
     char key = (char)('a' + machine_roll(random_source, 3));
     uint32_t kind = machine_roll(random_source, 8), value = machine_roll(random_source, 10);
-    if (is_question && kind < 6) snprintf(text, max, "get %c", key);
-    else if (is_question) snprintf(text, max, "get a b c");
+    if (is_query && kind < 6) snprintf(text, max, "get %c", key);
+    else if (is_query) snprintf(text, max, "get a b c");
     else if (kind < 5) snprintf(text, max, "put %c %u", key, value);
     else if (kind < 7)
         snprintf(text, max, "cas %c %u %u", key, machine_roll(random_source, 10), value);

@@ -23,15 +23,15 @@ void model_advance(struct replicas *r) {
     size_t size = comparison_apply(r, MODEL, record, &record->entry, r->again);
     compare(r, MESSAGE_MODEL_REPLY, history_data(h, record->command), record->command.size,
             history_data(h, record->reply), record->reply.size, size);
-    struct request question;
-    for (uint32_t i = 0; i < QUESTIONS && !comparison_is_over(r); i++)
-        if (comparison_request(r, comparison_question(i), true, &question))
-            model_query(r, &question);
+    struct request request;
+    for (uint32_t i = 0; i < OWN_QUERIES && !comparison_is_over(r); i++)
+        if (comparison_request(r, comparison_own_query(i), true, &request))
+            model_query(r, &request);
 }
 
-void model_query(struct replicas *r, const struct request *question) {
-    size_t size = comparison_query(r, REFERENCE, question, r->reply);
-    size_t model_size = comparison_query(r, MODEL, question, r->again);
-    compare(r, MESSAGE_MODEL_QUERY_REPLY, question->bytes, question->size, r->reply, size,
+void model_query(struct replicas *r, const struct request *request) {
+    size_t size = comparison_query(r, REFERENCE, request, r->reply);
+    size_t model_size = comparison_query(r, MODEL, request, r->again);
+    compare(r, MESSAGE_MODEL_QUERY_REPLY, request->bytes, request->size, r->reply, size,
             model_size);
 }

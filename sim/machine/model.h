@@ -8,6 +8,6 @@
 /* Executes the last record's command, and compares the reply and the checks' own queries. */
 void model_advance(struct replicas *r);
 /* Compares the replies to one query. */
-void model_query(struct replicas *r, const struct request *question);
+void model_query(struct replicas *r, const struct request *request);
 
 #endif

@@ -4,8 +4,8 @@
  *     part f 1 xy    the second part, from 0 on, is there
  *     complete f     the parts become the object, all at once
  *     delete f
- *     read f 1 3     a question: the bytes 1 to 3 of the object
- *     stat f         a question: its version, size and checksum
+ *     read f 1 3     a query: the bytes 1 to 3 of the object
+ *     stat f         a query: its version, size and checksum
  *
  * An upload is kept apart until it is complete: a reader never sees parts of two versions. The
  * store remembers the last place in the log that it has applied, and skips a command that it is
@@ -92,13 +92,13 @@ static size_t apply(void *machine, const struct machine_command *c, char *reply,
     return execute(o, c->text, reply, max);
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
-static size_t query(void *machine, const char *question, char *reply, size_t max) {
+static size_t query(void *machine, const char *text, char *reply, size_t max) {
     const struct objects *o = machine;
     char verb[9], name;
     unsigned first = 0, last = OBJECT_SIZE;
-    int count = sscanf(question, "%8s %c %2u %2u", verb, &name, &first, &last);
+    int count = sscanf(text, "%8s %c %2u %2u", verb, &name, &first, &last);
     if (count < 2 || !is_name(name)) return (size_t)snprintf(reply, max, "what?");
     const struct object *object = &o->objects[name - 'a'];
     if (object->version == 0) return (size_t)snprintf(reply, max, "none");
@@ -149,11 +149,11 @@ static size_t describe(void *machine, char *text, size_t max) {
 
 /* ---- what clients do ---- */
 
-static void draw(struct machine_dice *random_source, bool is_question, char *text, size_t max) {
+static void draw(struct machine_dice *random_source, bool is_query, char *text, size_t max) {
     char name = (char)('a' + machine_roll(random_source, OBJECTS));
     uint32_t kind = machine_roll(random_source, 16), part = machine_roll(random_source, 2);
-    if (is_question && kind < 8) snprintf(text, max, "read %c 0 9", name);
-    else if (is_question) snprintf(text, max, "stat %c", name);
+    if (is_query && kind < 8) snprintf(text, max, "read %c 0 9", name);
+    else if (is_query) snprintf(text, max, "stat %c", name);
     else if (kind < 3) snprintf(text, max, "begin %c %u", name, part + 1);
     else if (kind < 11)
         snprintf(text, max, "part %c %u v%u", name, part, machine_roll(random_source, 100));

@@ -66,13 +66,13 @@ size_t replica_apply(struct replica *p, const struct machine_command *command,
     return (size_t)leave(p->impl->apply(enter(p), command, reply, MACHINE_REPLY_MAX));
 }
 
-size_t replica_query(struct replica *p, const struct request *question,
+size_t replica_query(struct replica *p, const struct request *request,
                      char reply[MACHINE_REPLY_MAX]) {
     const struct machine_impl *m = p->impl;
     if (m->query_bytes == NULL)
-        return (size_t)leave(m->query(enter(p), question->bytes, reply, MACHINE_REPLY_MAX));
+        return (size_t)leave(m->query(enter(p), request->bytes, reply, MACHINE_REPLY_MAX));
     return (size_t)leave(
-        m->query_bytes(enter(p), question->bytes, question->size, reply, MACHINE_REPLY_MAX));
+        m->query_bytes(enter(p), request->bytes, request->size, reply, MACHINE_REPLY_MAX));
 }
 
 size_t replica_save(struct replica *p, unsigned char bytes[MACHINE_BYTES_MAX]) {

@@ -39,7 +39,7 @@ void replica_clear(struct replica *p);
 /* These return the result of the machine's function, or 0 if that is NULL. */
 size_t replica_apply(struct replica *p, const struct machine_command *command,
                      char reply[MACHINE_REPLY_MAX]);
-size_t replica_query(struct replica *p, const struct request *question,
+size_t replica_query(struct replica *p, const struct request *request,
                      char reply[MACHINE_REPLY_MAX]);
 size_t replica_save(struct replica *p, unsigned char bytes[MACHINE_BYTES_MAX]);
 bool replica_load(struct replica *p, const void *bytes, size_t size);

@@ -75,10 +75,10 @@ void replicas_name(struct replicas *r, uint64_t operation, const char *text) {
     history_name(&r->history, operation, &request);
 }
 
-bool replicas_text(struct replicas *r, uint64_t operation, bool is_question,
+bool replicas_text(struct replicas *r, uint64_t operation, bool is_query,
                    char text[REQUEST_NOTATION_SIZE]) {
     struct request request;
-    bool is_valid = comparison_request(r, operation, is_question, &request);
+    bool is_valid = comparison_request(r, operation, is_query, &request);
     request_print(r->impl, &request, text);
     return is_valid;
 }
@@ -135,7 +135,7 @@ static void load(struct replicas *r, uint32_t node, uint32_t record, const void 
 }
 
 static void ask_all(struct replicas *r, uint32_t node) {
-    for (uint32_t i = 0; i < QUESTIONS; i++) replicas_query(r, node, comparison_question(i));
+    for (uint32_t i = 0; i < OWN_QUERIES; i++) replicas_query(r, node, comparison_own_query(i));
 }
 
 void replicas_start(struct replicas *r, uint32_t node, uint64_t state, bool has_snapshot) {
@@ -270,7 +270,7 @@ void replicas_apply(struct replicas *r, uint32_t node, const struct replica_entr
     execute(r, node, &h->records[p->record], entry);
     if (r->impl->invariant != NULL) check_invariant(r, node, entry);
     if (entry->index % ASK_EVERY == 0)
-        replicas_query(r, node, comparison_question(entry->index / ASK_EVERY));
+        replicas_query(r, node, comparison_own_query(entry->index / ASK_EVERY));
     if (is_new && r->model != NULL && !comparison_is_over(r)) model_advance(r);
 }
 
@@ -279,16 +279,16 @@ void replicas_apply(struct replicas *r, uint32_t node, const struct replica_entr
 /* A machine must say the same when it is asked twice. */
 void replicas_query(struct replicas *r, uint32_t node, uint64_t operation) {
     struct position *p = &r->positions[node];
-    struct request question;
-    if (p->is_lost || comparison_is_over(r) || !comparison_request(r, operation, true, &question))
+    struct request request;
+    if (p->is_lost || comparison_is_over(r) || !comparison_request(r, operation, true, &request))
         return;
     uint32_t others[] = {comparison_recall(r, p->record), node};
-    size_t size = comparison_query(r, node, &question, r->reply);
+    size_t size = comparison_query(r, node, &request, r->reply);
     for (int i = 0; i < 2; i++) {
-        size_t other_size = comparison_query(r, others[i], &question, r->again);
+        size_t other_size = comparison_query(r, others[i], &request, r->again);
         if (other_size == size && memcmp(r->again, r->reply, size) == 0) continue;
         struct excerpt_pair replies = excerpt_difference(r->reply, size, r->again, other_size);
-        struct excerpt query = excerpt_of(question.bytes, question.size);
+        struct excerpt query = excerpt_of(request.bytes, request.size);
         if (i == 0)
             REPORT(r, MESSAGE_WRONG_QUERY_REPLY, .node = node, .request = query.text,
                    .actual = replies.actual.text, .expected = replies.expected.text,
@@ -298,13 +298,13 @@ void replicas_query(struct replicas *r, uint32_t node, uint64_t operation) {
                    .expected = replies.actual.text, .actual = replies.expected.text);
         return;
     }
-    bool is_own = operation >= comparison_question(QUESTIONS - 1);
+    bool is_own = operation >= comparison_own_query(OWN_QUERIES - 1);
     struct name *name = is_own ? NULL : history_find_name(&r->history, operation);
     if (name != NULL) name->has_reply = history_keep(&r->history, r->reply, size, &name->reply);
     if (!comparison_has_state(r, node))
         comparison_report_state(r, node, MESSAGE_QUERY_WRITES, (struct violation_fields){0});
     r->machines[node].libc.called = NULL;
-    if (r->model != NULL && !is_own) model_query(r, &question);
+    if (r->model != NULL && !is_own) model_query(r, &request);
 }
 
 /* ---- the states, for a report ---- */

@@ -27,14 +27,14 @@ void replicas_set_files_model(struct replicas *r, struct files_model model);
 void replicas_reset(struct replicas *r, uint32_t node_seed);
 /* Stops all machines. The texts and replies of the run stay available. */
 void replicas_stop(struct replicas *r);
-/* Gives a command or a question its text, in the notation of request.h. */
+/* Gives a command or a query its text, in the notation of request.h. */
 void replicas_name(struct replicas *r, uint64_t operation, const char *text);
 enum { REPLICA_REPLY_SIZE = 4 * MACHINE_REPLY_MAX + 3 }; /* All bytes escaped, and the quotes. */
-/* Writes the reply that a command or a question with a name got last, whole, quoted and in the notation of
+/* Writes the reply that a command or a query with a name got last, whole, quoted and in the notation of
  * excerpt.h. False: none yet. */
 bool replicas_reply(struct replicas *r, uint64_t operation, char text[REPLICA_REPLY_SIZE]);
 /* Writes the text of the operation in that notation. False: draw() broke its contract. */
-bool replicas_text(struct replicas *r, uint64_t operation, bool is_question,
+bool replicas_text(struct replicas *r, uint64_t operation, bool is_query,
                    char text[REQUEST_NOTATION_SIZE]);
 
 /* What happens at a node. A state goes by its hash, as in the snapshots of node.h: hash_apply(). */
@@ -77,7 +77,7 @@ void replicas_describe(struct replicas *r, struct replica_states *out);
 
 /* Returns the first violation of the run, whose step is 0, or NULL. */
 const struct violation *replicas_violation(const struct replicas *r);
-/* NULL, or why nothing can be judged any more: a literal. */
+/* NULL, or why nothing can be checked any more: a literal. */
 const char *replicas_undecided(const struct replicas *r);
 
 #endif

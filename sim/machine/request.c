@@ -26,20 +26,20 @@ static bool earlier(struct machine_dice *random_source, uint32_t age,
     return d->recall != NULL && d->recall(d->context, age, out);
 }
 
-struct request_random request_random(uint32_t seed, uint64_t operation, bool is_question) {
-    uint64_t words[] = {operation, is_question};
+struct request_random request_random(uint32_t seed, uint64_t operation, bool is_query) {
+    uint64_t words[] = {operation, is_query};
     return (struct request_random){.random_source = {roll, earlier},
                                    .state = seed != 0 ? hash_words(seed, words, 2) | 1 : 0};
 }
 
 size_t request_draw(const struct machine_impl *impl, struct machine_dice *random_source,
-                    bool is_question, struct request *out) {
+                    bool is_query, struct request *out) {
     size_t size;
     if (impl->draw_bytes != NULL) {
-        size = impl->draw_bytes(random_source, is_question, out->bytes, REQUEST_SIZE_MAX);
+        size = impl->draw_bytes(random_source, is_query, out->bytes, REQUEST_SIZE_MAX);
     } else {
         out->bytes[0] = 0;
-        impl->draw(random_source, is_question, out->bytes, REQUEST_SIZE_MAX);
+        impl->draw(random_source, is_query, out->bytes, REQUEST_SIZE_MAX);
         size = strnlen(out->bytes, REQUEST_SIZE_MAX);
     }
     out->size = size <= REQUEST_SIZE_MAX ? size : 0;

@@ -29,7 +29,7 @@ struct event_report {
 /* The callbacks of a writer. `end` may be NULL. */
 struct event_format {
     void (*begin)(struct event_report *r, FILE *out);
-    void (*tell)(void *context, const struct cluster *c, const struct report_event *event);
+    void (*emit)(void *context, const struct cluster *c, const struct report_event *event);
     bool (*end)(struct event_report *r, const char *verdict);
 };
 
@@ -47,7 +47,7 @@ static bool write_events(const struct event_format *format, struct event_report 
                          struct report_run *run, FILE *out) {
     struct report_about about = {0};
     char verdict[sizeof about.outcome + sizeof about.text + 2];
-    event_source_begin(&r->source, format->tell, &r->writer);
+    event_source_begin(&r->source, format->emit, &r->writer);
     if (run->run.scenario != NULL)
         r->source.names = (struct operation_names){scenario_job_name_of, run->run.scenario};
     format->begin(r, out);
@@ -104,7 +104,7 @@ static void begin_raft_trace(struct event_report *r, FILE *out) {
 }
 
 bool report_mermaid(struct report_run *run, const char *path) {
-    static const struct event_format format = {begin_mermaid, mermaid_tell, end_mermaid};
+    static const struct event_format format = {begin_mermaid, mermaid_write_event, end_mermaid};
     return save_events(&format, run, path);
 }
 static bool end_drawing(struct event_report *r, const char *verdict) {
@@ -123,7 +123,7 @@ static char *read_back(FILE *file) {
 
 /* The process of the run writes to a file, since it shares no other stream. */
 char *report_draw(struct report_run *run) {
-    static const struct event_format format = {begin_mermaid, mermaid_tell, end_drawing};
+    static const struct event_format format = {begin_mermaid, mermaid_write_event, end_drawing};
     struct event_report *r = shared_memory_new(sizeof *r);
     if (r == NULL) return NULL;
     FILE *file = tmpfile();
@@ -134,11 +134,11 @@ char *report_draw(struct report_run *run) {
 }
 
 bool report_shiviz(struct report_run *run, const char *path) {
-    static const struct event_format format = {begin_shiviz, shiviz_tell, NULL};
+    static const struct event_format format = {begin_shiviz, shiviz_write_event, NULL};
     return save_events(&format, run, path);
 }
 bool report_perfetto(struct report_run *run, const char *path) {
-    static const struct event_format format = {begin_perfetto, perfetto_tell, end_perfetto};
+    static const struct event_format format = {begin_perfetto, perfetto_write_event, end_perfetto};
     return save_events(&format, run, path);
 }
 const char *report_raft_trace_refusal(const struct report_run *run) {
@@ -147,6 +147,6 @@ const char *report_raft_trace_refusal(const struct report_run *run) {
                : "each line of raft-trace has the node's log and commit index, which needs level 2";
 }
 bool report_raft_trace(struct report_run *run, const char *path) {
-    static const struct event_format format = {begin_raft_trace, raft_trace_tell, NULL};
+    static const struct event_format format = {begin_raft_trace, raft_trace_write_event, NULL};
     return save_events(&format, run, path);
 }

@@ -178,10 +178,10 @@ static const char *about_group(const void *context, const char *group) {
 }
 
 static bool write_index(const struct site *site) {
-    struct gallery_story *entries = exit_if_null(calloc(site->count, sizeof *entries));
+    struct gallery_entry *entries = exit_if_null(calloc(site->count, sizeof *entries));
     for (size_t i = 0; i < site->count; i++) {
         const struct entry *s = &site->entries[i];
-        entries[i] = (struct gallery_story){.group = s->group,
+        entries[i] = (struct gallery_entry){.group = s->group,
                                             .path = s->path,
                                             .title = s->title,
                                             .reference = s->reference,
@@ -192,7 +192,7 @@ static bool write_index(const struct site *site) {
     const char *about = gallery_guide_about(&site->guide, ".");
     struct gallery gallery = {.title = about != NULL ? "Raft by example" : site->input->directory,
                               .about = about,
-                              .stories = entries,
+                              .entries = entries,
                               .count = site->count,
                               .about_group = about_group,
                               .context = &site->guide};

@@ -44,10 +44,10 @@ static void print_sequences(FILE *out, const struct tally *t) {
     for (int i = 0; i < SEQUENCE_COUNT; i++) {
         const struct sequence *s = &sequence_table[i];
         fprintf(out, "  %-42s", s->name);
-        if (t->told[i] > 0) fprintf(out, "%8" PRIu64 "\n", t->told[i]);
+        if (t->completions[i] > 0) fprintf(out, "%8" PRIu64 "\n", t->completions[i]);
         else
             fprintf(out, "  %u of %u; never: %s\n", (unsigned)t->most[i], sequence_length(s),
-                    s->situations[t->most[i]].text);
+                    s->conditions[t->most[i]].text);
     }
 }
 

@@ -29,7 +29,7 @@ static void put_coverage(struct json_writer *w, const struct campaign *c, const 
     json_begin_object(w, "sequences");
     for (int i = 0; i < SEQUENCE_COUNT; i++) {
         json_begin_object(w, sequence_table[i].name);
-        json_put_uint(w, "told", t->told[i]);
+        json_put_uint(w, "told", t->completions[i]);
         json_put_uint(w, "reached", t->most[i]);
         json_put_uint(w, "of", sequence_length(&sequence_table[i]));
         json_close(w);

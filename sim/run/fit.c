@@ -1,5 +1,5 @@
 /* fit.c - the rules of config_problem(), and one of Raft: "broadcastTime << electionTimeout" (5.6).
- * Where that is broken no leader lasts, and a correct node would be accused of a stall. */
+ * Where that is broken no leader lasts, and a correct node would be reported for a stall. */
 #include "fit.h"
 
 #define IS_SET(field) (set >> offsetof(struct cluster_config, field) / sizeof(uint32_t) & 1)

@@ -191,7 +191,7 @@ static uint32_t draw_option(uint64_t *random) {
 
 /* Leases need check-quorum. A read by a stale lease needs all of this at once: the old leader is
  * cut off for longer than an election takes, the other nodes have elected a new leader although
- * voters are loyal to a live one, and one client has found the new leader while another still asks
+ * voters stick to a live one, and one client has found the new leader while another still asks
  * the old one. Therefore the network is fast here compared with elections, faults last long, and
  * clients ask seldom but give up soon: otherwise a run spends its steps before that time is over.
  */

@@ -19,7 +19,7 @@ enum profile {
     PROFILE_INDEPENDENT,
     PROFILE_MIXED, /* The last one: its runs are those of the others. */
     PROFILE_COUNT,
-    PROFILE_DEFAULT = PROFILE_MIXED /* It finds all planted bugs: docs/benchmarks.md. */
+    PROFILE_DEFAULT = PROFILE_MIXED /* It finds all mutants: docs/benchmarks.md. */
 };
 
 struct profile_info {

@@ -100,7 +100,7 @@ static void run_liveness(struct simulator *s) {
     checks_compare(s->checks, c);
 }
 
-static void judge(const struct simulator *s, struct run_result *out) {
+static void set_outcome(const struct simulator *s, struct run_result *out) {
     const struct violation *violation = checks_violation(s->checks);
     const char *undecided = checks_undecided(s->checks);
     const struct choice_list *record = s->cluster->choices->record;
@@ -138,7 +138,7 @@ static void run_phases(struct simulator *s, struct run_result *out) {
 static void close_result(struct simulator *s, struct run_result *out) {
     const struct cluster *c = s->cluster;
     if (checks_violation(s->checks) != NULL) describe_state(s);
-    judge(s, out);
+    set_outcome(s, out);
     out->steps = c->steps;
     out->events = c->events;
     out->digest = c->digest;

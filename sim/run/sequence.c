@@ -44,7 +44,7 @@ static bool appends_members(const struct sequence_step *s) {
 
 /* ---- a stale leader is asked to read ---- */
 
-static bool leader_is_cut_off(struct sequence_cast *cast, const struct sequence_step *s) {
+static bool leader_is_cut_off(struct sequence_binding *binding, const struct sequence_step *s) {
     const struct cluster *c = s->cluster;
     bool is_cut = s->action->type == ACTION_PARTITION || s->action->type == ACTION_CUT;
     node_id leader = is_cut ? cluster_leader(c, cluster_ids(c)) : 0;
@@ -53,135 +53,141 @@ static bool leader_is_cut_off(struct sequence_cast *cast, const struct sequence_
     for (node_id id = 1; id <= cluster_count(c); id++)
         if (!network_is_cut(&c->network, leader, id) && !network_is_cut(&c->network, id, leader))
             reached |= node_bit(id);
-    *cast = (struct sequence_cast){.first = leader, .office = cluster_view(c, leader)->term};
+    *binding = (struct sequence_binding){.first = leader, .office = cluster_view(c, leader)->term};
     return !has_quorum(c, leader, reached);
 }
 
-static bool other_takes_office(struct sequence_cast *cast, const struct sequence_step *s) {
-    if (!takes_office(s) || s->node == cast->first) return false;
-    cast->second = s->node;
-    cast->index = s->after->commit;
+static bool other_takes_office(struct sequence_binding *binding, const struct sequence_step *s) {
+    if (!takes_office(s) || s->node == binding->first) return false;
+    binding->second = s->node;
+    binding->index = s->after->commit;
     return true;
 }
 
-static bool other_commits(struct sequence_cast *cast, const struct sequence_step *s) {
-    return s->node == cast->second && s->after->commit > cast->index;
+static bool other_commits(struct sequence_binding *binding, const struct sequence_step *s) {
+    return s->node == binding->second && s->after->commit > binding->index;
 }
 
-static bool first_is_read(struct sequence_cast *cast, const struct sequence_step *s) {
-    return s->action->type == ACTION_READ && s->node == cast->first;
+static bool first_is_read(struct sequence_binding *binding, const struct sequence_step *s) {
+    return s->action->type == ACTION_READ && s->node == binding->first;
 }
 
-static bool first_leads_no_more(const struct sequence_cast *cast, const struct cluster *c) {
-    return !leads_in(c, cast->first, cast->office);
+static bool first_leads_no_more(const struct sequence_binding *binding, const struct cluster *c) {
+    return !leads_in(c, binding->first, binding->office);
 }
 
 /* ---- an old entry on a majority is overwritten (5.4.2) ---- */
 
 /* The last entry before the leader's own. */
-static bool leader_has_old_entry(struct sequence_cast *cast, const struct sequence_step *s) {
+static bool leader_has_old_entry(struct sequence_binding *binding, const struct sequence_step *s) {
     if (!takes_office(s) || s->before->last <= s->after->commit) return false;
-    *cast = (struct sequence_cast){.first = s->node,
-                                   .office = s->after->term,
-                                   .index = s->before->last,
-                                   .term = s->before->last_term};
+    *binding = (struct sequence_binding){.first = s->node,
+                                         .office = s->after->term,
+                                         .index = s->before->last,
+                                         .term = s->before->last_term};
     return true;
 }
 
-static bool majority_has_entry(struct sequence_cast *cast, const struct sequence_step *s) {
+static bool majority_has_entry(struct sequence_binding *binding, const struct sequence_step *s) {
     if (s->node == 0 || s->cluster->effects.save_from == 0) return false;
-    cast->holders = 0;
+    binding->holders = 0;
     for (node_id id = 1; id <= cluster_count(s->cluster); id++)
-        if (holds_entry(s->cluster, id, cast->index, cast->term)) cast->holders |= node_bit(id);
-    return has_quorum(s->cluster, cast->first, cast->holders);
+        if (holds_entry(s->cluster, id, binding->index, binding->term))
+            binding->holders |= node_bit(id);
+    return has_quorum(s->cluster, binding->first, binding->holders);
 }
 
-static bool first_loses_office(struct sequence_cast *cast, const struct sequence_step *s) {
-    return !leads_in(s->cluster, cast->first, cast->office);
+static bool first_loses_office(struct sequence_binding *binding, const struct sequence_step *s) {
+    return !leads_in(s->cluster, binding->first, binding->office);
 }
 
-static bool holder_drops_entry(struct sequence_cast *cast, const struct sequence_step *s) {
+static bool holder_drops_entry(struct sequence_binding *binding, const struct sequence_step *s) {
     uint64_t from = s->node != 0 ? s->cluster->effects.save_from : 0;
-    return from != 0 && from <= cast->index && (cast->holders >> s->node & 1) &&
-           !holds_entry(s->cluster, s->node, cast->index, cast->term);
+    return from != 0 && from <= binding->index && (binding->holders >> s->node & 1) &&
+           !holds_entry(s->cluster, s->node, binding->index, binding->term);
 }
 
-static bool entry_is_committed(const struct sequence_cast *cast, const struct cluster *c) {
-    return is_committed(c, cast->index, cast->term);
+static bool entry_is_committed(const struct sequence_binding *binding, const struct cluster *c) {
+    return is_committed(c, binding->index, binding->term);
 }
 
 /* ---- two leaders change the members (D 4.1) ---- */
 
-static bool leader_appends_members(struct sequence_cast *cast, const struct sequence_step *s) {
+static bool leader_appends_members(struct sequence_binding *binding,
+                                   const struct sequence_step *s) {
     if (!appends_members(s)) return false;
-    *cast = (struct sequence_cast){.first = s->node,
-                                   .term = s->after->term,
-                                   .index = s->cluster->processes[s->node].members_index};
+    *binding = (struct sequence_binding){.first = s->node,
+                                         .term = s->after->term,
+                                         .index = s->cluster->processes[s->node].members_index};
     return true;
 }
 
-static bool other_appends_members(struct sequence_cast *cast, const struct sequence_step *s) {
-    return appends_members(s) && s->node != cast->first &&
-           !holds_entry(s->cluster, s->node, cast->index, cast->term);
+static bool other_appends_members(struct sequence_binding *binding, const struct sequence_step *s) {
+    return appends_members(s) && s->node != binding->first &&
+           !holds_entry(s->cluster, s->node, binding->index, binding->term);
 }
 
-static bool first_drops_entry(struct sequence_cast *cast, const struct sequence_step *s) {
-    return s->node == cast->first && !holds_entry(s->cluster, s->node, cast->index, cast->term);
+static bool first_drops_entry(struct sequence_binding *binding, const struct sequence_step *s) {
+    return s->node == binding->first &&
+           !holds_entry(s->cluster, s->node, binding->index, binding->term);
 }
 
-static bool first_has_no_entry(const struct sequence_cast *cast, const struct cluster *c) {
-    return !holds_entry(c, cast->first, cast->index, cast->term);
+static bool first_has_no_entry(const struct sequence_binding *binding, const struct cluster *c) {
+    return !holds_entry(c, binding->first, binding->index, binding->term);
 }
 
 /* ---- a vote survives a crash (5.2) ---- */
 
-static bool node_votes(struct sequence_cast *cast, const struct sequence_step *s) {
+static bool node_votes(struct sequence_binding *binding, const struct sequence_step *s) {
     if (s->node == 0 || s->after->vote == 0 || s->after->vote == s->node) return false;
     if (s->before->term == s->after->term && s->before->vote == s->after->vote) return false;
-    *cast =
-        (struct sequence_cast){.first = s->node, .second = s->after->vote, .term = s->after->term};
+    *binding = (struct sequence_binding){
+        .first = s->node, .second = s->after->vote, .term = s->after->term};
     return true;
 }
 
-static bool first_restarts_with_vote(struct sequence_cast *cast, const struct sequence_step *s) {
-    const struct node_view *v = cluster_view(s->cluster, cast->first);
-    return s->action->type == ACTION_RESTART && s->action->node == cast->first &&
-           v->term == cast->term && v->vote == cast->second;
+static bool first_restarts_with_vote(struct sequence_binding *binding,
+                                     const struct sequence_step *s) {
+    const struct node_view *v = cluster_view(s->cluster, binding->first);
+    return s->action->type == ACTION_RESTART && s->action->node == binding->first &&
+           v->term == binding->term && v->vote == binding->second;
 }
 
-static bool other_candidate_asks(struct sequence_cast *cast, const struct sequence_step *s) {
+static bool other_candidate_asks(struct sequence_binding *binding, const struct sequence_step *s) {
     node_id source = s->action->source;
-    if (s->action->type != ACTION_DELIVER || s->node != cast->first || source == cast->second)
+    if (s->action->type != ACTION_DELIVER || s->node != binding->first || source == binding->second)
         return false;
     const struct node_view *v = cluster_view(s->cluster, source);
-    return v->role == NODE_CANDIDATE && v->term == cast->term;
+    return v->role == NODE_CANDIDATE && v->term == binding->term;
 }
 
-static bool term_is_over(const struct sequence_cast *cast, const struct cluster *c) {
-    return cluster_view(c, cast->first)->term > cast->term;
+static bool term_is_over(const struct sequence_binding *binding, const struct cluster *c) {
+    return cluster_view(c, binding->first)->term > binding->term;
 }
 
 /* ---- an acknowledgement outlives a leadership (5.3) ---- */
 
-static bool leader_is_deposed(struct sequence_cast *cast, const struct sequence_step *s) {
+static bool leader_is_deposed(struct sequence_binding *binding, const struct sequence_step *s) {
     if (s->node == 0 || s->before->role != NODE_LEADER || s->after->role == NODE_LEADER)
         return false;
-    *cast = (struct sequence_cast){.first = s->node, .term = s->before->term};
+    *binding = (struct sequence_binding){.first = s->node, .term = s->before->term};
     return true;
 }
 
-static bool first_takes_office(struct sequence_cast *cast, const struct sequence_step *s) {
-    return takes_office(s) && s->node == cast->first;
+static bool first_takes_office(struct sequence_binding *binding, const struct sequence_step *s) {
+    return takes_office(s) && s->node == binding->first;
 }
 
-static bool old_acknowledgement_arrives(struct sequence_cast *cast, const struct sequence_step *s) {
-    if (s->action->type != ACTION_DELIVER || s->node != cast->first) return false;
+static bool old_acknowledgement_arrives(struct sequence_binding *binding,
+                                        const struct sequence_step *s) {
+    if (s->action->type != ACTION_DELIVER || s->node != binding->first) return false;
     const struct promise *promise = &s->packet->promise;
-    return s->packet->has_promise && promise->type == PROMISE_APPEND && promise->term == cast->term;
+    return s->packet->has_promise && promise->type == PROMISE_APPEND &&
+           promise->term == binding->term;
 }
 
-static bool first_is_down(const struct sequence_cast *cast, const struct cluster *c) {
-    return !c->processes[cast->first].is_alive;
+static bool first_is_down(const struct sequence_binding *binding, const struct cluster *c) {
+    return !c->processes[binding->first].is_alive;
 }
 
 /* ---- the table ---- */
@@ -218,26 +224,26 @@ const struct sequence sequence_table[SEQUENCE_COUNT] = {
 
 uint32_t sequence_length(const struct sequence *sequence) {
     uint32_t length = 0;
-    while (length < SEQUENCE_LENGTH_MAX && sequence->situations[length].text != NULL) length++;
+    while (length < SEQUENCE_LENGTH_MAX && sequence->conditions[length].text != NULL) length++;
     return length;
 }
 
 /* ---- the observer ---- */
 
-/* While only the first situation has come, a later one of its kind takes its place. */
+/* While only the first condition has come, a later one of its kind takes its place. */
 static void follow_sequence(struct sequence_watch *w, uint32_t i, const struct sequence_step *s) {
     const struct sequence *sequence = &sequence_table[i];
-    struct sequence_cast *cast = &w->casts[i], fresh;
+    struct sequence_binding *binding = &w->bindings[i], fresh;
     uint32_t *reached = &w->reached[i];
-    if (sequence->situations[*reached].comes(cast, s)) {
+    if (sequence->conditions[*reached].comes(binding, s)) {
         ++*reached;
         if (w->most[i] < *reached) w->most[i] = *reached;
         if (*reached < sequence_length(sequence)) return;
-        w->told[i]++;
+        w->completions[i]++;
         *reached = 0;
-    } else if (*reached == 1 && sequence->situations[0].comes(&fresh, s)) {
-        *cast = fresh;
-    } else if (*reached > 0 && sequence->is_lost(cast, s->cluster)) {
+    } else if (*reached == 1 && sequence->conditions[0].comes(&fresh, s)) {
+        *binding = fresh;
+    } else if (*reached > 0 && sequence->is_lost(binding, s->cluster)) {
         *reached = 0;
     }
 }

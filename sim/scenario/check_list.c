@@ -13,7 +13,7 @@ check_set check_list_read(const struct scenario *s) {
     return (named != 0 ? named : CHECK_ALL) & ~left_out;
 }
 
-/* The shorter of two lists: the checks that judge, or those that do not. A blank line behind the
+/* The shorter of two lists: the enabled checks, or the disabled ones. A blank line behind the
  * head stays behind it. */
 void check_list_add(struct scenario *s, check_set enabled) {
     const struct statement blank = {.form = FORM_NONE};

@@ -1,4 +1,4 @@
-/* check_list.h - the checks that judge a scenario: all, but for what its lines `check NAME` and
+/* check_list.h - the checks that apply to a scenario: all, but for what its lines `check NAME` and
  * `check not NAME` say. */
 #ifndef CHECK_LIST_H
 #define CHECK_LIST_H
@@ -6,7 +6,7 @@
 #include "scenario.h"
 #include "violation.h"
 
-/* Bit i: check i judges. */
+/* Bit i: check i is enabled. */
 check_set check_list_read(const struct scenario *s);
 /* Adds the lines that leave these checks; none for all of them. */
 void check_list_add(struct scenario *s, check_set enabled);

@@ -109,7 +109,7 @@ static bool is_in_order(struct client_history *l, const struct action *a) {
 
 /* ---- requests ---- */
 
-/* The checks judge the commands of a session: they belong to one client, which numbers them. The
+/* The checks follow the commands of a session: they belong to one client, which numbers them. The
  * workload has the lowest clients. The checks know no more than CONFIG_CLIENTS_MAX: the sessions
  * after that many have clients above the one of commands without a session. */
 static uint32_t client_of_session(const struct client_history *l,
@@ -198,7 +198,7 @@ const char *client_history_open(struct client_history *l, const struct scenario 
     return NULL;
 }
 
-/* The checks judge the reads of as many clients as there are; each has one pending read. */
+/* The checks follow the reads of as many clients as there are; each has one pending read. */
 const char *client_history_read(struct client_history *l, const struct scenario *s,
                                 const struct statement *statement, struct action *out) {
     /* It is above the numbers of all other operations, and fits the id of a hosted request. */
@@ -298,7 +298,7 @@ static void note_executed(struct client_history *l, uint64_t index, text_id name
     l->executed[l->executed_count++].name = name;
 }
 
-/* Every state machine applies the same entries: the first one that does tells what they are. */
+/* Every state machine applies the same entries: the first one that does defines what they are. */
 static void note_applied(struct client_history *l, const struct fact *fact) {
     const struct node_entry *entry = &fact->u.applied.entry;
     uint64_t index = fact->u.applied.index;

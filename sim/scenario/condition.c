@@ -17,7 +17,7 @@ typedef unsigned long long ull; /* For printf. */
 
 /* A condition that is evaluated. `is` gets a description of the present state, unless it is NULL.
  */
-struct question {
+struct query {
     const struct player *player;
     const struct cluster *cluster;
     const struct statement *statement;
@@ -29,13 +29,13 @@ struct question {
         if ((q)->is != NULL) text_add((q)->is, __VA_ARGS__);                                       \
     } while (0)
 
-static const struct node_view *view_of(const struct question *q) {
+static const struct node_view *view_of(const struct query *q) {
     return cluster_view(q->cluster, q->node);
 }
 
 /* ---- leaders, terms and votes ---- */
 
-static bool is_leader(const struct question *q) {
+static bool is_leader(const struct query *q) {
     node_id leader = cluster_leader(q->cluster, cluster_ids(q->cluster));
     if (leader == 0) SAY(q, "no live node leads");
     else SAY(q, "n%u leads term %llu", leader, (ull)cluster_view(q->cluster, leader)->term);
@@ -43,18 +43,18 @@ static bool is_leader(const struct question *q) {
     return leader != 0 && (q->statement->form == FORM_LEADER_ANY || leader == q->node);
 }
 
-static bool is_role(const struct question *q) {
+static bool is_role(const struct query *q) {
     int role = (int)view_of(q)->role + 1; /* The first word of the list is none. */
     SAY(q, "n%u is a %s", q->node, argument_roles[role]);
     return role == q->statement->word;
 }
 
-static bool is_term(const struct question *q) {
+static bool is_term(const struct query *q) {
     SAY(q, "n%u is in term %llu", q->node, (ull)view_of(q)->term);
     return view_of(q)->term == q->statement->count;
 }
 
-static bool is_vote(const struct question *q) {
+static bool is_vote(const struct query *q) {
     node_id vote = view_of(q)->vote;
     if (vote == 0) SAY(q, "n%u has no vote in term %llu", q->node, (ull)view_of(q)->term);
     else SAY(q, "n%u votes for n%u in term %llu", q->node, vote, (ull)view_of(q)->term);
@@ -65,14 +65,14 @@ static bool is_vote(const struct question *q) {
 
 /* ---- logs ---- */
 
-static bool is_commit(const struct question *q) {
+static bool is_commit(const struct query *q) {
     uint64_t commit = view_of(q)->commit;
     SAY(q, "n%u has commit index %llu", q->node, (ull)commit);
     return q->statement->form == FORM_COMMIT ? commit == q->statement->count
                                              : commit >= q->statement->count;
 }
 
-static bool is_last(const struct question *q) {
+static bool is_last(const struct query *q) {
     const struct node_view *v = view_of(q);
     const struct scenario_item *entry = scenario_items(q->player->scenario, q->statement);
     SAY(q, "the last entry of n%u is %llu/%llu", q->node, (ull)v->last_term, (ull)v->last);
@@ -86,7 +86,7 @@ static uint64_t term_at(const struct cluster *c, node_id id, uint64_t index) {
     return c->impl->entry(cluster_node_const(c, id), index).term;
 }
 
-static void say_log(const struct question *q, node_id id) {
+static void say_log(const struct query *q, node_id id) {
     const struct node_view *v = cluster_view(q->cluster, id);
     SAY(q, "n%u holds", id);
     if (v->last == v->snapshot.index) SAY(q, " no entry");
@@ -94,7 +94,7 @@ static void say_log(const struct question *q, node_id id) {
 }
 
 /* Whether the entry holds the command or the configuration that the statement gives it, if any. */
-static bool has_content(const struct question *q, const struct scenario_item *item) {
+static bool has_content(const struct query *q, const struct scenario_item *item) {
     const struct scenario *s = q->player->scenario;
     struct node_entry entry =
         q->cluster->impl->entry(cluster_node_const(q->cluster, q->node), item->index);
@@ -111,7 +111,7 @@ static bool has_content(const struct question *q, const struct scenario_item *it
     return is_it;
 }
 
-static bool is_log(const struct question *q) {
+static bool is_log(const struct query *q) {
     const struct scenario_item *items = scenario_items(q->player->scenario, q->statement);
     uint64_t next = view_of(q)->snapshot.index + 1;
     say_log(q, q->node);
@@ -126,7 +126,7 @@ static bool is_log(const struct question *q) {
 
 /* Compares what both hold above their snapshots; entries of equal index and term are equal, as the
  * checks make sure. */
-static bool have_same_log(const struct question *q, node_id a, node_id b) {
+static bool have_same_log(const struct query *q, node_id a, node_id b) {
     const struct node_view *v = cluster_view(q->cluster, a), *w = cluster_view(q->cluster, b);
     uint64_t base = v->snapshot.index > w->snapshot.index ? v->snapshot.index : w->snapshot.index;
     if (v->last != w->last || v->last_term != w->last_term) return false;
@@ -135,7 +135,7 @@ static bool have_same_log(const struct question *q, node_id a, node_id b) {
     return true;
 }
 
-static bool is_log_of(const struct question *q) {
+static bool is_log_of(const struct query *q) {
     node_id other = player_node(q->player, q->statement->source);
     if (other == 0) return false;
     say_log(q, q->node);
@@ -144,19 +144,19 @@ static bool is_log_of(const struct question *q) {
     return have_same_log(q, q->node, other);
 }
 
-static bool is_snapshot(const struct question *q) {
+static bool is_snapshot(const struct query *q) {
     SAY(q, "the snapshot of n%u ends at %llu", q->node, (ull)view_of(q)->snapshot.index);
     return view_of(q)->snapshot.index == q->statement->count;
 }
 
-static bool has_writes(const struct question *q) {
+static bool has_writes(const struct query *q) {
     uint32_t pending = q->cluster->disks[q->node].pending;
     SAY(q, "n%u has %u pending writes", q->node, pending);
     return pending == q->statement->count;
 }
 
 /* What a leader knows of another member. */
-static bool is_progress(const struct question *q) {
+static bool is_progress(const struct query *q) {
     node_id peer = player_node(q->player, q->statement->source);
     const void *node = cluster_node_const(q->cluster, q->node);
     struct node_members m;
@@ -175,7 +175,7 @@ static bool is_progress(const struct question *q) {
 
 /* ---- clients ---- */
 
-static bool has_applied(const struct question *q) {
+static bool has_applied(const struct query *q) {
     const struct scenario *s = q->player->scenario;
     const struct client_history *l = &q->player->history;
     const struct scenario_item *items = scenario_items(s, q->statement);
@@ -194,7 +194,7 @@ static bool has_applied(const struct question *q) {
     return is_same && count == q->statement->item_count;
 }
 
-static bool has_become(const struct question *q) {
+static bool has_become(const struct query *q) {
     const char *name = scenario_text(q->player->scenario, q->statement->name);
     const struct client_history_command *command =
         client_history_command(&q->player->history, q->player->scenario, q->statement->name);
@@ -214,7 +214,7 @@ static bool has_become(const struct question *q) {
     }
 }
 
-static bool is_request_refused(const struct question *q) {
+static bool is_request_refused(const struct query *q) {
     const struct client_history *l = &q->player->history;
     bool is_refused =
         q->statement->form == FORM_REFUSED_CHANGE ? l->is_change_refused : l->is_transfer_refused;
@@ -230,7 +230,7 @@ static text_id value_at(const struct client_history *l, uint64_t index) {
     return value;
 }
 
-static bool has_read(const struct question *q) {
+static bool has_read(const struct query *q) {
     const struct scenario *s = q->player->scenario;
     const struct client_history_read *read =
         client_history_find_read(&q->player->history, s, q->statement->value);
@@ -260,7 +260,7 @@ static bool is_abbreviation(const char *expected, const char *reply, size_t size
            size > length - DOTS && memcmp(reply, expected, length - DOTS) == 0;
 }
 
-static bool is_reply(const struct question *q) {
+static bool is_reply(const struct query *q) {
     const struct player *p = q->player;
     const struct statement *s = q->statement;
     bool is_read = s->form == FORM_REPLY_READ;
@@ -288,11 +288,11 @@ static bool is_reply(const struct question *q) {
 
 /* ---- configurations ---- */
 
-static void say_set(const struct question *q, node_set set) {
+static void say_set(const struct query *q, node_set set) {
     if (q->is != NULL) action_text_set(set, q->is);
 }
 
-static bool is_config(const struct question *q) {
+static bool is_config(const struct query *q) {
     const struct statement *s = q->statement;
     struct node_members m;
     q->cluster->impl->members(cluster_node_const(q->cluster, q->node), &m);
@@ -310,7 +310,7 @@ static bool is_config(const struct question *q) {
 
 /* ---- packets and nodes ---- */
 
-static bool has_packets(const struct question *q) {
+static bool has_packets(const struct query *q) {
     const struct statement *s = q->statement;
     struct packet_name name = {player_node(q->player, s->source), q->node, s->word, 1};
     uint32_t count = 0;
@@ -319,20 +319,20 @@ static bool has_packets(const struct question *q) {
     return count == s->count;
 }
 
-static bool is_alive(const struct question *q) {
+static bool is_alive(const struct query *q) {
     bool is_up = q->cluster->processes[q->node].is_alive;
     SAY(q, "n%u is %s", q->node, is_up ? "alive" : "down");
     return is_up == (q->statement->form == FORM_ALIVE);
 }
 
-static bool has_lost_disk(const struct question *q) {
+static bool has_lost_disk(const struct query *q) {
     bool is_lost = q->player->history.lost_disks >> q->node & 1;
     SAY(q, "%s leader has reported that of n%u", is_lost ? "a" : "no", q->node);
     return is_lost;
 }
 
 /* Without their logs, nodes are compared by their state machines and, from level 1, their terms. */
-static bool have_same_state(const struct question *q) {
+static bool have_same_state(const struct query *q) {
     const struct cluster *c = q->cluster;
     node_id first = 0;
     FOR_EACH_NODE (id, cluster_live_members(c)) {
@@ -351,7 +351,7 @@ static bool have_same_state(const struct question *q) {
 }
 
 /* The members are those of the leader's configuration. */
-static bool has_converged(const struct question *q) {
+static bool has_converged(const struct query *q) {
     const struct cluster *c = q->cluster;
     if (c->level < LEVEL_LOG) return have_same_state(q);
     node_id leader = cluster_leader(c, cluster_ids(c));
@@ -398,7 +398,7 @@ static bool needs_memory(enum form form) {
            form != FORM_LOST_DISK && form != FORM_LEADER;
 }
 
-static bool answer(const struct question *q) {
+static bool answer(const struct query *q) {
     switch (q->statement->form) {
     case FORM_LEADER_ANY:
     case FORM_LEADER_NONE:
@@ -447,11 +447,11 @@ static bool answer(const struct question *q) {
 }
 
 bool condition_holds(const struct player *p, const struct statement *s, struct text *is) {
-    struct question q = {.player = p,
-                         .cluster = p->simulator->cluster,
-                         .statement = s,
-                         .node = player_node(p, s->node),
-                         .is = is};
+    struct query q = {.player = p,
+                      .cluster = p->simulator->cluster,
+                      .statement = s,
+                      .node = player_node(p, s->node),
+                      .is = is};
     if (s->node == 0 || s->form == FORM_LEADER) return answer(&q);
     if (q.node == 0) SAY(&q, "there is no leader");
     else if (needs_memory(s->form) && !q.cluster->processes[q.node].is_alive)

@@ -256,7 +256,7 @@ static void add_liveness_settings(struct scenario *s, const struct cluster_confi
     move_to_head(s, first);
 }
 
-/* The goals of the liveness phase are judged only in one. Its actions are left out, unless the caller
+/* The goals of the liveness phase are checked only in one. Its actions are left out, unless the caller
  * wants them: the phase itself runs again. */
 static void end_with_liveness(struct recorder *r, const struct cluster *c) {
     struct scenario *s = r->scenario;

@@ -12,12 +12,12 @@ struct recorder {
     struct observer observer; /* First: the observer is the recorder. */
     struct scenario *scenario;
     struct cluster_config config;
-    bool needs_times; /* A clock matters: for leases and loyalty, for a disk that hangs, and maybe
+    bool needs_times;     /* A clock matters: for leases and stickiness, for a hung disk, and maybe
                            * for any node from a library, which may read it as it likes. */
     size_t liveness_from; /* The statement with which the liveness phase began; 0: it did not. */
     bool keeps_liveness;  /* Set by the caller: a run that misses a goal keeps the actions of its
                            * liveness phase, and another liveness phase follows. */
-    struct client_history history;   /* Tells which operation has opened a session. */
+    struct client_history history;   /* Records which operation has opened a session. */
     struct liveness_script liveness; /* The choices about the liveness phase. */
 };
 

@@ -325,7 +325,7 @@ static const char *place_outside(struct player *p, const struct statement *s) {
 
 const char *player_do(struct player *p, const struct statement *s) {
     bool is_doubled = grammar_table[s->form].action == ACTION_DUPLICATE;
-    if (setup_ability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
+    if (setup_capability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
         return "the implementation does not support it";
     if (is_doubled && p->simulator->cluster->config.links == LINKS_TCP) return no_copies;
     switch (s->form) {

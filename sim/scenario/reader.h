@@ -47,7 +47,7 @@ bool reader_take_part(struct reader *r, const char *word, size_t length);
 bool reader_expect(struct reader *r, const char *what);
 /* Notes a word that may have been meant here. */
 void reader_suggest(struct reader *r, const char *word);
-/* Notes what is wrong at `at`, which no other pattern can mend. Returns false. */
+/* Notes what is wrong at `at`, which no other pattern can fix. Returns false. */
 __attribute__((format(printf, 3, 4))) bool reader_complain(struct reader *r, const char *at,
                                                            const char *format, ...);
 /* The length of the word that begins at `at`. */

@@ -172,7 +172,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
-        const char *missing = name_capability(setup_ability(s, line) & ~supports);
+        const char *missing = name_capability(setup_capability(s, line) & ~supports);
         if (missing == NULL && !is_named) missing = ruled_out(line, impl);
         if (missing == NULL && node->must_be_tested) missing = missing_effect(line, supports);
         if (missing != NULL) return missing;

@@ -64,7 +64,7 @@ static void show_error(const char *path, const char *text, size_t size,
     fprintf(out, "^\n");
 }
 
-/* Why the whole file is no text of a scenario; NULL: its lines will tell. */
+/* Why the whole file is no text of a scenario; NULL: its lines decide. */
 static const char *problem_of(const char *text, size_t size) {
     if (size == 0) return "the file is empty; expected statements such as 'cluster 3'";
     bool is_marked =

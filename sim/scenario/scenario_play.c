@@ -228,7 +228,7 @@ static bool is_head(const struct statement *s) {
 /* ---- the end ---- */
 
 /* The run has ended before the statements have. */
-static void judge(struct player *p) {
+static void report_early_end(struct player *p) {
     struct play_result *result = p->result;
     const struct violation *violation = checks_violation(p->simulator->checks);
     const char *undecided = checks_undecided(p->simulator->checks);
@@ -250,7 +250,7 @@ static void judge(struct player *p) {
 
 /* The awaited check has not fired, so the first violation of another check is the failure. The trace
  * and the nodes are those of the end of the run, and the text says so. */
-static void judge_deferred(struct player *p) {
+static void report_deferred(struct player *p) {
     struct play_result *result = p->result;
     result->violation = *checks_deferred(p->simulator->checks);
     result->outcome = PLAY_VIOLATED;
@@ -282,10 +282,10 @@ void scenario_play_to(struct player *p, size_t count) {
         play(p, s);
         if (p->has_ended) break;
     }
-    if (p->has_ended && out->outcome == PLAY_PASSED) judge(p);
+    if (p->has_ended && out->outcome == PLAY_PASSED) report_early_end(p);
     out->deferred = checks_deferred_set(checks);
     bool is_over = out->outcome != PLAY_PASSED || p->next == p->scenario->statement_count;
-    if (is_over && out->deferred != 0 && checks_violation(checks) == NULL) judge_deferred(p);
+    if (is_over && out->deferred != 0 && checks_violation(checks) == NULL) report_deferred(p);
     const struct cluster *c = p->simulator->cluster;
     out->steps = c->steps;
     out->clock_us = c->clock_us;

@@ -105,7 +105,7 @@ const char *setup_node(const struct scenario *s) {
 
 /* ---- what nodes must be able to do ---- */
 
-static uint32_t ability_of_setting(const struct scenario *scenario, const struct statement *s) {
+static uint32_t capability_of_setting(const struct scenario *scenario, const struct statement *s) {
     struct settings given = {0};
     apply_setting(scenario, s, &given);
     if (given.config.disk != DISK_RECORDS) return NODE_HAS_FORMAT;
@@ -113,10 +113,10 @@ static uint32_t ability_of_setting(const struct scenario *scenario, const struct
     return given.config.check_quorum != 0 ? NODE_HAS_CHECK_QUORUM : 0;
 }
 
-uint32_t setup_ability(const struct scenario *s, const struct statement *statement) {
+uint32_t setup_capability(const struct scenario *s, const struct statement *statement) {
     switch (statement->form) {
     case FORM_SET:
-    case FORM_SET_NODE: return ability_of_setting(s, statement);
+    case FORM_SET_NODE: return capability_of_setting(s, statement);
     case FORM_LIVENESS: return statement->node != 0 ? NODE_HAS_TRANSFERS : 0;
     default: return grammar_table[statement->form].capability;
     }

@@ -20,8 +20,8 @@ struct setup setup_read(const struct scenario *s, uint64_t seed);
 uint64_t setup_seed(const struct scenario *s);
 /* Whether the seed matters: in mode manual it draws nothing but the size of the cluster. */
 bool setup_is_open(const struct scenario *s);
-/* The ability that the statement asks of a node, of enum node_support; 0: none. */
-uint32_t setup_ability(const struct scenario *s, const struct statement *statement);
+/* The capability that the statement asks of a node, of enum node_support; 0: none. */
+uint32_t setup_capability(const struct scenario *s, const struct statement *statement);
 /* The name of the implementation that the file names, or "raft". */
 const char *setup_node(const struct scenario *s);
 

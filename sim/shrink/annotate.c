@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "commenter.h"
 #include "fault_summary.h"
-#include "narrator.h"
 #include "node_set.h"
 #include "simplify_commands.h"
 
@@ -266,17 +266,17 @@ static size_t head_length(const struct scenario *s) {
 }
 
 bool annotate_scenario(struct shrinker *k) {
-    struct narrator narrator;
+    struct commenter commenter;
     struct fault_summary faults;
     struct scenario *s = &k->scenario;
-    narrator_begin(&narrator, s, &k->player);
+    commenter_begin(&commenter, s, &k->player);
     fault_summary_begin(&faults);
-    narrator.observer.next = &faults.observer;
-    k->simulator->cluster->observer = &narrator.observer;
+    commenter.observer.next = &faults.observer;
+    k->simulator->cluster->observer = &commenter.observer;
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
     k->simulator->cluster->observer = NULL;
-    narrator_end(&narrator);
+    commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
     snprintf(k->message, sizeof k->message, "%s", failure.sentence);
     if ((broken & ~k->broken) != 0) return false;

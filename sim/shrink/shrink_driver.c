@@ -7,9 +7,9 @@
 #include "annotate.h"
 #include "campaign.h"
 #include "clock.h"
+#include "commenter.h"
 #include "crash_trap.h"
 #include "interrupt.h"
-#include "narrator.h"
 #include "nodes.h"
 #include "recording.h"
 #include "scenario_print.h"
@@ -219,14 +219,14 @@ static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator
 
 static void explain(struct simulator *simulator, struct scenario *s) {
     static struct player player;
-    struct narrator narrator;
+    struct commenter commenter;
     struct play_options options = {.seed = setup_seed(s), .is_lenient = true};
     struct play_result result;
-    narrator_begin(&narrator, s, &player);
-    simulator->cluster->observer = &narrator.observer;
+    commenter_begin(&commenter, s, &player);
+    simulator->cluster->observer = &commenter.observer;
     scenario_play(&player, simulator, s, &options, &result);
     simulator->cluster->observer = NULL;
-    narrator_end(&narrator);
+    commenter_end(&commenter);
 }
 
 static void stop_machines(void *checks) { checks_stop_machines(checks); }

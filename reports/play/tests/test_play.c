@@ -6,16 +6,16 @@
 
 static struct play play;
 
-static const char story[] = "title \"A story\"\n"
-                            "cluster 3\n"
-                            "mode manual\n"
-                            "\n"
-                            "timeout n1  # the first election\n"
-                            "settle\n"
-                            "propose n1 \"x=1\"\n"
-                            "settle\n"
-                            "expect acknowledged \"x=1\"\n";
-enum { STORY_HEAD = 3, STORY_LENGTH = 9 };
+static const char example[] = "title \"A scenario\"\n"
+                              "cluster 3\n"
+                              "mode manual\n"
+                              "\n"
+                              "timeout n1  # the first election\n"
+                              "settle\n"
+                              "propose n1 \"x=1\"\n"
+                              "settle\n"
+                              "expect acknowledged \"x=1\"\n";
+enum { SCENARIO_HEAD = 3, SCENARIO_LENGTH = 9 };
 
 static void open_text(const char *text) {
     cr_assert(play_open(&play, text, strlen(text)), "%s", play.answer);
@@ -34,13 +34,14 @@ static uint64_t digest_at(size_t place) {
 
 /* Goal: a place stands for one state, whichever way leads to it. */
 Test(play, goes_back_and_forth) {
-    uint64_t digests[STORY_LENGTH + 1];
-    open_text(story);
-    cr_assert(play.player.next == STORY_HEAD);
+    uint64_t digests[SCENARIO_LENGTH + 1];
+    open_text(example);
+    cr_assert(play.player.next == SCENARIO_HEAD);
     expect_answer(play_lines, "[\"action\",\"timeout n1\",\"the first election\"]");
-    for (size_t i = STORY_HEAD; i <= STORY_LENGTH; i++) digests[i] = digest_at(i);
-    for (size_t i = STORY_LENGTH; i >= STORY_HEAD; i--) cr_assert(digest_at(i) == digests[i]);
-    for (size_t i = STORY_HEAD; i <= STORY_LENGTH; i += 3) cr_assert(digest_at(i) == digests[i]);
+    for (size_t i = SCENARIO_HEAD; i <= SCENARIO_LENGTH; i++) digests[i] = digest_at(i);
+    for (size_t i = SCENARIO_LENGTH; i >= SCENARIO_HEAD; i--) cr_assert(digest_at(i) == digests[i]);
+    for (size_t i = SCENARIO_HEAD; i <= SCENARIO_LENGTH; i += 3)
+        cr_assert(digest_at(i) == digests[i]);
     expect_answer(play_state, "\"role\":\"leader\"");
     expect_answer(play_state, "[1,\"\\\"x=1\\\"\"]");
     play_close(&play);
@@ -48,14 +49,14 @@ Test(play, goes_back_and_forth) {
 
 /* Goal: another action replaces what came later; one that is not possible changes nothing. */
 Test(play, takes_another_way) {
-    open_text(story);
+    open_text(example);
     uint64_t digest = digest_at(6);
     cr_assert(!play_take(&play, "restart n2"));
     cr_assert_str_eq(play.answer, "the node is not down");
     cr_assert(!play_take(&play, "restart n9"));
     cr_assert(!play_take(&play, "dance"));
     cr_assert(play.player.next == 6 && play.result.digest == digest);
-    cr_assert(play.scenario.statement_count == STORY_LENGTH);
+    cr_assert(play.scenario.statement_count == SCENARIO_LENGTH);
     expect_answer(play_enabled, "\"crash n2\"");
     cr_assert(play_take(&play, "crash n2"));
     cr_assert(play.scenario.statement_count == 7);

@@ -26,7 +26,7 @@ static struct choice_probabilities mixed_probabilities(uint64_t *random) {
 }
 
 /* A random question; bounds of 0 and 1 occur, too. */
-static struct choice any_question(uint64_t *random) {
+static struct choice any_choice(uint64_t *random) {
     static const uint32_t bounds[] = {0,   1,   2,     3,     7,     33,        255,
                                       256, 257, 65535, 65536, 65537, UINT32_MAX};
     return (struct choice){
@@ -115,8 +115,8 @@ Test(choice, random_respects_probabilities) {
         for (uint32_t i = 0; i < 5; i++) {
             uint64_t hits = count_hits(100 * b + i, probabilities[i], bounds[b]);
             cr_assert(is_near(hits, DRAWS, probabilities[i]),
-                      "%u hits for odds %u of 2^32, bound %u", (unsigned)hits, probabilities[i],
-                      bounds[b]);
+                      "%u hits for probability %u of 2^32, bound %u", (unsigned)hits,
+                      probabilities[i], bounds[b]);
         }
     }
 }
@@ -156,7 +156,7 @@ Test(choice, random_same_seed_same_stream) {
         choices_random(&other, seed + 1, &probabilities, NULL);
         uint32_t equal = 0;
         for (uint32_t i = 0; i < 500; i++) {
-            struct choice question = any_question(&random);
+            struct choice question = any_choice(&random);
             if (i < 16) question = (struct choice){.label = CHOICE_LATENCY, .bound = UINT32_MAX};
             uint32_t value = ask(&a, &question);
             cr_assert(value == ask(&b, &question), "draw %u", i);
@@ -183,7 +183,7 @@ Test(choice, recording_changes_no_answer) {
         choices_random(&recorded, seed, &probabilities, &list);
         size_t expected = 0;
         for (uint32_t i = 0; i < QUESTIONS; i++) {
-            struct choice question = any_question(&random);
+            struct choice question = any_choice(&random);
             question.value = ask(&silent, &question);
             cr_assert(ask(&recorded, &question) == question.value, "draw %u", i);
             if (question.bound <= 1) continue;
@@ -228,7 +228,7 @@ Test(choice, one_answer_is_no_choice) {
     cr_assert(times_asked == 1 && list.count == 1);
 }
 
-/* Goal: no source can fake a stall in the liveness phase. Method: once calm, a source that always
+/* Goal: no source can fake a stall in the liveness phase. Method: in that phase, a source that always
  * gives the highest answer is not asked any more; a set of labels with default answers silences
  * exactly those labels. */
 Test(choice, liveness_and_default_labels_are_not_asked) {
@@ -279,7 +279,7 @@ static void record_some(struct choices *c, uint64_t seed, struct choice *items) 
     struct choice_list list = {.items = items, .capacity = REPLAYED};
     c->record = &list;
     while (list.count < REPLAYED) {
-        struct choice question = any_question(&seed);
+        struct choice question = any_choice(&seed);
         ask(c, &question);
     }
     c->record = NULL;
@@ -321,7 +321,7 @@ Test(choice, replay_answers_as_recorded) {
 
 /* Goal: a replay of another run is noticed. Method: at every position, ask for another label,
  * subject or bound; from there on all answers are 0, although all recorded answers are above 0. */
-Test(choice, replay_notices_another_question) {
+Test(choice, replay_notices_another_choice) {
     enum { COUNT = 20 };
     struct choice items[COUNT];
     for (uint16_t i = 0; i < COUNT; i++)
@@ -352,7 +352,7 @@ Test(choice, bytes_stay_in_range) {
         struct choices c;
         choices_bytes(&c, data, roll(&random, sizeof data + 1));
         for (uint32_t i = 0; i < 2000; i++) {
-            struct choice question = any_question(&random);
+            struct choice question = any_choice(&random);
             uint32_t value = ask(&c, &question);
             cr_assert(question.bound == 0 ? value == 0 : value < question.bound, "%u of %u", value,
                       question.bound);
@@ -440,7 +440,7 @@ Test(choice, bytes_of_zero_are_defaults) {
     choices_bytes(&c, zeros, sizeof zeros);
     uint64_t random = 5;
     for (uint32_t i = 0; i < 2000; i++) {
-        struct choice question = any_question(&random);
+        struct choice question = any_choice(&random);
         cr_assert(ask(&c, &question) == 0, "label %u of %u", question.label, question.bound);
         cr_assert(!c.is_exhausted);
     }
@@ -524,8 +524,8 @@ Test(choice, all_enumerates_each_sequence_once) {
     }
 }
 
-/* Goal: the next sequence starts afresh, even if the last run ended calm. Method: three binary
- * choices, calm after each run: eight runs. */
+/* Goal: the next sequence starts afresh, even if the last run ended in the liveness phase. Method: three binary
+ * choices, then the liveness phase: eight runs. */
 Test(choice, all_wakes_up_after_a_liveness_end) {
     struct choices c;
     choices_all(&c, CHOICE_ALL_DEPTH_MAX);

@@ -1,4 +1,4 @@
-/* scripted.h - a cluster of three host.h nodes that do what a test tells them, under all checks.
+/* scripted.h - a cluster of three host.h nodes that do what a test scripts, under all checks.
  *
  *     node(1)->status.term = 1;            the node's memory
  *     EVENT(1, SAVE, SYNC, SEND(2));       its calls in one event

@@ -1,8 +1,8 @@
-/* test_check_client.c - the checks of what clients saw (story.h). */
+/* test_check_client.c - the checks of what clients saw (variants.h). */
 #include <criterion/criterion.h>
 
 #include "client.h"
-#include "story.h"
+#include "variants.h"
 
 /* n1, the leader of term 1, commits the entry at `index` and applies it with that verdict. */
 static void does(struct world *w, uint64_t index, struct node_entry entry,
@@ -10,7 +10,7 @@ static void does(struct world *w, uint64_t index, struct node_entry entry,
     entry.term = 1;
     for (node_id id = 1; id <= 2; id++) {
         saves_command(w, id, index, entry);
-        puppet(w, id)->verdicts[index % NODE_LOG_MAX] = (uint8_t)verdict;
+        scripts[id].verdicts[index % NODE_LOG_MAX] = (uint8_t)verdict;
         steps(w, id);
         syncs(w, id);
     }
@@ -30,7 +30,7 @@ static void executes(struct world *w, uint64_t index, uint32_t client, uint64_t 
 
 TestSuite(client_order, .init = open_world, .fini = close_world);
 
-static void tell_order(struct world *w, uint32_t variant) {
+static void run_order(struct world *w, uint32_t variant) {
     uint32_t client = variant <= FORGED ? 1 : 0;
     elects(w, 1, 1, nodes(1, 2));
     executes(w, 1, client, 3);
@@ -52,11 +52,11 @@ static void tell_order(struct world *w, uint32_t variant) {
 /* The commands of a client are executed in the order of their numbers, even for the client
  * without a session (D 6.3). An expired command is not executed, and the entry that opens a
  * session is no command. */
-Test(client_order, rising) { judge(CHECK_CLIENT_ORDER, 3, tell_order, FORGED_3); }
+Test(client_order, rising) { expect_variants(CHECK_CLIENT_ORDER, 3, run_order, FORGED_3); }
 
 TestSuite(exactly_once, .init = open_world, .fini = close_world);
 
-static void tell_retry(struct world *w, uint32_t variant) {
+static void run_retry(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     executes(w, 1, 1, 1);
     executes(w, 2, 1, 3);
@@ -68,9 +68,9 @@ static void tell_retry(struct world *w, uint32_t variant) {
 }
 
 /* A retry of the last command, or of one before it, is not executed again (D 6.3). */
-Test(exactly_once, retry) { judge(CHECK_EXACTLY_ONCE, 3, tell_retry, FORGED_2); }
+Test(exactly_once, retry) { expect_variants(CHECK_EXACTLY_ONCE, 3, run_retry, FORGED_2); }
 
-static void tell_late_retry(struct world *w, uint32_t variant) {
+static void run_late_retry(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     executes(w, 1, 0, 1);
     executes(w, 2, 0, 2);
@@ -81,9 +81,11 @@ static void tell_late_retry(struct world *w, uint32_t variant) {
 
 /* The client without a session never retries, so none of its commands may be executed twice,
  * however late. */
-Test(exactly_once, without_a_session) { judge(CHECK_EXACTLY_ONCE, 3, tell_late_retry, FORGED_3); }
+Test(exactly_once, without_a_session) {
+    expect_variants(CHECK_EXACTLY_ONCE, 3, run_late_retry, FORGED_3);
+}
 
-static void tell_lost_command(struct world *w, uint32_t variant) {
+static void run_lost_command(struct world *w, uint32_t variant) {
     const struct node_entry last[] = {command(1, 2), command(1, 1), command(1, 3), command(2, 2)};
     elects(w, 1, 1, nodes(1, 2));
     executes(w, 1, 1, 2);
@@ -92,9 +94,9 @@ static void tell_lost_command(struct world *w, uint32_t variant) {
 
 /* A command is taken for a duplicate, and so acknowledged, although no command of that client with
  * its number was executed (D 6.3). */
-Test(exactly_once, lost) { judge(CHECK_EXACTLY_ONCE, 3, tell_lost_command, FORGED_3); }
+Test(exactly_once, lost) { expect_variants(CHECK_EXACTLY_ONCE, 3, run_lost_command, FORGED_3); }
 
-static void tell_unknown_client(struct world *w, uint32_t variant) {
+static void run_unknown_client(struct world *w, uint32_t variant) {
     (void)variant;
     elects(w, 1, 1, nodes(1, 2));
     executes(w, 1, CONFIG_CLIENTS_MAX + 1, 2);
@@ -106,16 +108,16 @@ static void tell_unknown_client(struct world *w, uint32_t variant) {
     steps(w, 2);
 }
 
-/* Commands of clients that do not exist are not judged. */
-Test(exactly_once, unknown_client) { silent(3, tell_unknown_client, LEGAL); }
+/* Commands of clients that do not exist are not checked. */
+Test(exactly_once, unknown_client) { silent(3, run_unknown_client, LEGAL); }
 
-static void tell_verdicts(struct world *w, uint32_t variant) {
+static void run_verdicts(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     executes(w, 1, 1, 1);
     does(w, 2, command(1, 1), NODE_DUPLICATE);
     executes(w, 3, 1, 2);
-    if (variant == FORGED) puppet(w, 2)->verdicts[3] = NODE_DUPLICATE;
-    if (variant == FORGED_2) puppet(w, 2)->verdicts[2] = NODE_EXPIRED;
+    if (variant == FORGED) scripts[2].verdicts[3] = NODE_DUPLICATE;
+    if (variant == FORGED_2) scripts[2].verdicts[2] = NODE_EXPIRED;
     commits(w, 2, 3);
     if (variant != LEGAL) return;
     cr_assert_eq(w->cluster->processes[1].state, w->cluster->processes[2].state);
@@ -125,9 +127,9 @@ static void tell_verdicts(struct world *w, uint32_t variant) {
 /* Whether an entry is executed is a function of the log, the same on all nodes (D 6.3). Nodes of
  * different builds may differ in the reason why it is not. */
 Test(exactly_once, same_on_all_nodes) {
-    silent(3, tell_verdicts, FORGED_2);
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_verdicts, FORGED);
-    cr_assert_str_eq(speaks(&world),
+    silent(3, run_verdicts, FORGED_2);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_verdicts, FORGED);
+    cr_assert_str_eq(verdict_text(&world),
                      "n2 applied entry 3 as duplicate, but another node applied it as executed");
 }
 
@@ -141,13 +143,13 @@ static bool checks_contract(const uint64_t *numbers, uint32_t count, enum check_
     world_reset(&world, 3, check_bit(check));
     elects(&world, 1, 1, nodes(1, 2));
     for (uint32_t i = 0; i < count; i++) executes(&world, i + 1, 1, numbers[i]);
-    cr_assert_eq(world.ignored, 0, "not at the last one: %s", speaks(&world));
+    cr_assert_eq(world.ignored, 0, "not at the last one: %s", verdict_text(&world));
     return world.is_over;
 }
 
 /* Goal: the window of executed commands slides correctly. Method: numbers that rise by jumps of
  * all sizes, and then one more number anywhere: it is in order, or was executed, or neither, or
- * too far back to tell, which breaks both checks. */
+ * too far back to decide, which breaks both checks. */
 Test(client_order, does_as_the_definition) {
     uint64_t random = 1;
     for (uint32_t round = 0; round < 300; round++) {
@@ -185,7 +187,7 @@ static void serve(struct world *w, node_id id, uint64_t handle) {
 }
 
 /* n1 acknowledges 1/1 and has applied 2/1; n2 has applied nothing. */
-static void tell_stale_read(struct world *w, uint32_t variant) {
+static void run_stale_read(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     if (variant == LEGAL) begins_read(w, READ_A);
     executes(w, 1, 1, 1);
@@ -202,10 +204,10 @@ static void tell_stale_read(struct world *w, uint32_t variant) {
 
 /* A read that begins after an acknowledgement sees the acknowledged entry (8, D 6.4). */
 Test(linearizable_reads, after_an_acknowledgement) {
-    judge(CHECK_LINEARIZABLE_READS, 3, tell_stale_read, FORGED);
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_stale_read, FORGED);
 }
 
-static void tell_stale_after_read(struct world *w, uint32_t variant) {
+static void run_stale_after_read(struct world *w, uint32_t variant) {
     agree(w, 2);
     commits(w, 2, 1);
     begins_read(w, READ_A);
@@ -218,10 +220,10 @@ static void tell_stale_after_read(struct world *w, uint32_t variant) {
 /* A read sees all that another read, of the same client or of another one, has seen before it
  * began. */
 Test(linearizable_reads, after_a_read) {
-    judge(CHECK_LINEARIZABLE_READS, 3, tell_stale_after_read, FORGED_2);
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_stale_after_read, FORGED_2);
 }
 
-static void tell_expired(struct world *w, uint32_t variant) {
+static void run_expired(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     executes(w, 1, 1, 1);
     does(w, 2, command(1, 1), variant == LEGAL ? NODE_EXPIRED : NODE_DUPLICATE);
@@ -233,10 +235,10 @@ static void tell_expired(struct world *w, uint32_t variant) {
 /* An answer that a session has expired shows nothing; an answer that a command was executed
  * before shows its index. */
 Test(linearizable_reads, after_an_expiry) {
-    judge(CHECK_LINEARIZABLE_READS, 3, tell_expired, FORGED);
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_expired, FORGED);
 }
 
-static void tell_given_up(struct world *w, uint32_t variant) {
+static void run_given_up(struct world *w, uint32_t variant) {
     agree(w, 2);
     commits(w, 2, 1);
     begins_read(w, READ_A);
@@ -250,9 +252,11 @@ static void tell_given_up(struct world *w, uint32_t variant) {
 
 /* A reply to a read that its client has given up, has completed already or never began is
  * ignored. */
-Test(linearizable_reads, given_up) { judge(CHECK_LINEARIZABLE_READS, 3, tell_given_up, FORGED); }
+Test(linearizable_reads, given_up) {
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_given_up, FORGED);
+}
 
-static void tell_served_with_the_apply(struct world *w, uint32_t variant) {
+static void run_served_with_the_apply(struct world *w, uint32_t variant) {
     agree(w, 2);
     begins_read(w, READ_A);
     serve(w, 1, READ_A);
@@ -263,5 +267,5 @@ static void tell_served_with_the_apply(struct world *w, uint32_t variant) {
 
 /* A read sees the entries that its own step has applied (8). */
 Test(linearizable_reads, served_with_the_apply) {
-    judge(CHECK_LINEARIZABLE_READS, 3, tell_served_with_the_apply, FORGED);
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_served_with_the_apply, FORGED);
 }

@@ -1,15 +1,15 @@
-/* test_check_commit.c - the checks of commits, state machines and acknowledgements (story.h). */
+/* test_check_commit.c - the checks of commits, state machines and acknowledgements (variants.h). */
 #include <criterion/criterion.h>
 #include <string.h>
 
 #include "hash.h"
-#include "story.h"
+#include "variants.h"
 
 /* ---- state-machine-safety ---- */
 
 TestSuite(state_machine_safety, .init = open_world, .fini = close_world);
 
-static void tell_early_commit(struct world *w, uint32_t variant) {
+static void run_early_commit(struct world *w, uint32_t variant) {
     if (variant == LEGAL) agree(w, 1);
     else share(w, 1);
     shows_commit(w, 2, 1);
@@ -17,16 +17,16 @@ static void tell_early_commit(struct world *w, uint32_t variant) {
 
 /* A follower commits an entry that no leader has committed (5.4.3). */
 Test(state_machine_safety, beyond_the_chain) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_early_commit, FORGED);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_early_commit, FORGED);
 }
 
-static void tell_commit_at_election(struct world *w, uint32_t variant) {
+static void run_commit_at_election(struct world *w, uint32_t variant) {
     share(w, 1);
     votes(w, 2, 2, 2);
     syncs(w, 2);
     votes(w, 1, 2, 2);
     syncs(w, 1);
-    if (variant == FORGED) puppet(w, 2)->view.commit = 1;
+    if (variant == FORGED) scripts[2].view.commit = 1;
     leads(w, 2, 2);
     if (variant == FORGED) return;
     replicates(w, nodes(1, 2), 2, 2);
@@ -34,28 +34,28 @@ static void tell_commit_at_election(struct world *w, uint32_t variant) {
     commits(w, 2, 2);
 }
 
-/* n1 commits, steps down, and tells the commit in the next step, when its disk has done the work. */
-static void tell_commit_of_the_past(struct world *w, uint32_t variant) {
+/* n1 commits, steps down, and reports the commit in the next step, when its disk has done the work. */
+static void run_commit_of_the_past(struct world *w, uint32_t variant) {
     if (variant == LEGAL) share(w, 1);
     else elects(w, 1, 1, nodes(1, 2));
     if (variant != LEGAL) replicates(w, node_bit(1), 1, 1);
-    puppet(w, 1)->view.role = NODE_FOLLOWER;
+    scripts[1].view.role = NODE_FOLLOWER;
     steps(w, 1);
     commits(w, 1, 1);
 }
 
-/* What a leader has committed may be told late, but a quorum must have it. */
+/* What a leader has committed may be reported late, but a quorum must have it. */
 Test(state_machine_safety, commit_of_the_past) {
-    silent(3, tell_commit_of_the_past, LEGAL);
-    fires_alone(CHECK_COMMIT_QUORUM, 3, tell_commit_of_the_past, FORGED);
+    silent(3, run_commit_of_the_past, LEGAL);
+    fires_alone(CHECK_COMMIT_QUORUM, 3, run_commit_of_the_past, FORGED);
 }
 
 /* Only a node that led before the step can commit as a leader in it (5.4.2). */
 Test(state_machine_safety, commit_at_election) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_commit_at_election, FORGED);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_commit_at_election, FORGED);
 }
 
-static void tell_other_commit(struct world *w, uint32_t variant) {
+static void run_other_commit(struct world *w, uint32_t variant) {
     elects(w, 3, 1, nodes(2, 3));
     replicates(w, node_bit(3), 1, 1);
     elects(w, 1, 2, nodes(1, 2));
@@ -70,11 +70,11 @@ static void tell_other_commit(struct world *w, uint32_t variant) {
 
 /* A follower commits an index where it has another entry than the chain, or none (5.4.3). */
 Test(state_machine_safety, other_entry) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_other_commit, FORGED_2);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_other_commit, FORGED_2);
 }
 
 /* n3 is elected without the committed entry 1, and commits two entries of its own. */
-static void tell_leader_conflict(struct world *w, uint32_t variant) {
+static void run_leader_conflict(struct world *w, uint32_t variant) {
     (void)variant;
     agree(w, 1);
     elects(w, 3, 2, nodes(2, 3));
@@ -85,12 +85,12 @@ static void tell_leader_conflict(struct world *w, uint32_t variant) {
 
 /* A leader decides what is committed, so it is never ahead of one: its log is the cause. */
 Test(state_machine_safety, leader_conflicts_with_the_chain) {
-    fires_alone(CHECK_STATE_MACHINE_SAFETY, 3, tell_leader_conflict, FORGED);
-    cr_expect(strstr(speaks(&world), "n3 treats index 1 as committed") != NULL, "%s",
-              speaks(&world));
+    fires_alone(CHECK_STATE_MACHINE_SAFETY, 3, run_leader_conflict, FORGED);
+    cr_expect(strstr(verdict_text(&world), "n3 treats index 1 as committed") != NULL, "%s",
+              verdict_text(&world));
 }
 
-static void tell_second_chain(struct world *w, uint32_t variant) {
+static void run_second_chain(struct world *w, uint32_t variant) {
     agree(w, 1);
     uint64_t term = variant == LEGAL ? 1 : 2;
     becomes_follower(w, 3, 2);
@@ -104,12 +104,12 @@ static void tell_second_chain(struct world *w, uint32_t variant) {
 
 /* A leader commits entries that contradict the chain, or that it does not have (5.4.3). */
 Test(state_machine_safety, second_chain) {
-    silent(3, tell_second_chain, LEGAL);
-    fires_alone(CHECK_STATE_MACHINE_SAFETY, 3, tell_second_chain, FORGED);
-    fires_alone(CHECK_STATE_MACHINE_SAFETY, 3, tell_second_chain, FORGED_2);
+    silent(3, run_second_chain, LEGAL);
+    fires_alone(CHECK_STATE_MACHINE_SAFETY, 3, run_second_chain, FORGED);
+    fires_alone(CHECK_STATE_MACHINE_SAFETY, 3, run_second_chain, FORGED_2);
 }
 
-static void tell_rewrite_of_committed(struct world *w, uint32_t variant) {
+static void run_rewrite_of_committed(struct world *w, uint32_t variant) {
     agree(w, 2);
     commits(w, 2, 1);
     becomes_follower(w, 2, 2);
@@ -120,15 +120,15 @@ static void tell_rewrite_of_committed(struct world *w, uint32_t variant) {
 
 /* A follower replaces an entry that it has committed (5.4.3); to write an equal entry is legal. */
 Test(state_machine_safety, rewrite) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_rewrite_of_committed, FORGED);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_rewrite_of_committed, FORGED);
 }
 
-static void tell_apply(struct world *w, uint32_t variant) {
+static void run_apply(struct world *w, uint32_t variant) {
     agree(w, 3);
     commits(w, 2, 1);
     crashes(w, 2, 0);
     restarts(w, 2);
-    struct puppet *p = puppet(w, 2);
+    struct script *p = &scripts[2];
     p->view.commit = 2;
     steps(w, 2);
     p->next.apply_from = 1;
@@ -146,9 +146,11 @@ static void tell_apply(struct world *w, uint32_t variant) {
 
 /* An incarnation applies the entries of the chain, from its snapshot on, without gap or
  * repetition (5.4.3). */
-Test(state_machine_safety, apply) { judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_apply, FORGED_4); }
+Test(state_machine_safety, apply) {
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_apply, FORGED_4);
+}
 
-static void tell_apply_uncommitted(struct world *w, uint32_t variant) {
+static void run_apply_uncommitted(struct world *w, uint32_t variant) {
     if (variant == LEGAL) agree(w, 1);
     else share(w, 1);
     commits(w, 2, 1);
@@ -156,10 +158,10 @@ static void tell_apply_uncommitted(struct world *w, uint32_t variant) {
 
 /* A state machine applies an entry that no leader has committed (5.4.3). */
 Test(state_machine_safety, apply_uncommitted) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_apply_uncommitted, FORGED);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_apply_uncommitted, FORGED);
 }
 
-static void tell_snapshot(struct world *w, uint32_t variant) {
+static void run_snapshot(struct world *w, uint32_t variant) {
     agree(w, 2);
     commits(w, 2, 1);
     struct node_snapshot snapshot = {1, 1, w->cluster->processes[2].state};
@@ -175,12 +177,12 @@ static void tell_snapshot(struct world *w, uint32_t variant) {
 
 /* A node compacts to a snapshot that contradicts the chain, or goes back to an older one (7). */
 Test(state_machine_safety, snapshot) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_snapshot, FORGED_4);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_snapshot, FORGED_4);
     cr_assert_eq(checks_violation(world.checks)->message, MESSAGE_SNAPSHOT_UNCOMMITTED, "%s",
-                 speaks(&world));
+                 verdict_text(&world));
 }
 
-static void tell_older_snapshot(struct world *w, uint32_t variant) {
+static void run_older_snapshot(struct world *w, uint32_t variant) {
     agree(w, 1);
     compacts(w, 1);
     for (uint64_t index = 2; index <= 3; index++) {
@@ -191,56 +193,56 @@ static void tell_older_snapshot(struct world *w, uint32_t variant) {
     commits(w, 2, 3);
     receives_snapshot(w, 2, 1);
     if (variant != FORGED) {
-        puppet(w, 2)->next.apply_from = 2;
-        puppet(w, 2)->next.apply_to = variant == LEGAL ? 3 : 2;
+        scripts[2].next.apply_from = 2;
+        scripts[2].next.apply_to = variant == LEGAL ? 3 : 2;
     }
-    takes_snapshot(w, 2, puppet(w, 1)->view.snapshot);
+    takes_snapshot(w, 2, scripts[1].view.snapshot);
 }
 
 /* A node may install a snapshot below its commit index only if the same step applies all committed
  * entries above it again (7). */
 Test(state_machine_safety, older_snapshot) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_older_snapshot, FORGED_2);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_older_snapshot, FORGED_2);
     cr_assert_eq(checks_violation(world.checks)->message, MESSAGE_SNAPSHOT_ROLLBACK, "%s",
-                 speaks(&world));
+                 verdict_text(&world));
 }
 
-static void tell_snapshot_uncommitted(struct world *w, uint32_t variant) {
+static void run_snapshot_uncommitted(struct world *w, uint32_t variant) {
     if (variant == LEGAL) agree(w, 1);
     else share(w, 1);
     if (variant == LEGAL) commits(w, 2, 1);
-    uint64_t state = hash_apply(0, 1, puppet(w, 2)->log[1].command);
+    uint64_t state = hash_apply(0, 1, scripts[2].log[1].command);
     takes_snapshot(w, 2, (struct node_snapshot){1, 1, state});
 }
 
 /* A snapshot covers an entry that is not committed yet (7). */
 Test(state_machine_safety, snapshot_uncommitted) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_snapshot_uncommitted, FORGED);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_snapshot_uncommitted, FORGED);
 }
 
-static void tell_snapshot_unapplied(struct world *w, uint32_t variant) {
+static void run_snapshot_unapplied(struct world *w, uint32_t variant) {
     agree(w, 1);
     replicates(w, nodes(1, 2), 2, 1);
     learns(w, 1, 2, 2);
     if (variant == LEGAL) commits(w, 1, 2);
     else shows_commit(w, 1, 2);
-    uint64_t state = hash_apply(w->cluster->processes[2].state, 1, puppet(w, 2)->log[1].command);
-    state = hash_apply(state, 1, puppet(w, 2)->log[2].command);
+    uint64_t state = hash_apply(w->cluster->processes[2].state, 1, scripts[2].log[1].command);
+    state = hash_apply(state, 1, scripts[2].log[2].command);
     takes_snapshot(w, 2, (struct node_snapshot){2, 1, state});
 }
 
 /* A snapshot covers an entry that is committed but was never applied: no node can have taken it
  * (7). */
 Test(state_machine_safety, snapshot_unapplied) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_snapshot_unapplied, FORGED);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_snapshot_unapplied, FORGED);
 }
 
-static void tell_image(struct world *w, uint32_t variant) {
+static void run_image(struct world *w, uint32_t variant) {
     begin_change(w, (struct node_members){.voters = three(1, 2, 3), .learners = 32});
     catch_up(w, nodes(2, 3));
     commits(w, 1, 3);
     if (variant == FORGED) {
-        struct puppet *p = puppet(w, 1);
+        struct script *p = &scripts[1];
         p->next.save_snapshot = true; /* The image is that of its start. */
         p->view.snapshot = (struct node_snapshot){3, 1, w->cluster->processes[1].state};
         saves(w, 1);
@@ -249,22 +251,24 @@ static void tell_image(struct world *w, uint32_t variant) {
     }
     compacts(w, 1);
     if (variant == LEGAL) syncs(w, 1);
-    struct puppet *p = puppet(w, 2);
+    struct script *p = &scripts[2];
     receives_snapshot(w, 2, 1);
     if (variant == FORGED_2) p->image.members.learners = 0;
     p->view.commit = 3;
-    takes_snapshot(w, 2, puppet(w, 1)->view.snapshot);
+    takes_snapshot(w, 2, scripts[1].view.snapshot);
 }
 
 /* A snapshot that is taken or installed holds the configuration of the committed prefix (7). */
-Test(state_machine_safety, image) { judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_image, FORGED_2); }
+Test(state_machine_safety, image) {
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_image, FORGED_2);
+}
 
-static void tell_missing_bytes(struct world *w, uint32_t variant) {
+static void run_missing_bytes(struct world *w, uint32_t variant) {
     agree(w, 1);
     compacts(w, 1);
-    puppet(w, 1)->image.size = 8;
+    scripts[1].image.size = 8;
     becomes_follower(w, 3, 1);
-    struct puppet *p = puppet(w, 3);
+    struct script *p = &scripts[3];
     receives_snapshot(w, 3, 1);
     if (variant == LEGAL) { /* The snapshot arrives in two chunks. */
         p->next.chunk.length = 3;
@@ -279,15 +283,15 @@ static void tell_missing_bytes(struct world *w, uint32_t variant) {
     if (variant == FORGED_3) p->next.save_chunk = false;
     truncates(w, 3, 1);
     p->view.commit = 1;
-    takes_snapshot(w, 3, puppet(w, 1)->view.snapshot);
+    takes_snapshot(w, 3, scripts[1].view.snapshot);
 }
 
 /* A snapshot is installed before all of its bytes have arrived (7). */
 Test(state_machine_safety, missing_bytes) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_missing_bytes, FORGED_3);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_missing_bytes, FORGED_3);
 }
 
-static void tell_snapshot_of_others(struct world *w, uint32_t variant) {
+static void run_snapshot_of_others(struct world *w, uint32_t variant) {
     elects(w, 3, 1, nodes(2, 3));
     if (variant != FORGED) replicates(w, node_bit(3), 1, variant == FORGED_3 ? 2 : 1);
     elects(w, 1, 2, nodes(1, 2));
@@ -299,16 +303,16 @@ static void tell_snapshot_of_others(struct world *w, uint32_t variant) {
     if (variant == FORGED_3) truncates(w, 3, 0); /* Its log has dropped the entry. */
     if (variant == FORGED_3) steps(w, 3);
     if (variant == LEGAL) installs(w, 3, 1);
-    if (variant != LEGAL) puppet(w, 3)->view.last = 1;
-    if (variant != LEGAL) takes_snapshot(w, 3, puppet(w, 1)->view.snapshot);
+    if (variant != LEGAL) scripts[3].view.last = 1;
+    if (variant != LEGAL) takes_snapshot(w, 3, scripts[1].view.snapshot);
 }
 
 /* Only an installed snapshot may cover entries that the log does not have (7). */
 Test(state_machine_safety, snapshot_of_others) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_snapshot_of_others, FORGED_3);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_snapshot_of_others, FORGED_3);
 }
 
-static void tell_kept_suffix(struct world *w, uint32_t variant) {
+static void run_kept_suffix(struct world *w, uint32_t variant) {
     elects(w, 3, 1, nodes(2, 3));
     replicates(w, node_bit(3), 1, variant == FORGED ? 1 : 2);
     replicates(w, node_bit(3), 2, variant == FORGED ? 1 : 2);
@@ -318,10 +322,10 @@ static void tell_kept_suffix(struct world *w, uint32_t variant) {
     commits(w, 1, 1);
     compacts(w, 1);
     becomes_follower(w, 3, 2);
-    struct puppet *p = puppet(w, 3);
+    struct script *p = &scripts[3];
     p->view.commit = 1;
     receives_snapshot(w, 3, 1);
-    takes_snapshot(w, 3, puppet(w, 1)->view.snapshot);
+    takes_snapshot(w, 3, scripts[1].view.snapshot);
     if (variant != LEGAL) return;
     syncs(w, 3);
     commits(w, 1, 2);
@@ -331,12 +335,12 @@ static void tell_kept_suffix(struct world *w, uint32_t variant) {
 /* "If existing log entry has same index and term as snapshot's last included entry, retain log
  * entries following it" (figure 13), and only then. */
 Test(state_machine_safety, kept_suffix) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_kept_suffix, FORGED);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_kept_suffix, FORGED);
     cr_assert_eq(checks_violation(world.checks)->message, MESSAGE_SNAPSHOT_LOG_CONFLICT, "%s",
-                 speaks(&world));
+                 verdict_text(&world));
 }
 
-static void tell_restore(struct world *w, uint32_t variant) {
+static void run_restore(struct world *w, uint32_t variant) {
     agree(w, 1);
     compacts(w, 1);
     replicates(w, nodes(1, 2), 2, 1);
@@ -347,9 +351,11 @@ static void tell_restore(struct world *w, uint32_t variant) {
 }
 
 /* An installed snapshot sets the state machine back (7). */
-Test(state_machine_safety, restore) { judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_restore, FORGED); }
+Test(state_machine_safety, restore) {
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_restore, FORGED);
+}
 
-static void tell_restore_of_what_is_applied(struct world *w, uint32_t variant) {
+static void run_restore_of_what_is_applied(struct world *w, uint32_t variant) {
     (void)variant;
     agree(w, 1);
     commits(w, 2, 1);
@@ -359,23 +365,23 @@ static void tell_restore_of_what_is_applied(struct world *w, uint32_t variant) {
 
 /* A snapshot of exactly the applied entries may be installed (7). */
 Test(state_machine_safety, restore_of_what_is_applied) {
-    silent(3, tell_restore_of_what_is_applied, LEGAL);
+    silent(3, run_restore_of_what_is_applied, LEGAL);
 }
 
-static void tell_commit_at_start(struct world *w, uint32_t variant) {
+static void run_commit_at_start(struct world *w, uint32_t variant) {
     agree(w, 2);
     commits(w, 2, 1);
     compacts(w, 2);
     syncs(w, 2);
     commits(w, 2, 2);
     crashes(w, 2, 0);
-    puppet(w, 2)->start_commit = variant == LEGAL ? 1 : 2;
+    scripts[2].start_commit = variant == LEGAL ? 1 : 2;
     restarts(w, 2);
 }
 
 /* "commitIndex: initialized to 0" (figure 2): each incarnation starts at its snapshot. */
 Test(state_machine_safety, start) {
-    judge(CHECK_STATE_MACHINE_SAFETY, 3, tell_commit_at_start, FORGED);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_commit_at_start, FORGED);
 }
 
 /* ---- acknowledged ---- */
@@ -383,11 +389,11 @@ Test(state_machine_safety, start) {
 TestSuite(acknowledged, .init = open_world, .fini = close_world);
 
 /* n1 leads; n2 commits an entry that no leader has committed. */
-static void tell_answer(struct world *w, uint32_t variant) {
+static void run_answer(struct world *w, uint32_t variant) {
     node_id id = variant == FORGED ? 2 : 1;
     share(w, 1);
     learns(w, 1, 2, 1);
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     p->view.commit = 1;
     p->next.apply_from = p->next.answer_from = p->next.apply_to = 1;
     if (variant == FORGED_2) p->log[1].command++;
@@ -395,20 +401,20 @@ static void tell_answer(struct world *w, uint32_t variant) {
 }
 
 /* A client gets an acknowledgement before its command is committed, or for another command (8). */
-Test(acknowledged, early) { judge(CHECK_ACKNOWLEDGED, 3, tell_answer, FORGED_2); }
+Test(acknowledged, early) { expect_variants(CHECK_ACKNOWLEDGED, 3, run_answer, FORGED_2); }
 
-static void tell_expired_answer(struct world *w, uint32_t variant) {
+static void run_expired_answer(struct world *w, uint32_t variant) {
     share(w, 1);
-    struct puppet *p = puppet(w, 2);
+    struct script *p = &scripts[2];
     p->view.commit = p->next.apply_from = p->next.answer_from = p->next.apply_to = 1;
     p->verdicts[1] = variant == LEGAL ? NODE_EXPIRED : NODE_DUPLICATE;
     steps(w, 2);
 }
 
 /* An answer that the session has expired acknowledges nothing; an answer that the command was
- * executed before is an acknowledgement (D 6.3). The apply itself is wrong, but is judged by
+ * executed before is an acknowledgement (D 6.3). The apply itself is wrong, but is left to
  * another check. */
 Test(acknowledged, expired) {
-    silent_with(check_bit(CHECK_ACKNOWLEDGED), 3, tell_expired_answer, LEGAL);
-    fires_alone(CHECK_ACKNOWLEDGED, 3, tell_expired_answer, FORGED);
+    silent_with(check_bit(CHECK_ACKNOWLEDGED), 3, run_expired_answer, LEGAL);
+    fires_alone(CHECK_ACKNOWLEDGED, 3, run_expired_answer, FORGED);
 }

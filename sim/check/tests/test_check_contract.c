@@ -2,22 +2,22 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "story.h"
+#include "variants.h"
 
 TestSuite(contract, .init = open_world, .fini = close_world);
 
 /* As many reads end as the batch holds, or more. */
 static void tell_reads(struct world *w, uint32_t variant) {
     agree(w, 1);
-    puppet(w, 1)->next.read_count = NODE_READS_MAX + (variant == FORGED);
+    scripts[1].next.read_count = NODE_READS_MAX + (variant == FORGED);
     steps(w, 1);
 }
 
 /* The breach is the first in the table, so it is reported whatever else the step does. */
 Test(contract, step) {
-    judge(CHECK_CONTRACT, 3, tell_reads, FORGED);
+    expect_variants(CHECK_CONTRACT, 3, tell_reads, FORGED);
     cr_assert_eq(checks_violation(world.checks)->check, CHECK_CONTRACT);
-    cr_assert_str_eq(speaks(&world),
+    cr_assert_str_eq(verdict_text(&world),
                      "n1 returned read_count = 33, but node.h requires at most NODE_READS_MAX");
     cr_assert_eq(checks_violation(world.checks)->step, world.cluster->steps);
 }
@@ -25,12 +25,12 @@ Test(contract, step) {
 static void tell_start(struct world *w, uint32_t variant) {
     agree(w, 2);
     crashes(w, 2, 0);
-    puppet(w, 2)->start_term = variant == FORGED ? 3 : 2;
+    scripts[2].start_term = variant == FORGED ? 3 : 2;
     restarts(w, 2);
 }
 
 /* A node starts in a term that no node can have reached. */
-Test(contract, start) { judge(CHECK_CONTRACT, 3, tell_start, FORGED); }
+Test(contract, start) { expect_variants(CHECK_CONTRACT, 3, tell_start, FORGED); }
 
 /* n3 promises its vote to n4, which does not exist, or to nobody, or makes a promise of no known
  * type. */
@@ -44,7 +44,7 @@ static void tell_promise(struct world *w, uint32_t variant) {
     steps(w, 3);
 }
 
-Test(contract, promise) { judge(CHECK_CONTRACT, 3, tell_promise, FORGED_3); }
+Test(contract, promise) { expect_variants(CHECK_CONTRACT, 3, tell_promise, FORGED_3); }
 
 /* If the check is off, a breach is still not accepted: the run ends undecided. */
 Test(contract, undecided_without_the_check) {
@@ -52,21 +52,21 @@ Test(contract, undecided_without_the_check) {
     tell_reads(&world, FORGED);
     cr_assert_null(checks_violation(world.checks));
     cr_assert_not_null(checks_undecided(world.checks));
-    cr_assert_not_null(strstr(speaks(&world), "node.h"));
+    cr_assert_not_null(strstr(verdict_text(&world), "node.h"));
 }
 
 /* Goal: a log without limit is no mistake of its node. Method: a log that is one entry too long. */
 Test(contract, undecided_by_a_long_log) {
-    struct node_impl endless = node_puppet;
+    struct node_impl endless = scripted_impl;
     for (uint32_t has_flag = 0; has_flag < 2; has_flag++) {
         if (has_flag) endless.supports |= NODE_LOGS_WITHOUT_LIMIT;
         world.cluster->impl = &endless;
         world_reset(&world, 3, CHECK_ALL);
         agree(&world, 1);
-        puppet(&world, 1)->view.last = world.cluster->log_max[1] + 1;
+        scripts[1].view.last = world.cluster->log_max[1] + 1;
         steps(&world, 1);
         cr_expect((checks_violation(world.checks) == NULL) == has_flag);
         cr_expect_not_null(checks_undecided(world.checks));
     }
-    world.cluster->impl = &node_puppet;
+    world.cluster->impl = &scripted_impl;
 }

@@ -1,45 +1,45 @@
-/* test_check_disk.c - the checks of durable states, and of what leaders know of them (story.h). */
+/* test_check_disk.c - the checks of durable states, and of what leaders know of them (variants.h). */
 #include <criterion/criterion.h>
 
-#include "story.h"
+#include "variants.h"
 
 /* ---- monotonic ---- */
 
 TestSuite(monotonic, .init = open_world, .fini = close_world);
 
-static void tell_falls(struct world *w, uint32_t variant) {
+static void run_falls(struct world *w, uint32_t variant) {
     agree(w, 2);
     commits(w, 2, 1);
     learns(w, 1, 2, 2);
     if (variant == LEGAL) learns(w, 1, 2, 2);
-    if (variant == FORGED) puppet(w, 2)->view.term = 0;
-    if (variant == FORGED_2) puppet(w, 2)->view.commit = 0;
+    if (variant == FORGED) scripts[2].view.term = 0;
+    if (variant == FORGED_2) scripts[2].view.commit = 0;
     if (variant <= FORGED_2) steps(w, 2);
     if (variant == FORGED_3) learns(w, 1, 2, 1);
 }
 
 /* Term, commit and match fall (5.1, 5.3). */
-Test(monotonic, in_a_life) { judge(CHECK_MONOTONIC, 3, tell_falls, FORGED_3); }
+Test(monotonic, in_a_life) { expect_variants(CHECK_MONOTONIC, 3, run_falls, FORGED_3); }
 
-static void tell_next(struct world *w, uint32_t variant) {
+static void run_next(struct world *w, uint32_t variant) {
     agree(w, 2);
     learns(w, 1, 2, 2);
-    puppet(w, 1)->peers[2].next = variant == LEGAL ? 3 : 2;
+    scripts[1].peers[2].next = variant == LEGAL ? 3 : 2;
     hears(w, 1, 2);
 }
 
 /* The next index of a leader is above its match; Raft does not demand that, so a node need not
  * claim it. */
 Test(next_above_match, claimed_or_not) {
-    judge(CHECK_NEXT_ABOVE_MATCH, 3, tell_next, FORGED);
-    struct node_impl modest = node_puppet;
+    expect_variants(CHECK_NEXT_ABOVE_MATCH, 3, run_next, FORGED);
+    struct node_impl modest = scripted_impl;
     modest.supports &= ~(uint32_t)NODE_HAS_NEXT;
     world.cluster->impl = &modest;
-    silent(3, tell_next, FORGED);
-    world.cluster->impl = &node_puppet;
+    silent(3, run_next, FORGED);
+    world.cluster->impl = &scripted_impl;
 }
 
-static void tell_match_of_a_new_term(struct world *w, uint32_t variant) {
+static void run_match_of_a_new_term(struct world *w, uint32_t variant) {
     agree(w, 1);
     if (variant == LEGAL) elects(w, 1, 2, nodes(1, 2));
     learns(w, 1, 2, 0);
@@ -47,30 +47,30 @@ static void tell_match_of_a_new_term(struct world *w, uint32_t variant) {
 
 /* In a new term a leader knows nothing of its peers (figure 2). */
 Test(monotonic, match_of_a_new_term) {
-    judge(CHECK_MONOTONIC, 3, tell_match_of_a_new_term, FORGED);
+    expect_variants(CHECK_MONOTONIC, 3, run_match_of_a_new_term, FORGED);
 }
 
-static void tell_low_start(struct world *w, uint32_t variant) {
+static void run_low_start(struct world *w, uint32_t variant) {
     agree(w, 2);
     follows(w, 2, 3);
     commits(w, 2, 2);
     compacts(w, 2);
     syncs(w, 2);
     crashes(w, 2, 0);
-    if (variant == FORGED) puppet(w, 2)->start_term = 2;
-    if (variant == FORGED_2) puppet(w, 2)->start_commit = 1;
+    if (variant == FORGED) scripts[2].start_term = 2;
+    if (variant == FORGED_2) scripts[2].start_commit = 1;
     restarts(w, 2);
 }
 
 /* An incarnation starts below the durable term or commit index (5.1). */
-Test(monotonic, start) { judge(CHECK_MONOTONIC, 3, tell_low_start, FORGED_2); }
+Test(monotonic, start) { expect_variants(CHECK_MONOTONIC, 3, run_low_start, FORGED_2); }
 
 TestSuite(next_above_match, .init = open_world, .fini = close_world);
 
 TestSuite(peers, .init = open_world_with_spares, .fini = close_world);
 
 /* n4 joins, leaves and comes back; in the forged variant it stays as a learner in between. */
-static void tell_returning_peer(struct world *w, uint32_t variant) {
+static void run_returning_peer(struct world *w, uint32_t variant) {
     const node_set first = three(1, 2, 3), all = first | node_bit(4);
     struct node_members changes[] = {voters(all), voters(first), voters(all)};
     if (variant == FORGED) changes[1] = (struct node_members){.voters = first, .learners = 16};
@@ -88,9 +88,9 @@ static void tell_returning_peer(struct world *w, uint32_t variant) {
 
 /* Match never falls while the peer stays a member; a peer that leaves and comes back is a new
  * one. */
-Test(peers, that_return) { judge(CHECK_MONOTONIC, 3, tell_returning_peer, FORGED); }
+Test(peers, that_return) { expect_variants(CHECK_MONOTONIC, 3, run_returning_peer, FORGED); }
 
-static void tell_match_of_members(struct world *w, uint32_t variant) {
+static void run_match_of_members(struct world *w, uint32_t variant) {
     struct node_members members = {.voters = three(1, 2, 3), .learners = node_bit(4)};
     begin_change(w, members);
     catch_up(w, node_bit(2));
@@ -103,29 +103,29 @@ static void tell_match_of_members(struct world *w, uint32_t variant) {
 }
 
 /* The match index of a learner must be true, too (5.3). */
-Test(peers, that_learn) { judge(CHECK_MATCH_TRUTH, 3, tell_match_of_members, FORGED); }
+Test(peers, that_learn) { expect_variants(CHECK_MATCH_TRUTH, 3, run_match_of_members, FORGED); }
 
 /* n1 acts on another configuration than its log says, in which n3 is no member, or is one. */
-static void tell_unknown_peer(struct world *w, uint32_t variant) {
+static void run_unknown_peer(struct world *w, uint32_t variant) {
     agree(w, 2);
-    puppet(w, 1)->is_forged = true;
-    puppet(w, 1)->forged = voters(variant == LEGAL ? nodes(1, 2) : three(1, 2, 3));
+    scripts[1].is_forged = true;
+    scripts[1].forged = voters(variant == LEGAL ? nodes(1, 2) : three(1, 2, 3));
     learns(w, 1, 3, 77);
 }
 
 /* A leader need not know anything of a node that is none of its peers: its progress would be
  * noise, and is not read. */
 Test(peers, that_the_leader_does_not_have) {
-    silent_with(check_bit(CHECK_MATCH_TRUTH) | check_bit(CHECK_MONOTONIC), 3, tell_unknown_peer,
+    silent_with(check_bit(CHECK_MATCH_TRUTH) | check_bit(CHECK_MONOTONIC), 3, run_unknown_peer,
                 LEGAL);
-    fires_alone(CHECK_MATCH_TRUTH, 3, tell_unknown_peer, FORGED);
+    fires_alone(CHECK_MATCH_TRUTH, 3, run_unknown_peer, FORGED);
 }
 
 /* ---- match-truth ---- */
 
 TestSuite(match_truth, .init = open_world, .fini = close_world);
 
-static void tell_early_match(struct world *w, uint32_t variant) {
+static void run_early_match(struct world *w, uint32_t variant) {
     share(w, 1);
     appends(w, 1, 2, 1);
     appends(w, 2, 2, 1);
@@ -135,10 +135,10 @@ static void tell_early_match(struct world *w, uint32_t variant) {
 
 /* A leader takes an entry as matching that is not durable on the peer (5.3). */
 Test(match_truth, above_what_is_durable) {
-    judge(CHECK_MATCH_TRUTH, 3, tell_early_match, FORGED_2);
+    expect_variants(CHECK_MATCH_TRUTH, 3, run_early_match, FORGED_2);
 }
 
-static void tell_match_of_another(struct world *w, uint32_t variant) {
+static void run_match_of_another(struct world *w, uint32_t variant) {
     elects(w, 2, 1, nodes(2, 3));
     replicates(w, node_bit(2), 1, 1);
     elects(w, 1, 2, nodes(1, 3));
@@ -149,7 +149,7 @@ static void tell_match_of_another(struct world *w, uint32_t variant) {
     }
     if (variant == LEGAL) syncs(w, 2);
     if (variant == FORGED_2) {
-        puppet(w, 2)->view.role = NODE_CANDIDATE;
+        scripts[2].view.role = NODE_CANDIDATE;
         saves_vote(w, 2, 3, 2); /* The later term is pending, not durable. */
         steps(w, 2);
     }
@@ -157,9 +157,11 @@ static void tell_match_of_another(struct world *w, uint32_t variant) {
 }
 
 /* The peer has another entry at the index, and the right one at most in memory (5.3). */
-Test(match_truth, another_entry) { judge(CHECK_MATCH_TRUTH, 3, tell_match_of_another, FORGED_3); }
+Test(match_truth, another_entry) {
+    expect_variants(CHECK_MATCH_TRUTH, 3, run_match_of_another, FORGED_3);
+}
 
-static void tell_match_beyond_own_log(struct world *w, uint32_t variant) {
+static void run_match_beyond_own_log(struct world *w, uint32_t variant) {
     for (uint64_t i = 1; i <= 3; i++) replicates(w, nodes(1, 2), i, 1);
     truncates(w, 1, 2);
     steps(w, 1);
@@ -169,12 +171,12 @@ static void tell_match_beyond_own_log(struct world *w, uint32_t variant) {
 
 /* The peer's log goes on with entries that the leader has dropped: these do not match (5.3). */
 Test(match_truth, beyond_own_log) {
-    judge(CHECK_MATCH_TRUTH, 3, tell_match_beyond_own_log, FORGED);
+    expect_variants(CHECK_MATCH_TRUTH, 3, run_match_beyond_own_log, FORGED);
 }
 
 /* n2 acknowledges 1/1, goes on to term 2 and replaces the entry; the leader of term 1 receives
  * the acknowledgement late. */
-static void tell_late_acknowledgement(struct world *w, uint32_t variant) {
+static void run_late_acknowledgement(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     replicates(w, nodes(1, 2), 1, 1);
     if (variant != FORGED_2) elects(w, 5, 2, three(3, 4, 5));
@@ -186,10 +188,10 @@ static void tell_late_acknowledgement(struct world *w, uint32_t variant) {
 /* A peer whose durable term is above the leader's may replace entries that it acknowledged to
  * the leader (5.3). */
 Test(match_truth, late_acknowledgement) {
-    judge(CHECK_MATCH_TRUTH, 5, tell_late_acknowledgement, FORGED_2);
+    expect_variants(CHECK_MATCH_TRUTH, 5, run_late_acknowledgement, FORGED_2);
 }
 
-static void tell_rewritten_match(struct world *w, uint32_t variant) {
+static void run_rewritten_match(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     replicates(w, nodes(1, 2), 1, 1);
     replicates(w, nodes(1, 2), 2, 1);
@@ -203,9 +205,9 @@ static void tell_rewritten_match(struct world *w, uint32_t variant) {
 }
 
 /* A rewrite on the peer makes the leader's match index false (5.3). */
-Test(match_truth, rewrite) { judge(CHECK_MATCH_TRUTH, 5, tell_rewritten_match, FORGED_3); }
+Test(match_truth, rewrite) { expect_variants(CHECK_MATCH_TRUTH, 5, run_rewritten_match, FORGED_3); }
 
-static void tell_former_leader(struct world *w, uint32_t variant) {
+static void run_former_leader(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     replicates(w, nodes(1, 2), 1, 1);
     replicates(w, nodes(1, 2), 2, 1);
@@ -221,10 +223,10 @@ static void tell_former_leader(struct world *w, uint32_t variant) {
 /* Entries that a former leader knew, and entries above the match index, may be rewritten (5.3). */
 Test(match_truth, former_leader) {
     for (uint32_t variant = LEGAL; variant <= FORGED_2; variant++)
-        silent(5, tell_former_leader, variant);
+        silent(5, run_former_leader, variant);
 }
 
-static void tell_dead_leader(struct world *w, uint32_t variant) {
+static void run_dead_leader(struct world *w, uint32_t variant) {
     share(w, 1);
     learns(w, 1, 2, 1);
     if (variant == LEGAL) crashes(w, 1, 0);
@@ -233,15 +235,15 @@ static void tell_dead_leader(struct world *w, uint32_t variant) {
     syncs(w, 2);
 }
 
-/* A crashed leader has no match index. That the peer forgets an entry is wrong, but is judged by
+/* A crashed leader has no match index. That the peer forgets an entry is wrong, but is left to
  * another check. */
 Test(match_truth, dead_leader) {
-    silent_with(check_bit(CHECK_MATCH_TRUTH), 3, tell_dead_leader, LEGAL);
-    fires_alone(CHECK_MATCH_TRUTH, 3, tell_dead_leader, FORGED);
+    silent_with(check_bit(CHECK_MATCH_TRUTH), 3, run_dead_leader, LEGAL);
+    fires_alone(CHECK_MATCH_TRUTH, 3, run_dead_leader, FORGED);
 }
 
 /* n3 gets the snapshot of n2, and n1 has not compacted; then n3 leads. */
-static void tell_match_and_snapshots(struct world *w, uint32_t variant) {
+static void run_match_and_snapshots(struct world *w, uint32_t variant) {
     (void)variant;
     agree(w, 3);
     commits(w, 2, 3);
@@ -257,9 +259,9 @@ static void tell_match_and_snapshots(struct world *w, uint32_t variant) {
 }
 
 /* Entries that the snapshot of either side covers match (7). */
-Test(match_truth, snapshots) { silent(3, tell_match_and_snapshots, LEGAL); }
+Test(match_truth, snapshots) { silent(3, run_match_and_snapshots, LEGAL); }
 
-static void tell_match_below_the_snapshot(struct world *w, uint32_t variant) {
+static void run_match_below_the_snapshot(struct world *w, uint32_t variant) {
     agree(w, 3);
     compacts(w, 1);
     becomes_follower(w, 3, 1);
@@ -270,10 +272,10 @@ static void tell_match_below_the_snapshot(struct world *w, uint32_t variant) {
 
 /* They match only if the peer's log reaches that index (7). */
 Test(match_truth, below_the_snapshot) {
-    judge(CHECK_MATCH_TRUTH, 3, tell_match_below_the_snapshot, FORGED);
+    expect_variants(CHECK_MATCH_TRUTH, 3, run_match_below_the_snapshot, FORGED);
 }
 
-static void tell_another_entry_below_the_snapshot(struct world *w, uint32_t variant) {
+static void run_another_entry_below_the_snapshot(struct world *w, uint32_t variant) {
     agree(w, 3);
     compacts(w, 1);
     becomes_follower(w, 3, 1);
@@ -283,7 +285,7 @@ static void tell_another_entry_below_the_snapshot(struct world *w, uint32_t vari
 
 /* They match only if the peer's log has the same entry there: 2/1, not 2/0 (7). */
 Test(match_truth, another_entry_below_the_snapshot) {
-    judge(CHECK_MATCH_TRUTH, 3, tell_another_entry_below_the_snapshot, FORGED);
+    expect_variants(CHECK_MATCH_TRUTH, 3, run_another_entry_below_the_snapshot, FORGED);
 }
 
 /* ---- recovery ---- */
@@ -305,17 +307,17 @@ static void pend(struct world *w) {
 }
 enum { PENDING = 4 };
 
-static void tell_kept(struct world *w, uint32_t kept) {
+static void run_kept(struct world *w, uint32_t kept) {
     pend(w);
     crashes(w, 2, kept);
     replicates(w, node_bit(1), 2, 1);
     restarts(w, 2);
     uint64_t last[PENDING + 1] = {1, 3, 2, 2, 4};
-    cr_assert_eq(puppet(w, 2)->view.last, last[kept]);
+    cr_assert_eq(scripts[2].view.last, last[kept]);
     stores(w, 2, last[kept] + 1, 5);
 }
 
-static void tell_death(struct world *w, uint32_t kept) {
+static void run_death(struct world *w, uint32_t kept) {
     pend(w);
     crashes(w, 2, kept);
 }
@@ -323,11 +325,11 @@ static void tell_death(struct world *w, uint32_t kept) {
 /* A restart reads the durable state and a prefix of the pending writes. Before the restart it is
  * not known how long the prefix is. */
 Test(recovery, prefixes) {
-    for (uint32_t kept = 0; kept <= PENDING; kept++) silent(3, tell_kept, kept);
-    for (uint32_t kept = 0; kept <= PENDING; kept++) silent(3, tell_death, kept);
+    for (uint32_t kept = 0; kept <= PENDING; kept++) silent(3, run_kept, kept);
+    for (uint32_t kept = 0; kept <= PENDING; kept++) silent(3, run_death, kept);
 }
 
-static void tell_changed_disk(struct world *w, uint32_t variant) {
+static void run_changed_disk(struct world *w, uint32_t variant) {
     agree(w, 2);
     commits(w, 2, 1);
     compacts(w, 2);
@@ -350,21 +352,21 @@ static void tell_changed_disk(struct world *w, uint32_t variant) {
 
 /* The disk has changed during the crash, in one of its fields. */
 Test(recovery, changed_disk) {
-    silent(3, tell_changed_disk, LEGAL);
+    silent(3, run_changed_disk, LEGAL);
     for (uint32_t variant = 1; variant <= 11; variant++)
-        fires_alone(CHECK_RECOVERY, 3, tell_changed_disk, variant);
+        fires_alone(CHECK_RECOVERY, 3, run_changed_disk, variant);
 }
 
-static void tell_empty_disk(struct world *w, uint32_t variant) {
+static void run_empty_disk(struct world *w, uint32_t variant) {
     crashes(w, 4, 0);
     if (variant == FORGED) w->cluster->disks[4].image.members = voters(three(1, 2, 3));
     restarts(w, 4);
 }
 
 /* The disk of a node that joins is empty: it holds no configuration. */
-Test(peers, that_joined_not_yet) { judge(CHECK_RECOVERY, 3, tell_empty_disk, FORGED); }
+Test(peers, that_joined_not_yet) { expect_variants(CHECK_RECOVERY, 3, run_empty_disk, FORGED); }
 
-static void tell_second_write_only(struct world *w, uint32_t variant) {
+static void run_second_write_only(struct world *w, uint32_t variant) {
     follows(w, 2, 1);
     becomes_follower(w, 2, 2);
     steps(w, 2);
@@ -379,7 +381,7 @@ static void tell_second_write_only(struct world *w, uint32_t variant) {
 }
 
 /* The second of two pending writes has survived, the first has not. */
-Test(recovery, not_a_prefix) { judge(CHECK_RECOVERY, 3, tell_second_write_only, FORGED); }
+Test(recovery, not_a_prefix) { expect_variants(CHECK_RECOVERY, 3, run_second_write_only, FORGED); }
 
 /* ---- wiped disks ---- */
 
@@ -387,7 +389,7 @@ TestSuite(wipe, .init = open_world, .fini = close_world);
 
 /* n3 has all that n1 and n2 have committed, a snapshot, and pending writes; then its disk is
  * wiped. */
-static void tell_wiped(struct world *w, uint32_t variant) {
+static void run_wiped(struct world *w, uint32_t variant) {
     agree(w, 2);
     commits(w, 2, 2);
     becomes_follower(w, 3, 1);
@@ -406,7 +408,7 @@ static void tell_wiped(struct world *w, uint32_t variant) {
     if (variant == FORGED_3) disk->image.members = voters(three(1, 2, 3));
     restarts(w, 3);
     if (variant != LEGAL) return;
-    cr_assert(puppet(w, 3)->view.last == 0);
+    cr_assert(scripts[3].view.last == 0);
     becomes_follower(w, 3, 1);
     copies(w, 3, 1, 1);
     compacts(w, 1);
@@ -414,17 +416,17 @@ static void tell_wiped(struct world *w, uint32_t variant) {
     syncs(w, 3);
     crashes(w, 3, 0);
     restarts(w, 3);
-    cr_assert(puppet(w, 3)->view.last == 2);
+    cr_assert(scripts[3].view.last == 2);
 }
 
 /* Goal: after a wipe the checks expect an empty disk: no term, no log, no configuration, no
  * pending writes. Method: the node starts with an empty disk, takes entries and a snapshot, and
  * restarts with those; in the forged variants the disk is empty without a wipe, or a wiped disk
  * holds a term or a configuration. */
-Test(wipe, disk_is_empty) { judge(CHECK_RECOVERY, 3, tell_wiped, FORGED_3); }
+Test(wipe, disk_is_empty) { expect_variants(CHECK_RECOVERY, 3, run_wiped, FORGED_3); }
 
 /* n2 has voted for n1 in term 1. Its disk loses the vote; the promise has left. */
-static void tell_vote_after_wipe(struct world *w, uint32_t variant) {
+static void run_vote_after_wipe(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     wipes(w, 2);
     restarts(w, 2);
@@ -437,9 +439,9 @@ static void tell_vote_after_wipe(struct world *w, uint32_t variant) {
 /* Goal: a wiped node that votes a second time in a term is found, because its promise had left
  * (5.2). Method: it votes for another node in that term; in the legal variant for the same node,
  * and then in the next term. */
-Test(wipe, second_vote) { judge(CHECK_VOTE_ONCE, 3, tell_vote_after_wipe, FORGED); }
+Test(wipe, second_vote) { expect_variants(CHECK_VOTE_ONCE, 3, run_vote_after_wipe, FORGED); }
 
-static void tell_lost_entry(struct world *w, uint32_t variant) {
+static void run_lost_entry(struct world *w, uint32_t variant) {
     agree(w, 2);
     if (variant == LEGAL) becomes_follower(w, 3, 1);
     if (variant == LEGAL) copies(w, 3, 1, 1);
@@ -449,7 +451,9 @@ static void tell_lost_entry(struct world *w, uint32_t variant) {
 
 /* Goal: a wipe that loses a committed entry is found at once. Method: the entry was on two of
  * three disks; in the legal variant on all of them. */
-Test(wipe, committed_entry) { judge(CHECK_COMMITTED_DURABILITY, 3, tell_lost_entry, FORGED); }
+Test(wipe, committed_entry) {
+    expect_variants(CHECK_COMMITTED_DURABILITY, 3, run_lost_entry, FORGED);
+}
 
 /* The comparison finds a change of the disk of a live node. */
 Test(recovery, living_disk) {

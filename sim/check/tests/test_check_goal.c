@@ -1,15 +1,15 @@
-/* test_check_goal.c - the checks of the liveness phase (story.h). The test sets the goal of the
- * liveness phase by hand; each story begins there. */
+/* test_check_goal.c - the checks of the liveness phase (variants.h). The test sets the goal of the
+ * liveness phase by hand; each scenario begins there. */
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "story.h"
+#include "variants.h"
 
 TestSuite(goal, .init = open_world, .fini = close_world);
 
-/* The stage of the goal in the story that is told, and the node that the story is about. */
+/* The stage of the goal in the running scenario, and the node that the scenario is about. */
 static enum goal_stage stage;
-static node_id hero;
+static node_id subject;
 
 /* n1 leads term 1, the others follow it, and the liveness phase has reached that stage: n1 shall
  * stay, or transfer leadership to n2. */
@@ -24,19 +24,19 @@ static void reach(struct world *w, bool is_asked) {
 /* ---- stability ---- */
 
 static void disturb(struct world *w, uint32_t variant) {
-    struct puppet *p = puppet(w, hero);
+    struct script *p = &scripts[subject];
     if (variant == FORGED) p->view.role = NODE_PRECANDIDATE;
-    if (variant == FORGED_2) saves_vote(w, hero, 2, hero);
+    if (variant == FORGED_2) saves_vote(w, subject, 2, subject);
     if (variant == FORGED_2) p->view.role = NODE_CANDIDATE;
-    if (variant == FORGED_3) becomes_follower(w, hero, 2);
+    if (variant == FORGED_3) becomes_follower(w, subject, 2);
     if (variant == FORGED_4) p->view.role = NODE_LEADER;
-    if (variant == FORGED_4) saves_vote(w, hero, 2, hero);
-    if (variant == FORGED_5 && hero == 1) becomes_follower(w, hero, 1);
-    if (variant == FORGED_5 && hero != 1) p->view.role = NODE_CANDIDATE;
-    steps(w, hero);
+    if (variant == FORGED_4) saves_vote(w, subject, 2, subject);
+    if (variant == FORGED_5 && subject == 1) becomes_follower(w, subject, 1);
+    if (variant == FORGED_5 && subject != 1) p->view.role = NODE_CANDIDATE;
+    steps(w, subject);
 }
 
-static void tell_disturbance(struct world *w, uint32_t variant) {
+static void run_disturbance(struct world *w, uint32_t variant) {
     reach(w, false);
     for (node_id id = 1; id <= 5; id++) steps(w, id);
     disturb(w, variant);
@@ -49,9 +49,9 @@ static void tell_disturbance(struct world *w, uint32_t variant) {
 Test(goal, live_quorum_is_quiet) {
     const enum goal_stage stages[] = {GOAL_STAY, GOAL_TRANSFER};
     for (uint32_t i = 0; i < 2; i++)
-        for (hero = 1; hero <= 5; hero++) {
+        for (subject = 1; subject <= 5; subject++) {
             stage = stages[i];
-            judge(CHECK_STABILITY, 5, tell_disturbance, FORGED_5);
+            expect_variants(CHECK_STABILITY, 5, run_disturbance, FORGED_5);
         }
 }
 
@@ -62,18 +62,18 @@ Test(goal, other_stages_are_not_quiet) {
     for (uint32_t i = 0; i < 2; i++)
         for (uint32_t variant = FORGED; variant <= FORGED_5; variant++) {
             stage = stages[i];
-            hero = 2;
-            silent_with(check_bit(CHECK_STABILITY), 5, tell_disturbance, variant);
+            subject = 2;
+            silent_with(check_bit(CHECK_STABILITY), 5, run_disturbance, variant);
         }
 }
 
-static void tell_outsider(struct world *w, uint32_t variant) {
+static void run_outsider(struct world *w, uint32_t variant) {
     reach(w, stage == GOAL_TRANSFER);
     w->cluster->live_quorum &= ~node_bit(5);
     disturb(w, variant);
 }
 
-/* Goal: a node outside the live quorum is not judged. Method: as before, for n5, which is not in the
+/* Goal: a node outside the live quorum is not checked. Method: as before, for n5, which is not in the
  * live quorum; for n4, which is in the live quorum, the check fires. */
 Test(goal, outsiders_do_as_they_like) {
     const check_set checks = check_bit(CHECK_STABILITY) | check_bit(CHECK_TRANSFER);
@@ -81,49 +81,49 @@ Test(goal, outsiders_do_as_they_like) {
     for (uint32_t i = 0; i < 2; i++)
         for (uint32_t variant = FORGED; variant <= FORGED_5; variant++) {
             stage = stages[i];
-            hero = 5;
-            silent_with(checks, 5, tell_outsider, variant);
-            hero = 4;
+            subject = 5;
+            silent_with(checks, 5, run_outsider, variant);
+            subject = 4;
             bool may = stage == GOAL_TRANSFER && variant == FORGED_3; /* A vote for the target. */
-            if (may) silent_with(checks, 5, tell_outsider, variant);
-            else fires_with(checks, CHECK_STABILITY, 5, tell_outsider, variant);
+            if (may) silent_with(checks, 5, run_outsider, variant);
+            else fires_with(checks, CHECK_STABILITY, 5, run_outsider, variant);
         }
 }
 
 /* ---- transfer ---- */
 
-static void tell_deposed_transfer(struct world *w, uint32_t variant) {
+static void run_deposed_transfer(struct world *w, uint32_t variant) {
     reach(w, false);
-    puppet(w, 1)->view.transfer = 2;
+    scripts[1].view.transfer = 2;
     steps(w, 1);
-    if (variant != LEGAL) puppet(w, hero)->view.transfer = 2;
-    if (variant == FORGED_2) puppet(w, hero)->view.role = NODE_PRECANDIDATE;
-    if (variant == FORGED_3) puppet(w, hero)->view.role = NODE_CANDIDATE;
-    if (variant == FORGED_3) saves_vote(w, hero, 2, hero);
-    steps(w, hero);
+    if (variant != LEGAL) scripts[subject].view.transfer = 2;
+    if (variant == FORGED_2) scripts[subject].view.role = NODE_PRECANDIDATE;
+    if (variant == FORGED_3) scripts[subject].view.role = NODE_CANDIDATE;
+    if (variant == FORGED_3) saves_vote(w, subject, 2, subject);
+    steps(w, subject);
 }
 
 /* Goal: only a leader transfers leadership, in any stage (D 3.10). Method: the leader shows a
  * transfer, or a node of any other role does. */
 Test(goal, only_leaders_hand_over) {
-    for (hero = 2; hero <= 3; hero++)
+    for (subject = 2; subject <= 3; subject++)
         for (int i = GOAL_SETTLE; i <= GOAL_REACHED; i++) {
             stage = (enum goal_stage)i;
-            judge(CHECK_TRANSFER, 5, tell_deposed_transfer, FORGED_3);
+            expect_variants(CHECK_TRANSFER, 5, run_deposed_transfer, FORGED_3);
         }
 }
 
-static void tell_target(struct world *w, uint32_t variant) {
+static void run_target(struct world *w, uint32_t variant) {
     begin_change(w, (struct node_members){.voters = nodes(1, 2), .learners = node_bit(3)});
-    puppet(w, 1)->view.transfer = variant == LEGAL ? 2 : 3;
+    scripts[1].view.transfer = variant == LEGAL ? 2 : 3;
     steps(w, 1);
 }
 
 /* Goal: a leader transfers leadership to voters only. Method: the target is a voter or a learner. */
-Test(goal, successor_has_a_vote) { judge(CHECK_TRANSFER, 3, tell_target, FORGED); }
+Test(goal, successor_has_a_vote) { expect_variants(CHECK_TRANSFER, 3, run_target, FORGED); }
 
 /* The target wins an election in the next term, and all others follow it. */
-static void tell_transfer(struct world *w, uint32_t variant) {
+static void run_transfer(struct world *w, uint32_t variant) {
     stage = GOAL_TRANSFER;
     reach(w, true);
     steps(w, 1);
@@ -131,7 +131,7 @@ static void tell_transfer(struct world *w, uint32_t variant) {
     node_id id = variant == FORGED ? 3 : variant == FORGED_3 ? 1 : 2;
     uint64_t term = variant == FORGED_2 ? 3 : 2;
     if (variant == FORGED_4) becomes_follower(w, 3, 3);
-    if (variant == FORGED_5) puppet(w, 2)->view.role = NODE_PRECANDIDATE;
+    if (variant == FORGED_5) scripts[2].view.role = NODE_PRECANDIDATE;
     if (variant == FORGED_4) steps(w, 3);
     else if (variant == FORGED_5) steps(w, 2);
     else if (variant == FORGED_6) steps(w, 1);
@@ -152,23 +152,25 @@ static void tell_transfer(struct world *w, uint32_t variant) {
  * Method: the whole transfer is silent; in the forged variants another node campaigns, or the
  * target in a later term, or the old leader; a follower is in a later term; the target asks for
  * pre-votes; the leader refuses. */
-Test(goal, final_transfer) { judge(CHECK_TRANSFER, 5, tell_transfer, FORGED_6); }
+Test(goal, final_transfer) { expect_variants(CHECK_TRANSFER, 5, run_transfer, FORGED_6); }
 
-static void tell_old_leader(struct world *w, uint32_t variant) {
+static void run_old_leader(struct world *w, uint32_t variant) {
     stage = GOAL_TRANSFER;
     reach(w, true);
     steps(w, 1);
     node_id id = variant == FORGED_3 ? 3 : 1;
     if (variant == FORGED) saves_vote(w, 1, 2, 1); /* The old leader leads the next term itself. */
-    if (variant == FORGED_2) puppet(w, 1)->view.role = NODE_PRECANDIDATE;
-    if (variant == FORGED_3) puppet(w, 3)->view.role = NODE_LEADER;
+    if (variant == FORGED_2) scripts[1].view.role = NODE_PRECANDIDATE;
+    if (variant == FORGED_3) scripts[3].view.role = NODE_LEADER;
     steps(w, id);
 }
 
 /* Goal: the old leader leads its own term until it hears of the next one, and no other node
  * does. Method: it goes on leading; in the forged variants it leads the next term, it asks for
  * pre-votes, or another node leads its term. */
-Test(goal, old_leader_leads_its_own_term) { judge(CHECK_TRANSFER, 5, tell_old_leader, FORGED_3); }
+Test(goal, old_leader_leads_its_own_term) {
+    expect_variants(CHECK_TRANSFER, 5, run_old_leader, FORGED_3);
+}
 
 /* ---- too late ---- */
 

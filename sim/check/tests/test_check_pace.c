@@ -1,7 +1,7 @@
-/* test_check_pace.c - a leader sends what a follower lacks before its next heartbeat (story.h). */
+/* test_check_pace.c - a leader sends what a follower lacks before its next heartbeat (variants.h). */
 #include <criterion/criterion.h>
 
-#include "story.h"
+#include "variants.h"
 
 TestSuite(pace, .init = open_world, .fini = close_world);
 
@@ -21,17 +21,17 @@ enum reason {
 static enum reason reason;
 
 static void beat(struct world *w) {
-    puppet(w, 1)->next.timer = NODE_TIMER_HEARTBEAT;
+    scripts[1].next.timer = NODE_TIMER_HEARTBEAT;
     steps(w, 1);
-    puppet(w, 1)->next.timer = NODE_TIMER_KEEP;
+    scripts[1].next.timer = NODE_TIMER_KEEP;
 }
 
 /* n1 leads term 1 with two entries, and n2 has acknowledged the first one. */
-static void tell_heartbeats(struct world *w, uint32_t variant) {
+static void run_heartbeats(struct world *w, uint32_t variant) {
     enum { HEARTBEATS = 4 }; /* The first three may serve to find what was lost before. */
     bool is_legal = variant == LEGAL;
     share(w, is_legal && (reason == LACKS_NOTHING || reason == UNHEARD) ? 2 : 1);
-    if (puppet(w, 1)->view.last == 1) replicates(w, nodes(1, 1), 2, 1);
+    if (scripts[1].view.last == 1) replicates(w, nodes(1, 1), 2, 1);
     learns(w, 1, 2, is_legal && reason == LACKS_NOTHING ? 2 : 1);
     if (is_legal && reason == REMOVED) commits(w, 1, 1);
     w->cluster->is_liveness_phase = !is_legal || reason != NOT_LIVENESS;
@@ -55,6 +55,6 @@ static void tell_heartbeats(struct world *w, uint32_t variant) {
 Test(pace, leader_sends_what_is_lacking) {
     for (int i = 0; i < REASON_COUNT; i++) {
         reason = (enum reason)i;
-        judge(CHECK_PROGRESS, 3, tell_heartbeats, FORGED);
+        expect_variants(CHECK_PROGRESS, 3, run_heartbeats, FORGED);
     }
 }

@@ -1,7 +1,7 @@
-/* test_check_prevote.c - the check of pre-votes (D 9.6; story.h). */
+/* test_check_prevote.c - the check of pre-votes (D 9.6; variants.h). */
 #include <criterion/criterion.h>
 
-#include "story.h"
+#include "variants.h"
 
 TestSuite(pre_vote, .init = open_world, .fini = close_world);
 
@@ -11,7 +11,7 @@ static struct promise prevote(node_id candidate, uint64_t term) {
 
 /* The node asks for pre-votes in its term. */
 static void asks(struct world *w, node_id id) {
-    puppet(w, id)->view.role = NODE_PRECANDIDATE;
+    scripts[id].view.role = NODE_PRECANDIDATE;
     steps(w, id);
 }
 
@@ -22,7 +22,7 @@ static void grants(struct world *w, node_id id, node_id candidate, uint64_t term
 
 /* The node becomes a candidate in its next step. */
 static void will_campaign(struct world *w, node_id id, uint64_t term) {
-    puppet(w, id)->view.role = NODE_CANDIDATE;
+    scripts[id].view.role = NODE_CANDIDATE;
     saves_vote(w, id, term, id);
 }
 
@@ -47,7 +47,7 @@ static void begin(struct world *w, bool has_entry) {
 
 /* ---- the asker ---- */
 
-static void tell_campaign(struct world *w, uint32_t variant) {
+static void run_campaign(struct world *w, uint32_t variant) {
     begin(w, variant != FORGED);
     if (variant == FORGED_2) votes(w, 2, 1, 2);
     asks(w, 3);
@@ -59,11 +59,11 @@ static void tell_campaign(struct world *w, uint32_t variant) {
 
 /* The only grant is from a voter with a better log, or that has voted in the next term; or it was
  * never created, or for another node, or in another term; or the packet is a refusal (D 9.6). */
-Test(pre_vote, grants) { judge(CHECK_PREVOTE, 3, tell_campaign, FORGED_6); }
+Test(pre_vote, grants) { expect_variants(CHECK_PREVOTE, 3, run_campaign, FORGED_6); }
 
 /* The voter is in the next term already, where it has voted for the asker or not at all, or it is
  * in the term after that. */
-static void tell_voter_ahead(struct world *w, uint32_t variant) {
+static void run_voter_ahead(struct world *w, uint32_t variant) {
     begin(w, true);
     if (variant == FORGED_2) votes(w, 2, 3, 2);
     else follows(w, 2, variant == FORGED ? 3 : 2);
@@ -74,16 +74,16 @@ static void tell_voter_ahead(struct world *w, uint32_t variant) {
 
 /* A voter that is free in the next term would vote there. */
 Test(pre_vote, voter_ahead) {
-    judge(CHECK_PREVOTE, 3, tell_voter_ahead, FORGED);
-    silent(3, tell_voter_ahead, FORGED_2);
+    expect_variants(CHECK_PREVOTE, 3, run_voter_ahead, FORGED);
+    silent(3, run_voter_ahead, FORGED_2);
 }
 
 /* n3 asks, gets the entry, and asks again. FORGED: the grant is for the first request. */
-static void tell_second_request(struct world *w, uint32_t variant) {
+static void run_second_request(struct world *w, uint32_t variant) {
     begin(w, false);
     asks(w, 3);
     if (variant == FORGED) grants(w, 2, 3, 1);
-    puppet(w, 3)->view.role = NODE_FOLLOWER;
+    scripts[3].view.role = NODE_FOLLOWER;
     replicates(w, node_bit(3), 1, 1);
     asks(w, 3);
     if (variant == LEGAL) grants(w, 2, 3, 1);
@@ -91,10 +91,10 @@ static void tell_second_request(struct world *w, uint32_t variant) {
 }
 
 /* The asker's log may have grown since its first request of the term. */
-Test(pre_vote, second_request) { judge(CHECK_PREVOTE, 3, tell_second_request, FORGED); }
+Test(pre_vote, second_request) { expect_variants(CHECK_PREVOTE, 3, run_second_request, FORGED); }
 
 /* n3 asks in term 1 and in term 2; the grant is for the first request, or comes for it only. */
-static void tell_old_term(struct world *w, uint32_t variant) {
+static void run_old_term(struct world *w, uint32_t variant) {
     begin(w, true);
     asks(w, 3);
     follows(w, 3, 2);
@@ -105,9 +105,9 @@ static void tell_old_term(struct world *w, uint32_t variant) {
 }
 
 /* A pre-vote of an earlier term does not count. */
-Test(pre_vote, old_term) { judge(CHECK_PREVOTE, 3, tell_old_term, FORGED_2); }
+Test(pre_vote, old_term) { expect_variants(CHECK_PREVOTE, 3, run_old_term, FORGED_2); }
 
-static void tell_option(struct world *w, uint32_t variant) {
+static void run_option(struct world *w, uint32_t variant) {
     if (variant != FORGED_2) begin(w, true);
     w->cluster->processes[3].has_pre_vote = variant != LEGAL;
     will_campaign(w, 3, variant == FORGED_2 ? 1 : 2);
@@ -116,9 +116,9 @@ static void tell_option(struct world *w, uint32_t variant) {
 
 /* A node that has started with the option campaigns without pre-votes, even in the first election.
  */
-Test(pre_vote, option) { judge(CHECK_PREVOTE, 3, tell_option, FORGED_2); }
+Test(pre_vote, option) { expect_variants(CHECK_PREVOTE, 3, run_option, FORGED_2); }
 
-static void tell_transfer(struct world *w, uint32_t variant) {
+static void run_transfer(struct world *w, uint32_t variant) {
     begin(w, true);
     asks(w, 3);
     if (variant == FORGED_2) follows(w, 3, 2);
@@ -128,7 +128,7 @@ static void tell_transfer(struct world *w, uint32_t variant) {
 }
 
 /* Only the leader of the term can make a pre-candidate campaign without pre-votes (D 3.10). */
-Test(pre_vote, transfer) { judge(CHECK_PREVOTE, 3, tell_transfer, FORGED_2); }
+Test(pre_vote, transfer) { expect_variants(CHECK_PREVOTE, 3, run_transfer, FORGED_2); }
 
 /* ---- nodes with a queue ---- */
 
@@ -137,17 +137,17 @@ static struct node_impl queueing;
 /* A step on a packet may be about an earlier packet. */
 static void open_world_with_queues(void) {
     open_world();
-    queueing = node_puppet;
+    queueing = scripted_impl;
     queueing.supports &= ~(uint32_t)NODE_IS_PROMPT;
     world.cluster->impl = &queueing;
 }
 
 /* n1 transfers leadership to n3, which campaigns in a later step than the one on which the packet
  * arrived. */
-static void tell_late_transfer(struct world *w, uint32_t variant) {
+static void run_late_transfer(struct world *w, uint32_t variant) {
     begin(w, true);
     w->cluster->processes[3].has_pre_vote = true;
-    if (variant != FORGED) puppet(w, 1)->view.transfer = variant == FORGED_2 ? 2 : 3;
+    if (variant != FORGED) scripts[1].view.transfer = variant == FORGED_2 ? 2 : 3;
     steps(w, 1);
     hears(w, 3, 1);
     will_campaign(w, 3, 2);
@@ -156,12 +156,12 @@ static void tell_late_transfer(struct world *w, uint32_t variant) {
 
 /* Only a leader that does transfer leadership to the node excuses a campaign in a later step. */
 Test(pre_vote, late_transfer, .init = open_world_with_queues) {
-    judge(CHECK_PREVOTE, 3, tell_late_transfer, FORGED_2);
+    expect_variants(CHECK_PREVOTE, 3, run_late_transfer, FORGED_2);
 }
 
 /* n2 grants a pre-vote to n3, whose request for the vote has to wait while n2 answers another one.
  */
-static void tell_late_answer(struct world *w, uint32_t variant) {
+static void run_late_answer(struct world *w, uint32_t variant) {
     (void)variant;
     begin(w, true);
     asks(w, 3);
@@ -171,9 +171,9 @@ static void tell_late_answer(struct world *w, uint32_t variant) {
 }
 
 /* A vote that is not given at once is not refused. */
-Test(pre_vote, late_answer, .init = open_world_with_queues) { silent(3, tell_late_answer, LEGAL); }
+Test(pre_vote, late_answer, .init = open_world_with_queues) { silent(3, run_late_answer, LEGAL); }
 
-static void tell_joint(struct world *w, uint32_t variant) {
+static void run_joint(struct world *w, uint32_t variant) {
     begin_change(w, joint(nodes(2, 4), three(1, 2, 3)));
     catch_up(w, nodes(2, 3));
     asks(w, 2);
@@ -185,11 +185,11 @@ static void tell_joint(struct world *w, uint32_t variant) {
 
 /* Both majorities of a joint configuration are needed (D 4.3). */
 Test(pre_vote, joint, .init = open_world_with_spares) {
-    judge(CHECK_PREVOTE, 3, tell_joint, FORGED_2);
+    expect_variants(CHECK_PREVOTE, 3, run_joint, FORGED_2);
 }
 
 /* n3 asks with an entry that it then loses in a crash, and asks again. */
-static void tell_late_grant(struct world *w, uint32_t variant) {
+static void run_late_grant(struct world *w, uint32_t variant) {
     begin(w, false);
     saves_entry(w, 3, 1, 1);
     asks(w, 3);
@@ -209,7 +209,7 @@ static void tell_late_grant(struct world *w, uint32_t variant) {
 
 /* A late grant of the same term counts, and binds no voter to vote for the log that is left. In
  * a later term only the log of that term counts; and grants received before a crash are lost. */
-Test(pre_vote, late_grant) { judge(CHECK_PREVOTE, 3, tell_late_grant, FORGED_2); }
+Test(pre_vote, late_grant) { expect_variants(CHECK_PREVOTE, 3, run_late_grant, FORGED_2); }
 
 /* ---- the voter ---- */
 
@@ -231,14 +231,14 @@ static void answer_request(struct world *w, bool is_granted, enum between betwee
     hears_request(w, 2, 3);
 }
 
-static void tell_refusal(struct world *w, uint32_t variant) {
+static void run_refusal(struct world *w, uint32_t variant) {
     answer_request(w, variant == LEGAL, variant == FORGED_2 ? A_SYNC : NOTHING);
 }
 
 /* The vote is refused although nothing but a sync has happened since the pre-vote. */
-Test(pre_vote, refusal) { judge(CHECK_PREVOTE, 3, tell_refusal, FORGED_2); }
+Test(pre_vote, refusal) { expect_variants(CHECK_PREVOTE, 3, run_refusal, FORGED_2); }
 
-static void tell_change_of_mind(struct world *w, uint32_t variant) {
+static void run_change_of_mind(struct world *w, uint32_t variant) {
     answer_request(w, false, (enum between)variant);
 }
 
@@ -246,5 +246,5 @@ static void tell_change_of_mind(struct world *w, uint32_t variant) {
  * has gone on. */
 Test(pre_vote, change_of_mind) {
     for (uint32_t between = A_PACKET; between <= A_LATER_CAMPAIGN; between++)
-        silent(3, tell_change_of_mind, between);
+        silent(3, run_change_of_mind, between);
 }

@@ -1,13 +1,13 @@
-/* test_check_quorum.c - the checks of entries that a quorum must hold (story.h). */
+/* test_check_quorum.c - the checks of entries that a quorum must hold (variants.h). */
 #include <criterion/criterion.h>
 
-#include "story.h"
+#include "variants.h"
 
 /* ---- commit-quorum ---- */
 
 TestSuite(commit_quorum, .init = open_world, .fini = close_world);
 
-static void tell_figure_8(struct world *w, uint32_t variant) {
+static void run_figure_8(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     replicates(w, node_bit(1), 1, 1);
     elects(w, 3, 2, nodes(2, 3));
@@ -23,9 +23,9 @@ static void tell_figure_8(struct world *w, uint32_t variant) {
 }
 
 /* An entry of an old term is not committed by counting replicas (5.4.2, figure 8). */
-Test(commit_quorum, figure_8) { judge(CHECK_COMMIT_QUORUM, 3, tell_figure_8, FORGED); }
+Test(commit_quorum, figure_8) { expect_variants(CHECK_COMMIT_QUORUM, 3, run_figure_8, FORGED); }
 
-static void tell_unsynced(struct world *w, uint32_t variant) {
+static void run_unsynced(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     follows(w, 3, 1);
     for (node_id id = 1; id <= 3; id++) appends(w, id, 1, 1);
@@ -42,30 +42,30 @@ static void tell_unsynced(struct world *w, uint32_t variant) {
 
 /* Only durable entries count: not those in memory, even of the leader itself, and not those that
  * were replaced. Other nodes are a quorum without the leader. */
-Test(commit_quorum, unsynced) { judge(CHECK_COMMIT_QUORUM, 3, tell_unsynced, FORGED_2); }
+Test(commit_quorum, unsynced) { expect_variants(CHECK_COMMIT_QUORUM, 3, run_unsynced, FORGED_2); }
 
-static void tell_installed(struct world *w, uint32_t variant) {
+static void run_installed(struct world *w, uint32_t variant) {
     (void)variant;
     agree(w, 1);
     compacts(w, 1);
     elects(w, 2, 2, nodes(2, 3));
-    puppet(w, 2)->view.role = NODE_FOLLOWER;
+    scripts[2].view.role = NODE_FOLLOWER;
     installs(w, 2, 1);
 }
 
 /* A leader that steps down and installs a snapshot in one step has not counted replicas. */
-Test(commit_quorum, installed_snapshot) { silent(3, tell_installed, LEGAL); }
+Test(commit_quorum, installed_snapshot) { silent(3, run_installed, LEGAL); }
 
-static void tell_half(struct world *w, uint32_t variant) {
+static void run_half(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     replicates(w, variant == LEGAL ? three(1, 2, 4) : nodes(1, 2), 1, 1);
     commits(w, 1, 1);
 }
 
 /* Two of four voters are no quorum. */
-Test(commit_quorum, half) { judge(CHECK_COMMIT_QUORUM, 4, tell_half, FORGED); }
+Test(commit_quorum, half) { expect_variants(CHECK_COMMIT_QUORUM, 4, run_half, FORGED); }
 
-static void tell_another_entry_synced(struct world *w, uint32_t variant) {
+static void run_another_entry_synced(struct world *w, uint32_t variant) {
     elects(w, 2, 1, nodes(2, 3));
     replicates(w, node_bit(2), 1, 1);
     elects(w, 1, 2, nodes(1, 3));
@@ -79,12 +79,12 @@ static void tell_another_entry_synced(struct world *w, uint32_t variant) {
 
 /* Another entry at the index does not count. */
 Test(commit_quorum, another_entry) {
-    judge(CHECK_COMMIT_QUORUM, 3, tell_another_entry_synced, FORGED);
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_another_entry_synced, FORGED);
 }
 
 /* n1, leader of term 1, has no durable entry and commits late; n2 leads term 2 and has committed
  * 1/1 and 2/2; n2 and n3 have compacted the first of them. */
-static void tell_quorum_of_snapshots(struct world *w, uint32_t variant) {
+static void run_quorum_of_snapshots(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     appends(w, 1, 1, 1);
     appends(w, 1, 2, 1);
@@ -93,7 +93,7 @@ static void tell_quorum_of_snapshots(struct world *w, uint32_t variant) {
     replicates(w, nodes(2, 3), 2, 2);
     learns(w, 2, 3, 2);
     for (node_id id = 2; id <= 3; id++) {
-        struct puppet *p = puppet(w, id);
+        struct script *p = &scripts[id];
         p->view.commit = 2;
         p->next.apply_from = p->next.apply_to = 1; /* The state machine is slow. */
         steps(w, id);
@@ -107,10 +107,12 @@ static void tell_quorum_of_snapshots(struct world *w, uint32_t variant) {
 
 /* A durable snapshot that ends with the entry counts, a snapshot that ends before it does not
  * (7). */
-Test(commit_quorum, snapshots) { judge(CHECK_COMMIT_QUORUM, 3, tell_quorum_of_snapshots, FORGED); }
+Test(commit_quorum, snapshots) {
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_quorum_of_snapshots, FORGED);
+}
 
 /* n1, leader of term 1, has 2/1 only in memory; the others have compacted 2/2. */
-static void tell_quorum_of_other_snapshots(struct world *w, uint32_t variant) {
+static void run_quorum_of_other_snapshots(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     appends(w, 1, 1, 1);
     appends(w, 1, 2, 1);
@@ -128,7 +130,7 @@ static void tell_quorum_of_other_snapshots(struct world *w, uint32_t variant) {
 
 /* A durable snapshot holds the committed entry, not another entry at the index (7). */
 Test(commit_quorum, snapshots_of_another_entry) {
-    judge(CHECK_COMMIT_QUORUM, 3, tell_quorum_of_other_snapshots, FORGED);
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_quorum_of_other_snapshots, FORGED);
 }
 
 /* Appends a batch of entries of term 2 on n2 and n3, which compact it. */
@@ -143,7 +145,7 @@ static void grow(struct world *w, uint64_t from) {
     }
 }
 
-static void tell_old_entry(struct world *w, uint32_t variant) {
+static void run_old_entry(struct world *w, uint32_t variant) {
     (void)variant;
     elects(w, 1, 1, nodes(1, 2));
     appends(w, 1, 1, 1);
@@ -156,11 +158,11 @@ static void tell_old_entry(struct world *w, uint32_t variant) {
 }
 
 /* The leader commits an entry late that the others have compacted long ago (7). */
-Test(commit_quorum, old_entry) { silent(3, tell_old_entry, LEGAL); }
+Test(commit_quorum, old_entry) { silent(3, run_old_entry, LEGAL); }
 
 TestSuite(commit_quorum_of_changes, .init = open_world_with_spares, .fini = close_world);
 
-static void tell_joint_quorum(struct world *w, uint32_t variant) {
+static void run_joint_quorum(struct world *w, uint32_t variant) {
     const node_set holders[] = {three(2, 4, 5), nodes(2, 3), nodes(4, 5), nodes(2, 4)};
     begin_change(w, joint(three(3, 4, 5), three(1, 2, 3)));
     catch_up(w, holders[variant]);
@@ -170,10 +172,10 @@ static void tell_joint_quorum(struct world *w, uint32_t variant) {
 /* A joint configuration needs both majorities (D 4.3): besides n1, the entry is on one of the new
  * voters only, or on none of the other outgoing ones. */
 Test(commit_quorum_of_changes, joint) {
-    judge(CHECK_COMMIT_QUORUM, 3, tell_joint_quorum, FORGED_3);
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_joint_quorum, FORGED_3);
 }
 
-static void tell_latest_configuration(struct world *w, uint32_t variant) {
+static void run_latest_configuration(struct world *w, uint32_t variant) {
     begin_change(w, voters(nodes(1, 2)));
     catch_up(w, node_bit(variant == LEGAL ? 2 : 3));
     commits(w, 1, 3);
@@ -182,10 +184,10 @@ static void tell_latest_configuration(struct world *w, uint32_t variant) {
 /* "A server always uses the latest configuration in its log" (6): n1 and n3 were a quorum before.
  */
 Test(commit_quorum_of_changes, latest) {
-    judge(CHECK_COMMIT_QUORUM, 3, tell_latest_configuration, FORGED);
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_latest_configuration, FORGED);
 }
 
-static void tell_smaller_quorum(struct world *w, uint32_t variant) {
+static void run_smaller_quorum(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     replicates(w, nodes(1, 2), 1, 1);
     commits(w, 1, 1);
@@ -198,12 +200,12 @@ static void tell_smaller_quorum(struct world *w, uint32_t variant) {
 /* A leader that has appended a smaller configuration needs only a quorum of that one, even for
  * earlier entries (6). */
 Test(commit_quorum_of_changes, smaller) {
-    silent(2, tell_smaller_quorum, LEGAL);
-    fires_alone(CHECK_COMMIT_QUORUM, 2, tell_smaller_quorum, FORGED);
-    fires_alone(CHECK_COMMIT_QUORUM, 2, tell_smaller_quorum, FORGED_2);
+    silent(2, run_smaller_quorum, LEGAL);
+    fires_alone(CHECK_COMMIT_QUORUM, 2, run_smaller_quorum, FORGED);
+    fires_alone(CHECK_COMMIT_QUORUM, 2, run_smaller_quorum, FORGED_2);
 }
 
-static void tell_commit_and_change(struct world *w, uint32_t variant) {
+static void run_commit_and_change(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     replicates(w, nodes(1, 2), 1, 1);
     commits(w, 1, 1);
@@ -216,13 +218,13 @@ static void tell_commit_and_change(struct world *w, uint32_t variant) {
 /* A commit in the step that appends a configuration may go by the configuration before: two
  * voters are no quorum of four, but they were a quorum of three. */
 Test(commit_quorum_of_changes, in_one_step) {
-    judge(CHECK_COMMIT_QUORUM, 3, tell_commit_and_change, FORGED);
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_commit_and_change, FORGED);
 }
 
-static void tell_leader_outside(struct world *w, uint32_t variant) {
+static void run_leader_outside(struct world *w, uint32_t variant) {
     begin_change(w, voters(nodes(2, 3)));
     catch_up(w, variant == LEGAL ? nodes(2, 3) : node_bit(2));
-    puppet(w, 1)->view.role = NODE_FOLLOWER;
+    scripts[1].view.role = NODE_FOLLOWER;
     commits(w, 1, 3);
     if (variant == LEGAL) commits(w, 2, 3);
 }
@@ -230,23 +232,25 @@ static void tell_leader_outside(struct world *w, uint32_t variant) {
 /* "It does not count itself in majorities" (6): a leader that removes itself. It may step down
  * in the step that commits. */
 Test(commit_quorum_of_changes, leader_outside) {
-    judge(CHECK_COMMIT_QUORUM, 3, tell_leader_outside, FORGED);
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_leader_outside, FORGED);
 }
 
-static void tell_learner(struct world *w, uint32_t variant) {
+static void run_learner(struct world *w, uint32_t variant) {
     begin_change(w, (struct node_members){.voters = three(1, 2, 3), .learners = node_bit(4)});
     catch_up(w, variant == LEGAL ? nodes(2, 4) : node_bit(4));
     commits(w, 1, 3);
 }
 
 /* Learners do not count (D 4.2.1). */
-Test(commit_quorum_of_changes, learner) { judge(CHECK_COMMIT_QUORUM, 3, tell_learner, FORGED); }
+Test(commit_quorum_of_changes, learner) {
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_learner, FORGED);
+}
 
 /* ---- committed-durability ---- */
 
 TestSuite(committed_durability, .init = open_world, .fini = close_world);
 
-static void tell_lonely_commit(struct world *w, uint32_t variant) {
+static void run_lonely_commit(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     replicates(w, variant == LEGAL ? nodes(1, 2) : node_bit(1), 1, 1);
     commits(w, 1, 1);
@@ -254,10 +258,10 @@ static void tell_lonely_commit(struct world *w, uint32_t variant) {
 
 /* The check fires with the commit, before any entry is lost (5.4.1). */
 Test(committed_durability, before_the_loss) {
-    judge(CHECK_COMMITTED_DURABILITY, 3, tell_lonely_commit, FORGED);
+    expect_variants(CHECK_COMMITTED_DURABILITY, 3, run_lonely_commit, FORGED);
 }
 
-static void tell_rival_in_memory(struct world *w, uint32_t variant) {
+static void run_rival_in_memory(struct world *w, uint32_t variant) {
     agree(w, 2);
     becomes_follower(w, 3, 2);
     appends(w, 3, 1, variant == LEGAL ? 1 : 2);
@@ -265,11 +269,11 @@ static void tell_rival_in_memory(struct world *w, uint32_t variant) {
 
 /* A log in memory that lacks a committed entry becomes electable (5.4.1). */
 Test(committed_durability, memory) {
-    judge(CHECK_COMMITTED_DURABILITY, 3, tell_rival_in_memory, FORGED);
+    expect_variants(CHECK_COMMITTED_DURABILITY, 3, run_rival_in_memory, FORGED);
 }
 
 /* n3 writes 1/2 and then, before that is durable, 1/1 over it. */
-static void tell_rival_on_disk(struct world *w, uint32_t variant) {
+static void run_rival_on_disk(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     replicates(w, node_bit(1), 1, 1);
     if (variant == LEGAL) elects(w, 3, 2, nodes(2, 3));
@@ -293,10 +297,10 @@ static void tell_rival_on_disk(struct world *w, uint32_t variant) {
 /* A rival log becomes electable when it is durable, while memory is ahead of it; or it is
  * electable at the commit, on the disk of a crashed node or in memory (5.4.1). */
 Test(committed_durability, disk) {
-    judge(CHECK_COMMITTED_DURABILITY, 3, tell_rival_on_disk, FORGED_3);
+    expect_variants(CHECK_COMMITTED_DURABILITY, 3, run_rival_on_disk, FORGED_3);
 }
 
-static void tell_kept_rival(struct world *w, uint32_t variant) {
+static void run_kept_rival(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     replicates(w, nodes(1, 2), 1, 1);
     appends(w, 3, 1, 2);
@@ -307,10 +311,10 @@ static void tell_kept_rival(struct world *w, uint32_t variant) {
 
 /* A pending write with an electable log has survived the crash (5.4.1). */
 Test(committed_durability, kept_write) {
-    judge(CHECK_COMMITTED_DURABILITY, 3, tell_kept_rival, FORGED);
+    expect_variants(CHECK_COMMITTED_DURABILITY, 3, run_kept_rival, FORGED);
 }
 
-static void tell_forgetful_voter(struct world *w, uint32_t variant) {
+static void run_forgetful_voter(struct world *w, uint32_t variant) {
     agree(w, 1);
     replicates(w, node_bit(2), 2, 1);
     if (variant == FORGED_2) replicates(w, node_bit(3), 1, 0);
@@ -323,10 +327,10 @@ static void tell_forgetful_voter(struct world *w, uint32_t variant) {
 /* A voter's durable log becomes less up-to-date: it would now elect the log of n3, which is as
  * empty or a little better (5.4.1). */
 Test(committed_durability, less_up_to_date) {
-    judge(CHECK_COMMITTED_DURABILITY, 3, tell_forgetful_voter, FORGED_2);
+    expect_variants(CHECK_COMMITTED_DURABILITY, 3, run_forgetful_voter, FORGED_2);
 }
 
-static void tell_outgrown_rival(struct world *w, uint32_t variant) {
+static void run_outgrown_rival(struct world *w, uint32_t variant) {
     agree(w, 1);
     if (variant == LEGAL) replicates(w, nodes(1, 2), 2, 2);
     saves_command(w, 3, 1, (struct node_entry){.term = 1, .command = 9});
@@ -334,13 +338,13 @@ static void tell_outgrown_rival(struct world *w, uint32_t variant) {
 }
 
 /* The durable logs at present, not those at the commit, decide which log a quorum would elect
- * (5.4.1). The log itself is wrong either way, but is judged by another check. */
+ * (5.4.1). The log itself is wrong either way, but is left to another check. */
 Test(committed_durability, now) {
-    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_outgrown_rival, LEGAL);
-    fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_outgrown_rival, FORGED);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, run_outgrown_rival, LEGAL);
+    fires_alone(CHECK_COMMITTED_DURABILITY, 3, run_outgrown_rival, FORGED);
 }
 
-static void tell_half_of_four(struct world *w, uint32_t variant) {
+static void run_half_of_four(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     replicates(w, three(1, 2, 3), 1, 1);
     learns(w, 1, 2, 1);
@@ -353,14 +357,14 @@ static void tell_half_of_four(struct world *w, uint32_t variant) {
 /* Two of four voters cannot elect a leader, three can (5.4.1). That the rival log exists is
  * wrong either way. */
 Test(committed_durability, half) {
-    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 4, tell_half_of_four, LEGAL);
-    fires_alone(CHECK_COMMITTED_DURABILITY, 4, tell_half_of_four, FORGED);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 4, run_half_of_four, LEGAL);
+    fires_alone(CHECK_COMMITTED_DURABILITY, 4, run_half_of_four, FORGED);
 }
 
 TestSuite(durability_of_changes, .init = open_world_with_spares, .fini = close_world);
 
 /* n1, in term 1, adds n5, and only n5 gets that configuration; n2, in term 2, removes n1. */
-static void tell_change_before_own_term(struct world *w, uint32_t variant) {
+static void run_change_before_own_term(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     replicates(w, three(1, 2, 3), 1, 1);
     commits(w, 1, 1);
@@ -382,13 +386,13 @@ static void tell_change_before_own_term(struct world *w, uint32_t variant) {
 /* A leader must not change the configuration before it has committed an entry of its own term (the
  * correction of D 4.1): here n1, n4 and n5 would elect n1 without what n2 and n3 have committed. */
 Test(durability_of_changes, change_before_own_term) {
-    silent(4, tell_change_before_own_term, LEGAL);
-    fires_alone(CHECK_COMMITTED_DURABILITY, 4, tell_change_before_own_term, FORGED);
+    silent(4, run_change_before_own_term, LEGAL);
+    fires_alone(CHECK_COMMITTED_DURABILITY, 4, run_change_before_own_term, FORGED);
     fires_with(CHECK_ALL & ~check_bit(CHECK_CONFIGURATION), CHECK_COMMITTED_DURABILITY, 4,
-               tell_change_before_own_term, FORGED);
+               run_change_before_own_term, FORGED);
 }
 
-static void tell_own_configuration(struct world *w, uint32_t variant) {
+static void run_own_configuration(struct world *w, uint32_t variant) {
     agree(w, 1);
     becomes_follower(w, 4, 2);
     if (variant == LEGAL) appends(w, 4, 1, 2);
@@ -399,12 +403,12 @@ static void tell_own_configuration(struct world *w, uint32_t variant) {
 /* A candidate uses the configuration in its own log, whether it is a member or not (6): without
  * a configuration it cannot be elected; with one, voters with no better log can elect it. */
 Test(durability_of_changes, own_configuration) {
-    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_own_configuration, LEGAL);
-    fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_own_configuration, FORGED);
-    fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_own_configuration, FORGED_2);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, run_own_configuration, LEGAL);
+    fires_alone(CHECK_COMMITTED_DURABILITY, 3, run_own_configuration, FORGED);
+    fires_alone(CHECK_COMMITTED_DURABILITY, 3, run_own_configuration, FORGED_2);
 }
 
-static void tell_old_majority(struct world *w, uint32_t variant) {
+static void run_old_majority(struct world *w, uint32_t variant) {
     agree(w, 1);
     replicates(w, nodes(1, 2), 2, variant == LEGAL ? 3 : 1);
     becomes_follower(w, 3, 2);
@@ -414,11 +418,11 @@ static void tell_old_majority(struct world *w, uint32_t variant) {
 /* A candidate in a joint configuration needs both majorities: the outgoing voters have better
  * logs, or they do not (D 4.3). */
 Test(durability_of_changes, joint) {
-    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_old_majority, LEGAL);
-    fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_old_majority, FORGED);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, run_old_majority, LEGAL);
+    fires_alone(CHECK_COMMITTED_DURABILITY, 3, run_old_majority, FORGED);
 }
 
-static void tell_missing_voter(struct world *w, uint32_t variant) {
+static void run_missing_voter(struct world *w, uint32_t variant) {
     agree(w, 1);
     becomes_follower(w, 3, 2);
     reconfigures(w, 3, 1, 2, voters(nodes(3, variant == LEGAL ? NODE_MAX : 5)));
@@ -426,6 +430,6 @@ static void tell_missing_voter(struct world *w, uint32_t variant) {
 
 /* A voter that does not exist grants no vote; a voter with an empty log would. */
 Test(durability_of_changes, missing_voter) {
-    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, tell_missing_voter, LEGAL);
-    fires_alone(CHECK_COMMITTED_DURABILITY, 3, tell_missing_voter, FORGED);
+    silent_with(check_bit(CHECK_COMMITTED_DURABILITY), 3, run_missing_voter, LEGAL);
+    fires_alone(CHECK_COMMITTED_DURABILITY, 3, run_missing_voter, FORGED);
 }

@@ -1,18 +1,18 @@
-/* test_check_read.c - the round trips behind reads and leases, with puppets whose packets really
- * travel (story.h). */
+/* test_check_read.c - the round trips behind reads and leases, with scripted nodes whose packets really
+ * travel (variants.h). */
 #include <criterion/criterion.h>
 #include <string.h>
 
 #include "check_checkpoint.h"
 #include "command.h"
-#include "story.h"
 #include "transport.h"
+#include "variants.h"
 
 static struct node_impl reader;
 
 static void open_world_with_reads(void) {
     open_world();
-    reader = node_puppet;
+    reader = scripted_impl;
     reader.supports |= NODE_HAS_READS;
     world.cluster->impl = &reader;
 }
@@ -25,7 +25,7 @@ enum { LEASE_US = 800, ELECTION_US = 1000 }; /* The latter is that of world_rese
 /* The next step of the node sends a packet, which stays in flight until it is delivered. */
 static void will_send(struct world *w, node_id id, node_id target) {
     static const uint64_t nothing;
-    struct node_effects *next = &puppet(w, id)->next;
+    struct node_effects *next = &scripts[id].next;
     next->packets[next->packet_count++] =
         (struct node_packet){.bytes = &nothing, .size = sizeof nothing, .target = target};
     w->answers[CHOICE_LOSS] = 0;
@@ -38,7 +38,7 @@ static void acts(struct world *w, struct action action) {
 
 /* A step that leaves the timer alone, and in which no time passes. */
 static void pokes(struct world *w, node_id id) {
-    puppet(w, id)->next.timer = NODE_TIMER_KEEP;
+    scripts[id].next.timer = NODE_TIMER_KEEP;
     acts(w, (struct action){.type = ACTION_PROPOSE, .node = id});
 }
 
@@ -73,7 +73,7 @@ static void serves_now(struct world *w, node_id id) {
 
 /* ---- read-quorum ---- */
 
-static void tell_leader_read(struct world *w, uint32_t variant) {
+static void run_leader_read(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     asks(w, 1, command_of(2, 1)); /* From here on, packets have stamps. */
     if (variant == FORGED_2) round_trip(w, 1, 2);
@@ -89,9 +89,11 @@ static void tell_leader_read(struct world *w, uint32_t variant) {
 
 /* Goal: a leader confirms its leadership for each read (D 6.4). Method: the round trip follows the
  * read, is missing, precedes the read, or begins before it and ends after it. */
-Test(read, leader_needs_a_round_trip) { judge(CHECK_READ_QUORUM, 3, tell_leader_read, FORGED_3); }
+Test(read, leader_needs_a_round_trip) {
+    expect_variants(CHECK_READ_QUORUM, 3, run_leader_read, FORGED_3);
+}
 
-static void tell_five_voters(struct world *w, uint32_t variant) {
+static void run_five_voters(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     asks(w, 1, READ);
     round_trip(w, 1, 2);
@@ -101,11 +103,12 @@ static void tell_five_voters(struct world *w, uint32_t variant) {
 
 /* Goal: the round trips reach a quorum. Method: two of five voters reply, or one replies twice. */
 Test(read, round_trips_need_a_quorum) {
-    judge(CHECK_READ_QUORUM, 5, tell_five_voters, FORGED);
-    cr_assert(strstr(speaks(&world), "only 2 of 5 voters") != NULL, "%s", speaks(&world));
+    expect_variants(CHECK_READ_QUORUM, 5, run_five_voters, FORGED);
+    cr_assert(strstr(verdict_text(&world), "only 2 of 5 voters") != NULL, "%s",
+              verdict_text(&world));
 }
 
-static void tell_retried_read(struct world *w, uint32_t node_count) {
+static void run_retried_read(struct world *w, uint32_t node_count) {
     if (node_count > 1) {
         elects(w, 1, 1, nodes(1, 2));
     } else {
@@ -122,11 +125,11 @@ static void tell_retried_read(struct world *w, uint32_t node_count) {
 
 /* Goal: a retried read needs no second round trip, and a single voter needs none at all. */
 Test(read, retry_and_single_voter) {
-    silent(3, tell_retried_read, 3);
-    silent(1, tell_retried_read, 1);
+    silent(3, run_retried_read, 3);
+    silent(1, run_retried_read, 1);
 }
 
-static void tell_follower_read(struct world *w, uint32_t variant) {
+static void run_follower_read(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     asks(w, 3, READ);
     if (variant != FORGED) round_trip(w, 1, 2);
@@ -138,11 +141,11 @@ static void tell_follower_read(struct world *w, uint32_t variant) {
 /* Goal: a follower serves a read only on the word of a confirmed leader. Method: the leader is not
  * confirmed, or its packet does not arrive. */
 Test(read, follower_needs_a_confirmed_leader) {
-    judge(CHECK_READ_QUORUM, 3, tell_follower_read, FORGED_2);
+    expect_variants(CHECK_READ_QUORUM, 3, run_follower_read, FORGED_2);
 }
 
 /* The heartbeat travels from n1 through n2 to n3, which replies for both. */
-static void tell_relayed_read(struct world *w, uint32_t variant) {
+static void run_relayed_read(struct world *w, uint32_t variant) {
     (void)variant;
     elects(w, 1, 1, three(1, 2, 3));
     asks(w, 1, READ);
@@ -157,12 +160,12 @@ static void tell_relayed_read(struct world *w, uint32_t variant) {
 
 /* Goal: relayed heartbeats count only if the node declares them. */
 Test(read, relayed_heartbeats) {
-    fires_alone(CHECK_READ_QUORUM, 3, tell_relayed_read, FORGED);
+    fires_alone(CHECK_READ_QUORUM, 3, run_relayed_read, FORGED);
     reader.supports |= NODE_RELAYS_HEARTBEATS;
-    silent(3, tell_relayed_read, LEGAL);
+    silent(3, run_relayed_read, LEGAL);
 }
 
-static void tell_loaded_read(struct world *w, uint32_t variant) {
+static void run_loaded_read(struct world *w, uint32_t variant) {
     static unsigned char data[1 << 16];
     elects(w, 1, 1, three(1, 2, 3));
     if (variant == LEGAL) {
@@ -177,7 +180,9 @@ static void tell_loaded_read(struct world *w, uint32_t variant) {
 
 /* Goal: a run that continues from a checkpoint is not checked, because the round trips before it are
  * unknown; the next run is checked again. */
-Test(read, loaded_run_is_not_checked) { judge(CHECK_READ_QUORUM, 3, tell_loaded_read, FORGED); }
+Test(read, loaded_run_is_not_checked) {
+    expect_variants(CHECK_READ_QUORUM, 3, run_loaded_read, FORGED);
+}
 
 /* ---- leases ---- */
 
@@ -191,19 +196,19 @@ static void begin_lease(struct world *w) {
 
 static void reads_by_lease(struct world *w, uint64_t handle) {
     serves(w, 1, handle);
-    puppet(w, 1)->next.reads[0].is_lease = true;
+    scripts[1].next.reads[0].is_lease = true;
     asks(w, 1, handle);
 }
 
 /* The node starts an election in term 2 when it gets a packet of the leader. */
 static void stands_on_request(struct world *w, node_id id) {
     sends(w, 1, id);
-    puppet(w, id)->view.role = NODE_CANDIDATE;
+    scripts[id].view.role = NODE_CANDIDATE;
     saves_vote(w, id, 2, id);
     delivers(w, 1, id);
 }
 
-static void tell_lease(struct world *w, uint32_t variant) {
+static void run_lease(struct world *w, uint32_t variant) {
     begin_lease(w);
     if (variant == FORGED_2) sends(w, 1, 2);
     w->cluster->clock_us += ELECTION_US + (variant == FORGED || variant == FORGED_2);
@@ -218,9 +223,11 @@ static void tell_lease(struct world *w, uint32_t variant) {
 
 /* Goal: a lease ends one election timeout after the round trip began (D 6.4.1). Method: the read comes
  * at that time or just after it, also after a late reply, during a transfer, or with leases off. */
-Test(read, lease_needs_a_recent_round_trip) { judge(CHECK_LEADER_LEASE, 3, tell_lease, FORGED_4); }
+Test(read, lease_needs_a_recent_round_trip) {
+    expect_variants(CHECK_LEADER_LEASE, 3, run_lease, FORGED_4);
+}
 
-static void tell_slow_lease(struct world *w, uint32_t variant) {
+static void run_slow_lease(struct world *w, uint32_t variant) {
     begin_lease(w);
     w->cluster->slowness[1] = 100;
     w->cluster->clock_us += ELECTION_US + ELECTION_US / 10 + variant;
@@ -229,11 +236,11 @@ static void tell_slow_lease(struct world *w, uint32_t variant) {
 
 /* Goal: the leader's own clock counts. Method: it is 10 % slow. */
 Test(read, lease_follows_the_leaders_clock) {
-    judge(CHECK_LEADER_LEASE, 3, tell_slow_lease, FORGED);
+    expect_variants(CHECK_LEADER_LEASE, 3, run_slow_lease, FORGED);
 }
 
 /* n2 supports n3 for term 2, at the end of its promise to n1 or just before. */
-static void tell_promise(struct world *w, uint32_t variant) {
+static void run_promise(struct world *w, uint32_t variant) {
     begin_lease(w);
     reads_by_lease(w, READ);
     if (variant == FORGED_3) {
@@ -248,15 +255,17 @@ static void tell_promise(struct world *w, uint32_t variant) {
 
 /* Goal: a voter keeps its promise for the length of the lease (D 6.4.1). Method: it votes, grants a
  * pre-vote, or restarts and votes. */
-Test(read, voter_keeps_its_promise) { judge(CHECK_LEASE_PROMISE, 3, tell_promise, FORGED_3); }
+Test(read, voter_keeps_its_promise) {
+    expect_variants(CHECK_LEASE_PROMISE, 3, run_promise, FORGED_3);
+}
 
 enum { UNUSED_LEASE, TRANSFER, REQUESTED_ELECTION, STEPPED_DOWN, TIMEOUT, RELEASE_COUNT };
 
-static void tell_released(struct world *w, uint32_t variant) {
+static void run_released(struct world *w, uint32_t variant) {
     begin_lease(w);
     if (variant != UNUSED_LEASE) reads_by_lease(w, READ);
-    if (variant == TRANSFER) puppet(w, 1)->view.transfer = 3;
-    if (variant == STEPPED_DOWN) puppet(w, 1)->view.role = NODE_FOLLOWER;
+    if (variant == TRANSFER) scripts[1].view.transfer = 3;
+    if (variant == STEPPED_DOWN) scripts[1].view.role = NODE_FOLLOWER;
     pokes(w, 1);
     if (variant == REQUESTED_ELECTION) stands_on_request(w, 3);
     if (variant == TIMEOUT) acts(w, (struct action){.type = ACTION_TIMEOUT, .node = 2});
@@ -267,15 +276,15 @@ static void tell_released(struct world *w, uint32_t variant) {
 /* Goal: each of these releases a voter from its promise. Without any, the same history fails. */
 Test(read, voter_is_released) {
     for (uint32_t variant = 0; variant < RELEASE_COUNT; variant++)
-        silent_with(check_bit(CHECK_LEASE_PROMISE), 3, tell_released, variant);
-    fires_alone(CHECK_LEASE_PROMISE, 3, tell_released, RELEASE_COUNT);
+        silent_with(check_bit(CHECK_LEASE_PROMISE), 3, run_released, variant);
+    fires_alone(CHECK_LEASE_PROMISE, 3, run_released, RELEASE_COUNT);
 }
 
 /* ---- read-completion ---- */
 
 enum { IS_REFUSED, IS_PENDING, IS_RECENT, HAS_FAULTS, IS_DEPOSED };
 
-static void tell_completion(struct world *w, uint32_t variant) {
+static void run_completion(struct world *w, uint32_t variant) {
     struct cluster *c = w->cluster;
     elects(w, 1, 1, three(1, 2, 3));
     if (variant != HAS_FAULTS) c->goal = (struct goal){.stage = GOAL_STAY, .leader = 1, .term = 1};
@@ -283,19 +292,19 @@ static void tell_completion(struct world *w, uint32_t variant) {
     c->clock_us += 4 * c->config.election_us_max + (variant != IS_RECENT);
     if (variant == IS_REFUSED) {
         serves(w, 2, READ);
-        puppet(w, 2)->next.reads[0].is_served = false;
+        scripts[2].next.reads[0].is_served = false;
     }
     pokes(w, 2);
 }
 
 /* Goal: while a healthy leader stays, a read ends within four election timeouts. */
 Test(read, read_ends) {
-    judge(CHECK_READ_COMPLETION, 3, tell_completion, IS_PENDING);
-    silent(3, tell_completion, IS_RECENT);
-    silent(3, tell_completion, HAS_FAULTS);
+    expect_variants(CHECK_READ_COMPLETION, 3, run_completion, IS_PENDING);
+    silent(3, run_completion, IS_RECENT);
+    silent(3, run_completion, HAS_FAULTS);
 }
 
-static void tell_early_read(struct world *w, uint32_t variant) {
+static void run_early_read(struct world *w, uint32_t variant) {
     struct cluster *c = w->cluster;
     elects(w, 1, 1, three(1, 2, 3));
     if (variant != HAS_FAULTS) c->goal.read = READ;
@@ -303,7 +312,7 @@ static void tell_early_read(struct world *w, uint32_t variant) {
     c->clock_us += 4 * c->config.election_us_max + (variant != IS_RECENT);
     if (variant == IS_REFUSED) {
         serves(w, 1, READ);
-        puppet(w, 1)->next.reads[0].is_served = false;
+        scripts[1].next.reads[0].is_served = false;
     }
     if (variant == IS_DEPOSED) follows(w, 1, 2);
     pokes(w, 1);
@@ -311,8 +320,8 @@ static void tell_early_read(struct world *w, uint32_t variant) {
 
 /* Goal: the same holds for the read that the target of a transfer gets, as long as it leads. */
 Test(read, read_of_a_new_leader_ends) {
-    judge(CHECK_READ_COMPLETION, 3, tell_early_read, IS_PENDING);
-    silent(3, tell_early_read, IS_RECENT);
-    silent(3, tell_early_read, HAS_FAULTS);
-    silent(3, tell_early_read, IS_DEPOSED);
+    expect_variants(CHECK_READ_COMPLETION, 3, run_early_read, IS_PENDING);
+    silent(3, run_early_read, IS_RECENT);
+    silent(3, run_early_read, HAS_FAULTS);
+    silent(3, run_early_read, IS_DEPOSED);
 }

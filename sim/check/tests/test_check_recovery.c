@@ -1,26 +1,26 @@
 /* test_check_recovery.c - what the checks allow a node that has lost durable entries, and what not
- * (story.h). */
+ * (variants.h). */
 #include <criterion/criterion.h>
 
-#include "story.h"
+#include "variants.h"
 
 TestSuite(recovery, .init = open_world, .fini = close_world);
 
 /* n1 and n2 have committed entry 2, which n3 lacks, and n2 has lost it. */
-static void tell_lost_entry(struct world *w, uint32_t variant) {
+static void run_lost_entry(struct world *w, uint32_t variant) {
     agree(w, 2);
     loses(w, 2, 1);
-    puppet(w, 2)->forgets = variant == FORGED;
+    scripts[2].forgets = variant == FORGED;
     restarts(w, 2);
     if (variant == FORGED) return;
     saves(w, 2);
-    puppet(w, 2)->view.is_recovering = variant != FORGED_2;
+    scripts[2].view.is_recovering = variant != FORGED_2;
     steps(w, 2);
     syncs(w, 2);
     if (variant == FORGED_2) return;
     copies(w, 2, 1, 2);
     saves(w, 2);
-    puppet(w, 2)->view.is_recovering = false;
+    scripts[2].view.is_recovering = false;
     steps(w, 2);
     syncs(w, 2);
 }
@@ -28,11 +28,11 @@ static void tell_lost_entry(struct world *w, uint32_t variant) {
 /* A node that has lost a committed entry may not vote before it has the entry again: neither when
  * it starts, nor when it says later that it has recovered. */
 Test(recovery, ends_with_the_lost_entries) {
-    judge(CHECK_COMMITTED_DURABILITY, 3, tell_lost_entry, FORGED_2);
+    expect_variants(CHECK_COMMITTED_DURABILITY, 3, run_lost_entry, FORGED_2);
 }
 
 /* n2 has acknowledged entry 2 and lost it, or never had it, when n1 commits the entry. */
-static void tell_lost_copy(struct world *w, uint32_t variant) {
+static void run_lost_copy(struct world *w, uint32_t variant) {
     agree(w, 1);
     appends(w, 1, 2, 1);
     syncs(w, 1);
@@ -45,10 +45,12 @@ static void tell_lost_copy(struct world *w, uint32_t variant) {
 }
 
 /* An acknowledgement counts although the entry is lost: it was true when it was sent. */
-Test(recovery, lost_copies_may_count) { judge(CHECK_COMMIT_QUORUM, 3, tell_lost_copy, FORGED); }
+Test(recovery, lost_copies_may_count) {
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_lost_copy, FORGED);
+}
 
 /* n1 learns that n2 has entry 2, after n2 has lost it, or although n2 never had it. */
-static void tell_lost_match(struct world *w, uint32_t variant) {
+static void run_lost_match(struct world *w, uint32_t variant) {
     agree(w, 1);
     appends(w, 1, 2, 1);
     if (variant == LEGAL) {
@@ -60,11 +62,11 @@ static void tell_lost_match(struct world *w, uint32_t variant) {
 }
 
 Test(recovery, late_acknowledgement_is_true) {
-    judge(CHECK_MATCH_TRUTH, 3, tell_lost_match, FORGED);
+    expect_variants(CHECK_MATCH_TRUTH, 3, run_lost_match, FORGED);
 }
 
 /* n1 takes back that n2 has entry 2, which n2 has lost in this term, in an earlier one, or never. */
-static void tell_lower_match(struct world *w, uint32_t variant) {
+static void run_lower_match(struct world *w, uint32_t variant) {
     agree(w, 2);
     if (variant == FORGED) {
         loses(w, 2, 1);
@@ -81,15 +83,15 @@ static void tell_lower_match(struct world *w, uint32_t variant) {
 }
 
 /* Match falls only when the peer has lost entries in the leader's term. */
-Test(recovery, match_may_fall) { judge(CHECK_MONOTONIC, 3, tell_lower_match, FORGED_2); }
+Test(recovery, match_may_fall) { expect_variants(CHECK_MONOTONIC, 3, run_lower_match, FORGED_2); }
 
 /* All have compacted up to 2 when n2 loses everything, and gets a snapshot up to 1 that n1 had sent
  * long before. */
-static void tell_old_snapshot(struct world *w, uint32_t variant) {
+static void run_old_snapshot(struct world *w, uint32_t variant) {
     (void)variant;
     agree(w, 1);
     compacts(w, 1);
-    struct puppet *sender = puppet(w, 1), before = *sender;
+    struct script *sender = &scripts[1], before = *sender;
     catch_up(w, node_bit(3));
     replicates(w, three(1, 2, 3), 2, 1);
     for (node_id id = 1; id <= 3; id++) {
@@ -99,11 +101,11 @@ static void tell_old_snapshot(struct world *w, uint32_t variant) {
     }
     loses(w, 2, 1);
     restarts(w, 2);
-    struct puppet now = *sender;
+    struct script now = *sender;
     *sender = before;
     installs(w, 2, 1);
     *sender = now;
 }
 
 /* The snapshot is known although no log holds it any more. */
-Test(recovery, old_snapshot_may_arrive) { silent(3, tell_old_snapshot, LEGAL); }
+Test(recovery, old_snapshot_may_arrive) { silent(3, run_old_snapshot, LEGAL); }

@@ -1,11 +1,11 @@
 /* test_checks.c - all checks together: progress, their table, runs that end undecided, and
- * stories that are strange but legal (story.h). */
+ * scenarios that are strange but legal (variants.h). */
 #include <criterion/criterion.h>
 #include <string.h>
 
 #include "shadow.h"
-#include "story.h"
 #include "text.h"
+#include "variants.h"
 
 /* ---- progress ---- */
 
@@ -56,7 +56,7 @@ Test(progress, stalled_in_a_change) {
     expect_signature("progress/not-converged/membership-change");
     world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     agree(&world, 1);
-    puppet(&world, 1)->view.transfer = 2;
+    scripts[1].view.transfer = 2;
     steps(&world, 1);
     checks_stalled(world.checks, world.cluster);
     expect_signature("progress/not-converged/transfer");
@@ -76,7 +76,7 @@ Test(progress, full_of_committed) {
         world.cluster->processes[3].view.snapshot.index = variant == FORGED;
         checks_stalled(world.checks, world.cluster);
         if (variant == FORGED) expect_violation(&world, CHECK_PROGRESS, variant);
-        else cr_assert_null(checks_violation(world.checks), "%s", speaks(&world));
+        else cr_assert_null(checks_violation(world.checks), "%s", verdict_text(&world));
         cr_assert_eq(checks_undecided(world.checks) != NULL, variant != FORGED);
     }
 }
@@ -86,11 +86,11 @@ Test(progress, full_of_committed) {
 TestSuite(table, .init = open_world, .fini = close_world);
 
 /* One step that breaks many checks at once. */
-static void tell_havoc(struct world *w, uint32_t variant) {
+static void run_havoc(struct world *w, uint32_t variant) {
     (void)variant;
     agree(w, 2);
     commits(w, 2, 2);
-    struct puppet *p = puppet(w, 2);
+    struct script *p = &scripts[2];
     saves_command(w, 2, 1, (struct node_entry){.term = 1, .command = 9});
     p->view.role = NODE_LEADER;
     p->view.commit = 1;
@@ -100,9 +100,9 @@ static void tell_havoc(struct world *w, uint32_t variant) {
     steps(w, 2);
 }
 
-static const struct violation *judge_havoc(check_set enabled) {
+static const struct violation *check_havoc(check_set enabled) {
     world_reset(&world, 3, enabled);
-    tell_havoc(&world, FORGED);
+    run_havoc(&world, FORGED);
     return checks_violation(world.checks);
 }
 
@@ -110,7 +110,7 @@ static const struct violation *judge_havoc(check_set enabled) {
  * next one; and each check fires alone. */
 Test(table, ties) {
     check_set found = 0, enabled = CHECK_ALL;
-    for (const struct violation *v; (v = judge_havoc(enabled)) != NULL;) {
+    for (const struct violation *v; (v = check_havoc(enabled)) != NULL;) {
         cr_assert_eq(found >> v->check, 0, "%s came late", v->text);
         cr_assert_eq(v->step, world.cluster->steps);
         found |= check_bit(v->check);
@@ -118,7 +118,7 @@ Test(table, ties) {
     }
     cr_assert_geq(__builtin_popcountll(found), 6, "only %llx", (unsigned long long)found);
     for (uint32_t check = 0; check < CHECK_COUNT; check++) {
-        const struct violation *v = judge_havoc(check_bit(check));
+        const struct violation *v = check_havoc(check_bit(check));
         cr_assert_eq(v != NULL, found >> check & 1, "%s alone", check_table[check].name);
         if (v != NULL) cr_assert_eq(v->check, check);
     }
@@ -128,11 +128,11 @@ Test(table, ties) {
 
 TestSuite(undecided, .init = open_world, .fini = close_world);
 
-static void expect_undecided(uint32_t node_count, story *tell, uint32_t variant,
+static void expect_undecided(uint32_t node_count, scenario *run, uint32_t variant,
                              const char *reason) {
     world_reset(&world, node_count, CHECK_ALL);
-    tell(&world, variant);
-    cr_assert_null(checks_violation(world.checks), "%s", speaks(&world));
+    run(&world, variant);
+    cr_assert_null(checks_violation(world.checks), "%s", verdict_text(&world));
     cr_assert_not_null(checks_undecided(world.checks));
     cr_assert_str_eq(checks_undecided(world.checks), reason);
 }
@@ -140,7 +140,7 @@ static void expect_undecided(uint32_t node_count, story *tell, uint32_t variant,
 /* n1 and n2 fill their logs and compact them, again and again; n3 does so in the first variant
  * only, and stays empty in the second. */
 enum { COMPACTS, STAYS_EMPTY, GROWS_OLD };
-static void tell_long_history(struct world *w, uint32_t variant) {
+static void run_long_history(struct world *w, uint32_t variant) {
     node_id count = variant == COMPACTS ? 3 : 2;
     elects(w, 1, 1, nodes(1, 2));
     if (variant == GROWS_OLD) replicates(w, node_bit(3), 1, 1);
@@ -160,15 +160,15 @@ static void tell_long_history(struct world *w, uint32_t variant) {
 /* A disk that never compacts keeps all records alive: in the end the entry tree is full, and the
  * run undecided. If all nodes compact, the tree slides; an empty node has nothing to compact. */
 Test(undecided, tree_of_indexes) {
-    silent(3, tell_long_history, COMPACTS);
-    silent(3, tell_long_history, STAYS_EMPTY);
-    expect_undecided(3, tell_long_history, GROWS_OLD, "the entry tree is full");
+    silent(3, run_long_history, COMPACTS);
+    silent(3, run_long_history, STAYS_EMPTY);
+    expect_undecided(3, run_long_history, GROWS_OLD, "the entry tree is full");
 }
 
 /* n3, which has been empty all the time, gets the snapshot, or entries that the tree has
  * forgotten. */
-static void tell_late_joiner(struct world *w, uint32_t variant) {
-    tell_long_history(w, STAYS_EMPTY);
+static void run_late_joiner(struct world *w, uint32_t variant) {
+    run_long_history(w, STAYS_EMPTY);
     crashes(w, 3, 0);
     restarts(w, 3);
     becomes_follower(w, 3, 1);
@@ -176,8 +176,8 @@ static void tell_late_joiner(struct world *w, uint32_t variant) {
         promises_append(w, 3, 0, 0, 1);
         installs(w, 3, 1);
         syncs(w, 3);
-        replicates(w, three(1, 2, 3), puppet(w, 1)->view.last + 1, 1);
-        learns(w, 1, 3, puppet(w, 1)->view.last);
+        replicates(w, three(1, 2, 3), scripts[1].view.last + 1, 1);
+        learns(w, 1, 3, scripts[1].view.last);
     } else if (variant == FORGED) {
         promises_append(w, 3, 1, 1, 1);
         steps(w, 3);
@@ -187,21 +187,21 @@ static void tell_late_joiner(struct world *w, uint32_t variant) {
     }
 }
 
-static void tell_late_match(struct world *w, uint32_t variant) {
+static void run_late_match(struct world *w, uint32_t variant) {
     (void)variant;
-    tell_long_history(w, STAYS_EMPTY);
+    run_long_history(w, STAYS_EMPTY);
     learns(w, 1, 3, 1);
 }
 
-/* Entries older than the tree cannot be judged; an acknowledgement of them by an empty node can. */
+/* Entries older than the tree cannot be checked; an acknowledgement of them by an empty node can. */
 Test(undecided, late_joiner) {
-    silent(3, tell_late_joiner, LEGAL);
-    fires_alone(CHECK_PROMISE_DURABLE, 3, tell_late_joiner, FORGED);
-    expect_undecided(3, tell_late_joiner, FORGED_2, "the entry tree is full");
-    fires_alone(CHECK_MATCH_TRUTH, 3, tell_late_match, FORGED);
+    silent(3, run_late_joiner, LEGAL);
+    fires_alone(CHECK_PROMISE_DURABLE, 3, run_late_joiner, FORGED);
+    expect_undecided(3, run_late_joiner, FORGED_2, "the entry tree is full");
+    fires_alone(CHECK_MATCH_TRUTH, 3, run_late_match, FORGED);
 }
 
-static void tell_many_branches(struct world *w, uint32_t variant) {
+static void run_many_branches(struct world *w, uint32_t variant) {
     uint64_t last = variant == LEGAL ? TREE_RECORDS_MAX / NODE_LOG_MAX - 1 : UINT64_MAX;
     for (uint64_t term = 1; term <= last && !w->is_over; term++) {
         becomes_follower(w, 3, term);
@@ -212,11 +212,11 @@ static void tell_many_branches(struct world *w, uint32_t variant) {
 
 /* A log that is rewritten in term after term has too many entries for the tree. */
 Test(undecided, tree_of_records) {
-    silent(3, tell_many_branches, LEGAL);
-    expect_undecided(3, tell_many_branches, FORGED, "the entry tree is full");
+    silent(3, run_many_branches, LEGAL);
+    expect_undecided(3, run_many_branches, FORGED, "the entry tree is full");
 }
 
-static void tell_many_terms(struct world *w, uint32_t variant) {
+static void run_many_terms(struct world *w, uint32_t variant) {
     uint64_t term = 1 + CHECK_TERMS_MAX;
     elects(w, 1, 1, nodes(1, 2));
     follows(w, 1, term);
@@ -228,11 +228,11 @@ static void tell_many_terms(struct world *w, uint32_t variant) {
 /* The term of a leader is so late that its record would replace that of an old term, in which n3
  * could still be elected. */
 Test(undecided, leaders) {
-    silent(3, tell_many_terms, LEGAL);
+    silent(3, run_many_terms, LEGAL);
     world.spares = 1; /* The spare has no configuration: it cannot be elected. */
-    silent(3, tell_many_terms, LEGAL);
+    silent(3, run_many_terms, LEGAL);
     world.spares = 0;
-    expect_undecided(3, tell_many_terms, FORGED, "the table of leaders is full");
+    expect_undecided(3, run_many_terms, FORGED, "the table of leaders is full");
 }
 
 /* A whole log of commands, and then of no-ops. */
@@ -263,11 +263,11 @@ Test(undecided, full_log) {
     }
 }
 
-/* ---- legal, however strange: all checks, and none may speak ---- */
+/* ---- legal, however strange: all checks, and none may fire ---- */
 
 TestSuite(legal, .init = open_world, .fini = close_world);
 
-static void tell_stale_leader(struct world *w, uint32_t variant) {
+static void run_stale_leader(struct world *w, uint32_t variant) {
     (void)variant;
     elects(w, 1, 1, three(1, 2, 3));
     replicates(w, nodes(1, 2), 1, 1);
@@ -288,9 +288,9 @@ static void tell_stale_leader(struct world *w, uint32_t variant) {
 
 /* An entry of term 1 is committed in term 3, while a leader of term 2 without it goes on (5.4.2).
  */
-Test(legal, stale_leader_between) { silent(5, tell_stale_leader, LEGAL); }
+Test(legal, stale_leader_between) { silent(5, run_stale_leader, LEGAL); }
 
-static void tell_two_commits(struct world *w, uint32_t variant) {
+static void run_two_commits(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     replicates(w, nodes(1, 2), 1, 1);
     if (variant == 0) learns(w, 1, 2, 1);
@@ -310,21 +310,21 @@ static void tell_two_commits(struct world *w, uint32_t variant) {
 
 /* Leaders of two terms commit the same entry, the earlier one first or last (5.4). */
 Test(legal, committed_twice) {
-    for (uint32_t variant = 0; variant < 2; variant++) silent(3, tell_two_commits, variant);
+    for (uint32_t variant = 0; variant < 2; variant++) silent(3, run_two_commits, variant);
 }
 
-static void tell_vanished_vote(struct world *w, uint32_t variant) {
+static void run_vanished_vote(struct world *w, uint32_t variant) {
     (void)variant;
     votes(w, 2, 1, 1);
     crashes(w, 2, 0);
     restarts(w, 2);
-    cr_assert_eq(puppet(w, 2)->view.vote, 0);
+    cr_assert_eq(scripts[2].view.vote, 0);
     elects(w, 3, 1, nodes(2, 3));
 }
 
 /* A vote that was only in memory vanishes in a crash; the node votes for another candidate in
  * the same term: its first promise has never left (5.2). */
-Test(legal, vanished_vote) { silent(3, tell_vanished_vote, LEGAL); }
+Test(legal, vanished_vote) { silent(3, run_vanished_vote, LEGAL); }
 
 /* n2 gets 1/2, then 1/4 over it, then 1/2 again: three writes. */
 static void write_aba(struct world *w) {
@@ -342,7 +342,7 @@ static void write_aba(struct world *w) {
     appends(w, 2, 1, 2);
 }
 
-static void tell_aba(struct world *w, uint32_t variant) {
+static void run_aba(struct world *w, uint32_t variant) {
     (void)variant;
     write_aba(w);
     syncs_but(w, 2, 2);
@@ -356,7 +356,7 @@ static void tell_aba(struct world *w, uint32_t variant) {
     commits(w, 1, 2);
 }
 
-static void tell_aba_crash(struct world *w, uint32_t kept) {
+static void run_aba_crash(struct world *w, uint32_t kept) {
     write_aba(w);
     crashes(w, 2, kept);
     restarts(w, 2);
@@ -369,25 +369,25 @@ static void tell_aba_crash(struct world *w, uint32_t kept) {
 }
 
 /* An entry is written, overwritten and written again: the three writes become durable one by one,
- * or in part by a crash (log.c tells why that matters). */
+ * or in part by a crash (log.c explains why that matters). */
 Test(legal, append_aba) {
-    silent(5, tell_aba, LEGAL);
-    for (uint32_t kept = 0; kept <= 3; kept++) silent(5, tell_aba_crash, kept);
+    silent(5, run_aba, LEGAL);
+    for (uint32_t kept = 0; kept <= 3; kept++) silent(5, run_aba_crash, kept);
 }
 
-static void tell_crash_with_commit(struct world *w, uint32_t effect) {
+static void run_crash_with_commit(struct world *w, uint32_t effect) {
     share(w, 1);
     learns(w, 1, 2, 1);
     crashes_before(w, 1, effect);
-    struct puppet *p = puppet(w, 1);
+    struct script *p = &scripts[1];
     saves_entry(w, 1, 2, 1);
-    promises_append(w, 1, 1, 1, 0); /* Stands for the packet that tells n2. */
+    promises_append(w, 1, 1, 1, 0); /* Stands for the packet that informs n2. */
     p->next.answer_from = 1;
     commits(w, 1, 1);
     cr_assert_not(w->cluster->processes[1].is_alive);
     if (effect > 2) commits(w, 2, 1);
     restarts(w, 1);
-    cr_assert_eq(puppet(w, 1)->view.last, 1);
+    cr_assert_eq(scripts[1].view.last, 1);
     elects(w, 1, 2, nodes(1, 2));
     replicates(w, nodes(1, 2), 2, 2);
     learns(w, 1, 2, 2);
@@ -397,10 +397,10 @@ static void tell_crash_with_commit(struct world *w, uint32_t effect) {
 /* A leader crashes in the step in which it advances its commit index, before any of its effects
  * or after all of them; a follower may have learned of the commit from a packet that had left. */
 Test(legal, crash_in_the_step_of_the_commit) {
-    for (uint32_t effect = 1; effect <= 5; effect++) silent(3, tell_crash_with_commit, effect);
+    for (uint32_t effect = 1; effect <= 5; effect++) silent(3, run_crash_with_commit, effect);
 }
 
-static void tell_deposed(struct world *w, uint32_t commit) {
+static void run_deposed(struct world *w, uint32_t commit) {
     share(w, 1);
     appends(w, 1, 2, 1);
     elects(w, 2, 2, nodes(2, 3));
@@ -416,22 +416,22 @@ static void tell_deposed(struct world *w, uint32_t commit) {
 /* A leader hears of a later leader and its commit index in one step: that is not a commit of its
  * own (5.1). */
 Test(legal, deposed_by_a_commit) {
-    for (uint32_t commit = 1; commit <= 2; commit++) silent(3, tell_deposed, commit);
+    for (uint32_t commit = 1; commit <= 2; commit++) silent(3, run_deposed, commit);
 }
 
-static void tell_install_on_a_short_log(struct world *w, uint32_t last) {
+static void run_install_on_a_short_log(struct world *w, uint32_t last) {
     agree(w, 3);
     compacts(w, 1);
     becomes_follower(w, 3, 1);
     for (uint64_t i = 1; i <= last; i++) replicates(w, node_bit(3), i, 1);
-    struct puppet *p = puppet(w, 3);
+    struct script *p = &scripts[3];
     receives_snapshot(w, 3, 1);
     p->view.last = p->view.commit = 3;
-    takes_snapshot(w, 3, puppet(w, 1)->view.snapshot);
+    takes_snapshot(w, 3, scripts[1].view.snapshot);
     syncs(w, 3);
     crashes(w, 3, 0);
     restarts(w, 3);
-    cr_assert_eq(puppet(w, 3)->view.last, 3);
+    cr_assert_eq(scripts[3].view.last, 3);
     replicates(w, three(1, 2, 3), 4, 1);
     learns(w, 1, 3, 4);
     commits(w, 1, 4);
@@ -440,10 +440,10 @@ static void tell_install_on_a_short_log(struct world *w, uint32_t last) {
 
 /* A snapshot is installed on a log that ends before it, so that nothing has to be truncated (7). */
 Test(legal, install_on_a_short_log) {
-    for (uint32_t last = 0; last <= 2; last++) silent(3, tell_install_on_a_short_log, last);
+    for (uint32_t last = 0; last <= 2; last++) silent(3, run_install_on_a_short_log, last);
 }
 
-static void tell_install(struct world *w, uint32_t kept) {
+static void run_install(struct world *w, uint32_t kept) {
     elects(w, 3, 1, nodes(2, 3));
     for (uint64_t i = 1; i <= 3; i++) replicates(w, node_bit(3), i, 1);
     elects(w, 1, 2, nodes(1, 2));
@@ -456,7 +456,7 @@ static void tell_install(struct world *w, uint32_t kept) {
     installs(w, 3, 1);
     crashes(w, 3, kept);
     restarts(w, 3);
-    cr_assert_eq(puppet(w, 3)->view.last, kept == 0 ? 3 : 2);
+    cr_assert_eq(scripts[3].view.last, kept == 0 ? 3 : 2);
     if (kept == 0) becomes_follower(w, 3, 2);
     if (kept == 0) installs(w, 3, 1);
     replicates(w, nodes(1, 3), 3, 2);
@@ -467,7 +467,7 @@ static void tell_install(struct world *w, uint32_t kept) {
 
 /* A snapshot replaces a longer log that conflicts with it, even across a crash (7). */
 Test(legal, install_over_a_conflict) {
-    for (uint32_t kept = 0; kept <= 1; kept++) silent(3, tell_install, kept);
+    for (uint32_t kept = 0; kept <= 1; kept++) silent(3, run_install, kept);
 }
 
 /* Returns the last index. */
@@ -486,7 +486,7 @@ static uint64_t slide(struct world *w) {
     return last;
 }
 
-static void tell_slide(struct world *w, uint32_t variant) {
+static void run_slide(struct world *w, uint32_t variant) {
     (void)variant;
     uint64_t last = slide(w);
     for (uint64_t term = 2; term <= 5; term++) {
@@ -506,11 +506,11 @@ static void tell_slide(struct world *w, uint32_t variant) {
     elects(w, 1, 9, nodes(1, 2));
 }
 
-/* All nodes compact, the entry tree slides, and the entries that are left are judged as before
+/* All nodes compact, the entry tree slides, and the entries that are left are checked as before
  * (7). */
-Test(legal, compaction_everywhere) { silent(3, tell_slide, LEGAL); }
+Test(legal, compaction_everywhere) { silent(3, run_slide, LEGAL); }
 
-static void tell_slow_disk(struct world *w, uint32_t variant) {
+static void run_slow_disk(struct world *w, uint32_t variant) {
     share(w, 1);
     for (uint64_t i = 2; i <= DISK_WRITES_MAX + 8; i++) {
         appends(w, 1, i, 1);
@@ -522,11 +522,11 @@ static void tell_slow_disk(struct world *w, uint32_t variant) {
     commits(w, 1, 8);
     crashes(w, 2, variant);
     restarts(w, 2);
-    cr_assert_eq(puppet(w, 2)->view.last, 8 + variant);
+    cr_assert_eq(scripts[2].view.last, 8 + variant);
 }
 
 /* A disk with more pending writes than it has room for: the writer waits for the oldest. */
 Test(legal, slow_disk) {
     for (uint32_t kept = 0; kept <= DISK_WRITES_MAX; kept += DISK_WRITES_MAX / 2)
-        silent(3, tell_slow_disk, kept);
+        silent(3, run_slow_disk, kept);
 }

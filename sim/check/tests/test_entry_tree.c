@@ -190,7 +190,7 @@ static tree_id add(tree_id parent, uint64_t term, uint64_t command) {
 
 /* Goal: a breach of Log Matching is found (5.3). Method: an entry of the same index and term
  * with another command, with another past, and legal entries beside them. */
-Test(entry_tree, tells_rivals) {
+Test(entry_tree, distinguishes_rivals) {
     reset_tree();
     tree_id rival, a = add(TREE_ROOT, 1, 10), b = add(TREE_ROOT, 2, 20);
     tree_id c = add_entry(a, 3, 30, &rival);

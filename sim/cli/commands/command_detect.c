@@ -126,12 +126,12 @@ enum exit_code command_detect(const struct options *o) {
     }
     size_t rows_max = (mutant_count + 1) * METHOD_COUNT;
     struct detect_plan *rows = calloc(rows_max, sizeof *rows);
-    struct detect_sample *samples = calloc(rows_max * o->tries * ORACLE_COUNT, sizeof *samples);
+    struct detect_sample *samples = calloc(rows_max * o->trials * ORACLE_COUNT, sizeof *samples);
     struct detection d = {.rows = rows,
-                          .trials = o->tries,
+                          .trials = o->trials,
                           .workers = o->campaign.workers,
                           .has_client = o->has_client,
-                          .shrunk_trials = o->shrunk_tries,
+                          .shrunk_trials = o->shrunk_trials,
                           .samples = samples};
     enum exit_code code = EXIT_INTERNAL;
     if (rows != NULL && samples != NULL) {

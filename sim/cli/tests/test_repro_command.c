@@ -34,7 +34,7 @@ static const char *command(const struct campaign *c, const char *program, uint64
     return out;
 }
 
-Test(again, tells_what_has_a_part_in_the_result) {
+Test(again, names_what_affects_the_result) {
     struct campaign c = plain(&node_raft);
     cr_expect_str_eq(
         command(&c, "build/raftsim", 42),

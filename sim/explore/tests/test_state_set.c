@@ -1,4 +1,4 @@
-/* test_state_set.c - states are told apart by all that they are, and not by their hashes. */
+/* test_state_set.c - states are distinguished by all that they are, and not by their hashes. */
 #include "state_set.h"
 
 #include <criterion/criterion.h>

@@ -24,47 +24,47 @@ static struct machine begin(const char *name) {
     return m;
 }
 
-static const char *tell(struct machine *m, uint32_t client, uint64_t serial, const char *text) {
+static const char *apply(struct machine *m, uint32_t client, uint64_t serial, const char *text) {
     struct machine_command c = {
         .text = text, .index = ++m->index, .client = client, .serial = serial};
     m->reply[m->impl->apply(m->memory, &c, m->reply, sizeof m->reply)] = 0;
     return m->reply;
 }
 
-static const char *ask(struct machine *m, const char *question) {
-    m->reply[m->impl->query(m->memory, question, m->reply, sizeof m->reply)] = 0;
+static const char *ask(struct machine *m, const char *text) {
+    m->reply[m->impl->query(m->memory, text, m->reply, sizeof m->reply)] = 0;
     return m->reply;
 }
 
 Test(machines, kv) {
     struct machine m = begin("kv");
     cr_assert_str_eq(ask(&m, "get a"), "-");
-    cr_assert_str_eq(tell(&m, 0, 0, "put b 2"), "ok");
-    cr_assert_str_eq(tell(&m, 0, 0, "put a 1"), "ok");
+    cr_assert_str_eq(apply(&m, 0, 0, "put b 2"), "ok");
+    cr_assert_str_eq(apply(&m, 0, 0, "put a 1"), "ok");
     cr_assert_str_eq(ask(&m, "get a b c"), "1 2 -");
-    cr_assert_str_eq(tell(&m, 0, 0, "cas a 1 3"), "yes");
-    cr_assert_str_eq(tell(&m, 0, 0, "cas a 1 4"), "no");
+    cr_assert_str_eq(apply(&m, 0, 0, "cas a 1 3"), "yes");
+    cr_assert_str_eq(apply(&m, 0, 0, "cas a 1 4"), "no");
     cr_assert_str_eq(ask(&m, "get a"), "3");
-    cr_assert_str_eq(tell(&m, 0, 0, "delete b"), "yes");
-    cr_assert_str_eq(tell(&m, 0, 0, "delete b"), "no");
+    cr_assert_str_eq(apply(&m, 0, 0, "delete b"), "yes");
+    cr_assert_str_eq(apply(&m, 0, 0, "delete b"), "no");
     cr_assert_str_eq(ask(&m, "get a b"), "3 -");
-    cr_assert_str_eq(tell(&m, 0, 0, "jump"), "what?");
+    cr_assert_str_eq(apply(&m, 0, 0, "jump"), "what?");
 }
 
 Test(machines, kv_answers_a_retry_as_before) {
     struct machine m = begin("kv");
-    cr_assert_str_eq(tell(&m, 1, 1, "put a 1"), "ok");
-    cr_assert_str_eq(tell(&m, 1, 2, "cas a 1 2"), "yes");
-    cr_assert_str_eq(tell(&m, 2, 2, "cas a 1 2"), "no");
-    cr_assert_str_eq(tell(&m, 1, 2, "cas a 1 2"), "yes");
+    cr_assert_str_eq(apply(&m, 1, 1, "put a 1"), "ok");
+    cr_assert_str_eq(apply(&m, 1, 2, "cas a 1 2"), "yes");
+    cr_assert_str_eq(apply(&m, 2, 2, "cas a 1 2"), "no");
+    cr_assert_str_eq(apply(&m, 1, 2, "cas a 1 2"), "yes");
 }
 
 Test(machines, bank) {
     struct machine m = begin("bank");
-    cr_assert_str_eq(tell(&m, 1, 1, "transfer a b 30"), "70");
-    cr_assert_str_eq(tell(&m, 1, 1, "transfer a b 30"), "70");
-    cr_assert_str_eq(tell(&m, 1, 2, "transfer a b 71"), "refused");
-    cr_assert_str_eq(tell(&m, 0, 0, "transfer a z 1"), "refused");
+    cr_assert_str_eq(apply(&m, 1, 1, "transfer a b 30"), "70");
+    cr_assert_str_eq(apply(&m, 1, 1, "transfer a b 30"), "70");
+    cr_assert_str_eq(apply(&m, 1, 2, "transfer a b 71"), "refused");
+    cr_assert_str_eq(apply(&m, 0, 0, "transfer a z 1"), "refused");
     cr_assert_str_eq(ask(&m, "balance b"), "130");
     cr_assert_str_eq(ask(&m, "audit"), "400 in all, 1 transfers");
     cr_assert_eq(m.impl->invariant(m.memory, m.reply, sizeof m.reply), 0);
@@ -72,20 +72,20 @@ Test(machines, bank) {
 
 Test(machines, objects) {
     struct machine m = begin("objects");
-    cr_assert_str_eq(tell(&m, 0, 0, "begin a 2"), "upload 1");
-    cr_assert_str_eq(tell(&m, 0, 0, "part a 1 cd"), "ok");
-    cr_assert_str_eq(tell(&m, 0, 0, "complete a"), "no");
-    cr_assert_str_eq(tell(&m, 0, 0, "part a 0 ab"), "ok");
+    cr_assert_str_eq(apply(&m, 0, 0, "begin a 2"), "upload 1");
+    cr_assert_str_eq(apply(&m, 0, 0, "part a 1 cd"), "ok");
+    cr_assert_str_eq(apply(&m, 0, 0, "complete a"), "no");
+    cr_assert_str_eq(apply(&m, 0, 0, "part a 0 ab"), "ok");
     cr_assert_str_eq(ask(&m, "read a 0 9"), "none");
-    cr_assert_str_eq(tell(&m, 0, 0, "complete a"), "ok");
+    cr_assert_str_eq(apply(&m, 0, 0, "complete a"), "ok");
     cr_assert_str_eq(ask(&m, "read a 1 2"), "bc");
-    cr_assert_str_eq(tell(&m, 0, 0, "begin a 1"), "upload 2");
-    cr_assert_str_eq(tell(&m, 0, 0, "part a 0 xy"), "ok");
+    cr_assert_str_eq(apply(&m, 0, 0, "begin a 1"), "upload 2");
+    cr_assert_str_eq(apply(&m, 0, 0, "part a 0 xy"), "ok");
     cr_assert_str_eq(ask(&m, "read a 0 9"), "abcd");
     cr_assert_eq(m.impl->invariant(m.memory, m.reply, sizeof m.reply), 0);
-    cr_assert_str_eq(tell(&m, 0, 0, "delete a"), "ok");
-    m.index--; /* The log tells the store the same entry twice. */
-    cr_assert_str_eq(tell(&m, 0, 0, "delete a"), "again");
+    cr_assert_str_eq(apply(&m, 0, 0, "delete a"), "ok");
+    m.index--; /* The log gives the store the same entry twice. */
+    cr_assert_str_eq(apply(&m, 0, 0, "delete a"), "again");
 }
 
 /* ---- any commands ---- */
@@ -118,9 +118,9 @@ static void compare_twins(const char *name) {
             cr_assert(twin.impl->load(twin.memory, bytes, size));
         }
         m.impl->draw(&random_source.random_source, false, text, sizeof text);
-        snprintf(reply, sizeof reply, "%s", tell(&m, i % 3, i, text));
+        snprintf(reply, sizeof reply, "%s", apply(&m, i % 3, i, text));
         twin.index = m.index - 1;
-        cr_assert_str_eq(tell(&twin, i % 3, i, text), reply);
+        cr_assert_str_eq(apply(&twin, i % 3, i, text), reply);
         m.impl->draw(&random_source.random_source, true, text, sizeof text);
         snprintf(reply, sizeof reply, "%s", ask(&m, text));
         cr_assert_str_eq(ask(&twin, text), reply);

@@ -57,8 +57,8 @@ static size_t apply(void *machine, const struct machine_command *command, char *
     return 0;
 }
 
-static size_t query(void *machine, const char *question, char *reply, size_t max) {
-    (void)machine, (void)question, (void)reply, (void)max;
+static size_t query(void *machine, const char *text, char *reply, size_t max) {
+    (void)machine, (void)text, (void)reply, (void)max;
     return 0;
 }
 
@@ -75,8 +75,8 @@ static bool load(void *machine, const void *bytes, size_t size) {
     return true;
 }
 
-static void draw(struct machine_dice *random_source, bool is_question, char *text, size_t max) {
-    (void)random_source, (void)is_question, (void)max;
+static void draw(struct machine_dice *random_source, bool is_query, char *text, size_t max) {
+    (void)random_source, (void)is_query, (void)max;
     memcpy(text, "add", 4);
 }
 

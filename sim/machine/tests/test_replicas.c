@@ -1,5 +1,5 @@
 /* test_replicas.c - each check of state machines fires on a broken machine, and is silent on the
- * same story with a correct one. */
+ * same scenario with a correct one. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
@@ -35,22 +35,22 @@ static bool load_nothing(void *m, const void *bytes, size_t size) {
     (void)m, (void)bytes, (void)size;
     return true;
 }
-static size_t query_by_calls(void *m, const char *question, char *reply, size_t max) {
-    size_t size = right->query(m, question, reply, max);
+static size_t query_by_calls(void *m, const char *text, char *reply, size_t max) {
+    size_t size = right->query(m, text, reply, max);
     if (++calls % 3 == 0) reply[0] = '!';
     return size;
 }
-static size_t query_old(void *m, const char *question, char *reply, size_t max) {
+static size_t query_old(void *m, const char *text, char *reply, size_t max) {
     static void *first;
     if (first == NULL) first = m;
-    size_t size = right->query(m, question, reply, max);
+    size_t size = right->query(m, text, reply, max);
     if (first == m) reply[0] = '!';
     return size;
 }
-static size_t query_writing(void *m, const char *question, char *reply, size_t max) {
+static size_t query_writing(void *m, const char *text, char *reply, size_t max) {
     struct machine_command c = {.text = "put q 1", .index = 1};
     right->apply(m, &c, reply, max);
-    return right->query(m, question, reply, max);
+    return right->query(m, text, reply, max);
 }
 /* These put a long, constant prefix before the difference. */
 static const char prefix[] = "table=accounts shard=seven replica=west schema=12 ";
@@ -63,9 +63,9 @@ static size_t apply_wordy(void *m, const struct machine_command *c, char *reply,
     memcpy(reply, prefix, PREFIX_SIZE);
     return PREFIX_SIZE + apply_by_calls(m, c, reply + PREFIX_SIZE, max - PREFIX_SIZE);
 }
-static size_t query_wordy(void *m, const char *question, char *reply, size_t max) {
+static size_t query_wordy(void *m, const char *text, char *reply, size_t max) {
     memcpy(reply, prefix, PREFIX_SIZE);
-    return PREFIX_SIZE + query_old(m, question, reply + PREFIX_SIZE, max - PREFIX_SIZE);
+    return PREFIX_SIZE + query_old(m, text, reply + PREFIX_SIZE, max - PREFIX_SIZE);
 }
 static size_t describe_constant(void *m, char *text, size_t max) {
     (void)m;
@@ -76,13 +76,12 @@ static size_t complain(void *m, char *text, size_t max) {
     memcpy(text, "it is broken", 12);
     return 12;
 }
-static void draw_lines(struct machine_dice *random_source, bool is_question, char *text,
-                       size_t max) {
-    (void)random_source, (void)is_question;
+static void draw_lines(struct machine_dice *random_source, bool is_query, char *text, size_t max) {
+    (void)random_source, (void)is_query;
     snprintf(text, max, "two\nlines");
 }
 
-/* ---- the story ---- */
+/* ---- the scenario ---- */
 
 static const char *const commands[] = {"put a 1", "put b 2", "cas a 1 3", "delete b"};
 static uint64_t state_after(uint32_t count) {
@@ -285,9 +284,9 @@ Test(replicas, mixed_chunks) {
     replicas_free(r);
 }
 
-static const char *text_of(struct replicas *r, uint64_t operation, bool is_question) {
+static const char *text_of(struct replicas *r, uint64_t operation, bool is_query) {
     static char text[REQUEST_NOTATION_SIZE];
-    cr_assert(replicas_text(r, operation, is_question, text));
+    cr_assert(replicas_text(r, operation, is_query, text));
     return text;
 }
 
@@ -328,8 +327,8 @@ Test(replicas, state_that_depends_on_the_year) {
            "reference has \"a=6 b=2\" (output of describe())");
 }
 
-static size_t query_random(void *m, const char *question, char *reply, size_t max) {
-    (void)m, (void)question, (void)max;
+static size_t query_random(void *m, const char *text, char *reply, size_t max) {
+    (void)m, (void)text, (void)max;
     return (size_t)getrandom(reply, 8, 0);
 }
 
@@ -375,8 +374,8 @@ Test(replicas, reply_that_differs_from_the_model) {
            "the model with \"ok\"");
 }
 
-static size_t query_nothing(void *m, const char *question, char *reply, size_t max) {
-    (void)m, (void)question, (void)reply, (void)max;
+static size_t query_nothing(void *m, const char *text, char *reply, size_t max) {
+    (void)m, (void)text, (void)reply, (void)max;
     return 0;
 }
 
@@ -390,9 +389,9 @@ Test(replicas, query_that_differs_from_the_model) {
 /* ---- bytes, timestamps and earlier replies ---- */
 
 /* The command is a NUL and the last reply, and the reply is the command's size and timestamp. */
-static size_t draw_echo(struct machine_dice *random_source, bool is_question, void *bytes,
+static size_t draw_echo(struct machine_dice *random_source, bool is_query, void *bytes,
                         size_t max) {
-    (void)is_question, (void)max;
+    (void)is_query, (void)max;
     struct machine_exchange last = {.reply = ""};
     machine_earlier(random_source, 0, &last);
     *(char *)bytes = 0;
@@ -403,9 +402,9 @@ static size_t apply_echo(void *m, const struct machine_command *c, char *reply, 
     (void)m;
     return (size_t)snprintf(reply, max, "%zu at %d", c->size, (int)c->time_us);
 }
-static size_t query_echo(void *m, const void *question, size_t size, char *reply, size_t max) {
+static size_t query_echo(void *m, const void *text, size_t size, char *reply, size_t max) {
     (void)m, (void)max;
-    memcpy(reply, question, size);
+    memcpy(reply, text, size);
     return size;
 }
 
@@ -432,9 +431,9 @@ Test(replicas, workload_of_version_2) {
     replicas_free(r);
 }
 
-static size_t draw_long(struct machine_dice *random_source, bool is_question, void *bytes,
+static size_t draw_long(struct machine_dice *random_source, bool is_query, void *bytes,
                         size_t max) {
-    (void)random_source, (void)is_question, (void)bytes;
+    (void)random_source, (void)is_query, (void)bytes;
     return max + 1;
 }
 

@@ -74,9 +74,9 @@ Test(blocking, read_is_refused_while_the_disk_works) {
     cr_assert(!effects.reads[0].is_served);
 }
 
-/* Goal: a read that ends at once is told at once. Reads that end with a commit are told when that
+/* Goal: a read that ends at once is reported at once. Reads that end with a commit are reported when that
  * is, as many in a step as fit. */
-Test(blocking, reads_are_told_with_the_commits) {
+Test(blocking, reads_are_reported_with_the_commits) {
     begin();
     struct node_event read = {.type = NODE_READ, .u.read = 77};
     blocking_step(&server.b, &server, &read, &effects, handle);

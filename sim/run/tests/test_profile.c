@@ -415,7 +415,7 @@ static bool is_blamed(const struct cluster_config *config, const struct config_f
 
 /* Goal: a configuration that cannot run is refused with the field's name. Method: each field just
  * below and just above its range, and at both of its ends. */
-Test(config, each_field_out_of_range_is_told) {
+Test(config, each_field_out_of_range_is_reported) {
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++) {
         const struct config_field *f = &config_fields[i];
         struct cluster_config config = good_config();
@@ -433,7 +433,7 @@ Test(config, each_field_out_of_range_is_told) {
 
 /* Goal: a range that is reversed is refused. Method: each pair of limits, just reversed, equal and
  * in order; election timeouts must differ, the others may be equal. */
-Test(config, reversed_ranges_are_told) {
+Test(config, reversed_ranges_are_reported) {
     static const struct {
         const char *min, *max;
         bool may_be_equal;

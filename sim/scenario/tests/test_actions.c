@@ -60,7 +60,7 @@ static void reflect(struct observer *self, const struct cluster *c, const struct
     }
     cluster_run(m->simulator.cluster, action->at_us);
     if (player_do(&m->player, &s->statements[0]) != NULL) {
-        differ(m, action, action->node, "ability to do it");
+        differ(m, action, action->node, "capability to do it");
         return;
     }
     /* A crash within a step and the side actions of packets are reported before and after that

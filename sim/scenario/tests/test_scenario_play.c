@@ -44,12 +44,12 @@ static const char common[] = "cluster 3\nspare n4\nmode manual\n"
                              "propose n1 \"x=1\" session s1\nsettle\n"
                              "propose n1 \"y=2\"\nsettle\n";
 
-/* After the lines of `story`, `holds` does and `fails` does not. */
+/* After the lines of `prelude`, `holds` does and `fails` does not. */
 #define OPEN(n) "open n1 s" #n "\nsettle\n"
 
 static const struct {
     enum form form;
-    const char *story, *holds, *fails;
+    const char *prelude, *holds, *fails;
 } conditions[] = {
     {FORM_LEADER_ANY, "", "leader any", "no leader"},
     {FORM_LEADER_NONE, "crash n1\n", "no leader", "leader any"},
@@ -107,13 +107,13 @@ static const struct {
     {FORM_CONVERGED, "propose n1 \"z=3\"\n", "leader n1", "converged"},
 };
 
-static void check_condition(const char *story, const char *word, const char *condition,
+static void check_condition(const char *prelude, const char *word, const char *condition,
                             enum play_outcome expected) {
     char text[1000];
     struct text t = text_begin(text, sizeof text);
-    text_add(&t, "%s%s%s %s\n", common, story, word, condition);
+    text_add(&t, "%s%s%s %s\n", common, prelude, word, condition);
     struct play_result r = play(text, &plain);
-    cr_expect_eq(r.outcome, expected, "%s%s %s: outcome %d, not %d: %s", story, word, condition,
+    cr_expect_eq(r.outcome, expected, "%s%s %s: outcome %d, not %d: %s", prelude, word, condition,
                  r.outcome, expected, r.text);
     if (expected == PLAY_UNMET) cr_expect(strlen(r.text) > 4, "%s: nothing is said", condition);
 }
@@ -121,12 +121,12 @@ static void check_condition(const char *story, const char *word, const char *con
 Test(scenario_play, conditions_hold_or_not) {
     bool is_there[FORM_COUNT] = {false};
     for (size_t i = 0; i < sizeof conditions / sizeof conditions[0]; i++) {
-        const char *story = conditions[i].story;
-        check_condition(story, "expect", conditions[i].holds, PLAY_PASSED);
-        check_condition(story, "expect", conditions[i].fails, PLAY_UNMET);
+        const char *prelude = conditions[i].prelude;
+        check_condition(prelude, "expect", conditions[i].holds, PLAY_PASSED);
+        check_condition(prelude, "expect", conditions[i].fails, PLAY_UNMET);
         if (strncmp(conditions[i].fails, "violation", 9) == 0) continue;
-        check_condition(story, "expect not", conditions[i].holds, PLAY_UNMET);
-        check_condition(story, "expect not", conditions[i].fails, PLAY_PASSED);
+        check_condition(prelude, "expect not", conditions[i].holds, PLAY_UNMET);
+        check_condition(prelude, "expect not", conditions[i].fails, PLAY_PASSED);
         is_there[conditions[i].form] = true;
     }
     is_there[FORM_VIOLATION] = true; /* It ends the play: see below. */

@@ -1,4 +1,4 @@
-/* test_sequence.c - stories that are known to tell a sequence are recognized, and no others. */
+/* test_sequence.c - scenarios that are known to contain a sequence are recognized, and no others. */
 #include "sequence.h"
 
 #include <criterion/criterion.h>
@@ -24,23 +24,23 @@ static void play_file(struct simulator *s, const char *path, struct sequence_wat
     scenario_free(&scenario);
 }
 
-/* Goal: a sequence is recognized where it is told, and nowhere else. Method: for each sequence, a
- * story that tells it once, and none of the others. */
-Test(sequence, is_told_by_its_story) {
-    static const char *const stories[SEQUENCE_COUNT] = {
+/* Goal: a sequence is recognized where it occurs, and nowhere else. Method: for each sequence, a
+ * scenario that contains it once, and none of the others. */
+Test(sequence, is_found_in_its_scenario) {
+    static const char *const paths[SEQUENCE_COUNT] = {
         "read/read-index-partition.scn", "paper/figure-8.scn", "membership/rival-changes.scn",
         "storage/vote-survives.scn", "replication/late-acknowledgement.scn"};
     struct simulator s;
     cr_assert(simulator_new(&s, &node_raft, CHECK_ALL));
-    for (int story = 0; story < SEQUENCE_COUNT; story++) {
+    for (int sequence = 0; sequence < SEQUENCE_COUNT; sequence++) {
         char path[1000];
         struct sequence_watch w;
-        snprintf(path, sizeof path, "%s/%s", SCENARIOS, stories[story]);
+        snprintf(path, sizeof path, "%s/%s", SCENARIOS, paths[sequence]);
         play_file(&s, path, &w);
         for (int i = 0; i < SEQUENCE_COUNT; i++) {
-            cr_expect_eq(w.told[i], i == story, "%s: '%s' %u times", stories[story],
-                         sequence_table[i].name, (unsigned)w.told[i]);
-            cr_expect(w.told[i] == 0 || w.most[i] == sequence_length(&sequence_table[i]));
+            cr_expect_eq(w.completions[i], i == sequence, "%s: '%s' %u times", paths[sequence],
+                         sequence_table[i].name, (unsigned)w.completions[i]);
+            cr_expect(w.completions[i] == 0 || w.most[i] == sequence_length(&sequence_table[i]));
         }
     }
     simulator_free(&s);

@@ -427,7 +427,7 @@ Test(shrink, death_of_a_node) {
  * ends its process as if all was well. */
 static bool is_inside, ends_process;
 
-static void step_ruinous(void *node, const struct node_event *event, struct node_effects *out) {
+static void step_fatal(void *node, const struct node_event *event, struct node_effects *out) {
     enum { MANY = 5 };
     struct node_view v;
     if (is_inside) abort();
@@ -440,15 +440,15 @@ static void step_ruinous(void *node, const struct node_event *event, struct node
     is_inside = false;
 }
 
-/* Goal: a death that ruins its process is shrunk to what leads to it. Method: the leader needs a
+/* Goal: a death that ends its process is shrunk to what leads to it. Method: the leader needs a
  * no-op and four commands before the one that kills it, as above. */
-Test(shrink, death_that_ruins_the_process) {
+Test(shrink, death_that_ends_the_process) {
     static struct shrinker k;
-    struct node_impl ruinous = faulty_node(step_ruinous);
+    struct node_impl fatal = faulty_node(step_fatal);
     for (int i = 0; i < 2; i++) {
         struct recording r;
         ends_process = i == 1;
-        cr_assert(simulator_new(&faulty, &ruinous, CHECK_ALL));
+        cr_assert(simulator_new(&faulty, &fatal, CHECK_ALL));
         record_seed(1, &r);
         cr_assert(r.failure.is_found && r.failure.signal_number != 0);
         cr_assert(scenario_find(&r.scenario, FORM_DEATH) != NULL);

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "active_members.h"
-#include "actor.h"
-#include "acts.h"
 #include "process.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 static uint32_t roll(uint64_t *random, uint32_t bound) {
     return (uint32_t)((random_next(random) >> 32) * bound >> 32);
@@ -18,7 +18,7 @@ enum { VOTERS = 5, SPARES = 3, COUNT = VOTERS + SPARES, LOG_LAST = 12 };
 static void begin(void) {
     struct cluster_config config = quiet(VOTERS);
     config.spares = SPARES;
-    stage_begin(config);
+    begin_run(config);
 }
 
 static node_set nodes(node_id a, node_id b, node_id c) {
@@ -42,8 +42,8 @@ struct holding {
     uint64_t base, commit;
     struct node_members base_members;
     uint32_t count;
-    uint64_t indexes[ACTOR_ENTRIES_MAX];
-    struct node_members members[ACTOR_ENTRIES_MAX];
+    uint64_t indexes[SCRIPT_ENTRIES_MAX];
+    struct node_members members[SCRIPT_ENTRIES_MAX];
 };
 
 /* Finds all configurations that still matter, and returns whether the set holds a quorum of each.
@@ -87,7 +87,7 @@ static void draw_holding(uint64_t *random, node_id id, struct holding *h) {
 /* Gives the node that log, in memory or, if it is down, on its disk. */
 static void place(node_id id, const struct holding *h) {
     struct process *p = &world->processes[id];
-    struct stage *s = &stages[id];
+    struct script *s = &scripts[id];
     struct disk *d = &world->disks[id];
     s->image.members = h->base_members;
     for (uint32_t i = 0; i < h->count; i++)
@@ -166,7 +166,7 @@ Test(cluster, packets_that_matter_do_not_survive) {
     enum { PLAIN, CHANGED, STAY, HANDOVER, WAYS };
     for (uint32_t way = PLAIN; way < WAYS; way++) {
         begin();
-        stages[1].view.role = NODE_LEADER;
+        scripts[1].view.role = NODE_LEADER;
         poke(1);
         if (way == CHANGED) order_change(1, 1, (struct node_members){.voters = nodes(1, 2, 6)});
         poke(1);
@@ -198,7 +198,7 @@ static void begin_outside(uint32_t pre_vote, uint32_t check_quorum, uint32_t way
     config.spares = SPARES;
     config.pre_vote = pre_vote;
     config.check_quorum = check_quorum;
-    stage_begin(config);
+    begin_run(config);
     forced[CHOICE_OUTSIDE] = way;
 }
 
@@ -417,7 +417,7 @@ Test(cluster, gone_nodes_stay_away_unless_needed) {
 static void commit_removal(uint64_t commit, bool is_wanted_again) {
     struct node_members without = {.voters = 0x1e}, with = {.voters = 0x3e};
     begin();
-    stages[1].view.role = NODE_LEADER;
+    scripts[1].view.role = NODE_LEADER;
     poke(1);
     order_change(1, 3, without);
     poke(1);
@@ -425,7 +425,7 @@ static void commit_removal(uint64_t commit, bool is_wanted_again) {
     if (is_wanted_again) poke(2);
     cluster_begin_liveness(world);
     cr_assert(world->live_quorum == 0x3e);
-    stages[1].view.commit = commit;
+    scripts[1].view.commit = commit;
     heard_count = 0;
     poke(1);
 }
@@ -454,13 +454,13 @@ Test(cluster, removed_nodes_retire) {
  * down in one step. */
 Test(cluster, removed_leader_retires) {
     begin();
-    stages[1].view.role = NODE_LEADER;
+    scripts[1].view.role = NODE_LEADER;
     poke(1);
     order_change(1, 3, (struct node_members){.voters = 0x3c});
     poke(1);
     cluster_begin_liveness(world);
-    stages[1].view.commit = 3;
-    stages[1].view.role = NODE_FOLLOWER;
+    scripts[1].view.commit = 3;
+    scripts[1].view.role = NODE_FOLLOWER;
     poke(1);
     cr_assert(!world->processes[1].is_alive && world->live_quorum == 0x3c);
     cr_assert(pending(EVENT_RESTART, 1) == 0 && world->counts[COVERAGE_RETIRED] == 1);
@@ -470,7 +470,7 @@ Test(cluster, removed_leader_retires) {
  * restart is pending. */
 Test(cluster, dead_nodes_retire) {
     begin();
-    stages[1].view.role = NODE_LEADER;
+    scripts[1].view.role = NODE_LEADER;
     poke(1);
     order_change(1, 3, (struct node_members){.voters = 0x1e});
     poke(1);
@@ -478,7 +478,7 @@ Test(cluster, dead_nodes_retire) {
     cluster_begin_liveness(world);
     cr_assert(queue_reset(&world->queue,
                           (struct event){.due_us = 9000, .key = event_key(EVENT_RESTART, 5)}));
-    stages[1].view.commit = 3;
+    scripts[1].view.commit = 3;
     poke(1);
     cr_assert(world->counts[COVERAGE_RETIRED] == 1 && world->live_quorum == 0x1e);
     run_for(QUIET_US / 2);

@@ -4,15 +4,15 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
-#include "actor.h"
 #include "client.h"
 #include "nodes.h"
+#include "world_fixture.h"
 
 /* Begins a run with three nodes and one client with a session, which asks node 1 first. */
 static void begin(void) {
     struct cluster_config config = quiet(3);
     config.clients = 1;
-    stage_begin(config);
+    begin_run(config);
 }
 
 static const struct client *client(void) { return &world->clients[1]; }
@@ -24,13 +24,13 @@ static const struct node_event *asks(node_id id, const char *expected) {
     uint64_t command = command_of(1, client()->number);
     snprintf(line, sizeof line, "%u %s:%llu", id, expected, (unsigned long long)command);
     cr_assert_str_eq(told, line);
-    return &stages[id].event;
+    return &scripts[id].event;
 }
 
 /* Makes the client send a command that overtakes another one, to node 1. */
 static const struct node_event *asks_ahead(void) {
     cr_assert(ask_as(1)[0] == '1');
-    return &stages[1].event;
+    return &scripts[1].event;
 }
 
 static void is_silent(void) { cr_assert_str_eq(ask_as(1), ""); }
@@ -43,9 +43,9 @@ answers(node_id id, uint64_t index, const struct node_event *request, enum node_
     entry.session = request->u.propose.session;
     entry.serial = request->u.propose.serial;
     order_entry(id, index, entry);
-    stages[id].verdict = verdict;
+    scripts[id].verdict = verdict;
     order_apply(id, index, index);
-    stages[id].effects.answer_from = index;
+    scripts[id].effects.answer_from = index;
     return poke(id);
 }
 
@@ -92,7 +92,7 @@ Test(cluster, client_asks_again_for_the_same) {
     struct node_event first = *asks(1, "propose");
     order_entry(1, 12, (struct node_entry){.term = 7, .type = NODE_COMMAND, .command = 1});
     order_apply(1, 12, 12);
-    stages[1].effects.answer_from = 12;
+    scripts[1].effects.answer_from = 12;
     world->processes[1].crash_before = 2;
     cr_assert_str_eq(facts(poke(1)), "step apply:12 crash");
     run_for(RETRY_US - 1);
@@ -166,8 +166,8 @@ Test(cluster, client_is_overtaken_by_its_next_command) {
 }
 
 static void end_read(node_id id, uint64_t handle, bool is_served, bool is_lease) {
-    stages[id].effects.read_count = 1;
-    stages[id].effects.reads[0] = (struct node_read){handle, is_served, is_lease};
+    scripts[id].effects.read_count = 1;
+    scripts[id].effects.reads[0] = (struct node_read){handle, is_served, is_lease};
 }
 
 /* Goal: facts show the beginning of a read, and its end with the last applied index. Method: reads
@@ -179,7 +179,7 @@ Test(cluster, reads_are_told) {
         begin();
         open_session();
         forced[CHOICE_CLIENT_READ] = 1;
-        stages[1].view.role = leads ? NODE_LEADER : NODE_FOLLOWER;
+        scripts[1].view.role = leads ? NODE_LEADER : NODE_FOLLOWER;
         uint64_t handle = command_of(1, 2);
         if (!is_late) end_read(1, handle, true, is_lease);
         if (!is_late) order_apply(1, 12, 13);
@@ -210,7 +210,7 @@ Test(cluster, reads_are_given_up) {
     open_session();
     forced[CHOICE_CLIENT_READ] = 1;
     uint64_t first = asks(1, "read")->u.read;
-    stages[1].view.leader = 3;
+    scripts[1].view.leader = 3;
     end_read(1, first, false, false);
     cr_assert_str_eq(facts(poke(1)), "step");
     cr_assert(world->counts[COVERAGE_READ_REFUSED] == 1);
@@ -254,8 +254,8 @@ Test(cluster, client_is_not_sent_in_circles) {
         uint32_t asked_of[4] = {0};
         for (uint32_t i = 0; i < 12; i++) {
             for (node_id id = 1; id <= 2; id++) {
-                stages[id].effects.refused = true;
-                stages[id].effects.leader = (node_id)(named == 1 ? 3 - id : id);
+                scripts[id].effects.refused = true;
+                scripts[id].effects.leader = (node_id)(named == 1 ? 3 - id : id);
             }
             run_for(RETRY_US);
             char target = ask_as(1)[0];
@@ -283,8 +283,8 @@ static uint64_t next_occasion(uint32_t number) {
 Test(cluster, lost_client_takes_its_time) {
     for (uint32_t variant = 0; variant < 3; variant++) {
         begin();
-        stages[1].effects.refused = variant < 2;
-        stages[1].effects.leader = variant == 1 ? 3 : 0;
+        scripts[1].effects.refused = variant < 2;
+        scripts[1].effects.leader = variant == 1 ? 3 : 0;
         asks(1, "propose");
         uint64_t delay_us = next_occasion(1) - world->clock_us;
         cr_assert((delay_us > world->config.client_us * UINT64_C(2)) == (variant == 0), "%u",
@@ -300,7 +300,7 @@ Test(cluster, client_0_moves_on) {
         cr_assert(ask_as(0)[0] == '1');
         run_for(RETRY_US / 2);
         cr_assert(ask_as(0)[0] == '1');
-        struct node_event request = stages[1].event;
+        struct node_event request = scripts[1].event;
         if (is_answered) answers(1, 12, &request, NODE_EXECUTED);
         run_for(RETRY_US / 2);
         cr_assert(ask_as(0)[0] == (is_answered ? '1' : '2'), "%u", is_answered);
@@ -318,9 +318,9 @@ Test(cluster, client_stays_with_the_leader_it_knows) {
             open_session();
             forced[CHOICE_CLIENT_STAY] = stays;
             forced[CHOICE_CLIENT_READ] = way == FAILS_READ;
-            stages[1].effects.refused = way == REFUSES;
-            stages[1].effects.leader = 3;
-            stages[1].view.leader = 3;
+            scripts[1].effects.refused = way == REFUSES;
+            scripts[1].effects.leader = 3;
+            scripts[1].view.leader = 3;
             if (way == FAILS_READ) end_read(1, command_of(1, 2), false, false);
             if (way == IS_DOWN) crash_now(1);
             cr_assert(ask_as(1)[0] == (way == IS_DOWN ? '\0' : '1'));
@@ -413,7 +413,7 @@ Test(cluster, clients_come_one_by_one) {
     for (uint32_t n = 0; n <= CONFIG_CLIENTS_MAX; n++) {
         struct cluster_config config = quiet(3);
         config.clients = n;
-        stage_begin(config);
+        begin_run(config);
         uint64_t due[CONFIG_CLIENTS_MAX + 1] = {0};
         for (uint32_t i = 0; i < world->queue.count; i++) {
             struct event event = queue_at(&world->queue, i);
@@ -432,7 +432,7 @@ Test(cluster, client_without_session_reads) {
     for (uint32_t clients = 0; clients <= 1; clients++) {
         struct cluster_config config = quiet(3);
         config.clients = clients;
-        stage_begin(config);
+        begin_run(config);
         forced[CHOICE_CLIENT_READ] = 1;
         cr_assert_str_eq(ask_client(1), clients == 0 ? "read:1" : "propose:1");
     }
@@ -446,7 +446,7 @@ Test(cluster, clients_pause_together) {
     config.clients = 3;
     config.client_us = 1000;
     config.pause_us_max = PAUSE_US + 1;
-    stage_begin(config);
+    begin_run(config);
     run_for(10000);
     cr_assert(heard_count > 0);
     forced[CHOICE_CLIENT_PAUSE] = 1;

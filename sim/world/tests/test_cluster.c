@@ -3,15 +3,15 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "actor.h"
-#include "acts.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 /* ---- packets ---- */
 
 static uint32_t least(uint32_t a, uint32_t b) { return a < b ? a : b; }
 
 static void check_travel(uint32_t latency, uint32_t delay, bool is_lost, bool is_doubled) {
-    stage_begin(quiet(2));
+    begin_run(quiet(2));
     forced[CHOICE_LATENCY] = latency;
     forced[CHOICE_DELAY] = delay;
     forced[CHOICE_LOSS] = is_lost;
@@ -46,7 +46,7 @@ Test(cluster, packets_travel_as_chosen) {
 /* Goal: a node that is down receives nothing, but its earlier packets arrive. Method: packets in
  * flight from and to a node that crashes, and another packet after the restart. */
 Test(cluster, dead_nodes_do_not_hear) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     order_packet(1, 2, 11, 0);
     order_packet(1, 3, 12, 0);
     world->processes[1].crash_before = 3;
@@ -77,7 +77,7 @@ Test(cluster, dead_nodes_do_not_hear) {
 Test(cluster, cut_links_drop_at_both_ends) {
     for (uint32_t bits = 0; bits < 8; bits++) {
         bool cut_before = bits & 1, heal_before = bits & 2, cut_late = bits & 4;
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         if (cut_before) cut_shape(&world->network, PARTITION_ONE_WAY, 2, 1, 2, 0);
         order_packet(1, 2, 21, 0);
         order_packet(2, 1, 22, 0);
@@ -99,7 +99,7 @@ Test(cluster, cut_links_drop_at_both_ends) {
 /* Goal: a full network drops packets. Method: more packets than there are slots, each with a
  * duplicate. As many arrive as there are slots, which are free afterwards. */
 Test(cluster, full_network_drops) {
-    stage_begin(quiet(NODE_MAX));
+    begin_run(quiet(NODE_MAX));
     forced[CHOICE_DUPLICATE] = 1;
     for (uint32_t round = 0; round < 20; round++) {
         for (node_id target = 2; target <= NODE_MAX; target++) order_packet(1, target, 1, 0);
@@ -122,9 +122,9 @@ Test(cluster, full_network_drops) {
  */
 Test(cluster, paused_nodes_hear_later) {
     for (uint32_t pause_us = 1500; pause_us < 10000; pause_us += 500) {
-        stage_begin(quiet(3));
+        begin_run(quiet(3));
         order_write(2, 1);
-        stages[2].effects.timer = NODE_TIMER_HEARTBEAT;
+        scripts[2].effects.timer = NODE_TIMER_HEARTBEAT;
         poke(2);
         order_packet(1, 2, 31, 0);
         order_packet(1, 3, 32, 0);
@@ -148,7 +148,7 @@ Test(cluster, paused_nodes_hear_later) {
  * timer, and a step that keeps the timer. */
 Test(cluster, timers_are_as_ordered) {
     for (uint32_t n = 1; n <= NODE_MAX; n++) {
-        stage_begin(quiet(n));
+        begin_run(quiet(n));
         for (uint32_t id = 1; id <= n; id++) {
             uint64_t due = pending(EVENT_TIMER, id);
             cr_assert(due >= QUIET_US && due < 2 * QUIET_US);
@@ -157,13 +157,13 @@ Test(cluster, timers_are_as_ordered) {
         }
         cr_assert(bound_asked[CHOICE_TIMEOUT] == QUIET_US);
     }
-    stages[1].effects.timer = NODE_TIMER_HEARTBEAT;
+    scripts[1].effects.timer = NODE_TIMER_HEARTBEAT;
     poke(1);
     cr_assert(pending(EVENT_TIMER, 1) == HEARTBEAT_US);
     happen_now(EVENT_CLIENT, 0); /* Node 1 takes a step. */
     cr_assert(pending(EVENT_TIMER, 1) == HEARTBEAT_US);
     forced[CHOICE_TIMEOUT] = 4321;
-    stages[1].effects.timer = NODE_TIMER_ELECTION;
+    scripts[1].effects.timer = NODE_TIMER_ELECTION;
     happen_now(EVENT_CLIENT, 0);
     cr_assert(pending(EVENT_TIMER, 1) == QUIET_US + 4321);
 }
@@ -171,12 +171,12 @@ Test(cluster, timers_are_as_ordered) {
 /* Goal: chosen times reach the limits of the configuration, but do not exceed them. Method: the
  * highest answer for each time. */
 Test(cluster, chosen_times_end_at_their_limits) {
-    stage_begin(quiet(2));
+    begin_run(quiet(2));
     memset(forced, 0xff, sizeof forced);
     forced[CHOICE_PAUSE] = forced[CHOICE_CRASH] = forced[CHOICE_PARTITION] = 0;
     forced[CHOICE_CLIENT_PAUSE] = 0;
     order_write(1, 1);
-    stages[1].effects.timer = NODE_TIMER_ELECTION;
+    scripts[1].effects.timer = NODE_TIMER_ELECTION;
     poke(1);
     cr_assert(pending(EVENT_SYNC, 1) == 2 * SYNC_US);
     cr_assert(pending(EVENT_TIMER, 1) == 2 * QUIET_US - 1);
@@ -197,7 +197,7 @@ Test(cluster, chosen_times_end_at_their_limits) {
 Test(cluster, compaction_is_asked_for) {
     struct cluster_config config = quiet(2);
     config.compact_after = 4;
-    stage_begin(config);
+    begin_run(config);
     order_apply(1, 1, 3);
     poke(1);
     cr_assert(!world->processes[1].is_compacting && next_due() >= QUIET_US);
@@ -212,7 +212,7 @@ Test(cluster, compaction_is_asked_for) {
     cluster_step(world); /* The event is the sync. */
     cluster_step(world);
     cr_assert_str_eq(heard_by(1), "compact:4 timeout saved:1 compact:4");
-    stages[1].view.snapshot.index = 4;
+    scripts[1].view.snapshot.index = 4;
     order_write(1, 2);
     poke(1);
     cluster_step(world);
@@ -224,7 +224,7 @@ Test(cluster, compaction_is_asked_for) {
 Test(cluster, a_snapshot_takes_time) {
     struct cluster_config config = quiet(2);
     config.compact_after = 4;
-    stage_begin(config);
+    begin_run(config);
     forced[CHOICE_SNAPSHOT_TIME] = 700;
     order_apply(1, 1, 4);
     poke(1);
@@ -236,20 +236,20 @@ Test(cluster, a_snapshot_takes_time) {
     heard_count = 0;
     run_for(700);
     cr_assert_str_eq(heard_by(1), "compact:4");
-    cr_assert(stages[1].event.u.compact.state == state);
+    cr_assert(scripts[1].event.u.compact.state == state);
     cr_assert(world->counts[COVERAGE_SNAPSHOT_LATE] == 1);
 
     order_apply(1, 7, 7);
     poke(1);
     order_write(1, 1);
-    stages[1].view.snapshot = (struct node_snapshot){.index = 12, .term = 7, .state = 33};
-    stages[1].effects.save_snapshot = stages[1].effects.apply_snapshot = true;
-    stages[1].view.commit = stages[1].view.last = 12;
+    scripts[1].view.snapshot = (struct node_snapshot){.index = 12, .term = 7, .state = 33};
+    scripts[1].effects.save_snapshot = scripts[1].effects.apply_snapshot = true;
+    scripts[1].view.commit = scripts[1].view.last = 12;
     poke(1);
     heard_count = 0;
     run_for(700);
     cr_assert_str_eq(heard_by(1), "saved:1 compact:12");
-    cr_assert(stages[1].event.u.compact.state == 33);
+    cr_assert(scripts[1].event.u.compact.state == 33);
     cr_assert(world->counts[COVERAGE_SNAPSHOT_LATE] == 1);
 }
 
@@ -258,26 +258,26 @@ Test(cluster, a_snapshot_takes_time) {
  * restarts, and runs with other numbers of nodes; the actor counts incarnations. */
 Test(cluster, lives_begin_and_end_in_turn) {
     for (uint32_t n = NODE_MAX; n >= 1; n /= 2) {
-        uint32_t starts = actor_start_count;
-        stage_begin(quiet(n));
-        cr_assert(actor_start_count == starts + n && world->record.fact_count == n);
+        uint32_t starts = start_count;
+        begin_run(quiet(n));
+        cr_assert(start_count == starts + n && world->record.fact_count == n);
         order_write(1, 1);
-        stages[1].view.vote = (node_id)n;
-        stages[1].view.snapshot = (struct node_snapshot){.index = 3, .term = 7, .state = 33};
-        stages[1].effects.save_snapshot = stages[1].effects.apply_snapshot = true;
+        scripts[1].view.vote = (node_id)n;
+        scripts[1].view.snapshot = (struct node_snapshot){.index = 3, .term = 7, .state = 33};
+        scripts[1].effects.save_snapshot = scripts[1].effects.apply_snapshot = true;
         poke(1);
         run_for(SYNC_US);
         order_apply(1, 4, 6);
         poke(1);
         crash_now(1);
-        stages[1].view = (struct node_view){0};
+        scripts[1].view = (struct node_view){0};
         run_for(DOWN_US);
         cr_assert(world->processes[1].applied == 3 && world->processes[1].state == 33);
-        cr_assert(actor_start_count == starts + n + 1 && world->processes[1].is_alive);
-        cr_assert(stages[1].view.term == 1 && stages[1].view.vote == n);
-        cr_assert(stages[1].config.self == 1 && stages[1].config.batch_max == 8);
-        cr_assert(__builtin_popcountll(stages[1].config.voters) == (int)n);
-        cr_assert(!(stages[1].config.voters & 1) && stages[1].config.voters >> n & 1);
+        cr_assert(start_count == starts + n + 1 && world->processes[1].is_alive);
+        cr_assert(scripts[1].view.term == 1 && scripts[1].view.vote == n);
+        cr_assert(scripts[1].config.self == 1 && scripts[1].config.batch_max == 8);
+        cr_assert(__builtin_popcountll(scripts[1].config.voters) == (int)n);
+        cr_assert(!(scripts[1].config.voters & 1) && scripts[1].config.voters >> n & 1);
         crash_now(1); /* The node is down at the next reset. */
     }
 }
@@ -292,14 +292,14 @@ Test(cluster, nodes_are_configured) {
     config.pre_vote = 0xa5;
     config.check_quorum = CONFIG_OPTION_ALL;
     config.lease_us = 99;
-    stage_begin(config);
+    begin_run(config);
     cr_assert(world->record.fact_count == 11);
     for (node_id id = 1; id <= 11; id++) {
-        const struct node_config *c = &stages[id].config;
+        const struct node_config *c = &scripts[id].config;
         cr_assert(c->self == id && c->voters == 0x3fe && c->batch_max == 8);
         cr_assert(c->window == 77 && c->chunk_max == 88 && c->lease_us == 99);
         cr_assert(c->pre_vote == (0xa5 >> id % 8 & 1) && c->check_quorum);
-        cr_assert(stages[id].image.members.voters == (id <= 9 ? 0x3fe : 0));
+        cr_assert(scripts[id].image.members.voters == (id <= 9 ? 0x3fe : 0));
     }
 }
 
@@ -313,8 +313,8 @@ Test(cluster, patience_counts_heartbeats) {
         struct cluster_config config = quiet(3);
         config.election_us_min = 30000;
         config.heartbeat_us = cases[i].heartbeat_us;
-        stage_begin(config);
-        cr_assert(stages[2].config.patience == cases[i].patience, "%u", cases[i].heartbeat_us);
+        begin_run(config);
+        cr_assert(scripts[2].config.patience == cases[i].patience, "%u", cases[i].heartbeat_us);
     }
 }
 
@@ -325,12 +325,12 @@ Test(cluster, patience_counts_heartbeats) {
  * that is down or paused. A choice may select another node. All commands are numbered, received or
  * not. */
 Test(cluster, client_follows_the_leader) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     cr_assert_str_eq(ask_client(1), "propose:1");
-    stages[1].effects.refused = true;
-    stages[1].effects.leader = 3;
+    scripts[1].effects.refused = true;
+    scripts[1].effects.leader = 3;
     cr_assert_str_eq(ask_client(1), "propose:2");
-    stages[3].effects.refused = true;
+    scripts[3].effects.refused = true;
     cr_assert_str_eq(ask_client(3), "propose:3");
     cr_assert(world->counts[COVERAGE_REFUSED] == 2);
     crash_now(2);
@@ -352,7 +352,7 @@ Test(cluster, client_follows_the_leader) {
 /* Goal: in the calm phase requests reach only the core. Method: node 1 is outside, and the client
  * goes on to the next node. */
 Test(cluster, client_does_not_reach_beyond_the_core) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     outside = node_bit(1);
     cluster_begin_liveness(world);
     cr_assert_str_eq(ask_client(1), "");
@@ -369,7 +369,7 @@ Test(cluster, slack_says_what_may_come_first) {
     } cases[] = {{0, 1, 41},   {299, 1, 41}, {300, 2, 42},
                  {599, 2, 42}, {600, 3, 43}, {UINT32_MAX, 8, 43}};
     for (uint32_t i = 0; i < 6; i++) {
-        stage_begin(quiet(3));
+        begin_run(quiet(3));
         for (uint32_t k = 0; k < 3; k++) {
             forced[CHOICE_LATENCY] = 300 * k;
             order_packet(1, 2, 41 + k, 0);

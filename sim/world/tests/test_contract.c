@@ -3,14 +3,14 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "actor.h"
+#include "world_fixture.h"
 
 /* Node 1 has the entries 1 to 4, has applied the first two, and has a snapshot of the first one.
  * Two of its writes are pending. Its next steps follow the script exactly. */
-static struct stage *open_case(void) {
-    stages[1].at_start = NULL;
-    stage_begin(quiet(3));
-    struct stage *s = &stages[1];
+static struct script *open_case(void) {
+    scripts[1].at_start = NULL;
+    begin_run(quiet(3));
+    struct script *s = &scripts[1];
     s->view.term = 1;
     s->view.last = 4;
     s->effects.save_from = 1;
@@ -28,165 +28,165 @@ static struct stage *open_case(void) {
 enum { NEXT_WRITE = 3 };
 
 /* A case puts one value into the script, which the rule allows or not. */
-typedef void order(struct stage *s, uint64_t value);
+typedef void order(struct script *s, uint64_t value);
 
-static void order_role(struct stage *s, uint64_t value) { s->view.role = (enum node_role)value; }
-static void order_vote(struct stage *s, uint64_t value) { s->view.vote = (node_id)value; }
-static void order_view_leader(struct stage *s, uint64_t value) { s->view.leader = (node_id)value; }
-static void order_view_transfer(struct stage *s, uint64_t value) {
+static void order_role(struct script *s, uint64_t value) { s->view.role = (enum node_role)value; }
+static void order_vote(struct script *s, uint64_t value) { s->view.vote = (node_id)value; }
+static void order_view_leader(struct script *s, uint64_t value) { s->view.leader = (node_id)value; }
+static void order_view_transfer(struct script *s, uint64_t value) {
     s->view.transfer = (node_id)value;
 }
-static void order_term(struct stage *s, uint64_t value) { s->view.term = value; }
-static void order_base(struct stage *s, uint64_t value) {
+static void order_term(struct script *s, uint64_t value) { s->view.term = value; }
+static void order_base(struct script *s, uint64_t value) {
     s->effects.write = NEXT_WRITE;
     s->effects.save_snapshot = true;
     s->view.snapshot.index = value;
 }
-static void order_last(struct stage *s, uint64_t value) { s->view.last = value; }
-static void order_recovering(struct stage *s, uint64_t value) { s->view.is_recovering = value; }
+static void order_last(struct script *s, uint64_t value) { s->view.last = value; }
+static void order_recovering(struct script *s, uint64_t value) { s->view.is_recovering = value; }
 
-static void order_number(struct stage *s, uint64_t value) {
+static void order_number(struct script *s, uint64_t value) {
     s->effects.write = value;
     s->effects.save_vote = true;
 }
-static void order_snapshot_number(struct stage *s, uint64_t value) {
+static void order_snapshot_number(struct script *s, uint64_t value) {
     s->effects.write = value;
     s->effects.save_snapshot = true;
 }
-static void order_log_number(struct stage *s, uint64_t value) {
+static void order_log_number(struct script *s, uint64_t value) {
     s->effects.write = value;
     s->effects.save_from = 5;
 }
 /* The log ends at 6, two entries later than before. */
-static void order_from(struct stage *s, uint64_t value) {
+static void order_from(struct script *s, uint64_t value) {
     s->view.last = 6;
     s->effects.write = NEXT_WRITE;
     s->effects.save_from = value;
 }
 /* The log ends at 3. */
-static void order_cut(struct stage *s, uint64_t value) {
+static void order_cut(struct script *s, uint64_t value) {
     order_from(s, value);
     s->view.last = 3;
 }
-static void order_batch(struct stage *s, uint64_t value) {
+static void order_batch(struct script *s, uint64_t value) {
     order_from(s, 5);
     s->view.last = 4 + value;
 }
-static void order_type(struct stage *s, uint64_t value) {
+static void order_type(struct script *s, uint64_t value) {
     order_entry(1, 5, (struct node_entry){.term = 1, .type = value});
     s->effects.write = NEXT_WRITE;
     s->effects.save_from = 5;
 }
-static void order_members(struct stage *s, uint64_t value) {
+static void order_members(struct script *s, uint64_t value) {
     order_entry(1, 5, (struct node_entry){.type = NODE_MEMBERS, .members.learners = value});
     s->effects.write = NEXT_WRITE;
     s->effects.save_from = 5;
 }
-static void order_image(struct stage *s, uint64_t value) {
+static void order_image(struct script *s, uint64_t value) {
     s->effects.write = NEXT_WRITE;
     s->effects.save_snapshot = true;
     s->image.members.voters = value;
 }
 
-static void order_chunk_length(struct stage *s, uint64_t value) {
+static void order_chunk_length(struct script *s, uint64_t value) {
     s->effects.save_chunk = true;
     s->effects.chunk.size = 10;
     s->effects.chunk.length = value;
 }
-static void order_chunk_offset(struct stage *s, uint64_t value) {
+static void order_chunk_offset(struct script *s, uint64_t value) {
     order_chunk_length(s, 4);
     s->effects.chunk.offset = value;
 }
 
-static void order_packets(struct stage *s, uint64_t value) {
+static void order_packets(struct script *s, uint64_t value) {
     static const uint64_t word = 1;
     for (uint32_t i = 0; i < NODE_PACKETS_MAX; i++)
         s->effects.packets[i] = (struct node_packet){&word, sizeof word, 2, 0};
     s->effects.packet_count = (uint32_t)value;
 }
 /* The second of two packets is wrong. */
-static void order_size(struct stage *s, uint64_t value) {
+static void order_size(struct script *s, uint64_t value) {
     order_packet(1, 2, 1, 0);
     order_packet(1, 2, 2, 2);
     s->effects.packets[1].size = (uint16_t)value;
 }
-static void order_target(struct stage *s, uint64_t value) {
+static void order_target(struct script *s, uint64_t value) {
     order_packet(1, 2, 1, 0);
     order_packet(1, (node_id)value, 2, 0);
     (void)s;
 }
-static void order_after(struct stage *s, uint64_t value) {
+static void order_after(struct script *s, uint64_t value) {
     order_packet(1, 2, 1, value);
     (void)s;
 }
-static void order_after_write(struct stage *s, uint64_t value) {
+static void order_after_write(struct script *s, uint64_t value) {
     order_number(s, NEXT_WRITE);
     order_after(s, value);
 }
 
-static void order_timer(struct stage *s, uint64_t value) {
+static void order_timer(struct script *s, uint64_t value) {
     s->effects.timer = (enum node_timer)value;
 }
-static void order_apply_to(struct stage *s, uint64_t value) {
+static void order_apply_to(struct script *s, uint64_t value) {
     s->view.commit = 3;
     order_apply(1, 3, value);
 }
-static void order_apply_to_end(struct stage *s, uint64_t value) {
+static void order_apply_to_end(struct script *s, uint64_t value) {
     s->view.commit = 9;
     order_apply(1, 3, value);
 }
-static void order_apply_from(struct stage *s, uint64_t value) {
+static void order_apply_from(struct script *s, uint64_t value) {
     s->view.commit = 3;
     order_apply(1, value, 3);
 }
-static void order_verdict(struct stage *s, uint64_t value) {
+static void order_verdict(struct script *s, uint64_t value) {
     s->verdict = (enum node_verdict)value;
     order_apply_to(s, 3);
 }
-static void order_answer(struct stage *s, uint64_t value) {
+static void order_answer(struct script *s, uint64_t value) {
     s->view.commit = 4;
     order_apply(1, 3, 4);
     s->effects.answer_from = value;
 }
-static void order_lone_answer(struct stage *s, uint64_t value) { s->effects.answer_from = value; }
-static void order_reads(struct stage *s, uint64_t value) {
+static void order_lone_answer(struct script *s, uint64_t value) { s->effects.answer_from = value; }
+static void order_reads(struct script *s, uint64_t value) {
     s->effects.read_count = (uint32_t)value;
 }
 
-static void order_timer_us(struct stage *s, uint64_t value) { s->effects.timer_us = value; }
+static void order_timer_us(struct script *s, uint64_t value) { s->effects.timer_us = value; }
 
 /* The log ends at 6, and is written from 5 on, in so many parts and the rest. */
-static struct node_part *order_parts(struct stage *s, uint64_t count) {
+static struct node_part *order_parts(struct script *s, uint64_t count) {
     order_from(s, 5);
     s->effects.write = NEXT_WRITE + count;
     s->effects.part_count = (uint32_t)count;
     return s->effects.parts;
 }
-static void order_part_count(struct stage *s, uint64_t value) { order_parts(s, value); }
-static void order_part_number(struct stage *s, uint64_t value) {
+static void order_part_count(struct script *s, uint64_t value) { order_parts(s, value); }
+static void order_part_number(struct script *s, uint64_t value) {
     order_parts(s, 2);
     s->effects.write = value;
 }
-static void order_unnumbered_part(struct stage *s, uint64_t value) {
+static void order_unnumbered_part(struct script *s, uint64_t value) {
     s->effects.part_count = 1;
     s->effects.write = value;
 }
-static void order_part_vote(struct stage *s, uint64_t value) {
+static void order_part_vote(struct script *s, uint64_t value) {
     *order_parts(s, 1) = (struct node_part){.save_vote = true, .vote = (node_id)value};
 }
-static void order_part_term(struct stage *s, uint64_t value) {
+static void order_part_term(struct script *s, uint64_t value) {
     *order_parts(s, 1) = (struct node_part){.save_vote = true, .term = value};
 }
-static void order_part_from(struct stage *s, uint64_t value) {
+static void order_part_from(struct script *s, uint64_t value) {
     *order_parts(s, 1) = (struct node_part){.save_from = value, .save_to = 6};
 }
 /* The first part ends at 5, and the second one begins there. */
-static void order_part_gap(struct stage *s, uint64_t value) {
+static void order_part_gap(struct script *s, uint64_t value) {
     struct node_part *parts = order_parts(s, 2);
     parts[0] = (struct node_part){.save_from = 5, .save_to = 4};
     parts[1] = (struct node_part){.save_from = value, .save_to = 6};
 }
-static void order_part_to(struct stage *s, uint64_t value) {
+static void order_part_to(struct script *s, uint64_t value) {
     *order_parts(s, 1) = (struct node_part){.save_from = 5, .save_to = value};
 }
 
@@ -292,7 +292,7 @@ Test(cluster, contract_of_a_step) {
 Test(cluster, contract_of_a_refusal) {
     for (uint32_t named = 0; named <= 4; named++) {
         for (uint32_t is_refused = 0; is_refused <= 1; is_refused++) {
-            struct stage *s = open_case();
+            struct script *s = open_case();
             s->effects.refused = is_refused;
             s->effects.leader = (node_id)named;
             const struct step_record *record = happen_now(EVENT_CLIENT, 0);
@@ -308,20 +308,20 @@ static uint64_t start_value;
 static order *start_order;
 
 /* Takes the effects of the start from the script. */
-static void forge_start(struct stage *s, struct node_effects *out) {
+static void forge_start(struct script *s, struct node_effects *out) {
     s->effects.timer = NODE_TIMER_ELECTION;
     start_order(s, start_value);
     memcpy(out, &s->effects, offsetof(struct node_effects, scratch));
 }
 
-static void order_write_number(struct stage *s, uint64_t value) { s->effects.write = value; }
-static void order_one_packet(struct stage *s, uint64_t value) { order_packets(s, value); }
-static void order_chunk(struct stage *s, uint64_t value) { s->effects.save_chunk = value; }
-static void order_restore(struct stage *s, uint64_t value) { s->effects.apply_snapshot = value; }
-static void order_first_apply(struct stage *s, uint64_t value) { s->effects.apply_to = value; }
-static void order_more(struct stage *s, uint64_t value) { s->effects.has_more = value; }
-static void order_end(struct stage *s, uint64_t value) { s->effects.shut_down = value; }
-static void order_save_vote(struct stage *s, uint64_t value) { s->effects.save_vote = value; }
+static void order_write_number(struct script *s, uint64_t value) { s->effects.write = value; }
+static void order_one_packet(struct script *s, uint64_t value) { order_packets(s, value); }
+static void order_chunk(struct script *s, uint64_t value) { s->effects.save_chunk = value; }
+static void order_restore(struct script *s, uint64_t value) { s->effects.apply_snapshot = value; }
+static void order_first_apply(struct script *s, uint64_t value) { s->effects.apply_to = value; }
+static void order_more(struct script *s, uint64_t value) { s->effects.has_more = value; }
+static void order_end(struct script *s, uint64_t value) { s->effects.shut_down = value; }
+static void order_save_vote(struct script *s, uint64_t value) { s->effects.save_vote = value; }
 
 static const struct rule_case start_cases[] = {
     {"view.role", order_role, NODE_LEADER + 1, NODE_FOLLOWER},
@@ -348,7 +348,7 @@ static const struct step_record *start_with(const struct rule_case *r, uint64_t 
     open_case();
     run_for(10 * SYNC_US);
     crash_now(1);
-    stages[1].at_start = forge_start;
+    scripts[1].at_start = forge_start;
     start_order = r->order;
     start_value = value;
     return happen_now(EVENT_RESTART, 1);

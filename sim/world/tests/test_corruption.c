@@ -4,24 +4,24 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "nodes.h"
 #include "process.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 /* What CHOICE_CORRUPT asks for; from ENTRY on, the last entry, the one before it, and so on. */
 enum { NOTHING, VOTE, ENTRY };
 
-static struct node_impl able; /* The actors, with NODE_HAS_RECOVERY. */
+static struct node_impl able; /* The scripted nodes, with NODE_HAS_RECOVERY. */
 
 /* Node 1 has a snapshot at 2 and the entries 3 to 6 on its disk. */
 static void begin(struct cluster_config config, bool can_recover) {
-    stage_begin(config);
+    begin_run(config);
     able = *world->impl;
     able.supports &= ~(uint32_t)NODE_HAS_RECOVERY;
     if (can_recover) able.supports |= NODE_HAS_RECOVERY;
     world->impl = &able;
-    struct stage *s = &stages[1];
+    struct script *s = &scripts[1];
     order_write(1, 1);
     s->view.last = 6;
     s->view.commit = 3;
@@ -54,14 +54,14 @@ Test(cluster, corrupted_entry_ends_the_log) {
         cr_assert(disk->snapshot.index == (nth < 4 ? 2 : 0));
         if (nth == 4) cr_assert(disk->image.members.voters == node_set_up_to(3));
         run_for(DOWN_US);
-        cr_assert(world->processes[1].is_alive && stages[1].view.last == disk_last(disk));
+        cr_assert(world->processes[1].is_alive && scripts[1].view.last == disk_last(disk));
         cr_assert(cluster_electors(world) == node_set_up_to(3) - node_bit(1));
         order_write(1, 1);
         poke(1);
         run_for(SYNC_US);
         cr_assert(disk->is_damaged, "only a write to the log removes the entry");
         order_write(1, 2);
-        stages[1].effects.save_from = disk_last(disk) + 1;
+        scripts[1].effects.save_from = disk_last(disk) + 1;
         poke(1);
         run_for(SYNC_US);
         cr_assert(!disk->is_damaged);
@@ -117,7 +117,7 @@ Test(cluster, corrupted_snapshot_is_lost_alone) {
     }
 }
 
-static void admit_loss(struct stage *s, struct node_effects *out) {
+static void admit_loss(struct script *s, struct node_effects *out) {
     (void)out;
     s->view.is_recovering = true;
 }
@@ -128,14 +128,14 @@ Test(cluster, recovering_node_promises_no_vote) {
     for (uint32_t admits = 0; admits <= 1; admits++) {
         begin(quiet(3), true);
         crash_with(ENTRY);
-        stages[1].at_start = admits ? admit_loss : NULL;
+        scripts[1].at_start = admits ? admit_loss : NULL;
         run_for(DOWN_US);
         cr_assert(world->processes[1].view.is_recovering == admits);
         order_packet(1, 2, 1, 0);
         const struct step_record *record = poke(1);
         cr_assert_str_eq(facts(record), admits ? "step contract" : "step leave:1");
         if (admits) cr_assert_str_eq(record->facts[1].u.breach.field, "promise.type");
-        stages[1].at_start = NULL;
+        scripts[1].at_start = NULL;
     }
 }
 

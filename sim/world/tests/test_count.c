@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "actor.h"
+#include "world_fixture.h"
 
 /* A step from one view to another, and the set of counters that it increments. */
 struct move {
@@ -16,10 +16,10 @@ struct move {
 
 /* Makes node 1 take that step; node 2 leads an older term all the time. */
 static void take_move(const struct move *move) {
-    stage_begin(quiet(3));
-    stages[2].view.role = NODE_LEADER;
+    begin_run(quiet(3));
+    scripts[2].view.role = NODE_LEADER;
     poke(2);
-    struct stage *s = &stages[1];
+    struct script *s = &scripts[1];
     s->view = (struct node_view){.role = move->role_before,
                                  .term = move->term_before,
                                  .transfer = move->transfer_before,
@@ -97,12 +97,12 @@ enum succession {
 
 static void campaign(enum succession how) {
     node_id source = how == BY_ANOTHER ? 2 : 1;
-    stages[1].view.transfer = how == AFTER_GIVING_UP ? 0 : 3;
+    scripts[1].view.transfer = how == AFTER_GIVING_UP ? 0 : 3;
     poke(1);
     if (how != BY_TIMEOUT) order_packet(source, 3, how == BY_PROMISE ? 1 : 0, 0);
     if (how != BY_TIMEOUT) poke(source);
-    stages[3].view.role = NODE_CANDIDATE;
-    stages[3].view.term = 6;
+    scripts[3].view.role = NODE_CANDIDATE;
+    scripts[3].view.term = 6;
     if (how == BY_TIMEOUT) poke(3);
     else run_for(LATENCY_US);
     cr_assert(cluster_view(world, 3)->role == NODE_CANDIDATE);
@@ -112,15 +112,15 @@ static void campaign(enum succession how) {
  * requested. Method: all ways to become leader; only one counts. */
 Test(cluster, transfer_is_done_by_the_wish_of_the_leader) {
     for (enum succession how = 0; how < SUCCESSION_COUNT; how++) {
-        stage_begin(quiet(3));
-        stages[1].view = (struct node_view){.role = NODE_LEADER, .term = 5, .transfer = 3};
-        stages[3].view.term = 5;
+        begin_run(quiet(3));
+        scripts[1].view = (struct node_view){.role = NODE_LEADER, .term = 5, .transfer = 3};
+        scripts[3].view.term = 5;
         poke(1);
         poke(3);
         campaign(how);
-        if (how == IN_A_LATER_TERM) stages[3].view.term = 7;
+        if (how == IN_A_LATER_TERM) scripts[3].view.term = 7;
         if (how == IN_A_LATER_TERM) poke(3);
-        stages[3].view.role = NODE_LEADER;
+        scripts[3].view.role = NODE_LEADER;
         poke(3);
         cr_assert(world->counts[COVERAGE_ELECTION] == 2);
         cr_assert(world->counts[COVERAGE_TRANSFER_DONE] == (how == BY_WISH), "%u", how);
@@ -130,14 +130,14 @@ Test(cluster, transfer_is_done_by_the_wish_of_the_leader) {
 /* Makes node 1 append that configuration after `before`; returns the counters that grew. */
 static uint64_t append_change(enum node_role role, struct node_members before,
                               struct node_members after, bool is_compacted) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     order_change(1, 3, before);
     poke(1);
     if (is_compacted) {
-        stages[1].image.members = before;
-        stages[1].view.snapshot = (struct node_snapshot){.index = 4, .term = 7};
+        scripts[1].image.members = before;
+        scripts[1].view.snapshot = (struct node_snapshot){.index = 4, .term = 7};
     }
-    stages[1].view.role = role;
+    scripts[1].view.role = role;
     poke(1);
     memset(world->counts, 0, sizeof world->counts);
     order_change(1, 6, after);
@@ -175,7 +175,7 @@ Test(cluster, changes_are_counted_for_what_they_are) {
  * restart. */
 Test(cluster, changes_are_rolled_back) {
     for (uint64_t from = 1; from <= 9; from++) {
-        stage_begin(quiet(3));
+        begin_run(quiet(3));
         order_change(1, 3, (struct node_members){.voters = 6});
         poke(1);
         order_change(1, 6, (struct node_members){.voters = 14});
@@ -183,7 +183,7 @@ Test(cluster, changes_are_rolled_back) {
         cr_assert(world->processes[1].members_index == 6);
         order_entry(1, from, (struct node_entry){.term = 8, .command = 1});
         order_write(1, 3);
-        stages[1].effects.save_from = from;
+        scripts[1].effects.save_from = from;
         poke(1);
         cr_assert(world->counts[COVERAGE_CHANGE_ROLLED_BACK] == (from <= 6), "%u", (unsigned)from);
         uint64_t expected = from > 6 ? 6 : from > 3 ? 3 : 0;

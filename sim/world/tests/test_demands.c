@@ -2,15 +2,15 @@
  * length, one more step, an end, and a write in parts. */
 #include <criterion/criterion.h>
 
-#include "actor.h"
+#include "world_fixture.h"
 
-static struct node_effects *next_effects(node_id id) { return &stages[id].effects; }
+static struct node_effects *next_effects(node_id id) { return &scripts[id].effects; }
 
 /* Goal: the timer fires after the time that the node has chosen, on its own clock, and nobody draws
  * another one. */
 Test(cluster, timer_of_own_length) {
     enum { OWN_US = 7000, SLOW = 100 };
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     for (int32_t slow = 0; slow <= SLOW; slow += SLOW) {
         uint32_t drawn = asked[CHOICE_TIMEOUT];
         world->slowness[1] = slow;
@@ -25,7 +25,7 @@ Test(cluster, timer_of_own_length) {
 
 /* Goal: a node that has more to do gets one step for that, at once, unless it crashes. */
 Test(cluster, node_with_more_to_do) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     run_for(10); /* Later than the time for which poke() schedules its event. */
     next_effects(1)->has_more = true;
     poke(1);
@@ -45,7 +45,7 @@ Test(cluster, node_with_more_to_do) {
  * is started again. */
 Test(cluster, node_that_shuts_down) {
     for (uint32_t kept = 0; kept <= 1; kept++) {
-        stage_begin(quiet(3));
+        begin_run(quiet(3));
         forced[CHOICE_CRASH_KEEP] = kept;
         order_write(1, 1);
         order_packet(1, 2, 5, 0);
@@ -61,9 +61,9 @@ Test(cluster, node_that_shuts_down) {
 /* The node persists its new term, then its vote, then two entries: one write of three parts. */
 static void write_in_parts(void) {
     struct node_effects *e = next_effects(1);
-    stages[1].view.term = 9;
-    stages[1].view.vote = 2;
-    stages[1].view.last = 2;
+    scripts[1].view.term = 9;
+    scripts[1].view.vote = 2;
+    scripts[1].view.last = 2;
     e->write = 3;
     e->save_vote = true;
     e->save_from = 1;
@@ -81,7 +81,7 @@ Test(cluster, write_in_parts) {
         node_id vote;
     } disks[] = {{0, 0, 0}, {9, 0, 0}, {9, 1, 2}, {9, 2, 2}};
     for (uint32_t kept = 0; kept <= 3; kept++) {
-        stage_begin(quiet(3));
+        begin_run(quiet(3));
         write_in_parts();
         cr_assert_str_eq(facts(poke(1)), "step write:1 write:2 write:3");
         forced[CHOICE_CRASH_KEEP] = kept;
@@ -90,7 +90,7 @@ Test(cluster, write_in_parts) {
         cr_assert(disk->term == disks[kept].term && disk->vote == disks[kept].vote);
         cr_assert(disk_last(disk) == disks[kept].last);
     }
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     write_in_parts();
     poke(1);
     forced[CHOICE_SYNC_LEFT] = 1;

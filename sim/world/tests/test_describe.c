@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "liveness.h"
 #include "process.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 static struct node_members voters(node_set set) { return (struct node_members){.voters = set}; }
 
@@ -18,9 +18,9 @@ static struct node_members voters(node_set set) { return (struct node_members){.
 static void begin_settled(void) {
     struct cluster_config config = quiet(3);
     config.clients = 2;
-    stage_begin(config);
+    begin_run(config);
     for (node_id id = 1; id <= 3; id++) {
-        stages[id].view = (struct node_view){
+        scripts[id].view = (struct node_view){
             .role = id == 1 ? NODE_LEADER : NODE_FOLLOWER,
             .term = 5,
             .vote = 1,
@@ -29,7 +29,7 @@ static void begin_settled(void) {
             .last = 44,
             .last_term = 5,
         };
-        world->processes[id].view = stages[id].view;
+        world->processes[id].view = scripts[id].view;
         world->processes[id].applied = 44;
     }
     cluster_begin_liveness(world);
@@ -88,10 +88,10 @@ Test(cluster, leader_has_not_finished) {
     view(1)->transfer = 3;
     cr_assert_str_eq(goal(), "n1 transfers leadership to n3\n");
     begin_settled();
-    stages[1].image.members = (struct node_members){.voters = 0xe, .outgoing = 0x6};
+    scripts[1].image.members = (struct node_members){.voters = 0xe, .outgoing = 0x6};
     cr_assert_str_eq(
         goal(), "the joint configuration has not ended: voters {n1 n2 n3} and outgoing {n1 n2}\n");
-    stages[1].image.members = voters(0xc);
+    scripts[1].image.members = voters(0xc);
     cr_assert_str_eq(goal(), "n1 leads, but is not a voter\n");
     begin_settled();
     for (node_id id = 1; id <= 3; id++) {
@@ -122,7 +122,7 @@ Test(cluster, node_lags_behind) {
     cr_assert_str_eq(goal(), "n3 has entries up to 39 of 44\n");
     view(3)->term = 4;
     cr_assert_str_eq(goal(), "n3 is in term 4, and n1 leads term 5\n");
-    stages[1].image.members = voters(0x6);
+    scripts[1].image.members = voters(0x6);
     cr_assert(strstr(goal(), "n3") == NULL);
     begin_settled();
     fault_crash(world, 3);
@@ -209,7 +209,7 @@ Test(cluster, node_in_a_line) {
     cut_shape(&world->network, PARTITION_ISOLATE, 3, 3, 3, 0);
     world->processes[3].resume_us = world->clock_us + 9;
     world->processes[3].hung_us = UINT64_MAX;
-    stages[3].image.members = (struct node_members){0};
+    scripts[3].image.members = (struct node_members){0};
     char expected[512];
     snprintf(
         expected, sizeof expected,
@@ -222,7 +222,7 @@ Test(cluster, node_in_a_line) {
     view(2)->vote = 0;
     network_heal(&world->network);
     cut_shape(&world->network, PARTITION_ONE_WAY, 3, 2, 1, 0);
-    stages[2].image.members = (struct node_members){0x2, 0xc, 0x10};
+    scripts[2].image.members = (struct node_members){0x2, 0xc, 0x10};
     cr_assert_str_eq(node(2),
                      "n2 (live quorum) asks for pre-votes in term 5, no vote, commit 44, applied "
                      "44, last entry 44 of term 5, voters {n1} and outgoing {n2 n3}, "
@@ -259,13 +259,13 @@ Test(cluster, node_that_is_down) {
 Test(cluster, description_is_bounded) {
     static struct description d;
     struct cluster_config config = quiet(NODE_MAX);
-    stage_begin(config);
+    begin_run(config);
     for (node_id id = 1; id <= NODE_MAX; id++) world->processes[id].view.leader = 1;
     describe_cluster(world, &d);
     cr_assert(strstr(d.state, "n63 follows n1") != NULL && strstr(d.state, "{n1..n63}") != NULL);
     cr_assert(strstr(d.state, "...\n") == NULL);
     for (node_id id = 1; id <= NODE_MAX; id++) {
-        stages[id].image.members =
+        scripts[id].image.members =
             (struct node_members){.voters = 0xaaaaaaaaaaaaaaaa, .learners = 0x5555555555555554};
         view(id)->term = UINT64_MAX;
     }

@@ -3,10 +3,10 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "fault.h"
 #include "liveness.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 /* ---- faults ---- */
 
@@ -118,9 +118,9 @@ Test(cluster, faults_hit_as_chosen) {
     for (uint64_t seed = 0; seed < 3000; seed++) {
         struct cluster_config config = quiet(3 + (uint32_t)(seed % 7));
         config.spares = (uint32_t)(seed / 7 % 3);
-        stage_begin(config);
+        begin_run(config);
         struct choice_list list = {.items = items, .capacity = 128};
-        choices_random(&stage_choices, seed, &odds, &list);
+        choices_random(&forced_choices, seed, &odds, &list);
         struct twin twin = {.list = &list};
         for (uint32_t occasion = 0; occasion < 3; occasion++) {
             list.count = 0;
@@ -149,7 +149,7 @@ Test(cluster, nodes_stop_for_good) {
     for (uint32_t n = 1; n <= 9; n++) {
         struct cluster_config config = quiet(n);
         config.spares = 1;
-        stage_begin(config);
+        begin_run(config);
         struct twin twin = {0};
         for (uint32_t id = 1; id <= n + 1; id++) {
             forced[CHOICE_STOP] = id;
@@ -171,7 +171,7 @@ Test(cluster, nodes_stop_for_good) {
 Test(cluster, stopped_nodes_start_again) {
     struct cluster_config config = quiet(3);
     config.spares = config.reserve = 1;
-    stage_begin(config);
+    begin_run(config);
     forced[CHOICE_RETURN] = 1;
     fault_now();
     cr_assert(asked[CHOICE_RETURN] == 0);
@@ -192,7 +192,7 @@ Test(cluster, stopped_nodes_start_again) {
 /* Goal: a pause is not prolonged. Method: a second pause before the end of the first one, and
  * another at its end. */
 Test(cluster, a_pause_is_not_prolonged) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     fault_pause(world, 1);
     uint64_t end_us = world->processes[1].resume_us;
     cr_assert(end_us > world->clock_us && world->counts[COVERAGE_PAUSE] == 1);
@@ -207,7 +207,7 @@ Test(cluster, a_pause_is_not_prolonged) {
 /* Goal: a crash and a pause of a node that is down have no effect. Method: the state before and
  * after. */
 Test(cluster, faults_spare_the_dead) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     crash_now(2);
     forced[CHOICE_CRASH] = 2;
     forced[CHOICE_CRASH_POINT] = 3;
@@ -259,7 +259,7 @@ static void harm(uint32_t nodes) {
 Test(cluster, calm_ends_all_faults) {
     for (uint32_t n = 1; n <= NODE_MAX; n++)
         for (uint32_t kind = 0; kind < 3; kind++) {
-            stage_begin(quiet(n));
+            begin_run(quiet(n));
             harm(n);
             outside = kind == 0 ? 0 : kind == 1 ? ~(node_set)0 : (node_set)0xaaaaaaaaaaaaaaaa;
             for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) forced[i] = 1;
@@ -284,7 +284,7 @@ Test(cluster, calm_ends_all_faults) {
 
 /* Makes a core of all three nodes settle. */
 static void settle(void) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     cluster_begin_liveness(world);
     world->clients[0].has_written = true;
     for (uint32_t id = 1; id <= 3; id++) {
@@ -316,9 +316,9 @@ Test(cluster, settled_needs_every_part_of_the_goal) {
             if (wrong == 5) v->commit--;
             if (wrong == 6) v->role = NODE_FOLLOWER;
             if (wrong == 7) v->transfer = 1;
-            if (wrong == 8) stages[id].image.members.outgoing = node_bit(1);
-            if (wrong == 9) stages[id].image.members.voters &= ~node_bit(id);
-            if (wrong == 10) stages[id].image.members.learners = node_bit(4);
+            if (wrong == 8) scripts[id].image.members.outgoing = node_bit(1);
+            if (wrong == 9) scripts[id].image.members.voters &= ~node_bit(id);
+            if (wrong == 10) scripts[id].image.members.learners = node_bit(4);
             bool is_fine = wrong == 10 || (wrong >= 6 && id != 2);
             cr_assert(liveness_has_converged(world) == is_fine, "n%u, %u", id, wrong);
             world->live_quorum &= ~node_bit((node_id)id);
@@ -354,10 +354,10 @@ Test(cluster, settled_without_an_entry_of_the_term) {
 /* Goal: after an answer in the calm phase client 0 is done. Method: an answer before the calm phase
  * does not count. After one in it, the client proposes nothing more. */
 Test(cluster, calm_client_wants_one_answer) {
-    stage_begin(quiet(1));
+    begin_run(quiet(1));
     for (uint32_t i = 0; i < 2; i++) {
         order_apply(1, i + 1, i + 1);
-        stages[1].effects.answer_from = i + 1;
+        scripts[1].effects.answer_from = i + 1;
         poke(1);
         cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == i + 1);
         cr_assert(world->clients[0].has_written == (i == 1));

@@ -3,10 +3,10 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "actor.h"
 #include "goal.h"
 #include "liveness.h"
 #include "nodes.h"
+#include "world_fixture.h"
 
 enum { VOTERS = 5, SPARE = VOTERS + 1, LEADER = 2, TERM = 5, LAST = 8 };
 
@@ -20,7 +20,7 @@ static void begin_with(uint32_t stay, node_id handover, uint32_t drift) {
     struct cluster_config config = quiet(VOTERS);
     config.spares = 1;
     config.drift = drift;
-    stage_begin(config);
+    begin_run(config);
     world->clock_us = 1000;
     forced[CHOICE_STAY] = stay;
     forced[CHOICE_FINAL_TRANSFER] = handover;
@@ -33,14 +33,14 @@ static void begin(uint32_t stay, node_id handover) { begin_with(stay, handover, 
 static void settle(node_id leader, uint64_t term) {
     world->clients[0].has_written = true;
     for (node_id id = 1; id <= VOTERS; id++) {
-        struct node_view *v = &stages[id].view;
+        struct node_view *v = &scripts[id].view;
         v->term = term;
         v->last = v->commit = LAST;
         v->last_term = term;
         v->role = id == leader ? NODE_LEADER : NODE_FOLLOWER;
         world->processes[id].view = *v;
         world->processes[id].applied = LAST;
-        stages[leader].match[id] = LAST;
+        scripts[leader].match[id] = LAST;
     }
     cr_assert(liveness_has_converged(world));
 }
@@ -153,9 +153,9 @@ Test(cluster, nobody_hands_over_who_cannot) {
     struct cluster *naive = cluster_new(&node_naive);
     cr_assert(naive != NULL);
     begin(1, 3); /* Sets the choices for the naive nodes. */
-    choice_ask_all(&stage_choices);
+    choice_ask_all(&forced_choices);
     struct cluster_config config = quiet(3);
-    cluster_reset(naive, &config, &stage_choices);
+    cluster_reset(naive, &config, &forced_choices);
     asked[CHOICE_STAY] = asked[CHOICE_FINAL_TRANSFER] = 0;
     cluster_begin_liveness(naive);
     cr_assert(asked[CHOICE_STAY] == 1 && naive->goal.has_stay);
@@ -170,7 +170,7 @@ static void remove_4(void) {
     begin(1, 0);
     settle(LEADER, TERM);
     for (node_id id = 1; id <= VOTERS; id++)
-        stages[id].image.members.voters = cluster_voters(world) & ~node_bit(4);
+        scripts[id].image.members.voters = cluster_voters(world) & ~node_bit(4);
 }
 
 /* Goal: removed nodes are shut down before GOAL_STAY begins. Method: a node of the core that is not
@@ -179,7 +179,7 @@ static void remove_4(void) {
 Test(cluster, removed_nodes_leave_in_the_quiet_time) {
     for (uint32_t variant = 0; variant < 3; variant++) {
         remove_4();
-        if (variant == 1) stages[LEADER].image.members.learners = node_bit(4);
+        if (variant == 1) scripts[LEADER].image.members.learners = node_bit(4);
         node_set core = world->live_quorum;
         cr_assert(after(1) == GOAL_SETTLE && pending(EVENT_OPERATOR, 0) == world->clock_us);
         if (variant == 2) unsettle();
@@ -223,7 +223,7 @@ Test(cluster, target_can_become_leader) {
         begin(0, chosen);
         outside = 0;
         world->live_quorum &= ~node_bit(4);
-        stages[LEADER].image.members =
+        scripts[LEADER].image.members =
             (struct node_members){.voters = 0x1e, .outgoing = 0, .learners = node_bit(5)};
         cr_assert(pass_stay() == GOAL_TRANSFER);
         cr_assert(world->goal.target == (chosen == 3 ? 3 : 1), "n%u", chosen);
@@ -239,7 +239,7 @@ Test(cluster, handover_needs_room_and_a_target) {
         begin(0, 1);
         settle(LEADER, TERM);
         after(0);
-        struct node_members *m = &stages[LEADER].image.members;
+        struct node_members *m = &scripts[LEADER].image.members;
         if (way == NO_VOTER) m->voters = node_bit(LEADER);
         if (way == ONE_VOTER) m->voters = node_bit(LEADER) | node_bit(4);
         if (way == NO_CORE) world->live_quorum = node_bit(LEADER);
@@ -264,14 +264,14 @@ Test(cluster, handover_waits_for_the_match) {
     begin(0, 3);
     cr_assert(pass_stay() == GOAL_TRANSFER);
     uint64_t due_us = world->goal.due_us;
-    stages[LEADER].match[3] = LAST - 1;
+    scripts[LEADER].match[3] = LAST - 1;
     for (uint32_t i = 0; i < 3; i++) {
         cr_assert_str_eq(occasion(), "");
         cr_assert(pending(EVENT_OPERATOR, 0) == world->clock_us + HEARTBEAT_US);
         cr_assert(!world->goal.is_asked && world->goal.due_us == due_us);
         world->clock_us += HEARTBEAT_US;
     }
-    stages[LEADER].match[3] = LAST;
+    scripts[LEADER].match[3] = LAST;
     cr_assert_str_eq(occasion(), "transfer:3");
     cr_assert(world->goal.is_asked && !world->goal.is_refused);
     cr_assert(world->goal.due_us == world->clock_us + elections_us(2));
@@ -304,8 +304,8 @@ Test(cluster, successor_gets_a_read) {
     happen_now(EVENT_OPERATOR, 0);
     cr_assert_not_null(strstr(heard_by(3), "read"));
     cr_assert_eq(after(1), GOAL_SETTLE);
-    stages[3].effects.read_count = 1;
-    stages[3].effects.reads[0] = (struct node_read){.handle = stages[3].event.u.read};
+    scripts[3].effects.read_count = 1;
+    scripts[3].effects.reads[0] = (struct node_read){.handle = scripts[3].event.u.read};
     poke(3);
     cr_assert_eq(after(1), GOAL_REACHED);
 }
@@ -316,7 +316,7 @@ Test(cluster, clients_may_be_idle) {
     for (uint32_t variant = 0; variant < 3; variant++) {
         struct cluster_config config = quiet(VOTERS);
         config.liveness_load = variant == 2;
-        stage_begin(config);
+        begin_run(config);
         forced[CHOICE_IDLE] = variant != 0;
         cluster_begin_liveness(world);
         settle(LEADER, TERM);
@@ -333,7 +333,7 @@ Test(cluster, clients_may_be_idle) {
 Test(cluster, refused_handover_is_noted) {
     begin(0, 3);
     pass_stay();
-    stages[LEADER].effects.refused = true;
+    scripts[LEADER].effects.refused = true;
     cr_assert_str_eq(occasion(), "transfer:3");
     cr_assert(world->goal.is_asked && world->goal.is_refused);
 }
@@ -355,7 +355,7 @@ Test(cluster, only_the_leader_is_asked) {
 Test(cluster, load_ends_when_all_members_have_advanced) {
     struct cluster_config config = quiet(VOTERS);
     config.liveness_load = 1;
-    stage_begin(config);
+    begin_run(config);
     settle(LEADER, TERM);
     cluster_begin_liveness(world);
     world->clients[0] = (struct client){
@@ -363,7 +363,7 @@ Test(cluster, load_ends_when_all_members_have_advanced) {
     for (node_id id = 1; id <= VOTERS; id++) {
         cr_assert_eq(after(1), GOAL_SETTLE);
         cr_assert_not_null(strstr(ask_client(LEADER), "propose"), "n%u has not advanced", id);
-        struct node_view *v = &stages[id].view;
+        struct node_view *v = &scripts[id].view;
         v->last = v->commit = world->processes[id].applied = LAST + 1;
         world->processes[id].view = *v;
     }

@@ -3,15 +3,15 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "process.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 enum { HANG_US = 5000, HELD_MAX = 64 };
 
 /* Begins a run with two nodes, in which the disk of node 1 hangs for that time. */
 static void begin(uint64_t us) {
-    stage_begin(quiet(2));
+    begin_run(quiet(2));
     do_hang(world, 1, us == UINT64_MAX ? us : world->clock_us + us);
 }
 
@@ -34,7 +34,7 @@ static void write_all(uint64_t first, uint64_t last) {
  * last microsecond of the hang, and the next one. */
 Test(cluster, hung_disk_completes_nothing_until_its_time) {
     for (uint32_t is_early = 0; is_early < 2; is_early++) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         if (is_early) write_one(1);
         do_hang(world, 1, HANG_US);
         write_all(is_early ? 2 : 1, 3);
@@ -91,7 +91,7 @@ Test(cluster, messages_of_a_hung_disk_go_on) {
 /* Goal: a hang is not prolonged, because it could otherwise last for ever. Method: the same disk is
  * chosen again during the hang, and after it. */
 Test(cluster, hang_is_not_prolonged) {
-    stage_begin(quiet(2));
+    begin_run(quiet(2));
     forced[CHOICE_HANG] = 1;
     forced[CHOICE_HANG_TIME] = 99;
     fault_now();
@@ -109,7 +109,7 @@ Test(cluster, hang_is_not_prolonged) {
  * pending writes, of which none or two are on the disk; the node is not told, and starts again. */
 Test(cluster, a_failed_write_ends_the_node) {
     for (uint32_t kept = 0; kept <= 2; kept += 2) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         write_all(1, 3);
         struct action plan = {.type = ACTION_CRASH_BEFORE, .node = 1, .nth = 1};
         plan.u.crash.point = CRASH_END;
@@ -129,7 +129,7 @@ Test(cluster, a_failed_write_ends_the_node) {
 /* Goal: a node that is told, and goes on, is misled: a later sync reports all writes, and the disk has
  * only those that were issued after the failure. Method: two writes before it and one after it. */
 Test(cluster, a_sync_that_is_repeated_brings_nothing_back) {
-    stage_begin(quiet(2));
+    begin_run(quiet(2));
     struct node_impl told = *world->impl;
     const struct node_impl *impl = world->impl;
     told.supports |= NODE_HEARS_FAILURES;
@@ -151,7 +151,7 @@ Test(cluster, a_sync_that_is_repeated_brings_nothing_back) {
  * syncs before and after that time; the beginning of the calm phase. */
 Test(cluster, a_full_disk_has_room_again) {
     for (uint32_t is_liveness_phase = 0; is_liveness_phase < 2; is_liveness_phase++) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         uint64_t until_us = 3 * DOWN_US;
         action_perform(world,
                        &(struct action){.type = ACTION_FULL, .node = 1, .u.until_us = until_us});
@@ -174,7 +174,7 @@ Test(cluster, a_full_disk_has_room_again) {
 /* Goal: a sync fails as it was chosen to. Method: each answer, at the end of a sync. */
 Test(cluster, syncs_fail_as_chosen) {
     for (uint32_t answer = 0; answer <= 2; answer++) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         forced[CHOICE_FAIL] = answer;
         forced[CHOICE_HANG_TIME] = 99;
         write_one(1);
@@ -188,7 +188,7 @@ Test(cluster, syncs_fail_as_chosen) {
  * an entry, a vote and an entry are pending, each set of them is torn; the disk and the facts. */
 Test(cluster, any_writes_survive_a_crash) {
     for (uint32_t torn = 0; torn < 16; torn++) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         const struct node_impl *impl = world->impl;
         struct node_impl able = *impl;
         cr_assert(
@@ -197,8 +197,8 @@ Test(cluster, any_writes_survive_a_crash) {
         world->impl = &able;
         for (uint32_t i = 1; i <= 4; i++) {
             order_write(1, i);
-            if (i % 2 == 0) order_entry(1, i / 2, actor_entry(NULL, i / 2));
-            if (i % 2 == 0) stages[1].effects.save_from = i / 2;
+            if (i % 2 == 0) order_entry(1, i / 2, scripted_entry(NULL, i / 2));
+            if (i % 2 == 0) scripts[1].effects.save_from = i / 2;
             poke(1);
             struct action tear = {.type = ACTION_TEAR, .node = 1, .nth = i};
             if (torn >> (i - 1) & 1) cr_assert(action_perform(world, &tear));
@@ -210,11 +210,11 @@ Test(cluster, any_writes_survive_a_crash) {
         uint64_t term = 0, last = 0;
         for (uint32_t i = 1; i <= 4; i++) {
             bool is_torn = torn >> (i - 1) & 1;
-            if (torn != 0) tell(&expected, is_torn ? "gone" : "durable", i);
+            if (torn != 0) add_word(&expected, is_torn ? "gone" : "durable", i);
             if (!is_torn) term = i;
             if (!is_torn && i % 2 == 0 && last + 1 == i / 2) last++;
         }
-        tell(&expected, "crash", 0);
+        add_word(&expected, "crash", 0);
         cr_assert_str_eq(facts(&world->record), expected.line);
         cr_assert(world->disks[1].term == term && disk_last(&world->disks[1]) == last);
         cr_assert(world->disks[1].torn_to == ((torn >> 1 & 1) && !(torn >> 3 & 1) ? 2 : 0));
@@ -229,7 +229,7 @@ Test(cluster, any_writes_survive_a_crash) {
  * after five applied entries, of which the first or both find it durable. */
 Test(cluster, a_store_begins_where_it_was) {
     for (uint32_t way = 0; way < 3; way++) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         const struct node_impl *impl = world->impl;
         struct node_impl able = *impl;
         if (way > 0) able.supports |= NODE_HAS_STORE;
@@ -264,7 +264,7 @@ Test(cluster, a_store_begins_where_it_was) {
 Test(cluster, full_disk_blocks_its_node) {
     for (uint32_t bits = 0; bits < 4; bits++) {
         bool is_full = bits & 1, is_late = bits & 2;
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         if (!is_late) do_hang(world, 1, HANG_US);
         write_all(1, is_full ? DISK_WRITES_MAX : DISK_WRITES_MAX - 1);
         if (is_late) do_hang(world, 1, HANG_US);
@@ -286,7 +286,7 @@ Test(cluster, full_disk_blocks_its_node) {
  * than the hang. */
 Test(cluster, block_does_not_shorten_a_pause) {
     for (uint32_t is_longer = 0; is_longer < 2; is_longer++) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         write_all(1, DISK_WRITES_MAX);
         uint64_t pause_us = is_longer ? HANG_US + 7 : HANG_US - 7;
         world->processes[1].resume_us = pause_us;
@@ -325,7 +325,7 @@ Test(cluster, hang_for_ever_leaks_nothing) {
  * there is no limit. */
 Test(cluster, few_packets_wait_for_a_hung_disk) {
     for (uint32_t is_hung = 0; is_hung < 2; is_hung++) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         if (is_hung) do_hang(world, 1, HANG_US);
         order_write(1, 1);
         poke(1);
@@ -340,7 +340,7 @@ Test(cluster, few_packets_wait_for_a_hung_disk) {
         heard_count = 0;
         run_for(HANG_US + LATENCY_US);
         struct text expected = {0};
-        for (uint64_t i = 1; i <= count; i++) tell(&expected, "receive", i);
+        for (uint64_t i = 1; i <= count; i++) add_word(&expected, "receive", i);
         cr_assert_str_eq(heard_by(2), expected.line);
         order_packet(1, 2, 1, 2);
         order_write(1, 2);
@@ -375,7 +375,7 @@ Test(cluster, crash_ends_a_hang) {
 Test(cluster, stopped_node_stays_away) {
     enum { ALIVE, PAUSED, HUNG, DOWN, CONTROL, WAYS };
     for (uint32_t way = ALIVE; way < WAYS; way++) {
-        stage_begin(quiet(3));
+        begin_run(quiet(3));
         if (way == PAUSED) world->processes[1].resume_us = HANG_US;
         if (way == HUNG) do_hang(world, 1, UINT64_MAX);
         if (way == HUNG) write_all(1, DISK_WRITES_MAX);
@@ -396,7 +396,7 @@ Test(cluster, stopped_node_stays_away) {
 
 /* Gives node 1 a vote, entries and a snapshot on its disk, and more of each in pending writes. */
 static void write_state(void) {
-    struct stage *s = &stages[1];
+    struct script *s = &scripts[1];
     order_write(1, 1);
     s->view.vote = 2;
     s->view.last = 6;
@@ -428,7 +428,7 @@ Test(cluster, wiped_disk_is_empty) {
     for (uint32_t way = BY_HAND; way < WAYS; way++) {
         struct cluster_config config = quiet(3);
         config.wipe_same_id = way == BY_CRASH || way == NOT_CHOSEN;
-        stage_begin(config);
+        begin_run(config);
         write_state();
         forced[CHOICE_WIPE] = way == BY_CRASH || way == NOT_ALLOWED;
         crash_now(1);
@@ -438,8 +438,8 @@ Test(cluster, wiped_disk_is_empty) {
         bool is_kept = way >= NOT_CHOSEN;
         if (!is_kept) check_empty(&world->disks[1]);
         run_for(DOWN_US);
-        const struct node_view *v = &stages[1].view;
+        const struct node_view *v = &scripts[1].view;
         cr_assert(v->term == is_kept && v->last == (is_kept ? 6 : 0), "%u", way);
-        cr_assert((stages[1].image.members.voters != 0) == is_kept);
+        cr_assert((scripts[1].image.members.voters != 0) == is_kept);
     }
 }

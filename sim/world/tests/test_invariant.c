@@ -4,13 +4,13 @@
 #include <criterion/criterion.h>
 #include <signal.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "schedule.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 /* Begins a run with a packet in flight from n1 to n2, a pending write of n1, and n3 down. */
 static void begin(void) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     order_write(1, 1);
     order_packet(1, 2, 5, 0);
     poke(1);

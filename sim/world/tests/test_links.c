@@ -1,13 +1,13 @@
 /* test_links.c - with links=tcp, packets travel as TCP carries them. */
 #include <criterion/criterion.h>
 
-#include "actor.h"
-#include "acts.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
-static void stage_streams(void) {
+static void begin_with_streams(void) {
     struct cluster_config config = quiet(3);
     config.links = LINKS_TCP;
-    stage_begin(config);
+    begin_run(config);
 }
 
 static void send_word(node_id source, node_id target, uint64_t word) {
@@ -19,7 +19,7 @@ static void send_word(node_id source, node_id target, uint64_t word) {
  * first packet is held up, duplicates are asked for, and the slack lets later events come first. */
 Test(cluster, streams_keep_their_order) {
     for (uint32_t slack_us = 0; slack_us <= 10000; slack_us += 5000) {
-        stage_streams();
+        begin_with_streams();
         world->config.slack_us = slack_us;
         forced[CHOICE_DUPLICATE] = 1;
         forced[CHOICE_DELAY] = 3000;
@@ -42,7 +42,7 @@ Test(cluster, streams_keep_their_order) {
  * it those that have left after it, though they would arrive when the link works again. One that is
  * lost as it leaves takes nothing with it: the packets before it were on the way. */
 Test(cluster, streams_end_where_they_break) {
-    stage_streams();
+    begin_with_streams();
     send_word(1, 2, 11);
     run_for(LATENCY_US / 2);
     send_word(1, 2, 12);
@@ -66,7 +66,7 @@ Test(cluster, streams_end_where_they_break) {
  * held up is in flight while its target crashes and restarts; with datagrams it arrives. */
 Test(cluster, streams_end_with_their_target) {
     for (uint32_t links = LINKS_DATAGRAMS; links <= LINKS_TCP; links++) {
-        stage_streams();
+        begin_with_streams();
         world->config.links = links;
         forced[CHOICE_DELAY] = 5000;
         send_word(1, 2, 11);

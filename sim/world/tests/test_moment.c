@@ -3,10 +3,10 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "moment.h"
 #include "process.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 /* The moments, in the order of their counters. */
 enum { OFFICE, TRANSFER, CHANGE, INSTALL, MINORITY, SYNCED, MOMENT_COUNT, NONE = MOMENT_COUNT };
@@ -17,14 +17,14 @@ enum { NODES = 4, SPARE = 5, PAUSE_US = 100 };
 static void begin(void) {
     struct cluster_config config = quiet(NODES);
     config.spares = 1;
-    stage_begin(config);
+    begin_run(config);
     forced[CHOICE_PAUSE_TIME] = PAUSE_US - 1;
 }
 
 /* Makes the node a leader of that term, before the next step. */
 static void leads(node_id id, uint64_t term) {
-    stages[id].view.role = world->processes[id].view.role = NODE_LEADER;
-    stages[id].view.term = world->processes[id].view.term = term;
+    scripts[id].view.role = world->processes[id].view.role = NODE_LEADER;
+    scripts[id].view.term = world->processes[id].view.term = term;
     if (world->term_max < term) world->term_max = term;
 }
 
@@ -38,14 +38,14 @@ static void receive(node_id id, node_id source) {
 
 static void take_office(void) {
     leads(3, 4);
-    stages[1].view.role = NODE_LEADER;
-    stages[1].view.term = 5;
+    scripts[1].view.role = NODE_LEADER;
+    scripts[1].view.term = 5;
     poke(1);
 }
 
 static void hand_over(void) {
     leads(1, 4);
-    stages[1].view.transfer = 3;
+    scripts[1].view.transfer = 3;
     poke(1);
 }
 
@@ -58,16 +58,16 @@ static void add(node_id id) {
 
 static void install(void) {
     leads(1, 4);
-    stages[2].effects.save_chunk = true;
-    stages[2].effects.chunk.size = stages[2].effects.chunk.length = 10;
+    scripts[2].effects.save_chunk = true;
+    scripts[2].effects.chunk.size = scripts[2].effects.chunk.length = 10;
     receive(2, 1);
 }
 
 static void append(void) {
     leads(1, 4);
-    stages[1].view.last = 1;
-    stages[1].effects.save_from = 1;
-    stages[1].effects.write = 1;
+    scripts[1].view.last = 1;
+    scripts[1].effects.save_from = 1;
+    scripts[1].effects.write = 1;
     poke(1);
 }
 
@@ -161,7 +161,7 @@ static void lead_on(void) {
 
 static void transfer_on(void) {
     leads(1, 4);
-    stages[1].view.transfer = world->processes[1].view.transfer = 3;
+    scripts[1].view.transfer = world->processes[1].view.transfer = 3;
     poke(1);
 }
 
@@ -172,21 +172,21 @@ static void end_transfer(void) {
 }
 
 static void candidate_appears(void) {
-    stages[1].view.role = NODE_CANDIDATE;
+    scripts[1].view.role = NODE_CANDIDATE;
     poke(1);
 }
 
 static void follower_appends(void) {
     leads(3, 4);
-    stages[1].view.last = 1;
-    stages[1].effects.save_from = 1;
+    scripts[1].view.last = 1;
+    scripts[1].effects.save_from = 1;
     poke(1);
 }
 
 static void leader_syncs(void) {
     leads(1, 4);
     order_write(1, 4);
-    stages[1].effects.write = 1;
+    scripts[1].effects.write = 1;
     poke(1);
     run_for(SYNC_US);
 }
@@ -205,7 +205,7 @@ static void sync_does_not_end(void) {
 
 static void append_in_calm_phase(void) {
     cluster_begin_liveness(world);
-    choice_ask_all(&stage_choices); /* The test answers again. */
+    choice_ask_all(&forced_choices); /* The test answers again. */
     append();
 }
 
@@ -236,7 +236,7 @@ Test(cluster, near_misses_are_no_moments) {
 }
 
 static void take_office_alone(void) {
-    stages[1].view.role = NODE_LEADER;
+    scripts[1].view.role = NODE_LEADER;
     poke(1);
 }
 
@@ -248,8 +248,8 @@ static void append_after_change(void) {
     forced[CHOICE_MOMENT] = NOTHING;
     add(SPARE);
     forced[CHOICE_MOMENT] = hurt;
-    stages[1].view.last = 2;
-    stages[1].effects.save_from = 2;
+    scripts[1].view.last = 2;
+    scripts[1].effects.save_from = 2;
     poke(1);
 }
 
@@ -281,8 +281,8 @@ Test(cluster, leader_is_cut_off_as_its_successor_starts) {
         leads(3, 4);
         world->processes[3].view.transfer = (node_id)(bits / 2);
         world->processes[1].view.term = 4;
-        stages[1].view.term = 5;
-        stages[1].view.role = NODE_CANDIDATE;
+        scripts[1].view.term = 5;
+        scripts[1].view.role = NODE_CANDIDATE;
         receive(1, 3);
         cr_assert(asked[CHOICE_SUCCESSION] == is_successor);
         cr_assert(isolated() == (is_chosen && is_successor ? 3 : 0));
@@ -308,7 +308,7 @@ Test(cluster, late_packets_reach_a_new_leader) {
         bool is_chosen = bits & 1, is_new = bits & 2, is_hastened = is_chosen && is_new;
         begin();
         if (!is_new) leads(1, 4);
-        if (!is_new) stages[1].view.transfer = 3; /* The moment is a transfer. */
+        if (!is_new) scripts[1].view.transfer = 3; /* The moment is a transfer. */
         send_late(1, 1, LATENCY_US);
         send_late(1, 2, SOON_US);
         for (uint64_t i = 0; i < COUNT; i++) send_late(1, 3 + i, LATE_US + i / 3);
@@ -341,7 +341,7 @@ Test(cluster, fault_hits_a_snapshot_write) {
             begin();
             forced[CHOICE_SNAPSHOT_FAULT] = fault;
             order_write(2, 1);
-            stages[2].effects.save_snapshot = is_snapshot;
+            scripts[2].effects.save_snapshot = is_snapshot;
             poke(2);
             const struct process *p = &world->processes[2];
             cr_assert_eq(p->hung_us > world->clock_us, is_snapshot && fault == HANG);
@@ -356,12 +356,12 @@ Test(cluster, fault_hits_a_snapshot_write) {
  * out, and n4 cannot hear the leader. Without leases or without the choice, nobody crashes. */
 Test(cluster, voters_restart_during_an_election) {
     for (uint32_t bits = 0; bits < 4; bits++) {
-        stage_begin(quiet(NODES));
+        begin_run(quiet(NODES));
         world->config.lease_us = bits & 1;
         forced[CHOICE_RESTART_VOTERS] = bits >> 1;
         leads(1, 4);
         network_cut(&world->network, node_bit(1), node_bit(4));
-        stages[2].view.role = NODE_PRECANDIDATE;
+        scripts[2].view.role = NODE_PRECANDIDATE;
         poke(2);
         for (node_id id = 1; id <= NODES; id++)
             cr_assert(world->processes[id].is_alive == (id != 3 || bits != 3), "n%u", id);
@@ -373,7 +373,7 @@ Test(cluster, voters_restart_during_an_election) {
 /* Goal: a read at a leader duplicates the packets that it sent in earlier terms. Method: one such
  * packet, and two reads that each send a new one. Neither those nor the copy are duplicated. */
 Test(cluster, old_packets_echo_during_a_read) {
-    stage_begin(quiet(NODES));
+    begin_run(quiet(NODES));
     forced[CHOICE_ECHO] = 1;
     leads(1, 4);
     order_packet(1, 2, 1, 0);
@@ -394,7 +394,7 @@ Test(cluster, late_packets_arrive_during_a_read) {
     for (uint32_t is_chosen = 0; is_chosen < 2; is_chosen++) {
         struct cluster_config config = quiet(NODES);
         config.delay_us_max = QUIET_US;
-        stage_begin(config);
+        begin_run(config);
         leads(1, 4);
         forced[CHOICE_DELAY] = QUIET_US;
         order_packet(2, 1, 1, 0);
@@ -415,7 +415,7 @@ Test(cluster, clients_rush_to_a_new_leader) {
     for (uint32_t is_chosen = 0; is_chosen <= 1; is_chosen++) {
         struct cluster_config config = quiet(NODES);
         config.clients = 1;
-        stage_begin(config);
+        begin_run(config);
         world->clients[1] = (struct client){
             .leader = 3, .turn = 3, .session = 1, .wait = CLIENT_READ, .retry_us = UINT64_MAX};
         forced[CHOICE_RUSH] = is_chosen;

@@ -1,9 +1,9 @@
 /* test_needs.c - what libraries need of their world, by the flags of node.h. */
 #include <criterion/criterion.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "needs.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 static struct node_impl needy;
 static const struct node_impl *plain;
@@ -12,7 +12,7 @@ static void write_nothing(struct file_disk *files, node_id self, const struct di
     (void)files, (void)self, (void)d;
 }
 
-/* The actors get those flags, too. */
+/* The scripted nodes get those flags, too. */
 static void claim(uint32_t flags) {
     static const struct node_format format = {.start = write_nothing};
     if (world->impl != &needy) needy = *(plain = world->impl);
@@ -27,7 +27,7 @@ Test(cluster, needs_are_settings) {
         const struct config_field *field = config_find(need->field);
         claim((uint32_t)need->flag);
         struct cluster_config config = quiet(3), expected = config;
-        stage_begin(config);
+        begin_run(config);
         config_set(&expected, field, need->value);
         cr_expect_arr_eq(&world->config, &expected, sizeof expected, "%s", need->field);
         if (need->value == field->max) continue;
@@ -50,8 +50,8 @@ static const char *ask_for(uint32_t kind, node_id node, node_set used, uint32_t 
     config.operator_us = OCCASION_US;
     config.ids = ids;
     config.voters_min = voters_min;
-    stage_begin(config);
-    stages[2].view.role = NODE_LEADER;
+    begin_run(config);
+    scripts[2].view.role = NODE_LEADER;
     poke(2);
     run_for(OCCASION_US);
     world->used_ids = used;
@@ -93,7 +93,7 @@ Test(cluster, first_members_are_logged) {
     claim(NODE_LOGS_FIRST_MEMBERS);
     struct cluster_config config = quiet(3);
     config.spares = 1;
-    stage_begin(config);
+    begin_run(config);
     for (node_id id = 1; id <= 4; id++) {
         const struct disk *disk = &world->disks[id];
         bool is_member = id <= 3;
@@ -114,7 +114,7 @@ static void want_snapshot(void *node, const struct node_event *event, struct nod
 Test(cluster, wanted_snapshots_are_of_their_moment) {
     struct cluster_config config = quiet(1);
     config.compact_after = 1;
-    stage_begin(config);
+    begin_run(config);
     run_for(1); /* poke() comes before all that is due now. */
     order_apply(1, 1, 3);
     claim(0);
@@ -127,7 +127,7 @@ Test(cluster, wanted_snapshots_are_of_their_moment) {
     heard_count = 0;
     run_for(0);
     cr_expect_str_eq(heard_by(1), "compact:3");
-    cr_expect_eq(stages[1].event.u.compact.state, state);
+    cr_expect_eq(scripts[1].event.u.compact.state, state);
     order_apply(1, 6, 6);
     poke(1);
     heard_count = 0;
@@ -138,13 +138,13 @@ Test(cluster, wanted_snapshots_are_of_their_moment) {
 /* Goal: a node learns how often it has started. */
 Test(cluster, starts_are_counted) {
     for (uint32_t run = 0; run < 2; run++) {
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         for (uint32_t count = 1; count <= 3; count++) {
-            cr_expect_eq(stages[2].config.start_count, count);
+            cr_expect_eq(scripts[2].config.start_count, count);
             crash_now(2);
             run_for(DOWN_US);
         }
-        cr_expect_eq(stages[1].config.start_count, 1);
+        cr_expect_eq(scripts[1].config.start_count, 1);
     }
 }
 
@@ -153,12 +153,12 @@ Test(cluster, clients_spare_logs_without_limit) {
     static const uint32_t flags[] = {0, NODE_LOGS_WITHOUT_LIMIT};
     for (uint32_t i = 0; i < 2; i++) {
         claim(flags[i]);
-        stage_begin(quiet(1));
-        stages[1].view.role = NODE_LEADER;
-        stages[1].view.last = world->log_max[1] / 4;
+        begin_run(quiet(1));
+        scripts[1].view.role = NODE_LEADER;
+        scripts[1].view.last = world->log_max[1] / 4;
         poke(1);
         cr_expect_str_neq(ask_client(1), "");
-        stages[1].view.last++;
+        scripts[1].view.last++;
         poke(1);
         cr_expect_eq(*ask_client(1) == 0, i == 1);
     }

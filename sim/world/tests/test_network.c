@@ -1,7 +1,7 @@
 /* test_network.c - the shapes of partitions by their definitions; slots and held packets against a
  * naive twin. */
-#include "acts.h"
 #include "network.h"
+#include "short_actions.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

@@ -2,9 +2,9 @@
  * machines that start again. */
 #include <criterion/criterion.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "process.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 /* The kinds of configuration change, in the order of CHOICE_CHANGE; 0: none. */
 enum { VOTER = 1, LEARNER, REMOVE, VOTER_JOINT, REMOVE_JOINT, REPLACE, MOVE, HEAL };
@@ -17,9 +17,9 @@ static void begin(void) {
     struct cluster_config config = quiet(4);
     config.spares = 2;
     config.operator_us = OCCASION_US;
-    stage_begin(config);
-    stages[2].view.role = NODE_LEADER;
-    stages[2].image.members.learners = node_bit(5);
+    begin_run(config);
+    scripts[2].view.role = NODE_LEADER;
+    scripts[2].image.members.learners = node_bit(5);
     poke(2);
     run_for(OCCASION_US); /* A new leader lets the operator act at once. */
     heard_count = 0;
@@ -50,7 +50,7 @@ Test(cluster, operator_asks_for_what_it_chose) {
             begin();
             choose(kind, id);
             cr_assert(*occasion(2) != '\0' && heard_count == 1);
-            const struct node_event *e = &stages[2].event;
+            const struct node_event *e = &scripts[2].event;
             cr_assert(e->type == NODE_CHANGE);
             bool adds = kind == VOTER || kind == VOTER_JOINT || kind == REPLACE;
             node_set now = adds ? voters | node_bit(id) : without(voters, id);
@@ -71,11 +71,11 @@ Test(cluster, operator_never_asks_for_nobody) {
     uint32_t changes = 0, joint = 0, far = 0;
     for (uint64_t seed = 0; seed < 2000; seed++) {
         begin();
-        stages[2].image.members.voters = seed % 2 == 0 ? 0x1e : node_bit(2);
-        node_set before = stages[2].image.members.voters;
-        choices_random(&stage_choices, seed, &odds, NULL);
+        scripts[2].image.members.voters = seed % 2 == 0 ? 0x1e : node_bit(2);
+        node_set before = scripts[2].image.members.voters;
+        choices_random(&forced_choices, seed, &odds, NULL);
         occasion(2);
-        const struct node_event *e = &stages[2].event;
+        const struct node_event *e = &scripts[2].event;
         if (heard_count == 0) continue;
         cr_assert(e->u.change.voters != 0 && (e->u.change.voters & e->u.change.learners) == 0);
         cr_assert(((e->u.change.voters | e->u.change.learners) & ~cluster_ids(world)) == 0);
@@ -94,7 +94,7 @@ Test(cluster, operator_transfers) {
         choose(VOTER, 6);
         forced[CHOICE_TRANSFER] = target;
         cr_assert(*occasion(2) == 't' && heard_count == 1);
-        cr_assert(stages[2].event.type == NODE_TRANSFER && stages[2].event.u.target == target);
+        cr_assert(scripts[2].event.type == NODE_TRANSFER && scripts[2].event.u.target == target);
     }
 }
 
@@ -102,8 +102,8 @@ Test(cluster, operator_transfers) {
  * leaders, no leader, and a chosen node. */
 Test(cluster, operator_asks_the_newest_leader) {
     begin();
-    stages[3].view.role = NODE_LEADER;
-    stages[3].view.term = 4;
+    scripts[3].view.role = NODE_LEADER;
+    scripts[3].view.term = 4;
     poke(3);
     run_for(0);
     choose(VOTER, 6);
@@ -126,8 +126,8 @@ Test(cluster, operator_asks_the_newest_leader) {
 Test(cluster, operator_waits_for_a_leader) {
     begin();
     choose(VOTER, 6);
-    stages[3].view.role = NODE_LEADER;
-    stages[3].view.term = 4;
+    scripts[3].view.role = NODE_LEADER;
+    scripts[3].view.term = 4;
     poke(3);
     heard_count = 0;
     run_for(0);
@@ -140,19 +140,19 @@ Test(cluster, operator_waits_for_a_leader) {
 Test(cluster, operator_asks_again) {
     begin();
     choose(VOTER, 6);
-    stages[2].effects.refused = true;
+    scripts[2].effects.refused = true;
     occasion(2);
-    node_set wanted = stages[2].event.u.change.voters;
+    node_set wanted = scripts[2].event.u.change.voters;
     choose(0, 1);
     uint32_t times = 1;
     for (; times < 100; times++) {
-        stages[2].effects.refused = true;
+        scripts[2].effects.refused = true;
         occasion(2);
         if (heard_count == 0) break;
-        cr_assert(stages[2].event.u.change.voters == wanted);
+        cr_assert(scripts[2].event.u.change.voters == wanted);
     }
     cr_assert(times >= 2 && times <= 16 && world->counts[COVERAGE_CHANGE_REFUSED] == times);
-    stages[2].effects.refused = false;
+    scripts[2].effects.refused = false;
     choose(REMOVE, 1);
     uint64_t fault_us = pending(EVENT_FAULT, 0);
     occasion(2); /* The leader accepts, and an EVENT_FAULT is due now. */
@@ -160,7 +160,7 @@ Test(cluster, operator_asks_again) {
     choose(0, 1);
     occasion(2);
     cr_assert(heard_count == 0);
-    stage_begin(world->config);
+    begin_run(world->config);
     occasion(2);
     cr_assert(heard_count == 0, "a new run begins without a wish");
 }
@@ -194,7 +194,7 @@ Test(cluster, operator_replaces_the_dead) {
         bool is_asked = rows[i].voters != 0;
         cr_assert(heard_count == is_asked && world->counts[COVERAGE_REPLACED] == is_asked);
         if (!is_asked) continue;
-        const struct node_event *e = &stages[2].event;
+        const struct node_event *e = &scripts[2].event;
         cr_assert(e->type == NODE_CHANGE && !e->u.change.is_joint);
         cr_assert(e->u.change.voters == rows[i].voters, "row %u", i);
         cr_assert(e->u.change.learners == rows[i].learners, "row %u", i);
@@ -231,7 +231,7 @@ Test(cluster, unhealthy_wish_is_given_up) {
     for (uint32_t is_sick = 0; is_sick < 2; is_sick++) {
         begin();
         choose(REMOVE, 1);
-        stages[2].effects.refused = true;
+        scripts[2].effects.refused = true;
         cr_assert(*occasion(2) == 'c');
         if (is_sick) stop_all(node_bit(3) | node_bit(4));
         choose(0, 1);
@@ -250,14 +250,14 @@ static void begin_removed(uint32_t wipe_same_id) {
     config.reserve = 1;
     config.operator_us = OCCASION_US;
     config.wipe_same_id = wipe_same_id;
-    stage_begin(config);
+    begin_run(config);
     order_write(4, 1);
     poke(4);
-    stages[2].view.role = NODE_LEADER;
+    scripts[2].view.role = NODE_LEADER;
     order_change(2, 1, (struct node_members){.voters = 0xe});
     poke(2);
     run_for(OCCASION_US);
-    stages[2].view.commit = 1;
+    scripts[2].view.commit = 1;
     poke(2);
     cr_assert(world->disks[4].term == 1 && world->disks[5].term == 0);
     cr_assert(world->gone == node_bit(6) && !world->processes[6].is_alive);
@@ -278,7 +278,7 @@ Test(cluster, removed_machine_gets_a_new_id) {
     begin_removed(0);
     cr_assert_str_eq(renewal(), "crash start");
     cr_assert(world->counts[COVERAGE_RENEWED] == 1 && world->gone == node_bit(4));
-    cr_assert(world->processes[6].is_alive && stages[6].view.term == 0);
+    cr_assert(world->processes[6].is_alive && scripts[6].view.term == 0);
     order_write(5, 1);
     poke(5);
     run_for(SYNC_US);
@@ -321,6 +321,6 @@ Test(cluster, operator_leaves_in_the_end) {
     cr_assert(pending(EVENT_OPERATOR, 0) > 0);
     cluster_begin_liveness(world);
     cr_assert(pending(EVENT_OPERATOR, 0) == 0);
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     cr_assert(pending(EVENT_OPERATOR, 0) == 0);
 }

@@ -4,8 +4,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "actor.h"
 #include "hash.h"
+#include "world_fixture.h"
 
 static uint32_t roll(uint64_t *random, uint32_t bound) {
     return (uint32_t)((random_next(random) >> 32) * bound >> 32);
@@ -20,7 +20,7 @@ struct plan {
 };
 
 static void order_plan(const struct plan *plan) {
-    struct stage *s = &stages[1];
+    struct script *s = &scripts[1];
     if (plan->has_write) order_write(1, 1);
     for (uint32_t i = 0; i < plan->packets; i++) order_packet(1, (node_id)(2 + i), i + 1, 0);
     s->effects.timer = NODE_TIMER_HEARTBEAT;
@@ -49,13 +49,13 @@ static bool survives(struct story *story, const struct plan *plan,
 
 static bool tell_sends(struct story *story, const struct plan *plan) {
     if (plan->has_write && !survives(story, plan, COVERAGE_CRASH_BEFORE_SAVE)) return false;
-    if (plan->has_write) tell(&story->text, "write", 1);
+    if (plan->has_write) add_word(&story->text, "write", 1);
     for (uint32_t i = 0; i < plan->packets; i++) {
         bool is_first = i == 0 && plan->has_write;
         enum coverage_point point =
             is_first ? COVERAGE_CRASH_BEFORE_SEND : COVERAGE_CRASH_MIDST_SEND;
         if (!survives(story, plan, point)) return false;
-        tell(&story->text, "leave", i + 1);
+        add_word(&story->text, "leave", i + 1);
     }
     return true;
 }
@@ -63,16 +63,16 @@ static bool tell_sends(struct story *story, const struct plan *plan) {
 /* Adds all effects of the plan. True: the node does not crash before the last one, but may crash
  * after it. */
 static bool tell_plan(struct story *story, const struct plan *plan) {
-    tell(&story->text, "step", 0);
+    add_word(&story->text, "step", 0);
     if (!tell_sends(story, plan)) return false;
     bool has_apply = plan->has_snapshot || plan->has_entries;
     if (has_apply && !survives(story, plan, COVERAGE_CRASH_BEFORE_APPLY)) return false;
-    if (plan->has_snapshot) tell(&story->text, "restore", 2);
-    for (uint64_t i = 3; i <= 6 && plan->has_entries; i++) tell(&story->text, "apply", i);
+    if (plan->has_snapshot) add_word(&story->text, "restore", 2);
+    for (uint64_t i = 3; i <= 6 && plan->has_entries; i++) add_word(&story->text, "apply", i);
     if (!plan->has_answer) return true;
     if (!survives(story, plan, COVERAGE_CRASH_BEFORE_ANSWER)) return false;
-    tell(&story->text, "answer", 4); /* Entry 5 is a no-op, for which no client waits. */
-    tell(&story->text, "answer", 6);
+    add_word(&story->text, "answer", 4); /* Entry 5 is a no-op, for which no client waits. */
+    add_word(&story->text, "answer", 6);
     return true;
 }
 
@@ -84,11 +84,11 @@ static void check_crash_counts(const struct plan *plan, enum coverage_point cras
 }
 
 static void check_plan(const struct plan *plan) {
-    stage_begin(quiet(5));
+    begin_run(quiet(5));
     order_plan(plan);
     struct story story = {.crash_point = COVERAGE_CRASH};
     bool is_whole = tell_plan(&story, plan), is_alive = plan->crash_before == 0;
-    if (!is_alive) tell(&story.text, "crash", 0);
+    if (!is_alive) add_word(&story.text, "crash", 0);
     cr_assert_str_eq(facts(poke(1)), story.text.line);
     check_crash_counts(plan, story.crash_point);
     cr_assert(world->processes[1].is_alive == is_alive);
@@ -123,20 +123,20 @@ Test(cluster, crash_leaves_the_effects_before_it) {
  * does. Method: the node applies entries, restores a snapshot, and applies more; the state equals a
  * hash over the same commands. */
 Test(cluster, state_machine_follows_applies) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     order_apply(1, 1, 4);
     poke(1);
     uint64_t state = 0;
     for (uint64_t i = 1; i <= 4; i++) state = hash_apply(state, 7, 100 + i);
     cr_assert(world->processes[1].applied == 4 && world->processes[1].state == state);
-    stages[1].view.snapshot = (struct node_snapshot){.index = 9, .term = 7, .state = 1234};
-    stages[1].effects.apply_snapshot = true;
+    scripts[1].view.snapshot = (struct node_snapshot){.index = 9, .term = 7, .state = 1234};
+    scripts[1].effects.apply_snapshot = true;
     order_apply(1, 10, 11);
     poke(1);
     state = hash_apply(1234, 7, 111); /* Entry 10 is a no-op. */
     cr_assert(world->processes[1].applied == 11 && world->processes[1].state == state);
     for (enum node_verdict v = NODE_DUPLICATE; v <= NODE_EXPIRED; v++) {
-        stages[1].verdict = v;
+        scripts[1].verdict = v;
         order_apply(1, 12, 14);
         const struct step_record *record = poke(1);
         cr_assert(world->processes[1].applied == 14 && world->processes[1].state == state);
@@ -150,8 +150,8 @@ Test(cluster, state_machine_follows_applies) {
  * term, vote, log and snapshot, the second one while the first one is pending; the disk after each
  * sync. */
 Test(cluster, writes_hold_what_the_node_has) {
-    stage_begin(quiet(3));
-    struct stage *s = &stages[1];
+    begin_run(quiet(3));
+    struct script *s = &scripts[1];
     const struct disk *d = &world->disks[1];
     order_write(1, 1);
     s->view.vote = 3;
@@ -174,7 +174,7 @@ Test(cluster, writes_hold_what_the_node_has) {
     cr_assert(d->term == 1 && d->snapshot.index == 2 && d->snapshot.state == 55);
     cr_assert(disk_last(d) == 5 && d->entry_count == 3);
     for (uint32_t i = 0; i < 3; i++)
-        cr_assert(d->entries[i].command == actor_entry(NULL, 3 + i).command);
+        cr_assert(d->entries[i].command == scripted_entry(NULL, 3 + i).command);
 }
 
 /* ---- chunks ---- */
@@ -188,7 +188,7 @@ struct arrival {
 };
 
 static void receive_chunk(const struct arrival *a) {
-    struct node_effects *e = &stages[1].effects;
+    struct node_effects *e = &scripts[1].effects;
     e->save_chunk = true;
     e->chunk.state = a->state;
     e->chunk.size = a->size;
@@ -203,8 +203,8 @@ static void receive_chunk(const struct arrival *a) {
 
 /* Installs the snapshot `state`; true if all its chunks have arrived. */
 static bool is_whole(uint64_t state) {
-    stages[1].view.snapshot = (struct node_snapshot){.index = 9, .term = 7, .state = state};
-    stages[1].effects.apply_snapshot = true;
+    scripts[1].view.snapshot = (struct node_snapshot){.index = 9, .term = 7, .state = state};
+    scripts[1].effects.apply_snapshot = true;
     const struct step_record *record = poke(1);
     const struct fact *fact = &record->facts[1];
     cr_assert(fact->type == FACT_RESTORE && fact->u.restore.snapshot.state == state);
@@ -236,7 +236,7 @@ Test(cluster, chunks_make_a_snapshot) {
     };
     uint32_t count = sizeof arrivals / sizeof arrivals[0];
     for (uint32_t n = 1; n <= count; n++) {
-        stage_begin(quiet(3));
+        begin_run(quiet(3));
         uint64_t later = 0, resumed = 0;
         for (uint32_t i = 0; i < n; i++) {
             receive_chunk(&arrivals[i]);
@@ -253,7 +253,7 @@ Test(cluster, chunks_make_a_snapshot) {
 /* Goal: a crash loses the chunks that have arrived. Method: all chunks, then a crash and a restart.
  */
 Test(cluster, crash_forgets_the_chunks) {
-    stage_begin(quiet(3));
+    begin_run(quiet(3));
     cr_assert(!is_whole(0));
     receive_chunk(&(struct arrival){5, 30, 0, 30, 2, true, false});
     crash_now(1);
@@ -273,22 +273,22 @@ struct flow {
 };
 
 static void tell_durable(struct flow *f, struct text *t) {
-    tell(t, "durable", ++f->durable);
+    add_word(t, "durable", ++f->durable);
     for (; f->first < f->count && f->held[f->first].after <= f->durable; f->first++)
-        tell(t, "leave", f->held[f->first].word);
+        add_word(t, "leave", f->held[f->first].word);
 }
 
 /* Issues a write, and sends packets that wait for it or for none. */
 static void write_some(struct flow *f, uint64_t *random) {
     struct text t = {0};
     order_write(1, f->written + 1);
-    tell(&t, "step", 0);
+    add_word(&t, "step", 0);
     if (f->written - f->durable == DISK_WRITES_MAX) tell_durable(f, &t);
-    tell(&t, "write", ++f->written);
+    add_word(&t, "write", ++f->written);
     for (uint32_t i = roll(random, 3); i > 0; i--) {
         bool waits = roll(random, 2) == 0;
         order_packet(1, 2, ++f->word, waits ? f->written : 0);
-        if (!waits) tell(&t, "leave", f->word);
+        if (!waits) add_word(&t, "leave", f->word);
         if (waits) f->held[f->count].word = f->word;
         if (waits) f->held[f->count++].after = f->written;
     }
@@ -307,7 +307,7 @@ static void sync_some(struct flow *f, uint64_t *random) {
     if (left >= waiting) left = waiting - 1;
     struct text t = {0};
     while (waiting-- > left) tell_durable(f, &t);
-    tell(&t, "step", 0);
+    add_word(&t, "step", 0);
     cr_assert_str_eq(facts(record), t.line);
     const struct heard *last = &heard[heard_count - 1];
     cr_assert(last->type == NODE_SAVED && last->value == f->durable);
@@ -323,7 +323,7 @@ Test(cluster, packets_wait_for_their_writes) {
     for (uint64_t seed = 0; seed < 30; seed++) {
         uint64_t random = seed;
         uint32_t burst = 2 + (uint32_t)(seed % 12);
-        stage_begin(quiet(2));
+        begin_run(quiet(2));
         flow = (struct flow){0};
         for (uint32_t n = 0; n < 1500; n++) {
             full += flow.written - flow.durable == DISK_WRITES_MAX;
@@ -343,7 +343,7 @@ Test(cluster, packets_wait_for_their_writes) {
  * makes the oldest one durable, and the packet that waited for it leaves. The next sync reports
  * both to the node. */
 Test(cluster, full_disk_makes_the_writer_wait) {
-    stage_begin(quiet(2));
+    begin_run(quiet(2));
     for (uint64_t i = 1; i <= DISK_WRITES_MAX; i++) {
         order_write(1, i);
         order_packet(1, 2, 100 + i, i);
@@ -364,7 +364,7 @@ Test(cluster, full_disk_makes_the_writer_wait) {
 Test(cluster, crash_keeps_the_chosen_prefix) {
     for (uint32_t written = 0; written <= DISK_WRITES_MAX; written++)
         for (uint32_t kept = 0; kept <= written; kept++) {
-            stage_begin(quiet(2));
+            begin_run(quiet(2));
             for (uint32_t i = 1; i <= written; i++) {
                 order_write(1, i);
                 order_packet(1, 2, i, i);
@@ -379,7 +379,7 @@ Test(cluster, crash_keeps_the_chosen_prefix) {
             cr_assert(slots_in_use(&world->network) == 0);
             heard_count = 0;
             cr_assert_str_eq(facts(cluster_step(world)), "start");
-            cr_assert(world->clock_us == DOWN_US && stages[1].view.term == kept);
+            cr_assert(world->clock_us == DOWN_US && scripts[1].view.term == kept);
             run_for(QUIET_US / 2);
             cr_assert(heard_count == 0, "%u of %u: %s", kept, written, heard_by(2));
         }
@@ -393,19 +393,19 @@ Test(cluster, clocks_may_be_slow) {
     for (uint32_t slow = 0; slow <= 100; slow += slow == 0 ? 1 : 99) {
         struct cluster_config config = quiet(2);
         config.drift = 100;
-        stage_begin(config);
+        begin_run(config);
         forced[CHOICE_DRIFT] = slow;
-        cluster_reset(world, &config, &stage_choices);
+        cluster_reset(world, &config, &forced_choices);
         cr_assert(asked[CHOICE_DRIFT] == 4 && bound_asked[CHOICE_DRIFT] == 101);
         uint64_t election_us = pending(EVENT_TIMER, 1);
         cr_assert(election_us == (uint64_t)QUIET_US * (1000 + slow) / 1000, "%u", slow);
-        stages[1].effects.timer = NODE_TIMER_HEARTBEAT;
+        scripts[1].effects.timer = NODE_TIMER_HEARTBEAT;
         poke(1);
         uint64_t heartbeat_us = HEARTBEAT_US * (1000 + slow) / 1000;
         cr_assert(pending(EVENT_TIMER, 1) - world->clock_us == heartbeat_us, "%u", slow);
         run_for(1000 * 1000 + slow);
         poke(1);
-        cr_assert(stages[1].event.now_us == world->clock_us * 1000 / (1000 + slow), "%u", slow);
+        cr_assert(scripts[1].event.now_us == world->clock_us * 1000 / (1000 + slow), "%u", slow);
     }
 }
 
@@ -413,9 +413,9 @@ Test(cluster, clocks_may_be_slow) {
 
 /* The digest of 100 steps. Step `at` differs in one field of the view, `field`; 0: in none. */
 static uint64_t digest_with(uint32_t at, uint32_t field) {
-    stage_begin(quiet(2));
+    begin_run(quiet(2));
     for (uint32_t i = 0; i < 100; i++) {
-        struct node_view *v = &stages[1].view;
+        struct node_view *v = &scripts[1].view;
         *v = (struct node_view){.term = 1};
         if (i == at && field == 1) v->term++;
         if (i == at && field == 2) v->commit++;

@@ -1,18 +1,18 @@
 /* test_upgrade.c - a node starts again as its other build, with other options and the same disk. */
 #include <criterion/criterion.h>
 
-#include "actor.h"
-#include "acts.h"
 #include "node_mixed.h"
+#include "short_actions.h"
+#include "world_fixture.h"
 
 static struct node_impl impl;
 
-/* The actors have two builds. n2 has a term and a vote. */
+/* The scripted nodes have two builds. n2 has a term and a vote. */
 static void begin(struct cluster_config config) {
     if (world->impl != &impl) impl = *world->impl;
     impl.supports |= NODE_HAS_BUILDS;
     world->impl = &impl;
-    stage_begin(config);
+    begin_run(config);
     world->disks[2].term = 7;
     world->disks[2].vote = 3;
 }
@@ -32,14 +32,14 @@ Test(cluster, upgrades_change_build_and_option) {
         config.lease_us = option == OPTION_LEASE ? 1000 : 0;
         config.check_quorum = option == OPTION_LEASE ? CONFIG_OPTION_ALL : 0;
         begin(config);
-        struct node_config before = stages[2].config;
+        struct node_config before = scripts[2].config;
         for (uint32_t build = 1; build <= 2; build++) {
             forced[CHOICE_UPGRADE] = 2;
             forced[CHOICE_OPTION] = option;
             fault_now();
             forced[CHOICE_UPGRADE] = 0;
             run_for(DOWN_US);
-            const struct node_config *now = &stages[2].config;
+            const struct node_config *now = &scripts[2].config;
             bool is_new = build == 1;
             cr_expect_eq(now->build, is_new);
             cr_expect_eq(now->pre_vote != before.pre_vote, is_new && option == OPTION_PRE_VOTE);
@@ -48,7 +48,7 @@ Test(cluster, upgrades_change_build_and_option) {
             cr_expect_eq(now->lease_us, is_new && option == OPTION_LEASE ? 1 : config.lease_us);
             cr_expect_eq(now->batch_max, is_new && option == OPTION_BATCH ? 1 : 4);
             cr_expect(world->disks[2].term == 7 && world->disks[2].vote == 3);
-            cr_expect_eq(stages[1].config.build, 0);
+            cr_expect_eq(scripts[1].config.build, 0);
         }
     }
 }

@@ -1,18 +1,18 @@
-/* puppet.h - nodes that do what the test says, in a real cluster with real disks, watched by the
+/* check_fixture.h - nodes that do what the test says, in a real cluster with real disks, watched by the
  * checks: forged wrong states, and the legal ones next to them.
  *
  *     elects(w, 1, 1, nodes(1, 2));     // each verb is one event of the cluster, or a few
  *     appends(w, 1, 1, 1);
- *     puppet(w, 1)->view.commit = 7;    // or: write what you like ...
+ *     scripts[1].view.commit = 7;    // or: write what you like ...
  *     steps(w, 1);                      // ... and show it
  */
-#ifndef PUPPET_H
-#define PUPPET_H
+#ifndef CHECK_FIXTURE_H
+#define CHECK_FIXTURE_H
 
 #include "check.h"
 
 /* The node: the state that it shows, and the effects of its next step. */
-struct puppet {
+struct script {
     struct node_view view; /* Without last_term, which follows from the log. */
     struct node_image image;
     struct node_progress peers[NODE_MAX + 1];
@@ -27,7 +27,8 @@ struct puppet {
     uint64_t start_term, start_commit;
     bool forgets; /* Its next incarnation does not know that it has lost entries. */
 };
-extern const struct node_impl node_puppet;
+extern struct script scripts[NODE_MAX + 1];
+extern const struct node_impl scripted_impl;
 
 struct world {
     struct choices choices; /* The first member: the source finds the world through it. */
@@ -41,9 +42,8 @@ struct world {
 
 void world_open(struct world *w);
 void world_close(struct world *w);
-/* Begins a run of `node_count` puppets, watched by the checks in `enabled`. */
+/* Begins a run of `node_count` scripted nodes, watched by the checks in `enabled`. */
 void world_reset(struct world *w, uint32_t node_count, check_set enabled);
-struct puppet *puppet(struct world *w, node_id id);
 static inline node_set nodes(node_id a, node_id b) { return node_bit(a) | node_bit(b); }
 
 /* ---- What the next step of a node will declare. ---- */
@@ -98,7 +98,7 @@ void performs(struct world *w, struct action action);
 /* A client begins a read; the fact is about no node. */
 void begins_read(struct world *w, uint64_t handle);
 
-/* ---- Whole moves of Raft, all legal in themselves. ---- */
+/* ---- Whole transitions of Raft, all legal in themselves. ---- */
 
 /* The node goes on to that term as a follower that has not voted; durable. */
 void follows(struct world *w, node_id id, uint64_t term);
@@ -112,7 +112,7 @@ void appends(struct world *w, node_id id, uint64_t index, uint64_t term);
 /* The entry becomes the last one of its log, and holds that configuration; pending. */
 void reconfigures(struct world *w, node_id id, uint64_t index, uint64_t term,
                   struct node_members members);
-/* As appends(), but durable, and no leader is told. */
+/* As appends(), but durable, and no leader is informed. */
 void stores(struct world *w, node_id id, uint64_t index, uint64_t term);
 /* The entry is appended on each target; durable. */
 void replicates(struct world *w, node_set targets, uint64_t index, uint64_t term);

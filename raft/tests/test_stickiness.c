@@ -1,4 +1,4 @@
-/* test_loyalty.c - loyalty to a live leader (D 4.2.3) and the leader's own check (D 6.2), rule by
+/* test_stickiness.c - leader stickiness (D 4.2.3) and the leader's own check (D 6.2), rule by
  * rule.
  *
  *     D 4.2.3  a node that hears from a leader neither votes nor changes its term
@@ -37,19 +37,19 @@ Test(section_D_4_2_3, follower_of_a_live_leader_does_not_vote) {
     }
 }
 
-/* "... within the minimum election timeout": a node that knows this time is loyal for that long,
+/* "... within the minimum election timeout": a node that knows this time sticks to its leader for that long,
  * and not until its own timer, which is random and longer, runs out. A clock that goes back does
- * not end the loyalty. */
-Test(section_D_4_2_3, loyalty_ends_with_the_shortest_timeout) {
+ * not end the stickiness. */
+Test(section_D_4_2_3, stickiness_ends_with_the_shortest_timeout) {
     for (int knows_it = 0; knows_it <= 1; knows_it++) {
         struct node n;
         struct raft_config config = {.check_quorum = true, .election_us = knows_it ? 150 : 0};
         node_start(&n, (struct start){.config = config, .term = 4, .log = "14"});
         n.now_us = 1000;
         node_receive(&n, message_append(2, 4, "14", 3, 2));
-        static const uint64_t loyal_us[] = {0, 999, 1000, 1149};
-        for (size_t i = 0; i < sizeof loyal_us / sizeof loyal_us[0]; i++) {
-            n.now_us = loyal_us[i];
+        static const uint64_t sticky_us[] = {0, 999, 1000, 1149};
+        for (size_t i = 0; i < sizeof sticky_us / sizeof sticky_us[0]; i++) {
+            n.now_us = sticky_us[i];
             node_receive(&n, message_vote(3, 5, 99, 9));
             assert_no_effects(&n);
         }
@@ -80,7 +80,7 @@ Test(section_D_4_2_3, stale_requests_are_still_answered) {
     cr_assert_not(sent_alone(&n, RAFT_VOTE_REPLY, 3)->message.accepted);
 }
 
-/* A leader is loyal to itself; when it has stepped down it votes. This holds only with
+/* A leader sticks to itself; when it has stepped down it votes. This holds only with
  * check_quorum. */
 Test(section_D_4_2_3, leader_does_not_vote) {
     struct node n;
@@ -99,7 +99,7 @@ Test(section_D_4_2_3, leader_does_not_vote) {
     cr_assert(sent_alone(&n, RAFT_VOTE_REPLY, 3)->message.accepted);
 }
 
-/* A leader that was elected by a transfer, without a timeout, is loyal to no leader when it steps
+/* A leader that was elected by a transfer, without a timeout, sticks to no leader when it steps
  * down. */
 Test(section_D_4_2_3, leader_that_steps_down_votes) {
     struct node n;

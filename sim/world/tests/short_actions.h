@@ -1,6 +1,6 @@
-/* acts.h - short forms of actions and partitions for tests. */
-#ifndef ACTS_H
-#define ACTS_H
+/* short_actions.h - short forms of actions and partitions for tests. */
+#ifndef SHORT_ACTIONS_H
+#define SHORT_ACTIONS_H
 
 #include "fault.h"
 #include "perform.h"

@@ -1,43 +1,43 @@
-/* actor.h - a world in which tests control everything: each node is an actor that follows the
+/* world_fixture.h - a world in which tests control everything: each node is a scripted node that follows the
  * script of the test, and each choice has the answer that the test sets. Every test of the suite
  * `cluster` gets a new world. At the end of a test, the memory of all incarnations must have been
  * freed.
  *
- *     stage_begin(quiet(3));
+ *     begin_run(quiet(3));
  *     order_packet(1, 2, 5, 0);
  *     cr_assert_str_eq(facts(poke(1)), "step leave:5");
  *     run_for(LATENCY_US);
  *     cr_assert_str_eq(heard_by(2), "receive:5"); */
-#ifndef ACTOR_H
-#define ACTOR_H
+#ifndef WORLD_FIXTURE_H
+#define WORLD_FIXTURE_H
 
 #include "engine.h"
 
-/* ---- The actors. ---- */
+/* ---- The scripted nodes. ---- */
 
-enum { ACTOR_ENTRIES_MAX = 4 };
+enum { SCRIPT_ENTRIES_MAX = 4 };
 
-/* The script of an actor. */
-struct stage {
+/* The script of a scripted node. */
+struct script {
     struct node_effects effects; /* The effects of the next step; later steps have none. */
     struct node_view view;
     uint64_t words[NODE_MAX]; /* The contents of the packets in `effects`, one word each. */
     struct node_config config;
     struct node_image image; /* The image of the snapshot; at the start, that of the disk. */
-    /* Log entries that differ from those of actor_entry(), in order; unused ones have index 0. */
+    /* Log entries that differ from those of scripted_entry(), in order; unused ones have index 0. */
     struct {
         uint64_t index;
         struct node_entry entry;
-    } entries[ACTOR_ENTRIES_MAX];
+    } entries[SCRIPT_ENTRIES_MAX];
     enum node_verdict verdict;    /* The verdict for every entry that is applied. */
     uint64_t match[NODE_MAX + 1]; /* As a leader: the match index of each peer. */
-    struct node_event event;      /* The last event that the actor got. */
+    struct node_event event;      /* The last event that the scripted node got. */
     bool is_forged; /* The script is followed as it is, even if it breaks the contract. */
     /* Writes the effects of a start; NULL: a start sets an election timer. */
-    void (*at_start)(struct stage *s, struct node_effects *out);
+    void (*at_start)(struct script *s, struct node_effects *out);
 };
 
-/* An event that an actor got. */
+/* An event that a scripted node got. */
 struct heard {
     enum node_event_type type;
     node_id node;
@@ -47,29 +47,29 @@ struct heard {
 /* The world of the test. */
 extern struct cluster *world;
 /* The scripts by node. */
-extern struct stage stages[NODE_MAX + 1];
-/* The events that all actors got since the run began, or since the test set the count to 0. */
+extern struct script scripts[NODE_MAX + 1];
+/* The events that all scripted nodes got since the run began, or since the test set the count to 0. */
 extern struct heard heard[];
 extern uint32_t heard_count;
 /* The number of incarnations that have begun in all runs. */
-extern uint32_t actor_start_count;
+extern uint32_t start_count;
 
 /* Every fifth entry is a no-op, the others are commands of client 0, unless the script has another
  * entry. */
-struct node_entry actor_entry(const void *node, uint64_t index);
+struct node_entry scripted_entry(const void *node, uint64_t index);
 
 /* ---- The choices. ---- */
 
 /* The source of the run; the test may put another one in its place. */
-extern struct choices stage_choices;
-/* By label: the answer, which is lowered to the highest possible one; the number of questions; the
- * bound of the last question. */
+extern struct choices forced_choices;
+/* By label: the answer, which is lowered to the highest possible one; the number of choices; the
+ * bound of the last choice. */
 extern uint32_t forced[CHOICE_LABEL_COUNT], asked[CHOICE_LABEL_COUNT];
 extern uint32_t bound_asked[CHOICE_LABEL_COUNT];
 /* The answers to CHOICE_LIVE_QUORUM. */
 extern node_set outside;
 
-/* ---- The stage. ---- */
+/* ---- The run. ---- */
 
 /* For ten seconds nothing happens but what the test causes. */
 enum {
@@ -84,7 +84,7 @@ enum {
 struct cluster_config quiet(uint32_t nodes);
 
 /* Begins a run; the answer to all choices is 0 until the test sets another one. */
-void stage_begin(struct cluster_config config);
+void begin_run(struct cluster_config config);
 
 /* The time at which the event is due, of which there may be only one; 0: it is not pending. */
 uint64_t pending(enum event_type type, uint32_t id);
@@ -127,7 +127,7 @@ struct text {
     size_t length;
 };
 /* Adds a word, with its value unless that is 0. */
-void tell(struct text *t, const char *word, uint64_t value);
+void add_word(struct text *t, const char *word, uint64_t value);
 /* The facts of a step record as text; valid until the next call. */
 const char *facts(const struct step_record *record);
 /* The events that the node got since the run began, or since the test set the count to 0, as text;

@@ -1,24 +1,24 @@
-/* actor.c - the actors, the choices and the helpers that tests of the world share. */
-#include "actor.h"
+/* world_fixture.c - the scripted nodes, the choices and the helpers that tests of the world share. */
+#include "world_fixture.h"
 
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-/* ---- the actor: a node whose next step the test has scripted ---- */
+/* ---- the scripted node: a node whose next step the test has scripted ---- */
 
-struct actor {
+struct scripted_node {
     node_id self;
 };
 
 enum { HEARD_MAX = 8192 };
 
 struct cluster *world;
-struct stage stages[NODE_MAX + 1];
+struct script scripts[NODE_MAX + 1];
 struct heard heard[HEARD_MAX];
 uint32_t heard_count;
-uint32_t actor_start_count;
+uint32_t start_count;
 static bool is_living[NODE_MAX + 1];
 
 static void clear_effects(struct node_effects *e) {
@@ -27,11 +27,11 @@ static void clear_effects(struct node_effects *e) {
 
 static void start(void *node, const struct node_config *config, const struct disk *disk,
                   struct node_effects *out) {
-    struct stage *s = &stages[config->self];
+    struct script *s = &scripts[config->self];
     cr_assert(!is_living[config->self], "its last life was not given back");
     is_living[config->self] = true;
-    actor_start_count++;
-    ((struct actor *)node)->self = config->self;
+    start_count++;
+    ((struct scripted_node *)node)->self = config->self;
     s->config = *config;
     s->image = disk->image;
     memset(s->entries, 0, sizeof s->entries);
@@ -50,7 +50,7 @@ static void start(void *node, const struct node_config *config, const struct dis
 }
 
 static void stop(void *node) {
-    node_id id = ((struct actor *)node)->self;
+    node_id id = ((struct scripted_node *)node)->self;
     cr_assert(is_living[id]);
     is_living[id] = false;
 }
@@ -79,7 +79,7 @@ static uint64_t event_value(const struct node_event *event) {
 /* Completes the script so that the step keeps to node.h: the log reaches to the last applied entry,
  * terms between the old and the new one count as passed, each change of the disk is a write, and a
  * timer that has fired is set again. */
-static void complete(struct stage *s, const struct node_event *event) {
+static void complete(struct script *s, const struct node_event *event) {
     struct node_view *v = &s->view;
     struct node_effects *e = &s->effects;
     node_id id = s->config.self;
@@ -95,8 +95,8 @@ static void complete(struct stage *s, const struct node_event *event) {
 }
 
 static void step(void *node, const struct node_event *event, struct node_effects *out) {
-    node_id id = ((const struct actor *)node)->self;
-    struct stage *s = &stages[id];
+    node_id id = ((const struct scripted_node *)node)->self;
+    struct script *s = &scripts[id];
     cr_assert(heard_count < HEARD_MAX);
     heard[heard_count++] = (struct heard){event->type, id, event_value(event), world->clock_us};
     s->event = *event;
@@ -106,12 +106,13 @@ static void step(void *node, const struct node_event *event, struct node_effects
 }
 
 static void view(const void *node, struct node_view *out) {
-    *out = stages[((const struct actor *)node)->self].view;
+    *out = scripts[((const struct scripted_node *)node)->self].view;
 }
 
-struct node_entry actor_entry(const void *node, uint64_t index) {
-    const struct stage *s = node == NULL ? NULL : &stages[((const struct actor *)node)->self];
-    for (uint32_t i = 0; s != NULL && i < ACTOR_ENTRIES_MAX; i++)
+struct node_entry scripted_entry(const void *node, uint64_t index) {
+    const struct script *s =
+        node == NULL ? NULL : &scripts[((const struct scripted_node *)node)->self];
+    for (uint32_t i = 0; s != NULL && i < SCRIPT_ENTRIES_MAX; i++)
         if (s->entries[i].index == index) return s->entries[i].entry;
     if (index % 5 == 0) return (struct node_entry){.term = 7, .type = NODE_NOOP};
     return (struct node_entry){.term = 7, .type = NODE_COMMAND, .command = 100 + index};
@@ -119,23 +120,23 @@ struct node_entry actor_entry(const void *node, uint64_t index) {
 
 static enum node_verdict verdict(const void *node, uint64_t index) {
     (void)index;
-    return stages[((const struct actor *)node)->self].verdict;
+    return scripts[((const struct scripted_node *)node)->self].verdict;
 }
 
 static void members(const void *node, struct node_members *out) {
-    const struct stage *s = &stages[((const struct actor *)node)->self];
+    const struct script *s = &scripts[((const struct scripted_node *)node)->self];
     *out = s->image.members;
-    for (uint32_t i = 0; i < ACTOR_ENTRIES_MAX; i++)
+    for (uint32_t i = 0; i < SCRIPT_ENTRIES_MAX; i++)
         if (s->entries[i].index != 0 && s->entries[i].entry.type == NODE_MEMBERS)
             *out = s->entries[i].entry.members;
 }
 
 static void image(const void *node, struct node_image *out) {
-    *out = stages[((const struct actor *)node)->self].image;
+    *out = scripts[((const struct scripted_node *)node)->self].image;
 }
 
 static struct node_progress progress(const void *node, node_id peer) {
-    uint64_t match = stages[((const struct actor *)node)->self].match[peer];
+    uint64_t match = scripts[((const struct scripted_node *)node)->self].match[peer];
     return (struct node_progress){.match = match, .next = match + 1};
 }
 
@@ -149,16 +150,16 @@ static bool promise(const void *bytes, size_t size, struct promise *out) {
     return out->term != 0;
 }
 
-static const struct node_impl actor_impl = {
-    .name = "actor",
-    .size = sizeof(struct actor),
+static const struct node_impl scripted_impl = {
+    .name = "scripted",
+    .size = sizeof(struct scripted_node),
     .log_max = NODE_LOG_MAX,
     .supports = NODE_HAS_ALL,
     .start = start,
     .step = step,
     .stop = stop,
     .view = view,
-    .entry = actor_entry,
+    .entry = scripted_entry,
     .verdict = verdict,
     .members = members,
     .image = image,
@@ -169,7 +170,7 @@ static const struct node_impl actor_impl = {
 /* ---- the choices: the answer for each label is the one that the test sets, or the highest
  * possible one ---- */
 
-struct choices stage_choices;
+struct choices forced_choices;
 uint32_t forced[CHOICE_LABEL_COUNT], asked[CHOICE_LABEL_COUNT], bound_asked[CHOICE_LABEL_COUNT];
 node_set outside;
 
@@ -182,7 +183,7 @@ static uint32_t next_forced(struct choices *c, enum choice_label label, uint16_t
     return forced[label] < bound ? forced[label] : bound - 1;
 }
 
-/* ---- the stage ---- */
+/* ---- the run ---- */
 
 struct cluster_config quiet(uint32_t nodes) {
     return (struct cluster_config){
@@ -209,26 +210,26 @@ struct cluster_config quiet(uint32_t nodes) {
     };
 }
 
-void stage_begin(struct cluster_config config) {
+void begin_run(struct cluster_config config) {
     memset(forced, 0, sizeof forced);
     memset(asked, 0, sizeof asked);
     outside = 0;
     heard_count = 0;
-    stage_choices = (struct choices){.next = next_forced};
-    cluster_reset(world, &config, &stage_choices);
+    forced_choices = (struct choices){.next = next_forced};
+    cluster_reset(world, &config, &forced_choices);
 }
 
-static void open_stage(void) {
-    world = cluster_new(&actor_impl);
+static void open_world(void) {
+    world = cluster_new(&scripted_impl);
     cr_assert(world != NULL);
 }
 
-static void close_stage(void) {
+static void close_world(void) {
     cluster_free(world);
     for (uint32_t id = 1; id <= NODE_MAX; id++) cr_assert(!is_living[id], "n%u", id);
 }
 
-TestSuite(cluster, .init = open_stage, .fini = close_stage);
+TestSuite(cluster, .init = open_world, .fini = close_world);
 
 uint64_t pending(enum event_type type, uint32_t id) {
     uint64_t due_us = 0;
@@ -297,13 +298,13 @@ const char *ask_as(uint32_t client) {
 }
 
 void order_write(node_id id, uint64_t sequence) {
-    stages[id].effects.write = sequence;
-    stages[id].effects.save_vote = true;
-    stages[id].view.term = sequence;
+    scripts[id].effects.write = sequence;
+    scripts[id].effects.save_vote = true;
+    scripts[id].view.term = sequence;
 }
 
 void order_packet(node_id id, node_id target, uint64_t word, uint64_t after) {
-    struct stage *s = &stages[id];
+    struct script *s = &scripts[id];
     uint32_t i = s->effects.packet_count++;
     s->words[i] = word;
     s->effects.packets[i] = (struct node_packet){
@@ -311,31 +312,31 @@ void order_packet(node_id id, node_id target, uint64_t word, uint64_t after) {
 }
 
 void order_entry(node_id id, uint64_t index, struct node_entry e) {
-    struct stage *s = &stages[id];
+    struct script *s = &scripts[id];
     uint32_t i = 0;
-    while (i < ACTOR_ENTRIES_MAX && s->entries[i].index != 0 && s->entries[i].index < index) i++;
-    cr_assert(i < ACTOR_ENTRIES_MAX);
+    while (i < SCRIPT_ENTRIES_MAX && s->entries[i].index != 0 && s->entries[i].index < index) i++;
+    cr_assert(i < SCRIPT_ENTRIES_MAX);
     s->entries[i].index = index;
     s->entries[i].entry = e;
-    for (i++; i < ACTOR_ENTRIES_MAX; i++) s->entries[i].index = 0;
+    for (i++; i < SCRIPT_ENTRIES_MAX; i++) s->entries[i].index = 0;
     s->view.last = index;
 }
 
 void order_change(node_id id, uint64_t index, struct node_members m) {
-    uint64_t next = stages[id].view.last + 1;
+    uint64_t next = scripts[id].view.last + 1;
     order_entry(id, index, (struct node_entry){.term = 7, .type = NODE_MEMBERS, .members = m});
-    stages[id].effects.write = world->processes[id].durable + world->disks[id].pending + 1;
-    stages[id].effects.save_from = index < next ? index : next;
+    scripts[id].effects.write = world->processes[id].durable + world->disks[id].pending + 1;
+    scripts[id].effects.save_from = index < next ? index : next;
 }
 
 void order_apply(node_id id, uint64_t from, uint64_t to) {
-    stages[id].effects.apply_from = from;
-    stages[id].effects.apply_to = to;
+    scripts[id].effects.apply_from = from;
+    scripts[id].effects.apply_to = to;
 }
 
 /* ---- facts and events as text ---- */
 
-void tell(struct text *t, const char *word, uint64_t value) {
+void add_word(struct text *t, const char *word, uint64_t value) {
     char number[24] = "";
     if (value != 0) snprintf(number, sizeof number, ":%" PRIu64, value);
     int n = snprintf(t->line + t->length, sizeof t->line - t->length, "%s%s%s",
@@ -383,7 +384,7 @@ const char *facts(const struct step_record *record) {
     static struct text t;
     t = (struct text){0};
     for (uint32_t i = 0; i < record->fact_count; i++)
-        tell(&t, names[record->facts[i].type], fact_value(&record->facts[i]));
+        add_word(&t, names[record->facts[i].type], fact_value(&record->facts[i]));
     return t.line;
 }
 
@@ -396,7 +397,7 @@ const char *heard_by(node_id id) {
     static struct text t;
     t = (struct text){0};
     for (uint32_t i = 0; i < heard_count; i++)
-        if (heard[i].node == id) tell(&t, names[heard[i].type], heard[i].value);
+        if (heard[i].node == id) add_word(&t, names[heard[i].type], heard[i].value);
     return t.line;
 }
 

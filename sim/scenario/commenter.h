@@ -1,14 +1,14 @@
-/* narrator.h - comments of its own for a scenario: behind each statement where the story turns it
- * says how. */
-#ifndef NARRATOR_H
-#define NARRATOR_H
+/* commenter.h - generates the comments of a scenario. A statement gets one if it changes the
+ * leader, commits entries or loses data. */
+#ifndef COMMENTER_H
+#define COMMENTER_H
 
 #include "scenario_play.h"
 #include "text.h"
 
 /* An observer of a play of that scenario. */
-struct narrator {
-    struct observer observer; /* First: the observer is the narrator. */
+struct commenter {
+    struct observer observer; /* First: the observer is the commenter. */
     struct scenario *scenario;
     const struct player *player; /* Knows the present statement. */
     size_t statement;            /* The one that `words` are about. */
@@ -19,8 +19,8 @@ struct narrator {
 };
 
 /* `player` is the one that will play the scenario. */
-void narrator_begin(struct narrator *n, struct scenario *scenario, const struct player *player);
+void commenter_begin(struct commenter *n, struct scenario *scenario, const struct player *player);
 /* After the play. */
-void narrator_end(struct narrator *n);
+void commenter_end(struct commenter *n);
 
 #endif

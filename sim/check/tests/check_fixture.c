@@ -1,5 +1,5 @@
-/* puppet.c - the node, the choices that make the wanted event happen, and the verbs. */
-#include "puppet.h"
+/* check_fixture.c - the node, the choices that make the wanted event happen, and the verbs. */
+#include "check_fixture.h"
 
 #include "engine.h"
 
@@ -8,15 +8,17 @@
 
 /* ---- the node ---- */
 
-static void clear_next(struct puppet *p) {
+struct script scripts[NODE_MAX + 1];
+
+static void clear_next(struct script *p) {
     memset(&p->next, 0, offsetof(struct node_effects, scratch));
     p->next.timer = NODE_TIMER_ELECTION; /* A pending timer can always make it step. */
 }
 
 static void start(void *node, const struct node_config *config, const struct disk *disk,
                   struct node_effects *out) {
-    (void)config;
-    struct puppet *p = node;
+    *(node_id *)node = config->self;
+    struct script *p = &scripts[config->self];
     p->view = (struct node_view){
         .vote = disk->vote,
         .term = p->start_term != 0 ? p->start_term : disk->term,
@@ -35,7 +37,7 @@ static void start(void *node, const struct node_config *config, const struct dis
 
 static void step(void *node, const struct node_event *event, struct node_effects *out) {
     (void)event;
-    struct puppet *p = node;
+    struct script *p = &scripts[*(const node_id *)node];
     memcpy(out, &p->next, offsetof(struct node_effects, scratch));
     clear_next(p);
 }
@@ -43,43 +45,43 @@ static void step(void *node, const struct node_event *event, struct node_effects
 static void stop(void *node) { (void)node; }
 
 static struct node_entry entry(const void *node, uint64_t index) {
-    const struct puppet *p = node;
+    const struct script *p = &scripts[*(const node_id *)node];
     return p->log[index % NODE_LOG_MAX];
 }
 
 static void view(const void *node, struct node_view *out) {
-    const struct puppet *p = node;
+    const struct script *p = &scripts[*(const node_id *)node];
     *out = p->view;
-    out->last_term =
-        p->view.last > p->view.snapshot.index ? entry(p, p->view.last).term : p->view.snapshot.term;
+    out->last_term = p->view.last > p->view.snapshot.index ? entry(node, p->view.last).term
+                                                           : p->view.snapshot.term;
 }
 
 static enum node_verdict verdict(const void *node, uint64_t index) {
-    const struct puppet *p = node;
+    const struct script *p = &scripts[*(const node_id *)node];
     return (enum node_verdict)p->verdicts[index % NODE_LOG_MAX];
 }
 
 /* The configuration in force at `index` of its log. */
-static struct node_members members_at(const struct puppet *p, uint64_t index) {
+static struct node_members members_at(const struct script *p, uint64_t index) {
     for (uint64_t i = index; i > p->view.snapshot.index; i--) {
-        struct node_entry e = entry(p, i);
+        struct node_entry e = p->log[i % NODE_LOG_MAX];
         if (e.type == NODE_MEMBERS) return e.members;
     }
     return p->image.members;
 }
 
 static void members(const void *node, struct node_members *out) {
-    const struct puppet *p = node;
+    const struct script *p = &scripts[*(const node_id *)node];
     *out = p->is_forged ? p->forged : members_at(p, p->view.last);
 }
 
 static void image(const void *node, struct node_image *out) {
-    const struct puppet *p = node;
+    const struct script *p = &scripts[*(const node_id *)node];
     *out = p->image;
 }
 
 static struct node_progress progress(const void *node, node_id peer) {
-    const struct puppet *p = node;
+    const struct script *p = &scripts[*(const node_id *)node];
     return p->peers[peer];
 }
 
@@ -89,9 +91,9 @@ static bool promise(const void *bytes, size_t size, struct promise *out) {
     return true;
 }
 
-const struct node_impl node_puppet = {
-    .name = "puppet",
-    .size = sizeof(struct puppet),
+const struct node_impl scripted_impl = {
+    .name = "scripted",
+    .size = sizeof(node_id),
     .log_max = NODE_LOG_MAX,
     .supports = NODE_HAS_NEXT | NODE_HAS_PRE_VOTE | NODE_IS_PROMPT | NODE_HAS_RECOVERY,
     .start = start,
@@ -122,7 +124,7 @@ static void watch(struct world *w, const struct step_record *record) {
 }
 
 void world_open(struct world *w) {
-    *w = (struct world){.cluster = cluster_new(&node_puppet), .checks = checks_new()};
+    *w = (struct world){.cluster = cluster_new(&scripted_impl), .checks = checks_new()};
     assert(w->cluster != NULL);
     assert(w->checks != NULL);
 }
@@ -154,14 +156,12 @@ void world_reset(struct world *w, uint32_t node_count, check_set enabled) {
     };
     w->choices = (struct choices){.next = answer};
     memset(w->answers, 0, sizeof w->answers);
-    w->answers[CHOICE_LOSS] = 1; /* The stories need packets to leave, not to arrive. */
+    w->answers[CHOICE_LOSS] = 1; /* The scenarios need packets to leave, not to arrive. */
     w->ignored = 0;
-    memset(w->cluster->memory, 0, w->cluster->stride * (node_count + w->spares + 1));
+    memset(scripts, 0, sizeof scripts);
     checks_reset(w->checks, enabled, &config);
     watch(w, cluster_reset(w->cluster, &config, &w->choices));
 }
-
-struct puppet *puppet(struct world *w, node_id id) { return cluster_node(w->cluster, id); }
 
 /* The position of the event in the queue: the answer that makes it the next one. */
 static uint32_t position(const struct queue *q, uint32_t key) {
@@ -183,19 +183,19 @@ static void happens(struct world *w, enum event_type type, node_id id) {
 /* ---- what the next step declares ---- */
 
 uint64_t saves(struct world *w, node_id id) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     if (p->next.write == 0) p->next.write = ++p->written;
     return p->next.write;
 }
 
-/* A story may skip terms: the skipped terms count as passed. */
+/* A scenario may skip terms: the skipped terms count as passed. */
 static void pass_terms(struct world *w, uint64_t term) {
     if (w->cluster->term_max < term) w->cluster->term_max = term;
 }
 
 void saves_vote(struct world *w, node_id id, uint64_t term, node_id vote) {
     pass_terms(w, term);
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     saves(w, id);
     p->next.save_vote = true;
     p->view.term = term;
@@ -203,13 +203,13 @@ void saves_vote(struct world *w, node_id id, uint64_t term, node_id vote) {
 }
 
 static void saves_from(struct world *w, node_id id, uint64_t from) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     saves(w, id);
     if (p->next.save_from == 0 || p->next.save_from > from) p->next.save_from = from;
 }
 
 void saves_command(struct world *w, node_id id, uint64_t index, struct node_entry entry) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     p->log[index % NODE_LOG_MAX] = entry;
     p->view.last = index;
     saves_from(w, id, index);
@@ -231,13 +231,13 @@ void saves_members(struct world *w, node_id id, uint64_t index, uint64_t term,
 }
 
 void truncates(struct world *w, node_id id, uint64_t last) {
-    puppet(w, id)->view.last = last;
+    scripts[id].view.last = last;
     saves_from(w, id, last + 1);
 }
 
 void receives_snapshot(struct world *w, node_id id, node_id source) {
-    struct puppet *p = puppet(w, id);
-    const struct puppet *s = puppet(w, source);
+    struct script *p = &scripts[id];
+    const struct script *s = &scripts[source];
     p->next.save_chunk = true;
     p->next.chunk.state = s->view.snapshot.state;
     p->next.chunk.size = p->next.chunk.length = s->image.size;
@@ -246,12 +246,12 @@ void receives_snapshot(struct world *w, node_id id, node_id source) {
 }
 
 void serves(struct world *w, node_id id, uint64_t handle) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     p->next.reads[p->next.read_count++] = (struct node_read){.handle = handle, .is_served = true};
 }
 
 void promises(struct world *w, node_id id, struct promise promise, uint64_t after) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     uint32_t i = p->next.packet_count++;
     p->promises[i] = promise;
     p->next.packets[i] = (struct node_packet){
@@ -273,10 +273,8 @@ void promises_prevote(struct world *w, node_id id, node_id candidate, uint64_t t
 }
 
 void promises_append(struct world *w, node_id id, uint64_t index, uint64_t term, uint64_t after) {
-    struct promise promise = {.type = PROMISE_APPEND,
-                              .term = puppet(w, id)->view.term,
-                              .index = index,
-                              .index_term = term};
+    struct promise promise = {
+        .type = PROMISE_APPEND, .term = scripts[id].view.term, .index = index, .index_term = term};
     promises(w, id, promise, after);
 }
 
@@ -370,17 +368,17 @@ void begins_read(struct world *w, uint64_t handle) {
     else w->ignored++;
 }
 
-/* ---- moves ---- */
+/* ---- transitions ---- */
 
 void follows(struct world *w, node_id id, uint64_t term) {
-    puppet(w, id)->view.role = NODE_FOLLOWER;
+    scripts[id].view.role = NODE_FOLLOWER;
     saves_vote(w, id, term, 0);
     steps(w, id);
     syncs(w, id);
 }
 
 void votes(struct world *w, node_id id, node_id candidate, uint64_t term) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     p->view.role = id == candidate ? NODE_CANDIDATE : NODE_FOLLOWER;
     saves_vote(w, id, term, candidate);
     promises_vote(w, id, candidate, term, p->written);
@@ -388,7 +386,7 @@ void votes(struct world *w, node_id id, node_id candidate, uint64_t term) {
 }
 
 void leads(struct world *w, node_id id, uint64_t term) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     p->view.role = NODE_LEADER;
     p->view.leader = id;
     p->view.term = term;
@@ -409,7 +407,7 @@ void elects(struct world *w, node_id id, uint64_t term, node_set voters) {
 
 /* A step with what was declared; a follower also promises the entry. */
 static void takes(struct world *w, node_id id, uint64_t index, uint64_t term) {
-    const struct puppet *p = puppet(w, id);
+    const struct script *p = &scripts[id];
     if (p->view.role != NODE_LEADER) promises_append(w, id, index, term, p->written);
     steps(w, id);
 }
@@ -449,19 +447,19 @@ void replicates_members(struct world *w, node_set targets, uint64_t index, uint6
 }
 
 void copies(struct world *w, node_id id, node_id source, uint64_t index) {
-    struct node_entry e = entry(puppet(w, source), index);
+    struct node_entry e = entry(&source, index);
     saves_command(w, id, index, e);
     takes(w, id, index, e.term);
     syncs(w, id);
 }
 
 void learns(struct world *w, node_id id, node_id peer, uint64_t match) {
-    puppet(w, id)->peers[peer] = (struct node_progress){.match = match, .next = match + 1};
+    scripts[id].peers[peer] = (struct node_progress){.match = match, .next = match + 1};
     hears(w, id, peer);
 }
 
 void commits(struct world *w, node_id id, uint64_t index) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     p->next.apply_from = p->view.commit + 1;
     p->next.apply_to = index;
     p->view.commit = index;
@@ -469,13 +467,13 @@ void commits(struct world *w, node_id id, uint64_t index) {
 }
 
 void answers(struct world *w, node_id id, uint64_t index) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     p->next.answer_from = p->view.commit + 1;
     commits(w, id, index);
 }
 
 void takes_snapshot(struct world *w, node_id id, struct node_snapshot snapshot) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     saves(w, id);
     p->next.save_snapshot = true;
     if (!p->next.apply_snapshot)
@@ -487,14 +485,13 @@ void takes_snapshot(struct world *w, node_id id, struct node_snapshot snapshot) 
 void compacts(struct world *w, node_id id) {
     const struct process *process = &w->cluster->processes[id];
     uint64_t index = process->applied;
-    takes_snapshot(w, id,
-                   (struct node_snapshot){index, entry(puppet(w, id), index).term, process->state});
+    takes_snapshot(w, id, (struct node_snapshot){index, entry(&id, index).term, process->state});
 }
 
 void installs(struct world *w, node_id id, node_id source) {
-    struct puppet *p = puppet(w, id);
+    struct script *p = &scripts[id];
     receives_snapshot(w, id, source);
-    truncates(w, id, puppet(w, source)->view.snapshot.index);
+    truncates(w, id, scripts[source].view.snapshot.index);
     p->view.commit = p->view.last;
-    takes_snapshot(w, id, puppet(w, source)->view.snapshot);
+    takes_snapshot(w, id, scripts[source].view.snapshot);
 }

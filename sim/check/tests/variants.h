@@ -1,18 +1,18 @@
-/* story.h - how the checks are tested: every check of check.h fires on a forged wrong state, and is
+/* variants.h - how the checks are tested: every check of check.h fires on a forged wrong state, and is
  * silent on the nearest legal one.
  *
- * A test tells a story in two or more variants, which differ in as little as possible. LEGAL is
- * watched by all checks, and none may speak. In each of the others the check under test runs alone
- * and must fire at the very last event; then all run, and none may speak earlier. */
-#ifndef STORY_H
-#define STORY_H
+ * A test runs a scenario in two or more variants, which differ in as little as possible. LEGAL is
+ * watched by all checks, and none may fire. In each of the others the check under test runs alone
+ * and must fire at the very last event; then all run, and none may fire earlier. */
+#ifndef VARIANTS_H
+#define VARIANTS_H
 
-#include "puppet.h"
+#include "check_fixture.h"
 
 enum { LEGAL, FORGED, FORGED_2, FORGED_3, FORGED_4, FORGED_5, FORGED_6 };
-typedef void story(struct world *w, uint32_t variant);
+typedef void scenario(struct world *w, uint32_t variant);
 
-/* All stories of a test happen in one world, one after the other: the state that a run leaves in
+/* All scenarios of a test happen in one world, one after the other: the state that a run leaves in
  * the checks must not affect the next run. */
 extern struct world world;
 void open_world(void);
@@ -30,25 +30,25 @@ static inline struct node_members joint(node_set set, node_set outgoing) {
 }
 
 /* The text of the violation, or the reason why the run is undecided, or "nothing". */
-const char *speaks(const struct world *w);
+const char *verdict_text(const struct world *w);
 
-/* ---- How a story is judged. ---- */
+/* ---- How a scenario is checked. ---- */
 
 /* The check, or one before it in the table, has fired, and not before the last event. */
 void expect_violation(const struct world *w, enum check_id check, uint32_t variant);
 /* No check fires, not even in the comparison at the end of a run. */
 void expect_none(struct world *w, uint32_t variant);
-/* Tells the story; none of the enabled checks fires, or no check at all. */
-void silent_with(check_set enabled, uint32_t node_count, story *tell, uint32_t variant);
-void silent(uint32_t node_count, story *tell, uint32_t variant);
-/* Tells the story; the check fires among the enabled ones, or alone. */
-void fires_with(check_set enabled, enum check_id check, uint32_t node_count, story *tell,
+/* Runs the scenario; none of the enabled checks fires, or no check at all. */
+void silent_with(check_set enabled, uint32_t node_count, scenario *run, uint32_t variant);
+void silent(uint32_t node_count, scenario *run, uint32_t variant);
+/* Runs the scenario; the check fires among the enabled ones, or alone. */
+void fires_with(check_set enabled, enum check_id check, uint32_t node_count, scenario *run,
                 uint32_t variant);
-void fires_alone(enum check_id check, uint32_t node_count, story *tell, uint32_t variant);
+void fires_alone(enum check_id check, uint32_t node_count, scenario *run, uint32_t variant);
 /* The check fires in the forged variants up to `last`, and not in the legal one. */
-void judge(enum check_id check, uint32_t node_count, story *tell, uint32_t last);
+void expect_variants(enum check_id check, uint32_t node_count, scenario *run, uint32_t last);
 
-/* ---- How stories begin, and go on. ---- */
+/* ---- How scenarios begin, and go on. ---- */
 
 /* n1 leads term 1, and n1 and n2 have the log 1/1 ... last/1. */
 void share(struct world *w, uint64_t last);

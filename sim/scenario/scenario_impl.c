@@ -1,15 +1,15 @@
-/* cast.c - finds the implementations by their names. */
-#include "cast.h"
+/* scenario_impl.c - finds the implementations by their names. */
+#include "scenario_impl.h"
 
 #include "node_mixed.h"
 #include "setup.h"
 
-static const struct node_impl *find(const char *name, struct cast_error *error) {
+static const struct node_impl *find(const char *name, struct scenario_impl_error *error) {
     error->name = name;
     return node_open(name, &error->problem);
 }
 
-const struct node_impl *cast_impl(const struct scenario *s, struct cast_error *error) {
+const struct node_impl *scenario_impl(const struct scenario *s, struct scenario_impl_error *error) {
     const struct node_impl *base = find(setup_node(s), error), *by_id[NODE_MAX + 1] = {0};
     bool is_mixed = false;
     for (size_t i = 0; i < s->statement_count && base != NULL; i++) {

@@ -1,5 +1,5 @@
-/* story.c - judges stories, and begins them. */
-#include "story.h"
+/* variants.c - checks scenarios, and begins them. */
+#include "variants.h"
 
 #include <criterion/criterion.h>
 
@@ -11,19 +11,19 @@ void open_world_with_spares(void) {
 }
 void close_world(void) { world_close(&world); }
 
-const char *speaks(const struct world *w) {
+const char *verdict_text(const struct world *w) {
     const struct violation *violation = checks_violation(w->checks);
     if (violation != NULL) return violation->text;
     const char *undecided = checks_undecided(w->checks);
     return undecided != NULL ? undecided : "nothing";
 }
 
-/* ---- how a story is judged ---- */
+/* ---- how a scenario is checked ---- */
 
 void expect_violation(const struct world *w, enum check_id check, uint32_t variant) {
     const struct violation *violation = checks_violation(w->checks);
     cr_assert_not_null(violation, "%s, variant %u: no violation; the checks say: %s",
-                       check_table[check].name, variant, speaks(w));
+                       check_table[check].name, variant, verdict_text(w));
     cr_assert_leq(violation->check, check, "%s, variant %u: %s instead: %s",
                   check_table[check].name, variant, check_table[violation->check].name,
                   violation->text);
@@ -33,40 +33,40 @@ void expect_violation(const struct world *w, enum check_id check, uint32_t varia
 
 void expect_none(struct world *w, uint32_t variant) {
     if (!w->is_over) checks_compare(w->checks, w->cluster);
-    cr_assert_null(checks_violation(w->checks), "variant %u: %s", variant, speaks(w));
-    cr_assert_null(checks_undecided(w->checks), "variant %u: %s", variant, speaks(w));
+    cr_assert_null(checks_violation(w->checks), "variant %u: %s", variant, verdict_text(w));
+    cr_assert_null(checks_undecided(w->checks), "variant %u: %s", variant, verdict_text(w));
 }
 
-void silent_with(check_set enabled, uint32_t node_count, story *tell, uint32_t variant) {
+void silent_with(check_set enabled, uint32_t node_count, scenario *run, uint32_t variant) {
     world_reset(&world, node_count, enabled);
-    tell(&world, variant);
+    run(&world, variant);
     expect_none(&world, variant);
 }
 
-void silent(uint32_t node_count, story *tell, uint32_t variant) {
-    silent_with(CHECK_ALL, node_count, tell, variant);
+void silent(uint32_t node_count, scenario *run, uint32_t variant) {
+    silent_with(CHECK_ALL, node_count, run, variant);
 }
 
-void fires_with(check_set enabled, enum check_id check, uint32_t node_count, story *tell,
+void fires_with(check_set enabled, enum check_id check, uint32_t node_count, scenario *run,
                 uint32_t variant) {
     world_reset(&world, node_count, enabled);
-    tell(&world, variant);
+    run(&world, variant);
     expect_violation(&world, check, variant);
 }
 
-void fires_alone(enum check_id check, uint32_t node_count, story *tell, uint32_t variant) {
-    fires_with(check_bit(check), check, node_count, tell, variant);
+void fires_alone(enum check_id check, uint32_t node_count, scenario *run, uint32_t variant) {
+    fires_with(check_bit(check), check, node_count, run, variant);
 }
 
-void judge(enum check_id check, uint32_t node_count, story *tell, uint32_t last) {
-    silent(node_count, tell, LEGAL);
+void expect_variants(enum check_id check, uint32_t node_count, scenario *run, uint32_t last) {
+    silent(node_count, run, LEGAL);
     for (uint32_t variant = FORGED; variant <= last; variant++) {
-        fires_alone(check, node_count, tell, variant);
-        fires_with(CHECK_ALL, check, node_count, tell, variant);
+        fires_alone(check, node_count, run, variant);
+        fires_with(CHECK_ALL, check, node_count, run, variant);
     }
 }
 
-/* ---- how stories begin ---- */
+/* ---- how scenarios begin ---- */
 
 void share(struct world *w, uint64_t last) {
     elects(w, 1, 1, nodes(1, 2));
@@ -86,22 +86,22 @@ void begin_change(struct world *w, struct node_members members) {
 }
 
 void catch_up(struct world *w, node_set targets) {
-    const struct puppet *leader = puppet(w, 1);
+    const struct script *leader = &scripts[1];
     for (node_id id = 2; id <= 5; id++) {
         if (!(targets & node_bit(id))) continue;
-        if (puppet(w, id)->view.term < leader->view.term) follows(w, id, leader->view.term);
-        for (uint64_t i = puppet(w, id)->view.last + 1; i <= leader->view.last; i++)
+        if (scripts[id].view.term < leader->view.term) follows(w, id, leader->view.term);
+        for (uint64_t i = scripts[id].view.last + 1; i <= leader->view.last; i++)
             copies(w, id, 1, i);
     }
 }
 
 void shows_commit(struct world *w, node_id id, uint64_t commit) {
-    puppet(w, id)->view.commit = commit;
+    scripts[id].view.commit = commit;
     steps(w, id);
 }
 
 void becomes_follower(struct world *w, node_id id, uint64_t term) {
-    puppet(w, id)->view.role = NODE_FOLLOWER;
+    scripts[id].view.role = NODE_FOLLOWER;
     saves_vote(w, id, term, 0);
 }
 
