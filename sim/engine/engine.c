@@ -43,16 +43,16 @@ static void end_sync(struct cluster *c, node_id id) {
 /* In the liveness phase the operator asks only for what the goals of that phase need. */
 static void handle_operator(struct cluster *c) {
     if (c->is_liveness_phase) {
-        goal_occasion(c);
+        goal_operator_tick(c);
         return;
     }
-    operator_occasion(c);
+    operator_tick(c);
     schedule_event(c, 0, EVENT_OPERATOR, c->config.operator_us);
 }
 
 static void handle_faults(struct cluster *c) {
     if (c->is_liveness_phase) {
-        goal_tick(c);
+        goal_fault_tick(c);
         return;
     }
     fault_tick(c);

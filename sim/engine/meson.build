@@ -1,2 +1,2 @@
 module_sources = files(
-  'checkpoint.c', 'checkpoint_network.c', 'engine.c', 'invariant.c', 'lifetime.c', 'operator.c')
+  'checkpoint.c', 'checkpoint_network.c', 'engine.c', 'invariant.c', 'lifetime.c')

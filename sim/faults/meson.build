@@ -1,2 +1,2 @@
 module_sources = files(
-  'fault.c', 'moment.c', 'partition.c')
+  'fault.c', 'moment.c', 'operator.c', 'partition.c')

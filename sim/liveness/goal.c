@@ -1,4 +1,5 @@
-/* goal.c - the stages of the liveness phase. */
+/* goal.c - runs the stages of the liveness phase. A step record has room for one step of one node, so
+ * goal_advance() never makes a request itself: it schedules a tick of the operator. */
 #include "goal.h"
 
 #include <assert.h>
@@ -9,21 +10,30 @@
 #include "perform.h"
 #include "schedule.h"
 
-/* How long the liveness phase may take. The live quorum must settle within this many of the longest
- * election timeouts and of the times after which clients retry: for a session, a command and a
- * read. The first number is high because a node with an outdated configuration and no pre-vote may
- * start elections again and again, and depose the only node that can win. In one such run, the
- * latter had a chance of 7 % in each timeout. It then needs more than 120 timeouts in 0.02 % of the
- * cases, which is too often, and more than 360 in none that will ever run. */
-enum { SETTLE_ELECTIONS = 360, SETTLE_RETRIES = 4 };
-/* A client asks the nodes in turn, and may need this many of its intervals for each node until it has
- * found the leader and got its reply. */
-enum { SEARCH_INTERVALS = 20 };
-/* The number of longest election timeouts through which a leader must stay, and within which it
- * must transfer leadership. */
-enum { STAY_ELECTIONS = 8, TRANSFER_ELECTIONS = 2 };
-/* The commands that the old leader gets during a transfer: see schedule_proposal(). */
-enum { TRANSFER_PROPOSALS = 16 };
+/* ---- limits ---- */
+
+/* A limit that is too short gives false positives, while a generous one only costs time in runs that
+ * stall. Elections are counted in the longest election timeouts. */
+enum {
+    /* A node with an outdated configuration and no pre-vote may start elections again and again, and
+     * depose the only node that can win. In the worst run measured, the latter had a chance of 7 %
+     * per timeout. It then needs more than 120 timeouts in 2 of 10^4 runs, and more than 360 in 5 of
+     * 10^12. */
+    SETTLE_ELECTIONS = 360,
+    /* A client may time out on the request that was pending when the faults ended, and then on its
+     * session, its command and its read. */
+    SETTLE_RETRIES = 4,
+    /* A client that searches for the leader spends 8 of its intervals on each node, and one on a
+     * redirect (client.c). The leader may change meanwhile, so this allows for two searches. */
+    SEARCH_INTERVALS = 20,
+    /* Missing heartbeats show after one timeout, and a faulty check-quorum after two. A read has
+     * half of the stage to complete (check_read.c). */
+    STAY_ELECTIONS = 8,
+    /* The leader gives up a transfer after one timeout (D 3.10); the second is for the election. */
+    TRANSFER_ELECTIONS = 2,
+    /* These last for 8 packets and syncs in a row, which is more than a transfer takes. */
+    TRANSFER_PROPOSALS = 16
+};
 
 /* Slow clocks and their timers take longer by up to `drift` per mille. */
 static uint64_t elections_us(const struct cluster *c, uint32_t count) {
@@ -31,57 +41,64 @@ static uint64_t elections_us(const struct cluster *c, uint32_t count) {
     return count * schedule_longest_election_us(c) * (PER_MILLE + c->config.drift) / PER_MILLE;
 }
 
-/* The longest delay of an event from before the liveness phase: its node was paused or blocked by its
- * disk, or its packet was delayed. */
-static uint64_t lateness_us(const struct cluster *c) {
-    return (uint64_t)c->config.pause_us_max + c->config.hang_us_max + c->config.delay_us_max +
-           c->config.latency_us_max;
+static uint64_t settle_us(const struct cluster *c) {
+    const struct cluster_config *config = &c->config;
+    uint64_t retries_us = (uint64_t)SETTLE_RETRIES * config->retry_us;
+    uint64_t search_us = (uint64_t)SEARCH_INTERVALS * cluster_count(c) * config->client_us;
+    /* An event of the fault phase may still be on its way: its packet was delayed, and its node was
+     * paused or blocked by its disk. */
+    uint64_t late_us = (uint64_t)config->latency_us_max + config->delay_us_max +
+                       config->pause_us_max + config->hang_us_max;
+    return elections_us(c, SETTLE_ELECTIONS >> c->limit_halvings) + retries_us + search_us +
+           late_us;
 }
+
+/* ---- the beginnings of the stages ---- */
 
 static void begin_settle(struct cluster *c) {
-    uint64_t search_us = (uint64_t)SEARCH_INTERVALS * cluster_count(c) * c->config.client_us;
     c->goal.stage = GOAL_SETTLE;
-    c->goal.due_us = c->clock_us + elections_us(c, SETTLE_ELECTIONS >> c->limit_halvings) +
-                     (uint64_t)SETTLE_RETRIES * c->config.retry_us + search_us + lateness_us(c);
+    c->goal.due_us = c->clock_us + settle_us(c);
 }
 
-static uint64_t highest_commit(const struct cluster *c) {
-    uint64_t commit = 0;
-    for (node_id id = 1; id <= cluster_count(c); id++)
-        if (cluster_progress(c, id) > commit) commit = cluster_progress(c, id);
-    return commit;
+/* Both writes and their absence can hide a stall. A new entry makes a leader send to every follower,
+ * which hides a follower that it has forgotten; only the logs show that. A follower that starves
+ * under load catches up as soon as the writes stop. */
+static void choose_workload(struct cluster *c) {
+    struct goal *g = &c->goal;
+    if (c->config.client_us == 0) return;
+    if (c->config.liveness_load != 0) {
+        FOR_EACH_NODE (id, cluster_ids(c))
+            if (cluster_progress(c, id) >= g->load_index)
+                g->load_index = cluster_progress(c, id) + 1;
+    } else if (c->level >= LEVEL_LOG && choice_take(c->choices, CHOICE_IDLE, 0, 2) != 0) {
+        g->is_idle = true;
+        cluster_cover(c, COVERAGE_IDLE);
+    }
 }
 
 void goal_begin(struct cluster *c) {
     struct goal *g = &c->goal;
-    bool has_transfers = (c->impl->supports & NODE_HAS_TRANSFERS) != 0;
-    *g = (struct goal){0};
-    g->has_stay = choice_take(c->choices, CHOICE_STAY, 0, 2) != 0;
-    if (has_transfers)
+    *g = (struct goal){.has_stay = choice_take(c->choices, CHOICE_STAY, 0, 2) != 0};
+    if ((c->impl->supports & NODE_HAS_TRANSFERS) != 0)
         g->target =
             (node_id)choice_take(c->choices, CHOICE_FINAL_TRANSFER, 0, cluster_count(c) + 1);
     if (c->level == LEVEL_CALLS) *g = (struct goal){0}; /* Both stages are about roles. */
     g->has_transfer = g->target != 0;
-    if (c->config.liveness_load != 0 && c->config.client_us != 0)
-        g->load_index = highest_commit(c) + 1;
-    /* A new entry makes a leader send to every follower, which hides a follower that it has forgotten.
-     * Only the logs show that. */
-    else if (c->config.client_us != 0 && c->level >= LEVEL_LOG)
-        g->is_idle = choice_take(c->choices, CHOICE_IDLE, 0, 2) != 0;
-    if (g->is_idle) cluster_cover(c, COVERAGE_IDLE);
+    choose_workload(c);
     begin_settle(c);
 }
 
-/* The target of the transfer; 0: none. The target must be a voter in the live quorum; otherwise another
- * such voter takes its place. The logs must have room for the no-op of the new leader. */
+/* Only a voter of the live quorum can win, so another one replaces an unsuitable target. A node with
+ * a full log cannot append the no-op of its term, so the logs must be at most half full. Returns 0 if
+ * no transfer can be required. */
 static node_id find_target(const struct cluster *c) {
     const struct goal *g = &c->goal;
+    const struct node_view *v = cluster_view(c, g->leader);
     struct node_members m;
     c->impl->members(cluster_node_const(c, g->leader), &m);
-    node_set able = m.voters & c->live_quorum & cluster_electors(c) & ~node_bit(g->leader);
-    const struct node_view *v = cluster_view(c, g->leader);
-    if (able == 0 || v->last - v->snapshot.index >= c->log_max[g->leader] / 2) return 0;
-    return able >> g->target & 1 ? g->target : node_set_first(able);
+    node_set eligible = m.voters & c->live_quorum & cluster_electors(c) & ~node_bit(g->leader);
+    if (eligible == 0 || v->last - v->snapshot.index >= c->log_max[g->leader] / 2) return 0;
+    return node_set_has(eligible, g->target) ? g->target : node_set_first(eligible);
 }
 
 static void begin_transfer(struct cluster *c) {
@@ -98,14 +115,10 @@ static bool has_reads(const struct cluster *c) {
     return (c->impl->supports & NODE_HAS_READS) != 0 && cluster_has_clients(c);
 }
 
+/* Clients read where they have written, at the leader. While the leader stays, each member therefore
+ * gets one read. */
 static void begin_stay(struct cluster *c) {
     struct goal *g = &c->goal;
-    g->leader = cluster_leader(c, c->live_quorum);
-    g->term = cluster_view(c, g->leader)->term;
-    if (!g->has_stay) {
-        begin_transfer(c);
-        return;
-    }
     g->stage = GOAL_STAY;
     g->due_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
     schedule_again(c, 0, EVENT_FAULT, 0);
@@ -116,16 +129,18 @@ static void begin_stay(struct cluster *c) {
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
-/* The target has just won, so it gets a read before it has committed an entry of its term. It must
- * keep that read or refuse it (D 6.4). */
-static void end_transfer(struct cluster *c) {
-    struct goal *g = &c->goal;
-    cluster_cover(c, COVERAGE_FINAL_TRANSFER);
+/* ---- the ends of the stages ---- */
+
+/* Some nodes only catch up once the writes stop, for example because each new snapshot restarts
+ * their transfer. The load therefore ends only when all have advanced. Settling then gets its full
+ * time again. */
+static bool awaits_load(struct cluster *c) {
+    if (c->goal.load_index == 0) return false;
+    node_set members = cluster_live_members(c);
+    if (members == 0 || cluster_behind_load(c, members) != 0) return true;
+    c->goal.load_index = 0;
     begin_settle(c);
-    if (!has_reads(c)) return;
-    g->unread = node_bit(g->target);
-    g->quiet_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
-    schedule_again(c, 0, EVENT_OPERATOR, 0);
+    return false;
 }
 
 /* The wait ends with the read, or when the check `read-completion` has had its time. */
@@ -136,68 +151,80 @@ static bool awaits_read(struct cluster *c) {
     return (g->unread != 0 || g->read != 0) && c->clock_us <= g->quiet_us;
 }
 
-/* Some nodes only catch up once the writes stop, for example because each new snapshot restarts
- * their transfer. The load therefore ends only when all have advanced. Settling then gets its full
- * time again. */
-static void handle_load(struct cluster *c) {
-    node_set members = cluster_live_members(c);
-    if (members == 0 || cluster_behind_load(c, members) != 0) return;
-    c->goal.load_index = 0;
-    begin_settle(c);
+/* The later stages forbid any unexpected election. Before them, the operator shuts down removed
+ * nodes, and the live quorum must remain converged for one timeout, in which every timer that was
+ * set before it converged expires. */
+static void begin_quiet_time(struct cluster *c) {
+    /* Followers time out until a heartbeat that a fault has delayed is sent. */
+    const struct process *leader = &c->processes[cluster_leader(c, c->live_quorum)];
+    if (leader->is_timer_late && leader->timer != NODE_TIMER_KEEP) return;
+    c->goal.has_settled = true;
+    c->goal.quiet_us = c->clock_us + elections_us(c, 1);
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
-/* A live quorum that has settled goes on to the next stage only after a quiet time, in which
- * removed nodes are shut down and late packets arrive. */
-static void handle_settle(struct cluster *c) {
+static void advance_settle(struct cluster *c) {
     struct goal *g = &c->goal;
+    /* The operator intervenes only at the limit, so that it cannot hide a stall that the nodes
+     * should have ended by themselves in that time. */
     if (c->clock_us > g->due_us && liveness_is_blocked(c)) {
         begin_settle(c);
-        schedule_again(c, 0, EVENT_OPERATOR, 0); /* See goal_occasion(). */
-    }
-    if (g->load_index != 0) handle_load(c);
-    if (g->load_index != 0 || awaits_read(c) || !liveness_has_converged(c)) return;
-    bool has_more = g->has_stay || g->has_transfer;
-    if (!has_more) {
-        g->stage = GOAL_REACHED;
-        return;
-    }
-    if (!g->has_settled) {
-        /* Followers time out until a heartbeat that a fault has delayed is sent. */
-        const struct process *leader = &c->processes[cluster_leader(c, c->live_quorum)];
-        if (leader->is_timer_late && leader->timer != NODE_TIMER_KEEP) return;
-        g->has_settled = true;
-        g->quiet_us = c->clock_us + elections_us(c, 1);
         schedule_again(c, 0, EVENT_OPERATOR, 0);
-    } else if (c->clock_us >= g->quiet_us) {
-        begin_stay(c);
     }
+    if (awaits_load(c) || awaits_read(c) || !liveness_has_converged(c)) return;
+    if (!g->has_stay && !g->has_transfer) {
+        g->stage = GOAL_REACHED;
+    } else if (!g->has_settled) {
+        begin_quiet_time(c);
+    } else if (c->clock_us >= g->quiet_us) {
+        g->leader = cluster_leader(c, c->live_quorum);
+        g->term = cluster_view(c, g->leader)->term;
+        if (g->has_stay) begin_stay(c);
+        else begin_transfer(c);
+    }
+}
+
+static void advance_stay(struct cluster *c) {
+    if (c->clock_us <= c->goal.due_us) return;
+    cluster_cover(c, COVERAGE_STAY);
+    begin_transfer(c);
+}
+
+/* As soon as the target has won, it gets a read, before it has committed an entry of its term. It must
+ * keep that read or refuse it (D 6.4). */
+static void advance_transfer(struct cluster *c) {
+    struct goal *g = &c->goal;
+    if (!g->is_asked || cluster_view(c, g->target)->role != NODE_LEADER) return;
+    cluster_cover(c, COVERAGE_FINAL_TRANSFER);
+    begin_settle(c);
+    if (!has_reads(c)) return;
+    g->unread = node_bit(g->target);
+    g->quiet_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
 void goal_advance(struct cluster *c) {
-    struct goal *g = &c->goal;
-    switch (g->stage) {
-    case GOAL_SETTLE: handle_settle(c); return;
-    case GOAL_STAY:
-        if (c->clock_us <= g->due_us) return;
-        cluster_cover(c, COVERAGE_STAY);
-        begin_transfer(c);
-        return;
-    case GOAL_TRANSFER:
-        if (g->is_asked && cluster_view(c, g->target)->role == NODE_LEADER) end_transfer(c);
-        return;
+    switch (c->goal.stage) {
+    case GOAL_SETTLE: advance_settle(c); return;
+    case GOAL_STAY: advance_stay(c); return;
+    case GOAL_TRANSFER: advance_transfer(c); return;
     case GOAL_REACHED: return;
     }
     assert(false);
 }
 
-/* In this phase every packet and every sync takes its shortest time, and a transfer takes a few of
- * each. Two commands arrive in the time of one of each. */
+/* ---- ticks ---- */
+
+/* In this phase every packet and every sync takes its shortest time. Two commands arrive in the time
+ * of one of each. */
 static void schedule_proposal(struct cluster *c) {
     uint64_t trip_us = (uint64_t)c->config.latency_us_min + c->config.sync_us_min;
     schedule_event(c, 0, EVENT_OPERATOR, trip_us / 2);
 }
 
-static void ask_for_transfer(struct cluster *c) {
+/* A leader may refuse a target that it believes to be behind, so the request waits for its match
+ * index, if the node reveals that. */
+static void request_transfer(struct cluster *c) {
     struct goal *g = &c->goal;
     const struct node_view *v = cluster_view(c, g->leader);
     const void *node = cluster_node_const(c, g->leader);
@@ -227,37 +254,35 @@ static void propose_in_transfer(struct cluster *c) {
     action_perform(c, &proposal);
 }
 
-/* Clients read where they have written, at the leader. While the leader stays, each member therefore
- * gets one read. They come one by one, because an event has room for only one step. */
-static void ask_for_read(struct cluster *c) {
+static void request_read(struct cluster *c) {
     struct goal *g = &c->goal;
     struct action read = {.type = ACTION_READ, .node = node_set_first(g->unread)};
     read.u.request.command = command_of(0, ++c->clients[0].number);
-    g->unread &= g->unread - 1;
+    g->unread &= ~node_bit(read.node);
     if (g->stage == GOAL_SETTLE) g->read = read.u.request.command;
     if (g->unread != 0) schedule_event(c, 0, EVENT_OPERATOR, c->config.latency_us_max);
     action_perform(c, &read);
 }
 
+/* A live quorum that was disturbed since it converged needs another quiet time. */
+static void intervene(struct cluster *c) {
+    liveness_unblock(c);
+    if (liveness_has_converged(c)) liveness_retire_others(c);
+    else c->goal.has_settled = false;
+}
+
+void goal_operator_tick(struct cluster *c) {
+    const struct goal *g = &c->goal;
+    if (g->stage == GOAL_TRANSFER && !g->is_asked) request_transfer(c);
+    else if (g->stage == GOAL_TRANSFER) propose_in_transfer(c);
+    else if (g->unread != 0) request_read(c);
+    else if (g->stage == GOAL_SETTLE) intervene(c);
+}
+
 /* Raft measures time only with monotonic clocks, so a jump of a wall clock must not depose a leader.
  * The ticks also happen without jumps, so that a seed has the same events with and without them. */
-void goal_tick(struct cluster *c) {
+void goal_fault_tick(struct cluster *c) {
     if (c->goal.stage != GOAL_STAY) return;
     fault_move_wall(c);
     schedule_event(c, 0, EVENT_FAULT, c->config.heartbeat_us);
-}
-
-void goal_occasion(struct cluster *c) {
-    struct goal *g = &c->goal;
-    if (g->stage == GOAL_TRANSFER) {
-        if (g->is_asked) propose_in_transfer(c);
-        else ask_for_transfer(c);
-    } else if (g->unread != 0) {
-        ask_for_read(c);
-    } else if (g->stage == GOAL_SETTLE) {
-        liveness_unblock(c);
-        if (liveness_has_converged(c)) liveness_retire_others(c);
-        else
-            g->has_settled = false; /* A live quorum that was disturbed needs another quiet time. */
-    }
 }

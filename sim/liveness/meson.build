@@ -1,2 +1,2 @@
 module_sources = files(
-  'goal.c', 'liveness.c')
+  'convergence.c', 'goal.c', 'intervention.c', 'live_quorum.c')

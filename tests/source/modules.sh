@@ -61,8 +61,8 @@ counter_reads() {
 
 found=$(counter_reads "$sim")
 [ -z "$found" ] || { echo "FAILED: a coverage counter decides nothing, but is read:"; echo "$found"; exit 1; }
-echo 'static bool is_late(struct cluster *c) { return c->counts[COVERAGE_CRASH] > 0; }' >>"$work/sim/liveness/liveness.c"
-counter_reads "$work/sim" | grep -q '^liveness/liveness.c:[0-9]*:static bool is_late' ||
+echo 'static bool is_late(struct cluster *c) { return c->counts[COVERAGE_CRASH] > 0; }' >>"$work/sim/liveness/goal.c"
+counter_reads "$work/sim" | grep -q '^liveness/goal.c:[0-9]*:static bool is_late' ||
     { echo "FAILED: a counter that is read is not found"; exit 1; }
 
 # Each name of a file is unique, so that it is found by its name.

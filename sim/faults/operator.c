@@ -1,4 +1,4 @@
-/* operator.c - asks a leader for another leader or configuration. */
+/* operator.c - requests leadership transfers and membership changes, and renews machines. */
 #include "operator.h"
 
 #include <assert.h>
@@ -9,9 +9,10 @@
 #include "perform.h"
 #include "schedule.h"
 
+/* A leader refuses a change until it has committed an entry of its term and the previous change. */
 enum { OPERATOR_TRIES = 8 };
 
-/* The kinds of configuration change; each is about a chosen node. */
+/* The kinds of membership change, which are the answers to CHOICE_CHANGE. */
 enum change_kind {
     CHANGE_NONE,
     CHANGE_VOTER,        /* The node becomes a voter, whatever it was before. */
@@ -21,8 +22,7 @@ enum change_kind {
     CHANGE_REMOVE_JOINT, /* CHANGE_REMOVE through a joint configuration. */
     CHANGE_REPLACE,      /* The node leaves, and another one becomes a voter. */
     CHANGE_MOVE,         /* The voters are a chosen set. */
-    CHANGE_HEAL, /* A member that is gone leaves, and a node that is not takes its place; the chosen
-                    node plays no part. */
+    CHANGE_HEAL,         /* A spare replaces a member that has stopped permanently. */
     CHANGE_KIND_COUNT
 };
 
@@ -33,54 +33,43 @@ static node_set choose_node(struct cluster *c, uint16_t subject) {
 
 static node_set choose_set(struct cluster *c) {
     node_set set = 0;
-    for (node_id id = 1; id <= cluster_count(c); id++)
+    FOR_EACH_NODE (id, cluster_ids(c))
         if (choice_take(c->choices, CHOICE_CHANGE_NODE, id, 2) != 0) set |= node_bit(id);
     return set;
 }
 
 static node_set lowest(node_set set) { return set & -set; }
 
-/* A member that is gone, and in `in` a node that may replace it; both are empty sets if there is
- * none. */
-static node_set find_gone(const struct cluster *c, const struct node_members *m, node_set *in) {
-    node_set all = node_members_all(m), gone = lowest(all & c->gone);
-    *in = gone != 0 ? lowest(cluster_ids(c) & ~all & ~c->gone) : 0;
-    return gone;
-}
-
-/* The change that is asked for, where `m` is the present configuration. */
+/* Returns the request that turns the present configuration `m` into the chosen one. */
 static struct action change_of(struct cluster *c, enum change_kind kind,
                                const struct node_members *m) {
     enum { FIRST = 0, SECOND = NODE_MAX + 1 }; /* Subjects of choices that are about no node. */
-    node_set voters = m->voters, learners = m->learners, one = choose_node(c, FIRST), in;
+    node_set voters = m->voters, learners = m->learners, all = node_members_all(m);
+    node_set node = choose_node(c, FIRST), leaving = 0, joining = 0;
     switch (kind) {
     case CHANGE_VOTER:
-    case CHANGE_VOTER_JOINT: voters |= one; break;
+    case CHANGE_VOTER_JOINT: joining = node; break;
     case CHANGE_LEARNER:
-        voters &= ~one;
-        learners |= one;
+        voters &= ~node;
+        learners |= node;
         break;
     case CHANGE_REMOVE:
-    case CHANGE_REMOVE_JOINT:
-        voters &= ~one;
-        learners &= ~one;
-        break;
+    case CHANGE_REMOVE_JOINT: leaving = node; break;
     case CHANGE_REPLACE:
-        learners &= ~one;
-        voters = (voters & ~one) | choose_node(c, SECOND);
+        leaving = node;
+        joining = choose_node(c, SECOND);
         break;
     case CHANGE_MOVE: voters = choose_set(c); break;
     case CHANGE_HEAL:
-        one = find_gone(c, m, &in);
-        voters = (voters & ~one) | in;
-        learners &= ~one;
+        leaving = lowest(all & c->gone);
+        if (leaving != 0) joining = lowest(cluster_ids(c) & ~all & ~c->gone);
         break;
     case CHANGE_NONE:
     case CHANGE_KIND_COUNT: assert(false);
     }
     struct action change = {.type = ACTION_RECONFIGURE};
-    change.u.wanted.voters = voters;
-    change.u.wanted.learners = learners & ~voters;
+    change.u.wanted.voters = (voters & ~leaving) | joining;
+    change.u.wanted.learners = learners & ~leaving & ~change.u.wanted.voters;
     change.u.wanted.is_joint = kind == CHANGE_VOTER_JOINT || kind == CHANGE_REMOVE_JOINT;
     return change;
 }
@@ -89,9 +78,9 @@ static struct action change_of(struct cluster *c, enum change_kind kind,
 static node_id choose_leader(struct cluster *c) {
     uint32_t chosen = choice_take(c->choices, CHOICE_OPERATOR_TARGET, 0, cluster_count(c) + 1);
     node_set listening = 0;
-    for (node_id id = 1; id <= cluster_count(c); id++)
+    FOR_EACH_NODE (id, cluster_ids(c))
         if (cluster_listens(c, id) && cluster_backlog(c, id) == 0) listening |= node_bit(id);
-    if (chosen != 0) return listening >> chosen & 1 ? (node_id)chosen : 0;
+    if (chosen != 0) return node_set_has(listening, (node_id)chosen) ? (node_id)chosen : 0;
     return cluster_presumed_leader(c, listening);
 }
 
@@ -119,8 +108,8 @@ static void choose_change(struct cluster *c, node_id leader) {
     c->operator_tries = OPERATOR_TRIES;
 }
 
-/* A change that is refused is asked for again: an operator waits for the leader to be ready. */
-static void ask_for_change(struct cluster *c, node_id leader) {
+/* A refused change is requested again at the next tick. */
+static void request_change(struct cluster *c, node_id leader) {
     if (c->operator_tries == 0) choose_change(c, leader);
     c->operator_request.node = leader;
     if (c->operator_tries > 0 && !is_allowed(c, &c->operator_request)) c->operator_tries = 0;
@@ -134,8 +123,8 @@ static void ask_for_change(struct cluster *c, node_id leader) {
     }
 }
 
-/* True if the leader was asked. */
-static bool transfer(struct cluster *c, node_id leader) {
+/* Returns false if no transfer was chosen. */
+static bool request_transfer(struct cluster *c, node_id leader) {
     if (!(c->impl->supports & NODE_HAS_TRANSFERS)) return false;
     uint32_t target = choice_take(c->choices, CHOICE_TRANSFER, 0, cluster_count(c) + 1);
     if (target == 0) return false;
@@ -146,17 +135,14 @@ static bool transfer(struct cluster *c, node_id leader) {
 
 /* ---- machines ---- */
 
-/* A node that has taken part, is in no configuration that matters, and is not gone. */
+/* Returns a running machine that was a member, and is in no active configuration; 0: none. */
 static node_id find_removed(const struct cluster *c) {
-    node_set rest = cluster_ids(c) & ~c->gone & ~active_members_find(c, 0).named;
-    for (; rest != 0; rest &= rest - 1) {
-        node_id id = node_set_first(rest);
+    FOR_EACH_NODE (id, cluster_ids(c) & ~c->gone & ~active_members_find(c, 0).named)
         if (c->disks[id].term > 0) return id;
-    }
     return 0;
 }
 
-/* An id that was never used. */
+/* Returns an id under which no node has ever started; 0: none. */
 static node_id find_unused(const struct cluster *c) {
     FOR_EACH_NODE (node, c->gone)
         if (!c->processes[node].has_memory) return node;
@@ -179,7 +165,7 @@ static void renew(struct cluster *c) {
     }
 }
 
-void operator_occasion(struct cluster *c) {
+void operator_tick(struct cluster *c) {
     assert(!c->is_liveness_phase);
     if (choice_take(c->choices, CHOICE_RENEW, 0, 2) != 0) {
         renew(c);
@@ -187,5 +173,5 @@ void operator_occasion(struct cluster *c) {
     }
     node_id leader = choose_leader(c);
     if (leader == 0) return;
-    if (!transfer(c, leader)) ask_for_change(c, leader);
+    if (!request_transfer(c, leader)) request_change(c, leader);
 }

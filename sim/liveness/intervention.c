@@ -1,0 +1,114 @@
+/* intervention.c - the operator in the liveness phase. A correct Raft can stall for ever in the states
+ * below, so the operator ends them. Each condition is narrow, because an intervention in any other
+ * state could repair the effect of a bug. */
+#include "liveness.h"
+
+#include "active_members.h"
+#include "fault.h"
+#include "node_options.h"
+
+static struct node_members members_of(const struct cluster *c, node_id id) {
+    struct node_members m;
+    c->impl->members(cluster_node_const(c, id), &m);
+    return m;
+}
+
+/* ---- removed nodes ---- */
+
+/* No leader writes to a removed node, so it may never learn of its removal, and start elections for
+ * ever (D 4.2.3). */
+static void retire(struct cluster *c, node_set nodes) {
+    FOR_EACH_NODE (id, nodes) {
+        fault_stop(c, id);
+        c->live_quorum &= ~node_bit(id);
+        c->reach &= ~node_bit(id);
+        cluster_cover(c, COVERAGE_RETIRED);
+    }
+}
+
+void liveness_retire(struct cluster *c) {
+    if (c->has_changed) retire(c, c->live_quorum & ~active_members_find(c, 0).named);
+}
+
+/* A configuration in the log of an isolated node stays active, but it cannot be committed any more. */
+void liveness_retire_others(struct cluster *c) {
+    struct node_members m = members_of(c, cluster_leader(c, c->live_quorum));
+    retire(c, c->live_quorum & ~node_members_all(&m));
+}
+
+/* ---- a stale leader ---- */
+
+static bool has_check_quorum(const struct cluster *c, node_id id) {
+    return (c->impl->supports & NODE_HAS_CHECK_QUORUM) != 0 && node_options(c, id).check_quorum;
+}
+
+static bool has_sticky_follower(const struct cluster *c, node_id leader) {
+    FOR_EACH_NODE (id, c->live_quorum)
+        if (cluster_view(c, id)->leader == leader && has_check_quorum(c, id)) return true;
+    return false;
+}
+
+/* Leader stickiness (D 4.2.3) is live only if a leader without a quorum steps down (D 6.2):
+ *   1. A, which lacks check-quorum, leads A to E. It appends the removal of C, which nobody gets.
+ *   2. B is elected by C and D, and commits an entry on them. Then B and D become unreachable.
+ *   3. A, C and E are a quorum, in which only C can win. But A keeps sending heartbeats to E, which
+ *      has check-quorum, and so refuses C's pre-votes. A never writes to C, and learns no new term. */
+static node_id find_blocking_leader(const struct cluster *c) {
+    FOR_EACH_NODE (id, c->live_quorum) {
+        if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) continue;
+        if (has_check_quorum(c, id) || !has_sticky_follower(c, id)) continue;
+        struct node_members m = members_of(c, id);
+        if (!node_is_quorum(&m, c->live_quorum)) return id;
+    }
+    return 0;
+}
+
+/* ---- a removal that cannot be committed ---- */
+
+/* The order is that of the election restriction (5.4.1). */
+static bool has_newer_log(const struct node_view *a, const struct node_view *b) {
+    return a->last_term != b->last_term ? a->last_term > b->last_term : a->last > b->last;
+}
+
+static node_id find_newest_log(const struct cluster *c) {
+    node_id newest = 0;
+    FOR_EACH_NODE (id, c->live_quorum) {
+        if (!c->processes[id].is_alive) continue;
+        if (newest == 0 || has_newer_log(cluster_view(c, id), cluster_view(c, newest))) newest = id;
+    }
+    return newest;
+}
+
+/* True if a possible leader has compacted entries that one of the nodes lacks. */
+static bool may_need_snapshot(const struct cluster *c, node_set nodes) {
+    FOR_EACH_NODE (leader, c->live_quorum) {
+        if (!c->processes[leader].is_alive) continue;
+        FOR_EACH_NODE (id, nodes)
+            if (cluster_view(c, id)->last < cluster_view(c, leader)->snapshot.index) return true;
+    }
+    return false;
+}
+
+/* A node whose removal is not committed yet may depose every leader, since none writes to it (D 4.2.3).
+ * Entries still spread from term to term. But a snapshot of many chunks may never arrive, because the
+ * next leader starts again with its own. Returns such nodes if a snapshot is needed, and if the node
+ * with the newest log can be elected without them. */
+static node_set find_disruptors(const struct cluster *c) {
+    if (!c->has_changed || c->config.snapshot <= c->config.chunk) return 0;
+    node_id newest = find_newest_log(c);
+    if (newest == 0) return 0;
+    struct node_members m = members_of(c, newest);
+    node_set kept = c->live_quorum & (node_members_all(&m) | node_bit(newest));
+    if (!may_need_snapshot(c, kept) || !node_is_quorum(&m, kept & cluster_electors(c))) return 0;
+    return c->live_quorum & ~kept;
+}
+
+bool liveness_is_blocked(const struct cluster *c) {
+    return find_blocking_leader(c) != 0 || find_disruptors(c) != 0;
+}
+
+void liveness_unblock(struct cluster *c) {
+    node_id leader = find_blocking_leader(c);
+    if (leader != 0) fault_crash(c, leader);
+    else retire(c, find_disruptors(c));
+}

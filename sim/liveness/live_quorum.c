@@ -1,0 +1,125 @@
+/* live_quorum.c - begins the liveness phase: chooses the live quorum, and places the other nodes. */
+#include "liveness.h"
+
+#include "active_members.h"
+#include "fault.h"
+#include "perform.h"
+#include "schedule.h"
+
+/* ---- the live quorum ---- */
+
+/* A packet in flight may hold a configuration that is in no log any more because its sender has
+ * crashed. A node that adopted it could need votes from outside the live quorum. A late packet, such
+ * as an old leader's request to start an election, could also depose a leader that has to stay.
+ * Other runs keep their packets, because a correct node converges in spite of them. */
+static void drop_disturbing_packets(struct cluster *c) {
+    if (!c->has_changed && !c->goal.has_stay && !c->goal.has_transfer) return;
+    for (uint32_t position = c->queue.count; position-- > 0;) {
+        if (event_type(queue_at(&c->queue, position)) != EVENT_PACKET) continue;
+        queue_take(&c->queue, position);
+        cluster_cover(c, COVERAGE_LOSS);
+    }
+    action_perform(c, &(struct action){.type = ACTION_DROP_ALL});
+}
+
+/* Any active configuration may be the one that prevails, so progress needs a quorum of each. A node
+ * that has lost entries does not count, because it does not vote until a leader has restored them. */
+static bool can_progress(const struct cluster *c, node_set nodes) {
+    return active_members_find(c, nodes & cluster_electors(c)).is_quorum;
+}
+
+static void choose_live_quorum(struct cluster *c) {
+    node_set members = active_members_find(c, 0).named & cluster_ids(c);
+    /* A node stopped while the others were a quorum, but a later configuration may need it. */
+    if (!can_progress(c, members)) c->gone &= ~(members & ~c->unrecoverable);
+    c->live_quorum = members & ~c->gone;
+    FOR_EACH_NODE (id, c->live_quorum) {
+        node_set others = c->live_quorum & ~node_bit(id);
+        bool is_left_out = choice_take(c->choices, CHOICE_LIVE_QUORUM, id, 2) != 0;
+        if (is_left_out && can_progress(c, others)) c->live_quorum = others;
+    }
+    /* If corruption has left no quorum, a correct Raft elects nobody, and only safety is checked. */
+    if (!can_progress(c, c->live_quorum)) c->goal.stage = GOAL_REACHED;
+    if (c->live_quorum != members) cluster_cover(c, COVERAGE_PARTIAL_LIVE_QUORUM);
+}
+
+/* ---- the nodes outside ---- */
+
+/* `setting` is the option's value in the configuration. It is not trusted once an upgrade has changed
+ * any option of any node. */
+static bool all_have_option(const struct cluster *c, enum node_support feature, uint32_t setting) {
+    FOR_EACH_NODE (id, cluster_ids(c))
+        if ((c->processes[id].changed & ~(1u << OPTION_NONE)) != 0) return false;
+    return (c->impl->supports & (uint32_t)feature) != 0 && setting == CONFIG_OPTION_ALL;
+}
+
+static void join(struct cluster *c, node_id source, node_id target) {
+    action_perform(c, &(struct action){.type = ACTION_JOIN, .source = source, .node = target});
+}
+
+/* Gives the node a link to one node of the live quorum. Without pre-vote its rising terms would
+ * depose every leader, and without check-quorum it could remain a leader and keep that node from
+ * voting (D 6.2, 9.6). With both it is harmless, unless the two nodes are a quorum: it could then
+ * lead while the rest of the live quorum never hears of it. */
+static void keep_link(struct cluster *c, node_id id) {
+    if (!all_have_option(c, NODE_HAS_PRE_VOTE, c->config.pre_vote)) return;
+    if (!all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
+    if (c->live_quorum == 0) return;
+    uint32_t nth = choice_take(c->choices, CHOICE_OUTSIDE_LINK, id, node_set_count(c->live_quorum));
+    node_set rest = c->live_quorum;
+    for (; nth > 0; nth--) rest &= ~node_bit(node_set_first(rest));
+    node_id peer = node_set_first(rest);
+    if (active_members_find(c, node_bit(id) | node_bit(peer)).is_any_quorum) return;
+    join(c, id, peer);
+    cluster_cover(c, COVERAGE_OUTSIDE_LINKED);
+}
+
+/* Gives the node its links and the requests of clients, but a disk that hangs. It may lead at first,
+ * until check-quorum finds that none of its writes becomes durable. A leader that has nothing to
+ * write cannot find that, and some notice only once writes pile up, which idle clients prevent. */
+static void keep_hung(struct cluster *c, node_id id) {
+    bool will_write = c->config.client_us != 0 || c->disks[id].pending != 0;
+    if (c->goal.is_idle || !will_write) return;
+    if (!all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
+    if (!(c->impl->supports & NODE_HAS_PENDING_WRITES) || !c->processes[id].is_alive) return;
+    bool has_hung_node = c->reach != c->live_quorum;
+    if (has_hung_node) return; /* Only one node can be the leader that blocks the others. */
+    FOR_EACH_NODE (peer, c->live_quorum) join(c, id, peer);
+    c->reach |= node_bit(id);
+    struct action hang = {.type = ACTION_HANG, .node = id, .u.until_us = UINT64_MAX};
+    action_perform(c, &hang);
+    cluster_cover(c, COVERAGE_OUTSIDE_HUNG);
+}
+
+/* The node stays cut off if a correct Raft could stall with it in the chosen place. */
+static void place_outside(struct cluster *c, node_id id) {
+    fault_partition(c, &(struct partition){.shape = PARTITION_ISOLATE, .first = id, .second = id});
+    if (node_set_has(c->gone, id)) return;
+    uint32_t place = choice_take(c->choices, CHOICE_OUTSIDE, id, OUTSIDE_PLACE_COUNT);
+    if (place == OUTSIDE_LINKED) keep_link(c, id);
+    if (place == OUTSIDE_HUNG) keep_hung(c, id);
+}
+
+/* ---- the beginning ---- */
+
+/* A sync or a restart that a fault has scheduled far ahead happens now. */
+static void recover(struct cluster *c, node_id id) {
+    const struct process *p = &c->processes[id];
+    if (p->is_alive && p->is_syncing) schedule_again(c, id, EVENT_SYNC, c->config.sync_us_min);
+    if (!p->is_alive && !node_set_has(c->gone, id)) schedule_again(c, id, EVENT_RESTART, 0);
+}
+
+void liveness_begin(struct cluster *c) {
+    action_perform(c, &(struct action){.type = ACTION_END_FAULTS});
+    drop_disturbing_packets(c);
+    choose_live_quorum(c);
+    c->reach = c->live_quorum;
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        recover(c, id);
+        if (!node_set_has(c->live_quorum, id)) place_outside(c, id);
+    }
+    c->is_liveness_phase = true;
+    choice_end_faults(c->choices);
+    queue_remove(&c->queue, event_key(EVENT_FAULT, 0));
+    queue_remove(&c->queue, event_key(EVENT_OPERATOR, 0));
+}
