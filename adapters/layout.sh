@@ -16,15 +16,21 @@ is_version() { case $1 in '' | [!0-9A-Za-z]* | *[!0-9A-Za-z.+-]*) return 1 ;; es
 # node_suffix DIRECTORY - prints ".so", unless the adapter's build.sh has the line "# output: program".
 node_suffix() { grep -qx '# output: program' "$1/build.sh" || echo .so; }
 
-# missing_needs DIRECTORY - prints the missing commands and files with their packages in one line, or nothing.
-missing_needs() (
-    names='' packages=''
+# unmet_needs DIRECTORY - prints the lines of `needs` whose command or file is missing.
+unmet_needs() (
     while IFS='=' read -r need package; do
         case $need in
-        /*) [ ! -e "$need" ] || continue ;;
-        *) ! command -v "$need" >/dev/null || continue ;;
-        esac
-        names="${names:+$names, }$need" packages="$packages $package"
+        /*) [ -e "$need" ] ;;
+        *) command -v "$need" >/dev/null ;;
+        esac || echo "$need=$package"
     done <"$1/needs"
-    [ -z "$names" ] || echo "$names (Debian: apt install$packages)"
+)
+
+# missing_packages DIRECTORY - prints their packages in one line.
+missing_packages() { unmet_needs "$1" | cut -s -d = -f 2 | xargs; }
+
+# missing_needs DIRECTORY - prints the missing commands and files with their packages in one line, or nothing.
+missing_needs() (
+    names=$(unmet_needs "$1" | cut -d = -f 1 | paste -s -d , | sed 's/,/, /g')
+    [ -z "$names" ] || echo "$names (Debian: apt install $(missing_packages "$1"))"
 )

@@ -34,6 +34,7 @@ END
 sample exotic "$(printf 'sh=dash\nno-such-compiler=exotic-cc\n/no/such/header.h=libexotic-dev')" </dev/null
 
 expect 0 "next: raftsim adapters build library" adapters
+prints "  not built; missing: exotic-cc libexotic-dev" "etcd-raft      $(sed -n '1s/^# //p' "$root/adapters/etcd-raft/README.md")"
 expect 0 "built version '' from ''" adapters build library
 equal "$(cat out)" build/adapters/library.so "the standard output"
 expect 0 "built; next: raftsim run --node build/adapters/library.so" adapters
@@ -46,6 +47,9 @@ exits 0 adapters build program
 exits 0 adapters build program --path "my checkout"
 equal "$(cat out)" build/adapters/program "the standard output"
 equal "$(ls build/adapters/program.d)" "my checkout" "the files of the program"
+mkdir "my usr/bin/adapters" && : >"my usr/bin/adapters/exotic.so"
+expect 0 "built; next: raftsim run --node build/adapters/program" adapters
+prints "built; next: raftsim run --node $(realpath .)/my usr/bin/adapters/exotic.so"
 
 # A checkout that cannot be copied completely is no success, and a link to the library is followed.
 mkdir -p "real/pysyncobj" linked && echo "# edited" >real/pysyncobj/syncobj.py && ln -s ../real/pysyncobj linked
