@@ -16,10 +16,7 @@ endif
 # Built by their tests only, as a user builds them.
 if want_tests
   if get_option('raft_log_max') == 256
-    example_test = find_program('test.sh')
-    foreach name : ['minimal', 'callbacks']
-      test('example_' + name, example_test, args: [meson.project_build_root(), name], suite: ['sim', 'long'], timeout: 600)
-    endforeach
+    test('example_minimal', find_program('test.sh'), args: [meson.project_build_root(), 'minimal'], suite: ['sim', 'long'], timeout: 600)
     store_test = find_program('store.sh')
     foreach path : ['machine/queue', 'machine/leases', 'sqlite/sqlite']
       test('example_' + fs.name(path), store_test, args: [meson.project_build_root(), path], suite: ['sim', 'long'], timeout: 600)

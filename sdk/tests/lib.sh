@@ -30,10 +30,8 @@ succeeds() {
 
 # compile_files [SOURCE]... - compiles the simulated file system, for a fake host, into objects in the current directory.
 compile_files() {
-    for _file in host/bad_sectors host/file_calls host/inodes host/journal host/power_loss base/choice base/shortage \
-        base/spelling base/text; do
-        set -- "$@" "$root/sim/$_file.c"
-    done
+    for _file in choice shortage spelling text; do set -- "$@" "$root/sim/base/$_file.c"; done
+    set -- "$@" "$root"/sim/files/*.c
     # shellcheck disable=SC2086 # CC may have several words.
     succeeds ${CC:-cc} -c -D_GNU_SOURCE -I"$root/include" -I"$root/sim/files" -I"$root/sim/base" "$@"
 }
