@@ -37,6 +37,7 @@ struct host_config {
     bool pre_vote, check_quorum;
     bool is_tracing; /* If false, labels and log lines are dropped, and need not be formatted. */
     bool is_probe; /* A throw-away copy on the durable files: it only gets status() and entry(). */
+    bool file_corruption; /* Synced sectors may change in this run. Otherwise they never do. */
 };
 
 enum host_verdict { HOST_EXECUTED, HOST_DUPLICATE, HOST_EXPIRED }; /* With sessions (D 6.3). */
@@ -139,6 +140,10 @@ struct host_status {
     struct host_members members;            /* In force; needed only with HOST_MEMBERSHIP. */
     uint32_t transfer;                      /* Level 3: the target of a leadership transfer. */
     uint64_t match[HOST_NODE_MAX + 1];      /* Level 3: a leader's match index of each peer. */
+    /* Write each of these only if the node declares its capability. An older raftsim rejects that
+     * declaration, and has no room for the field. */
+    uint64_t next[HOST_NODE_MAX + 1]; /* HOST_NEXT_INDEXES: a leader's next index for each peer. */
+    bool is_recovering;               /* HOST_RECOVERY: it has yet to get lost entries back. */
 };
 
 /* An entry with neither a command nor voters is a no-op, or anything else that is not applied. */
@@ -161,10 +166,21 @@ enum host_capability {
      * follower lacks at once, not at its next heartbeat. */
     HOST_PROMPT_REPLICATION = 256,
     /* The node handles an opt-in fault (docs/files.md), so campaigns inject it by default. */
-    HOST_STRICT_NAMES = 512,    /* Only sync_directory() makes a name durable. */
-    HOST_GARBAGE = 1024,        /* A power loss leaves arbitrary bytes in unsynced writes. */
-    HOST_FILE_ERRORS = 2048,    /* Writes and syncs fail, and the disk fills up. */
-    HOST_FILE_CORRUPTION = 4096 /* Synced sectors change while the node is down. */
+    HOST_STRICT_NAMES = 512,     /* Only sync_directory() makes a name durable. */
+    HOST_GARBAGE = 1024,         /* A power loss leaves arbitrary bytes in unsynced writes. */
+    HOST_FILE_ERRORS = 2048,     /* Writes and syncs fail, and the disk fills up. */
+    HOST_FILE_CORRUPTION = 4096, /* Synced sectors change while the node is down. */
+    /* A leader's next index for a peer is always above its match index, and status() reports it.
+     * Needs level 3. */
+    HOST_NEXT_INDEXES = 8192,
+    /* The node handles each packet in the event that delivers it. A follower that sends to its
+     * leader in such an event, even a rejection, has reset its election timer, and the leader
+     * counts that packet as contact (5.2, D 6.2). Needs level 2. */
+    HOST_TIMER_RESETS = 16384,
+    /* After file corruption, the node may start with its term and vote, but without some entries.
+     * It then reports is_recovering, also after restarts, and takes no part in elections until it
+     * durably holds all entries that were committed with its lost copies. Needs level 2. */
+    HOST_RECOVERY = 32768
 };
 enum host_requirement {
     HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */

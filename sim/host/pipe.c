@@ -66,6 +66,9 @@ static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
                                                "garbage",
                                                "file_errors",
                                                "file_corruption",
+                                               "next_indexes",
+                                               "timer_resets",
+                                               "recovery",
                                                NULL};
     static const char *const requirements[] = {"ordered_links",  "fresh_ids",       "two_voters",
                                                "equal_options",  "no_power_loss",   "no_crashes",
@@ -205,6 +208,7 @@ static void put_config(struct pipe_buffer *b, const struct host_config *c) {
     pipe_put_bool(b, "check_quorum", c->check_quorum);
     pipe_put_bool(b, "is_tracing", c->is_tracing);
     pipe_put_bool(b, "is_probe", c->is_probe);
+    pipe_put_bool(b, "file_corruption", c->file_corruption);
     pipe_put_text(b, "}");
 }
 

@@ -235,6 +235,8 @@ static void read_status(struct pipe_reader *r, const char *value, struct host_st
     s->members = pipe_members(&o, "members?");
     s->transfer = pipe_number32(&o, "transfer?");
     pipe_numbers(&o, "match?", UINT64_MAX, s->match);
+    pipe_numbers(&o, "next?", UINT64_MAX, s->next);
+    s->is_recovering = pipe_bool(&o, "is_recovering?");
     pipe_object_close(&o);
 }
 

@@ -9,6 +9,7 @@ void status_reset(struct status *r, const struct host_config *config) {
     r->changed_from = r->vote_written = 0;
     memset(&r->given, 0, sizeof r->given);
     memset(r->match, 0, sizeof r->match);
+    memset(r->next, 0, sizeof r->next);
 }
 
 /* ---- the status ---- */
@@ -35,11 +36,18 @@ static bool check_log(struct calls *calls, const struct host_status *s) {
     return check_members(calls, "status.members", &s->members);
 }
 
-/* Fields above the node's level are ignored. */
+/* The size of the elements of `match` or `next` that belong to nodes of this cluster. */
+static size_t indexes_size(const struct calls *calls) {
+    return (calls->node_count + 1) * sizeof(uint64_t);
+}
+
+/* Fields above the node's level, and those of capabilities that it lacks, are ignored. */
 bool status_read(struct status *r, const struct host_impl *impl, void *node, struct calls *calls) {
     struct host_status *s = &r->given;
     if (impl->level == 0) return true;
-    memset(s, 0, offsetof(struct host_status, match) + (calls->node_count + 1) * sizeof(uint64_t));
+    memset(s, 0, offsetof(struct host_status, match) + indexes_size(calls));
+    memset(s->next, 0, indexes_size(calls));
+    s->is_recovering = false;
     impl->status(node, s);
     if (calls->mode == CALLS_IGNORED) return false;
     if (impl->level < 3) s->transfer = 0;
@@ -116,7 +124,8 @@ bool status_update(struct status *r, const struct host_impl *impl, void *node, s
     if (impl->level >= 2) update_log(r, &(struct reader){impl, node, calls}, has_written);
     if (calls->mode == CALLS_IGNORED) return false;
     if (s->term != r->view.term || s->vote != r->view.vote) r->vote_written = calls->recorded;
-    if (impl->level == 3) memcpy(r->match, s->match, (calls->node_count + 1) * sizeof r->match[0]);
+    if (impl->level == 3) memcpy(r->match, s->match, indexes_size(calls));
+    if (impl->capabilities & HOST_NEXT_INDEXES) memcpy(r->next, s->next, indexes_size(calls));
     r->members = (struct node_members){s->members.voters, s->members.outgoing, s->members.learners};
     r->view = (struct node_view){
         .role = (enum node_role)s->role,

@@ -7,7 +7,7 @@
 struct status {
     struct node_view view;
     struct node_members members;
-    uint64_t match[NODE_MAX + 1];
+    uint64_t match[NODE_MAX + 1], next[NODE_MAX + 1];
     uint64_t changed_from; /* The first entry that the last update changed; 0: none. */
     /* The last file operation of the event in which the term or vote, or an entry, first appeared. */
     uint64_t vote_written, written[NODE_LOG_MAX];

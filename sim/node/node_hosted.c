@@ -39,7 +39,8 @@ static void image(const void *node, struct node_image *out) {
 }
 
 static struct node_progress progress(const void *node, node_id peer) {
-    return (struct node_progress){.match = instance_of(node)->status.match[peer]};
+    const struct status *status = &instance_of(node)->status;
+    return (struct node_progress){.match = status->match[peer], .next = status->next[peer]};
 }
 
 /* ---- declarations ---- */
@@ -61,6 +62,9 @@ static const struct flag capabilities[] = {{HOST_SNAPSHOTS, 0},
                                            {HOST_GARBAGE, 0},
                                            {HOST_FILE_ERRORS, 0},
                                            {HOST_FILE_CORRUPTION, 0},
+                                           {HOST_NEXT_INDEXES, NODE_HAS_NEXT},
+                                           {HOST_TIMER_RESETS, 0},
+                                           {HOST_RECOVERY, 0},
                                            {0}};
 static const struct flag requirements[] = {{HOST_ORDERED_LINKS, NODE_NEEDS_TCP},
                                            {HOST_FRESH_IDS, NODE_NEEDS_NEW_IDS},
@@ -91,6 +95,10 @@ static const char *check_functions(const struct host_impl *h) {
         return "it lacks one of start, stop, receive, timer and propose";
     if (h->level >= 1 && !h->status) return "it declares level 1 or higher, but has no status";
     if (h->level >= 2 && !h->entry) return "it declares level 2 or higher, but has no entry";
+    if ((h->capabilities & HOST_NEXT_INDEXES) && h->level < 3)
+        return "it declares next indexes, which need level 3";
+    if ((h->capabilities & (HOST_TIMER_RESETS | HOST_RECOVERY)) && h->level < 2)
+        return "it declares timer resets or recovery, which need level 2";
     if ((h->capabilities & HOST_READS) && !h->read) return "it declares reads, but has no read";
     if ((h->capabilities & HOST_SESSIONS) && !h->open_session)
         return "it declares sessions, but has no open_session";

@@ -72,6 +72,7 @@ void node_options_set_instance(const struct cluster *c, const struct node_config
         .pre_vote = options->pre_vote,
         .check_quorum = options->check_quorum,
         .is_tracing = c->observer != NULL || c->is_scripted,
+        .file_corruption = config->file_corruption != 0,
     };
     in->calls.sizes = (struct payload_sizes){
         .seed = config->node_seed,
