@@ -56,7 +56,7 @@ finds crowded /os
 # cluster_cover() in cluster.h touches a counter there; a reset clears them all.
 counter_reads() {
     (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] faults/*.[ch] liveness/*.[ch] engine/*.[ch] check/*.[ch] |
-        grep -vE '^world/cluster\.h:[0-9]+:static inline void cluster_cover\(|: *memset\(c->counts, 0, ') || true
+        grep -vE '^world/cluster\.h:[0-9]+: *c->counts\[event\]\+\+;$|: *memset\(c->counts, 0, ') || true
 }
 
 found=$(counter_reads "$sim")
