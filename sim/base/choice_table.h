@@ -1,6 +1,9 @@
 /* choice_table.h - one row per label of a choice (choice.h): its name, its kind, and its default
  * probabilities. The comment of a row says what an answer means; the meaning of 0, which is always
- * legal and the least eventful answer, is in parentheses. */
+ * legal and the least eventful answer, is in parentheses.
+ *
+ * A label stands for one decision, and an answer is never decoded into several. A recorded choice can
+ * then be read by itself, and the shrinker can change one decision without shifting the others. */
 #ifndef CHOICE_TABLE_H
 #define CHOICE_TABLE_H
 
@@ -57,7 +60,7 @@ struct choice_row {
     ROW(CRASH, "crash", FAULT, .crashy = 30, .range = {3, {1, 3, 10, 30}})                         \
     /* The effect of its next step before which it crashes (at once). */                           \
     ROW(CRASH_POINT, "crash-point", PARAMETER, .is_uniform = true)                                 \
-    /* The number of pending writes that survive the crash (none); in files, also a place. */      \
+    /* The number of pending writes that survive the crash (none). */                              \
     ROW(CRASH_KEEP, "crash-keep", PARAMETER, .is_uniform = true)                                   \
     /* Microseconds until it restarts (the shortest). */                                           \
     ROW(DOWN_TIME, "down-time", PARAMETER, .is_uniform = true)                                     \
@@ -81,7 +84,7 @@ struct choice_row {
     ROW(CLIENT_FORGET, "client-forget", DISTURBANCE, .range = {2, {5, 20, 40, 80}})                \
     /* The kind of configuration change that the operator asks for (none). */                      \
     ROW(CHANGE, "change", DISTURBANCE, .range = {2, {5, 20, 40, 80}})                              \
-    /* The node that the change is about, or whether a node is in it. */                           \
+    /* A node that the change is about. */                                                         \
     ROW(CHANGE_NODE, "change-node", PARAMETER, .is_uniform = true)                                 \
     /* The node that the operator asks (the newest leader). */                                     \
     ROW(OPERATOR_TARGET, "operator-target", DISTURBANCE, .range = {2, {5, 20, 40, 80}})            \
@@ -177,7 +180,23 @@ struct choice_row {
     /* The sectors of a write before a crash ends it (all), or a full disk's free bytes (none). */ \
     ROW(SHORT_WRITE, "short-write", PARAMETER, .percent = 50, .is_scripted = true)                 \
     /* 1: a step towards re-electing a deposed leader soon after its log is truncated. */          \
-    ROW(REELECT, "re-elect", DISTURBANCE, .range = {2, {40, 60, 80, 90}})
+    ROW(REELECT, "re-elect", DISTURBANCE, .range = {2, {40, 60, 80, 90}})                          \
+    /* How a crash hits the files of a hosted node (a power loss without tears). */                \
+    ROW(CRASH_KIND, "crash-kind", PARAMETER, .percent = 50, .is_scripted = true)                   \
+    /* The number of newest writes that a power loss with tears loses as a whole (none). */        \
+    ROW(CRASH_LOSE, "crash-lose", PARAMETER, .is_uniform = true)                                   \
+    /* The unsynced write that is torn (the oldest). */                                            \
+    ROW(TEAR_WRITE, "tear-write", PARAMETER, .is_uniform = true)                                   \
+    /* Its sector that is torn (all). */                                                           \
+    ROW(TEAR_SECTOR, "tear-sector", PARAMETER, .is_uniform = true)                                 \
+    /* 1: the torn bytes become garbage (they keep their old values). */                           \
+    ROW(TEAR_GARBAGE, "tear-garbage", PARAMETER, .is_uniform = true)                               \
+    /* 1: the power loss has one more tear. */                                                     \
+    ROW(TEAR_AGAIN, "tear-again", PARAMETER, .percent = 50, .is_scripted = true)                   \
+    /* Microseconds for which the clients pause. */                                                \
+    ROW(CLIENT_PAUSE_TIME, "client-pause-time", PARAMETER, .is_uniform = true)                     \
+    /* 1: the node is a voter after a membership change that chooses all voters anew. */           \
+    ROW(CHANGE_SET, "change-set", PARAMETER, .is_uniform = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

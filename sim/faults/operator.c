@@ -34,7 +34,7 @@ static node_set choose_node(struct cluster *c, uint16_t subject) {
 static node_set choose_set(struct cluster *c) {
     node_set set = 0;
     FOR_EACH_NODE (id, cluster_ids(c))
-        if (choice_take(c->choices, CHOICE_CHANGE_NODE, id, 2) != 0) set |= node_bit(id);
+        if (choice_take(c->choices, CHOICE_CHANGE_SET, id, 2) != 0) set |= node_bit(id);
     return set;
 }
 
@@ -43,7 +43,7 @@ static node_set lowest(node_set set) { return set & -set; }
 /* Returns the request that turns the present configuration `m` into the chosen one. */
 static struct action change_of(struct cluster *c, enum change_kind kind,
                                const struct node_members *m) {
-    enum { FIRST = 0, SECOND = NODE_MAX + 1 }; /* Subjects of choices that are about no node. */
+    enum { FIRST, SECOND }; /* The subjects of the choices. */
     node_set voters = m->voters, learners = m->learners, all = node_members_all(m);
     node_set node = choose_node(c, FIRST), leaving = 0, joining = 0;
     switch (kind) {

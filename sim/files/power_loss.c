@@ -382,28 +382,33 @@ static uint32_t count_sectors(const struct files *f, uint32_t nth) {
     return sectors_of(operation);
 }
 
-/* Most bugs need one or two tears, so each further one is half as likely. */
+static struct files_tear choose_tear(const struct files *f, uint32_t kept, struct choices *choices,
+                                     uint16_t node) {
+    struct files_tear tear = {.nth = 1 + choice_take(choices, CHOICE_TEAR_WRITE, node, kept)};
+    const uint32_t sectors = count_sectors(f, tear.nth);
+    tear.sector = choice_take(choices, CHOICE_TEAR_SECTOR, node, 1 + sectors);
+    const bool may_be_garbage = f->model.has_garbage && sectors > 0;
+    if (may_be_garbage && choice_take(choices, CHOICE_TEAR_GARBAGE, node, 2) != 0)
+        tear.kind = FILES_TEAR_GARBAGE;
+    const uint32_t written = choice_take(choices, CHOICE_SHORT_WRITE, node, sectors);
+    return written > 0 ? (struct files_tear){tear.nth, written + 1, FILES_TEAR_END} : tear;
+}
+
+/* Most bugs need one or two tears, so each further one is half as likely. The order and the bounds of
+ * these choices must not change, because released scenarios name their seeds (directory.h). */
 struct files_loss files_choose_loss(const struct files *f, uint64_t issued, struct choices *choices,
                                     uint16_t node) {
     enum { PREFIX, PROCESS_CRASH, TORN, TORN_PREFIX, KIND_COUNT };
     struct files_loss loss = {.kept = files_unsynced(f, issued)};
     if (loss.kept == 0) return loss;
-    const uint32_t kind = choice_take(choices, CHOICE_TEAR, node, KIND_COUNT);
+    const uint32_t kind = choice_take(choices, CHOICE_CRASH_KIND, node, KIND_COUNT);
     if (kind == PREFIX) loss.kept = choice_take(choices, CHOICE_CRASH_KEEP, node, loss.kept + 1);
     if (kind == PREFIX || kind == PROCESS_CRASH) return loss;
-    if (kind == TORN_PREFIX) loss.kept -= choice_take(choices, CHOICE_CRASH_KEEP, node, loss.kept);
+    if (kind == TORN_PREFIX) loss.kept -= choice_take(choices, CHOICE_CRASH_LOSE, node, loss.kept);
     do {
-        struct files_tear *tear = &loss.tears[loss.tear_count++];
-        tear->nth = 1 + choice_take(choices, CHOICE_CRASH_KEEP, node, loss.kept);
-        const uint32_t sectors = count_sectors(f, tear->nth);
-        tear->sector = choice_take(choices, CHOICE_CRASH_KEEP, node, 1 + sectors);
-        if (f->model.has_garbage && sectors > 0 &&
-            choice_take(choices, CHOICE_CRASH_KEEP, node, 2) != 0)
-            tear->kind = FILES_TEAR_GARBAGE;
-        const uint32_t written = choice_take(choices, CHOICE_SHORT_WRITE, node, sectors);
-        if (written > 0) *tear = (struct files_tear){tear->nth, written + 1, FILES_TEAR_END};
+        loss.tears[loss.tear_count++] = choose_tear(f, loss.kept, choices, node);
     } while (loss.tear_count + f->tear_count < FILES_TEARS_MAX &&
-             choice_take(choices, CHOICE_TEAR, node, 2) != 0);
+             choice_take(choices, CHOICE_TEAR_AGAIN, node, 2) != 0);
     return loss;
 }
 

@@ -191,15 +191,20 @@ void directory_freeze(struct directory *d) { d->is_frozen = true; }
 
 /* ---- crashes ---- */
 
-/* Short distances are more likely, because a small number is easier to read in a scenario. */
+static uint32_t below(uint64_t *random, uint32_t bound) {
+    return (uint32_t)(random_next(random) % bound);
+}
+
+/* Small numbers are more likely, because they are easier to read in a scenario. */
 struct directory_crash directory_random_crash(uint64_t random) {
-    struct directory_crash crash = {.is_power_loss = random_next(&random) % 4 != 0};
-    uint32_t bound = 1u << 2 * (random_next(&random) % 5);
-    crash.undone = (uint32_t)(random_next(&random) % bound);
-    if (crash.is_power_loss && random_next(&random) % 4 != 0)
-        crash.seed = (uint16_t)(1 + random_next(&random) % 999);
-    const bool may_be_short = crash.is_power_loss ? crash.seed != 0 : crash.undone != 0;
-    crash.is_short = may_be_short && random_next(&random) % 2 != 0;
+    enum { UNDONE_SCALES = 5, SEED_MAX = 999 };
+    struct directory_crash crash = {.is_power_loss = below(&random, 4) != 0};
+    const uint32_t undone_bound = 1u << 2 * below(&random, UNDONE_SCALES); /* 1, 4, ... 256 */
+    crash.undone = below(&random, undone_bound);
+    const bool spares_some = crash.is_power_loss && below(&random, 4) != 0;
+    if (spares_some) crash.seed = (uint16_t)(1 + below(&random, SEED_MAX));
+    const bool may_be_short = crash.is_power_loss ? spares_some : crash.undone != 0;
+    crash.is_short = may_be_short && below(&random, 2) != 0;
     return crash;
 }
 
@@ -208,8 +213,14 @@ static uint32_t choose_kept(struct directory *d, uint64_t issued, struct directo
     if (crash.seed == 0) return 0;
     struct choices choices;
     struct choice_probabilities probabilities = {
-        .by_label = {[CHOICE_TEAR] = choice_percent(75), [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM}};
-    if (crash.is_short) probabilities.by_label[CHOICE_SHORT_WRITE] = choice_percent(50);
+        .by_label = {[CHOICE_CRASH_KIND] = choice_percent(75),
+                     [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM,
+                     [CHOICE_CRASH_LOSE] = CHOICE_UNIFORM,
+                     [CHOICE_TEAR_WRITE] = CHOICE_UNIFORM,
+                     [CHOICE_TEAR_SECTOR] = CHOICE_UNIFORM,
+                     [CHOICE_TEAR_GARBAGE] = CHOICE_UNIFORM,
+                     [CHOICE_SHORT_WRITE] = choice_percent(crash.is_short ? 50 : 0),
+                     [CHOICE_TEAR_AGAIN] = choice_percent(75)}};
     choices_random(&choices, crash.seed, &probabilities, NULL);
     return files_choose_crash(d->files, issued, &choices, 0);
 }

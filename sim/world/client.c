@@ -367,7 +367,8 @@ void client_occasion(struct cluster *c, uint32_t number) {
     enum { PATIENCE = 7 };
     if (c->goal.is_idle && number != 0) return;
     if (number == 0 && choice_take(c->choices, CHOICE_CLIENT_PAUSE, 0, 2) != 0) {
-        uint64_t more_us = choice_take(c->choices, CHOICE_PAUSE_TIME, 0, c->config.pause_us_max);
+        uint64_t more_us =
+            choice_take(c->choices, CHOICE_CLIENT_PAUSE_TIME, 0, c->config.pause_us_max);
         cluster_cover(c, COVERAGE_CLIENTS_PAUSE);
         pause_others(c, more_us);
         schedule(c, 0, more_us);

@@ -12,19 +12,19 @@
 struct explorer {
     struct choices choices; /* The first member: a pointer to it is a pointer to the source. */
     uint32_t (*next_all)(struct choices *, enum choice_label, uint16_t subject, uint32_t bound);
-    uint64_t labels; /* Bit i means that label i is asked. */
+    const bool *is_asked; /* By label. */
     uint32_t quiet, asked;
 };
 
 static uint32_t next(struct choices *c, enum choice_label label, uint16_t subject, uint32_t bound) {
     struct explorer *e = (struct explorer *)(void *)c;
-    if (!(e->labels >> label & 1) || e->asked++ < e->quiet) return 0;
+    if (!e->is_asked[label] || e->asked++ < e->quiet) return 0;
     return e->next_all(c, label, subject, bound);
 }
 
 struct exploration {
     const char *name;
-    uint64_t labels;
+    bool is_asked[CHOICE_LABEL_COUNT];
     uint32_t depth;
     uint32_t quiet_max, quiet_step; /* The choices start after 0, step, ... default answers. */
     struct cluster_config config;
@@ -57,7 +57,7 @@ static void run_one(const struct exploration *x, struct explorer *e) {
 }
 
 static uint64_t explore_from(const struct exploration *x, uint32_t quiet) {
-    struct explorer e = {.labels = x->labels, .quiet = quiet};
+    struct explorer e = {.is_asked = x->is_asked, .quiet = quiet};
     uint64_t runs = 0;
     choices_all(&e.choices, x->depth);
     e.next_all = e.choices.next;
@@ -82,15 +82,14 @@ static void expect_some(enum coverage_point event) {
     cr_assert_gt(counts[event], 0, "never: %s", coverage_point_name(event));
 }
 
-enum {
-    ORDER = 1 << CHOICE_EVENT,
-    CRASHES = ORDER | 1 << CHOICE_CRASH | 1 << CHOICE_CRASH_POINT | 1 << CHOICE_CRASH_KEEP,
-    DISKS = CRASHES | 1 << CHOICE_SYNC_LEFT,
-    LOSSES = ORDER | 1 << CHOICE_LOSS | 1 << CHOICE_DUPLICATE,
-    CHANGES = ORDER | 1 << CHOICE_CHANGE | 1 << CHOICE_CHANGE_NODE | 1 << CHOICE_TRANSFER,
-    CLIENTS = ORDER | 1 << CHOICE_CLIENT_READ | 1 << CHOICE_CLIENT_FORGET | 1 << CHOICE_LOSS,
-    PARTITIONS = ORDER | 1 << CHOICE_PARTITION | 1 << CHOICE_PARTITION_NODE | 1 << CHOICE_HEAL
-};
+#define ASK(label) [CHOICE_##label] = true
+#define ORDER ASK(EVENT)
+#define CRASHES ORDER, ASK(CRASH), ASK(CRASH_POINT), ASK(CRASH_KEEP)
+#define DISKS CRASHES, ASK(SYNC_LEFT)
+#define LOSSES ORDER, ASK(LOSS), ASK(DUPLICATE)
+#define CHANGES ORDER, ASK(CHANGE), ASK(CHANGE_NODE), ASK(CHANGE_SET), ASK(TRANSFER)
+#define CLIENTS ORDER, ASK(CLIENT_READ), ASK(CLIENT_FORGET), ASK(LOSS)
+#define PARTITIONS ORDER, ASK(PARTITION), ASK(PARTITION_NODE), ASK(HEAL)
 
 /* Any pending event may be the next one. */
 static struct cluster_config config_of(uint32_t node_count) {
@@ -120,8 +119,8 @@ static struct cluster_config config_of(uint32_t node_count) {
 
 /* Two and three nodes: any order of events from the first one on (5). */
 Test(exhaustive, order_from_the_start) {
-    explore(&(struct exploration){"order, two nodes", ORDER, 6, 0, 1, config_of(2)});
-    explore(&(struct exploration){"order, three nodes", ORDER, 6, 0, 1, config_of(3)});
+    explore(&(struct exploration){"order, two nodes", {ORDER}, 6, 0, 1, config_of(2)});
+    explore(&(struct exploration){"order, three nodes", {ORDER}, 6, 0, 1, config_of(3)});
     expect_some(COVERAGE_ELECTION);
     expect_some(COVERAGE_SPLIT_VOTE);
     expect_some(COVERAGE_ACKNOWLEDGED);
@@ -129,7 +128,7 @@ Test(exhaustive, order_from_the_start) {
 
 /* Three nodes: any order of some events, in every phase of the first election and commits (5). */
 Test(exhaustive, order_on_the_way) {
-    explore(&(struct exploration){"order on the way", ORDER, 4, 60, 3, config_of(3)});
+    explore(&(struct exploration){"order on the way", {ORDER}, 4, 60, 3, config_of(3)});
     expect_some(COVERAGE_DEPOSED);
     expect_some(COVERAGE_TRUNCATED);
     expect_some(COVERAGE_OLD_TERM);
@@ -137,8 +136,8 @@ Test(exhaustive, order_on_the_way) {
 
 /* Crashes before any effect, which keep any part of the pending writes (5.1). */
 Test(exhaustive, crashes) {
-    explore(&(struct exploration){"crashes, two nodes", CRASHES, 5, 40, 10, config_of(2)});
-    explore(&(struct exploration){"crashes, three nodes", CRASHES, 4, 60, 5, config_of(3)});
+    explore(&(struct exploration){"crashes, two nodes", {CRASHES}, 5, 40, 10, config_of(2)});
+    explore(&(struct exploration){"crashes, three nodes", {CRASHES}, 4, 60, 5, config_of(3)});
     expect_some(COVERAGE_CRASH_BEFORE_SAVE);
     expect_some(COVERAGE_CRASH_BEFORE_SEND);
     expect_some(COVERAGE_CRASH_MIDST_SEND);
@@ -153,21 +152,21 @@ Test(exhaustive, crashes) {
 Test(exhaustive, slow_disks) {
     struct cluster_config config = config_of(3);
     config.sync_us_min = config.sync_us_max = 4000;
-    explore(&(struct exploration){"slow disks", DISKS, 4, 60, 4, config});
+    explore(&(struct exploration){"slow disks", {DISKS}, 4, 60, 4, config});
     expect_some(COVERAGE_SYNC_PART);
     expect_some(COVERAGE_WRITE_KEPT);
 }
 
 /* Packets are lost and duplicated (5.3). */
 Test(exhaustive, losses) {
-    explore(&(struct exploration){"losses", LOSSES, 5, 60, 6, config_of(3)});
+    explore(&(struct exploration){"losses", {LOSSES}, 5, 60, 6, config_of(3)});
     expect_some(COVERAGE_LOSS);
     expect_some(COVERAGE_DUPLICATE);
 }
 
 /* All shapes of partitions, and snapshots for nodes that fall behind (7). */
 Test(exhaustive, partitions) {
-    explore(&(struct exploration){"partitions", PARTITIONS, 4, 60, 5, config_of(3)});
+    explore(&(struct exploration){"partitions", {PARTITIONS}, 4, 60, 5, config_of(3)});
     expect_some(COVERAGE_BRIDGE);
     expect_some(COVERAGE_HEAL);
     expect_some(COVERAGE_SNAPSHOT_INSTALLED);
@@ -178,7 +177,7 @@ Test(exhaustive, changes) {
     struct cluster_config config = config_of(2);
     config.spares = 1;
     config.operator_us = 5000;
-    explore(&(struct exploration){"changes", CHANGES, 4, 60, 5, config});
+    explore(&(struct exploration){"changes", {CHANGES}, 4, 60, 5, config});
     expect_some(COVERAGE_CHANGE);
     expect_some(COVERAGE_CHANGE_JOINT);
     expect_some(COVERAGE_JOINT_LEFT);
@@ -193,7 +192,7 @@ Test(exhaustive, clients) {
     config.clients = 1;
     config.steps = 90;
     config.retry_us = 100;
-    explore(&(struct exploration){"clients", CLIENTS, 5, 80, 20, config});
+    explore(&(struct exploration){"clients", {CLIENTS}, 5, 80, 20, config});
     expect_some(COVERAGE_SESSION_OPENED);
     expect_some(COVERAGE_READ_SERVED);
     expect_some(COVERAGE_RETRY);

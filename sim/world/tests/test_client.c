@@ -450,7 +450,7 @@ Test(cluster, clients_pause_together) {
     run_for(10000);
     cr_assert(heard_count > 0);
     forced[CHOICE_CLIENT_PAUSE] = 1;
-    forced[CHOICE_PAUSE_TIME] = PAUSE_US;
+    forced[CHOICE_CLIENT_PAUSE_TIME] = PAUSE_US;
     while (world->counts[COVERAGE_CLIENTS_PAUSE] == 0) cluster_step(world);
     forced[CHOICE_CLIENT_PAUSE] = 0;
     heard_count = 0;

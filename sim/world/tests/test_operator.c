@@ -68,6 +68,7 @@ Test(cluster, operator_never_asks_for_nobody) {
     struct choice_probabilities odds = {0};
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) odds.by_label[i] = CHOICE_NEVER;
     odds.by_label[CHOICE_CHANGE] = odds.by_label[CHOICE_CHANGE_NODE] = CHOICE_UNIFORM;
+    odds.by_label[CHOICE_CHANGE_SET] = CHOICE_UNIFORM;
     uint32_t changes = 0, joint = 0, far = 0;
     for (uint64_t seed = 0; seed < 2000; seed++) {
         begin();
