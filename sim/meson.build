@@ -1,5 +1,5 @@
 # Everything that a run depends on; the order must not depend on the user's locale.
-id_files = run_command('sh', '-c', 'LC_ALL=C ls "$1"/raft/*.[ch] "$1"/include/raftsim/*.h "$1"/sim/*/*.[ch] "$1"/sim/cli/commands/*.[ch] "$1"/examples/server/files.h', 'ls',
+id_files = run_command('sh', '-c', 'LC_ALL=C ls "$1"/raft/*.[ch] "$1"/raft/host/*.[ch] "$1"/sdk/c/include/raftsim/*.h "$1"/include/raftsim/*.h "$1"/sim/*/*.[ch] "$1"/sim/cli/commands/*.[ch] "$1"/examples/server/files.h', 'ls',
   meson.project_source_root(), check: true).stdout().strip().split('\n')
 build_id = custom_target('build_id.c', output: 'build_id.c', depend_files: id_files,
   command: [find_program('build_id.sh'), '@OUTPUT@', 'log@0@'.format(get_option('raft_log_max')),
@@ -28,11 +28,14 @@ foreach name : ['base', 'os', 'files', 'host', 'machine', 'node', 'world', 'faul
   endif
 endforeach
 
-# The files that see both the simulator and raft/. Mutants have copies of the first two only.
+# The files that see both the simulator and raft/. Mutants have copies of all but raft_bytes.c.
 # The simulator has smaller sectors and files than a server.
 sector_args = ['-DRAFT_SECTOR=512', '-DRAFT_SEGMENT_MAX=65536', '-DNODE_RAFT_FILES']
-adapter = static_library('node_raft', 'node/node_raft.c', 'node/raft_files.c', 'node/raft_bytes.c', storage_source,
-  include_directories: [adapter_include, raft_include], c_args: [mark_args, sector_args], link_with: simulated_raft)
+hosted_source = files('../raft/host/core.c')
+hosted_include = [public_include, raft_include, include_directories('../raft/host', '../sdk/c/include')]
+adapter = static_library('node_raft', 'node/node_raft.c', 'node/raft_files.c', 'node/raft_bytes.c', hosted_source, storage_source,
+  include_directories: [adapter_include, hosted_include], c_args: [mark_args, sector_args, '-Draftsim_host=host_raft'],
+  link_with: simulated_raft)
 adapter_source = files('node/node_raft.c', 'node/raft_files.c')
 main_source = files('cli/main.c', 'cli/sancov.c')
 sancov_list = files('cli/sancov.list')

@@ -2,7 +2,8 @@
 #
 # A mutant of the core is a node of the program. Its patched files, and once for all mutants the unchanged ones, are compiled with
 # a placeholder in each global symbol (symbols.sh). link.sh joins them, and replaces the placeholder with the mutant's id.
-# reports/play/meson.build does the same with the compiler for WebAssembly.
+# The result holds both adapters of the core: mutant:ID is a node of node.h, and hosted:ID one of host.h, unless the head of the
+# patch has a line `node.h-only: REASON`. reports/play/meson.build builds mutant:ID with the compiler for WebAssembly.
 if want_tests and not get_option('mutants')
   error('the tests need the mutants: -Dtests=false')
 endif
@@ -16,7 +17,9 @@ foreach source : raft_sources + storage_source
   core_files += {'raft' / fs.name(source): source}
 endforeach
 
-mutants = {} # By id: the patch, the patched sources, the paths of the unchanged ones, and the suffix of the symbols.
+# By id: the patch, the patched sources and the paths of the unchanged ones, the adapter for host.h (or none), and the suffix of
+# the symbols.
+mutants = {}
 machine_mutants = {}
 mutant_patches = []
 patched_core = []
@@ -28,7 +31,8 @@ foreach path : get_option('mutants') ? globbed : []
   patch = files(source_root / path)
   changed = []
   outputs = []
-  foreach line : fs.read(source_root / path).split('\n')
+  text = fs.read(source_root / path)
+  foreach line : text.split('\n')
     if line == '+++ b/examples/server/files.h' # See apply.sh.
       changed += ['examples/server/files.h', 'sim/node/raft_files.c']
       outputs += id + '_raft_files.c'
@@ -52,7 +56,17 @@ foreach path : get_option('mutants') ? globbed : []
   foreach file : core_files.keys()
     unchanged += file in changed ? [] : [file]
   endforeach
-  mutants += {id: {'patch': patch, 'sources': sources.to_list(), 'unchanged': unchanged, 'suffix': (id + '________').substring(0, 8)}}
+  patched = []
+  hosted = text.contains('\nnode.h-only: ') ? [] : hosted_source
+  foreach source : sources.to_list()
+    if source.full_path().endswith(id + '_core.c')
+      hosted = [source]
+    else
+      patched += source
+    endif
+  endforeach
+  mutants += {id: {'patch': patch, 'sources': patched, 'unchanged': unchanged, 'hosted': hosted,
+                   'suffix': (id + '________').substring(0, 8)}}
   mutant_patches += patch
   patched_core += sources
 endforeach
@@ -70,15 +84,15 @@ if fuzzing_engine == 'libfuzzer'
   # libFuzzer looks at the counters of all mutants after each run. It finds the bugs as soon without them.
   mutant_args += no_counters
 endif
-mutant_code = static_library('mutant_code', core_sources, patched_core, mutant_symbols, c_args: mutant_args,
-  include_directories: [adapter_include, raft_include], build_by_default: false)
+mutant_code = static_library('mutant_code', core_sources, hosted_source, patched_core, mutant_symbols, c_args: mutant_args,
+  include_directories: [adapter_include, hosted_include], build_by_default: false)
 
 # Sanitizers name a section group after a hash of the symbols in a module, which is the same in all mutants. Without the option, the
 # final link would take the groups of two mutants for copies of one and drop the second.
 linker = [find_program('ld.bfd', 'ld'), '-r', '--force-group-allocation']
 mutant_objects = []
 foreach id, mutant : mutants
-  sources = mutant['sources']
+  sources = mutant['sources'] + mutant['hosted']
   foreach path : mutant['unchanged']
     sources += core_files[path]
   endforeach

@@ -7,6 +7,7 @@ extern const char mutant_name_MUTANTID[];
 #define NODE_RAFT node_mutant_MUTANTID
 #define NODE_RAFT_NAME mutant_name_MUTANTID
 #define NODE_RAFT_RULES NODE_IS_MUTANT
+#define raftsim_host host_mutant_MUTANTID
 #define raft_files_format raft_files_format_MUTANTID
 END
 sed -nE '/^static/d; s/^([a-z][a-z0-9_ ]*[ *]+)?(raft_[a-z0-9_]+)\(.*/#pragma redefine_extname \2 \2_MUTANTID/p' "$@"

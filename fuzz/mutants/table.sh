@@ -6,28 +6,40 @@ shift 2
 [ -n "$build" ]
 declarations='' rows=''
 for patch; do
+    is_hosted=true
     while read -r key value && [ "$key" != --- ]; do
         case $key in
         id:) id=$value ;;
         title:) title=$value ;;
         checks:) checks=$value ;;
+        node.h-only:) is_hosted=false ;;
         esac
     done <"$patch"
     suffix=$(printf '%.8s' "${id}________") # As in link.sh.
     # The hash covers only the part of a patch that is applied, since its head changes no run.
     hash=$(sed -n '/^---/,$p' "$patch" | sha256sum | cut -c1-8)
+    host=NULL
+    if $is_hosted; then host="HOSTED(host_mutant_$suffix)"; fi
     declarations="$declarations
 extern const struct node_impl node_mutant_$suffix;
+extern const struct host_impl host_mutant_$suffix;
 const char mutant_name_${suffix}[] = \"mutant:$id\";"
     rows="$rows
-    {\"$id\", \"$title\", \"$checks\", &node_mutant_$suffix, \"$build-$hash\"},"
+    {\"$id\", \"$title\", \"$checks\", &node_mutant_$suffix, $host, \"$build-$hash\"},"
 done
 cat >"$output" <<END
 #include "nodes.h"
-$declarations
+
+#ifdef __wasm__ /* The engine of reports runs no node of host.h. */
+#define HOSTED(host) NULL
+#else
+#define HOSTED(host) &host
+#endif
+
+extern const struct host_impl host_raft;$declarations
 
 const struct mutant mutant_table[] = {$rows
-    {0},
+    {"raft", "the built-in Raft core", "", &node_raft, HOSTED(host_raft), "$build"},
 };
 const size_t mutant_count = $#;
 END

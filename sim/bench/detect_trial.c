@@ -68,7 +68,8 @@ static void run_searches(const struct detect_trial *t, struct simulator *s,
 
 /* ---- the child of either method ---- */
 
-/* The built-in node's assertions, and the contract of node.h, see more than a lower level does. */
+/* The core's assertions, and the contract of node.h, see more than any level of host.h does. A
+ * user's Raft need not have such assertions, so they would overstate what raftsim finds. */
 static bool sees_internals(const struct detect_trial *t) {
     return t->oracle == ORACLE_ANY && campaign_level(&t->plan->campaign) == LEVEL_NODE_H;
 }
@@ -77,7 +78,8 @@ static void run_in_child(void *context) {
     const struct detect_trial *t = context;
     check_set enabled = t->plan->campaign.enabled;
     if (t->oracle == ORACLE_CLIENT) enabled &= CHECK_OF_CLIENTS;
-    if (!sees_internals(t)) enabled &= ~check_bit(CHECK_CONTRACT);
+    if (!detect_plan_is_hosted(t->plan) && !sees_internals(t))
+        enabled &= ~check_bit(CHECK_CONTRACT);
     struct simulator s;
     supervisor_simulator_new(&s, t->plan->campaign.impl, enabled, &t->shared->place);
     if (t->plan->method == METHOD_EXPLORE) run_searches(t, &s, &t->shared->sample);

@@ -10,6 +10,7 @@
 
 #include "campaign.h"
 #include "fuzz_trial.h"
+#include "nodes.h"
 #include "supervisor.h"
 
 /* The first methods are the profiles of campaigns. */
@@ -18,11 +19,16 @@ const char *method_name(uint32_t method);
 bool method_find(const char *name, uint32_t *out);
 
 struct detect_plan {
+    const struct mutant *mutant; /* The row of mutant_table that the campaign's node comes from. */
     uint32_t method;
     /* Supplies the node and, in `seconds`, the budget of a trial. Only profiles use seeds; `explore`
      * uses the smallest allowed number of nodes. */
     struct campaign campaign;
 };
+
+static inline bool detect_plan_is_hosted(const struct detect_plan *plan) {
+    return plan->campaign.impl != plan->mutant->impl;
+}
 
 /* What counts as a detection. */
 enum detect_oracle {

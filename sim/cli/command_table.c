@@ -159,9 +159,13 @@ const struct command_row command_table[] = {
      "prints the results so far. The exit status is 1 if a check fails on the correct node, and 3\n"
      "if no method detects some mutant in every trial.\n"
      "\n"
+     "A mutant runs through host.h, like a user's Raft, as the node hosted:ID. For explore, and\n"
+     "if its bug needs node.h, it runs as mutant:ID.\n"
+     "\n"
      "A method is a campaign profile, explore or fuzz. explore searches with increasing bounds,\n"
      "and needs only one trial. fuzz needs the targets that './dev fuzz' builds.\n",
      "  raftsim detect --trials 5 --budget 10s -j 2\n"
+     "  raftsim detect --method mixed --level 1 --trials 1 --budget 3s\n"
      "  raftsim detect --mutants C01,M01 --method changes --client\n"
      "  build-fuzz/raftsim detect --method swarm,explore,fuzz --trials 3 --budget 10s\n"},
 };

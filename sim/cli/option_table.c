@@ -270,7 +270,7 @@ static bool set_expect(struct options *o, const char *value) {
 
 /* "C01" or "mutant:C01"; several names with commas between them. */
 static bool set_mutants(struct options *o, const char *value) {
-    assert(mutant_count <= OPTIONS_MUTANTS_MAX);
+    assert(mutant_count <= MUTANTS_MAX);
     char name[NAME_SIZE];
     for (;; value++) {
         size_t i = 0;
@@ -283,6 +283,11 @@ static bool set_mutants(struct options *o, const char *value) {
         value += strlen(name);
         if (*value == 0) return true;
     }
+}
+
+static bool set_interface(struct options *o, const char *value) {
+    o->is_node_h = strcmp(value, "node.h") == 0;
+    return o->is_node_h || strcmp(value, "host.h") == 0;
 }
 
 static bool set_methods(struct options *o, const char *value) {
@@ -415,6 +420,8 @@ const struct option_row option_table[] = {
            "use these profiles, explore or fuzz (default swarm,mixed,explore)",
            CUSTOM("A,B", set_methods,
                   "one of 'raftsim list profiles', explore or fuzz, or a comma-separated list")),
+    OPTION(RUNNING, "interface", "detect", "run the mutants through host.h (default) or node.h",
+           CUSTOM("NAME", set_interface, "host.h or node.h")),
     OPTION(RUNNING, "trials", "detect", "run N trials per mutant and method (default 30)",
            NUMBER("N", trials, 1, DETECT_TRIALS_MAX), .alias = "tries", .initial = 30),
     OPTION(RUNNING, "budget", "detect", "limit the CPU time of a trial (default 60s)",

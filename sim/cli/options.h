@@ -8,7 +8,7 @@
 #include "output.h"
 #include "scenario_job.h"
 
-enum { OPTIONS_MUTANTS_MAX = 256, OPTIONS_GIVEN_MAX = 100 };
+enum { OPTIONS_GIVEN_MAX = 100 };
 
 struct command_row;
 struct option_row;
@@ -26,7 +26,8 @@ struct options {
     const char *program; /* As it was typed. */
     struct campaign campaign;
     /* detect: the chosen ones of mutant_table; without any, all of them and the correct node. */
-    bool has_mutants, mutants[OPTIONS_MUTANTS_MAX];
+    bool has_mutants, mutants[MUTANTS_MAX];
+    bool is_node_h;         /* detect: no mutant runs through host.h. */
     uint32_t methods;       /* detect: bit i: method i of detect_trial.h. */
     uint32_t trials;        /* detect */
     uint32_t observe;       /* --level, as a value of the setting `observe`. */

@@ -1,21 +1,50 @@
 /* nodes.c - finds implementations by name. */
 #include "nodes.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "build_id.h"
 #include "hash.h"
 #include "library.h"
+#include "node_hosted.h"
 #include "node_mixed.h"
 #include "programs.h"
+
+const struct node_impl *mutant_hosted(const struct mutant *mutant) {
+    static struct node_impl impls[MUTANTS_MAX];
+    static char names[MUTANTS_MAX][sizeof "hosted:MUTANTID"];
+    size_t row = (size_t)(mutant - mutant_table);
+    assert(row < MUTANTS_MAX);
+    if (mutant->host == NULL) return NULL;
+    if (impls[row].name != NULL) return &impls[row];
+    const char *problem = node_hosted_make(mutant->host, &impls[row]);
+    assert(problem == NULL);
+    snprintf(names[row], sizeof names[row], "hosted:%s", mutant->id);
+    impls[row].name = names[row];
+    return &impls[row];
+}
+
+static bool is_hosted_name(const char *name, const struct mutant *mutant) {
+    static const char prefix[] = "hosted:";
+    return mutant->host != NULL && strncmp(name, prefix, strlen(prefix)) == 0 &&
+           strcmp(name + strlen(prefix), mutant->id) == 0;
+}
+
+const struct mutant *mutant_find(const char *name) {
+    for (const struct mutant *m = mutant_table; m < mutant_table + mutant_count; m++)
+        if (strcmp(name, m->impl->name) == 0 || is_hosted_name(name, m)) return m;
+    return NULL;
+}
 
 const struct node_impl *node_find(const char *name) {
     if (strcmp(name, node_raft.name) == 0) return &node_raft;
     if (strcmp(name, node_naive.name) == 0) return &node_naive;
-    for (size_t i = 0; i < mutant_count; i++)
-        if (strcmp(name, mutant_table[i].impl->name) == 0) return mutant_table[i].impl;
-    return NULL;
+    for (const struct mutant *m = mutant_table; m <= mutant_table + mutant_count; m++)
+        if (is_hosted_name(name, m)) return mutant_hosted(m);
+    const struct mutant *mutant = mutant_find(name);
+    return mutant != NULL ? mutant->impl : NULL;
 }
 
 static const struct node_impl *open_single(const char *name, bool is_on_command_line,
@@ -85,7 +114,6 @@ const char *node_build_id(const struct node_impl *impl) {
     const char *build = library_build(impl);
     if (build == NULL) build = program_build(impl);
     if (build != NULL) return build;
-    for (size_t i = 0; i < mutant_count; i++)
-        if (mutant_table[i].impl == impl) return mutant_table[i].build;
-    return build_id;
+    const struct mutant *mutant = mutant_find(impl->name);
+    return mutant != NULL ? mutant->build : build_id;
 }

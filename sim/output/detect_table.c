@@ -10,6 +10,8 @@ static const char *check_name(uint32_t check) {
     return check < CHECK_COUNT ? check_table[check].name : "died";
 }
 
+static const char *interface_name(bool is_hosted) { return is_hosted ? "host.h" : "node.h"; }
+
 /* ---- text ---- */
 
 enum { NUMBER_SIZE = 16 };
@@ -74,21 +76,23 @@ static void print_rows(const struct detection *d, enum detect_oracle oracle) {
 }
 
 /* Counts the bugs that were found in every trial, and those whose median is short. */
-static void print_method(const struct detection *d, uint32_t method) {
+static void print_method(const struct detection *d, uint32_t method, bool is_hosted) {
     const double short_seconds = 10;
     uint32_t bugs = 0, always = 0, soon = 0;
     for (uint32_t row = 0; row < d->row_count; row++) {
         struct detect_summary s;
         const struct detect_plan *plan = &d->rows[row];
         detect_summarize(d, row, ORACLE_ANY, &s);
-        if (plan->method != method || plan->campaign.impl == &node_raft || s.trials == 0) continue;
+        if (plan->method != method || detect_plan_is_hosted(plan) != is_hosted) continue;
+        if (plan->mutant->impl == &node_raft || s.trials == 0) continue;
         bugs++;
         always += s.detected == s.trials;
         soon += s.seconds.median >= 0 && s.seconds.median < short_seconds;
     }
     if (bugs == 0) return;
-    printf("- %s: %u of %u mutant%s detected in every trial, %u with a median below %.0f s\n",
-           method_name(method), always, bugs, plural(bugs), soon, short_seconds);
+    printf("- %s: %u of %u mutant%s detected in every trial, %u with a median below %.0f s (%s)\n",
+           method_name(method), always, bugs, plural(bugs), soon, short_seconds,
+           interface_name(is_hosted));
 }
 
 static void print_text(const struct detection *d) {
@@ -99,7 +103,10 @@ static void print_text(const struct detection *d) {
         print_rows(d, ORACLE_CLIENT);
     }
     putchar('\n');
-    for (uint32_t i = 0; i < METHOD_COUNT; i++) print_method(d, i);
+    for (uint32_t i = 0; i < METHOD_COUNT; i++) {
+        print_method(d, i, true);
+        print_method(d, i, false);
+    }
 }
 
 /* ---- JSON ---- */
@@ -134,7 +141,9 @@ static void print_json(const struct detection *d, uint32_t row, enum detect_orac
     detect_summarize(d, row, oracle, &s);
     if (s.trials == 0) return;
     struct json_writer w = json_begin_line(stdout, "detection");
-    json_put_string(&w, "node", d->rows[row].campaign.impl->name);
+    json_put_string(&w, "node", d->rows[row].mutant->impl->name);
+    json_put_string(&w, "interface", interface_name(detect_plan_is_hosted(&d->rows[row])));
+    json_put_string(&w, "run_as", d->rows[row].campaign.impl->name);
     json_put_string(&w, "method", method_name(d->rows[row].method));
     json_put_string(&w, "seen_by", oracle == ORACLE_CLIENT ? "client" : "any");
     json_put_uint(&w, "found", s.detected);

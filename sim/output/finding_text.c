@@ -176,9 +176,8 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
         if (f->result.steps > 0) fprintf(out, "step %" PRIu64 ": ", f->result.steps);
         output_line(out, "", text.message);
     }
-    for (size_t i = 0; i < mutant_count; i++)
-        if (strcmp(mutant_table[i].impl->name, context->node) == 0)
-            output_line(out, "  injected bug: ", mutant_table[i].title);
+    const struct mutant *mutant = mutant_find(context->node);
+    if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
     if (context->description != NULL)
         finding_print_backtrace(context->description->backtrace, context->is_verbose);
     if (context->is_verbose && context->trace != NULL) {

@@ -9,6 +9,17 @@ expect 0 "explore: 2 of 2" detect --mutants C01,P03 --trials 3 --method explore 
 # --tries is the released name of --trials.
 expect_json 0 'any([.seen_by, .found, .of] == ["client", 2, 2])' detect --mutants R01 --tries 2 --client --budget 9s -q
 expect 0 "shrunk" detect --mutants P01 --trials 1 --shrink 1 --method swarm -q
+# Only the model checker, and a bug that host.h cannot show, run through node.h.
+rows='map([.node, .method, .interface, .run_as] | join(" "))'
+expect_json 0 "$rows"' == ["mutant:D04 swarm node.h mutant:D04", "mutant:P01 swarm host.h hosted:P01"]' \
+    detect --mutants D04,P01 --trials 1 --method swarm -q
+expect_json 0 "$rows"' == ["mutant:P01 swarm node.h mutant:P01"]' detect --mutants P01 --trials 1 --method swarm --interface node.h -q
+rejects "expected one of 'raftsim list nodes'" run --node hosted:D04
+# `run` repeats a trial, and `replay` its saved run.
+exits 0 detect --mutants E02 --level 1 --trials 1 --method mixed -q --format json
+seed=$(query '.[0].tries[0].seed' out)
+expect 1 "injected bug: " run --node hosted:E02 --level 1 --seed "$seed" --no-shrink --out trial
+expect 1 election-safety replay trial/*.run
 # A cluster without faults cannot show this bug.
 expect 3 "0 of 1" detect --mutants R09 --trials 1 --budget 1s --method calm -q
 

@@ -1,28 +1,12 @@
 #!/bin/sh
-# hosted_mutants.sh RAFTSIM - mutants of the core, built into examples/core, cause findings through host.h, each of a check that
-# its bug breaks.
+# hosted_mutants.sh RAFTSIM - mutants of the core cause findings through host.h, each of a check that its bug breaks.
 # suite: full
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 
-# compile SOURCE... - writes the objects to the current directory.
-compile() {
-    ${CC:-cc} -c -fPIC -O1 -w -I"$root/include" -I"$root/raft" -I"$root/sdk/c/include" "$@" || fail "cannot compile $*"
-}
-
-mkdir correct && cd correct || exit 1
-compile "$root/raft/host/core.c" "$root"/raft/*.c
-rm example.o storage.o
-
 # detects MUTANT LEVEL CHECK [EXIT_CODE]
 detects() {
-    cp -r "$work/correct" "$work/$1-$2" && cd "$work/$1-$2" || exit 1
-    patch=$(echo "$root/fuzz/mutants/$1"-*.patch)
-    sources=$(sed -n 's,^+++ b/raft/,,p' "$patch")
-    # shellcheck disable=SC2086 # One word for each file.
-    "$root/fuzz/mutants/apply.sh" "$root" "$patch" $sources && compile $sources
-    ${CC:-cc} -shared ./*.o -o mutant.so || fail "cannot link $1"
-    expect_json "${4:-1}" "finding.check == \"$3\"" run --node ./mutant.so --level "$2" --check "$3" --seeds 1..5000 --no-shrink
+    expect_json "${4:-1}" "finding.check == \"$3\"" run --node "hosted:$1" --level "$2" --check "$3" --seeds 1..5000 --no-shrink
 }
 
 detects E08 0 state-machine-safety
@@ -48,8 +32,7 @@ edited() {
     rm -rf "$work/edited" && mkdir "$work/edited" && cd "$work/edited" || exit 1
     cp "$root"/raft/*.c . && rm example.c storage.c
     edit "$root/raft/$1" "$1" "$2"
-    compile -DNDEBUG "$root/raft/host/core.c" ./*.c
-    ${CC:-cc} -shared ./*.o -o edited.so || fail "cannot link the edit of $1"
+    library "$root/raft/host/core.c" edited.so -O1 -DNDEBUG -I"$root/raft" -I"$root/sdk/c/include" ./*.c
 }
 
 edited log.c '/if (commit > snapshot->index) raft_log_commit/d'

@@ -21,7 +21,11 @@ static void step_abort(void *node, const struct node_event *event, struct node_e
 }
 
 static struct detect_plan plan_of(const struct node_impl *impl, uint32_t method) {
-    return (struct detect_plan){.method = method,
+    static struct mutant mutants[2];
+    struct mutant *mutant = &mutants[impl == &node_raft];
+    mutant->impl = impl;
+    return (struct detect_plan){.mutant = mutant,
+                                .method = method,
                                 .campaign = {.impl = impl,
                                              .request = {.profile = PROFILE_SWARM,
                                                          .nodes_min = 3,

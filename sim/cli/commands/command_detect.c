@@ -9,14 +9,15 @@
 
 /* ---- the rows ---- */
 
-static uint32_t add_rows(const struct options *o, const struct node_impl *impl,
+/* The model checker needs the checkpoints of node.h. */
+static uint32_t add_rows(const struct options *o, const struct mutant *mutant,
                          struct detect_plan *rows, uint32_t count) {
     for (uint32_t method = 0; method < METHOD_COUNT; method++) {
         if (!(o->methods >> method & 1)) continue;
         struct detect_plan *row = &rows[count++];
-        *row = (struct detect_plan){.method = method, .campaign = o->campaign};
-        row->campaign.impl = impl;
-        row->campaign.request.log_max = impl->log_max;
+        bool is_hosted = method != METHOD_EXPLORE && !o->is_node_h && mutant->host != NULL;
+        *row = (struct detect_plan){.mutant = mutant, .method = method, .campaign = o->campaign};
+        campaign_set_node(&row->campaign, is_hosted ? mutant_hosted(mutant) : mutant->impl);
         if (method < PROFILE_COUNT) row->campaign.request.profile = (enum profile)method;
     }
     return count;
@@ -25,10 +26,9 @@ static uint32_t add_rows(const struct options *o, const struct node_impl *impl,
 /* Without names, all mutants take part, and the correct node, in which no check may fire. */
 static uint32_t make_rows(const struct options *o, struct detect_plan *rows) {
     uint32_t count = 0;
-    for (size_t i = 0; i < mutant_count; i++)
-        if (!o->has_mutants || o->mutants[i])
-            count = add_rows(o, mutant_table[i].impl, rows, count);
-    return o->has_mutants ? count : add_rows(o, &node_raft, rows, count);
+    for (size_t i = 0; i <= mutant_count; i++)
+        if (!o->has_mutants || o->mutants[i]) count = add_rows(o, &mutant_table[i], rows, count);
+    return count;
 }
 
 /* ---- progress ---- */
@@ -78,11 +78,11 @@ static void shrink_samples(const struct detection *d) {
 
 /* ---- the verdict ---- */
 
-/* True if a method has found the bug of that row's node in every try. */
-static bool is_always_found(const struct detection *d, const struct node_impl *impl) {
+/* True if a method has found the bug of the mutant in every trial. */
+static bool is_always_found(const struct detection *d, const struct mutant *mutant) {
     for (uint32_t row = 0; row < d->row_count; row++) {
         struct detect_summary s;
-        if (d->rows[row].campaign.impl != impl) continue;
+        if (d->rows[row].mutant != mutant) continue;
         detect_summarize(d, row, ORACLE_ANY, &s);
         if (s.detected == s.trials) return true;
     }
@@ -92,11 +92,11 @@ static bool is_always_found(const struct detection *d, const struct node_impl *i
 static enum exit_code detection_exit_code(const struct detection *d) {
     bool is_missed = false;
     for (uint32_t row = 0; row < d->row_count; row++) {
-        const struct node_impl *impl = d->rows[row].campaign.impl;
+        const struct mutant *mutant = d->rows[row].mutant;
         struct detect_summary s;
         detect_summarize(d, row, ORACLE_ANY, &s);
-        if (impl == &node_raft && s.detected > 0) return EXIT_VIOLATED;
-        if (impl != &node_raft && !is_always_found(d, impl)) is_missed = true;
+        if (mutant->impl == &node_raft && s.detected > 0) return EXIT_VIOLATED;
+        if (mutant->impl != &node_raft && !is_always_found(d, mutant)) is_missed = true;
     }
     return is_missed ? EXIT_UNREACHED : EXIT_PASSED;
 }

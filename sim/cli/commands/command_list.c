@@ -34,6 +34,11 @@ static void list_nodes(void) {
     printf("%-14s %s\n", node_naive.name, "a second built-in Raft, simple and slow");
     for (size_t i = 0; i < mutant_count; i++)
         printf("%-14s %s\n", mutant_table[i].impl->name, mutant_table[i].title);
+    for (size_t i = 0; i <= mutant_count; i++) {
+        const struct node_impl *hosted = mutant_hosted(&mutant_table[i]);
+        if (hosted != NULL)
+            printf("%-14s %s as a node of host.h\n", hosted->name, mutant_table[i].impl->name);
+    }
 }
 
 static void list_machines(void) {
