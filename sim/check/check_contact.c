@@ -23,7 +23,7 @@ void check_contact_start(struct checks *k, const struct observation *o) {
 static void note_packet(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     const struct node_view *v = o->after;
-    bool is_led = v->role == NODE_FOLLOWER && v->term > 0 && o->step->led_term == v->term;
+    bool is_led = v->role == NODE_FOLLOWER && v->term > 0 && o->step->cause.led_term == v->term;
     if (o->step->effects->timer != NODE_TIMER_KEEP) {
         n->unheeded = 0;
     } else if (is_led && observed_reply(o)) {
@@ -34,7 +34,7 @@ static void note_packet(struct checks *k, const struct observation *o) {
      * node that has lost entries may be older than the loss. */
     bool may_count =
         !(n->answered >> o->step->source & 1) && k->nodes[o->step->source].corrupted_in == 0;
-    if (v->role == NODE_LEADER && o->step->answered_term == v->term && may_count)
+    if (v->role == NODE_LEADER && o->step->cause.answered_term == v->term && may_count)
         n->answered |= node_bit(o->step->source) & node_members_all(shadow_acting(k, o->node));
 }
 

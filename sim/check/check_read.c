@@ -247,7 +247,7 @@ static void observe_voter(struct checks *k, const struct observation *o) {
     }
     if (o->step->source == 0) {
         if (o->step->effects->timer != NODE_TIMER_KEEP) r->replied_term = 0;
-    } else if (after->role == NODE_FOLLOWER && o->step->led_term == after->term &&
+    } else if (after->role == NODE_FOLLOWER && o->step->cause.led_term == after->term &&
                observed_reply(o)) {
         r->replied_term = after->term;
         r->replied_us = cluster_node_us(o->cluster, o->node);

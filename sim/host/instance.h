@@ -11,6 +11,7 @@
 #ifndef INSTANCE_H
 #define INSTANCE_H
 
+#include "cause.h"
 #include "raftsim/disk.h"
 #include "simulated_libc.h"
 #include "status.h"
@@ -26,8 +27,9 @@ struct instance {
     struct calls calls;
     struct host_config config;     /* Set before each start. */
     enum firing firing;            /* Set before each NODE_TIMEOUT. */
-    uint64_t arriving_order;       /* Set before each NODE_RECEIVE: the packet's age (network.h). */
-    uint64_t handled_order;        /* That of the last packet that the node has handled. */
+    struct cause arriving;         /* Set before each step. */
+    struct cause handled;          /* The node's last event. */
+    uint64_t handled_order;        /* The age of the last packet that it has handled. */
     struct host_schedule schedule; /* For the next event; a crash cancels it. */
     uint64_t stall_end_us;         /* On the clock of host.now_us. */
     void *node;

@@ -137,6 +137,7 @@ bool status_update(struct status *r, const struct host_impl *impl, void *node, s
         .last = s->last,
         .last_term = s->last > s->base ? status_entry(r, s->last)->term : s->base_term,
         .snapshot = {.index = s->base, .term = s->base_term},
+        .is_recovering = s->is_recovering && (impl->capabilities & HOST_RECOVERY),
     };
     return true;
 }

@@ -9,6 +9,7 @@
 #include <assert.h>
 
 #include "action.h"
+#include "cause.h"
 #include "choice.h"
 #include "config.h"
 #include "coverage_point.h"
@@ -105,9 +106,8 @@ struct step_record {
     enum node_event_type event;         /* FACT_STEP: what the node has got. */
     node_id source;                     /* FACT_STEP: the sender of the packet; 0: no packet. */
     const struct promise *received;     /* The promise of that packet; NULL: none. */
-    uint64_t led_term, answered_term;   /* As in that packet; undefined without one. */
-    uint64_t order;                     /* Likewise. */
-    uint64_t stamp, echo;               /* Likewise, if the cluster has stamps. */
+    uint64_t stamp, echo;               /* As in that packet, if the cluster has stamps. */
+    struct cause cause;                 /* FACT_STEP: what the node works on. */
     uint32_t fact_count;
     uint32_t unhashed_count; /* The number of FACT_PREVOTE and FACT_LOG, which digests leave out. */
     bool has_answers;        /* FACT_STEP: clients are answered, and reads have ended. */

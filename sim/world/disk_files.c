@@ -201,7 +201,7 @@ bool disk_files_corrupt(struct cluster *c, const struct action *a) {
     }
     files_corrupt(files, place, bytes);
     c->processes[id].is_corrupt = true;
-    if (c->impl->host != NULL) return !probe_durable(c, id)->has_exited;
+    if (c->impl->host != NULL) return probe_after_corruption(c, id);
     note_corruption(c, a);
     return disk_files_load(c, id);
 }

@@ -12,6 +12,7 @@
 #include "hash.h"
 #include "instance.h"
 #include "machine.h"
+#include "probe.h"
 #include "replies.h"
 #include "schedule.h"
 #include "transport.h"
@@ -121,6 +122,7 @@ static void show_view(struct cluster *c, node_id id, struct instance *in) {
     c->effects.save_snapshot = r->view.snapshot.index != p->view.snapshot.index;
     if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
     p->view = r->view;
+    probe_follow_recovery(c, id);
     p->is_behind = false;
     p->unreported_successors = 0;
     if (r->view.term > c->term_max) c->term_max = r->view.term;
@@ -426,6 +428,7 @@ bool hosted_step(struct cluster *c, node_id id, const struct node_event *event, 
     uint32_t stop = find_crash(&c->processes[id], in, end);
     bool is_whole = stop == end;
     node_effects_begin(&c->effects);
+    c->record.cause = may_run ? in->handled : (struct cause){.event = NODE_CONTINUE};
     bool is_last = may_run && is_whole && ends_event(in, end);
     if (is_last && abandons_start(&c->processes[id], in)) {
         in->is_in_event = false;

@@ -28,5 +28,9 @@ const struct probe *probe_durable(const struct cluster *c, node_id id);
 bool probe_is_synced(const struct cluster *c, node_id id, uint64_t index);
 /* Fills c->disks[id] with what a hosted node that has crashed will start from. */
 void probe_fill_disk(struct cluster *c, node_id id);
+/* Notes what a corruption of its files has cost a hosted node. False: it cannot start again. */
+bool probe_after_corruption(struct cluster *c, node_id id);
+/* Ends the recovery of a hosted node that has just shown its view, if that end is durable. */
+void probe_follow_recovery(struct cluster *c, node_id id);
 
 #endif

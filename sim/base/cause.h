@@ -1,0 +1,19 @@
+/* cause.h - the event that a step of a node works on. */
+#ifndef CAUSE_H
+#define CAUSE_H
+
+#include "raftsim/node.h"
+
+/* A node of node.h handles the event that its step delivers. A hosted node may instead continue an
+ * earlier event, or take one from its inbox. */
+struct cause {
+    enum node_event_type event; /* NODE_CONTINUE: the node starts, or handles nothing. */
+    node_id source;             /* The sender of the packet; 0: the event is no packet. */
+    bool has_reply;             /* The node sends a packet to `source` in this event. */
+    uint64_t now_us;            /* The node's own clock, with its jumps to early timers. */
+    /* These are as in the packet (network.h), and undefined without one. */
+    bool has_promise;
+    uint64_t order, led_term, answered_term;
+};
+
+#endif
