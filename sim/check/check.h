@@ -3,9 +3,9 @@
  *     cluster_step() --> step record --> checks_observe() --> violation, or none
  *
  * A check reads the cluster and the facts of a step, and keeps a state of its own (shadow.h). It
- * judges any implementation, because it sees nodes only through node.h. Each property is meant to
- * hold in every legal execution, with crashes between effects and asynchronous writes. The steps to
- * add a check are in docs/recipes.md. */
+ * applies to any implementation that offers the facts which it needs (observable.h). Each property is
+ * meant to hold in every legal execution, with crashes between effects and asynchronous writes.
+ * dispatch.c has the order of the rules. */
 #ifndef CHECK_H
 #define CHECK_H
 

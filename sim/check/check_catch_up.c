@@ -4,9 +4,7 @@
  * A heartbeat is late if the follower still lacks an entry that the leader had at the heartbeat before,
  * although nothing is left to do: no packet travels between the two, and neither waits for its disk.
  * A prompt leader would have sent that entry in reply to the follower's last packet. */
-#include "check_catch_up.h"
-
-#include "node_hosted.h"
+#include "rules.h"
 
 /* Packets that were lost before the liveness phase may fill the leader's window, and it may take
  * this many heartbeats to send them again. */
@@ -72,9 +70,7 @@ static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id pe
 void check_catch_up_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     struct catch_up *u = &k->nodes[o->node].catch_up;
-    if (!c->is_liveness_phase || !node_set_has(c->live_quorum, o->node) ||
-        !node_replicates_promptly(c->impl))
-        return;
+    if (!c->is_liveness_phase || !node_set_has(c->live_quorum, o->node)) return;
     if (u->term != o->after->term) u->replied = 0;
     u->term = o->after->term;
     node_id source = o->step->source;

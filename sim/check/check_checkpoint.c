@@ -4,9 +4,8 @@
 #include <assert.h>
 #include <string.h>
 
-#include "check_election.h"
+#include "leaders.h"
 #include "node_bytes.h"
-#include "shadow.h"
 #include "tree_bytes.h"
 
 /* ---- records ---- */
@@ -136,7 +135,7 @@ static void save_prevote(const struct prevote_shadow *p, struct bytes_writer *w)
     bytes_put(w, p->granted);
     bytes_put(w, p->received);
     bytes_put(w, p->campaign);
-    bytes_put(w, p->handed);
+    bytes_put(w, p->transfer_term);
     save_key(p->entry, w);
     if (!p->is_bound) return;
     bytes_put(w, p->asker);
@@ -151,7 +150,7 @@ static void load_prevote(struct prevote_shadow *p, struct bytes_reader *r) {
     p->granted = bytes_get(r, UINT64_MAX);
     p->received = bytes_get(r, UINT64_MAX);
     p->campaign = bytes_get(r, NODE_BYTES_MAX);
-    p->handed = bytes_get(r, NODE_BYTES_MAX);
+    p->transfer_term = bytes_get(r, NODE_BYTES_MAX);
     p->entry = load_key(r);
     if (!p->is_bound) return;
     p->asker = (node_id)bytes_get(r, NODE_MAX);
@@ -163,18 +162,20 @@ static bool is_leading(const struct checks *k, const struct cluster *c, node_id 
     return k->nodes[id].is_alive && cluster_view(c, id)->role == NODE_LEADER;
 }
 
-/* A leadership that others may have seen, or that a crash cannot take back, is none of these. */
-static void save_unseen(const struct node_shadow *n, const struct process *p,
-                        struct bytes_writer *w) {
-    bool is_unseen = n->unseen_term > n->term && n->unseen_until > p->durable;
-    bytes_put(w, is_unseen ? n->unseen_term : 0);
-    if (is_unseen) bytes_put(w, n->unseen_until == UINT64_MAX ? 0 : n->unseen_until - p->reported);
+/* A leadership is no longer tentative once it is durable, or others may have heard of it. */
+static void save_tentative(const struct node_shadow *n, const struct process *p,
+                           struct bytes_writer *w) {
+    const struct tentative_leadership *t = &n->tentative;
+    bool is_tentative = t->term > n->term && t->revealing_write > p->durable;
+    bytes_put(w, is_tentative ? t->term : 0);
+    if (!is_tentative) return;
+    bytes_put(w, t->revealing_write == UINT64_MAX ? 0 : t->revealing_write - p->reported);
 }
 
-static void load_unseen(struct node_shadow *n, struct bytes_reader *r) {
-    n->unseen_term = bytes_get(r, NODE_BYTES_MAX);
-    n->unseen_until = n->unseen_term != 0 ? bytes_get(r, NODE_BYTES_MAX) : 0;
-    if (n->unseen_until == 0) n->unseen_until = UINT64_MAX;
+static void load_tentative(struct tentative_leadership *t, struct bytes_reader *r) {
+    t->term = bytes_get(r, NODE_BYTES_MAX);
+    t->revealing_write = t->term != 0 ? bytes_get(r, NODE_BYTES_MAX) : 0;
+    if (t->revealing_write == 0) t->revealing_write = UINT64_MAX;
 }
 
 static void save_node(const struct checks *k, const struct cluster *c, node_id id,
@@ -186,12 +187,12 @@ static void save_node(const struct checks *k, const struct cluster *c, node_id i
     save_prevote(&n->prevote, w);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
-    bytes_put(w, n->reached);
+    bytes_put(w, n->reapplies_to);
     save_disk(k, n, w);
     if (!n->is_alive) return;
     bytes_put(w, n->applied);
-    bytes_put(w, n->acts_at + 1); /* UINT64_MAX becomes 0. */
-    save_unseen(n, &c->processes[id], w);
+    bytes_put(w, n->acts_at + 1); /* INDEX_NONE becomes 0. */
+    save_tentative(n, &c->processes[id], w);
     save_log(k, &n->memory, w);
     if (!is_leading(k, c, id)) return;
     for (node_id peer = 1; peer <= k->node_count; peer++) bytes_put(w, n->match[peer]);
@@ -201,7 +202,7 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
                       struct bytes_reader *r) {
     struct node_shadow *n = &k->nodes[id];
     uint64_t flags = bytes_get(r, 15);
-    n->is_alive = flags & 1;
+    n->is_alive = n->is_current = flags & 1;
     n->is_wiped = flags & 2;
     n->is_recovering = flags & 4;
     n->corrupted_in = flags & 8 ? bytes_get(r, NODE_BYTES_MAX) : 0;
@@ -209,17 +210,16 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
     load_prevote(&n->prevote, r);
     n->promised_term = bytes_get(r, NODE_BYTES_MAX);
     n->promised_candidate = (node_id)bytes_get(r, NODE_MAX);
-    n->reached = bytes_get(r, NODE_BYTES_MAX);
+    n->reapplies_to = bytes_get(r, NODE_BYTES_MAX);
     load_disk(k, n, c->processes[id].durable + 1, r);
     n->unheeded = 0;
     n->answered = 0;
     n->applied = 0;
-    n->memory.base = n->memory.last = 0;
-    n->memory.base_record = TREE_ROOT;
+    shadow_clear(&n->memory);
     if (!n->is_alive) return;
     n->applied = bytes_get(r, NODE_BYTES_MAX);
     n->acts_at = bytes_get(r, NODE_BYTES_MAX) - 1;
-    load_unseen(n, r);
+    load_tentative(&n->tentative, r);
     load_log(k, &n->memory, r);
     if (!is_leading(k, c, id)) return;
     for (node_id peer = 1; peer <= k->node_count; peer++)
@@ -232,7 +232,7 @@ void checks_save_projection(const struct checks *k, const struct cluster *c, nod
     bytes_put(w, n->is_alive | (uint32_t)n->is_wiped << 1 | (uint32_t)n->is_recovering << 2 |
                      (uint32_t)n->prevote.is_weaker << 3);
     bytes_put(w, n->corrupted_in);
-    bytes_put(w, n->reached);
+    bytes_put(w, n->reapplies_to);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
     bytes_put(w, n->prevote.campaign);
@@ -385,7 +385,7 @@ void checks_save_part(const struct checks *k, const struct cluster *c, node_id p
     assert(checks_violation(k) == NULL && checks_undecided(k) == NULL);
     if (part == 0) tree_save(&k->tree, w);
     else if (part <= k->node_count) save_node(k, c, part, w);
-    else checks_save_rest(k, check_election_oldest(k), w);
+    else checks_save_rest(k, leaders_oldest_term(k), w);
 }
 
 bool checks_load_part(struct checks *k, const struct cluster *c, node_id part,
@@ -401,7 +401,7 @@ bool checks_load_part(struct checks *k, const struct cluster *c, node_id part,
 }
 
 uint64_t checks_electing_term(const struct checks *k, node_id id) {
-    return check_election_oldest_of(k, id);
+    return leaders_oldest_term_of(k, id);
 }
 
 /* ---- all checks ---- */

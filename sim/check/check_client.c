@@ -1,5 +1,5 @@
 /* check_client.c - commands are executed once and in order, and reads see what was shown before. */
-#include "check_client.h"
+#include "rules.h"
 
 #include <assert.h>
 
@@ -32,16 +32,16 @@ static void note_executed(struct client_shadow *s, uint64_t number) {
  * proposes copies of a command only before the next one. When a leader appends an entry, all
  * entries that come before it in any log that will ever hold it are there already (5.3): every log
  * has its entries in the order in which they were proposed. */
-static void check_executed(struct checks *k, const struct fact *fact, uint32_t variations) {
+static void check_executed(struct checks *k, const struct fact *fact) {
     uint64_t command = fact->u.applied.entry.command, number = number_of(command);
     struct client_shadow *s = &k->clients[client_of(command)];
     bool is_old = number <= s->number, is_again = may_be_executed(s, number);
     bool is_far = is_old && s->number - number >= WINDOW;
     /* The network reorders and duplicates forwarded proposals; only a session can tell. Tasks only
      * reorder them. */
-    if (variations & HOST_FORWARDS)
+    if (k->variations & HOST_FORWARDS)
         is_again = is_again && !is_far && fact->u.applied.entry.session != 0;
-    else if (variations & HOST_TASKS) is_again = is_again && !is_far;
+    else if (k->variations & HOST_TASKS) is_again = is_again && !is_far;
     else if (is_old && (is_far || !is_again))
         check_fail(&k->found, MESSAGE_COMMAND_REORDERED, .node = fact->node, .command = number,
                    .client = client_of(command), .index = fact->u.applied.index,
@@ -88,11 +88,10 @@ static void check_not_refused(struct checks *k, const struct fact *fact) {
 
 void check_client_apply(struct checks *k, const struct observation *o) {
     const struct node_entry *entry = &o->fact->u.applied.entry;
-    const struct host_impl *host = o->cluster->impl->host;
     if (k->has_refusals) check_not_refused(k, o->fact);
     if (entry->type != NODE_COMMAND || client_of(entry->command) > CONFIG_CLIENTS_MAX) return;
     switch (o->fact->u.applied.verdict) {
-    case NODE_EXECUTED: check_executed(k, o->fact, host != NULL ? host->variations : 0); return;
+    case NODE_EXECUTED: check_executed(k, o->fact); return;
     case NODE_DUPLICATE: check_duplicate(k, o->fact); return;
     case NODE_EXPIRED: return;
     }
@@ -124,7 +123,7 @@ void check_client_serve(struct checks *k, const struct observation *o) {
     if (s->read != handle) return;
     s->read = 0;
     /* Nodes that report may skip other entries than commands, so those do not count. */
-    if (k->is_reported)
+    if (!sees(k, SEES_APPLIED_ENTRIES))
         index =
             chain_at(&k->chain, index < k->chain.applied ? index : k->chain.applied)->executed_at;
     check_client_show(k, index);

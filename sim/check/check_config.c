@@ -1,5 +1,5 @@
 /* check_config.c - configurations in logs, and the leaders that act on them. */
-#include "check_config.h"
+#include "rules.h"
 
 /* The least number of common members in a majority of `set`. */
 static uint32_t least_common(node_set set, node_set common) {
@@ -81,7 +81,7 @@ static void forget_peers(struct node_shadow *n, const struct node_members *membe
 static void check_right_to_change(struct checks *k, const struct observation *o, uint64_t index) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     const struct node_view *view = o->after;
-    if (view->role != NODE_LEADER || k->nodes[o->node].acts_at != UINT64_MAX) return;
+    if (view->role != NODE_LEADER || shadow_acts_on_apply(&k->nodes[o->node])) return;
     const struct node_members *now = &record_of(k, shadow_at(log, index))->members;
     const struct node_members *before = &record_of(k, shadow_at(log, index - 1))->members;
     if (now->outgoing != 0 || before->outgoing != 0 || now->voters == before->voters) return;
@@ -104,7 +104,7 @@ static void check_changes(struct checks *k, const struct observation *o) {
     while (index >= from) {
         uint64_t past = record_of(k, shadow_at(log, index - 1))->members_index;
         /* A cluster that reports may be born with configurations that no leader has appended. */
-        if (!k->is_reported || !is_committed(k, log, index)) {
+        if (sees(k, SEES_EVERY_STEP) || !is_committed(k, log, index)) {
             check_change(k, o, index, past);
             check_right_to_change(k, o, index);
         }
@@ -153,42 +153,20 @@ static const struct node_members *shadow_stored(const struct checks *k, node_id 
 static bool may_lack_members(const struct checks *k, const struct observation *o) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     tree_id record = shadow_at(log, shadow_acts_at(&k->nodes[o->node]));
-    struct node_members members;
-    o->cluster->impl->members(observed_node(o), &members);
+    struct node_members members = observed_members(o);
     return record_of(k, record)->members_index == 0 &&
            (members.voters == 0 || same_members(&members, &record_of(k, record)->members));
-}
-
-bool check_config_follow(struct checks *k, const struct observation *o) {
-    struct node_shadow *n = &k->nodes[o->node];
-    const struct log_shadow *log = &n->memory;
-    struct node_members members;
-    o->cluster->impl->members(observed_node(o), &members);
-    if (n->acts_at < log->base) n->acts_at = log->base;
-    n->acted_at = n->reached = n->acts_at;
-    if (same_members(&members, shadow_acting(k, o->node))) return false;
-    uint64_t index = o->after->commit < log->last ? o->after->commit : log->last;
-    while (index >= log->base) {
-        const struct tree_record *r = record_of(k, shadow_at(log, index));
-        if (same_members(&members, &r->members)) {
-            n->acts_at = n->reached = r->members_index > log->base ? r->members_index : log->base;
-            break;
-        }
-        if (r->members_index <= log->base) break;
-        index = r->members_index - 1;
-    }
-    return true;
 }
 
 void check_config_compare(struct checks *k, const struct observation *o) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     if (k->found.undecided != NULL) return;
-    struct node_members members;
-    o->cluster->impl->members(observed_node(o), &members);
+    struct node_members members = observed_members(o);
     if (same_members(&members, shadow_acting(k, o->node))) return;
-    if (k->is_reported && (stores_members(o) || may_lack_members(k, o))) return;
+    if (sees(k, SEES_REPORTS) && may_lack_members(k, o)) return;
+    if (stores_members(o) && !sees(k, SEES_DISK)) return;
     if (stores_members(o) && same_members(&members, shadow_stored(k, o->node))) return;
-    if (k->nodes[o->node].acts_at != UINT64_MAX)
+    if (shadow_acts_on_apply(&k->nodes[o->node]))
         check_fail(&k->found, MESSAGE_MEMBERS_NOT_APPLIED, .node = o->node,
                    .index = shadow_acts_at(&k->nodes[o->node]));
     else
@@ -196,19 +174,18 @@ void check_config_compare(struct checks *k, const struct observation *o) {
                    .last = log->last);
 }
 
-/* Votes are counted by the configuration that the node acts on, so the configuration is compared
- * again when the node asks for votes, and when it has won. */
-static bool is_promoted(const struct node_view *before, const struct node_view *after) {
-    bool is_new = before->role != after->role || before->term != after->term;
-    return is_new && after->role != NODE_FOLLOWER;
+/* True if the configuration in force may have changed. Votes are counted by it, so it is also compared
+ * when the node asks for votes, and when it has won. */
+static bool is_comparison_due(const struct checks *k, const struct observation *o) {
+    const struct node_effects *e = o->step->effects;
+    if (!sees(k, SEES_EVERY_STEP) || o->changed_from != 0 || e->save_snapshot) return true;
+    if (e->apply_to != 0 && shadow_acts_on_apply(&k->nodes[o->node])) return true;
+    bool is_new = o->before->role != o->after->role || o->before->term != o->after->term;
+    return is_new && o->after->role != NODE_FOLLOWER;
 }
 
 void check_config_step(struct checks *k, const struct observation *o) {
-    if (k->found.undecided != NULL) return;
     if (o->changed_from != 0) check_changes(k, o);
-    const struct node_effects *e = o->step->effects;
-    bool is_due = k->is_reported || o->changed_from != 0 || e->save_snapshot ||
-                  (e->apply_to != 0 && k->nodes[o->node].acts_at != UINT64_MAX);
-    if (is_due || is_promoted(o->before, o->after)) check_config_compare(k, o);
+    if (is_comparison_due(k, o)) check_config_compare(k, o);
     check_outsider(k, o);
 }

@@ -13,7 +13,7 @@
  * the timer runs out; a leader may do the same. Only what happens within the shortest election
  * timeout after the contact is therefore wrong. Steps of nodes without NODE_IS_PROMPT are not judged:
  * they may be about another packet. */
-#include "check_contact.h"
+#include "rules.h"
 
 void check_contact_start(struct checks *k, const struct observation *o) {
     k->nodes[o->node].unheeded = 0;
@@ -64,7 +64,6 @@ static void check_leader(struct checks *k, const struct observation *o) {
 
 void check_contact_step(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
-    if (!(o->supports & NODE_IS_PROMPT)) return;
     if (o->step->source != 0) {
         note_packet(k, o);
         return;

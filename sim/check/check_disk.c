@@ -1,5 +1,5 @@
 /* check_disk.c - the shadow of each disk: the durable state, and the writes that are pending. */
-#include "check_disk.h"
+#include "rules.h"
 
 #include <assert.h>
 
@@ -66,7 +66,7 @@ void check_disk_write(struct checks *k, const struct observation *o) {
 }
 
 static bool is_empty(const struct checks *k, const struct node_shadow *n) {
-    if (k->is_reported) return n->memory.last == 0;
+    if (!sees(k, SEES_DISK)) return n->memory.last == 0;
     return n->disk.last == 0 && n->pending == 0 && (!n->is_alive || n->memory.last == 0);
 }
 
@@ -80,7 +80,7 @@ void check_disk_forget_compacted(struct checks *k) {
     k->found.reach |= REACH_PARTS;
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct node_shadow *n = &k->nodes[id];
-        uint64_t its_base = k->is_reported ? n->memory.base : n->disk.base;
+        uint64_t its_base = sees(k, SEES_DISK) ? n->disk.base : n->memory.base;
         if (!is_empty(k, n) && its_base < base) base = its_base;
     }
     if (base > k->tree.base) tree_forget(&k->tree, base);
@@ -192,8 +192,7 @@ void check_disk_corrupted(struct checks *k, const struct observation *o) {
         return;
     }
     n->snapshot = (struct node_snapshot){0};
-    n->disk.base = n->disk.last = 0;
-    n->disk.base_record = TREE_ROOT;
+    shadow_clear(&n->disk);
 }
 
 /* The node has no configuration until a leader sends it one, as a node that joins. The votes that
@@ -202,13 +201,12 @@ void check_disk_wiped(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     n->is_wiped = true;
     n->is_recovering = false;
-    n->reached = 0;
+    n->reapplies_to = 0;
     n->term = 0;
     n->vote = 0;
     n->snapshot = (struct node_snapshot){0};
     n->pending = 0;
-    n->disk.base = n->disk.last = 0;
-    n->disk.base_record = TREE_ROOT;
+    shadow_clear(&n->disk);
 }
 
 void check_disk_compare(struct checks *k, const struct observation *o) {

@@ -1,11 +1,12 @@
 /* check_durability.c - elections that the durable logs would allow. */
-#include "check_durability.h"
+#include "rules.h"
 
 /* The disk of a node that reports is unknown, but it votes by the log of a current view. */
 static const struct log_shadow *log_of_voter(const struct checks *k, node_id id) {
     const struct node_shadow *n = &k->nodes[id];
     if (n->is_recovering) return NULL;
-    return !k->is_reported ? &n->disk : n->is_current ? &n->memory : NULL;
+    if (sees(k, SEES_DISK)) return &n->disk;
+    return n->is_current ? &n->memory : NULL;
 }
 
 /* The least up-to-date log for which a majority of those voters would vote, judged by their durable
@@ -46,7 +47,8 @@ static bool is_electable(struct checks *k, const struct node_members *members, s
  * index: after a start it applies again what it had applied. */
 static const struct node_members *applied_members(const struct checks *k, node_id id,
                                                   const struct log_shadow *log) {
-    uint64_t reached = k->nodes[id].reached, index = reached < log->last ? reached : log->last;
+    uint64_t index = k->nodes[id].reapplies_to;
+    if (index > log->last) index = log->last;
     return shadow_members_at(k, id, log, index > log->base ? index : log->base);
 }
 
@@ -58,7 +60,7 @@ static void check_candidate(struct checks *k, node_id id, const struct log_shado
     if (!is_electable(k, shadow_members(k, id, log), key)) return;
     /* With NODE_APPLIES_MEMBERS the node campaigns by the last configuration only if it has applied
      * it, and by an earlier one only if it does not know that a later one is committed. */
-    if (k->nodes[id].acts_at != UINT64_MAX && !is_electable(k, applied_members(k, id, log), key))
+    if (shadow_acts_on_apply(&k->nodes[id]) && !is_electable(k, applied_members(k, id, log), key))
         return;
     check_fail(&k->found, MESSAGE_ELECTABLE, .node = id, .index = k->chain.last, .last = key.index,
                .last_term = key.term);
@@ -72,9 +74,8 @@ void check_durability_all(struct checks *k) {
     k->found.reach |= REACH_PROJECTIONS;
     k->electable_in = (struct node_members){0}; /* None: `electable` may be too high now. */
     for (node_id id = 1; id <= k->node_count; id++) {
-        if (!k->is_reported) check_candidate(k, id, &k->nodes[id].disk);
-        if (k->is_reported ? k->nodes[id].is_current : k->nodes[id].is_alive)
-            check_candidate(k, id, &k->nodes[id].memory);
+        if (sees(k, SEES_DISK)) check_candidate(k, id, &k->nodes[id].disk);
+        if (k->nodes[id].is_current) check_candidate(k, id, &k->nodes[id].memory);
     }
 }
 

@@ -1,7 +1,7 @@
 /* check_goal.c - after the faults: the leader stays, transfers leadership when asked, and the live
  * quorum converges.
  */
-#include "check_goal.h"
+#include "rules.h"
 
 #include "describe.h"
 #include "replies.h"
@@ -58,7 +58,7 @@ static void check_transfer(struct checks *k, const struct observation *o) {
 
 void check_goal_step(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
-    if (o->after->transfer != 0 && o->cluster->level >= LEVEL_REPLICATION) check_transfer(k, o);
+    if (o->after->transfer != 0 && sees(k, SEES_REPLICATION)) check_transfer(k, o);
     switch (g->stage) {
     case GOAL_STAY: check_stability(k, o); return;
     case GOAL_TRANSFER:
@@ -127,7 +127,7 @@ static void check_led(struct checks *k, const struct cluster *c) {
 
 static void check_converged(struct checks *k, const struct cluster *c) {
     node_id leader = cluster_leader(c, c->live_quorum);
-    if (c->level == LEVEL_CALLS || (c->level == LEVEL_ROLE && leader != 0)) {
+    if (!sees(k, SEES_ROLE) || (!sees(k, SEES_LOG) && leader != 0)) {
         check_fail(&k->found, MESSAGE_NOT_APPLIED, .time_us = c->clock_us,
                    .waiting_for = describe_waiting_for(c));
         return;

@@ -1,7 +1,7 @@
 /* check_growth.c - each entry of a leader has a cause: a request, which may have been forwarded from
  * any node, or a timer, as for a periodic no-op. A leader whose entries cause further entries never
  * lets the cluster converge, and would otherwise end the run undecided, at a limit of the simulator. */
-#include "check_growth.h"
+#include "rules.h"
 
 enum {
     ENTRIES_PER_CAUSE = 2,   /* A joint membership change needs two. */

@@ -1,5 +1,5 @@
 /* check_log.c - the shadow of the log in memory follows what each step declares. */
-#include "check_log.h"
+#include "rules.h"
 
 #include <assert.h>
 
@@ -20,7 +20,7 @@ static bool part_within_term(const struct checks *k, tree_id one, tree_id other)
  * they conflict with the leader's log when they arrive. */
 static bool replaces_lost_entry(const struct checks *k, tree_id record, tree_id rival) {
     const struct tree_record *r = record_of(k, record);
-    if (!k->is_reported || record == 0 || !part_within_term(k, record, rival)) return false;
+    if (sees(k, SEES_DISK) || record == 0 || !part_within_term(k, record, rival)) return false;
     for (node_id id = 1; id <= k->node_count; id++) {
         tree_id held = chain_record_in(&k->chain, &k->nodes[id].memory, r->index);
         if (held != 0 && held != record && record_of(k, held)->term == r->term) return false;
@@ -126,12 +126,11 @@ static void append_entries(struct checks *k, const struct observation *o) {
     log->last = last;
 }
 
-void check_log_step(struct checks *k, const struct observation *o) {
+void check_log_declared(struct checks *k, const struct observation *o) {
     const struct node_effects *e = o->step->effects;
-    const struct node_view *before = o->before, *after = o->after;
+    const struct node_view *after = o->after;
     const struct log_shadow *log = &k->nodes[o->node].memory;
-    if (before->role == NODE_LEADER && after->role == NODE_LEADER && before->term == after->term)
-        check_append_only(k, o);
+    if (observed_same_leader(o)) check_append_only(k, o);
     if (e->save_snapshot) rebase_log(k, o);
     if (k->found.undecided != NULL) return;
     if (e->save_from != 0) append_entries(k, o);
@@ -151,14 +150,13 @@ static void commit_compacted(struct checks *k, const struct observation *o) {
     const struct node_view *leader = o->after->role == NODE_LEADER ? o->after : o->before;
     struct log_shadow *log = &k->nodes[o->node].memory;
     uint64_t term = leader->term, from = k->chain.last;
-    if (leader->role != NODE_LEADER && !shadow_is_unseen_commit(k, o, snapshot->index, &term))
+    if (leader->role != NODE_LEADER && !leaders_may_have_committed(k, o, snapshot->index, &term))
         return;
     if (snapshot->index - from > NODE_LOG_MAX) {
         k->found.undecided = "a snapshot of more unseen entries than the checks can hold";
         return;
     }
-    struct node_members members;
-    o->cluster->impl->members(observed_node(o), &members);
+    struct node_members members = observed_members(o);
     tree_id first = chain_at(&k->chain, from)->record;
     tree_id record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
     if (record == 0) {
@@ -195,8 +193,8 @@ static void follow_base(struct checks *k, const struct observation *o) {
     log->base_record = record;
 }
 
-void check_log_report(struct checks *k, struct observation *o) {
-    const struct node_view *before = o->before, *after = o->after;
+void check_log_reported(struct checks *k, struct observation *o) {
+    const struct node_view *after = o->after;
     struct log_shadow *log = &k->nodes[o->node].memory;
     if (after->snapshot.index != log->base) follow_base(k, o);
     if (k->found.undecided != NULL) return;
@@ -208,8 +206,7 @@ void check_log_report(struct checks *k, struct observation *o) {
         if (tree_is_entry(&k->tree, shadow_at(log, same), &entry)) break;
     }
     o->changed_from = same < log->last || same < after->last ? same + 1 : 0;
-    if (before->role == NODE_LEADER && after->role == NODE_LEADER && before->term == after->term)
-        check_append_only(k, o);
+    if (observed_same_leader(o)) check_append_only(k, o);
     if (o->changed_from != 0) append_entries(k, o);
 }
 
@@ -233,13 +230,11 @@ void check_log_fill(struct checks *k, const struct observation *o) {
 
 void check_log_start(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
-    n->is_alive = true;
     n->memory.base = n->disk.base;
     n->memory.base_record = n->disk.base_record;
     n->memory.last = n->disk.last;
     for (uint64_t i = n->disk.base + 1; i <= n->disk.last; i++)
         n->memory.records[i % NODE_LOG_MAX] = n->disk.records[i % NODE_LOG_MAX];
-    n->applied = n->disk.base;
     const struct node_view *view = o->after;
     if (view->term < n->term || view->commit < n->disk.base)
         check_fail(&k->found, MESSAGE_START_BELOW_DISK, .node = o->node, .term = view->term,

@@ -1,5 +1,5 @@
 /* check_match.c - a leader's match and next of a peer against the peer's durable log. */
-#include "check_match.h"
+#include "rules.h"
 
 #include "durable.h"
 
@@ -21,7 +21,7 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
     const struct node_shadow *leader = &k->nodes[id], *n = &k->nodes[peer];
     k->found.reach |= REACH_PROJECTIONS;
     if (peer > k->node_count || n->term > cluster_view(c, id)->term) return;
-    if (k->is_reported && is_probed_match(k, c, id, peer, match)) return;
+    if (!sees(k, SEES_DISK) && is_probed_match(k, c, id, peer, match)) return;
     if (n->is_recovering && n->corrupted_in == cluster_view(c, id)->term) return;
     if (match <= n->disk.last && match <= k->tree.base) return; /* All have compacted it. */
     tree_id record = chain_record_in(&k->chain, &n->disk, match);
@@ -70,7 +70,7 @@ static void check_peer(struct checks *k, const struct observation *o, node_id pe
     node_id id = o->node;
     struct node_progress p = impl->progress(observed_node(o), peer);
     uint64_t *match = &k->nodes[id].match[peer];
-    if (p.next <= p.match && (impl->supports & NODE_HAS_NEXT))
+    if (p.next <= p.match && sees(k, SEES_NEXT))
         check_fail(&k->found, MESSAGE_NEXT_TOO_LOW, .node = id, .next = p.next, .peer = peer,
                    .match = p.match);
     if (p.match < *match) check_lowered(k, o, peer, p.match);
@@ -81,7 +81,7 @@ static void check_peer(struct checks *k, const struct observation *o, node_id pe
 /* The progress of a peer can change only when a packet of the peer arrives. A hosted node may handle
  * that packet, or show the result, in a later step. */
 void check_match_step(struct checks *k, const struct observation *o) {
-    if (!k->is_reported) {
+    if (sees(k, SEES_EVERY_STEP)) {
         if (o->step->source != 0 && is_peer(k, o, o->step->source))
             check_peer(k, o, o->step->source);
         return;

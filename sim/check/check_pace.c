@@ -12,7 +12,7 @@
  * way any more, and the leader knows what its peers hold: an acknowledgement that was lost before is
  * made up for by the answer to a heartbeat. A node that its last configuration removes gets nothing
  * more, though it is needed until that configuration is committed. */
-#include "check_pace.h"
+#include "rules.h"
 
 enum { HEARTBEATS_FIRST = 3 }; /* Those that a leader may use for entries that were lost. */
 

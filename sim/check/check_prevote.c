@@ -10,9 +10,9 @@
  * A grant also binds the voter, but only as long as nothing changes: packets and restarts may
  * bring it another leader, term or log.
  *
- * A step on a packet may be about another packet, which has waited, unless the node claims
- * NODE_IS_PROMPT. Packets that have arrived then only say what the node may know. */
-#include "check_prevote.h"
+ * A step on a packet may be about another packet, which has waited, unless the checks have
+ * SEES_PROMPT_STEPS. Packets that have arrived then only say what the node may know. */
+#include "rules.h"
 
 /* ---- the asker ---- */
 
@@ -46,8 +46,6 @@ static void note_received(struct checks *k, const struct observation *o) {
         p->received |= node_bit(o->step->source);
 }
 
-static bool is_prompt(const struct observation *o) { return (o->supports & NODE_IS_PROMPT) != 0; }
-
 /* A leader that steps down in its own term, since it was removed, may transfer leadership to any
  * node in that step. */
 static void note_transfer(struct checks *k, const struct observation *o) {
@@ -58,9 +56,9 @@ static void note_transfer(struct checks *k, const struct observation *o) {
     if ((targets & cluster_ids(o->cluster)) == 0) return;
     k->found.reach |= REACH_PARTS;
     for (node_id id = 1; id <= k->node_count; id++) {
-        uint64_t *handed = &k->nodes[id].prevote.handed;
+        uint64_t *transfer_term = &k->nodes[id].prevote.transfer_term;
         /* A deposed leader may still be transferring to the same node. */
-        if (node_set_has(targets, id) && *handed < v->term) *handed = v->term;
+        if (node_set_has(targets, id) && *transfer_term < v->term) *transfer_term = v->term;
     }
 }
 
@@ -70,7 +68,8 @@ static void note_transfer(struct checks *k, const struct observation *o) {
  */
 static bool may_be_transfer(const struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, o->before->term);
-    if (!is_prompt(o) && k->nodes[o->node].prevote.handed >= o->before->term) return true;
+    if (!sees(k, SEES_PROMPT_STEPS) && k->nodes[o->node].prevote.transfer_term >= o->before->term)
+        return true;
     return o->step->source != 0 && o->step->received == NULL && r != NULL &&
            r->leader == o->step->source;
 }
@@ -113,7 +112,7 @@ static bool is_due(const struct checks *k, const struct observation *o) {
 static void check_vote(struct checks *k, const struct observation *o) {
     const struct prevote_shadow *p = &k->nodes[o->node].prevote;
     const struct promise *request = o->step->received;
-    if (!is_prompt(o) || !p->is_bound || o->step->source != p->asker ||
+    if (!sees(k, SEES_PROMPT_STEPS) || !p->is_bound || o->step->source != p->asker ||
         request->candidate != p->asker)
         return;
     k->found.reach |= REACH_PROJECTIONS;
@@ -127,12 +126,13 @@ static void check_vote(struct checks *k, const struct observation *o) {
  * already. A step that handles several packets may change the voter after the grant, so the state
  * before the step counts. D 9.6 does not name an earlier vote in that term as a reason to refuse,
  * and some libraries ignore it. */
-static bool is_willing(const struct observation *o, const struct promise *p, struct log_key log) {
+static bool is_willing(const struct checks *k, const struct observation *o, const struct promise *p,
+                       struct log_key log) {
     const struct node_view *voter = o->before;
     struct log_key own = {voter->last_term, voter->last};
-    bool is_free =
-        voter->vote == 0 || voter->vote == p->candidate || o->cluster->impl->host != NULL;
-    return voter->term <= p->term + is_free && !is_below(log, own);
+    if (is_below(log, own) || voter->term > p->term + 1) return false;
+    if (voter->term <= p->term || !sees(k, SEES_PREVOTE_GROUNDS)) return true;
+    return voter->vote == 0 || voter->vote == p->candidate;
 }
 
 void check_prevote_grant(struct checks *k, const struct observation *o) {
@@ -145,22 +145,20 @@ void check_prevote_grant(struct checks *k, const struct observation *o) {
     voter->asked = promise->term;
     /* A hosted node holds its own packets until a sync completes, and may have changed since it
      * created the grant. */
-    bool may_be_old = o->cluster->impl->host != NULL && o->step->source == 0;
-    if (promise->term == asker->term && (may_be_old || is_willing(o, promise, asker->best)))
+    bool may_be_old = !sees(k, SEES_PREVOTE_GROUNDS) && o->step->source == 0;
+    if (promise->term == asker->term && (may_be_old || is_willing(k, o, promise, asker->best)))
         asker->granted |= node_bit(o->node);
 }
 
 void check_prevote_step(struct checks *k, const struct observation *o) {
     const struct promise *received = o->step->received;
-    if (k->found.undecided != NULL) return;
     if (received != NULL && received->type == PROMISE_PREVOTE) note_received(k, o);
     if (received != NULL && received->type == PROMISE_VOTE) check_vote(k, o);
     if (o->step->source != 0 || !o->is_quiet) k->nodes[o->node].prevote.is_bound = false;
-    if (!is_prompt(o)) note_transfer(k, o);
+    if (!sees(k, SEES_PROMPT_STEPS)) note_transfer(k, o);
     if (o->is_quiet) return;
     if (needs_prevotes(k, o)) check_campaign(k, o);
     if (o->after->role == NODE_PRECANDIDATE) note_asker(k, o);
-    check_prevote_note_campaign(k, o);
 }
 
 /* The memory of the incarnation before is gone. */

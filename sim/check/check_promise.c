@@ -1,5 +1,5 @@
 /* check_promise.c - a packet that promises a vote or an entry leaves when the disk holds it. */
-#include "check_promise.h"
+#include "rules.h"
 
 #include "durable.h"
 
@@ -19,7 +19,7 @@ static void check_only_vote(struct checks *k, node_id id, const struct promise *
  * by one of a later leader. The disk holds that term, too, so that the node helps the earlier
  * leader no more, and its votes were given by a log that had the entry. */
 static bool is_overtaken(struct checks *k, const struct observation *o, const struct promise *p) {
-    return !(o->supports & NODE_IS_PROMPT) && durable_has_term(k, o->cluster, o->node, p->term + 1);
+    return !sees(k, SEES_PROMPT_STEPS) && durable_has_term(k, o->cluster, o->node, p->term + 1);
 }
 
 /* An acknowledgement is about the log of the leader: what it had when it was elected, and the
@@ -28,11 +28,11 @@ static bool is_of_leader(const struct checks *k, const struct observation *o,
                          const struct promise *p) {
     const struct node_shadow *n = &k->nodes[o->node];
     const struct leader_record *r = leader_of(k, p->term);
-    uint64_t term = k->is_reported ? o->after->term : n->term;
+    uint64_t term = sees(k, SEES_DISK) ? n->term : o->after->term;
     if (r == NULL || term != p->term || p->index <= k->tree.base) return true;
     if (p->index > r->last) return p->index_term == p->term;
     tree_id of_leader = tree_ancestor(&k->tree, r->record, p->index);
-    if (k->is_reported) return record_of(k, of_leader)->term == p->index_term;
+    if (!sees(k, SEES_DISK)) return record_of(k, of_leader)->term == p->index_term;
     return of_leader == chain_record_in(&k->chain, &n->disk, p->index);
 }
 
@@ -62,4 +62,25 @@ void check_promise_leave(struct checks *k, const struct observation *o) {
     if (!durable_has_vote(k, o->cluster, o->node, p->term, p->candidate, EVIDENCE_ANY))
         check_fail(&k->found, MESSAGE_VOTE_NOT_DURABLE, .node = o->node, .candidate = p->candidate,
                    .term = p->term);
+}
+
+/* A leader that forgets its term can win it again, because voters repeat their votes, and then append
+ * other entries under the same indexes and term. A node that declares its writes promises its own vote
+ * with each request, but one that reports may ask for votes while its own is being written.
+ *
+ * A leader that has crashed since it sent the entry is skipped, because corruption may have taken a term
+ * that was durable. The bug is to send before the sync, which needs no crash and shows in other runs. A
+ * follower that restarts is skipped too: it got the entry in an earlier incarnation. */
+void check_promise_replicated(struct checks *k, const struct observation *o) {
+    const struct cluster *c = o->cluster;
+    uint64_t term = o->after->last_term;
+    if (term == o->before->last_term || o->before->term == 0) return;
+    const struct leader_record *r = leader_of(k, term);
+    if (r == NULL || r->leader == o->node) return;
+    if (!k->nodes[r->leader].is_alive || cluster_view(c, r->leader)->term < term) return;
+    if (node_set_has(c->unrecoverable, r->leader)) return; /* It may crash later in this step. */
+    if (durable_has_term(k, c, r->leader, term)) return;
+    uint64_t disk_term = durable_term(k, c, r->leader);
+    check_fail(&k->found, MESSAGE_LEADER_TERM_NOT_DURABLE, .node = r->leader, .peer = o->node,
+               .term = term, .disk_term = disk_term);
 }

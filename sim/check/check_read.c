@@ -14,7 +14,7 @@
  * Wherever the packets leave room for doubt, the node gets the benefit: any packet counts as a reply,
  * and round trips of earlier terms and incarnations count, too. None of this state is in checkpoints,
  * so loading one disables these checks. */
-#include "check_read.h"
+#include "rules.h"
 
 #include <string.h>
 
@@ -46,7 +46,7 @@ void check_read_begin(struct checks *k, const struct observation *o) {
     node_id id = o->step->node;
     if (read != NULL && read->handle < handle) {
         *read = (struct read_record){.handle = handle, .stamp = cluster_stamp(c)};
-        if (k->is_reported) {
+        if (!sees(k, SEES_EVERY_STEP)) {
             read->leader = cluster_view(c, id)->role == NODE_LEADER ? id : 0;
             read->members = *shadow_acting(k, id);
             read->acts_at = shadow_acts_at(&k->nodes[id]);
@@ -121,17 +121,13 @@ static void note_leader(struct checks *k, const struct observation *o) {
 
 /* ---- a read is served ---- */
 
-static bool has_direct_replies(const struct observation *o) {
-    return (o->supports & NODE_RELAYS_HEARTBEATS) == 0;
-}
-
 /* The target of a leadership transfer is elected without waiting for any timeout (D 3.10). */
 static void check_lease(struct checks *k, const struct observation *o) {
     const struct read_shadow *r = &k->nodes[o->node].read;
     uint64_t term = o->after->term;
     if (o->cluster->config.lease_us == 0)
         check_fail(&k->found, MESSAGE_LEASE_DISABLED, .node = o->node, .term = term);
-    else if (has_direct_replies(o) && !may_have_lease(o, r))
+    else if (sees(k, SEES_DIRECT_REPLIES) && !may_have_lease(o, r))
         check_fail(&k->found, MESSAGE_LEASE_EXPIRED, .node = o->node, .term = term,
                    .time_us = o->cluster->config.election_us_min);
     else if (r->successor != 0 && r->succeeded_term == term)
@@ -153,7 +149,7 @@ static bool is_confirmed_late(const struct checks *k, const struct observation *
                               const struct read_record *read) {
     const struct node_shadow *n = &k->nodes[o->node];
     bool has_led = read->leader == o->node;
-    if (!k->is_reported || (!has_led && o->after->role != NODE_LEADER)) return false;
+    if (sees(k, SEES_EVERY_STEP) || (!has_led && o->after->role != NODE_LEADER)) return false;
     node_set replied = replied_since(k, o->node, read->stamp);
     if (has_led && cluster_is_quorum(o->cluster, QUORUM_COMMIT, &read->members, replied))
         return true;
@@ -189,7 +185,8 @@ void check_read_serve(struct checks *k, const struct observation *o) {
     if (o->fact->u.read.is_lease && o->after->role == NODE_LEADER) {
         k->has_lease_read = true;
         check_lease(k, o);
-    } else if (has_direct_replies(o) && k->nodes[o->node].read.confirmed_stamp < read->stamp) {
+    } else if (sees(k, SEES_DIRECT_REPLIES) &&
+               k->nodes[o->node].read.confirmed_stamp < read->stamp) {
         if (!is_confirmed_late(k, o, read)) report_unconfirmed(k, o, read);
     }
 }
@@ -282,7 +279,6 @@ void check_read_step(struct checks *k, const struct observation *o) {
     if (!is_enabled(k) || k->found.undecided != NULL) return;
     if (o->step->source != 0) note_packet(k, o);
     if (o->after->role == NODE_LEADER || o->before->role == NODE_LEADER) note_leader(k, o);
-    if (o->cluster->config.lease_us > 0 && (o->supports & NODE_IS_PROMPT) && !k->is_reported)
-        observe_voter(k, o);
+    if (o->cluster->config.lease_us > 0 && sees(k, SEES_TIMER)) observe_voter(k, o);
     if (k->nodes[o->node].read.awaited != 0) check_completion(k, o);
 }

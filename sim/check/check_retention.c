@@ -7,7 +7,7 @@
  * entry, and so holds all earlier ones. The check therefore applies only to a node that holds the last
  * committed entry, whose copy may be part of the quorum. It ignores entries whose sync is still
  * pending, because the node has acknowledged none of those. */
-#include "check_retention.h"
+#include "rules.h"
 
 /* True if the path to `id` has all committed entries, and they were committed by `term`. An entry that
  * is applied but not in the chain shows that the view of some leader is behind its commit index. */

@@ -4,18 +4,11 @@
  * Any packet from a voter counts as contact, so the check needs no packet contents. Libraries count
  * the replies once per election timeout, which takes up to two timeouts to notice a loss. The check
  * allows three of the longest. */
-#include "check_step_down.h"
+#include "rules.h"
 
 #include "node_options.h"
 
 enum { TIMEOUTS_MAX = 3 };
-
-/* Below level 2, the voters are unknown once they may have changed. */
-static bool can_count_replies(const struct observation *o) {
-    const struct cluster *c = o->cluster;
-    return (o->supports & NODE_HAS_CHECK_QUORUM) && !(o->supports & NODE_RELAYS_HEARTBEATS) &&
-           (c->level >= LEVEL_LOG || !c->has_changed);
-}
 
 static uint64_t limit_us(const struct cluster_config *config) {
     uint32_t longest_us = config->election_us_max > config->heartbeat_us ? config->election_us_max
@@ -40,7 +33,7 @@ static void restart_if_changed(struct checks *k, const struct observation *o) {
 void check_step_down(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     struct quorum_contact *contact = &k->nodes[o->node].contact;
-    if (!can_count_replies(o)) return;
+    if (!shadow_knows_voters(k)) return;
     restart_if_changed(k, o);
     idle_time_step(&contact->idle, c, o->node);
     uint64_t now_us = contact->idle.total_us;

@@ -40,12 +40,18 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
     return (struct answer){&everything, NULL};
 }
 
+const struct node_view *durable_view(const struct cluster *c, node_id id) {
+    if (!node_may_crash(c->impl)) return NULL;
+    const struct probe *p = probe_durable(c, id);
+    return p->has_failed ? NULL : &p->view;
+}
+
 uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id) {
-    return k->is_reported ? ask_probe(k, c, id).view->term : k->nodes[id].term;
+    return sees(k, SEES_DISK) ? k->nodes[id].term : ask_probe(k, c, id).view->term;
 }
 
 bool durable_has_term(struct checks *k, const struct cluster *c, node_id id, uint64_t term) {
-    if (k->is_reported && cluster_view(c, id)->term >= term && probe_is_synced(c, id, 0))
+    if (!sees(k, SEES_DISK) && cluster_view(c, id)->term >= term && probe_is_synced(c, id, 0))
         return true;
     return durable_term(k, c, id) >= term;
 }
@@ -56,7 +62,7 @@ static bool is_vote(uint64_t its_term, node_id its_vote, uint64_t term, node_id 
 
 bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uint64_t term,
                       node_id candidate, enum evidence evidence) {
-    if (!k->is_reported) return is_vote(k->nodes[id].term, k->nodes[id].vote, term, candidate);
+    if (sees(k, SEES_DISK)) return is_vote(k->nodes[id].term, k->nodes[id].vote, term, candidate);
     const struct node_view *v = cluster_view(c, id);
     if (evidence == EVIDENCE_ANY && is_vote(v->term, v->vote, term, candidate) &&
         probe_is_synced(c, id, 0))
@@ -76,7 +82,7 @@ static bool log_has_entry(const struct checks *k, const struct log_shadow *log, 
 bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
                        uint64_t term, enum evidence evidence) {
     const struct node_shadow *n = &k->nodes[id];
-    if (!k->is_reported) return log_has_entry(k, &n->disk, index, term);
+    if (sees(k, SEES_DISK)) return log_has_entry(k, &n->disk, index, term);
     if (index == 0) return true;
     if (!node_may_crash(c->impl))
         return !n->is_current || log_has_entry(k, &n->memory, index, term);

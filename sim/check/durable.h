@@ -1,6 +1,6 @@
 /* durable.h - what a node would still have after a power loss.
  *
- * For a node of node.h, the shadow of its disk has the answer. Otherwise a probe has it (probe.h).
+ * With SEES_DISK, the shadow of its disk has the answer. Otherwise a probe has it (probe.h).
  * Probes are slow, so a node is believed if its view has the data and it has synced all that it had
  * written by then. That misses data which is never written, or not read back, so some questions
  * insist on a probe. A negative answer always comes from one. */
@@ -23,6 +23,8 @@ bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uin
 /* True if it has an entry of `term` at `index`, or a snapshot that covers such an entry. */
 bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
                        uint64_t term, enum evidence evidence);
+/* The view with which a node that reports would restart, until the next probe; NULL: unknown. */
+const struct node_view *durable_view(const struct cluster *c, node_id id);
 /* The durable term, for a message. */
 uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id);
 

@@ -12,6 +12,11 @@ struct log_shadow {
     tree_id records[NODE_LOG_MAX]; /* By index modulo NODE_LOG_MAX. */
 };
 
+static inline void shadow_clear(struct log_shadow *s) {
+    s->base = s->last = 0;
+    s->base_record = TREE_ROOT;
+}
+
 /* True for the entries of the log and for the last one that its snapshot covers. */
 static inline bool shadow_holds(const struct log_shadow *s, uint64_t index) {
     return index >= s->base && index <= s->last;

@@ -1,20 +1,34 @@
-/* observation.h - what a check looks at: one fact of a step of the cluster. */
+/* observation.h - what a rule looks at: one fact of a step of the cluster.
+ *
+ * It has the same meaning for every node. The fields about a step are filled by a front end:
+ * declared.c for a node that declares its effects, reported.c for one that reports its status. */
 #ifndef OBSERVATION_H
 #define OBSERVATION_H
 
 #include "cluster.h"
 
+/* An index that no log holds. */
+#define INDEX_NONE UINT64_MAX
+
 struct observation {
     const struct cluster *cluster;
     const struct step_record *step; /* The step record; NULL in a comparison of all logs. */
     const struct fact *fact;        /* NULL in a comparison of all logs. */
-    const struct node_view *before; /* FACT_STEP: the node before its step. */
     const struct node_view *after;  /* The node as it is now. */
-    uint32_t supports;              /* The abilities of the implementation: enum node_support. */
+    uint32_t supports;              /* The declarations of the implementation: enum node_support. */
     node_id node;                   /* 0: the fact is about no node. */
-    uint64_t changed_from;          /* FACT_STEP: the first entry that has changed; 0: none. */
-    bool is_quiet; /* FACT_STEP: nothing that checks look at has changed, except perhaps what a
-                    * leader knows of a peer. Most steps are quiet. */
+
+    /* The rest describes a step. */
+    const struct node_view *before;
+    uint64_t changed_from; /* The first entry that has changed; 0: none. */
+    /* The node may have decided by the configuration at this index, before the step put another one
+     * in force; INDEX_NONE: it has not. */
+    uint64_t acted_at;
+    /* Nothing that rules look at has changed, except perhaps what a leader knows of a peer. Most steps
+     * are quiet. */
+    bool is_quiet;
+    bool is_first_of_incarnation; /* The step shows what the node has recovered. */
+    bool is_first_of_run;         /* It shows what the node was created with. */
 };
 
 static inline const void *observed_node(const struct observation *o) {
@@ -23,12 +37,39 @@ static inline const void *observed_node(const struct observation *o) {
 static inline struct node_entry observed_entry(const struct observation *o, uint64_t index) {
     return o->cluster->impl->entry(observed_node(o), index);
 }
+/* The configuration that the node says is in force. */
+static inline struct node_members observed_members(const struct observation *o) {
+    struct node_members members;
+    o->cluster->impl->members(observed_node(o), &members);
+    return members;
+}
 /* True if the step sends a packet to the node whose packet it has received. */
 static inline bool observed_reply(const struct observation *o) {
     const struct node_effects *e = o->step->effects;
     for (uint32_t i = 0; i < e->packet_count; i++)
         if (e->packets[i].target == o->step->source) return true;
     return false;
+}
+static inline bool observed_same_view(const struct observation *o) {
+    const struct node_view *before = o->before, *after = o->after;
+    return before->term == after->term && before->vote == after->vote &&
+           before->role == after->role && before->commit == after->commit &&
+           before->last == after->last && before->snapshot.index == after->snapshot.index;
+}
+/* True if the view shows a vote that the one before did not. */
+static inline bool observed_new_vote(const struct observation *o) {
+    return o->after->vote != 0 &&
+           (o->after->vote != o->before->vote || o->after->term != o->before->term);
+}
+/* True if the node was the leader of one term both before the step and after it. */
+static inline bool observed_same_leader(const struct observation *o) {
+    return o->before->role == NODE_LEADER && o->after->role == NODE_LEADER &&
+           o->before->term == o->after->term;
+}
+/* The term in which the step has committed. A leader may step down in that step, and a node that
+ * reports may be elected in it. */
+static inline uint64_t observed_commit_term(const struct observation *o) {
+    return o->after->role == NODE_LEADER ? o->after->term : o->before->term;
 }
 
 #endif

@@ -2,6 +2,7 @@
 # module_layers.sh FOLDER - calls inside a module go down: each file includes its own header and headers
 # of the layers below its own, and a header declares only functions that its own file defines. The file
 # FOLDER/layers has one layer a line, from the bottom to the top; files of one line do not see each other.
+# The files of a line that begins with NAME: share the header NAME.h, and must not call each other either.
 # shellcheck disable=SC2035 # awk compares the bare names
 set -eu
 folder=$1
@@ -13,7 +14,11 @@ trap 'rm -rf "$work"' EXIT
 judge() {
     (cd "$1" && awk '
         FILENAME == "layers" {
-            for (i = 1; i <= NF; i++) layer[$i] = FNR
+            shared = sub(/:$/, "", $1) ? $1 : ""
+            for (i = 1; i <= NF; i++) {
+                layer[$i] = FNR
+                header[$i] = shared != "" ? shared : $i
+            }
             next
         }
         FNR == 1 {
@@ -25,10 +30,14 @@ judge() {
             split($2, quoted, "\"")
             other = quoted[2]
             sub(/\.h$/, "", other)
-            if (other in layer && other != noun && layer[other] >= layer[noun])
+            if (other in layer && other != header[noun] && layer[other] >= layer[noun])
                 print FILENAME ": includes " other ".h, which is not below it"
         }
         /^extern .*\(/ && FILENAME ~ /\.c$/ { print FILENAME ": declares a function of another file" }
+        header[noun] != noun && !/^ *\/?\*/ {
+            for (rest = $0; match(rest, /[a-z_0-9]+\(/); rest = substr(rest, RSTART + RLENGTH))
+                called[noun, substr(rest, RSTART, RLENGTH - 1)] = 1
+        }
         # A line that begins a function: a type, the name, a parenthesis.
         /^[a-z][a-z_0-9 *]*[ *][a-z_][a-z_0-9]*\(/ && !/^static/ {
             name = $0
@@ -39,8 +48,14 @@ judge() {
         }
         END {
             for (name in declared)
-                if (defined[name] != declared[name])
+                if (header[defined[name]] != declared[name])
                     print declared[name] ".h: declares " name ", which is defined elsewhere"
+            for (call in called) {
+                split(call, part, SUBSEP)
+                owner = defined[part[2]]
+                if (owner != part[1] && header[owner] == header[part[1]])
+                    print part[1] ".c: calls " part[2] ", which is not below it"
+            }
         }' layers *.h *.c)
 }
 
@@ -56,11 +71,16 @@ breaks() { # FILE LINE EXPECTED
     judge "$work/copy" | grep -q "$3" || { echo "FAILED: not found: $3"; exit 1; }
 }
 bottom=$(head -1 "$folder/layers" | cut -d' ' -f1) top=$(tail -1 "$folder/layers" | cut -d' ' -f1)
-side=$(grep ' ' "$folder/layers" | tail -1)
+side=$(grep -v : "$folder/layers" | grep ' ' | tail -1)
 left=$(echo "$side" | cut -d' ' -f1) right=$(echo "$side" | cut -d' ' -f2)
 breaks "$bottom.h" "#include \"$top.h\"" "$bottom.h: includes $top.h"
 breaks "$left.c" "#include \"$right.h\"" "$left.c: includes $right.h"
 breaks "$left.h" 'void nowhere(void);' "$left.h: declares nowhere"
 breaks "$left.c" 'extern void elsewhere(void);' "$left.c: declares a function"
+caller=$(sed -n 's/^[a-z_]*: \([a-z_]*\) .*/\1/p' "$folder/layers") callee=$(sed -n 's/^[a-z_]*: .* //p' "$folder/layers")
+if [ -n "$caller" ]; then
+    name=$(sed -n 's/^void \([a-z_]*\)(.*/\1/p' "$folder/$callee.c" | head -1)
+    breaks "$caller.c" "    $name(k, o);" "$caller.c: calls $name"
+fi
 breaks a_new_file.c '' 'a_new_file.c: in no layer'
 echo "no call goes up in $folder"

@@ -1,0 +1,38 @@
+/* observable.h - what the checks can see of a node. Rules ask for these facts, and never for the kind
+ * or the level of the node. observables_of() in sim/check decides which ones a node offers. */
+#ifndef OBSERVABLE_H
+#define OBSERVABLE_H
+
+#include <stdint.h>
+
+enum observable {
+    SEES_ROLE = 1 << 0,        /* Its role, term and vote. */
+    SEES_LOG = 1 << 1,         /* Its log, commit index and configuration. */
+    SEES_REPLICATION = 1 << 2, /* Its match indexes and transfers, and the promises of packets. */
+    SEES_NEXT = 1 << 3,        /* Its next indexes, which it keeps above the match indexes. */
+    /* A step on a packet handles that packet, and no other. */
+    SEES_PROMPT_STEPS = 1 << 4,
+    /* Such a step also shows whether it has restarted the election timer. */
+    SEES_TIMER = 1 << 5,
+    /* A leader sends what a follower lacks without waiting for a heartbeat. */
+    SEES_PROMPT_REPLICATION = 1 << 6,
+    SEES_DIRECT_REPLIES = 1 << 7, /* Followers reply to their leader, and not through a relay. */
+    SEES_CHECK_QUORUM = 1 << 8,   /* It has check-quorum. */
+    /* A pre-vote shows in the step that grants it, and implies that the node could still vote. */
+    SEES_PREVOTE_GROUNDS = 1 << 9,
+    SEES_FILE_FORMAT = 1 << 10, /* The simulator may run its storage code, and sees that fail. */
+
+    /* A node that declares its effects offers the next three facts (declared.c). */
+    SEES_DISK = 1 << 11, /* The content of each write, and when it is durable. */
+    /* A view after each decision. Otherwise a view may cover several decisions, or be behind. */
+    SEES_EVERY_STEP = 1 << 12,
+    /* Each entry that it applies or acknowledges. Otherwise only commands show. */
+    SEES_APPLIED_ENTRIES = 1 << 13,
+    /* Any other node offers its status between events, and probes of its files (reported.c). Some
+     * rules infer from these what the three facts above show directly. */
+    SEES_REPORTS = 1 << 14
+};
+
+typedef uint32_t observable_set;
+
+#endif

@@ -1,0 +1,39 @@
+/* declared.c - each step says what it has changed, so the shadows follow at once. That the node tells
+ * the truth is verified at its start, and by a comparison from time to time. */
+#include "declared.h"
+
+#include "rules.h"
+
+void declared_start(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    n->is_alive = n->is_current = true;
+    n->acts_at = o->supports & NODE_APPLIES_MEMBERS ? o->after->snapshot.index : INDEX_NONE;
+    n->applied = o->cluster->processes[o->node].applied;
+    check_log_start(k, o);
+    check_config_compare(k, o);
+}
+
+/* The configuration that the step applies is in force after it. */
+static void follow_applied(struct node_shadow *n, struct observation *o) {
+    const struct node_effects *e = o->step->effects;
+    o->acted_at = n->applied;
+    if (e->apply_snapshot) n->acts_at = o->after->snapshot.index;
+    if (e->apply_to != 0) n->acts_at = e->apply_to;
+    if (n->reapplies_to < n->acts_at) n->reapplies_to = n->acts_at;
+}
+
+void declared_step(struct checks *k, struct observation *o) {
+    const struct node_effects *e = o->step->effects;
+    o->changed_from = e->save_from;
+    o->is_quiet = e->save_from == 0 && !e->save_snapshot && observed_same_view(o);
+    if (!o->is_quiet) check_log_declared(k, o);
+    /* A step that commits an entry which it has appended has decided after the append. */
+    o->acted_at = o->after->commit <= o->before->last ? o->before->last : INDEX_NONE;
+    if (o->supports & NODE_APPLIES_MEMBERS) follow_applied(&k->nodes[o->node], o);
+}
+
+void declared_compare(struct checks *k, const struct observation *o) {
+    check_log_compare(k, o);
+    check_disk_compare(k, o);
+    check_config_compare(k, o);
+}

@@ -1,0 +1,276 @@
+/* dispatch.c - the one ordered list of rules, for every kind of node.
+ *
+ *     fact --> declared.c or reported.c --> observation, shadows --> rules (rules.h)
+ *
+ * A rule runs if the nodes offer the facts that it needs (observable.h). Where one rule uses the result
+ * of another, the order is made here. The steps to add a rule are in docs/recipes.md. */
+#include "dispatch.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "declared.h"
+#include "reported.h"
+#include "rules.h"
+
+static bool is_undecided(const struct checks *k) { return k->found.undecided != NULL; }
+
+/* ---- views ---- */
+
+/* A leader that has stored its victory may resume its term after a restart, as in openraft. Its votes
+ * were counted when it won, perhaps by another configuration. All rules about its log still apply. */
+static bool resumes_term(const struct checks *k, const struct observation *o) {
+    return sees(k, SEES_REPORTS) && o->before->term == 0 && leaders_has(k, o->after->term, o->node);
+}
+
+static void observe_victory(struct checks *k, const struct observation *o) {
+    check_election_unique(k, o);
+    if (!resumes_term(k, o)) {
+        check_election_votes(k, o);
+        if (sees(k, SEES_REPORTS | SEES_LOG)) check_vote_victory(k, o);
+    }
+    leaders_add(k, o);
+    check_completeness_leader(k, o);
+    check_match_reset(k, o);
+}
+
+static void observe_election(struct checks *k, const struct observation *o) {
+    if (sees(k, SEES_LOG)) check_prevote_note_campaign(k, o);
+    bool has_voted = check_vote_step(k, o);
+    if (has_voted && o->after->vote != o->node && sees(k, SEES_LOG)) check_completeness_vote(k, o);
+    if (o->after->role == NODE_LEADER && !observed_same_leader(o)) observe_victory(k, o);
+}
+
+static void observe_commit(struct checks *k, const struct observation *o) {
+    uint64_t last = k->chain.last;
+    bool has_committed = check_commit_step(k, o);
+    if (is_undecided(k)) return;
+    if (k->chain.last > last) check_durability_all(k);
+    if (has_committed) check_completeness_commit(k, o);
+    check_commit_prefix(k, o);
+}
+
+static void observe_log(struct checks *k, const struct observation *o) {
+    bool has_new_snapshot = o->after->snapshot.index != o->before->snapshot.index;
+    if (sees(k, SEES_REPORTS)) {
+        check_vote_note_log(k, o);
+        check_promise_replicated(k, o);
+    }
+    if (!is_undecided(k)) observe_commit(k, o);
+    if (is_undecided(k)) return;
+    if (o->changed_from != 0 || has_new_snapshot) check_durability_memory(k, o);
+    if (!sees(k, SEES_APPLIED_ENTRIES)) check_apply_committed(k);
+    check_config_step(k, o);
+    if (o->is_first_of_incarnation) check_durability_all(k);
+    if (has_new_snapshot && !sees(k, SEES_DISK)) check_disk_forget_compacted(k);
+}
+
+/* These rules compare the view with the one before, and with the shadows. */
+static inline __attribute__((always_inline)) void observe_view(struct checks *k,
+                                                               const struct observation *o) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    if (is_undecided(k) || !sees(k, SEES_ROLE)) return;
+    if (sees(k, SEES_REPLICATION) && !check_prevote_is_routine(k, o)) check_prevote_step(k, o);
+    if (!n->is_current) return;
+    if (sees(k, SEES_REPORTS | SEES_LOG)) check_retention_step(k, o);
+    if (!o->is_quiet) observe_election(k, o);
+    if (o->after->role == NODE_LEADER && sees(k, SEES_REPLICATION)) check_match_step(k, o);
+    if (n->tentative.term != 0 && o->fact->type == FACT_STEP) leaders_note_packets(k, o);
+    if (check_goal_is_due(o)) check_goal_step(k, o);
+    if (!o->is_quiet && sees(k, SEES_LOG)) observe_log(k, o);
+}
+
+/* These rules measure time or follow packets, so they also see the steps whose view is behind. */
+static void observe_event(struct checks *k, const struct observation *o) {
+    const struct cluster *c = o->cluster;
+    if (is_undecided(k)) return;
+    if (k->nodes[o->node].rollback.from != 0) check_apply_rollback(k, o);
+    if (!sees(k, SEES_ROLE)) return;
+    if (sees(k, SEES_REPORTS | SEES_LOG)) check_growth_step(k, o, o->after->last);
+    if (o->after->role == NODE_LEADER) {
+        if (c->config.check_quorum != 0 && sees(k, SEES_CHECK_QUORUM | SEES_DIRECT_REPLIES))
+            check_step_down(k, o);
+        if (sees(k, SEES_REPORTS | SEES_LOG | SEES_PROMPT_REPLICATION)) check_catch_up_step(k, o);
+        if (sees(k, SEES_TIMER)) check_pace_step(k, o);
+    }
+    if (sees(k, SEES_TIMER)) check_contact_step(k, o);
+    if (c->has_stamps) check_read_step(k, o);
+}
+
+static void observe_step(struct checks *k, struct observation *o) {
+    o->before = o->step->before;
+    if (sees(k, SEES_REPORTS)) reported_step(k, o);
+    else declared_step(k, o);
+    observe_view(k, o);
+    observe_event(k, o);
+}
+
+/* ---- disks ---- */
+
+static void observe_durable(struct checks *k, const struct observation *o) {
+    struct disk_change change = check_disk_durable(k, o);
+    if (change.is_rewrite) check_match_rewritten(k, o);
+    if (change.is_recovery) check_durability_all(k);
+    else if (change.has_log) check_durability_disk(k, o, change.before);
+}
+
+/* The pending writes that have survived a crash show only when the disk is read again. */
+static void observe_surviving_writes(struct checks *k, const struct observation *o) {
+    while (check_disk_lags(k, o)) observe_durable(k, o);
+}
+
+static void observe_corruption(struct checks *k, const struct observation *o) {
+    observe_surviving_writes(k, o);
+    check_disk_corrupted(k, o);
+    check_durability_all(k);
+}
+
+static void observe_recovery(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    observe_surviving_writes(k, o);
+    check_disk_recovered(k, o);
+    if (!n->is_recovering || o->after->is_recovering) return;
+    n->is_recovering = false; /* It votes with what it has left. */
+    check_durability_all(k);
+}
+
+static void observe_wipe(struct checks *k, const struct observation *o) {
+    check_disk_wiped(k, o);
+    if (sees(k, SEES_DISK)) check_durability_all(k);
+}
+
+/* ---- incarnations ---- */
+
+static void observe_start(struct checks *k, const struct observation *start) {
+    struct observation o = *start;
+    k->nodes[o.node].contact.term = 0;
+    check_prevote_start(k, &o);
+    check_contact_start(k, &o);
+    check_pace_start(k);
+    check_catch_up_start(k, o.node);
+    if (sees(k, SEES_REPORTS)) {
+        reported_start(k, &o);
+        observe_view(k, &o);
+    } else {
+        observe_recovery(k, &o);
+        declared_start(k, &o);
+    }
+}
+
+static void observe_crash(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    n->is_alive = n->is_current = false;
+    if (sees(k, SEES_DISK)) n->pending -= (uint32_t)o->fact->u.write;
+    leaders_crash(k, o);
+    check_vote_crash(k, o);
+}
+
+/* ---- packets and clients ---- */
+
+static void observe_promise(struct checks *k, const struct observation *o) {
+    if (sees(k, SEES_REPORTS)) check_vote_grant(k, o);
+    check_promise_leave(k, o);
+}
+
+static void observe_prevote(struct checks *k, const struct observation *o) {
+    check_prevote_grant(k, o);
+    check_read_prevote(k, o);
+}
+
+static void observe_read(struct checks *k, const struct observation *o) {
+    check_client_read(k, o);
+    check_read_begin(k, o);
+}
+
+/* A read in an event of several steps was not decided by this view, or at this time, so only its result
+ * is checked. */
+static void observe_serve(struct checks *k, const struct observation *o) {
+    check_client_serve(k, o);
+    if (sees(k, SEES_EVERY_STEP)) check_contact_serve(k, o);
+    if (sees(k, SEES_LOG) && !k->nodes[o->node].is_split) check_read_serve(k, o);
+}
+
+/* ---- failures, after which nothing is known of a node ---- */
+
+static void observe_breach(struct checks *k, const struct observation *o) {
+    const struct contract_breach *b = &o->fact->u.breach;
+    if (b->is_full && (o->supports & NODE_LOGS_WITHOUT_LIMIT) != 0) {
+        if (sees(k, SEES_REPORTS | SEES_LOG) && o->step->effects != NULL)
+            check_growth_step(k, o, b->value);
+        k->found.undecided = "a log that is longer than the simulator can hold";
+        return;
+    }
+    check_fail(&k->found, b->rule, .node = o->node, .field = b->field, .value = b->value);
+    k->found.undecided = "a node that breaks the contract of its interface";
+}
+
+static void observe_panic(struct checks *k, const struct observation *o) {
+    const char *text = o->fact->u.panic.text;
+    char reason[VIOLATION_TEXT_SIZE];
+    snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
+    check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
+               .reason = reason);
+    k->found.undecided = "a node that has panicked";
+}
+
+static void observe_unusable_files(struct checks *k, const struct observation *o) {
+    check_fail(&k->found, MESSAGE_FILES_UNUSABLE, .node = o->node, .reason = o->fact->u.text);
+    k->found.undecided = "a node that cannot use its files";
+}
+
+/* ---- all facts ---- */
+
+static void observe_fact(struct checks *k, struct observation *o) {
+    switch (o->fact->type) {
+    case FACT_START: observe_start(k, o); return;
+    case FACT_STEP: observe_step(k, o); return;
+    case FACT_WRITE:
+        if (sees(k, SEES_DISK)) check_disk_write(k, o);
+        return;
+    case FACT_GONE:
+    case FACT_DURABLE:
+        if (sees(k, SEES_DISK)) observe_durable(k, o);
+        return;
+    case FACT_CORRUPTION:
+        if (sees(k, SEES_DISK)) observe_corruption(k, o);
+        return;
+    case FACT_FILL:
+        if (sees(k, SEES_LOG)) check_log_fill(k, o);
+        return;
+    case FACT_LEAVE:
+        if (sees(k, SEES_REPLICATION)) observe_promise(k, o);
+        return;
+    case FACT_PREVOTE:
+        if (sees(k, SEES_REPLICATION)) observe_prevote(k, o);
+        return;
+    case FACT_RESTORE: check_apply_snapshot(k, o); return;
+    case FACT_APPLY:
+        if (check_apply_entry(k, o)) check_client_apply(k, o);
+        return;
+    case FACT_ANSWER: check_client_show(k, check_apply_answer(k, o)); return;
+    case FACT_REFUSE: check_client_refusal(k, o); return;
+    case FACT_READ: observe_read(k, o); return;
+    case FACT_SERVE: observe_serve(k, o); return;
+    case FACT_CRASH: observe_crash(k, o); return;
+    case FACT_WIPE: observe_wipe(k, o); return;
+    case FACT_CONTRACT: observe_breach(k, o); return;
+    case FACT_PANIC: observe_panic(k, o); return;
+    case FACT_UNUSABLE: observe_unusable_files(k, o); return;
+    case FACT_LOG: return;
+    }
+    assert(false);
+}
+
+void dispatch_record(struct checks *k, const struct cluster *c, const struct step_record *record) {
+    struct observation o = {
+        .cluster = c, .step = record, .before = record->before, .supports = c->impl->supports};
+    const struct fact *fact = record->facts, *end = fact + record->fact_count;
+    for (; fact < end && !is_undecided(k); fact++) {
+        o.fact = fact;
+        o.node = fact->node;
+        o.after = cluster_view(c, fact->node);
+        observe_fact(k, &o);
+        if (k->has_machine) check_machine_fact(k, &o);
+    }
+}

@@ -1,0 +1,73 @@
+/* quorum.h - the configuration that is in force on a node, and its quorums. */
+#ifndef QUORUM_H
+#define QUORUM_H
+
+#include "shadow.h"
+
+static inline bool same_members(const struct node_members *a, const struct node_members *b) {
+    return a->voters == b->voters && a->outgoing == b->outgoing && a->learners == b->learners;
+}
+
+/* The configuration at an index of a log. A node that joins a running cluster has no configuration
+ * until one arrives in its log or in a snapshot. */
+static inline const struct node_members *shadow_members_at(const struct checks *k, node_id id,
+                                                           const struct log_shadow *log,
+                                                           uint64_t index) {
+    static const struct node_members none = {0};
+    const struct tree_record *r = record_of(k, shadow_at(log, index));
+    bool knows_first = id <= k->first_count && !k->nodes[id].is_wiped;
+    bool is_unknown = !knows_first && log->base == 0 && r->members_index == 0;
+    return is_unknown ? &none : &r->members;
+}
+/* The configuration at the end of the log. */
+static inline const struct node_members *shadow_members(const struct checks *k, node_id id,
+                                                        const struct log_shadow *log) {
+    return shadow_members_at(k, id, log, log->last);
+}
+/* Without logs, the voters are unknown once they may have changed. */
+static inline bool shadow_knows_voters(const struct checks *k) {
+    return sees(k, SEES_LOG) || !k->cluster->has_changed;
+}
+/* True if the node uses a configuration only once it has applied it. */
+static inline bool shadow_acts_on_apply(const struct node_shadow *n) {
+    return n->acts_at != INDEX_NONE;
+}
+/* The index up to which configurations are in force on the node. */
+static inline uint64_t shadow_acts_at(const struct node_shadow *n) {
+    return n->acts_at < n->memory.last ? n->acts_at : n->memory.last;
+}
+/* The configuration that the node acts on. */
+static inline const struct node_members *shadow_acting(const struct checks *k, node_id id) {
+    return shadow_members_at(k, id, &k->nodes[id].memory, shadow_acts_at(&k->nodes[id]));
+}
+
+/* True if the set is a quorum of the configuration at that index of the observed node's log. */
+static inline bool shadow_is_quorum_at(const struct checks *k, const struct observation *o,
+                                       uint64_t index, enum quorum kind, node_set set) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    return shadow_holds(log, index) &&
+           cluster_is_quorum(o->cluster, kind, shadow_members_at(k, o->node, log, index), set);
+}
+/* True if the set is a quorum of a configuration that was in force during the step. If the step has
+ * changed the configuration, the node may have decided before that or after it. Either order is
+ * legal, so accepting both excuses no decision by a configuration that the node should not use. */
+static inline bool shadow_is_quorum(const struct checks *k, const struct observation *o,
+                                    enum quorum kind, node_set set) {
+    return cluster_is_quorum(o->cluster, kind, shadow_acting(k, o->node), set) ||
+           shadow_is_quorum_at(k, o, o->acted_at, kind, set);
+}
+
+/* The voters of whom too few are in the set, for a message: if the new voters of a joint configuration
+ * have a majority, these are the outgoing ones. */
+struct minority {
+    uint32_t count, size;
+    const char *kind;
+};
+static inline struct minority shadow_minority(const struct node_members *m, node_set set) {
+    bool is_outgoing = node_is_majority(m->voters, set);
+    node_set voters = is_outgoing ? m->outgoing : m->voters;
+    return (struct minority){node_set_count(voters & set), node_set_count(voters),
+                             is_outgoing ? "outgoing voters" : "voters"};
+}
+
+#endif

@@ -1,0 +1,79 @@
+/* reported.c - finds out what has changed by comparing a node's status with its shadow.
+ *
+ * The status describes the end of an event. An event that blocks takes several steps, of which all but
+ * the last have a view that is behind. These steps are quiet, and the last one shows all changes. */
+#include "reported.h"
+
+#include "rules.h"
+
+/* Finds the last committed configuration that equals the one which the node reports. If there is none,
+ * check_config_step() reports that. */
+static void find_applied_members(struct checks *k, const struct observation *o,
+                                 const struct node_members *members) {
+    struct node_shadow *n = &k->nodes[o->node];
+    const struct log_shadow *log = &n->memory;
+    uint64_t index = o->after->commit < log->last ? o->after->commit : log->last;
+    while (index >= log->base) {
+        const struct tree_record *r = record_of(k, shadow_at(log, index));
+        if (same_members(members, &r->members)) {
+            n->acts_at = r->members_index > log->base ? r->members_index : log->base;
+            return;
+        }
+        if (r->members_index <= log->base) return;
+        index = r->members_index - 1;
+    }
+}
+
+/* The node does not report which entries it has applied, but only the resulting configuration. */
+static void follow_applied(struct checks *k, struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    struct node_members members = observed_members(o);
+    if (n->acts_at < n->memory.base) n->acts_at = n->memory.base;
+    n->acted_at = n->acts_at;
+    if (!same_members(&members, shadow_acting(k, o->node))) {
+        find_applied_members(k, o, &members);
+        o->is_quiet = false;
+    }
+    n->reapplies_to = n->acts_at;
+}
+
+static void follow_status(struct checks *k, struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    o->is_first_of_incarnation = !n->is_alive;
+    o->is_first_of_run = !n->has_reported;
+    o->is_quiet = n->is_alive && o->changed_from == 0 && observed_same_view(o);
+    n->is_alive = n->has_reported = true;
+    if (!sees(k, SEES_LOG)) return;
+    if (!o->is_quiet) check_log_reported(k, o);
+    if (k->found.undecided == NULL && shadow_acts_on_apply(n)) follow_applied(k, o);
+}
+
+static void follow_step(struct checks *k, struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    bool is_behind = o->cluster->processes[o->node].is_behind;
+    n->is_split = is_behind || !n->is_current;
+    n->is_current = !is_behind;
+    o->is_quiet = true;
+    if (!sees(k, SEES_ROLE)) return;
+    n->is_recovering = o->after->is_recovering;
+    if (n->is_current) follow_status(k, o);
+    o->acted_at = shadow_acts_on_apply(n) ? n->acted_at : o->before->last;
+}
+
+void reported_start(struct checks *k, struct observation *o) {
+    static const struct node_view nothing = {0};
+    struct node_shadow *n = &k->nodes[o->node];
+    const struct process *p = &o->cluster->processes[o->node];
+    shadow_clear(&n->memory);
+    n->acts_at = (o->supports & NODE_APPLIES_MEMBERS) && sees(k, SEES_LOG) ? 0 : INDEX_NONE;
+    n->growth.term = n->rollback.from = n->synced_index = 0;
+    check_apply_state(k, o->node, p->applied, p->state);
+    o->before = &nothing;
+    o->changed_from = 0;
+    follow_step(k, o);
+}
+
+void reported_step(struct checks *k, struct observation *o) {
+    o->changed_from = o->step->effects->save_from;
+    follow_step(k, o);
+}

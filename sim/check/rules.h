@@ -1,0 +1,217 @@
+/* rules.h - the rules of all checks, by file. Rules do not call each other: dispatch.c calls them in
+ * order, and only if the nodes offer the facts that they need. "Step" means a step whose view is current,
+ * once the shadows have followed it. */
+#ifndef RULES_H
+#define RULES_H
+
+#include "leaders.h"
+#include "quorum.h"
+
+/* ---- check_log.c: leader-append-only and log-matching (5.3), snapshots, shadow ---- */
+
+/* A step that is not quiet: carries its declared changes over to the shadow of the log in memory. */
+void check_log_declared(struct checks *k, const struct observation *o);
+/* The same for a node that reports its log. o->changed_from is a hint, which this corrects. */
+void check_log_reported(struct checks *k, struct observation *o);
+/* The shadow of the log in memory becomes a copy of the durable one. */
+void check_log_start(struct checks *k, const struct observation *o);
+/* FACT_FILL */
+void check_log_fill(struct checks *k, const struct observation *o);
+void check_log_compare(struct checks *k, const struct observation *o);
+
+/* ---- check_retention.c: log-retention (5.3) ---- */
+
+void check_retention_step(struct checks *k, const struct observation *o);
+
+/* ---- check_prevote.c: pre-vote (D 9.6) ---- */
+
+void check_prevote_start(struct checks *k, const struct observation *o);
+/* Any step, even if its view is behind. */
+void check_prevote_step(struct checks *k, const struct observation *o);
+/* True if check_prevote_step() would do nothing, as in most steps. */
+static inline bool check_prevote_is_routine(const struct checks *k, const struct observation *o) {
+    const struct promise *received = o->step->received;
+    return o->is_quiet && (received == NULL || received->type == PROMISE_APPEND) &&
+           sees(k, SEES_PROMPT_STEPS) && !k->nodes[o->node].prevote.is_bound;
+}
+/* Records the log of a new candidate, which the rules about votes need too. */
+void check_prevote_note_campaign(struct checks *k, const struct observation *o);
+/* FACT_PREVOTE */
+void check_prevote_grant(struct checks *k, const struct observation *o);
+
+/* ---- check_vote.c: terms and votes in views (vote-once, monotonic) ---- */
+
+/* A step that is not quiet. Returns true if the node has cast a vote in it. */
+bool check_vote_step(struct checks *k, const struct observation *o);
+/* A step that is not quiet, of a node that reports its log. */
+void check_vote_note_log(struct checks *k, const struct observation *o);
+/* FACT_LEAVE of such a node. */
+void check_vote_grant(struct checks *k, const struct observation *o);
+/* Such a node has won an election. */
+void check_vote_victory(struct checks *k, const struct observation *o);
+/* FACT_CRASH */
+void check_vote_crash(struct checks *k, const struct observation *o);
+
+/* ---- check_election.c: election-safety (5.2) ---- */
+
+/* The step has made the node a leader. */
+void check_election_unique(struct checks *k, const struct observation *o);
+/* It has won an election for that. */
+void check_election_votes(struct checks *k, const struct observation *o);
+
+/* ---- check_completeness.c: leader-completeness (5.4) ---- */
+
+/* The node has cast a vote for another one. */
+void check_completeness_vote(struct checks *k, const struct observation *o);
+/* The step has made the node a leader. */
+void check_completeness_leader(struct checks *k, const struct observation *o);
+/* The step has advanced the commit index of a leader. */
+void check_completeness_commit(struct checks *k, const struct observation *o);
+
+/* ---- check_match.c: match-truth, next-above-match, and a match that never falls (5.3) ---- */
+
+/* The node has become a leader: it knows nothing of its peers yet. */
+void check_match_reset(struct checks *k, const struct observation *o);
+/* A step of a leader. */
+void check_match_step(struct checks *k, const struct observation *o);
+/* The durable log of the node was rewritten: what leaders know of it must still be true. */
+void check_match_rewritten(struct checks *k, const struct observation *o);
+
+/* ---- check_commit.c: commit-quorum (5.4.2), and commit indexes that agree with the chain ---- */
+
+/* A leader that advances its commit index extends the chain. Returns true if it did so, and the chain
+ * has room. */
+bool check_commit_step(struct checks *k, const struct observation *o);
+/* After the chain was extended: the commit index of the node is a prefix of the chain. */
+void check_commit_prefix(struct checks *k, const struct observation *o);
+
+/* ---- check_durability.c: committed-durability (5.4.1) ---- */
+
+/* The log in memory of one node has changed. */
+void check_durability_memory(struct checks *k, const struct observation *o);
+/* The durable log of one node has changed; its key was `before`. */
+void check_durability_disk(struct checks *k, const struct observation *o, struct log_key before);
+/* The chain has grown, or a node has lost entries. */
+void check_durability_all(struct checks *k);
+
+/* ---- check_config.c: configuration (6, D 4) ---- */
+
+/* After the commit of the step: a leader that commits and appends a configuration in one step does so
+ * in that order. */
+void check_config_step(struct checks *k, const struct observation *o);
+/* The node acts on the configuration that its log says. */
+void check_config_compare(struct checks *k, const struct observation *o);
+
+/* ---- check_disk.c: writes and what becomes durable (vote-once, monotonic, recovery) ---- */
+
+/* How a write has changed the durable log. */
+struct disk_change {
+    struct log_key before; /* The key of the log before the write. */
+    bool has_log;          /* The write holds entries or a snapshot. */
+    bool is_rewrite;       /* It has replaced entries. */
+    bool is_recovery;      /* The node votes again with this write. */
+};
+
+/* FACT_WRITE */
+void check_disk_write(struct checks *k, const struct observation *o);
+/* The oldest pending write becomes durable or, with FACT_GONE, is lost. REQUIRES: a write is pending. */
+struct disk_change check_disk_durable(struct checks *k, const struct observation *o);
+/* After a crash: the disk holds more than the shadow, whose oldest pending write may be it. */
+bool check_disk_lags(const struct checks *k, const struct observation *o);
+/* After a restart: the disk holds what the shadow holds, and the pending writes left are lost. */
+void check_disk_recovered(struct checks *k, const struct observation *o);
+/* FACT_CORRUPTION. REQUIRES: no write is pending. */
+void check_disk_corrupted(struct checks *k, const struct observation *o);
+/* FACT_WIPE */
+void check_disk_wiped(struct checks *k, const struct observation *o);
+void check_disk_compare(struct checks *k, const struct observation *o);
+/* Lets the entry tree forget what all nodes have compacted long ago. */
+void check_disk_forget_compacted(struct checks *k);
+
+/* ---- check_promise.c: promise-durable, and one vote in the packets of a term (5.2) ---- */
+
+/* FACT_LEAVE */
+void check_promise_leave(struct checks *k, const struct observation *o);
+/* The log of a node that reports has changed. */
+void check_promise_replicated(struct checks *k, const struct observation *o);
+
+/* ---- check_apply.c: state-machine-safety (5.4.3) and acknowledged (8) ---- */
+
+/* FACT_APPLY: true if no state machine has applied the entry before. */
+bool check_apply_entry(struct checks *k, const struct observation *o);
+/* FACT_RESTORE */
+void check_apply_snapshot(struct checks *k, const struct observation *o);
+/* FACT_ANSWER. Returns the index that the answer shows to its client; 0: none. */
+uint64_t check_apply_answer(struct checks *k, const struct observation *o);
+/* The state machine of a node that reports has become `state`, which should be that of `index`. */
+void check_apply_state(struct checks *k, node_id id, uint64_t index, uint64_t state);
+/* Compares what nodes that report have applied or skipped with what is committed at those indexes. */
+void check_apply_committed(struct checks *k);
+/* Any step of a node that has a rollback. */
+void check_apply_rollback(struct checks *k, const struct observation *o);
+
+/* ---- check_client.c: client-order, exactly-once (D 6.3), linearizable-reads (8, D 6.4) ---- */
+
+/* FACT_APPLY, where no state machine has applied the entry before. */
+void check_client_apply(struct checks *k, const struct observation *o);
+/* A client has learned that the log is applied up to `index`. */
+void check_client_show(struct checks *k, uint64_t index);
+/* FACT_REFUSE */
+void check_client_refusal(struct checks *k, const struct observation *o);
+/* FACT_READ */
+void check_client_read(struct checks *k, const struct observation *o);
+/* FACT_SERVE */
+void check_client_serve(struct checks *k, const struct observation *o);
+
+/* ---- check_read.c: the grounds of a read, and the promise behind a lease (D 6.4) ---- */
+
+void check_read_reset(struct checks *k);
+void check_read_begin(struct checks *k, const struct observation *o);
+/* Any step. REQUIRES: the cluster stamps its packets. */
+void check_read_step(struct checks *k, const struct observation *o);
+void check_read_serve(struct checks *k, const struct observation *o);
+void check_read_prevote(struct checks *k, const struct observation *o);
+
+/* ---- check_contact.c: signs of life between a leader and its followers (5.2, D 6.2) ---- */
+
+void check_contact_start(struct checks *k, const struct observation *o);
+void check_contact_step(struct checks *k, const struct observation *o);
+/* The node has served a read. */
+void check_contact_serve(struct checks *k, const struct observation *o);
+
+/* ---- check_step_down.c: check-quorum (D 6.2) ---- */
+
+/* Any step of a leader, in a cluster in which some node has check-quorum. */
+void check_step_down(struct checks *k, const struct observation *o);
+
+/* ---- check_pace.c, check_catch_up.c, check_growth.c: the speed of replication (progress) ---- */
+
+/* A node starts, and has lost what was sent to it. */
+void check_pace_start(struct checks *k);
+/* Called before check_contact_step(), which forgets at each heartbeat who has answered. */
+void check_pace_step(struct checks *k, const struct observation *o);
+/* A node starts, and has lost what was sent to it. */
+void check_catch_up_start(struct checks *k, node_id id);
+/* Any step of a leader that reports its log. */
+void check_catch_up_step(struct checks *k, const struct observation *o);
+/* Any step of a node that reports its log, with the last index of that log. */
+void check_growth_step(struct checks *k, const struct observation *o, uint64_t last);
+
+/* ---- check_goal.c: stability, transfer (D 3.10) and progress, once faults have ended ---- */
+
+void check_goal_step(struct checks *k, const struct observation *o);
+/* False if check_goal_step() would do nothing, as in most steps. */
+static inline bool check_goal_is_due(const struct observation *o) {
+    return o->after->transfer != 0 || o->cluster->goal.stage != GOAL_SETTLE;
+}
+/* The liveness phase did not reach its goal. `storm_events` is the exceeded limit of events per node,
+ * or 0 if the time ran out. */
+void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events);
+
+/* ---- check_machine.c: the state machines keep up with the reference (sim/machine/replicas.h) ---- */
+
+void check_machine_reset(struct checks *k, const struct cluster_config *config);
+/* Lets the machines do what the fact says, if it is about them, and checks the results. */
+void check_machine_fact(struct checks *k, const struct observation *o);
+
+#endif
