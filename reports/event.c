@@ -4,8 +4,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "node_hosted.h"
-
 static struct report_event begin(enum report_kind kind, const struct cluster *c,
                                  const struct performed *p) {
     return (struct report_event){
@@ -78,7 +76,7 @@ static void emit_lost(struct event_source *s, const struct cluster *c, const str
 static void emit_cut(struct event_source *s, const struct cluster *c, const struct performed *p) {
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
         if (f->type != FACT_STEP) continue;
-        for (uint32_t i = 0; i < cluster_sent(c); i++) {
+        for (uint32_t i = 0; i < c->driver->sent(c); i++) {
             const struct node_packet *sent = &c->effects.packets[i];
             if (sent->after > c->processes[f->node].durable) continue;
             if (!network_is_cut(&c->network, f->node, sent->target)) continue;

@@ -5,8 +5,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "node_hosted.h"
-
 /* ---- protobuf ---- */
 
 /* The numbers of the fields in perfetto_trace.proto. */
@@ -189,8 +187,8 @@ static void show_node(struct perfetto *p, const struct cluster *c, node_id id) {
     show(p, id, TRACK_ROLE, state.role);
     snprintf(text, sizeof text, "term %llu", (unsigned long long)state.term);
     if (node_level(c->impl) >= LEVEL_ROLE) show(p, id, TRACK_TERM, text);
-    snprintf(text, sizeof text, "%u %s%s pending", pending,
-             c->impl->host != NULL ? "sync" : "write", pending == 1 ? "" : "s");
+    snprintf(text, sizeof text, "%u %s%s pending", pending, node_traits(c->impl)->write_noun,
+             pending == 1 ? "" : "s");
     show(p, id, TRACK_DISK, pending > 0 ? text : "");
 }
 

@@ -6,9 +6,7 @@
 
 #include "action_text.h"
 #include "command.h"
-#include "node_hosted.h"
 #include "node_set.h"
-#include "probe.h"
 
 #define NAME_OF(name) #name,
 const char *const timeline_column_names[] = {TIMELINE_COLUMNS(NAME_OF)};
@@ -20,28 +18,6 @@ static_assert((int)TIMELINE_COLUMN_COUNT <= (int)COLUMNS_MAX, "");
 #define TEXT(t, name, text) column_add_text(&(t)->columns, TIMELINE_##name, TIMELINE_phrases, text)
 
 /* ---- nodes ---- */
-
-/* The files of a hosted node are opaque, so an entry counts as durable once all that the node had
- * written when it reported the entry is synced. */
-static uint64_t synced_last(const struct cluster *c, node_id id) {
-    const struct node_view *v = cluster_view(c, id);
-    uint64_t last = v->last;
-    while (last > v->snapshot.index && !probe_is_synced(c, id, last)) last--;
-    return last;
-}
-
-/* The last entry of the log that the disk holds in the same form: pending writes may rewrite some
- * of what is durable. */
-static uint64_t durable_last(const struct cluster *c, node_id id) {
-    if (c->impl->host != NULL) return synced_last(c, id);
-    const struct disk *d = &c->disks[id];
-    uint64_t last = disk_last(d), log_last = cluster_view(c, id)->last;
-    for (uint32_t i = 0; i < d->pending; i++) {
-        const struct disk_write *w = &d->writes[(d->first + i) % DISK_WRITES_MAX];
-        if (w->from != 0 && w->from <= last) last = w->from - 1;
-    }
-    return last < log_last ? last : log_last;
-}
 
 static void read_alive(const struct cluster *c, node_id id, int64_t cell[]) {
     const struct node_view *v = cluster_view(c, id);
@@ -56,7 +32,7 @@ static void read_alive(const struct cluster *c, node_id id, int64_t cell[]) {
     cell[TIMELINE_FIELD_last_term] = (int64_t)v->last_term;
     cell[TIMELINE_FIELD_snapshot] = (int64_t)v->snapshot.index;
     cell[TIMELINE_FIELD_applied] = (int64_t)c->processes[id].applied;
-    cell[TIMELINE_FIELD_durable] = (int64_t)durable_last(c, id);
+    cell[TIMELINE_FIELD_durable] = (int64_t)c->disk_driver->durable_last(c, id);
     cell[TIMELINE_FIELD_voters] = (int64_t)members.voters;
     cell[TIMELINE_FIELD_outgoing] = (int64_t)members.outgoing;
     cell[TIMELINE_FIELD_learners] = (int64_t)members.learners;

@@ -1,5 +1,5 @@
 # Everything that a run depends on; the order must not depend on the user's locale.
-id_files = run_command('sh', '-c', 'LC_ALL=C ls "$1"/raft/*.[ch] "$1"/raft/host/*.[ch] "$1"/sdk/c/include/raftsim/*.h "$1"/include/raftsim/*.h "$1"/sim/*/*.[ch] "$1"/sim/cli/commands/*.[ch] "$1"/examples/server/files.h', 'ls',
+id_files = run_command('sh', '-c', 'LC_ALL=C ls "$1"/raft/*.[ch] "$1"/raft/host/*.[ch] "$1"/sdk/c/include/raftsim/*.h "$1"/include/raftsim/*.h "$1"/sim/*/*.[ch] "$1"/sim/driver/*/*.[ch] "$1"/sim/cli/commands/*.[ch] "$1"/examples/server/files.h', 'ls',
   meson.project_source_root(), check: true).stdout().strip().split('\n')
 build_id = custom_target('build_id.c', output: 'build_id.c', depend_files: id_files,
   command: [find_program('build_id.sh'), '@OUTPUT@', 'log@0@'.format(get_option('raft_log_max')),
@@ -12,12 +12,16 @@ sim_include = [public_include] # In the end: of all modules.
 sim = [] # The library of the top one, which brings those below it.
 sim_sources = {}
 adapter_include = []
-foreach name : ['base', 'os', 'files', 'host', 'machine', 'node', 'world', 'faults', 'liveness', 'engine', 'describe', 'check', 'run',
+foreach name : ['base', 'os', 'files', 'host', 'machine', 'node', 'driver', 'world', 'driver/stepped', 'driver/hosted',
+                'faults', 'liveness', 'engine', 'describe', 'check', 'run',
                 'scenario', 'campaign', 'shrink', 'explore', 'fuzzing', 'conformance', 'bench', 'output', 'cli']
   subdir(name)
   sim_sources += {name: module_sources}
   sim_include += include_directories(name, name == 'cli' ? ['cli/commands'] : [])
-  sim = static_library('sim_' + name, module_sources, name == 'node' ? [build_id] : [],
+  if module_sources.length() == 0
+    continue
+  endif
+  sim = static_library('sim_' + name.underscorify(), module_sources, name == 'node' ? [build_id] : [],
     include_directories: sim_include, link_with: sim, dependencies: [zlib, threads])
   if name == 'node'
     adapter_include = sim_include

@@ -54,7 +54,6 @@ struct disk {
     /* Pending: a ring, the oldest at `first`. */
     uint32_t first, pending;
     struct disk_write writes[DISK_WRITES_MAX];
-    struct instance *instance; /* A node of host.h with its files; NULL for a node of node.h. */
 };
 
 static inline uint64_t disk_last(const struct disk *d) {

@@ -4,14 +4,14 @@
 #include "fit.h"
 #include "needs.h"
 #include "node_pair.h"
-#include "raftsim/host.h"
 
 void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->impl = impl;
     c->request.log_max = impl->log_max;
     c->request.has_node_seed = impl->is_strict || node_has_machine(impl);
     c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
-    c->request.may_lack_clients = impl->host != NULL && impl->host->level >= LEVEL_ROLE;
+    c->request.may_lack_clients =
+        node_traits(impl)->has_own_timers && node_level(impl) >= LEVEL_ROLE;
 }
 
 enum level campaign_level(const struct campaign *c) {
@@ -23,7 +23,7 @@ enum level campaign_level(const struct campaign *c) {
 
 bool campaign_omits_fault(const struct campaign *c, const struct opt_in_fault *fault) {
     if (!needs_allow_fault(c->impl, fault)) return false;
-    bool is_on = (c->impl->host->capabilities & fault->capability) != 0;
+    bool is_on = (node_declarations(c->impl)->capabilities & fault->capability) != 0;
     for (uint32_t i = 0; i < c->override_count; i++)
         if (c->overrides[i].field == config_find(fault->field)) is_on = c->overrides[i].value != 0;
     return !is_on;

@@ -102,11 +102,9 @@ int crash_trap_watch(void (*work)(void *context), bool (*is_hung)(void *context)
 
 /* ---- a node from a library ---- */
 
-/* A wrapper that counts the calls of `impl`. Call number `fatal` is not made, because the dry run
+/* The calls of nodes are counted. Call number `fatal` is not made, because the dry run
  * died there of `signal`; 0: it survived. */
 static struct {
-    const struct node_impl *impl;
-    struct node_impl counting;
     uint64_t *calls, fatal;
     int signal;
 } counted;
@@ -115,34 +113,10 @@ static void count_call(void) {
     if (++*counted.calls == counted.fatal) siglongjmp(trap, counted.signal);
 }
 
-static void start_counted(void *node, const struct node_config *config, const struct disk *disk,
-                          struct node_effects *out) {
-    count_call();
-    counted.impl->start(node, config, disk, out);
-}
-
-static void step_counted(void *node, const struct node_event *event, struct node_effects *out) {
-    count_call();
-    counted.impl->step(node, event, out);
-}
-
-static void stop_counted(void *node) {
-    count_call();
-    counted.impl->stop(node);
-}
-
 static void stop_nodes(void *simulator) {
     const struct simulator *s = simulator;
     cluster_stop(s->cluster);
     checks_stop_machines(s->checks);
-}
-
-/* A child must call this again, because a reloaded library has other functions. */
-static void count_calls(void) {
-    counted.counting = *counted.impl;
-    counted.counting.start = start_counted;
-    counted.counting.step = step_counted;
-    counted.counting.stop = stop_counted;
 }
 
 struct dry_run {
@@ -157,7 +131,6 @@ struct dry_run {
 static void work_in_child(void *context) {
     struct dry_run *shared = context;
     counted.calls = &shared->calls;
-    count_calls();
     set_timer(shared->seconds);
     shared->work(shared->context);
     checks_stop_machines(shared->checks);
@@ -202,19 +175,17 @@ int crash_trap_play(struct simulator *s, void (*work)(void *context), void *cont
     struct cluster *c = s->cluster;
     const struct node_impl *impl = c->impl;
     /* A program cannot harm this process, and a dry run would start it again. */
-    bool has_library = impl->is_strict && (impl->host == NULL || libraries_are_loaded());
+    bool has_library = library_may_be_called(impl);
     if (!has_library && !machine_is_forkable_library(node_machine(impl)))
         return crash_trap_play_unforked(s, work, context, seconds, crash);
     struct crash dry_run_crash = {0};
     uint64_t calls = 0;
     crash_trap_call(stop_nodes, s, seconds); /* A reloaded library lacks these nodes. */
-    counted.impl = impl;
-    count_calls();
-    c->impl = &counted.counting;
+    c->before_call = count_call;
     counted.signal = dry_run(s->checks, work, context, seconds, &dry_run_crash);
     counted.calls = &calls;
     int signal_number = crash_trap_play_unforked(s, work, context, seconds, crash);
-    c->impl = impl;
+    c->before_call = NULL;
     if (counted.signal != 0) *crash = dry_run_crash;
     return signal_number;
 }

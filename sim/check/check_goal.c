@@ -3,8 +3,8 @@
  */
 #include "rules.h"
 
+#include "client.h"
 #include "describe.h"
-#include "replies.h"
 
 /* The node follows, or is, the leader on which the live quorum has settled. */
 static bool is_undisturbed(const struct goal *g, const struct node_view *v, node_id id) {
@@ -153,7 +153,7 @@ static void check_converged(struct checks *k, const struct cluster *c) {
 void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events) {
     bool is_transfer = c->goal.stage == GOAL_TRANSFER;
     const char *limit = is_transfer ? NULL : full_log(c);
-    if (replies_cause_stall(c))
+    if (client_waits_for_misdirected_reply(c))
         check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE, .node = c->misdirected_reply.node,
                    .target = c->misdirected_reply.asked);
     else if (limit != NULL) k->found.undecided = limit;

@@ -2,7 +2,6 @@
 #include "rules.h"
 
 #include "command.h"
-#include "instance.h"
 #include "replicas.h"
 
 void check_machine_reset(struct checks *k, const struct cluster_config *config) {
@@ -25,8 +24,8 @@ static void start_machine(struct checks *k, const struct observation *o) {
 /* The new entries of a leader are those of its term that it did not have before. A hosted node shows
  * them only after the syncs of its event, so they get the clock that it saw in that event. */
 static void append_entries(struct checks *k, const struct observation *o) {
-    const struct instance *in = o->cluster->disks[o->node].instance;
-    if (in != NULL) replicas_set_clocks(k->replicas, in->libc.monotonic_us, in->libc.wall_us);
+    const struct simulated_libc clocks = o->cluster->driver->event_clocks(o->cluster, o->node);
+    replicas_set_clocks(k->replicas, clocks.monotonic_us, clocks.wall_us);
     uint64_t known = o->before->last_term == o->after->term ? o->before->last : 0;
     if (known < o->after->snapshot.index) known = o->after->snapshot.index;
     for (uint64_t index = o->after->last; index > known; index--) {
@@ -57,7 +56,8 @@ static void apply_entry(struct checks *k, const struct observation *o) {
 /* A hosted node passes a snapshot on as a whole. */
 static void restore_machine(struct checks *k, const struct observation *o) {
     uint64_t state = o->fact->u.restore.snapshot.state;
-    if (o->cluster->impl->host != NULL) replicas_stage(k->replicas, o->node, state, 1, 0, 1);
+    if (node_traits(o->cluster->impl)->has_own_snapshots)
+        replicas_stage(k->replicas, o->node, state, 1, 0, 1);
     replicas_restore(k->replicas, o->node, state);
 }
 

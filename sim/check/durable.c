@@ -1,7 +1,6 @@
 /* durable.c - answers by the shadow of a disk, or by a probe. */
 #include "durable.h"
 
-#include "node_hosted.h"
 #include "probe.h"
 
 node_set durable_excused(const struct checks *k, const struct cluster *c) {

@@ -1,7 +1,7 @@
 /* observables.c - the only place in the checks that knows the levels and the kinds of nodes. */
 #include "observables.h"
 
-#include "node_hosted.h"
+#include "node_traits.h"
 
 observable_set observables_of(const struct node_impl *impl, enum level level) {
     observable_set set = 0;

@@ -112,7 +112,8 @@ static bool check_settings(const struct campaign *c) {
     if (given.disk != DISK_RECORDS && (c->impl->supports & NODE_HAS_FORMAT) == 0)
         return fail("--set disk=%s: only 'raft' and its mutants support that, and '%s' does not",
                     disk, c->impl->name);
-    if ((given.file_errors != 0 || given.file_corruption != 0) && c->impl->host == NULL)
+    if ((given.file_errors != 0 || given.file_corruption != 0) &&
+        !node_traits(c->impl)->has_own_files)
         return fail("--set %s: only a node of host.h supports that, and '%s' is none",
                     given.file_errors != 0 ? "file-errors" : "file-corruption", c->impl->name);
     uint32_t voters = given.nodes > given.voters_min ? given.nodes : given.voters_min;

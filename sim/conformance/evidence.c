@@ -14,7 +14,7 @@ static void note_fact(struct evidence *e, const struct cluster *c, const struct 
         return;
     case FACT_START:
         e->has_restarted = e->has_restarted || c->processes[fact->node].start_count > 1;
-        if (c->impl->host != NULL) e->restarting |= e->compacted & node;
+        if (node_traits(c->impl)->has_own_snapshots) e->restarting |= e->compacted & node;
         else if (e->compacted & node) /* The world loads the snapshot on the disk. */
             e->has_loaded = e->has_loaded || c->disks[fact->node].snapshot.index > 0;
         return;
@@ -24,7 +24,7 @@ static void note_fact(struct evidence *e, const struct cluster *c, const struct 
 
 /* A node may take its snapshot some steps after the request. */
 static bool has_compacted(const struct cluster *c, node_id id) {
-    if (c->impl->host != NULL)
+    if (node_traits(c->impl)->has_own_snapshots)
         return c->counts[COVERAGE_SNAPSHOT_TAKEN] > 0 && c->processes[id].compacted > 0;
     const struct node_effects *effects = c->record.node == id ? c->record.effects : NULL;
     return effects != NULL && effects->save_snapshot && !effects->apply_snapshot;
@@ -32,16 +32,16 @@ static bool has_compacted(const struct cluster *c, node_id id) {
 
 static bool commits_command(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
-    if (c->impl->host == NULL || c->level < LEVEL_LOG || c->processes[id].is_behind) return false;
+    if (c->level < LEVEL_LOG || c->processes[id].is_behind) return false;
     return v->commit > v->snapshot.index && v->commit <= v->last &&
            c->impl->entry(cluster_node_const(c, id), v->commit).type == NODE_COMMAND;
 }
 
 static void note_node(struct evidence *e, const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
-    if (!p->is_alive || (c->impl->host != NULL && !p->has_started)) return;
-    e->has_timer = e->has_timer || p->timer_due_us != UINT64_MAX;
-    e->has_written = e->has_written || cluster_unsynced(c, id) > 0;
+    if (!p->is_alive || !p->has_started) return;
+    e->has_timer = e->has_timer || p->timer != NODE_TIMER_KEEP;
+    e->has_written = e->has_written || c->disk_driver->unsynced(c, id) > 0;
     e->has_synced = e->has_synced || c->disks[id].pending > 0;
     e->has_term = e->has_term || p->view.term > 0;
     e->has_leader = e->has_leader || p->view.role == NODE_LEADER;
@@ -57,7 +57,7 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     if (p->action->type == ACTION_SNAPSHOT) e->asked |= node_bit(p->action->node);
     for (uint32_t i = 0; i < p->fact_count; i++) note_fact(e, c, &p->facts[i]);
     for (node_id id = 1; id <= cluster_count(c); id++) note_node(e, c, id);
-    e->has_sent = e->has_sent || cluster_sent(c) > 0;
+    e->has_sent = e->has_sent || c->driver->sent(c) > 0;
     e->has_installed = c->counts[COVERAGE_SNAPSHOT_INSTALLED] > 0;
     e->has_snapshot = e->compacted != 0;
 }

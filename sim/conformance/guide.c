@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "node_hosted.h"
+#include "node_traits.h"
 
 enum { WIDTH = 100 };
 
@@ -34,7 +34,7 @@ static void print_undeclared(FILE *out, const struct node_impl *impl) {
     /* A requirement on pre-vote implies the capability. */
     uint32_t implied = impl->supports & NODE_HAS_PRE_VOTE ? HOST_PRE_VOTE : 0;
     print_list(out, "not declared, so not tested:", names,
-               all & ~(impl->host->capabilities | implied));
+               all & ~(node_declarations(impl)->capabilities | implied));
 }
 
 void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
@@ -54,7 +54,7 @@ void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
     fprintf(out, "level %d%s: the checks see %s\n", (int)level, is_lowered ? " (lowered)" : "",
             levels[level].reveals);
     print_checks(out, "checks that are off:", CHECK_ALL & ~check_level_set(level));
-    if (impl->host == NULL) return;
+    if (!node_traits(impl)->has_declarations) return;
     if (!is_lowered && level < LEVEL_REPLICATION) {
         enum level next = level + 1;
         fprintf(out, "  for level %d: %s\n", (int)next, levels[next].needs);

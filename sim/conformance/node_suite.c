@@ -110,9 +110,9 @@ static bool diagnose_silence(struct node_test *test) {
 /* A crash, a panic and a breach of the interface explain themselves, and end the run before the node
  * has shown what it does. Random faults show no single cause. */
 static bool diagnose(struct node_test *test, const struct evidence *e) {
-    const struct host_impl *host = test->job.impl->host;
+    const struct host_impl *host = node_declarations(test->job.impl);
     const struct violation *v = &test->result.play.violation;
-    if (host == NULL || test->result.has_died ||
+    if (!node_traits(test->job.impl)->has_declarations || test->result.has_died ||
         scenario_find(&test->scenario, FORM_FAULTS) != NULL)
         return true;
     if (v->is_found && (v->check == CHECK_PANIC || v->check == CHECK_CONTRACT)) return true;

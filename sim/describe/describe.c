@@ -5,8 +5,6 @@
 #include <string.h>
 
 #include "client.h"
-#include "instance.h"
-#include "node_hosted.h"
 #include "text.h"
 
 typedef unsigned long long ull;
@@ -415,7 +413,7 @@ static void describe_panic(const struct cluster *c, char *text, size_t size) {
 
 static void add_stacks(struct text *t, const struct cluster *c, node_id id) {
     if (id == 0 || !c->processes[id].is_alive || t->is_cut) return;
-    const char *stacks = c->impl->host->stacks(c->disks[id].instance->node);
+    const char *stacks = c->driver->stacks(c, id);
     if (stacks == NULL || stacks[0] == 0) return;
     text_add(t, "n%u:\n", id);
     describe_lines(stacks, t);
@@ -424,7 +422,6 @@ static void add_stacks(struct text *t, const struct cluster *c, node_id id) {
 /* The leader comes first, because the text may be cut off. */
 void describe_stall(const struct cluster *c, struct description *out) {
     describe_cluster(c, out);
-    if (c->impl->host == NULL || c->impl->host->stacks == NULL) return;
     struct text t = text_begin(out->backtrace, sizeof out->backtrace);
     node_id leader = cluster_presumed_leader(c, cluster_ids(c));
     add_stacks(&t, c, leader);

@@ -9,7 +9,6 @@
 #include "action_text.h"
 #include "command.h"
 #include "describe.h"
-#include "node_hosted.h"
 #include "node_pair.h"
 #include "request.h"
 
@@ -130,7 +129,7 @@ static void add_sent(struct list *l, const struct cluster *c) {
     const struct node_effects *e = &c->effects;
     char type[64], last_type[64] = "";
     uint64_t last_after = 0;
-    for (uint32_t i = 0; i < cluster_sent(c); i++) {
+    for (uint32_t i = 0; i < c->driver->sent(c); i++) {
         const struct node_packet *p = &e->packets[i];
         uint64_t after = p->after > c->processes[c->record.node].durable ? p->after : 0;
         packet_type(c, p, type, sizeof type);
@@ -190,7 +189,7 @@ static void add_refusal(struct list *l, const struct cluster *c, const struct pa
     bool is_answered = false;
     performed_text_packet(c, request, words, sizeof words);
     if (!read_candidacy(words, &wants)) return;
-    for (uint32_t i = 0; i < cluster_sent(c); i++) {
+    for (uint32_t i = 0; i < c->driver->sent(c); i++) {
         const struct node_packet *p = &c->effects.packets[i];
         if (p->target != source) continue;
         if (c->impl->promise(p->bytes, p->size, &promise)) return; /* The node votes for it. */
@@ -228,20 +227,20 @@ static void add_command(struct list *l, const char *word, uint64_t command) {
 }
 
 bool performed_text_crash(const struct cluster *c, const struct fact *crash, struct text *out) {
-    const struct files *files = cluster_files(c, crash->node);
+    const struct files *files = c->disk_driver->files(c, crash->node);
     const char *lost = files != NULL ? files_lost(files) : "";
     uint32_t unsynced = files != NULL ? files_unsynced(files, UINT64_MAX) : 0;
     ull count = crash->u.write;
     text_add(out, "n%u loses %llu write%s", crash->node, count, count == 1 ? "" : "s");
     if (lost[0] != '\0')
-        text_add(out, c->impl->host != NULL ? " (%s)" : " (in its files: %s)", lost);
+        text_add(out, node_traits(c->impl)->has_own_files ? " (%s)" : " (in its files: %s)", lost);
     if (unsynced > 0) text_add(out, " (%u still unsynced)", unsynced);
     return count > 0 || lost[0] != '\0' || unsynced > 0;
 }
 
 const char *performed_text_start_loss(const struct cluster *c, const struct action *a) {
     bool is_start = a->type == ACTION_INTERRUPT && !c->processes[a->node].is_alive;
-    return is_start ? files_lost(cluster_files(c, a->node)) : "";
+    return is_start ? files_lost(c->disk_driver->files(c, a->node)) : "";
 }
 
 static void add_fact(struct list *l, const struct cluster *c, const struct fact *f) {
@@ -279,7 +278,7 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
     case FACT_UNUSABLE: ADD(l, "n%u cannot use its files", f->node); return;
     case FACT_PANIC: ADD(l, "panics"); return;
     case FACT_WRITE:
-        if (c->impl->host != NULL) ADD(l, "begins sync %llu", (ull)f->u.write);
+        if (node_traits(c->impl)->has_own_files) ADD(l, "begins sync %llu", (ull)f->u.write);
         return;
     case FACT_LOG:
     case FACT_DURABLE:
@@ -313,21 +312,23 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     }
     if (p->action->type == ACTION_DELIVER && p->fact_count == 0)
         ADD(l, "is dropped: the target is down, or the link is cut");
-    add_range(l, c->impl->host != NULL ? "durable: sync" : "durable: write", durable_from,
-              durable_to);
+    char durable[32];
+    snprintf(durable, sizeof durable, "durable: %s", node_traits(c->impl)->write_noun);
+    add_range(l, durable, durable_from, durable_to);
     bool is_sync = p->action->type == ACTION_SYNC || p->action->type == ACTION_FAIL;
     if (is_sync && p->facts[0].type != FACT_DURABLE && p->facts[0].type != FACT_GONE)
         ADD(l, "the write fails");
     const struct action *a = p->action;
-    if (a->type == ACTION_CORRUPT && a->nth != 0 && cluster_files(c, a->node) != NULL) {
+    if (a->type == ACTION_CORRUPT && a->nth != 0 && c->disk_driver->files(c, a->node) != NULL) {
         ADD(l, "hits ");
-        files_describe(cluster_files(c, a->node), cluster_sector(c, a->node, a->nth), out);
+        files_describe(c->disk_driver->files(c, a->node),
+                       c->disk_driver->sector(c, a->node, a->nth), out);
     }
     if (performed_text_start_loss(c, a)[0] != '\0')
         ADD(l, "n%u loses %s", a->node, performed_text_start_loss(c, a));
     if (has_step && is_request(p->action->type) && c->effects.refused) ADD(l, "refuses");
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) add_fact(l, c, f);
-    if (has_step && p->action->type == ACTION_DELIVER && c->impl->host == NULL)
+    if (has_step && p->action->type == ACTION_DELIVER && !node_traits(c->impl)->has_long_events)
         add_refusal(l, c, p->packet);
     add_range(l, "applies", applied_from, applied_to);
 }

@@ -5,21 +5,17 @@
 #include <string.h>
 
 #include "client.h"
-#include "disk_files.h"
 #include "fault.h"
 #include "goal.h"
 #include "hash.h"
-#include "instance.h"
 #include "invariant.h"
 #include "liveness.h"
 #include "moment.h"
 #include "needs.h"
-#include "node_hosted.h"
 #include "operator.h"
 #include "perform.h"
 #include "probe.h"
 #include "process.h"
-#include "replies.h"
 #include "schedule.h"
 #include "transport.h"
 #include "writes.h"
@@ -60,7 +56,7 @@ static void handle_faults(struct cluster *c) {
 }
 
 static enum action_type timer_action(const struct cluster *c, node_id id) {
-    if (c->impl->host != NULL) return ACTION_TIMER;
+    if (node_traits(c->impl)->has_own_timers) return ACTION_TIMER;
     return c->processes[id].timer == NODE_TIMER_HEARTBEAT ? ACTION_HEARTBEAT : ACTION_TIMEOUT;
 }
 
@@ -196,6 +192,7 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     c->config = *config;
     needs_apply(c->impl, &c->config);
     c->level = needs_level(c->impl, config);
+    c->disk_driver = c->driver->reset(c);
     c->choices = choices;
     c->clock_us = 0;
     c->steps = c->idle_steps = 0;
@@ -211,7 +208,7 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     c->gone = c->unrecoverable = c->used_ids = 0;
     c->answerer = 0;
     c->unreported_commit = c->commit_max = c->command_index = 0;
-    replies_clear(c);
+    c->misdirected_reply = (struct misdirected_reply){0};
     c->committed_members = c->requested_members =
         (struct node_members){.voters = cluster_voters(c)};
     probes_clear(c);
@@ -239,11 +236,7 @@ static void choose_clock(struct cluster *c, node_id id) {
 /* The first configuration is entry 1, too, if the node says so. */
 static void boot_disk(struct cluster *c, node_id id) {
     struct disk *disk = &c->disks[id];
-    disk_files_clear(c, id);
-    if (disk->instance != NULL) {
-        instance_wipe(disk->instance);
-        disk->instance->ahead_us = 0;
-    }
+    c->disk_driver->clear(c, id);
     if (id > c->config.nodes) {
         disk_clear(disk);
         return;

@@ -1,2 +1,2 @@
 module_sources = files(
-  'checkpoint.c', 'checkpoint_network.c', 'engine.c', 'invariant.c', 'lifetime.c')
+  'engine.c', 'invariant.c', 'lifetime.c')

@@ -75,7 +75,7 @@ static void add_writes(struct list *l, node_id id) {
 static void add_corruptions(struct list *l, node_id id) {
     const struct disk *disk = &l->cluster->disks[id];
     if (!(l->cluster->impl->supports & NODE_HAS_RECOVERY)) return;
-    if (l->cluster->config.disk != DISK_RECORDS) return;
+    if (!l->cluster->disk_driver->has_records) return;
     uint64_t first = disk->snapshot.index > 0 ? disk->snapshot.index : 1;
     for (uint64_t index = first; index <= disk_last(disk); index++)
         add_transition(l, BOUND_CORRUPTIONS,

@@ -10,14 +10,13 @@
 #include "active_members.h"
 #include "client.h"
 #include "command.h"
-#include "disk_files.h"
+#include "downtime.h"
 #include "hash.h"
-#include "node_hosted.h"
 #include "node_mixed.h"
 #include "partition.h"
 #include "perform.h"
-#include "process.h"
 #include "schedule.h"
+#include "sectors.h"
 
 enum { CRASH_POINTS = 8 };
 
@@ -29,54 +28,11 @@ void fault_partition(struct cluster *c, const struct partition *p) {
     for (uint32_t i = 0; i < count; i++) action_perform(c, &actions[i]);
 }
 
-/* The storage code of a built-in node is stopped after one of its first writes, by a kill, by a power
- * loss, or by one that tears sectors. raft/storage.h promises to survive garbage in those. It leaves
- * few writes unsynced, so the tears are chosen without a look at them. False: no fault was chosen. */
-static bool interrupt(struct cluster *c, node_id id, enum choice_label label, uint32_t writes) {
-    enum { KILL, POWER_LOSS, TEARS, CAUSE_COUNT };
-    enum { UNSYNCED = 3, SECTORS = 4, TEARS_MAX = 4 };
-    uint32_t chosen = choice_take(c->choices, label, id, 1 + CAUSE_COUNT * writes);
-    if (chosen == 0) return false;
-    uint32_t cause = (chosen - 1) % CAUSE_COUNT;
-    uint32_t count =
-        cause == TEARS ? 1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, TEARS_MAX) : 0;
-    for (uint32_t i = 0; i < count; i++) {
-        uint32_t place = choice_take(c->choices, CHOICE_CRASH_KEEP, id, 2 * UNSYNCED * SECTORS);
-        struct files_tear part = {.nth = 1 + place / 2 / SECTORS, .sector = place / 2 % SECTORS};
-        if (place % 2 != 0) part.kind = FILES_TEAR_GARBAGE;
-        else if (part.sector > 1 && choice_take(c->choices, CHOICE_SHORT_WRITE, id, 2) != 0)
-            part.kind = FILES_TEAR_END;
-        struct action tear = disk_files_tear(c, id, part);
-        action_perform(c, &tear);
-    }
-    return action_perform(c, &(struct action){.type = ACTION_INTERRUPT,
-                                              .node = id,
-                                              .nth = 1 + (chosen - 1) / CAUSE_COUNT,
-                                              .u.is_power_loss = cause != KILL});
-}
-
-/* The next crash of the node tears some of the writes that are pending now: any others survive. In
- * files it comes in the midst of a save, which writes a record and up to two marks. */
-static void tear(struct cluster *c, node_id id) {
-    enum { TORN_MAX = 3 }; /* More are seldom pending. */
-    uint32_t pending = c->disks[id].pending;
-    if (pending == 0 || !(c->impl->supports & NODE_SURVIVES_TEARS)) return;
-    if (c->config.disk != DISK_RECORDS) {
-        interrupt(c, id, CHOICE_TEAR, FILE_DISK_START_WRITES - 1);
-        return;
-    }
-    uint32_t count = pending - 1 < TORN_MAX ? pending - 1 : TORN_MAX;
-    uint32_t torn = choice_take(c->choices, CHOICE_TEAR, id, 1u << count);
-    for (uint32_t i = 0; i < count; i++)
-        if (torn >> i & 1)
-            action_perform(c, &(struct action){.type = ACTION_TEAR, .node = id, .nth = i + 1});
-}
-
 /* Plans the tears of a crash that follows at once, and returns how many writes it keeps. */
 static uint32_t choose_kept(struct cluster *c, node_id id) {
-    const struct files_loss loss = process_choose_loss(c, id);
+    const struct files_loss loss = c->disk_driver->choose_loss(c, id);
     for (uint32_t i = 0; i < loss.tear_count; i++) {
-        const struct action tear = disk_files_tear(c, id, loss.tears[i]);
+        const struct action tear = sectors_tear_action(c, id, loss.tears[i]);
         action_perform(c, &tear);
     }
     return loss.kept;
@@ -84,7 +40,7 @@ static uint32_t choose_kept(struct cluster *c, node_id id) {
 
 void fault_crash(struct cluster *c, node_id id) {
     if (!c->processes[id].is_alive || !node_may_crash(c->impl)) return;
-    tear(c, id);
+    c->disk_driver->plan_tears(c, id);
     struct action crash = {.type = ACTION_CRASH, .node = id};
     crash.u.crash.kept = choose_kept(c, id);
     action_perform(c, &crash);
@@ -151,11 +107,9 @@ bool fault_sync(struct cluster *c, node_id id) {
 /* Each corruption is an event of its own, because the checks compare the disk after each one. */
 void fault_restart(struct cluster *c, node_id id) {
     enum { AGAIN_US = 1000 };
-    bool is_corrupt = c->processes[id].is_corrupt || c->disks[id].is_damaged;
+    bool is_corrupt = downtime_is_corrupt(c, id);
     struct action corruption = {.type = ACTION_CORRUPT, .node = id};
-    bool may_corrupt = is_corrupt || (c->config.file_corruption != 0 && c->impl->host != NULL);
-    enum choice_label label = is_corrupt ? CHOICE_CORRUPT_AGAIN : CHOICE_CORRUPT;
-    if (may_corrupt && process_choose_corruption(c, label, &corruption)) {
+    if (downtime_choose_corruption(c, &corruption, true)) {
         if (is_corrupt) cluster_cover(c, COVERAGE_CORRUPTED_AGAIN);
         action_perform(c, &corruption);
         if (!node_set_has(c->gone, id)) schedule_event(c, id, EVENT_RESTART, AGAIN_US);
@@ -164,7 +118,7 @@ void fault_restart(struct cluster *c, node_id id) {
     action_perform(c, &(struct action){.type = ACTION_RESTART, .node = id});
     if (is_corrupt && c->processes[id].is_alive)
         c->processes[id].crash_before = choice_take(c->choices, CHOICE_RELAPSE, id, CRASH_POINTS);
-    if (c->impl->host != NULL && c->processes[id].is_alive) disk_files_interrupt_recovery(c, id);
+    if (c->processes[id].is_alive) c->disk_driver->interrupt_recovery(c, id);
 }
 
 /* A stall may last into the liveness phase. It is at most a quarter of an election timeout, so that
@@ -238,13 +192,13 @@ static node_id choose_victim(struct cluster *c, enum choice_label label) {
 /* ---- the choice of faults ---- */
 
 /* A crash happens at once, or before a chosen effect of the node's next step, for example between
- * its write and its packets: see carry_out() in process.c. */
+ * its write and its packets: see crash_point.h. */
 static void crash(struct cluster *c) {
     node_id id = choose_victim(c, CHOICE_CRASH);
     if (id == 0) return;
     c->processes[id].crash_before = choice_take(c->choices, CHOICE_CRASH_POINT, id, CRASH_POINTS);
     if (c->processes[id].crash_before == 0) fault_crash(c, id);
-    else tear(c, id);
+    else c->disk_driver->plan_tears(c, id);
 }
 
 static void pause(struct cluster *c) {
@@ -322,21 +276,6 @@ static void upgrade(struct cluster *c) {
     action_perform(c, &upgrade);
 }
 
-/* A built-in node with files that is down tries to start a few times. So does the first node of the
- * reserve until it has created its files, because the other first starts come before any fault. */
-static void interrupt_starts(struct cluster *c) {
-    enum { ATTEMPTS_MAX = 3 };
-    if (c->config.disk == DISK_RECORDS) return;
-    for (node_id id = 1; id <= cluster_count(c); id++) {
-        bool is_new =
-            id == cluster_count(c) + 1 - c->config.reserve && !c->file_disks[id].has_started;
-        if (c->processes[id].is_alive || (node_set_has(c->gone, id) && !is_new)) continue;
-        for (uint32_t attempt = 0; attempt < ATTEMPTS_MAX && disk_files_may_interrupt(c, id);
-             attempt++)
-            if (!interrupt(c, id, CHOICE_INTERRUPT, FILE_DISK_START_WRITES)) break;
-    }
-}
-
 /* A client that waits for a read asks for it again, under the same number and at any node. */
 static void repeat_read(struct cluster *c) {
     if (!(c->impl->supports & NODE_REPEATS_READS)) return;
@@ -361,7 +300,7 @@ void fault_tick(struct cluster *c) {
     hang(c);
     if (node_may_crash(c->impl)) {
         crash(c);
-        interrupt_starts(c);
+        c->disk_driver->interrupt_starts(c);
         upgrade(c);
         start_again(c);
         stop(c);

@@ -40,20 +40,12 @@ static enum moment moment_of_leader(const struct cluster *c, node_id id) {
     return c->processes[id].members_index < from ? MOMENT_MINORITY : MOMENT_CHANGE;
 }
 
-/* The chunks of a hosted node are opaque, but a packet that replaces its log shows in its view. */
-static bool receives_snapshot(const struct cluster *c, node_id id) {
-    if (c->impl->host == NULL) return c->effects.save_chunk;
-    return c->record.source != 0 &&
-           cluster_view(c, id)->snapshot.index > c->record.before->commit &&
-           c->effects.save_snapshot;
-}
-
 static enum moment moment_of(const struct cluster *c, node_id id, enum event_type type) {
     if (type == EVENT_CLIENT && c->effects.write != 0 && cluster_is_reported(c))
         return MOMENT_MINORITY;
     if (c->level == LEVEL_CALLS) return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
     if (cluster_view(c, id)->role == NODE_LEADER) return moment_of_leader(c, id);
-    if (receives_snapshot(c, id)) return MOMENT_INSTALL;
+    if (c->driver->has_received_snapshot(c, id)) return MOMENT_INSTALL;
     return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
 }
 
@@ -148,7 +140,7 @@ static void handle_snapshot(struct cluster *c, node_id id) {
     if (fault == CRASH) fault_crash(c, id);
     if (fault != HANG) return;
     fault_hang(c, id);
-    if (!(c->impl->supports & NODE_SURVIVES_TEARS) || c->config.disk != DISK_RECORDS) return;
+    if (!(c->impl->supports & NODE_SURVIVES_TEARS) || !c->disk_driver->has_records) return;
     struct action tear = {.type = ACTION_TEAR, .node = id, .nth = c->disks[id].pending};
     action_perform(c, &tear);
 }

@@ -229,7 +229,7 @@ static void request_transfer(struct cluster *c) {
     const struct node_view *v = cluster_view(c, g->leader);
     const void *node = cluster_node_const(c, g->leader);
     if (v->role != NODE_LEADER) return; /* The check `stability` reports that. */
-    bool reveals_match = c->impl->host == NULL || c->impl->host->level >= LEVEL_REPLICATION;
+    bool reveals_match = node_level(c->impl) >= LEVEL_REPLICATION;
     if (reveals_match && c->impl->progress(node, g->target).match < v->last) {
         schedule_event(c, 0, EVENT_OPERATOR, c->config.heartbeat_us);
         return;

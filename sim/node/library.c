@@ -102,6 +102,7 @@ static void take_impl(struct library *l) {
     else memcpy(&l->impl, l->object.symbol, offsetof(struct node_impl, is_strict));
     l->impl.name = l->name;
     l->impl.is_strict = true;
+    if (is_hosted(l)) return;
     if (l->impl.stop == NULL) l->impl.stop = stop_nothing;
     if (l->impl.verdict == NULL) l->impl.verdict = execute_always;
 }
@@ -141,7 +142,10 @@ void libraries_renew(void) {
     node_pairs_renew();
 }
 
-bool libraries_are_loaded(void) { return library_count > 0; }
+/* A hosted node may be a program, but a mixed cluster of programs may contain a library, too. */
+bool library_may_be_called(const struct node_impl *impl) {
+    return impl->is_strict && (impl->host == NULL || library_count > 0);
+}
 
 const char *library_build(const struct node_impl *impl) {
     for (size_t i = 0; i < library_count; i++)

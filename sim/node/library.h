@@ -17,8 +17,8 @@ const struct node_impl *library_open(const char *path, struct library_error *err
  * that would not work (shared_object.h) are loaded again. The same implementations then have other
  * functions, which know no node that was started before. */
 void libraries_renew(void);
-/* True if this process has loaded the library of a node. */
-bool libraries_are_loaded(void);
+/* True if a run of this node may call code of a shared library in this process. */
+bool library_may_be_called(const struct node_impl *impl);
 /* The id of this build, followed by a hash of the library's bytes. NULL: the implementation is none
  * of a library. */
 const char *library_build(const struct node_impl *impl);

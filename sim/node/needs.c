@@ -2,8 +2,7 @@
 #include "needs.h"
 
 #include "hash.h"
-#include "node_hosted.h"
-#include "raftsim/host.h"
+#include "node_traits.h"
 
 const struct node_need node_needs[] = {
     {NODE_NEEDS_TCP, "links", LINKS_TCP},
@@ -14,16 +13,12 @@ const struct node_need node_needs[] = {
     {0},
 };
 
-static bool has_requirement(const struct node_impl *impl, uint32_t any) {
-    return impl->host != NULL && (impl->host->requirements & any) != 0;
-}
-
 bool needs_equal_pre_vote(const struct node_impl *impl) {
-    return has_requirement(impl, HOST_EQUAL_PRE_VOTE | HOST_ALWAYS_PRE_VOTE);
+    return node_requires(impl, HOST_EQUAL_PRE_VOTE | HOST_ALWAYS_PRE_VOTE);
 }
 
 bool needs_pre_vote(const struct node_impl *impl) {
-    return has_requirement(impl, HOST_ALWAYS_PRE_VOTE);
+    return node_requires(impl, HOST_ALWAYS_PRE_VOTE);
 }
 
 /* The first two only add outcomes to a power loss, so every seed has them. Errors and corruption stop
@@ -38,7 +33,7 @@ const struct opt_in_fault opt_in_faults[] = {
 };
 
 bool needs_allow_fault(const struct node_impl *impl, const struct opt_in_fault *fault) {
-    return impl->host != NULL && !has_requirement(impl, fault->excluded_by);
+    return impl->host != NULL && !node_requires(impl, fault->excluded_by);
 }
 
 /* The hash leaves the random source alone, so a declaration changes no other setting of a seed. */
@@ -58,7 +53,7 @@ enum level needs_level(const struct node_impl *impl, const struct cluster_config
 }
 
 static bool has_own_timeouts(const struct node_impl *impl) {
-    return impl->host != NULL && impl->host->election_min_us != 0;
+    return node_declarations(impl)->election_min_us != 0;
 }
 
 /* A lease ends a tenth before an election can begin (config.c). */

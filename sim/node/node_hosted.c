@@ -1,29 +1,13 @@
-/* node_hosted.c - passes the calls of node.h on to an instance, which the disk of the node names.
- * The effects stay unused: the world reads the recorded calls from the instance. */
+/* node_hosted.c - the reports and the declarations of a node of host.h. */
 #include "node_hosted.h"
 
 #include "config.h"
 #include "instance.h"
 
-/* ---- calls ---- */
+/* ---- reports ---- */
 
+/* The driver keeps a pointer to the instance in the memory of the node. */
 static struct instance *instance_of(const void *node) { return *(struct instance *const *)node; }
-
-static void start(void *node, const struct node_config *config, const struct disk *disk,
-                  struct node_effects *out) {
-    (void)config, (void)out;
-    *(struct instance **)node = disk->instance;
-    instance_start(disk->instance);
-}
-
-static void step(void *node, const struct node_event *event, struct node_effects *out) {
-    (void)out;
-    instance_step(instance_of(node), event);
-}
-
-static void stop(void *node) { instance_stop(instance_of(node)); }
-
-static void view(const void *node, struct node_view *out) { *out = instance_of(node)->status.view; }
 
 static struct node_entry entry(const void *node, uint64_t index) {
     return *status_entry(&instance_of(node)->status, index);
@@ -156,10 +140,6 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
                               .size = sizeof(struct instance *),
                               .log_max = NODE_LOG_MAX,
                               .supports = supports,
-                              .start = start,
-                              .step = step,
-                              .stop = stop,
-                              .view = view,
                               .entry = entry,
                               .members = members,
                               .image = image,
@@ -169,8 +149,4 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
                               .is_strict = true,
                               .host = host};
     return problem;
-}
-
-enum level node_level(const struct node_impl *impl) {
-    return impl->host != NULL ? (enum level)impl->host->level : LEVEL_NODE_H;
 }

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "mermaid.h"
-#include "node_hosted.h"
 #include "os_error.h"
 #include "output.h"
 #include "perfetto.h"

@@ -8,7 +8,7 @@
 #include "json_writer.h"
 #include "last_line.h"
 #include "needs.h"
-#include "node_hosted.h"
+#include "node_traits.h"
 #include "setting.h"
 #include "text.h"
 
@@ -116,7 +116,7 @@ void summary_print_faults(FILE *out, const struct campaign *c) {
 
 /* The level says which checks are off, but this rule of `progress` needs a declaration. */
 static void print_undeclared_rules(FILE *out, const struct campaign *c) {
-    if (c->impl->host == NULL || node_replicates_promptly(c->impl)) return;
+    if (!node_traits(c->impl)->has_declarations || node_replicates_promptly(c->impl)) return;
     fputs("the speed of catching up is not checked (at level 2, declare HOST_PROMPT_REPLICATION)\n",
           out);
 }

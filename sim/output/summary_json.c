@@ -2,7 +2,7 @@
 #include "json_writer.h"
 #include "known.h"
 #include "needs.h"
-#include "node_hosted.h"
+#include "node_traits.h"
 #include "spelling.h"
 #include "summary.h"
 
@@ -59,7 +59,7 @@ static void put_level(struct json_writer *w, enum level level) {
 }
 
 static void put_faults(struct json_writer *w, const struct campaign *c) {
-    if (c->impl->host == NULL || !node_may_crash(c->impl)) return;
+    if (!node_traits(c->impl)->has_own_files || !node_may_crash(c->impl)) return;
     json_begin_array(w, "faults_off");
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
         if (campaign_omits_fault(c, fault)) json_put_string(w, NULL, fault->field);

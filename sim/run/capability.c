@@ -1,7 +1,7 @@
 /* capability.c - the evidence of an attempt and of a success, for each capability. */
 #include "capability.h"
 
-#include "raftsim/host.h"
+#include "node_traits.h"
 
 #define FLAG(flag, name) flag, name, #flag
 #define ONLY(counter) {counter, counter}
@@ -24,7 +24,7 @@ const struct capability capability_table[CAPABILITY_COUNT] = {
 };
 
 uint32_t capability_declared(const struct node_impl *impl) {
-    bool has_snapshots = impl->host != NULL && (impl->host->capabilities & HOST_SNAPSHOTS) != 0;
+    bool has_snapshots = (node_declarations(impl)->capabilities & HOST_SNAPSHOTS) != 0;
     return impl->supports | (has_snapshots ? CAPABILITY_SNAPSHOTS : 0);
 }
 

@@ -5,7 +5,6 @@
 #include <stdatomic.h>
 #include <string.h>
 
-#include "node_hosted.h"
 #include "node_set.h"
 
 typedef unsigned long long ull; /* For printf. */

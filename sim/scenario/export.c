@@ -8,12 +8,12 @@
 
 #include "action_text.h"
 #include "argument.h"
+#include "client.h"
 #include "command.h"
 #include "node_pair.h"
 #include "node_set.h"
 #include "packet_type.h"
 #include "perform.h"
-#include "replies.h"
 #include "scenario_parse.h"
 #include "setting.h"
 #include "violation.h"
@@ -274,7 +274,7 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
 
 /* The checks `contract` and `transfer` also apply apart from the goals of that phase. */
 static bool is_goal(const struct cluster *c, int check) {
-    if (check == CHECK_CONTRACT) return replies_cause_stall(c);
+    if (check == CHECK_CONTRACT) return client_waits_for_misdirected_reply(c);
     if (check == CHECK_TRANSFER) return c->goal.stage == GOAL_TRANSFER;
     return check == CHECK_STABILITY || check == CHECK_PROGRESS || check == CHECK_READ_COMPLETION;
 }
@@ -299,7 +299,8 @@ static bool needs_node_seed(const struct cluster *c, int check) {
 /* A hosted node may compact by itself, even in manual mode. */
 static void add_host_settings(struct recorder *r, const struct cluster *c) {
     size_t first = r->scenario->statement_count;
-    if (c->impl->host != NULL) add_setting(r->scenario, &r->config, "compact-after");
+    if (node_traits(c->impl)->has_own_snapshots)
+        add_setting(r->scenario, &r->config, "compact-after");
     move_to_head(r->scenario, first);
 }
 

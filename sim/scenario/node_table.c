@@ -3,8 +3,6 @@
 
 #include <stdio.h>
 
-#include "node_hosted.h"
-
 typedef unsigned long long ull; /* For printf. */
 
 /* ---- logs ---- */

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "engine.h"
-#include "instance.h"
 #include "needs.h"
 #include "node_set.h"
 #include "request.h"
@@ -104,7 +103,7 @@ static bool finish_step(struct player *p, node_id id) {
     const struct process *process = &c->processes[id];
     struct action a = {.type = ACTION_SYNC, .node = id, .u.count = c->disks[id].pending};
     if (a.u.count == 0 || process->hung_us > c->clock_us) {
-        if (c->impl->host == NULL || !process->has_more) return false;
+        if (!node_traits(c->impl)->has_long_events || !process->has_more) return false;
         a = (struct action){.type = ACTION_CONTINUE, .node = id};
     }
     return process->is_alive && perform(p, &a);
@@ -122,7 +121,7 @@ static bool acts_after_syncs(struct player *p, node_id id) {
     const struct cluster *c = p->simulator->cluster;
     const struct node_view before = *cluster_view(c, id), *now = cluster_view(c, id);
     bool has_sent = false;
-    while (!p->has_ended && finish_step(p, id)) has_sent = has_sent || cluster_sent(c) > 0;
+    while (!p->has_ended && finish_step(p, id)) has_sent = has_sent || c->driver->sent(c) > 0;
     return has_sent || now->role != before.role || now->term != before.term;
 }
 
@@ -133,10 +132,10 @@ static void repeat_ticks(struct player *p, struct action *a) {
     enum { ROUNDS_MAX = 8 }; /* A node that never acts may sync on every tick. */
     const struct cluster *c = p->simulator->cluster;
     const struct process *process = &c->processes[a->node];
-    if (c->impl->host == NULL || p->is_reproducer || p->setup.settings.is_disk_manual) return;
+    if (p->is_reproducer || p->setup.settings.is_disk_manual) return;
     for (int round = 1; round < ROUNDS_MAX && !p->has_ended; round++) {
         bool may_sync = c->disks[a->node].pending > 0 && process->hung_us <= c->clock_us;
-        if (!process->is_alive || !may_sync || !c->disks[a->node].instance->has_only_ticked) return;
+        if (!process->is_alive || !may_sync || !process->has_only_ticked) return;
         if (acts_after_syncs(p, a->node) || p->has_ended || !perform(p, a)) return;
     }
 }

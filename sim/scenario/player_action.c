@@ -43,11 +43,11 @@ static const char *set_packet(struct player *p, const struct statement *s, struc
 /* A node has one timer: a leader that for heartbeats, all others that for elections. */
 static const char *check_timer(const struct player *p, enum form form, node_id id) {
     const struct process *process = &p->simulator->cluster->processes[id];
-    const struct host_impl *host = p->simulator->cluster->impl->host;
-    bool is_heartbeat =
-        host != NULL ? process->view.role == NODE_LEADER : process->timer == NODE_TIMER_HEARTBEAT;
+    const struct node_impl *impl = p->simulator->cluster->impl;
+    bool is_heartbeat = node_traits(impl)->has_own_timers ? process->view.role == NODE_LEADER
+                                                          : process->timer == NODE_TIMER_HEARTBEAT;
     if (!process->is_alive) return is_down;
-    if (host != NULL && host->level < LEVEL_ROLE) return NULL;
+    if (node_level(impl) < LEVEL_ROLE) return NULL;
     if (form == FORM_HEARTBEAT) return is_heartbeat ? NULL : "it does not lead";
     return is_heartbeat ? "it leads, and has no election timer" : NULL;
 }

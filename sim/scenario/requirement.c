@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "needs.h"
-#include "node_hosted.h"
 #include "node_mixed.h"
 #include "node_set.h"
 
@@ -61,8 +60,7 @@ static const char *ruled_out_by_host(const struct statement *s, const struct nod
     case FORM_SYNC_HANG:
     case FORM_SYNC_FULL:
     case FORM_SYNC_FAIL:
-        return impl->host->requirements & (HOST_NO_POWER_LOSS | HOST_NO_CRASHES) ? "synced writes"
-                                                                                 : NULL;
+        return node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES) ? "synced writes" : NULL;
     default: return NULL;
     }
 }
@@ -74,7 +72,7 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
     bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
     if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
-    if (impl->host != NULL) return ruled_out_by_host(s, impl);
+    if (node_traits(impl)->has_own_files) return ruled_out_by_host(s, impl);
     if (s->form == FORM_FAIL_WRITE || s->form == FORM_FAIL_SYNC || s->form == FORM_TEAR_KILL)
         return "the files of host.h";
     bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
@@ -177,7 +175,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
         if (missing == NULL && node->must_be_tested) missing = missing_effect(line, supports);
         if (missing != NULL) return missing;
     }
-    if (!is_named && impl->host != NULL && has_larger_commands(s, impl->host))
+    if (!is_named && has_larger_commands(s, node_declarations(impl)))
         return "commands above `command_max`";
     if (!is_named && needs_equal_pre_vote(impl) && has_mixed_pre_vote(s))
         return guarantees_rule_out(guarantee_bit(GUARANTEE_EQUAL_PRE_VOTE));
@@ -200,9 +198,9 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
     const struct statement *assumes = scenario_find(s, FORM_ASSUMES);
     if (result->outcome != PLAY_UNMET && result->outcome != PLAY_IMPOSSIBLE) return NULL;
     if (assumes != NULL) return scenario_text(s, assumes->name);
-    const struct host_impl *host = node->impl->host;
+    const struct host_impl *host = node_declarations(node->impl);
     bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
-    return is_generic && host != NULL && has_other_quorums(s, host) ? "majority quorums" : NULL;
+    return is_generic && has_other_quorums(s, host) ? "majority quorums" : NULL;
 }
 
 const char *requirement_broken(const struct scenario *s, const struct subject *node,

@@ -102,7 +102,7 @@ static void find_seed(struct simulator *s, struct recording *recording) {
     do {
         seed.count++;
         scenario->statements[0] = seed;
-        if (s->cluster->impl->host != NULL) events += s->cluster->events;
+        if (node_traits(s->cluster->impl)->has_own_timers) events += s->cluster->events;
     } while (seed.count < SEEDS_MAX && events < HOSTED_EVENTS_MAX && !reproduces(s, recording));
 }
 

@@ -148,7 +148,7 @@ static void shorten_run(struct session *a, struct recording *recorded) {
     const double share = 0.3; /* Of the time limit. */
     struct shrink_input *input = &a->driver->input;
     static struct shrunk_run run;
-    if (input->impl->host == NULL || input->scenario != NULL) return;
+    if (!node_traits(input->impl)->has_own_timers || input->scenario != NULL) return;
     const struct shrink_input original = *input;
     const struct signature failure = recorded->failure;
     a->choices_until = clock_seconds() + share * input->seconds;
@@ -200,7 +200,7 @@ static void shrink_with_all_strategies(struct shrink_driver *r, struct simulator
     a.shrinker.until = a.until;
     a.shrinker.stops = &r->state->stops;
     bool may_stall = scenario_find(&recorded->scenario, FORM_LIVENESS) != NULL;
-    if (may_stall && r->input.impl->host != NULL) screen_stall(&a, recorded);
+    if (may_stall && node_traits(r->input.impl)->has_own_timers) screen_stall(&a, recorded);
     else shorten_run(&a, recorded);
     /* A round takes five replays even after the limit, and those of a stall take seconds each. */
     if (r->state->version == 0 || !shrink_is_over(&a.shrinker)) shrink(&a, recorded);

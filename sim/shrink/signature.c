@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "crash_trap.h"
-#include "node_hosted.h"
 #include "node_pair.h"
+#include "node_traits.h"
 #include "shared_object.h"
 #include "text.h"
 

@@ -52,7 +52,7 @@ void simplify_times(struct shrinker *k) { halve_times(k, 0, k->scenario.statemen
 /* Writes become durable by themselves, and hosted nodes finish their events. */
 static void drop_syncs(struct shrinker *k) {
     size_t count = copy_all(k);
-    bool is_manual = false, is_hosted = k->simulator->cluster->impl->host != NULL;
+    bool is_manual = false, is_hosted = node_traits(k->simulator->cluster->impl)->has_long_events;
     for (size_t i = 0; i < count; i++) {
         struct statement *s = &k->candidate[i];
         bool is_disk = s->form == FORM_SET &&
@@ -106,7 +106,7 @@ static void halve_timers(struct shrinker *k, size_t first, size_t end) {
 /* A long scenario gets only one attempt, because removing spans is faster there. */
 void simplify_hosted(struct shrinker *k) {
     enum { STATEMENTS_MAX = 300 };
-    if (k->simulator->cluster->impl->host == NULL) return;
+    if (!node_traits(k->simulator->cluster->impl)->has_own_timers) return;
     if (k->scenario.statement_count > STATEMENTS_MAX)
         try_named_timers(k, 0, k->scenario.statement_count);
     else halve_timers(k, 0, k->scenario.statement_count);

@@ -1,8 +1,6 @@
 /* active_members.c - reads the logs of all nodes for the configurations that still matter. */
 #include "active_members.h"
 
-#include "node_hosted.h"
-
 /* ---- the log of a node: in memory, or what it will start from ---- */
 
 static uint64_t base_of(const struct cluster *c, node_id id) {
@@ -32,7 +30,7 @@ static struct node_members base_members(const struct cluster *c, node_id id) {
         c->impl->image(cluster_node_const(c, id), &image);
         members = image.members;
     }
-    if (c->impl->host != NULL && !(c->impl->supports & NODE_APPLIES_MEMBERS))
+    if (node_traits(c->impl)->has_own_snapshots && !(c->impl->supports & NODE_APPLIES_MEMBERS))
         members = c->committed_members;
     if (members.voters == 0) members.voters = cluster_voters(c);
     return members;
@@ -65,7 +63,7 @@ static void include_members(const struct cluster *c, struct active_members *s,
 
 /* A hosted node that is busy may hold a configuration that its view does not show yet. One with
  * tasks may be busy at any time. */
-static void include_hosted(const struct cluster *c, struct active_members *s) {
+static void include_unreported(const struct cluster *c, struct active_members *s) {
     include_members(c, s, &c->committed_members);
     if (node_has_tasks(c->impl)) include_members(c, s, &c->requested_members);
     for (node_id id = 1; id <= cluster_count(c); id++)
@@ -96,6 +94,6 @@ struct active_members active_members_find(const struct cluster *c, node_set set)
             if (entry.type == NODE_MEMBERS) include_members(c, &s, &entry.members);
         }
     if ((c->impl->supports & NODE_APPLIES_MEMBERS) != 0) include_acting(c, commit, &s);
-    if (c->impl->host != NULL) include_hosted(c, &s);
+    if (node_traits(c->impl)->has_long_events) include_unreported(c, &s);
     return s;
 }

@@ -56,7 +56,7 @@ static void follow(struct cluster *c, struct client *client, node_id named) {
  * A leader without an entry of its term always gets one, since it can commit nothing else (5.4.2). */
 static bool has_room(const struct cluster *c, node_id id) {
     enum { BACKLOG_MAX = 4 };
-    if (c->impl->host != NULL && cluster_backlog(c, id) > BACKLOG_MAX) return false;
+    if (cluster_backlog(c, id) > BACKLOG_MAX) return false;
     const struct node_view *v = cluster_view(c, id);
     bool is_before_load = c->config.liveness_load != 0 && !c->is_liveness_phase;
     if (is_before_load && v->snapshot.index == 0 && v->last >= c->log_max[id] / 4 * 3) return false;
@@ -396,4 +396,14 @@ void client_begin(struct cluster *c) {
         uint64_t shift_us = (uint64_t)c->config.client_us * number / (client_last(c) + 1);
         schedule(c, number, shift_us); /* The clients begin one after the other. */
     }
+}
+
+/* After a change of the leader, the new one may reply to the requests of the old one. Such replies
+ * have long ended when the limit of the liveness phase passes, unless every reply is misdirected. */
+bool client_waits_for_misdirected_reply(const struct cluster *c) {
+    enum { RECENT_TIMEOUTS = 32 };
+    const struct misdirected_reply *reply = &c->misdirected_reply;
+    if (reply->node == 0 || !c->is_liveness_phase || c->clock_us <= c->goal.due_us) return false;
+    return !c->clients[0].has_written &&
+           c->clock_us - reply->at_us < (uint64_t)RECENT_TIMEOUTS * c->config.election_us_max;
 }

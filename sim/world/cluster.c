@@ -4,15 +4,19 @@
 #include <assert.h>
 
 #include "command.h"
-#include "instance.h"
 
 #define ACTION_ROW(type, words, ...) {.text = (words), .operand = OPERAND_##__VA_ARGS__},
 const struct action_row action_table[ACTION_TYPE_COUNT] = {ACTION_ROWS(ACTION_ROW)};
 
+void cluster_stop_node(const struct cluster *c, node_id id) {
+    if (c->before_call != NULL) c->before_call();
+    c->driver->stop(c, id);
+}
+
 void cluster_stop(struct cluster *c) {
     for (node_id id = 1; id <= NODE_MAX; id++) {
         struct process *p = &c->processes[id];
-        if (p->has_memory) c->impl->stop(cluster_node(c, id));
+        if (p->has_memory) cluster_stop_node(c, id);
         p->has_memory = false;
         p->is_alive = false;
     }
@@ -56,68 +60,12 @@ bool cluster_may_drop_command(const struct cluster *c, uint64_t command) {
     return (c->impl->supports & NODE_HAS_SESSIONS) != 0 && client_of(command) != 0;
 }
 
-uint32_t cluster_backlog(const struct cluster *c, node_id id) {
-    const struct instance *in = c->disks[id].instance;
-    return in != NULL && c->processes[id].is_alive ? in->is_in_event + in->inbox_count : 0;
-}
-
-bool cluster_may_stall(const struct cluster *c, node_id id) {
-    const struct instance *in = c->disks[id].instance;
-    return in != NULL && in->calls.host.now_us < in->stall_end_us;
-}
-
-uint32_t cluster_unsynced(const struct cluster *c, node_id id) {
-    const struct instance *in = c->disks[id].instance;
-    return in != NULL ? files_unsynced(in->calls.files, in->issued) : c->disks[id].pending;
-}
-
-struct files *cluster_files(const struct cluster *c, node_id id) {
-    const struct instance *in = c->disks[id].instance;
-    if (in != NULL) return in->calls.files;
-    return c->config.disk != DISK_RECORDS ? c->file_disks[id].files : NULL;
-}
-
-uint32_t cluster_file_sectors(const struct cluster *c, node_id id, uint32_t file) {
-    return files_sector_count(c->file_disks[id].files, c->impl->format->paths[file]);
-}
-
-uint32_t cluster_sector_count(const struct cluster *c, node_id id) {
-    if (c->impl->host != NULL) return files_sector_count(cluster_files(c, id), NULL);
-    uint32_t count = 0;
-    for (uint32_t file = 0; file < FILE_DISK_FILES; file++)
-        count += cluster_file_sectors(c, id, file);
-    return count;
-}
-
-struct files_place cluster_sector(const struct cluster *c, node_id id, uint32_t nth) {
-    if (c->impl->host != NULL) return files_sector(cluster_files(c, id), NULL, nth - 1);
-    const uint32_t log = c->file_disks[id].log, order[FILE_DISK_FILES] = {0, log, 3 - log};
-    uint32_t place = 0;
-    for (; place + 1 < FILE_DISK_FILES && nth > cluster_file_sectors(c, id, order[place]); place++)
-        nth -= cluster_file_sectors(c, id, order[place]);
-    return files_sector(cluster_files(c, id), c->impl->format->paths[order[place]], nth - 1);
-}
-
 void cluster_add_side_action(struct cluster *c, struct action side_action,
                              const struct packet *packet) {
     assert(c->side_action_count < CLUSTER_SIDE_ACTIONS_MAX);
     side_action.at_us = c->clock_us;
     if (packet != NULL) packet_keep(packet, &c->side_action_packets[c->side_action_count]);
     c->side_actions[c->side_action_count++] = side_action;
-}
-
-uint32_t cluster_sent(const struct cluster *c) {
-    if (c->impl->host != NULL) return c->effects.packet_count;
-    switch (c->crashed.u.crash.point) {
-    case CRASH_SAVE: return 0;
-    case CRASH_SEND: return c->crashed.nth - 1;
-    case CRASH_NONE:
-    case CRASH_APPLY:
-    case CRASH_ANSWER:
-    case CRASH_END: return c->effects.packet_count;
-    }
-    assert(false);
-    return 0;
 }
 
 bool cluster_has_new_entry(const struct cluster *c, const struct node_view *leader) {

@@ -2,117 +2,25 @@
  * and faults.
  *
  * This header holds the state and the functions that read it; engine.h drives the cluster. Nodes
- * are known only through node.h. An observer has no influence on a run. */
+ * are called only by their driver (driver.h). An observer has no influence on a run. */
 #ifndef CLUSTER_H
 #define CLUSTER_H
 
 #include <assert.h>
 
 #include "action.h"
-#include "cause.h"
 #include "choice.h"
 #include "config.h"
 #include "coverage_point.h"
-#include "file_disk.h"
-#include "files.h"
+#include "driver.h"
 #include "network.h"
 #include "node_set.h"
+#include "node_traits.h"
+#include "process_state.h"
 #include "queue.h"
-#include "raftsim/disk.h"
-#include "raftsim/host.h"
 #include "simulated_libc.h"
+#include "step_record.h"
 #include "violation.h"
-
-/* The facts of a step record stand in the order in which they happened. */
-enum fact_type {
-    FACT_START,   /* An incarnation of the node begins from what its disk holds. */
-    FACT_STEP,    /* The node took a step: `before`, `effects` and its view tell what changed. */
-    FACT_WRITE,   /* The node has issued the write `u.write`, which is pending. */
-    FACT_DURABLE, /* The write `u.write` is durable. */
-    FACT_LEAVE,   /* A packet leaves with the promise `u.promise`, which is no pre-vote. */
-    FACT_PREVOTE, /* The step granted the pre-vote `u.promise`; the packet may be held back. */
-    FACT_RESTORE, /* The state machine is replaced by the node's snapshot, `u.restore`. */
-    FACT_APPLY,   /* The state machine applies `u.applied`. */
-    FACT_ANSWER,  /* The client of the entry `u.applied` gets its answer. */
-    FACT_READ,    /* A client begins the read `u.read.handle`; `node` is 0. */
-    FACT_SERVE,   /* The read is served; the state machine has applied `u.read.index`. */
-    FACT_CRASH,   /* The incarnation ends: `u.write` pending writes are lost, the others survive. */
-    FACT_FILL, /* The disk of the node, which is down and was empty, holds a term, a vote and a log
-                * that a script has given it. */
-    FACT_WIPE, /* The disk of the node, which is down, is empty from here on. */
-    FACT_GONE, /* The write `u.write`, which had failed, is reported as durable: the disk lacks it.
-                */
-    FACT_CORRUPTION, /* The disk of the node, which is down, has lost the entries from `u.corrupted`
-                      * on; 0: it has lost term and vote, and the node never starts again. */
-    FACT_REFUSE,     /* A hosted node ends a request without success, as `u.refusal` says. */
-    FACT_LOG,        /* A hosted node logs `u.text`, which is borrowed until its next step. */
-    FACT_PANIC,      /* A hosted node reports the exception `u.panic`, and the run must end. */
-    FACT_UNUSABLE, /* The storage code of a built-in node fails as `u.text` says; the run must end.
-                    */
-    FACT_CONTRACT /* The node breaks the rule of node.h that `u.breach` names. Its remaining effects
-                     are not carried out, and the run must end. */
-};
-
-/* A field whose value node.h does not allow, and the rule that the value breaks. */
-struct contract_breach {
-    const char *field; /* A literal. */
-    enum message_id rule;
-    uint64_t value;
-    bool is_full; /* The log is longer than the simulator allows. */
-};
-
-struct refusal {
-    uint64_t operation;
-    node_id leader;   /* The leader to ask; 0: unknown. */
-    bool is_definite; /* The operation will never take effect. */
-    bool is_late;     /* It was requested in an earlier step, so the effects do not show this. */
-};
-
-struct fact {
-    enum fact_type type;
-    node_id node;
-    union {
-        uint64_t write, corrupted;
-        struct promise promise;
-        struct contract_breach breach;
-        struct refusal refusal;
-        const char *text;
-        struct {
-            const char *kind, *text;
-        } panic;
-        struct {
-            struct node_snapshot snapshot;
-            bool is_whole; /* Every byte of that state has arrived, in order. */
-        } restore;
-        struct {
-            uint64_t index;
-            enum node_verdict verdict;
-            struct node_entry entry;
-            bool is_misdirected; /* FACT_ANSWER: the reply does not reach the client (replies.h). */
-        } applied;
-        struct {
-            uint64_t handle, index;
-            bool is_lease; /* FACT_SERVE */
-        } read;
-    } u;
-};
-
-enum { RECORD_FACTS_MAX = 2 * NETWORK_PACKETS_MAX + 2 * NODE_LOG_MAX };
-
-struct step_record {
-    node_id node; /* The node that the step is about; 0: none, or all nodes start. */
-    const struct node_effects *effects; /* FACT_STEP: the effects of the step. */
-    const struct node_view *before;     /* FACT_STEP: the node before the step. */
-    enum node_event_type event;         /* FACT_STEP: what the node has got. */
-    node_id source;                     /* FACT_STEP: the sender of the packet; 0: no packet. */
-    const struct promise *received;     /* The promise of that packet; NULL: none. */
-    uint64_t stamp, echo;               /* As in that packet, if the cluster has stamps. */
-    struct cause cause;                 /* FACT_STEP: what the node works on. */
-    uint32_t fact_count;
-    uint32_t unhashed_count; /* The number of FACT_PREVOTE and FACT_LOG, which digests leave out. */
-    bool has_answers;        /* FACT_STEP: clients are answered, and reads have ended. */
-    struct fact facts[RECORD_FACTS_MAX];
-};
 
 enum event_type {
     EVENT_PACKET, /* `item` is the slot. */
@@ -133,64 +41,6 @@ static inline enum event_type event_type(struct event event) {
     return (enum event_type)(event.key >> 8);
 }
 static inline node_id event_node(struct event event) { return (node_id)event.key; }
-
-/* The world's side of a node: its timer, state machine, writes and planned faults. */
-struct process {
-    bool is_alive, is_syncing, is_compacting;
-    bool has_memory;    /* The memory of an incarnation is given back when the next one starts. */
-    bool is_timer_late; /* A fault has delayed the timer, which has not been set since. */
-    bool has_led;       /* This incarnation has been a leader. */
-    bool has_more;      /* It has asked for a step on NODE_CONTINUE. */
-    enum node_timer timer; /* The timer that was set last. */
-    uint64_t timer_us;     /* Its length, if the node chose it; else 0. */
-    uint64_t timer_at_us;  /* When it is due, on the cluster's clock. It is not in checkpoints. */
-    uint32_t crash_before; /* The node crashes before this effect of its next step, from 1; 0: no
-                                 crash. */
-    uint32_t torn;   /* The pending writes that a crash tears: bit i stands for the oldest but i. */
-    bool is_corrupt; /* It is down, and a sector of its files has been corrupted. */
-    bool has_breached;        /* It broke the contract: its log in memory is not read any more. */
-    struct action crash_plan; /* The crash by name; none if u.crash.point is CRASH_NONE. */
-    /* Bit 0: the next start is that of the other build. Bit i: option i of enum node_option has
-     * another value than in the configuration. */
-    uint8_t changed;
-    bool has_pre_vote;      /* The option with which this incarnation has started. */
-    uint64_t resume_us;     /* Paused until then; UINT64_MAX: for ever. */
-    uint64_t install_index; /* The snapshot of its last slow restore. */
-    uint32_t install_count; /* The different ones in the liveness phase. */
-    uint64_t install_order; /* network_newest() at the start of its last slow restore; 0: none. */
-    uint64_t hung_us;       /* The disk completes no sync until then; UINT64_MAX: for ever. */
-    uint64_t full_us;       /* The disk is full until then, also for later incarnations. */
-    uint64_t failed;   /* The newest write that was pending when one failed: none up to here becomes
-                        durable any more, unless the node ends. */
-    uint64_t durable;  /* The newest durable write of this incarnation. */
-    uint64_t reported; /* The newest write that was reported to the node as durable. */
-    uint64_t applied;  /* The last entry that the state machine has applied. */
-    uint64_t state;    /* The state machine: a hash over what it has applied. */
-    struct {
-        uint64_t index, state;
-    } taken;                 /* The snapshot that is being written; index 0: none. */
-    uint32_t start_count;    /* Incarnations, this one included. */
-    uint64_t members_index;  /* The index of the last configuration in the log; not above the
-                                 snapshot's: the log has none. */
-    node_set members_before; /* The nodes of the configuration before that one. */
-    /* The chunks of a snapshot that have arrived, in order from offset 0. */
-    struct {
-        uint64_t state, size, bytes;
-        node_id source; /* The sender of the last chunk. */
-    } staging;
-    uint64_t transfer_term; /* The last term in which the node started an election because a leader
-                             transferred leadership to it. */
-    struct node_view view;  /* After its last step. */
-    /* Of a hosted node. */
-    bool is_behind; /* It is in the midst of an event, and `view` is from before. */
-    /* While the view of a leader is behind: the nodes that it may have asked to succeed it. */
-    node_set unreported_successors;
-    bool has_started;        /* The event of its start is over. */
-    bool wants_exit;         /* It stops at the end of its event. */
-    uint32_t recovery_calls; /* It crashes before this file call from now on, from 1; 0: no. */
-    uint64_t timer_due_us;   /* The timer in the queue, on its own clock; UINT64_MAX: none. */
-    uint64_t compacted;      /* `applied` at its last snapshot, or the last offer of one. */
-};
 
 /* The operation that a client waits for. */
 enum client_wait {
@@ -255,13 +105,6 @@ enum {
     CLUSTER_PLACE_MACHINE /* The state machine of the node is called. */
 };
 
-/* A request to a hosted node, and the nodes that have received it (replies.h). */
-struct request_record {
-    uint64_t operation;
-    node_set nodes;
-};
-enum { CLUSTER_REQUESTS_MAX = 1024 };
-
 struct misdirected_reply {
     node_id node, asked; /* 0: there is none. */
     uint64_t at_us;
@@ -271,7 +114,9 @@ enum { CLUSTER_SIDE_ACTIONS_MAX = 2 * NETWORK_PACKETS_MAX + 1 };
 
 struct cluster {
     const struct node_impl *impl;
-    const struct node_impl *origin; /* `impl` without the wrapper of crash_trap.h. */
+    const struct driver *driver;
+    const struct disk_driver *disk_driver;
+    void *driver_state;
     struct cluster_config config;
     enum level level; /* What checks and faults may see of the nodes. */
     /* The limits of the liveness phase are halved this often. Only the shrinker sets it, to screen
@@ -280,6 +125,7 @@ struct cluster {
     bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
     struct choices *choices;     /* Borrowed from reset to reset. */
     struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */
+    void (*before_call)(void);   /* Called before a node starts, steps or stops; may be NULL. */
     uint64_t clock_us;           /* Never goes back. */
     uint64_t steps;              /* Steps of nodes. */
     uint64_t idle_steps;         /* Those in which a hosted node did nothing. */
@@ -327,8 +173,7 @@ struct cluster {
     struct queue queue;
     struct network network;
     struct disk disks[NODE_MAX + 1];
-    struct file_disk *file_disks; /* By id, unless disk=records: what `disks` was read from. */
-    struct node_view before;      /* The node of the last step, before that step. */
+    struct node_view before; /* The node of the last step, before that step. */
     struct step_record record;
     struct node_effects effects;
     struct observer *observer; /* The first observer, borrowed; NULL: there is none. */
@@ -349,7 +194,6 @@ struct cluster {
     int64_t wall_ahead_us[NODE_MAX + 1];
     /* How its last crash hit the files of each node's state machine. They are not in checkpoints. */
     struct directory_crash store_crashes[NODE_MAX + 1];
-    struct request_record requests[CLUSTER_REQUESTS_MAX];
     /* The limit of each node's log; impl->log_max is the smallest one. */
     uint32_t log_max[NODE_MAX + 1];
     size_t stride;
@@ -373,20 +217,14 @@ node_id cluster_presumed_leader(const struct cluster *c, node_set among);
 node_set cluster_live_members(const struct cluster *c);
 /* How far the node has come: its commit index or, if it does not reveal that, its applied index. */
 uint64_t cluster_progress(const struct cluster *c, node_id id);
-/* The number of events that a hosted node has not finished, including one that blocks it. */
-uint32_t cluster_backlog(const struct cluster *c, node_id id);
+/* The number of events that the node has not finished, including one that blocks it. */
+static inline uint32_t cluster_backlog(const struct cluster *c, node_id id) {
+    return c->processes[id].is_alive ? c->processes[id].backlog : 0;
+}
 /* True if a task of the node may have been stalled at the end of its last event. */
-bool cluster_may_stall(const struct cluster *c, node_id id);
-/* The number of the node's writes that a crash may lose: file operations, for a hosted node. */
-uint32_t cluster_unsynced(const struct cluster *c, node_id id);
-/* The node's files, or NULL if its disk has none. */
-struct files *cluster_files(const struct cluster *c, node_id id);
-/* The sectors of those files, as statements number them from 1. */
-uint32_t cluster_sector_count(const struct cluster *c, node_id id);
-struct files_place cluster_sector(const struct cluster *c, node_id id, uint32_t nth);
-/* The sectors of one file of a built-in node's format. Those of the marks come first, then those of
- * the file that holds the log, and then those of the other one. */
-uint32_t cluster_file_sectors(const struct cluster *c, node_id id, uint32_t file);
+static inline bool cluster_may_stall(const struct cluster *c, node_id id) {
+    return c->processes[id].may_stall;
+}
 
 /* True if the leader has an entry of its own term in the liveness phase, or will have one. Without such
  * an entry a leader commits nothing (5.4.2), and no node removes what it has in excess. A leader
@@ -414,9 +252,13 @@ static inline struct fact *record_add(struct cluster *c, enum fact_type type, no
 /* Records for observers what became of a packet or a disk within the current action. */
 void cluster_add_side_action(struct cluster *c, struct action side_action,
                              const struct packet *packet);
-/* For observers: the number of packets that the last step sent, at once or after a write, before
- * its node crashed, if it did. */
-uint32_t cluster_sent(const struct cluster *c);
+/* Notes the call of a node that follows, for the report of a process that dies in it. */
+static inline void cluster_enter_node(const struct cluster *c, struct cluster_place place) {
+    if (c->place != NULL) *c->place = place;
+    if (c->before_call != NULL) c->before_call();
+}
+/* Frees the memory of the node's last incarnation, or of the probe for the id 0. */
+void cluster_stop_node(const struct cluster *c, node_id id);
 /* True if requests reach the node: it is alive, not paused, and in the liveness phase in `reach`. */
 static inline bool cluster_listens(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
@@ -447,7 +289,7 @@ static inline uint64_t cluster_stamp(const struct cluster *c) {
 }
 static inline uint64_t stamp_us(uint64_t stamp) { return stamp >> STAMP_SHIFT; }
 
-static inline void *cluster_node(struct cluster *c, node_id id) {
+static inline void *cluster_node(const struct cluster *c, node_id id) {
     return c->memory + c->stride * id;
 }
 static inline const void *cluster_node_const(const struct cluster *c, node_id id) {
@@ -459,7 +301,8 @@ static inline const struct node_view *cluster_view(const struct cluster *c, node
 /* False: the state machine was durable by itself, and the node does not know yet that all of it is
  * committed: it cannot take a snapshot. */
 static inline bool cluster_may_compact(const struct cluster *c, node_id id) {
-    return c->processes[id].applied <= cluster_view(c, id)->commit || c->impl->host != NULL;
+    return c->processes[id].applied <= cluster_view(c, id)->commit ||
+           node_traits(c->impl)->has_own_snapshots;
 }
 /* The number of nodes, whose ids start at 1. */
 static inline uint32_t cluster_count(const struct cluster *c) {
@@ -492,15 +335,14 @@ enum quorum { QUORUM_ELECTION, QUORUM_COMMIT };
 /* A majority of these voters, unless a hosted node declares another size. */
 static inline uint32_t cluster_quorum_size(const struct cluster *c, enum quorum kind,
                                            node_set voters) {
-    const struct host_impl *host = c->impl->host;
-    uint32_t count = node_set_count(voters), declared = 0;
-    if (host != NULL)
-        declared = (kind == QUORUM_COMMIT ? host->commit_quorum : host->election_quorum)[count];
+    const struct host_impl *host = node_declarations(c->impl);
+    uint32_t count = node_set_count(voters);
+    uint32_t declared =
+        (kind == QUORUM_COMMIT ? host->commit_quorum : host->election_quorum)[count];
     return declared != 0 ? declared : count / 2 + 1;
 }
 static inline bool cluster_is_quorum(const struct cluster *c, enum quorum kind,
                                      const struct node_members *m, node_set set) {
-    if (c->impl->host == NULL) return node_is_quorum(m, set);
     uint32_t voters = node_set_count(m->voters & set);
     uint32_t outgoing = node_set_count(m->outgoing & set);
     return voters >= cluster_quorum_size(c, kind, m->voters) &&

@@ -102,8 +102,6 @@ static void count_log(struct cluster *c, node_id id, const struct node_view *bef
     if (e->save_from != 0 && e->save_from <= before->last) cluster_cover(c, COVERAGE_TRUNCATED);
     if (e->save_from != 0 && after->last - after->snapshot.index > c->log_max[id] / 4 * 3)
         cluster_cover(c, COVERAGE_LOG_NEARLY_FULL);
-    if (e->save_snapshot && !e->apply_snapshot && c->impl->host == NULL)
-        cluster_cover(c, COVERAGE_SNAPSHOT_TAKEN);
     if (after->role != NODE_LEADER || after->commit == before->commit) return;
     cluster_cover(c, COVERAGE_COMMIT);
     if (e->apply_to != 0 && e->answer_from != e->apply_from) cluster_cover(c, COVERAGE_OLD_TERM);

@@ -7,7 +7,7 @@ static guarantee_set bit_if(bool condition, enum guarantee g) {
 
 /* needs_apply() has turned the first three requirements into settings. */
 guarantee_set guarantees_in_force(const struct cluster *c) {
-    uint32_t required = c->impl->host != NULL ? c->impl->host->requirements : 0;
+    uint32_t required = node_declarations(c->impl)->requirements;
     return bit_if(c->config.links == LINKS_TCP, GUARANTEE_ORDERED_LINKS) |
            bit_if(c->config.ids == IDS_ONCE, GUARANTEE_FRESH_IDS) |
            bit_if(c->config.voters_min > 1, GUARANTEE_VOTERS_MIN) |

@@ -5,9 +5,6 @@
 #include "cluster.h"
 
 struct node_config node_options(const struct cluster *c, node_id id);
-/* Prepares the instance of a hosted node for a start with these options. */
-void node_options_set_instance(const struct cluster *c, const struct node_config *options,
-                               struct instance *in);
 /* The number of applied entries in the node's log at which it is offered a snapshot. */
 uint32_t node_options_compact_after(const struct cluster *c, node_id id);
 

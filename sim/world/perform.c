@@ -3,14 +3,14 @@
 
 #include <assert.h>
 
-#include "disk_files.h"
+#include "crash_point.h"
+#include "downtime.h"
 #include "guarantee.h"
-#include "instance.h"
 #include "machine.h"
-#include "node_hosted.h"
 #include "node_mixed.h"
 #include "process.h"
 #include "schedule.h"
+#include "sectors.h"
 #include "transport.h"
 #include "writes.h"
 
@@ -31,22 +31,6 @@ static bool deliver(struct cluster *c, uint32_t slot) {
     return true;
 }
 
-static bool fire_timer(struct cluster *c, node_id id, enum firing firing) {
-    struct node_event event = {.type = NODE_TIMEOUT};
-    if (c->impl->host != NULL) c->disks[id].instance->firing = firing;
-    return step_node(c, id, &event);
-}
-
-/* A node without tasks has only one schedule, so there the action has no effect. */
-static bool set_schedule(struct cluster *c, const struct action *a) {
-    if (!c->processes[a->node].is_alive) return false;
-    if (!node_has_tasks(c->impl)) return true;
-    struct host_schedule *next = &c->disks[a->node].instance->schedule;
-    if (a->type == ACTION_SHUFFLE) next->seed = a->u.count;
-    else *next = (struct host_schedule){next->seed, a->nth, a->u.stall_us};
-    return true;
-}
-
 /* Most nodes are not told of the failure: their process ends. */
 static bool fail(struct cluster *c, node_id id) {
     struct node_event event = {.type = NODE_FAILED};
@@ -56,7 +40,8 @@ static bool fail(struct cluster *c, node_id id) {
         event.u.failed = writes_fail(c, id);
         return step_node(c, id, &event);
     }
-    process_abort(c, id);
+    crash_point_plan_exit(c, id);
+    crash_point_take(c, id, COVERAGE_CRASH_AFTER_STEP);
     return true;
 }
 
@@ -68,21 +53,6 @@ static bool sync(struct cluster *c, const struct action *a) {
     event.u.saved = c->processes[a->node].durable;
     c->processes[a->node].reported = event.u.saved;
     return step_node(c, a->node, &event);
-}
-
-static bool begin_snapshot(struct cluster *c, node_id id) {
-    const struct process *p = &c->processes[id];
-    if (c->impl->host != NULL) return p->is_alive; /* It has no separate beginning. */
-    if (!p->is_alive || p->applied <= p->view.snapshot.index || !cluster_may_compact(c, id))
-        return false;
-    machine_begin_snapshot(c, id);
-    return true;
-}
-
-static bool compact(struct cluster *c, node_id id) {
-    if (!c->processes[id].is_alive || !cluster_may_compact(c, id)) return false;
-    struct node_event event = machine_end_snapshot(c, id);
-    return step_node(c, id, &event);
 }
 
 static bool continue_node(struct cluster *c, node_id id) {
@@ -138,12 +108,13 @@ static bool restart(struct cluster *c, node_id id) {
 /* The file operations of a hosted node are too many to count in a scenario, so any higher number
  * means all of them. */
 static uint32_t count_kept(const struct cluster *c, const struct action *a) {
-    uint32_t unsynced = cluster_unsynced(c, a->node);
-    return c->impl->host != NULL && a->u.crash.kept > unsynced ? unsynced : a->u.crash.kept;
+    uint32_t unsynced = c->disk_driver->unsynced(c, a->node);
+    return node_traits(c->impl)->has_own_files && a->u.crash.kept > unsynced ? unsynced
+                                                                             : a->u.crash.kept;
 }
 
 static bool crash(struct cluster *c, const struct action *a) {
-    if (!c->processes[a->node].is_alive || count_kept(c, a) > cluster_unsynced(c, a->node))
+    if (!c->processes[a->node].is_alive || count_kept(c, a) > c->disk_driver->unsynced(c, a->node))
         return false;
     process_crash(c, a->node, count_kept(c, a));
     return true;
@@ -157,7 +128,7 @@ static bool plan_crash(struct cluster *c, const struct action *a) {
 
 static bool stop(struct cluster *c, const struct action *a) {
     bool is_alive = c->processes[a->node].is_alive;
-    if (is_alive && count_kept(c, a) > cluster_unsynced(c, a->node)) return false;
+    if (is_alive && count_kept(c, a) > c->disk_driver->unsynced(c, a->node)) return false;
     c->gone |= node_bit(a->node);
     queue_remove(&c->queue, event_key(EVENT_RESTART, a->node));
     if (is_alive) process_crash(c, a->node, count_kept(c, a));
@@ -166,63 +137,19 @@ static bool stop(struct cluster *c, const struct action *a) {
 
 static bool wipe(struct cluster *c, node_id id) {
     if (c->processes[id].is_alive) return false;
-    process_wipe(c, id);
-    return true;
-}
-
-static bool tear(struct cluster *c, const struct action *a) {
-    enum { TORN_MAX = 32 };
-    if (!c->processes[a->node].is_alive || !(c->impl->supports & NODE_SURVIVES_TEARS)) return false;
-    if (a->nth < 1 || a->nth > TORN_MAX) return false;
-    c->processes[a->node].torn |= 1u << (a->nth - 1);
-    return true;
-}
-
-static bool tear_file(struct cluster *c, const struct action *a) {
-    struct files *files = cluster_files(c, a->node);
-    const bool is_kill = a->u.tear.kind == FILES_TEAR_KILL;
-    if (files == NULL || (is_kill ? c->impl->host == NULL : a->nth == 0)) return false;
-    if (c->impl->host != NULL && !c->processes[a->node].is_alive) return false;
-    return files_tear(files, (struct files_tear){a->nth, a->u.tear.sector, a->u.tear.kind});
-}
-
-static bool fail_call(struct cluster *c, node_id id, enum files_call call) {
-    if (c->impl->host == NULL) return false;
-    cluster_cover(c, COVERAGE_WRITE_FAILED);
-    files_fail_next(cluster_files(c, id), call);
+    downtime_wipe(c, id);
     return true;
 }
 
 static bool store(struct cluster *c, node_id id) {
     if (c->processes[id].is_alive || !(c->impl->supports & NODE_HAS_STORE)) return false;
-    process_store(c, id);
+    downtime_store(c, id);
     return true;
 }
 
 static bool interrupt_store(struct cluster *c, const struct action *a) {
     if (c->processes[a->node].is_alive || !machine_has_files(c)) return false;
     c->store_crashes[a->node] = a->u.store;
-    return true;
-}
-
-static bool has_sector(const struct cluster *c, const struct action *a) {
-    uint32_t count = cluster_sector_count(c, a->node);
-    return a->nth >= 1 && a->nth <= count && a->u.sector.from <= count &&
-           a->u.sector.bit <= 8 * FILES_SECTOR;
-}
-
-static bool has_record(const struct cluster *c, const struct action *a) {
-    const struct disk *disk = &c->disks[a->node];
-    uint64_t index = a->u.index;
-    if (a->nth != 0 || index == 0) return a->nth == 0;
-    return index <= disk_last(disk) && (c->impl->supports & NODE_HAS_RECOVERY) != 0;
-}
-
-static bool corruption(struct cluster *c, const struct action *a) {
-    if (c->processes[a->node].is_alive) return false;
-    bool is_of_sector = c->config.disk != DISK_RECORDS || (c->impl->host != NULL && a->nth != 0);
-    if (!(is_of_sector ? has_sector(c, a) : has_record(c, a))) return false;
-    process_corrupt(c, a);
     return true;
 }
 
@@ -245,7 +172,7 @@ static bool hang(struct cluster *c, const struct action *a) {
 static bool fill(struct cluster *c, const struct action *a) {
     cluster_cover(c, COVERAGE_DISK_FULL);
     c->processes[a->node].full_us = a->u.until_us;
-    if (c->impl->host != NULL) files_set_free(cluster_files(c, a->node), a->nth);
+    c->disk_driver->perform(c, a); /* Only some disks count their free bytes. */
     return true;
 }
 
@@ -304,17 +231,16 @@ static bool duplicate(struct cluster *c, uint32_t slot) {
 }
 
 /* The liveness phase begins for the nodes and the network; nothing is chosen here. */
-static bool liveness(struct cluster *c) {
+static bool end_faults(struct cluster *c) {
     network_heal(&c->network);
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct process *p = &c->processes[id];
-        p->crash_before = p->torn = p->recovery_calls = 0;
-        c->file_disks[id].planned = (struct interruption){0};
-        if (cluster_files(c, id) != NULL) files_end_faults(cluster_files(c, id));
+        struct files *files = c->disk_driver->files(c, id);
+        if (files != NULL) files_end_faults(files);
+        c->driver->end_faults(c, id);
+        p->crash_before = 0;
         p->crash_plan.u.crash.point = CRASH_NONE;
         resume(c, id);
-        if (node_has_tasks(c->impl) && p->is_alive)
-            c->disks[id].instance->schedule = (struct host_schedule){0};
         if (p->hung_us > c->clock_us && p->is_syncing)
             schedule_again(c, id, EVENT_SYNC, c->config.sync_us_min);
         p->hung_us = p->full_us = 0;
@@ -328,15 +254,15 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     switch (a->type) {
     case ACTION_DELIVER: return deliver(c, slot);
     case ACTION_TIMEOUT:
-    case ACTION_HEARTBEAT: return fire_timer(c, a->node, FIRE_ACTIVE);
-    case ACTION_TIMER: return fire_timer(c, a->node, FIRE_NEXT);
+    case ACTION_HEARTBEAT:
+    case ACTION_TIMER:
     case ACTION_SHUFFLE:
-    case ACTION_STALL: return set_schedule(c, a);
+    case ACTION_STALL:
+    case ACTION_SNAPSHOT_BEGIN:
+    case ACTION_SNAPSHOT: return c->processes[a->node].is_alive && c->driver->perform(c, a);
     case ACTION_SYNC: return sync(c, a);
     case ACTION_FAIL: return fail(c, a->node);
     case ACTION_FULL: return fill(c, a);
-    case ACTION_SNAPSHOT_BEGIN: return begin_snapshot(c, a->node);
-    case ACTION_SNAPSHOT: return compact(c, a->node);
     case ACTION_CONTINUE: return continue_node(c, a->node);
     case ACTION_PROPOSE:
     case ACTION_OPEN: return propose(c, a);
@@ -347,16 +273,16 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_CRASH: return crash(c, a);
     case ACTION_CRASH_BEFORE: return plan_crash(c, a);
     case ACTION_STOP: return stop(c, a);
-    case ACTION_TEAR: return tear(c, a);
-    case ACTION_TEAR_FILE: return tear_file(c, a);
-    case ACTION_FAIL_WRITE: return fail_call(c, a->node, FILES_WRITE);
-    case ACTION_FAIL_SYNC: return fail_call(c, a->node, FILES_SYNC);
+    case ACTION_TEAR:
+    case ACTION_TEAR_FILE:
+    case ACTION_FAIL_WRITE:
+    case ACTION_FAIL_SYNC:
+    case ACTION_INTERRUPT: return c->disk_driver->perform(c, a);
     case ACTION_STORE: return store(c, a->node);
     case ACTION_STORE_CRASH: return interrupt_store(c, a);
     case ACTION_WIPE: return wipe(c, a->node);
-    case ACTION_CORRUPT: return corruption(c, a);
+    case ACTION_CORRUPT: return !c->processes[a->node].is_alive && c->disk_driver->perform(c, a);
     case ACTION_UPGRADE: return upgrade(c, a);
-    case ACTION_INTERRUPT: return disk_files_interrupt(c, a);
     case ACTION_PAUSE: return pause(c, a);
     case ACTION_HANG: return hang(c, a);
     case ACTION_RESUME: return resume(c, a->node);
@@ -375,7 +301,7 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_CUT: network_cut(&c->network, a->u.links.side, a->u.links.other); return true;
     case ACTION_HEAL: network_heal(&c->network); return true;
     case ACTION_JOIN: network_join(&c->network, a->source, a->node); return true;
-    case ACTION_END_FAULTS: return liveness(c);
+    case ACTION_END_FAULTS: return end_faults(c);
     case ACTION_TYPE_COUNT: break;
     }
     assert(false);
@@ -396,7 +322,7 @@ uint32_t action_crash_plan(const struct cluster *c, struct action out[ACTION_CRA
     if (c->crashed.u.crash.point == CRASH_NONE) return 0;
     const uint32_t count = c->crashed_loss.tear_count;
     for (uint32_t i = 0; i < count; i++)
-        out[i] = disk_files_tear(c, c->crashed.node, c->crashed_loss.tears[i]);
+        out[i] = sectors_tear_action(c, c->crashed.node, c->crashed_loss.tears[i]);
     out[count] = c->crashed;
     return count + 1;
 }

@@ -15,9 +15,8 @@ struct probe {
     char kind[64], reason[200];
 };
 
-/* Returns false if there is no memory. */
-bool probes_new(struct cluster *c);
-void probes_free(struct cluster *c);
+/* The caller frees the result. NULL: there is no memory. */
+struct probes *probes_new(void);
 /* Forgets the results of the last run. */
 void probes_clear(struct cluster *c);
 
@@ -25,12 +24,10 @@ void probes_clear(struct cluster *c);
 const struct probe *probe_durable(const struct cluster *c, node_id id);
 /* True if the live node has synced all that it had written when it first reported its entry at
  * `index`, or its term and vote for index 0. That suggests the result of a probe, at no cost. */
-bool probe_is_synced(const struct cluster *c, node_id id, uint64_t index);
+static inline bool probe_is_synced(const struct cluster *c, node_id id, uint64_t index) {
+    return c->disk_driver->is_synced(c, id, index);
+}
 /* Fills c->disks[id] with what a hosted node that has crashed will start from. */
 void probe_fill_disk(struct cluster *c, node_id id);
-/* Notes what a corruption of its files has cost a hosted node. False: it cannot start again. */
-bool probe_after_corruption(struct cluster *c, node_id id);
-/* Ends the recovery of a hosted node that has just shown its view, if that end is durable. */
-void probe_follow_recovery(struct cluster *c, node_id id);
 
 #endif

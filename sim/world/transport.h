@@ -1,7 +1,7 @@
 /* transport.h - the way of a packet: it is held back until a write is durable, leaves its node, is
  * lost, duplicated or delayed, and arrives or is dropped. Loss, duplication and delay are decided
  * here; only the end of the fault phase (live_quorum.c) and late packets at a new leader (moment.c) touch
- * packets in flight besides. Part of the cluster: only its files use it. */
+ * packets in flight besides. */
 #ifndef TRANSPORT_H
 #define TRANSPORT_H
 
@@ -10,6 +10,9 @@
 /* The node sends the packet: it leaves at once, or is held back until the write that it names is
  * durable. `size` exceeds packet->size for a large packet of a hosted node. False: the promise of the packet breaks the contract. */
 bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet, uint32_t size);
+/* False: a field of the promise has a value that the interface does not allow, as `out` says. */
+bool transport_is_valid_promise(const struct cluster *c, const struct promise *p,
+                                struct contract_breach *out);
 /* Lets the packets leave that wait for the write, which is durable now, in the order in which they
  * were sent. */
 void transport_release(struct cluster *c, node_id id, uint64_t write);

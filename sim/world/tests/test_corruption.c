@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "downtime.h"
 #include "nodes.h"
-#include "process.h"
 #include "short_actions.h"
 #include "world_fixture.h"
 
@@ -154,11 +154,12 @@ Test(further_corruption, spares_a_record_whose_mark_is_torn) {
         if (is_torn) cluster_perform(c, &(struct action){.type = ACTION_TEAR, .node = 1, .nth = 2});
         cluster_perform(c, &(struct action){.type = ACTION_CRASH, .node = 1, .u.crash.kept = 2});
         uint32_t hit = 0; /* Bit i: sector i, where the marks are the first two. */
+        c->processes[1].is_corrupt = true; /* Only a corrupt disk is corrupted again. */
         c->choices = &choices;
         choices_all(&choices, 1);
         do {
             struct action corruption = {.type = ACTION_CORRUPT, .node = 1};
-            if (process_choose_corruption(c, CHOICE_CORRUPT_AGAIN, &corruption))
+            if (downtime_choose_corruption(c, &corruption, true))
                 hit |= 1u << corruption.nth;
         } while (choices_all_next(&choices));
         cr_expect_eq(hit, is_torn ? 0x18 : 0x38);

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "process.h"
+#include "downtime.h"
 #include "short_actions.h"
 #include "world_fixture.h"
 
@@ -249,7 +249,7 @@ Test(cluster, a_store_begins_where_it_was) {
         run_for(DOWN_US);
         cr_assert(world->processes[1].applied == (way == 0 ? 0 : way == 1 ? 3 : 5));
         crash_now(1);
-        process_wipe(world, 1);
+        downtime_wipe(world, 1);
         run_for(DOWN_US);
         cr_assert(world->processes[1].applied == 0);
         world->impl = impl;

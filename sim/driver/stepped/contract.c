@@ -289,20 +289,3 @@ bool contract_start(const struct cluster *c, node_id id, struct contract_breach 
 }
 
 /* ---- a packet ---- */
-
-bool contract_promise(const struct cluster *c, const struct promise *p,
-                      struct contract_breach *out) {
-    if (p->type > PROMISE_PREVOTE)
-        return breaks(out, "promise.type", p->type, MESSAGE_INVALID_PROMISE_TYPE);
-    if (p->type == PROMISE_APPEND) return true;
-    if (p->candidate == 0 || p->candidate > cluster_count(c))
-        return breaks(out, "promise.candidate", p->candidate, MESSAGE_INVALID_PROMISE_CANDIDATE);
-    return true;
-}
-
-bool contract_new_promise(const struct cluster *c, node_id id, const struct promise *p,
-                          struct contract_breach *out) {
-    if (!contract_promise(c, p, out)) return false;
-    return p->type == PROMISE_APPEND || !cluster_view(c, id)->is_recovering ||
-           breaks(out, "promise.type", p->type, MESSAGE_VOTE_WHILE_RECOVERING);
-}

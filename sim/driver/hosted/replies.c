@@ -7,14 +7,13 @@
 
 /* A later request may take the slot of an earlier one, whose replies then count. */
 static struct request_record *slot_of(struct cluster *c, uint64_t operation) {
-    enum { CLIENT_STRIDE = CLUSTER_REQUESTS_MAX / (CONFIG_CLIENTS_MAX + 2) };
+    enum { CLIENT_STRIDE = HOSTED_REQUESTS_MAX / (CONFIG_CLIENTS_MAX + 2) };
     uint64_t position = number_of(operation) + (uint64_t)client_of(operation) * CLIENT_STRIDE;
-    return &c->requests[position % CLUSTER_REQUESTS_MAX];
+    return &hosted_state(c)->requests[position % HOSTED_REQUESTS_MAX];
 }
 
 void replies_clear(struct cluster *c) {
-    c->misdirected_reply = (struct misdirected_reply){0};
-    if (c->impl->host != NULL) memset(c->requests, 0, sizeof c->requests);
+    memset(hosted_state(c)->requests, 0, sizeof hosted_state(c)->requests);
 }
 
 void replies_note_request(struct cluster *c, node_id id, const struct node_event *event) {
@@ -31,14 +30,4 @@ bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation) {
     if (r->operation != operation || r->nodes == 0 || node_set_has(r->nodes, id)) return true;
     c->misdirected_reply = (struct misdirected_reply){id, node_set_first(r->nodes), c->clock_us};
     return false;
-}
-
-/* After a change of the leader, the new one may reply to the requests of the old one. Such replies
- * have long ended when the limit of the liveness phase passes, unless every reply is misdirected. */
-bool replies_cause_stall(const struct cluster *c) {
-    enum { RECENT_TIMEOUTS = 32 };
-    const struct misdirected_reply *reply = &c->misdirected_reply;
-    if (reply->node == 0 || !c->is_liveness_phase || c->clock_us <= c->goal.due_us) return false;
-    return !c->clients[0].has_written &&
-           c->clock_us - reply->at_us < (uint64_t)RECENT_TIMEOUTS * c->config.election_us_max;
 }

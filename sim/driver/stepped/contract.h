@@ -1,6 +1,5 @@
 /* contract.h - checks effects and views of nodes against the rules of node.h before the world
- * relies on them. A breach ends the run as a finding of the check `contract`. Part of the cluster:
- * only its files use it. */
+ * relies on them. A breach ends the run as a finding of the check `contract`. */
 #ifndef CONTRACT_H
 #define CONTRACT_H
 
@@ -15,11 +14,5 @@ bool contract_start(const struct cluster *c, node_id id, struct contract_breach 
 /* Checks the view of a node that was loaded. */
 bool contract_view(const struct cluster *c, node_id id, const struct node_view *view,
                    struct contract_breach *out);
-/* Checks the promise that an implementation states for a packet. */
-bool contract_promise(const struct cluster *c, const struct promise *p,
-                      struct contract_breach *out);
-/* The same for a packet that the node sends now. */
-bool contract_new_promise(const struct cluster *c, node_id id, const struct promise *p,
-                          struct contract_breach *out);
 
 #endif

@@ -6,14 +6,12 @@
 #ifndef REPLIES_H
 #define REPLIES_H
 
-#include "cluster.h"
+#include "hosted.h"
 
 void replies_clear(struct cluster *c);
 /* The node gets the event, which may be a request of a client. */
 void replies_note_request(struct cluster *c, node_id id, const struct node_event *event);
 /* The node replies to the request for that operation. False: the client does not get the reply. */
 bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation);
-/* True if the liveness phase is overdue, and misdirected replies keep the clients waiting. */
-bool replies_cause_stall(const struct cluster *c);
 
 #endif

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "contract.h"
+#include "transport.h"
 
 /* ---- the order of the packets in flight ---- */
 
@@ -78,7 +78,7 @@ static uint32_t load_packet(struct cluster *c, uint64_t source, struct bytes_rea
     }
     struct contract_breach breach;
     p->has_promise = c->impl->promise(p->bytes, p->size, &p->promise);
-    if (p->has_promise && !contract_promise(c, &p->promise, &breach)) bytes_fail(r);
+    if (p->has_promise && !transport_is_valid_promise(c, &p->promise, &breach)) bytes_fail(r);
     return slot;
 }
 

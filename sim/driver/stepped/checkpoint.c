@@ -8,10 +8,10 @@
 #include "checkpoint_network.h"
 #include "client.h"
 #include "contract.h"
-#include "disk_files.h"
+#include "format_disk.h"
+#include "log_members.h"
 #include "node_bytes.h"
 #include "node_options.h"
-#include "writes.h"
 
 bool cluster_has_checkpoints(const struct cluster *c) {
     return c->impl->save != NULL && c->impl->load != NULL;
@@ -197,8 +197,8 @@ static void load_process(struct cluster *c, node_id id, enum checkpoint_detail d
     if (c->config.disk != DISK_RECORDS) {
         /* The log format of the node cannot store a longer log. */
         if (c->disks[id].entry_count > c->log_max[id]) bytes_fail(r);
-        disk_files_clear(c, id);
-        if (!r->has_failed) disk_files_start(c, id);
+        c->disk_driver->clear(c, id);
+        if (!r->has_failed) format_disk_start(c, id);
     }
     network_load_held(c, id, r);
 }

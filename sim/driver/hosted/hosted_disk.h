@@ -1,0 +1,10 @@
+/* hosted_disk.h - the disk of a hosted node: its own files in the simulated file system. */
+#ifndef HOSTED_DISK_H
+#define HOSTED_DISK_H
+
+#include "hosted.h"
+
+/* Prepares the files for the node's next event. */
+void hosted_disk_prepare(struct cluster *c, node_id id);
+
+#endif

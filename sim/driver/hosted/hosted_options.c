@@ -1,0 +1,45 @@
+/* hosted_options.c - configures an instance for a start or a probe. */
+#include "hosted_options.h"
+
+#include "hash.h"
+#include "node_mixed.h"
+#include "node_options.h"
+
+static uint32_t at_least(uint32_t value, uint32_t least) { return value > least ? value : least; }
+
+/* The files of a hosted node do not distinguish its incarnations, so their number does. */
+void hosted_options_set(const struct cluster *c, const struct node_config *options,
+                        struct instance *in) {
+    enum { COMMAND_MAX_DEFAULT = 64 };
+    const struct cluster_config *config = &c->config;
+    const struct host_impl *impl = node_host(c->impl, options->self, options->build);
+    uint64_t words[] = {config->node_seed, options->self, options->start_count};
+    in->config = (struct host_config){
+        .impl = impl,
+        .id = options->self,
+        .node_count = cluster_count(c),
+        .voters = options->voters,
+        .seed = hash_words(0, words, sizeof words / sizeof words[0]),
+        .election_min_us = options->election_us_min,
+        .election_max_us = options->election_us_max,
+        .heartbeat_us = options->heartbeat_us,
+        .lease_us = options->lease_us,
+        .batch_max = options->batch_max,
+        .window = options->window,
+        .chunk_max = options->chunk_max,
+        .compact_after = node_options_compact_after(c, options->self),
+        .pre_vote = options->pre_vote,
+        .check_quorum = options->check_quorum,
+        .is_tracing = c->observer != NULL || c->is_scripted,
+        .file_corruption = config->file_corruption != 0,
+    };
+    in->calls.sizes = (struct payload_sizes){
+        .seed = config->node_seed,
+        .command = config->command_size != 0 ? at_least(config->command_size, COMMAND_SIZE_MIN) : 0,
+        .command_max = impl->command_max != 0 ? impl->command_max : COMMAND_MAX_DEFAULT,
+        .snapshot = at_least(config->snapshot, SNAPSHOT_SIZE_MIN),
+    };
+    files_set_model(in->calls.files, (struct files_model){config->strict_names, config->garbage});
+    in->clock_us = cluster_node_us(c, options->self);
+    in->wall_offset_us = cluster_wall_offset_us(c, options->self);
+}

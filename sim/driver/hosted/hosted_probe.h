@@ -1,0 +1,10 @@
+/* hosted_probe.h - starts a throw-away copy of a hosted node (probe.h). */
+#ifndef HOSTED_PROBE_H
+#define HOSTED_PROBE_H
+
+#include "hosted.h"
+#include "probe.h"
+
+void hosted_probe_start(const struct cluster *c, node_id id, bool is_durable, struct probe *out);
+
+#endif

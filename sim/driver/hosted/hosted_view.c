@@ -1,0 +1,97 @@
+/* hosted_view.c - turns the status of a node into its view. */
+#include "hosted_view.h"
+
+#include "guarantee.h"
+#include "log_members.h"
+#include "probe.h"
+
+/* Keeps c->committed_members, which a hosted node does not report once its log has a later one. */
+static void note_commit(struct cluster *c, const struct status *r) {
+    const struct node_view *v = &r->view;
+    if (v->commit <= c->commit_max) return;
+    bool has_later = false;
+    uint64_t base = v->snapshot.index;
+    for (uint64_t i = (c->commit_max > base ? c->commit_max : base) + 1; i <= v->last; i++) {
+        const struct node_entry *e = status_entry(r, i);
+        if (e->type == NODE_MEMBERS && i <= v->commit) c->committed_members = e->members;
+        has_later = has_later || (e->type == NODE_MEMBERS && i > v->commit);
+    }
+    if (!has_later && r->members.voters != 0) c->committed_members = r->members;
+    c->commit_max = v->commit;
+}
+
+/* Keeps c->command_index. `from` is the node's commit index before its event. */
+static void note_commands(struct cluster *c, const struct status *r, uint64_t from) {
+    if (from < r->view.snapshot.index) from = r->view.snapshot.index;
+    if (from < c->command_index) from = c->command_index;
+    for (uint64_t i = from + 1; i <= r->view.commit && i <= r->view.last; i++) {
+        const struct node_entry *e = status_entry(r, i);
+        if (e->type == NODE_COMMAND && !cluster_may_drop_command(c, e->command))
+            c->command_index = i;
+    }
+}
+
+/* Until the end is durable, a crash may bring the recovery back, so no further voter may be corrupted
+ * on the strength of this one. A node whose files were never corrupted gets no allowance for a
+ * recovery, whatever it reports. */
+static void follow_recovery(struct cluster *c, node_id id) {
+    struct node_view *view = &c->processes[id].view;
+    struct disk *disk = &c->disks[id];
+    if (!disk->is_recovering) view->is_recovering = false;
+    else if (!view->is_recovering) disk->is_recovering = probe_durable(c, id)->view.is_recovering;
+}
+
+void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
+    struct process *p = &c->processes[id];
+    const struct status *r = &in->status;
+    if (!instance_report(in)) return;
+    c->effects.save_from = r->changed_from;
+    c->effects.save_snapshot = r->view.snapshot.index != p->view.snapshot.index;
+    if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
+    p->view = r->view;
+    follow_recovery(c, id);
+    p->is_behind = false;
+    p->unreported_successors = 0;
+    if (r->view.term > c->term_max) c->term_max = r->view.term;
+    c->disks[id].term = r->view.term; /* The operator asks whether a node has taken part. */
+    if (r->changed_from != 0) log_members_update(c, id, r->changed_from);
+    /* A single voter may append a configuration and compact it within one event. */
+    if (r->view.role == NODE_LEADER) guarantee_note_members(c, &r->members);
+    if (c->has_changed) note_commit(c, r);
+}
+
+/* A node that has halted reports no status, so its calls must bound what it may have committed: a
+ * leader has announced at most its last entry, and has committed what it applies. Only a sole voter
+ * can win an election and commit in one event. */
+static uint64_t commit_before_halt(const struct process *p, const struct instance *in) {
+    bool is_leader = p->view.role == NODE_LEADER;
+    if (!is_leader && in->status.members.voters != node_bit((node_id)in->config.id)) return 0;
+    uint64_t commit = 0;
+    for (const struct call *call = in->calls.items; call < in->calls.items + in->calls.count;
+         call++) {
+        if (call->type == CALL_SEND && is_leader && commit < p->view.last) commit = p->view.last;
+        if (call->type == CALL_APPLY && commit < call->u.apply.index) commit = call->u.apply.index;
+    }
+    return commit;
+}
+
+/* The packets of a leader may announce a commit or a leadership transfer before its view does. */
+void hosted_view_hold(struct cluster *c, node_id id, struct instance *in) {
+    struct process *p = &c->processes[id];
+    const struct host_status *s = &in->status.given;
+    p->is_behind = true;
+    if (c->level < LEVEL_LOG) return;
+    if (in->calls.has_halted && commit_before_halt(p, in) > c->unreported_commit) {
+        c->unreported_commit = commit_before_halt(p, in);
+        c->unreported_term = p->view.term + (p->view.role != NODE_LEADER);
+    }
+    if (!instance_read_status(in)) return;
+    if (p->view.role == NODE_LEADER && s->term == p->view.term)
+        p->unreported_successors =
+            s->role == HOST_LEADER ? node_bit((node_id)s->transfer) : cluster_ids(c);
+    uint64_t commit = s->commit > s->base ? s->commit : s->base;
+    if (commit <= c->unreported_commit || (s->role != HOST_LEADER && p->view.role != NODE_LEADER))
+        return;
+    c->unreported_commit = commit;
+    c->unreported_term = s->role == HOST_LEADER ? s->term : p->view.term;
+}

@@ -1,0 +1,2 @@
+module_sources = files(
+  'applier.c', 'checkpoint.c', 'checkpoint_network.c', 'contract.c', 'effects.c', 'format_disk.c', 'record_disk.c', 'stepped.c')

@@ -1,0 +1,73 @@
+/* process_state.h - the world's side of one node. Unless a field says otherwise, each incarnation
+ * begins with it at 0. */
+#ifndef PROCESS_STATE_H
+#define PROCESS_STATE_H
+
+#include "action.h"
+
+struct process {
+    /* Its life (process.c). The first four fields outlast an incarnation. */
+    bool has_memory;      /* The memory of an incarnation is given back when the next one starts. */
+    uint32_t start_count; /* Incarnations, this one included. */
+    /* Bit 0: the next start is that of the other build. Bit i: option i of enum node_option has
+     * another value than in the configuration. */
+    uint8_t changed;
+    uint64_t full_us; /* The disk is full until then. */
+    bool is_alive;
+    bool has_pre_vote;  /* The option with which this incarnation has started. */
+    bool has_led;       /* This incarnation has been a leader. */
+    uint64_t resume_us; /* Paused until then; UINT64_MAX: for ever. */
+
+    /* What its driver reports after each step. */
+    struct node_view view;
+    bool has_started;     /* The event of its start is over. */
+    bool has_more;        /* It has asked for a step on NODE_CONTINUE. */
+    bool has_breached;    /* It broke the contract: its log in memory is not read any more. */
+    bool is_behind;       /* It is in the midst of an event, and `view` is from before. */
+    bool may_stall;       /* One of its tasks may have been stalled at the end of its last event. */
+    bool has_only_ticked; /* Its timers have fired for a statement, and it has not acted. */
+    uint32_t backlog;     /* The events that it has not finished, including one that blocks it. */
+    /* While the view of a leader is behind: the nodes that it may have asked to succeed it. */
+    node_set unreported_successors;
+    uint64_t transfer_term; /* The last term in which a leadership transfer made it a candidate. */
+
+    /* Its timer (schedule.c). */
+    enum node_timer timer; /* The timer that was set last. */
+    bool is_timer_late;    /* A fault has delayed the timer, which has not been set since. */
+    uint64_t timer_us;     /* Its length, if the node chose it; else 0. */
+    uint64_t timer_at_us;  /* When it is due, on the cluster's clock. It is not in checkpoints. */
+
+    /* Its pending writes (writes.c). */
+    bool is_syncing;
+    uint64_t durable;  /* The newest durable write. */
+    uint64_t reported; /* The newest write that was reported to the node as durable. */
+    /* The newest write that was pending when one failed. None up to here becomes durable any more,
+     * unless the node crashes. */
+    uint64_t failed;
+    uint64_t hung_us; /* The disk completes no sync until then; UINT64_MAX: for ever. */
+
+    /* The configurations in its log (log_members.c). */
+    uint64_t members_index;  /* The last one; not above the snapshot's index: there is none. */
+    node_set members_before; /* The nodes of the configuration before that one. */
+
+    /* Its state machine (machine.c). */
+    uint64_t applied;   /* The last entry that it has applied. */
+    uint64_t state;     /* A hash over what it has applied. */
+    uint64_t compacted; /* `applied` at its last snapshot, or at the last offer of one. */
+    bool is_compacting;
+    struct {
+        uint64_t index, state;
+    } taken; /* The snapshot that is being written; index 0: none. */
+    struct {
+        uint64_t state, size, bytes;
+        node_id source; /* The sender of the last chunk. */
+    } staging;          /* The chunks of a snapshot that have arrived, in order from offset 0. */
+
+    /* Its next crash (crash_point.c), by the number of an effect from 1, or by name. */
+    uint32_t crash_before;    /* 0: none. */
+    struct action crash_plan; /* None if u.crash.point is CRASH_NONE. */
+    uint32_t torn;            /* Bit i: the crash loses pending write i, counted from the oldest. */
+    bool is_corrupt;          /* It is down, and a sector of its files has been corrupted. */
+};
+
+#endif
