@@ -77,6 +77,9 @@ func (h *Host) SyncDir(path string) error { return withPath("sync", path, h.c.sy
 // its files may show bytes that no later sync makes durable, so recovery must write them again.
 func (h *Host) AllSyncsSucceeded() bool { return h.c.allSyncsSucceeded() }
 
+// FileCorruption returns whether synced sectors may change in this run. Otherwise they never do.
+func (h *Host) FileCorruption() bool { return h.mayCorrupt }
+
 // ReadDir returns the sorted names in a directory.
 func (h *Host) ReadDir(path string) (names []string, err error) {
 	err = withPath("readdir", path, func(path string) int64 {

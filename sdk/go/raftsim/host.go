@@ -11,15 +11,16 @@ import (
 // Host is the environment of one node: its clock, network, timers, state machine, clients and files.
 // Calls take effect in their order. No call keeps a slice that it is given.
 type Host struct {
-	c         bridge
-	rand      *rand.Rand
-	isTracing bool
-	sync      func(*File) error // It replaces File.Sync, if it is not nil.
+	c          bridge
+	rand       *rand.Rand
+	isTracing  bool
+	mayCorrupt bool
+	sync       func(*File) error // It replaces File.Sync, if it is not nil.
 }
 
-func newHost(c bridge, config Config) *Host {
+func newHost(c bridge, config Config, mayCorrupt bool) *Host {
 	source := splitMix(config.Seed)
-	return &Host{c: c, rand: rand.New(&source), isTracing: config.IsTracing}
+	return &Host{c: c, rand: rand.New(&source), isTracing: config.IsTracing, mayCorrupt: mayCorrupt}
 }
 
 // Now returns the node's monotonic clock at the start of the event.

@@ -108,7 +108,8 @@ final class Calls implements Node {
         host.reply(request, Outcome.REFUSED, target);
         host.exit();
         status.role(Role.PRE_CANDIDATE).vote(51).leader(52).term(53).commit(54)
-                .members(log.remove(2).members()).transfer(58).match(3, 61).match(1, 60);
+                .members(log.remove(2).members()).transfer(58).match(3, 61).match(1, 60)
+                .next(3, 63).next(1, 62).isRecovering(true);
     }
 
     @Override

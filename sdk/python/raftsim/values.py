@@ -5,7 +5,8 @@ Role = Literal["follower", "pre_candidate", "candidate", "leader"]
 Verdict = Literal["executed", "duplicate", "expired"]
 Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
 Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads",
-                     "prompt_replication", "strict_names", "garbage", "file_errors", "file_corruption"]
+                     "prompt_replication", "strict_names", "garbage", "file_errors", "file_corruption", "next_indexes", "timer_resets",
+                     "recovery"]
 Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
                       "equal_pre_vote", "always_pre_vote"]
 Variation = Literal["members_on_apply", "forwards", "relays", "tasks"]
@@ -46,6 +47,7 @@ class Config(NamedTuple):
     check_quorum: bool
     is_tracing: bool  # If false, labels and log lines are dropped.
     is_probe: bool  # A throw-away copy on the durable files, which only reports its state.
+    file_corruption: bool = False  # Synced sectors may change in this run. Otherwise they never do.
 
 
 class Schedule(NamedTuple):
@@ -76,6 +78,8 @@ class Status(NamedTuple):
     members: Members | None = None  # Only with the capability "membership".
     transfer: int = 0  # Level 3.
     match: Mapping[int, int] | None = None  # A leader's match index of each peer.
+    next: Mapping[int, int] | None = None  # With the capability "next_indexes": a leader's next index for each peer.
+    is_recovering: bool = False  # With the capability "recovery": the node has yet to get lost entries back.
 
 
 class Entry(NamedTuple):

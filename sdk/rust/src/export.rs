@@ -3,9 +3,10 @@
 //! Their safety rests on that header: `node` is what `start` returned, one event runs at a time,
 //! and the other pointers are valid during the call.
 use crate::host::c_text;
-use crate::{ffi, panic, Config, Entry, Host, Members, Node, Status, NODE_MAX};
+use crate::{ffi, panic, Config, Entry, Extension, Host, Members, Node, NODE_MAX};
 use std::ffi::CString;
 use std::os::raw::{c_char, c_void};
+use std::ptr::addr_of_mut;
 use std::time::Duration;
 
 /// Defines the symbol `raftsim_host` for a type that implements [`Node`].
@@ -48,7 +49,7 @@ pub const fn implementation<N: Node>() -> ffi::Impl {
     ffi::Impl {
         version: ffi::VERSION,
         level: declared.level,
-        capabilities: bits!(declared.capabilities),
+        capabilities: bits!(declared.capabilities) | bits!(N::EXTENSIONS),
         requirements: bits!(declared.requirements),
         variations: bits!(declared.variations),
         command_max: declared.command_max,
@@ -101,6 +102,7 @@ unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Confi
         check_quorum: raw.check_quorum,
         is_tracing: raw.is_tracing,
         is_probe: raw.is_probe,
+        file_corruption: raw.file_corruption != 0,
     };
     let host = unsafe { Host::attach(host, &config) };
     panic::install_hook();
@@ -134,8 +136,18 @@ unsafe extern "C" fn propose<N: Node>(node: *mut c_void, id: u64, bytes: *const 
     unsafe { handle(node, |node: &mut N| node.propose(id, ffi::slice(bytes, size))) }
 }
 
-unsafe extern "C" fn status<N: Node>(node: *mut c_void, out: *mut Status) {
-    unsafe { handle(node, |node: &mut N| out.write(node.status())) }
+unsafe extern "C" fn status<N: Node>(node: *mut c_void, out: *mut ffi::Status) {
+    unsafe {
+        handle(node, |node: &mut N| {
+            addr_of_mut!((*out).common).write(node.status());
+            if N::EXTENSIONS.contains(&Extension::NextIndexes) {
+                addr_of_mut!((*out).next).write(node.next_indexes());
+            }
+            if N::EXTENSIONS.contains(&Extension::Recovery) {
+                addr_of_mut!((*out).is_recovering).write(node.is_recovering());
+            }
+        })
+    }
 }
 
 unsafe extern "C" fn entry<N: Node>(node: *mut c_void, index: u64, out: *mut Entry) {

@@ -1,5 +1,5 @@
-//! The structs of `raftsim/host.h`. `Status`, `Entry` and `Members` have its layout, too.
-use crate::{Entry, Members, NodeSet, Status, NODE_MAX};
+//! The structs of `raftsim/host.h`. `Entry` and `Members` have its layout, too.
+use crate::{Entry, Members, NodeSet, NODE_MAX};
 use std::os::raw::{c_char, c_int, c_void};
 
 pub const VERSION: u32 = 1;
@@ -23,6 +23,15 @@ pub struct Config {
     pub check_quorum: bool,
     pub is_tracing: bool,
     pub is_probe: bool,
+    pub file_corruption: u8, // For an older raftsim this is padding, which need not be a valid bool.
+}
+
+/// An older raftsim has room only for `common`, so there must be no reference to the whole struct.
+#[repr(C)]
+pub struct Status {
+    pub common: crate::Status,
+    pub next: [u64; NODE_MAX + 1],
+    pub is_recovering: bool,
 }
 
 #[repr(C)]

@@ -10,6 +10,8 @@ use std::time::Duration;
 pub trait Node: Sized + 'static {
     /// What the node reports, supports and requires.
     const DECLARATION: Declaration;
+    /// Further capabilities of the node.
+    const EXTENSIONS: &'static [Extension] = &[];
 
     /// Recovers from the node's files. The state machine is empty.
     fn start(host: Host, config: &Config) -> Self;
@@ -27,6 +29,16 @@ pub trait Node: Sized + 'static {
     /// From level 2: returns an entry between `base + 1` and `last` of the status.
     fn entry(&self, index: u64) -> Entry {
         unimplemented!("the declared level needs Node::entry")
+    }
+    /// [`Extension::NextIndexes`]: returns a leader's next index for each peer, by id. It is called
+    /// after `status`.
+    fn next_indexes(&self) -> [u64; NODE_MAX + 1] {
+        unimplemented!("Extension::NextIndexes needs Node::next_indexes")
+    }
+    /// [`Extension::Recovery`]: returns whether the node has yet to get lost entries back. It is
+    /// called after `status`.
+    fn is_recovering(&self) -> bool {
+        unimplemented!("Extension::Recovery needs Node::is_recovering")
     }
     /// This [`File::sync_async`](crate::File::sync_async) and all earlier ones are complete.
     fn synced(&mut self, token: u64) {
@@ -132,6 +144,22 @@ pub enum Capability {
     FileCorruption = 4096,
 }
 
+/// A capability that a node declares in [`Node::EXTENSIONS`]. [`Capability`] cannot grow, because
+/// its users may match it exhaustively.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Extension {
+    /// A leader's next index for a peer is always above its match index, and the node reports it.
+    /// It needs level 3.
+    NextIndexes = 8192,
+    /// The node handles each packet in the event that delivers it, and a follower that answers its
+    /// leader has reset its election timer. It needs level 2.
+    TimerResets = 16384,
+    /// After file corruption, the node may start without some entries. It takes no part in
+    /// elections until it has fetched them again. It needs level 2.
+    Recovery = 32768,
+}
+
 /// A limit on the faults and requests that a node gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Requirement {
@@ -203,6 +231,8 @@ pub struct Config {
     pub is_tracing: bool,
     /// The node is a throw-away copy on the durable files, and only reports its status and entries.
     pub is_probe: bool,
+    /// Synced sectors may change in this run. Otherwise they never do.
+    pub file_corruption: bool,
 }
 
 /// The role of a node.

@@ -7,6 +7,8 @@
 #include <raftsim/sdk.h>
 
 #include <chrono>
+#include <cstddef>
+#include <cstring>
 #include <cxxabi.h>
 #include <dlfcn.h>
 #include <memory>
@@ -294,6 +296,17 @@ inline void report_exception(host *h, const char *event) {
     raftsim_panic_at(h, kind.c_str(), text.c_str(), &where);
 }
 
+// An older raftsim has no room for the fields of capabilities that it does not know, and a node may
+// assign a whole Status. So the node fills in a copy.
+inline void report_status(const Node &node, Status *out) {
+    Status status{};
+    node.status(status);
+    std::memcpy(out, &status, offsetof(Status, next));
+    if (raftsim_host.capabilities & HOST_NEXT_INDEXES)
+        std::memcpy(out->next, status.next, sizeof status.next);
+    if (raftsim_host.capabilities & HOST_RECOVERY) out->is_recovering = status.is_recovering;
+}
+
 template <class T> struct Instance {
     Instance(host *h, const Config &config) : context(h, config) {}
 
@@ -333,7 +346,7 @@ template <class T> struct Instance {
             handle(self, "propose", [&](Node &n) { n.propose(request, command); });
         };
         impl.status = [](void *self, Status *out) {
-            handle(self, "status", [&](Node &n) { n.status(*out); });
+            handle(self, "status", [&](Node &n) { report_status(n, out); });
         };
         impl.entry = [](void *self, uint64_t index, Entry *out) {
             handle(self, "entry", [&](Node &n) { *out = n.entry(index); });

@@ -1,6 +1,9 @@
 //! A node whose events are `async` functions. Each request and each incoming call is one task.
 use super::{Call, Executor};
-use crate::{Config, Declaration, Entry, Host, Members, Node, NodeId, Outcome, Role, Status};
+use crate::{
+    Config, Declaration, Entry, Extension, Host, Members, Node, NodeId, Outcome, Role, Status,
+    NODE_MAX,
+};
 use std::cell::Cell;
 use std::future::Future;
 use std::rc::Rc;
@@ -41,6 +44,8 @@ use std::rc::Rc;
 pub trait AsyncNode: Sized + 'static {
     /// See [`Node::DECLARATION`].
     const DECLARATION: Declaration;
+    /// See [`Node::EXTENSIONS`].
+    const EXTENSIONS: &'static [Extension] = &[];
 
     /// See [`Node::start`]. Like [`Executor::block_on`], it cannot wait for a later event.
     async fn start(host: Host, config: Config) -> Self;
@@ -56,6 +61,14 @@ pub trait AsyncNode: Sized + 'static {
     /// See [`Node::entry`].
     fn entry(&self, index: u64) -> Entry {
         unimplemented!("the declared level needs AsyncNode::entry")
+    }
+    /// See [`Node::next_indexes`].
+    fn next_indexes(&self) -> [u64; NODE_MAX + 1] {
+        unimplemented!("Extension::NextIndexes needs AsyncNode::next_indexes")
+    }
+    /// See [`Node::is_recovering`].
+    fn is_recovering(&self) -> bool {
+        unimplemented!("Extension::Recovery needs AsyncNode::is_recovering")
     }
     /// See [`Node::compact`].
     async fn compact(&self) {}
@@ -98,6 +111,7 @@ pub struct Async<N> {
 
 impl<N: AsyncNode> Node for Async<N> {
     const DECLARATION: Declaration = N::DECLARATION;
+    const EXTENSIONS: &'static [Extension] = N::EXTENSIONS;
 
     fn start(host: Host, config: &Config) -> Self {
         let tasks = Executor::new(&host, config);
@@ -127,6 +141,14 @@ impl<N: AsyncNode> Node for Async<N> {
 
     fn entry(&self, index: u64) -> Entry {
         self.node.entry(index)
+    }
+
+    fn next_indexes(&self) -> [u64; NODE_MAX + 1] {
+        self.node.next_indexes()
+    }
+
+    fn is_recovering(&self) -> bool {
+        self.node.is_recovering()
     }
 
     fn synced(&mut self, token: u64) {

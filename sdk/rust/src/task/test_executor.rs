@@ -127,6 +127,7 @@ impl Node {
             check_quorum: false,
             is_tracing: false,
             is_probe: false,
+            file_corruption: false,
         };
         let mut memory = vec![MaybeUninit::<ffi::Host>::zeroed()];
         let raw = memory.as_mut_ptr().cast::<ffi::Host>();

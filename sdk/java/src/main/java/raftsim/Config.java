@@ -22,12 +22,24 @@ import java.util.Set;
  * @param checkQuorum for a node that declares {@code CHECK_QUORUM}
  * @param isTracing if false, labels and log lines are dropped
  * @param isProbe the node is a throw-away copy on the durable files, and only reports its state
+ * @param fileCorruption synced sectors may change in this run; otherwise they never do
  */
 public record Config(
         int id, int nodeCount, Set<Integer> voters, long seed,
         Duration electionMin, Duration electionMax, Duration heartbeat, Duration lease,
         int batchMax, int window, int chunkMax, int compactAfter,
-        boolean preVote, boolean checkQuorum, boolean isTracing, boolean isProbe) {
+        boolean preVote, boolean checkQuorum, boolean isTracing, boolean isProbe,
+        boolean fileCorruption) {
+
+    /** The settings of a run without file corruption. */
+    public Config(
+            int id, int nodeCount, Set<Integer> voters, long seed,
+            Duration electionMin, Duration electionMax, Duration heartbeat, Duration lease,
+            int batchMax, int window, int chunkMax, int compactAfter,
+            boolean preVote, boolean checkQuorum, boolean isTracing, boolean isProbe) {
+        this(id, nodeCount, voters, seed, electionMin, electionMax, heartbeat, lease, batchMax,
+                window, chunkMax, compactAfter, preVote, checkQuorum, isTracing, isProbe, false);
+    }
 
     static Config of(JsonObject json) {
         return new Config(
@@ -38,6 +50,6 @@ public record Config(
                 json.integer("batch_max"), json.integer("window"), json.integer("chunk_max"),
                 json.integer("compact_after"),
                 json.flag("pre_vote"), json.flag("check_quorum"), json.flag("is_tracing"),
-                json.flag("is_probe"));
+                json.flag("is_probe"), json.flag("file_corruption"));
     }
 }

@@ -32,7 +32,20 @@ public final class Declaration {
         /** The node handles failed writes and syncs, if only by a panic that names the error. */
         FILE_ERRORS,
         /** The node repairs corrupt sectors, or refuses to start. */
-        FILE_CORRUPTION
+        FILE_CORRUPTION,
+        /** The node reports {@link Status#next}, which exceeds the match index. Needs level 3. */
+        NEXT_INDEXES,
+        /**
+         * The node handles each packet in the event that delivers it, and a follower that answers
+         * its leader has reset its election timer. Needs level 2.
+         */
+        TIMER_RESETS,
+        /**
+         * After file corruption, the node may start without some entries. It reports {@link
+         * Status#isRecovering}, and takes no part in elections, until it has fetched them again.
+         * Needs level 2.
+         */
+        RECOVERY
     }
 
     /** A limit on the faults and requests that a node gets. */
@@ -71,6 +84,7 @@ public final class Declaration {
 
     final int level;
     final JsonObject hello;
+    private List<Capability> declared = List.of();
 
     private Declaration(int level) {
         this.level = level;
@@ -84,7 +98,12 @@ public final class Declaration {
 
     /** Sets what the node supports. */
     public Declaration capabilities(Capability... capabilities) {
-        return put("capabilities", List.of(capabilities));
+        declared = List.of(capabilities);
+        return put("capabilities", declared);
+    }
+
+    boolean has(Capability capability) {
+        return declared.contains(capability);
     }
 
     /** Sets what it assumes of its environment. */

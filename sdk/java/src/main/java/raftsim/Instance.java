@@ -7,7 +7,7 @@ import java.util.List;
 
 /** One node from its start to its stop, and what raftsim knows of its log. */
 final class Instance {
-    private final int level;
+    private final Declaration declaration;
     private final Node.Factory factory;
     private final Config config;
     private final Host host;
@@ -17,8 +17,8 @@ final class Instance {
     private final List<Entry> reported = new ArrayList<>();
     private long base;
 
-    Instance(int level, Node.Factory factory, Pipe pipe, Config config) {
-        this.level = level;
+    Instance(Declaration declaration, Node.Factory factory, Pipe pipe, Config config) {
+        this.declaration = declaration;
         this.factory = factory;
         this.config = config;
         host = new Host(pipe, config);
@@ -39,7 +39,7 @@ final class Instance {
             } else if (!host.hasPanicked()) {
                 dispatch(event);
                 host.executor().drain();
-                if (level >= 1 && !host.hasPanicked()) {
+                if (declaration.level >= 1 && !host.hasPanicked()) {
                     report(end);
                 }
             }
@@ -72,8 +72,8 @@ final class Instance {
 
     private void report(JsonObject end) throws Exception {
         Status status = node.status();
-        List<JsonObject> entries = level >= 2 ? changedEntries(status) : List.of();
-        end.put("status", status.json);
+        List<JsonObject> entries = declaration.level >= 2 ? changedEntries(status) : List.of();
+        end.put("status", status.json(declaration));
         if (!entries.isEmpty()) {
             end.put("first", status.last + 1 - entries.size()).put("entries", entries);
         }

@@ -27,7 +27,7 @@ public final class Raftsim {
             long handle = event.number("node");
             if (event.text("event").equals("start")) {
                 Config config = Config.of(event.object("config"));
-                instances.put(handle, new Instance(declaration.level, factory, pipe, config));
+                instances.put(handle, new Instance(declaration, factory, pipe, config));
             }
             JsonObject end = instances.get(handle).handle(event);
             if (event.text("event").equals("stop")) {

@@ -8,10 +8,12 @@ import java.util.List;
  * method returns this status.
  */
 public final class Status {
-    final JsonObject json = new JsonObject();
     long base;
     long last;
+    private final JsonObject json = new JsonObject();
     private final List<Long> match = new ArrayList<>();
+    private final List<Long> next = new ArrayList<>();
+    private boolean isRecovering;
 
     /** Level 1. */
     public Status role(Role role) {
@@ -62,11 +64,38 @@ public final class Status {
 
     /** Level 3: a leader's match index of one peer. */
     public Status match(int peer, long index) {
-        while (match.size() <= peer) {
-            match.add(0L);
-        }
-        match.set(peer, index);
+        set(match, peer, index);
         return put("match", match);
+    }
+
+    /** With {@code NEXT_INDEXES}: a leader's next index for one peer. */
+    public Status next(int peer, long index) {
+        set(next, peer, index);
+        return this;
+    }
+
+    /** With {@code RECOVERY}: whether the node has yet to get lost entries back. */
+    public Status isRecovering(boolean value) {
+        isRecovering = value;
+        return this;
+    }
+
+    /** An older raftsim rejects the members of capabilities that it does not know. */
+    JsonObject json(Declaration declaration) {
+        if (declaration.has(Declaration.Capability.NEXT_INDEXES)) {
+            put("next", next);
+        }
+        if (declaration.has(Declaration.Capability.RECOVERY)) {
+            put("is_recovering", isRecovering);
+        }
+        return json;
+    }
+
+    private static void set(List<Long> indexes, int peer, long index) {
+        while (indexes.size() <= peer) {
+            indexes.add(0L);
+        }
+        indexes.set(peer, index);
     }
 
     private Status put(String name, Object value) {

@@ -53,7 +53,7 @@ public final class Raft implements Node {
         Declaration declared = Declaration.level(2).capabilities(
                 Declaration.Capability.SNAPSHOTS, Declaration.Capability.PROMPT_REPLICATION,
                 Declaration.Capability.STRICT_NAMES, Declaration.Capability.GARBAGE,
-                Declaration.Capability.FILE_ERRORS);
+                Declaration.Capability.FILE_ERRORS, Declaration.Capability.TIMER_RESETS);
         Raftsim.serve(declared, Raft::new);
     }
 
