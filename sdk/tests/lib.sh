@@ -17,6 +17,8 @@ case $#:${2:-} in
 esac
 # shellcheck source=tests/e2e/lib.sh
 . "$sdk/../../tests/e2e/lib.sh"
+# shellcheck source=sdk/tests/fake_host.sh
+. "$root/sdk/tests/fake_host.sh"
 PATH=${raftsim%/*}:$PATH
 unset RAFTSIM RAFTSIM_SEEDS
 
@@ -26,14 +28,6 @@ succeeds() {
     fail "$*: exit $?"
     tail -n 60 out err >&2
     exit 1
-}
-
-# compile_files [SOURCE]... - compiles the simulated file system, for a fake host, into objects in the current directory.
-compile_files() {
-    for _file in choice shortage spelling text; do set -- "$@" "$root/sim/base/$_file.c"; done
-    set -- "$@" "$root"/sim/files/*.c
-    # shellcheck disable=SC2086 # CC may have several words.
-    succeeds ${CC:-cc} -c -D_GNU_SOURCE -I"$root/include" -I"$root/sim/files" -I"$root/sim/base" "$@"
 }
 
 # generate [DIRECTORY] - creates a project in $work, and changes to it.
@@ -91,6 +85,21 @@ detects() {
     cat "$work/correct" >"$source"
 }
 
+# checks_reports - with reports.sed, the template reports all that a node can, and passes. The check that needs a report finds each
+# bug that the variable FLAW selects:
+#
+#   next       an acknowledgement sets the next index to the match index
+checks_reports() {
+    cp "$source" "$work/correct"
+    sed -f "$sdk/tests/reports.sed" "$work/correct" >"$source"
+    builds
+    export FLAW=none
+    if $is_full; then passes_seeds 300; else passes_seeds 10; fi
+    FLAW=next
+    expect 1 'violation next-above-match ' run --node "$node" --seeds 1..50 -j 1 --no-shrink
+    cat "$work/correct" >"$source"
+}
+
 # obeys_environment - the project's test uses RAFTSIM, RAFTSIM_SEEDS and known.txt.
 obeys_environment() {
     printf '#!/bin/sh\necho "$*" >>"%s"\n' "$work/calls" >"$work/recorder"
@@ -120,5 +129,6 @@ accept_template() {
         survives_file_errors 30
         detects sync
     fi
+    checks_reports
     builds
 }

@@ -1,9 +1,11 @@
 #!/bin/sh
 # goroutines.sh RAFTSIM - Go nodes with goroutines (docs/goroutines.md) are deterministic, obey raftsim's schedule, leak nothing in a
-# crash, and report their failures. The transcripts in sdk/go/tests/goroutines show the details; see script_host.c there.
+# crash, and report their failures. The transcripts in sdk/go/tests/goroutines show the details; see sdk/tests/script_driver.c.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=sdk/tests/fake_host.sh
+. "$root/sdk/tests/fake_host.sh"
 require go cc
 case $(go env GOVERSION) in go1.2[56]*) ;; *) skip "nodes with goroutines need Go 1.25 or 1.26" ;; esac
 tests=$root/sdk/go/tests/goroutines
@@ -17,8 +19,7 @@ must() { "$@" >out 2>err || { fail "$*"; cat out err >&2; exit 1; }; }
 
 cp -R "$root/sdk/go/raftsim" "$root/sdk/go/example" .
 cp -R "$tests" "the probe" && cd "the probe" || exit 1
-must cc -I"$root/include" script_host.c -o host -ldl
-rm script_host.c
+link_with_fake_host "${CC:-cc}" host "$root/sdk/tests/script_driver.c"
 must go build -o buildnode raftsim/cmd/buildnode
 must ./buildnode
 
@@ -29,7 +30,7 @@ transcripts() {
         diff -u "$name.txt" actual >&2 || fail "$name.txt differs"
     done
 }
-transcripts calls timing failures options shared start start-sleeps
+transcripts calls timing failures options reports shared start start-sleeps
 # These are the defaults of a module for Go 1.22 or earlier.
 GODEBUG=asynctimerchan=1,randseednop=0 transcripts calls timing
 

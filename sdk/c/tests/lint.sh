@@ -3,13 +3,13 @@
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 # A test uses assert() for its side effects, and the fake host ignores its own address.
-for file in template/node.c tests/test_sdk.c tests/fake_host.c; do
+for file in template/node.c tests/test_sdk.c ../tests/fake_host.c ../tests/event_driver.c; do
     case $file in
-    tests/*) checks='-bugprone-assert-side-effect,-misc-unused-parameters,-clang-analyzer-*' ;;
-    *) checks= ;;
+    *tests/*) checks='-bugprone-assert-side-effect,-misc-unused-parameters,-clang-analyzer-*' defines=-D_GNU_SOURCE ;;
+    *) checks='' defines='' ;;
     esac
     succeeds "${CLANG_TIDY:-clang-tidy-19}" --quiet --header-filter=sdk/c/ --checks="$checks" "$sdk/$file" -- \
-        -std=c11 -I"$root/include" -I"$sdk/include" -I"$root/sim/files" -I"$root/sim/base"
+        -std=c11 $defines -I"$root/include" -I"$root/sdk/tests" -I"$sdk/include" -I"$root/sim/files" -I"$root/sim/base"
 done
 succeeds shellcheck "$sdk/raftsim-test"
 finish

@@ -5,9 +5,7 @@
 require make
 node=./libnode.so source=node.c build=make runner='make test'
 
-compile_files "$sdk/tests/fake_host.c" "$sdk/tests/test_sdk.c" -I"$sdk/include"
-# shellcheck disable=SC2086 # CC may have several words.
-succeeds ${CC:-cc} ./*.o -o test_sdk
+link_with_fake_host "${CC:-cc}" test_sdk -I"$sdk/include" "$sdk/tests/test_sdk.c"
 succeeds ./test_sdk
 
 accept_template

@@ -5,11 +5,18 @@
 
 #include "fake_host.h"
 
-static void lose_power(void) { files_crash(fake_files, files_last(fake_files), 0); }
+static struct fake_host fake;
+
+static void fake_reset(void) {
+    fake_close(&fake);
+    fake_open(&fake, NULL);
+}
+
+static void lose_power(void) { files_crash(fake.files, files_last(fake.files), 0); }
 
 /* Opens the log, and checks its records, each of which is followed by a comma in `expected`. */
 static void open_log(struct record_log *log, const char *path, const char *expected) {
-    assert(record_log_open(log, &fake_host, path) == 0);
+    assert(record_log_open(log, &fake.host, path) == 0);
     for (struct record r; record_log_next(log, &r); expected += r.size + 1)
         assert(strcspn(expected, ",") == r.size && *expected && !memcmp(expected, r.bytes, r.size));
     assert(*expected == '\0');
@@ -18,7 +25,9 @@ static void open_log(struct record_log *log, const char *path, const char *expec
 static void test_helpers(void) {
     struct raftsim_context sim;
     const struct host_config config = {.election_min_us = 5, .election_max_us = 7};
-    raftsim_init(&sim, &fake_host, &config);
+    raftsim_init(&sim, &fake.host, &config);
+    fake.host.now_us = 1234;
+    fake.host.wall_us = 5678;
     assert(raftsim_now(&sim) == 1234);
     assert(raftsim_wall(&sim) == 5678);
     assert(raftsim_random(&sim) == 0xe220a8397b1dcdaf); /* SplitMix64 of the seed 0. */
@@ -30,9 +39,9 @@ static void test_helpers(void) {
         raftsim_send(&sim, 2, "abc", 3, "vote %d", 7);
         raftsim_log(&sim, "%s", "100%");
     }
-    fake_expect("send 2 abc '(none)'\nsend 2 abc 'vote 7'\nlog 100%\n");
+    fake_expect(&fake, "send 2 (no label) 'abc'\nsend 2 (vote 7) 'abc'\n100%\n");
     assert(raftsim_check(&sim, 0, "read") && !raftsim_check(&sim, -ENOSPC, "write"));
-    assert(strstr(fake_calls(), "cannot write: No space left on device\n"));
+    assert(strstr(fake_calls(&fake), "cannot write: No space left on device\n"));
 
     const unsigned char command[24] = {1, 2, [8] = 3, [23] = 4};
     const struct raftsim_command c = raftsim_command_header(command);
@@ -45,7 +54,7 @@ static void test_crashes(void) {
     assert(record_log_append(&log, "one", 3) == 0 && record_log_sync(&log) == 0);
     assert(record_log_append(&log, NULL, 0) == 0 && record_log_sync_async(&log, 9) == 0);
     assert(record_log_append(&log, "lost", 4) == 0);
-    fake_expect("sync\nsync_directory .\nsync\nsync_async 9\n");
+    fake_expect(&fake, "sync\nsync_directory .\nsync\nsync_async 9\n");
     lose_power();
     record_log_close(&log);
 
@@ -72,14 +81,14 @@ static void test_torn_tails(void) {
             record_log_append(&log, "one", 3);
             record_log_append(&log, "longer than", 11);
             unsigned char byte;
-            files_pread(fake_files, log.file, &byte, 1, at);
+            files_pread(fake.files, log.file, &byte, 1, at);
             byte ^= 0x80;
-            if (damage == 0) files_pwrite(fake_files, log.file, &byte, 1, at);
-            else files_truncate(fake_files, log.file, at);
-            if (damage == 1) files_allocate(fake_files, log.file, 100);
+            if (damage == 0) files_pwrite(fake.files, log.file, &byte, 1, at);
+            else files_truncate(fake.files, log.file, at);
+            if (damage == 1) files_allocate(fake.files, log.file, 100);
             record_log_close(&log);
             open_log(&log, "wal", "one,");
-            assert(files_size(fake_files, log.file) == FIRST);
+            assert(files_size(fake.files, log.file) == FIRST);
             record_log_append(&log, "two", 3);
             record_log_close(&log);
             open_log(&log, "wal", "one,two,");
@@ -90,13 +99,13 @@ static void test_torn_tails(void) {
 
 static void test_rewrite(void) {
     struct record_log log;
-    assert(record_log_open(&log, &fake_host, "d/wal") == -ENOENT);
+    assert(record_log_open(&log, &fake.host, "d/wal") == -ENOENT);
     record_log_close(&log);
-    files_mkdir(fake_files, "d");
+    files_mkdir(fake.files, "d");
     open_log(&log, "d/wal", "");
     record_log_append(&log, "old", 3);
     assert(record_log_rewrite(&log, (struct record[]){{"a", 1}, {"b", 1}}, 2) == 0);
-    fake_expect("sync\nsync_directory d\nsync\nrename d/wal.tmp d/wal\nsync_directory d\n");
+    fake_expect(&fake, "sync\nsync_directory d\nsync\nrename d/wal.tmp d/wal\nsync_directory d\n");
     record_log_append(&log, "c", 1);
     record_log_close(&log);
     open_log(&log, "d/wal", "a,b,c,");
@@ -109,7 +118,7 @@ static void test_rewrite(void) {
 
 static void test_short_writes(void) {
     struct record_log log;
-    fake_write_max = 3;
+    fake.write_max = 3;
     open_log(&log, "wal", "");
     assert(record_log_rewrite(&log, &(struct record){"one", 3}, 1) == 0);
     assert(record_log_append(&log, "longer than", 11) == 0);
@@ -122,7 +131,7 @@ static void test_short_writes(void) {
 static void fail_sync(struct record_log *log) {
     open_log(log, "wal", "");
     assert(record_log_append(log, "one", 3) == 0 && record_log_sync(log) == 0);
-    files_fail_next(fake_files, FILES_SYNC);
+    files_fail_next(fake.files, FILES_SYNC);
     assert(record_log_append(log, "two", 3) == 0 && record_log_sync(log) == -EIO);
 }
 
@@ -154,18 +163,18 @@ static int fail_rename(struct host *host, const char *from, const char *to) {
 /* Method: the repair ends before anything is durable, and a power loss turns its write into garbage. */
 static void test_interrupted_repair(void) {
     struct record_log log;
-    struct host interrupted = fake_host;
     fail_sync(&log);
     record_log_close(&log);
-    interrupted.all_syncs_succeeded = false;
-    interrupted.sync = skip_sync;
-    interrupted.rename = fail_rename;
-    assert(record_log_open(&log, &interrupted, "wal") == -EIO);
+    const struct host working = fake.host;
+    fake.host.sync = skip_sync;
+    fake.host.rename = fail_rename;
+    assert(record_log_open(&log, &fake.host, "wal") == -EIO);
+    fake.host = working;
     record_log_close(&log);
-    const uint32_t count = files_unsynced(fake_files, files_last(fake_files));
-    files_tear(fake_files, (struct files_tear){.nth = 1}); /* The sector of the failed sync. */
-    files_tear(fake_files, (struct files_tear){.nth = count, .kind = FILES_TEAR_GARBAGE});
-    files_crash(fake_files, files_last(fake_files), count);
+    const uint32_t count = files_unsynced(fake.files, files_last(fake.files));
+    files_tear(fake.files, (struct files_tear){.nth = 1}); /* The sector of the failed sync. */
+    files_tear(fake.files, (struct files_tear){.nth = count, .kind = FILES_TEAR_GARBAGE});
+    files_crash(fake.files, files_last(fake.files), count);
     open_log(&log, "wal", "one,");
     record_log_close(&log);
 }
@@ -175,8 +184,9 @@ int main(void) {
                                    test_rewrite, test_short_writes, test_retried_sync,
                                    test_repair, test_interrupted_repair};
     for (size_t i = 0; i < sizeof tests / sizeof *tests; i++) {
-        fake_reset();
+        fake_open(&fake, NULL);
         tests[i]();
+        fake_close(&fake);
     }
     return 0;
 }

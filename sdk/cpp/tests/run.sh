@@ -5,9 +5,7 @@
 require c++ make
 node=./libnode.so source=node.cpp build=make runner='make test'
 
-compile_files "$root/sdk/c/tests/fake_host.c"
-succeeds c++ -std=c++17 -I"$root/include" -I"$root/sdk/c/include" -I"$sdk/include" -I"$root/sdk/c/tests" -I"$root/sim/files" \
-    -I"$root/sim/base" "$sdk/tests/test_sdk.cpp" ./*.o -ldl -o test_sdk
+link_with_fake_host c++ test_sdk -std=c++17 -I"$root/sdk/c/include" -I"$sdk/include" "$sdk/tests/test_sdk.cpp"
 succeeds ./test_sdk
 
 accept_template

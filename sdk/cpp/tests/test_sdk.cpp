@@ -11,11 +11,14 @@ namespace {
 using namespace std::chrono_literals;
 using raftsim::Bytes;
 
+fake_host fake;
+
 class Echo : public raftsim::Node {
   public:
     static raftsim::Declaration declaration() {
         raftsim::Declaration d{};
         d.level = 3;
+        d.capabilities = HOST_NEXT_INDEXES;
         d.commit_quorum[4] = 2;
         return d;
     }
@@ -40,7 +43,11 @@ class Echo : public raftsim::Node {
     void propose(uint64_t request, Bytes command) override {
         host_.apply(request, command, HOST_DUPLICATE);
     }
-    void status(raftsim::Status &out) const override { out.match[HOST_NODE_MAX] = 5; }
+    void status(raftsim::Status &out) const override {
+        out.match[HOST_NODE_MAX] = 5;
+        out.next[HOST_NODE_MAX] = 6;
+        out.is_recovering = true; // It is not declared, so the host may have no room for it.
+    }
     raftsim::Entry entry(uint64_t index) const override { return {index, 6, {1, 2, 3}}; }
     void synced(uint64_t token) override { host_.log("synced ", token); }
     void compact() override { host_.restore(3, host_.snapshot()); }
@@ -67,14 +74,14 @@ raftsim::Config config(uint32_t id) {
     return c;
 }
 
-void expect_panic(const char *start) { assert(std::string(fake_calls()).rfind(start, 0) == 0); }
+void expect_panic(const char *start) { assert(std::string(fake_calls(&fake)).rfind(start, 0) == 0); }
 
 void test_events() {
     const host_impl &impl = raftsim_host;
     assert(impl.version == HOST_VERSION && impl.level == 3 && impl.commit_quorum[4] == 2);
     const raftsim::Config good = config(1), bad = config(2);
     const raftsim::Members wanted{2, 0, 4};
-    void *node = impl.start(&fake_host, &good);
+    void *node = impl.start(&fake.host, &good);
     impl.receive(node, 3, "abc", 2);
     impl.timer(node, 9);
     impl.propose(node, 10, "xyz", 3);
@@ -84,30 +91,32 @@ void test_events() {
     impl.open_session(node, 13);
     impl.change(node, 14, &wanted, true);
     impl.transfer(node, 15, 2);
-    fake_expect("log start at 1234\nsend 3 ab 'echo 3' promise 1 8\n"
-                "set_timer 9 2000\nset_timer 9 0\ncancel_timer 9\nexit\n"
-                "apply 10 xyz 1\nlog synced 11\nrestore 3 state\nreply 12 3 0\nreply 13 0 77\n"
-                "log change 14 4 1\nreply 15 1 2\n");
+    fake_expect(&fake, "start at 1234\n"
+                       "send 3 (echo 3) promise append term 1 candidate 0 index 8 index_term 1 'ab'\n"
+                       "set_timer 9 2000\nset_timer 9 0\ncancel_timer 9\nexit\n"
+                       "apply 10 duplicate 'xyz'\nsynced 11\nrestore 3 [010002]\n"
+                       "reply 12 by-lease 0\nreply 13 ok 77\nchange 14 4 1\nreply 15 refused 2\n");
     raftsim::Status status{};
     raftsim::Entry entry{};
     impl.status(node, &status);
     impl.entry(node, 4, &entry);
     assert(status.match[HOST_NODE_MAX] == 5 && entry.term == 4 && entry.members.learners == 3);
-    fake_host.schedule = {1, 2, 3};
+    assert(status.next[HOST_NODE_MAX] == 6 && !status.is_recovering);
+    fake.host.schedule = {1, 2, 3};
     assert(std::string(impl.stacks(node)) == "waits 3");
 
     impl.timer(node, 0);
-    assert(strstr(fake_calls(), "which is no std::exception\n"));
+    assert(strstr(fake_calls(&fake), "which is no std::exception\n"));
     impl.timer(node, 1);
-    expect_panic("panic 'kind' message\n");
+    expect_panic("PANIC kind\nmessage\n");
     impl.stop(node);
-    fake_expect("log stop\n");
+    fake_expect(&fake, "stop\n");
 
-    node = impl.start(&fake_host, &bad);
-    expect_panic("panic 'std::runtime_error in start' std::runtime_error: no start\n");
+    node = impl.start(&fake.host, &bad);
+    expect_panic("PANIC std::runtime_error in start\nstd::runtime_error: no start\n");
     impl.timer(node, 9);
     impl.stop(node);
-    fake_expect("");
+    fake_expect(&fake, "");
 }
 
 template <class Call> void expect_error(std::errc error, Call call) {
@@ -137,7 +146,7 @@ void test_files(raftsim::Host &host) {
     assert((host.list("d") == std::vector<std::string>{"a", "b"}));
     host.unlink("d/a");
     expect_error(std::errc::no_such_file_or_directory, [&] { host.open("d/a"); });
-    fake_expect("sync\nsync_async 4\nrename d/c d/a\nsync_directory d\n");
+    fake_expect(&fake, "sync\nsync_async 4\nrename d/c d/a\nsync_directory d\n");
 }
 
 void test_record_log(raftsim::Host &host) {
@@ -149,7 +158,7 @@ void test_record_log(raftsim::Host &host) {
         log.rewrite({"a", "b"});
         log.append("c");
         log.sync_async(6);
-        fake_expect("sync\nsync_directory .\nsync\nsync\nrename wal.tmp wal\nsync_directory .\nsync_async 6\n");
+        fake_expect(&fake, "sync\nsync_directory .\nsync\nsync\nrename wal.tmp wal\nsync_directory .\nsync_async 6\n");
     }
     assert((raftsim::RecordLog(host, "wal").records() == std::vector<Bytes>{"a", "b", "c"}));
 }
@@ -159,14 +168,16 @@ void test_record_log(raftsim::Host &host) {
 RAFTSIM_EXPORT(Echo);
 
 int main() try {
-    fake_reset();
+    fake_open(&fake, nullptr);
+    fake.host.now_us = 1234;
     test_events();
-    raftsim::Host host(&fake_host, config(1));
+    raftsim::Host host(&fake.host, config(1));
     assert(host.random()() == 0xe220a8397b1dcdaf); // SplitMix64 of the seed 0.
     assert(std::uniform_int_distribution(3, 3)(host.random()) == 3);
-    fake_write_max = 2;
+    fake.write_max = 2;
     test_files(host);
     test_record_log(host);
+    fake_close(&fake);
     return 0;
 } catch (const std::exception &e) {
     fprintf(stderr, "%s\n", e.what());

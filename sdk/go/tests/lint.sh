@@ -10,7 +10,6 @@ generate
 cp -R "$sdk/tests/probe" .
 cp -R "$sdk/example" "$sdk/tests/goroutines" "$work"
 cp -R raftsim "$work"
-rm "$work/goroutines/script_host.c"
 succeeds go vet ./... raftsim/...
 
 # A release of staticcheck needs a recent Go, and cannot read the packages of a later one.

@@ -22,9 +22,9 @@ fi
 rm ./*.go
 cp "$sdk"/tests/probe/*.go .
 builds
-succeeds cc -I"$root/include" "$sdk/tests/mock_host.c" -o mock_host -ldl
-succeeds ./mock_host $node
-sed 's/ ([^ ]*\/\([a-z]*\.go\):[1-9][0-9]*)$/ (\1:LINE)/' out | diff "$sdk/tests/mock_host.txt" - || fail "the calls differ"
+link_with_fake_host "${CC:-cc}" driver "$root/sdk/tests/event_driver.c"
+succeeds ./driver $node $((1 << 40))
+sed 's/ ([^ ]*\/\([a-z]*\.go\):[1-9][0-9]*)$/ (\1:LINE)/' out | diff "$sdk/tests/probe/expected.txt" - || fail "the calls differ"
 
 command_exits 0 env PROBE=files "$raftsim" replay "$sdk/tests/files.scn" --node $node --trace
 prints 'synced 42' 'recovered ["rewritten" "synced"]' 'repaired ["one"]'
@@ -37,6 +37,10 @@ command_exits 1 env PROBE=fault "$raftsim" replay "$sdk/tests/files.scn" --node 
 prints 'violation panic' 'main.startFaulty'
 command_exits 2 env PROBE=no-reader "$raftsim" run --node $node
 prints 'declares reads, but has no read'
+command_exits 2 env PROBE=no-next-indexes "$raftsim" run --node $node
+prints 'needs raftsim.NextIndexReporter'
+command_exits 2 env PROBE=no-recovery "$raftsim" run --node $node
+prints 'needs raftsim.RecoveryReporter'
 command_exits 2 env PROBE=unregistered "$raftsim" run --node $node
 prints 'no init function calls raftsim.Register'
 finish

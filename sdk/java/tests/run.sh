@@ -21,6 +21,7 @@ else
     survives_file_errors 30
     runner="$javac $source && raftsim run --node $node --seeds 1..50 --no-shrink"
     detects sync
+    checks_reports
 fi
 
 # shellcheck disable=SC2086 # The command has several words.

@@ -19,15 +19,18 @@ fi
 
 cp "$sdk/tests/calls/lib.rs" $source
 builds
-compile_files -w "$sdk/tests/calls/driver.c"
-# shellcheck disable=SC2086 # CC may have several words.
-succeeds ${CC:-cc} ./*.o "$PWD/$node" -o driver
-succeeds ./driver
+link_with_fake_host "${CC:-cc}" driver "$root/sdk/tests/event_driver.c"
+succeeds ./driver $node 0 1 2 3 4
+mv out calls
+# A backtrace depends on the compiler, so the comparison leaves out the text of a panic that ends an event.
+awk '/^(-- |status)/ { is_text = 0 } !is_text { print } /^PANIC lib.rs/ { is_text = 1 }' calls >out
 diff "$sdk/tests/calls/expected.txt" out || fail "the calls differ from expected.txt"
-equal "$(sed -n 's/^log \(capabilities \)/\1/p' out)" "$(grep '^capabilities ' out)" "the constants and sizes"
-matches err '^index out of bounds: the len is 2 but the index is 3 \(src/lib\.rs:[0-9]+\)$'
-if ! grep -q 'a backtrace needs Rust 1.65' err; then
-    matches err '^node::out_of_bounds \(\./src/lib\.rs:[0-9]+:[0-9]+\)$'
-    lacks err 'raftsim::panic'
+matches calls '^index out of bounds: the len is 2 but the index is 3 \(src/lib\.rs:[0-9]+\)$'
+if ! grep -q 'a backtrace needs Rust 1.65' calls; then
+    matches calls '^node::out_of_bounds \(\./src/lib\.rs:[0-9]+:[0-9]+\)$'
+    lacks calls 'raftsim::panic'
 fi
+# shellcheck disable=SC2086 # CC may have several words.
+succeeds ${CC:-cc} -I"$root/include" "$sdk/tests/calls/constants.c" -o constants
+equal "$(grep '^capabilities ' calls)" "$(./constants)" "the constants and sizes"
 finish

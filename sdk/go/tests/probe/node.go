@@ -1,4 +1,4 @@
-// A node that uses every part of the SDK. The driver mock_host.c sends each event once, and prints
+// A node that uses every part of the SDK. sdk/tests/event_driver.c sends each event, and prints
 // the calls. If PROBE is set, the library instead has the node of files.go or helpers.go, or a faulty one.
 package main
 
@@ -16,7 +16,7 @@ func init() {
 	case "":
 		raftsim.Register(raftsim.Declaration{
 			Level:        3,
-			Capabilities: raftsim.Reads | raftsim.RepeatedReads,
+			Capabilities: raftsim.Reads | raftsim.RepeatedReads | raftsim.NextIndexes | raftsim.TimerResets | raftsim.Recovery,
 			Requirements: raftsim.FreshIDs,
 			Variations:   raftsim.Relays,
 			CommandMax:   100,
@@ -32,6 +32,10 @@ func init() {
 		raftsim.Register(raftsim.Declaration{}, startFaulty)
 	case "no-reader":
 		raftsim.Register(raftsim.Declaration{Capabilities: raftsim.Reads}, startFiles)
+	case "no-next-indexes":
+		raftsim.Register(raftsim.Declaration{Capabilities: raftsim.NextIndexes}, startFiles)
+	case "no-recovery":
+		raftsim.Register(raftsim.Declaration{Capabilities: raftsim.Recovery}, startFiles)
 	}
 }
 
@@ -46,7 +50,7 @@ func startFaulty(*raftsim.Host, raftsim.Config) (n *node) {
 type node struct{ host *raftsim.Host }
 
 func start(h *raftsim.Host, config raftsim.Config) *node {
-	h.Logf("%+v at %v draws %#x", config, h.Now(), h.Rand().Uint64())
+	h.Logf("%+v at %v draws %#x, corruption %t", config, h.Now(), h.Rand().Uint64(), h.FileCorruption())
 	if config.IsProbe {
 		panic("cannot start 2 of 0xc0001\nnodes")
 	}
@@ -103,6 +107,7 @@ func (n *node) Synced(token uint64) {
 	must(err)
 	must(f.Sync())
 	must(f.SyncAsync(token + 1))
+	must(n.host.Mkdir("d"))
 	must(n.host.SyncDir("d"))
 	_, err = n.host.Open("missing", 0)
 	n.host.Logf("%v: %t", err, errors.Is(err, fs.ErrNotExist))
@@ -116,6 +121,12 @@ func (n *node) Status() raftsim.Status {
 	s.Match[1], s.Match[raftsim.NodeMax] = 12, 13
 	return s
 }
+
+func (n *node) NextIndexes() [raftsim.NodeMax + 1]uint64 {
+	return [...]uint64{1: 14, raftsim.NodeMax: 15}
+}
+
+func (n *node) IsRecovering() bool { return true }
 
 func (n *node) Entry(index uint64) raftsim.Entry {
 	entries := []raftsim.Entry{{Term: 1, Command: 2, Members: raftsim.Members{Voters: 3, Outgoing: 4, Learners: 5}}}

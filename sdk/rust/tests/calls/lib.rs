@@ -1,5 +1,5 @@
-//! A node that makes every call, for driver.c.
-use raftsim::{Capability::*, Requirement::*, Role::*, Variation::*, *};
+//! A node that makes every call, for sdk/tests/event_driver.c.
+use raftsim::{Capability::*, Extension::*, Requirement::*, Role::*, Variation::*, *};
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::{mem::size_of, os::unix::fs::FileExt, time::Duration};
 
@@ -7,7 +7,7 @@ raftsim::export!(Calls);
 
 struct Calls(Host);
 
-/// Logs numbers in the format in which the driver prints the constants of host.h.
+/// Logs numbers in the format in which constants.c prints those of host.h.
 macro_rules! constants {
     ($($name:literal: $($value:expr),*;)*) => {
         [$($name.to_string(), $(($value as usize).to_string(),)*)*].join(" ")
@@ -27,12 +27,14 @@ impl Node for Calls {
         election_quorum: &[0, 0, 0, 0, 3],
         commit_quorum: &[0, 0, 0, 0, 2],
     };
+    const EXTENSIONS: &'static [Extension] = &[NextIndexes, TimerResets, Recovery];
 
     fn start(host: Host, config: &Config) -> Self {
         assert!(!config.is_probe, "probe 7 fails");
         host.log(constants! {
             "capabilities": Snapshots, Membership, Reads, Transfers, Sessions, PreVote, CheckQuorum,
-                RepeatedReads, PromptReplication, StrictNames, Garbage, FileErrors, FileCorruption;
+                RepeatedReads, PromptReplication, StrictNames, Garbage, FileErrors, FileCorruption,
+                NextIndexes, TimerResets, Recovery;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
                 EqualPreVote, AlwaysPreVote;
             "variations": MembersOnApply, Forwards, Relays, Tasks;
@@ -120,6 +122,16 @@ impl Node for Calls {
             transfer: 58,
             match_index,
         }
+    }
+
+    fn next_indexes(&self) -> [u64; NODE_MAX + 1] {
+        let mut next = [62; NODE_MAX + 1];
+        next[NODE_MAX] = 63;
+        next
+    }
+
+    fn is_recovering(&self) -> bool {
+        true
     }
 
     fn entry(&self, index: u64) -> Entry {

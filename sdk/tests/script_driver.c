@@ -1,8 +1,9 @@
-/* script_host.c LIBRARY - a host for two nodes that obeys the lines of its input which start with
- * "> ". It copies those, comments and empty lines, and prints the calls of the nodes between them,
- * so a transcript of its output is also its input. Times are milliseconds.
+/* script_driver.c LIBRARY - runs two nodes on fake hosts, to which it adds a network and a clock. It
+ * obeys the lines of its input that start with "> ". It copies those, comments and empty lines, and
+ * prints the calls between them, so its output is also its input. Times are milliseconds.
  *
  *   start NODE SEED, probe NODE SEED, stop NODE, status NODE, stacks NODE
+ *   verbose NODE              prints the node's writes from now on
  *   run NODE NAME             proposes a command that names a function of the library
  *   wait TIME, pause TIME     advance the clock; timers fire on time, or only at the end
  *   deliver PACKET            packets are numbered from 1, and can be delivered again
@@ -12,15 +13,15 @@
  *   reset                     stops all nodes, forgets all packets, and sets the clock to 0 */
 #include <dlfcn.h>
 #include <inttypes.h>
-#include <raftsim/host.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "fake_host.h"
 
 enum { NODES = 2, PACKETS_MAX = 16, HEADER_SIZE = 24, TEXT_MAX = 64 };
 
 struct machine {
-    struct host host; /* First, so that its functions find the rest. */
+    struct fake_host fake; /* It is first, so that its functions find the rest. */
     void *node;
     uint64_t due_us; /* 0: no timer. */
 };
@@ -37,15 +38,14 @@ static struct {
 } packets[PACKETS_MAX + 1];
 
 static uint32_t id_of(struct host *h) { return (uint32_t)((struct machine *)h - machines); }
-static void begin_line(struct host *h) { printf("%" PRIu64 " n%u ", now_us / 1000, id_of(h)); }
-
-static void on_log(struct host *h, const char *text) {
-    begin_line(h);
-    puts(text);
+static void begin_line(struct fake_host *f) {
+    printf("%" PRIu64 " n%u ", now_us / 1000, id_of(&f->host));
 }
+
+/* A node gets no timer after a panic. */
+static void (*print_panic)(struct host *, const char *kind, const char *text);
 static void on_panic(struct host *h, const char *kind, const char *text) {
-    begin_line(h);
-    printf("PANIC %s\n%s\n", kind, text);
+    print_panic(h, kind, text);
     ((struct machine *)h)->due_us = 0;
 }
 static void on_send(struct host *h, uint32_t to, const void *bytes, size_t size, const char *label,
@@ -56,7 +56,7 @@ static void on_send(struct host *h, uint32_t to, const void *bytes, size_t size,
     packets[packet_count].to = to;
     packets[packet_count].size = size;
     memcpy(packets[packet_count].bytes, bytes, size);
-    begin_line(h);
+    begin_line((struct fake_host *)h);
     printf("packet %u to n%u: %s", packet_count, to, label);
     if (promise != NULL) printf(", promises term %" PRIu64, promise->term);
     putchar('\n');
@@ -66,56 +66,24 @@ static void on_set_timer(struct host *h, uint64_t timer, uint64_t delay_us) {
     ((struct machine *)h)->due_us = now_us + delay_us;
 }
 static void on_cancel_timer(struct host *h, uint64_t timer) { ((struct machine *)h)->due_us = 0; }
-static int on_open(struct host *h, const char *path, uint32_t flags) { return 1; }
-static int64_t show_bytes(struct host *h, const char *call, const void *bytes, size_t size) {
-    begin_line(h);
-    printf("%s %.*s\n", call, (int)size, (const char *)bytes);
-    return (int64_t)size;
-}
-static void on_apply(struct host *h, uint64_t index, const void *command, size_t size,
-                     enum host_verdict verdict) {
-    show_bytes(h, "apply", command, size);
-}
-static void on_restore(struct host *h, uint64_t index, const void *bytes, size_t size) {
-    show_bytes(h, "restore", bytes, size);
-}
-static int64_t on_pwrite(struct host *h, int file, const void *bytes, size_t size, uint64_t at) {
-    return show_bytes(h, "pwrite", bytes, size);
-}
-static int64_t on_pread(struct host *h, int file, void *bytes, size_t size, uint64_t at) {
-    return show_bytes(h, "pread", memset(bytes, 'x', size), size);
-}
-static int on_sync(struct host *h, int file) {
-    on_log(h, "sync of the node");
-    return 0;
-}
-static int on_sync_async(struct host *h, int file, uint64_t token) {
-    begin_line(h);
-    printf("sync_async %" PRIu64 "\n", token);
-    return 0;
-}
 
 static void *begin_event(struct machine *m) {
-    m->host.now_us = now_us;
-    m->host.schedule = schedule;
+    m->fake.host.now_us = now_us;
+    m->fake.host.schedule = schedule;
     schedule = (struct host_schedule){0};
     return m->node;
 }
 
 static void start(struct machine *m, uint64_t seed, bool is_probe) {
-    m->host = (struct host){.send = on_send,
-                            .set_timer = on_set_timer,
-                            .cancel_timer = on_cancel_timer,
-                            .log = on_log,
-                            .panic = on_panic,
-                            .apply = on_apply,
-                            .restore = on_restore,
-                            .open = on_open,
-                            .pread = on_pread,
-                            .pwrite = on_pwrite,
-                            .sync = on_sync,
-                            .sync_async = on_sync_async};
-    struct host_config config = {.id = id_of(&m->host),
+    struct host *host = &m->fake.host;
+    fake_open(&m->fake, stdout);
+    m->fake.begin_line = begin_line;
+    print_panic = host->panic;
+    host->panic = on_panic;
+    host->send = on_send;
+    host->set_timer = on_set_timer;
+    host->cancel_timer = on_cancel_timer;
+    struct host_config config = {.id = id_of(host),
                                  .node_count = NODES,
                                  .seed = seed,
                                  .election_max_us = 100000,
@@ -123,11 +91,13 @@ static void start(struct machine *m, uint64_t seed, bool is_probe) {
                                  .is_tracing = true,
                                  .is_probe = is_probe};
     begin_event(m);
-    m->node = impl->start(&m->host, &config);
+    m->node = impl->start(host, &config);
 }
 
 static void stop(struct machine *m) {
-    if (m->node != NULL) impl->stop(m->node);
+    if (m->node == NULL) return;
+    impl->stop(m->node);
+    fake_close(&m->fake);
     *m = (struct machine){0};
 }
 
@@ -157,9 +127,9 @@ static void obey_node(const char *verb, struct machine *m, const char *argument)
     } else if (strcmp(verb, "synced") == 0) {
         impl->synced(begin_event(m), number);
     } else if (strcmp(verb, "status") == 0) {
-        struct host_status status = {0};
-        impl->status(m->node, &status);
-        printf("term %" PRIu64 "\n", status.term);
+        fake_print_status(impl, m->node);
+    } else if (strcmp(verb, "verbose") == 0) {
+        m->fake.is_verbose = true;
     } else if (strcmp(verb, "stacks") == 0) {
         puts(impl->stacks(m->node));
     } else {

@@ -1,0 +1,21 @@
+/* constants.c - prints the constants and sizes of host.h, which the Rust SDK repeats. */
+#include <raftsim/host.h>
+#include <stdio.h>
+
+int main(void) {
+    printf("capabilities %d %d %d %d %d %d %d %d", HOST_SNAPSHOTS, HOST_MEMBERSHIP, HOST_READS,
+           HOST_TRANSFERS, HOST_SESSIONS, HOST_PRE_VOTE, HOST_CHECK_QUORUM, HOST_REPEATED_READS);
+    printf(" %d %d %d %d %d", HOST_PROMPT_REPLICATION, HOST_STRICT_NAMES, HOST_GARBAGE,
+           HOST_FILE_ERRORS, HOST_FILE_CORRUPTION);
+    printf(" %d %d %d", HOST_NEXT_INDEXES, HOST_TIMER_RESETS, HOST_RECOVERY);
+    printf(" requirements %d %d %d %d %d %d", HOST_ORDERED_LINKS, HOST_FRESH_IDS, HOST_TWO_VOTERS,
+           HOST_EQUAL_OPTIONS, HOST_NO_POWER_LOSS, HOST_NO_CRASHES);
+    printf(" %d %d", HOST_EQUAL_PRE_VOTE, HOST_ALWAYS_PRE_VOTE);
+    printf(" variations %d %d %d %d", HOST_MEMBERS_ON_APPLY, HOST_FORWARDS, HOST_RELAYS,
+           HOST_TASKS);
+    printf(" roles %d %d %d %d", HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER);
+    printf(" limits %d %d", HOST_NODE_MAX, HOST_BYTES_MAX);
+    printf(" sizes %zu %zu %zu\n", offsetof(struct host_status, next), sizeof(struct host_entry),
+           sizeof(struct host_impl));
+    return 0;
+}

@@ -1,0 +1,16 @@
+# fake_host.sh - builds programs on the fake host. It needs $root and fail() of tests/e2e/lib.sh.
+# shellcheck shell=sh disable=SC2154
+
+# link_with_fake_host COMPILER OUTPUT ARGUMENT... - compiles the arguments, and links them with the fake host and its file system.
+link_with_fake_host() {
+    _compiler=$1 _output=$2
+    shift 2
+    set -- -D_GNU_SOURCE -I"$root/include" -I"$root/sdk/tests" -I"$root/sim/files" -I"$root/sim/base" "$@"
+    _base=$root/sim/base
+    # shellcheck disable=SC2086 # A compiler may have several words.
+    ${CC:-cc} -r "$1" "$2" "$3" "$4" "$5" "$root/sdk/tests/fake_host.c" "$root"/sim/files/*.c \
+        "$_base/choice.c" "$_base/shortage.c" "$_base/spelling.c" "$_base/text.c" -o "$work/fake_host.o" &&
+        $_compiler "$@" "$work/fake_host.o" -ldl -o "$_output" && return
+    fail "$_output does not build"
+    exit 1
+}
