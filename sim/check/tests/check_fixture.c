@@ -1,112 +1,10 @@
-/* check_fixture.c - the node, the choices that make the wanted event happen, and the verbs. */
+/* check_fixture.c - the choices that make the wanted event happen, and the verbs. */
 #include "check_fixture.h"
 
 #include "engine.h"
 
 #include <assert.h>
 #include <string.h>
-
-/* ---- the node ---- */
-
-struct script scripts[NODE_MAX + 1];
-
-static void clear_next(struct script *p) {
-    memset(&p->next, 0, offsetof(struct node_effects, scratch));
-    p->next.timer = NODE_TIMER_ELECTION; /* A pending timer can always make it step. */
-}
-
-static void start(void *node, const struct node_config *config, const struct disk *disk,
-                  struct node_effects *out) {
-    *(node_id *)node = config->self;
-    struct script *p = &scripts[config->self];
-    p->view = (struct node_view){
-        .vote = disk->vote,
-        .term = p->start_term != 0 ? p->start_term : disk->term,
-        .commit = p->start_commit != 0 ? p->start_commit : disk->snapshot.index,
-        .last = disk_last(disk),
-        .snapshot = disk->snapshot,
-        .is_recovering = disk->is_recovering && !p->forgets,
-    };
-    p->image = disk->image;
-    for (uint32_t i = 0; i < disk->entry_count; i++)
-        p->log[(disk->snapshot.index + 1 + i) % NODE_LOG_MAX] = disk->entries[i];
-    p->written = 0;
-    clear_next(p);
-    memcpy(out, &p->next, offsetof(struct node_effects, scratch));
-}
-
-static void step(void *node, const struct node_event *event, struct node_effects *out) {
-    (void)event;
-    struct script *p = &scripts[*(const node_id *)node];
-    memcpy(out, &p->next, offsetof(struct node_effects, scratch));
-    clear_next(p);
-}
-
-static void stop(void *node) { (void)node; }
-
-static struct node_entry entry(const void *node, uint64_t index) {
-    const struct script *p = &scripts[*(const node_id *)node];
-    return p->log[index % NODE_LOG_MAX];
-}
-
-static void view(const void *node, struct node_view *out) {
-    const struct script *p = &scripts[*(const node_id *)node];
-    *out = p->view;
-    out->last_term = p->view.last > p->view.snapshot.index ? entry(node, p->view.last).term
-                                                           : p->view.snapshot.term;
-}
-
-static enum node_verdict verdict(const void *node, uint64_t index) {
-    const struct script *p = &scripts[*(const node_id *)node];
-    return (enum node_verdict)p->verdicts[index % NODE_LOG_MAX];
-}
-
-/* The configuration in force at `index` of its log. */
-static struct node_members members_at(const struct script *p, uint64_t index) {
-    for (uint64_t i = index; i > p->view.snapshot.index; i--) {
-        struct node_entry e = p->log[i % NODE_LOG_MAX];
-        if (e.type == NODE_MEMBERS) return e.members;
-    }
-    return p->image.members;
-}
-
-static void members(const void *node, struct node_members *out) {
-    const struct script *p = &scripts[*(const node_id *)node];
-    *out = p->is_forged ? p->forged : members_at(p, p->view.last);
-}
-
-static void image(const void *node, struct node_image *out) {
-    const struct script *p = &scripts[*(const node_id *)node];
-    *out = p->image;
-}
-
-static struct node_progress progress(const void *node, node_id peer) {
-    const struct script *p = &scripts[*(const node_id *)node];
-    return p->peers[peer];
-}
-
-static bool promise(const void *bytes, size_t size, struct promise *out) {
-    if (size != sizeof *out) return false;
-    memcpy(out, bytes, sizeof *out);
-    return true;
-}
-
-const struct node_impl scripted_impl = {
-    .name = "scripted",
-    .size = sizeof(node_id),
-    .log_max = NODE_LOG_MAX,
-    .supports = NODE_HAS_NEXT | NODE_HAS_PRE_VOTE | NODE_IS_PROMPT | NODE_HAS_RECOVERY,
-    .start = start,
-    .step = step,
-    .stop = stop,
-    .view = view,
-    .entry = entry,
-    .verdict = verdict,
-    .members = members,
-    .image = image,
-    .progress = progress,
-    .promise = promise,
-};
 
 /* ---- the world ---- */
 
@@ -131,6 +29,7 @@ void world_open(struct world *w) {
 
 void world_close(struct world *w) {
     cluster_free(w->cluster);
+    assert_nodes_stopped();
     checks_free(w->checks);
 }
 
@@ -158,7 +57,10 @@ void world_reset(struct world *w, uint32_t node_count, check_set enabled) {
     memset(w->answers, 0, sizeof w->answers);
     w->answers[CHOICE_LOSS] = 1; /* The scenarios need packets to leave, not to arrive. */
     w->ignored = 0;
-    memset(scripts, 0, sizeof scripts);
+    /* A pending timer can always make a node step. */
+    for (node_id id = 1; id <= NODE_MAX; id++)
+        scripts[id] =
+            (struct script){.default_timer = NODE_TIMER_ELECTION, .derives_last_term = true};
     checks_reset(w->checks, enabled, &config);
     watch(w, cluster_reset(w->cluster, &config, &w->choices));
 }
@@ -182,12 +84,6 @@ static void happens(struct world *w, enum event_type type, node_id id) {
 
 /* ---- what the next step declares ---- */
 
-uint64_t saves(struct world *w, node_id id) {
-    struct script *p = &scripts[id];
-    if (p->next.write == 0) p->next.write = ++p->written;
-    return p->next.write;
-}
-
 /* A scenario may skip terms: the skipped terms count as passed. */
 static void pass_terms(struct world *w, uint64_t term) {
     if (w->cluster->term_max < term) w->cluster->term_max = term;
@@ -196,22 +92,20 @@ static void pass_terms(struct world *w, uint64_t term) {
 void saves_vote(struct world *w, node_id id, uint64_t term, node_id vote) {
     pass_terms(w, term);
     struct script *p = &scripts[id];
-    saves(w, id);
-    p->next.save_vote = true;
+    script_write(p);
+    p->effects.save_vote = true;
     p->view.term = term;
     p->view.vote = vote;
 }
 
 static void saves_from(struct world *w, node_id id, uint64_t from) {
     struct script *p = &scripts[id];
-    saves(w, id);
-    if (p->next.save_from == 0 || p->next.save_from > from) p->next.save_from = from;
+    script_write(p);
+    if (p->effects.save_from == 0 || p->effects.save_from > from) p->effects.save_from = from;
 }
 
 void saves_command(struct world *w, node_id id, uint64_t index, struct node_entry entry) {
-    struct script *p = &scripts[id];
-    p->log[index % NODE_LOG_MAX] = entry;
-    p->view.last = index;
+    script_set_entry(&scripts[id], index, entry);
     saves_from(w, id, index);
 }
 
@@ -238,28 +132,21 @@ void truncates(struct world *w, node_id id, uint64_t last) {
 void receives_snapshot(struct world *w, node_id id, node_id source) {
     struct script *p = &scripts[id];
     const struct script *s = &scripts[source];
-    p->next.save_chunk = true;
-    p->next.chunk.state = s->view.snapshot.state;
-    p->next.chunk.size = p->next.chunk.length = s->image.size;
-    p->next.apply_snapshot = true;
+    p->effects.save_chunk = true;
+    p->effects.chunk.state = s->view.snapshot.state;
+    p->effects.chunk.size = p->effects.chunk.length = s->image.size;
+    p->effects.apply_snapshot = true;
     p->image = s->image;
 }
 
 void serves(struct world *w, node_id id, uint64_t handle) {
     struct script *p = &scripts[id];
-    p->next.reads[p->next.read_count++] = (struct node_read){.handle = handle, .is_served = true};
+    p->effects.reads[p->effects.read_count++] =
+        (struct node_read){.handle = handle, .is_served = true};
 }
 
 void promises(struct world *w, node_id id, struct promise promise, uint64_t after) {
-    struct script *p = &scripts[id];
-    uint32_t i = p->next.packet_count++;
-    p->promises[i] = promise;
-    p->next.packets[i] = (struct node_packet){
-        .bytes = &p->promises[i],
-        .size = sizeof promise,
-        .target = id == 1 ? 2 : 1,
-        .after = after,
-    };
+    script_send(&scripts[id], id == 1 ? 2 : 1, &promise, sizeof promise, after);
 }
 
 void promises_vote(struct world *w, node_id id, node_id candidate, uint64_t term, uint64_t after) {
@@ -447,7 +334,7 @@ void replicates_members(struct world *w, node_set targets, uint64_t index, uint6
 }
 
 void copies(struct world *w, node_id id, node_id source, uint64_t index) {
-    struct node_entry e = entry(&source, index);
+    struct node_entry e = script_entry(&scripts[source], index);
     saves_command(w, id, index, e);
     takes(w, id, index, e.term);
     syncs(w, id);
@@ -460,24 +347,24 @@ void learns(struct world *w, node_id id, node_id peer, uint64_t match) {
 
 void commits(struct world *w, node_id id, uint64_t index) {
     struct script *p = &scripts[id];
-    p->next.apply_from = p->view.commit + 1;
-    p->next.apply_to = index;
+    p->effects.apply_from = p->view.commit + 1;
+    p->effects.apply_to = index;
     p->view.commit = index;
     steps(w, id);
 }
 
 void answers(struct world *w, node_id id, uint64_t index) {
     struct script *p = &scripts[id];
-    p->next.answer_from = p->view.commit + 1;
+    p->effects.answer_from = p->view.commit + 1;
     commits(w, id, index);
 }
 
 void takes_snapshot(struct world *w, node_id id, struct node_snapshot snapshot) {
     struct script *p = &scripts[id];
-    saves(w, id);
-    p->next.save_snapshot = true;
-    if (!p->next.apply_snapshot)
-        p->image = (struct node_image){.size = 1, .members = members_at(p, snapshot.index)};
+    script_write(p);
+    p->effects.save_snapshot = true;
+    if (!p->effects.apply_snapshot)
+        p->image = (struct node_image){.size = 1, .members = script_members(p, snapshot.index)};
     p->view.snapshot = snapshot;
     steps(w, id);
 }
@@ -485,7 +372,9 @@ void takes_snapshot(struct world *w, node_id id, struct node_snapshot snapshot) 
 void compacts(struct world *w, node_id id) {
     const struct process *process = &w->cluster->processes[id];
     uint64_t index = process->applied;
-    takes_snapshot(w, id, (struct node_snapshot){index, entry(&id, index).term, process->state});
+    takes_snapshot(
+        w, id,
+        (struct node_snapshot){index, script_entry(&scripts[id], index).term, process->state});
 }
 
 void installs(struct world *w, node_id id, node_id source) {

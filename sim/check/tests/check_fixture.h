@@ -1,5 +1,5 @@
-/* check_fixture.h - nodes that do what the test says, in a real cluster with real disks, watched by the
- * checks: forged wrong states, and the legal ones next to them.
+/* check_fixture.h - scripted nodes (scripted_node.h) in a real cluster with real disks, watched by
+ * the checks: forged wrong states, and the legal ones next to them.
  *
  *     elects(w, 1, 1, nodes(1, 2));     // each verb is one event of the cluster, or a few
  *     appends(w, 1, 1, 1);
@@ -10,25 +10,7 @@
 #define CHECK_FIXTURE_H
 
 #include "check.h"
-
-/* The node: the state that it shows, and the effects of its next step. */
-struct script {
-    struct node_view view; /* Without last_term, which follows from the log. */
-    struct node_image image;
-    struct node_progress peers[NODE_MAX + 1];
-    struct node_entry log[NODE_LOG_MAX]; /* By index modulo NODE_LOG_MAX. */
-    uint8_t verdicts[NODE_LOG_MAX];      /* enum node_verdict, by index modulo NODE_LOG_MAX. */
-    bool is_forged; /* It acts on `forged`, not on the configuration that its log says. */
-    struct node_members forged;
-    uint64_t written; /* Sequence number of its newest write. */
-    struct node_effects next;
-    struct promise promises[NODE_MAX]; /* The content of the packets of `next`. */
-    /* The state with which its next incarnation starts; 0: as the disk says. */
-    uint64_t start_term, start_commit;
-    bool forgets; /* Its next incarnation does not know that it has lost entries. */
-};
-extern struct script scripts[NODE_MAX + 1];
-extern const struct node_impl scripted_impl;
+#include "scripted_node.h"
 
 struct world {
     struct choices choices; /* The first member: the source finds the world through it. */
@@ -48,8 +30,6 @@ static inline node_set nodes(node_id a, node_id b) { return node_bit(a) | node_b
 
 /* ---- What the next step of a node will declare. ---- */
 
-/* Returns the number of the write. */
-uint64_t saves(struct world *w, node_id id);
 void saves_vote(struct world *w, node_id id, uint64_t term, node_id vote);
 /* The entry at `index`, which ends the log. An index and a term always mean the same command. */
 void saves_entry(struct world *w, node_id id, uint64_t index, uint64_t term);

@@ -131,14 +131,14 @@ static void run_apply(struct world *w, uint32_t variant) {
     struct script *p = &scripts[2];
     p->view.commit = 2;
     steps(w, 2);
-    p->next.apply_from = 1;
-    p->next.apply_to = 2;
-    if (variant == FORGED) p->next.apply_from = 2;
+    p->effects.apply_from = 1;
+    p->effects.apply_to = 2;
+    if (variant == FORGED) p->effects.apply_from = 2;
     if (variant == FORGED_2) p->log[1].command++;
     if (variant == FORGED_3) p->log[1].term++;
     if (variant == FORGED_4) {
         steps(w, 2);
-        p->next.apply_from = p->next.apply_to = 2;
+        p->effects.apply_from = p->effects.apply_to = 2;
     }
     steps(w, 2);
     if (variant == LEGAL) commits(w, 2, 3);
@@ -193,8 +193,8 @@ static void run_older_snapshot(struct world *w, uint32_t variant) {
     commits(w, 2, 3);
     receives_snapshot(w, 2, 1);
     if (variant != FORGED) {
-        scripts[2].next.apply_from = 2;
-        scripts[2].next.apply_to = variant == LEGAL ? 3 : 2;
+        scripts[2].effects.apply_from = 2;
+        scripts[2].effects.apply_to = variant == LEGAL ? 3 : 2;
     }
     takes_snapshot(w, 2, scripts[1].view.snapshot);
 }
@@ -243,9 +243,9 @@ static void run_image(struct world *w, uint32_t variant) {
     commits(w, 1, 3);
     if (variant == FORGED) {
         struct script *p = &scripts[1];
-        p->next.save_snapshot = true; /* The image is that of its start. */
+        p->effects.save_snapshot = true; /* The image is that of its start. */
         p->view.snapshot = (struct node_snapshot){3, 1, w->cluster->processes[1].state};
-        saves(w, 1);
+        script_write(&scripts[1]);
         steps(w, 1);
         return;
     }
@@ -271,16 +271,16 @@ static void run_missing_bytes(struct world *w, uint32_t variant) {
     struct script *p = &scripts[3];
     receives_snapshot(w, 3, 1);
     if (variant == LEGAL) { /* The snapshot arrives in two chunks. */
-        p->next.chunk.length = 3;
-        p->next.apply_snapshot = false;
+        p->effects.chunk.length = 3;
+        p->effects.apply_snapshot = false;
         steps(w, 3);
         receives_snapshot(w, 3, 1);
-        p->next.chunk.offset = 3;
-        p->next.chunk.length = 5;
+        p->effects.chunk.offset = 3;
+        p->effects.chunk.length = 5;
     }
-    if (variant == FORGED) p->next.chunk.length = 7;
-    if (variant == FORGED_2) p->next.chunk.state++;
-    if (variant == FORGED_3) p->next.save_chunk = false;
+    if (variant == FORGED) p->effects.chunk.length = 7;
+    if (variant == FORGED_2) p->effects.chunk.state++;
+    if (variant == FORGED_3) p->effects.save_chunk = false;
     truncates(w, 3, 1);
     p->view.commit = 1;
     takes_snapshot(w, 3, scripts[1].view.snapshot);
@@ -395,7 +395,7 @@ static void run_answer(struct world *w, uint32_t variant) {
     learns(w, 1, 2, 1);
     struct script *p = &scripts[id];
     p->view.commit = 1;
-    p->next.apply_from = p->next.answer_from = p->next.apply_to = 1;
+    p->effects.apply_from = p->effects.answer_from = p->effects.apply_to = 1;
     if (variant == FORGED_2) p->log[1].command++;
     steps(w, id);
 }
@@ -406,7 +406,7 @@ Test(acknowledged, early) { expect_variants(CHECK_ACKNOWLEDGED, 3, run_answer, F
 static void run_expired_answer(struct world *w, uint32_t variant) {
     share(w, 1);
     struct script *p = &scripts[2];
-    p->view.commit = p->next.apply_from = p->next.answer_from = p->next.apply_to = 1;
+    p->view.commit = p->effects.apply_from = p->effects.answer_from = p->effects.apply_to = 1;
     p->verdicts[1] = variant == LEGAL ? NODE_EXPIRED : NODE_DUPLICATE;
     steps(w, 2);
 }

@@ -220,8 +220,8 @@ Test(configuration, after_a_joint_one) {
 
 /* From the next step on, the node acts on that configuration, whatever its log says. */
 static void forges(node_id id, struct node_members members) {
-    scripts[id].is_forged = true;
-    scripts[id].forged = members;
+    scripts[id].has_forged_members = true;
+    scripts[id].forged_members = members;
 }
 
 static void run_in_force(struct world *w, uint32_t variant) {
@@ -404,7 +404,7 @@ static void run_removed_leader(struct world *w, uint32_t variant) {
     catch_up(w, nodes(2, 3));
     learns(w, 1, 2, 3);
     if (variant == LEGAL) scripts[1].view.role = NODE_FOLLOWER;
-    if (variant == FORGED_3) scripts[1].next.shut_down = true;
+    if (variant == FORGED_3) scripts[1].effects.shut_down = true;
     commits(w, 1, 3);
 }
 

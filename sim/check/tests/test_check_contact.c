@@ -9,7 +9,7 @@ TestSuite(contact, .init = open_world, .fini = close_world);
 static void run_follower(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     promises_append(w, 2, 0, 0, 0); /* The answer. */
-    if (variant != LEGAL) scripts[2].next.timer = NODE_TIMER_KEEP;
+    if (variant != LEGAL) scripts[2].effects.timer = NODE_TIMER_KEEP;
     hears_leader(w, 2, 1, 1);
     scripts[2].view.role = variant == FORGED_2 ? NODE_PRECANDIDATE : NODE_CANDIDATE;
     if (variant != FORGED_2) saves_vote(w, 2, 2, 2);
@@ -24,7 +24,7 @@ Test(contact, message_restarts_timer) { expect_variants(CHECK_CONTACT, 3, run_fo
 static void run_free_follower(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
     if (variant != 0) promises_append(w, 2, 0, 0, 0);
-    scripts[2].next.timer = NODE_TIMER_KEEP;
+    scripts[2].effects.timer = NODE_TIMER_KEEP;
     hears_leader(w, 2, variant == 1 ? 3 : 1, variant == 1 ? 0 : 1);
     if (variant == 2) w->cluster->clock_us += w->cluster->config.election_us_min;
     if (variant == 3) steps(w, 2);
@@ -43,9 +43,9 @@ Test(contact, follower_may_stand) {
 /* n1 leads term 1 and sends a heartbeat; n2 answers, and n1 steps down at its next heartbeat. */
 static void run_leader(struct world *w, uint32_t variant) {
     elects(w, 1, 1, three(1, 2, 3));
-    scripts[1].next.timer = NODE_TIMER_HEARTBEAT;
+    scripts[1].effects.timer = NODE_TIMER_HEARTBEAT;
     steps(w, 1);
-    scripts[1].next.timer = NODE_TIMER_KEEP;
+    scripts[1].effects.timer = NODE_TIMER_KEEP;
     if (variant == FORGED) hears_answer(w, 1, 2, 1);
     else hears(w, 1, 2);
     scripts[1].view.role = NODE_FOLLOWER;
@@ -62,9 +62,9 @@ static void run_late_answer(struct world *w, uint32_t variant) {
     agree(w, 1);
     loses(w, 2, 1);
     restarts(w, 2);
-    scripts[1].next.timer = NODE_TIMER_HEARTBEAT;
+    scripts[1].effects.timer = NODE_TIMER_HEARTBEAT;
     steps(w, 1);
-    scripts[1].next.timer = NODE_TIMER_KEEP;
+    scripts[1].effects.timer = NODE_TIMER_KEEP;
     hears_answer(w, 1, 2, 1);
     scripts[1].view.role = NODE_FOLLOWER;
     steps(w, 1);
@@ -81,7 +81,7 @@ static void run_lease(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     if (variant != LEGAL) elects(w, 2, 2, nodes(2, 3));
     serves(w, server, 0);
-    scripts[server].next.reads[0].is_lease = true;
+    scripts[server].effects.reads[0].is_lease = true;
     steps(w, server);
 }
 

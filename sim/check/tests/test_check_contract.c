@@ -9,7 +9,7 @@ TestSuite(contract, .init = open_world, .fini = close_world);
 /* As many reads end as the batch holds, or more. */
 static void tell_reads(struct world *w, uint32_t variant) {
     agree(w, 1);
-    scripts[1].next.read_count = NODE_READS_MAX + (variant == FORGED);
+    scripts[1].effects.read_count = NODE_READS_MAX + (variant == FORGED);
     steps(w, 1);
 }
 

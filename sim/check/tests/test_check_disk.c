@@ -108,8 +108,8 @@ Test(peers, that_learn) { expect_variants(CHECK_MATCH_TRUTH, 3, run_match_of_mem
 /* n1 acts on another configuration than its log says, in which n3 is no member, or is one. */
 static void run_unknown_peer(struct world *w, uint32_t variant) {
     agree(w, 2);
-    scripts[1].is_forged = true;
-    scripts[1].forged = voters(variant == LEGAL ? nodes(1, 2) : three(1, 2, 3));
+    scripts[1].has_forged_members = true;
+    scripts[1].forged_members = voters(variant == LEGAL ? nodes(1, 2) : three(1, 2, 3));
     learns(w, 1, 3, 77);
 }
 

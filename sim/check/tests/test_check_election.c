@@ -244,7 +244,7 @@ static void run_early_vote(struct world *w, uint32_t variant) {
     if (variant != FORGED_2) syncs(w, 2);
     saves_vote(w, 2, 1, 1);
     promises_vote(w, 2, variant == FORGED_3 ? 3 : 1, 1, variant == FORGED ? 0 : 2);
-    if (variant == FORGED_2) scripts[2].next.packets[0].after = 1;
+    if (variant == FORGED_2) scripts[2].effects.packets[0].after = 1;
     steps(w, 2);
     if (variant == FORGED) return;
     if (variant == FORGED_2) syncs_but(w, 2, 1);

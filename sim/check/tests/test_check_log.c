@@ -112,10 +112,10 @@ static void run_declaration(struct world *w, uint32_t variant) {
     if (variant == FORGED_4) {
         agree_more(w);
         receives_snapshot(w, 2, 1); /* The node installs the snapshot of n1, and drops its log. */
-        p->next.save_snapshot = true;
+        p->effects.save_snapshot = true;
         p->view.snapshot = scripts[1].view.snapshot;
         p->view.last = p->view.commit = p->view.snapshot.index;
-        saves(w, 2);
+        script_write(&scripts[2]);
     }
     steps(w, 2);
 }

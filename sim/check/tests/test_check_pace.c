@@ -21,9 +21,9 @@ enum reason {
 static enum reason reason;
 
 static void beat(struct world *w) {
-    scripts[1].next.timer = NODE_TIMER_HEARTBEAT;
+    scripts[1].effects.timer = NODE_TIMER_HEARTBEAT;
     steps(w, 1);
-    scripts[1].next.timer = NODE_TIMER_KEEP;
+    scripts[1].effects.timer = NODE_TIMER_KEEP;
 }
 
 /* n1 leads term 1 with two entries, and n2 has acknowledged the first one. */

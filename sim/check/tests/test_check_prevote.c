@@ -218,7 +218,7 @@ enum between { NOTHING, A_SYNC, A_PACKET, A_CRASH, A_LATER_CAMPAIGN };
 static void answer_request(struct world *w, bool is_granted, enum between between) {
     begin(w, true);
     asks(w, 3);
-    if (between == A_SYNC) saves(w, 2);
+    if (between == A_SYNC) script_write(&scripts[2]);
     grants(w, 2, 3, 1);
     campaigns(w, 3, 2);
     if (between == A_SYNC) syncs(w, 2);

@@ -95,7 +95,7 @@ static void run_quorum_of_snapshots(struct world *w, uint32_t variant) {
     for (node_id id = 2; id <= 3; id++) {
         struct script *p = &scripts[id];
         p->view.commit = 2;
-        p->next.apply_from = p->next.apply_to = 1; /* The state machine is slow. */
+        p->effects.apply_from = p->effects.apply_to = 1; /* The state machine is slow. */
         steps(w, id);
         compacts(w, id);
         syncs(w, id);

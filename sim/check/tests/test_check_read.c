@@ -25,7 +25,7 @@ enum { LEASE_US = 800, ELECTION_US = 1000 }; /* The latter is that of world_rese
 /* The next step of the node sends a packet, which stays in flight until it is delivered. */
 static void will_send(struct world *w, node_id id, node_id target) {
     static const uint64_t nothing;
-    struct node_effects *next = &scripts[id].next;
+    struct node_effects *next = &scripts[id].effects;
     next->packets[next->packet_count++] =
         (struct node_packet){.bytes = &nothing, .size = sizeof nothing, .target = target};
     w->answers[CHOICE_LOSS] = 0;
@@ -38,7 +38,7 @@ static void acts(struct world *w, struct action action) {
 
 /* A step that leaves the timer alone, and in which no time passes. */
 static void pokes(struct world *w, node_id id) {
-    scripts[id].next.timer = NODE_TIMER_KEEP;
+    scripts[id].effects.timer = NODE_TIMER_KEEP;
     acts(w, (struct action){.type = ACTION_PROPOSE, .node = id});
 }
 
@@ -196,7 +196,7 @@ static void begin_lease(struct world *w) {
 
 static void reads_by_lease(struct world *w, uint64_t handle) {
     serves(w, 1, handle);
-    scripts[1].next.reads[0].is_lease = true;
+    scripts[1].effects.reads[0].is_lease = true;
     asks(w, 1, handle);
 }
 
@@ -292,7 +292,7 @@ static void run_completion(struct world *w, uint32_t variant) {
     c->clock_us += 4 * c->config.election_us_max + (variant != IS_RECENT);
     if (variant == IS_REFUSED) {
         serves(w, 2, READ);
-        scripts[2].next.reads[0].is_served = false;
+        scripts[2].effects.reads[0].is_served = false;
     }
     pokes(w, 2);
 }
@@ -312,7 +312,7 @@ static void run_early_read(struct world *w, uint32_t variant) {
     c->clock_us += 4 * c->config.election_us_max + (variant != IS_RECENT);
     if (variant == IS_REFUSED) {
         serves(w, 1, READ);
-        scripts[1].next.reads[0].is_served = false;
+        scripts[1].effects.reads[0].is_served = false;
     }
     if (variant == IS_DEPOSED) follows(w, 1, 2);
     pokes(w, 1);

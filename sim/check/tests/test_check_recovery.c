@@ -13,13 +13,13 @@ static void run_lost_entry(struct world *w, uint32_t variant) {
     scripts[2].forgets = variant == FORGED;
     restarts(w, 2);
     if (variant == FORGED) return;
-    saves(w, 2);
+    script_write(&scripts[2]);
     scripts[2].view.is_recovering = variant != FORGED_2;
     steps(w, 2);
     syncs(w, 2);
     if (variant == FORGED_2) return;
     copies(w, 2, 1, 2);
-    saves(w, 2);
+    script_write(&scripts[2]);
     scripts[2].view.is_recovering = false;
     steps(w, 2);
     syncs(w, 2);

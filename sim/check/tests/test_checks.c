@@ -95,7 +95,7 @@ static void run_havoc(struct world *w, uint32_t variant) {
     p->view.role = NODE_LEADER;
     p->view.commit = 1;
     p->view.last = 2;
-    p->next.apply_from = p->next.answer_from = p->next.apply_to = 1;
+    p->effects.apply_from = p->effects.answer_from = p->effects.apply_to = 1;
     promises_vote(w, 2, 3, 1, 0);
     steps(w, 2);
 }
@@ -382,7 +382,7 @@ static void run_crash_with_commit(struct world *w, uint32_t effect) {
     struct script *p = &scripts[1];
     saves_entry(w, 1, 2, 1);
     promises_append(w, 1, 1, 1, 0); /* Stands for the packet that informs n2. */
-    p->next.answer_from = 1;
+    p->effects.answer_from = 1;
     commits(w, 1, 1);
     cr_assert_not(w->cluster->processes[1].is_alive);
     if (effect > 2) commits(w, 2, 1);

@@ -36,14 +36,16 @@ static struct node_members any_members(uint64_t *random) {
 
 /* ---- the twin ---- */
 
+enum { HOLDING_MAX = 4 };
+
 /* The configurations in the log of a node, and how much of the log is committed. */
 struct holding {
     bool is_alive;
     uint64_t base, commit;
     struct node_members base_members;
     uint32_t count;
-    uint64_t indexes[SCRIPT_ENTRIES_MAX];
-    struct node_members members[SCRIPT_ENTRIES_MAX];
+    uint64_t indexes[HOLDING_MAX];
+    struct node_members members[HOLDING_MAX];
 };
 
 /* Finds all configurations that still matter, and returns whether the set holds a quorum of each.
@@ -91,8 +93,8 @@ static void place(node_id id, const struct holding *h) {
     struct disk *d = &world->disks[id];
     s->image.members = h->base_members;
     for (uint32_t i = 0; i < h->count; i++)
-        order_entry(id, h->indexes[i],
-                    (struct node_entry){.type = NODE_MEMBERS, .members = h->members[i]});
+        script_set_entry(&scripts[id], h->indexes[i],
+                         (struct node_entry){.type = NODE_MEMBERS, .members = h->members[i]});
     s->view = (struct node_view){.snapshot.index = h->base, .commit = h->commit, .last = LOG_LAST};
     p->view = s->view;
     if (h->is_alive) return;

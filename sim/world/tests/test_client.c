@@ -42,8 +42,8 @@ answers(node_id id, uint64_t index, const struct node_event *request, enum node_
     entry.command = request->u.propose.command;
     entry.session = request->u.propose.session;
     entry.serial = request->u.propose.serial;
-    order_entry(id, index, entry);
-    scripts[id].verdict = verdict;
+    script_set_entry(&scripts[id], index, entry);
+    script_set_verdicts(&scripts[id], verdict);
     order_apply(id, index, index);
     scripts[id].effects.answer_from = index;
     return poke(id);
@@ -90,7 +90,8 @@ Test(cluster, client_asks_again_for_the_same) {
     begin();
     open_session();
     struct node_event first = *asks(1, "propose");
-    order_entry(1, 12, (struct node_entry){.term = 7, .type = NODE_COMMAND, .command = 1});
+    script_set_entry(&scripts[1], 12,
+                     (struct node_entry){.term = 7, .type = NODE_COMMAND, .command = 1});
     order_apply(1, 12, 12);
     scripts[1].effects.answer_from = 12;
     world->processes[1].crash_before = 2;

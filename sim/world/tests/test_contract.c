@@ -73,12 +73,13 @@ static void order_batch(struct script *s, uint64_t value) {
     s->view.last = 4 + value;
 }
 static void order_type(struct script *s, uint64_t value) {
-    order_entry(1, 5, (struct node_entry){.term = 1, .type = value});
+    script_set_entry(&scripts[1], 5, (struct node_entry){.term = 1, .type = value});
     s->effects.write = NEXT_WRITE;
     s->effects.save_from = 5;
 }
 static void order_members(struct script *s, uint64_t value) {
-    order_entry(1, 5, (struct node_entry){.type = NODE_MEMBERS, .members.learners = value});
+    script_set_entry(&scripts[1], 5,
+                     (struct node_entry){.type = NODE_MEMBERS, .members.learners = value});
     s->effects.write = NEXT_WRITE;
     s->effects.save_from = 5;
 }
@@ -140,7 +141,7 @@ static void order_apply_from(struct script *s, uint64_t value) {
     order_apply(1, value, 3);
 }
 static void order_verdict(struct script *s, uint64_t value) {
-    s->verdict = (enum node_verdict)value;
+    script_set_verdicts(s, (enum node_verdict)value);
     order_apply_to(s, 3);
 }
 static void order_answer(struct script *s, uint64_t value) {

@@ -117,25 +117,19 @@ Test(cluster, corrupted_snapshot_is_lost_alone) {
     }
 }
 
-static void admit_loss(struct script *s, struct node_effects *out) {
-    (void)out;
-    s->view.is_recovering = true;
-}
-
 /* Goal: a node that says it is recovering is excused by the checks, and so it must not vote. Method:
  * the node sends a vote after it has lost an entry, and says that it recovers, or not. */
 Test(cluster, recovering_node_promises_no_vote) {
     for (uint32_t admits = 0; admits <= 1; admits++) {
         begin(quiet(3), true);
         crash_with(ENTRY);
-        scripts[1].at_start = admits ? admit_loss : NULL;
+        scripts[1].forgets = !admits;
         run_for(DOWN_US);
         cr_assert(world->processes[1].view.is_recovering == admits);
         order_packet(1, 2, 1, 0);
         const struct step_record *record = poke(1);
         cr_assert_str_eq(facts(record), admits ? "step contract" : "step leave:1");
         if (admits) cr_assert_str_eq(record->facts[1].u.breach.field, "promise.type");
-        scripts[1].at_start = NULL;
     }
 }
 

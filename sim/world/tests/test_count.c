@@ -181,7 +181,7 @@ Test(cluster, changes_are_rolled_back) {
         order_change(1, 6, (struct node_members){.voters = 14});
         poke(1);
         cr_assert(world->processes[1].members_index == 6);
-        order_entry(1, from, (struct node_entry){.term = 8, .command = 1});
+        script_set_entry(&scripts[1], from, (struct node_entry){.term = 8, .command = 1});
         order_write(1, 3);
         scripts[1].effects.save_from = from;
         poke(1);

@@ -40,7 +40,7 @@ static void settle(node_id leader, uint64_t term) {
         v->role = id == leader ? NODE_LEADER : NODE_FOLLOWER;
         world->processes[id].view = *v;
         world->processes[id].applied = LAST;
-        scripts[leader].match[id] = LAST;
+        scripts[leader].peers[id].match = LAST;
     }
     cr_assert(liveness_has_converged(world));
 }
@@ -264,14 +264,14 @@ Test(cluster, handover_waits_for_the_match) {
     begin(0, 3);
     cr_assert(pass_stay() == GOAL_TRANSFER);
     uint64_t due_us = world->goal.due_us;
-    scripts[LEADER].match[3] = LAST - 1;
+    scripts[LEADER].peers[3].match = LAST - 1;
     for (uint32_t i = 0; i < 3; i++) {
         cr_assert_str_eq(occasion(), "");
         cr_assert(pending(EVENT_OPERATOR, 0) == world->clock_us + HEARTBEAT_US);
         cr_assert(!world->goal.is_asked && world->goal.due_us == due_us);
         world->clock_us += HEARTBEAT_US;
     }
-    scripts[LEADER].match[3] = LAST;
+    scripts[LEADER].peers[3].match = LAST;
     cr_assert_str_eq(occasion(), "transfer:3");
     cr_assert(world->goal.is_asked && !world->goal.is_refused);
     cr_assert(world->goal.due_us == world->clock_us + elections_us(2));

@@ -197,7 +197,7 @@ Test(cluster, any_writes_survive_a_crash) {
         world->impl = &able;
         for (uint32_t i = 1; i <= 4; i++) {
             order_write(1, i);
-            if (i % 2 == 0) order_entry(1, i / 2, scripted_entry(NULL, i / 2));
+            if (i % 2 == 0) script_set_entry(&scripts[1], i / 2, default_entry(i / 2));
             if (i % 2 == 0) scripts[1].effects.save_from = i / 2;
             poke(1);
             struct action tear = {.type = ACTION_TEAR, .node = 1, .nth = i};

@@ -136,7 +136,7 @@ Test(cluster, state_machine_follows_applies) {
     state = hash_apply(1234, 7, 111); /* Entry 10 is a no-op. */
     cr_assert(world->processes[1].applied == 11 && world->processes[1].state == state);
     for (enum node_verdict v = NODE_DUPLICATE; v <= NODE_EXPIRED; v++) {
-        scripts[1].verdict = v;
+        script_set_verdicts(&scripts[1], v);
         order_apply(1, 12, 14);
         const struct step_record *record = poke(1);
         cr_assert(world->processes[1].applied == 14 && world->processes[1].state == state);
@@ -174,7 +174,7 @@ Test(cluster, writes_hold_what_the_node_has) {
     cr_assert(d->term == 1 && d->snapshot.index == 2 && d->snapshot.state == 55);
     cr_assert(disk_last(d) == 5 && d->entry_count == 3);
     for (uint32_t i = 0; i < 3; i++)
-        cr_assert(d->entries[i].command == scripted_entry(NULL, 3 + i).command);
+        cr_assert(d->entries[i].command == default_entry(3 + i).command);
 }
 
 /* ---- chunks ---- */

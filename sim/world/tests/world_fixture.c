@@ -1,4 +1,4 @@
-/* world_fixture.c - the scripted nodes, the choices and the helpers that tests of the world share. */
+/* world_fixture.c - the events, the choices and the helpers that tests of the world share. */
 #include "world_fixture.h"
 
 #include <criterion/criterion.h>
@@ -6,54 +6,13 @@
 #include <stdio.h>
 #include <string.h>
 
-/* ---- the scripted node: a node whose next step the test has scripted ---- */
-
-struct scripted_node {
-    node_id self;
-};
+/* ---- the nodes ---- */
 
 enum { HEARD_MAX = 8192 };
 
 struct cluster *world;
-struct script scripts[NODE_MAX + 1];
 struct heard heard[HEARD_MAX];
 uint32_t heard_count;
-uint32_t start_count;
-static bool is_living[NODE_MAX + 1];
-
-static void clear_effects(struct node_effects *e) {
-    memset(e, 0, offsetof(struct node_effects, scratch));
-}
-
-static void start(void *node, const struct node_config *config, const struct disk *disk,
-                  struct node_effects *out) {
-    struct script *s = &scripts[config->self];
-    cr_assert(!is_living[config->self], "its last life was not given back");
-    is_living[config->self] = true;
-    start_count++;
-    ((struct scripted_node *)node)->self = config->self;
-    s->config = *config;
-    s->image = disk->image;
-    memset(s->entries, 0, sizeof s->entries);
-    memset(s->match, 0, sizeof s->match);
-    s->verdict = NODE_EXECUTED;
-    s->is_forged = false;
-    s->view = (struct node_view){.term = disk->term,
-                                 .vote = disk->vote,
-                                 .last = disk_last(disk),
-                                 .commit = disk->snapshot.index,
-                                 .snapshot = disk->snapshot};
-    clear_effects(&s->effects);
-    clear_effects(out);
-    out->timer = NODE_TIMER_ELECTION;
-    if (s->at_start != NULL) s->at_start(s, out);
-}
-
-static void stop(void *node) {
-    node_id id = ((struct scripted_node *)node)->self;
-    cr_assert(is_living[id]);
-    is_living[id] = false;
-}
 
 static uint64_t event_value(const struct node_event *event) {
     uint64_t word = 0;
@@ -94,78 +53,12 @@ static void complete(struct script *s, const struct node_event *event) {
     if (event->type == NODE_TIMEOUT && e->timer == NODE_TIMER_KEEP) e->timer = NODE_TIMER_ELECTION;
 }
 
-static void step(void *node, const struct node_event *event, struct node_effects *out) {
-    node_id id = ((const struct scripted_node *)node)->self;
-    struct script *s = &scripts[id];
+static void before_step(struct script *s) {
     cr_assert(heard_count < HEARD_MAX);
-    heard[heard_count++] = (struct heard){event->type, id, event_value(event), world->clock_us};
-    s->event = *event;
-    if (!s->is_forged) complete(s, event);
-    memcpy(out, &s->effects, offsetof(struct node_effects, scratch));
-    clear_effects(&s->effects);
+    heard[heard_count++] =
+        (struct heard){s->event.type, s->config.self, event_value(&s->event), world->clock_us};
+    if (!s->is_forged) complete(s, &s->event);
 }
-
-static void view(const void *node, struct node_view *out) {
-    *out = scripts[((const struct scripted_node *)node)->self].view;
-}
-
-struct node_entry scripted_entry(const void *node, uint64_t index) {
-    const struct script *s =
-        node == NULL ? NULL : &scripts[((const struct scripted_node *)node)->self];
-    for (uint32_t i = 0; s != NULL && i < SCRIPT_ENTRIES_MAX; i++)
-        if (s->entries[i].index == index) return s->entries[i].entry;
-    if (index % 5 == 0) return (struct node_entry){.term = 7, .type = NODE_NOOP};
-    return (struct node_entry){.term = 7, .type = NODE_COMMAND, .command = 100 + index};
-}
-
-static enum node_verdict verdict(const void *node, uint64_t index) {
-    (void)index;
-    return scripts[((const struct scripted_node *)node)->self].verdict;
-}
-
-static void members(const void *node, struct node_members *out) {
-    const struct script *s = &scripts[((const struct scripted_node *)node)->self];
-    *out = s->image.members;
-    for (uint32_t i = 0; i < SCRIPT_ENTRIES_MAX; i++)
-        if (s->entries[i].index != 0 && s->entries[i].entry.type == NODE_MEMBERS)
-            *out = s->entries[i].entry.members;
-}
-
-static void image(const void *node, struct node_image *out) {
-    *out = scripts[((const struct scripted_node *)node)->self].image;
-}
-
-static struct node_progress progress(const void *node, node_id peer) {
-    uint64_t match = scripts[((const struct scripted_node *)node)->self].match[peer];
-    return (struct node_progress){.match = match, .next = match + 1};
-}
-
-/* The promise of a packet is its word, so that FACT_LEAVE shows which packet leaves; 0: no promise.
- */
-static bool promise(const void *bytes, size_t size, struct promise *out) {
-    cr_assert(size == sizeof out->term);
-    out->type = PROMISE_VOTE;
-    out->candidate = 1;
-    memcpy(&out->term, bytes, size);
-    return out->term != 0;
-}
-
-static const struct node_impl scripted_impl = {
-    .name = "scripted",
-    .size = sizeof(struct scripted_node),
-    .log_max = NODE_LOG_MAX,
-    .supports = NODE_HAS_ALL,
-    .start = start,
-    .step = step,
-    .stop = stop,
-    .view = view,
-    .entry = scripted_entry,
-    .verdict = verdict,
-    .members = members,
-    .image = image,
-    .progress = progress,
-    .promise = promise,
-};
 
 /* ---- the choices: the answer for each label is the one that the test sets, or the highest
  * possible one ---- */
@@ -220,13 +113,18 @@ void begin_run(struct cluster_config config) {
 }
 
 static void open_world(void) {
-    world = cluster_new(&scripted_impl);
+    static struct node_impl impl;
+    impl = scripted_impl;
+    impl.supports = NODE_HAS_ALL;
+    for (uint32_t id = 1; id <= NODE_MAX; id++)
+        scripts[id] = (struct script){.forgets = true, .before_step = before_step};
+    world = cluster_new(&impl);
     cr_assert(world != NULL);
 }
 
 static void close_world(void) {
     cluster_free(world);
-    for (uint32_t id = 1; id <= NODE_MAX; id++) cr_assert(!is_living[id], "n%u", id);
+    assert_nodes_stopped();
 }
 
 TestSuite(cluster, .init = open_world, .fini = close_world);
@@ -304,27 +202,13 @@ void order_write(node_id id, uint64_t sequence) {
 }
 
 void order_packet(node_id id, node_id target, uint64_t word, uint64_t after) {
-    struct script *s = &scripts[id];
-    uint32_t i = s->effects.packet_count++;
-    s->words[i] = word;
-    s->effects.packets[i] = (struct node_packet){
-        .bytes = &s->words[i], .size = sizeof word, .target = target, .after = after};
-}
-
-void order_entry(node_id id, uint64_t index, struct node_entry e) {
-    struct script *s = &scripts[id];
-    uint32_t i = 0;
-    while (i < SCRIPT_ENTRIES_MAX && s->entries[i].index != 0 && s->entries[i].index < index) i++;
-    cr_assert(i < SCRIPT_ENTRIES_MAX);
-    s->entries[i].index = index;
-    s->entries[i].entry = e;
-    for (i++; i < SCRIPT_ENTRIES_MAX; i++) s->entries[i].index = 0;
-    s->view.last = index;
+    script_send(&scripts[id], target, &word, sizeof word, after);
 }
 
 void order_change(node_id id, uint64_t index, struct node_members m) {
     uint64_t next = scripts[id].view.last + 1;
-    order_entry(id, index, (struct node_entry){.term = 7, .type = NODE_MEMBERS, .members = m});
+    script_set_entry(&scripts[id], index,
+                     (struct node_entry){.term = 7, .type = NODE_MEMBERS, .members = m});
     scripts[id].effects.write = world->processes[id].durable + world->disks[id].pending + 1;
     scripts[id].effects.save_from = index < next ? index : next;
 }

@@ -1,7 +1,6 @@
-/* world_fixture.h - a world in which tests control everything: each node is a scripted node that follows the
- * script of the test, and each choice has the answer that the test sets. Every test of the suite
- * `cluster` gets a new world. At the end of a test, the memory of all incarnations must have been
- * freed.
+/* world_fixture.h - a world in which tests control everything: each node follows its script
+ * (scripted_node.h), and each choice has the answer that the test sets. Every test of the suite
+ * `cluster` gets a new world. At the end of a test, all incarnations must have been stopped.
  *
  *     begin_run(quiet(3));
  *     order_packet(1, 2, 5, 0);
@@ -12,32 +11,11 @@
 #define WORLD_FIXTURE_H
 
 #include "engine.h"
+#include "scripted_node.h"
 
-/* ---- The scripted nodes. ---- */
+/* ---- The nodes. ---- */
 
-enum { SCRIPT_ENTRIES_MAX = 4 };
-
-/* The script of a scripted node. */
-struct script {
-    struct node_effects effects; /* The effects of the next step; later steps have none. */
-    struct node_view view;
-    uint64_t words[NODE_MAX]; /* The contents of the packets in `effects`, one word each. */
-    struct node_config config;
-    struct node_image image; /* The image of the snapshot; at the start, that of the disk. */
-    /* Log entries that differ from those of scripted_entry(), in order; unused ones have index 0. */
-    struct {
-        uint64_t index;
-        struct node_entry entry;
-    } entries[SCRIPT_ENTRIES_MAX];
-    enum node_verdict verdict;    /* The verdict for every entry that is applied. */
-    uint64_t match[NODE_MAX + 1]; /* As a leader: the match index of each peer. */
-    struct node_event event;      /* The last event that the scripted node got. */
-    bool is_forged; /* The script is followed as it is, even if it breaks the contract. */
-    /* Writes the effects of a start; NULL: a start sets an election timer. */
-    void (*at_start)(struct script *s, struct node_effects *out);
-};
-
-/* An event that a scripted node got. */
+/* An event that a node got. */
 struct heard {
     enum node_event_type type;
     node_id node;
@@ -46,17 +24,9 @@ struct heard {
 
 /* The world of the test. */
 extern struct cluster *world;
-/* The scripts by node. */
-extern struct script scripts[NODE_MAX + 1];
-/* The events that all scripted nodes got since the run began, or since the test set the count to 0. */
+/* The events that all nodes got since the run began, or since the test set the count to 0. */
 extern struct heard heard[];
 extern uint32_t heard_count;
-/* The number of incarnations that have begun in all runs. */
-extern uint32_t start_count;
-
-/* Every fifth entry is a no-op, the others are commands of client 0, unless the script has another
- * entry. */
-struct node_entry scripted_entry(const void *node, uint64_t index);
 
 /* ---- The choices. ---- */
 
@@ -111,8 +81,6 @@ const char *ask_as(uint32_t client);
 void order_write(node_id id, uint64_t sequence);
 /* The next step sends a packet with that word, which leaves when the write `after` is durable. */
 void order_packet(node_id id, node_id target, uint64_t word, uint64_t after);
-/* The log of the node ends with that entry at `index`. */
-void order_entry(node_id id, uint64_t index, struct node_entry entry);
 /* The log of the node ends with that configuration at `index`, and the next step writes all new
  * entries up to it. */
 void order_change(node_id id, uint64_t index, struct node_members members);
