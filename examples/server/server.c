@@ -8,7 +8,7 @@
  * expects no more of a network. They are not encrypted: where others can reach the ports, replace
  * receive_packets() and send_packet().
  *
- * This file drives the core. store.h is the state machine, files.h does the disk I/O, and packet.h
+ * This file drives the core. store.h is the state machine, files.h has the disk I/O, and packet.h
  * and request.h define what is sent. */
 #include <arpa/inet.h>
 #include <assert.h>
@@ -48,7 +48,8 @@ static struct {
 } reads[RAFT_READS_MAX + 1]; /* Those that wait in the core, and one that arrives. */
 static uint64_t read_handle; /* Starts at a random number, to be unique across restarts. */
 static uint8_t buffer[BUFFER_SIZE];
-static struct server_files files = {.raft = &raft, .contents = &contents, .buffer = buffer};
+static struct storage_files files = {
+    .calls = &posix_calls, .raft = &raft, .contents = &contents, .buffer = buffer};
 static int network;
 static uint64_t timeout_us;
 static uint16_t ports[RAFT_NODES_MAX + 1]; /* By id of the server. */
@@ -74,7 +75,7 @@ static uint64_t read_clock(void) {
 
 static void save(void) {
     assert(raft_storage_size(&files.storage, &raft, &contents) <= sizeof buffer);
-    files_save(&files);
+    storage_files_save(&files);
 }
 
 /* ---- 2. send ---- */
@@ -265,7 +266,7 @@ static void receive_packets(void) {
 
 static void create(const struct raft_config *config, const struct raft_snapshot *first) {
     raft_init(&raft, config, &(struct raft_durable){.snapshot = first}, &effects);
-    files_create(&files);
+    storage_files_create(&files);
 }
 
 static void take_data(void *to, const struct raft_data *from, bool has_right_size) {
@@ -277,7 +278,7 @@ static void take_data(void *to, const struct raft_data *from, bool has_right_siz
 static void load(const struct raft_config *config, const struct raft_snapshot *first) {
     static struct raft_stored stored;
     uint8_t *bytes[RAFT_STORAGE_FILES];
-    enum raft_storage_state state = files_load(&files, &stored, bytes);
+    enum raft_storage_state state = storage_files_load(&files, &stored, bytes);
     if (state == RAFT_STORAGE_LOST)
         stop(files.directory, "term and vote are lost: replace the server, under another id");
     if (state == RAFT_STORAGE_UNFIT || stored.newest.self != config->self)
@@ -294,7 +295,7 @@ static void load(const struct raft_config *config, const struct raft_snapshot *f
         take_data(&requests[i % RAFT_LOG_MAX], saved, saved->size == sizeof requests[0]);
     }
     for (int i = 0; i < RAFT_STORAGE_FILES; i++) free(bytes[i]);
-    files_resume(&files);
+    storage_files_resume(&files);
 }
 
 static void open_network(uint16_t port) {

@@ -33,8 +33,8 @@ foreach path : get_option('mutants') ? globbed : []
   outputs = []
   text = fs.read(source_root / path)
   foreach line : text.split('\n')
-    if line == '+++ b/examples/server/files.h' # See apply.sh.
-      changed += ['examples/server/files.h', 'sim/node/raft_files.c']
+    if line == '+++ b/raft/storage_files.h' # See apply.sh.
+      changed += ['raft/storage_files.h', 'sim/node/raft_files.c']
       outputs += id + '_raft_files.c'
     elif line.startswith('+++ b/')
       changed += line.substring(6)

@@ -22,7 +22,8 @@ void file_disk_clear(struct file_disk *d, bool is_bare) {
 
 void file_disk_free(struct file_disk *d) { files_free(d->files); }
 
-void file_disk_fail(struct file_disk *d, const char *what, const char *cause) {
+void file_disk_fail(void *disk, const char *what, const char *cause) {
+    struct file_disk *d = disk;
     if (!d->is_dead) snprintf(d->problem, sizeof d->problem, "%s: %s", what, cause);
     d->is_dead = true;
 }
@@ -48,7 +49,8 @@ static void count_write(struct file_disk *d) {
     if (d->current.write > 0 && --d->current.write == 0) interrupt(d);
 }
 
-int file_disk_open(struct file_disk *d, const char *path, int flags) {
+int file_disk_open(void *disk, const char *path, int flags) {
+    struct file_disk *d = disk;
     if (d->is_dead) return DIRECTORY;
     if (flags & O_DIRECTORY) {
         struct files_sync sync;
@@ -60,31 +62,36 @@ int file_disk_open(struct file_disk *d, const char *path, int flags) {
     return (int)set_errno(files_open(d->files, path, how));
 }
 
-int file_disk_close(struct file_disk *d, int file) {
+int file_disk_close(void *disk, int file) {
+    struct file_disk *d = disk;
     return file == DIRECTORY ? 0 : (int)set_errno(files_close(d->files, file));
 }
 
-int file_disk_mkdir(struct file_disk *d, const char *path) {
+int file_disk_mkdir(void *disk, const char *path) {
+    struct file_disk *d = disk;
     return d->is_dead ? 0 : (int)set_errno(files_mkdir(d->files, path));
 }
 
-int file_disk_rename(struct file_disk *d, const char *from, const char *to) {
+int file_disk_rename(void *disk, const char *from, const char *to) {
+    struct file_disk *d = disk;
     if (d->is_dead) return 0;
     int result = files_rename(d->files, from, to);
     if (result == 0) count_write(d);
     return (int)set_errno(result);
 }
 
-off_t file_disk_size(struct file_disk *d, int file) {
+off_t file_disk_size(void *disk, int file) {
+    struct file_disk *d = disk;
     return d->is_dead ? 0 : (off_t)set_errno(files_size(d->files, file));
 }
 
-ssize_t file_disk_pread(struct file_disk *d, int file, void *bytes, size_t size, off_t offset) {
+ssize_t file_disk_pread(void *disk, int file, void *bytes, size_t size, off_t offset) {
+    struct file_disk *d = disk;
     return (ssize_t)set_errno(files_pread(d->files, file, bytes, size, (uint64_t)offset));
 }
 
-ssize_t file_disk_pwrite(struct file_disk *d, int file, const void *bytes, size_t size,
-                         off_t offset) {
+ssize_t file_disk_pwrite(void *disk, int file, const void *bytes, size_t size, off_t offset) {
+    struct file_disk *d = disk;
     if (d->is_dead) return (ssize_t)size;
     int64_t result = files_pwrite(d->files, file, bytes, size, (uint64_t)offset);
     if (result < 0) return (ssize_t)set_errno(result);
@@ -97,12 +104,14 @@ ssize_t file_disk_pwrite(struct file_disk *d, int file, const void *bytes, size_
     return (ssize_t)result;
 }
 
-int file_disk_truncate(struct file_disk *d, int file, off_t size) {
+int file_disk_truncate(void *disk, int file, off_t size) {
+    struct file_disk *d = disk;
     if (d->is_dead || d->is_bare) return 0;
     return (int)set_errno(files_truncate(d->files, file, (uint64_t)size));
 }
 
-int file_disk_sync(struct file_disk *d, int file) {
+int file_disk_sync(void *disk, int file) {
+    struct file_disk *d = disk;
     if (d->is_dead) return 0;
     struct files_sync sync;
     int found = file == DIRECTORY ? files_sync_directory(d->files, d->directory, &sync)

@@ -68,23 +68,22 @@ struct node_format {
 /* Removes all files. */
 void file_disk_clear(struct file_disk *d, bool is_bare);
 void file_disk_free(struct file_disk *d);
-/* Ends the storage code, as exit() would. */
-void file_disk_fail(struct file_disk *d, const char *what, const char *cause);
 /* Ends the process as `current` says. A power loss takes all unsynced writes, or only the planned
  * tears if there are any. */
 void file_disk_crash(struct file_disk *d);
 
-/* ---- the POSIX calls of the storage code ---- */
+/* ---- the POSIX calls of the storage code, whose `disk` is a struct file_disk ---- */
 
-int file_disk_open(struct file_disk *d, const char *path, int flags);
-int file_disk_close(struct file_disk *d, int file);
-int file_disk_mkdir(struct file_disk *d, const char *path);
-int file_disk_rename(struct file_disk *d, const char *from, const char *to);
-off_t file_disk_size(struct file_disk *d, int file);
-ssize_t file_disk_pread(struct file_disk *d, int file, void *bytes, size_t size, off_t offset);
-ssize_t file_disk_pwrite(struct file_disk *d, int file, const void *bytes, size_t size,
-                         off_t offset);
-int file_disk_truncate(struct file_disk *d, int file, off_t size);
-int file_disk_sync(struct file_disk *d, int file);
+/* Ends the storage code, as exit() would. */
+void file_disk_fail(void *disk, const char *what, const char *cause);
+int file_disk_open(void *disk, const char *path, int flags);
+int file_disk_close(void *disk, int file);
+int file_disk_mkdir(void *disk, const char *path);
+int file_disk_rename(void *disk, const char *from, const char *to);
+off_t file_disk_size(void *disk, int file);
+ssize_t file_disk_pread(void *disk, int file, void *bytes, size_t size, off_t offset);
+ssize_t file_disk_pwrite(void *disk, int file, const void *bytes, size_t size, off_t offset);
+int file_disk_truncate(void *disk, int file, off_t size);
+int file_disk_sync(void *disk, int file);
 
 #endif

@@ -11,7 +11,7 @@
  * the node. */
 enum { WORD_RECOVERING, WORD_DAMAGES };
 
-/* The storage code of examples/server, in raft_files.c. */
+/* The storage code of raft/storage_files.h, in raft_files.c. */
 extern const struct node_format raft_files_format;
 
 static inline struct raft_snapshot read_snapshot(const struct disk *disk) {

@@ -1,34 +1,13 @@
-/* raft_files.c - the storage code of the example server, unchanged, as the disk format of the built-in
- * core. Macros send its POSIX calls to the simulated file system. */
+/* raft_files.c - raft/storage_files.h on the simulated file system, as the disk format of the built-in
+ * core. */
 #include <assert.h>
-#include <errno.h>
-#include <fcntl.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "choice.h"
 #include "file_disk.h"
 #include "raft_disk.h"
+#include "storage_files.h"
 
 static struct file_disk *current;
-static ssize_t write_and_note(int file, const void *bytes, size_t size, off_t offset);
-
-#undef lseek /* It is a macro in the C library of WebAssembly. */
-#define open(path, flags, ...) file_disk_open(current, path, flags)
-#define close(file) file_disk_close(current, file)
-#define mkdir(path, mode) file_disk_mkdir(current, path)
-#define rename(from, to) file_disk_rename(current, from, to)
-#define lseek(file, offset, whence) file_disk_size(current, file)
-#define pread(file, bytes, size, offset) file_disk_pread(current, file, bytes, size, offset)
-#define pwrite(file, bytes, size, offset) write_and_note(file, bytes, (size_t)(size), offset)
-#define ftruncate(file, size) file_disk_truncate(current, file, size)
-#define fsync(file) file_disk_sync(current, file)
-#define fdatasync(file) file_disk_sync(current, file)
-
-/* The path starts from raft/. For a mutant of that file, apply.sh replaces this line by its text. */
-#include "../examples/server/files.h"
 
 static void stop(const char *what, const char *cause) { file_disk_fail(current, what, cause); }
 
@@ -36,21 +15,33 @@ static_assert((int)RAFT_SECTOR == (int)FILE_DISK_SECTOR, "the sectors are those 
 static_assert((int)RAFT_STORAGE_FILES == (int)FILE_DISK_FILES, "the files are the same");
 
 struct server {
-    struct server_files files;
+    struct storage_files files;
     struct raft_contents contents;
 };
 static_assert(sizeof(struct server) <= sizeof((struct file_disk *)0)->server, "it fits");
 
 static struct server *server(void) { return (struct server *)(void *)current->server; }
 
-static ssize_t write_and_note(int file, const void *bytes, size_t size, off_t offset) {
-    const struct server_files *f = &server()->files;
+static ssize_t write_and_note(void *disk, int file, const void *bytes, size_t size, off_t offset) {
+    const struct storage_files *f = &server()->files;
     if (file != f->files[0] && !current->is_dead) {
         current->log = file == f->files[1] ? 1 : 2;
         current->newest = (uint32_t)(offset / RAFT_SECTOR);
     }
-    return file_disk_pwrite(current, file, bytes, size, offset);
+    return file_disk_pwrite(disk, file, bytes, size, offset);
 }
+
+static const struct storage_calls calls = {.fail = file_disk_fail,
+                                           .open = file_disk_open,
+                                           .close = file_disk_close,
+                                           .mkdir = file_disk_mkdir,
+                                           .rename = file_disk_rename,
+                                           .size = file_disk_size,
+                                           .read = file_disk_pread,
+                                           .write = write_and_note,
+                                           .truncate = file_disk_truncate,
+                                           .sync = file_disk_sync,
+                                           .sync_data = file_disk_sync};
 
 /* ---- the bytes of commands and snapshots ---- */
 
@@ -126,9 +117,11 @@ static void become_server(node_id self, const struct disk *disk, raft_index from
             command_bytes(&durable.entries[i - snapshot.index - 1]);
 }
 
-static struct server_files *enter(struct file_disk *d) {
+static struct storage_files *enter(struct file_disk *d) {
     current = d;
-    struct server_files *f = &server()->files;
+    struct storage_files *f = &server()->files;
+    f->calls = &calls;
+    f->context = d;
     f->directory = "data";
     f->raft = &raft;
     f->contents = &server()->contents;
@@ -137,25 +130,25 @@ static struct server_files *enter(struct file_disk *d) {
 }
 
 static void start(struct file_disk *d, node_id self, const struct disk *disk) {
-    struct server_files *f = enter(d);
+    struct storage_files *f = enter(d);
     become_server(self, disk, 0);
     if (d->is_loaded) {
-        files_resume(f);
+        storage_files_resume(f);
         return;
     }
     f->storage = (struct raft_storage){0};
-    files_create(f);
+    storage_files_create(f);
     d->is_loaded = true;
 }
 
 /* Each write of the node is one save of the server. */
 static void save(struct file_disk *d, node_id self, const struct disk *disk, uint64_t from) {
-    struct server_files *f = enter(d);
+    struct storage_files *f = enter(d);
     become_server(self, disk, from != 0 ? from : UINT64_MAX);
     raft.written = f->storage.written + 1;
     for (uint64_t i = from; i != 0 && i <= raft.last; i++)
         raft.log_write[i - raft.snapshot.index - 1] = raft.written;
-    files_save(f);
+    storage_files_save(f);
 }
 
 /* ---- loading ---- */
@@ -180,12 +173,12 @@ static void fill_disk(const struct raft_durable *d, struct disk *disk) {
 /* The operator passes --new until the directory exists, but never once the server has run. */
 static void load(struct file_disk *d, struct disk *disk) {
     static struct raft_stored stored;
-    struct server_files *f = enter(d);
+    struct storage_files *f = enter(d);
     uint8_t *bytes[RAFT_STORAGE_FILES];
-    for (int i = 0; i < RAFT_STORAGE_FILES; i++) close(f->files[i]);
-    d->is_loaded = d->has_started || open(f->directory, O_DIRECTORY, 0) >= 0;
+    for (int i = 0; i < RAFT_STORAGE_FILES; i++) file_disk_close(d, f->files[i]);
+    d->is_loaded = d->has_started || file_disk_open(d, f->directory, O_DIRECTORY) >= 0;
     if (!d->is_loaded) return;
-    enum raft_storage_state state = files_load(f, &stored, bytes);
+    enum raft_storage_state state = storage_files_load(f, &stored, bytes);
     if (state == RAFT_STORAGE_LOST) stop(f->directory, "term and vote are lost");
     if (state == RAFT_STORAGE_UNFIT) stop(f->directory, "another server has written this");
     if (state == RAFT_STORAGE_DAMAGED && !d->is_corrupt) stop(f->directory, "entries are lost");

@@ -1,7 +1,8 @@
 #!/bin/sh
 # modules.sh SIM - the structure of sim/. No #include goes up, in the order of the modules in sim/meson.build; the build enforces
 # this, too, but this test names the line. No files include each other in a cycle, where a .c file and its header count as one.
-# No directory has more than 60 source files. And no coverage counter is read in the world or by a check.
+# The product includes no file of examples/. No directory has more than 60 source files. And no coverage counter is read in the
+# world or by a check.
 set -eu
 sim=$(realpath "$1")
 work=$(mktemp -d)
@@ -31,11 +32,19 @@ crowded() {
         sort | uniq -c | awk '$1 > 60'
 }
 
+# from_examples DIRECTORY... - prints each line of a source, build file or mutant that takes a file from examples/.
+from_examples() {
+    grep -rnE --exclude-dir=tests --include='*.[ch]' --include=meson.build --include='*.patch' \
+        "^(# *include|\+\+\+ ).*examples/|^[^#]*'[^']*examples/" "$@" || true
+}
+
 # none WHAT FOUND
 none() { [ -z "$2" ] || { printf 'FAILED: %s:\n%s\n' "$1" "$2"; exit 1; }; }
 
 none "includes that go up" "$(upward "$sim")"
 none "include cycles" "$(cycles "$sim")"
+none "parts of the product that come from examples/" \
+    "$(cd "$sim/.." && from_examples sim reports fuzz include raft/*.[ch] raft/host)"
 none "directories with more than 60 source files" "$(cd "$sim/.." && crowded adapters examples fuzz include raft reports sim tests)"
 
 # The test can fail: each of these edits of a copy is found.
@@ -49,6 +58,10 @@ echo '#include "two.h"' >"$work/sim/cli/commands/one.c"
 echo '#include "one.h"' >"$work/sim/cli/two.c"
 touch "$work/sim/cli/commands/one.h" "$work/sim/cli/two.h"
 finds cycles 'cli/commands/one$'
+echo '#include "../examples/server/files.h"' >>"$work/sim/os/path.c"
+finds from_examples 'os/path.c:[0-9]*:#include'
+echo "module_sources += files('../../examples/server/client.c')" >>"$work/sim/os/meson.build"
+finds from_examples 'os/meson.build:[0-9]*:module_sources'
 seq -f "$work/sim/os/%g.c" 61 | xargs touch
 finds crowded /os
 
