@@ -1,31 +1,47 @@
-/* fault.h - crashes, pauses, partitions and hung disks of the fault phase. Part of the cluster. */
+/* fault.h - the faults of nodes, disks, links and clocks.
+ *
+ * A fault takes its choice, whose row in choice_table.h has its probabilities, counts its coverage
+ * point, and performs actions. Traces, replay and shrinking see only those actions, so a fault must not
+ * change the cluster in another way, except to plan a crash. Faults of single packets are in
+ * transport.c, and faults at critical moments in moment.c. */
 #ifndef FAULT_H
 #define FAULT_H
 
 #include "cluster.h"
 #include "partition.h"
 
-/* Chooses for each kind of fault whether it happens now. */
-void fault_tick(struct cluster *c) __attribute__((cold));
+/* A planned crash comes before one of a step's first effects, or at its end if it has fewer. */
+enum { FAULT_CRASH_POINTS = 8 };
 
-/* These faults happen at once. A node that is down neither crashes nor pauses. */
+/* ---- fault.c: these faults happen at once ---- */
+
+void fault_partition(struct cluster *c, const struct partition *p);
+void fault_isolate(struct cluster *c, node_id id);
+/* A node that is down neither crashes nor pauses. */
 void fault_crash(struct cluster *c, node_id id);
 void fault_pause(struct cluster *c, node_id id);
-void fault_hang(struct cluster *c, node_id id); /* The disk hangs for a chosen time. */
-void fault_isolate(struct cluster *c, node_id id);
-/* Cuts the links of a partition. */
-void fault_partition(struct cluster *c, const struct partition *p);
-/* The node stops for good: it crashes if it is alive, and does not restart by itself. */
+/* The node crashes if it is alive, and does not restart by itself. */
 void fault_stop(struct cluster *c, node_id id);
+/* The disk hangs for a chosen time. */
+void fault_hang(struct cluster *c, node_id id);
 
-/* The node is due to restart. If its disk is corrupt, it may be corrupted again first, or the node
- * may crash in its first step. */
-void fault_restart(struct cluster *c, node_id id) __attribute__((cold));
-/* A sync of the node ends. True: a write has failed, and none becomes durable. */
-bool fault_sync(struct cluster *c, node_id id);
+/* ---- fault_tick.c ---- */
+
+/* Handles EVENT_FAULT in the fault phase: chooses for each kind of fault whether it happens now. */
+void fault_tick(struct cluster *c) __attribute__((cold));
+
+/* ---- fault_event.c ---- */
+
 /* Chooses how a node with tasks runs them in its next event. */
 void fault_schedule(struct cluster *c, node_id id);
-/* With the setting wall-jump: makes the node's wall clock differ at the start of a run. */
+/* A sync of the node ends. True: a write has failed, and none becomes durable. */
+bool fault_sync(struct cluster *c, node_id id);
+/* The node is due to restart. Its disk may be corrupted first, or it may crash as it recovers. */
+void fault_restart(struct cluster *c, node_id id) __attribute__((cold));
+
+/* ---- wall_clock.c: these need the setting wall-jump ---- */
+
+/* Makes the node's wall clock differ at the start of a run. */
 void fault_skew_wall(struct cluster *c, node_id id);
 /* Lets the wall clock of one node jump, at half of the calls. */
 void fault_move_wall(struct cluster *c);

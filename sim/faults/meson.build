@@ -1,2 +1,2 @@
 module_sources = files(
-  'fault.c', 'moment.c', 'operator.c', 'partition.c')
+  'fault.c', 'fault_event.c', 'fault_tick.c', 'moment.c', 'operator.c', 'partition.c', 'wall_clock.c')

@@ -1,4 +1,4 @@
-/* moment.c - recognizes critical moments by the changes in a step. */
+/* moment.c - recognizes critical moments by the changes in a step, and chooses faults for them. */
 #include "moment.h"
 
 #include <assert.h>
@@ -8,99 +8,36 @@
 #include "perform.h"
 #include "schedule.h"
 
-/* A moment is about one node, and may involve another one. */
-enum moment {
-    MOMENT_OFFICE,   /* A node becomes leader; the other one is an older leader that still leads. */
-    MOMENT_TRANSFER, /* A leader begins to transfer leadership to the other one. */
-    MOMENT_CHANGE,   /* A leader has appended a configuration, in which the other one is new. */
-    MOMENT_INSTALL,  /* A node receives a snapshot from the other one. */
-    MOMENT_MINORITY, /* A leader has appended an entry that no other node has. */
-    MOMENT_SYNCED,   /* A follower has made entries durable, which the leader does not know yet. */
-    MOMENT_NONE
-};
+/* ---- faults that aim at reads ---- */
 
-static_assert((int)COVERAGE_MOMENT_SYNCED - (int)COVERAGE_MOMENT_OFFICE == (int)MOMENT_SYNCED,
-              "the counts stand in the same order");
-
-static node_id lowest(node_set set) { return set == 0 ? 0 : node_set_first(set); }
-
-/* A node that is in the configuration, but not in the one before it. */
-static node_id newcomer(struct cluster *c, node_id id) {
-    struct node_members m;
-    c->impl->members(cluster_node(c, id), &m);
-    return lowest(node_members_all(&m) & ~c->processes[id].members_before);
+/* A leader whose successor starts is deposed by the first packet that it gets. Until then it may
+ * serve reads that it must not serve any more (D 6.4.1), and only if it is cut off at once does that
+ * take long enough for the successor to commit something. */
+static void handle_succession(struct cluster *c, node_id id) {
+    uint64_t term = cluster_view(c, id)->term;
+    node_id leader = c->record.source;
+    if (term == c->record.before->term || term != c->processes[id].transfer_term) return;
+    if (choice_take(c->choices, CHOICE_SUCCESSION, leader, 2) == 0) return;
+    cluster_cover(c, COVERAGE_SUCCESSION);
+    fault_isolate(c, leader);
 }
 
-static enum moment moment_of_leader(const struct cluster *c, node_id id) {
-    const struct node_view *before = c->record.before, *after = cluster_view(c, id);
-    if (before->role != NODE_LEADER) return MOMENT_OFFICE;
-    if (before->transfer != after->transfer && after->transfer != 0) return MOMENT_TRANSFER;
-    uint64_t from = c->effects.save_from;
-    if (from == 0) return MOMENT_NONE;
-    return c->processes[id].members_index < from ? MOMENT_MINORITY : MOMENT_CHANGE;
-}
-
-static enum moment moment_of(const struct cluster *c, node_id id, enum event_type type) {
-    if (type == EVENT_CLIENT && c->effects.write != 0 && cluster_is_reported(c))
-        return MOMENT_MINORITY;
-    if (c->level == LEVEL_CALLS) return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
-    if (cluster_view(c, id)->role == NODE_LEADER) return moment_of_leader(c, id);
-    if (c->driver->has_received_snapshot(c, id)) return MOMENT_INSTALL;
-    return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
-}
-
-/* The other node that the moment concerns; 0: none. */
-static node_id other_node(struct cluster *c, enum moment moment, node_id id) {
-    switch (moment) {
-    case MOMENT_OFFICE:
-    case MOMENT_SYNCED: return cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(id));
-    case MOMENT_TRANSFER: return cluster_view(c, id)->transfer;
-    case MOMENT_CHANGE: return newcomer(c, id);
-    case MOMENT_INSTALL: return c->record.source;
-    case MOMENT_MINORITY:
-    case MOMENT_NONE: return 0;
+/* A voter must keep its promise to the leader across a restart (D 6.4.1). A broken promise shows only
+ * if the voter is asked for its vote before the leader's next heartbeat arrives, so the voters that
+ * both nodes reach restart while the requests are in flight. */
+static void handle_election(struct cluster *c, node_id id) {
+    enum node_role role = cluster_view(c, id)->role;
+    if (role != NODE_PRECANDIDATE && role != NODE_CANDIDATE) return;
+    node_id leader = cluster_leader(c, cluster_ids(c));
+    if (leader == 0 || choice_take(c->choices, CHOICE_RESTART_VOTERS, id, 2) == 0) return;
+    FOR_EACH_NODE (voter, cluster_ids(c) & ~node_bit(id) & ~node_bit(leader)) {
+        if (!c->processes[voter].is_alive) continue;
+        if (network_is_cut(&c->network, leader, voter) || network_is_cut(&c->network, id, voter))
+            continue;
+        cluster_cover(c, COVERAGE_RESTART_VOTERS);
+        fault_crash(c, voter);
+        if (!node_set_has(c->gone, voter)) schedule_again(c, voter, EVENT_RESTART, 0);
     }
-    assert(false);
-    return 0;
-}
-
-/* The faults that may be chosen for a moment. */
-enum moment_fault {
-    MOMENT_FAULT_NOTHING,
-    MOMENT_FAULT_CRASH,
-    MOMENT_FAULT_ISOLATE,
-    MOMENT_FAULT_PAUSE,
-    MOMENT_FAULT_CRASH_OTHER,
-    MOMENT_FAULT_ISOLATE_OTHER,
-    MOMENT_FAULT_PAUSE_OTHER,
-    MOMENT_FAULT_COUNT
-};
-
-static void inject_fault(struct cluster *c, enum moment_fault fault, node_id id) {
-    switch (fault) {
-    case MOMENT_FAULT_CRASH: fault_crash(c, id); return;
-    case MOMENT_FAULT_ISOLATE: fault_isolate(c, id); return;
-    case MOMENT_FAULT_PAUSE: fault_pause(c, id); return;
-    case MOMENT_FAULT_NOTHING:
-    case MOMENT_FAULT_CRASH_OTHER:
-    case MOMENT_FAULT_ISOLATE_OTHER:
-    case MOMENT_FAULT_PAUSE_OTHER:
-    case MOMENT_FAULT_COUNT: break;
-    }
-    assert(false);
-}
-
-static void inject_at(struct cluster *c, enum moment moment, enum moment_fault fault, node_id id) {
-    cluster_cover(c, (enum coverage_point)((int)COVERAGE_MOMENT_OFFICE + (int)moment));
-    /* The node then times out while its log is gone and the snapshot is not stored yet. */
-    if (moment == MOMENT_INSTALL && fault == MOMENT_FAULT_ISOLATE) fault_hang(c, id);
-    if (fault <= MOMENT_FAULT_PAUSE) {
-        inject_fault(c, fault, id);
-        return;
-    }
-    node_id other = other_node(c, moment, id);
-    if (other != 0)
-        inject_fault(c, (enum moment_fault)((int)fault - (int)MOMENT_FAULT_PAUSE), other);
 }
 
 /* Lets packets arrive soon that would stay in flight for long. They may be replies from an earlier
@@ -117,84 +54,6 @@ static void expedite_packets(struct cluster *c, node_id id) {
         assert(has_room);
         cluster_cover(c, COVERAGE_EXPEDITED);
     }
-}
-
-/* A leader whose successor starts is deposed by the first packet that it gets. Until then it may
- * serve reads that it must not serve any more (D 6.4.1), and only if it is cut off at once does that
- * take long enough for the successor to commit something. */
-static void handle_succession(struct cluster *c, node_id id) {
-    uint64_t term = cluster_view(c, id)->term;
-    node_id leader = c->record.source;
-    if (term == c->record.before->term || term != c->processes[id].transfer_term) return;
-    if (choice_take(c->choices, CHOICE_SUCCESSION, leader, 2) == 0) return;
-    cluster_cover(c, COVERAGE_SUCCESSION);
-    fault_isolate(c, leader);
-}
-
-/* Compaction is where a log and a snapshot must agree on the disk. While the write of the snapshot is
- * pending on a hung disk, later writes pile up, and a crash may keep them without it. A node that
- * crashes at once may restart with a much longer log than its peers. */
-static void handle_snapshot(struct cluster *c, node_id id) {
-    enum { NO_FAULT, HANG, CRASH, FAULT_COUNT };
-    uint32_t fault = choice_take(c->choices, CHOICE_SNAPSHOT_FAULT, id, FAULT_COUNT);
-    if (fault == CRASH) fault_crash(c, id);
-    if (fault != HANG) return;
-    fault_hang(c, id);
-    if (!(c->impl->supports & NODE_SURVIVES_TEARS) || !c->disk_driver->has_records) return;
-    struct action tear = {.type = ACTION_TEAR, .node = id, .nth = c->disks[id].pending};
-    action_perform(c, &tear);
-}
-
-/* A voter must keep its promise to the leader across a restart (D 6.4.1). A broken promise shows only
- * if the voter is asked for its vote before the leader's next heartbeat arrives, so the voters that
- * both nodes reach restart while the requests are in flight. */
-static void handle_election(struct cluster *c, node_id id) {
-    enum node_role role = cluster_view(c, id)->role;
-    if (role != NODE_PRECANDIDATE && role != NODE_CANDIDATE) return;
-    node_id leader = cluster_leader(c, cluster_ids(c));
-    if (leader == 0 || choice_take(c->choices, CHOICE_RESTART_VOTERS, id, 2) == 0) return;
-    for (node_id voter = 1; voter <= cluster_count(c); voter++) {
-        if (voter == id || voter == leader || !c->processes[voter].is_alive) continue;
-        if (network_is_cut(&c->network, leader, voter) || network_is_cut(&c->network, id, voter))
-            continue;
-        cluster_cover(c, COVERAGE_RESTART_VOTERS);
-        fault_crash(c, voter);
-        if (!node_set_has(c->gone, voter)) schedule_again(c, voter, EVENT_RESTART, 0);
-    }
-}
-
-/* Makes the timers of all other nodes late, so that they are due only after `due_us`. */
-static void delay_other_timers(struct cluster *c, node_id id, uint64_t due_us) {
-    for (uint32_t i = c->queue.count; i-- > 0;) {
-        struct event event = queue_at(&c->queue, i);
-        if (event_type(event) != EVENT_TIMER || event_node(event) == id) continue;
-        if (event.due_us >= due_us) continue;
-        schedule_again(c, event_node(event), EVENT_TIMER, due_us - c->clock_us);
-        c->processes[event_node(event)].is_timer_late = true;
-    }
-}
-
-/* What a leader knows of its peers is wrong in a later term if its log was truncated in between. That
- * shows only if it leads again before its log has regained its length, which takes two steps:
- *   1. When its successor is elected, the link between the two is healed. The followers that the old
- *      leader still reaches keep the entries that it is about to lose.
- *   2. When its log is truncated, the successor is isolated and all other links are healed. No other
- *      node times out until the old leader has had an election timeout and a round trip. */
-static void handle_successor(struct cluster *c, node_id id) {
-    node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(id));
-    if (old == 0 || choice_take(c->choices, CHOICE_REELECT, old, 2) == 0) return;
-    action_perform(c, &(struct action){.type = ACTION_JOIN, .source = id, .node = old});
-}
-
-static void handle_truncation(struct cluster *c, node_id id) {
-    const struct process *p = &c->processes[id];
-    if (!p->has_led || p->view.last >= c->record.before->last) return;
-    node_id successor = cluster_leader(c, cluster_ids(c));
-    if (successor == 0 || choice_take(c->choices, CHOICE_REELECT, id, 2) == 0) return;
-    cluster_cover(c, COVERAGE_REELECT);
-    action_perform(c, &(struct action){.type = ACTION_HEAL});
-    fault_isolate(c, successor);
-    delay_other_timers(c, id, c->clock_us + c->config.election_us_max + c->config.heartbeat_us);
 }
 
 /* The reply to a packet of an earlier term must not confirm a read. A late packet arrives only once,
@@ -224,6 +83,164 @@ static void handle_read(struct cluster *c, node_id id) {
     if (choice_take(c->choices, CHOICE_LATE_AT_READ, id, 2) != 0) expedite_packets(c, id);
 }
 
+/* ---- faults that aim at a re-elected leader ---- */
+
+/* What a leader knows of its peers is wrong in a later term if its log was truncated in between. That
+ * shows only if it leads again before its log has regained its length, which takes two steps:
+ *   1. When its successor is elected, the link between the two is healed. The followers that the old
+ *      leader still reaches keep the entries that it is about to lose.
+ *   2. When its log is truncated, the successor is isolated and all other links are healed. No other
+ *      node times out until the old leader has had an election timeout and a round trip. */
+static void handle_successor(struct cluster *c, node_id id) {
+    node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(id));
+    if (old == 0 || choice_take(c->choices, CHOICE_REELECT, old, 2) == 0) return;
+    action_perform(c, &(struct action){.type = ACTION_JOIN, .source = id, .node = old});
+}
+
+/* Makes the timers of all other nodes late, so that they are due only after `due_us`. */
+static void delay_other_timers(struct cluster *c, node_id id, uint64_t due_us) {
+    for (uint32_t i = c->queue.count; i-- > 0;) {
+        struct event event = queue_at(&c->queue, i);
+        if (event_type(event) != EVENT_TIMER || event_node(event) == id) continue;
+        if (event.due_us >= due_us) continue;
+        schedule_again(c, event_node(event), EVENT_TIMER, due_us - c->clock_us);
+        c->processes[event_node(event)].is_timer_late = true;
+    }
+}
+
+static void handle_truncation(struct cluster *c, node_id id) {
+    const struct process *p = &c->processes[id];
+    if (!p->has_led || p->view.last >= c->record.before->last) return;
+    node_id successor = cluster_leader(c, cluster_ids(c));
+    if (successor == 0 || choice_take(c->choices, CHOICE_REELECT, id, 2) == 0) return;
+    cluster_cover(c, COVERAGE_REELECT);
+    action_perform(c, &(struct action){.type = ACTION_HEAL});
+    fault_isolate(c, successor);
+    delay_other_timers(c, id, c->clock_us + c->config.election_us_max + c->config.heartbeat_us);
+}
+
+/* ---- faults that aim at compaction ---- */
+
+/* Compaction is where a log and a snapshot must agree on the disk. While the write of the snapshot is
+ * pending on a hung disk, later writes pile up, and a crash may keep them without it. A node that
+ * crashes at once may restart with a much longer log than its peers. */
+static void handle_snapshot(struct cluster *c, node_id id) {
+    enum { NO_FAULT, HANG, CRASH, KIND_COUNT };
+    uint32_t fault = choice_take(c->choices, CHOICE_SNAPSHOT_FAULT, id, KIND_COUNT);
+    if (fault == CRASH) fault_crash(c, id);
+    if (fault != HANG) return;
+    fault_hang(c, id);
+    if (!(c->impl->supports & NODE_SURVIVES_TEARS) || !c->disk_driver->has_records) return;
+    struct action tear = {.type = ACTION_TEAR, .node = id, .nth = c->disks[id].pending};
+    action_perform(c, &tear);
+}
+
+/* ---- moments at which any node may crash, pause or be isolated ---- */
+
+/* A moment is about one node, and may involve another one. */
+enum moment {
+    MOMENT_OFFICE,   /* A node becomes leader; the other one is an older leader that still leads. */
+    MOMENT_TRANSFER, /* A leader begins to transfer leadership to the other one. */
+    MOMENT_CHANGE,   /* A leader has appended a configuration, in which the other one is new. */
+    MOMENT_INSTALL,  /* A node receives a snapshot from the other one. */
+    MOMENT_MINORITY, /* A leader has appended an entry that no other node has. */
+    MOMENT_SYNCED,   /* A follower has made entries durable, which the leader does not know yet. */
+    MOMENT_NONE
+};
+
+static_assert((int)COVERAGE_MOMENT_SYNCED - (int)COVERAGE_MOMENT_OFFICE == (int)MOMENT_SYNCED,
+              "the coverage points are in the order of the moments");
+
+/* Returns a node that is in the leader's configuration, but not in the one before it; 0: none. */
+static node_id newcomer(struct cluster *c, node_id id) {
+    struct node_members m;
+    c->impl->members(cluster_node(c, id), &m);
+    node_set added = node_members_all(&m) & ~c->processes[id].members_before;
+    return added != 0 ? node_set_first(added) : 0;
+}
+
+static enum moment moment_of_leader(const struct cluster *c, node_id id) {
+    const struct node_view *before = c->record.before, *after = cluster_view(c, id);
+    if (before->role != NODE_LEADER) return MOMENT_OFFICE;
+    if (before->transfer != after->transfer && after->transfer != 0) return MOMENT_TRANSFER;
+    uint64_t from = c->effects.save_from;
+    if (from == 0) return MOMENT_NONE;
+    return c->processes[id].members_index < from ? MOMENT_MINORITY : MOMENT_CHANGE;
+}
+
+/* A node that only reports may not reveal its role or its log, but a request that it writes is a new
+ * entry. */
+static enum moment moment_of(const struct cluster *c, node_id id, enum event_type type) {
+    if (type == EVENT_CLIENT && c->effects.write != 0 && cluster_is_reported(c))
+        return MOMENT_MINORITY;
+    if (c->level == LEVEL_CALLS) return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
+    if (cluster_view(c, id)->role == NODE_LEADER) return moment_of_leader(c, id);
+    if (c->driver->has_received_snapshot(c, id)) return MOMENT_INSTALL;
+    return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
+}
+
+/* The other node that the moment concerns; 0: none. */
+static node_id other_node(struct cluster *c, enum moment moment, node_id id) {
+    switch (moment) {
+    case MOMENT_OFFICE:
+    case MOMENT_SYNCED: return cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(id));
+    case MOMENT_TRANSFER: return cluster_view(c, id)->transfer;
+    case MOMENT_CHANGE: return newcomer(c, id);
+    case MOMENT_INSTALL: return c->record.source;
+    case MOMENT_MINORITY:
+    case MOMENT_NONE: return 0;
+    }
+    assert(false);
+    return 0;
+}
+
+enum hit { HIT_NONE, HIT_CRASH, HIT_ISOLATE, HIT_PAUSE, HIT_COUNT };
+
+static void inject(struct cluster *c, enum moment moment, enum hit fault, node_id victim) {
+    cluster_cover(c, (enum coverage_point)((int)COVERAGE_MOMENT_OFFICE + (int)moment));
+    if (victim == 0) return;
+    if (fault == HIT_CRASH) fault_crash(c, victim);
+    if (fault == HIT_ISOLATE) fault_isolate(c, victim);
+    if (fault == HIT_PAUSE) fault_pause(c, victim);
+}
+
+static void choose_fault(struct cluster *c, enum moment moment, node_id id) {
+    enum { KINDS = HIT_COUNT - 1 };
+    uint32_t chosen = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, 1 + 2 * KINDS);
+    if (chosen == HIT_NONE) return;
+    bool hits_other = chosen > KINDS;
+    enum hit fault = (enum hit)(hits_other ? chosen - KINDS : chosen);
+    /* The node then times out while its log is gone and the snapshot is not stored yet. */
+    if (moment == MOMENT_INSTALL && fault == HIT_ISOLATE && !hits_other) fault_hang(c, id);
+    inject(c, moment, fault, hits_other ? other_node(c, moment, id) : id);
+}
+
+/* Returns true if the new leader crashes. */
+static bool handle_new_leader(struct cluster *c, node_id id) {
+    /* Its first entry is on its way to the followers, but it cannot commit it. */
+    if (choice_take(c->choices, CHOICE_CRASH_NEW_LEADER, id, 2) != 0) {
+        inject(c, MOMENT_OFFICE, HIT_CRASH, id);
+        return true;
+    }
+    /* Until its first commit, a leader does not know what is committed (D 6.4). Clients that search
+     * for it seldom arrive that early. */
+    if (choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
+        cluster_cover(c, COVERAGE_RUSH);
+        client_rush(c, id);
+    }
+    if (c->level >= LEVEL_LOG) handle_successor(c, id);
+    return false;
+}
+
+static void handle_moment(struct cluster *c, enum moment moment, node_id id) {
+    if (moment == MOMENT_OFFICE && handle_new_leader(c, id)) return;
+    bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;
+    if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) expedite_packets(c, id);
+    choose_fault(c, moment, id);
+}
+
+/* ---- a step ---- */
+
 void moment_inject_faults(struct cluster *c, enum event_type type) {
     node_id id = c->record.node;
     if (!c->processes[id].is_alive) return;
@@ -236,21 +253,5 @@ void moment_inject_faults(struct cluster *c, enum event_type type) {
     if (c->effects.save_snapshot) handle_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);
-    if (moment == MOMENT_NONE) return;
-    /* The new leader's first entry is on its way to the followers, but it cannot commit it. */
-    if (moment == MOMENT_OFFICE && choice_take(c->choices, CHOICE_CRASH_NEW_LEADER, id, 2) != 0) {
-        inject_at(c, moment, MOMENT_FAULT_CRASH, id);
-        return;
-    }
-    /* Until its first commit, a leader does not know what is committed (D 6.4). Clients that search
-     * for it seldom arrive that early. */
-    if (moment == MOMENT_OFFICE && choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
-        cluster_cover(c, COVERAGE_RUSH);
-        client_rush(c, id);
-    }
-    if (moment == MOMENT_OFFICE && c->level >= LEVEL_LOG) handle_successor(c, id);
-    bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;
-    if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) expedite_packets(c, id);
-    uint32_t fault = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, MOMENT_FAULT_COUNT);
-    if (fault != MOMENT_FAULT_NOTHING) inject_at(c, moment, (enum moment_fault)fault, id);
+    if (moment != MOMENT_NONE) handle_moment(c, moment, id);
 }

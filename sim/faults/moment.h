@@ -1,4 +1,4 @@
-/* moment.h - faults at critical moments. Part of the cluster.
+/* moment.h - faults at critical moments.
  *
  * Most random faults hit an idle node. Many bugs need a fault within a few events of a rare moment,
  * for example when a new leader has been elected and the old one does not know it yet. */

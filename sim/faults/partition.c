@@ -1,7 +1,9 @@
-/* partition.c - which links a partition of a shape cuts. */
+/* partition.c - computes the links that each shape of a partition cuts. */
 #include "partition.h"
 
 #include <assert.h>
+
+#include "node_set.h"
 
 static node_id after(node_id id, uint32_t node_count, uint32_t steps) {
     return (node_id)((id - 1u + steps) % node_count + 1);
@@ -34,7 +36,7 @@ static uint32_t cut_ring(node_set all, uint32_t node_count, struct action *out) 
 uint32_t partition_actions(const struct partition *p, uint32_t node_count,
                            struct action out[PARTITION_ACTIONS_MAX]) {
     assert(p->first >= 1 && p->first <= node_count && p->second >= 1 && p->second <= node_count);
-    node_set all = (~(node_set)0 >> (NODE_MAX - node_count)) & ~(node_set)1;
+    node_set all = node_set_up_to(node_count);
     node_set one = node_bit(p->first), two = node_bit(p->second) & ~one, side = p->side & all;
     switch (p->shape) {
     case PARTITION_HALVES: return cut(ACTION_PARTITION, side, all & ~side, out);

@@ -1,0 +1,88 @@
+/* fault_event.c - chooses the faults that belong to an event of a node: to its tasks, a sync or a
+ * restart. */
+#include "fault.h"
+
+#include "downtime.h"
+#include "perform.h"
+#include "schedule.h"
+
+/* ---- tasks ---- */
+
+/* Early preemption points and short times are more likely. A stall may last into the liveness phase,
+ * so it is at most a quarter of an election timeout, which cannot depose a leader there. */
+static void stall_task(struct cluster *c, node_id id) {
+    enum { POINT_DOUBLINGS = 5, TIME_HALVINGS = 8, CANDIDATE_POINTS = 40, CANDIDATE_HALVINGS = 2 };
+    uint32_t doublings = choice_take(c->choices, CHOICE_STALL, id, 1 + POINT_DOUBLINGS);
+    if (doublings == 0) return;
+    /* A candidate that wins starts new tasks, whose races lie far into the event and last until its
+     * first commit. */
+    bool may_win = cluster_view(c, id)->role == NODE_CANDIDATE;
+    uint32_t points = may_win ? CANDIDATE_POINTS : 1u << doublings;
+    uint32_t halvings = may_win ? CANDIDATE_HALVINGS : TIME_HALVINGS;
+    uint32_t longest_us = c->config.election_us_min / 4;
+    struct action stall = {.type = ACTION_STALL, .node = id};
+    stall.nth = 1 + choice_take(c->choices, CHOICE_STALL_POINT, id, points);
+    stall.u.stall_us = longest_us >> choice_take(c->choices, CHOICE_STALL_TIME, id, halvings);
+    if (stall.u.stall_us > 0) action_perform(c, &stall);
+}
+
+void fault_schedule(struct cluster *c, node_id id) {
+    enum { SEEDS = 1000 }; /* A small seed is easy to read in a scenario. */
+    if (!c->processes[id].is_alive) return;
+    struct action shuffle = {.type = ACTION_SHUFFLE, .node = id};
+    shuffle.u.count = choice_take(c->choices, CHOICE_SHUFFLE, id, SEEDS);
+    if (shuffle.u.count != 0) action_perform(c, &shuffle);
+    stall_task(c, id);
+}
+
+/* ---- syncs ---- */
+
+/* With file-errors, this sync succeeds, and a later call of the node returns EIO. */
+static void fail_next_call(struct cluster *c, node_id id) {
+    static const enum action_type calls[] = {ACTION_FAIL_WRITE, ACTION_FAIL_SYNC};
+    uint32_t nth = choice_take(c->choices, CHOICE_CRASH_KEEP, id, sizeof calls / sizeof calls[0]);
+    action_perform(c, &(struct action){.type = calls[nth], .node = id});
+}
+
+/* The node may exit several times before there is room again. */
+static void fill_disk(struct cluster *c, node_id id) {
+    enum { FREE_BYTES_MAX = 128 }; /* Few bytes are most likely to end within the next write. */
+    uint32_t more_us = choice_take(c->choices, CHOICE_HANG_TIME, id, c->config.hang_us_max);
+    struct action full = {.type = ACTION_FULL, .node = id, .u.until_us = c->clock_us + 1 + more_us};
+    if (c->config.file_errors != 0)
+        full.nth = choice_take(c->choices, CHOICE_SHORT_WRITE, id, 1 + FREE_BYTES_MAX);
+    action_perform(c, &full);
+}
+
+bool fault_sync(struct cluster *c, node_id id) {
+    enum { SYNC_WORKS, SYNC_FAILS, SYNC_FULL, SYNC_OUTCOME_COUNT };
+    if (c->processes[id].full_us > c->clock_us || !node_may_crash(c->impl)) return false;
+    uint32_t outcome = choice_take(c->choices, CHOICE_FAIL, id, SYNC_OUTCOME_COUNT);
+    if (outcome == SYNC_WORKS) return false;
+    if (outcome == SYNC_FULL) fill_disk(c, id);
+    else if (c->config.file_errors != 0) fail_next_call(c, id);
+    else return action_perform(c, &(struct action){.type = ACTION_FAIL, .node = id});
+    return false;
+}
+
+/* ---- restarts ---- */
+
+/* Each corruption is an event of its own, because the checks compare the disk after each one. */
+void fault_restart(struct cluster *c, node_id id) {
+    enum { AGAIN_US = 1000 };
+    struct process *p = &c->processes[id];
+    bool is_corrupt = downtime_is_corrupt(c, id);
+    struct action corruption = {.type = ACTION_CORRUPT, .node = id};
+    if (downtime_choose_corruption(c, &corruption, true)) {
+        if (is_corrupt) cluster_cover(c, COVERAGE_CORRUPTED_AGAIN);
+        action_perform(c, &corruption);
+        if (!node_set_has(c->gone, id)) schedule_event(c, id, EVENT_RESTART, AGAIN_US);
+        return;
+    }
+    action_perform(c, &(struct action){.type = ACTION_RESTART, .node = id});
+    if (!p->is_alive) return;
+    /* A node must remember a corruption even if it crashes before it has recorded it. */
+    if (is_corrupt)
+        p->crash_before = choice_take(c->choices, CHOICE_RELAPSE, id, FAULT_CRASH_POINTS);
+    c->disk_driver->interrupt_recovery(c, id);
+}
