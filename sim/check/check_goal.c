@@ -5,6 +5,7 @@
 
 #include "client.h"
 #include "describe.h"
+#include "liveness.h"
 
 /* The node follows, or is, the leader on which the live quorum has settled. */
 static bool is_undisturbed(const struct goal *g, const struct node_view *v, node_id id) {
@@ -137,7 +138,7 @@ static void check_converged(struct checks *k, const struct cluster *c) {
         return;
     }
     const struct node_view *v = cluster_view(c, leader);
-    node_set behind = c->goal.load_index != 0 ? cluster_behind_load(c, cluster_live_members(c)) : 0;
+    node_set behind = c->goal.load_index != 0 ? liveness_behind_load(c, liveness_members(c)) : 0;
     if (behind != 0 && !node_set_has(behind, leader)) {
         node_id id = node_set_first(behind);
         check_fail(&k->found, MESSAGE_STARVED, .node = id, .commit = cluster_view(c, id)->commit,

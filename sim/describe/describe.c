@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "client.h"
+#include "liveness.h"
 #include "text.h"
 
 typedef unsigned long long ull;
@@ -249,7 +250,7 @@ static void wait_for_members(struct wait_context *s, struct text *t) {
 
 static void wait_for_proposal(struct wait_context *s, struct text *t) {
     if (s->leader == 0 || s->c->level < LEVEL_LOG || s->view->last_term == s->view->term) return;
-    if (!cluster_has_new_entry(s->c, s->view)) return; /* Nobody will propose. */
+    if (!liveness_has_new_entry(s->c, s->view)) return; /* Nobody will propose. */
     ADD_WAIT(s, t, WAIT_PROPOSAL,
              "the last entry is of term %llu, and nobody has proposed since in term %llu\n",
              (ull)s->view->last_term, (ull)s->view->term);
@@ -257,36 +258,43 @@ static void wait_for_proposal(struct wait_context *s, struct text *t) {
 
 /* Adds the first difference between the node and the leader. */
 static void wait_for_node(struct wait_context *s, node_id id, struct text *t) {
-    const struct process *p = &s->c->processes[id];
     const struct node_view *v = cluster_view(s->c, id), *leader = s->view;
-    ull last = (ull)leader->last;
-    uint64_t commit = cluster_final_commit(s->c, leader);
-    if (!p->is_alive) ADD_WAIT(s, t, WAIT_RESTART, "n%u is down\n", id);
-    else if (v->term != leader->term)
+    ull last = (ull)leader->last, commit = (ull)liveness_final_commit(s->c, leader);
+    switch (liveness_lag(s->c, id, leader)) {
+    case LAG_NONE: return;
+    case LAG_DOWN: ADD_WAIT(s, t, WAIT_RESTART, "n%u is down\n", id); return;
+    case LAG_TERM:
         ADD_WAIT(s, t, WAIT_TERM, "n%u is in term %llu, and n%u leads term %llu\n", id,
                  (ull)v->term, s->leader, (ull)leader->term);
-    else if (v->last < leader->last)
+        return;
+    case LAG_MISSING_ENTRIES:
         ADD_WAIT(s, t, WAIT_ENTRIES, "n%u has entries up to %llu of %llu\n", id, (ull)v->last,
                  last);
-    else if (v->last > leader->last && cluster_has_new_entry(s->c, leader))
+        return;
+    case LAG_EXCESS_ENTRIES:
         ADD_WAIT(s, t, WAIT_TRUNCATION, "n%u has entries up to %llu, more than the %llu of n%u\n",
                  id, (ull)v->last, last, s->leader);
-    else if (v->last == leader->last && v->last_term != leader->last_term)
+        return;
+    case LAG_CONFLICT:
         ADD_WAIT(s, t, WAIT_CONFLICT, "entry %llu of n%u is of term %llu, not %llu\n", last, id,
                  (ull)v->last_term, (ull)leader->last_term);
-    else if (v->commit != commit)
-        ADD_WAIT(s, t, WAIT_COMMIT, "n%u has committed %llu of %llu\n", id, (ull)v->commit,
-                 (ull)commit);
-    else if (!cluster_has_applied(s->c, id, commit))
-        ADD_WAIT(s, t, WAIT_APPLY, "n%u has applied %llu of %llu\n", id, (ull)p->applied,
-                 (ull)commit);
-    else if (v->is_recovering && cluster_has_new_entry(s->c, leader))
+        return;
+    case LAG_COMMIT:
+        ADD_WAIT(s, t, WAIT_COMMIT, "n%u has committed %llu of %llu\n", id, (ull)v->commit, commit);
+        return;
+    case LAG_APPLY:
+        ADD_WAIT(s, t, WAIT_APPLY, "n%u has applied %llu of %llu\n", id,
+                 (ull)s->c->processes[id].applied, commit);
+        return;
+    case LAG_RECOVERY:
         ADD_WAIT(s, t, WAIT_RECOVERY, "n%u has all entries again, and still does not vote\n", id);
+        return;
+    }
 }
 
 /* Compares each live member with the one that has applied most. */
 static void wait_for_states(struct wait_context *s, struct text *t) {
-    node_set members = cluster_live_members(s->c);
+    node_set members = liveness_members(s->c);
     if (members == 0) return;
     const struct process *all = s->c->processes, *ahead = &all[__builtin_ctzll(members)];
     FOR_EACH_NODE (node, members)

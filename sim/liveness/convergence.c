@@ -3,29 +3,62 @@
 
 #include "client.h"
 
-/* A longer log than that of the leader stays as it is until the leader has a new entry. */
-static bool has_log(const struct cluster *c, const struct node_view *v,
-                    const struct node_view *leader) {
-    if (v->last > leader->last) return !cluster_has_new_entry(c, leader);
-    return v->last == leader->last && v->last_term == leader->last_term;
+/* A node that can change its members reveals them, even if the checks are limited to less. */
+node_set liveness_members(const struct cluster *c) {
+    if (c->level == LEVEL_CALLS && !c->has_changed) return c->live_quorum & cluster_voters(c);
+    node_id leader = cluster_leader(c, c->live_quorum);
+    if (leader == 0) return 0;
+    struct node_members members;
+    c->impl->members(cluster_node_const(c, leader), &members);
+    return (c->live_quorum & node_members_all(&members)) | node_bit(leader);
 }
 
-/* The node has every entry of the leader, and has committed and applied what it must. A node that
- * had lost entries votes again, once the leader has sent it an entry of its own term. */
-static bool has_converged(const struct cluster *c, node_id id, const struct node_view *leader) {
-    const struct process *p = &c->processes[id];
+uint64_t liveness_progress(const struct cluster *c, node_id id) {
+    return c->level >= LEVEL_LOG ? cluster_view(c, id)->commit : c->processes[id].applied;
+}
+
+node_set liveness_behind_load(const struct cluster *c, node_set members) {
+    FOR_EACH_NODE (id, members)
+        if (liveness_progress(c, id) >= c->goal.load_index) members &= ~node_bit(id);
+    return members;
+}
+
+bool liveness_has_new_entry(const struct cluster *c, const struct node_view *leader) {
+    return leader->last_term == leader->term || (c->impl->supports & NODE_HAS_NOOP) != 0 ||
+           c->config.client_us > 0;
+}
+
+uint64_t liveness_final_commit(const struct cluster *c, const struct node_view *leader) {
+    return liveness_has_new_entry(c, leader) ? leader->last : leader->commit;
+}
+
+/* A node that only reports applies nothing but commands, so the last committed one is enough. */
+static bool has_applied(const struct cluster *c, node_id id, uint64_t commit) {
+    uint64_t applied = c->processes[id].applied;
+    if (!cluster_is_reported(c)) return applied == commit;
+    return applied >= c->command_index || commit < c->command_index;
+}
+
+/* Only an entry of the leader's term truncates a longer log (5.3), and lets a node that had lost
+ * entries vote again. */
+enum lag liveness_lag(const struct cluster *c, node_id id, const struct node_view *leader) {
     const struct node_view *v = cluster_view(c, id);
-    uint64_t commit = cluster_final_commit(c, leader);
-    if (v->is_recovering && cluster_has_new_entry(c, leader)) return false;
-    return p->is_alive && v->term == leader->term && has_log(c, v, leader) && v->commit == commit &&
-           cluster_has_applied(c, id, commit);
+    if (!c->processes[id].is_alive) return LAG_DOWN;
+    if (v->term != leader->term) return LAG_TERM;
+    if (v->last < leader->last) return LAG_MISSING_ENTRIES;
+    if (v->last > leader->last && liveness_has_new_entry(c, leader)) return LAG_EXCESS_ENTRIES;
+    if (v->last == leader->last && v->last_term != leader->last_term) return LAG_CONFLICT;
+    if (v->commit != liveness_final_commit(c, leader)) return LAG_COMMIT;
+    if (!has_applied(c, id, v->commit)) return LAG_APPLY;
+    if (v->is_recovering && liveness_has_new_entry(c, leader)) return LAG_RECOVERY;
+    return LAG_NONE;
 }
 
 /* A node that reports its commands may skip other entries, so states are compared, not indexes. Below
  * level 2 a restarted node is only known to catch up if a client writes, because a leader without an
  * entry of its term commits nothing (5.4.2). */
 static bool have_same_state(const struct cluster *c) {
-    node_set members = cluster_live_members(c);
+    node_set members = liveness_members(c);
     if (members == 0) return false;
     bool must_agree = c->level >= LEVEL_LOG || cluster_has_clients(c);
     const struct process *first = &c->processes[node_set_first(members)];
@@ -51,6 +84,6 @@ bool liveness_has_converged(const struct cluster *c) {
     if (m.outgoing != 0 || !node_set_has(m.voters, leader)) return false;
     if (c->level < LEVEL_LOG) return true;
     FOR_EACH_NODE (id, c->live_quorum & node_members_all(&m))
-        if (!has_converged(c, id, cluster_view(c, leader))) return false;
+        if (liveness_lag(c, id, cluster_view(c, leader)) != LAG_NONE) return false;
     return true;
 }

@@ -68,8 +68,8 @@ static void choose_workload(struct cluster *c) {
     if (c->config.client_us == 0) return;
     if (c->config.liveness_load != 0) {
         FOR_EACH_NODE (id, cluster_ids(c))
-            if (cluster_progress(c, id) >= g->load_index)
-                g->load_index = cluster_progress(c, id) + 1;
+            if (liveness_progress(c, id) >= g->load_index)
+                g->load_index = liveness_progress(c, id) + 1;
     } else if (c->level >= LEVEL_LOG && choice_take(c->choices, CHOICE_IDLE, 0, 2) != 0) {
         g->is_idle = true;
         cluster_cover(c, COVERAGE_IDLE);
@@ -136,8 +136,8 @@ static void begin_stay(struct cluster *c) {
  * time again. */
 static bool awaits_load(struct cluster *c) {
     if (c->goal.load_index == 0) return false;
-    node_set members = cluster_live_members(c);
-    if (members == 0 || cluster_behind_load(c, members) != 0) return true;
+    node_set members = liveness_members(c);
+    if (members == 0 || liveness_behind_load(c, members) != 0) return true;
     c->goal.load_index = 0;
     begin_settle(c);
     return false;

@@ -25,6 +25,37 @@ void liveness_begin(struct cluster *c);
 
 /* ---- convergence.c ---- */
 
+/* The nodes that must converge: the members in the live quorum, and their leader. The set is empty if
+ * that needs a leader, and there is none. */
+node_set liveness_members(const struct cluster *c);
+/* The node's commit index or, if it does not reveal that, its applied index. */
+uint64_t liveness_progress(const struct cluster *c, node_id id);
+/* Those of the members whose progress has not reached goal.load_index. */
+node_set liveness_behind_load(const struct cluster *c, node_set members);
+
+/* True if the leader has an entry of its own term, or will have one. Without such an entry a leader
+ * commits nothing (5.4.2), and no node removes what it has in excess. A leader that appends none by
+ * itself gets none when there are no clients. */
+bool liveness_has_new_entry(const struct cluster *c, const struct node_view *leader);
+/* The index up to which the members must commit: the leader's last, or its commit index if that has
+ * to stay. */
+uint64_t liveness_final_commit(const struct cluster *c, const struct node_view *leader);
+
+/* The ways in which a node can differ from its leader. Each may be the cause of the later ones. */
+enum lag {
+    LAG_NONE,
+    LAG_DOWN,
+    LAG_TERM,
+    LAG_MISSING_ENTRIES,
+    LAG_EXCESS_ENTRIES,
+    LAG_CONFLICT, /* Its last entry has another term. */
+    LAG_COMMIT,
+    LAG_APPLY,
+    LAG_RECOVERY /* It had lost entries, and does not vote yet. */
+};
+/* Returns the first difference. REQUIRES: level 2 or higher. */
+enum lag liveness_lag(const struct cluster *c, node_id id, const struct node_view *leader);
+
 /* True if the live quorum has a leader, its members have committed and applied the leader's log, no
  * membership change or leadership transfer is in progress, and every client has its replies. Below
  * level 2, equal state machines stand for equal logs. */

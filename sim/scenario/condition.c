@@ -8,6 +8,7 @@
 #include "action_text.h"
 #include "argument.h"
 #include "excerpt.h"
+#include "liveness.h"
 #include "node_set.h"
 #include "node_table.h"
 #include "packet_type.h"
@@ -335,7 +336,7 @@ static bool has_lost_disk(const struct query *q) {
 static bool have_same_state(const struct query *q) {
     const struct cluster *c = q->cluster;
     node_id first = 0;
-    FOR_EACH_NODE (id, cluster_live_members(c)) {
+    FOR_EACH_NODE (id, liveness_members(c)) {
         const struct process *p = &c->processes[id], *other = &c->processes[first];
         if (!p->is_alive) continue;
         bool has_other_term = c->level >= LEVEL_ROLE && p->view.term != other->view.term;

@@ -42,20 +42,6 @@ node_id cluster_presumed_leader(const struct cluster *c, node_set among) {
     return (among >> c->answerer & 1) && c->processes[c->answerer].is_alive ? c->answerer : 0;
 }
 
-/* A node that can change its members reveals them, even if the checks are limited to less. */
-node_set cluster_live_members(const struct cluster *c) {
-    if (c->level == LEVEL_CALLS && !c->has_changed) return c->live_quorum & cluster_voters(c);
-    node_id leader = cluster_leader(c, c->live_quorum);
-    if (leader == 0) return 0;
-    struct node_members members;
-    c->impl->members(cluster_node_const(c, leader), &members);
-    return (c->live_quorum & node_members_all(&members)) | node_bit(leader);
-}
-
-uint64_t cluster_progress(const struct cluster *c, node_id id) {
-    return c->level >= LEVEL_LOG ? cluster_view(c, id)->commit : c->processes[id].applied;
-}
-
 bool cluster_may_drop_command(const struct cluster *c, uint64_t command) {
     return (c->impl->supports & NODE_HAS_SESSIONS) != 0 && client_of(command) != 0;
 }
@@ -66,20 +52,4 @@ void cluster_add_side_action(struct cluster *c, struct action side_action,
     side_action.at_us = c->clock_us;
     if (packet != NULL) packet_keep(packet, &c->side_action_packets[c->side_action_count]);
     c->side_actions[c->side_action_count++] = side_action;
-}
-
-bool cluster_has_new_entry(const struct cluster *c, const struct node_view *leader) {
-    return leader->last_term == leader->term || (c->impl->supports & NODE_HAS_NOOP) != 0 ||
-           c->config.client_us > 0;
-}
-
-uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *leader) {
-    return cluster_has_new_entry(c, leader) ? leader->last : leader->commit;
-}
-
-node_set cluster_behind_load(const struct cluster *c, node_set members) {
-    for (node_set rest = members; rest != 0; rest &= rest - 1)
-        if (cluster_progress(c, node_set_first(rest)) >= c->goal.load_index)
-            members &= ~(rest & -rest);
-    return members;
 }

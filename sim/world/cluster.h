@@ -212,11 +212,6 @@ node_id cluster_leader(const struct cluster *c, node_set among);
 /* The node among those that faults and requests aim at as the leader. If the nodes do not reveal
  * their roles, it is the one that has acknowledged a command last. 0: there is none. */
 node_id cluster_presumed_leader(const struct cluster *c, node_set among);
-/* The nodes that must converge in the liveness phase: the members in the live quorum, and their
- * leader. The set is empty if that needs a leader, and there is none. */
-node_set cluster_live_members(const struct cluster *c);
-/* How far the node has come: its commit index or, if it does not reveal that, its applied index. */
-uint64_t cluster_progress(const struct cluster *c, node_id id);
 /* The number of events that the node has not finished, including one that blocks it. */
 static inline uint32_t cluster_backlog(const struct cluster *c, node_id id) {
     return c->processes[id].is_alive ? c->processes[id].backlog : 0;
@@ -225,17 +220,6 @@ static inline uint32_t cluster_backlog(const struct cluster *c, node_id id) {
 static inline bool cluster_may_stall(const struct cluster *c, node_id id) {
     return c->processes[id].may_stall;
 }
-
-/* True if the leader has an entry of its own term in the liveness phase, or will have one. Without such
- * an entry a leader commits nothing (5.4.2), and no node removes what it has in excess. A leader
- * that appends none by itself gets none when there are no clients. */
-bool cluster_has_new_entry(const struct cluster *c, const struct node_view *leader);
-/* The index up to which the live quorum must commit in the liveness phase: the last of that
- * leader's log, or its commit index, if that has to stay. */
-uint64_t cluster_final_commit(const struct cluster *c, const struct node_view *leader);
-
-/* Those of the members that have not reached goal.load_index yet. */
-node_set cluster_behind_load(const struct cluster *c, node_set members);
 
 /* Counts an event that should happen in some runs. No decision and no check may read a counter. */
 static inline void cluster_cover(struct cluster *c, enum coverage_point event) {
@@ -322,14 +306,6 @@ static inline node_set cluster_electors(const struct cluster *c) {
 bool cluster_may_drop_command(const struct cluster *c, uint64_t command);
 /* True if the checks cannot see the writes of the nodes, and have only their reports and probes. */
 static inline bool cluster_is_reported(const struct cluster *c) { return c->level < LEVEL_NODE_H; }
-
-/* True if the node's state machine has reached the commit index. A node that reports applies only
- * commands. */
-static inline bool cluster_has_applied(const struct cluster *c, node_id id, uint64_t commit) {
-    uint64_t applied = c->processes[id].applied;
-    if (!cluster_is_reported(c)) return applied == commit;
-    return applied >= c->command_index || commit < c->command_index;
-}
 
 enum quorum { QUORUM_ELECTION, QUORUM_COMMIT };
 /* A majority of these voters, unless a hosted node declares another size. */
