@@ -241,7 +241,7 @@ static void handle_moment(struct cluster *c, enum moment moment, node_id id) {
 
 /* ---- a step ---- */
 
-void moment_inject_faults(struct cluster *c, enum event_type type) {
+__attribute__((noinline)) static void examine_step(struct cluster *c, enum event_type type) {
     node_id id = c->record.node;
     if (!c->processes[id].is_alive) return;
     if (c->level >= LEVEL_ROLE) {
@@ -254,4 +254,18 @@ void moment_inject_faults(struct cluster *c, enum event_type type) {
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);
     if (moment != MOMENT_NONE) handle_moment(c, moment, id);
+}
+
+/* Many runs have none of these faults, and need not look for moments. This list must name the first
+ * choice of every fault in this file. */
+static bool are_all_off(const struct choices *c) {
+    return choice_is_off(c, CHOICE_MOMENT) && choice_is_off(c, CHOICE_LATE) &&
+           choice_is_off(c, CHOICE_SUCCESSION) && choice_is_off(c, CHOICE_SNAPSHOT_FAULT) &&
+           choice_is_off(c, CHOICE_CRASH_NEW_LEADER) && choice_is_off(c, CHOICE_RESTART_VOTERS) &&
+           choice_is_off(c, CHOICE_ECHO) && choice_is_off(c, CHOICE_LATE_AT_READ) &&
+           choice_is_off(c, CHOICE_RUSH) && choice_is_off(c, CHOICE_REELECT);
+}
+
+void moment_inject_faults(struct cluster *c, enum event_type type) {
+    if (!are_all_off(c->choices)) examine_step(c, type);
 }
