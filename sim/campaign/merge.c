@@ -318,9 +318,9 @@ static bool begin_campaign(struct merge *m) {
     m->node.name = m->node_name;
     uint64_t level;
     if (json_number(json_member(line, "level"), &level) && level < LEVEL_NODE_H) {
-        m->host.level = (uint32_t)level;
-        declare_faults(&m->host, line);
-        m->node.host = &m->host;
+        m->declarations.level = (uint32_t)level;
+        declare_faults(&m->declarations, line);
+        m->node.host = &m->declarations;
     }
     c->impl = &m->node;
     c->shards = (uint32_t)shards;

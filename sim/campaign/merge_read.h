@@ -42,8 +42,8 @@ struct merge {
     struct merged_shard *shards;
     size_t shard_count;
     struct node_impl node; /* Only the name and the capabilities: its library is not needed. */
-    struct host_impl
-        host; /* Of `node`, if the shards name a level. It holds that and the faults. */
+    /* Those of `node`, if the shards name a level. They hold that and the faults. */
+    struct host_impl declarations;
     char *node_name, *build;
     struct campaign campaign;
     struct campaign_result result;

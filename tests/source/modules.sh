@@ -8,7 +8,7 @@ sim=$(realpath "$1")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export LC_ALL=C
-modules=$(sed -n '/^foreach name : \[/,/\]/p' "$sim/meson.build" | grep -o "'[a-z]*'" | tr "'\n" '  ')
+modules=$(sed -n '/^foreach name : \[/,/\]/p' "$sim/meson.build" | grep -o "'[a-z/]*'" | tr "'\n" '  ')
 
 # includes TREE - prints each include of a header of the tree, as FILE LINE HEADER, with paths below the tree.
 # shellcheck disable=SC2016 # awk
@@ -21,8 +21,11 @@ includes() {
 upward() {
     includes "$1" | awk -v modules="$modules" '
         BEGIN { for (n = split(modules, names, " "); n > 0; n--) level[names[n]] = n }
-        { split($1, from, "/"); split($3, to, "/") }
-        !(from[1] in level) || level[to[1]] > level[from[1]] { print $1 ":" $2 ": " $3 }'
+        function module(path, parts) {
+            split(path, parts, "/")
+            return parts[1] "/" parts[2] in level ? parts[1] "/" parts[2] : parts[1]
+        }
+        !(module($1) in level) || level[module($3)] > level[module($1)] { print $1 ":" $2 ": " $3 }'
 }
 
 cycles() { includes "$1" | sed -E 's/\.[ch] [0-9]+ / /; s/\.h$//' | { tsort >/dev/null || true; } 2>&1; }
@@ -53,6 +56,8 @@ finds() { "$1" "$work/sim" | grep -q "$2" || { echo "FAILED: $1 does not find $2
 echo '#include "campaign.h"' >>"$work/sim/world/cluster.h"
 finds upward '^world/cluster.h:[0-9]*: campaign/campaign.h'
 echo '#include "commands.h"' >>"$work/sim/output/junit.c"
+echo '#include "hosted_state.h"' >>"$work/sim/world/process.c"
+finds upward '^world/process.c:[0-9]*: driver/hosted/hosted_state.h'
 finds upward '^output/junit.c:[0-9]*: cli/commands/commands.h'
 echo '#include "two.h"' >"$work/sim/cli/commands/one.c"
 echo '#include "one.h"' >"$work/sim/cli/two.c"
@@ -68,7 +73,7 @@ finds crowded /os
 # Prints each line in the tree $1 that reads a coverage counter where clusters decide or are judged. Only
 # cluster_cover() in cluster.h touches a counter there; a reset clears them all.
 counter_reads() {
-    (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] faults/*.[ch] liveness/*.[ch] engine/*.[ch] check/*.[ch] |
+    (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] driver/*/*.[ch] faults/*.[ch] liveness/*.[ch] engine/*.[ch] check/*.[ch] |
         grep -vE '^world/cluster\.h:[0-9]+: *c->counts\[event\]\+\+;$|: *memset\(c->counts, 0, ') || true
 }
 

@@ -15,7 +15,7 @@ static uint32_t add_rows(const struct options *o, const struct mutant *mutant,
     for (uint32_t method = 0; method < METHOD_COUNT; method++) {
         if (!(o->methods >> method & 1)) continue;
         struct detect_plan *row = &rows[count++];
-        bool is_hosted = method != METHOD_EXPLORE && !o->is_node_h && mutant->host != NULL;
+        bool is_hosted = method != METHOD_EXPLORE && !o->is_node_h && mutant_hosted(mutant) != NULL;
         *row = (struct detect_plan){.mutant = mutant, .method = method, .campaign = o->campaign};
         campaign_set_node(&row->campaign, is_hosted ? mutant_hosted(mutant) : mutant->impl);
         if (method < PROFILE_COUNT) row->campaign.request.profile = (enum profile)method;

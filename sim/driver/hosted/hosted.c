@@ -1,6 +1,4 @@
 /* hosted.c - the driver of host.h: divides the events of a node into steps. */
-#include "hosted.h"
-
 #include <stdlib.h>
 
 #include "count.h"
@@ -9,6 +7,7 @@
 #include "hosted_disk.h"
 #include "hosted_options.h"
 #include "hosted_probe.h"
+#include "hosted_state.h"
 #include "hosted_view.h"
 #include "machine.h"
 #include "process.h"

@@ -2,7 +2,7 @@
 #ifndef HOSTED_CALLS_H
 #define HOSTED_CALLS_H
 
-#include "hosted.h"
+#include "hosted_state.h"
 
 /* Carries out the call at in->next. `asked` is the event that the node has got in this very step, or
  * NULL. */

@@ -2,7 +2,7 @@
 #ifndef HOSTED_DISK_H
 #define HOSTED_DISK_H
 
-#include "hosted.h"
+#include "hosted_state.h"
 
 /* Prepares the files for the node's next event. */
 void hosted_disk_prepare(struct cluster *c, node_id id);

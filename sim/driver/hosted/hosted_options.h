@@ -2,7 +2,7 @@
 #ifndef HOSTED_OPTIONS_H
 #define HOSTED_OPTIONS_H
 
-#include "hosted.h"
+#include "hosted_state.h"
 
 /* Prepares the instance for a start with these options. */
 void hosted_options_set(const struct cluster *c, const struct node_config *options,

@@ -2,7 +2,7 @@
 #ifndef HOSTED_PROBE_H
 #define HOSTED_PROBE_H
 
-#include "hosted.h"
+#include "hosted_state.h"
 #include "probe.h"
 
 void hosted_probe_start(const struct cluster *c, node_id id, bool is_durable, struct probe *out);

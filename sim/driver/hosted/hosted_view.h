@@ -5,7 +5,7 @@
 #ifndef HOSTED_VIEW_H
 #define HOSTED_VIEW_H
 
-#include "hosted.h"
+#include "hosted_state.h"
 
 /* Ends the event, and shows the view. If the node fails to report, its last call says how. */
 void hosted_view_show(struct cluster *c, node_id id, struct instance *in);

@@ -6,7 +6,7 @@
 #ifndef REPLIES_H
 #define REPLIES_H
 
-#include "hosted.h"
+#include "hosted_state.h"
 
 void replies_clear(struct cluster *c);
 /* The node gets the event, which may be a request of a client. */

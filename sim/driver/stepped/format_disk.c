@@ -5,7 +5,7 @@
 #include "perform.h"
 #include "record_disk.h"
 #include "sectors.h"
-#include "stepped.h"
+#include "stepped_state.h"
 
 /* ---- the storage code ---- */
 

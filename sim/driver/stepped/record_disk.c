@@ -3,7 +3,7 @@
 
 #include "downtime.h"
 #include "perform.h"
-#include "stepped.h"
+#include "stepped_state.h"
 
 /* ---- c->disks[id] is the disk itself, so there are no files to maintain or to interrupt ---- */
 

@@ -1,13 +1,10 @@
 /* stepped.c - the driver of node.h: a node answers each event with one batch of effects. */
-#include "stepped.h"
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "applier.h"
 #include "contract.h"
 #include "count.h"
-#include "effects.h"
 #include "format_disk.h"
 #include "hash.h"
 #include "log_members.h"
@@ -16,6 +13,8 @@
 #include "probe.h"
 #include "process.h"
 #include "schedule.h"
+#include "stepped_effects.h"
+#include "stepped_state.h"
 
 /* ---- memory ---- */
 
@@ -147,7 +146,7 @@ static void step(struct cluster *c, node_id id, const struct node_event *event) 
     }
     bool is_routine = event->type == NODE_RECEIVE || event->type == NODE_SAVED;
     if (!is_routine || c->before.is_recovering) count_attempt(c, id, &c->before, event);
-    effects_carry_out(c, id);
+    stepped_effects_carry_out(c, id);
     if (event->type == NODE_SAVED && p->is_alive) applier_compact_if_due(c, id);
 }
 

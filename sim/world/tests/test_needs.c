@@ -1,6 +1,7 @@
 /* test_needs.c - what libraries need of their world, by the flags of node.h. */
 #include <criterion/criterion.h>
 
+#include "file_disk.h"
 #include "needs.h"
 #include "short_actions.h"
 #include "world_fixture.h"

@@ -1,11 +1,11 @@
-/* hosted.h - the state of the driver of host.h.
+/* hosted_state.h - the state of the driver of host.h.
  *
  *     hosted.c         gives an event to the instance (sim/host), which records the node's calls
  *     hosted_calls.c   carries them out, in one step for each blocking sync
  *     hosted_view.c    shows the node's status with the last of these steps
  *     hosted_disk.c    crashes, errors and corruption of its files */
-#ifndef HOSTED_H
-#define HOSTED_H
+#ifndef HOSTED_STATE_H
+#define HOSTED_STATE_H
 
 #include "cluster.h"
 #include "instance.h"

@@ -1,5 +1,5 @@
-/* effects.c - write, send, set the timer, apply, answer. The node can crash between any two. */
-#include "effects.h"
+/* stepped_effects.c - write, send, set the timer, apply, answer. The node can crash between any two. */
+#include "stepped_effects.h"
 
 #include <string.h>
 
@@ -86,7 +86,7 @@ static enum coverage_point crash_count_before_send(const struct node_effects *e,
     return is_first ? COVERAGE_CRASH_BEFORE_SEND : COVERAGE_CRASH_MIDST_SEND;
 }
 
-void effects_carry_out(struct cluster *c, node_id id) {
+void stepped_effects_carry_out(struct cluster *c, node_id id) {
     const struct node_effects *e = &c->effects;
     struct process *p = &c->processes[id];
     if (p->crash_before > 0) find_crash_point(e, p->crash_before, &p->crash_plan);

@@ -1,6 +1,6 @@
-/* stepped.h - the state and the disks of the driver of node.h. */
-#ifndef STEPPED_H
-#define STEPPED_H
+/* stepped_state.h - the state and the disks of the driver of node.h. */
+#ifndef STEPPED_STATE_H
+#define STEPPED_STATE_H
 
 #include "cluster.h"
 #include "file_disk.h"

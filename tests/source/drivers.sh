@@ -1,0 +1,48 @@
+#!/bin/sh
+# drivers.sh ROOT - no code branches on the kind of node or disk, except the drivers and the two modules below them that load and
+# host nodes. All other code calls sim/driver/driver.h, or asks sim/node/node_traits.h for the property that it depends on.
+set -eu
+root=$(realpath "$1")
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+# The ways to find out the kind: the field that only a hosted node has, the setting of a running cluster, the address of a driver
+# or of its traits, the level that only node.h has, and the private state of a driver.
+ways='(->|\.)host\>([^ ]|$| [^=]| ==)
+->config\.disk\>
+\<(hosted|stepped|record|format)(_disk)?_(driver|traits|declarations)\>
+node_level\([^()]*\) *([!=]=|<|>=) *LEVEL_NODE_H
+node_level\([^()]*\) *(>|<=) *LEVEL_REPLICATION
+->driver_state\>
+#include "(instance|calls|status|hosted(_[a-z]*)?|replies|stepped_[a-z]*|applier|[a-z]*_disk)\.h"'
+
+# branches TREE - prints each such line. A state machine has a field `host` of its own, and observables.c derives from the kind what
+# the checks can see.
+branches() {
+    (cd "$1" && grep -rnE --include='*.[ch]' --exclude-dir=tests -e "$ways" sim reports fuzz |
+        grep -vE '^sim/(driver|host|node)/|^sim/machine/directory\.c:|^sim/check/observables\.c:|:#include "check_disk\.h"') || true
+}
+
+found=$(branches "$root")
+[ -z "$found" ] || { printf 'FAILED: branches on the kind of node or disk:\n%s\n' "$found"; exit 1; }
+
+# The test can fail: each of these lines is found.
+mkdir -p "$work/sim/faults" "$work/reports" "$work/fuzz"
+while read -r line; do
+    echo "$line" >"$work/sim/faults/new.c"
+    [ -n "$(branches "$work")" ] || { echo "FAILED: not found: $line"; exit 1; }
+done <<'LINES'
+if (c->impl->host != NULL) return;
+if (c->impl->host == NULL) return;
+if (!job.impl->host) return;
+if (c->config.disk != DISK_RECORDS) return;
+if (c->driver == &hosted_driver) return;
+if (c->disk_driver == &record_disk_driver) return;
+if (node_traits(impl) == &stepped_traits) return;
+if (node_level(c->impl) == LEVEL_NODE_H) return;
+if (node_level(impl) > LEVEL_REPLICATION) return;
+struct hosted *h = c->driver_state;
+#include "instance.h"
+#include "hosted_view.h"
+LINES
+echo "only the drivers know the kind of node and disk"
