@@ -374,7 +374,7 @@ Test(formats, perfetto_shows_steps_in_place_of_time) {
     s.cluster->observer = &source.observer;
     profile_draw(&request, 1, &config, &odds);
     cluster_reset_manual(s.cluster, &config);
-    for (int i = 0; i < 3; i++) cr_assert(cluster_perform(s.cluster, &timeout));
+    for (int i = 0; i < 3; i++) cr_assert(cluster_perform(s.cluster, &timeout) == ACTION_OK);
     perfetto_end(&p, NULL);
     output_end(&o);
     read_trace(r, &o);

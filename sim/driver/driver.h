@@ -11,6 +11,7 @@
 #ifndef DRIVER_H
 #define DRIVER_H
 
+#include "action_status.h"
 #include "choice.h"
 #include "files.h"
 #include "raftsim/disk.h"
@@ -38,7 +39,7 @@ struct driver {
      * the view and the failure of `out`. */
     void (*start_probe)(const struct cluster *, node_id, bool is_durable, struct probe *out);
     /* Performs an action of a live node's timers, snapshots or tasks, as action_perform() does. */
-    bool (*perform)(struct cluster *, const struct action *);
+    enum action_status (*perform)(struct cluster *, const struct action *);
     /* Cancels the faults that are planned for the node. */
     void (*end_faults)(struct cluster *, node_id);
 
@@ -92,7 +93,7 @@ struct disk_driver {
      * crashed, and again whenever it is due to restart. False: no corruption was chosen. */
     bool (*choose_corruption)(struct cluster *, struct action *, bool is_restart);
     /* Performs an action on the disk, as action_perform() does. */
-    bool (*perform)(struct cluster *, const struct action *);
+    enum action_status (*perform)(struct cluster *, const struct action *);
 };
 
 extern const struct driver hosted_driver, stepped_driver;

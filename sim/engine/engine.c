@@ -308,9 +308,10 @@ static void forestall(struct cluster *c, const struct action *a) {
     }
 }
 
-bool cluster_perform(struct cluster *c, const struct action *action) {
-    bool is_here = action->node <= cluster_count(c) && action->source <= cluster_count(c);
-    if (!is_here || action->at_us < c->clock_us) return false;
+enum action_status cluster_perform(struct cluster *c, const struct action *action) {
+    if (action->node > cluster_count(c) || action->source > cluster_count(c))
+        return ACTION_UNKNOWN_NODE;
+    if (action->at_us < c->clock_us) return ACTION_IN_THE_PAST;
     struct action named = *action;
     begin_record(c, action->node);
     c->clock_us = action->at_us;
@@ -318,10 +319,10 @@ bool cluster_perform(struct cluster *c, const struct action *action) {
     if (action->slot == 0 && action->nth != 0 && action->source != 0)
         named.slot = network_find(&c->network, action->source, action->node, action->nth);
     if (!c->is_manual) forestall(c, &named);
-    bool is_possible = action_perform(c, &named);
+    enum action_status status = action_perform(c, &named);
     if (!c->is_manual && c->record.has_answers) client_hear(c);
     digest_event(c, (uint8_t)(EVENT_FAULT + 1 + action->type));
-    return is_possible;
+    return status;
 }
 
 bool cluster_run(struct cluster *c, uint64_t until_us) {

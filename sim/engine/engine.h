@@ -37,9 +37,9 @@ const struct step_record *cluster_reset_manual(struct cluster *c,
 const struct step_record *cluster_fill(struct cluster *c, node_id id, uint64_t term, node_id vote,
                                        const struct node_entry *entries, uint32_t count);
 /* Performs the action at the time that it names, whatever the queue holds; the step record is in
- * `c->record`. False: the action is not possible. If the state does not allow it, only the clock
- * has changed; if it names an unknown node or a time in the past, nothing has changed. */
-bool cluster_perform(struct cluster *c, const struct action *action);
+ * `c->record`. If the state does not allow the action, only the clock has changed; if it names an
+ * unknown node or a time in the past, nothing has changed. */
+enum action_status cluster_perform(struct cluster *c, const struct action *action);
 /* Handles the next event if it is due until that time; the step record is in `c->record`. False: no
  * event is, and the clock shows that time now. */
 bool cluster_run(struct cluster *c, uint64_t until_us);

@@ -184,7 +184,7 @@ uint32_t transition_actions(const struct transition *transition,
 
 static bool act(struct simulator *s, struct action action) {
     action.at_us = s->cluster->clock_us;
-    if (!cluster_perform(s->cluster, &action)) return false;
+    if (cluster_perform(s->cluster, &action) != ACTION_OK) return false;
     checks_observe(s->checks, s->cluster, &s->cluster->record);
     return checks_violation(s->checks) == NULL;
 }

@@ -61,7 +61,7 @@ bool fault_sync(struct cluster *c, node_id id) {
     if (outcome == SYNC_WORKS) return false;
     if (outcome == SYNC_FULL) fill_disk(c, id);
     else if (c->config.file_errors != 0) fail_next_call(c, id);
-    else return action_perform(c, &(struct action){.type = ACTION_FAIL, .node = id});
+    else return action_perform(c, &(struct action){.type = ACTION_FAIL, .node = id}) == ACTION_OK;
     return false;
 }
 

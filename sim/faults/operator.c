@@ -114,7 +114,7 @@ static void request_change(struct cluster *c, node_id leader) {
     c->operator_request.node = leader;
     if (c->operator_tries > 0 && !is_allowed(c, &c->operator_request)) c->operator_tries = 0;
     if (c->operator_tries == 0) return;
-    if (action_perform(c, &c->operator_request) && c->effects.refused) {
+    if (action_perform(c, &c->operator_request) == ACTION_OK && c->effects.refused) {
         cluster_cover(c, COVERAGE_CHANGE_REFUSED);
         c->operator_tries--;
     } else {

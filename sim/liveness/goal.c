@@ -237,7 +237,7 @@ static void request_transfer(struct cluster *c) {
     struct action transfer = {.type = ACTION_TRANSFER, .source = g->leader, .node = g->target};
     g->is_asked = true;
     g->due_us = c->clock_us + elections_us(c, TRANSFER_ELECTIONS);
-    g->is_refused = action_perform(c, &transfer) && c->effects.refused;
+    g->is_refused = action_perform(c, &transfer) == ACTION_OK && c->effects.refused;
     if (!cluster_has_clients(c)) return;
     g->proposals_left = TRANSFER_PROPOSALS;
     schedule_proposal(c);

@@ -84,17 +84,17 @@ void player_observe(struct player *p) {
 }
 
 /* A broken guarantee is noted first, because the node may end the process in this action. */
-static bool perform(struct player *p, struct action *a) {
+static enum action_status perform(struct player *p, struct action *a) {
     struct cluster *c = p->simulator->cluster;
     guarantee_set broken_before = p->result->broken;
     if (broken_before == 0) p->result->broken_at = p->result->statement;
     p->result->broken |= guarantees_broken_by(c, a);
     a->at_us = c->clock_us;
-    bool is_possible = cluster_perform(c, a);
-    if (!is_possible) p->result->broken = broken_before;
-    if (is_possible) client_history_note_request(&p->history, c, a);
+    enum action_status status = cluster_perform(c, a);
+    if (status == ACTION_OK) client_history_note_request(&p->history, c, a);
+    else p->result->broken = broken_before;
     player_observe(p);
-    return is_possible;
+    return status;
 }
 
 /* Performs one sync, or one further step of a hosted node. False: the node needs neither. */
@@ -106,7 +106,7 @@ static bool finish_step(struct player *p, node_id id) {
         if (!node_traits(c->impl)->has_long_events || !process->has_more) return false;
         a = (struct action){.type = ACTION_CONTINUE, .node = id};
     }
-    return process->is_alive && perform(p, &a);
+    return process->is_alive && perform(p, &a) == ACTION_OK;
 }
 
 void player_finish_events(struct player *p) {
@@ -136,7 +136,7 @@ static void repeat_ticks(struct player *p, struct action *a) {
     for (int round = 1; round < ROUNDS_MAX && !p->has_ended; round++) {
         bool may_sync = c->disks[a->node].pending > 0 && process->hung_us <= c->clock_us;
         if (!process->is_alive || !may_sync || !process->has_only_ticked) return;
-        if (acts_after_syncs(p, a->node) || p->has_ended || !perform(p, a)) return;
+        if (acts_after_syncs(p, a->node) || p->has_ended || perform(p, a) != ACTION_OK) return;
     }
 }
 
@@ -149,20 +149,20 @@ static void stay_down(struct player *p) {
     }
 }
 
-bool player_act(struct player *p, struct action *a) {
+enum action_status player_act(struct player *p, struct action *a) {
     const struct cluster *c = p->simulator->cluster;
     if (a->type == ACTION_STOP) p->stopped |= node_bit(a->node);
     if (a->type == ACTION_RESTART) p->stopped &= ~node_bit(a->node);
     if (a->type == ACTION_CRASH && !c->is_manual) {
-        if (!c->processes[a->node].is_alive) return false;
+        if (!c->processes[a->node].is_alive) return ACTION_NODE_DOWN;
         a->type = ACTION_STOP;
     }
-    bool is_possible = perform(p, a);
-    if (a->type == ACTION_CRASH_BEFORE && is_possible) p->doomed |= node_bit(a->node);
+    enum action_status status = perform(p, a);
+    if (a->type == ACTION_CRASH_BEFORE && status == ACTION_OK) p->doomed |= node_bit(a->node);
     bool is_timer = a->type == ACTION_TIMEOUT || a->type == ACTION_HEARTBEAT;
-    if (is_timer && is_possible) repeat_ticks(p, a);
+    if (is_timer && status == ACTION_OK) repeat_ticks(p, a);
     player_finish_events(p);
-    return is_possible;
+    return status;
 }
 
 /* ---- time ---- */

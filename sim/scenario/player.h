@@ -100,8 +100,8 @@ void player_name(struct player *p, uint64_t operation, text_id name);
 
 /* Passes the last step of the cluster to the checks and the client history, and updates `has_ended`. */
 void player_observe(struct player *p);
-/* Performs the action now. Returns false if it is not enabled. */
-bool player_act(struct player *p, struct action *a);
+/* Performs the action now, unless the result says why it is not enabled. */
+enum action_status player_act(struct player *p, struct action *a);
 /* In manual mode without a manual disk, makes all writes durable, and lets hosted nodes finish their
  * events. player_act() does this after each action. */
 void player_finish_events(struct player *p);

@@ -8,11 +8,12 @@
 #include "node_set.h"
 #include "packet_origin.h"
 
+#define STATUS_TEXT(status, text) [ACTION_##status] = (text),
+const char *const player_status_texts[ACTION_STATUS_COUNT] = {ACTION_FAILURES(STATUS_TEXT)};
+
 static const char no_leader[] = "there is no leader";
-static const char no_packet[] = "no such packet is in flight";
 static const char no_copies[] = "with links=tcp no packet arrives twice";
 static const char is_ruled_out[] = "the node or a setting rules it out";
-static const char is_down[] = "the node is down";
 
 /* ---- one action ---- */
 
@@ -26,7 +27,7 @@ static void set_links(const struct player *p, const struct statement *s, struct 
 static const char *set_sync(const struct player *p, const struct statement *s, struct action *a) {
     uint32_t pending = p->simulator->cluster->disks[a->node].pending;
     a->u.count = s->count == 0 ? pending : (uint32_t)s->count;
-    return pending == 0 || s->count > pending ? "the node has too few pending writes" : NULL;
+    return pending == 0 || s->count > pending ? player_status_texts[ACTION_TOO_FEW_WRITES] : NULL;
 }
 
 static const char *set_packet(struct player *p, const struct statement *s, struct action *a) {
@@ -35,7 +36,7 @@ static const char *set_packet(struct player *p, const struct statement *s, struc
     bool is_noted = p->options->played != NULL;
     if (is_noted && s->origin.line != 0) a->slot = origin_find(p, &name, s->origin);
     if (a->slot == 0) a->slot = packet_find(c, &name);
-    if (a->slot == 0) return no_packet;
+    if (a->slot == 0) return player_status_texts[ACTION_NO_PACKET];
     if (is_noted) origin_note(p, &name, &c->network.packets[a->slot]);
     return NULL;
 }
@@ -46,7 +47,7 @@ static const char *check_timer(const struct player *p, enum form form, node_id i
     const struct node_impl *impl = p->simulator->cluster->impl;
     bool is_heartbeat = node_traits(impl)->has_own_timers ? process->view.role == NODE_LEADER
                                                           : process->timer == NODE_TIMER_HEARTBEAT;
-    if (!process->is_alive) return is_down;
+    if (!process->is_alive) return player_status_texts[ACTION_NODE_DOWN];
     if (node_level(impl) < LEVEL_ROLE) return NULL;
     if (form == FORM_HEARTBEAT) return is_heartbeat ? NULL : "it does not lead";
     return is_heartbeat ? "it leads, and has no election timer" : NULL;
@@ -137,15 +138,15 @@ static node_id asked_node(const struct player *p, const struct statement *s) {
 }
 
 /* Notes for the shrinker what the timer has done. */
-static const char *fire_noted(struct player *p, struct action *a) {
+static enum action_status fire_noted(struct player *p, struct action *a) {
     const struct cluster *c = p->simulator->cluster;
     struct played *played = &p->options->played[p->result->statement];
     uint64_t idle_steps = c->idle_steps;
     bool was_busy = cluster_backlog(c, a->node) > 0; /* Then the timer waits, and may act later. */
     played->has_led = cluster_view(c, a->node)->role == NODE_LEADER;
-    if (!player_act(p, a)) return is_down;
+    enum action_status status = player_act(p, a);
     played->is_idle = c->idle_steps > idle_steps && !was_busy;
-    return NULL;
+    return status;
 }
 
 static const char *do_action(struct player *p, const struct statement *s) {
@@ -164,28 +165,8 @@ static const char *do_action(struct player *p, const struct statement *s) {
         return a.type == ACTION_DELIVER ? "with links=tcp packets arrive in order" : is_ruled_out;
     if (s->form == FORM_PROPOSE || s->form == FORM_READ)
         player_name(p, a.u.request.command, s->name);
-    if (s->form == FORM_TIMER && p->options->played != NULL) return fire_noted(p, &a);
-    if (player_act(p, &a)) return NULL;
-    if (s->form == FORM_SYNC_FAIL) return "it has no pending write";
-    if (a.type == ACTION_WALL) return "the wall clock would be off by more than 50 years";
-    if (s->form == FORM_CONTINUE) return "the node has nothing more to do";
-    if (s->form == FORM_SNAPSHOT_BEGIN) return "it has applied nothing since its last snapshot";
-    if (p->simulator->cluster->unrecoverable >> a.node & 1)
-        return "its term and vote are permanently lost";
-    bool is_alive = p->simulator->cluster->processes[a.node].is_alive;
-    if (a.type == ACTION_CORRUPT && !is_alive) return "its disk has no such entry or sector";
-    if (a.type == ACTION_TEAR_FILE && is_alive)
-        return "it needs a node with files, and a crash has at most 32 tears";
-    if (a.type == ACTION_FAIL_WRITE || a.type == ACTION_FAIL_SYNC)
-        return "it needs a node of host.h";
-    if (a.type == ACTION_STORE_CRASH && !is_alive) return "its state machine has no files";
-    if (a.type == ACTION_INTERRUPT)
-        return "it needs `set disk files`, a write from 1 to 4, and a disk with no corrupt "
-               "sector";
-    if (s->form == FORM_UPGRADE && !is_alive)
-        return a.u.option == OPTION_PRE_VOTE ? "this cluster needs the same pre-vote on all nodes"
-                                             : "this cluster needs check-quorum on all nodes";
-    return action_table[a.type].needs_down ? "the node is not down" : is_down;
+    bool is_noted = s->form == FORM_TIMER && p->options->played != NULL;
+    return player_status_texts[is_noted ? fire_noted(p, &a) : player_act(p, &a)];
 }
 
 /* ---- several packets ---- */
@@ -208,7 +189,8 @@ static void do_packets(struct player *p, enum action_type type, const struct pac
 
 static const char *do_all(struct player *p, const struct statement *s) {
     struct packet_name name = {player_node(p, s->source), player_node(p, s->node), s->word, 1};
-    if (packet_find(p->simulator->cluster, &name) == 0) return no_packet;
+    if (packet_find(p->simulator->cluster, &name) == 0)
+        return player_status_texts[ACTION_NO_PACKET];
     do_packets(p, grammar_table[s->form].action, &name);
     return NULL;
 }
@@ -238,7 +220,7 @@ static uint32_t find_packet_to(const struct player *p, node_set targets) {
 static const char *hold_back(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
     struct packet_name name = {player_node(p, s->source), player_node(p, s->node), 0, 1};
-    if (packet_find(c, &name) == 0) return no_packet;
+    if (packet_find(c, &name) == 0) return player_status_texts[ACTION_NO_PACKET];
     p->held[name.source][name.target] = network_newest(&c->network);
     return NULL;
 }
@@ -251,7 +233,7 @@ static bool sync_one(struct player *p, node_set nodes) {
         if (!c->processes[id].is_alive || is_hung || c->disks[id].pending == 0) continue;
         struct action sync = {.type = ACTION_SYNC, .node = id};
         sync.u.count = c->disks[id].pending;
-        return player_act(p, &sync);
+        return player_act(p, &sync) == ACTION_OK;
     }
     return false;
 }
@@ -261,7 +243,8 @@ static bool continue_one(struct player *p, node_set nodes) {
     const struct cluster *c = p->simulator->cluster;
     FOR_EACH_NODE (id, nodes) {
         if (c->processes[id].has_more)
-            return player_act(p, &(struct action){.type = ACTION_CONTINUE, .node = id});
+            return player_act(p, &(struct action){.type = ACTION_CONTINUE, .node = id}) ==
+                   ACTION_OK;
     }
     return false;
 }
@@ -299,7 +282,7 @@ static const char *do_member(struct player *p, const struct statement *s) {
     struct action a = {.type = ACTION_RECONFIGURE, .node = asked_node(p, s)};
     node_id id = player_node(p, s->node);
     if (a.node == 0 || id == 0) return no_leader;
-    if (!c->processes[a.node].is_alive) return is_down;
+    if (!c->processes[a.node].is_alive) return player_status_texts[ACTION_NODE_DOWN];
     struct node_members m;
     c->impl->members(cluster_node_const(c, a.node), &m);
     node_set one = node_bit(id);
@@ -326,7 +309,7 @@ static const char *place_outside(struct player *p, const struct statement *s) {
 const char *player_do(struct player *p, const struct statement *s) {
     bool is_doubled = grammar_table[s->form].action == ACTION_DUPLICATE;
     if (setup_capability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
-        return "the implementation does not support it";
+        return player_status_texts[ACTION_UNSUPPORTED];
     if (is_doubled && p->simulator->cluster->config.links == LINKS_TCP) return no_copies;
     switch (s->form) {
     case FORM_DELIVER_LINK:

@@ -25,34 +25,34 @@ struct packet;
     /* A packet in flight arrives; it is dropped if `node` is down or the link is cut. */          \
     ROW(DELIVER, "deliver SOURCE -> NODE", PACKET)                                                 \
     /* The election timer or the heartbeat timer fires. */                                         \
-    ROW(TIMEOUT, "timeout NODE", NONE)                                                             \
-    ROW(HEARTBEAT, "heartbeat NODE", NONE)                                                         \
+    ROW(TIMEOUT, "timeout NODE", NONE, .needs_up = true)                                           \
+    ROW(HEARTBEAT, "heartbeat NODE", NONE, .needs_up = true)                                       \
     /* The oldest `count` pending writes become durable. */                                        \
-    ROW(SYNC, "sync NODE", COUNT)                                                                  \
+    ROW(SYNC, "sync NODE", COUNT, .needs_up = true)                                                \
     /* The state machine becomes a snapshot; the node may compact its log. */                      \
-    ROW(SNAPSHOT, "snapshot NODE", NONE, .fault = FAULT_SNAPSHOT)                                  \
+    ROW(SNAPSHOT, "snapshot NODE", NONE, .needs_up = true, .fault = FAULT_SNAPSHOT)                \
     /* A client proposes a command, asks for a session, or asks for a read. */                     \
-    ROW(PROPOSE, "propose NODE", REQUEST)                                                          \
-    ROW(OPEN, "open NODE", REQUEST)                                                                \
-    ROW(READ, "read NODE", REQUEST)                                                                \
+    ROW(PROPOSE, "propose NODE", REQUEST, .needs_up = true)                                        \
+    ROW(OPEN, "open NODE", REQUEST, .needs_up = true)                                              \
+    ROW(READ, "read NODE", REQUEST, .needs_up = true)                                              \
     /* The operator asks `node` for a configuration, or `source` for a leadership transfer. */     \
-    ROW(RECONFIGURE, "reconfigure", MEMBERS, .fault = FAULT_MEMBERSHIP)                            \
+    ROW(RECONFIGURE, "reconfigure", MEMBERS, .needs_up = true, .fault = FAULT_MEMBERSHIP)          \
     ROW(TRANSFER, "transfer SOURCE -> NODE", NONE, .fault = FAULT_TRANSFER)                        \
     /* The node starts from what its disk holds. */                                                \
     ROW(RESTART, "restart NODE", NONE, .needs_down = true)                                         \
     /* The node crashes now, or before an effect in the first step that has the effect. */         \
-    ROW(CRASH, "crash NODE", KEPT)                                                                 \
-    ROW(CRASH_BEFORE, "crash NODE before", POINT)                                                  \
+    ROW(CRASH, "crash NODE", KEPT, .needs_up = true)                                               \
+    ROW(CRASH_BEFORE, "crash NODE before", POINT, .needs_up = true)                                \
     /* The node crashes, if it is alive, and does not restart by itself. */                        \
     ROW(STOP, "stop NODE", KEPT)                                                                   \
     /* The disk loses all that it held. */                                                         \
     ROW(WIPE, "wipe NODE", NONE, .needs_down = true)                                               \
     /* The node handles no event. */                                                               \
-    ROW(PAUSE, "pause NODE", UNTIL)                                                                \
+    ROW(PAUSE, "pause NODE", UNTIL, .needs_up = true)                                              \
     /* The disk completes no write. */                                                             \
-    ROW(HANG, "sync NODE hang", UNTIL, .fault = FAULT_HANG)                                        \
+    ROW(HANG, "sync NODE hang", UNTIL, .needs_up = true, .fault = FAULT_HANG)                      \
     /* A paused node resumes. */                                                                   \
-    ROW(RESUME, "resume NODE", NONE)                                                               \
+    ROW(RESUME, "resume NODE", NONE, .needs_up = true)                                             \
     /* The clock changes its rate, or jumps ahead. */                                              \
     ROW(CLOCK, "clock NODE", RATE, .fault = FAULT_CLOCK)                                           \
     ROW(JUMP, "clock NODE jump", JUMP, .fault = FAULT_CLOCK)                                       \
@@ -69,15 +69,15 @@ struct packet;
     /* The liveness phase begins: links and disks work, pauses and planned crashes end. */         \
     ROW(END_FAULTS, "end faults", NONE)                                                            \
     /* The node takes the step that it has asked for. */                                           \
-    ROW(CONTINUE, "continue NODE", NONE)                                                           \
+    ROW(CONTINUE, "continue NODE", NONE, .needs_up = true)                                         \
     /* The next ACTION_SNAPSHOT offers the present state of the state machine. */                  \
-    ROW(SNAPSHOT_BEGIN, "begin snapshot NODE", NONE, .fault = FAULT_SNAPSHOT)                      \
+    ROW(SNAPSHOT_BEGIN, "begin snapshot NODE", NONE, .needs_up = true, .fault = FAULT_SNAPSHOT)    \
     /* The oldest pending write fails. The node is notified, or its process exits. */              \
-    ROW(FAIL, "disk NODE fail", NONE, .fault = FAULT_WRITE)                                        \
+    ROW(FAIL, "disk NODE fail", NONE, .needs_up = true, .fault = FAULT_WRITE)                      \
     /* The disk is full: its writes fail. With file errors, `nth` bytes are free. */               \
     ROW(FULL, "disk NODE full", UNTIL, .fault = FAULT_WRITE)                                       \
     /* A crash loses the nth oldest pending write, even if later ones survive. */                  \
-    ROW(TEAR, "tear NODE", NTH)                                                                    \
+    ROW(TEAR, "tear NODE", NTH, .needs_up = true)                                                  \
     /* The state machine durably holds all that it had applied. */                                 \
     ROW(STORE, "store NODE", NONE, .needs_down = true)                                             \
     /* A record or a sector of the disk is corrupted. */                                           \
@@ -87,10 +87,10 @@ struct packet;
     /* The node is killed or loses power after the nth write of a start, or of its last save. */   \
     ROW(INTERRUPT, "interrupt NODE write", INTERRUPT)                                              \
     /* The next timer of a hosted node fires. */                                                   \
-    ROW(TIMER, "timer NODE", NONE)                                                                 \
+    ROW(TIMER, "timer NODE", NONE, .needs_up = true)                                               \
     /* These two set host.schedule for the next event that the node handles. */                    \
-    ROW(SHUFFLE, "shuffle NODE", COUNT, .fault = FAULT_SCHEDULE)                                   \
-    ROW(STALL, "stall NODE", STALL, .fault = FAULT_SCHEDULE)                                       \
+    ROW(SHUFFLE, "shuffle NODE", COUNT, .needs_up = true, .fault = FAULT_SCHEDULE)                 \
+    ROW(STALL, "stall NODE", STALL, .needs_up = true, .fault = FAULT_SCHEDULE)                     \
     /* The wall clock jumps forward or back. */                                                    \
     ROW(WALL, "clock NODE wall", WALL, .fault = FAULT_CLOCK)                                       \
     /* The next crash loses the nth unsynced write to a file or a part of it; see files_tear(). */ \
@@ -155,7 +155,7 @@ struct action_row {
     const char *text;
     enum action_operand operand;
     enum fault_kind fault; /* Crashes, partitions and reordering are recognized by their effects. */
-    bool needs_down;       /* The action is impossible while `node` is alive. */
+    bool needs_up, needs_down; /* The action is possible only while `node` is alive, or down. */
 };
 extern const struct action_row action_table[ACTION_TYPE_COUNT];
 

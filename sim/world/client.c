@@ -83,7 +83,7 @@ static bool find_target(struct cluster *c, uint32_t number, node_id *out) {
 /* Sends the request. True if the node refuses it. A read is never refused by the result of the
  * step: it ends, served or not, with the effects of this step or a later one. */
 static bool send_request(struct cluster *c, struct client *client, const struct action *request) {
-    bool has_answer = action_perform(c, request) && request->type != ACTION_READ;
+    bool has_answer = action_perform(c, request) == ACTION_OK && request->type != ACTION_READ;
     if (!has_answer || !c->effects.refused) {
         client->is_named = false; /* The node took the request. */
         client->turn = client->leader;

@@ -14,27 +14,27 @@
 #include "transport.h"
 #include "writes.h"
 
-static bool step_node(struct cluster *c, node_id id, struct node_event *event) {
-    if (!c->processes[id].is_alive) return false;
+static enum action_status step_node(struct cluster *c, node_id id, struct node_event *event) {
+    if (!c->processes[id].is_alive) return ACTION_NODE_DOWN;
     process_step(c, id, event);
-    return true;
+    return ACTION_OK;
 }
 
 /* ---- steps ---- */
 
-static bool deliver(struct cluster *c, uint32_t slot) {
-    if (slot == 0) return false;
+static enum action_status deliver(struct cluster *c, uint32_t slot) {
+    if (slot == 0) return ACTION_NO_PACKET;
     struct node_event event;
     if (transport_arrive(c, slot, &event))
         process_step(c, network_packet(&c->network, slot)->target, &event);
     network_free(&c->network, slot);
-    return true;
+    return ACTION_OK;
 }
 
-/* Most nodes are not told of the failure: their process ends. */
-static bool fail(struct cluster *c, node_id id) {
+/* Most nodes are not notified of the failure: their process ends. */
+static enum action_status fail(struct cluster *c, node_id id) {
     struct node_event event = {.type = NODE_FAILED};
-    if (!c->processes[id].is_alive || c->disks[id].pending == 0) return false;
+    if (c->disks[id].pending == 0) return ACTION_TOO_FEW_WRITES;
     cluster_cover(c, COVERAGE_WRITE_FAILED);
     if (c->impl->supports & NODE_HEARS_FAILURES) {
         event.u.failed = writes_fail(c, id);
@@ -42,12 +42,12 @@ static bool fail(struct cluster *c, node_id id) {
     }
     crash_point_plan_exit(c, id);
     crash_point_take(c, id, COVERAGE_CRASH_AFTER_STEP);
-    return true;
+    return ACTION_OK;
 }
 
-static bool sync(struct cluster *c, const struct action *a) {
+static enum action_status sync(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_SAVED};
-    if (!c->processes[a->node].is_alive || a->u.count > c->disks[a->node].pending) return false;
+    if (a->u.count > c->disks[a->node].pending) return ACTION_TOO_FEW_WRITES;
     if (writes_sync_fails(c, a->node)) return fail(c, a->node);
     writes_sync(c, a->node, a->u.count);
     event.u.saved = c->processes[a->node].durable;
@@ -55,15 +55,15 @@ static bool sync(struct cluster *c, const struct action *a) {
     return step_node(c, a->node, &event);
 }
 
-static bool continue_node(struct cluster *c, node_id id) {
+static enum action_status continue_node(struct cluster *c, node_id id) {
     struct node_event event = {.type = NODE_CONTINUE};
     struct process *p = &c->processes[id];
-    if (!p->is_alive || !p->has_more) return false;
+    if (!p->has_more) return ACTION_NO_WORK;
     p->has_more = false;
     return step_node(c, id, &event);
 }
 
-static bool propose(struct cluster *c, const struct action *a) {
+static enum action_status propose(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_PROPOSE};
     event.u.propose.type = a->type == ACTION_OPEN ? NODE_SESSION : NODE_COMMAND;
     event.u.propose.command = a->u.request.command;
@@ -72,17 +72,16 @@ static bool propose(struct cluster *c, const struct action *a) {
     return step_node(c, a->node, &event);
 }
 
-static bool read(struct cluster *c, const struct action *a) {
+static enum action_status read(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_READ};
     event.u.read = a->u.request.command;
-    if (!c->processes[a->node].is_alive) return false;
     if (!c->has_stamps) transport_begin_stamps(c);
     c->read_count++;
     record_add(c, FACT_READ, 0)->u.read.handle = a->u.request.command;
     return step_node(c, a->node, &event);
 }
 
-static bool reconfigure(struct cluster *c, const struct action *a) {
+static enum action_status reconfigure(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_CHANGE};
     event.u.change.voters = a->u.wanted.voters;
     event.u.change.learners = a->u.wanted.learners;
@@ -90,7 +89,7 @@ static bool reconfigure(struct cluster *c, const struct action *a) {
     return step_node(c, a->node, &event);
 }
 
-static bool transfer(struct cluster *c, const struct action *a) {
+static enum action_status transfer(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_TRANSFER};
     event.u.target = a->node;
     return step_node(c, a->source, &event);
@@ -98,11 +97,11 @@ static bool transfer(struct cluster *c, const struct action *a) {
 
 /* ---- nodes ---- */
 
-static bool restart(struct cluster *c, node_id id) {
-    if (c->processes[id].is_alive || node_set_has(c->unrecoverable, id)) return false;
+static enum action_status restart(struct cluster *c, node_id id) {
+    if (node_set_has(c->unrecoverable, id)) return ACTION_UNRECOVERABLE;
     c->gone &= ~node_bit(id);
     process_start(c, id);
-    return true;
+    return ACTION_OK;
 }
 
 /* The file operations of a hosted node are too many to count in a scenario, so any higher number
@@ -113,73 +112,51 @@ static uint32_t count_kept(const struct cluster *c, const struct action *a) {
                                                                              : a->u.crash.kept;
 }
 
-static bool crash(struct cluster *c, const struct action *a) {
-    if (!c->processes[a->node].is_alive || count_kept(c, a) > c->disk_driver->unsynced(c, a->node))
-        return false;
+static enum action_status crash(struct cluster *c, const struct action *a) {
+    if (count_kept(c, a) > c->disk_driver->unsynced(c, a->node)) return ACTION_TOO_FEW_WRITES;
     process_crash(c, a->node, count_kept(c, a));
-    return true;
+    return ACTION_OK;
 }
 
-static bool plan_crash(struct cluster *c, const struct action *a) {
-    if (!c->processes[a->node].is_alive) return false;
-    c->processes[a->node].crash_plan = *a;
-    return true;
-}
-
-static bool stop(struct cluster *c, const struct action *a) {
+static enum action_status stop(struct cluster *c, const struct action *a) {
     bool is_alive = c->processes[a->node].is_alive;
-    if (is_alive && count_kept(c, a) > c->disk_driver->unsynced(c, a->node)) return false;
+    if (is_alive && count_kept(c, a) > c->disk_driver->unsynced(c, a->node))
+        return ACTION_TOO_FEW_WRITES;
     c->gone |= node_bit(a->node);
     queue_remove(&c->queue, event_key(EVENT_RESTART, a->node));
     if (is_alive) process_crash(c, a->node, count_kept(c, a));
-    return true;
+    return ACTION_OK;
 }
 
-static bool wipe(struct cluster *c, node_id id) {
-    if (c->processes[id].is_alive) return false;
-    downtime_wipe(c, id);
-    return true;
-}
-
-static bool store(struct cluster *c, node_id id) {
-    if (c->processes[id].is_alive || !(c->impl->supports & NODE_HAS_STORE)) return false;
+static enum action_status store(struct cluster *c, node_id id) {
+    if (!(c->impl->supports & NODE_HAS_STORE)) return ACTION_UNSUPPORTED;
     downtime_store(c, id);
-    return true;
+    return ACTION_OK;
 }
 
-static bool interrupt_store(struct cluster *c, const struct action *a) {
-    if (c->processes[a->node].is_alive || !machine_has_files(c)) return false;
+static enum action_status interrupt_store(struct cluster *c, const struct action *a) {
+    if (!machine_has_files(c)) return ACTION_NEEDS_MACHINE_FILES;
     c->store_crashes[a->node] = a->u.store;
-    return true;
+    return ACTION_OK;
 }
 
 /* Leases need check-quorum on all nodes, and some libraries require an option, too. */
-static bool upgrade(struct cluster *c, const struct action *a) {
+static enum action_status upgrade(struct cluster *c, const struct action *a) {
     struct process *p = &c->processes[a->node];
-    if (p->is_alive || !(c->impl->supports & NODE_HAS_BUILDS)) return false;
-    if (a->u.option == OPTION_CHECK_QUORUM && c->config.lease_us > 0) return false;
-    if (guarantees_broken_by(c, a) != 0) return false;
+    if (!(c->impl->supports & NODE_HAS_BUILDS)) return ACTION_UNSUPPORTED;
+    if (a->u.option == OPTION_CHECK_QUORUM && c->config.lease_us > 0)
+        return ACTION_NEEDS_CHECK_QUORUM;
+    if (guarantees_broken_by(c, a) != 0)
+        return a->u.option == OPTION_PRE_VOTE ? ACTION_NEEDS_PRE_VOTE : ACTION_NEEDS_CHECK_QUORUM;
     p->changed ^= (uint8_t)(1u | 1u << a->u.option);
-    return true;
+    return ACTION_OK;
 }
 
-static bool hang(struct cluster *c, const struct action *a) {
-    if (!c->processes[a->node].is_alive) return false;
-    writes_hang(c, a->node, a->u.until_us);
-    return true;
-}
-
-static bool fill(struct cluster *c, const struct action *a) {
+static enum action_status fill(struct cluster *c, const struct action *a) {
     cluster_cover(c, COVERAGE_DISK_FULL);
     c->processes[a->node].full_us = a->u.until_us;
     c->disk_driver->perform(c, a); /* Only some disks count their free bytes. */
-    return true;
-}
-
-static bool pause(struct cluster *c, const struct action *a) {
-    if (!c->processes[a->node].is_alive) return false;
-    c->processes[a->node].resume_us = a->u.until_us;
-    return true;
+    return ACTION_OK;
 }
 
 /* A pause without an end drops the events of its node, but the node still waits for its own. */
@@ -193,9 +170,9 @@ static void schedule_own_events(struct cluster *c, node_id id) {
 }
 
 /* The events that were postponed until the end of the pause are due now. */
-static bool resume(struct cluster *c, node_id id) {
+static enum action_status resume(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];
-    if (!p->is_alive || p->resume_us == 0) return false;
+    if (!p->is_alive || p->resume_us == 0) return ACTION_NOT_PAUSED;
     for (uint32_t i = 0; i < c->queue.count; i++) {
         struct event event = queue_at(&c->queue, i);
         if (event_node(event) != id || event.due_us != p->resume_us) continue;
@@ -206,32 +183,33 @@ static bool resume(struct cluster *c, node_id id) {
     }
     if (p->resume_us == UINT64_MAX) schedule_own_events(c, id);
     p->resume_us = 0;
-    return true;
+    return ACTION_OK;
 }
 
 /* The limit keeps the clock after 1970. */
-static bool jump_wall(struct cluster *c, const struct action *a) {
+static enum action_status jump_wall(struct cluster *c, const struct action *a) {
     const int64_t limit_us = INT64_C(50) * 365 * 24 * 3600 * 1000 * 1000;
     int64_t ahead_us = c->wall_ahead_us[a->node] + a->u.wall_us;
-    if (ahead_us < -limit_us || ahead_us > limit_us) return false;
+    if (ahead_us < -limit_us || ahead_us > limit_us) return ACTION_WALL_RANGE;
     c->wall_ahead_us[a->node] = ahead_us;
-    return true;
+    return ACTION_OK;
 }
 
 /* ---- the network ---- */
 
-static bool drop(struct cluster *c, uint32_t slot) {
-    if (slot == 0) return false;
+static enum action_status drop(struct cluster *c, uint32_t slot) {
+    if (slot == 0) return ACTION_NO_PACKET;
     network_free(&c->network, slot);
-    return true;
+    return ACTION_OK;
 }
 
-static bool duplicate(struct cluster *c, uint32_t slot) {
-    return slot != 0 && transport_duplicate(c, slot);
+static enum action_status duplicate(struct cluster *c, uint32_t slot) {
+    if (slot == 0) return ACTION_NO_PACKET;
+    return transport_duplicate(c, slot) ? ACTION_OK : ACTION_NETWORK_FULL;
 }
 
 /* The liveness phase begins for the nodes and the network; nothing is chosen here. */
-static bool end_faults(struct cluster *c) {
+static enum action_status end_faults(struct cluster *c) {
     network_heal(&c->network);
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct process *p = &c->processes[id];
@@ -245,12 +223,16 @@ static bool end_faults(struct cluster *c) {
             schedule_again(c, id, EVENT_SYNC, c->config.sync_us_min);
         p->hung_us = p->full_us = 0;
     }
-    return true;
+    return ACTION_OK;
 }
 
 /* ---- all of them ---- */
 
-static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
+static enum action_status perform(struct cluster *c, const struct action *a, uint32_t slot) {
+    const struct action_row *row = &action_table[a->type];
+    struct process *p = &c->processes[a->node];
+    if (row->needs_up && !p->is_alive) return ACTION_NODE_DOWN;
+    if (row->needs_down && p->is_alive) return ACTION_NODE_UP;
     switch (a->type) {
     case ACTION_DELIVER: return deliver(c, slot);
     case ACTION_TIMEOUT:
@@ -259,7 +241,7 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_SHUFFLE:
     case ACTION_STALL:
     case ACTION_SNAPSHOT_BEGIN:
-    case ACTION_SNAPSHOT: return c->processes[a->node].is_alive && c->driver->perform(c, a);
+    case ACTION_SNAPSHOT: return c->driver->perform(c, a);
     case ACTION_SYNC: return sync(c, a);
     case ACTION_FAIL: return fail(c, a->node);
     case ACTION_FULL: return fill(c, a);
@@ -271,41 +253,41 @@ static bool perform(struct cluster *c, const struct action *a, uint32_t slot) {
     case ACTION_TRANSFER: return transfer(c, a);
     case ACTION_RESTART: return restart(c, a->node);
     case ACTION_CRASH: return crash(c, a);
-    case ACTION_CRASH_BEFORE: return plan_crash(c, a);
+    case ACTION_CRASH_BEFORE: p->crash_plan = *a; return ACTION_OK;
     case ACTION_STOP: return stop(c, a);
     case ACTION_TEAR:
     case ACTION_TEAR_FILE:
     case ACTION_FAIL_WRITE:
     case ACTION_FAIL_SYNC:
+    case ACTION_CORRUPT:
     case ACTION_INTERRUPT: return c->disk_driver->perform(c, a);
     case ACTION_STORE: return store(c, a->node);
     case ACTION_STORE_CRASH: return interrupt_store(c, a);
-    case ACTION_WIPE: return wipe(c, a->node);
-    case ACTION_CORRUPT: return !c->processes[a->node].is_alive && c->disk_driver->perform(c, a);
+    case ACTION_WIPE: downtime_wipe(c, a->node); return ACTION_OK;
     case ACTION_UPGRADE: return upgrade(c, a);
-    case ACTION_PAUSE: return pause(c, a);
-    case ACTION_HANG: return hang(c, a);
+    case ACTION_PAUSE: p->resume_us = a->u.until_us; return ACTION_OK;
+    case ACTION_HANG: writes_hang(c, a->node, a->u.until_us); return ACTION_OK;
     case ACTION_RESUME: return resume(c, a->node);
-    case ACTION_CLOCK: process_set_clock(c, a->node, a->u.slow, 0); return true;
+    case ACTION_CLOCK: process_set_clock(c, a->node, a->u.slow, 0); return ACTION_OK;
     case ACTION_JUMP:
         process_set_clock(c, a->node, c->slowness[a->node], a->u.jump_us);
-        return true;
+        return ACTION_OK;
     case ACTION_WALL: return jump_wall(c, a);
     case ACTION_DROP: return drop(c, slot);
-    case ACTION_DROP_ALL: network_drop_all(&c->network); return true;
+    case ACTION_DROP_ALL: network_drop_all(&c->network); return ACTION_OK;
     case ACTION_DUPLICATE: return duplicate(c, slot);
     case ACTION_PARTITION:
         network_cut(&c->network, a->u.links.side, a->u.links.other);
         network_cut(&c->network, a->u.links.other, a->u.links.side);
-        return true;
-    case ACTION_CUT: network_cut(&c->network, a->u.links.side, a->u.links.other); return true;
-    case ACTION_HEAL: network_heal(&c->network); return true;
-    case ACTION_JOIN: network_join(&c->network, a->source, a->node); return true;
+        return ACTION_OK;
+    case ACTION_CUT: network_cut(&c->network, a->u.links.side, a->u.links.other); return ACTION_OK;
+    case ACTION_HEAL: network_heal(&c->network); return ACTION_OK;
+    case ACTION_JOIN: network_join(&c->network, a->source, a->node); return ACTION_OK;
     case ACTION_END_FAULTS: return end_faults(c);
     case ACTION_TYPE_COUNT: break;
     }
     assert(false);
-    return false;
+    return ACTION_UNSUPPORTED;
 }
 
 static bool is_about_packet(enum action_type type) {
@@ -360,7 +342,7 @@ static void name_action(struct cluster *c, struct action *a, uint32_t slot) {
     a->nth = network_age(&c->network, slot);
 }
 
-bool action_perform(struct cluster *c, const struct action *action) {
+enum action_status action_perform(struct cluster *c, const struct action *action) {
     uint32_t fact_from = c->record.fact_count, slot = action->slot;
     if (is_about_packet(action->type) && slot == 0)
         slot = network_find(&c->network, action->source, action->node, action->nth);
@@ -371,8 +353,8 @@ bool action_perform(struct cluster *c, const struct action *action) {
     c->crashed.u.crash.point = CRASH_NONE;
     c->side_action_count = 0;
     c->unfinished = named;
-    bool is_possible = perform(c, &named, slot);
+    enum action_status status = perform(c, &named, slot);
     c->unfinished.type = ACTION_TYPE_COUNT;
-    if (is_possible) report_all(c, &named, fact_from);
-    return is_possible;
+    if (status == ACTION_OK) report_all(c, &named, fact_from);
+    return status;
 }

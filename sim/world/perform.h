@@ -7,12 +7,12 @@
 
 #include "cluster.h"
 
-/* Performs the action at the present time of the cluster, and reports it to the observers. False:
- * the state does not allow the action, because there is no such packet, no such write, or the node
- * is down or up; nothing was changed. The answer to a request is in the effects of the node's step:
- * `refused` and `leader`. The queue keeps the event that was due for the action, such as the arrival
- * of a packet that is now dropped; only cluster_perform() (engine.h) removes it. */
-bool action_perform(struct cluster *c, const struct action *action);
+/* Performs the action at the present time of the cluster, and reports it to the observers. If the
+ * state does not allow it, nothing changes, and the result says why. The answer to a request is in
+ * the effects of the node's step: `refused` and `leader`. The queue keeps the event that was due for
+ * the action, such as the arrival of a packet that is now dropped; only cluster_perform() (engine.h)
+ * removes it. */
+enum action_status action_perform(struct cluster *c, const struct action *action);
 
 /* Lists the actions that plan the crash within the current step: its tears, and then the crash.
  * Returns 0 if there is no such crash. REQUIRES: the cluster has an observer. */

@@ -9,10 +9,10 @@ struct action sectors_tear_action(const struct cluster *c, node_id id, struct fi
                            .u.tear = {tear.sector, tear.kind}};
 }
 
-bool sectors_tear(struct cluster *c, const struct action *a) {
-    if (a->nth == 0 && a->u.tear.kind != FILES_TEAR_KILL) return false;
-    return files_tear(c->disk_driver->files(c, a->node),
-                      (struct files_tear){a->nth, a->u.tear.sector, a->u.tear.kind});
+enum action_status sectors_tear(struct cluster *c, const struct action *a) {
+    if (a->nth == 0 && a->u.tear.kind != FILES_TEAR_KILL) return ACTION_WRITE_RANGE;
+    const struct files_tear tear = {a->nth, a->u.tear.sector, a->u.tear.kind};
+    return files_tear(c->disk_driver->files(c, a->node), tear) ? ACTION_OK : ACTION_TOO_MANY_TEARS;
 }
 
 bool sectors_choose_corruption(struct cluster *c, enum choice_label label, uint32_t count,

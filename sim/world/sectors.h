@@ -7,7 +7,7 @@
 /* The action that plans this tear. */
 struct action sectors_tear_action(const struct cluster *c, node_id id, struct files_tear tear);
 /* Performs that action. REQUIRES: the disk has files. */
-bool sectors_tear(struct cluster *c, const struct action *a);
+enum action_status sectors_tear(struct cluster *c, const struct action *a);
 
 /* Chooses one of `count` sectors for an ACTION_CORRUPT, and what happens to it: it reads as zeros,
  * has a flipped bit, holds another sector or, if `may_forge`, one of another Raft group. False: no

@@ -242,7 +242,7 @@ void performs(struct world *w, struct action action) {
         return;
     }
     action.at_us = w->cluster->clock_us;
-    bool is_possible = cluster_perform(w->cluster, &action);
+    bool is_possible = cluster_perform(w->cluster, &action) == ACTION_OK;
     assert(is_possible);
     watch(w, &w->cluster->record);
 }

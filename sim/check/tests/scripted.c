@@ -174,7 +174,7 @@ struct scripted *node(node_id id) { return &objects[id]->state; }
 bool perform_with(struct action action, const struct op *ops) {
     script = ops;
     action.at_us = cluster->clock_us;
-    bool is_possible = cluster_perform(cluster, &action);
+    bool is_possible = cluster_perform(cluster, &action) == ACTION_OK;
     script = NULL;
     checks_observe(checks, cluster, &cluster->record);
     return is_possible;

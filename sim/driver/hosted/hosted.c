@@ -283,12 +283,12 @@ static void set_schedule(struct cluster *c, const struct action *a) {
     else *next = (struct host_schedule){next->seed, a->nth, a->u.stall_us};
 }
 
-static bool perform(struct cluster *c, const struct action *a) {
+static enum action_status perform(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_TIMEOUT};
     switch (a->type) {
     case ACTION_SHUFFLE:
-    case ACTION_STALL: set_schedule(c, a); return true;
-    case ACTION_SNAPSHOT_BEGIN: return true; /* The node begins when it gets the offer. */
+    case ACTION_STALL: set_schedule(c, a); return ACTION_OK;
+    case ACTION_SNAPSHOT_BEGIN: return ACTION_OK; /* The node begins when it gets the offer. */
     case ACTION_SNAPSHOT:
         c->processes[a->node].is_compacting = false;
         event.type = NODE_COMPACT;
@@ -297,7 +297,7 @@ static bool perform(struct cluster *c, const struct action *a) {
     default: hosted_instance(c, a->node)->firing = FIRE_ACTIVE; break; /* A timer by its name. */
     }
     process_step(c, a->node, &event);
-    return true;
+    return ACTION_OK;
 }
 
 static void end_faults(struct cluster *c, node_id id) {

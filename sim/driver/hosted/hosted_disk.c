@@ -49,10 +49,10 @@ void hosted_disk_prepare(struct cluster *c, node_id id) {
     files_set_full(files(c, id), c->processes[id].full_us > c->clock_us);
 }
 
-static bool fail_next(struct cluster *c, node_id id, enum files_call call) {
+static enum action_status fail_next(struct cluster *c, node_id id, enum files_call call) {
     cluster_cover(c, COVERAGE_WRITE_FAILED);
     files_fail_next(files(c, id), call);
-    return true;
+    return ACTION_OK;
 }
 
 /* ---- crashes ---- */
@@ -138,27 +138,29 @@ static bool probe_loss(struct cluster *c, node_id id) {
     return true;
 }
 
-static bool corrupt(struct cluster *c, const struct action *a) {
+static enum action_status corrupt(struct cluster *c, const struct action *a) {
     const bool had_snapshot = c->disks[a->node].snapshot.index > 0;
     if (a->nth == 0) {
-        if (a->u.index != 0) return false; /* The place of an entry in the files is unknown. */
+        if (a->u.index != 0) return ACTION_HAS_FILES; /* The place of an entry is unknown. */
         downtime_note_corruption(c, a->node, false, had_snapshot);
-        return true;
+        return ACTION_OK;
     }
-    if (a->u.sector.is_foreign || !sectors_exist(a, count_sectors(c, a->node))) return false;
+    if (a->u.sector.is_foreign) return ACTION_UNSUPPORTED;
+    if (!sectors_exist(a, count_sectors(c, a->node))) return ACTION_NO_SECTOR;
     sectors_corrupt(c, a, (uint8_t[FILES_SECTOR]){0});
     downtime_note_corruption(c, a->node, probe_loss(c, a->node), had_snapshot);
-    return true;
+    return ACTION_OK;
 }
 
-static bool perform(struct cluster *c, const struct action *a) {
+static enum action_status perform(struct cluster *c, const struct action *a) {
     switch (a->type) {
-    case ACTION_TEAR_FILE: return c->processes[a->node].is_alive && sectors_tear(c, a);
+    case ACTION_TEAR_FILE:
+        return c->processes[a->node].is_alive ? sectors_tear(c, a) : ACTION_NODE_DOWN;
     case ACTION_FAIL_WRITE: return fail_next(c, a->node, FILES_WRITE);
     case ACTION_FAIL_SYNC: return fail_next(c, a->node, FILES_SYNC);
-    case ACTION_FULL: files_set_free(files(c, a->node), a->nth); return true;
+    case ACTION_FULL: files_set_free(files(c, a->node), a->nth); return ACTION_OK;
     case ACTION_CORRUPT: return corrupt(c, a);
-    default: return false;
+    default: return ACTION_UNSUPPORTED;
     }
 }
 

@@ -83,20 +83,20 @@ static bool may_interrupt(const struct cluster *c, node_id id) {
 }
 
 /* The node never takes a step, so the checks compare its disk at its next complete start. */
-static bool perform_interrupt(struct cluster *c, const struct action *a) {
-    if (a->nth < 1 || a->nth > FILE_DISK_START_WRITES) return false;
+static enum action_status perform_interrupt(struct cluster *c, const struct action *a) {
+    if (a->nth < 1 || a->nth > FILE_DISK_START_WRITES) return ACTION_WRITE_RANGE;
     struct file_disk *d = stepped_file_disk(c, a->node);
     const struct interruption plan = {.write = a->nth, .is_kill = !a->u.is_power_loss};
     if (c->processes[a->node].is_alive) {
         d->planned = plan;
-        return true;
+        return ACTION_OK;
     }
-    if (!may_interrupt(c, a->node)) return false;
+    if (!may_interrupt(c, a->node)) return ACTION_DISK_CORRUPT;
     d->current = plan;
     format_disk_start(c, a->node);
     file_disk_crash(d);
     load(c, a->node);
-    return true;
+    return ACTION_OK;
 }
 
 /* The storage code is stopped after one of its first writes, by a kill, by a power
@@ -122,7 +122,7 @@ static bool interrupt(struct cluster *c, node_id id, enum choice_label label, ui
     return action_perform(c, &(struct action){.type = ACTION_INTERRUPT,
                                               .node = id,
                                               .nth = 1 + (chosen - 1) / CAUSE_COUNT,
-                                              .u.is_power_loss = cause != KILL});
+                                              .u.is_power_loss = cause != KILL}) == ACTION_OK;
 }
 
 /* The crash comes in the midst of a save, which writes a record and up to two marks. */
@@ -209,26 +209,28 @@ static void note_corruption(struct cluster *c, const struct action *a) {
     d->is_ambiguous |= is_mark || a->u.sector.from != 0 || a->u.sector.is_foreign;
 }
 
-static bool corrupt(struct cluster *c, const struct action *a) {
+static enum action_status corrupt(struct cluster *c, const struct action *a) {
     const node_id id = a->node;
     const bool had_snapshot = c->disks[id].snapshot.index > 0;
     uint8_t bytes[FILES_SECTOR] = {0};
-    if (!sectors_exist(a, count_all_sectors(c, id))) return false;
+    if (a->nth == 0) return ACTION_HAS_FILES;
+    if (!sectors_exist(a, count_all_sectors(c, id))) return ACTION_NO_SECTOR;
     if (a->u.sector.is_foreign)
         c->impl->format->forge(stepped_file_disk(c, id), id, &c->disks[id], bytes);
     sectors_corrupt(c, a, bytes);
     note_corruption(c, a);
     downtime_note_corruption(c, id, load(c, id), had_snapshot);
-    return true;
+    return ACTION_OK;
 }
 
-static bool perform(struct cluster *c, const struct action *a) {
+static enum action_status perform(struct cluster *c, const struct action *a) {
     switch (a->type) {
     case ACTION_TEAR: return record_disk_tear(c, a);
-    case ACTION_TEAR_FILE: return a->u.tear.kind != FILES_TEAR_KILL && sectors_tear(c, a);
+    case ACTION_TEAR_FILE:
+        return a->u.tear.kind == FILES_TEAR_KILL ? ACTION_NEEDS_HOSTED : sectors_tear(c, a);
     case ACTION_INTERRUPT: return perform_interrupt(c, a);
     case ACTION_CORRUPT: return corrupt(c, a);
-    default: return false;
+    default: return ACTION_NEEDS_HOSTED;
     }
 }
 

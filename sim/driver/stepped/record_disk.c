@@ -49,12 +49,12 @@ bool record_disk_is_synced(const struct cluster *c, node_id id, uint64_t index) 
 
 /* ---- crashes ---- */
 
-bool record_disk_tear(struct cluster *c, const struct action *a) {
+enum action_status record_disk_tear(struct cluster *c, const struct action *a) {
     enum { TORN_MAX = 32 };
-    if (!c->processes[a->node].is_alive || !(c->impl->supports & NODE_SURVIVES_TEARS)) return false;
-    if (a->nth < 1 || a->nth > TORN_MAX) return false;
+    if (!(c->impl->supports & NODE_SURVIVES_TEARS)) return ACTION_UNSUPPORTED;
+    if (a->nth < 1 || a->nth > TORN_MAX) return ACTION_WRITE_RANGE;
     c->processes[a->node].torn |= 1u << (a->nth - 1);
-    return true;
+    return ACTION_OK;
 }
 
 /* The crash loses some of the writes that are pending now, although later ones survive. */
@@ -124,22 +124,26 @@ static bool choose_corruption(struct cluster *c, struct action *corruption, bool
 }
 
 /* The index 0 stands for the term and the vote, without which the node cannot start again. */
-static bool corrupt(struct cluster *c, const struct action *a) {
+static enum action_status corrupt(struct cluster *c, const struct action *a) {
     struct disk *disk = &c->disks[a->node];
     const uint64_t index = a->u.index;
     const bool had_snapshot = disk->snapshot.index > 0;
-    if (a->nth != 0 || index > disk_last(disk)) return false;
-    if (index != 0 && !(c->impl->supports & NODE_HAS_RECOVERY)) return false;
+    if (a->nth != 0) return ACTION_NEEDS_FILES;
+    if (index > disk_last(disk)) return ACTION_NO_ENTRY;
+    if (index != 0 && !(c->impl->supports & NODE_HAS_RECOVERY)) return ACTION_UNSUPPORTED;
     if (index != 0) disk_damage(disk, index);
     downtime_note_corruption(c, a->node, index != 0, had_snapshot);
-    return true;
+    return ACTION_OK;
 }
 
-static bool perform(struct cluster *c, const struct action *a) {
+static enum action_status perform(struct cluster *c, const struct action *a) {
     switch (a->type) {
     case ACTION_TEAR: return record_disk_tear(c, a);
     case ACTION_CORRUPT: return corrupt(c, a);
-    default: return false;
+    case ACTION_INTERRUPT: return ACTION_NEEDS_FILES;
+    case ACTION_TEAR_FILE:
+        return a->u.tear.kind == FILES_TEAR_KILL ? ACTION_NEEDS_HOSTED : ACTION_NEEDS_FILES;
+    default: return ACTION_NEEDS_HOSTED;
     }
 }
 

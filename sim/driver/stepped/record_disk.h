@@ -12,7 +12,7 @@ uint64_t record_disk_durable_version(const struct cluster *c, node_id id);
 bool record_disk_is_synced(const struct cluster *c, node_id id, uint64_t index);
 struct files_loss record_disk_choose_loss(struct cluster *c, node_id id);
 /* Performs an ACTION_TEAR. */
-bool record_disk_tear(struct cluster *c, const struct action *a);
+enum action_status record_disk_tear(struct cluster *c, const struct action *a);
 /* True if a corruption is chosen at this time, and then `label` is that of its choice. */
 bool record_disk_may_corrupt(const struct cluster *c, node_id id, bool is_restart,
                              enum choice_label *label);

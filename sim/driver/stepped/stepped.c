@@ -164,24 +164,25 @@ static void start_probe(const struct cluster *c, node_id id, bool is_durable, st
 
 /* ---- actions ---- */
 
-static bool perform(struct cluster *c, const struct action *a) {
+static enum action_status perform(struct cluster *c, const struct action *a) {
     const struct process *p = &c->processes[a->node];
     struct node_event event = {.type = NODE_TIMEOUT};
     switch (a->type) {
     case ACTION_SHUFFLE:
-    case ACTION_STALL: return true; /* A node without tasks has only one schedule. */
+    case ACTION_STALL: return ACTION_OK; /* A node without tasks has only one schedule. */
     case ACTION_SNAPSHOT_BEGIN:
-        if (p->applied <= p->view.snapshot.index || !cluster_may_compact(c, a->node)) return false;
+        if (p->applied <= p->view.snapshot.index) return ACTION_NOTHING_APPLIED;
+        if (!cluster_may_compact(c, a->node)) return ACTION_AHEAD_OF_COMMIT;
         applier_begin_snapshot(c, a->node);
-        return true;
+        return ACTION_OK;
     case ACTION_SNAPSHOT:
-        if (!cluster_may_compact(c, a->node)) return false;
+        if (!cluster_may_compact(c, a->node)) return ACTION_AHEAD_OF_COMMIT;
         event = applier_end_snapshot(c, a->node);
         break;
     default: break; /* The node has one timer, which each of the other actions fires. */
     }
     process_step(c, a->node, &event);
-    return true;
+    return ACTION_OK;
 }
 
 static void end_faults(struct cluster *c, node_id id) {

@@ -166,7 +166,7 @@ static void load_state(struct plain *p, uint32_t state) {
 }
 
 static bool act(struct simulator *s, const struct action *a) {
-    if (!cluster_perform(s->cluster, a)) return false;
+    if (cluster_perform(s->cluster, a) != ACTION_OK) return false;
     checks_observe(s->checks, s->cluster, &s->cluster->record);
     cr_assert(checks_violation(s->checks) == NULL, "%s", checks_violation(s->checks)->text);
     return true;

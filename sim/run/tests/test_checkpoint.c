@@ -226,7 +226,7 @@ static void begin_manual(struct simulator *s, const struct cluster_config *confi
 }
 
 static bool perform(struct simulator *s, const struct action *action) {
-    if (!cluster_perform(s->cluster, action)) return false;
+    if (cluster_perform(s->cluster, action) != ACTION_OK) return false;
     checks_observe(s->checks, s->cluster, &s->cluster->record);
     cr_assert_null(checks_violation(s->checks), "%s", checks_violation(s->checks)->text);
     cr_assert_null(checks_undecided(s->checks));

@@ -169,7 +169,7 @@ Test(actions, that_need_a_down_node_spare_a_live_one) {
     for (int type = 0; type < ACTION_TYPE_COUNT; type++) {
         struct action action = {.type = (enum action_type)type, .node = 1};
         if (action_table[type].needs_down)
-            cr_expect_not(action_perform(c, &action), "%s", action_table[type].text);
+            cr_expect_eq(action_perform(c, &action), ACTION_NODE_UP, "%s", action_table[type].text);
     }
     close_pair(&pair);
 }

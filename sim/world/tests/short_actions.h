@@ -18,7 +18,7 @@ static inline void cut_shape(struct network *n, enum partition_shape shape, node
 }
 
 static inline bool do_action(struct cluster *c, enum action_type type, node_id id) {
-    return action_perform(c, &(struct action){.type = type, .node = id});
+    return action_perform(c, &(struct action){.type = type, .node = id}) == ACTION_OK;
 }
 static inline void do_hang(struct cluster *c, node_id id, uint64_t until_us) {
     action_perform(c, &(struct action){.type = ACTION_HANG, .node = id, .u.until_us = until_us});

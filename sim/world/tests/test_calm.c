@@ -384,11 +384,11 @@ Test(cluster, core_knows_what_nodes_act_on) {
 Test(cluster, end_of_faults_ends_a_pause) {
     begin();
     struct action pause = {.type = ACTION_PAUSE, .node = 2, .u.until_us = 3 * QUIET_US};
-    cr_assert(cluster_perform(world, &pause));
+    cr_assert(cluster_perform(world, &pause) == ACTION_OK);
     run_for(2 * QUIET_US);
     cr_assert_str_eq(heard_by(2), "");
     struct action end = {.type = ACTION_END_FAULTS, .at_us = world->clock_us};
-    cr_assert(cluster_perform(world, &end));
+    cr_assert(cluster_perform(world, &end) == ACTION_OK);
     run_for(0);
     cr_assert_str_eq(heard_by(2), "timeout");
 }

@@ -78,9 +78,9 @@ Test(cluster, unrecoverable_node_never_starts) {
         cr_assert(pending(EVENT_RESTART, 1) == 0);
         cr_assert(world->gone == node_bit(1) && world->unrecoverable == node_bit(1));
         struct action restart = {.type = ACTION_RESTART, .node = 1, .at_us = world->clock_us};
-        cr_assert_not(cluster_perform(world, &restart));
+        cr_assert(cluster_perform(world, &restart) == ACTION_UNRECOVERABLE);
         do_action(world, ACTION_WIPE, 1);
-        cr_assert(cluster_perform(world, &restart));
+        cr_assert(cluster_perform(world, &restart) == ACTION_OK);
     }
 }
 
@@ -144,17 +144,17 @@ Test(further_corruption, spares_a_record_whose_mark_is_torn) {
         struct choices choices;
         cluster_reset_manual(c, &config);
         for (int term = 1; term <= 2; term++)
-            cr_assert(cluster_perform(c, &(struct action){.type = ACTION_TIMEOUT, .node = 1}));
+            cr_assert(cluster_perform(c, &(struct action){.type = ACTION_TIMEOUT, .node = 1}) ==
+                      ACTION_OK);
         if (is_torn) cluster_perform(c, &(struct action){.type = ACTION_TEAR, .node = 1, .nth = 2});
         cluster_perform(c, &(struct action){.type = ACTION_CRASH, .node = 1, .u.crash.kept = 2});
-        uint32_t hit = 0; /* Bit i: sector i, where the marks are the first two. */
+        uint32_t hit = 0;                  /* Bit i: sector i, where the marks are the first two. */
         c->processes[1].is_corrupt = true; /* Only a corrupt disk is corrupted again. */
         c->choices = &choices;
         choices_all(&choices, 1);
         do {
             struct action corruption = {.type = ACTION_CORRUPT, .node = 1};
-            if (downtime_choose_corruption(c, &corruption, true))
-                hit |= 1u << corruption.nth;
+            if (downtime_choose_corruption(c, &corruption, true)) hit |= 1u << corruption.nth;
         } while (choices_all_next(&choices));
         cr_expect_eq(hit, is_torn ? 0x18 : 0x38);
     }

@@ -384,18 +384,18 @@ Test(cluster, actions_that_do_not_fit_are_refused) {
         {.type = ACTION_WIPE, .node = 1},
     };
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++)
-        cr_assert(!cluster_perform(world, &wrong[i]), "action %zu", i);
+        cr_assert(cluster_perform(world, &wrong[i]) != ACTION_OK, "action %zu", i);
     struct action late = {.type = ACTION_TIMEOUT, .node = 1, .at_us = 10};
-    cr_assert(cluster_perform(world, &late));
+    cr_assert(cluster_perform(world, &late) == ACTION_OK);
     late.at_us = 9;
-    cr_assert(!cluster_perform(world, &late) && world->clock_us == 10);
+    cr_assert(cluster_perform(world, &late) != ACTION_OK && world->clock_us == 10);
     struct action plan = {.type = ACTION_CRASH_BEFORE, .node = 1, .nth = 1, .at_us = 10};
     plan.u.crash.point = CRASH_END;
     plan.u.crash.kept = 7;
-    cr_assert(cluster_perform(world, &plan));
+    cr_assert(cluster_perform(world, &plan) == ACTION_OK);
     late.at_us = 10;
     order_write(1, 1);
-    cr_assert(cluster_perform(world, &late));
+    cr_assert(cluster_perform(world, &late) == ACTION_OK);
     cr_assert(!world->processes[1].is_alive && world->disks[1].term == 1);
-    cr_assert(!cluster_perform(world, &late), "it is down");
+    cr_assert(cluster_perform(world, &late) != ACTION_OK, "it is down");
 }

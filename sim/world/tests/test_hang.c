@@ -192,7 +192,8 @@ Test(cluster, any_writes_survive_a_crash) {
         const struct node_impl *impl = world->impl;
         struct node_impl able = *impl;
         cr_assert(
-            !action_perform(world, &(struct action){.type = ACTION_TEAR, .node = 1, .nth = 1}));
+            action_perform(world, &(struct action){.type = ACTION_TEAR, .node = 1, .nth = 1}) !=
+            ACTION_OK);
         able.supports |= NODE_SURVIVES_TEARS;
         world->impl = &able;
         for (uint32_t i = 1; i <= 4; i++) {
@@ -201,11 +202,11 @@ Test(cluster, any_writes_survive_a_crash) {
             if (i % 2 == 0) scripts[1].effects.save_from = i / 2;
             poke(1);
             struct action tear = {.type = ACTION_TEAR, .node = 1, .nth = i};
-            if (torn >> (i - 1) & 1) cr_assert(action_perform(world, &tear));
+            if (torn >> (i - 1) & 1) cr_assert(action_perform(world, &tear) == ACTION_OK);
         }
         world->record.fact_count = 0;
         struct action crash = {.type = ACTION_CRASH, .node = 1, .u.crash.kept = 4};
-        cr_assert(action_perform(world, &crash));
+        cr_assert(action_perform(world, &crash) == ACTION_OK);
         struct text expected = {0};
         uint64_t term = 0, last = 0;
         for (uint32_t i = 1; i <= 4; i++) {

@@ -382,7 +382,7 @@ Test(cluster, old_packets_echo_during_a_read) {
     for (uint32_t reads = 1; reads <= 2; reads++) {
         struct action read = {.type = ACTION_READ, .node = 1, .at_us = world->clock_us};
         order_packet(1, 3, 1 + reads, 0);
-        cr_assert(cluster_perform(world, &read));
+        cr_assert(cluster_perform(world, &read) == ACTION_OK);
         moment_inject_faults(world, EVENT_CLIENT);
         cr_assert(slots_in_use(&world->network) == 1 + 2 * reads);
         cr_assert(network_find(&world->network, 1, 2, 1 + reads) != 0);
@@ -402,7 +402,7 @@ Test(cluster, late_packets_arrive_during_a_read) {
         forced[CHOICE_LATE_AT_READ] = is_chosen;
         order_packet(1, 3, 2, 0);
         struct action read = {.type = ACTION_READ, .node = 1, .at_us = world->clock_us};
-        cr_assert(cluster_perform(world, &read));
+        cr_assert(cluster_perform(world, &read) == ACTION_OK);
         moment_inject_faults(world, EVENT_CLIENT);
         cr_assert((pending(EVENT_PACKET, 1) <= world->clock_us + config.latency_us_max) ==
                   is_chosen);

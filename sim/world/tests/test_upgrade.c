@@ -20,7 +20,7 @@ static void begin(struct cluster_config config) {
 static bool upgrade(node_id id, enum node_option option) {
     struct action action = {
         .type = ACTION_UPGRADE, .node = id, .at_us = world->clock_us, .u.option = option};
-    return cluster_perform(world, &action);
+    return cluster_perform(world, &action) == ACTION_OK;
 }
 
 /* Goal: the operator upgrades a node, and later takes it back. Method: each option is chosen; it has
