@@ -364,15 +364,6 @@ bool play_open_seed(struct play *p, const char *request) {
     return use_scenario(p, &s);
 }
 
-void play_close(struct play *p) {
-    free(p->answer);
-    free(p->before);
-    free(p->events);
-    scenario_free(&p->scenario);
-    simulator_free(&p->simulator);
-    *p = (struct play){.answer = NULL};
-}
-
 /* ---- statements ---- */
 
 static void say_statement(struct play *p, const struct scenario *s,

@@ -35,7 +35,6 @@ bool play_open(struct play *p, const char *text, size_t size);
 bool play_open_seed(struct play *p, const char *request);
 /* Answers the same without a recording. There is no run afterwards. */
 bool play_digest(struct play *p, const char *request);
-void play_close(struct play *p);
 
 /* Plays up to that place, or to where the run ends before. */
 void play_go(struct play *p, size_t place);

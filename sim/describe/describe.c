@@ -152,12 +152,6 @@ static void add_node(struct text *t, const struct cluster *c, node_id id) {
     add_links(t, c, id);
 }
 
-void describe_node(const struct cluster *c, node_id id, char *text, size_t size) {
-    assert(id >= 1 && id <= cluster_count(c));
-    struct text t = text_begin(text, size);
-    add_node(&t, c, id);
-}
-
 /* ---- a goal ---- */
 
 /* The kinds of lines that describe a goal. */

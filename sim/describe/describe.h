@@ -23,9 +23,6 @@ void describe_cluster(const struct cluster *c, struct description *out);
 /* The same after a liveness failure, with the stacks of the nodes' tasks. */
 void describe_stall(const struct cluster *c, struct description *out);
 
-/* Writes whether the node is in the live quorum, its role, and what it holds: in memory, or if it
- * is down, on its disk. The text is one line without its end. */
-void describe_node(const struct cluster *c, node_id id, char *text, size_t size);
 /* A line for each thing that keeps the liveness phase from its goal, each with its end. At least one
  * until the goal is reached. */
 void describe_goal(const struct cluster *c, char *text, size_t size);

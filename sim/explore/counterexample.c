@@ -112,11 +112,7 @@ bool counterexample_save(struct explorer *x, struct scenario *s, const char *pat
     sigaction(SIGINT, &interrupt, NULL);
     sigaction(SIGTERM, &terminate, NULL);
 
-    size_t size = 0;
-    *text = NULL;
     *error = (struct store_error){.text = "cannot save the counterexample: out of memory"};
-    FILE *file = open_memstream(text, &size);
-    if (file == NULL) return false;
-    scenario_print(s, file);
-    return fclose(file) == 0 && !s->has_failed && store_file(path, *text, size, error);
+    *text = scenario_to_text(s);
+    return *text != NULL && !s->has_failed && store_file(path, *text, strlen(*text), error);
 }

@@ -4,7 +4,6 @@
 #include "library.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -25,15 +24,6 @@ static struct library {
 } libraries[LIBRARIES_MAX];
 static size_t library_count;
 static const char node_symbol[] = "raftsim_node", host_symbol[] = "raftsim_host";
-
-__attribute__((format(printf, 2, 3))) static bool fail(struct library_error *error,
-                                                       const char *format, ...) {
-    va_list args;
-    va_start(args, format);
-    vsnprintf(error->text, sizeof error->text, format, args);
-    va_end(args);
-    return false;
-}
 
 /* ---- the implementation ---- */
 
@@ -61,40 +51,43 @@ static const char *missing_member(const struct node_impl *i) {
 }
 
 /* The version decides first: with another one the other members may lie elsewhere. */
-static bool check_impl(const struct node_impl *i, struct library_error *error) {
+static bool check_impl(const struct node_impl *i, struct shared_error *error) {
     if (i->version != 2 && i->version != NODE_VERSION)
-        return fail(error,
-                    "it was built for version %" PRIu32 " of raftsim/node.h; this raftsim has "
-                    "version %d",
-                    i->version, NODE_VERSION);
+        return shared_fail(error,
+                           "it was built for version %" PRIu32
+                           " of raftsim/node.h; this raftsim has "
+                           "version %d",
+                           i->version, NODE_VERSION);
     const char *missing = missing_member(i);
     if (missing != NULL)
-        return fail(error,
-                    "raftsim_node.%s is NULL; only functions that node.h calls optional may be",
-                    missing);
+        return shared_fail(
+            error, "raftsim_node.%s is NULL; only functions that node.h calls optional may be",
+            missing);
     if (i->size < 1 || i->size > NODE_SIZE_MAX)
-        return fail(error, "raftsim_node.size is %zu; expected 1..%d", i->size, NODE_SIZE_MAX);
+        return shared_fail(error, "raftsim_node.size is %zu; expected 1..%d", i->size,
+                           NODE_SIZE_MAX);
     if (i->log_max < NODE_LOG_MIN || i->log_max > NODE_LOG_MAX)
-        return fail(error, "raftsim_node.log_max is %" PRIu32 "; expected %d..%d", i->log_max,
-                    NODE_LOG_MIN, NODE_LOG_MAX);
+        return shared_fail(error, "raftsim_node.log_max is %" PRIu32 "; expected %d..%d",
+                           i->log_max, NODE_LOG_MIN, NODE_LOG_MAX);
     uint32_t rules = i->version > 2 ? NODE_RULES_ALL : 0;
     if ((i->supports & ~rules) > NODE_HAS_ALL)
-        return fail(error,
-                    "raftsim_node.supports is %" PRIu32 "; expected a sum of enum "
-                    "node_support",
-                    i->supports);
+        return shared_fail(error,
+                           "raftsim_node.supports is %" PRIu32 "; expected a sum of enum "
+                           "node_support",
+                           i->supports);
     if (i->verdict == NULL && (i->supports & NODE_HAS_SESSIONS))
-        return fail(error, "raftsim_node.verdict is NULL; a node with sessions needs it");
+        return shared_fail(error, "raftsim_node.verdict is NULL; a node with sessions needs it");
     if ((i->save == NULL) != (i->load == NULL))
-        return fail(error, "raftsim_node has only one of save and load; expected both or none");
+        return shared_fail(error,
+                           "raftsim_node has only one of save and load; expected both or none");
     return true;
 }
 
 static bool is_hosted(const struct library *l) { return l->object.name == host_symbol; }
 
-static bool check_host(struct library *l, struct library_error *error) {
+static bool check_host(struct library *l, struct shared_error *error) {
     const char *problem = node_hosted_make(l->object.symbol, &l->impl);
-    return problem == NULL || fail(error, "%s", problem);
+    return problem == NULL || shared_fail(error, "%s", problem);
 }
 
 static void take_impl(struct library *l) {
@@ -108,25 +101,23 @@ static void take_impl(struct library *l) {
 }
 
 /* A library that is refused stays loaded, since its code may have left something behind. */
-static bool load_library(struct library *l, const char *path, struct library_error *error) {
-    struct shared_error why;
-    if (!shared_open(path, node_symbol, host_symbol, &l->object, &why))
-        return fail(error, "%s", why.text);
+static bool load_library(struct library *l, const char *path, struct shared_error *error) {
+    if (!shared_open(path, node_symbol, host_symbol, &l->object, error)) return false;
     if (!(is_hosted(l) ? check_host(l, error) : check_impl(l->object.symbol, error))) return false;
     struct node_name parts = {0};
     snprintf(parts.node, sizeof parts.node, "%s", path);
-    if (!node_name_format(&parts, l->name)) return fail(error, "the path is too long");
+    if (!node_name_format(&parts, l->name)) return shared_fail(error, "the path is too long");
     snprintf(l->path, sizeof l->path, "%s", path);
     snprintf(l->build, sizeof l->build, "%s-%016" PRIx64, build_id, l->object.hash);
     take_impl(l);
     return true;
 }
 
-const struct node_impl *library_open(const char *path, struct library_error *error) {
+const struct node_impl *library_open(const char *path, struct shared_error *error) {
     for (size_t i = 0; i < library_count; i++)
         if (strcmp(libraries[i].path, path) == 0) return &libraries[i].impl;
     if (library_count == LIBRARIES_MAX) {
-        fail(error, "%d libraries are loaded already", LIBRARIES_MAX);
+        shared_fail(error, "%d libraries are loaded already", LIBRARIES_MAX);
         return NULL;
     }
     struct library *l = &libraries[library_count];

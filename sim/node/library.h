@@ -5,14 +5,11 @@
 #include <stdbool.h>
 
 #include "raftsim/node.h"
-
-struct library_error {
-    char text[400]; /* The fault of the library, without its path. */
-};
+#include "shared_object.h"
 
 /* Loads the library, once, and keeps it until the process ends. The name of the implementation is
  * the path as it is given here. NULL: `error` has the reason. */
-const struct node_impl *library_open(const char *path, struct library_error *error);
+const struct node_impl *library_open(const char *path, struct shared_error *error);
 /* For a process that was forked, before it calls a node: the libraries of nodes and machines in which
  * that would not work (shared_object.h) are loaded again. The same implementations then have other
  * functions, which know no node that was started before. */

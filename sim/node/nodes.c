@@ -49,7 +49,7 @@ const struct node_impl *node_find(const char *name) {
 
 static const struct node_impl *open_single(const char *name, bool is_on_command_line,
                                            struct node_problem *problem) {
-    struct library_error error;
+    struct shared_error error;
     bool is_library = shared_is_meant(name);
     if (is_library && program_is_meant(name))
         return program_open(name, is_on_command_line, problem);

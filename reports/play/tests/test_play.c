@@ -2,9 +2,20 @@
 #include "../play.h"
 
 #include <criterion/criterion.h>
+#include <stdlib.h>
 #include <string.h>
 
 static struct play play;
+
+/* A page keeps its play until it is closed, so only tests free one. */
+static void play_close(struct play *p) {
+    free(p->answer);
+    free(p->before);
+    free(p->events);
+    scenario_free(&p->scenario);
+    simulator_free(&p->simulator);
+    *p = (struct play){.answer = NULL};
+}
 
 static const char example[] = "title \"A scenario\"\n"
                               "cluster 3\n"

@@ -186,9 +186,11 @@ Test(cluster, unsettled_core_waits_for_something) {
 }
 
 static const char *node(node_id id) {
-    static char text[512];
-    describe_node(world, id, text, sizeof text);
-    return text;
+    static struct description d;
+    describe_cluster(world, &d);
+    const char *line = strtok(d.state, "\n");
+    while (--id > 0) line = strtok(NULL, "\n");
+    return line;
 }
 
 /* Goal: the line of a node has its whole state. Method: each role, each condition, each kind of cut
