@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* The three bytes as four characters; those behind `count` are missing. */
+/* The three bytes as four characters; those after `count` are missing. */
 static void write_group(FILE *out, const unsigned char bytes[3], unsigned count) {
     static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     unsigned value = (unsigned)bytes[0] << 16 | (unsigned)bytes[1] << 8 | bytes[2];

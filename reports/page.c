@@ -179,7 +179,7 @@ static void take_bytes(void *context, const void *bytes, size_t size) {
     packed_add(context, bytes, size);
 }
 
-/* The columns of all runs, one behind the other. */
+/* The columns of all runs, one after the other. */
 static bool write_columns(FILE *out, const struct page_run *runs, size_t count) {
     struct packed packed;
     if (!packed_begin(&packed, out)) return false;

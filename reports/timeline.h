@@ -16,7 +16,7 @@
 #include "event.h"
 #include "performed_text.h"
 
-/* X(name): a column. The one behind a text holds its numbers. */
+/* X(name): a column. The one after a text holds its numbers. */
 #define TIMELINE_COLUMNS(X)                                                                        \
     X(phrases)                                                                                     \
     X(row_step)                                                                                    \
@@ -100,7 +100,7 @@ struct timeline {
     /* Facts about the rows. */
     uint64_t row_count, message_count;
     uint64_t sender;       /* The row that sends the packets that are reported next. */
-    uint64_t gap_row;      /* The first row behind the gap; 0: there is none. */
+    uint64_t gap_row;      /* The first row after the gap; 0: there is none. */
     uint64_t liveness_row; /* The row in which the liveness phase begins, from 1; 0: none. */
     uint64_t last_step, last_time_us;
     uint32_t node_count;

@@ -195,7 +195,7 @@ Test(section_7, outdated_chunks_are_not_kept) {
     cr_assert(n.effects.save_chunk, "of the one under way");
 }
 
-/* A new leader that has the same snapshot goes on where the old one was (7). */
+/* A new leader that has the same snapshot continues where the old one was (7). */
 Test(section_7, new_leader_goes_on_with_the_same_snapshot) {
     struct node n;
     node_start(&n, (struct start){.term = 4});

@@ -209,7 +209,7 @@ Test(section_D_9_6, refusal_reports_a_higher_term) {
         for (raft_id peer = 2; peer <= 3; peer++)
             cr_assert_eq(sent_to(&n, RAFT_PREVOTE, peer)->after, n.effects.write);
         node_receive(&n, message_pregrant(3, 3));
-        cr_assert_eq(n.raft.role, RAFT_PRECANDIDATE, "that was the answer to the first question");
+        cr_assert_eq(n.raft.role, RAFT_PRECANDIDATE, "that was the answer to the first request");
         node_receive(&n, message_pregrant(3, 7));
         cr_assert_eq(n.raft.role, RAFT_CANDIDATE);
     }

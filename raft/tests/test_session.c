@@ -154,7 +154,7 @@ Test(section_D_6_3, sessions_are_apart) {
 }
 
 /* A client has two commands in flight, and the later one comes first. The earlier one was never
- * executed: it is no duplicate, whose client would be told that it was. The session goes on. */
+ * executed: it is no duplicate, whose client would hear that it was. The session continues. */
 Test(section_D_6_3, overtaken_command_does_not_count_as_executed) {
     struct raft_session sessions[RAFT_SESSIONS_MAX] = {0};
     open_session(sessions, 1);

@@ -138,7 +138,7 @@ Test(section_7, leader_sends_it_when_the_next_entry_is_gone) {
 }
 
 /* The entries after the snapshot follow when the peer has installed it (7). */
-Test(section_7, leader_goes_on_behind_it) {
+Test(section_7, leader_continues_after_it) {
     struct node n;
     start_leader(&n);
     node_receive(&n, message_rejected(2, 2, 4, 0, 0));

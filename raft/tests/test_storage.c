@@ -57,7 +57,7 @@ static void receive_and_save(struct raft_message m) {
 }
 
 /* The history of a node with votes, commands, long ones, a snapshot, and entries that are replaced. */
-static void tell_story(void) {
+static void write_history(void) {
     save_count = 0;
     storage = (struct raft_storage){0};
     memset(&disk, 0, sizeof disk);
@@ -141,7 +141,7 @@ static void crash_save(const struct save *s, uint32_t i) {
 }
 
 Test(storage, crash_leaves_a_save_or_the_one_before) {
-    tell_story();
+    write_history();
     for (uint32_t i = 1; i < save_count; i++)
         for (uint32_t write = 0; write < saves[i].count; write++) crash_save(&saves[i], write);
 }
@@ -166,7 +166,7 @@ static void check_corrupted(const struct disk *d, const struct raft *r, const ch
 
 /* The last record is read from its mark, if it fits in there. */
 Test(storage, corrupted_last_record_is_repaired) {
-    tell_story();
+    write_history();
     const struct save *last = &saves[save_count - 1];
     cr_assert_eq(last->writes[0].size, RAFT_SECTOR);
     memset(disk.files[last->writes[0].file] + last->writes[0].offset, 0, RAFT_SECTOR);
@@ -177,7 +177,7 @@ Test(storage, corrupted_last_record_is_repaired) {
 
 /* Format 2 has the same bytes on any machine. test_storage_released.c reads format 1. */
 Test(storage, format_stays) {
-    tell_story();
+    write_history();
     cr_assert_eq(raft_crc32c(0, &disk, sizeof disk), 0x478a84df, "%x",
                  raft_crc32c(0, &disk, sizeof disk));
 }
@@ -196,7 +196,7 @@ static void set_byte_of_marks(size_t offset, uint8_t value) {
 /* Without a readable mark nobody knows the last vote. A disk of another format, or of a server with
  * other limits, is distinguished from a corrupted one. */
 Test(storage, unusable_disk_is_refused) {
-    tell_story();
+    write_history();
     struct raft_storage found;
     set_byte_of_marks(offsetof(struct raft_storage_header, sessions_max), RAFT_SESSIONS_MAX + 1);
     cr_assert_eq(load_disk(&disk, &found), RAFT_STORAGE_UNFIT, "other sessions");
@@ -204,7 +204,7 @@ Test(storage, unusable_disk_is_refused) {
     cr_assert_eq(load_disk(&disk, &found), RAFT_STORAGE_GOOD);
     set_byte_of_marks(offsetof(struct raft_storage_header, entry_count) + 1, 0xff);
     cr_assert_eq(load_disk(&disk, &found), RAFT_STORAGE_UNFIT, "a longer log");
-    tell_story();
+    write_history();
     struct disk whole = disk;
     for (uint32_t mark = 0; mark < 2; mark++) disk.files[0][mark * RAFT_SECTOR + 7]++;
     cr_assert_eq(load_disk(&disk, &found), RAFT_STORAGE_UNFIT, "format 3");
@@ -220,7 +220,7 @@ Test(storage, unusable_disk_is_refused) {
 /* After each save, each sector in turn has zeros, noise, or the content that any sector of the disk
  * has or had: a lost write, and an old or foreign record in the wrong place. */
 Test(storage, wrong_sector_is_noticed_or_harmless) {
-    tell_story();
+    write_history();
     static struct disk corrupted;
     for (uint32_t i = 0; i < save_count; i++) {
         struct disk *now = i + 1 < save_count ? &saves[i + 1].disk : &disk;
@@ -246,7 +246,7 @@ Test(storage, wrong_sector_is_noticed_or_harmless) {
 /* The first sector of each write of each save lands in each wrong place, and not in its own. Only a
  * mark that lands on its own record goes unnoticed: both copies of the last save are gone. */
 Test(storage, misdirected_write_is_noticed_or_harmless) {
-    tell_story();
+    write_history();
     static struct disk corrupted;
     for (uint32_t i = 1; i < save_count; i++)
         for (uint32_t lost = 0; lost < saves[i].count; lost++)
@@ -271,9 +271,9 @@ static bool is_empty(const uint8_t *sector) {
 }
 
 /* Each bit of the first part of a sector is flipped, where the headers are, and one bit of each byte
- * behind it. */
+ * after it. */
 Test(storage, flipped_bit_is_noticed_or_harmless) {
-    tell_story();
+    write_history();
     for (size_t i = 0; i < sizeof disk; i++) {
         uint8_t *byte = (uint8_t *)&disk + i;
         if (i % RAFT_SECTOR == 0 && is_empty(byte)) i += RAFT_SECTOR - 1;

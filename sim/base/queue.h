@@ -3,7 +3,7 @@
  * The queue is a sorted array with the next event at its end. A cluster has tens of pending events,
  * most of them due soon, so a push shifts a handful of them. In exchange no stale event is ever
  * pending (a timer that is set again is removed first), and the events within the slack of the
- * first are simply the last ones of the array. A pushed event goes behind those due at the same
+ * first are simply the last ones of the array. A pushed event goes after those due at the same
  * time: the sequence is the order of the array and needs no number. */
 #ifndef QUEUE_H
 #define QUEUE_H

@@ -30,7 +30,7 @@ struct store {
 
 /* ---- the pairs ---- */
 
-/* Takes the next word of the line, with zeros behind it. False: the line has ended. */
+/* Takes the next word of the line, with zeros after it. False: the line has ended. */
 static bool take_word(const char **line, char word[WORD]) {
     memset(word, 0, WORD);
     while (**line == ' ') (*line)++;
@@ -143,7 +143,7 @@ static size_t query(void *machine, const char *line, char *reply, size_t max) {
 
 /* ---- snapshots ---- */
 
-/* The numbers, the pairs and the sessions, one behind the other. */
+/* The numbers, the pairs and the sessions, one after the other. */
 static size_t save(void *machine, void *bytes, size_t max) {
     const struct store *s = machine;
     size_t head = offsetof(struct store, pairs), pairs = s->pair_count * sizeof s->pairs[0];

@@ -25,7 +25,7 @@ struct request_random {
 /* `seed` is the setting node-seed; 0 gives the simplest request. */
 struct request_random request_random(uint32_t seed, uint64_t operation, bool is_query);
 
-/* Returns the size that the machine claims. If that is above REQUEST_SIZE_MAX, `out` is empty. */
+/* Returns the size that the machine reports. If that is above REQUEST_SIZE_MAX, `out` is empty. */
 size_t request_draw(const struct machine_impl *impl, struct machine_dice *random_source,
                     bool is_query, struct request *out);
 /* True if the machine's version of machine.h allows the request. */

@@ -25,7 +25,7 @@ struct run_result {
 };
 
 /* The fault phase also ends after this many events for each step that it was to have: otherwise
- * faults that keep all nodes from taking steps could go on forever. 100,000 seeds of 1 to 9 nodes
+ * faults that keep all nodes from taking steps could continue forever. 100,000 seeds of 1 to 9 nodes
  * need up to 35. */
 enum { RUN_FAULT_EVENTS = 100 };
 
@@ -63,7 +63,7 @@ void simulator_free(struct simulator *s);
 void run_execute(struct simulator *s, const struct cluster_config *config, struct choices *choices,
                  struct run_result *out);
 
-/* Goes on to the end with a run that was stopped between two steps, or whose cluster and checks
+/* Finishes a run that was stopped between two steps, or whose cluster and checks
  * were loaded from a checkpoint. The counts, and the length of the liveness phase, begin there. */
 void run_resume(struct simulator *s, struct run_result *out);
 

@@ -124,7 +124,7 @@ bool saved_run_path(const char *directory, const char *stem, const struct saved_
 
 struct reader {
     const char *path;
-    char *text; /* All of it, with a 0 behind. */
+    char *text; /* All of it, followed by a 0. */
     size_t size, position;
     unsigned line;
     char *start, *word; /* The beginning of the current line, and its next word. */

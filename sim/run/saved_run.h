@@ -63,7 +63,7 @@ struct saved_run_error {
 
 /* Replaces an older file at the path only when the whole new file is durable. */
 bool saved_run_save(const char *path, const struct saved_run *a, struct saved_run_error *error);
-/* Finds the path "DIRECTORY/STEM.run", or with "-2", "-3", ... behind the stem: the first one at
+/* Finds the path "DIRECTORY/STEM.run", or with "-2", "-3", ... after the stem: the first one at
  * which there is no file, or a saved run of the same node, seed, checks and configuration, which
  * the new one may replace. */
 bool saved_run_path(const char *directory, const char *stem, const struct saved_run *a, char *path,

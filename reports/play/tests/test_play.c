@@ -105,7 +105,7 @@ Test(play, records_what_moves_by_itself) {
     play_close(&play);
 }
 
-/* Goal: the checks judge, and the run goes on from any place before the violation. Method: a node
+/* Goal: the checks apply, and the run continues from any place before the violation. Method: a node
  * that does not store its vote (mutant P01). */
 Test(play, ends_with_a_violation) {
     open_text("cluster 3\nnode mutant:P01\nmode manual\ntimeout n1\ndeliver n1 -> n2\n"

@@ -37,7 +37,7 @@ Test(bytes, a_number_takes_a_byte_for_seven_bits) {
     cr_assert_eq(w.size, 2 + BYTES_NUMBER_MAX);
 }
 
-/* Goal: nothing is written behind the buffer, and a full writer stays full. */
+/* Goal: nothing is written past the buffer, and a full writer stays full. */
 Test(bytes, a_full_writer_stays_full) {
     for (size_t capacity = 0; capacity < 64; capacity++) {
         unsigned char data[65];

@@ -25,7 +25,7 @@ static struct choice_probabilities mixed_probabilities(uint64_t *random) {
     return result;
 }
 
-/* A random question; bounds of 0 and 1 occur, too. */
+/* A random choice; bounds of 0 and 1 occur, too. */
 static struct choice any_choice(uint64_t *random) {
     static const uint32_t bounds[] = {0,   1,   2,     3,     7,     33,        255,
                                       256, 257, 65535, 65536, 65537, UINT32_MAX};
@@ -36,8 +36,8 @@ static struct choice any_choice(uint64_t *random) {
     };
 }
 
-static uint32_t ask(struct choices *c, const struct choice *question) {
-    return choice_take(c, (enum choice_label)question->label, question->subject, question->bound);
+static uint32_t ask(struct choices *c, const struct choice *choice) {
+    return choice_take(c, (enum choice_label)choice->label, choice->subject, choice->bound);
 }
 
 static bool is_same(const struct choice *a, const struct choice *b) {
@@ -45,7 +45,7 @@ static bool is_same(const struct choice *a, const struct choice *b) {
            a->value == b->value;
 }
 
-/* A source that only counts its questions. */
+/* A source that only counts its choices. */
 static uint32_t times_asked;
 static uint32_t next_counted(struct choices *c, enum choice_label label, uint16_t subject,
                              uint32_t bound) {
@@ -156,11 +156,11 @@ Test(choice, random_same_seed_same_stream) {
         choices_random(&other, seed + 1, &probabilities, NULL);
         uint32_t equal = 0;
         for (uint32_t i = 0; i < 500; i++) {
-            struct choice question = any_choice(&random);
-            if (i < 16) question = (struct choice){.label = CHOICE_LATENCY, .bound = UINT32_MAX};
-            uint32_t value = ask(&a, &question);
-            cr_assert(value == ask(&b, &question), "draw %u", i);
-            equal += i < 16 && value == ask(&other, &question);
+            struct choice choice = any_choice(&random);
+            if (i < 16) choice = (struct choice){.label = CHOICE_LATENCY, .bound = UINT32_MAX};
+            uint32_t value = ask(&a, &choice);
+            cr_assert(value == ask(&b, &choice), "draw %u", i);
+            equal += i < 16 && value == ask(&other, &choice);
         }
         cr_assert(equal < 16, "seeds %u and the next", (unsigned)seed);
     }
@@ -168,53 +168,53 @@ Test(choice, random_same_seed_same_stream) {
 
 /* ---- recording ---- */
 
-/* Goal: a failing seed that is run again with recording fails again. Method: the same questions
- * to a source that records and to a source that does not; the record then holds each question
+/* Goal: a failing seed that is run again with recording fails again. Method: the same choices
+ * to a source that records and to a source that does not; the record then holds each choice
  * with two or more answers, even for labels without probabilities, and no other. */
 Test(choice, recording_changes_no_answer) {
-    enum { QUESTIONS = 2000 };
-    static struct choice items[QUESTIONS];
+    enum { CHOICE_COUNT = 2000 };
+    static struct choice items[CHOICE_COUNT];
     for (uint64_t seed = 0; seed < 200; seed++) {
         uint64_t random = seed;
         struct choice_probabilities probabilities = mixed_probabilities(&random);
-        struct choice_list list = {.items = items, .capacity = QUESTIONS};
+        struct choice_list list = {.items = items, .capacity = CHOICE_COUNT};
         struct choices silent, recorded;
         choices_random(&silent, seed, &probabilities, NULL);
         choices_random(&recorded, seed, &probabilities, &list);
         size_t expected = 0;
-        for (uint32_t i = 0; i < QUESTIONS; i++) {
-            struct choice question = any_choice(&random);
-            question.value = ask(&silent, &question);
-            cr_assert(ask(&recorded, &question) == question.value, "draw %u", i);
-            if (question.bound <= 1) continue;
-            cr_assert(list.count == expected + 1, "draw %u of label %u", i, question.label);
-            cr_assert(is_same(&items[expected++], &question), "draw %u", i);
+        for (uint32_t i = 0; i < CHOICE_COUNT; i++) {
+            struct choice choice = any_choice(&random);
+            choice.value = ask(&silent, &choice);
+            cr_assert(ask(&recorded, &choice) == choice.value, "draw %u", i);
+            if (choice.bound <= 1) continue;
+            cr_assert(list.count == expected + 1, "draw %u of label %u", i, choice.label);
+            cr_assert(is_same(&items[expected++], &choice), "draw %u", i);
         }
         cr_assert(list.count == expected);
     }
 }
 
 /* Goal: a full list stays within its array and counts the choices it missed. Method: canaries
- * behind every capacity. */
+ * past every capacity. */
 Test(choice, full_list_counts_what_it_does_not_keep) {
-    enum { QUESTIONS = 40 };
-    for (size_t capacity = 0; capacity < QUESTIONS; capacity++) {
-        struct choice items[QUESTIONS];
+    enum { CHOICE_COUNT = 40 };
+    for (size_t capacity = 0; capacity < CHOICE_COUNT; capacity++) {
+        struct choice items[CHOICE_COUNT];
         memset(items, 0xee, sizeof items);
         struct choice canary = items[0];
         struct choice_list list = {.items = items, .capacity = capacity};
         struct choice_probabilities probabilities = all_probabilities(CHOICE_UNIFORM);
         struct choices c;
         choices_random(&c, capacity, &probabilities, &list);
-        for (uint16_t i = 0; i < QUESTIONS; i++) choice_take(&c, CHOICE_LOSS, i, 2);
-        cr_assert(list.count == QUESTIONS);
-        for (uint32_t i = 0; i < QUESTIONS; i++)
+        for (uint16_t i = 0; i < CHOICE_COUNT; i++) choice_take(&c, CHOICE_LOSS, i, 2);
+        cr_assert(list.count == CHOICE_COUNT);
+        for (uint32_t i = 0; i < CHOICE_COUNT; i++)
             if (i < capacity) cr_assert(items[i].subject == i && items[i].bound == 2);
             else cr_assert(is_same(&items[i], &canary), "item %u of %zu", i, capacity);
     }
 }
 
-/* Goal: a question with one answer is no choice. Method: a source that counts is not asked, the
+/* Goal: a choice with one answer does not count. Method: a source that counts is not asked, the
  * record stays empty, the answer is 0. */
 Test(choice, one_answer_is_no_choice) {
     struct choice items[4];
@@ -279,8 +279,8 @@ static void record_some(struct choices *c, uint64_t seed, struct choice *items) 
     struct choice_list list = {.items = items, .capacity = REPLAYED};
     c->record = &list;
     while (list.count < REPLAYED) {
-        struct choice question = any_choice(&seed);
-        ask(c, &question);
+        struct choice choice = any_choice(&seed);
+        ask(c, &choice);
     }
     c->record = NULL;
 }
@@ -331,11 +331,11 @@ Test(choice, replay_notices_another_choice) {
             struct choices c;
             choices_replay(&c, items, COUNT);
             for (uint32_t i = 0; i < COUNT; i++) {
-                struct choice question = items[i];
-                if (i == at && kind == 0) question.label = CHOICE_DUPLICATE;
-                if (i == at && kind == 1) question.subject++;
-                if (i == at && kind == 2) question.bound++;
-                cr_assert(ask(&c, &question) == (i < at ? 4 : 0), "%u, %u, %u", at, kind, i);
+                struct choice choice = items[i];
+                if (i == at && kind == 0) choice.label = CHOICE_DUPLICATE;
+                if (i == at && kind == 1) choice.subject++;
+                if (i == at && kind == 2) choice.bound++;
+                cr_assert(ask(&c, &choice) == (i < at ? 4 : 0), "%u, %u, %u", at, kind, i);
                 cr_assert(c.has_diverged == (i >= at), "%u, %u, %u", at, kind, i);
             }
         }
@@ -343,7 +343,7 @@ Test(choice, replay_notices_another_choice) {
 
 /* ---- bytes ---- */
 
-/* Goal: no input of a fuzzer leaves the range. Method: a million questions to random bytes. */
+/* Goal: no input of a fuzzer leaves the range. Method: a million choices to random bytes. */
 Test(choice, bytes_stay_in_range) {
     uint64_t random = 1;
     static uint8_t data[4096];
@@ -352,10 +352,10 @@ Test(choice, bytes_stay_in_range) {
         struct choices c;
         choices_bytes(&c, data, roll(&random, sizeof data + 1));
         for (uint32_t i = 0; i < 2000; i++) {
-            struct choice question = any_choice(&random);
-            uint32_t value = ask(&c, &question);
-            cr_assert(question.bound == 0 ? value == 0 : value < question.bound, "%u of %u", value,
-                      question.bound);
+            struct choice choice = any_choice(&random);
+            uint32_t value = ask(&c, &choice);
+            cr_assert(choice.bound == 0 ? value == 0 : value < choice.bound, "%u of %u", value,
+                      choice.bound);
         }
     }
 }
@@ -433,43 +433,43 @@ Test(choice, bytes_run_out_into_defaults) {
 }
 
 /* Goal: lower bytes shrink towards the run of default answers. Method: bytes of 0 answer 0 to
- * every question. */
+ * every choice. */
 Test(choice, bytes_of_zero_are_defaults) {
     static const uint8_t zeros[4000];
     struct choices c;
     choices_bytes(&c, zeros, sizeof zeros);
     uint64_t random = 5;
     for (uint32_t i = 0; i < 2000; i++) {
-        struct choice question = any_choice(&random);
-        cr_assert(ask(&c, &question) == 0, "label %u of %u", question.label, question.bound);
+        struct choice choice = any_choice(&random);
+        cr_assert(ask(&c, &choice) == 0, "label %u of %u", choice.label, choice.bound);
         cr_assert(!c.is_exhausted);
     }
 }
 
 /* ---- all ---- */
 
-/* A tree of questions: the number of questions and the bound of each depend on the answers
+/* A tree of choices: the number of choices and the bound of each depend on the answers
  * before. */
 struct tree {
     uint64_t seed;
     uint32_t depth_max; /* The depth of the odometer: choices beyond it answer 0. */
 };
-enum { TREE_QUESTIONS_MAX = 7, TREE_PATHS_MAX = 20000 };
+enum { TREE_CHOICES_MAX = 7, TREE_PATHS_MAX = 20000 };
 
 struct path {
-    uint32_t count, answers[TREE_QUESTIONS_MAX];
+    uint32_t count, answers[TREE_CHOICES_MAX];
 };
 
-/* Sets the bound of the next question, which may be 0 or 1; false: the run ends. */
+/* Sets the bound of the next choice, which may be 0 or 1; false: the run ends. */
 static bool tree_bound(const struct tree *tree, const struct path *path, uint32_t *bound) {
     uint64_t state = tree->seed;
     for (uint32_t i = 0; i < path->count; i++) state = random_next(&state) + path->answers[i];
-    bool has_more = path->count < TREE_QUESTIONS_MAX && roll(&state, 8) != 0;
+    bool has_more = path->count < TREE_CHOICES_MAX && roll(&state, 8) != 0;
     *bound = roll(&state, 5);
     return has_more;
 }
 
-/* The naive twin: nested loops, as a recursion. `depth` counts the questions with two or more
+/* The naive twin: nested loops, as a recursion. `depth` counts the choices with two or more
  * answers. */
 static void enumerate(const struct tree *tree, const struct path *path, uint32_t depth,
                       struct path *out, uint32_t *count) {
@@ -503,7 +503,7 @@ static struct path walk(const struct tree *tree, struct choices *c, uint32_t *tr
 Test(choice, all_enumerates_each_sequence_once) {
     static struct path expected[TREE_PATHS_MAX];
     for (uint64_t seed = 0; seed < 2000; seed++) {
-        struct tree tree = {.seed = seed, .depth_max = 1 + (uint32_t)(seed % TREE_QUESTIONS_MAX)};
+        struct tree tree = {.seed = seed, .depth_max = 1 + (uint32_t)(seed % TREE_CHOICES_MAX)};
         uint32_t expected_count = 0, count = 0;
         enumerate(&tree, &(struct path){0}, 0, expected, &expected_count);
         struct choices c;

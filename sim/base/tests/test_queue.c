@@ -142,7 +142,7 @@ static void operate(uint64_t *random, const struct weather *w) {
     case 2: take_both(random); return;
     case 3: cr_assert(queue_remove(&queue, timer.key) == twin_remove(timer.key)); return;
     case 4:
-        twin_remove(timer.key); /* A moved event is as a new one: it goes behind the events that
+        twin_remove(timer.key); /* A moved event is as a new one: it goes after the events that
                                  * are due at the same time. */
         cr_assert(queue_reset(&queue, timer) == twin_push(timer));
         return;

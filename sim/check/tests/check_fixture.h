@@ -80,7 +80,7 @@ void begins_read(struct world *w, uint64_t handle);
 
 /* ---- Whole transitions of Raft, all legal in themselves. ---- */
 
-/* The node goes on to that term as a follower that has not voted; durable. */
+/* The node advances to that term as a follower that has not voted; durable. */
 void follows(struct world *w, node_id id, uint64_t term);
 /* The node votes, writes the vote, and sends it to the candidate once it is durable. */
 void votes(struct world *w, node_id id, node_id candidate, uint64_t term);

@@ -91,7 +91,7 @@ static void run_no_votes(struct world *w, uint32_t variant) {
 }
 
 /* An adapter whose promise() reports no votes worked before this was checked, and still does. */
-Test(election_safety, votes_that_are_not_told) { silent(3, run_no_votes, LEGAL); }
+Test(election_safety, votes_that_are_not_reported) { silent(3, run_no_votes, LEGAL); }
 
 /* ---- leader-completeness ---- */
 

@@ -48,7 +48,7 @@ void fires_alone(enum check_id check, uint32_t node_count, scenario *run, uint32
 /* The check fires in the forged variants up to `last`, and not in the legal one. */
 void expect_variants(enum check_id check, uint32_t node_count, scenario *run, uint32_t last);
 
-/* ---- How scenarios begin, and go on. ---- */
+/* ---- How scenarios begin, and continue. ---- */
 
 /* n1 leads term 1, and n1 and n2 have the log 1/1 ... last/1. */
 void share(struct world *w, uint64_t last);

@@ -100,7 +100,7 @@ static uint32_t roll(struct machine_dice *random_source, uint32_t bound) {
     return (uint32_t)((d->state >> 33) % bound);
 }
 
-/* Goal: a machine that has loaded a snapshot goes on like the one that has saved it. Method: both
+/* Goal: a machine that has loaded a snapshot continues like the one that has saved it. Method: both
  * execute the same drawn commands, also after the twin was in use for something else. */
 static void compare_twins(const char *name) {
     struct machine m = begin(name), twin = begin(name);

@@ -100,7 +100,7 @@ static void apply(struct replicas *r, uint32_t node, uint32_t number, bool is_ag
 }
 
 /* Two nodes execute commands; the second one crashes, and a third one gets a snapshot. */
-static void tell_story(struct replicas *r) {
+static void run_scenario(struct replicas *r) {
     replicas_reset(r, 0);
     for (uint32_t i = 1; i <= 4; i++) replicas_name(r, i, commands[i - 1]);
     replicas_name(r, 100, "get a b");
@@ -130,7 +130,7 @@ static void begin(void) {
 static struct replicas *play(const struct machine_impl *impl) {
     struct replicas *r = replicas_new(impl, model);
     calls = 0;
-    tell_story(r);
+    run_scenario(r);
     cr_assert_null(replicas_undecided(r));
     return r;
 }
@@ -150,7 +150,7 @@ Test(replicas, a_correct_machine_is_no_finding) {
     struct replicas *r = play(right);
     const struct violation *finding = replicas_violation(r);
     cr_assert_null(finding, "%s", finding->text);
-    tell_story(r); /* The next run begins from nothing. */
+    run_scenario(r); /* The next run begins from nothing. */
     cr_assert_null(replicas_violation(r));
     replicas_free(r);
 }

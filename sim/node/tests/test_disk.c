@@ -201,7 +201,7 @@ static void sync_all(void) {
 }
 
 /* Goal: a log is read up to the first write that is lost. Method: a lost write in the middle; entries
- * behind it are not there, until the gap is written again; a lost snapshot changes nothing. */
+ * after it are not there, until the gap is written again; a lost snapshot changes nothing. */
 Test(disk, a_lost_write_leaves_a_gap) {
     disk_clear(&disk);
     write_log(1, 4, 1);

@@ -92,7 +92,7 @@ Test(fit, settings_keep_their_values) {
 
 #if RAFT_LOG_MAX >= 64 /* A smaller log is full most of the time, which stalls the leader. */
 /* Goal: no setting makes a correct node stall. Method: settings with which some of these seeds did. Where
- * a log cannot be compacted, it may become full: nobody can judge that. */
+ * a log cannot be compacted, it may become full: that run is undecided. */
 Test(fit, correct_nodes_give_no_false_positive) {
     static const struct {
         const char *name;

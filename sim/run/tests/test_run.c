@@ -93,7 +93,7 @@ Test(run, reused_simulator_remembers_nothing) {
 }
 
 /* Goal: a run is its list of choices. Method: a record changes no run; its replay is the same run
- * and uses the whole list; a list that is cut short goes on with default answers and is no
+ * and uses the whole list; a list that is cut short continues with default answers and is no
  * divergence; a list of another configuration is one. */
 Test(run, replay_is_the_same_run) {
     enum { CHOICES_MAX = 1 << 20 };

@@ -14,7 +14,7 @@ static void write_nothing(struct file_disk *files, node_id self, const struct di
 }
 
 /* The scripted nodes get those flags, too. */
-static void claim(uint32_t flags) {
+static void declare(uint32_t flags) {
     static const struct node_format format = {.start = write_nothing};
     if (world->impl != &needy) needy = *(plain = world->impl);
     needy.supports = NODE_HAS_ALL | NODE_HAS_FORMAT | flags;
@@ -26,7 +26,7 @@ static void claim(uint32_t flags) {
 Test(cluster, needs_are_settings) {
     for (const struct node_need *need = node_needs; need->field != NULL; need++) {
         const struct config_field *field = config_find(need->field);
-        claim((uint32_t)need->flag);
+        declare((uint32_t)need->flag);
         struct cluster_config config = quiet(3), expected = config;
         begin_run(config);
         config_set(&expected, field, need->value);
@@ -40,7 +40,7 @@ Test(cluster, needs_are_settings) {
 
 /* ---- the operator ---- */
 
-enum { VOTER = 1, REMOVE = 3, OCCASION_US = 1000 };
+enum { VOTER = 1, REMOVE = 3, TICK_US = 1000 };
 
 /* n2 leads the voters n1 and n2. Returns the events that it gets when the operator chooses that kind
  * of change for n3, a spare node; `used` holds ids that earlier configurations have named. */
@@ -48,13 +48,13 @@ static const char *ask_for(uint32_t kind, node_id node, node_set used, uint32_t 
                            uint32_t voters_min) {
     struct cluster_config config = quiet(2);
     config.spares = 1;
-    config.operator_us = OCCASION_US;
+    config.operator_us = TICK_US;
     config.ids = ids;
     config.voters_min = voters_min;
     begin_run(config);
     scripts[2].view.role = NODE_LEADER;
     poke(2);
-    run_for(OCCASION_US);
+    run_for(TICK_US);
     world->used_ids = used;
     forced[CHOICE_CHANGE] = kind;
     forced[CHOICE_CHANGE_NODE] = node - 1u;
@@ -91,7 +91,7 @@ Test(cluster, operator_remembers_every_member) {
 
 /* Goal: the first configuration is also an entry of the log, if the node says so. */
 Test(cluster, first_members_are_logged) {
-    claim(NODE_LOGS_FIRST_MEMBERS);
+    declare(NODE_LOGS_FIRST_MEMBERS);
     struct cluster_config config = quiet(3);
     config.spares = 1;
     begin_run(config);
@@ -118,7 +118,7 @@ Test(cluster, wanted_snapshots_are_of_their_moment) {
     begin_run(config);
     run_for(1); /* poke() comes before all that is due now. */
     order_apply(1, 1, 3);
-    claim(0);
+    declare(0);
     needy.step = want_snapshot;
     poke(1);
     needy.step = plain->step;
@@ -153,7 +153,7 @@ Test(cluster, starts_are_counted) {
 Test(cluster, clients_spare_logs_without_limit) {
     static const uint32_t flags[] = {0, NODE_LOGS_WITHOUT_LIMIT};
     for (uint32_t i = 0; i < 2; i++) {
-        claim(flags[i]);
+        declare(flags[i]);
         begin_run(quiet(1));
         scripts[1].view.role = NODE_LEADER;
         scripts[1].view.last = world->log_max[1] / 4;
