@@ -40,7 +40,7 @@ function commentsOf(run) {
     const line = text.trim(), hash = commentStart(line);
     if (hash === 0) block.push(line.slice(1).trim());
     if (hash === 0 || line === '' || isHead(line)) return;
-    if (block.length > 0) add(i + 1, block.join(' '), !/^(expect|run until)\b/.test(line));
+    if (block.length > 0) add(i + 1, block.join(' '), !/^(expect|run until|tick)\b/.test(line));
     if (hash > 0) add(i + 1, line.slice(hash + 1).trim(), false);
     block = [];
   });

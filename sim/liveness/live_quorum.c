@@ -81,7 +81,9 @@ static void keep_hung(struct cluster *c, node_id id) {
     bool will_write = c->config.client_us != 0 || c->disks[id].pending != 0;
     if (c->goal.is_idle || !will_write) return;
     if (!all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
-    if (!(c->impl->supports & NODE_HAS_PENDING_WRITES) || !c->processes[id].is_alive) return;
+    /* Raft does not require a leader to notice, so only a scenario asks it of every node. */
+    bool must_notice = c->is_scripted || (c->impl->supports & NODE_HAS_PENDING_WRITES);
+    if (!must_notice || !c->processes[id].is_alive) return;
     bool has_hung_node = c->reach != c->live_quorum;
     if (has_hung_node) return; /* Only one node can be the leader that blocks the others. */
     FOR_EACH_NODE (peer, c->live_quorum) join(c, id, peer);

@@ -52,7 +52,11 @@ static bool is_role(const struct query *q) {
 
 static bool is_term(const struct query *q) {
     SAY(q, "n%u is in term %llu", q->node, (ull)view_of(q)->term);
-    return view_of(q)->term == q->statement->count;
+    if (q->statement->form == FORM_TERM) return view_of(q)->term == q->statement->count;
+    node_id other = player_node(q->player, q->statement->source);
+    if (other == 0 || !q->cluster->processes[other].is_alive) return false;
+    SAY(q, ", n%u in term %llu", other, (ull)cluster_view(q->cluster, other)->term);
+    return view_of(q)->term == cluster_view(q->cluster, other)->term;
 }
 
 static bool is_vote(const struct query *q) {
@@ -94,6 +98,20 @@ static void say_log(const struct query *q, node_id id) {
     if (q->is != NULL) node_table_log(q->cluster, id, 0, q->is);
 }
 
+static bool is_command(const struct query *q, uint64_t index, text_id name) {
+    struct node_entry entry =
+        q->cluster->impl->entry(cluster_node_const(q->cluster, q->node), index);
+    return entry.type == NODE_COMMAND &&
+           client_history_has_name(&q->player->history, q->player->scenario, entry.command, name);
+}
+
+static bool has_command(const struct query *q) {
+    say_log(q, q->node);
+    for (uint64_t i = view_of(q)->snapshot.index + 1; i <= view_of(q)->last; i++)
+        if (is_command(q, i, q->statement->name)) return true;
+    return false;
+}
+
 /* Whether the entry holds the command or the configuration that the statement gives it, if any. */
 static bool has_content(const struct query *q, const struct scenario_item *item) {
     const struct scenario *s = q->player->scenario;
@@ -106,8 +124,7 @@ static bool has_content(const struct query *q, const struct scenario_item *item)
         return is_it;
     }
     if (item->name == 0) return true;
-    bool is_it = entry.type == NODE_COMMAND &&
-                 client_history_has_name(&q->player->history, s, entry.command, item->name);
+    bool is_it = is_command(q, item->index, item->name);
     if (!is_it) SAY(q, "; entry %llu is not %s", (ull)item->index, scenario_text(s, item->name));
     return is_it;
 }
@@ -405,6 +422,7 @@ static bool answer(const struct query *q) {
     case FORM_LEADER_NONE:
     case FORM_LEADER: return is_leader(q);
     case FORM_ROLE: return is_role(q);
+    case FORM_TERM_SAME:
     case FORM_TERM: return is_term(q);
     case FORM_VOTE_NONE:
     case FORM_VOTE: return is_vote(q);
@@ -412,6 +430,7 @@ static bool answer(const struct query *q) {
     case FORM_COMMIT: return is_commit(q);
     case FORM_LAST: return is_last(q);
     case FORM_LOG_SAME: return is_log_of(q);
+    case FORM_LOG_HAS: return has_command(q);
     case FORM_LOG_EMPTY:
     case FORM_LOG: return is_log(q);
     case FORM_SNAPSHOT_AT: return is_snapshot(q);

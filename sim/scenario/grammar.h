@@ -11,7 +11,7 @@
 enum form_kind {
     KIND_HEAD,     /* Describes the run; comes before all others. */
     KIND_ACTION,   /* Something that happens. */
-    KIND_CONDITION /* Follows `expect`, `expect not` or `run until`. */
+    KIND_CONDITION /* Follows `expect`, `expect not`, `run until` or `tick NODE until`. */
 };
 
 /* FORM(name, kind, pattern, example, meaning, other fields of struct grammar_row). The kind is HEAD,
@@ -239,6 +239,7 @@ enum form_kind {
     FORM(LEADER, CONDITION, "leader NODE", "expect leader n1",                                     \
          "the node is the live leader of the highest term")                                        \
     FORM(ROLE, CONDITION, "role NODE ROLE", "expect role n2 candidate", "")                        \
+    FORM(TERM_SAME, CONDITION, "term NODE == SOURCE", "expect term n1 == n2", "equal terms")       \
     FORM(TERM, CONDITION, "term NODE COUNT", "expect term n1 3", "")                               \
     FORM(VOTE_NONE, CONDITION, "vote NODE none", "expect vote n2 none", "it has not voted")        \
     FORM(VOTE, CONDITION, "vote NODE SOURCE", "expect vote n2 n1", "its vote in its term")         \
@@ -246,6 +247,8 @@ enum form_kind {
     FORM(COMMIT, CONDITION, "commit NODE COUNT", "expect commit n1 5", "its commit index")         \
     FORM(LAST, CONDITION, "last NODE ENTRY", "expect last n1 2/4", "its last entry")               \
     FORM(LOG_SAME, CONDITION, "log NODE == SOURCE", "expect log n1 == n2", "equal logs")           \
+    FORM(LOG_HAS, CONDITION, "log NODE has COMMAND", "expect log n1 has \"x=1\"",                  \
+         "an entry above its snapshot holds the command")                                          \
     FORM(LOG_EMPTY, CONDITION, "log NODE empty", "expect log n1 empty", "")                        \
     FORM(LOG, CONDITION, "log NODE ENTRIES", "expect log n1 1/1..1/3 3/4",                         \
          "the entries above its snapshot")                                                         \

@@ -33,14 +33,12 @@ static const char *missing_effect(const struct statement *s, uint32_t supports) 
     bool is_check = s->form == FORM_CHECK;
     bool needs_prompt = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
     if (is_check && needs_prompt && !(supports & NODE_IS_PROMPT))
-        return "prompt handling of packets (NODE_IS_PROMPT)";
+        return "prompt handling of packets";
     if (is_check && s->word == CHECK_NEXT_ABOVE_MATCH + 1 && !(supports & NODE_HAS_NEXT))
-        return "a `next` that is above `match` (NODE_HAS_NEXT)";
-    if (s->form == FORM_OUTSIDE_HUNG && !(supports & NODE_HAS_PENDING_WRITES))
-        return "asynchronous disk writes (NODE_HAS_PENDING_WRITES)";
+        return "next indexes";
     bool is_failure = s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL;
     if (is_failure && !(supports & NODE_HEARS_FAILURES)) /* Otherwise its process just exits. */
-        return "handling of failed writes (NODE_HEARS_FAILURES)";
+        return "handling of failed writes";
     return NULL;
 }
 
@@ -95,6 +93,7 @@ static enum level level_of_statement(const struct statement *s) {
     case FORM_COMMIT:
     case FORM_LAST:
     case FORM_LOG_SAME:
+    case FORM_LOG_HAS:
     case FORM_LOG_EMPTY:
     case FORM_LOG:
     case FORM_SNAPSHOT_AT:
@@ -110,6 +109,7 @@ static enum level level_of_statement(const struct statement *s) {
     case FORM_LEADER_NONE:
     case FORM_LEADER:
     case FORM_ROLE:
+    case FORM_TERM_SAME:
     case FORM_TERM:
     case FORM_VOTE_NONE:
     case FORM_VOTE: return LEVEL_ROLE;

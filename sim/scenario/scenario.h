@@ -53,6 +53,7 @@ struct statement {
     enum form form; /* FORM_NONE: the line is blank, a comment, or a time alone. */
     enum clause clause;
     uint64_t clause_us; /* AT, AFTER: the time. EXPECT, UNTIL: the time after `within`; 0: none. */
+    node_id ticked;     /* UNTIL: the node of `tick NODE until`; 0: the line is `run until`. */
     text_id comment;    /* The text behind the '#'. */
     bool has_comment;
     uint32_t line;   /* In the file, from 1; 0: the statement is of no file. */

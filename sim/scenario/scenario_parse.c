@@ -48,7 +48,7 @@ static bool match_pattern(struct reader *r, const char *pattern, struct statemen
 
 /* "within 2s" */
 static bool read_within(struct reader *r, struct statement *s) {
-    if (s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_UNTIL) return true;
+    if ((s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_UNTIL) || s->ticked != 0) return true;
     if (!reader_take(r, "within")) return s->clause != CLAUSE_UNTIL || r->is_manual;
     return argument_read_time(r, &s->clause_us);
 }
@@ -105,6 +105,10 @@ static bool read_form(struct reader *r, struct statement *s) {
 
 static bool read_clause(struct reader *r, struct statement *s) {
     const char *begin = r->at;
+    if (reader_take(r, "tick")) {
+        s->clause = CLAUSE_UNTIL;
+        return reader_node(r, "a node such as n2", &s->ticked) && reader_take(r, "until");
+    }
     if (reader_take(r, "at")) s->clause = CLAUSE_AT;
     else if (reader_take(r, "after")) s->clause = CLAUSE_AFTER;
     else if (reader_take(r, "expect")) s->clause = CLAUSE_EXPECT;
@@ -232,6 +236,7 @@ static bool check_names(struct parser *p, const struct statement *s) {
     case FORM_READ_REFUSED:
     case FORM_READ_NOTHING: return check_read(p, s);
     case FORM_READ_VALUE: return check_read(p, s) && check_command(p, s->name, p->reader.name_at);
+    case FORM_LOG_HAS:
     case FORM_REPLY:
     case FORM_ACKNOWLEDGED:
     case FORM_REFUSED:
@@ -375,7 +380,7 @@ static bool check_line(struct parser *p, const struct statement *s) {
         return reader_complain(r, r->line, "this statement must come before all actions");
     if (r->is_manual && needs_time(s))
         return reader_complain(r, r->line, "this statement needs 'mode timed'");
-    if (!r->is_manual && s->form == FORM_HOLD)
+    if (!r->is_manual && (s->form == FORM_HOLD || s->ticked != 0))
         return reader_complain(r, r->line, "this statement needs 'mode manual'");
     p->has_action = p->has_action || !is_head;
     if (s->form == FORM_VIOLATION || s->form == FORM_DEATH) p->end = s->form;

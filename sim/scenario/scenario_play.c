@@ -18,11 +18,25 @@
 static uint64_t now_us(const struct player *p) { return p->simulator->cluster->clock_us; }
 static uint64_t after(const struct player *p, uint64_t us) { return now_us(p) + player_us(p, us); }
 
+/* Settles the cluster until the condition holds. With `tick`, the node's timer fires whenever
+ * nothing else is left to do. */
+static void settle_until(struct player *p, const struct statement *s) {
+    enum { TICKS_MAX = 200 }; /* A call may time out only after dozens of heartbeats. */
+    const struct cluster *c = p->simulator->cluster;
+    node_id id = player_node(p, s->ticked);
+    for (int ticks = 0; player_settle(p, cluster_ids(c), s) == NULL; ticks++) {
+        if (id == 0 || ticks == TICKS_MAX || p->has_ended || condition_holds(p, s, NULL)) return;
+        bool leads = cluster_view(c, id)->role == NODE_LEADER;
+        struct action fire = {.type = leads ? ACTION_HEARTBEAT : ACTION_TIMEOUT, .node = id};
+        if (!player_act(p, &fire)) return;
+    }
+}
+
 /* True if the condition has come to hold by then or, in mode manual, before nothing waits any more.
  */
 static bool run_until(struct player *p, const struct statement *s, uint64_t until_us) {
     const struct cluster *c = p->simulator->cluster;
-    if (c->is_manual) player_settle(p, cluster_ids(c), s);
+    if (c->is_manual) settle_until(p, s);
     while (!c->is_manual && !condition_holds(p, s, NULL) && player_run_event(p, until_us)) continue;
     return condition_holds(p, s, NULL);
 }

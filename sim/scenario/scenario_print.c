@@ -54,7 +54,10 @@ static void print_clause(const struct statement *s, struct text *out) {
     case CLAUSE_AFTER: text_add(out, "after "); break;
     case CLAUSE_EXPECT: text_add(out, "expect "); return;
     case CLAUSE_REFUTE: text_add(out, "expect not "); return;
-    case CLAUSE_UNTIL: text_add(out, "run until "); return;
+    case CLAUSE_UNTIL:
+        if (s->ticked != 0) text_add(out, "tick n%u until ", s->ticked);
+        else text_add(out, "run until ");
+        return;
     }
     setting_print_time(s->clause_us, out);
     if (s->form != FORM_NONE) text_add(out, " ");
@@ -66,7 +69,7 @@ void scenario_print_statement(const struct scenario *s, const struct statement *
     const struct grammar_row *row = &grammar_table[statement->form];
     bool is_released = s->has_released_spelling && row->released != NULL;
     print_pattern(s, statement, is_released ? row->released : row->pattern, out);
-    bool is_until = statement->clause == CLAUSE_UNTIL;
+    bool is_until = statement->clause == CLAUSE_UNTIL && statement->ticked == 0;
     bool has_time = statement->clause_us != 0 && (is_until || statement->clause == CLAUSE_EXPECT);
     if (!has_time && !(is_until && scenario_find(s, FORM_MANUAL) == NULL)) return;
     text_add(out, " within ");

@@ -43,6 +43,7 @@ static void rename_statement(const struct renaming *r, struct statement *s) {
     if (s->form == FORM_SPARE) return;
     s->node = r->to[s->node];
     s->source = r->to[s->source];
+    s->ticked = r->to[s->ticked];
     s->set = rename_set(r, s->set);
     s->other = rename_set(r, s->other);
 }

@@ -32,6 +32,7 @@ static bool drop_times_of(struct shrinker *k, size_t first, size_t count) {
     size_t all = copy_all(k);
     bool has_times = false;
     for (size_t i = first; i < first + count && i < all; i++) {
+        if (k->candidate[i].clause == CLAUSE_UNTIL) continue;
         has_times = has_times || k->candidate[i].clause == CLAUSE_AT;
         k->candidate[i].clause = CLAUSE_PLAIN;
         if (k->candidate[i].form == FORM_NONE) k->candidate[i].form = FORM_COUNT;
@@ -129,7 +130,7 @@ static node_set renumber_set(node_set set, node_id removed) {
 /* Returns false if the statement is meaningless without that node. */
 static bool renumber_statement(struct statement *s, node_id removed, bool is_voter) {
     bool had_set = s->set != 0, had_other = s->other != 0;
-    if (s->node == removed || s->source == removed) return false;
+    if (s->node == removed || s->source == removed || s->ticked == removed) return false;
     if (s->form == FORM_CLUSTER) {
         s->count -= is_voter;
         s->count_max = s->count;
@@ -137,6 +138,7 @@ static bool renumber_statement(struct statement *s, node_id removed, bool is_vot
     }
     s->node = renumber_node(s->node, removed);
     s->source = renumber_node(s->source, removed);
+    s->ticked = renumber_node(s->ticked, removed);
     s->set = renumber_set(s->set, removed);
     s->other = renumber_set(s->other, removed);
     bool is_links = s->form == FORM_PARTITION || s->form == FORM_CUT_SETS;

@@ -141,8 +141,8 @@ static void list_statements(void) {
     list_forms(KIND_ACTION, "actions; `at TIME` or `after TIME` may precede them");
     list_forms(
         KIND_CONDITION,
-        "conditions, after `expect`, `expect not` or `run until`; `within TIME` may follow, and "
-        "`run until` requires it in timed mode");
+        "conditions, after `expect`, `expect not`, `run until` or, in manual mode, `tick NODE "
+        "until`; `within TIME` may follow in timed mode, where `run until` requires it");
     list_arguments();
 }
 

@@ -58,12 +58,16 @@ static const struct {
     {FORM_ROLE, "timeout n2\n", "role n2 candidate", "role n2 follower"},
     {FORM_ROLE, "", "role leader leader", "role n3 pre-candidate"},
     {FORM_TERM, "", "term n3 1", "term n4 1"},
+    {FORM_TERM_SAME, "", "term n3 == n1", "term n4 == n1"},
+    {FORM_TERM_SAME, "crash n2\n", "term n3 == leader", "term n3 == n2"},
     {FORM_VOTE_NONE, "", "vote n4 none", "vote n2 none"},
     {FORM_VOTE, "", "vote n2 n1", "vote n2 n3"},
     {FORM_COMMIT_LEAST, "", "commit n1 >= 4", "commit n1 >= 5"},
     {FORM_COMMIT, "", "commit n1 4", "commit n2 4"},
     {FORM_LAST, "", "last n2 1/4", "last n2 1/3"},
     {FORM_LOG_SAME, "", "log n1 == n2", "log n1 == n4"},
+    {FORM_LOG_HAS, "propose n1 \"z=3\"\n", "log n1 has \"z=3\"", "log n2 has \"z=3\""},
+    {FORM_LOG_HAS, "snapshot n1\n", "log n2 has \"x=1\"", "log n1 has \"x=1\""},
     {FORM_LOG_EMPTY, "", "log n4 empty", "log n1 empty"},
     {FORM_LOG, "", "log n1 1/1..1/3 1/4", "log n1 1/1..1/3"},
     {FORM_LOG, "", "log n1 1/1 1/2 1/3=\"x=1\" 1/4=\"y=2\"", "log n1 1/1..1/3 1/4=\"x=1\""},
@@ -204,6 +208,20 @@ static const struct {
      PLAY_PASSED,
      ""},
     {"mode manual\nrun until leader n1\n", {.seed = 1}, PLAY_UNMET, "no live node leads"},
+    /* n1 needs a second election, and then a heartbeat. Each wait ends at once when it may. */
+    {"mode manual\ntimeout n2\ntimeout n3\ndrop all\ntick n1 until leader n1\nexpect term n1 2\n"
+     "expect log n2 empty\ntick n1 until commit n3 1\ntick n2 until leader n1\nexpect term n2 2\n",
+     {.seed = 1},
+     PLAY_PASSED,
+     ""},
+    {"mode manual\nisolate n1\ntick n1 until term n1 0\ntick n1 until term n1 201\n",
+     {.seed = 1},
+     PLAY_UNMET,
+     "n1 is in term 200"},
+    {"mode manual\ncrash n1\ntick n1 until leader any\n",
+     {.seed = 1},
+     PLAY_UNMET,
+     "no live node leads"},
     /* The first copy is late, and the second one is not. */
     {"mode manual\ntimeout n1\nhold n1 -> n2\nduplicate n1 -> n2 all\nsettle\n"
      "expect vote n2 n1\nexpect waiting n1 -> n2 1\ndeliver n1 -> n2 all\n"

@@ -30,12 +30,13 @@ static bool is_same_item(const struct scenario *s, const struct scenario_item *a
 /* All but the place in the file. */
 static bool is_same(const struct scenario *s, const struct statement *a, const struct scenario *t,
                     const struct statement *b) {
-    bool has_same_numbers =
-        a->form == b->form && a->clause == b->clause && a->clause_us == b->clause_us &&
-        a->has_comment == b->has_comment && a->node == b->node && a->source == b->source &&
-        a->word == b->word && a->has_option == b->has_option && a->nth == b->nth &&
-        a->count == b->count && a->count_max == b->count_max && a->time_us == b->time_us &&
-        a->set == b->set && a->other == b->other && a->item_count == b->item_count;
+    bool has_same_numbers = a->form == b->form && a->clause == b->clause &&
+                            a->clause_us == b->clause_us && a->has_comment == b->has_comment &&
+                            a->node == b->node && a->source == b->source && a->word == b->word &&
+                            a->has_option == b->has_option && a->nth == b->nth &&
+                            a->count == b->count && a->count_max == b->count_max &&
+                            a->time_us == b->time_us && a->set == b->set && a->other == b->other &&
+                            a->ticked == b->ticked && a->item_count == b->item_count;
     if (!has_same_numbers || !is_same_text(s, a->comment, t, b->comment)) return false;
     if (!is_same_text(s, a->name, t, b->name) || !is_same_text(s, a->value, t, b->value))
         return false;
@@ -215,7 +216,9 @@ static void draw_clause(struct statement *out) {
         return;
     case KIND_CONDITION:
         out->clause = (enum clause[]){CLAUSE_EXPECT, CLAUSE_REFUTE, CLAUSE_UNTIL}[below(3)];
-        if (out->clause != CLAUSE_REFUTE) out->clause_us = below(3) == 0 ? 0 : draw_time();
+        if (out->clause == CLAUSE_UNTIL && below(2) == 0)
+            out->ticked = (node_id)(1 + below(NODE_MAX));
+        else if (out->clause != CLAUSE_REFUTE) out->clause_us = below(3) == 0 ? 0 : draw_time();
         return;
     }
 }
