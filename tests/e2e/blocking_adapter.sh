@@ -64,9 +64,9 @@ mistake '^violation ' tiny_raft.h 's/tiny_commit(r, m->commit < end ? m->commit 
 # Each write repeats the whole log.
 mistake '^violation contract ' callbacks.c 's/blocking_save_log(layer_of(r), from, r->last)/blocking_save_log(layer_of(r), 1, r->last)/'
 
-# Pre-vote cannot be turned off. The library above has none, so the subject is the core, without recovery and its disk format.
+# Pre-vote cannot be turned off. The library above has none, so the subject is the core, without its disk format.
 core_objects
-edit core/node_raft.c always.c 's/\.pre_vote = config->pre_vote,/.pre_vote = true,/' 's/ | NODE_HAS_RECOVERY | NODE_HAS_FORMAT//'
+edit core/node_raft.c always.c 's/\.pre_vote = config->pre_vote,/.pre_vote = true,/' 's/ | NODE_HAS_FORMAT//'
 rm core/node_raft.o
 core_cc -shared always.c core/*.o -Wl,--defsym=raftsim_node=core -o node.so
 node_passes
