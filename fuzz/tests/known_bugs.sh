@@ -1,16 +1,38 @@
 #!/bin/sh
-# known_bugs.sh RAFTSIM - each scenario in scenarios/bugs reproduces its bug in the mutant that has it, and in no correct node.
+# known_bugs.sh RAFTSIM - each scenario in scenarios/bugs reproduces its bug in the mutant that has it, also through host.h,
+# and in no correct node.
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../../tests/e2e/lib.sh"
 
+# reproduces NODE - the scenario $name finds its bug in the node.
+reproduces() {
+    expect_json 1 "map(select(.scenario | endswith(\"/$name\")) | .answer) == [\"HERE\"]" check-node --known-bugs "$1"
+}
+
+# Through host.h, a scenario is inconclusive only if it needs a capability that the core does not declare there.
+expect_json 0 'all(.answer == "not here" or (.reason | test("^needs [^:]*$")))' check-node --known-bugs hosted:raft
+query 'map(select(.answer == "not here") | .scenario)[]' >conclusive
+exits 0 list nodes
+mv out nodes
+
 # A scenario's name starts with the id of its mutant.
-count=0
+count=0 hosted_count=0
 for scenario in "$root"/scenarios/bugs/*.scn; do
     name=${scenario##*/}
+    id=${name%%-*}
     count=$((count + 1))
-    expect_json 1 "map(select(.scenario | endswith(\"/$name\")) | .answer) == [\"HERE\"]" check-node --known-bugs "mutant:${name%%-*}"
+    reproduces "mutant:$id"
     matches "$scenario" '^found "[^"]*" 20[0-9][0-9] "https://'
+    if ! grep -q "^hosted:$id " nodes || ! grep -qF "/$name" conclusive; then continue; fi
+    hosted_count=$((hosted_count + 1))
+    reproduces "hosted:$id"
+    # A lower level may be too low for the scenario, but must not hide the bug.
+    for level in 0 1 2; do
+        "$raftsim" replay "$scenario" --node "hosted:$id" --level $level >out 2>&1
+        matches out '^(FAIL|skip) '
+    done
 done
+[ "$hosted_count" -ge 44 ] || fail "only $hosted_count bugs are reproduced through host.h"
 [ "$count" -ge 40 ] || fail "only $count bugs"
 
 library "$root/examples/minimal/minimal.c" minimal.so
@@ -29,5 +51,5 @@ edit "$root/examples/minimal/minimal.c" dying.c 's/^static void commit_to(.*/&\n
 library dying.c dying.so
 expect_json 1 'all(.answer != "HERE")' check-node --known-bugs ./dying.so
 exits 1 check-node --known-bugs ./dying.so
-matches out '/E02-.* --node ./dying.so --trace$'
+matches out '/E01-.* --node ./dying.so --trace$'
 finish

@@ -2,10 +2,10 @@
 #include "known_bug.h"
 
 static bool is_expectation(const struct statement *s) {
-    return s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE || s->clause == CLAUSE_UNTIL;
+    return s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE;
 }
 
-/* `run until` counts as an action, because it advances the cluster. */
+/* `run until` and `tick` count as actions, because they advance the cluster. */
 static bool is_action(const struct statement *s) {
     bool is_done = grammar_table[s->form].kind == KIND_ACTION && s->form != FORM_NONE;
     return is_done || s->clause == CLAUSE_UNTIL;
@@ -22,11 +22,22 @@ static bool is_critical(const struct scenario *s, size_t statement) {
     return true;
 }
 
+static void classify_failure(const struct scenario *scenario, const struct subject *node,
+                             struct known_bug_result *out) {
+    const struct play_result *play = &out->played.play;
+    if (out->played.has_died) return;
+    out->missing = requirement_broken(scenario, node, play);
+    if (out->missing != NULL) return;
+    if (play->outcome != PLAY_VIOLATED) out->assumption = requirement_unmet(scenario, node, play);
+    else if (is_critical(scenario, play->statement)) out->verdict = BUG_REPRODUCED;
+    else out->is_early = true;
+}
+
 bool known_bug_play(const struct scenario *scenario, const struct subject *node,
                     struct known_bug_result *out) {
-    const struct play_result *play = &out->played.play;
     out->verdict = BUG_INCONCLUSIVE;
     out->is_early = out->played.has_died = false;
+    out->assumption = NULL;
     out->missing = requirement_missing(scenario, node);
     if (out->missing != NULL) return true;
     out->job = (struct scenario_job){.scenario = scenario,
@@ -37,9 +48,7 @@ bool known_bug_play(const struct scenario *scenario, const struct subject *node,
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS,
                                      .is_quiet = true};
     if (!scenario_job_run(&out->job, &out->played)) return false;
-    bool is_violated = !out->played.has_died && play->outcome == PLAY_VIOLATED;
-    if (!scenario_job_has_failed(&out->played)) out->verdict = BUG_NOT_REPRODUCED;
-    else if (is_violated && is_critical(scenario, play->statement)) out->verdict = BUG_REPRODUCED;
-    out->is_early = is_violated && out->verdict == BUG_INCONCLUSIVE;
+    if (scenario_job_has_failed(&out->played)) classify_failure(scenario, node, out);
+    else out->verdict = BUG_NOT_REPRODUCED;
     return true;
 }

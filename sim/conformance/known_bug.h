@@ -4,12 +4,13 @@
  * that detect the bug (`check`) and the affected systems (`found`). The order of the other
  * statements decides the verdict:
  *
- *     expect vote n3 n1       the last expectation before the last action: the precondition
- *     deliver n2 -> n3        from here on, a violation is the bug
- *     expect term n3 2        the remaining expectations prove that the node handled the case
+ *     expect vote n3 n1             the last `expect` before the last action: the precondition
+ *     deliver n2 -> n3 all          from here on, a violation is the bug
+ *     run until waiting n3 -> n2 1  the remaining conditions prove that the node handled the case
  *
- * The verdict is inconclusive if the node never reaches the precondition, because it sends other
- * messages, lacks a capability, or has too low a level. */
+ * The verdict is inconclusive if the node never reaches one of these conditions, lacks a capability,
+ * or has too low a level. So a scenario must state a condition of the level that shows its bug, and
+ * name in `assumes` a feature that no capability declares, such as leases. */
 #ifndef KNOWN_BUG_H
 #define KNOWN_BUG_H
 
@@ -20,8 +21,9 @@ enum known_bug_verdict { BUG_NOT_REPRODUCED, BUG_REPRODUCED, BUG_INCONCLUSIVE, B
 
 struct known_bug_result {
     enum known_bug_verdict verdict;
-    /* What the node lacks (requirement.h), or NULL if the scenario was run. */
+    /* What the node lacks (requirement.h), or NULL. */
     const char *missing;
+    const char *assumption; /* What may explain an unmet expectation, in the same form, or NULL. */
     bool is_early; /* BUG_INCONCLUSIVE: a check fired before the precondition was reached. */
     struct scenario_job job;
     struct scenario_job_result played;

@@ -180,9 +180,9 @@ static void test_interrupted_repair(void) {
 }
 
 int main(void) {
-    void (*const tests[])(void) = {test_helpers, test_crashes, test_torn_tails,
-                                   test_rewrite, test_short_writes, test_retried_sync,
-                                   test_repair, test_interrupted_repair};
+    void (*const tests[])(void) = {test_helpers, test_crashes,           test_torn_tails,
+                                   test_rewrite, test_short_writes,      test_retried_sync,
+                                   test_repair,  test_interrupted_repair};
     for (size_t i = 0; i < sizeof tests / sizeof *tests; i++) {
         fake_open(&fake, NULL);
         tests[i]();

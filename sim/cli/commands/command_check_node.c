@@ -217,6 +217,7 @@ static void explain_bug(const struct options *o, struct known_bug *bug) {
     struct scenario_report report = {.path = bug->path, .job = &r->job, .result = &result};
     if (r->missing != NULL) text_add(&reason, "needs %s", r->missing);
     if (r->is_early) text_add(&reason, "an earlier failure intervened: ");
+    if (r->assumption != NULL) text_add(&reason, "needs %s: ", r->assumption);
     if (r->missing == NULL) scenario_explain(&report, &reason);
     text_add_quoted(&command, o->program);
     text_add(&command, " replay ");
