@@ -28,7 +28,7 @@ static void settle_until(struct player *p, const struct statement *s) {
         if (id == 0 || ticks == TICKS_MAX || p->has_ended || condition_holds(p, s, NULL)) return;
         bool leads = cluster_view(c, id)->role == NODE_LEADER;
         struct action fire = {.type = leads ? ACTION_HEARTBEAT : ACTION_TIMEOUT, .node = id};
-        if (!player_act(p, &fire)) return;
+        if (player_act(p, &fire) != ACTION_OK) return;
     }
 }
 
