@@ -12,7 +12,7 @@ enum observable {
     SEES_NEXT = 1 << 3,        /* Its next indexes, which it keeps above the match indexes. */
     /* A step on a packet handles that packet, and no other. */
     SEES_PROMPT_STEPS = 1 << 4,
-    /* Such a step also shows whether it has restarted the election timer. */
+    /* It handles a packet in one event (cause.h), and a reply to its leader resets its election timer. */
     SEES_TIMER = 1 << 5,
     /* A leader sends what a follower lacks without waiting for a heartbeat. */
     SEES_PROMPT_REPLICATION = 1 << 6,

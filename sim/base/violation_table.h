@@ -48,7 +48,7 @@ MESSAGE(CONTRACT, LOG_ENDS_BEFORE_SNAPSHOT, "log-ends-before-snapshot", \
     BREACH("at least snapshot.index")) \
 MESSAGE(CONTRACT, LOG_TOO_LONG, "log-too-long", BREACH("at most snapshot.index + log_max")) \
 MESSAGE(CONTRACT, UNEXPECTED_RECOVERY, "unexpected-recovery", \
-    BREACH("false, except after a start with NODE_HAS_RECOVERY")) \
+    BREACH("false, except after a start from a corrupt disk")) \
 MESSAGE(CONTRACT, INVALID_MEMBERS, "invalid-members", BREACH("sets of node ids, which start at 1")) \
 MESSAGE(CONTRACT, INVALID_ENTRY_TYPE, "invalid-entry-type", BREACH("an enum node_entry_type")) \
 MESSAGE(CONTRACT, WRITE_OUT_OF_SEQUENCE, "write-out-of-sequence", \
@@ -99,7 +99,7 @@ MESSAGE(CONTRACT, EFFECT_AT_START, "effect-at-start", \
 MESSAGE(CONTRACT, INVALID_PROMISE_TYPE, "invalid-promise-type", BREACH("an enum promise_type")) \
 MESSAGE(CONTRACT, INVALID_PROMISE_CANDIDATE, "invalid-promise-candidate", BREACH("a node id")) \
 MESSAGE(CONTRACT, VOTE_WHILE_RECOVERING, "vote-while-recovering", \
-    BREACH("no vote while view.is_recovering")) \
+    "{node} gave {field} = {value}, but a node may not vote while it reports is_recovering") \
 MESSAGE(CONTRACT, MACHINE_OVERFLOW, "machine-result-too-long", \
     "{function}() of the state machine returned {size} bytes, but machine.h allows at most {limit}") \
 MESSAGE(CONTRACT, MACHINE_DRAW, "machine-invalid-draw", \
@@ -257,8 +257,8 @@ MESSAGE(MONOTONIC, MATCH_DECREASED, "match-decreased", \
 MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", \
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
 \
-CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, NODE_H, "replication/inaccurate-ack.scn", \
-    "a leader's next index for a peer exceeds its match index (with NODE_HAS_NEXT)") \
+CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, REPLICATION, "replication/inaccurate-ack.scn", \
+    "a leader's next index for a peer exceeds its match index") \
 MESSAGE(NEXT_ABOVE_MATCH, NEXT_TOO_LOW, "next-too-low", \
     "{node} has next index {next} for {peer}, which does not exceed match index {match}") \
 \
@@ -374,7 +374,7 @@ CHECK(MACHINE_INVARIANT, "machine-invariant", "machine.h", MACHINE, CALLS, "mach
 MESSAGE(MACHINE_INVARIANT, INVARIANT_FAILED, "failed", \
     "the state machine invariant failed on {node} after entry {index}: {reason}") \
 \
-CHECK(CONTACT, "contact", "5.2", INTERNAL, NODE_H, NULL, \
+CHECK(CONTACT, "contact", "5.2", INTERNAL, LOG, NULL, \
     "messages from a leader and replies to it reset timeouts, and no lease outlasts an election") \
 MESSAGE(CONTACT, TIMER_NOT_RESET, "election-timer-not-reset", \
     "{node} timed out in term {term}, although a message from leader {leader} should have reset its election timer") \
@@ -440,7 +440,7 @@ MESSAGE(LEADER_LEASE, LEASE_AFTER_TRANSFER, "used-after-transfer", \
 MESSAGE(LEADER_LEASE, LEASE_DISABLED, "leases-disabled", \
     "leader {node} of term {term} served a read under a lease, but node_config.lease_us is 0") \
 \
-CHECK(LEASE_PROMISE, "lease-promise", "D 6.4.1", INTERNAL, NODE_H, "read/lease-restart.scn", \
+CHECK(LEASE_PROMISE, "lease-promise", "D 6.4.1", INTERNAL, REPLICATION, "read/lease-restart.scn", \
     "a node supports no other candidate while its leader's lease may last, even after a restart") \
 MESSAGE(LEASE_PROMISE, VOTE_WITHIN_LEASE, "vote-within-lease", \
     "{node} voted for {candidate} in term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \

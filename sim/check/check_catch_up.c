@@ -1,5 +1,9 @@
 /* check_catch_up.c - a leader that declares prompt replication does not let a follower wait for its
- * heartbeats (5.3). Unlike check_pace.c, this needs only the reported logs.
+ * heartbeats (5.3).
+ *
+ * "If last log index >= nextIndex for a follower: send AppendEntries RPC" (figure 2). A leader that
+ * forgets this after an acknowledgement still converges, at one batch for each heartbeat. Only the
+ * liveness phase shows that, because no packet is lost there except those for a node that starts.
  *
  * A heartbeat is late if the follower still lacks an entry that the leader had at the heartbeat before,
  * although nothing is left to do: no packet travels between the two, and neither waits for its disk.
@@ -41,6 +45,17 @@ static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, ui
            chain_record_in(&k->chain, &k->nodes[leader].memory, index);
 }
 
+/* Files of known findings name the rule by another signature for nodes of node.h. */
+static void report(struct checks *k, const struct observation *o, node_id peer, uint64_t index) {
+    if (sees(k, SEES_EVERY_STEP))
+        check_fail(&k->found, MESSAGE_REPLICATION_IDLE, .node = o->node, .term = o->after->term,
+                   .last = index, .target = peer, .match = k->nodes[o->node].match[peer]);
+    else
+        check_fail(&k->found, MESSAGE_SLOW_CATCH_UP, .node = o->node, .term = o->after->term,
+                   .target = peer, .index = index,
+                   .count = k->nodes[o->node].catch_up.late_heartbeats[peer]);
+}
+
 static void check_heartbeat(struct checks *k, const struct observation *o, node_id peer) {
     const struct cluster *c = o->cluster;
     struct catch_up *u = &k->nodes[o->node].catch_up;
@@ -52,9 +67,7 @@ static void check_heartbeat(struct checks *k, const struct observation *o, node_
     }
     if (!is_at_rest(c, o->node) || !is_at_rest(c, peer) || has_traffic(&c->network, o->node, peer))
         return;
-    if (++u->late_heartbeats[peer] <= LATE_HEARTBEATS_MAX) return;
-    check_fail(&k->found, MESSAGE_SLOW_CATCH_UP, .node = o->node, .term = u->term, .target = peer,
-               .index = due, .count = u->late_heartbeats[peer]);
+    if (++u->late_heartbeats[peer] > LATE_HEARTBEATS_MAX) report(k, o, peer, due);
 }
 
 /* A leader may have several timers, and one that is only a tick sends nothing. A timer counts only

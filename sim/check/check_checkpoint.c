@@ -212,7 +212,7 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
     n->promised_candidate = (node_id)bytes_get(r, NODE_MAX);
     n->reapplies_to = bytes_get(r, NODE_BYTES_MAX);
     load_disk(k, n, c->processes[id].durable + 1, r);
-    n->unheeded = 0;
+    n->heard_leader = 0;
     n->answered = 0;
     n->applied = 0;
     shadow_clear(&n->memory);

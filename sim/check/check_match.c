@@ -14,7 +14,7 @@ static bool is_probed_match(struct checks *k, const struct cluster *c, node_id i
 }
 
 /* The match index of a peer never exceeds the durable prefix that the peer's log shares with the
- * leader's. A peer that has gone on to a later term is not judged: it may have replaced what it
+ * leader's. A peer that has reached a later term is not checked: it may have replaced what it
  * acknowledged to the old leader. Nor is a peer that has lost what it acknowledged in this term. */
 static void check_match(struct checks *k, const struct cluster *c, node_id id, node_id peer,
                         uint64_t match) {
@@ -56,7 +56,7 @@ static bool is_peer(const struct checks *k, const struct observation *o, node_id
     return node_members_all(&acting) >> peer & 1;
 }
 
-/* A leader that has heard of a corruption to the peer's disk forgets what the peer had acknowledged. */
+/* A leader that has heard of a corruption of the peer's disk forgets what the peer had acknowledged. */
 static void check_lowered(struct checks *k, const struct observation *o, node_id peer,
                           uint64_t match) {
     k->found.reach |= REACH_PROJECTIONS;
@@ -65,12 +65,16 @@ static void check_lowered(struct checks *k, const struct observation *o, node_id
                .previous = k->nodes[o->node].match[peer], .value = match);
 }
 
+static bool is_next_too_low(const struct checks *k, struct node_progress p) {
+    return p.next <= p.match && sees(k, SEES_NEXT);
+}
+
 static void check_peer(struct checks *k, const struct observation *o, node_id peer) {
     const struct node_impl *impl = o->cluster->impl;
     node_id id = o->node;
     struct node_progress p = impl->progress(observed_node(o), peer);
     uint64_t *match = &k->nodes[id].match[peer];
-    if (p.next <= p.match && sees(k, SEES_NEXT))
+    if (is_next_too_low(k, p))
         check_fail(&k->found, MESSAGE_NEXT_TOO_LOW, .node = id, .next = p.next, .peer = peer,
                    .match = p.match);
     if (p.match < *match) check_lowered(k, o, peer, p.match);
@@ -78,8 +82,8 @@ static void check_peer(struct checks *k, const struct observation *o, node_id pe
     *match = p.match;
 }
 
-/* The progress of a peer can change only when a packet of the peer arrives. A hosted node may handle
- * that packet, or show the result, in a later step. */
+/* The progress of a peer changes when the leader handles a packet of that peer. A view that covers
+ * several decisions may show such a change later, for example after a stalled task has resumed. */
 void check_match_step(struct checks *k, const struct observation *o) {
     if (sees(k, SEES_EVERY_STEP)) {
         if (o->step->source != 0 && is_peer(k, o, o->step->source))
@@ -87,9 +91,10 @@ void check_match_step(struct checks *k, const struct observation *o) {
         return;
     }
     const uint64_t *known = k->nodes[o->node].match;
-    for (node_id peer = 1; peer <= k->node_count; peer++)
-        if (peer != o->node &&
-            o->cluster->impl->progress(observed_node(o), peer).match != known[peer] &&
-            is_peer(k, o, peer))
+    for (node_id peer = 1; peer <= k->node_count; peer++) {
+        if (peer == o->node) continue;
+        struct node_progress p = o->cluster->impl->progress(observed_node(o), peer);
+        if ((p.match != known[peer] || is_next_too_low(k, p)) && is_peer(k, o, peer))
             check_peer(k, o, peer);
+    }
 }

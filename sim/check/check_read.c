@@ -193,11 +193,12 @@ void check_read_serve(struct checks *k, const struct observation *o) {
 
 /* ---- the promise behind a lease ---- */
 
-/* A leader that has begun a transfer, or has stepped down, relies on no promise. */
+/* A leader that has begun a transfer, or has stepped down, relies on no promise. Its packets may show
+ * either before its view does. */
 static bool is_released(const struct checks *k, const struct observation *o,
                         const struct leader_record *l) {
     const struct node_view *v = cluster_view(o->cluster, l->leader);
-    return v->role != NODE_LEADER || v->term != l->term ||
+    return v->role != NODE_LEADER || v->term != l->term || !k->nodes[l->leader].is_current ||
            k->nodes[l->leader].read.transfer_term == l->term;
 }
 
@@ -208,7 +209,7 @@ static void check_support(struct checks *k, const struct observation *o, enum me
     const struct read_shadow *r = &k->nodes[o->node].read;
     if (!k->has_lease_read || r->replied_term == 0 || term <= r->replied_term) return;
     if (candidate == o->node || k->nodes[candidate].read.requested_term >= term) return;
-    uint64_t since_us = cluster_node_us(o->cluster, o->node) - r->replied_us;
+    uint64_t since_us = o->step->cause.now_us - r->replied_us;
     const struct leader_record *l = leader_of(k, r->replied_term);
     if (since_us >= o->cluster->config.lease_us || l == NULL) return;
     if (l->leader == candidate || is_released(k, o, l)) return;
@@ -216,38 +217,41 @@ static void check_support(struct checks *k, const struct observation *o, enum me
                .time_us = since_us, .leader = l->leader, .leader_term = l->term);
 }
 
+/* A grant that leaves in a later event than its request may be older than the promise. */
 void check_read_prevote(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
-    if (is_enabled(k)) check_support(k, o, MESSAGE_PREVOTE_WITHIN_LEASE, p->candidate, p->term + 1);
+    if (is_enabled(k) && o->step->cause.source == p->candidate)
+        check_support(k, o, MESSAGE_PREVOTE_WITHIN_LEASE, p->candidate, p->term + 1);
 }
 
 /* An election that begins with a packet other than a granted pre-vote was requested by a leader. */
 static void note_election(struct checks *k, const struct observation *o) {
-    if (o->step->source == 0 || o->step->received != NULL) return;
+    const struct cause *cause = &o->step->cause;
+    if (cause->has_promise) return;
     k->nodes[o->node].read.requested_term = o->after->term;
     const struct leader_record *l = leader_of(k, o->after->term - 1);
-    if (l == NULL || l->leader != o->step->source) return;
+    if (l == NULL || l->leader != cause->source) return;
     k->nodes[l->leader].read.successor = o->node;
     k->nodes[l->leader].read.succeeded_term = l->term;
 }
 
-/* The promise begins with each reply to the leader, and survives a restart. It ends when the node's
- * timer fires, which only a scenario or a slack in the order of events lets happen early. */
-static void observe_voter(struct checks *k, const struct observation *o) {
+/* The promise begins with each reply to the leader, and survives a restart. It ends when the timer
+ * of a node of node.h fires, which a scenario or a slack in the order of events lets happen early. The
+ * clock of a hosted node jumps ahead instead, and its timers may be mere ticks. */
+void check_read_promise(struct checks *k, const struct observation *o) {
     struct read_shadow *r = &k->nodes[o->node].read;
-    const struct node_view *before = o->before, *after = o->after;
-    if (!o->is_quiet) {
-        bool is_new_term = after->term != before->term;
-        if (is_new_term && after->role >= NODE_CANDIDATE) note_election(k, o);
-        if (after->vote != 0 && (is_new_term || before->vote == 0))
-            check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, after->vote, after->term);
-    }
-    if (o->step->source == 0) {
+    const struct cause *cause = &o->step->cause;
+    if (!is_enabled(k)) return;
+    if (cause->source == 0) {
         if (o->step->effects->timer != NODE_TIMER_KEEP) r->replied_term = 0;
-    } else if (after->role == NODE_FOLLOWER && o->step->cause.led_term == after->term &&
-               observed_reply(o)) {
-        r->replied_term = after->term;
-        r->replied_us = cluster_node_us(o->cluster, o->node);
+        return;
+    }
+    if (o->after->term != o->before->term && o->after->role >= NODE_CANDIDATE) note_election(k, o);
+    if (observed_new_vote(o))
+        check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, o->after->vote, o->after->term);
+    if (observed_reply_to_leader(o)) {
+        r->replied_term = o->after->term;
+        r->replied_us = cause->now_us;
     }
 }
 
@@ -279,6 +283,5 @@ void check_read_step(struct checks *k, const struct observation *o) {
     if (!is_enabled(k) || k->found.undecided != NULL) return;
     if (o->step->source != 0) note_packet(k, o);
     if (o->after->role == NODE_LEADER || o->before->role == NODE_LEADER) note_leader(k, o);
-    if (o->cluster->config.lease_us > 0 && sees(k, SEES_TIMER)) observe_voter(k, o);
     if (k->nodes[o->node].read.awaited != 0) check_completion(k, o);
 }

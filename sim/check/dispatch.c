@@ -91,11 +91,13 @@ static void observe_event(struct checks *k, const struct observation *o) {
     if (o->after->role == NODE_LEADER) {
         if (c->config.check_quorum != 0 && sees(k, SEES_CHECK_QUORUM | SEES_DIRECT_REPLIES))
             check_step_down(k, o);
-        if (sees(k, SEES_REPORTS | SEES_LOG | SEES_PROMPT_REPLICATION)) check_catch_up_step(k, o);
-        if (sees(k, SEES_TIMER)) check_pace_step(k, o);
+        if (c->is_liveness_phase && sees(k, SEES_LOG | SEES_PROMPT_REPLICATION))
+            check_catch_up_step(k, o);
     }
-    if (sees(k, SEES_TIMER)) check_contact_step(k, o);
     if (c->has_stamps) check_read_step(k, o);
+    if (!k->nodes[o->node].is_current || !sees(k, SEES_LOG | SEES_TIMER)) return;
+    check_contact_step(k, o);
+    if (c->config.lease_us > 0 && sees(k, SEES_REPLICATION)) check_read_promise(k, o);
 }
 
 static void observe_step(struct checks *k, struct observation *o) {
@@ -147,7 +149,6 @@ static void observe_start(struct checks *k, const struct observation *start) {
     k->nodes[o.node].contact.term = 0;
     check_prevote_start(k, &o);
     check_contact_start(k, &o);
-    check_pace_start(k);
     check_catch_up_start(k, o.node);
     if (sees(k, SEES_REPORTS)) {
         reported_start(k, &o);
@@ -187,8 +188,9 @@ static void observe_read(struct checks *k, const struct observation *o) {
  * is checked. */
 static void observe_serve(struct checks *k, const struct observation *o) {
     check_client_serve(k, o);
-    if (sees(k, SEES_EVERY_STEP)) check_contact_serve(k, o);
-    if (sees(k, SEES_LOG) && !k->nodes[o->node].is_split) check_read_serve(k, o);
+    if (!sees(k, SEES_LOG) || k->nodes[o->node].is_split) return;
+    if (sees(k, SEES_EVERY_STEP) || sees(k, SEES_TIMER)) check_contact_serve(k, o);
+    check_read_serve(k, o);
 }
 
 /* ---- failures, after which nothing is known of a node ---- */
@@ -234,6 +236,7 @@ static void observe_fact(struct checks *k, struct observation *o) {
         return;
     case FACT_CORRUPTION:
         if (sees(k, SEES_DISK)) observe_corruption(k, o);
+        else reported_corruption(k, o);
         return;
     case FACT_FILL:
         if (sees(k, SEES_LOG)) check_log_fill(k, o);

@@ -12,7 +12,7 @@ observable_set observables_of(const struct node_impl *impl, enum level level) {
     else set |= SEES_REPORTS;
     if (level >= LEVEL_REPLICATION && (impl->supports & NODE_HAS_NEXT)) set |= SEES_NEXT;
     if (impl->supports & NODE_IS_PROMPT) set |= SEES_PROMPT_STEPS;
-    if (level == LEVEL_NODE_H && (impl->supports & NODE_IS_PROMPT)) set |= SEES_TIMER;
+    if (node_resets_timer(impl)) set |= SEES_TIMER;
     if (node_replicates_promptly(impl)) set |= SEES_PROMPT_REPLICATION;
     if (!(impl->supports & NODE_RELAYS_HEARTBEATS)) set |= SEES_DIRECT_REPLIES;
     if (impl->supports & NODE_HAS_CHECK_QUORUM) set |= SEES_CHECK_QUORUM;

@@ -43,12 +43,11 @@ static inline struct node_members observed_members(const struct observation *o) 
     o->cluster->impl->members(observed_node(o), &members);
     return members;
 }
-/* True if the step sends a packet to the node whose packet it has received. */
-static inline bool observed_reply(const struct observation *o) {
-    const struct node_effects *e = o->step->effects;
-    for (uint32_t i = 0; i < e->packet_count; i++)
-        if (e->packets[i].target == o->step->source) return true;
-    return false;
+/* True if the node is a follower, and has replied to a packet of the leader of its term. */
+static inline bool observed_reply_to_leader(const struct observation *o) {
+    const struct cause *cause = &o->step->cause;
+    return cause->has_reply && o->after->role == NODE_FOLLOWER && o->after->term > 0 &&
+           cause->led_term == o->after->term;
 }
 static inline bool observed_same_view(const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;

@@ -43,6 +43,7 @@ static void follow_status(struct checks *k, struct observation *o) {
     o->is_first_of_run = !n->has_reported;
     o->is_quiet = n->is_alive && o->changed_from == 0 && observed_same_view(o);
     n->is_alive = n->has_reported = true;
+    n->is_recovering = o->after->is_recovering;
     if (!sees(k, SEES_LOG)) return;
     if (!o->is_quiet) check_log_reported(k, o);
     if (k->found.undecided == NULL && shadow_acts_on_apply(n)) follow_applied(k, o);
@@ -55,7 +56,6 @@ static void follow_step(struct checks *k, struct observation *o) {
     n->is_current = !is_behind;
     o->is_quiet = true;
     if (!sees(k, SEES_ROLE)) return;
-    n->is_recovering = o->after->is_recovering;
     if (n->is_current) follow_status(k, o);
     o->acted_at = shadow_acts_on_apply(n) ? n->acted_at : o->before->last;
 }
@@ -76,4 +76,11 @@ void reported_start(struct checks *k, struct observation *o) {
 void reported_step(struct checks *k, struct observation *o) {
     o->changed_from = o->step->effects->save_from;
     follow_step(k, o);
+}
+
+/* A node that has lost its term and vote never starts again, so nothing about it needs to be known. */
+void reported_corruption(struct checks *k, const struct observation *o) {
+    if (o->fact->u.corrupted == 0) return;
+    k->nodes[o->node].is_recovering = true;
+    k->nodes[o->node].corrupted_in = o->cluster->disks[o->node].term;
 }

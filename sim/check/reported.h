@@ -8,5 +8,6 @@
 void reported_start(struct checks *k, struct observation *o);
 /* Completes the observation of a step, and carries the step over to the shadow of the node. */
 void reported_step(struct checks *k, struct observation *o);
+void reported_corruption(struct checks *k, const struct observation *o);
 
 #endif

@@ -171,10 +171,13 @@ void check_read_begin(struct checks *k, const struct observation *o);
 void check_read_step(struct checks *k, const struct observation *o);
 void check_read_serve(struct checks *k, const struct observation *o);
 void check_read_prevote(struct checks *k, const struct observation *o);
+/* A step that ends an event, in a cluster with leases. */
+void check_read_promise(struct checks *k, const struct observation *o);
 
 /* ---- check_contact.c: signs of life between a leader and its followers (5.2, D 6.2) ---- */
 
 void check_contact_start(struct checks *k, const struct observation *o);
+/* A step that ends an event. */
 void check_contact_step(struct checks *k, const struct observation *o);
 /* The node has served a read. */
 void check_contact_serve(struct checks *k, const struct observation *o);
@@ -184,15 +187,11 @@ void check_contact_serve(struct checks *k, const struct observation *o);
 /* Any step of a leader, in a cluster in which some node has check-quorum. */
 void check_step_down(struct checks *k, const struct observation *o);
 
-/* ---- check_pace.c, check_catch_up.c, check_growth.c: the speed of replication (progress) ---- */
+/* ---- check_catch_up.c, check_growth.c: the speed of replication (progress) ---- */
 
 /* A node starts, and has lost what was sent to it. */
-void check_pace_start(struct checks *k);
-/* Called before check_contact_step(), which forgets at each heartbeat who has answered. */
-void check_pace_step(struct checks *k, const struct observation *o);
-/* A node starts, and has lost what was sent to it. */
 void check_catch_up_start(struct checks *k, node_id id);
-/* Any step of a leader that reports its log. */
+/* Any step of a leader in the liveness phase. */
 void check_catch_up_step(struct checks *k, const struct observation *o);
 /* Any step of a node that reports its log, with the last index of that log. */
 void check_growth_step(struct checks *k, const struct observation *o, uint64_t last);

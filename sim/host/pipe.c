@@ -53,23 +53,13 @@ static void read_quorums(struct pipe_object *o, const char *name, uint8_t *out) 
 
 /* The words are in the order of their bits in host.h. */
 static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
-    static const char *const capabilities[] = {"snapshots",
-                                               "membership",
-                                               "reads",
-                                               "transfers",
-                                               "sessions",
-                                               "pre_vote",
-                                               "check_quorum",
-                                               "repeated_reads",
-                                               "prompt_replication",
-                                               "strict_names",
-                                               "garbage",
-                                               "file_errors",
-                                               "file_corruption",
-                                               "next_indexes",
-                                               "timer_resets",
-                                               "recovery",
-                                               NULL};
+    static const char *const capabilities[] = {
+        "snapshots",       "membership",     "reads",
+        "transfers",       "sessions",       "pre_vote",
+        "check_quorum",    "repeated_reads", "prompt_replication",
+        "strict_names",    "garbage",        "file_errors",
+        "file_corruption", "next_indexes",   "timer_resets",
+        "recovery",        "hung_disks",     NULL};
     static const char *const requirements[] = {"ordered_links",  "fresh_ids",       "two_voters",
                                                "equal_options",  "no_power_loss",   "no_crashes",
                                                "equal_pre_vote", "always_pre_vote", NULL};

@@ -49,6 +49,7 @@ static const struct flag capabilities[] = {{HOST_SNAPSHOTS, 0},
                                            {HOST_NEXT_INDEXES, NODE_HAS_NEXT},
                                            {HOST_TIMER_RESETS, 0},
                                            {HOST_RECOVERY, 0},
+                                           {HOST_HUNG_DISKS, NODE_HAS_PENDING_WRITES},
                                            {0}};
 static const struct flag requirements[] = {{HOST_ORDERED_LINKS, NODE_NEEDS_TCP},
                                            {HOST_FRESH_IDS, NODE_NEEDS_NEW_IDS},

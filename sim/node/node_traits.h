@@ -60,4 +60,9 @@ static inline bool node_replicates_promptly(const struct node_impl *impl) {
     return (impl->host->capabilities & HOST_PROMPT_REPLICATION) != 0;
 }
 
+static inline bool node_resets_timer(const struct node_impl *impl) {
+    if (impl->host == NULL) return (impl->supports & NODE_IS_PROMPT) != 0;
+    return (impl->host->capabilities & HOST_TIMER_RESETS) != 0;
+}
+
 #endif

@@ -180,7 +180,10 @@ enum host_capability {
     /* After file corruption, the node may start with its term and vote, but without some entries.
      * It then reports is_recovering, also after restarts, and takes no part in elections until it
      * durably holds all entries that were committed with its lost copies. Needs level 2. */
-    HOST_RECOVERY = 32768
+    HOST_RECOVERY = 32768,
+    /* With config.check_quorum, a leader whose syncs do not complete steps down or blocks, so the
+     * others make progress although its disk hangs for ever. */
+    HOST_HUNG_DISKS = 65536
 };
 enum host_requirement {
     HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */

@@ -248,9 +248,10 @@ static void run_promise(struct world *w, uint32_t variant) {
         acts(w, (struct action){.type = ACTION_RESTART, .node = 2});
     }
     w->cluster->clock_us += LEASE_US - (variant != LEGAL);
+    sends(w, 3, 2);
     if (variant == FORGED_2) promises_prevote(w, 2, 3, 1);
     else saves_vote(w, 2, 2, 3);
-    pokes(w, 2);
+    delivers(w, 3, 2);
 }
 
 /* Goal: a voter keeps its promise for the length of the lease (D 6.4.1). Method: it votes, grants a
@@ -269,8 +270,9 @@ static void run_released(struct world *w, uint32_t variant) {
     pokes(w, 1);
     if (variant == REQUESTED_ELECTION) stands_on_request(w, 3);
     if (variant == TIMEOUT) acts(w, (struct action){.type = ACTION_TIMEOUT, .node = 2});
+    sends(w, 3, 2);
     saves_vote(w, 2, 2, 3);
-    pokes(w, 2);
+    delivers(w, 3, 2);
 }
 
 /* Goal: each of these releases a voter from its promise. Without any, the same history fails. */

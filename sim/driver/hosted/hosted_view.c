@@ -61,7 +61,7 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
 }
 
 /* A node that has halted reports no status, so its calls must bound what it may have committed: a
- * leader has announced at most its last entry, and has committed what it applies. Only a sole voter
+ * leader has announced or stored a commit of at most its last entry, and has committed what it applies. Only a sole voter
  * can win an election and commit in one event. */
 static uint64_t commit_before_halt(const struct process *p, const struct instance *in) {
     bool is_leader = p->view.role == NODE_LEADER;
@@ -69,7 +69,8 @@ static uint64_t commit_before_halt(const struct process *p, const struct instanc
     uint64_t commit = 0;
     for (const struct call *call = in->calls.items; call < in->calls.items + in->calls.count;
          call++) {
-        if (call->type == CALL_SEND && is_leader && commit < p->view.last) commit = p->view.last;
+        bool may_show_commit = call->type == CALL_SEND || call->type == CALL_FILE;
+        if (may_show_commit && is_leader && commit < p->view.last) commit = p->view.last;
         if (call->type == CALL_APPLY && commit < call->u.apply.index) commit = call->u.apply.index;
     }
     return commit;

@@ -1,16 +1,15 @@
-/* test_check_pace.c - a leader sends what a follower lacks before its next heartbeat (variants.h). */
+/* test_check_catch_up.c - a leader sends what a follower lacks before its next heartbeat (variants.h). */
 #include <criterion/criterion.h>
 
 #include "variants.h"
 
-TestSuite(pace, .init = open_world, .fini = close_world);
+TestSuite(catch_up, .init = open_world, .fini = close_world);
 
 /* In a test of what is legal: the reason why n1 sends nothing to n2. */
 enum reason {
     LACKS_NOTHING,
     NO_ANSWER,
     IN_FLIGHT,
-    WAS_IN_FLIGHT,
     UNHEARD,
     LOG_IS_FULL,
     OUTSIDE,
@@ -20,7 +19,12 @@ enum reason {
 };
 static enum reason reason;
 
+/* The heartbeat for n2 is lost, so it does not stay in flight. */
 static void beat(struct world *w) {
+    static const uint64_t nothing;
+    w->cluster->clock_us += w->cluster->config.heartbeat_us;
+    scripts[1].effects.packets[scripts[1].effects.packet_count++] =
+        (struct node_packet){.bytes = &nothing, .size = sizeof nothing, .target = 2};
     scripts[1].effects.timer = NODE_TIMER_HEARTBEAT;
     steps(w, 1);
     scripts[1].effects.timer = NODE_TIMER_KEEP;
@@ -28,7 +32,7 @@ static void beat(struct world *w) {
 
 /* n1 leads term 1 with two entries, and n2 has acknowledged the first one. */
 static void run_heartbeats(struct world *w, uint32_t variant) {
-    enum { HEARTBEATS = 4 }; /* The first three may serve to find what was lost before. */
+    enum { HEARTBEATS = 5 }; /* The first makes the entry due, and the next three may be late. */
     bool is_legal = variant == LEGAL;
     share(w, is_legal && (reason == LACKS_NOTHING || reason == UNHEARD) ? 2 : 1);
     if (scripts[1].view.last == 1) replicates(w, nodes(1, 1), 2, 1);
@@ -36,23 +40,21 @@ static void run_heartbeats(struct world *w, uint32_t variant) {
     if (is_legal && reason == REMOVED) commits(w, 1, 1);
     w->cluster->is_liveness_phase = !is_legal || reason != NOT_LIVENESS;
     if (is_legal && reason == OUTSIDE) w->cluster->live_quorum &= ~node_bit(2);
-    w->cluster->log_max[2] = is_legal && reason == LOG_IS_FULL ? 2 : NODE_LOG_MAX;
+    w->cluster->log_max[2] = is_legal && reason == LOG_IS_FULL ? 1 : NODE_LOG_MAX;
     struct network *n = &w->cluster->network;
     network_drop_all(n); /* The votes. */
-    if (is_legal && (reason == IN_FLIGHT || reason == WAS_IN_FLIGHT))
-        network_fly(n, network_put(n, 2, 1, &(uint64_t){0}, 8));
+    if (is_legal && reason == IN_FLIGHT) network_fly(n, network_put(n, 2, 1, &(uint64_t){0}, 8));
     for (int i = 1; i <= HEARTBEATS; i++) {
         if (!is_legal || reason != NO_ANSWER) hears_answer(w, 1, 2, 1);
         if (is_legal && reason == REMOVED && i == HEARTBEATS)
             reconfigures(w, 1, 3, 1, voters(nodes(1, 3)));
-        if (is_legal && reason == WAS_IN_FLIGHT && i == HEARTBEATS) network_drop_all(n);
         beat(w);
     }
 }
 
 /* Goal: in the liveness phase a leader does not wait for its next heartbeat (5.3). Method: n2 has
  * answered and lacks an entry; or there is a reason why nothing is in flight. */
-Test(pace, leader_sends_what_is_lacking) {
+Test(catch_up, leader_sends_what_is_lacking) {
     for (int i = 0; i < REASON_COUNT; i++) {
         reason = (enum reason)i;
         expect_variants(CHECK_PROGRESS, 3, run_heartbeats, FORGED);
