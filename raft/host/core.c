@@ -2,7 +2,8 @@
  *
  * Each event is one raft_step(), whose effects carry_out() turns into host calls. The core knows
  * commands and snapshots only by handles, so this file keeps their bytes, and attaches them to
- * packets and records. Syncs are asynchronous: a packet that depends on a write is held until then. */
+ * packets and records. Syncs are asynchronous: a packet that depends on a write is held until then.
+ * If files may be corrupted, a write also needs its witness (witness.h) before it counts as durable. */
 #include <raftsim/record_log.h>
 #include <raftsim/sdk.h>
 
@@ -10,6 +11,7 @@
 
 #include "packet_info.h"
 #include "raft.h"
+#include "witness.h"
 
 enum {
     COMMAND_MAX = 64,
@@ -25,8 +27,10 @@ struct command {
 /* One record is one atomic write of the core: this header, the snapshot and its bytes if there is
  * one, and then the entries from `from` on, each with its command. */
 struct write_header {
-    uint64_t term, from;
-    uint32_t vote, has_snapshot;
+    uint64_t serial; /* Numbers the records of all incarnations, from 1. */
+    uint64_t term, recovering, from;
+    uint32_t damages;
+    uint16_t vote, has_snapshot;
 };
 
 struct held_packet {
@@ -36,8 +40,10 @@ struct held_packet {
 
 struct node {
     struct raftsim_context sim;
-    struct record_log wal;
-    struct write_header saved; /* The term and vote of the last write. */
+    struct record_log wal, witness;
+    struct write_header saved; /* That of the last write. */
+    uint64_t first_serial;     /* The serial number of the core's write 0. */
+    bool is_corrupt;           /* The log has lost records, and the next write replaces it. */
     raft_index applied;
     raft_index offered; /* The index of `offer`, a snapshot that the core has not accepted yet. */
     uint64_t offer_hash;
@@ -66,12 +72,15 @@ static void save(struct node *n) {
     if (e->save_vote) {
         header->term = r->term;
         header->vote = r->vote;
+        header->recovering = r->recovering;
+        header->damages = (uint32_t)r->damages;
     }
+    header->serial = n->first_serial + e->write;
     /* A record with a snapshot holds the whole log, which makes all earlier records obsolete. */
-    header->has_snapshot = e->save_snapshot;
-    header->from = e->save_snapshot ? r->snapshot.index + 1 : e->save_from;
+    header->has_snapshot = e->save_snapshot || n->is_corrupt;
+    header->from = header->has_snapshot ? r->snapshot.index + 1 : e->save_from;
     raftsim_buffer_set(&n->scratch, header, sizeof *header);
-    if (e->save_snapshot) {
+    if (header->has_snapshot) {
         raftsim_buffer_add(&n->scratch, &r->snapshot, sizeof r->snapshot);
         raftsim_buffer_add(&n->scratch, n->snapshot.bytes, n->snapshot.size);
     }
@@ -80,11 +89,18 @@ static void save(struct node *n) {
         add_command(n, i);
     }
     const struct record record = {n->scratch.bytes, n->scratch.size};
-    const int result = e->save_snapshot && n->wal.size >= REWRITE_SIZE
+    const int result = n->is_corrupt || (e->save_snapshot && n->wal.size >= REWRITE_SIZE)
                            ? record_log_rewrite(&n->wal, &record, 1)
                            : record_log_append(&n->wal, record.bytes, record.size);
+    n->is_corrupt = false;
     if (raftsim_check(&n->sim, result, "write"))
         raftsim_check(&n->sim, record_log_sync_async(&n->wal, e->write), "sync");
+}
+
+/* Term and vote may be those of a later record, because it is always safe to store them early. */
+static void save_witness(struct node *n, uint64_t serial) {
+    const struct witness witness = {serial, n->saved.term, n->saved.vote, n->saved.damages};
+    raftsim_check(&n->sim, witness_write(&n->witness, &witness), "write the witness");
 }
 
 static void take(const uint8_t **at, void *out, size_t size) {
@@ -106,6 +122,44 @@ static void load_record(struct node *n, struct record record, struct raft_snapsh
         assert(*count < RAFT_LOG_MAX);
         take(&at, &entries[(*count)++], sizeof *entries);
         take(&at, command_at(n, index), 1u + *at);
+    }
+}
+
+/* A misplaced sector may hold intact records, but they are out of sequence. A rewritten log begins
+ * with any serial number. */
+static bool is_next_record(const struct node *n, struct record record) {
+    struct write_header header;
+    if (record.size < sizeof header) return false;
+    memcpy(&header, record.bytes, sizeof header);
+    return header.serial == n->saved.serial + 1 || (n->saved.serial == 0 && header.has_snapshot);
+}
+
+static void load_log(struct node *n, struct raft_snapshot *snapshot, struct raft_entry *entries,
+                     uint32_t *count) {
+    if (!raftsim_check(&n->sim, record_log_open(&n->wal, n->sim.host, "wal"), "open")) return;
+    for (struct record record; !n->is_corrupt && record_log_next(&n->wal, &record);) {
+        if (is_next_record(n, record)) load_record(n, record, snapshot, entries, count);
+        else n->is_corrupt = true;
+    }
+}
+
+/* The core acknowledges all that it starts with, so records beyond the witness need a new one. */
+static void compare_witness(struct node *n) {
+    struct witness witness = {0};
+    const int result = witness_open(&n->witness, n->sim.host, &witness);
+    if (result == -EBADMSG) {
+        n->sim.host->exit(n->sim.host); /* Nothing shows that the log has the last vote. */
+        return;
+    }
+    if (!raftsim_check(&n->sim, result, "open the witness")) return;
+    if (n->saved.serial > witness.serial) {
+        save_witness(n, n->saved.serial);
+    } else if (n->saved.serial < witness.serial) {
+        n->is_corrupt = true;
+        n->saved = (struct write_header){.serial = witness.serial,
+                                         .term = witness.term,
+                                         .vote = (uint16_t)witness.vote,
+                                         .damages = witness.damages};
     }
 }
 
@@ -285,11 +339,14 @@ static void *start(struct host *host, const struct host_config *config) {
     if (config->voters >> config->id & 1) snapshot.members.voters = config->voters;
     struct raft_entry entries[RAFT_LOG_MAX];
     struct raft_durable durable = {.snapshot = &snapshot, .entries = entries};
-    if (raftsim_check(&n->sim, record_log_open(&n->wal, host, "wal"), "open"))
-        for (struct record record; record_log_next(&n->wal, &record);)
-            load_record(n, record, &snapshot, entries, &durable.entry_count);
+    load_log(n, &snapshot, entries, &durable.entry_count);
+    if (config->file_corruption) compare_witness(n);
+    n->first_serial = n->saved.serial;
     durable.term = n->saved.term;
     durable.vote = (raft_id)n->saved.vote;
+    durable.is_damaged = n->is_corrupt;
+    durable.recovering = n->saved.recovering;
+    durable.damages = n->saved.damages;
 
     const struct raft_config raft_config = {
         .self = (raft_id)config->id,
@@ -311,6 +368,7 @@ static void *start(struct host *host, const struct host_config *config) {
 static void stop(void *node) {
     struct node *n = node;
     record_log_close(&n->wal);
+    if (n->sim.config.file_corruption) record_log_close(&n->witness);
     free(n->snapshot.bytes);
     free(n->incoming.bytes);
     free(n->offer.bytes);
@@ -366,9 +424,11 @@ static void transfer(void *node, uint64_t id, uint32_t target) {
 }
 
 static void synced(void *node, uint64_t token) {
-    release_packets(node, token);
-    step(node, &(struct raft_event){.type = RAFT_SAVED, .u.saved = token}, NULL, 0);
-    compact_if_due(node);
+    struct node *n = node;
+    if (n->sim.config.file_corruption) save_witness(n, n->first_serial + token);
+    release_packets(n, token);
+    step(n, &(struct raft_event){.type = RAFT_SAVED, .u.saved = token}, NULL, 0);
+    compact_if_due(n);
 }
 
 static struct host_members convert_members(const struct raft_members *m) {
@@ -388,10 +448,14 @@ static void status(void *node, struct host_status *out) {
     out->last = r->last;
     out->members = convert_members(&r->members);
     out->transfer = r->transfer;
+    out->is_recovering = r->recovering != 0;
     if (r->role != RAFT_LEADER) return;
     const raft_set members = r->members.voters | r->members.outgoing | r->members.learners;
-    for (uint32_t id = 1; id <= n->sim.config.node_count; id++)
-        if (id != r->config.self && (members >> id & 1)) out->match[id] = r->peers[id].match;
+    for (uint32_t id = 1; id <= n->sim.config.node_count; id++) {
+        if (id == r->config.self || !(members >> id & 1)) continue;
+        out->match[id] = r->peers[id].match;
+        out->next[id] = r->peers[id].next;
+    }
 }
 
 static void entry(void *node, uint64_t index, struct host_entry *out) {
@@ -406,7 +470,8 @@ const struct host_impl raftsim_host = {
     .level = 3,
     .capabilities = HOST_SNAPSHOTS | HOST_MEMBERSHIP | HOST_READS | HOST_TRANSFERS | HOST_SESSIONS |
                     HOST_PRE_VOTE | HOST_CHECK_QUORUM | HOST_REPEATED_READS |
-                    HOST_PROMPT_REPLICATION,
+                    HOST_PROMPT_REPLICATION | HOST_FILE_ERRORS | HOST_FILE_CORRUPTION |
+                    HOST_NEXT_INDEXES | HOST_TIMER_RESETS | HOST_RECOVERY,
     .command_max = COMMAND_MAX,
     .start = start,
     .stop = stop,
