@@ -8,6 +8,8 @@ module_sources = files(
   'shrink_driver.c',
   'shrinker.c',
   'signature.c',
-  'simplify.c',
+  'simplify_arguments.c',
+  'simplify_cluster.c',
   'simplify_commands.c',
+  'simplify_schedule.c',
 )

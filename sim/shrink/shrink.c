@@ -8,15 +8,6 @@
 #include "simplify.h"
 #include "simplify_commands.h"
 
-/* The candidate is the scenario without the statements from `first` on, `count` of them. */
-static bool try_without(struct shrinker *k, size_t first, size_t count) {
-    const struct scenario *s = &k->scenario;
-    size_t rest = s->statement_count - first - count;
-    memcpy(k->candidate, s->statements, first * sizeof k->candidate[0]);
-    memcpy(k->candidate + first, s->statements + first + count, rest * sizeof k->candidate[0]);
-    return shrink_try(k, first + rest);
-}
-
 /* ---- removing statements ---- */
 
 /* Removes all statements of one form at a time. */
@@ -47,7 +38,7 @@ static void drop_schedules(struct shrinker *k, size_t first, size_t end) {
     drop_schedules(k, first, first + (end - first) / 2);
 }
 
-/* Replaces a span by one or two statements. */
+/* Replaces a span by up to two statements. */
 static bool try_replacement(struct shrinker *k, size_t first, size_t count,
                             const struct statement *replacement, size_t replacement_count) {
     const struct scenario *s = &k->scenario;
@@ -56,6 +47,10 @@ static bool try_replacement(struct shrinker *k, size_t first, size_t count,
     memcpy(k->candidate + first, replacement, replacement_count * sizeof k->candidate[0]);
     memcpy(k->candidate + end, s->statements + first + count, rest * sizeof k->candidate[0]);
     return shrink_try(k, end + rest);
+}
+
+static bool try_without(struct shrinker *k, size_t first, size_t count) {
+    return try_replacement(k, first, count, k->scenario.statements, 0);
 }
 
 /* Replaces a span by the delivery of all packets in flight. */
@@ -127,6 +122,34 @@ static void drop_pairs(struct shrinker *k) {
         }
 }
 
+/* ---- the order of the passes ---- */
+
+/* The measure of progress: mainly the number of statements, and then their optional arguments. */
+static size_t weigh(const struct scenario *s) {
+    enum { STATEMENT = 100 };
+    size_t weight = 0;
+    for (size_t i = 0; i < s->statement_count; i++) {
+        const struct statement *statement = &s->statements[i];
+        bool details[] = {statement->nth > 0,    statement->count > 0,  statement->value != 0,
+                          statement->has_option, statement->other != 0, statement->clause != 0};
+        weight += STATEMENT;
+        for (size_t j = 0; j < sizeof details / sizeof details[0]; j++) weight += details[j];
+    }
+    return weight;
+}
+
+/* Runs each of the cheap passes once. */
+static void simplify(struct shrinker *k) {
+    simplify_hosted(k);
+    simplify_machine(k);
+    simplify_compaction(k);
+    simplify_all_times(k);
+    simplify_syncs(k);
+    simplify_nodes(k);
+    simplify_deliveries(k);
+    simplify_arguments(k);
+}
+
 bool shrink_run(struct shrinker *k) {
     size_t before;
     simplify_hosted(k);
@@ -134,11 +157,11 @@ bool shrink_run(struct shrinker *k) {
     drop_kinds(k);
     drop_schedules(k, 0, k->scenario.statement_count);
     do {
-        before = simplify_weight(&k->scenario);
+        before = weigh(&k->scenario);
         drop_spans(k);
-        simplify_run(k);
-        if (simplify_weight(&k->scenario) == before) drop_pairs(k);
-    } while (simplify_weight(&k->scenario) < before && !shrink_is_over(k));
+        simplify(k);
+        if (weigh(&k->scenario) == before) drop_pairs(k);
+    } while (weigh(&k->scenario) < before && !shrink_is_over(k));
     simplify_times(k);
     simplify_numbers(k);
     k->is_ending = true;

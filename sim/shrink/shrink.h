@@ -2,7 +2,9 @@
  * failure signature.
  *
  *     shrink.c              removes statements by delta debugging: spans of halving size, then pairs
- *     simplify.c            removes nodes and times, merges deliveries, and lowers arguments
+ *     simplify_schedule.c   removes times, syncs and ticks, and merges deliveries
+ *     simplify_cluster.c    removes nodes
+ *     simplify_arguments.c  lowers arguments and settings
  *     simplify_commands.c   simplifies the commands and queries of the state machine
  *     annotate.c            renames nodes and operations, and adds a title and comments
  *

@@ -137,6 +137,22 @@ bool shrink_try(struct shrinker *k, size_t count) {
     return true;
 }
 
+void shrink_copy(struct shrinker *k) {
+    const struct scenario *s = &k->scenario;
+    memcpy(k->candidate, s->statements, s->statement_count * sizeof k->candidate[0]);
+}
+
+bool shrink_try_copy(struct shrinker *k) {
+    size_t kept = 0;
+    for (size_t i = 0; i < k->scenario.statement_count; i++)
+        if (k->candidate[i].form != FORM_REMOVED) k->candidate[kept++] = k->candidate[i];
+    return shrink_try(k, kept);
+}
+
+bool shrink_is_setting(const struct shrinker *k, const struct statement *s, const char *name) {
+    return s->form == FORM_SET && strcmp(scenario_text(&k->scenario, s->name), name) == 0;
+}
+
 /* ---- setup ---- */
 
 /* Removes comments, blank lines, titles and expectations, which cannot affect the failure. */

@@ -52,6 +52,13 @@ struct scenario shrink_end(struct shrinker *k);
 /* Replays the first `count` statements of the candidate. If they fail with the same signature, they
  * become the scenario, and the result is true. */
 bool shrink_try(struct shrinker *k, size_t count);
+/* Copies the scenario to the candidate. A pass then edits statements, or gives them FORM_REMOVED. */
+void shrink_copy(struct shrinker *k);
+#define FORM_REMOVED FORM_COUNT
+/* Calls shrink_try() on that copy, without the removed statements. */
+bool shrink_try_copy(struct shrinker *k);
+/* True if the statement is `set NAME ...`. */
+bool shrink_is_setting(const struct shrinker *k, const struct statement *s, const char *name);
 /* Replays the current scenario as a user would. `broken` receives the guarantees that it breaks. */
 struct signature shrink_replay(struct shrinker *k, guarantee_set *broken);
 /* Replays the current scenario, and fills in `played`. */
