@@ -115,16 +115,21 @@ static inline void choices_reach(struct choices *c, uint64_t steps) {
     while (c->phases_left != 0 && steps >= c->phase_step) choices_enter_phase(c);
 }
 
-/* True if the label has the answer 0, for which the source is not asked and nothing is recorded. */
-static inline bool choice_is_off(const struct choices *c, enum choice_label label) {
-    return (c->defaults[label / 64] & (uint64_t)1 << label % 64) != 0;
+/* True if all these labels have the answer 0, for which the source is not asked and nothing is
+ * recorded. For a constant list, this compiles to two comparisons. */
+static inline bool choices_are_off(const struct choices *c, const enum choice_label *labels,
+                                   size_t count) {
+    uint64_t set[CHOICE_LABELS_MAX / 64] = {0};
+#pragma GCC unroll 16
+    for (size_t i = 0; i < count; i++) set[labels[i] / 64] |= (uint64_t)1 << labels[i] % 64;
+    return (set[0] & ~c->defaults[0]) == 0 && (set[1] & ~c->defaults[1]) == 0;
 }
 
 /* Answers in [0, bound). If only one answer is possible, the source is not asked and nothing is
  * recorded. */
 static inline uint32_t choice_take(struct choices *c, enum choice_label label, uint16_t subject,
                                    uint32_t bound) {
-    if (bound <= 1 || choice_is_off(c, label)) return 0;
+    if (bound <= 1 || (c->defaults[label / 64] >> label % 64 & 1)) return 0;
     uint32_t value = c->next(c, label, subject, bound);
     if (c->record != NULL) {
         if (c->record->count < c->record->capacity)

@@ -256,16 +256,19 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
     if (moment != MOMENT_NONE) handle_moment(c, moment, id);
 }
 
-/* Many runs have none of these faults, and need not look for moments. This list must name the first
+/* Many runs have none of these faults, and need not look for moments. The list must name the first
  * choice of every fault in this file. */
-static bool are_all_off(const struct choices *c) {
-    return choice_is_off(c, CHOICE_MOMENT) && choice_is_off(c, CHOICE_LATE) &&
-           choice_is_off(c, CHOICE_SUCCESSION) && choice_is_off(c, CHOICE_SNAPSHOT_FAULT) &&
-           choice_is_off(c, CHOICE_CRASH_NEW_LEADER) && choice_is_off(c, CHOICE_RESTART_VOTERS) &&
-           choice_is_off(c, CHOICE_ECHO) && choice_is_off(c, CHOICE_LATE_AT_READ) &&
-           choice_is_off(c, CHOICE_RUSH) && choice_is_off(c, CHOICE_REELECT);
-}
-
 void moment_inject_faults(struct cluster *c, enum event_type type) {
-    if (!are_all_off(c->choices)) examine_step(c, type);
+    static const enum choice_label labels[] = {CHOICE_SUCCESSION,
+                                               CHOICE_RESTART_VOTERS,
+                                               CHOICE_ECHO,
+                                               CHOICE_LATE_AT_READ,
+                                               CHOICE_REELECT,
+                                               CHOICE_SNAPSHOT_FAULT,
+                                               CHOICE_CRASH_NEW_LEADER,
+                                               CHOICE_RUSH,
+                                               CHOICE_LATE,
+                                               CHOICE_MOMENT};
+    if (!choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
+        examine_step(c, type);
 }
