@@ -70,7 +70,7 @@ struct choice_row {
     ROW(PAUSE_TIME, "pause-time", PARAMETER, .is_uniform = true)                                   \
     /* The shape of the partition that begins (none). */                                           \
     ROW(PARTITION, "partition", FAULT, .split = 20, .range = {1, {0, 0, 10, 20}})                  \
-    /* The node, or the order of nodes, that the partition is about. */                            \
+    /* A node that the partition is about. */                                                      \
     ROW(PARTITION_NODE, "partition-node", PARAMETER, .is_uniform = true)                           \
     /* 1: all links work again. */                                                                 \
     ROW(HEAL, "heal", FAULT, .split = 20)                                                          \
@@ -137,11 +137,11 @@ struct choice_row {
     ROW(REPEAT, "repeat", PARAMETER, .range = {4, {50, 50, 50, 50}})                               \
     /* 1: the state machine has stored all that it had applied (nothing). */                       \
     ROW(STORE, "store", PARAMETER, .percent = 50, .is_scripted = true)                             \
-    /* The pending writes that the next crash tears, as bits, or how it tears files (none). */     \
+    /* With disk=records, the set of pending writes that the next crash tears (none). */           \
     ROW(TEAR, "tear", PARAMETER, .percent = 50, .is_scripted = true)                               \
     /* Microseconds for which a snapshot is written (none). */                                     \
     ROW(SNAPSHOT_TIME, "snapshot-time", PARAMETER, .percent = 50, .is_scripted = true)             \
-    /* The record on the disk that a crash corrupts (none); asked only in crashes. */              \
+    /* The record or sector that a crash corrupts (none); asked only in crashes. */                \
     ROW(CORRUPT, "corrupt", FAULT, .crashy = 10, .range = {2, {10, 20, 40, 80}})                   \
     /* The node that exits and starts as its other build (none). */                                \
     ROW(UPGRADE, "upgrade", FAULT)                                                                 \
@@ -177,7 +177,7 @@ struct choice_row {
     ROW(IDLE, "idle", PARAMETER, .percent = 20, .is_scripted = true)                               \
     /* 1: all clients ask a new leader at once. */                                                 \
     ROW(RUSH, "rush", PARAMETER, .range = {2, {10, 25, 50, 90}})                                   \
-    /* The sectors of a write before a crash ends it (all), or a full disk's free bytes (none). */ \
+    /* The sector before which a crash ends a write (it does not). */                              \
     ROW(SHORT_WRITE, "short-write", PARAMETER, .percent = 50, .is_scripted = true)                 \
     /* 1: a step towards re-electing a deposed leader soon after its log is truncated. */          \
     ROW(REELECT, "re-elect", DISTURBANCE, .range = {2, {40, 60, 80, 90}})                          \
@@ -196,7 +196,33 @@ struct choice_row {
     /* Microseconds for which the clients pause. */                                                \
     ROW(CLIENT_PAUSE_TIME, "client-pause-time", PARAMETER, .is_uniform = true)                     \
     /* 1: the node is a voter after a membership change that chooses all voters anew. */           \
-    ROW(CHANGE_SET, "change-set", PARAMETER, .is_uniform = true)
+    ROW(CHANGE_SET, "change-set", PARAMETER, .is_uniform = true)                                   \
+    /* 1: the node is on the first side of the partition. */                                       \
+    ROW(PARTITION_SIDE, "partition-side", PARAMETER, .is_uniform = true)                           \
+    /* The node that gets the repeated read (the first). */                                        \
+    ROW(REPEAT_NODE, "repeat-node", PARAMETER, .is_uniform = true)                                 \
+    /* 1: the fault at a critical moment hits the other node that the moment involves. */          \
+    ROW(MOMENT_VICTIM, "moment-victim", PARAMETER, .is_uniform = true)                             \
+    /* With file-errors, the kind of call that fails (a write). */                                 \
+    ROW(FAIL_CALL, "fail-call", PARAMETER, .is_uniform = true)                                     \
+    /* Microseconds for which the disk is full (1). */                                             \
+    ROW(FULL_TIME, "full-time", PARAMETER, .is_uniform = true)                                     \
+    /* With file-errors, the bytes that still fit on the full disk (none). */                      \
+    ROW(FREE_BYTES, "free-bytes", PARAMETER, .percent = 50, .is_scripted = true)                   \
+    /* With disk=files, the write of a save in which the next crash comes (after the last). */     \
+    ROW(INTERRUPT_SAVE, "interrupt-save", PARAMETER, .percent = 50, .is_scripted = true)           \
+    /* What interrupts that save or a start (a kill). */                                           \
+    ROW(INTERRUPT_CAUSE, "interrupt-cause", PARAMETER, .is_uniform = true)                         \
+    /* The number of tears in that interruption (1). */                                            \
+    ROW(TEAR_COUNT, "tear-count", PARAMETER, .is_uniform = true)                                   \
+    /* What happens to a corrupt sector (it reads as zeros). */                                    \
+    ROW(CORRUPT_KIND, "corrupt-kind", PARAMETER, .is_uniform = true)                               \
+    /* The bit that flips (the first). */                                                          \
+    ROW(CORRUPT_BIT, "corrupt-bit", PARAMETER, .is_uniform = true)                                 \
+    /* The sector whose content is misdirected to it (the first). */                               \
+    ROW(CORRUPT_SOURCE, "corrupt-source", PARAMETER, .is_uniform = true)                           \
+    /* 1: a foreign sector replaces that of the newest write instead. */                           \
+    ROW(CORRUPT_NEWEST, "corrupt-newest", PARAMETER, .percent = 75)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -40,17 +40,17 @@ void fault_schedule(struct cluster *c, node_id id) {
 /* With file-errors, this sync succeeds, and a later call of the node returns EIO. */
 static void fail_next_call(struct cluster *c, node_id id) {
     static const enum action_type calls[] = {ACTION_FAIL_WRITE, ACTION_FAIL_SYNC};
-    uint32_t nth = choice_take(c->choices, CHOICE_CRASH_KEEP, id, sizeof calls / sizeof calls[0]);
+    uint32_t nth = choice_take(c->choices, CHOICE_FAIL_CALL, id, sizeof calls / sizeof calls[0]);
     action_perform(c, &(struct action){.type = calls[nth], .node = id});
 }
 
 /* The node may exit several times before there is room again. */
 static void fill_disk(struct cluster *c, node_id id) {
     enum { FREE_BYTES_MAX = 128 }; /* Few bytes are most likely to end within the next write. */
-    uint32_t more_us = choice_take(c->choices, CHOICE_HANG_TIME, id, c->config.hang_us_max);
+    uint32_t more_us = choice_take(c->choices, CHOICE_FULL_TIME, id, c->config.hang_us_max);
     struct action full = {.type = ACTION_FULL, .node = id, .u.until_us = c->clock_us + 1 + more_us};
     if (c->config.file_errors != 0)
-        full.nth = choice_take(c->choices, CHOICE_SHORT_WRITE, id, 1 + FREE_BYTES_MAX);
+        full.nth = choice_take(c->choices, CHOICE_FREE_BYTES, id, 1 + FREE_BYTES_MAX);
     action_perform(c, &full);
 }
 

@@ -11,6 +11,10 @@
 
 /* ---- the node that a fault hits ---- */
 
+static node_id choose_node(struct cluster *c, enum choice_label label, uint16_t subject) {
+    return (node_id)(1 + choice_take(c->choices, label, subject, cluster_count(c)));
+}
+
 /* Faults that hit the newest leader find more bugs than those that hit any node. */
 static node_id aim(struct cluster *c, node_id chosen) {
     node_id leader = cluster_presumed_leader(c, cluster_ids(c));
@@ -33,22 +37,18 @@ static void heal(struct cluster *c) {
     action_perform(c, &(struct action){.type = ACTION_HEAL});
 }
 
-static node_id choose_node(struct cluster *c, uint16_t subject) {
-    return (node_id)(1 + choice_take(c->choices, CHOICE_PARTITION_NODE, subject, cluster_count(c)));
-}
-
 static void partition(struct cluster *c) {
     static_assert((int)COVERAGE_ONE_WAY - (int)COVERAGE_HALVES == (int)PARTITION_ONE_WAY,
                   "the coverage points are in the order of the shapes");
-    enum { FIRST = 1, SECOND }; /* The subjects of the choices. */
+    enum { FIRST, SECOND }; /* The subjects of the choices. */
     uint32_t chosen = choice_take(c->choices, CHOICE_PARTITION, 0, PARTITION_SHAPE_COUNT + 1);
     if (chosen == 0) return;
     struct partition p = {.shape = (enum partition_shape)(chosen - 1)};
-    p.first = aim(c, choose_node(c, FIRST));
-    p.second = choose_node(c, SECOND);
+    p.first = aim(c, choose_node(c, CHOICE_PARTITION_NODE, FIRST));
+    p.second = choose_node(c, CHOICE_PARTITION_NODE, SECOND);
     bool has_sides = p.shape == PARTITION_HALVES || p.shape == PARTITION_BRIDGE;
     FOR_EACH_NODE (id, has_sides ? cluster_ids(c) : 0)
-        if (choice_take(c->choices, CHOICE_PARTITION_NODE, id, 2) != 0) p.side |= node_bit(id);
+        if (choice_take(c->choices, CHOICE_PARTITION_SIDE, id, 2) != 0) p.side |= node_bit(id);
     fault_partition(c, &p);
     cluster_cover(c, (enum coverage_point)((int)COVERAGE_HALVES + (int)p.shape));
 }
@@ -122,7 +122,7 @@ static void repeat_read(struct cluster *c) {
     uint32_t number = is_alone ? 0 : chosen;
     const struct client *client = &c->clients[number];
     if (chosen == 0 || client->wait != CLIENT_READ || client->retry_us == 0) return;
-    struct action read = {.type = ACTION_READ, .node = choose_node(c, 3)};
+    struct action read = {.type = ACTION_READ, .node = choose_node(c, CHOICE_REPEAT_NODE, 0)};
     read.u.request.command = command_of(number, client->number);
     if (!cluster_listens(c, read.node)) return;
     cluster_cover(c, COVERAGE_READ_REPEATED);

@@ -205,11 +205,9 @@ static void inject(struct cluster *c, enum moment moment, enum hit fault, node_i
 }
 
 static void choose_fault(struct cluster *c, enum moment moment, node_id id) {
-    enum { KINDS = HIT_COUNT - 1 };
-    uint32_t chosen = choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, 1 + 2 * KINDS);
-    if (chosen == HIT_NONE) return;
-    bool hits_other = chosen > KINDS;
-    enum hit fault = (enum hit)(hits_other ? chosen - KINDS : chosen);
+    enum hit fault = (enum hit)choice_take(c->choices, CHOICE_MOMENT, (uint16_t)moment, HIT_COUNT);
+    if (fault == HIT_NONE) return;
+    bool hits_other = choice_take(c->choices, CHOICE_MOMENT_VICTIM, (uint16_t)moment, 2) != 0;
     /* The node then times out while its log is gone and the snapshot is not stored yet. */
     if (moment == MOMENT_INSTALL && fault == HIT_ISOLATE && !hits_other) fault_hang(c, id);
     inject(c, moment, fault, hits_other ? other_node(c, moment, id) : id);

@@ -373,6 +373,7 @@ static void draw_full_logs(uint64_t *random, const struct profile_request *reque
     uint32_t seldom = choice_percent(10); /* A gap in the log would shorten it again. */
     probabilities->by_label[CHOICE_TEAR] = probabilities->by_label[CHOICE_TEAR_AGAIN] = seldom;
     probabilities->by_label[CHOICE_CRASH_KIND] = seldom;
+    probabilities->by_label[CHOICE_INTERRUPT_SAVE] = seldom;
     probabilities->by_label[CHOICE_LIVE_QUORUM] = choice_percent(95);
     probabilities->by_label[CHOICE_CLIENT_READ] = probabilities->by_label[CHOICE_STAY] =
         probabilities->by_label[CHOICE_FINAL_TRANSFER] = 0;

@@ -19,16 +19,15 @@ bool sectors_choose_corruption(struct cluster *c, enum choice_label label, uint3
                                bool may_forge, struct action *corruption) {
     enum { ZEROS, FLIPPED, MISDIRECTED, FOREIGN };
     const node_id id = corruption->node;
+    corruption->nth = choice_take(c->choices, label, id, 1 + count);
+    if (corruption->nth == 0) return false;
     const uint32_t kinds = may_forge ? FOREIGN + 1 : FOREIGN;
-    const uint32_t chosen = choice_take(c->choices, label, id, 1 + count * kinds);
-    if (chosen == 0) return false;
-    corruption->nth = 1 + (chosen - 1) % count;
-    const uint32_t kind = (chosen - 1) / count;
+    const uint32_t kind = choice_take(c->choices, CHOICE_CORRUPT_KIND, id, kinds);
     if (kind == FLIPPED)
         corruption->u.sector.bit =
-            1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, 8 * FILES_SECTOR);
+            1 + choice_take(c->choices, CHOICE_CORRUPT_BIT, id, 8 * FILES_SECTOR);
     if (kind == MISDIRECTED)
-        corruption->u.sector.from = 1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, count);
+        corruption->u.sector.from = 1 + choice_take(c->choices, CHOICE_CORRUPT_SOURCE, id, count);
     corruption->u.sector.is_foreign = kind == FOREIGN;
     return true;
 }

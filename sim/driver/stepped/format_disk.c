@@ -99,36 +99,40 @@ static enum action_status perform_interrupt(struct cluster *c, const struct acti
     return ACTION_OK;
 }
 
-/* The storage code is stopped after one of its first writes, by a kill, by a power
- * loss, or by one that tears sectors. raft/storage.h promises to survive garbage in those. It leaves
- * few writes unsynced, so the tears are chosen without a look at them. False: no fault was chosen. */
+/* The storage code leaves few writes unsynced, so a tear is chosen without a look at them.
+ * raft/storage.h promises to survive garbage in a torn sector. A write that is cut short keeps at
+ * least its first sector. */
+static void plan_tear(struct cluster *c, node_id id) {
+    enum { UNSYNCED_MAX = 3, SECTORS_MAX = 3 };
+    struct files_tear tear = {0};
+    tear.nth = 1 + choice_take(c->choices, CHOICE_TEAR_WRITE, id, UNSYNCED_MAX);
+    tear.sector = choice_take(c->choices, CHOICE_TEAR_SECTOR, id, 1 + SECTORS_MAX);
+    if (choice_take(c->choices, CHOICE_TEAR_GARBAGE, id, 2) != 0) tear.kind = FILES_TEAR_GARBAGE;
+    else if (tear.sector > 1 && choice_take(c->choices, CHOICE_SHORT_WRITE, id, 2) != 0)
+        tear.kind = FILES_TEAR_END;
+    struct action action = sectors_tear_action(c, id, tear);
+    action_perform(c, &action);
+}
+
+/* Stops the storage code after one of its first writes. False: no fault was chosen. */
 static bool interrupt(struct cluster *c, node_id id, enum choice_label label, uint32_t writes) {
     enum { KILL, POWER_LOSS, TEARS, CAUSE_COUNT };
-    enum { UNSYNCED = 3, SECTORS = 4, TEARS_MAX = 4 };
-    uint32_t chosen = choice_take(c->choices, label, id, 1 + CAUSE_COUNT * writes);
-    if (chosen == 0) return false;
-    uint32_t cause = (chosen - 1) % CAUSE_COUNT;
-    uint32_t count =
-        cause == TEARS ? 1 + choice_take(c->choices, CHOICE_CRASH_KEEP, id, TEARS_MAX) : 0;
-    for (uint32_t i = 0; i < count; i++) {
-        uint32_t place = choice_take(c->choices, CHOICE_CRASH_KEEP, id, 2 * UNSYNCED * SECTORS);
-        struct files_tear part = {.nth = 1 + place / 2 / SECTORS, .sector = place / 2 % SECTORS};
-        if (place % 2 != 0) part.kind = FILES_TEAR_GARBAGE;
-        else if (part.sector > 1 && choice_take(c->choices, CHOICE_SHORT_WRITE, id, 2) != 0)
-            part.kind = FILES_TEAR_END;
-        struct action tear = sectors_tear_action(c, id, part);
-        action_perform(c, &tear);
-    }
-    return action_perform(c, &(struct action){.type = ACTION_INTERRUPT,
-                                              .node = id,
-                                              .nth = 1 + (chosen - 1) / CAUSE_COUNT,
-                                              .u.is_power_loss = cause != KILL}) == ACTION_OK;
+    enum { TEARS_MAX = 4 };
+    struct action action = {.type = ACTION_INTERRUPT, .node = id};
+    action.nth = choice_take(c->choices, label, id, 1 + writes);
+    if (action.nth == 0) return false;
+    uint32_t cause = choice_take(c->choices, CHOICE_INTERRUPT_CAUSE, id, CAUSE_COUNT);
+    action.u.is_power_loss = cause != KILL;
+    uint32_t tears =
+        cause == TEARS ? 1 + choice_take(c->choices, CHOICE_TEAR_COUNT, id, TEARS_MAX) : 0;
+    for (uint32_t i = 0; i < tears; i++) plan_tear(c, id);
+    return action_perform(c, &action) == ACTION_OK;
 }
 
 /* The crash comes in the midst of a save, which writes a record and up to two marks. */
 static void plan_tears(struct cluster *c, node_id id) {
     if (c->disks[id].pending > 0 && (c->impl->supports & NODE_SURVIVES_TEARS))
-        interrupt(c, id, CHOICE_TEAR, FILE_DISK_START_WRITES - 1);
+        interrupt(c, id, CHOICE_INTERRUPT_SAVE, FILE_DISK_START_WRITES - 1);
 }
 
 /* A node that is down tries to start a few times. So does the first node of the
@@ -195,7 +199,7 @@ static bool choose_corruption(struct cluster *c, struct action *corruption, bool
     /* A foreign sector is only mistaken for a record in the place for which it was written. A
      * power loss may have taken that place along with the last write. */
     bool may_aim = corruption->u.sector.is_foreign && d->newest < count_sectors(c, id, d->log);
-    if (may_aim && choice_take(c->choices, CHOICE_CRASH_KEEP, id, 4) != 0)
+    if (may_aim && choice_take(c->choices, CHOICE_CORRUPT_NEWEST, id, 2) != 0)
         corruption->nth = newest_sector(c, id);
     return true;
 }

@@ -127,7 +127,7 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     if (impl->supports & NODE_IS_MUTANT) config.disk = DISK_RECORDS;
     /* Loading writes sectors anew (checkpoint.h), so their faults would hit other data. */
     if (config.disk != DISK_RECORDS)
-        probabilities.by_label[CHOICE_CORRUPT] = probabilities.by_label[CHOICE_TEAR] =
+        probabilities.by_label[CHOICE_CORRUPT] = probabilities.by_label[CHOICE_INTERRUPT_SAVE] =
             probabilities.by_label[CHOICE_INTERRUPT] = probabilities.phase_count = 0;
     choices_random(&choices, seed, &probabilities, NULL);
     run_execute(&saved, &config, &choices, &whole);

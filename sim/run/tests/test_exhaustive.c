@@ -89,7 +89,7 @@ static void expect_some(enum coverage_point event) {
 #define LOSSES ORDER, ASK(LOSS), ASK(DUPLICATE)
 #define CHANGES ORDER, ASK(CHANGE), ASK(CHANGE_NODE), ASK(CHANGE_SET), ASK(TRANSFER)
 #define CLIENTS ORDER, ASK(CLIENT_READ), ASK(CLIENT_FORGET), ASK(LOSS)
-#define PARTITIONS ORDER, ASK(PARTITION), ASK(PARTITION_NODE), ASK(HEAL)
+#define PARTITIONS ORDER, ASK(PARTITION), ASK(PARTITION_NODE), ASK(PARTITION_SIDE), ASK(HEAL)
 
 /* Any pending event may be the next one. */
 static struct cluster_config config_of(uint32_t node_count) {

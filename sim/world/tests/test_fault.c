@@ -54,7 +54,7 @@ static void read_partition(struct twin *t) {
     node_set side = 0;
     if (shape == PARTITION_HALVES + 1 || shape == PARTITION_BRIDGE + 1)
         for (uint32_t id = 1; id <= n; id++)
-            if (answer(t, CHOICE_PARTITION_NODE) != 0) side |= node_bit((node_id)id);
+            if (answer(t, CHOICE_PARTITION_SIDE) != 0) side |= node_bit((node_id)id);
     cut_shape(&network, (enum partition_shape)(shape - 1), (node_id)n, first, second, side);
     memcpy(t->cut, network.cut, sizeof t->cut);
 }

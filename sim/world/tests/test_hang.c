@@ -176,7 +176,7 @@ Test(cluster, syncs_fail_as_chosen) {
     for (uint32_t answer = 0; answer <= 2; answer++) {
         begin_run(quiet(2));
         forced[CHOICE_FAIL] = answer;
-        forced[CHOICE_HANG_TIME] = 99;
+        forced[CHOICE_FULL_TIME] = 99;
         write_one(1);
         run_for(SYNC_US);
         cr_assert(world->processes[1].is_alive == (answer == 0));

@@ -21,6 +21,11 @@ static void begin(void) {
     forced[CHOICE_PAUSE_TIME] = PAUSE_US - 1;
 }
 
+static void choose(uint32_t hurt) {
+    forced[CHOICE_MOMENT] = hurt > PAUSE ? hurt - PAUSE : hurt;
+    forced[CHOICE_MOMENT_VICTIM] = hurt > PAUSE;
+}
+
 /* Makes the node a leader of that term, before the next step. */
 static void leads(node_id id, uint64_t term) {
     scripts[id].view.role = world->processes[id].view.role = NODE_LEADER;
@@ -134,16 +139,16 @@ Test(cluster, faults_hit_at_moments) {
     for (uint32_t moment = 0; moment < MOMENT_COUNT; moment++)
         for (uint32_t hurt = 0; hurt < HURT_COUNT; hurt++) {
             begin();
-            forced[CHOICE_MOMENT] = hurt;
+            choose(hurt);
             scenes[moment].play();
-            cr_assert(bound_asked[CHOICE_MOMENT] == HURT_COUNT);
+            cr_assert(bound_asked[CHOICE_MOMENT] == PAUSE + 1);
             check_hurt(moment, hurt);
         }
 }
 
 /* The moment that is recognized after that play; NONE: none. */
 static uint32_t moment_of(void (*play)(void), uint32_t hurt) {
-    forced[CHOICE_MOMENT] = hurt;
+    choose(hurt);
     play();
     for (uint32_t i = 0; i < world->record.fact_count; i++)
         cr_assert(world->record.facts[i].type != FACT_CONTRACT);
