@@ -52,7 +52,7 @@ Test(contract, undecided_without_the_check) {
     tell_reads(&world, FORGED);
     cr_assert_null(checks_violation(world.checks));
     cr_assert_not_null(checks_undecided(world.checks));
-    cr_assert_not_null(strstr(verdict_text(&world), "node.h"));
+    cr_assert_not_null(strstr(verdict_text(&world), "breaks the contract"));
 }
 
 /* Goal: a log without limit is no mistake of its node. Method: a log that is one entry too long. */
