@@ -123,38 +123,3 @@ void choices_bytes(struct choices *c, const uint8_t *data, size_t size) {
     c->u.bytes.data = data;
     c->u.bytes.size = size;
 }
-
-static uint32_t next_all(struct choices *c, enum choice_label label, uint16_t subject,
-                         uint32_t bound) {
-    (void)label;
-    (void)subject;
-    uint32_t i = c->u.all.used;
-    c->is_exhausted = i == c->u.all.depth_max;
-    if (c->is_exhausted) return 0;
-    if (i == c->u.all.depth) {
-        c->u.all.values[i] = 0;
-        c->u.all.depth++;
-    }
-    c->u.all.bounds[i] = bound;
-    c->u.all.used++;
-    return c->u.all.values[i];
-}
-
-void choices_all(struct choices *c, uint32_t depth_max) {
-    assert(depth_max >= 1 && depth_max <= CHOICE_ALL_DEPTH_MAX);
-    *c = (struct choices){.next = next_all};
-    c->u.all.depth_max = depth_max;
-}
-
-bool choices_all_next(struct choices *c) {
-    uint32_t i = c->u.all.used;
-    assert(i == c->u.all.depth); /* The same answers lead to the same choices. */
-    while (i > 0 && c->u.all.values[i - 1] + 1 == c->u.all.bounds[i - 1]) i--;
-    if (i == 0) return false;
-    c->u.all.values[i - 1]++;
-    c->u.all.depth = i;
-    c->u.all.used = 0;
-    choice_ask_all(c);
-    c->is_exhausted = false;
-    return true;
-}

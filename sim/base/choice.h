@@ -59,8 +59,6 @@ struct choice_probabilities {
     struct choice_phase phases[CHOICE_PHASES_MAX]; /* They are entered in this order. */
 };
 
-enum { CHOICE_ALL_DEPTH_MAX = 64 };
-
 enum { CHOICE_LABELS_MAX = 128 };
 static_assert((int)CHOICE_LABEL_COUNT <= (int)CHOICE_LABELS_MAX, "a set of labels is two words");
 
@@ -70,7 +68,7 @@ struct choices {
     /* Bit i: label i takes its default answer, and the source is not asked. */
     uint64_t defaults[CHOICE_LABELS_MAX / 64];
     uint32_t phases_left, phase_step; /* Random: the phases to come; the step of the first one. */
-    bool is_exhausted; /* Replay, bytes, all: the source has run out; its answers are 0. */
+    bool is_exhausted; /* Replay, bytes: the source has run out; its answers are 0. */
     bool has_diverged; /* Replay: the run asked for another choice than the recorded one. */
     struct choice_list *record; /* The list that records each choice; NULL: none. */
     union {
@@ -86,10 +84,6 @@ struct choices {
             const uint8_t *data;
             size_t size, position;
         } bytes;
-        struct {
-            uint32_t depth, used, depth_max;
-            uint32_t bounds[CHOICE_ALL_DEPTH_MAX], values[CHOICE_ALL_DEPTH_MAX];
-        } all;
     } u;
 };
 
@@ -150,10 +144,6 @@ void choices_random(struct choices *c, uint64_t seed,
 void choices_replay(struct choices *c, const struct choice *items, size_t count);
 /* Takes each answer from the next one or two bytes. For labels of faults most bytes mean 0. */
 void choices_bytes(struct choices *c, const uint8_t *data, size_t size);
-/* Every sequence of answers to the first `depth_max` choices, in order: the digits of an odometer.
- *     choices_all(&c, depth); do { run } while (choices_all_next(&c)); */
-void choices_all(struct choices *c, uint32_t depth_max);
-bool choices_all_next(struct choices *c);
 
 /* A stream of random numbers, for values that are drawn before a run begins. Any state is a
  * valid start. */

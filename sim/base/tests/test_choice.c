@@ -1,4 +1,5 @@
 /* test_choice.c - the sources of choices, and the promise of each about its answers. */
+#include "all_choices.h"
 #include "choice.h"
 
 #include <criterion/criterion.h>
@@ -313,8 +314,9 @@ Test(choice, replay_answers_as_recorded) {
         choices_bytes(&c, bytes, sizeof bytes);
         record_some(&c, seed, items);
         check_replay(items, "bytes");
-        choices_all(&c, CHOICE_ALL_DEPTH_MAX);
-        record_some(&c, seed, items);
+        struct all_choices all;
+        all_choices_begin(&all, ALL_CHOICES_DEPTH_MAX);
+        record_some(&all.source, seed, items);
         check_replay(items, "all");
     }
 }
@@ -506,19 +508,19 @@ Test(choice, all_enumerates_each_sequence_once) {
         struct tree tree = {.seed = seed, .depth_max = 1 + (uint32_t)(seed % TREE_CHOICES_MAX)};
         uint32_t expected_count = 0, count = 0;
         enumerate(&tree, &(struct path){0}, 0, expected, &expected_count);
-        struct choices c;
-        choices_all(&c, tree.depth_max);
+        struct all_choices all;
+        all_choices_begin(&all, tree.depth_max);
         do {
             uint32_t true_choices;
-            struct path path = walk(&tree, &c, &true_choices);
+            struct path path = walk(&tree, &all.source, &true_choices);
             cr_assert(count < expected_count, "tree %u: too many", (unsigned)seed);
             cr_assert(path.count == expected[count].count &&
                           memcmp(path.answers, expected[count].answers,
                                  path.count * sizeof path.answers[0]) == 0,
                       "tree %u, path %u", (unsigned)seed, count);
-            cr_assert(c.is_exhausted == (true_choices > tree.depth_max));
+            cr_assert(all.source.is_exhausted == (true_choices > tree.depth_max));
             count++;
-        } while (choices_all_next(&c));
+        } while (all_choices_next(&all));
         cr_assert(count == expected_count, "tree %u: %u of %u", (unsigned)seed, count,
                   expected_count);
     }
@@ -527,14 +529,15 @@ Test(choice, all_enumerates_each_sequence_once) {
 /* Goal: the next sequence starts afresh, even if the last run ended in the liveness phase. Method: three binary
  * choices, then the liveness phase: eight runs. */
 Test(choice, all_wakes_up_after_a_liveness_end) {
-    struct choices c;
-    choices_all(&c, CHOICE_ALL_DEPTH_MAX);
+    struct all_choices all;
+    all_choices_begin(&all, ALL_CHOICES_DEPTH_MAX);
     uint32_t seen = 0;
     do {
         uint32_t bits = 0;
-        for (uint32_t i = 0; i < 3; i++) bits = bits << 1 | choice_take(&c, CHOICE_LOSS, 0, 2);
+        for (uint32_t i = 0; i < 3; i++)
+            bits = bits << 1 | choice_take(&all.source, CHOICE_LOSS, 0, 2);
         seen |= 1u << bits;
-        choice_end_faults(&c);
-    } while (choices_all_next(&c));
+        choice_end_faults(&all.source);
+    } while (all_choices_next(&all));
     cr_assert(seen == 0xff, "%x", seen);
 }

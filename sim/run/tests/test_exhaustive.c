@@ -6,20 +6,20 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
+#include "all_choices.h"
 #include "nodes.h"
 #include "run.h"
 
 struct explorer {
-    struct choices choices; /* The first member: a pointer to it is a pointer to the source. */
-    uint32_t (*next_all)(struct choices *, enum choice_label, uint16_t subject, uint32_t bound);
-    const bool *is_asked; /* By label. */
+    struct all_choices all; /* The first member: a pointer to it is a pointer to the source. */
+    const bool *is_asked;   /* By label. */
     uint32_t quiet, asked;
 };
 
 static uint32_t next(struct choices *c, enum choice_label label, uint16_t subject, uint32_t bound) {
     struct explorer *e = (struct explorer *)(void *)c;
     if (!e->is_asked[label] || e->asked++ < e->quiet) return 0;
-    return e->next_all(c, label, subject, bound);
+    return all_choices_answer(c, label, subject, bound);
 }
 
 struct exploration {
@@ -40,32 +40,31 @@ TestSuite(exhaustive, .init = open_simulator, .fini = close_simulator, .timeout 
 static void describe(const struct explorer *e, char *text, size_t size) {
     size_t used = 0;
     text[0] = '\0';
-    for (uint32_t i = 0; i < e->choices.u.all.used && used < size; i++)
-        used += (size_t)snprintf(text + used, size - used, " %u", e->choices.u.all.values[i]);
+    for (uint32_t i = 0; i < e->all.used && used < size; i++)
+        used += (size_t)snprintf(text + used, size - used, " %u", e->all.values[i]);
 }
 
 static void run_one(const struct exploration *x, struct explorer *e) {
     struct run_result result;
     e->asked = 0;
-    run_execute(&simulator, &x->config, &e->choices, &result);
+    run_execute(&simulator, &x->config, &e->all.source, &result);
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) counts[i] += result.counts[i];
     if (result.outcome == RUN_PASSED) return;
     char answers[200];
     describe(e, answers, sizeof answers);
-    cr_assert_fail("%s: outcome %d: %s%s; after %u dull answers:%s", x->name, result.outcome,
+    cr_assert_fail("%s: outcome %d: %s%s; after %u default answers:%s", x->name, result.outcome,
                    result.violation.text, result.reason, e->quiet, answers);
 }
 
 static uint64_t explore_from(const struct exploration *x, uint32_t quiet) {
     struct explorer e = {.is_asked = x->is_asked, .quiet = quiet};
     uint64_t runs = 0;
-    choices_all(&e.choices, x->depth);
-    e.next_all = e.choices.next;
-    e.choices.next = next;
+    all_choices_begin(&e.all, x->depth);
+    e.all.source.next = next;
     do {
         run_one(x, &e);
         runs++;
-    } while (choices_all_next(&e.choices));
+    } while (all_choices_next(&e.all));
     return runs;
 }
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "all_choices.h"
 #include "downtime.h"
 #include "nodes.h"
 #include "short_actions.h"
@@ -141,7 +142,7 @@ Test(further_corruption, spares_a_record_whose_mark_is_torn) {
     config.disk = DISK_SECTORS;
     config.beyond_promise = 1;
     for (uint32_t is_torn = 0; is_torn <= 1; is_torn++) {
-        struct choices choices;
+        struct all_choices all;
         cluster_reset_manual(c, &config);
         for (int term = 1; term <= 2; term++)
             cr_assert(cluster_perform(c, &(struct action){.type = ACTION_TIMEOUT, .node = 1}) ==
@@ -150,12 +151,12 @@ Test(further_corruption, spares_a_record_whose_mark_is_torn) {
         cluster_perform(c, &(struct action){.type = ACTION_CRASH, .node = 1, .u.crash.kept = 2});
         uint32_t hit = 0;                  /* Bit i: sector i, where the marks are the first two. */
         c->processes[1].is_corrupt = true; /* Only a corrupt disk is corrupted again. */
-        c->choices = &choices;
-        choices_all(&choices, 1);
+        c->choices = &all.source;
+        all_choices_begin(&all, 1);
         do {
             struct action corruption = {.type = ACTION_CORRUPT, .node = 1};
             if (downtime_choose_corruption(c, &corruption, true)) hit |= 1u << corruption.nth;
-        } while (choices_all_next(&choices));
+        } while (all_choices_next(&all));
         cr_expect_eq(hit, is_torn ? 0x18 : 0x38);
     }
     cluster_free(c);
