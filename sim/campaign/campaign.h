@@ -1,7 +1,4 @@
-/* campaign.h - runs many seeds in worker processes and combines their results.
- *
- *     parent -- "seeds 65..128" --> worker: run, run, run ...
- *            <-- tally, findings --
+/* campaign.h - runs many seeds in a pool of workers (worker_pool.h) and combines their results.
  *
  * The parent merges the results in seed order and stops at the first finding, so the result is the
  * same for any number of workers. If a worker crashes or hangs, the seed that it ran is a finding,

@@ -51,19 +51,10 @@ struct scenario_job_result {
     char table[8192];               /* The same as a table (node_table.h). */
 };
 
-/* A job in progress. */
-struct scenario_job_process {
-    struct scenario_job job;
-    struct scenario_job_result *result; /* In shared memory; set by the caller. */
-    struct subprocess child;
-    uint32_t kills; /* The number of times that it was killed from outside and restarted. */
-};
-
-/* Returns false, with os_error set, on failure. */
-bool scenario_job_start(struct scenario_job_process *p);
-/* Returns true when the job has ended; its result is invalid if the child is SUBPROCESS_FAILED.
- * Does not block. REQUIRES: the caller polls a few times per second, until it gets true. */
-bool scenario_job_poll(struct scenario_job_process *p);
+/* For a caller with its own child: runs the job there, into zeroed shared memory, */
+void scenario_job_run_in_child(const struct scenario_job *job, struct scenario_job_result *out);
+/* and completes that result in the parent if the child has crashed or hung. */
+void scenario_job_record_crash(const struct subprocess *child, struct scenario_job_result *r);
 
 /* Runs a job to its end. Returns false after Ctrl-C, or with os_error set. */
 bool scenario_job_run(const struct scenario_job *job, struct scenario_job_result *out);

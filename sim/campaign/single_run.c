@@ -1,7 +1,6 @@
 /* single_run.c - executes one run, and repeats it if its process was killed from outside. */
 #include "single_run.h"
 
-#include "campaign_plan.h"
 #include "interrupt.h"
 #include "shared_memory.h"
 #include "supervisor.h"
@@ -27,6 +26,13 @@ struct shared_run {
     struct description description;
 };
 
+static void clear_result(void *context) {
+    struct shared_run *shared = context;
+    const struct single_run *run = shared->run;
+    *shared = (struct shared_run){.run = run};
+    if (run->choices.record != NULL) run->choices.record->count = 0;
+}
+
 static void execute_in_child(void *context) {
     struct shared_run *shared = context;
     struct simulator s;
@@ -43,13 +49,8 @@ bool single_run_execute(const struct single_run *run, struct finding *out, bool 
                                .progress = &shared->progress,
                                .hang_seconds = run->hang_seconds,
                                .is_quiet = run->is_quiet};
-    uint32_t kills = 0;
-    for (;; kills++) {
-        *shared = (struct shared_run){.run = run};
-        if (run->choices.record != NULL) run->choices.record->count = 0;
-        if (supervisor_start(&child)) subprocess_supervise(&child);
-        if (!supervisor_was_killed_externally(&child) || kills == CAMPAIGN_KILLS_MAX) break;
-    }
+    shared->run = run;
+    uint32_t kills = supervisor_run(&child, clear_result);
     *out = (struct finding){.nodes = run->config.nodes, .result = shared->result, .kills = kills};
     if (run->description != NULL) *run->description = shared->description;
     *has_finding = child.state != SUBPROCESS_DONE || finding_classify(out);

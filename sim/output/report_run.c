@@ -46,8 +46,8 @@ static void describe_scenario(const struct scenario_job *job, struct scenario_jo
                               struct report_about *about) {
     bool has_failed = scenario_job_has_failed(result);
     const char *waits = scenario_job_has_stalled(result) ? result->description.waits_for : "";
-    struct job_pool_result pool = {.failure = has_failed ? result : NULL};
-    struct scenario_report report = {.path = "", .job = job, .result = &pool};
+    struct batch_result batch = {.failure = has_failed ? result : NULL};
+    struct scenario_report report = {.path = "", .job = job, .result = &batch};
     struct text text = text_begin(about->text, sizeof about->text);
     about->has_failed = has_failed;
     snprintf(about->waits, sizeof about->waits, "%s", waits);
@@ -63,7 +63,7 @@ static void describe_scenario(const struct scenario_job *job, struct scenario_jo
         text_add(&text, "%s", result->play.violation.text);
         return;
     }
-    text_add(&outcome, "%s", scenario_outcome(pool.failure));
+    text_add(&outcome, "%s", scenario_outcome(batch.failure));
     if (has_failed) scenario_explain(&report, &text);
 }
 

@@ -93,7 +93,7 @@ static void print_expected(const struct scenario_job *job) {
 }
 
 static void print_line(const struct scenario_report *report) {
-    const struct job_pool_result *r = report->result;
+    const struct batch_result *r = report->result;
     printf("%s%s%s  ", output_style(stdout, r->failure == NULL ? STYLE_GOOD : STYLE_BAD),
            r->failure == NULL ? "pass" : "FAIL", output_style(stdout, STYLE_PLAIN));
     output_printable(stdout, report->path);
@@ -163,7 +163,7 @@ static void put_failure(struct json_writer *w, const struct scenario_report *rep
 }
 
 static void print_json(const struct scenario_report *report) {
-    const struct job_pool_result *r = report->result;
+    const struct batch_result *r = report->result;
     struct json_writer w = json_begin_line(stdout, "scenario");
     json_put_string(&w, "file", report->path);
     json_put_string(&w, "outcome", scenario_outcome(r->failure));

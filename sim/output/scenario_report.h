@@ -2,15 +2,15 @@
 #ifndef SCENARIO_REPORT_H
 #define SCENARIO_REPORT_H
 
-#include "job_pool.h"
 #include "output.h"
+#include "scenario_batch.h"
 #include "text.h"
 
 /* The result of one scenario. All pointers are borrowed. */
 struct scenario_report {
     const char *path;
     const struct scenario_job *job;
-    const struct job_pool_result *result;
+    const struct batch_result *result;
     const char *again; /* The command that reproduces a failure; needed to print one. */
     const struct trace_ring *trace; /* The last actions before the failure; NULL: none. */
     bool is_verbose;                /* The text includes the last actions and the node states. */

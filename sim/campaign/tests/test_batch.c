@@ -1,7 +1,7 @@
 /* test_batch.c - scenarios in processes: a node that dies or hangs is a finding with its statement,
  * and the results are the same for any number of processes. */
 #include "interrupt.h"
-#include "job_pool.h"
+#include "scenario_batch.h"
 
 #include <assert.h>
 #include <criterion/criterion.h>
@@ -51,11 +51,11 @@ enum { TRIALS_MAX = 8 };
 
 static struct seen {
     size_t count;
-    struct job_pool_result results[TRIALS_MAX];
+    struct batch_result results[TRIALS_MAX];
     struct scenario_job_result failures[TRIALS_MAX];
 } seen;
 
-static void see(void *context, size_t trial, const struct job_pool_result *result) {
+static void see(void *context, size_t trial, const struct batch_result *result) {
     (void)context;
     cr_assert_eq(trial, seen.count, "the results come in the order of the trials");
     seen.results[trial] = *result;
@@ -69,9 +69,10 @@ static void parse(const char *text, struct scenario *out) {
 }
 
 static void run(const struct scenario_job *trials, size_t count, uint32_t workers) {
-    struct job_pool batch = {.jobs = trials, .count = count, .workers = workers, .finished = see};
+    struct scenario_batch batch = {
+        .jobs = trials, .count = count, .workers = workers, .finished = see};
     memset(&seen, 0, sizeof seen);
-    cr_assert(job_pool_run(&batch));
+    cr_assert(scenario_batch_run(&batch));
     cr_assert_eq(seen.count, count);
 }
 

@@ -76,7 +76,7 @@ static void explain_failure(const struct options *o, const struct node_test *tes
         return;
     }
     bool is_saved = node_test_save(test, o->out_dir, out->path, sizeof out->path);
-    struct job_pool_result result = {.failure = r};
+    struct batch_result result = {.failure = r};
     struct scenario_report report = {
         .path = is_saved ? out->path : test->name, .job = &test->job, .result = &result};
     scenario_explain(&report, &reason);
@@ -213,7 +213,7 @@ static void explain_bug(const struct options *o, struct known_bug *bug) {
     const struct known_bug_result *r = &bug->result;
     struct text reason = text_begin(bug->reason, sizeof bug->reason);
     struct text command = text_begin(bug->command, sizeof bug->command);
-    struct job_pool_result result = {.failure = &r->played};
+    struct batch_result result = {.failure = &r->played};
     struct scenario_report report = {.path = bug->path, .job = &r->job, .result = &result};
     if (r->missing != NULL) text_add(&reason, "needs %s", r->missing);
     if (r->is_early) text_add(&reason, "an earlier failure intervened: ");

@@ -181,14 +181,14 @@ static const char *unmet_assumption(const struct options *o, const struct scenar
 /* Such a scenario still runs, because earlier releases wrote some, but its failure proves no bug. */
 static void warn_of_broken_guarantee(const struct scenario_report *report) {
     const struct scenario *scenario = report->job->scenario;
-    const struct job_pool_result *r = report->result;
+    const struct batch_result *r = report->result;
     if (r->broken == 0 || (r->failure == NULL && !scenario_expects_failure(scenario))) return;
     output_remark("%s:%u: the scenario needs %s, which the node or a setting rules out",
                   report->path, scenario->statements[r->broken_at].line,
                   guarantees_rule_out(r->broken));
 }
 
-static void on_finished(void *context, size_t job, const struct job_pool_result *result) {
+static void on_finished(void *context, size_t job, const struct batch_result *result) {
     struct session *s = context;
     const struct options *o = s->options;
     struct scenario_report report = {.path = s->files.paths[job],
@@ -231,19 +231,19 @@ static bool save_junit(struct session *s) {
 
 static enum exit_code run_files(struct session *s) {
     const struct options *o = s->options;
-    struct job_pool pool = {.jobs = s->jobs,
-                            .count = s->files.count,
-                            .workers = o->no_fork ? 0 : o->campaign.workers,
-                            .finished = on_finished,
-                            .context = s};
+    struct scenario_batch batch = {.jobs = s->jobs,
+                                   .count = s->files.count,
+                                   .workers = o->no_fork ? 0 : o->campaign.workers,
+                                   .finished = on_finished,
+                                   .context = s};
     tracing_begin(&s->tracing, o);
-    if (o->has_trace && pool.count > 0) s->jobs[0].trace = &s->tracing.trace;
+    if (o->has_trace && batch.count > 0) s->jobs[0].trace = &s->tracing.trace;
     double start = clock_seconds();
     interrupt_catch();
-    bool is_done = job_pool_run(&pool);
+    bool is_done = scenario_batch_run(&batch);
     s->totals.seconds = clock_seconds() - start;
-    s->totals.runs += pool.rest_runs;
-    s->totals.steps += pool.rest_steps;
+    s->totals.runs += batch.rest_runs;
+    s->totals.steps += batch.rest_steps;
     s->totals.is_interrupted = interrupt_signal;
     bool is_saved = save_junit(s);
     size_t files = s->totals.files + s->totals.unreadable + s->totals.skipped;

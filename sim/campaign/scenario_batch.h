@@ -1,14 +1,14 @@
-/* job_pool.h - runs scenario jobs in parallel and reports their results in order, so that they are
+/* scenario_batch.h - runs scenario jobs in parallel and reports their results in order, so that they are
  * the same for any number of workers.
  *
  * The seeds of a job are split into chunks, so that a single scenario also uses all workers. */
-#ifndef JOB_POOL_H
-#define JOB_POOL_H
+#ifndef SCENARIO_BATCH_H
+#define SCENARIO_BATCH_H
 
 #include "scenario_job.h"
 
 /* The result of a job. */
-struct job_pool_result {
+struct batch_result {
     uint64_t runs, steps, clock_us; /* Sums over the seeds up to the one that failed, if any. */
     double seconds;                 /* Wall-clock time, summed over the processes. */
     const struct scenario_job_result *failure; /* NULL: every seed passed. */
@@ -16,17 +16,18 @@ struct job_pool_result {
     size_t broken_at;
 };
 
-struct job_pool {
-    const struct scenario_job *jobs;
+struct scenario_batch {
+    const struct scenario_job *jobs; /* None is quiet, and all have the same hang_seconds. */
     size_t count;
     uint32_t workers; /* 1..CAMPAIGN_WORKERS_MAX; 0: the jobs run in this process. */
     /* Called for each job, in their order. */
-    void (*finished)(void *context, size_t job, const struct job_pool_result *result);
+    void (*finished)(void *context, size_t job, const struct batch_result *result);
     void *context;
-    uint64_t rest_runs, rest_steps; /* Set by job_pool_run(): of jobs that were interrupted. */
+    uint64_t rest_runs,
+        rest_steps; /* Set by scenario_batch_run(): of jobs that were interrupted. */
 };
 
 /* Returns false, with os_error set, on failure. Stops early when interrupt_signal is set. */
-bool job_pool_run(struct job_pool *pool);
+bool scenario_batch_run(struct scenario_batch *pool);
 
 #endif

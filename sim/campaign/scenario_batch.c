@@ -1,0 +1,130 @@
+/* scenario_batch.c - splits jobs into chunks for a pool of workers, and merges their results. */
+#include "scenario_batch.h"
+
+#include "clock.h"
+#include "interrupt.h"
+#include "worker_pool.h"
+
+/* Consecutive seeds of a job. */
+struct job_chunk {
+    size_t number; /* That of the job. */
+    struct scenario_job job;
+    double start_time, end_time;
+    struct scenario_job_result result;
+};
+
+struct batch_state {
+    struct scenario_batch *batch;
+    size_t next_job;         /* The job of the next chunk, */
+    uint64_t taken_seeds;    /* and its seeds in earlier chunks. */
+    size_t finished;         /* The number of jobs that were reported. */
+    struct batch_result sum; /* The merged chunks of the job after those. */
+};
+
+static uint64_t chunk_seeds(uint32_t workers, const struct scenario_job *job) {
+    enum { CHUNKS_PER_WORKER = 4 }; /* So that no process waits long for the last one. */
+    uint64_t chunks = workers <= 1 ? 1 : (uint64_t)workers * CHUNKS_PER_WORKER;
+    return (job->last - job->first) / chunks + 1;
+}
+
+static void begin_next_job(struct batch_state *s) {
+    s->next_job++;
+    s->taken_seeds = 0;
+}
+
+static bool next_chunk(void *context, void *state) {
+    struct batch_state *s = context;
+    struct job_chunk *chunk = state;
+    if (s->next_job < s->finished) begin_next_job(s); /* Seeds after a failure need not run. */
+    if (s->next_job == s->batch->count) return false;
+    struct scenario_job *job = &chunk->job;
+    chunk->number = s->next_job;
+    chunk->start_time = clock_seconds();
+    *job = s->batch->jobs[s->next_job];
+    uint64_t seeds = chunk_seeds(s->batch->workers, job);
+    job->first += s->taken_seeds;
+    s->taken_seeds += seeds;
+    if (job->last - job->first > seeds - 1) job->last = job->first + seeds - 1;
+    else begin_next_job(s);
+    return true;
+}
+
+static void run_chunk(void *context, void *state) {
+    (void)context;
+    struct job_chunk *chunk = state;
+    scenario_job_run_in_child(&chunk->job, &chunk->result);
+    chunk->end_time = clock_seconds();
+}
+
+static bool record_crash(void *context, void *state, const struct subprocess *worker) {
+    (void)context;
+    struct job_chunk *chunk = state;
+    scenario_job_record_crash(worker, &chunk->result);
+    chunk->end_time = clock_seconds();
+    return false;
+}
+
+static bool is_obsolete(void *context, const void *state) {
+    const struct batch_state *s = context;
+    return ((const struct job_chunk *)state)->number < s->finished;
+}
+
+/* A job ends with its last chunk, or with the first one that fails. */
+static bool merge_chunk(void *context, const void *state) {
+    struct batch_state *s = context;
+    const struct job_chunk *chunk = state;
+    const struct scenario_job_result *r = &chunk->result;
+    s->sum.runs += r->runs;
+    s->sum.steps += r->steps;
+    s->sum.clock_us += r->clock_us;
+    s->sum.seconds += chunk->end_time - chunk->start_time;
+    s->sum.failure = scenario_job_has_failed(r) ? r : NULL;
+    s->sum.broken = r->play.broken;
+    s->sum.broken_at = r->play.broken_at;
+    if (s->sum.failure == NULL && chunk->job.last != s->batch->jobs[chunk->number].last)
+        return true;
+    s->batch->finished(s->batch->context, s->finished++, &s->sum);
+    s->sum = (struct batch_result){0};
+    return true;
+}
+
+static void count_rest(void *context, const struct pool_task *oldest) {
+    struct batch_state *s = context;
+    s->batch->rest_runs = s->sum.runs;
+    s->batch->rest_steps = s->sum.steps;
+    for (const struct pool_task *task = oldest; task != NULL; task = task->next) {
+        const struct job_chunk *chunk = task->state;
+        if (is_obsolete(s, chunk)) continue;
+        s->batch->rest_runs += chunk->result.runs;
+        s->batch->rest_steps += chunk->result.steps;
+    }
+}
+
+static bool run_unforked(struct batch_state *s) {
+    static struct job_chunk chunk;
+    while (!interrupt_signal && next_chunk(s, &chunk)) {
+        if (!scenario_job_run_unforked(&chunk.job, &chunk.result)) return false;
+        chunk.end_time = clock_seconds();
+        if (interrupt_signal) count_rest(s, &(struct pool_task){.state = &chunk});
+        else merge_chunk(s, &chunk);
+    }
+    return true;
+}
+
+/* A scenario must not depend on what another one has left in the globals or the heap of a library,
+ * for example by a crash that it expects. */
+bool scenario_batch_run(struct scenario_batch *batch) {
+    struct batch_state s = {.batch = batch};
+    if (batch->workers == 0 || batch->count == 0) return run_unforked(&s);
+    return worker_pool_run(&(struct worker_pool){.workers = batch->workers,
+                                                 .hang_seconds = batch->jobs[0].hang_seconds,
+                                                 .isolates_tasks = true,
+                                                 .state_size = sizeof(struct job_chunk),
+                                                 .context = &s,
+                                                 .next = next_chunk,
+                                                 .run = run_chunk,
+                                                 .crashed = record_crash,
+                                                 .is_obsolete = is_obsolete,
+                                                 .merge = merge_chunk,
+                                                 .progress = count_rest});
+}

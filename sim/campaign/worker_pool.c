@@ -1,0 +1,204 @@
+/* worker_pool.c - starts and supervises the workers of a pool.
+ *
+ * A socket carries one byte in each direction per task, so that neither side has to poll: "run the
+ * task" and "the task is done". */
+#include "worker_pool.h"
+
+#include <assert.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "campaign_plan.h"
+#include "gcov.h"
+#include "interrupt.h"
+#include "shared_memory.h"
+
+struct worker_memory {
+    struct subprocess_progress progress;
+    max_align_t state[];
+};
+
+struct worker {
+    const struct worker_pool *pool;
+    struct worker_memory *shared;
+    struct subprocess process;
+    bool is_started;          /* The socket is open. */
+    int socket, child_socket; /* End of file means that the other process is gone. */
+    struct pool_task *task;   /* NULL: the worker is idle. */
+};
+
+struct dispatcher {
+    const struct worker_pool *pool;
+    struct worker workers[CAMPAIGN_WORKERS_MAX];
+    struct pool_task *oldest, *newest;
+    uint32_t task_count;
+};
+
+/* ---- one worker ---- */
+
+static void serve(void *context) {
+    const struct worker *w = context;
+    close(w->socket);
+    for (char byte; read(w->child_socket, &byte, 1) == 1;) {
+        w->pool->run(w->pool->context, w->shared->state);
+        gcov_flush(); /* The parent may kill this process as soon as it has the reply. */
+        if (write(w->child_socket, &byte, 1) != 1) break;
+    }
+}
+
+static bool start_worker(struct worker *w) {
+    int ends[2];
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return os_fail("socketpair");
+    w->socket = ends[0];
+    w->child_socket = ends[1];
+    w->process = (struct subprocess){.work = serve,
+                                     .context = w,
+                                     .progress = &w->shared->progress,
+                                     .hang_seconds = w->pool->hang_seconds};
+    w->is_started = supervisor_start(&w->process);
+    if (!w->is_started) close(w->socket);
+    close(w->child_socket);
+    return w->is_started;
+}
+
+static void stop_worker(struct worker *w) {
+    subprocess_kill(&w->process);
+    if (w->is_started) close(w->socket);
+    w->is_started = false;
+}
+
+/* Makes the worker run the state in its shared memory. */
+static bool wake_worker(struct worker *w) {
+    if (!w->is_started && !start_worker(w)) return false;
+    w->shared->progress.heartbeat++;      /* Idle time does not count toward a hang. */
+    send(w->socket, "", 1, MSG_NOSIGNAL); /* If the worker is gone, the next read detects it. */
+    return true;
+}
+
+static bool begin_task(struct worker *w) {
+    w->task->state = memcpy(w->shared->state, w->task->copy, w->pool->state_size);
+    return wake_worker(w);
+}
+
+static void end_task(struct worker *w) {
+    if (w->pool->isolates_tasks) stop_worker(w);
+    w->task->state = memcpy(w->task->copy, w->shared->state, w->pool->state_size);
+    w->task->worker = NULL;
+    w->task = NULL;
+}
+
+/* A worker that was killed from outside may have left the state of its task half updated. */
+static bool handle_death(struct worker *w) {
+    const struct worker_pool *pool = w->pool;
+    stop_worker(w);
+    if (w->process.state == SUBPROCESS_FAILED) return false;
+    if (w->task == NULL || w->process.state == SUBPROCESS_KILLED) return true;
+    if (supervisor_was_killed_externally(&w->process) && w->task->kills++ < CAMPAIGN_KILLS_MAX) {
+        if (pool->killed != NULL) pool->killed(pool->context, w->task->state, w->process.signal);
+        return begin_task(w);
+    }
+    if (pool->crashed(pool->context, w->task->state, &w->process)) return wake_worker(w);
+    end_task(w);
+    return true;
+}
+
+static bool read_reply(struct worker *w) {
+    char byte;
+    if (read(w->socket, &byte, 1) == 1 && w->task != NULL) {
+        end_task(w);
+        return true;
+    }
+    subprocess_supervise(&w->process);
+    return handle_death(w);
+}
+
+/* ---- all workers ---- */
+
+static bool dispatch(struct dispatcher *d) {
+    const struct worker_pool *pool = d->pool;
+    for (struct worker *w = d->workers; w < d->workers + pool->workers; w++) {
+        if (w->task != NULL) continue;
+        if (pool->tasks_max != 0 && d->task_count == pool->tasks_max) break;
+        if (w->shared == NULL) w->shared = shared_memory_new(sizeof *w->shared + pool->state_size);
+        if (w->shared == NULL) return false;
+        struct pool_task *task = calloc(1, sizeof *task + pool->state_size);
+        if (task == NULL) return os_fail_allocation();
+        if (!pool->next(pool->context, task->copy)) {
+            free(task);
+            break;
+        }
+        if (d->task_count++ == 0) d->oldest = task;
+        else d->newest->next = task;
+        d->newest = w->task = task;
+        task->worker = w;
+        w->pool = pool;
+        if (!begin_task(w)) return false;
+    }
+    return true;
+}
+
+static bool wait_for_workers(struct dispatcher *d) {
+    enum { POLL_MS = 100 }; /* Hang detection needs a few polls per second. */
+    struct pollfd fds[CAMPAIGN_WORKERS_MAX];
+    for (uint32_t i = 0; i < d->pool->workers; i++)
+        fds[i] = (struct pollfd){d->workers[i].is_started ? d->workers[i].socket : -1, POLLIN, 0};
+    poll(fds, d->pool->workers, POLL_MS);
+    for (uint32_t i = 0; i < d->pool->workers; i++) {
+        struct worker *w = &d->workers[i];
+        if (fds[i].revents != 0) {
+            if (!read_reply(w)) return false;
+        } else if (w->task != NULL && subprocess_poll(&w->process) != SUBPROCESS_RUNNING) {
+            if (!handle_death(w)) return false;
+        }
+    }
+    return true;
+}
+
+static void remove_oldest(struct dispatcher *d) {
+    struct pool_task *task = d->oldest;
+    if (task->worker != NULL) {
+        stop_worker(task->worker);
+        task->worker->task = NULL;
+    }
+    d->oldest = task->next;
+    d->task_count--;
+    free(task);
+}
+
+/* Returns false if the pool must stop. */
+static bool merge(struct dispatcher *d) {
+    const struct worker_pool *pool = d->pool;
+    for (; d->oldest != NULL && !interrupt_signal; remove_oldest(d)) {
+        const struct pool_task *task = d->oldest;
+        if (pool->is_obsolete != NULL && pool->is_obsolete(pool->context, task->state)) continue;
+        if (task->worker != NULL) break;
+        if (!pool->merge(pool->context, task->state)) return false;
+    }
+    return true;
+}
+
+static bool run_tasks(struct dispatcher *d) {
+    while (!interrupt_signal) {
+        if (!dispatch(d)) return false;
+        if (d->oldest == NULL) break;
+        if (!wait_for_workers(d)) return false;
+        if (!merge(d)) break;
+        d->pool->progress(d->pool->context, d->oldest);
+    }
+    return true;
+}
+
+bool worker_pool_run(const struct worker_pool *pool) {
+    assert(pool->workers >= 1 && pool->workers <= CAMPAIGN_WORKERS_MAX);
+    struct dispatcher d = {.pool = pool};
+    bool is_good = run_tasks(&d);
+    while (d.oldest != NULL) remove_oldest(&d);
+    for (struct worker *w = d.workers; w < d.workers + pool->workers; w++) {
+        stop_worker(w);
+        shared_memory_free(w->shared, sizeof *w->shared + pool->state_size);
+    }
+    return is_good;
+}

@@ -1,0 +1,53 @@
+/* worker_pool.h - runs tasks in worker processes, and returns their results in the order of the
+ * tasks, so that they are the same for any number of workers.
+ *
+ *     next --> [ task | task | task ] --> merge          in the parent, oldest task first
+ *                 |             |
+ *                run           run                       in workers, on shared memory
+ *
+ * If a signal from outside kills a worker, a new one runs its task again from the start. Any other
+ * death, a hang, or more than CAMPAIGN_KILLS_MAX kills are blamed on the task. */
+#ifndef WORKER_POOL_H
+#define WORKER_POOL_H
+
+#include "supervisor.h"
+
+/* A task that has not been merged yet. */
+struct pool_task {
+    struct pool_task *next;
+    void *state; /* Its input and its results so far. */
+    /* The rest is private. */
+    struct worker *worker; /* NULL: the task is done. */
+    uint32_t kills;
+    max_align_t copy[]; /* The state before and after the task runs. */
+};
+
+/* Each function gets `context`, and the state of a task. */
+struct worker_pool {
+    uint32_t workers;      /* 1..CAMPAIGN_WORKERS_MAX */
+    uint32_t tasks_max;    /* The limit of unmerged tasks; 0: none. */
+    uint32_t hang_seconds; /* As in subprocess.h. */
+    bool isolates_tasks;   /* Each task gets a new process. */
+    size_t state_size;
+    void *context;
+
+    /* Fills in the next task, whose state is zeroed. Returns false if there is none. */
+    bool (*next)(void *context, void *state);
+    /* Runs in the worker, where the state of every task has the same address. */
+    void (*run)(void *context, void *state);
+    /* Records a crash or hang. Returns true if a new worker must continue the task. */
+    bool (*crashed)(void *context, void *state, const struct subprocess *worker);
+    /* Announces that the task starts again; may be NULL. */
+    void (*killed)(void *context, const void *state, int signal_number);
+    /* Returns true if the oldest task is no longer needed, and is not merged; may be NULL. */
+    bool (*is_obsolete)(void *context, const void *state);
+    /* Returns false to end all other tasks. */
+    bool (*merge)(void *context, const void *state);
+    /* Called several times a second, and after an interrupt. `oldest` may be NULL. */
+    void (*progress)(void *context, const struct pool_task *oldest);
+};
+
+/* Returns false, with os_error set, on failure. Stops early when interrupt_signal is set. */
+bool worker_pool_run(const struct worker_pool *pool);
+
+#endif
