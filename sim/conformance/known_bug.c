@@ -25,10 +25,12 @@ static bool is_critical(const struct scenario *s, size_t statement) {
 static void classify_failure(const struct scenario *scenario, const struct subject *node,
                              struct known_bug_result *out) {
     const struct play_result *play = &out->played.play;
-    if (out->played.has_died) return;
     out->missing = requirement_broken(scenario, node, play);
     if (out->missing != NULL) return;
-    if (play->outcome != PLAY_VIOLATED) out->assumption = requirement_unmet(scenario, node, play);
+    bool is_violated = play->outcome == PLAY_VIOLATED;
+    if (out->played.has_died || (is_violated && play->violation.check == CHECK_PANIC))
+        out->has_crashed = true;
+    else if (!is_violated) out->assumption = requirement_unmet(scenario, node, play);
     else if (is_critical(scenario, play->statement)) out->verdict = BUG_REPRODUCED;
     else out->is_early = true;
 }
@@ -36,7 +38,7 @@ static void classify_failure(const struct scenario *scenario, const struct subje
 bool known_bug_play(const struct scenario *scenario, const struct subject *node,
                     struct known_bug_result *out) {
     out->verdict = BUG_INCONCLUSIVE;
-    out->is_early = out->played.has_died = false;
+    out->is_early = out->has_crashed = out->played.has_died = false;
     out->assumption = NULL;
     out->missing = requirement_missing(scenario, node);
     if (out->missing != NULL) return true;

@@ -220,7 +220,9 @@ static void begin(struct player *p) {
     if (config->node_seed == 0 && has_node_seed && !p->setup.is_manual)
         config->node_seed = (uint32_t)p->setup.seed;
     check_set listed = check_list_read(p->scenario);
-    if (expects_death(p)) listed |= check_bit(CHECK_PANIC);
+    /* The lines `check` of a known bug select its symptoms, and must not hide a panic. */
+    bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != NULL;
+    if (expects_death(p) || is_known_bug) listed |= check_bit(CHECK_PANIC);
     checks_reset(sim->checks, sim->enabled & listed, config);
     uint32_t awaited = awaited_check(p);
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));

@@ -206,7 +206,7 @@ struct known_bug {
 };
 
 static bool fails(const struct known_bug *bug) {
-    return bug->result.verdict == BUG_REPRODUCED || bug->result.played.has_died;
+    return bug->result.verdict == BUG_REPRODUCED || bug->result.has_crashed;
 }
 
 static void explain_bug(const struct options *o, struct known_bug *bug) {
