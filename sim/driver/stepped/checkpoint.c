@@ -443,6 +443,7 @@ bool cluster_load(struct cluster *c, const struct cluster_config *config, struct
     assert(config_problem(config) == NULL);
     cluster_stop(c);
     c->config = *config;
+    c->disk_driver = c->driver->reset(c);
     clear_state(c);
     load_all(c, r);
     c->choices = c->is_manual ? &none : choices;
