@@ -199,7 +199,7 @@ static void add_capabilities(struct merge *m, const char *line) {
     const char *declared = json_member(line, "capabilities"); /* Released versions have none. */
     for (size_t i = 0; i < CAPABILITY_COUNT && declared != NULL; i++) {
         uint64_t runs;
-        if (!json_number(json_member(declared, capability_table[i].flag_name), &runs)) continue;
+        if (!json_number(json_member(declared, capability_table[i].json_key), &runs)) continue;
         m->node.supports |= (uint32_t)capability_table[i].flag;
         m->result.tally.attempted[i] += runs;
     }

@@ -38,8 +38,8 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
         if (!(supports & c->flag) || tally->attempted[i] < ATTEMPTED_RUNS_MIN) continue;
         if (capability_has_worked(c, tally->counts)) continue;
         verdict_add(v, is_error ? EXIT_UNREACHED : EXIT_PASSED, "capability",
-                    "%s never worked: the node declares %s, and %" PRIu64 " runs attempted it",
-                    c->name, c->flag_name, tally->attempted[i]);
+                    "%s never worked: the node declares it, and %" PRIu64 " runs attempted it",
+                    c->name, tally->attempted[i]);
     }
 }
 

@@ -27,10 +27,14 @@ static void print_checks(FILE *out, const char *title, check_set set) {
 static void print_undeclared(FILE *out, const struct node_impl *impl) {
     /* In the order of the bits of enum host_capability. */
     static const char *const names[] = {
-        "HOST_SNAPSHOTS",    "HOST_MEMBERSHIP",     "HOST_READS",
-        "HOST_TRANSFERS",    "HOST_SESSIONS",       "HOST_PRE_VOTE",
-        "HOST_CHECK_QUORUM", "HOST_REPEATED_READS", "HOST_PROMPT_REPLICATION"};
-    uint32_t all = (1u << sizeof names / sizeof names[0]) - 1;
+        "HOST_SNAPSHOTS",          "HOST_MEMBERSHIP",   "HOST_READS",        "HOST_TRANSFERS",
+        "HOST_SESSIONS",           "HOST_PRE_VOTE",     "HOST_CHECK_QUORUM", "HOST_REPEATED_READS",
+        "HOST_PROMPT_REPLICATION", "HOST_STRICT_NAMES", "HOST_GARBAGE",      "HOST_FILE_ERRORS",
+        "HOST_FILE_CORRUPTION",    "HOST_NEXT_INDEXES", "HOST_TIMER_RESETS", "HOST_RECOVERY",
+        "HOST_HUNG_DISKS"};
+    /* The summary names the faults that are off, because a setting can also turn them on. */
+    uint32_t faults = HOST_STRICT_NAMES | HOST_GARBAGE | HOST_FILE_ERRORS | HOST_FILE_CORRUPTION;
+    uint32_t all = ((1u << sizeof names / sizeof names[0]) - 1) & ~faults;
     /* A requirement on pre-vote implies the capability. */
     uint32_t implied = impl->supports & NODE_HAS_PRE_VOTE ? HOST_PRE_VOTE : 0;
     print_list(out, "not declared, so not tested:", names,

@@ -23,7 +23,7 @@ static void put_coverage(struct json_writer *w, const struct campaign *c, const 
     json_begin_object(w, "capabilities");
     for (size_t i = 0; i < CAPABILITY_COUNT; i++)
         if (capability_declared(c->impl) & capability_table[i].flag)
-            json_put_uint(w, capability_table[i].flag_name, t->attempted[i]);
+            json_put_uint(w, capability_table[i].json_key, t->attempted[i]);
     json_close(w);
     if (!c->has_sequences) return;
     json_begin_object(w, "sequences");

@@ -24,8 +24,9 @@ const struct capability capability_table[CAPABILITY_COUNT] = {
 };
 
 uint32_t capability_declared(const struct node_impl *impl) {
-    bool has_snapshots = (node_declarations(impl)->capabilities & HOST_SNAPSHOTS) != 0;
-    return impl->supports | (has_snapshots ? CAPABILITY_SNAPSHOTS : 0);
+    uint32_t declared = node_declarations(impl)->capabilities;
+    return impl->supports | (declared & HOST_SNAPSHOTS ? CAPABILITY_SNAPSHOTS : 0) |
+           (declared & HOST_RECOVERY ? NODE_HAS_RECOVERY : 0);
 }
 
 bool capability_has_worked(const struct capability *c,

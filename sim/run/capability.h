@@ -14,7 +14,8 @@
 
 struct capability {
     uint32_t flag; /* Of enum node_support, or CAPABILITY_SNAPSHOTS. */
-    const char *name, *flag_name;
+    const char *name;
+    const char *json_key; /* The same for both interfaces, so no message may show it. */
     enum coverage_point attempt;
     enum coverage_point successes[2]; /* Either counter is evidence. */
 };

@@ -29,11 +29,11 @@ static const char *name_capability(uint32_t flag) {
 }
 
 /* These statements can run on any node, but they test nothing unless it declares the capability. */
-static const char *missing_effect(const struct statement *s, uint32_t supports) {
+static const char *missing_effect(const struct statement *s, const struct node_impl *impl) {
+    const uint32_t supports = impl->supports;
     bool is_check = s->form == FORM_CHECK;
-    bool needs_prompt = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
-    if (is_check && needs_prompt && !(supports & NODE_IS_PROMPT))
-        return "prompt handling of packets";
+    bool needs_timer = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
+    if (is_check && needs_timer && !node_resets_timer(impl)) return "timer resets";
     if (is_check && s->word == CHECK_NEXT_ABOVE_MATCH + 1 && !(supports & NODE_HAS_NEXT))
         return "next indexes";
     bool is_failure = s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL;
@@ -47,6 +47,7 @@ static const char *missing_effect(const struct statement *s, uint32_t supports) 
 static const char *ruled_out_by_host(const struct statement *s, const struct node_impl *impl) {
     switch (s->form) {
     case FORM_START: return "a prepared disk (`start`)";
+    case FORM_NEXT: return impl->supports & NODE_HAS_NEXT ? NULL : "next indexes";
     case FORM_SPARE: return name_capability(NODE_HAS_CHANGES & ~impl->supports);
     case FORM_CRASH:
     case FORM_CRASH_BEFORE:
@@ -86,8 +87,8 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
 static enum level level_of_statement(const struct statement *s) {
     switch (s->form) {
     case FORM_VIOLATION: return check_table[s->word - 1].level;
-    case FORM_NEXT:
     case FORM_LOST_DISK: return LEVEL_NODE_H;
+    case FORM_NEXT:
     case FORM_MATCH: return LEVEL_REPLICATION;
     case FORM_COMMIT_LEAST:
     case FORM_COMMIT:
@@ -172,7 +173,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
         const struct statement *line = &s->statements[i];
         const char *missing = name_capability(setup_capability(s, line) & ~supports);
         if (missing == NULL && !is_named) missing = ruled_out(line, impl);
-        if (missing == NULL && node->must_be_tested) missing = missing_effect(line, supports);
+        if (missing == NULL && node->must_be_tested) missing = missing_effect(line, impl);
         if (missing != NULL) return missing;
     }
     if (!is_named && has_larger_commands(s, node_declarations(impl)))

@@ -133,7 +133,7 @@ static bool is_fair_change(struct cluster *c, node_id id, const struct node_view
 
 /* A leader stays cut off for good only in the liveness phase. The only voter needs neither a
  * pre-vote nor contact with other nodes. */
-static void count_timeout(struct cluster *c, node_id id, const struct node_view *before) {
+void count_timeout(struct cluster *c, node_id id, const struct node_view *before) {
     enum node_role role = cluster_view(c, id)->role;
     bool is_cut_off = before->role == NODE_LEADER && c->is_liveness_phase &&
                       !node_set_has(c->reach, id) &&

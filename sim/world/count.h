@@ -12,5 +12,7 @@ void count_attempt(struct cluster *c, node_id id, const struct node_view *before
 /* The node has appended the configuration `m` after `before`. */
 void count_members(struct cluster *c, node_id id, const struct node_members *before,
                    const struct node_members *m);
+/* The part of count_attempt() for a timer, whose result a blocked node shows in a later step. */
+void count_timeout(struct cluster *c, node_id id, const struct node_view *before);
 
 #endif

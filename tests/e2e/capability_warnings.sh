@@ -12,21 +12,21 @@ edit "$root/sim/node/node_naive.c" pretender.c 's/\.supports = /&PRETEND | /' \
     's/(struct node_view){/&.is_recovering = n->is_recovering, /' \
     's/^    switch (event->type) {/    if (n->is_recovering) { out->timer = NODE_TIMER_ELECTION; return; }\n&/'
 
-# warns FLAG OPTION... - the options disable the checks that would flag the node first.
+# warns FLAG NAME OPTION... - the options disable the checks that would flag the node first.
 warns() {
-    flag=$1
-    shift
+    flag=$1 name=$2
+    shift 2
     library pretender.c "$flag.so" -O0 -Dnode_naive=raftsim_node -DPRETEND="$flag"
-    expect 0 "never worked: the node declares $flag," run --node "./$flag.so" --seeds 1..300 --steps 500 -q "$@"
+    expect 0 "$name never worked: the node declares it," run --node "./$flag.so" --seeds 1..300 --steps 500 -q "$@"
     equal "$(wc -l <out)" 1 "the lines about $flag"
 }
-warns NODE_HAS_CHANGES --profile changes
-warns NODE_HAS_TRANSFERS --profile changes --check all,-transfer
-warns NODE_HAS_READS --set clients=0 --check all,-read-completion
-warns NODE_HAS_SESSIONS --check all,-progress --seeds 1..120
-warns NODE_HAS_PRE_VOTE --set pre-vote=255 --check all,-pre-vote
-warns NODE_HAS_CHECK_QUORUM --set check-quorum=255 --check all,-check-quorum --seeds 1..1000
-warns NODE_HAS_RECOVERY --profile crashy --check election-safety
+warns NODE_HAS_CHANGES "membership changes" --profile changes
+warns NODE_HAS_TRANSFERS "leadership transfer" --profile changes --check all,-transfer
+warns NODE_HAS_READS reads --set clients=0 --check all,-read-completion
+warns NODE_HAS_SESSIONS "client sessions" --check all,-progress --seeds 1..120
+warns NODE_HAS_PRE_VOTE pre-vote --set pre-vote=255 --check all,-pre-vote
+warns NODE_HAS_CHECK_QUORUM check-quorum --set check-quorum=255 --check all,-check-quorum --seeds 1..1000
+warns NODE_HAS_RECOVERY "recovery from corruption" --profile crashy --check election-safety
 
 # ---- every format ----
 

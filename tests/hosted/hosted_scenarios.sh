@@ -61,7 +61,7 @@ hints "level0 no_restore" "snapshots are taken, but never restored"
 hints "level0 no_load" "a node that has taken a snapshot does not call restore()"
 
 export VARIANT=no_snapshot
-expect 0 "snapshots never worked: the node declares HOST_SNAPSHOTS" run --node ./node.so --seeds 1..40 --steps 300 --profile calm \
+expect 0 "snapshots never worked: the node declares it" run --node ./node.so --seeds 1..40 --steps 300 --profile calm \
     --set compact-after=2
 export VARIANT=
 exits 0 run --node ./node.so --seeds 1..40 --steps 300 --profile calm --set compact-after=2 --warnings-as-errors

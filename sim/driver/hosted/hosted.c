@@ -233,6 +233,7 @@ static bool carry_out_step(struct cluster *c, node_id id, const struct node_even
     if (is_idle(c, id, in, first, event)) c->idle_steps++;
     count_step(c, id, &c->before);
     if (!was_busy) count_attempt(c, id, &c->before, event);
+    else if (c->record.cause.event == NODE_TIMEOUT) count_timeout(c, id, &c->before);
     return is_whole;
 }
 

@@ -1,0 +1,53 @@
+#!/bin/sh
+# capabilities.sh RAFTSIM - the capabilities that enable checks are validated when a node is loaded, and no text for the user of
+# host.h names a flag of node.h.
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require jq
+
+# sample NAME SCRIPT... - builds NAME.so from the C template, which declares HOST_TIMER_RESETS.
+sample() {
+    name=$1
+    shift
+    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
+    library "$name.c" "$name.so" -I"$root/sdk/c/include"
+}
+
+# ---- declarations ----
+
+sample next 's/HOST_TIMER_RESETS/HOST_NEXT_INDEXES/'
+rejects "next indexes, which need level 3" run --node ./next.so
+sample low 's/\.level = .*/.level = 1,/'
+rejects "which need level 2" run --node ./low.so
+sample tasks 's/\.command_max = /.variations = HOST_TASKS, &/'
+rejects "a stalled task may handle a packet" run --node ./tasks.so
+
+# A rejected message does not reset the timer of this mutant. Below level 2, the summary says that the check is off.
+expect 1 contact/election-timer-not-reset run --node hosted:L16 --check contact --seeds 1..3000 --no-shrink
+expect_json 0 'summary.checks_off | any(. == "contact")' run --node hosted:L16 --level 1 --seed 1
+
+# ---- texts ----
+
+flags=$(sed -n '/^enum node_support/,/^};/s/^ *\(NODE_[A-Z_]*\) =.*/\1/p' "$root/include/raftsim/node.h" | paste -sd'|' -)
+case $flags in *NODE_HAS_READS*NODE_IS_PROMPT*) ;; *) fail "cannot read the flags of node.h" ;; esac
+
+# Any text of the program may reach the user of host.h, so no string literal names a flag.
+if grep -rnE --include='*.[ch]' --include='*.js' --exclude-dir=tests "^([^\"]*\"[^\"]*\")*[^\"]*\"[^\"]*($flags)" "$root/sim" "$root/reports"; then
+    fail "a string names a flag of node.h"
+fi
+
+# names_no_flag ARGUMENT... - this finds the names that a macro has turned into strings.
+names_no_flag() {
+    "$raftsim" "$@" >out 2>&1
+    [ -s out ] || fail "raftsim $* prints nothing"
+    if grep -E "$flags" out; then fail "raftsim $* names a flag of node.h"; fi
+}
+sample pretender 's/HOST_TIMER_RESETS/HOST_PRE_VOTE/'
+names_no_flag run --node ./pretender.so --seeds 1..60 --steps 300 --set pre-vote=255 --check all,-pre-vote --junit seeds.xml
+has out "pre-vote never worked"
+if grep -E "$flags" seeds.xml; then fail "the JUnit report names a flag of node.h"; fi
+names_no_flag check-node ./pretender.so
+names_no_flag replay "$root/scenarios" --node ./pretender.so
+for table in checks signatures settings mutants; do names_no_flag list $table; done
+names_no_flag run --help
+finish
