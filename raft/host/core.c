@@ -471,7 +471,7 @@ const struct host_impl raftsim_host = {
     .capabilities = HOST_SNAPSHOTS | HOST_MEMBERSHIP | HOST_READS | HOST_TRANSFERS | HOST_SESSIONS |
                     HOST_PRE_VOTE | HOST_CHECK_QUORUM | HOST_REPEATED_READS |
                     HOST_PROMPT_REPLICATION | HOST_FILE_ERRORS | HOST_FILE_CORRUPTION |
-                    HOST_NEXT_INDEXES | HOST_TIMER_RESETS | HOST_RECOVERY,
+                    HOST_NEXT_INDEXES | HOST_TIMER_RESETS | HOST_RECOVERY | HOST_HUNG_DISKS,
     .command_max = COMMAND_MAX,
     .start = start,
     .stop = stop,

@@ -62,7 +62,8 @@ static void observe_log(struct checks *k, const struct observation *o) {
     if (o->changed_from != 0 || has_new_snapshot) check_durability_memory(k, o);
     if (!sees(k, SEES_APPLIED_ENTRIES)) check_apply_committed(k);
     check_config_step(k, o);
-    if (o->is_first_of_incarnation) check_durability_all(k);
+    bool has_recovered = o->before->is_recovering && !o->after->is_recovering;
+    if (o->is_first_of_incarnation || has_recovered) check_durability_all(k);
     if (has_new_snapshot && !sees(k, SEES_DISK)) check_disk_forget_compacted(k);
 }
 

@@ -41,7 +41,8 @@ static void follow_status(struct checks *k, struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     o->is_first_of_incarnation = !n->is_alive;
     o->is_first_of_run = !n->has_reported;
-    o->is_quiet = n->is_alive && o->changed_from == 0 && observed_same_view(o);
+    o->is_quiet = n->is_alive && o->changed_from == 0 && observed_same_view(o) &&
+                  n->is_recovering == o->after->is_recovering;
     n->is_alive = n->has_reported = true;
     n->is_recovering = o->after->is_recovering;
     if (!sees(k, SEES_LOG)) return;

@@ -64,6 +64,11 @@ static bool has_room(const struct cluster *c, node_id id) {
            v->last - v->commit <= c->log_max[id] / 4 || v->last_term != v->term;
 }
 
+/* A node outside the live quorum may be blocked by its disk for ever, so no client waits for it. */
+static bool is_stuck(const struct cluster *c, node_id id) {
+    return c->is_liveness_phase && !node_set_has(c->live_quorum, id) && cluster_backlog(c, id) > 0;
+}
+
 /* Chooses the node to ask. False: no request reaches that node, and the client will ask the next
  * one. */
 static bool find_target(struct cluster *c, uint32_t number, node_id *out) {
@@ -74,7 +79,7 @@ static bool find_target(struct cluster *c, uint32_t number, node_id *out) {
     if (chosen != 0) client->leader = (node_id)chosen;
     if (!client->is_named) client->turn = client->leader;
     *out = client->leader;
-    if (cluster_listens(c, *out)) return has_room(c, *out);
+    if (cluster_listens(c, *out) && !is_stuck(c, *out)) return has_room(c, *out);
     cluster_cover(c, COVERAGE_UNHEARD);
     follow(c, client, 0);
     return false;
