@@ -99,6 +99,7 @@ void saves_vote(struct world *w, node_id id, uint64_t term, node_id vote) {
 }
 
 static void saves_from(struct world *w, node_id id, uint64_t from) {
+    (void)w;
     struct script *p = &scripts[id];
     script_write(p);
     if (p->effects.save_from == 0 || p->effects.save_from > from) p->effects.save_from = from;
@@ -130,6 +131,7 @@ void truncates(struct world *w, node_id id, uint64_t last) {
 }
 
 void receives_snapshot(struct world *w, node_id id, node_id source) {
+    (void)w;
     struct script *p = &scripts[id];
     const struct script *s = &scripts[source];
     p->effects.save_chunk = true;
@@ -140,12 +142,14 @@ void receives_snapshot(struct world *w, node_id id, node_id source) {
 }
 
 void serves(struct world *w, node_id id, uint64_t handle) {
+    (void)w;
     struct script *p = &scripts[id];
     p->effects.reads[p->effects.read_count++] =
         (struct node_read){.handle = handle, .is_served = true};
 }
 
 void promises(struct world *w, node_id id, struct promise promise, uint64_t after) {
+    (void)w;
     script_send(&scripts[id], id == 1 ? 2 : 1, &promise, sizeof promise, after);
 }
 

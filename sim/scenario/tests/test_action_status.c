@@ -18,7 +18,11 @@ const size_t mutant_count = 0;
 
 /* ---- a node of host.h that does nothing ---- */
 
-static void *start(struct host *host, const struct host_config *config) { return malloc(1); }
+static void *start(struct host *host, const struct host_config *config) {
+    (void)host, (void)config;
+    return malloc(1);
+}
+
 static void receive(void *node, uint32_t from, const void *bytes, size_t size) {}
 static void timer(void *node, uint64_t id) {}
 static void propose(void *node, uint64_t request, const void *command, size_t size) {}
