@@ -168,7 +168,7 @@ enum host_capability {
     /* The node handles an opt-in fault (docs/files.md), so campaigns inject it by default. */
     HOST_STRICT_NAMES = 512,     /* Only sync_directory() makes a name durable. */
     HOST_GARBAGE = 1024,         /* A power loss leaves arbitrary bytes in unsynced writes. */
-    HOST_FILE_ERRORS = 2048,     /* Writes and syncs fail, and the disk fills up. */
+    HOST_FILE_ERRORS = 2048,     /* File calls fail, and the disk fills up. */
     HOST_FILE_CORRUPTION = 4096, /* Synced sectors change while the node is down. */
     /* A leader's next index for a peer is always above its match index, and status() reports it.
      * Needs level 3. */

@@ -99,7 +99,7 @@
     ROW("garbage", garbage, WORDS(switch_words), 0, \
         "Let a power loss leave garbage in the unsynced bytes of files") \
     ROW("file-errors", file_errors, WORDS(switch_words), 0, \
-        "Report failed writes, failed syncs and a full disk to a node of host.h instead of ending it") \
+        "Report failed file calls and a full disk to a node of host.h instead of ending it") \
     ROW("file-corruption", file_corruption, WORDS(switch_words), 0, \
         "Let the fault `corrupt` hit single sectors in the files of a node of host.h") \
     ROW("compact-late", compact_late, NODES, 0, \

@@ -247,6 +247,10 @@ int64_t files_size(struct files *f, int file) {
     return inode == INODE_NONE ? -EBADF : (int64_t)f->inodes[inode].contents[IMAGE_CURRENT].size;
 }
 
+static bool take_failure(struct files *f, enum files_call call) {
+    return f->failing[call] != 0 && --f->failing[call] == 0;
+}
+
 int64_t files_pread(struct files *f, int file, void *bytes, size_t size, uint64_t offset) {
     const uint32_t inode = inode_of(f, file);
     if (inode == INODE_NONE) return -EBADF;
@@ -257,12 +261,6 @@ int64_t files_pread(struct files *f, int file, void *bytes, size_t size, uint64_
     if (size > contents->size - offset) size = contents->size - (size_t)offset;
     memcpy(bytes, contents->bytes + offset, size);
     return (int64_t)size;
-}
-
-static bool take_failure(struct files *f, enum files_call call) {
-    const bool fails = f->fails_next[call];
-    f->fails_next[call] = false;
-    return fails;
 }
 
 int64_t files_pwrite(struct files *f, int file, const void *bytes, size_t size, uint64_t offset) {

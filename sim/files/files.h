@@ -156,11 +156,11 @@ uint32_t files_choose_crash(struct files *f, uint64_t issued, struct choices *ch
 
 /* ---- errors ---- */
 
-enum files_call { FILES_WRITE, FILES_SYNC, FILES_CALL_COUNT };
-/* The next such call that has work to do fails with EIO. A failed write changes nothing. The sectors
- * of a failed sync stay visible but undecided: no later sync saves them, unless they are written
- * again, as on Linux. */
-void files_fail_next(struct files *f, enum files_call call);
+enum files_call { FILES_NO_CALL, FILES_WRITE, FILES_SYNC, FILES_CALL_COUNT };
+/* Of the following such calls that have work to do, the nth (from 1) fails with EIO. A failed write
+ * changes nothing. The sectors of a failed sync stay visible but undecided: no later sync saves
+ * them, unless they are written again, as on Linux. */
+void files_fail(struct files *f, enum files_call call, uint32_t nth);
 /* While the disk is full, files grow only by the free bytes. A write that takes the last of them
  * returns a short count, and any other call that needs more space fails with ENOSPC. */
 void files_set_full(struct files *f, bool is_full);

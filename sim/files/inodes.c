@@ -79,7 +79,7 @@ void files_clear(struct files *f) {
 }
 
 void files_set_model(struct files *f, struct files_model model) { f->model = model; }
-void files_fail_next(struct files *f, enum files_call call) { f->fails_next[call] = true; }
+void files_fail(struct files *f, enum files_call call, uint32_t nth) { f->failing[call] = nth; }
 void files_set_full(struct files *f, bool is_full) { f->is_full = is_full; }
 void files_set_free(struct files *f, uint32_t bytes) { f->free_bytes = bytes; }
 
@@ -90,7 +90,8 @@ const char *files_take_limit(struct files *f) {
 }
 
 void files_end_faults(struct files *f) {
-    f->is_full = f->fails_next[FILES_WRITE] = f->fails_next[FILES_SYNC] = false;
+    f->is_full = false;
+    memset(f->failing, 0, sizeof f->failing);
     f->tear_count = f->kill_sector = f->free_bytes = 0;
 }
 

@@ -85,9 +85,10 @@ struct files {
     uint64_t pass; /* Numbers the passes over the journal, so that marks need no clearing. */
     uint32_t open_count, name_count;
     struct files_model model;
-    bool is_full, fails_next[FILES_CALL_COUNT];
-    uint32_t free_bytes;  /* While the disk is full. */
-    uint32_t kill_sector; /* Of the planned FILES_TEAR_KILL, or 0. */
+    bool is_full;
+    uint32_t failing[FILES_CALL_COUNT]; /* The call of each kind that fails, from 1; 0: none. */
+    uint32_t free_bytes;                /* While the disk is full. */
+    uint32_t kill_sector;               /* Of the planned FILES_TEAR_KILL, or 0. */
     uint32_t tear_count, undecided_count;
     struct files_tear tears[FILES_TEARS_MAX];
     struct undecided *undecided;           /* NULL until a sync fails. */

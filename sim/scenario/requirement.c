@@ -64,6 +64,12 @@ static const char *ruled_out_by_host(const struct statement *s, const struct nod
     }
 }
 
+static bool fails_file_call(const struct statement *s) {
+    const struct grammar_row *row = &grammar_table[s->form];
+    return row->kind == KIND_ACTION && row->action != ACTION_TYPE_COUNT &&
+           action_table[row->action].fails != FILES_NO_CALL;
+}
+
 /* The statement would break a promise that raftsim makes to the node. */
 static const char *ruled_out(const struct statement *s, const struct node_impl *impl) {
     bool has_one_voter = (s->form == FORM_CLUSTER && s->count == 1) ||
@@ -72,8 +78,7 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
     if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
     if (node_traits(impl)->has_own_files) return ruled_out_by_host(s, impl);
-    if (s->form == FORM_FAIL_WRITE || s->form == FORM_FAIL_SYNC || s->form == FORM_TEAR_KILL)
-        return "the files of host.h";
+    if (fails_file_call(s) || s->form == FORM_TEAR_KILL) return "the files of host.h";
     bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
                        s->form == FORM_CORRUPT_SECTOR || s->form == FORM_CORRUPT_PLACE;
     if (is_of_files && !(impl->supports & NODE_HAS_FORMAT)) return "files";

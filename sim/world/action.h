@@ -13,6 +13,7 @@
 #define ACTION_H
 
 #include "directory.h"
+#include "files.h"
 #include "raftsim/node.h"
 
 struct cluster;
@@ -96,8 +97,8 @@ struct packet;
     /* The next crash loses the nth unsynced write to a file or a part of it; see files_tear(). */ \
     ROW(TEAR_FILE, "tear NODE write", TEAR, .fault = FAULT_TEAR)                                   \
     /* The next write or sync of a file returns an error. */                                       \
-    ROW(FAIL_WRITE, "disk NODE fail write", NONE, .fault = FAULT_WRITE)                            \
-    ROW(FAIL_SYNC, "disk NODE fail sync", NONE, .fault = FAULT_WRITE)                              \
+    ROW(FAIL_WRITE, "disk NODE fail write", NONE, .fault = FAULT_WRITE, .fails = FILES_WRITE)      \
+    ROW(FAIL_SYNC, "disk NODE fail sync", NONE, .fault = FAULT_WRITE, .fails = FILES_SYNC)         \
     /* The last crash hit the files of the state machine in this way. */                           \
     ROW(STORE_CRASH, "interrupt NODE store", STORE, .needs_down = true)
 
@@ -156,6 +157,7 @@ struct action_row {
     enum action_operand operand;
     enum fault_kind fault; /* Crashes, partitions and reordering are recognized by their effects. */
     bool needs_up, needs_down; /* The action is possible only while `node` is alive, or down. */
+    enum files_call fails; /* It makes a file call of a hosted node fail: the `nth`, or the next. */
 };
 extern const struct action_row action_table[ACTION_TYPE_COUNT];
 

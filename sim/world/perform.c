@@ -255,12 +255,6 @@ static enum action_status perform(struct cluster *c, const struct action *a, uin
     case ACTION_CRASH: return crash(c, a);
     case ACTION_CRASH_BEFORE: p->crash_plan = *a; return ACTION_OK;
     case ACTION_STOP: return stop(c, a);
-    case ACTION_TEAR:
-    case ACTION_TEAR_FILE:
-    case ACTION_FAIL_WRITE:
-    case ACTION_FAIL_SYNC:
-    case ACTION_CORRUPT:
-    case ACTION_INTERRUPT: return c->disk_driver->perform(c, a);
     case ACTION_STORE: return store(c, a->node);
     case ACTION_STORE_CRASH: return interrupt_store(c, a);
     case ACTION_WIPE: downtime_wipe(c, a->node); return ACTION_OK;
@@ -284,10 +278,8 @@ static enum action_status perform(struct cluster *c, const struct action *a, uin
     case ACTION_HEAL: network_heal(&c->network); return ACTION_OK;
     case ACTION_JOIN: network_join(&c->network, a->source, a->node); return ACTION_OK;
     case ACTION_END_FAULTS: return end_faults(c);
-    case ACTION_TYPE_COUNT: break;
+    default: return c->disk_driver->perform(c, a); /* It refuses the actions that it lacks. */
     }
-    assert(false);
-    return ACTION_UNSUPPORTED;
 }
 
 static bool is_about_packet(enum action_type type) {

@@ -131,7 +131,7 @@ static void test_short_writes(void) {
 static void fail_sync(struct record_log *log) {
     open_log(log, "wal", "");
     assert(record_log_append(log, "one", 3) == 0 && record_log_sync(log) == 0);
-    files_fail_next(fake.files, FILES_SYNC);
+    files_fail(fake.files, FILES_SYNC, 1);
     assert(record_log_append(log, "two", 3) == 0 && record_log_sync(log) == -EIO);
 }
 

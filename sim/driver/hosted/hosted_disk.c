@@ -49,9 +49,11 @@ void hosted_disk_prepare(struct cluster *c, node_id id) {
     files_set_full(files(c, id), c->processes[id].full_us > c->clock_us);
 }
 
-static enum action_status fail_next(struct cluster *c, node_id id, enum files_call call) {
+static enum action_status fail_call(struct cluster *c, const struct action *a) {
+    const enum files_call call = action_table[a->type].fails;
+    if (call == FILES_NO_CALL) return ACTION_UNSUPPORTED;
     cluster_cover(c, COVERAGE_WRITE_FAILED);
-    files_fail_next(files(c, id), call);
+    files_fail(files(c, a->node), call, a->nth > 0 ? a->nth : 1);
     return ACTION_OK;
 }
 
@@ -156,11 +158,9 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
     switch (a->type) {
     case ACTION_TEAR_FILE:
         return c->processes[a->node].is_alive ? sectors_tear(c, a) : ACTION_NODE_DOWN;
-    case ACTION_FAIL_WRITE: return fail_next(c, a->node, FILES_WRITE);
-    case ACTION_FAIL_SYNC: return fail_next(c, a->node, FILES_SYNC);
     case ACTION_FULL: files_set_free(files(c, a->node), a->nth); return ACTION_OK;
     case ACTION_CORRUPT: return corrupt(c, a);
-    default: return ACTION_UNSUPPORTED;
+    default: return fail_call(c, a);
     }
 }
 

@@ -272,7 +272,7 @@ Test(file_faults, a_write_that_fills_the_disk_is_short) {
 }
 
 Test(file_faults, a_failed_write_and_a_full_disk_change_nothing) {
-    files_fail_next(f, FILES_WRITE);
+    files_fail(f, FILES_WRITE, 1);
     cr_expect_eq(put("b", 0), -EIO);
     files_set_full(f, true);
     cr_expect_eq(put("bb", 1), -ENOSPC);
@@ -287,7 +287,7 @@ Test(file_faults, a_failed_write_and_a_full_disk_change_nothing) {
 
 static void fail_sync(const char *letters) {
     put(letters, 0);
-    files_fail_next(f, FILES_SYNC);
+    files_fail(f, FILES_SYNC, 1);
     cr_assert_not(sync_file());
 }
 

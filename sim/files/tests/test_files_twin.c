@@ -487,15 +487,15 @@ static uint32_t lose_power(const struct files_loss *loss) {
 }
 
 static void crash(void) {
-    struct choice_probabilities probabilities = {.by_label = {
-        [CHOICE_CRASH_KIND] = choice_percent(70),
-        [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM,
-        [CHOICE_CRASH_LOSE] = CHOICE_UNIFORM,
-        [CHOICE_TEAR_WRITE] = CHOICE_UNIFORM,
-        [CHOICE_TEAR_SECTOR] = CHOICE_UNIFORM,
-        [CHOICE_TEAR_GARBAGE] = CHOICE_UNIFORM,
-        [CHOICE_SHORT_WRITE] = choice_percent(40),
-        [CHOICE_TEAR_AGAIN] = choice_percent(70)}};
+    struct choice_probabilities probabilities = {
+        .by_label = {[CHOICE_CRASH_KIND] = choice_percent(70),
+                     [CHOICE_CRASH_KEEP] = CHOICE_UNIFORM,
+                     [CHOICE_CRASH_LOSE] = CHOICE_UNIFORM,
+                     [CHOICE_TEAR_WRITE] = CHOICE_UNIFORM,
+                     [CHOICE_TEAR_SECTOR] = CHOICE_UNIFORM,
+                     [CHOICE_TEAR_GARBAGE] = CHOICE_UNIFORM,
+                     [CHOICE_SHORT_WRITE] = choice_percent(40),
+                     [CHOICE_TEAR_AGAIN] = choice_percent(70)}};
     struct choices choices;
     choices_random(&choices, below(UINT32_MAX), &probabilities, NULL);
     const struct files_loss loss = files_choose_loss_writing(f, t.issued, &choices, 1);
@@ -555,7 +555,7 @@ static void plan_error(void) {
         files_set_full(f, t.is_full);
         files_set_free(f, (uint32_t)t.free * CELL);
     } else {
-        files_fail_next(f, call);
+        files_fail(f, call, 1);
         t.fails_next[call] = true;
     }
 }
