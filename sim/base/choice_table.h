@@ -222,7 +222,9 @@ struct choice_row {
     /* The sector whose content is misdirected to it (the first). */                               \
     ROW(CORRUPT_SOURCE, "corrupt-source", PARAMETER, .is_uniform = true)                           \
     /* 1: a foreign sector replaces that of the newest write instead. */                           \
-    ROW(CORRUPT_NEWEST, "corrupt-newest", PARAMETER, .percent = 75)
+    ROW(CORRUPT_NEWEST, "corrupt-newest", PARAMETER, .percent = 75)                                \
+    /* The number of reads that succeed before the one that fails (none). */                       \
+    ROW(FAIL_READ, "fail-read", PARAMETER, .percent = 50)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

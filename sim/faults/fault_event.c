@@ -37,11 +37,16 @@ void fault_schedule(struct cluster *c, node_id id) {
 
 /* ---- syncs ---- */
 
-/* With file-errors, this sync succeeds, and a later call of the node returns EIO. */
+/* With file-errors, this sync succeeds, and a later call of the node returns EIO. Most nodes read only
+ * when they start, and may handle the errors of their first read but not those of the next ones. */
 static void fail_next_call(struct cluster *c, node_id id) {
-    static const enum action_type calls[] = {ACTION_FAIL_WRITE, ACTION_FAIL_SYNC};
-    uint32_t nth = choice_take(c->choices, CHOICE_FAIL_CALL, id, sizeof calls / sizeof calls[0]);
-    action_perform(c, &(struct action){.type = calls[nth], .node = id});
+    enum { READS_MAX = 8 };
+    static const enum action_type calls[] = {ACTION_FAIL_WRITE, ACTION_FAIL_SYNC, ACTION_FAIL_READ};
+    uint32_t kind = choice_take(c->choices, CHOICE_FAIL_CALL, id, sizeof calls / sizeof calls[0]);
+    struct action fail = {.type = calls[kind], .node = id};
+    if (fail.type == ACTION_FAIL_READ)
+        fail.nth = 1 + choice_take(c->choices, CHOICE_FAIL_READ, id, READS_MAX);
+    action_perform(c, &fail);
 }
 
 /* The node may exit several times before there is room again. */

@@ -263,6 +263,13 @@ int64_t files_pread(struct files *f, int file, void *bytes, size_t size, uint64_
     return (int64_t)size;
 }
 
+int64_t files_pread_or_fail(struct files *f, int file, void *bytes, size_t size, uint64_t offset) {
+    const bool has_work = size > 0 && bytes != NULL && files_size(f, file) > 0 &&
+                          offset < (uint64_t)files_size(f, file);
+    if (has_work && take_failure(f, FILES_READ)) return -EIO;
+    return files_pread(f, file, bytes, size, offset);
+}
+
 int64_t files_pwrite(struct files *f, int file, const void *bytes, size_t size, uint64_t offset) {
     const uint32_t inode = inode_of(f, file);
     if (inode == INODE_NONE) return -EBADF;

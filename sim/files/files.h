@@ -156,11 +156,13 @@ uint32_t files_choose_crash(struct files *f, uint64_t issued, struct choices *ch
 
 /* ---- errors ---- */
 
-enum files_call { FILES_NO_CALL, FILES_WRITE, FILES_SYNC, FILES_CALL_COUNT };
+enum files_call { FILES_NO_CALL, FILES_WRITE, FILES_SYNC, FILES_READ, FILES_CALL_COUNT };
 /* Of the following such calls that have work to do, the nth (from 1) fails with EIO. A failed write
  * changes nothing. The sectors of a failed sync stay visible but undecided: no later sync saves
  * them, unless they are written again, as on Linux. */
 void files_fail(struct files *f, enum files_call call, uint32_t nth);
+/* files_pread() for a caller that can get such an error. */
+int64_t files_pread_or_fail(struct files *f, int file, void *bytes, size_t size, uint64_t offset);
 /* While the disk is full, files grow only by the free bytes. A write that takes the last of them
  * returns a short count, and any other call that needs more space fails with ENOSPC. */
 void files_set_full(struct files *f, bool is_full);

@@ -288,8 +288,12 @@ static int file_open(struct host *host, const char *path, uint32_t flags) {
 /* After a crash, the number may be that of no file, but never that of the next incarnation's. */
 static int file_close(struct host *host, int file) { return files_close(files_of(host), file); }
 
+/* Only a read within an event can fail. How often status() and entry() are called depends on the
+ * observers, which must not change a run. */
 static int64_t file_pread(struct host *host, int file, void *bytes, size_t size, uint64_t offset) {
-    return files_pread(files_of(host), file, bytes, size, offset);
+    struct calls *c = (struct calls *)host;
+    if (c->mode != CALLS_EVENT) return files_pread(c->files, file, bytes, size, offset);
+    return note_file(c, files_pread_or_fail(c->files, file, bytes, size, offset));
 }
 
 static int64_t file_pwrite(struct host *host, int file, const void *bytes, size_t size,

@@ -107,6 +107,8 @@ enum form_kind {
          "make the next write to a file of a node of host.h return EIO")                           \
     FORM(FAIL_SYNC, DOES(FAIL_SYNC), "disk NODE fail sync", "disk n1 fail sync",                   \
          "make the next sync of such a file return EIO; no later sync saves its sectors")          \
+    FORM(FAIL_READ, DOES(FAIL_READ), "disk NODE fail read [NTH]", "disk n1 fail read 2",           \
+         "make the next or the nth read of such a file return EIO, even after a restart")          \
     FORM(SYNC_FAIL, DOES(FAIL), "disk NODE fail", "disk n1 fail",                                  \
          "fail the oldest pending write; the node exits")                                          \
     FORM(SYNC, DOES(SYNC), "sync NODE [COUNT]", "sync n2 1",                                       \

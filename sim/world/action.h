@@ -100,7 +100,9 @@ struct packet;
     ROW(FAIL_WRITE, "disk NODE fail write", NONE, .fault = FAULT_WRITE, .fails = FILES_WRITE)      \
     ROW(FAIL_SYNC, "disk NODE fail sync", NONE, .fault = FAULT_WRITE, .fails = FILES_SYNC)         \
     /* The last crash hit the files of the state machine in this way. */                           \
-    ROW(STORE_CRASH, "interrupt NODE store", STORE, .needs_down = true)
+    ROW(STORE_CRASH, "interrupt NODE store", STORE, .needs_down = true)                            \
+    /* The nth read of a file from now on returns an error. */                                     \
+    ROW(FAIL_READ, "disk NODE fail read", NTH, .fault = FAULT_WRITE, .fails = FILES_READ)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -114,7 +116,7 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
     ROW(DUPLICATE, "duplication")                                                                  \
     ROW(HANG, "disk hangs")                                                                        \
     ROW(TEAR, "torn writes")                                                                       \
-    ROW(WRITE, "write errors")                                                                     \
+    ROW(WRITE, "disk errors")                                                                      \
     ROW(CORRUPTION, "corruption")                                                                  \
     ROW(CLOCK, "clock faults")                                                                     \
     ROW(MEMBERSHIP, "membership changes")                                                          \

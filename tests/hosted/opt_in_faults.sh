@@ -78,6 +78,28 @@ for fault in 'fail write' 'fail sync' full; do
     expect 1 "FileError" replay case.scn --node ./undeclared.so
 done
 
+# ---- read errors ----
+
+# The error waits for the restart, and no probe uses it up. The second start then finds the log intact.
+scenario 'propose n1 "x"' settle 'disk n2 fail read' 'crash n2' 'restart n2' settle 'expect down n2' 'restart n2' settle 'expect last n2 1/2'
+expect 0 "the node exits over a file error" replay case.scn --node ./declared.so --trace
+expect 1 "FileError" replay case.scn --node ./undeclared.so
+scenario 'disk n2 fail read 2' 'crash n2' 'restart n2' settle 'expect not down n2' 'crash n2' 'restart n2' settle 'expect down n2'
+exits 0 replay case.scn --node ./declared.so
+
+# This node takes a log that it cannot read for an empty one.
+mkdir -p deaf/raftsim
+edit "$root/sdk/c/include/raftsim/sdk.h" deaf/raftsim/sdk.h 's/^    return size < 0 ? (int)size : 0;/    return 0;/'
+cp "$root/sdk/c/include/raftsim/record_log.h" deaf/raftsim
+library declared.c deaf.so -Ideaf
+exits 1 run --node ./deaf.so --seeds 1..3000 --out deaf
+cat deaf/*.scn >shrunk.scn
+matches shrunk.scn 'disk n[0-9] fail read'
+exits 0 run --node ./deaf.so --seeds 1..300 --set file-errors=off
+
+# ---- other panics ----
+
+scenario 'disk n1 full' 'propose n1 "x"' settle
 # Another panic is a finding, even if it follows an error. So is an error that raftsim has not injected.
 sample confused 's/^    raftsim_check(&n->sim, record_log_append(.*/    if (record_log_append(\&n->wal, n->scratch.bytes, n->scratch.size) < 0) raftsim_panic(\&n->sim, "null index");/'
 expect 1 "null index" replay case.scn --node ./confused.so
