@@ -85,18 +85,24 @@ detects() {
     cat "$work/correct" >"$source"
 }
 
-# checks_reports - with reports.sed, the template reports all that a node can, and passes. The check that needs a report finds each
-# bug that the variable FLAW selects:
+# checks_reports - with reports.sed, the template reports all that a node can, and passes. The variable VARIANT changes it:
 #
-#   next       an acknowledgement sets the next index to the match index
+#   next         an acknowledgement sets the next index to the match index
+#   timer        a message of the leader does not reset the election timer
+#   recovering   the node reports that it recovers, without which a loss of committed entries is a finding
 checks_reports() {
     cp "$source" "$work/correct"
     sed -f "$sdk/tests/reports.sed" "$work/correct" >"$source"
     builds
-    export FLAW=none
+    export VARIANT=none
     if $is_full; then passes_seeds 300; else passes_seeds 10; fi
-    FLAW=next
-    expect 1 'violation next-above-match ' run --node "$node" --seeds 1..50 -j 1 --no-shrink
+    expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
+    VARIANT=recovering
+    expect 0 '1 passed' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
+    VARIANT=next
+    expect 1 next-above-match/next-too-low run --node "$node" --seeds 1..50 -j 1 --no-shrink
+    VARIANT=timer
+    expect 1 contact/election-timer-not-reset run --node "$node" --seeds 1..50 -j 1 --no-shrink
     cat "$work/correct" >"$source"
 }
 

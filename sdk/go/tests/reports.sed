@@ -1,9 +1,9 @@
-# Raises the template to level 3, with next indexes and recovery. The variable FLAW selects a bug; see sdk/tests/lib.sh.
+# Raises the template to level 3, with next indexes and recovery. The variable VARIANT selects a variant; see sdk/tests/lib.sh.
 s/^\t"time"/\t"os"\n&/
-s/^func main.*/&\n\nvar flaw = os.Getenv("FLAW")/
+s/^func main.*/&\n\nvar variant = os.Getenv("VARIANT")/
 s/Level: 2, Capabilities: capabilities/Level: 3, Capabilities: capabilities | raftsim.NextIndexes | raftsim.Recovery/
 s/Last: n\.last(),/& Match: n.match,/
 s/^func (n \*node) Entry(/func (n *node) NextIndexes() [raftsim.NodeMax + 1]uint64 { return n.next }\n&/
-s/^func (n \*node) Status(/func (n *node) IsRecovering() bool { return flaw == "recovery" }\n&/
-s/^\tif n\.next\[from\] <= n\.last() {/\tif flaw == "next" \&\& m.ok {\n\t\tn.next[from] = m.index\n\t\treturn\n\t}\n&/
-/= raftsim\.Follower, from$/{n;s/n\.resetElectionTimer()/if flaw != "timer" { & }/}
+s/^func (n \*node) Status(/func (n *node) IsRecovering() bool { return variant == "recovering" }\n&/
+s/^\tif n\.next\[from\] <= n\.last() {/\tif variant == "next" \&\& m.ok {\n\t\tn.next[from] = m.index\n\t\treturn\n\t}\n&/
+/= raftsim\.Follower, from$/{n;s/n\.resetElectionTimer()/if variant != "timer" { & }/}

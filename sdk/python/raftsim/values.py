@@ -6,7 +6,7 @@ Verdict = Literal["executed", "duplicate", "expired"]
 Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
 Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads",
                      "prompt_replication", "strict_names", "garbage", "file_errors", "file_corruption", "next_indexes", "timer_resets",
-                     "recovery"]
+                     "recovery", "hung_disks"]
 Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
                       "equal_pre_vote", "always_pre_vote"]
 Variation = Literal["members_on_apply", "forwards", "relays", "tasks"]

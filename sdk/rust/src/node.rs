@@ -158,6 +158,8 @@ pub enum Extension {
     /// After file corruption, the node may start without some entries. It takes no part in
     /// elections until it has fetched them again. It needs level 2.
     Recovery = 32768,
+    /// With [`Config::check_quorum`], a leader whose syncs do not complete steps down or blocks.
+    HungDisks = 65536,
 }
 
 /// A limit on the faults and requests that a node gets.

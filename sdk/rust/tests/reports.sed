@@ -1,12 +1,12 @@
-# Raises the template to level 3, with next indexes and recovery. The variable FLAW selects a bug; see sdk/tests/lib.sh.
-s/^struct Raft {/fn flaw(name: \&str) -> bool { std::env::var("FLAW").unwrap() == name }\n&/
+# Raises the template to level 3, with next indexes and recovery. The variable VARIANT selects a variant; see sdk/tests/lib.sh.
+s/^struct Raft {/fn is_variant(name: \&str) -> bool { std::env::var("VARIANT").unwrap() == name }\n&/
 s/Declaration::level(2)/Declaration::level(3)/
 s/\[Extension::TimerResets/&, Extension::NextIndexes, Extension::Recovery/
 s/^            last: self\.last(),/& match_index: self.by_id(|peer| peer.matched),/
 s/^    fn entry(/    fn next_indexes(\&self) -> [u64; 64] { self.by_id(|peer| peer.next) }\n&/
-s/^    fn status(/    fn is_recovering(\&self) -> bool { flaw("recovery") }\n&/
+s/^    fn status(/    fn is_recovering(\&self) -> bool { is_variant("recovering") }\n&/
 s/^impl Raft {/&\n    fn by_id(\&self, index: fn(\&Progress) -> u64) -> [u64; 64] {\
         std::array::from_fn(|id| self.peers.get(\&(id as NodeId)).map_or(0, index))\
     }/
-s/^            let is_behind = /            if accepted \&\& flaw("next") { return progress.next = index; }\n&/
-/= (Role::Follower, leader);/{n;s/self\.restart_election_timer();/if !flaw("timer") { & }/}
+s/^            let is_behind = /            if accepted \&\& is_variant("next") { return progress.next = index; }\n&/
+/= (Role::Follower, leader);/{n;s/self\.restart_election_timer();/if !is_variant("timer") { & }/}

@@ -34,7 +34,7 @@ impl Node for Calls {
         host.log(constants! {
             "capabilities": Snapshots, Membership, Reads, Transfers, Sessions, PreVote, CheckQuorum,
                 RepeatedReads, PromptReplication, StrictNames, Garbage, FileErrors, FileCorruption,
-                NextIndexes, TimerResets, Recovery;
+                NextIndexes, TimerResets, Recovery, HungDisks;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
                 EqualPreVote, AlwaysPreVote;
             "variations": MembersOnApply, Forwards, Relays, Tasks;

@@ -45,7 +45,9 @@ public final class Declaration {
          * Status#isRecovering}, and takes no part in elections, until it has fetched them again.
          * Needs level 2.
          */
-        RECOVERY
+        RECOVERY,
+        /** With {@link Config#checkQuorum}, a leader whose syncs hang steps down or blocks. */
+        HUNG_DISKS
     }
 
     /** A limit on the faults and requests that a node gets. */
