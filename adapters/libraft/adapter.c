@@ -261,8 +261,9 @@ const struct node_impl raftsim_node = {
     .size = sizeof(struct adapter),
     .log_max = LOG_MAX,
     .supports = NODE_HAS_CHANGES | NODE_HAS_TRANSFERS | NODE_HAS_PRE_VOTE | NODE_HAS_NOOP |
-                NODE_HAS_PENDING_WRITES | NODE_LOGS_FIRST_MEMBERS | NODE_LOGS_WITHOUT_LIMIT |
-                NODE_STORES_MEMBERS | NODE_NEEDS_TCP | NODE_NEEDS_NEW_IDS | NODE_NEEDS_TWO_VOTERS,
+                NODE_HAS_NEXT | NODE_HAS_PENDING_WRITES | NODE_LOGS_FIRST_MEMBERS |
+                NODE_LOGS_WITHOUT_LIMIT | NODE_STORES_MEMBERS | NODE_NEEDS_TCP |
+                NODE_NEEDS_NEW_IDS | NODE_NEEDS_TWO_VOTERS,
     .start = start,
     .step = step,
     .stop = stop,

@@ -5,7 +5,7 @@ import gzip
 import pickle
 from functools import lru_cache
 from types import SimpleNamespace
-from typing import Any, Callable
+from typing import Any, Callable, Final
 
 import raftsim
 from pysyncobj import FAIL_REASON, SyncObj, SyncObjConf, SyncObjConsumer, journal, replicated, serializer, syncobj  # type: ignore
@@ -16,6 +16,7 @@ from raftsim import Config, Host, Promise, current
 ROLES: tuple[raftsim.Role, ...] = ("follower", "candidate", "leader")
 KINDS = {"request_vote": "vote", "response_vote": "vote-reply", "append_entries": "append", "next_node_idx": "append-reply",
          "apply_command": "forward", "apply_command_response": "forward-reply", "timeout_now": "timeout-now"}
+CAPABILITIES: Final = ("snapshots", "next_indexes", "timer_resets")
 REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
 # Two to four commands fill this batch, and no single one does. The library's default of 64 KiB seldom splits a run's entries.
 SMALL_BATCH_BYTES = 256
@@ -126,7 +127,7 @@ def command_id(data: bytes) -> int:
 class Server(raftsim.Node):
     # The library never syncs, so with power losses that one finding would hide all others.
     declaration = raftsim.Declaration(level=3, requirements=["ordered_links", "no_power_loss"], variations=["forwards"],
-                                      capabilities=["snapshots", "transfers"] if hasattr(SyncObj, "transferLeadership") else ["snapshots"])
+                                      capabilities=(*CAPABILITIES, "transfers") if hasattr(SyncObj, "transferLeadership") else CAPABILITIES)
 
     def __init__(self, host: Host, config: Config) -> None:
         super().__init__(host, config)
@@ -190,10 +191,12 @@ class Server(raftsim.Node):
 
     def status(self) -> raftsim.Status:
         log, leader = self.private("raftLog"), self.raft._getLeader()
-        match = {peer.id: index for peer, index in self.private("raftMatchIndex").items()} if self.raft._isLeader() else None
         return raftsim.Status(role=ROLES[self.private("raftState")], term=self.raft._getTerm(), vote=self.private("votedForNodeId") or 0,
                               leader=leader.id if leader else 0, commit=self.raft.raftCommitIndex, base=log[0][1], base_term=log[0][2],
-                              last=log[-1][1], match=match)
+                              last=log[-1][1], match=self.by_peer("raftMatchIndex"), next=self.by_peer("raftNextIndex"))
+
+    def by_peer(self, name: str) -> dict[int, int] | None:
+        return {peer.id: index for peer, index in self.private(name).items()} if self.raft._isLeader() else None
 
     def entry(self, index: int) -> raftsim.Entry:
         log = self.private("raftLog")

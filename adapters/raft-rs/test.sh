@@ -22,3 +22,4 @@ copy_crate raft 'a checkout'
 sed -i 's/self.next_idx = cmp::min(rejected, match_hint + 1)/&.max(self.matched + 1)/' 'a checkout/src/tracker/progress.rs'
 fixed=$("$raftsim" adapters build raft-rs --path 'a checkout')
 expect 0 '1 passed' replay "$here/findings/0.7.0/late-rejection.scn" --node "$fixed"
+expect 0 '1 passed' replay "$here/findings/next-at-match.scn" --node "$fixed" --expect pass

@@ -4,11 +4,11 @@ use protobuf::Message as _;
 use raft::eraftpb::{ConfChangeType::*, MessageType::*};
 use raft::prelude::*;
 use raft::StateRole;
-use raftsim::{Host, Members, NodeId, NodeSet, Promise, Role};
+use raftsim::{Host, Members, NodeId, NodeSet, Promise, Role, NODE_MAX};
 
 pub fn status(raft: &Raft<Store>) -> raftsim::Status {
     let store = raft.store();
-    let mut status = raftsim::Status {
+    raftsim::Status {
         role: match raft.state {
             StateRole::Follower => Role::Follower,
             StateRole::PreCandidate => Role::PreCandidate,
@@ -24,12 +24,17 @@ pub fn status(raft: &Raft<Store>) -> raftsim::Status {
         last: raft.raft_log.last_index(),
         members: members(&store.conf),
         transfer: raft.lead_transferee.unwrap_or(0) as NodeId,
-        ..Default::default()
-    };
-    for (&id, progress) in raft.prs().iter().filter(|_| raft.state == StateRole::Leader) {
-        status.match_index[id as usize] = progress.matched;
+        match_index: by_peer(raft, |progress| progress.matched),
     }
-    status
+}
+
+/// Returns one index of a leader's progress, for each id.
+pub fn by_peer(raft: &Raft<Store>, index: fn(&Progress) -> u64) -> [u64; NODE_MAX + 1] {
+    let mut indexes = [0; NODE_MAX + 1];
+    for (&id, progress) in raft.prs().iter().filter(|_| raft.state == StateRole::Leader) {
+        indexes[id as usize] = index(progress);
+    }
+    indexes
 }
 
 pub fn members(conf: &ConfState) -> Members {

@@ -58,7 +58,8 @@ final class Server implements Node, RaftNodeExecutor {
                 .toArray(Integer[]::new);
         Raftsim.serve(Declaration.level(3).commitQuorum(quorums)
                 .capabilities(Capability.SNAPSHOTS, Capability.MEMBERSHIP, Capability.READS,
-                        Capability.TRANSFERS, Capability.PROMPT_REPLICATION)
+                        Capability.TRANSFERS, Capability.PROMPT_REPLICATION,
+                        Capability.NEXT_INDEXES, Capability.TIMER_RESETS)
                 .requirements(Declaration.Requirement.FRESH_IDS)
                 .timeouts(ELECTION, SILENCE.plus(PERIOD), PERIOD), Server::new);
     }
@@ -199,8 +200,9 @@ final class Server implements Node, RaftNodeExecutor {
                 .last(state.log().lastLogOrSnapshotIndex())
                 .members(members(state.members(), state.votingMembers()));
         if (state.leaderState() != null) {
-            state.leaderState().getFollowerStates().forEach(
-                    (peer, follower) -> status.match(Endpoint.id(peer), follower.matchIndex()));
+            state.leaderState().getFollowerStates().forEach((peer, follower) -> status
+                    .match(Endpoint.id(peer), follower.matchIndex())
+                    .next(Endpoint.id(peer), follower.nextIndex()));
         }
         var transfer = state.leadershipTransferState();
         return status.transfer(transfer == null ? 0 : Endpoint.id(transfer.endpoint()));
