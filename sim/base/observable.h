@@ -20,17 +20,19 @@ enum observable {
     SEES_CHECK_QUORUM = 1 << 8,   /* It has check-quorum. */
     /* A pre-vote shows in the step that grants it, and implies that the node could still vote. */
     SEES_PREVOTE_GROUNDS = 1 << 9,
-    SEES_FILE_FORMAT = 1 << 10, /* The simulator may run its storage code, and sees that fail. */
+    SEES_EFFECTS = 1 << 10,      /* Its effects and its storage code are checked against node.h. */
+    SEES_PROMPT_READS = 1 << 11, /* It serves a read in the event in which it decides to. */
+    SEES_CLIENT_ORDER = 1 << 12, /* It appends commands in the order in which it gets them. */
 
     /* A node that declares its effects offers the next three facts (declared.c). */
-    SEES_DISK = 1 << 11, /* The content of each write, and when it is durable. */
+    SEES_DISK = 1 << 13, /* The content of each write, and when it is durable. */
     /* A view after each decision. Otherwise a view may cover several decisions, or be behind. */
-    SEES_EVERY_STEP = 1 << 12,
+    SEES_EVERY_STEP = 1 << 14,
     /* Each entry that it applies or acknowledges. Otherwise only commands show. */
-    SEES_APPLIED_ENTRIES = 1 << 13,
+    SEES_APPLIED_ENTRIES = 1 << 15,
     /* Any other node offers its status between events, and probes of its files (reported.c). Some
      * rules infer from these what the three facts above show directly. */
-    SEES_REPORTS = 1 << 14
+    SEES_REPORTS = 1 << 16
 };
 
 typedef uint32_t observable_set;

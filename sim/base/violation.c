@@ -11,12 +11,12 @@
 
 /* ---- the tables ---- */
 
-#define X(id, name, section, group, level, example, property)                                      \
-    {name, section, CHECK_GROUP_##group, LEVEL_##level, example, property},
+#define X(id, name, section, group, example, property)                                             \
+    {name, section, CHECK_GROUP_##group, example, property},
 const struct check check_table[CHECK_COUNT] = {VIOLATION_TABLE(X, VIOLATION_SKIP)};
 #undef X
 
-#define X(check, symbol, id, template) {CHECK_##check, id, template},
+#define X(check, symbol, id, needs, template) {CHECK_##check, needs, id, template},
 const struct violation_message message_table[MESSAGE_COUNT] = {VIOLATION_TABLE(VIOLATION_SKIP, X)};
 #undef X
 
@@ -39,13 +39,6 @@ bool check_find(const char *name, enum check_id *out) {
         return true;
     }
     return false;
-}
-
-check_set check_level_set(enum level level) {
-    check_set set = 0;
-    for (uint32_t i = 0; i < CHECK_COUNT; i++)
-        if (check_table[i].level <= level) set |= check_bit(i);
-    return set;
 }
 
 check_set check_group_set(enum check_group group) {

@@ -15,6 +15,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "observable.h"
 #include "violation_table.h"
 
 struct json_writer;
@@ -46,7 +47,6 @@ enum level { LEVEL_CALLS, LEVEL_ROLE, LEVEL_LOG, LEVEL_REPLICATION, LEVEL_NODE_H
 struct check {
     const char *name, *section;
     enum check_group group;
-    enum level level;
     const char *example;
     const char *holds; /* The property, as one sentence. */
 };
@@ -54,8 +54,6 @@ extern const struct check check_table[CHECK_COUNT];
 
 /* Returns false if no check has that name. */
 bool check_find(const char *name, enum check_id *out);
-/* Returns the set of the checks that are active at that level. */
-check_set check_level_set(enum level level);
 /* Returns the set of the checks in that group. */
 check_set check_group_set(enum check_group group);
 #define CHECK_OF_CLIENTS check_group_set(CHECK_GROUP_CLIENT)
@@ -73,6 +71,7 @@ enum message_id { VIOLATION_TABLE(VIOLATION_SKIP, X) MESSAGE_COUNT };
 
 struct violation_message {
     enum check_id check;
+    observable_set needs;
     const char *id, *template;
 };
 extern const struct violation_message message_table[MESSAGE_COUNT];

@@ -1,14 +1,15 @@
 /* violation_table.h - every check, the messages that it can report, and the fields of the messages.
  *
- * CHECK(ID, name, section, group, level, example, property)
+ * CHECK(ID, name, section, group, example, property)
  *   section   of the Raft paper; "D 4.1" is a section of the dissertation, "node.h" a header
  *   group     an enum check_group, without its prefix
- *   level     the lowest enum level at which it is active, without its prefix
  *   example   a file below scenarios/ that shows correct behaviour in the HTML report, or NULL
  *
- * MESSAGE(CHECK, ID, id, template)
+ * MESSAGE(CHECK, ID, id, needs, template)
  *   id        CHECK-NAME/id is the signature of a finding. Users store signatures, so an id is never
  *             renamed or reused. A template may be reworded.
+ *   needs     the facts of observable.h without which it is never reported. The level of a check and
+ *             the list of the checks that are off follow from these, and findings.c asserts them.
  *   template  {name} stands for a field. A part in [brackets] has one field, and is omitted if that
  *             field is 0 or NULL.
  *
@@ -37,438 +38,438 @@
 #define HOST_BREACH(rule) "{node} gave {field} = {value}, but host.h requires " rule
 
 #define VIOLATION_TABLE(CHECK, MESSAGE) \
-CHECK(CONTRACT, "contract", "node.h", INTERNAL, CALLS, NULL, \
+CHECK(CONTRACT, "contract", "node.h", INTERNAL, NULL, \
     "nodes and state machines do only what node.h, host.h and machine.h allow") \
-MESSAGE(CONTRACT, INVALID_ROLE, "invalid-role", BREACH("an enum node_role")) \
-MESSAGE(CONTRACT, INVALID_VOTE, "invalid-vote", BREACH("a node id or 0")) \
-MESSAGE(CONTRACT, INVALID_LEADER, "invalid-leader", BREACH("a node id or 0")) \
-MESSAGE(CONTRACT, INVALID_TRANSFER_TARGET, "invalid-transfer-target", BREACH("a node id or 0")) \
-MESSAGE(CONTRACT, TERM_JUMP, "term-jump", BREACH("at most 1 above the highest term of any node")) \
-MESSAGE(CONTRACT, LOG_ENDS_BEFORE_SNAPSHOT, "log-ends-before-snapshot", \
+MESSAGE(CONTRACT, INVALID_ROLE, "invalid-role", 0, BREACH("an enum node_role")) \
+MESSAGE(CONTRACT, INVALID_VOTE, "invalid-vote", 0, BREACH("a node id or 0")) \
+MESSAGE(CONTRACT, INVALID_LEADER, "invalid-leader", 0, BREACH("a node id or 0")) \
+MESSAGE(CONTRACT, INVALID_TRANSFER_TARGET, "invalid-transfer-target", 0, BREACH("a node id or 0")) \
+MESSAGE(CONTRACT, TERM_JUMP, "term-jump", 0, BREACH("at most 1 above the highest term of any node")) \
+MESSAGE(CONTRACT, LOG_ENDS_BEFORE_SNAPSHOT, "log-ends-before-snapshot", 0, \
     BREACH("at least snapshot.index")) \
-MESSAGE(CONTRACT, LOG_TOO_LONG, "log-too-long", BREACH("at most snapshot.index + log_max")) \
-MESSAGE(CONTRACT, UNEXPECTED_RECOVERY, "unexpected-recovery", \
+MESSAGE(CONTRACT, LOG_TOO_LONG, "log-too-long", 0, BREACH("at most snapshot.index + log_max")) \
+MESSAGE(CONTRACT, UNEXPECTED_RECOVERY, "unexpected-recovery", 0, \
     BREACH("false, except after a start from a corrupt disk")) \
-MESSAGE(CONTRACT, INVALID_MEMBERS, "invalid-members", BREACH("sets of node ids, which start at 1")) \
-MESSAGE(CONTRACT, INVALID_ENTRY_TYPE, "invalid-entry-type", BREACH("an enum node_entry_type")) \
-MESSAGE(CONTRACT, WRITE_OUT_OF_SEQUENCE, "write-out-of-sequence", \
+MESSAGE(CONTRACT, INVALID_MEMBERS, "invalid-members", 0, BREACH("sets of node ids, which start at 1")) \
+MESSAGE(CONTRACT, INVALID_ENTRY_TYPE, "invalid-entry-type", 0, BREACH("an enum node_entry_type")) \
+MESSAGE(CONTRACT, WRITE_OUT_OF_SEQUENCE, "write-out-of-sequence", 0, \
     BREACH("1 above the previous write or its own parts")) \
-MESSAGE(CONTRACT, WRITE_MISSING, "write-missing", BREACH("a write number if anything is saved")) \
-MESSAGE(CONTRACT, SAVE_WITHIN_SNAPSHOT, "save-within-snapshot", \
+MESSAGE(CONTRACT, WRITE_MISSING, "write-missing", 0, BREACH("a write number if anything is saved")) \
+MESSAGE(CONTRACT, SAVE_WITHIN_SNAPSHOT, "save-within-snapshot", 0, \
     BREACH("0 or an index above snapshot.index")) \
-MESSAGE(CONTRACT, SAVE_LEAVES_GAP, "save-leaves-gap", \
+MESSAGE(CONTRACT, SAVE_LEAVES_GAP, "save-leaves-gap", 0, \
     BREACH("at most 1 above the previous end of the log")) \
-MESSAGE(CONTRACT, SAVE_BEYOND_LOG, "save-beyond-log", BREACH("at most view.last + 1")) \
-MESSAGE(CONTRACT, WRITE_TOO_LONG, "write-too-long", \
+MESSAGE(CONTRACT, SAVE_BEYOND_LOG, "save-beyond-log", 0, BREACH("at most view.last + 1")) \
+MESSAGE(CONTRACT, WRITE_TOO_LONG, "write-too-long", 0, \
     BREACH("at most NODE_WRITE_MAX entries in one write")) \
-MESSAGE(CONTRACT, TOO_MANY_PARTS, "too-many-parts", BREACH("at most NODE_PARTS_MAX")) \
-MESSAGE(CONTRACT, INVALID_PART_VOTE, "invalid-part-vote", BREACH("a node id or 0")) \
-MESSAGE(CONTRACT, PART_TERM_TOO_HIGH, "part-term-too-high", BREACH("at most view.term")) \
-MESSAGE(CONTRACT, PART_BEFORE_WRITE, "part-before-write", BREACH("0 or at least save_from")) \
-MESSAGE(CONTRACT, PART_LEAVES_GAP, "part-leaves-gap", \
+MESSAGE(CONTRACT, TOO_MANY_PARTS, "too-many-parts", 0, BREACH("at most NODE_PARTS_MAX")) \
+MESSAGE(CONTRACT, INVALID_PART_VOTE, "invalid-part-vote", 0, BREACH("a node id or 0")) \
+MESSAGE(CONTRACT, PART_TERM_TOO_HIGH, "part-term-too-high", 0, BREACH("at most view.term")) \
+MESSAGE(CONTRACT, PART_BEFORE_WRITE, "part-before-write", 0, BREACH("0 or at least save_from")) \
+MESSAGE(CONTRACT, PART_LEAVES_GAP, "part-leaves-gap", 0, \
     BREACH("at most 1 above the previous end of the log")) \
-MESSAGE(CONTRACT, INVALID_PART_RANGE, "invalid-part-range", BREACH("at least part.save_from - 1")) \
-MESSAGE(CONTRACT, PART_BEYOND_LOG, "part-beyond-log", BREACH("at most view.last")) \
-MESSAGE(CONTRACT, CHUNK_TOO_LONG, "chunk-too-long", BREACH("at most chunk.size")) \
-MESSAGE(CONTRACT, CHUNK_BEYOND_SNAPSHOT, "chunk-beyond-snapshot", \
+MESSAGE(CONTRACT, INVALID_PART_RANGE, "invalid-part-range", 0, BREACH("at least part.save_from - 1")) \
+MESSAGE(CONTRACT, PART_BEYOND_LOG, "part-beyond-log", 0, BREACH("at most view.last")) \
+MESSAGE(CONTRACT, CHUNK_TOO_LONG, "chunk-too-long", 0, BREACH("at most chunk.size")) \
+MESSAGE(CONTRACT, CHUNK_BEYOND_SNAPSHOT, "chunk-beyond-snapshot", 0, \
     BREACH("at most chunk.size - chunk.length")) \
-MESSAGE(CONTRACT, TOO_MANY_PACKETS, "too-many-packets", BREACH("at most NODE_PACKETS_MAX")) \
-MESSAGE(CONTRACT, INVALID_PACKET_SIZE, "invalid-packet-size", \
+MESSAGE(CONTRACT, TOO_MANY_PACKETS, "too-many-packets", 0, BREACH("at most NODE_PACKETS_MAX")) \
+MESSAGE(CONTRACT, INVALID_PACKET_SIZE, "invalid-packet-size", 0, \
     BREACH("a multiple of 8 from 8 to NODE_PACKET_MAX")) \
-MESSAGE(CONTRACT, INVALID_PACKET_TARGET, "invalid-packet-target", BREACH("the id of another node")) \
-MESSAGE(CONTRACT, PACKET_AFTER_UNKNOWN_WRITE, "packet-after-unknown-write", \
+MESSAGE(CONTRACT, INVALID_PACKET_TARGET, "invalid-packet-target", 0, BREACH("the id of another node")) \
+MESSAGE(CONTRACT, PACKET_AFTER_UNKNOWN_WRITE, "packet-after-unknown-write", 0, \
     BREACH("0 or the number of an issued write")) \
-MESSAGE(CONTRACT, INVALID_TIMER, "invalid-timer", BREACH("an enum node_timer")) \
-MESSAGE(CONTRACT, TIMER_NOT_RESTARTED, "timer-not-restarted", \
+MESSAGE(CONTRACT, INVALID_TIMER, "invalid-timer", 0, BREACH("an enum node_timer")) \
+MESSAGE(CONTRACT, TIMER_NOT_RESTARTED, "timer-not-restarted", 0, \
     BREACH("a new timer after NODE_TIMEOUT")) \
-MESSAGE(CONTRACT, TIMER_NOT_STARTED, "timer-not-started", BREACH("a timer at a start")) \
-MESSAGE(CONTRACT, INVALID_TIMER_DURATION, "invalid-timer-duration", \
+MESSAGE(CONTRACT, TIMER_NOT_STARTED, "timer-not-started", 0, BREACH("a timer at a start")) \
+MESSAGE(CONTRACT, INVALID_TIMER_DURATION, "invalid-timer-duration", 0, \
     BREACH("0 or NODE_TIMER_US_MIN to NODE_TIMER_US_MAX")) \
-MESSAGE(CONTRACT, APPLY_BEYOND_COMMIT, "apply-beyond-commit", BREACH("at most view.commit")) \
-MESSAGE(CONTRACT, APPLY_BEYOND_LOG, "apply-beyond-log", BREACH("at most view.last")) \
-MESSAGE(CONTRACT, APPLY_WITHIN_SNAPSHOT, "apply-within-snapshot", \
+MESSAGE(CONTRACT, APPLY_BEYOND_COMMIT, "apply-beyond-commit", 0, BREACH("at most view.commit")) \
+MESSAGE(CONTRACT, APPLY_BEYOND_LOG, "apply-beyond-log", 0, BREACH("at most view.last")) \
+MESSAGE(CONTRACT, APPLY_WITHIN_SNAPSHOT, "apply-within-snapshot", 0, \
     BREACH("an index above snapshot.index")) \
-MESSAGE(CONTRACT, INVALID_APPLY_RANGE, "invalid-apply-range", BREACH("at most apply_to")) \
-MESSAGE(CONTRACT, INVALID_VERDICT, "invalid-verdict", BREACH("an enum node_verdict")) \
-MESSAGE(CONTRACT, ANSWER_NOT_APPLIED, "answer-not-applied", \
+MESSAGE(CONTRACT, INVALID_APPLY_RANGE, "invalid-apply-range", 0, BREACH("at most apply_to")) \
+MESSAGE(CONTRACT, INVALID_VERDICT, "invalid-verdict", 0, BREACH("an enum node_verdict")) \
+MESSAGE(CONTRACT, ANSWER_NOT_APPLIED, "answer-not-applied", 0, \
     BREACH("0 or the index of an entry applied in this step")) \
-MESSAGE(CONTRACT, TOO_MANY_READS, "too-many-reads", BREACH("at most NODE_READS_MAX")) \
-MESSAGE(CONTRACT, INVALID_LEADER_HINT, "invalid-leader-hint", BREACH("a node id or 0")) \
-MESSAGE(CONTRACT, EFFECT_AT_START, "effect-at-start", \
+MESSAGE(CONTRACT, TOO_MANY_READS, "too-many-reads", 0, BREACH("at most NODE_READS_MAX")) \
+MESSAGE(CONTRACT, INVALID_LEADER_HINT, "invalid-leader-hint", 0, BREACH("a node id or 0")) \
+MESSAGE(CONTRACT, EFFECT_AT_START, "effect-at-start", 0, \
     BREACH("0 at a start, which only sets a timer")) \
-MESSAGE(CONTRACT, INVALID_PROMISE_TYPE, "invalid-promise-type", BREACH("an enum promise_type")) \
-MESSAGE(CONTRACT, INVALID_PROMISE_CANDIDATE, "invalid-promise-candidate", BREACH("a node id")) \
-MESSAGE(CONTRACT, VOTE_WHILE_RECOVERING, "vote-while-recovering", \
+MESSAGE(CONTRACT, INVALID_PROMISE_TYPE, "invalid-promise-type", 0, BREACH("an enum promise_type")) \
+MESSAGE(CONTRACT, INVALID_PROMISE_CANDIDATE, "invalid-promise-candidate", 0, BREACH("a node id")) \
+MESSAGE(CONTRACT, VOTE_WHILE_RECOVERING, "vote-while-recovering", 0, \
     "{node} gave {field} = {value}, but a node may not vote while it reports is_recovering") \
-MESSAGE(CONTRACT, MACHINE_OVERFLOW, "machine-result-too-long", \
+MESSAGE(CONTRACT, MACHINE_OVERFLOW, "machine-result-too-long", 0, \
     "{function}() of the state machine returned {size} bytes, but machine.h allows at most {limit}") \
-MESSAGE(CONTRACT, MACHINE_DRAW, "machine-invalid-draw", \
+MESSAGE(CONTRACT, MACHINE_DRAW, "machine-invalid-draw", 0, \
     "draw() generated \"{request}\", but machine.h requires at least one byte, and in version 1 printable characters without quotation marks") \
-MESSAGE(CONTRACT, QUERY_UNSTABLE, "machine-query-not-repeatable", \
+MESSAGE(CONTRACT, QUERY_UNSTABLE, "machine-query-not-repeatable", 0, \
     "{node} answered query \"{request}\" first with \"{expected}\" and then with \"{actual}\"") \
-MESSAGE(CONTRACT, QUERY_WRITES, "machine-query-changed-state", \
+MESSAGE(CONTRACT, QUERY_WRITES, "machine-query-changed-state", 0, \
     "a query changed the state of {node} from \"{expected}\" to \"{actual}\" (output of {function}()[ from byte {offset}])") \
-MESSAGE(CONTRACT, HOST_INVALID_ENUM, "host-invalid-enum", \
+MESSAGE(CONTRACT, HOST_INVALID_ENUM, "host-invalid-enum", 0, \
     HOST_BREACH("a value of its enum")) \
-MESSAGE(CONTRACT, HOST_INVALID_NODE, "host-invalid-node", \
+MESSAGE(CONTRACT, HOST_INVALID_NODE, "host-invalid-node", 0, \
     HOST_BREACH("the id of a node")) \
-MESSAGE(CONTRACT, HOST_INVALID_PEER, "host-invalid-peer", \
+MESSAGE(CONTRACT, HOST_INVALID_PEER, "host-invalid-peer", 0, \
     HOST_BREACH("the id of another node")) \
-MESSAGE(CONTRACT, HOST_INVALID_MEMBERS, "host-invalid-members", \
+MESSAGE(CONTRACT, HOST_INVALID_MEMBERS, "host-invalid-members", 0, \
     HOST_BREACH("sets of node ids, in which bit 0 is clear")) \
-MESSAGE(CONTRACT, HOST_INVALID_LAST, "host-invalid-last", \
+MESSAGE(CONTRACT, HOST_INVALID_LAST, "host-invalid-last", 0, \
     HOST_BREACH("at least status.base")) \
-MESSAGE(CONTRACT, HOST_INVALID_REQUEST, "host-invalid-request", \
+MESSAGE(CONTRACT, HOST_INVALID_REQUEST, "host-invalid-request", 0, \
     HOST_BREACH("the id of a request")) \
-MESSAGE(CONTRACT, HOST_INVALID_OUTCOME, "host-invalid-outcome", \
+MESSAGE(CONTRACT, HOST_INVALID_OUTCOME, "host-invalid-outcome", 0, \
     HOST_BREACH("an outcome that this kind of request can have")) \
-MESSAGE(CONTRACT, HOST_INVALID_SESSION, "host-invalid-session", \
+MESSAGE(CONTRACT, HOST_INVALID_SESSION, "host-invalid-session", 0, \
     HOST_BREACH("the id of the new session, which is not 0")) \
-MESSAGE(CONTRACT, HOST_PACKET_TOO_LONG, "host-packet-too-long", \
+MESSAGE(CONTRACT, HOST_PACKET_TOO_LONG, "host-packet-too-long", 0, \
     HOST_BREACH("at most 1 MiB")) \
-MESSAGE(CONTRACT, HOST_INVALID_COMMAND, "host-invalid-command", \
+MESSAGE(CONTRACT, HOST_INVALID_COMMAND, "host-invalid-command", 0, \
     "{node} applied {value} bytes that no client has proposed") \
-MESSAGE(CONTRACT, HOST_TOO_MANY_TIMERS, "host-too-many-timers", \
+MESSAGE(CONTRACT, HOST_TOO_MANY_TIMERS, "host-too-many-timers", 0, \
     "{node} has set {value} timers at once, more than raftsim can hold") \
-MESSAGE(CONTRACT, HOST_FLOOD, "host-flood", \
+MESSAGE(CONTRACT, HOST_FLOOD, "host-flood", 0, \
     "{node} made more calls in one event than raftsim can hold ({value}), probably in an endless loop") \
-MESSAGE(CONTRACT, HOST_CALL_IN_STATUS, "host-call-in-status", \
+MESSAGE(CONTRACT, HOST_CALL_IN_STATUS, "host-call-in-status", 0, \
     "{node} called {field}() outside of an event") \
-MESSAGE(CONTRACT, HOST_NO_SYNCED, "host-no-synced", \
+MESSAGE(CONTRACT, HOST_NO_SYNCED, "host-no-synced", 0, \
     "{node} called sync_async(), but has no function synced()") \
-MESSAGE(CONTRACT, HOST_NO_NODE, "host-no-node", \
+MESSAGE(CONTRACT, HOST_NO_NODE, "host-no-node", 0, \
     "start() returned no node for {node}") \
-MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", \
+MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", 0, \
     "no client gets a reply: {node} replied to a request that only {target} had received, but does not declare HOST_FORWARDS") \
 \
-CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, ROLE, "paper/figure-3-election-safety.scn", \
+CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
     "each term has at most one leader, which a quorum elected") \
-MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", \
+MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", SEES_ROLE, \
     "{other} and {node} were both elected leader in term {term}") \
-MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", \
+MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", SEES_ROLE, \
     "{node} became leader in term {term} with votes from only {count} of {size} {group}") \
 \
-CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, LOG, "paper/figure-3-leader-append-only.scn", \
+CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, "paper/figure-3-leader-append-only.scn", \
     "a leader never overwrites or deletes entries in its log") \
-MESSAGE(LEADER_APPEND_ONLY, LOG_TRUNCATED, "log-truncated", \
+MESSAGE(LEADER_APPEND_ONLY, LOG_TRUNCATED, "log-truncated", SEES_LOG, \
     "leader {node} of term {term} truncated its log from index {index} to {last}") \
-MESSAGE(LEADER_APPEND_ONLY, ENTRY_OVERWRITTEN, "entry-overwritten", \
+MESSAGE(LEADER_APPEND_ONLY, ENTRY_OVERWRITTEN, "entry-overwritten", SEES_LOG, \
     "leader {node} of term {term} overwrote its entry {index}") \
 \
-CHECK(LOG_MATCHING, "log-matching", "5.3", INTERNAL, LOG, "paper/figure-3-log-matching.scn", \
+CHECK(LOG_MATCHING, "log-matching", "5.3", INTERNAL, "paper/figure-3-log-matching.scn", \
     "logs with an entry of the same index and term are identical up to that entry") \
-MESSAGE(LOG_MATCHING, LOGS_DIFFER, "logs-differ", \
+MESSAGE(LOG_MATCHING, LOGS_DIFFER, "logs-differ", SEES_LOG, \
     "{node} and another log both have entry {index} of term {entry_term}, but differ in it or before it") \
 \
-CHECK(LEADER_COMPLETENESS, "leader-completeness", "5.4", INTERNAL, LOG, "paper/figure-3-leader-completeness.scn", \
+CHECK(LEADER_COMPLETENESS, "leader-completeness", "5.4", INTERNAL, "paper/figure-3-leader-completeness.scn", \
     "a leader's log contains every entry that was committed in an earlier term") \
-MESSAGE(LEADER_COMPLETENESS, LEADER_LACKS_ENTRY, "elected-without-entry", \
+MESSAGE(LEADER_COMPLETENESS, LEADER_LACKS_ENTRY, "elected-without-entry", SEES_LOG, \
     "{node} became leader in term {term} without entry {index}, which was committed in term {commit_term}") \
-MESSAGE(LEADER_COMPLETENESS, LATE_COMMIT, "commit-after-election", \
+MESSAGE(LEADER_COMPLETENESS, LATE_COMMIT, "commit-after-election", SEES_LOG, \
     "{node} committed entry {index} in term {commit_term}, but {leader} was already elected in term {term} without it") \
-MESSAGE(LEADER_COMPLETENESS, VOTE_FOR_STALE_LOG, "vote-for-stale-log", \
+MESSAGE(LEADER_COMPLETENESS, VOTE_FOR_STALE_LOG, "vote-for-stale-log", SEES_LOG, \
     "in term {term}, {node} voted for {candidate}, whose log (last entry {last} of term {last_term}) is less up-to-date than its own") \
 \
-CHECK(STATE_MACHINE_SAFETY, "state-machine-safety", "5.4.3", CLIENT, CALLS, "paper/figure-3-state-machine-safety.scn", \
+CHECK(STATE_MACHINE_SAFETY, "state-machine-safety", "5.4.3", CLIENT, "paper/figure-3-state-machine-safety.scn", \
     "all nodes commit and apply the same entries, in order and without gaps") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_RESULT, "apply-result-differs", \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_RESULT, "apply-result-differs", 0, \
     "{node} applied entry {index} as {actual}, but another node applied it as {expected}") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_ORDER, "apply-out-of-order", \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_ORDER, "apply-out-of-order", 0, \
     "{node} applied entry {index} directly after entry {previous}") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", SEES_APPLIED_ENTRIES, \
     "{node} applied entry {index} of term {entry_term}, which is not the committed entry at that index") \
-MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", \
+MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", SEES_LOG, \
     "{node} advanced its commit index to {index}, but no leader has committed beyond {leader_commit}") \
-MESSAGE(STATE_MACHINE_SAFETY, COMMIT_WRONG_ENTRY, "commit-wrong-entry", \
+MESSAGE(STATE_MACHINE_SAFETY, COMMIT_WRONG_ENTRY, "commit-wrong-entry", SEES_LOG, \
     "{node} treats index {index} as committed, but its log lacks the entry that was committed there") \
-MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AT_START, "commit-at-start", \
+MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AT_START, "commit-at-start", SEES_DISK, \
     "{node} started with commit index {index}, beyond its snapshot at index {snapshot}") \
-MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_ROLLBACK, "snapshot-rollback", \
+MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_ROLLBACK, "snapshot-rollback", 0, \
     "{node} rolled back to a snapshot at index {index} after applying entry {previous}") \
-MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_INCOMPLETE, "snapshot-incomplete", \
+MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_INCOMPLETE, "snapshot-incomplete", 0, \
     "{node} installed an incomplete snapshot at index {index}") \
-MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_MEMBERS, "snapshot-wrong-configuration", \
+MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_MEMBERS, "snapshot-wrong-configuration", SEES_DISK, \
     "{node} has a snapshot at index {index} whose configuration is not the committed one") \
-MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_UNCOMMITTED, "snapshot-wrong-state", \
+MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_UNCOMMITTED, "snapshot-wrong-state", SEES_LOG, \
     "{node} has a snapshot at index {index} of term {entry_term} that does not match the committed log") \
-MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_LOG_CONFLICT, "snapshot-conflicts-with-log", \
+MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_LOG_CONFLICT, "snapshot-conflicts-with-log", SEES_DISK, \
     "{node} has a snapshot at index {index} of term {entry_term}, but kept a log that does not contain that entry") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_BEFORE_COMMIT, "applied-uncommitted-command", \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_BEFORE_COMMIT, "applied-uncommitted-command", SEES_REPORTS | SEES_LOG, \
     "{node} applied a command at index {index} that is not the committed entry there") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_DIFFERENT, "applied-different-command", \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_DIFFERENT, "applied-different-command", SEES_REPORTS, \
     "{node} executed a command at index {index} that another node did not execute there") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_SKIPPED, "skipped-command", \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_SKIPPED, "skipped-command", SEES_REPORTS, \
     "{node} applied index {index} after {previous}, and skipped the command at index {last}") \
-MESSAGE(STATE_MACHINE_SAFETY, RESTORE_WRONG, "restored-wrong-state", \
+MESSAGE(STATE_MACHINE_SAFETY, RESTORE_WRONG, "restored-wrong-state", SEES_REPORTS, \
     "{node} restored a snapshot for index {index} that does not hold the commands up to there") \
-MESSAGE(STATE_MACHINE_SAFETY, COMMAND_NOT_APPLIED, "committed-command-not-applied", \
+MESSAGE(STATE_MACHINE_SAFETY, COMMAND_NOT_APPLIED, "committed-command-not-applied", SEES_REPORTS | SEES_LOG, \
     "{node} has passed index {index} without applying the command that is committed there") \
 \
-CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, LOG, "commit/old-term-waits.scn", \
+CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, "commit/old-term-waits.scn", \
     "a leader commits an entry only if it is of the current term and durable on a quorum") \
-MESSAGE(COMMIT_QUORUM, OLD_TERM_ENTRY, "old-term-entry", \
+MESSAGE(COMMIT_QUORUM, OLD_TERM_ENTRY, "old-term-entry", SEES_LOG, \
     "leader {node} of term {term} committed up to entry {index}, which is from term {entry_term}") \
-MESSAGE(COMMIT_QUORUM, TOO_FEW_COPIES, "too-few-copies", \
+MESSAGE(COMMIT_QUORUM, TOO_FEW_COPIES, "too-few-copies", SEES_LOG, \
     "leader {node} of term {term} committed entry {index}, which is durable on only {count} of {size} {group}") \
 \
-CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, LOG, "paper/figure-8-safe.scn", \
+CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, "paper/figure-8-safe.scn", \
     "a node that lacks a committed entry cannot win an election") \
-MESSAGE(COMMITTED_DURABILITY, ELECTABLE, "electable-without-entry", \
+MESSAGE(COMMITTED_DURABILITY, ELECTABLE, "electable-without-entry", SEES_LOG, \
     "{node} lacks committed entry {index}, but could win an election with its log (last entry {last} of term {last_term})") \
 \
-CHECK(VOTE_ONCE, "vote-once", "5.2", INTERNAL, ROLE, "election/double-vote.scn", \
+CHECK(VOTE_ONCE, "vote-once", "5.2", INTERNAL, "election/double-vote.scn", \
     "a node votes for at most one candidate per term, and remembers its vote") \
-MESSAGE(VOTE_ONCE, VOTE_OVERWRITTEN, "vote-overwritten", \
+MESSAGE(VOTE_ONCE, VOTE_OVERWRITTEN, "vote-overwritten", SEES_DISK, \
     "{node} voted for {previous_vote} in term {term}, then overwrote that vote on disk with {vote}") \
-MESSAGE(VOTE_ONCE, SECOND_VOTE_SENT, "second-vote-sent", \
+MESSAGE(VOTE_ONCE, SECOND_VOTE_SENT, "second-vote-sent", SEES_REPLICATION, \
     "{node} sent a vote for {vote} in term {term} after sending one for {previous_vote}") \
-MESSAGE(VOTE_ONCE, VOTE_FORGOTTEN, "vote-forgotten", \
+MESSAGE(VOTE_ONCE, VOTE_FORGOTTEN, "vote-forgotten", SEES_ROLE, \
     "{node} forgot its vote for {previous_vote} in term {term}") \
-MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", \
+MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", SEES_REPORTS | SEES_ROLE, \
     "{node} changed its vote in term {term} from {previous_vote} to {vote}") \
-MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", \
+MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", SEES_REPORTS | SEES_ROLE, \
     "{node} restarted with a vote for {vote} in term {term} that it had never cast: {reason}") \
 \
-CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, ROLE, "storage/vote-is-durable.scn", \
+CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, "storage/vote-is-durable.scn", \
     "a node sends a vote or acknowledges a leader's entry only after it is durable") \
-MESSAGE(PROMISE_DURABLE, VOTE_NOT_DURABLE, "vote-not-durable", \
+MESSAGE(PROMISE_DURABLE, VOTE_NOT_DURABLE, "vote-not-durable", SEES_REPLICATION, \
     "{node} sent a vote for {candidate} in term {term} before the vote was durable") \
-MESSAGE(PROMISE_DURABLE, TERM_NOT_DURABLE, "term-not-durable", \
+MESSAGE(PROMISE_DURABLE, TERM_NOT_DURABLE, "term-not-durable", SEES_REPLICATION, \
     "{node} acknowledged entries in term {term} while its durable term was {disk_term}") \
-MESSAGE(PROMISE_DURABLE, ENTRY_NOT_DURABLE, "entry-not-durable", \
+MESSAGE(PROMISE_DURABLE, ENTRY_NOT_DURABLE, "entry-not-durable", SEES_REPLICATION, \
     "{node} acknowledged entry {index} of term {entry_term} to the leader of term {term} before the entry was durable") \
-MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", \
+MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", SEES_REPLICATION, \
     "{node} acknowledged entry {index} of term {entry_term}, which the leader of term {term} does not have") \
-MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", \
+MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", SEES_REPORTS | SEES_ROLE, \
     "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash") \
-MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", \
+MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", SEES_REPORTS | SEES_LOG, \
     "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}; after a crash, {node} could lead that term again") \
 \
-CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, ROLE, "paper/figure-3-state-machine-safety.scn", \
+CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, "paper/figure-3-state-machine-safety.scn", \
     "terms, commit indexes and match indexes never decrease") \
-MESSAGE(MONOTONIC, TERM_DECREASED, "term-decreased", \
+MESSAGE(MONOTONIC, TERM_DECREASED, "term-decreased", SEES_ROLE, \
     "the term of {node} decreased from {previous} to {value}") \
-MESSAGE(MONOTONIC, DISK_TERM_DECREASED, "durable-term-decreased", \
+MESSAGE(MONOTONIC, DISK_TERM_DECREASED, "durable-term-decreased", SEES_DISK, \
     "{node} wrote term {value} over its durable term {previous}") \
-MESSAGE(MONOTONIC, COMMIT_DECREASED, "commit-decreased", \
+MESSAGE(MONOTONIC, COMMIT_DECREASED, "commit-decreased", SEES_LOG, \
     "the commit index of {node} decreased from {previous} to {value}") \
-MESSAGE(MONOTONIC, MATCH_DECREASED, "match-decreased", \
+MESSAGE(MONOTONIC, MATCH_DECREASED, "match-decreased", SEES_REPLICATION, \
     "{node} decreased its match index for {peer} from {previous} to {value}") \
-MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", \
+MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", SEES_DISK, \
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
 \
-CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, REPLICATION, "replication/inaccurate-ack.scn", \
+CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, "replication/inaccurate-ack.scn", \
     "a leader's next index for a peer exceeds its match index") \
-MESSAGE(NEXT_ABOVE_MATCH, NEXT_TOO_LOW, "next-too-low", \
+MESSAGE(NEXT_ABOVE_MATCH, NEXT_TOO_LOW, "next-too-low", SEES_REPLICATION | SEES_NEXT, \
     "{node} has next index {next} for {peer}, which does not exceed match index {match}") \
 \
-CHECK(MATCH_TRUTH, "match-truth", "5.3", INTERNAL, REPLICATION, "replication/late-acknowledgement.scn", \
+CHECK(MATCH_TRUTH, "match-truth", "5.3", INTERNAL, "replication/late-acknowledgement.scn", \
     "a peer's durable log matches the leader's log up to the match index") \
-MESSAGE(MATCH_TRUTH, MATCH_NOT_DURABLE, "match-not-durable", \
+MESSAGE(MATCH_TRUTH, MATCH_NOT_DURABLE, "match-not-durable", SEES_REPLICATION, \
     "leader {node} of term {term} has match index {index} for {peer}, but that entry is not durable on {peer}") \
 \
-CHECK(CONFIGURATION, "configuration", "D 4.1", INTERNAL, LOG, "membership/one-at-a-time.scn", \
+CHECK(CONFIGURATION, "configuration", "D 4.1", INTERNAL, "membership/one-at-a-time.scn", \
     "membership changes happen one at a time, keep quorums overlapping, and follow the log") \
-MESSAGE(CONFIGURATION, CONCURRENT_CHANGE, "concurrent-change", \
+MESSAGE(CONFIGURATION, CONCURRENT_CHANGE, "concurrent-change", SEES_LOG, \
     "{node} appended a configuration at index {index} before the one at index {previous} was committed") \
-MESSAGE(CONFIGURATION, DISJOINT_QUORUMS, "disjoint-quorums", \
+MESSAGE(CONFIGURATION, DISJOINT_QUORUMS, "disjoint-quorums", SEES_LOG, \
     "{node} has consecutive configurations at indexes {previous} and {index} that allow disjoint quorums") \
-MESSAGE(CONFIGURATION, EARLY_CHANGE, "change-before-first-commit", \
+MESSAGE(CONFIGURATION, EARLY_CHANGE, "change-before-first-commit", SEES_LOG, \
     "leader {node} changed the voters at index {index} before committing an entry of its term {term}") \
-MESSAGE(CONFIGURATION, LEADER_NOT_VOTER, "leader-not-voter", \
+MESSAGE(CONFIGURATION, LEADER_NOT_VOTER, "leader-not-voter", SEES_LOG, \
     "{node} is still leader in term {term} at commit index {commit}, but is not a voter in the configuration at index {index}") \
-MESSAGE(CONFIGURATION, MEMBERS_NOT_OF_LOG, "differs-from-log", \
+MESSAGE(CONFIGURATION, MEMBERS_NOT_OF_LOG, "differs-from-log", SEES_LOG, \
     "{node} uses a configuration that differs from the latest one in its log ({first}..{last})") \
-MESSAGE(CONFIGURATION, MEMBERS_NOT_APPLIED, "differs-from-applied", \
+MESSAGE(CONFIGURATION, MEMBERS_NOT_APPLIED, "differs-from-applied", SEES_LOG, \
     "{node} uses a configuration that differs from the latest one that it applied up to index {index}") \
 \
-CHECK(RECOVERY, "recovery", "5.1", INTERNAL, NODE_H, "storage/vote-survives.scn", \
+CHECK(RECOVERY, "recovery", "5.1", INTERNAL, "storage/vote-survives.scn", \
     "a restart recovers all synced writes and a prefix of the pending ones") \
-MESSAGE(RECOVERY, RECOVERED_WRONG, "wrong-state-recovered", \
+MESSAGE(RECOVERY, RECOVERED_WRONG, "wrong-state-recovered", SEES_DISK, \
     "{node} recovered term {term}, vote {vote} and a log up to index {last}, which is not what it wrote") \
-MESSAGE(RECOVERY, FILES_UNUSABLE, "files-unusable", \
+MESSAGE(RECOVERY, FILES_UNUSABLE, "files-unusable", SEES_EFFECTS, \
     "{node} cannot use files that its format promises to recover: {reason}") \
-MESSAGE(RECOVERY, DISK_DIFFERS, "disk-differs", \
+MESSAGE(RECOVERY, DISK_DIFFERS, "disk-differs", SEES_DISK, \
     "the disk of {node} differs from its synced writes") \
 \
-CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, CALLS, "replication/majority.scn", \
+CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, "replication/majority.scn", \
     "a command is committed before it is acknowledged to its client") \
-MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", \
+MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", SEES_APPLIED_ENTRIES, \
     "{node} acknowledged the command at index {index} of its log, which is not committed") \
-MESSAGE(ACKNOWLEDGED, ACK_UNEXECUTED, "acknowledged-unexecuted", \
+MESSAGE(ACKNOWLEDGED, ACK_UNEXECUTED, "acknowledged-unexecuted", SEES_REPORTS, \
     "{node} acknowledged a command that no node has executed") \
-MESSAGE(ACKNOWLEDGED, REFUSED_EXECUTED, "refused-but-executed", \
+MESSAGE(ACKNOWLEDGED, REFUSED_EXECUTED, "refused-but-executed", 0, \
     "{node} refused a command, but it was executed at index {index}") \
 \
-CHECK(CLIENT_ORDER, "client-order", "D 6.3", CLIENT, CALLS, "session/overtaken.scn", \
+CHECK(CLIENT_ORDER, "client-order", "D 6.3", CLIENT, "session/overtaken.scn", \
     "a client's commands are executed in the order in which it sent them") \
-MESSAGE(CLIENT_ORDER, COMMAND_REORDERED, "out-of-order", \
+MESSAGE(CLIENT_ORDER, COMMAND_REORDERED, "out-of-order", SEES_CLIENT_ORDER, \
     "{node} executed command {command} of client {client} at index {index}, after its command {previous}") \
 \
-CHECK(EXACTLY_ONCE, "exactly-once", "D 6.3", CLIENT, CALLS, "session/retry.scn", \
+CHECK(EXACTLY_ONCE, "exactly-once", "D 6.3", CLIENT, "session/retry.scn", \
     "no command is executed twice, and only an executed command counts as a duplicate") \
-MESSAGE(EXACTLY_ONCE, EXECUTED_TWICE, "executed-twice", \
+MESSAGE(EXACTLY_ONCE, EXECUTED_TWICE, "executed-twice", 0, \
     "{node} executed command {command} of client {client} a second time at index {index}") \
-MESSAGE(EXACTLY_ONCE, FALSE_DUPLICATE, "false-duplicate", \
+MESSAGE(EXACTLY_ONCE, FALSE_DUPLICATE, "false-duplicate", 0, \
     "{node} skipped command {command} of client {client} at index {index} as a duplicate, but it was never executed") \
 \
-CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, CALLS, "read/read-index-partition.scn", \
+CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-index-partition.scn", \
     "a read reflects every write that a client observed before the read began") \
-MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", \
+MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", 0, \
     "{node} served client {client} a stale read at index {index}: a client had observed index {observed} before the read began") \
 \
-CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, REPLICATION, "election/pre-vote.scn", \
+CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
     "an election needs pre-votes from a quorum, and a node grants one only if it would vote") \
-MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", \
+MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", SEES_REPLICATION, \
     "{node} started an election in term {term} with valid pre-votes from only {count} of {size} {group}") \
-MESSAGE(PREVOTE, VOTE_REFUSED, "vote-refused", \
+MESSAGE(PREVOTE, VOTE_REFUSED, "vote-refused", SEES_REPLICATION | SEES_PROMPT_STEPS, \
     "{node} refused {candidate} its vote in term {term} directly after granting the pre-vote") \
 \
-CHECK(SHADOW, "shadow", "5.3", INTERNAL, NODE_H, "replication/divergence.scn", \
+CHECK(SHADOW, "shadow", "5.3", INTERNAL, "replication/divergence.scn", \
     "a node's log changes only as its effects declare") \
-MESSAGE(SHADOW, UNDECLARED_RANGE, "log-range-differs", \
+MESSAGE(SHADOW, UNDECLARED_RANGE, "log-range-differs", SEES_DISK, \
     "{node} has log {first}..{last}, but its effects declared {declared_first}..{declared_last}") \
-MESSAGE(SHADOW, UNDECLARED_CONTENT, "log-content-differs", \
+MESSAGE(SHADOW, UNDECLARED_CONTENT, "log-content-differs", SEES_DISK, \
     "the log of {node} differs from the log that its effects declared ({first}..{last})") \
 \
-CHECK(MACHINE_REPLY, "machine-reply", "machine.h", MACHINE, CALLS, "machines/retry.scn", \
+CHECK(MACHINE_REPLY, "machine-reply", "machine.h", MACHINE, "machines/retry.scn", \
     "a command gets the same reply as from a reference state machine that never crashes") \
-MESSAGE(MACHINE_REPLY, WRONG_REPLY, "wrong-reply", \
+MESSAGE(MACHINE_REPLY, WRONG_REPLY, "wrong-reply", 0, \
     "{node}[ called {call}() and] answered \"{request}\" at index {index} with \"{actual}\", but the reference with \"{expected}\"") \
-MESSAGE(MACHINE_REPLY, WRONG_RETRY_REPLY, "wrong-reply-to-retry", \
+MESSAGE(MACHINE_REPLY, WRONG_RETRY_REPLY, "wrong-reply-to-retry", 0, \
     "{node} answered the retry of \"{request}\" at index {index} with \"{actual}\", but the original with \"{expected}\"") \
-MESSAGE(MACHINE_REPLY, MODEL_REPLY, "differs-from-model", \
+MESSAGE(MACHINE_REPLY, MODEL_REPLY, "differs-from-model", 0, \
     "the state machine answered \"{request}\" at index {index} with \"{actual}\", but the model with \"{expected}\"") \
 \
-CHECK(MACHINE_STATE, "machine-state", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
+CHECK(MACHINE_STATE, "machine-state", "machine.h", MACHINE, "machines/upload.scn", \
     "state machines that executed the same commands save the same bytes") \
-MESSAGE(MACHINE_STATE, STATE_DIVERGED, "diverged", \
+MESSAGE(MACHINE_STATE, STATE_DIVERGED, "diverged", 0, \
     "after \"{request}\" at index {index}[ and a call of {call}()], {node} has state \"{actual}\", but the reference has \"{expected}\" (output of {function}()[ from byte {offset}])") \
-MESSAGE(MACHINE_STATE, RETRY_WRITES, "changed-by-retry", \
+MESSAGE(MACHINE_STATE, RETRY_WRITES, "changed-by-retry", 0, \
     "the retry of \"{request}\" at index {index} changed the state of {node} from \"{expected}\" to \"{actual}\" (output of {function}()[ from byte {offset}])") \
-MESSAGE(MACHINE_STATE, RECOVERY_FAILED, "recovery-failed", \
+MESSAGE(MACHINE_STATE, RECOVERY_FAILED, "recovery-failed", 0, \
     "open() failed[ on {node}] with \"{reason}\" after {event}") \
-MESSAGE(MACHINE_STATE, RECOVERY_DIFFERS, "wrong-state-recovered", \
+MESSAGE(MACHINE_STATE, RECOVERY_DIFFERS, "wrong-state-recovered", 0, \
     "{node} recovered \"{actual}\", but index {index} has \"{expected}\" (output of {function}()[ from byte {offset}]), after {event}") \
-MESSAGE(MACHINE_STATE, RECOVERY_BEHIND, "durable-command-lost", \
+MESSAGE(MACHINE_STATE, RECOVERY_BEHIND, "durable-command-lost", 0, \
     "{node} had completed index {previous}, but recovered only index {index} after {event}") \
-MESSAGE(MACHINE_STATE, RECOVERY_AHEAD, "unknown-index-recovered", \
+MESSAGE(MACHINE_STATE, RECOVERY_AHEAD, "unknown-index-recovered", 0, \
     "{node} recovered index {index}, although no machine has got more than index {last}, after {event}") \
 \
-CHECK(MACHINE_SNAPSHOT, "machine-snapshot", "machine.h", MACHINE, CALLS, "machines/snapshot.scn", \
+CHECK(MACHINE_SNAPSHOT, "machine-snapshot", "machine.h", MACHINE, "machines/snapshot.scn", \
     "loading a snapshot restores the state that was saved") \
-MESSAGE(MACHINE_SNAPSHOT, LOAD_FAILED, "load-failed", \
+MESSAGE(MACHINE_SNAPSHOT, LOAD_FAILED, "load-failed", 0, \
     "load() failed for the state at index {index} during {event}[ on {node}]") \
-MESSAGE(MACHINE_SNAPSHOT, LOAD_DIFFERS, "wrong-state-loaded", \
+MESSAGE(MACHINE_SNAPSHOT, LOAD_DIFFERS, "wrong-state-loaded", 0, \
     "during {event}[ on {node}], load()[ called {call}() and] restored \"{actual}\" instead of \"{expected}\", the state at index {index} (output of {function}()[ from byte {offset}])") \
 \
-CHECK(MACHINE_QUERY, "machine-query", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
+CHECK(MACHINE_QUERY, "machine-query", "machine.h", MACHINE, "machines/upload.scn", \
     "a query gets the same reply as from the reference state machine in the same state") \
-MESSAGE(MACHINE_QUERY, WRONG_QUERY_REPLY, "wrong-reply", \
+MESSAGE(MACHINE_QUERY, WRONG_QUERY_REPLY, "wrong-reply", 0, \
     "{node}[ called {call}() and] answered query \"{request}\" with \"{actual}\", but the reference with \"{expected}\"") \
-MESSAGE(MACHINE_QUERY, MODEL_QUERY_REPLY, "differs-from-model", \
+MESSAGE(MACHINE_QUERY, MODEL_QUERY_REPLY, "differs-from-model", 0, \
     "after index {index}, the state machine answered query \"{request}\" with \"{actual}\", but the model with \"{expected}\"") \
 \
-CHECK(MACHINE_INVARIANT, "machine-invariant", "machine.h", MACHINE, CALLS, "machines/upload.scn", \
+CHECK(MACHINE_INVARIANT, "machine-invariant", "machine.h", MACHINE, "machines/upload.scn", \
     "a state machine's own invariant holds after every command") \
-MESSAGE(MACHINE_INVARIANT, INVARIANT_FAILED, "failed", \
+MESSAGE(MACHINE_INVARIANT, INVARIANT_FAILED, "failed", 0, \
     "the state machine invariant failed on {node} after entry {index}: {reason}") \
 \
-CHECK(CONTACT, "contact", "5.2", INTERNAL, LOG, NULL, \
+CHECK(CONTACT, "contact", "5.2", INTERNAL, NULL, \
     "messages from a leader and replies to it reset timeouts, and no lease outlasts an election") \
-MESSAGE(CONTACT, TIMER_NOT_RESET, "election-timer-not-reset", \
+MESSAGE(CONTACT, TIMER_NOT_RESET, "election-timer-not-reset", SEES_LOG | SEES_TIMER, \
     "{node} timed out in term {term}, although a message from leader {leader} should have reset its election timer") \
-MESSAGE(CONTACT, NEEDLESS_STEP_DOWN, "step-down-despite-quorum", \
+MESSAGE(CONTACT, NEEDLESS_STEP_DOWN, "step-down-despite-quorum", SEES_LOG | SEES_TIMER, \
     "leader {node} stepped down in term {term}, although a quorum had replied since its last heartbeat") \
-MESSAGE(CONTACT, STALE_LEASE, "stale-lease", \
+MESSAGE(CONTACT, STALE_LEASE, "stale-lease", SEES_LOG | SEES_PROMPT_READS, \
     "{node} served a read under its lease from term {term} after {leader} became leader in term {new_term}") \
 \
-CHECK(TRANSFER, "transfer", "D 3.10", INTERNAL, ROLE, "transfer/ok.scn", \
+CHECK(TRANSFER, "transfer", "D 3.10", INTERNAL, "transfer/ok.scn", \
     "only a leader transfers leadership, and without faults the target wins the next term") \
-MESSAGE(TRANSFER, TRANSFER_REFUSED, "refused", \
+MESSAGE(TRANSFER, TRANSFER_REFUSED, "refused", SEES_ROLE, \
     "leader {node} of term {term} refused to transfer leadership to {target}, whose log is up to date") \
-MESSAGE(TRANSFER, TRANSFER_DISRUPTED, "unexpected-election", \
+MESSAGE(TRANSFER, TRANSFER_DISRUPTED, "unexpected-election", SEES_ROLE, \
     "{candidate} started an election in term {new_term} while leader {node} of term {term} was transferring leadership to {target}") \
-MESSAGE(TRANSFER, TRANSFER_BY_NON_LEADER, "not-leader", \
+MESSAGE(TRANSFER, TRANSFER_BY_NON_LEADER, "not-leader", SEES_REPLICATION, \
     "{node} is transferring leadership to {target}, but is not the leader") \
-MESSAGE(TRANSFER, TRANSFER_TO_NON_VOTER, "target-not-voter", \
+MESSAGE(TRANSFER, TRANSFER_TO_NON_VOTER, "target-not-voter", SEES_REPLICATION, \
     "leader {node} of term {term} is transferring leadership to {target}, which is not a voter") \
-MESSAGE(TRANSFER, TRANSFER_TIMED_OUT, "timed-out", \
+MESSAGE(TRANSFER, TRANSFER_TIMED_OUT, "timed-out", SEES_ROLE, \
     "leader {node} of term {term} was asked to transfer leadership to {target}, whose log is up to date, but {target} is not leader at {time_us}") \
 \
-CHECK(STABILITY, "stability", "5.2", INTERNAL, ROLE, "election/heartbeats.scn", \
+CHECK(STABILITY, "stability", "5.2", INTERNAL, "election/heartbeats.scn", \
     "without faults, a converged cluster keeps its leader") \
-MESSAGE(STABILITY, LEADER_DISRUPTED, "leader-disrupted", \
+MESSAGE(STABILITY, LEADER_DISRUPTED, "leader-disrupted", SEES_ROLE, \
     "{node} became {role} in term {term}, although {leader} was a healthy leader in term {leader_term}") \
 \
-CHECK(PROGRESS, "progress", "5.2", INTERNAL, CALLS, "liveness/partial-partition.scn", \
+CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \
     "liveness: once faults stop, the cluster elects a leader, commits and converges") \
-MESSAGE(PROGRESS, REPLICATION_IDLE, "replication-waits-for-heartbeat", \
+MESSAGE(PROGRESS, REPLICATION_IDLE, "replication-waits-for-heartbeat", SEES_EVERY_STEP | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} has entries up to {last}, but waits for a heartbeat to send them to {target}, which has acknowledged {match}") \
-MESSAGE(PROGRESS, NO_LEADER, "no-leader", \
+MESSAGE(PROGRESS, NO_LEADER, "no-leader", SEES_ROLE, \
     "the live quorum has no leader at {time_us} (waiting for {waiting_for})") \
-MESSAGE(PROGRESS, LEADER_DISK_HUNG, "leader-disk-hung", \
+MESSAGE(PROGRESS, LEADER_DISK_HUNG, "leader-disk-hung", SEES_ROLE, \
     "the only leader at {time_us} is {node}, whose disk hangs (waiting for {waiting_for})") \
-MESSAGE(PROGRESS, MATCH_UNKNOWN, "match-not-updated", \
+MESSAGE(PROGRESS, MATCH_UNKNOWN, "match-not-updated", SEES_ROLE, \
     "leader {node} of term {term} has not learned by {time_us} that the log of {target} is up to date (waiting for {waiting_for})") \
-MESSAGE(PROGRESS, STARVED, "starved-under-load", \
+MESSAGE(PROGRESS, STARVED, "starved-under-load", SEES_LOG, \
     "{node} is stuck under load at commit index {commit}, while leader {leader} has reached {leader_commit} at {time_us} (waiting for {waiting_for})") \
-MESSAGE(PROGRESS, NOT_CONVERGED, "not-converged", \
+MESSAGE(PROGRESS, NOT_CONVERGED, "not-converged", SEES_LOG, \
     "the live quorum has not converged at {time_us} (waiting for {waiting_for}); leader {node} of term {term} has committed {commit} of {last} entries") \
-MESSAGE(PROGRESS, STORM, "message-storm", \
+MESSAGE(PROGRESS, STORM, "message-storm", 0, \
     "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})") \
-MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", \
+MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", 0, \
     "at {time_us}, long after the last fault, the cluster is still waiting for {waiting_for}") \
-MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", \
+MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", SEES_REPORTS | SEES_LOG | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} declares prompt replication, but {target} has waited for {count} heartbeats on an idle link, and still lacks entry {index}") \
-MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", \
+MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", SEES_REPORTS | SEES_LOG, \
     "leader {node} has appended {count} entries in term {term}, for only {value} requests") \
 \
-CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, LOG, "read/read-index-partition.scn", \
+CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.scn", \
     "a read without a lease needs a round trip to a quorum that began after the read") \
-MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", \
+MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES, \
     "leader {node} of term {term} served a read of client {client}, but only {count} of {size} {group} have confirmed its leadership since the read began") \
-MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", \
+MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES, \
     "{node} served a read of client {client} in term {term}, but is not the leader and has heard from no leader that a quorum confirmed since the read began") \
 \
-CHECK(LEADER_LEASE, "leader-lease", "D 6.4.1", INTERNAL, LOG, "read/lease.scn", \
+CHECK(LEADER_LEASE, "leader-lease", "D 6.4.1", INTERNAL, "read/lease.scn", \
     "a lease needs a recent round trip to a quorum, and ends with a leadership transfer") \
-MESSAGE(LEADER_LEASE, LEASE_EXPIRED, "expired", \
+MESSAGE(LEADER_LEASE, LEASE_EXPIRED, "expired", SEES_LOG | SEES_DIRECT_REPLIES, \
     "leader {node} of term {term} served a read under its lease, but no quorum has replied to a message that it sent in the last {time_us}") \
-MESSAGE(LEADER_LEASE, LEASE_AFTER_TRANSFER, "used-after-transfer", \
+MESSAGE(LEADER_LEASE, LEASE_AFTER_TRANSFER, "used-after-transfer", SEES_REPLICATION | SEES_TIMER, \
     "leader {node} of term {term} served a read under its lease after {target} started an election at its request") \
-MESSAGE(LEADER_LEASE, LEASE_DISABLED, "leases-disabled", \
+MESSAGE(LEADER_LEASE, LEASE_DISABLED, "leases-disabled", SEES_LOG, \
     "leader {node} of term {term} served a read under a lease, but node_config.lease_us is 0") \
 \
-CHECK(LEASE_PROMISE, "lease-promise", "D 6.4.1", INTERNAL, REPLICATION, "read/lease-restart.scn", \
+CHECK(LEASE_PROMISE, "lease-promise", "D 6.4.1", INTERNAL, "read/lease-restart.scn", \
     "a node supports no other candidate while its leader's lease may last, even after a restart") \
-MESSAGE(LEASE_PROMISE, VOTE_WITHIN_LEASE, "vote-within-lease", \
+MESSAGE(LEASE_PROMISE, VOTE_WITHIN_LEASE, "vote-within-lease", SEES_REPLICATION | SEES_TIMER, \
     "{node} voted for {candidate} in term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \
-MESSAGE(LEASE_PROMISE, PREVOTE_WITHIN_LEASE, "pre-vote-within-lease", \
+MESSAGE(LEASE_PROMISE, PREVOTE_WITHIN_LEASE, "pre-vote-within-lease", SEES_REPLICATION | SEES_TIMER, \
     "{node} granted {candidate} a pre-vote for term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \
 \
-CHECK(READ_COMPLETION, "read-completion", "D 6.4", INTERNAL, ROLE, "read/follower-read.scn", \
+CHECK(READ_COMPLETION, "read-completion", "D 6.4", INTERNAL, "read/follower-read.scn", \
     "liveness: without faults, every member serves or refuses a read") \
-MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", \
+MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", SEES_ROLE, \
     "{node} has neither served nor refused a read after {time_us}, although {leader} is a healthy leader in term {term}") \
-MESSAGE(READ_COMPLETION, EARLY_READ_PENDING, "dropped-by-new-leader", \
+MESSAGE(READ_COMPLETION, EARLY_READ_PENDING, "dropped-by-new-leader", SEES_ROLE, \
     "{node} got a read as it became leader in term {term}, and has neither served nor refused it after {time_us}") \
 \
-CHECK(PANIC, "panic", "host.h", CLIENT, CALLS, NULL, \
+CHECK(PANIC, "panic", "host.h", CLIENT, NULL, \
     "a node raises no exception and fails no assertion") \
-MESSAGE(PANIC, PANICKED, "panicked", \
+MESSAGE(PANIC, PANICKED, "panicked", 0, \
     "{node} panicked with {kind}: {reason}") \
-MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", \
+MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", SEES_REPORTS | SEES_ROLE, \
     "{node} would panic after a power loss, with {kind}: {reason}") \
 \
-CHECK(CHECK_QUORUM, "check-quorum", "D 6.2", INTERNAL, ROLE, NULL, \
+CHECK(CHECK_QUORUM, "check-quorum", "D 6.2", INTERNAL, NULL, \
     "a leader with check-quorum steps down if it hears from no quorum") \
-MESSAGE(CHECK_QUORUM, LEADS_WITHOUT_QUORUM, "leads-without-quorum", \
+MESSAGE(CHECK_QUORUM, LEADS_WITHOUT_QUORUM, "leads-without-quorum", SEES_ROLE | SEES_CHECK_QUORUM | SEES_DIRECT_REPLIES, \
     "{node} still leads term {term} with check-quorum, although it has had contact with only {count} of {size} {group} for more than {time_us}") \
 \
-CHECK(LOG_RETENTION, "log-retention", "5.3", INTERNAL, LOG, "replication/divergence.scn", \
+CHECK(LOG_RETENTION, "log-retention", "5.3", INTERNAL, "replication/divergence.scn", \
     "a node never deletes an entry that was committed in its term or an earlier one") \
-MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", \
+MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", SEES_REPORTS | SEES_LOG, \
     "{node} deleted entry {index}, which was committed in term {commit_term}; its log now ends at index {last}")
 /* clang-format on */
 

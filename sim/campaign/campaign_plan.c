@@ -21,6 +21,10 @@ enum level campaign_level(const struct campaign *c) {
     return needs_level(c->impl, &config);
 }
 
+struct rules_off campaign_rules_off(const struct campaign *c) {
+    return c->rules_off != NULL ? *c->rules_off : rules_off_for(c->impl, campaign_level(c));
+}
+
 bool campaign_omits_fault(const struct campaign *c, const struct opt_in_fault *fault) {
     if (!needs_allow_fault(c->impl, fault)) return false;
     bool is_on = (node_declarations(c->impl)->capabilities & fault->capability) != 0;

@@ -2,6 +2,7 @@
 #ifndef CAMPAIGN_PLAN_H
 #define CAMPAIGN_PLAN_H
 
+#include "observables.h"
 #include "profile.h"
 #include "run.h"
 
@@ -29,6 +30,7 @@ struct campaign {
     bool has_known_bugs;    /* check-node: runs known bugs instead of the conformance tests. */
     /* Findings that neither stop nor fail the campaign, which counts them there; may be NULL. */
     struct known_list *known;
+    const struct rules_off *rules_off; /* Of merged shards, whose node is not loaded; else NULL. */
     uint32_t override_count;
     struct campaign_override overrides[CONFIG_FIELD_COUNT]; /* No two for the same field. */
 };
@@ -43,6 +45,7 @@ void campaign_set_node(struct campaign *campaign, const struct node_impl *impl);
 
 /* The level of its runs: that of the node, unless a setting lowers it. */
 enum level campaign_level(const struct campaign *campaign);
+struct rules_off campaign_rules_off(const struct campaign *campaign);
 
 /* Whether the node could get this fault, but gets it in no run of the campaign. */
 struct opt_in_fault;

@@ -291,17 +291,33 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
     return is_whole || refuse(m, summary->file, other_version);
 }
 
+/* True if the line has that array, and the string is one of its elements. */
+static bool lists(const char *line, const char *array, const char *string) {
+    const char *list = json_member(line, array);
+    char quoted[VIOLATION_TEXT_SIZE];
+    size_t length = (size_t)snprintf(quoted, sizeof quoted, "\"%s\"", string);
+    return list != NULL && memmem(list, (size_t)(json_end(list) - list), quoted, length) != NULL;
+}
+
+static void read_rules_off(struct rules_off *off, const char *line) {
+    for (int i = 0; i < MESSAGE_COUNT; i++) {
+        const char *check = check_table[message_table[i].check].name;
+        char signature[VIOLATION_TEXT_SIZE / 2];
+        snprintf(signature, sizeof signature, "%s/%s", check, message_table[i].id);
+        off->is_off[i] =
+            lists(line, "checks_off", check) || lists(line, "signatures_off", signature);
+    }
+}
+
 /* Gives the node declarations with which the merged summary names the same faults as the shard's. A
  * shard has no list if its node can get no such fault, or if it is from a released version. */
 static void declare_faults(struct host_impl *host, const char *line) {
-    const char *off = json_member(line, "faults_off");
-    if (off == NULL) {
+    if (json_member(line, "faults_off") == NULL) {
         host->requirements = HOST_NO_CRASHES;
         return;
     }
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
-        if (memmem(off, (size_t)(json_end(off) - off), fault->field, strlen(fault->field)) == NULL)
-            host->capabilities |= fault->capability;
+        if (!lists(line, "faults_off", fault->field)) host->capabilities |= fault->capability;
 }
 
 static bool begin_campaign(struct merge *m) {
@@ -321,6 +337,9 @@ static bool begin_campaign(struct merge *m) {
         m->declarations.level = (uint32_t)level;
         declare_faults(&m->declarations, line);
         m->node.host = &m->declarations;
+        m->rules_off.level = (enum level)level;
+        read_rules_off(&m->rules_off, line);
+        c->rules_off = &m->rules_off;
     }
     c->impl = &m->node;
     c->shards = (uint32_t)shards;

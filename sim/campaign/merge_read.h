@@ -44,6 +44,7 @@ struct merge {
     struct node_impl node; /* Only the name and the capabilities: its library is not needed. */
     /* Those of `node`, if the shards name a level. They hold that and the faults. */
     struct host_impl declarations;
+    struct rules_off rules_off; /* As the shards list them. */
     char *node_name, *build;
     struct campaign campaign;
     struct campaign_result result;

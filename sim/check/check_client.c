@@ -37,12 +37,11 @@ static void check_executed(struct checks *k, const struct fact *fact) {
     struct client_shadow *s = &k->clients[client_of(command)];
     bool is_old = number <= s->number, is_again = may_be_executed(s, number);
     bool is_far = is_old && s->number - number >= WINDOW;
-    /* The network reorders and duplicates forwarded proposals; only a session can tell. Tasks only
-     * reorder them. */
-    if (k->variations & HOST_FORWARDS)
-        is_again = is_again && !is_far && fact->u.applied.entry.session != 0;
-    else if (k->variations & HOST_TASKS) is_again = is_again && !is_far;
-    else if (is_old && (is_far || !is_again))
+    /* Where commands may be reordered, one before the window may be late instead of repeated. */
+    if (is_far && !sees(k, SEES_CLIENT_ORDER)) is_again = false;
+    /* The network duplicates forwarded proposals, and only a session can detect that. */
+    if ((k->variations & HOST_FORWARDS) && fact->u.applied.entry.session == 0) is_again = false;
+    if (sees(k, SEES_CLIENT_ORDER) && is_old && (is_far || !is_again))
         check_fail(&k->found, MESSAGE_COMMAND_REORDERED, .node = fact->node, .command = number,
                    .client = client_of(command), .index = fact->u.applied.index,
                    .previous = s->number);

@@ -190,7 +190,7 @@ static void observe_read(struct checks *k, const struct observation *o) {
 static void observe_serve(struct checks *k, const struct observation *o) {
     check_client_serve(k, o);
     if (!sees(k, SEES_LOG) || k->nodes[o->node].is_split) return;
-    if (sees(k, SEES_EVERY_STEP) || sees(k, SEES_TIMER)) check_contact_serve(k, o);
+    if (sees(k, SEES_PROMPT_READS)) check_contact_serve(k, o);
     check_read_serve(k, o);
 }
 
@@ -205,7 +205,8 @@ static void observe_breach(struct checks *k, const struct observation *o) {
         return;
     }
     check_fail(&k->found, b->rule, .node = o->node, .field = b->field, .value = b->value);
-    k->found.undecided = "a node that breaks the contract of its interface";
+    k->found.undecided = sees(k, SEES_EFFECTS) ? "a node that breaks the contract of node.h"
+                                               : "a node that breaks the contract of host.h";
 }
 
 static void observe_panic(struct checks *k, const struct observation *o) {

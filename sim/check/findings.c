@@ -1,10 +1,14 @@
 /* findings.c - keeps the first violation of a run, and the first deferred one. */
 #include "findings.h"
 
+#include <assert.h>
 #include <stddef.h>
 
-/* Returns where a violation of the check belongs, or NULL if it is not recorded. */
-static struct violation *claim_slot(struct findings *f, enum check_id check) {
+/* Returns where a violation belongs, or NULL if it is not recorded. */
+static struct violation *claim_slot(struct findings *f, enum message_id message) {
+    enum check_id check = message_table[message].check;
+    /* Otherwise the summary of the campaign would say that this message is off. */
+    assert((message_table[message].needs & ~f->observables) == 0);
     if (!(f->enabled >> check & 1)) return NULL;
     struct violation *slot = &f->violation;
     if (f->deferring >> check & 1) {
@@ -16,13 +20,13 @@ static struct violation *claim_slot(struct findings *f, enum check_id check) {
 }
 
 void findings_add(struct findings *f, const struct violation *violation) {
-    struct violation *slot = claim_slot(f, violation->check);
+    struct violation *slot = claim_slot(f, violation->message);
     if (slot == NULL) return;
     *slot = *violation;
     slot->step = f->step;
 }
 
 void findings_report(struct findings *f, enum message_id message) {
-    struct violation *slot = claim_slot(f, message_table[message].check);
+    struct violation *slot = claim_slot(f, message);
     if (slot != NULL) *slot = violation_make(message, f->step, &f->arguments);
 }

@@ -13,9 +13,10 @@ enum check_reach {
 };
 
 struct findings {
-    check_set enabled; /* Bit i: check i. */
-    uint64_t step;     /* The number of the step that is being checked. */
-    uint32_t reach;    /* enum check_reach */
+    check_set enabled;          /* Bit i: check i. */
+    observable_set observables; /* What the nodes of this run offer. */
+    uint64_t step;              /* The number of the step that is being checked. */
+    uint32_t reach;             /* enum check_reach */
     /* Bit i: a violation of check i does not end the run, because another check is awaited. */
     check_set deferring;
     check_set deferred_checks; /* The deferring checks that have failed. */

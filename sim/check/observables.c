@@ -16,6 +16,77 @@ observable_set observables_of(const struct node_impl *impl, enum level level) {
     if (node_replicates_promptly(impl)) set |= SEES_PROMPT_REPLICATION;
     if (!(impl->supports & NODE_RELAYS_HEARTBEATS)) set |= SEES_DIRECT_REPLIES;
     if (impl->supports & NODE_HAS_CHECK_QUORUM) set |= SEES_CHECK_QUORUM;
-    if (node_level(impl) == LEVEL_NODE_H) set |= SEES_PREVOTE_GROUNDS | SEES_FILE_FORMAT;
+    if (node_level(impl) == LEVEL_NODE_H) set |= SEES_PREVOTE_GROUNDS | SEES_EFFECTS;
+    if (set & (SEES_EVERY_STEP | SEES_TIMER)) set |= SEES_PROMPT_READS;
+    if (!(node_declarations(impl)->variations & (HOST_FORWARDS | HOST_TASKS)))
+        set |= SEES_CLIENT_ORDER;
     return set;
+}
+
+/* ---- how a node of host.h comes to offer a fact ---- */
+
+struct source {
+    observable_set facts;
+    const char *name;
+};
+
+static const struct source levels[] = {[LEVEL_ROLE] = {SEES_ROLE, "level 1"},
+                                       [LEVEL_LOG] = {SEES_LOG, "level 2"},
+                                       [LEVEL_REPLICATION] = {SEES_REPLICATION, "level 3"},
+                                       [LEVEL_NODE_H] = {SEES_DISK | SEES_EVERY_STEP |
+                                                             SEES_APPLIED_ENTRIES | SEES_EFFECTS |
+                                                             SEES_PROMPT_STEPS,
+                                                         "node.h"}};
+
+/* The first row that a message needs names all the declarations for it. */
+static const struct source declarations[] = {
+    {SEES_NEXT, "HOST_NEXT_INDEXES"},
+    {SEES_TIMER | SEES_PROMPT_READS, "HOST_TIMER_RESETS"},
+    {SEES_PROMPT_REPLICATION, "HOST_PROMPT_REPLICATION"},
+    {SEES_CHECK_QUORUM, "HOST_CHECK_QUORUM, and no HOST_RELAYS"},
+    {SEES_DIRECT_REPLIES, "no HOST_RELAYS"},
+    {SEES_CLIENT_ORDER, "no HOST_FORWARDS or HOST_TASKS"}};
+
+enum level message_level(enum message_id message) {
+    enum level level = LEVEL_NODE_H;
+    while (level > LEVEL_CALLS && !(message_table[message].needs & levels[level].facts)) level--;
+    return level;
+}
+
+static enum message_id lowest_message(enum check_id check) {
+    enum message_id lowest = MESSAGE_COUNT;
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+        if (message_table[m].check != check) continue;
+        if (lowest == MESSAGE_COUNT || message_level(m) < message_level(lowest)) lowest = m;
+    }
+    return lowest;
+}
+
+enum level check_level(enum check_id check) { return message_level(lowest_message(check)); }
+
+/* ---- rules that are off ---- */
+
+struct rules_off rules_off_for(const struct node_impl *impl, enum level level) {
+    struct rules_off off = {.level = level};
+    observable_set missing = ~observables_of(impl, level);
+    for (int m = 0; m < MESSAGE_COUNT; m++) off.is_off[m] = (message_table[m].needs & missing) != 0;
+    return off;
+}
+
+check_set rules_off_checks(const struct rules_off *off) {
+    check_set set = CHECK_ALL;
+    for (int m = 0; m < MESSAGE_COUNT; m++)
+        if (!off->is_off[m]) set &= ~check_bit(message_table[m].check);
+    return set;
+}
+
+const char *rules_off_message_needs(const struct rules_off *off, enum message_id message) {
+    if (message_level(message) > off->level) return levels[message_level(message)].name;
+    for (size_t i = 0; i < sizeof declarations / sizeof declarations[0]; i++)
+        if (declarations[i].facts & message_table[message].needs) return declarations[i].name;
+    return "another version of raftsim"; /* The list was read from the result of a shard. */
+}
+
+const char *rules_off_check_needs(const struct rules_off *off, enum check_id check) {
+    return rules_off_message_needs(off, lowest_message(check));
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node_traits.h"
+#include "observables.h"
 
 enum { WIDTH = 100 };
 
@@ -22,6 +23,11 @@ static void print_checks(FILE *out, const char *title, check_set set) {
     const char *names[CHECK_COUNT];
     for (int i = 0; i < CHECK_COUNT; i++) names[i] = check_table[i].name;
     print_list(out, title, names, set);
+}
+
+static check_set checks_off(const struct node_impl *impl, enum level level) {
+    struct rules_off off = rules_off_for(impl, level);
+    return rules_off_checks(&off);
 }
 
 static void print_undeclared(FILE *out, const struct node_impl *impl) {
@@ -57,12 +63,12 @@ void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
     bool is_lowered = level < node_level(impl);
     fprintf(out, "level %d%s: the checks see %s\n", (int)level, is_lowered ? " (lowered)" : "",
             levels[level].reveals);
-    print_checks(out, "checks that are off:", CHECK_ALL & ~check_level_set(level));
+    print_checks(out, "checks that are off:", checks_off(impl, level));
     if (!node_traits(impl)->has_declarations) return;
     if (!is_lowered && level < LEVEL_REPLICATION) {
         enum level next = level + 1;
         fprintf(out, "  for level %d: %s\n", (int)next, levels[next].needs);
-        print_checks(out, "that adds:", check_level_set(next) & ~check_level_set(level));
+        print_checks(out, "that adds:", checks_off(impl, level) & ~checks_off(impl, next));
     }
     print_undeclared(out, impl);
 }

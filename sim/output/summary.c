@@ -70,23 +70,53 @@ static void print_unobserved(FILE *out, const struct campaign *c, const struct t
     if (before[0] == ',') fputc('\n', out);
 }
 
-void summary_print_level(FILE *out, enum level level) {
-    static const char *const needs[] = {[LEVEL_ROLE] = "level 1",
-                                        [LEVEL_LOG] = "level 2",
-                                        [LEVEL_REPLICATION] = "level 3",
-                                        [LEVEL_NODE_H] = "node.h"};
-    if (level == LEVEL_NODE_H) return;
-    fprintf(out, "level %d; checks that are off:", level);
-    for (enum level next = level + 1; next <= LEVEL_NODE_H; next++) {
-        const char *before = next == level + 1 ? " " : "; ";
-        for (int i = 0; i < CHECK_COUNT; i++) {
-            if (check_table[i].level != next) continue;
-            fprintf(out, "%s%s", before, check_table[i].name);
+/* A check or a signature that is off. Those with the same need are printed together. */
+struct item_off {
+    const char *check, *message, *needs;
+};
+
+static void print_items_off(FILE *out, struct item_off *items, size_t count) {
+    for (size_t first = 0; first < count; first++) {
+        const char *needs = items[first].needs, *before = first == 0 ? " " : "; ";
+        if (needs == NULL) continue;
+        for (struct item_off *item = items + first; item < items + count; item++) {
+            if (item->needs != needs) continue;
+            fprintf(out, "%s%s", before, item->check);
+            if (item->message != NULL) fprintf(out, "/%s", item->message);
+            item->needs = NULL;
             before = ", ";
         }
-        fprintf(out, " (need %s)", needs[next]);
+        fprintf(out, " (need %s)", needs);
     }
     fputc('\n', out);
+}
+
+/* Of a check that is on, only the rules are named that a declaration would add. The level explains the
+ * others. */
+void summary_print_level(FILE *out, const struct campaign *c) {
+    const struct rules_off off = campaign_rules_off(c);
+    check_set checks = rules_off_checks(&off);
+    struct item_off items[MESSAGE_COUNT];
+    size_t count = 0;
+    if (off.level == LEVEL_NODE_H) return;
+    for (enum check_id i = 0; i < CHECK_COUNT; i++)
+        if (checks & check_bit(i))
+            items[count++] =
+                (struct item_off){check_table[i].name, NULL, rules_off_check_needs(&off, i)};
+    fprintf(out, "level %d; checks that are off:", off.level);
+    print_items_off(out, items, count);
+
+    count = 0;
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
+        const struct violation_message *m = &message_table[i];
+        if (!off.is_off[i] || (checks & check_bit(m->check)) || message_level(i) > off.level)
+            continue;
+        items[count++] =
+            (struct item_off){check_table[m->check].name, m->id, rules_off_message_needs(&off, i)};
+    }
+    if (count == 0) return;
+    fputs("rules that are off:", out);
+    print_items_off(out, items, count);
 }
 
 static bool is_set(const struct campaign *c, const char *field) {
@@ -112,13 +142,6 @@ void summary_print_faults(FILE *out, const struct campaign *c) {
         before = ", ";
     }
     fputs(")\n", out);
-}
-
-/* The level says which checks are off, but this rule of `progress` needs a declaration. */
-static void print_undeclared_rules(FILE *out, const struct campaign *c) {
-    if (!node_traits(c->impl)->has_declarations || node_replicates_promptly(c->impl)) return;
-    fputs("the speed of catching up is not checked (at level 2, declare HOST_PROMPT_REPLICATION)\n",
-          out);
 }
 
 void summary_print_disabled(FILE *out, check_set enabled) {
@@ -184,9 +207,8 @@ static void print_totals(FILE *out, const struct summary *s) {
     if (needs_equal_pre_vote(c->impl))
         fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
-    summary_print_level(out, campaign_level(c));
+    summary_print_level(out, c);
     summary_print_faults(out, c);
-    print_undeclared_rules(out, c);
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);

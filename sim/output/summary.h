@@ -26,7 +26,7 @@ struct summary_options {
 void summary_print_groups(struct finding_table *table);
 
 /* Names the level and the checks that it leaves off, unless the node reveals everything. */
-void summary_print_level(FILE *out, enum level level);
+void summary_print_level(FILE *out, const struct campaign *c);
 
 /* Names the opt-in faults that the campaign does not inject, and how to enable them. */
 void summary_print_faults(FILE *out, const struct campaign *campaign);

@@ -49,12 +49,23 @@ static void put_known(struct json_writer *w, const struct known_list *list, uint
     json_close(w);
 }
 
-static void put_level(struct json_writer *w, enum level level) {
-    if (level == LEVEL_NODE_H) return;
-    json_put_uint(w, "level", level);
+static void put_level(struct json_writer *w, const struct campaign *c) {
+    const struct rules_off off = campaign_rules_off(c);
+    check_set checks = rules_off_checks(&off);
+    if (off.level == LEVEL_NODE_H) return;
+    json_put_uint(w, "level", off.level);
     json_begin_array(w, "checks_off");
-    for (int i = 0; i < CHECK_COUNT; i++)
-        if (check_table[i].level > level) json_put_string(w, NULL, check_table[i].name);
+    for (uint32_t i = 0; i < CHECK_COUNT; i++)
+        if (checks & check_bit(i)) json_put_string(w, NULL, check_table[i].name);
+    json_close(w);
+    json_begin_array(w, "signatures_off");
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
+        const struct violation_message *m = &message_table[i];
+        if (!off.is_off[i] || (checks & check_bit(m->check))) continue;
+        char signature[VIOLATION_TEXT_SIZE];
+        snprintf(signature, sizeof signature, "%s/%s", check_table[m->check].name, m->id);
+        json_put_string(w, NULL, signature);
+    }
     json_close(w);
 }
 
@@ -98,7 +109,7 @@ void summary_print_json(const struct summary *s) {
     for (uint32_t i = 0; i < c->override_count; i++)
         json_put_uint(&w, spelling_released(c->overrides[i].field->name), c->overrides[i].value);
     json_close(&w);
-    put_level(&w, campaign_level(c));
+    put_level(&w, c);
     put_faults(&w, c);
     put_coverage(&w, c, t);
     json_end_line(&w);

@@ -6,6 +6,7 @@
 #include "needs.h"
 #include "node_mixed.h"
 #include "node_set.h"
+#include "observables.h"
 
 /* ---- capabilities ---- */
 
@@ -91,7 +92,7 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
 
 static enum level level_of_statement(const struct statement *s) {
     switch (s->form) {
-    case FORM_VIOLATION: return check_table[s->word - 1].level;
+    case FORM_VIOLATION: return check_level(s->word - 1);
     case FORM_LOST_DISK: return LEVEL_NODE_H;
     case FORM_NEXT:
     case FORM_MATCH: return LEVEL_REPLICATION;
@@ -133,8 +134,8 @@ static enum level level_of_scenario(const struct scenario *s) {
     for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
          line++) {
         if (level_of_statement(line) > most) most = level_of_statement(line);
-        if (line->form == FORM_CHECK && check_table[line->word - 1].level < least_check)
-            least_check = check_table[line->word - 1].level;
+        if (line->form == FORM_CHECK && check_level(line->word - 1) < least_check)
+            least_check = check_level(line->word - 1);
     }
     return scenario_find(s, FORM_CHECK) != NULL && least_check > most ? least_check : most;
 }

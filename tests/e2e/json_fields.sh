@@ -38,7 +38,7 @@ for type in finding action error summary scenario situation machine-test known-b
         case $type in
         finding | scenario) echo backtrace ;;
         action) echo log ;;
-        summary) printf '%s\n' level checks_off faults_off ;;
+        summary) printf '%s\n' level checks_off signatures_off faults_off ;;
         esac
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"

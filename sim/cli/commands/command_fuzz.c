@@ -345,7 +345,7 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
         printf(", %s=%s", set->field->name, setting_show(set->field, set->value));
     printf(", %" PRIu64 " input%s", inputs, plural(inputs));
     output_line(stdout, " in ", f->corpus);
-    summary_print_level(stdout, campaign_level(c));
+    summary_print_level(stdout, c);
     summary_print_faults(stdout, c);
     summary_print_disabled(stdout, c->enabled);
     summary_print_known(&f->known);
