@@ -77,7 +77,6 @@ static inline __attribute__((always_inline)) void observe_view(struct checks *k,
     if (sees(k, SEES_REPORTS | SEES_LOG)) check_retention_step(k, o);
     if (!o->is_quiet) observe_election(k, o);
     if (o->after->role == NODE_LEADER && sees(k, SEES_REPLICATION)) check_match_step(k, o);
-    if (n->tentative.term != 0 && o->fact->type == FACT_STEP) leaders_note_packets(k, o);
     if (check_goal_is_due(o)) check_goal_step(k, o);
     if (!o->is_quiet && sees(k, SEES_LOG)) observe_log(k, o);
 }
@@ -88,6 +87,7 @@ static void observe_event(struct checks *k, const struct observation *o) {
     if (is_undecided(k)) return;
     if (k->nodes[o->node].rollback.from != 0) check_apply_rollback(k, o);
     if (!sees(k, SEES_ROLE)) return;
+    if (k->nodes[o->node].tentative.term != 0) leaders_note_packets(k, o);
     if (sees(k, SEES_REPORTS | SEES_LOG)) check_growth_step(k, o, o->after->last);
     if (o->after->role == NODE_LEADER) {
         if (c->config.check_quorum != 0 && sees(k, SEES_CHECK_QUORUM | SEES_DIRECT_REPLIES))

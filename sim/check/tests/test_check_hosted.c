@@ -257,6 +257,30 @@ Test(role, a_vote_changes_to_an_unseen_leader_only_if_that_has_a_quorum) {
     }
 }
 
+/* n1 makes itself the sole voter and leads term 2, without saving either. It crashes, and n2 wins that
+ * term. That is sound only if n1 has sent nothing, not even in an event that it has not finished. */
+Test(role, a_crash_undoes_a_leadership_only_if_no_packet_has_left) {
+    for (int has_sent = 0; has_sent <= 1; has_sent++) {
+        begin_change(0, 0x6, 2);
+        commit(2);
+        append(1, 0);
+        node(1)->log[3].members.voters = node(1)->status.members.voters = 0x2;
+        EVENT(1, NOTHING);
+        vote(1, 2, 1);
+        lead(1);
+        if (has_sent) EVENT(1, SEND(3), SAVE, SYNC);
+        crash(1, 0);
+        restart(1);
+        for (node_id id = 1; id <= 2; id++) {
+            vote(id, 2, 2);
+            store(id);
+        }
+        EXPECT("");
+        lead(2);
+        EXPECT(has_sent ? "election-safety/two-leaders" : "");
+    }
+}
+
 /* n3 adopts term 2, and restarts with a vote for n1 in it. That is sound if it is merely the vote of term
  * 1, or if n1 has shown its candidacy, or may have sent its requests in an event that it has not
  * finished. */
