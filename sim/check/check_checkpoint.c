@@ -162,20 +162,34 @@ static bool is_leading(const struct checks *k, const struct cluster *c, node_id 
     return k->nodes[id].is_alive && cluster_view(c, id)->role == NODE_LEADER;
 }
 
+static void save_revealing_write(uint64_t write, const struct process *p, struct bytes_writer *w) {
+    bytes_put(w, write == UINT64_MAX ? 0 : write - p->reported);
+}
+
+static uint64_t load_revealing_write(struct bytes_reader *r) {
+    uint64_t write = bytes_get(r, NODE_BYTES_MAX);
+    return write == 0 ? UINT64_MAX : write;
+}
+
 /* A leadership is no longer tentative once it is durable, or others may have heard of it. */
 static void save_tentative(const struct node_shadow *n, const struct process *p,
                            struct bytes_writer *w) {
-    const struct tentative_leadership *t = &n->tentative;
-    bool is_tentative = t->term > n->term && t->revealing_write > p->durable;
-    bytes_put(w, is_tentative ? t->term : 0);
+    const struct tentative_leadership *last = &n->tentative, *first = &n->first_tentative;
+    bool is_tentative = last->term > n->term && last->revealing_write > p->durable;
+    bytes_put(w, is_tentative ? last->term : 0);
     if (!is_tentative) return;
-    bytes_put(w, t->revealing_write == UINT64_MAX ? 0 : t->revealing_write - p->reported);
+    if (first->revealing_write <= p->durable) first = last;
+    save_revealing_write(last->revealing_write, p, w);
+    bytes_put(w, last->term - first->term);
+    save_revealing_write(first->revealing_write, p, w);
 }
 
-static void load_tentative(struct tentative_leadership *t, struct bytes_reader *r) {
-    t->term = bytes_get(r, NODE_BYTES_MAX);
-    t->revealing_write = t->term != 0 ? bytes_get(r, NODE_BYTES_MAX) : 0;
-    if (t->revealing_write == 0) t->revealing_write = UINT64_MAX;
+static void load_tentative(struct node_shadow *n, struct bytes_reader *r) {
+    n->tentative.term = bytes_get(r, NODE_BYTES_MAX);
+    if (n->tentative.term == 0) return;
+    n->tentative.revealing_write = load_revealing_write(r);
+    n->first_tentative.term = n->tentative.term - bytes_get(r, n->tentative.term);
+    n->first_tentative.revealing_write = load_revealing_write(r);
 }
 
 static void save_node(const struct checks *k, const struct cluster *c, node_id id,
@@ -219,7 +233,7 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
     if (!n->is_alive) return;
     n->applied = bytes_get(r, NODE_BYTES_MAX);
     n->acts_at = bytes_get(r, NODE_BYTES_MAX) - 1;
-    load_tentative(&n->tentative, r);
+    load_tentative(n, r);
     load_log(k, &n->memory, r);
     if (!is_leading(k, c, id)) return;
     for (node_id peer = 1; peer <= k->node_count; peer++)

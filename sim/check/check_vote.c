@@ -72,8 +72,7 @@ static void report_stale_grant(struct checks *k, node_id voter, node_id candidat
 }
 
 /* A reply may wait in its node, whose log can change once this term or a later one has a leader. It is
- * not checked then. If it is this candidate's term, the election is decided; otherwise
- * check_vote_victory() still sees the grant. */
+ * not checked then. The grant does harm only if the candidate wins, and its log is checked at that point. */
 void check_vote_grant(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
     if (p->type != PROMISE_VOTE || k->term_max >= p->term) return;

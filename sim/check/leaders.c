@@ -36,8 +36,10 @@ static void begin_tentative(struct checks *k, const struct observation *o) {
     const struct node_members *m = shadow_acting(k, o->node);
     bool is_sole_voter = m->voters == node_bit(o->node) && m->outgoing == 0;
     bool is_durable = n->term >= o->after->term; /* Without SEES_DISK, only a crash shows that. */
+    bool continues_series = n->tentative.term > n->term;
     n->tentative.term = is_sole_voter && !is_durable ? o->after->term : 0;
     n->tentative.revealing_write = UINT64_MAX;
+    if (!continues_series) n->first_tentative = n->tentative;
 }
 
 void leaders_add(struct checks *k, const struct observation *o) {
@@ -55,11 +57,14 @@ void leaders_add(struct checks *k, const struct observation *o) {
     if (k->term_max < term) k->term_max = term;
 }
 
-void leaders_note_packets(struct checks *k, const struct observation *o) {
-    struct tentative_leadership *t = &k->nodes[o->node].tentative;
-    const struct node_effects *e = o->step->effects;
+static void note_packets(struct tentative_leadership *t, const struct node_effects *e) {
     for (uint32_t i = 0; i < e->packet_count; i++)
         if (e->packets[i].after < t->revealing_write) t->revealing_write = e->packets[i].after;
+}
+
+void leaders_note_packets(struct checks *k, const struct observation *o) {
+    note_packets(&k->nodes[o->node].tentative, o->step->effects);
+    note_packets(&k->nodes[o->node].first_tentative, o->step->effects);
 }
 
 /* ---- crashes ---- */
@@ -83,20 +88,28 @@ static bool have_entries_survived(const struct checks *k, const struct observati
     return sees(k, SEES_DISK) ? is_revealed : has_reached_others(k, o, term);
 }
 
-void leaders_crash(struct checks *k, const struct observation *o) {
-    struct tentative_leadership *t = &k->nodes[o->node].tentative;
-    uint64_t term = t->term;
-    if (o->cluster->disks[o->node].term >= term) {
-        /* Files may keep an unsynced term through one crash, and lose it in the next. */
-        if (sees(k, SEES_DISK)) t->term = 0;
-        return;
-    }
-    bool is_revealed = t->revealing_write <= o->cluster->processes[o->node].durable;
+static void undo_term(struct checks *k, const struct observation *o, uint64_t term,
+                      uint64_t revealing_write) {
+    bool is_revealed = revealing_write <= o->cluster->processes[o->node].durable;
     if (!is_revealed && leaders_has(k, term, o->node))
         k->leaders[term % CHECK_TERMS_MAX] = (struct leader_record){0};
     if (!have_entries_survived(k, o, term, is_revealed))
         tree_retract(&k->tree, k->chain.last, term);
-    t->term = 0;
+}
+
+void leaders_crash(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    uint64_t disk_term = o->cluster->disks[o->node].term;
+    if (disk_term >= n->tentative.term) {
+        /* Files may keep an unsynced term through one crash, and lose it in the next. */
+        if (sees(k, SEES_DISK)) n->tentative.term = 0;
+        return;
+    }
+    for (uint64_t term = n->first_tentative.term; term < n->tentative.term; term++)
+        if (term > disk_term && leaders_has(k, term, o->node))
+            undo_term(k, o, term, n->first_tentative.revealing_write);
+    undo_term(k, o, n->tentative.term, n->tentative.revealing_write);
+    n->tentative.term = 0;
 }
 
 /* ---- commits that no leader's view shows ----

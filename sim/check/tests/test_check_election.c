@@ -63,6 +63,33 @@ Test(election_safety, unseen) {
     fires_alone(CHECK_ELECTION_SAFETY, 2, run_unseen_leader, FORGED_2);
 }
 
+static void leads_alone(struct world *w, uint64_t term, uint64_t index, uint64_t command) {
+    scripts[1].view.role = NODE_LEADER;
+    saves_vote(w, 1, term, 1);
+    saves_command(w, 1, index, (struct node_entry){.term = term, .command = command});
+    steps(w, 1);
+}
+
+/* The sole voter n1 leads terms 2 and 4 while its disk hangs, crashes, and leads term 2 again. */
+static void run_two_tentative_terms(struct world *w, uint32_t variant) {
+    begin_change(w, voters(node_bit(1)));
+    commits(w, 1, 3);
+    if (variant == FORGED) promises_prevote(w, 1, 2, 1); /* Leaves at once. */
+    leads_alone(w, 2, 4, 7);
+    becomes_follower(w, 1, 3);
+    steps(w, 1);
+    leads_alone(w, 4, 5, 8);
+    crashes(w, 1, 0);
+    restarts(w, 1);
+    leads_alone(w, 2, 4, 9);
+}
+
+/* A crash undoes every leadership that has left no trace, and not only the last one. */
+Test(election_safety, two_tentative_terms) {
+    silent(2, run_two_tentative_terms, LEGAL);
+    fires_alone(CHECK_LOG_MATCHING, 2, run_two_tentative_terms, FORGED);
+}
+
 static void run_votes(struct world *w, uint32_t variant) {
     for (node_id voter = 1; voter <= (variant == FORGED ? 2 : 3); voter++) {
         votes(w, voter, 1, 1);
