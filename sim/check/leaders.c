@@ -1,7 +1,7 @@
 /* leaders.c - keeps the table of leaders. */
 #include "leaders.h"
 
-#include "quorum.h"
+#include "shadow_members.h"
 
 /* ---- the oldest term that matters ---- */
 

@@ -5,7 +5,7 @@
 #define RULES_H
 
 #include "leaders.h"
-#include "quorum.h"
+#include "shadow_members.h"
 
 /* ---- check_log.c: leader-append-only and log-matching (5.3), snapshots, shadow ---- */
 

@@ -1,6 +1,6 @@
-/* quorum.h - the configuration that is in force on a node, and its quorums. */
-#ifndef QUORUM_H
-#define QUORUM_H
+/* shadow_members.h - the configuration that is in force on a node, and its quorums. */
+#ifndef SHADOW_MEMBERS_H
+#define SHADOW_MEMBERS_H
 
 #include "shadow.h"
 
