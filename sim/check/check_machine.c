@@ -74,24 +74,7 @@ static void report_finding(struct checks *k) {
         k->found.undecided = replicas_undecided(k->replicas);
 }
 
-/* Most facts are not about the state machine. */
-static bool concerns_machine(const struct checks *k, const struct observation *o) {
-    switch (o->fact->type) {
-    case FACT_START:
-    case FACT_WIPE:
-    case FACT_RESTORE:
-    case FACT_APPLY:
-    case FACT_SERVE: return true;
-    case FACT_STEP: break;
-    default: return false;
-    }
-    const struct node_effects *e = o->step->effects;
-    bool has_appended = e->save_from != 0 && o->after->role == NODE_LEADER && sees(k, SEES_LOG);
-    return has_appended || e->save_chunk;
-}
-
 void check_machine_fact(struct checks *k, const struct observation *o) {
-    if (!concerns_machine(k, o)) return;
     const struct fact *fact = o->fact;
     const struct node_effects *e = o->step->effects;
     if (o->cluster->place != NULL) note_place(o);

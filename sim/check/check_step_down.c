@@ -20,10 +20,10 @@ static uint64_t limit_us(const struct cluster_config *config) {
  * same timer (D 3.10). The wait therefore begins again with each configuration and each transfer. */
 static void restart_if_changed(struct checks *k, const struct observation *o) {
     struct quorum_contact *contact = &k->nodes[o->node].contact;
+    bool is_same_wait = contact->term == o->after->term && o->step->event != NODE_TRANSFER;
+    if (is_same_wait && o->is_quiet && !shadow_acts_on_apply(&k->nodes[o->node])) return;
     const struct node_members *members = shadow_acting(k, o->node);
-    if (contact->term == o->after->term && same_members(&contact->members, members) &&
-        o->step->event != NODE_TRANSFER)
-        return;
+    if (is_same_wait && same_members(&contact->members, members)) return;
     contact->term = o->after->term;
     contact->members = *members;
     contact->idle = (struct idle_time){0};

@@ -25,7 +25,8 @@ static void follow_applied(struct node_shadow *n, struct observation *o) {
 void declared_step(struct checks *k, struct observation *o) {
     const struct node_effects *e = o->step->effects;
     o->changed_from = e->save_from;
-    o->is_quiet = e->save_from == 0 && !e->save_snapshot && observed_same_view(o);
+    observation_compare_views(o);
+    if (e->save_snapshot) o->is_quiet = false;
     if (!o->is_quiet) check_log_declared(k, o);
     /* A step that commits an entry which it has appended has decided after the append. */
     o->acted_at = o->after->commit <= o->before->last ? o->before->last : INDEX_NONE;

@@ -16,6 +16,10 @@
 
 static bool is_undecided(const struct checks *k) { return k->found.undecided != NULL; }
 
+static void observe_machine(struct checks *k, const struct observation *o) {
+    if (k->has_machine) check_machine_fact(k, o);
+}
+
 /* ---- views ---- */
 
 /* A leader that has stored its victory may resume its term after a restart, as in openraft. Its votes
@@ -74,8 +78,9 @@ static inline __attribute__((always_inline)) void observe_view(struct checks *k,
     if (is_undecided(k) || !sees(k, SEES_ROLE)) return;
     if (sees(k, SEES_REPLICATION) && !check_prevote_is_routine(k, o)) check_prevote_step(k, o);
     if (!n->is_current) return;
-    if (sees(k, SEES_REPORTS | SEES_LOG)) check_retention_step(k, o);
-    if (!o->is_quiet) observe_election(k, o);
+    if (sees(k, SEES_REPORTS | SEES_LOG) && check_retention_is_due(k, o))
+        check_retention_step(k, o);
+    if (!o->is_same_election) observe_election(k, o);
     if (o->after->role == NODE_LEADER && sees(k, SEES_REPLICATION)) check_match_step(k, o);
     if (check_goal_is_due(o)) check_goal_step(k, o);
     if (!o->is_quiet && sees(k, SEES_LOG)) observe_log(k, o);
@@ -107,6 +112,7 @@ static void observe_step(struct checks *k, struct observation *o) {
     else declared_step(k, o);
     observe_view(k, o);
     observe_event(k, o);
+    if (k->has_machine && check_machine_is_due(k, o)) check_machine_fact(k, o);
 }
 
 /* ---- disks ---- */
@@ -141,6 +147,7 @@ static void observe_recovery(struct checks *k, const struct observation *o) {
 static void observe_wipe(struct checks *k, const struct observation *o) {
     check_disk_wiped(k, o);
     if (sees(k, SEES_DISK)) check_durability_all(k);
+    observe_machine(k, o);
 }
 
 /* ---- incarnations ---- */
@@ -158,6 +165,7 @@ static void observe_start(struct checks *k, const struct observation *start) {
         observe_recovery(k, &o);
         declared_start(k, &o);
     }
+    observe_machine(k, &o);
 }
 
 static void observe_crash(struct checks *k, const struct observation *o) {
@@ -249,14 +257,21 @@ static void observe_fact(struct checks *k, struct observation *o) {
     case FACT_PREVOTE:
         if (sees(k, SEES_REPLICATION)) observe_prevote(k, o);
         return;
-    case FACT_RESTORE: check_apply_snapshot(k, o); return;
+    case FACT_RESTORE:
+        check_apply_snapshot(k, o);
+        observe_machine(k, o);
+        return;
     case FACT_APPLY:
         if (check_apply_entry(k, o)) check_client_apply(k, o);
+        observe_machine(k, o);
         return;
     case FACT_ANSWER: check_client_show(k, check_apply_answer(k, o)); return;
     case FACT_REFUSE: check_client_refusal(k, o); return;
     case FACT_READ: observe_read(k, o); return;
-    case FACT_SERVE: observe_serve(k, o); return;
+    case FACT_SERVE:
+        observe_serve(k, o);
+        observe_machine(k, o);
+        return;
     case FACT_CRASH: observe_crash(k, o); return;
     case FACT_WIPE: observe_wipe(k, o); return;
     case FACT_CONTRACT: observe_breach(k, o); return;
@@ -276,6 +291,5 @@ void dispatch_record(struct checks *k, const struct cluster *c, const struct ste
         o.node = fact->node;
         o.after = cluster_view(c, fact->node);
         observe_fact(k, &o);
-        if (k->has_machine) check_machine_fact(k, &o);
     }
 }

@@ -27,6 +27,7 @@ struct observation {
     /* Nothing that rules look at has changed, except perhaps what a leader knows of a peer. Most steps
      * are quiet. */
     bool is_quiet;
+    bool is_same_election;        /* The term, the vote and the role are unchanged. */
     bool is_first_of_incarnation; /* The step shows what the node has recovered. */
     bool is_first_of_run;         /* It shows what the node was created with. */
 };
@@ -49,11 +50,13 @@ static inline bool observed_reply_to_leader(const struct observation *o) {
     return cause->has_reply && o->after->role == NODE_FOLLOWER && o->after->term > 0 &&
            cause->led_term == o->after->term;
 }
-static inline bool observed_same_view(const struct observation *o) {
+/* Sets is_same_election and is_quiet, from the views and `changed_from`. */
+static inline void observation_compare_views(struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
-    return before->term == after->term && before->vote == after->vote &&
-           before->role == after->role && before->commit == after->commit &&
-           before->last == after->last && before->snapshot.index == after->snapshot.index;
+    o->is_same_election =
+        before->term == after->term && before->vote == after->vote && before->role == after->role;
+    o->is_quiet = o->is_same_election && o->changed_from == 0 && before->commit == after->commit &&
+                  before->last == after->last && before->snapshot.index == after->snapshot.index;
 }
 /* True if the view shows a vote that the one before did not. */
 static inline bool observed_new_vote(const struct observation *o) {

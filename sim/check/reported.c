@@ -37,12 +37,14 @@ static void follow_applied(struct checks *k, struct observation *o) {
     n->reapplies_to = n->acts_at;
 }
 
-static void follow_status(struct checks *k, struct observation *o) {
+static inline __attribute__((always_inline)) void follow_status(struct checks *k,
+                                                                struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     o->is_first_of_incarnation = !n->is_alive;
     o->is_first_of_run = !n->has_reported;
-    o->is_quiet = n->is_alive && o->changed_from == 0 && observed_same_view(o) &&
-                  n->is_recovering == o->after->is_recovering;
+    observation_compare_views(o);
+    if (o->is_first_of_incarnation) o->is_quiet = o->is_same_election = false;
+    if (n->is_recovering != o->after->is_recovering) o->is_quiet = false;
     n->is_alive = n->has_reported = true;
     n->is_recovering = o->after->is_recovering;
     if (!sees(k, SEES_LOG)) return;
@@ -50,12 +52,13 @@ static void follow_status(struct checks *k, struct observation *o) {
     if (k->found.undecided == NULL && shadow_acts_on_apply(n)) follow_applied(k, o);
 }
 
-static void follow_step(struct checks *k, struct observation *o) {
+static inline __attribute__((always_inline)) void follow_step(struct checks *k,
+                                                              struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     bool is_behind = o->cluster->processes[o->node].is_behind;
     n->is_split = is_behind || !n->is_current;
     n->is_current = !is_behind;
-    o->is_quiet = true;
+    o->is_quiet = o->is_same_election = true;
     if (!sees(k, SEES_ROLE)) return;
     if (n->is_current) follow_status(k, o);
     o->acted_at = shadow_acts_on_apply(n) ? n->acted_at : o->before->last;

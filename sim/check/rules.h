@@ -22,6 +22,11 @@ void check_log_compare(struct checks *k, const struct observation *o);
 /* ---- check_retention.c: log-retention (5.3) ---- */
 
 void check_retention_step(struct checks *k, const struct observation *o);
+/* False if the log is unchanged, and known to be synced. */
+static inline bool check_retention_is_due(const struct checks *k, const struct observation *o) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    return !o->is_quiet || n->synced_index != n->memory.last;
+}
 
 /* ---- check_prevote.c: pre-vote (D 9.6) ---- */
 
@@ -31,8 +36,11 @@ void check_prevote_step(struct checks *k, const struct observation *o);
 /* True if check_prevote_step() would do nothing, as in most steps. */
 static inline bool check_prevote_is_routine(const struct checks *k, const struct observation *o) {
     const struct promise *received = o->step->received;
-    return o->is_quiet && (received == NULL || received->type == PROMISE_APPEND) &&
-           sees(k, SEES_PROMPT_STEPS) && !k->nodes[o->node].prevote.is_bound;
+    if (received != NULL && received->type != PROMISE_APPEND) return false;
+    if (!o->is_same_election || k->nodes[o->node].prevote.is_bound) return false;
+    if (o->after->role == NODE_FOLLOWER) return true;
+    if (o->after->role != NODE_LEADER) return o->is_quiet;
+    return o->after->transfer == 0 && o->cluster->processes[o->node].unreported_successors == 0;
 }
 /* Records the log of a new candidate, which the rules about votes need too. */
 void check_prevote_note_campaign(struct checks *k, const struct observation *o);
@@ -41,7 +49,7 @@ void check_prevote_grant(struct checks *k, const struct observation *o);
 
 /* ---- check_vote.c: terms and votes in views (vote-once, monotonic) ---- */
 
-/* A step that is not quiet. Returns true if the node has cast a vote in it. */
+/* The term, the vote or the role has changed. Returns true if the node has cast a vote. */
 bool check_vote_step(struct checks *k, const struct observation *o);
 /* A step that is not quiet, of a node that reports its log. */
 void check_vote_note_log(struct checks *k, const struct observation *o);
@@ -210,7 +218,14 @@ void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t stor
 /* ---- check_machine.c: the state machines keep up with the reference (sim/machine/replicas.h) ---- */
 
 void check_machine_reset(struct checks *k, const struct cluster_config *config);
-/* Lets the machines do what the fact says, if it is about them, and checks the results. */
+/* Lets the machines do what the fact says, and checks the results. REQUIRES: the run has machines, and
+ * the fact is a start, a wipe, a restore, an application, a served read, or a step that is due. */
 void check_machine_fact(struct checks *k, const struct observation *o);
+/* True if the step has received a part of a snapshot, or has appended to the visible log of a leader. */
+static inline bool check_machine_is_due(const struct checks *k, const struct observation *o) {
+    const struct node_effects *e = o->step->effects;
+    return e->save_chunk ||
+           (e->save_from != 0 && o->after->role == NODE_LEADER && sees(k, SEES_LOG));
+}
 
 #endif
