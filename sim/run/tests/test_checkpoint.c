@@ -29,7 +29,8 @@ static uint32_t roll(uint64_t *random, uint32_t bound) {
 
 static void open_simulators(const struct node_impl *impl) {
     /* A checkpoint does not say which signs of life and round trips there were: see shadow.h. */
-    const check_set checks = CHECK_ALL & ~check_bit(CHECK_CONTACT) & ~CHECK_OF_READ_HISTORY;
+    const check_set checks = CHECK_ALL & ~check_bit(CHECK_CONTACT) & ~check_bit(CHECK_CHECK_QUORUM) &
+                             ~CHECK_OF_READ_HISTORY;
     cr_assert(simulator_new(&saved, impl, checks));
     cr_assert(simulator_new(&loaded, impl, checks));
 }
@@ -103,6 +104,12 @@ static void compare_results(const struct run_result *a, const struct run_result 
     cr_assert_eq(a->digest, b->digest, "%s: digest", what);
 }
 
+/* The count of late heartbeats is not in checkpoints, so a loaded run begins it anew. Its rule is part
+ * of the check `progress`, and cannot be turned off by itself. */
+static bool has_counted_heartbeats(const struct run_result *r) {
+    return r->outcome == RUN_STALLED && r->violation.message == MESSAGE_REPLICATION_IDLE;
+}
+
 struct tally {
     uint32_t runs, liveness, found;
 };
@@ -135,7 +142,8 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     choices_random(&choices, seed, &probabilities, NULL);
     if (!run_to(&saved, &config, &choices, roll(&random, (uint32_t)whole.events))) return;
     t->runs++;
-    t->liveness += saved.cluster->is_liveness_phase;
+    bool is_in_liveness_phase = saved.cluster->is_liveness_phase;
+    t->liveness += is_in_liveness_phase;
     t->found += whole.outcome != RUN_PASSED;
     struct choices copy = choices;
     save_image(&saved, CHECKPOINT_EXACT, &one);
@@ -146,6 +154,7 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     const char *difference = compare_images(&one, &two);
     cr_assert_null(difference, "%s: %s", what, difference);
     run_resume(&loaded, &again);
+    if (is_in_liveness_phase && has_counted_heartbeats(&whole)) return;
     compare_results(&whole, &again, what);
 }
 
