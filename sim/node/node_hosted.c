@@ -82,8 +82,8 @@ static const char *check_functions(const struct host_impl *h) {
     if (h->level >= 2 && !h->entry) return "it declares level 2 or higher, but has no entry";
     if ((h->capabilities & HOST_NEXT_INDEXES) && h->level < 3)
         return "it declares next indexes, which need level 3";
-    if ((h->capabilities & (HOST_TIMER_RESETS | HOST_RECOVERY)) && h->level < 2)
-        return "it declares timer resets or recovery, which need level 2";
+    if ((h->capabilities & HOST_RECOVERY) && h->level < 2)
+        return "it declares recovery, which needs level 2";
     if ((h->capabilities & HOST_TIMER_RESETS) && (h->variations & HOST_TASKS))
         return "it declares timer resets, but a stalled task may handle a packet in a later event";
     if ((h->capabilities & HOST_READS) && !h->read) return "it declares reads, but has no read";

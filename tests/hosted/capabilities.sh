@@ -17,8 +17,8 @@ sample() {
 
 sample next 's/HOST_TIMER_RESETS/HOST_NEXT_INDEXES/'
 rejects "next indexes, which need level 3" run --node ./next.so
-sample low 's/\.level = .*/.level = 1,/'
-rejects "which need level 2" run --node ./low.so
+sample low 's/HOST_TIMER_RESETS/HOST_RECOVERY/' 's/\.level = .*/.level = 1,/'
+rejects "recovery, which needs level 2" run --node ./low.so
 sample tasks 's/\.command_max = /.variations = HOST_TASKS, &/'
 rejects "a stalled task may handle a packet" run --node ./tasks.so
 
