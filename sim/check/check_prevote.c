@@ -156,6 +156,9 @@ void check_prevote_step(struct checks *k, const struct observation *o) {
     if (received != NULL && received->type == PROMISE_VOTE) check_vote(k, o);
     if (o->step->source != 0 || !o->is_quiet) k->nodes[o->node].prevote.is_bound = false;
     if (!sees(k, SEES_PROMPT_STEPS)) note_transfer(k, o);
+    /* The requests may leave before the view shows a pre-candidate, and a crash may prevent that view.
+     * The grants still count in a later attempt of the same term. */
+    if (!k->nodes[o->node].is_current && o->step->cause.event == NODE_TIMEOUT) note_asker(k, o);
     if (o->is_quiet) return;
     if (needs_prevotes(k, o)) check_campaign(k, o);
     if (o->after->role == NODE_PRECANDIDATE) note_asker(k, o);

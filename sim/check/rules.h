@@ -38,6 +38,7 @@ static inline bool check_prevote_is_routine(const struct checks *k, const struct
     const struct promise *received = o->step->received;
     if (received != NULL && received->type != PROMISE_APPEND) return false;
     if (!o->is_same_election || k->nodes[o->node].prevote.is_bound) return false;
+    if (!k->nodes[o->node].is_current) return false;
     if (o->after->role == NODE_FOLLOWER) return true;
     if (o->after->role != NODE_LEADER) return o->is_quiet;
     return o->after->transfer == 0 && o->cluster->processes[o->node].unreported_successors == 0;

@@ -56,6 +56,10 @@ static void call(struct object *o, const struct op *op) {
             h, (uint32_t)op->a, "", 0, NULL,
             &(struct host_promise){HOST_PROMISE_VOTE, (uint32_t)op->a, o->state.status.term, 0, 0});
         return;
+    case OP_PRE_VOTE:
+        h->send(h, (uint32_t)op->a, "", 0, NULL,
+                &(struct host_promise){HOST_PROMISE_PRE_VOTE, (uint32_t)op->a, op->b, 0, 0});
+        return;
     case OP_APPLY:
         h->apply(h, op->a, commands[op->b].bytes, commands[op->b].size - op->c, HOST_EXECUTED);
         return;

@@ -23,6 +23,7 @@ enum op_type {
     OP_SEND,
     OP_ACK,
     OP_GRANT,
+    OP_PRE_VOTE,
     OP_APPLY,
     OP_SNAPSHOT,
     OP_RESTORE,
@@ -44,6 +45,7 @@ struct op {
 #define SEND_BYTES(to, size) {OP_SEND, to, size, 0}
 #define ACK(to, index, term) {OP_ACK, to, index, term}
 #define GRANT(candidate) {OP_GRANT, candidate, 0, 0}
+#define PRE_VOTE(candidate, term) {OP_PRE_VOTE, candidate, term, 0}
 #define APPLY(index, command) {OP_APPLY, index, command, 0}
 #define APPLY_CUT(index, command) {OP_APPLY, index, command, 1}
 #define SNAPSHOT {OP_SNAPSHOT, 0, 0, 0}

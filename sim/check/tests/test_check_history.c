@@ -369,6 +369,25 @@ Test(growth, a_leader_appends_entries_only_for_requests_and_timers) {
 /* ---- leadership transfers ---- */
 
 /* n1 is blocked in the event in which it sends TimeoutNow, and n2 handles that packet after a sync. */
+Test(pre_vote, a_grant_counts_although_a_crash_has_hidden_the_request) {
+    for (uint64_t granted_term = 1; granted_term <= 2; granted_term++) {
+        begin_at(3);
+        node(1)->status.term = 2;
+        store(1);
+        EVENT(1, TIMER(0, MS));
+        node(1)->status.role = HOST_PRE_CANDIDATE;
+        ACT(TIMER, 1, SEND(2), SAVE, SYNC);
+        crash(1, 0);
+        EVENT(2, PRE_VOTE(1, granted_term));
+        restart(1);
+        node(1)->status.role = HOST_PRE_CANDIDATE;
+        EVENT(1, NOTHING);
+        vote(1, 3, 1);
+        deliver(2, 1);
+        EXPECT(granted_term == 2 ? "" : "pre-vote/too-few-pre-votes");
+    }
+}
+
 Test(pre_vote, a_transfer_counts_before_the_view_of_the_leader_shows_it) {
     for (node_id target = 2; target <= 3; target++) {
         declare(3)->capabilities |= HOST_PRE_VOTE;
