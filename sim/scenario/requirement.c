@@ -29,18 +29,28 @@ static const char *name_capability(uint32_t flag) {
     }
 }
 
+static bool declares(const struct node_impl *impl, uint32_t capability) {
+    return (node_declarations(impl)->capabilities & capability) != 0;
+}
+
+/* Unless a node is told of a failed write, its process just exits. */
+static const char *missing_failure(const struct scenario *s, const struct node_impl *impl) {
+    if (impl->supports & NODE_HEARS_FAILURES) return NULL;
+    if (!declares(impl, HOST_FILE_ERRORS)) return "handling of failed writes";
+    bool has_errors = setup_read(s, setup_seed(s)).settings.config.file_errors != 0;
+    return has_errors ? NULL : "the failed writes of node.h";
+}
+
 /* These statements can run on any node, but they test nothing unless it declares the capability. */
-static const char *missing_effect(const struct statement *s, const struct node_impl *impl) {
-    const uint32_t supports = impl->supports;
-    bool is_check = s->form == FORM_CHECK;
-    bool needs_timer = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
-    if (is_check && needs_timer && !node_resets_timer(impl)) return "timer resets";
-    if (is_check && s->word == CHECK_NEXT_ABOVE_MATCH + 1 && !(supports & NODE_HAS_NEXT))
-        return "next indexes";
-    bool is_failure = s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL;
-    if (is_failure && !(supports & NODE_HEARS_FAILURES)) /* Otherwise its process just exits. */
-        return "handling of failed writes";
-    return NULL;
+static const char *missing_effect(const struct scenario *scenario, const struct statement *s,
+                                  const struct node_impl *impl) {
+    if (s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL)
+        return missing_failure(scenario, impl);
+    if (s->form != FORM_CHECK) return NULL;
+    bool needs_resets = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
+    if (needs_resets && !node_resets_timer(impl)) return "timer resets";
+    bool needs_next = s->word == CHECK_NEXT_ABOVE_MATCH + 1;
+    return needs_next && !(impl->supports & NODE_HAS_NEXT) ? "next indexes" : NULL;
 }
 
 /* ---- what a node rules out ---- */
@@ -49,6 +59,7 @@ static const char *ruled_out_by_host(const struct statement *s, const struct nod
     switch (s->form) {
     case FORM_START: return "a prepared disk (`start`)";
     case FORM_NEXT: return impl->supports & NODE_HAS_NEXT ? NULL : "next indexes";
+    case FORM_CORRUPT: return "a known place of an entry in the files";
     case FORM_SPARE: return name_capability(NODE_HAS_CHANGES & ~impl->supports);
     case FORM_CRASH:
     case FORM_CRASH_BEFORE:
@@ -175,11 +186,12 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     const struct node_impl *impl = node->impl;
     bool is_named = is_written_for(s, node);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
+    if (declares(impl, HOST_RECOVERY)) supports |= NODE_HAS_RECOVERY;
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
         const char *missing = name_capability(setup_capability(s, line) & ~supports);
         if (missing == NULL && !is_named) missing = ruled_out(line, impl);
-        if (missing == NULL && node->must_be_tested) missing = missing_effect(line, impl);
+        if (missing == NULL && node->must_be_tested) missing = missing_effect(s, line, impl);
         if (missing != NULL) return missing;
     }
     if (!is_named && has_larger_commands(s, node_declarations(impl)))
