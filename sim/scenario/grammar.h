@@ -104,7 +104,8 @@ enum form_kind {
          "they "                                                                                   \
          "return ENOSPC, after a short count that takes the free bytes")                           \
     FORM(FAIL_WRITE, DOES(FAIL_WRITE), "disk NODE fail write", "disk n1 fail write",               \
-         "make the next write to a file of a node of host.h return EIO")                           \
+         "make the next write to a file of a node of host.h return EIO; for a node of node.h, "    \
+         "this and `fail sync` fill the disk")                                                     \
     FORM(FAIL_SYNC, DOES(FAIL_SYNC), "disk NODE fail sync", "disk n1 fail sync",                   \
          "make the next sync of such a file return EIO; no later sync saves its sectors")          \
     FORM(FAIL_READ, DOES(FAIL_READ), "disk NODE fail read [NTH]", "disk n1 fail read 2",           \

@@ -33,19 +33,17 @@ static bool declares(const struct node_impl *impl, uint32_t capability) {
     return (node_declarations(impl)->capabilities & capability) != 0;
 }
 
-/* Unless a node is told of a failed write, its process just exits. */
-static const char *missing_failure(const struct scenario *s, const struct node_impl *impl) {
-    if (impl->supports & NODE_HEARS_FAILURES) return NULL;
-    if (!declares(impl, HOST_FILE_ERRORS)) return "handling of failed writes";
-    bool has_errors = setup_read(s, setup_seed(s)).settings.config.file_errors != 0;
-    return has_errors ? NULL : "the failed writes of node.h";
+static bool fails_save(const struct statement *s) {
+    return s->form == FORM_FAIL_WRITE || s->form == FORM_FAIL_SYNC;
 }
 
 /* These statements can run on any node, but they test nothing unless it declares the capability. */
-static const char *missing_effect(const struct scenario *scenario, const struct statement *s,
-                                  const struct node_impl *impl) {
-    if (s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL)
-        return missing_failure(scenario, impl);
+static const char *missing_effect(const struct statement *s, const struct node_impl *impl) {
+    /* Unless a node is told of a failed write, its process just exits. */
+    bool is_told = (impl->supports & NODE_HEARS_FAILURES) ||
+                   (fails_save(s) && declares(impl, HOST_FILE_ERRORS));
+    if ((fails_save(s) || s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL) && !is_told)
+        return "handling of failed writes";
     if (s->form != FORM_CHECK) return NULL;
     bool needs_resets = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
     if (needs_resets && !node_resets_timer(impl)) return "timer resets";
@@ -90,7 +88,8 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
     if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
     if (node_traits(impl)->has_own_files) return ruled_out_by_host(s, impl);
-    if (fails_file_call(s) || s->form == FORM_TEAR_KILL) return "the files of host.h";
+    if ((fails_file_call(s) && !fails_save(s)) || s->form == FORM_TEAR_KILL)
+        return "the files of host.h";
     bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
                        s->form == FORM_CORRUPT_SECTOR || s->form == FORM_CORRUPT_PLACE;
     if (is_of_files && !(impl->supports & NODE_HAS_FORMAT)) return "files";
@@ -186,12 +185,13 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     const struct node_impl *impl = node->impl;
     bool is_named = is_written_for(s, node);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
+    bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != NULL;
     if (declares(impl, HOST_RECOVERY)) supports |= NODE_HAS_RECOVERY;
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
         const char *missing = name_capability(setup_capability(s, line) & ~supports);
         if (missing == NULL && !is_named) missing = ruled_out(line, impl);
-        if (missing == NULL && node->must_be_tested) missing = missing_effect(s, line, impl);
+        if (missing == NULL && must_be_tested) missing = missing_effect(line, impl);
         if (missing != NULL) return missing;
     }
     if (!is_named && has_larger_commands(s, node_declarations(impl)))

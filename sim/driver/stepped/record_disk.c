@@ -140,6 +140,8 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
     switch (a->type) {
     case ACTION_TEAR: return record_disk_tear(c, a);
     case ACTION_CORRUPT: return corrupt(c, a);
+    case ACTION_FAIL_WRITE:
+    case ACTION_FAIL_SYNC: c->processes[a->node].full_us = UINT64_MAX; return ACTION_OK;
     case ACTION_INTERRUPT: return ACTION_NEEDS_FILES;
     case ACTION_TEAR_FILE:
         return a->u.tear.kind == FILES_TEAR_KILL ? ACTION_NEEDS_HOSTED : ACTION_NEEDS_FILES;

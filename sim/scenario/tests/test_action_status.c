@@ -93,7 +93,7 @@ static const struct {
     {ACTION_NEEDS_FILES, "raft", "crash n1\ncorrupt n1 sector 1\n"},
     {ACTION_NEEDS_FILES, "raft", "interrupt n1 write 1 kill\n"},
     {ACTION_NEEDS_FILES, "raft", "tear n1 write 1\n"},
-    {ACTION_NEEDS_HOSTED, "raft", "disk n1 fail write\n"},
+    {ACTION_NEEDS_HOSTED, "raft", "disk n1 fail read\n"},
     {ACTION_NEEDS_HOSTED, "raft", FILES "disk n1 fail sync\n"},
     {ACTION_NEEDS_HOSTED, "raft", FILES "tear n1 write in progress from sector 2\n"},
     {ACTION_NEEDS_MACHINE_FILES, "raft", "crash n1\ninterrupt n1 store kill\n"},
