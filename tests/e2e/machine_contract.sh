@@ -24,7 +24,8 @@ campaign 2 "raftsim_machine.save is NULL"
 broken "s/$empty/    if (q->count == 0) return max + 1;/"
 campaign 1 "apply() of the state machine returned 4097 bytes"
 prints "at most 4096"
-broken "s/$question/    static int n; if (++n % 9 == 0) return 0;/"
+# Each query takes three calls, so the first one fails, and the counter carries nothing into the next run.
+broken "s/$question/    static int n; if (++n % 3 == 0) return 0;/"
 campaign 1 "and then with"
 broken "s/$question/    void *malloc(size_t); static void *volatile kept; kept = malloc(64);/"
 expect 1 "memory of the process grows" check-machine ./copy.so
