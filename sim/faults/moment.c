@@ -57,17 +57,19 @@ static void expedite_packets(struct cluster *c, node_id id) {
 }
 
 /* The reply to a packet of an earlier term must not confirm a read. A late packet arrives only once,
- * and seldom in the round of heartbeats that has its number. Copies of it arrive in many rounds. */
+ * and seldom in the round of heartbeats that has its number. Copies of it arrive in many rounds. The
+ * late packet may be the leader's, or the reply to it. */
 static void echo_old_packets(struct cluster *c, node_id id) {
     enum { COPIES_MAX = 8 };
     const struct node_view *v = cluster_view(c, id);
-    uint32_t slots[COPIES_MAX], count = 0;
-    for (uint32_t position = 0; position < c->queue.count && count < COPIES_MAX; position++) {
+    uint32_t slots[2 * COPIES_MAX], count = 0, by_direction[2] = {0};
+    for (uint32_t position = 0; position < c->queue.count; position++) {
         struct event event = queue_at(&c->queue, position);
         if (event_type(event) != EVENT_PACKET) continue;
         const struct packet *p = network_packet(&c->network, event.item);
-        bool is_old = p->source == id && p->led_term != 0 && p->led_term < v->term;
-        if (is_old && !p->is_copy) slots[count++] = event.item;
+        uint64_t term = p->source == id ? p->led_term : p->target == id ? p->answered_term : 0;
+        if (term == 0 || term >= v->term || p->is_copy) continue;
+        if (by_direction[p->source == id]++ < COPIES_MAX) slots[count++] = event.item;
     }
     if (count == 0 || choice_take(c->choices, CHOICE_ECHO, id, 2) == 0) return;
     cluster_cover(c, COVERAGE_ECHO);

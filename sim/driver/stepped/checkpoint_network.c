@@ -52,6 +52,7 @@ static void save_packet(const struct cluster *c, const struct packet *p, struct 
     }
     if (c->is_manual) return;
     bytes_put(w, p->led_term);
+    bytes_put(w, p->answered_term);
     bytes_put(w, p->is_copy);
 }
 
@@ -74,6 +75,7 @@ static uint32_t load_packet(struct cluster *c, uint64_t source, struct bytes_rea
     struct packet *p = network_packet(&c->network, slot);
     if (!c->is_manual) {
         p->led_term = bytes_get(r, UINT64_MAX);
+        p->answered_term = bytes_get(r, UINT64_MAX);
         p->is_copy = bytes_get(r, 1) != 0;
     }
     struct contract_breach breach;

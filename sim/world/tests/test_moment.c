@@ -394,6 +394,24 @@ Test(cluster, old_packets_echo_during_a_read) {
     }
 }
 
+/* Goal: so it does with the replies to those packets, but not with a reply of its present term. */
+Test(cluster, old_replies_echo_during_a_read) {
+    for (uint64_t term = 4; term <= 6; term += 2) {
+        begin_run(quiet(NODES));
+        forced[CHOICE_ECHO] = 1;
+        order_packet(2, 1, 1, 0);
+        poke(2);
+        network_packet(&world->network, network_find(&world->network, 2, 1, 1))->answered_term =
+            term;
+        leads(1, 6);
+        struct action read = {.type = ACTION_READ, .node = 1, .at_us = world->clock_us};
+        order_packet(1, 3, 2, 0);
+        cr_assert(cluster_perform(world, &read) == ACTION_OK);
+        moment_inject_faults(world, EVENT_CLIENT);
+        cr_assert(slots_in_use(&world->network) == (term < 6 ? 3 : 2));
+    }
+}
+
 /* Goal: a read at a leader lets a delayed packet arrive within the usual latency, if that is chosen. */
 Test(cluster, late_packets_arrive_during_a_read) {
     for (uint32_t is_chosen = 0; is_chosen < 2; is_chosen++) {
