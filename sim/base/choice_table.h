@@ -221,7 +221,7 @@ struct choice_row {
     ROW(CORRUPT_BIT, "corrupt-bit", PARAMETER, .is_uniform = true)                                 \
     /* The sector whose content is misdirected to it (the first). */                               \
     ROW(CORRUPT_SOURCE, "corrupt-source", PARAMETER, .is_uniform = true)                           \
-    /* 1: a foreign sector replaces that of the newest write instead. */                           \
+    /* 1: the corruption hits the newest sector of the log instead. */                             \
     ROW(CORRUPT_NEWEST, "corrupt-newest", PARAMETER, .percent = 75)                                \
     /* The number of reads that succeed before the one that fails (none). */                       \
     ROW(FAIL_READ, "fail-read", PARAMETER, .percent = 50)

@@ -53,7 +53,8 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     struct choice_probabilities probabilities;
     profile_expand(&campaign->request, plan, config, &probabilities);
     needs_scale(campaign->impl, config);
-    needs_draw_faults(campaign->impl, plan->seed, config);
+    bool corrupts = probabilities.by_label[CHOICE_CORRUPT] != CHOICE_NEVER;
+    needs_draw_faults(campaign->impl, plan->seed, corrupts, config);
     const struct cluster_config drawn = *config;
     uint64_t set = 0;
     for (uint32_t i = 0; i < campaign->override_count; i++) {

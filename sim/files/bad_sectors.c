@@ -100,6 +100,19 @@ struct files_place files_sector(const struct files *f, const char *path, uint32_
     return (struct files_place){*inode, nth};
 }
 
+uint32_t files_end_of_largest(const struct files *f) {
+    uint32_t count = 0, end = 0;
+    size_t largest = 0;
+    for (uint32_t i = 0; i < f->name_count; i++) {
+        const size_t size = f->inodes[f->sorted[i]].contents[IMAGE_CURRENT].size;
+        count += count_sectors(f, f->sorted[i]);
+        if (size <= largest) continue;
+        largest = size;
+        end = count;
+    }
+    return end;
+}
+
 void files_describe(const struct files *f, struct files_place place, struct text *out) {
     const size_t start = (size_t)place.sector * FILES_SECTOR;
     inodes_add_path(f, place.inode, out);

@@ -181,6 +181,8 @@ uint32_t files_sector_count(const struct files *f, const char *path);
 /* The nth of these, from 0; files are in the order of their directories and names. REQUIRES: it
  * exists. */
 struct files_place files_sector(const struct files *f, const char *path, uint32_t nth);
+/* The number of these up to the end of the largest file. */
+uint32_t files_end_of_largest(const struct files *f);
 /* Adds words such as "wal bytes 512..1024". */
 void files_describe(const struct files *f, struct files_place place, struct text *out);
 /* Reads a sector, padded with zeros. */

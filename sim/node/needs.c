@@ -21,14 +21,14 @@ bool needs_pre_vote(const struct node_impl *impl) {
     return node_requires(impl, HOST_ALWAYS_PRE_VOTE);
 }
 
-/* The first two only add outcomes to a power loss, so every seed has them. Errors and corruption stop
- * nodes, which would leave less room for the runs that other bugs need. */
+/* The first two only add outcomes to a power loss, so every seed has them. Errors stop nodes,
+ * which would leave less room for the runs that other bugs need. */
 #define CAPABILITY(flag) flag, #flag
 const struct opt_in_fault opt_in_faults[] = {
     {"strict-names", CAPABILITY(HOST_STRICT_NAMES), 1, HOST_NO_CRASHES | HOST_NO_POWER_LOSS},
     {"garbage", CAPABILITY(HOST_GARBAGE), 1, HOST_NO_CRASHES | HOST_NO_POWER_LOSS},
     {"file-errors", CAPABILITY(HOST_FILE_ERRORS), 2, HOST_NO_CRASHES},
-    {"file-corruption", CAPABILITY(HOST_FILE_CORRUPTION), 4, HOST_NO_CRASHES},
+    {"file-corruption", CAPABILITY(HOST_FILE_CORRUPTION), 1, HOST_NO_CRASHES},
     {0},
 };
 
@@ -36,11 +36,14 @@ bool needs_allow_fault(const struct node_impl *impl, const struct opt_in_fault *
     return impl->host != NULL && !node_requires(impl, fault->excluded_by);
 }
 
-/* The hash leaves the random source alone, so a declaration changes no other setting of a seed. */
-void needs_draw_faults(const struct node_impl *impl, uint64_t seed, struct cluster_config *config) {
+/* The hash leaves the random source alone, so a declaration changes no other setting of a seed. A node
+ * pays for file-corruption with slower writes, which are wasted in a seed that corrupts nothing. */
+void needs_draw_faults(const struct node_impl *impl, uint64_t seed, bool corrupts,
+                       struct cluster_config *config) {
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
         if (!needs_allow_fault(impl, fault) || !(impl->host->capabilities & fault->capability))
             continue;
+        if (fault->capability == HOST_FILE_CORRUPTION && !corrupts) continue;
         uint64_t words[] = {seed, fault->capability};
         if ((hash_words(0, words, sizeof words / sizeof words[0]) >> 32) % fault->one_in == 0)
             config_set(config, config_find(fault->field), 1);

@@ -425,22 +425,24 @@ static void draw_load(uint64_t *random, const struct profile_request *request,
 }
 
 /* Bugs of recovery need a node that loses entries which it has acknowledged, and that is back while
- * the same leader still leads. Therefore crashes are frequent and short, and mostly hit followers. */
-static void draw_recoveries(uint64_t *random, struct cluster_config *config,
+ * the same leader still leads. Therefore crashes are frequent and short, and mostly hit followers.
+ * Snapshots are rare, because they repair a follower whatever its leader believes about it. */
+static void draw_recoveries(uint64_t *random, uint32_t log_max, struct cluster_config *config,
                             struct choice_probabilities *probabilities) {
     probabilities->by_label[CHOICE_CRASH] = choice_percent(between(random, 20, 50));
     probabilities->by_label[CHOICE_CORRUPT] = choice_percent(between(random, 40, 80));
     probabilities->by_label[CHOICE_VICTIM] = choice_percent(20);
     config->down_us_max = scaled(random, 5 * MS, 160 * MS);
+    config->compact_after = log_max / 4;
 }
 
 /* One seed in eight runs the node's storage code on files, where a step takes about twice as long. A
  * node without a format keeps its disk of records (needs_apply). */
-static void draw_swarm_modes(uint64_t *random, struct cluster_config *config,
+static void draw_swarm_modes(uint64_t *random, uint32_t log_max, struct cluster_config *config,
                              struct choice_probabilities *probabilities) {
     uint32_t mode = between(random, 0, 7);
-    if (mode < 5) draw_turnover(random, config, probabilities);
-    if (mode == 5) draw_recoveries(random, config, probabilities);
+    if (mode < 4) draw_turnover(random, config, probabilities);
+    else if (mode < 6) draw_recoveries(random, log_max, config, probabilities);
     config->liveness_load = between(random, 0, 3) == 0;
     if (between(random, 0, 7) == 0) config->disk = DISK_FILES;
 }
@@ -501,7 +503,8 @@ static void draw_base(const struct profile_request *request, enum profile profil
     if (profile == PROFILE_CHANGES) draw_changes(&random, config, probabilities);
     if (profile == PROFILE_CHANGES) draw_corruption(&random, probabilities);
     if (profile == PROFILE_LOAD) draw_load(&random, request, config, probabilities);
-    if (profile == PROFILE_SWARM) draw_swarm_modes(&random, config, probabilities);
+    if (profile == PROFILE_SWARM)
+        draw_swarm_modes(&random, request->log_max, config, probabilities);
     if (profile == PROFILE_SWARM && request->may_lack_clients)
         draw_no_clients(seed, config, probabilities);
     if (profile == PROFILE_READS || profile == PROFILE_CHANGES)

@@ -124,8 +124,14 @@ static bool choose_corruption(struct cluster *c, struct action *corruption, bool
         is_restart && is_corrupt ? CHOICE_CORRUPT_AGAIN : CHOICE_CORRUPT;
     if (c->config.file_corruption == 0)
         return (!is_restart || is_corrupt) && choice_take(c->choices, label, id, 2) > 0;
-    return is_restart &&
-           sectors_choose_corruption(c, label, count_sectors(c, id), false, corruption);
+    if (!is_restart ||
+        !sectors_choose_corruption(c, label, count_sectors(c, id), false, corruption))
+        return false;
+    /* The largest file is probably the log. Its end holds the entries that a leader is about to
+     * commit, and a node survives their loss more often than that of other data. */
+    if (choice_take(c->choices, CHOICE_CORRUPT_NEWEST, id, 2) != 0)
+        corruption->nth = files_end_of_largest(files(c, id));
+    return true;
 }
 
 /* Notes what the corruption has cost. False: the node exits at its start, and so refuses its files. */

@@ -365,6 +365,15 @@ Test(file_faults, a_crash_touches_only_what_is_unsynced) {
     cr_expect_eq(n->contents[IMAGE_CURRENT].bytes[SIZE / 2], 1);
 }
 
+Test(file_faults, the_largest_file_is_found_by_its_bytes) {
+    files_truncate(f, file, 2 * FILES_SECTOR - 1);
+    const int other = files_open(f, "d/b", HOST_CREATE);
+    files_truncate(f, other, 2 * FILES_SECTOR - 2);
+    cr_expect_eq(files_end_of_largest(f), 2);
+    files_truncate(f, other, 2 * FILES_SECTOR);
+    cr_expect_eq(files_end_of_largest(f), 4);
+}
+
 Test(file_faults, each_limit_is_named) {
     cr_expect_eq(files_truncate(f, file, FILES_BYTES_MAX + 1), -EFBIG);
     cr_expect_str_eq(files_take_limit(f), "256 MiB in one file");
