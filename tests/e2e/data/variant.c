@@ -252,6 +252,7 @@ __attribute__((constructor)) static void choose_variant(void) {
     h->timer = outer_timer, h->propose = outer_propose, h->compact = outer_compact;
     h->status = outer_status, h->entry = outer_entry, h->synced = outer_synced;
     if (is.level0 || is.level1) h->level = is.level1;
+    if (h->level < 2) h->capabilities &= ~(uint32_t)HOST_TIMER_RESETS;
     if (is.no_power_loss) h->requirements |= HOST_NO_POWER_LOSS;
     if (is.no_crashes) h->requirements |= HOST_NO_CRASHES;
     if (is.flexible) h->election_quorum[4] = 3, h->commit_quorum[4] = 2;
