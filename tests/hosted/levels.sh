@@ -16,10 +16,13 @@ lacks out "checks that are off"
 exits 2 run --level 4
 
 # found LEVEL MUTANT SIGNATURE - the level finds the mutant, and the saved run and the shrunk scenario reproduce the finding.
+# A higher level reports each of these earlier, by a rule that the summary calls off.
 found() {
     rm -rf found
-    exits 1 run --level "$1" --node "mutant:$2" --seeds 1..5000 --nodes 3 --check all,-contract --out found
+    exits 1 run --level "$1" --node "mutant:$2" --seeds 1..5000 --nodes 3 --check all,-contract --out found --format json
     has out "$3"
+    # shellcheck disable=SC2016 # jq
+    holds '(summary.checks_off + summary.signatures_off) as $off | finding.signature | IN($off[]) or (split("/")[0] | IN($off[])) | not'
     exits 1 replay found/*.run
     exits 0 replay found/*.scn
 }
@@ -32,4 +35,7 @@ has out '"level":1,"checks_off":["leader-append-only",'
 mv out shard.json
 exits 0 merge shard.json
 has out "level 1; checks that are off: leader-append-only"
+exits 0 merge shard.json --format json
+same_rules="$(query 'summary | [.checks_off, .signatures_off]' shard.json)"
+holds "(summary | [.checks_off, .signatures_off]) == $same_rules and (summary.signatures_off | any(. == \"monotonic/commit-decreased\"))"
 finish

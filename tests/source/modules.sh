@@ -83,6 +83,9 @@ echo 'static bool is_late(struct cluster *c) { return c->counts[COVERAGE_CRASH] 
 counter_reads "$work/sim" | grep -q '^liveness/goal.c:[0-9]*:static bool is_late' ||
     { echo "FAILED: a counter that is read is not found"; exit 1; }
 
+# A rule asks for the facts that it needs, so that the list of the checks that are off stays true.
+none "rules that compare levels" "$(cd "$sim/check" && grep -nE 'LEVEL_[A-Z]|cluster_is_reported' ./*.[ch] | grep -v '^./observables\.c:')"
+
 # Each name of a file is unique, so that it is found by its name.
 twice=$(find "$sim" "$sim/../raft" -name '*.[ch]' ! -path '*/tests/*' | sed 's,.*/,,' | sort | uniq -d)
 [ -z "$twice" ] || { echo "FAILED: files of the same name: $twice"; exit 1; }

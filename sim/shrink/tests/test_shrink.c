@@ -232,7 +232,7 @@ Test(shrink, stall_is_not_exchanged) {
     cr_expect(!signature_matches(&other, &run));
 }
 
-/* Goal: a slow leader (check_pace.c) is the same failure on any nodes, and differs from a stall. */
+/* Goal: a slow leader (check_catch_up.c) is the same failure on any nodes, and differs from a stall. */
 Test(shrink, slow_leader_is_no_stall) {
     struct signature run = progress_failure("slow", 0, "n5 sends n2 no more"),
                      again = progress_failure("slow", 0, "n1 sends n3 no more"),
