@@ -17,8 +17,7 @@
 struct raft_trace {
     FILE *out;
     bool has_begun;
-    uint64_t
-        time_ns; /* Each line has a later time than the one before, so that they can be sorted. */
+    uint64_t time_ns; /* It grows with each line, so that the lines can be sorted. */
 };
 
 void raft_trace_begin(struct raft_trace *t, FILE *out);

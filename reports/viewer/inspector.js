@@ -126,7 +126,7 @@ function progressLines(run, row) {
   return run.nodes.filter(node => run.state(node, row).role === 3).map(leader => {
     const state = run.state(leader, row), peers = idsOf(state.voters).concat(idsOf(state.learners)).filter(peer => peer !== leader);
     const known = peers.map(peer => [peer, run.progress(leader, peer, row)]).filter(([, progress]) => progress);
-    const text = known.map(([peer, { match, next }]) => `n${peer} match ${match}${run.about.level >= LEVEL_NODE_H ? `, next ${next}` : ''}`).join('; ');
+    const text = known.map(([peer, { match, next }]) => `n${peer} match ${match}${next > 0 ? `, next ${next}` : ''}`).join('; ');
     const target = state.transfer ? ` It is transferring leadership to n${state.transfer}.` : '';
     return (text || target) && make('p', { class: 'quiet' }, `Leader n${leader} tracks ${text || 'no peer yet'}.${target}`);
   });

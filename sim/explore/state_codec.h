@@ -67,8 +67,8 @@ struct state_codec {
     struct intern_table parts, packets, projections;
     struct inboxes inboxes;
     struct u32_list part_infos; /* A struct part_info for each part. */
-    uint32_t
-        loaded[NODE_MAX + 1]; /* The parts of the simulator; 0: the world. PART_NONE: unknown. */
+    /* The parts of the simulator; 0: the world. PART_NONE: unknown. */
+    uint32_t loaded[NODE_MAX + 1];
     uint64_t performed;       /* Transitions. */
     /* Grows before and after each call of node code, so it is odd during one. */
     volatile uint64_t node_calls;
