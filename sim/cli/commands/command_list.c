@@ -16,7 +16,7 @@
 
 static void list_checks(void) {
     static const char *const levels[] = {"level 0", "level 1", "level 2", "level 3", "node.h"};
-    for (int i = 0; i < CHECK_COUNT; i++)
+    for (enum check_id i = 0; i < CHECK_COUNT; i++)
         printf("%-22s %-9s %-8s %s\n", check_table[i].name, check_table[i].section,
                levels[check_level(i)], check_table[i].holds);
 }
