@@ -36,6 +36,14 @@ expect() {
 # reproduces NODE SCENARIO... - each scenario reproduces its finding.
 reproduces() { "$here/../findings.sh" "$raftsim" "$@"; }
 
+# known_bugs CONCLUSIVE [ID...] - that many scenarios of known bugs give a verdict, and those with these ids reproduce their bug.
+known_bugs() {
+    _conclusive=$1
+    shift
+    expect $(($# > 0)) "known bugs: $# reproduced, $((_conclusive - $#)) not reproduced" check-node --known-bugs "$node"
+    for _id; do grep -q "reproduce: .*/$_id-" out || fail "the known bug $_id is not reproduced"; done
+}
+
 # build_version VERSION - builds the adapter for another release, and prints the path of that node.
 build_version() { _path=$("$here/../build.sh" "$name@$1") && echo "$work/$_path"; }
 

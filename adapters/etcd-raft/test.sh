@@ -4,6 +4,7 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+known_bugs 41
 "$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" --node "$node"
 "$raftsim" replay "$here"/findings/3.*/ --node "$node" --expect pass # They are fixed in the pinned version.
 for chunk in 1 2; do

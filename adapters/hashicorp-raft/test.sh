@@ -4,6 +4,7 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+known_bugs 40 C12 D01 S02
 "$raftsim" replay "$here/pre-vote-after-vote.scn" --node "$node" # This legal run must give no finding.
 "$raftsim" replay "$here/findings/1.1.0/lease-by-non-voter.scn" --node "$node" --expect pass # It is fixed in the pinned version.
 

@@ -6,6 +6,7 @@
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+known_bugs 41 D01 R12
 "$raftsim" replay "$here/sole-voter-replaces-entry.scn" --node "$node" # This legal run must give no finding.
 expect 1 'expected waiting n1 -> n2 snapshot 0' replay "$here/findings/0.7.0/late-rejection.scn" --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism

@@ -32,7 +32,7 @@ for scenario in "$root"/scenarios/bugs/*.scn; do
         matches out '^(FAIL|skip) '
     done
 done
-[ "$hosted_count" -ge 44 ] || fail "only $hosted_count bugs are reproduced through host.h"
+[ "$hosted_count" -ge 51 ] || fail "only $hosted_count bugs are reproduced through host.h"
 [ "$count" -ge 40 ] || fail "only $count bugs"
 
 library "$root/examples/minimal/minimal.c" minimal.so
@@ -45,6 +45,10 @@ expect_json 0 "length == $count and all(.answer == \"not here\")" check-node --k
 # A violation before the decisive action is another bug.
 expect_json 0 'map(select(.scenario | contains("/P03-")))[0] | .answer == "cannot be told" and (.reason | contains("promise-durable"))' \
     check-node --known-bugs mutant:P01
+
+# A panic is not hidden by the lines `check`.
+variant panics 's/^static void start_election(.*{$/&\n    n->sim.host->panic(n->sim.host, "injected", "a panic");/'
+expect_json 1 'all(.answer != "HERE") and any(.signature // "" | startswith("panic/"))' check-node --known-bugs ./panics.so
 
 # A crash fails the command, but reproduces no known bug.
 edit "$root/examples/minimal/minimal.c" dying.c 's/^static void commit_to(.*/&\n    if (index > 1) __builtin_trap();/'
