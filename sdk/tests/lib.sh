@@ -56,9 +56,10 @@ conforms() {
     passes_seeds 5 --check-determinism
 }
 
-# survives_file_errors COUNT - the record log repairs a failed sync, and the node passes a campaign in which many calls fail.
+# survives_file_errors COUNT - the record log repairs a failed sync and reports a failed read, and the node passes a campaign in which
+# many calls fail.
 survives_file_errors() {
-    expect 0 '1 passed' replay --node "$node" "$root/sdk/tests/failed-sync.scn"
+    expect 0 '2 passed' replay --node "$node" "$root/sdk/tests/failed-sync.scn" "$root/sdk/tests/failed-read.scn"
     passes_seeds "$1" --profile crashy --set file-errors=on --coverage
     matches out '^  write fails  *[1-9]'
     matches out '^  disk full  *[1-9]'
