@@ -5,18 +5,19 @@ import gzip
 import pickle
 from functools import lru_cache
 from types import SimpleNamespace
-from typing import Any, Callable, Final
+from typing import Any, Callable
 
 import raftsim
 from pysyncobj import FAIL_REASON, SyncObj, SyncObjConf, SyncObjConsumer, journal, replicated, serializer, syncobj  # type: ignore
 from pysyncobj.node import Node  # type: ignore
 from pysyncobj.transport import Transport  # type: ignore
 from raftsim import Config, Host, Promise, current
+from raftsim.values import Capability
 
 ROLES: tuple[raftsim.Role, ...] = ("follower", "candidate", "leader")
 KINDS = {"request_vote": "vote", "response_vote": "vote-reply", "append_entries": "append", "next_node_idx": "append-reply",
          "apply_command": "forward", "apply_command_response": "forward-reply", "timeout_now": "timeout-now"}
-CAPABILITIES: Final = ("snapshots", "next_indexes", "timer_resets")
+CAPABILITIES: list[Capability] = ["snapshots", "next_indexes", "timer_resets"]
 REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
 # Two to four commands fill this batch, and no single one does. The library's default of 64 KiB seldom splits a run's entries.
 SMALL_BATCH_BYTES = 256
@@ -127,7 +128,7 @@ def command_id(data: bytes) -> int:
 class Server(raftsim.Node):
     # The library never syncs, so with power losses that one finding would hide all others.
     declaration = raftsim.Declaration(level=3, requirements=["ordered_links", "no_power_loss"], variations=["forwards"],
-                                      capabilities=(*CAPABILITIES, "transfers") if hasattr(SyncObj, "transferLeadership") else CAPABILITIES)
+                                      capabilities=[*CAPABILITIES, "transfers"] if hasattr(SyncObj, "transferLeadership") else CAPABILITIES)
 
     def __init__(self, host: Host, config: Config) -> None:
         super().__init__(host, config)

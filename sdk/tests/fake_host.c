@@ -34,7 +34,7 @@ static void print_bytes(struct host *h, const void *bytes, size_t size) {
 const char *fake_calls(struct fake_host *f) {
     fputc('\0', f->transcript);
     fflush(f->transcript);
-    rewind(f->transcript);
+    if (fseek(f->transcript, 0, SEEK_SET) != 0) abort();
     return f->text;
 }
 
