@@ -46,6 +46,7 @@ static struct action change_of(struct cluster *c, enum change_kind kind,
     enum { FIRST, SECOND }; /* The subjects of the choices. */
     node_set voters = m->voters, learners = m->learners, all = node_members_all(m);
     node_set node = choose_node(c, FIRST), leaving = 0, joining = 0;
+    assert(cluster_count(c) <= NODE_MAX);
     switch (kind) {
     case CHANGE_VOTER:
     case CHANGE_VOTER_JOINT: joining = node; break;
