@@ -3,6 +3,7 @@
 //! Their safety rests on that header: `node` is what `start` returned, one event runs at a time,
 //! and the other pointers are valid during the call.
 use crate::host::c_text;
+use crate::node::REQUIREMENT_SHIFT;
 use crate::{ffi, panic, Config, Entry, Extension, Host, Members, Node, NODE_MAX};
 use std::ffi::CString;
 use std::os::raw::{c_char, c_void};
@@ -46,11 +47,12 @@ const fn quorums(sizes: &[u8]) -> [u8; NODE_MAX + 1] {
 pub const fn implementation<N: Node>() -> ffi::Impl {
     let declared = N::DECLARATION;
     assert!(declared.level <= 3, "the level is 0, 1, 2 or 3");
+    let extensions = bits!(N::EXTENSIONS);
     ffi::Impl {
         version: ffi::VERSION,
         level: declared.level,
-        capabilities: bits!(declared.capabilities) | bits!(N::EXTENSIONS),
-        requirements: bits!(declared.requirements),
+        capabilities: bits!(declared.capabilities) | extensions & ((1 << REQUIREMENT_SHIFT) - 1),
+        requirements: bits!(declared.requirements) | extensions >> REQUIREMENT_SHIFT,
         variations: bits!(declared.variations),
         command_max: declared.command_max,
         election_min_us: declared.election_min.as_micros() as u64,

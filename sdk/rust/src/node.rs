@@ -10,7 +10,7 @@ use std::time::Duration;
 pub trait Node: Sized + 'static {
     /// What the node reports, supports and requires.
     const DECLARATION: Declaration;
-    /// Further capabilities of the node.
+    /// Further capabilities and requirements of the node.
     const EXTENSIONS: &'static [Extension] = &[];
 
     /// Recovers from the node's files. The state machine is empty.
@@ -132,23 +132,27 @@ pub enum Capability {
     CheckQuorum = 64,
     /// A pending read may be requested again, also at another node.
     RepeatedReads = 128,
+}
+
+/// In an [`Extension`], the flag of a requirement is shifted above those of the capabilities.
+pub(crate) const REQUIREMENT_SHIFT: u32 = 24;
+
+/// A capability or a requirement that a node declares in [`Node::EXTENSIONS`]. [`Capability`] and
+/// [`Requirement`] cannot grow, because their users may match them exhaustively.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+#[repr(u32)]
+pub enum Extension {
     /// A leader sends the entries that a follower lacks at once, not at its next heartbeat.
     PromptReplication = 256,
     /// The node syncs a directory to make a name in it durable.
     StrictNames = 512,
     /// The node survives arbitrary bytes in writes that a power loss has torn.
     Garbage = 1024,
-    /// The node handles failed writes and syncs, if only by a panic that names the error.
+    /// The node handles failed file calls, if only by a panic that names the error.
     FileErrors = 2048,
     /// The node repairs corrupt sectors, or refuses to start.
     FileCorruption = 4096,
-}
-
-/// A capability that a node declares in [`Node::EXTENSIONS`]. [`Capability`] cannot grow, because
-/// its users may match it exhaustively.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Extension {
     /// A leader's next index for a peer is always above its match index, and the node reports it.
     /// It needs level 3.
     NextIndexes = 8192,
@@ -160,6 +164,10 @@ pub enum Extension {
     Recovery = 32768,
     /// With [`Config::check_quorum`], a leader whose syncs do not complete steps down or blocks.
     HungDisks = 65536,
+    /// [`Config::pre_vote`] is the same at all nodes. It implies that the node has pre-vote.
+    EqualPreVote = 64 << REQUIREMENT_SHIFT,
+    /// [`Config::pre_vote`] is always true, because the node cannot disable it.
+    AlwaysPreVote = 128 << REQUIREMENT_SHIFT,
 }
 
 /// A limit on the faults and requests that a node gets.
@@ -177,10 +185,6 @@ pub enum Requirement {
     NoPowerLoss = 16,
     /// Nodes never crash or restart, so they need not store anything.
     NoCrashes = 32,
-    /// [`Config::pre_vote`] is the same at all nodes. It implies that the node has pre-vote.
-    EqualPreVote = 64,
-    /// [`Config::pre_vote`] is always true, because the node cannot disable it.
-    AlwaysPreVote = 128,
 }
 
 /// A design that the checks must allow for.

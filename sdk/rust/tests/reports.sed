@@ -1,7 +1,7 @@
 # Raises the template to level 3, with next indexes and recovery. The variable VARIANT selects a variant; see sdk/tests/lib.sh.
 s/^struct Raft {/fn is_variant(name: \&str) -> bool { std::env::var("VARIANT").unwrap() == name }\n&/
 s/Declaration::level(2)/Declaration::level(3)/
-s/\[Extension::TimerResets/&, Extension::NextIndexes, Extension::Recovery/
+s/Extension::TimerResets/&, Extension::NextIndexes, Extension::Recovery/
 s/^            last: self\.last(),/& match_index: self.by_id(|peer| peer.matched),/
 s/^    fn entry(/    fn next_indexes(\&self) -> [u64; 64] { self.by_id(|peer| peer.next) }\n&/
 s/^    fn status(/    fn is_recovering(\&self) -> bool { is_variant("recovering") }\n&/

@@ -27,7 +27,7 @@ impl Node for Calls {
         election_quorum: &[0, 0, 0, 0, 3],
         commit_quorum: &[0, 0, 0, 0, 2],
     };
-    const EXTENSIONS: &'static [Extension] = &[NextIndexes, TimerResets, Recovery];
+    const EXTENSIONS: &'static [Extension] = &[NextIndexes, TimerResets, Recovery, EqualPreVote];
 
     fn start(host: Host, config: &Config) -> Self {
         assert!(!config.is_probe, "probe 7 fails");
@@ -36,7 +36,7 @@ impl Node for Calls {
                 RepeatedReads, PromptReplication, StrictNames, Garbage, FileErrors, FileCorruption,
                 NextIndexes, TimerResets, Recovery, HungDisks;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
-                EqualPreVote, AlwaysPreVote;
+                EqualPreVote as u32 >> 24, AlwaysPreVote as u32 >> 24;
             "variations": MembersOnApply, Forwards, Relays, Tasks;
             "roles": Follower, PreCandidate, Candidate, Leader;
             "limits": NODE_MAX, BYTES_MAX;
