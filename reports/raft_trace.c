@@ -33,7 +33,7 @@ static struct json_writer begin_line(struct raft_trace *t, const struct cluster 
                                         [NODE_LEADER] = "StateLeader"};
     const uint64_t second = 1000000000, origin = 1000000000;
     struct node_members members = {0}; /* A node that crashed within the step has none. */
-    if (c->processes[id].is_alive) c->impl->members(cluster_node_const(c, id), &members);
+    if (c->processes[id].is_alive) c->impl->members(cluster_node(c, id), &members);
     t->time_ns = t->time_ns >= c->clock_us * 1000 ? t->time_ns + 1 : c->clock_us * 1000;
     struct json_writer w = json_begin_line(t->out, NULL);
     json_put_string(&w, "level", "debug");
@@ -157,7 +157,7 @@ static void write_message(struct raft_trace *t, const struct cluster *c,
     bool has_progress = is_sent && strcmp(type->type, "MsgApp") == 0 && v->role == NODE_LEADER &&
                         c->processes[from].is_alive && node_level(c->impl) >= LEVEL_REPLICATION;
     if (has_progress) {
-        struct node_progress p = c->impl->progress(cluster_node_const(c, e->node), e->peer);
+        struct node_progress p = c->impl->progress(cluster_node(c, e->node), e->peer);
         json_begin_object(&w, "prop");
         json_put_uint(&w, "match", p.match);
         if (is_known) json_put_uint(&w, "next", p.next);

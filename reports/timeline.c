@@ -22,7 +22,7 @@ static_assert((int)TIMELINE_COLUMN_COUNT <= (int)COLUMNS_MAX, "");
 static void read_alive(const struct cluster *c, node_id id, int64_t cell[]) {
     const struct node_view *v = cluster_view(c, id);
     struct node_members members;
-    c->impl->members(cluster_node_const(c, id), &members);
+    c->impl->members(cluster_node(c, id), &members);
     cell[TIMELINE_FIELD_alive] = 1;
     cell[TIMELINE_FIELD_role] = v->role;
     cell[TIMELINE_FIELD_term] = (int64_t)v->term;
@@ -76,7 +76,7 @@ static void note_cell(struct timeline *t, node_id id, const int64_t now[]) {
 
 static void note_progress(struct timeline *t, const struct cluster *c, node_id leader) {
     struct node_members members;
-    const void *node = cluster_node_const(c, leader);
+    const void *node = cluster_node(c, leader);
     c->impl->members(node, &members);
     FOR_EACH_NODE (peer, node_members_all(&members) & ~node_bit(leader)) {
         struct node_progress now = c->impl->progress(node, peer),
@@ -98,7 +98,7 @@ static struct node_entry *known_entry(struct timeline *t, node_id id, uint64_t i
 
 static struct node_entry entry_at(const struct cluster *c, node_id id, uint64_t index) {
     const struct disk *d = &c->disks[id];
-    if (c->processes[id].is_alive) return c->impl->entry(cluster_node_const(c, id), index);
+    if (c->processes[id].is_alive) return c->impl->entry(cluster_node(c, id), index);
     return d->entries[index - d->snapshot.index - 1];
 }
 
@@ -172,7 +172,7 @@ static void note_node(struct timeline *t, const struct cluster *c, const struct 
     memcpy(now, known, sizeof now);
     if (c->processes[id].is_alive) read_alive(c, id, now);
     else read_down(c, id, now);
-    now[TIMELINE_FIELD_slow] = c->slowness[id];
+    now[TIMELINE_FIELD_slow] = c->clocks[id].slowness;
     note_cell(t, id, now);
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
         if (f->node != id) continue;

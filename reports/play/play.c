@@ -85,7 +85,7 @@ static void say_log(struct play *p, node_id id) {
     json_begin_array(&p->json, "log");
     for (uint64_t index = base + 1; index <= last; index++) {
         struct node_entry entry =
-            is_up ? c->impl->entry(cluster_node_const(c, id), index) : d->entries[index - base - 1];
+            is_up ? c->impl->entry(cluster_node(c, id), index) : d->entries[index - base - 1];
         say_entry(p, &entry);
     }
     json_close(&p->json);
@@ -102,7 +102,7 @@ static void say_node(struct play *p, node_id id) {
     const struct node_view *v = &process->view;
     struct node_members m = {0};
     bool is_up = process->is_alive;
-    if (is_up) c->impl->members(cluster_node_const(c, id), &m);
+    if (is_up) c->impl->members(cluster_node(c, id), &m);
     struct json_writer *w = &p->json;
     json_begin_object(w, NULL);
     json_put_uint(w, "id", id);

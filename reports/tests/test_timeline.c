@@ -144,8 +144,8 @@ static void check_logs(const struct timeline *t, const struct cluster *c) {
         const struct node_view *v = cluster_view(c, id);
         if (!c->processes[id].is_alive) continue;
         for (uint64_t i = v->snapshot.index + 1; i <= v->last; i++)
-            cr_assert(logs[id][i] == c->impl->entry(cluster_node_const(c, id), i).term,
-                      "n%u entry %llu", id, (unsigned long long)i);
+            cr_assert(logs[id][i] == c->impl->entry(cluster_node(c, id), i).term, "n%u entry %llu",
+                      id, (unsigned long long)i);
     }
     free(nodes), free(from), free(counts), free(terms);
 }

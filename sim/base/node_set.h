@@ -5,7 +5,12 @@
 #include "raftsim/node.h"
 
 static inline bool node_set_has(node_set set, node_id id) { return (set >> id & 1) != 0; }
-static inline uint32_t node_set_count(node_set set) { return (uint32_t)__builtin_popcountll(set); }
+/* Sets are small, and without the instruction, which x86-64 need not have, the builtin is a call. */
+static inline uint32_t node_set_count(node_set set) {
+    uint32_t count = 0;
+    for (; set != 0; set &= set - 1) count++;
+    return count;
+}
 /* Returns the lowest id. REQUIRES: the set is not empty. */
 static inline node_id node_set_first(node_set set) { return (node_id)__builtin_ctzll(set); }
 /* Returns the ids from 1 to `count`. */

@@ -57,7 +57,7 @@ static void check_change(struct checks *k, const struct observation *o, uint64_t
     const struct tree_record *before = record_of(k, shadow_at(log, index - 1));
     if (!changes_voters(k, log, index)) return;
     uint64_t pending = last_change_of_voters(k, log, past);
-    bool is_unseen = pending > k->chain.last && pending <= o->cluster->unreported_commit;
+    bool is_unseen = pending > k->chain.last && pending <= o->cluster->reports.unreported_commit;
     if (!is_committed(k, log, pending) && !is_unseen)
         check_fail(&k->found, MESSAGE_CONCURRENT_CHANGE, .node = id, .index = index,
                    .previous = pending);

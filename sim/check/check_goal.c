@@ -91,7 +91,7 @@ static bool is_full_of_noops(const struct cluster *c, node_id id) {
     uint64_t from = v->last - c->log_max[id] / 4;
     if (v->last - v->snapshot.index < c->log_max[id] || v->commit > from) return false;
     for (uint64_t i = from + 1; i <= v->last; i++) {
-        uint64_t type = c->impl->entry(cluster_node_const(c, id), i).type;
+        uint64_t type = c->impl->entry(cluster_node(c, id), i).type;
         if (type == NODE_COMMAND || type == NODE_SESSION) return false;
     }
     return true;
@@ -155,8 +155,9 @@ void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t stor
     bool is_transfer = c->goal.stage == GOAL_TRANSFER;
     const char *limit = is_transfer ? NULL : full_log(c);
     if (client_waits_for_misdirected_reply(c))
-        check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE, .node = c->misdirected_reply.node,
-                   .target = c->misdirected_reply.asked);
+        check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE,
+                   .node = c->reports.misdirected_reply.node,
+                   .target = c->reports.misdirected_reply.asked);
     else if (limit != NULL) k->found.undecided = limit;
     else if (storm_events != 0 && !(is_transfer && c->goal.is_asked))
         check_fail(&k->found, MESSAGE_STORM, .events = storm_events, .time_us = c->clock_us,

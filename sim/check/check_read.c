@@ -86,10 +86,10 @@ static void confirm(struct checks *k, const struct observation *o, uint64_t now)
     while (shadow_is_quorum(k, o, QUORUM_COMMIT, r->ahead | self)) {
         uint64_t oldest = now;
         node_set at_oldest = 0;
-        for (node_set rest = r->ahead; rest != 0; rest &= rest - 1) {
-            uint64_t echo = r->echo[__builtin_ctzll(rest)];
+        FOR_EACH_NODE (peer, r->ahead) {
+            uint64_t echo = r->echo[peer];
             if (echo < oldest) at_oldest = 0;
-            if (echo <= oldest) at_oldest |= rest & -rest;
+            if (echo <= oldest) at_oldest |= node_bit(peer);
             if (echo < oldest) oldest = echo;
         }
         r->confirmed = oldest;
@@ -106,7 +106,7 @@ static bool may_have_lease(const struct observation *o, const struct read_shadow
     const struct cluster *c = o->cluster;
     if (c->config.lease_us == 0 || r->confirmed == 0) return false;
     uint64_t timeout_us = (uint64_t)c->config.election_us_min *
-                          (uint64_t)(PER_MILLE + c->slowness[o->node]) / PER_MILLE;
+                          (uint64_t)(PER_MILLE + c->clocks[o->node].slowness) / PER_MILLE;
     return c->clock_us <= stamp_us(r->confirmed) + timeout_us;
 }
 
@@ -181,7 +181,8 @@ static void report_unconfirmed(struct checks *k, const struct observation *o,
 void check_read_serve(struct checks *k, const struct observation *o) {
     uint64_t handle = o->fact->u.read.handle;
     const struct read_record *read = record_of_read(k, handle);
-    if (!is_enabled(k) || !o->cluster->has_stamps || read == NULL || read->handle != handle) return;
+    if (!is_enabled(k) || !o->cluster->stamps.is_on || read == NULL || read->handle != handle)
+        return;
     if (o->fact->u.read.is_lease && o->after->role == NODE_LEADER) {
         k->has_lease_read = true;
         check_lease(k, o);

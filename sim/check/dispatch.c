@@ -100,7 +100,7 @@ static void observe_event(struct checks *k, const struct observation *o) {
         if (c->is_liveness_phase && sees(k, SEES_LOG | SEES_PROMPT_REPLICATION))
             check_catch_up_step(k, o);
     }
-    if (c->has_stamps) check_read_step(k, o);
+    if (c->stamps.is_on) check_read_step(k, o);
     if (!k->nodes[o->node].is_current || !sees(k, SEES_LOG | SEES_TIMER)) return;
     check_contact_step(k, o);
     if (c->config.lease_us > 0 && sees(k, SEES_REPLICATION)) check_read_promise(k, o);

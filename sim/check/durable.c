@@ -11,8 +11,8 @@ node_set durable_excused(const struct checks *k, const struct cluster *c) {
 }
 
 node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index) {
-    for (node_set rest = nodes; rest != 0; rest &= rest - 1)
-        if (!probe_is_synced(c, node_set_first(rest), index)) nodes &= ~(rest & -rest);
+    FOR_EACH_NODE (id, nodes)
+        if (!probe_is_synced(c, id, index)) nodes &= ~node_bit(id);
     return nodes;
 }
 

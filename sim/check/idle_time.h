@@ -19,8 +19,8 @@ static inline void idle_time_step(struct idle_time *t, const struct cluster *c, 
     const struct process *p = &c->processes[id];
     uint64_t end_us = c->clock_us < t->until_us ? c->clock_us : t->until_us;
     uint64_t idle_us = end_us > t->from_us ? end_us - t->from_us : 0;
-    if (c->slowness[id] != 0)
-        idle_us = idle_us * PER_MILLE / (uint64_t)(PER_MILLE + c->slowness[id]);
+    if (c->clocks[id].slowness != 0)
+        idle_us = idle_us * PER_MILLE / (uint64_t)(PER_MILLE + c->clocks[id].slowness);
     t->total_us += idle_us;
     bool is_busy = c->disks[id].pending > 0 || p->has_more || cluster_backlog(c, id) > 0 ||
                    cluster_may_stall(c, id);

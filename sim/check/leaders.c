@@ -125,6 +125,6 @@ bool leaders_may_have_committed(const struct checks *k, const struct observation
         *term = 0;
         return true;
     }
-    *term = o->cluster->unreported_term;
-    return index <= o->cluster->unreported_commit;
+    *term = o->cluster->reports.unreported_term;
+    return index <= o->cluster->reports.unreported_commit;
 }

@@ -33,7 +33,7 @@ struct observation {
 };
 
 static inline const void *observed_node(const struct observation *o) {
-    return cluster_node_const(o->cluster, o->node);
+    return cluster_node(o->cluster, o->node);
 }
 static inline struct node_entry observed_entry(const struct observation *o, uint64_t index) {
     return o->cluster->impl->entry(observed_node(o), index);

@@ -34,7 +34,7 @@ static bool commits_command(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     if (c->level < LEVEL_LOG || c->processes[id].is_behind) return false;
     return v->commit > v->snapshot.index && v->commit <= v->last &&
-           c->impl->entry(cluster_node_const(c, id), v->commit).type == NODE_COMMAND;
+           c->impl->entry(cluster_node(c, id), v->commit).type == NODE_COMMAND;
 }
 
 static void note_node(struct evidence *e, const struct cluster *c, node_id id) {

@@ -24,7 +24,7 @@ struct known_bug_result {
     /* What the node lacks (requirement.h), or NULL. */
     const char *missing;
     const char *assumption; /* What may explain an unmet expectation, in the same form, or NULL. */
-    bool is_early; /* BUG_INCONCLUSIVE: a check fired before the precondition was reached. */
+    bool is_early;    /* BUG_INCONCLUSIVE: a check fired before the precondition was reached. */
     bool has_crashed; /* BUG_INCONCLUSIVE: the node has died or panicked. */
     struct scenario_job job;
     struct scenario_job_result played;

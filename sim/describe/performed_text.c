@@ -109,7 +109,7 @@ static void add_log(struct list *l, const struct cluster *c, node_id id,
     if (from == 0 || c->processes[id].has_breached) return;
     if (from <= before->last) ADD(l, "truncates from %llu", (ull)from);
     if (from > after->last) return;
-    ull first_term = c->impl->entry(cluster_node_const(c, id), from).term;
+    ull first_term = c->impl->entry(cluster_node(c, id), from).term;
     ADD(l, "appends %llu/%llu", first_term, (ull)from);
     if (from < after->last)
         text_add(l->text, "..%llu/%llu", (ull)after->last_term, (ull)after->last);

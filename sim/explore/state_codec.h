@@ -69,7 +69,7 @@ struct state_codec {
     struct u32_list part_infos; /* A struct part_info for each part. */
     /* The parts of the simulator; 0: the world. PART_NONE: unknown. */
     uint32_t loaded[NODE_MAX + 1];
-    uint64_t performed;       /* Transitions. */
+    uint64_t performed; /* Transitions. */
     /* Grows before and after each call of node code, so it is odd during one. */
     volatile uint64_t node_calls;
     enum check_reach reach; /* The reach of the last transition. */

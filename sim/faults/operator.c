@@ -105,21 +105,21 @@ static void choose_change(struct cluster *c, node_id leader) {
     bool is_none = change.u.wanted.voters == m.voters && change.u.wanted.learners == m.learners;
     if (kind == CHANGE_HEAL && is_none) return;
     if (kind == CHANGE_HEAL) cluster_cover(c, COVERAGE_REPLACED);
-    c->operator_request = change;
-    c->operator_tries = OPERATOR_TRIES;
+    c->operator.request = change;
+    c->operator.tries = OPERATOR_TRIES;
 }
 
 /* A refused change is requested again at the next tick. */
 static void request_change(struct cluster *c, node_id leader) {
-    if (c->operator_tries == 0) choose_change(c, leader);
-    c->operator_request.node = leader;
-    if (c->operator_tries > 0 && !is_allowed(c, &c->operator_request)) c->operator_tries = 0;
-    if (c->operator_tries == 0) return;
-    if (action_perform(c, &c->operator_request) == ACTION_OK && c->effects.refused) {
+    if (c->operator.tries == 0) choose_change(c, leader);
+    c->operator.request.node = leader;
+    if (c->operator.tries> 0 && !is_allowed(c, &c->operator.request)) c->operator.tries = 0;
+    if (c->operator.tries == 0) return;
+    if (action_perform(c, &c->operator.request) == ACTION_OK && c->effects.refused) {
         cluster_cover(c, COVERAGE_CHANGE_REFUSED);
-        c->operator_tries--;
+        c->operator.tries--;
     } else {
-        c->operator_tries = 0;
+        c->operator.tries = 0;
         schedule_again(c, 0, EVENT_FAULT, 0); /* Faults during a change find bugs. */
     }
 }

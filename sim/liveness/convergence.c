@@ -9,7 +9,7 @@ node_set liveness_members(const struct cluster *c) {
     node_id leader = cluster_leader(c, c->live_quorum);
     if (leader == 0) return 0;
     struct node_members members;
-    c->impl->members(cluster_node_const(c, leader), &members);
+    c->impl->members(cluster_node(c, leader), &members);
     return (c->live_quorum & node_members_all(&members)) | node_bit(leader);
 }
 
@@ -36,7 +36,7 @@ uint64_t liveness_final_commit(const struct cluster *c, const struct node_view *
 static bool has_applied(const struct cluster *c, node_id id, uint64_t commit) {
     uint64_t applied = c->processes[id].applied;
     if (!cluster_is_reported(c)) return applied == commit;
-    return applied >= c->command_index || commit < c->command_index;
+    return applied >= c->reports.command_index || commit < c->reports.command_index;
 }
 
 /* Only an entry of the leader's term truncates a longer log (5.3), and lets a node that had lost
@@ -79,7 +79,7 @@ bool liveness_has_converged(const struct cluster *c) {
     node_id leader = cluster_leader(c, c->live_quorum);
     if (leader == 0 || cluster_view(c, leader)->transfer != 0) return false;
     struct node_members m;
-    c->impl->members(cluster_node_const(c, leader), &m);
+    c->impl->members(cluster_node(c, leader), &m);
     /* A leader must leave a joint configuration, and step down once it is removed (D 4.2.2, 4.3). */
     if (m.outgoing != 0 || !node_set_has(m.voters, leader)) return false;
     if (c->level < LEVEL_LOG) return true;

@@ -95,7 +95,7 @@ static node_id find_target(const struct cluster *c) {
     const struct goal *g = &c->goal;
     const struct node_view *v = cluster_view(c, g->leader);
     struct node_members m;
-    c->impl->members(cluster_node_const(c, g->leader), &m);
+    c->impl->members(cluster_node(c, g->leader), &m);
     node_set eligible = m.voters & c->live_quorum & cluster_electors(c) & ~node_bit(g->leader);
     if (eligible == 0 || v->last - v->snapshot.index >= c->log_max[g->leader] / 2) return 0;
     return node_set_has(eligible, g->target) ? g->target : node_set_first(eligible);
@@ -124,7 +124,7 @@ static void begin_stay(struct cluster *c) {
     schedule_again(c, 0, EVENT_FAULT, 0);
     if (!has_reads(c)) return;
     struct node_members m;
-    c->impl->members(cluster_node_const(c, g->leader), &m);
+    c->impl->members(cluster_node(c, g->leader), &m);
     g->unread = c->live_quorum & node_members_all(&m);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
@@ -227,7 +227,7 @@ static void schedule_proposal(struct cluster *c) {
 static void request_transfer(struct cluster *c) {
     struct goal *g = &c->goal;
     const struct node_view *v = cluster_view(c, g->leader);
-    const void *node = cluster_node_const(c, g->leader);
+    const void *node = cluster_node(c, g->leader);
     if (v->role != NODE_LEADER) return; /* The check `stability` reports that. */
     bool reveals_match = node_level(c->impl) >= LEVEL_REPLICATION;
     if (reveals_match && c->impl->progress(node, g->target).match < v->last) {

@@ -9,7 +9,7 @@
 
 static struct node_members members_of(const struct cluster *c, node_id id) {
     struct node_members m;
-    c->impl->members(cluster_node_const(c, id), &m);
+    c->impl->members(cluster_node(c, id), &m);
     return m;
 }
 

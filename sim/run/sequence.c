@@ -12,7 +12,7 @@ static bool leads_in(const struct cluster *c, node_id id, uint64_t term) {
 static bool holds_entry(const struct cluster *c, node_id id, uint64_t index, uint64_t term) {
     const struct node_view *v = cluster_view(c, id);
     bool is_there = c->processes[id].is_alive && index > v->snapshot.index && index <= v->last;
-    return is_there && c->impl->entry(cluster_node_const(c, id), index).term == term;
+    return is_there && c->impl->entry(cluster_node(c, id), index).term == term;
 }
 
 /* Within a snapshot, any entry may have been the one that was committed there. */
@@ -28,7 +28,7 @@ static bool is_committed(const struct cluster *c, uint64_t index, uint64_t term)
 /* The nodes of the set are a quorum for that node. */
 static bool has_quorum(const struct cluster *c, node_id id, node_set set) {
     struct node_members m;
-    c->impl->members(cluster_node_const(c, id), &m);
+    c->impl->members(cluster_node(c, id), &m);
     return node_is_quorum(&m, set);
 }
 

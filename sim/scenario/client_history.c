@@ -255,7 +255,7 @@ static void note_proposal(struct client_history *l, const struct cluster *c, con
     command->is_refused = is_refused;
     const struct node_view *v = cluster_view(c, a->node);
     if (is_refused || v->last == v->snapshot.index) return;
-    struct node_entry entry = c->impl->entry(cluster_node_const(c, a->node), v->last);
+    struct node_entry entry = c->impl->entry(cluster_node(c, a->node), v->last);
     if (entry.type != NODE_COMMAND || entry.command != command->command) return;
     command->term = entry.term;
     command->index = v->last;
@@ -277,7 +277,7 @@ static void note_appended(struct client_history *l, const struct cluster *c, nod
     uint64_t from = c->record.effects->save_from;
     if (!node_traits(c->impl)->has_long_events || from == 0 || v->role != NODE_LEADER) return;
     for (uint64_t index = from; index <= v->last && index > v->snapshot.index; index++) {
-        struct node_entry entry = c->impl->entry(cluster_node_const(c, id), index);
+        struct node_entry entry = c->impl->entry(cluster_node(c, id), index);
         struct client_history_command *command = command_of_number(l, entry.command);
         if (entry.type != NODE_COMMAND || command == NULL) continue;
         command->term = entry.term;

@@ -88,7 +88,7 @@ static bool is_last(const struct query *q) {
 static uint64_t term_at(const struct cluster *c, node_id id, uint64_t index) {
     const struct node_view *v = cluster_view(c, id);
     if (index <= v->snapshot.index || index > v->last) return 0;
-    return c->impl->entry(cluster_node_const(c, id), index).term;
+    return c->impl->entry(cluster_node(c, id), index).term;
 }
 
 static void say_log(const struct query *q, node_id id) {
@@ -99,8 +99,7 @@ static void say_log(const struct query *q, node_id id) {
 }
 
 static bool is_command(const struct query *q, uint64_t index, text_id name) {
-    struct node_entry entry =
-        q->cluster->impl->entry(cluster_node_const(q->cluster, q->node), index);
+    struct node_entry entry = q->cluster->impl->entry(cluster_node(q->cluster, q->node), index);
     return entry.type == NODE_COMMAND &&
            client_history_has_name(&q->player->history, q->player->scenario, entry.command, name);
 }
@@ -116,7 +115,7 @@ static bool has_command(const struct query *q) {
 static bool has_content(const struct query *q, const struct scenario_item *item) {
     const struct scenario *s = q->player->scenario;
     struct node_entry entry =
-        q->cluster->impl->entry(cluster_node_const(q->cluster, q->node), item->index);
+        q->cluster->impl->entry(cluster_node(q->cluster, q->node), item->index);
     if (item->voters != 0) {
         bool is_it = entry.type == NODE_MEMBERS &&
                      entry.members.voters == player_set(q->player, item->voters);
@@ -176,7 +175,7 @@ static bool has_writes(const struct query *q) {
 /* What a leader knows of another member. */
 static bool is_progress(const struct query *q) {
     node_id peer = player_node(q->player, q->statement->source);
-    const void *node = cluster_node_const(q->cluster, q->node);
+    const void *node = cluster_node(q->cluster, q->node);
     struct node_members m;
     q->cluster->impl->members(node, &m);
     node_set peers = node_members_all(&m) & ~node_bit(q->node);
@@ -313,7 +312,7 @@ static void say_set(const struct query *q, node_set set) {
 static bool is_config(const struct query *q) {
     const struct statement *s = q->statement;
     struct node_members m;
-    q->cluster->impl->members(cluster_node_const(q->cluster, q->node), &m);
+    q->cluster->impl->members(cluster_node(q->cluster, q->node), &m);
     SAY(q, "n%u has ", q->node);
     if (m.outgoing != 0) say_set(q, m.outgoing);
     if (m.outgoing != 0) SAY(q, " + ");
@@ -378,7 +377,7 @@ static bool has_converged(const struct query *q) {
         return false;
     }
     struct node_members m;
-    c->impl->members(cluster_node_const(c, leader), &m);
+    c->impl->members(cluster_node(c, leader), &m);
     const struct node_view *v = cluster_view(c, leader);
     FOR_EACH_NODE (id, node_members_all(&m) | node_bit(leader)) {
         const struct process *p = &c->processes[id];

@@ -200,7 +200,7 @@ static void expect_log(struct scenario *s, const struct cluster *c, node_id id) 
     char line[SCENARIO_LINE_MAX];
     struct text t = text_begin(line, sizeof line);
     const struct node_view *v = cluster_view(c, id);
-    const void *node = cluster_node_const(c, id);
+    const void *node = cluster_node(c, id);
     for (uint64_t from = v->snapshot.index + 1, to; from <= v->last; from = to + 1) {
         uint64_t term = c->impl->entry(node, from).term;
         for (to = from; to < v->last && c->impl->entry(node, to + 1).term == term;) to++;
@@ -318,8 +318,9 @@ void recorder_end(struct recorder *r, const struct cluster *c, int check) {
 }
 
 void recorder_end_by_death(struct recorder *r, const struct cluster *c) {
-    const struct performed last = {.action = &c->unfinished,
-                                   .packet = c->unfinished.slot != 0 ? &c->observed.packet : NULL};
+    const struct performed last = {
+        .action = &c->action.unfinished,
+        .packet = c->action.unfinished.slot != 0 ? &c->action.packet.packet : NULL};
     if (last.action->type != ACTION_TYPE_COUNT) {
         /* The probe that follows a crash within the step may have died of what that crash left. */
         struct action plan[ACTION_CRASH_PLAN_MAX];

@@ -28,7 +28,7 @@ static struct log log_of(const struct cluster *c, node_id id) {
 static uint64_t term_at(const struct log *log, uint64_t index) {
     const struct cluster *c = log->cluster;
     if (!is_readable(c, log->id)) return c->disks[log->id].entries[index - log->base - 1].term;
-    return c->impl->entry(cluster_node_const(c, log->id), index).term;
+    return c->impl->entry(cluster_node(c, log->id), index).term;
 }
 
 /* The first entry of the range of one term that ends with that entry. */

@@ -40,11 +40,11 @@ struct play_options {
                       * ignored. Only the checks can fail the run. */
     uint32_t awaited; /* Lenient: 1 + the only check that ends the run; 0: any check ends it. If not
                        * lenient, the line `expect violation` names that check. */
-    struct played
-        *played;         /* By statement, all 0 at first. Packets are then found by their origin, if
-                            * it is still in flight. NULL: they are found by their number. */
-    uint64_t events_max; /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
-    uint32_t observe;    /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
+    /* By statement, all 0 at first. Packets are then found by their origin, if it is still in flight.
+     * NULL: they are found by their number. */
+    struct played *played;
+    uint64_t events_max;    /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
+    uint32_t observe;       /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
     guarantee_set enforced; /* A statement whose one action breaks one of these is not enabled. */
 };
 enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
@@ -67,8 +67,8 @@ struct player {
     const struct scenario *scenario;
     const struct play_options *options;
     struct setup setup;
-    uint32_t
-        written_us; /* The election timeout for which the times of the scenario were written. */
+    /* The election timeout for which the times of the scenario were written. */
+    uint32_t written_us;
     struct choices choices;
     struct client_history history;
     struct play_result *result;

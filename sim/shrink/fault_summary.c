@@ -55,8 +55,8 @@ void fault_summary_begin(struct fault_summary *summary) {
 }
 
 void fault_summary_end(struct fault_summary *summary, const struct cluster *c) {
-    if (c->unfinished.type != ACTION_TYPE_COUNT)
-        add_kind(summary, kind_of(summary, c, &c->unfinished, 1));
+    if (c->action.unfinished.type != ACTION_TYPE_COUNT)
+        add_kind(summary, kind_of(summary, c, &c->action.unfinished, 1));
 }
 
 static void add_list(uint32_t set, struct text *out) {

@@ -17,7 +17,7 @@ static uint64_t commit_of(const struct cluster *c, node_id id) {
 }
 
 static struct node_entry entry_of(const struct cluster *c, node_id id, uint64_t index) {
-    if (c->processes[id].is_alive) return c->impl->entry(cluster_node_const(c, id), index);
+    if (c->processes[id].is_alive) return c->impl->entry(cluster_node(c, id), index);
     return c->disks[id].entries[index - base_of(c, id) - 1];
 }
 
@@ -27,11 +27,11 @@ static struct node_members base_members(const struct cluster *c, node_id id) {
     struct node_members members = c->disks[id].image.members;
     if (c->processes[id].is_alive) {
         struct node_image image;
-        c->impl->image(cluster_node_const(c, id), &image);
+        c->impl->image(cluster_node(c, id), &image);
         members = image.members;
     }
     if (node_traits(c->impl)->has_own_snapshots && !(c->impl->supports & NODE_APPLIES_MEMBERS))
-        members = c->committed_members;
+        members = c->reports.committed_members;
     if (members.voters == 0) members.voters = cluster_voters(c);
     return members;
 }
@@ -64,10 +64,10 @@ static void include_members(const struct cluster *c, struct active_members *s,
 /* A hosted node that is busy may hold a configuration that its view does not show yet. One with
  * tasks may be busy at any time. */
 static void include_unreported(const struct cluster *c, struct active_members *s) {
-    include_members(c, s, &c->committed_members);
-    if (node_has_tasks(c->impl)) include_members(c, s, &c->requested_members);
+    include_members(c, s, &c->reports.committed_members);
+    if (node_has_tasks(c->impl)) include_members(c, s, &c->reports.requested_members);
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if (cluster_backlog(c, id) > 0) include_members(c, s, &c->requested_members);
+        if (cluster_backlog(c, id) > 0) include_members(c, s, &c->reports.requested_members);
 }
 
 /* A node that applies configurations campaigns by an earlier one until it knows that the last one is

@@ -407,7 +407,7 @@ void client_begin(struct cluster *c) {
  * have long ended when the limit of the liveness phase passes, unless every reply is misdirected. */
 bool client_waits_for_misdirected_reply(const struct cluster *c) {
     enum { RECENT_TIMEOUTS = 32 };
-    const struct misdirected_reply *reply = &c->misdirected_reply;
+    const struct misdirected_reply *reply = &c->reports.misdirected_reply;
     if (reply->node == 0 || !c->is_liveness_phase || c->clock_us <= c->goal.due_us) return false;
     return !c->clients[0].has_written &&
            c->clock_us - reply->at_us < (uint64_t)RECENT_TIMEOUTS * c->config.election_us_max;

@@ -48,8 +48,8 @@ bool cluster_may_drop_command(const struct cluster *c, uint64_t command) {
 
 void cluster_add_side_action(struct cluster *c, struct action side_action,
                              const struct packet *packet) {
-    assert(c->side_action_count < CLUSTER_SIDE_ACTIONS_MAX);
+    assert(c->action.side_count < CLUSTER_SIDE_ACTIONS_MAX);
     side_action.at_us = c->clock_us;
-    if (packet != NULL) packet_keep(packet, &c->side_action_packets[c->side_action_count]);
-    c->side_actions[c->side_action_count++] = side_action;
+    if (packet != NULL) packet_keep(packet, &c->action.side_packets[c->action.side_count]);
+    c->action.sides[c->action.side_count++] = side_action;
 }

@@ -10,9 +10,11 @@
 
 #include "action.h"
 #include "choice.h"
+#include "client_state.h"
 #include "config.h"
 #include "coverage_point.h"
 #include "driver.h"
+#include "goal_state.h"
 #include "network.h"
 #include "node_set.h"
 #include "node_traits.h"
@@ -42,56 +44,6 @@ static inline enum event_type event_type(struct event event) {
 }
 static inline node_id event_node(struct event event) { return (node_id)event.key; }
 
-/* The operation that a client waits for. */
-enum client_wait {
-    CLIENT_IDLE,
-    CLIENT_SESSION,
-    CLIENT_COMMAND,
-    CLIENT_READ,
-    CLIENT_OVERTAKEN /* A command that was sent after the one that follows it. */
-};
-
-struct client {
-    node_id leader;   /* The node that it asks. */
-    node_id turn;     /* The node that it asked last without a redirect. */
-    bool is_named;    /* `leader` was named by another node. */
-    uint64_t number;  /* The number of its last operation, from 1. */
-    uint64_t session; /* The session; 0: the client has none. */
-    uint64_t serial;  /* The serial number of its last command in that session. */
-    enum client_wait wait;
-    uint64_t retry_us; /* The end of the wait for an answer; 0: no node works on a request. */
-    bool has_written, has_read; /* The client has written, or read, in the liveness phase. */
-};
-
-/* The goals of the liveness phase, which are reached one after the other. */
-enum goal_stage {
-    GOAL_SETTLE,   /* The live quorum settles: liveness_has_converged(). */
-    GOAL_STAY,     /* The leader stays, and nobody campaigns, until `due_us`. */
-    GOAL_TRANSFER, /* The leader transfers leadership to `target` by `due_us`, once it was asked. */
-    GOAL_REACHED
-};
-
-struct goal {
-    enum goal_stage stage;
-    bool has_stay, has_transfer; /* These stages come after settling; chosen once for a run. */
-    bool has_settled; /* The live quorum has settled, and a quiet time runs until `quiet_us`. */
-    bool is_idle;     /* Clients propose only to a leader without an entry of its term. */
-    bool is_asked,
-        is_refused;    /* Transfer: the leader was asked to transfer leadership; it refused. */
-    uint64_t quiet_us; /* When the quiet time ends. */
-    uint64_t due_us;   /* Settle, transfer: the deadline of the stage. Stay: its end. */
-    uint64_t
-        term; /* Stay, transfer: the term of the leader with which the live quorum has settled. */
-    /* Settle: a client keeps writing until every member in the live quorum has committed this
-     * index, which no node had committed when the faults ended; 0: there is no such load, or no
-     * longer. */
-    uint64_t load_index;
-    node_id leader, target;
-    node_set unread;         /* The members that have yet to be asked for a read. */
-    uint64_t read;           /* Settle: the pending read of the transfer's target; 0: none. */
-    uint32_t proposals_left; /* Transfer: the commands that the old leader has yet to get. */
-};
-
 /* The call of a node that is in progress, or the last one. It is all that is known of a run whose
  * process has died. */
 struct cluster_place {
@@ -105,99 +57,127 @@ enum {
     CLUSTER_PLACE_MACHINE /* The state machine of the node is called. */
 };
 
-struct misdirected_reply {
-    node_id node, asked; /* 0: there is none. */
-    uint64_t at_us;
+/* The clocks of a node, relative to the cluster's. They outlast its crashes. */
+struct node_clocks {
+    int32_t slowness;      /* Of its clock and timers, in per mille; negative: they are fast. */
+    uint64_t ahead_us;     /* An offset modulo 2^64, after jumps and changes of the rate. */
+    int64_t wall_ahead_us; /* The sum of the jumps of its wall clock. */
+};
+
+/* Packets carry stamps from the first read on, or from the start if nodes have leases. Only
+ * check_read.c reads them, and they are not in checkpoints. */
+struct stamps {
+    bool is_on;
+    uint64_t read_count;                         /* Requests for reads so far. */
+    uint64_t newest[NODE_MAX + 1][NODE_MAX + 1]; /* By target and source: the newest to arrive. */
+};
+
+/* What the hosted driver has gathered from the reports and calls of all nodes, because no single view
+ * shows it. */
+struct gathered_reports {
+    /* The highest commit index in the event of a leader whose view was behind, and its term. */
+    uint64_t unreported_commit, unreported_term;
+    uint64_t commit_max;                   /* The highest commit index of any view. */
+    struct node_members committed_members; /* The configuration at that index. */
+    /* The last membership change that was not refused at once, as a joint configuration. */
+    struct node_members requested_members;
+    uint64_t command_index; /* The last committed command that every member must apply. */
+    struct misdirected_reply {
+        node_id node, asked; /* 0: there is none. */
+        uint64_t at_us;
+    } misdirected_reply; /* The last reply of a node that its client had not asked. */
 };
 
 enum { CLUSTER_SIDE_ACTIONS_MAX = 2 * NETWORK_PACKETS_MAX + 1 };
 
+/* What observers are told about the action that is being performed. */
+struct action_record {
+    /* The action; none if its type is ACTION_TYPE_COUNT. If a node ends the process, this is the last
+     * action of the run. */
+    struct action unfinished;
+    struct kept_packet packet;    /* The packet that it is about. */
+    struct action crash;          /* The crash within it; none if its point is CRASH_NONE. */
+    struct files_loss crash_loss; /* The tears that were chosen for that crash. */
+    /* What was chosen while it was performed, such as the loss of a packet that it has sent. */
+    uint32_t side_count;
+    struct action sides[CLUSTER_SIDE_ACTIONS_MAX];
+    struct kept_packet side_packets[CLUSTER_SIDE_ACTIONS_MAX];
+};
+
+/* Each group of fields names the code that writes it. */
 struct cluster {
+    /* For the life of the cluster (lifetime.c). */
     const struct node_impl *impl;
     const struct driver *driver;
-    const struct disk_driver *disk_driver;
     void *driver_state;
-    struct cluster_config config;
-    enum level level; /* What checks and faults may see of the nodes. */
+    struct probes *probes; /* A cache, which even a const cluster may fill (probe.h). */
+    unsigned char *memory; /* The memory of the nodes, `stride` bytes each. */
+    size_t stride;
+
+    /* Set by the owner of the cluster. */
+    struct observer *observer;   /* The first observer, borrowed; NULL: there is none. */
+    struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */
+    void (*before_call)(void);   /* Called before a node starts, steps or stops; may be NULL. */
+    bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
     /* The limits of the liveness phase are halved this often. Only the shrinker sets it, to screen
      * candidates, because a correct node may need the full limits. */
     uint32_t limit_halvings;
-    bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
-    struct choices *choices;     /* Borrowed from reset to reset. */
-    struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */
-    void (*before_call)(void);   /* Called before a node starts, steps or stops; may be NULL. */
-    uint64_t clock_us;           /* Never goes back. */
-    uint64_t steps;              /* Steps of nodes. */
-    uint64_t idle_steps;         /* Those in which a hosted node did nothing. */
-    uint64_t term_max;           /* The highest term that any node has had. */
+
+    /* The run and its progress (engine.c). */
+    const struct disk_driver *disk_driver;
+    struct choices *choices; /* Borrowed from reset to reset. */
+    struct cluster_config config;
+    enum level level;  /* What checks and faults may see of the nodes. */
+    bool is_manual;    /* Only cluster_perform() drives the cluster, without a queue or choices. */
+    uint64_t clock_us; /* Never goes back. */
     uint64_t events;
     /* In the liveness phase, the events that cannot belong to a message storm: those of the fault
      * phase, those of clients and the operator, and an allowance for each accepted request. */
     uint64_t excused_events;
     uint64_t digest; /* A hash over all events: equal runs have equal digests. */
-    bool is_manual;  /* Only cluster_perform() drives the cluster: it has no queue and takes no
-                       choice. */
+
+    /* The liveness phase (sim/liveness). */
     bool is_liveness_phase;
-    bool has_changed;       /* A configuration was appended to some log. */
-    node_set live_quorum;   /* In the liveness phase: the nodes that must make progress. */
-    node_set reach;         /* The nodes that requests of clients reach. */
+    node_set live_quorum; /* The nodes that must make progress. */
+    node_set reach;       /* The nodes that requests of clients reach. */
+    struct goal goal;
+
+    /* What the nodes have done (the drivers). */
+    uint64_t steps;
+    uint64_t idle_steps; /* Those in which a hosted node did nothing. */
+    uint64_t term_max;   /* The highest term that any node has had. */
+    bool has_changed;    /* A configuration was appended to some log. */
+    node_set used_ids;   /* With ids=once: the ids that configurations have added. */
+    struct gathered_reports reports;
+
+    /* Clients (client.c) and the operator (operator.c). */
+    struct client clients[CONFIG_CLIENTS_MAX + 1];
+    node_id answerer; /* The node that has acknowledged a command last. */
+    struct {
+        struct action request; /* The membership change that it asks for. */
+        uint32_t tries;        /* Remaining attempts to get it accepted; 0: there is no request. */
+    } operator;
+
+    /* The world, which only actions change (perform.c). Arrays are by node id. */
     node_set gone;          /* Nodes that are down and do not restart. */
     node_set unrecoverable; /* Those of them that never can, since their term and vote are lost. */
-    /* With ids=once: the ids that some configuration has named, in addition to the first voters. */
-    node_set used_ids;
-    node_id answerer; /* The node that has acknowledged a command last. */
-    /* Of hosted nodes: the highest commit index in the event of a leader whose view was behind, and
-     * that leader's term; the configuration at `commit_max`, the highest commit index of any view; and
-     * the last membership change that was not refused at once, as a joint configuration. */
-    uint64_t unreported_commit, unreported_term, commit_max;
-    struct node_members committed_members, requested_members;
-    /* If nodes report their logs: the last committed command that every member must apply. */
-    uint64_t command_index;
-    struct misdirected_reply misdirected_reply; /* The last one. */
-    struct probes *probes; /* A cache, which even a const cluster may fill (probe.h). */
-    struct goal goal;
-    struct client clients[CONFIG_CLIENTS_MAX + 1];
-    struct action operator_request; /* The configuration change that the operator asks for. */
-    uint32_t operator_tries; /* Remaining attempts to get it accepted; 0: there is no request. */
-    uint64_t
-        counts[COVERAGE_POINT_COUNT]; /* Coverage counters: they decide nothing (modules.sh). */
-    /* Slowness of each node's clock and timers in per mille; negative: they are fast. */
-    int32_t slowness[NODE_MAX + 1];
-    /* An offset of each node's clock, modulo 2^64, after jumps and changes of the rate. */
-    uint64_t ahead_us[NODE_MAX + 1];
-    /* Packets carry stamps from the first read on, or from the start if nodes have leases. Only
-     * check_read.c reads them, and they are not in checkpoints. */
-    bool has_stamps;
-    uint64_t read_count; /* Requests for reads so far. */
+    uint32_t log_max[NODE_MAX + 1]; /* The limit of each log; impl->log_max is the smallest one. */
+    struct node_clocks clocks[NODE_MAX + 1];
     struct process processes[NODE_MAX + 1];
     struct queue queue;
     struct network network;
+    struct stamps stamps;
     struct disk disks[NODE_MAX + 1];
-    struct node_view before; /* The node of the last step, before that step. */
-    struct step_record record;
-    struct node_effects effects;
-    struct observer *observer; /* The first observer, borrowed; NULL: there is none. */
-    /* For observers: the crash within the current action, and the side actions of the packets that
-     * left in it. */
-    struct action crashed;
-    struct files_loss crashed_loss; /* The tears that were chosen for that crash. */
-    struct kept_packet observed;    /* The packet that the action is about. */
-    /* For observers: the action that is being performed; none if its type is ACTION_TYPE_COUNT.
-     * If a node ends the process, this is the last action of the run. */
-    struct action unfinished;
-    uint32_t side_action_count;
-    struct action side_actions[CLUSTER_SIDE_ACTIONS_MAX];
-    struct kept_packet side_action_packets[CLUSTER_SIDE_ACTIONS_MAX];
-    /* By target and source: the newest stamp that has arrived. It is valid if `has_stamps`. */
-    uint64_t newest_stamp[NODE_MAX + 1][NODE_MAX + 1];
-    /* The sum of the jumps of each node's wall clock. */
-    int64_t wall_ahead_us[NODE_MAX + 1];
-    /* How its last crash hit the files of each node's state machine. They are not in checkpoints. */
+    /* How its last crash hit the files of each state machine. They are not in checkpoints. */
     struct directory_crash store_crashes[NODE_MAX + 1];
-    /* The limit of each node's log; impl->log_max is the smallest one. */
-    uint32_t log_max[NODE_MAX + 1];
-    size_t stride;
-    unsigned char *memory; /* The memory of the nodes, `stride` bytes each. */
+
+    /* The last step (process.c and the drivers). */
+    struct node_view before; /* Its node, before the step. */
+    struct node_effects effects;
+    struct step_record record;
+    struct action_record action;
+    /* Coverage counters. They decide nothing (tests/source/modules.sh). */
+    uint64_t counts[COVERAGE_POINT_COUNT];
 };
 
 /* Forgets the memory of a node that was interrupted for good within a call, by a signal: nothing in
@@ -256,27 +236,25 @@ static inline bool cluster_has_clients(const struct cluster *c) {
 /* The node's own clock, which started with the cluster's. */
 static inline uint64_t cluster_node_us(const struct cluster *c, node_id id) {
     enum { PER_MILLE = 1000 };
-    if (c->slowness[id] == 0) return c->clock_us + c->ahead_us[id];
-    return c->clock_us * PER_MILLE / (uint64_t)(PER_MILLE + c->slowness[id]) + c->ahead_us[id];
+    const struct node_clocks *own = &c->clocks[id];
+    if (own->slowness == 0) return c->clock_us + own->ahead_us;
+    return c->clock_us * PER_MILLE / (uint64_t)(PER_MILLE + own->slowness) + own->ahead_us;
 }
 
 /* The distance from the node's own clock to its wall clock. */
 static inline uint64_t cluster_wall_offset_us(const struct cluster *c, node_id id) {
-    return WALL_CLOCK_EPOCH_US + (uint64_t)c->wall_ahead_us[id];
+    return WALL_CLOCK_EPOCH_US + (uint64_t)c->clocks[id].wall_ahead_us;
 }
 
 /* A stamp never decreases, and grows with each read, so it tells whether a packet was sent before a
  * read or after it. With leases its high bits also hold the time. No stamp is 0. */
 enum { STAMP_SHIFT = 16 };
 static inline uint64_t cluster_stamp(const struct cluster *c) {
-    return 1 + c->read_count + (c->config.lease_us > 0 ? c->clock_us << STAMP_SHIFT : 0);
+    return 1 + c->stamps.read_count + (c->config.lease_us > 0 ? c->clock_us << STAMP_SHIFT : 0);
 }
 static inline uint64_t stamp_us(uint64_t stamp) { return stamp >> STAMP_SHIFT; }
 
 static inline void *cluster_node(const struct cluster *c, node_id id) {
-    return c->memory + c->stride * id;
-}
-static inline const void *cluster_node_const(const struct cluster *c, node_id id) {
     return c->memory + c->stride * id;
 }
 static inline const struct node_view *cluster_view(const struct cluster *c, node_id id) {

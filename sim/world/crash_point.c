@@ -5,21 +5,21 @@
 
 void crash_point_take(struct cluster *c, node_id id, enum coverage_point covered) {
     const struct disk_driver *disk = c->disk_driver;
-    c->crashed = c->processes[id].crash_plan;
-    c->crashed.type = ACTION_CRASH_BEFORE;
-    c->crashed.node = id;
-    c->crashed.at_us = c->clock_us;
-    c->crashed_loss.tear_count = 0;
+    c->action.crash = c->processes[id].crash_plan;
+    c->action.crash.type = ACTION_CRASH_BEFORE;
+    c->action.crash.node = id;
+    c->action.crash.at_us = c->clock_us;
+    c->action.crash_loss.tear_count = 0;
     if (c->processes[id].crash_before > 0) {
-        c->crashed_loss = disk->choose_loss(c, id);
-        c->crashed.u.crash.kept = c->crashed_loss.kept;
+        c->action.crash_loss = disk->choose_loss(c, id);
+        c->action.crash.u.crash.kept = c->action.crash_loss.kept;
     }
-    for (uint32_t i = 0; i < c->crashed_loss.tear_count; i++)
-        files_tear(disk->files(c, id), c->crashed_loss.tears[i]);
-    if (c->crashed.u.crash.kept > disk->unsynced(c, id))
-        c->crashed.u.crash.kept = disk->unsynced(c, id); /* All of them survive. */
+    for (uint32_t i = 0; i < c->action.crash_loss.tear_count; i++)
+        files_tear(disk->files(c, id), c->action.crash_loss.tears[i]);
+    if (c->action.crash.u.crash.kept > disk->unsynced(c, id))
+        c->action.crash.u.crash.kept = disk->unsynced(c, id); /* All of them survive. */
     cluster_cover(c, covered);
-    process_crash(c, id, c->crashed.u.crash.kept);
+    process_crash(c, id, c->action.crash.u.crash.kept);
 }
 
 /* A crash that is already planned for the end of the step says how many writes survive. */

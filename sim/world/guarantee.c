@@ -55,7 +55,7 @@ static node_set incoming(const struct node_members *m) { return m->voters | m->l
 /* The members that the node will still have when it handles a request that is made now. It may have
  * appended a removal that is not in force yet, or have one in its inbox. */
 static node_set staying_members(const struct cluster *c, node_id id) {
-    const void *node = cluster_node_const(c, id);
+    const void *node = cluster_node(c, id);
     const struct node_view *v = cluster_view(c, id);
     uint64_t newest = c->processes[id].members_index;
     struct node_members m;
@@ -66,7 +66,7 @@ static node_set staying_members(const struct cluster *c, node_id id) {
         if (entry.type == NODE_MEMBERS) staying &= incoming(&entry.members);
     }
     bool is_busy = cluster_backlog(c, id) > 0 || cluster_may_stall(c, id);
-    return is_busy ? staying & incoming(&c->requested_members) : staying;
+    return is_busy ? staying & incoming(&c->reports.requested_members) : staying;
 }
 
 static bool reuses_id(const struct cluster *c, const struct action *change) {

@@ -75,8 +75,8 @@ static enum action_status propose(struct cluster *c, const struct action *a) {
 static enum action_status read(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_READ};
     event.u.read = a->u.request.command;
-    if (!c->has_stamps) transport_begin_stamps(c);
-    c->read_count++;
+    if (!c->stamps.is_on) transport_begin_stamps(c);
+    c->stamps.read_count++;
     record_add(c, FACT_READ, 0)->u.read.handle = a->u.request.command;
     return step_node(c, a->node, &event);
 }
@@ -189,9 +189,9 @@ static enum action_status resume(struct cluster *c, node_id id) {
 /* The limit keeps the clock after 1970. */
 static enum action_status jump_wall(struct cluster *c, const struct action *a) {
     const int64_t limit_us = INT64_C(50) * 365 * 24 * 3600 * 1000 * 1000;
-    int64_t ahead_us = c->wall_ahead_us[a->node] + a->u.wall_us;
+    int64_t ahead_us = c->clocks[a->node].wall_ahead_us + a->u.wall_us;
     if (ahead_us < -limit_us || ahead_us > limit_us) return ACTION_WALL_RANGE;
-    c->wall_ahead_us[a->node] = ahead_us;
+    c->clocks[a->node].wall_ahead_us = ahead_us;
     return ACTION_OK;
 }
 
@@ -264,7 +264,7 @@ static enum action_status perform(struct cluster *c, const struct action *a, uin
     case ACTION_RESUME: return resume(c, a->node);
     case ACTION_CLOCK: process_set_clock(c, a->node, a->u.slow, 0); return ACTION_OK;
     case ACTION_JUMP:
-        process_set_clock(c, a->node, c->slowness[a->node], a->u.jump_us);
+        process_set_clock(c, a->node, c->clocks[a->node].slowness, a->u.jump_us);
         return ACTION_OK;
     case ACTION_WALL: return jump_wall(c, a);
     case ACTION_DROP: return drop(c, slot);
@@ -293,11 +293,11 @@ static void report(const struct cluster *c, const struct performed *p) {
 }
 
 uint32_t action_crash_plan(const struct cluster *c, struct action out[ACTION_CRASH_PLAN_MAX]) {
-    if (c->crashed.u.crash.point == CRASH_NONE) return 0;
-    const uint32_t count = c->crashed_loss.tear_count;
+    if (c->action.crash.u.crash.point == CRASH_NONE) return 0;
+    const uint32_t count = c->action.crash_loss.tear_count;
     for (uint32_t i = 0; i < count; i++)
-        out[i] = sectors_tear_action(c, c->crashed.node, c->crashed_loss.tears[i]);
-    out[count] = c->crashed;
+        out[i] = sectors_tear_action(c, c->action.crash.node, c->action.crash_loss.tears[i]);
+    out[count] = c->action.crash;
     return count + 1;
 }
 
@@ -311,15 +311,16 @@ static void report_all(const struct cluster *c, const struct action *a, uint32_t
     for (uint32_t i = 0; i < count; i++)
         report(c,
                &(struct performed){.action = &plan[i], .facts = facts, .is_early = i + 1 < count});
-    report(c, &(struct performed){.action = a,
-                                  .packet = is_about_packet(a->type) ? &c->observed.packet : NULL,
-                                  .facts = facts,
-                                  .fact_count = c->record.fact_count - fact_from});
-    for (uint32_t i = 0; i < c->side_action_count; i++) {
+    report(c,
+           &(struct performed){.action = a,
+                               .packet = is_about_packet(a->type) ? &c->action.packet.packet : NULL,
+                               .facts = facts,
+                               .fact_count = c->record.fact_count - fact_from});
+    for (uint32_t i = 0; i < c->action.side_count; i++) {
         const struct packet *packet =
-            is_about_packet(c->side_actions[i].type) ? &c->side_action_packets[i].packet : NULL;
+            is_about_packet(c->action.sides[i].type) ? &c->action.side_packets[i].packet : NULL;
         report(c, &(struct performed){
-                      .action = &c->side_actions[i], .packet = packet, .facts = facts});
+                      .action = &c->action.sides[i], .packet = packet, .facts = facts});
     }
 }
 
@@ -328,9 +329,9 @@ static void name_action(struct cluster *c, struct action *a, uint32_t slot) {
     a->at_us = c->clock_us;
     a->slot = slot;
     if (slot == 0) return;
-    packet_keep(network_packet(&c->network, slot), &c->observed);
-    a->source = c->observed.packet.source;
-    a->node = c->observed.packet.target;
+    packet_keep(network_packet(&c->network, slot), &c->action.packet);
+    a->source = c->action.packet.packet.source;
+    a->node = c->action.packet.packet.target;
     a->nth = network_age(&c->network, slot);
 }
 
@@ -342,11 +343,11 @@ enum action_status action_perform(struct cluster *c, const struct action *action
     if (c->observer == NULL) return perform(c, action, slot);
     struct action named = *action;
     name_action(c, &named, slot);
-    c->crashed.u.crash.point = CRASH_NONE;
-    c->side_action_count = 0;
-    c->unfinished = named;
+    c->action.crash.u.crash.point = CRASH_NONE;
+    c->action.side_count = 0;
+    c->action.unfinished = named;
     enum action_status status = perform(c, &named, slot);
-    c->unfinished.type = ACTION_TYPE_COUNT;
+    c->action.unfinished.type = ACTION_TYPE_COUNT;
     if (status == ACTION_OK) report_all(c, &named, fact_from);
     return status;
 }

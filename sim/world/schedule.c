@@ -74,7 +74,7 @@ void schedule_timer(struct cluster *c, node_id id, enum node_timer timer, uint64
         length_us += scatter(c, id, widening_us(c) + 1); /* A shorter timer is only a tick. */
     c->processes[id].timer = timer;
     c->processes[id].timer_us = own_us;
-    length_us = length_us * (uint64_t)(PER_MILLE + c->slowness[id]) / PER_MILLE;
+    length_us = length_us * (uint64_t)(PER_MILLE + c->clocks[id].slowness) / PER_MILLE;
     c->processes[id].is_timer_late = false;
     c->processes[id].timer_at_us = c->clock_us + length_us;
     schedule_again(c, id, EVENT_TIMER, length_us);

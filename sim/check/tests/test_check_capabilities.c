@@ -108,7 +108,7 @@ static void read_by_lease(uint64_t number) {
 static void begin_lease(uint32_t capabilities) {
     begin_with(capabilities);
     cluster->config.lease_us = LEASE_US;
-    cluster->has_stamps = true;
+    cluster->stamps.is_on = true;
     EVENT(1, SEND(2));
     RECEIVE(1, 2, SEND(1));
     deliver(2, 1);

@@ -229,7 +229,7 @@ Test(read, lease_needs_a_recent_round_trip) {
 
 static void run_slow_lease(struct world *w, uint32_t variant) {
     begin_lease(w);
-    w->cluster->slowness[1] = 100;
+    w->cluster->clocks[1].slowness = 100;
     w->cluster->clock_us += ELECTION_US + ELECTION_US / 10 + variant;
     reads_by_lease(w, READ);
 }

@@ -190,9 +190,9 @@ static void note_change(struct cluster *c, const struct instance *in,
                         const struct node_event *event) {
     if (event->type != NODE_CHANGE || c->effects.refused) return;
     c->has_changed = true;
-    c->requested_members = (struct node_members){.voters = event->u.change.voters,
-                                                 .outgoing = in->status.members.voters,
-                                                 .learners = event->u.change.learners};
+    c->reports.requested_members = (struct node_members){.voters = event->u.change.voters,
+                                                         .outgoing = in->status.members.voters,
+                                                         .learners = event->u.change.learners};
 }
 
 /* A node that cannot read or sync its files may exit before it has any state to report. */

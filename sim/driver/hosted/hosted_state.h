@@ -42,7 +42,7 @@ static inline struct hosted_node *hosted_node(const struct cluster *c, node_id i
 
 /* The instance with the id 0 runs the probes. */
 static inline struct instance *hosted_instance(const struct cluster *c, node_id id) {
-    return *(struct instance *const *)cluster_node_const(c, id);
+    return *(struct instance *const *)cluster_node(c, id);
 }
 
 #endif

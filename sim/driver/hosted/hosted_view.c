@@ -5,29 +5,30 @@
 #include "log_members.h"
 #include "probe.h"
 
-/* Keeps c->committed_members, which a hosted node does not report once its log has a later one. */
+/* Keeps c->reports.committed_members, which a hosted node does not report once its log has a later one. */
 static void note_commit(struct cluster *c, const struct status *r) {
     const struct node_view *v = &r->view;
-    if (v->commit <= c->commit_max) return;
+    if (v->commit <= c->reports.commit_max) return;
     bool has_later = false;
     uint64_t base = v->snapshot.index;
-    for (uint64_t i = (c->commit_max > base ? c->commit_max : base) + 1; i <= v->last; i++) {
+    for (uint64_t i = (c->reports.commit_max > base ? c->reports.commit_max : base) + 1;
+         i <= v->last; i++) {
         const struct node_entry *e = status_entry(r, i);
-        if (e->type == NODE_MEMBERS && i <= v->commit) c->committed_members = e->members;
+        if (e->type == NODE_MEMBERS && i <= v->commit) c->reports.committed_members = e->members;
         has_later = has_later || (e->type == NODE_MEMBERS && i > v->commit);
     }
-    if (!has_later && r->members.voters != 0) c->committed_members = r->members;
-    c->commit_max = v->commit;
+    if (!has_later && r->members.voters != 0) c->reports.committed_members = r->members;
+    c->reports.commit_max = v->commit;
 }
 
-/* Keeps c->command_index. `from` is the node's commit index before its event. */
+/* Keeps c->reports.command_index. `from` is the node's commit index before its event. */
 static void note_commands(struct cluster *c, const struct status *r, uint64_t from) {
     if (from < r->view.snapshot.index) from = r->view.snapshot.index;
-    if (from < c->command_index) from = c->command_index;
+    if (from < c->reports.command_index) from = c->reports.command_index;
     for (uint64_t i = from + 1; i <= r->view.commit && i <= r->view.last; i++) {
         const struct node_entry *e = status_entry(r, i);
         if (e->type == NODE_COMMAND && !cluster_may_drop_command(c, e->command))
-            c->command_index = i;
+            c->reports.command_index = i;
     }
 }
 
@@ -82,17 +83,18 @@ void hosted_view_hold(struct cluster *c, node_id id, struct instance *in) {
     const struct host_status *s = &in->status.given;
     p->is_behind = true;
     if (c->level < LEVEL_LOG) return;
-    if (in->calls.has_halted && commit_before_halt(p, in) > c->unreported_commit) {
-        c->unreported_commit = commit_before_halt(p, in);
-        c->unreported_term = p->view.term + (p->view.role != NODE_LEADER);
+    if (in->calls.has_halted && commit_before_halt(p, in) > c->reports.unreported_commit) {
+        c->reports.unreported_commit = commit_before_halt(p, in);
+        c->reports.unreported_term = p->view.term + (p->view.role != NODE_LEADER);
     }
     if (!instance_read_status(in)) return;
     if (p->view.role == NODE_LEADER && s->term == p->view.term)
         p->unreported_successors =
             s->role == HOST_LEADER ? node_bit((node_id)s->transfer) : cluster_ids(c);
     uint64_t commit = s->commit > s->base ? s->commit : s->base;
-    if (commit <= c->unreported_commit || (s->role != HOST_LEADER && p->view.role != NODE_LEADER))
+    if (commit <= c->reports.unreported_commit ||
+        (s->role != HOST_LEADER && p->view.role != NODE_LEADER))
         return;
-    c->unreported_commit = commit;
-    c->unreported_term = s->role == HOST_LEADER ? s->term : p->view.term;
+    c->reports.unreported_commit = commit;
+    c->reports.unreported_term = s->role == HOST_LEADER ? s->term : p->view.term;
 }

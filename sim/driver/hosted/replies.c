@@ -28,6 +28,7 @@ bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation) {
     const struct request_record *r = slot_of(c, operation);
     if (c->impl->host->variations & HOST_FORWARDS) return true;
     if (r->operation != operation || r->nodes == 0 || node_set_has(r->nodes, id)) return true;
-    c->misdirected_reply = (struct misdirected_reply){id, node_set_first(r->nodes), c->clock_us};
+    c->reports.misdirected_reply =
+        (struct misdirected_reply){id, node_set_first(r->nodes), c->clock_us};
     return false;
 }

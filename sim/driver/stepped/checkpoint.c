@@ -113,7 +113,7 @@ static void save_alive(const struct cluster *c, node_id id, struct bytes_writer 
     bytes_put_word(w, p->state);
     bytes_put(w, p->members_index > base ? p->members_index - base : 0);
     save_staging(p, w);
-    c->impl->save(cluster_node_const(c, id), w);
+    c->impl->save(cluster_node(c, id), w);
 }
 
 static void load_node(struct cluster *c, node_id id, struct bytes_reader *r) {
@@ -168,10 +168,10 @@ static void save_process(const struct cluster *c, node_id id, enum checkpoint_de
                          struct bytes_writer *w) {
     const struct process *p = &c->processes[id];
     bytes_put(w, p->is_alive | (uint32_t)p->has_memory << 1 | (uint32_t)p->changed << 2);
-    bytes_put(w, (uint64_t)(c->slowness[id] - ACTION_FASTEST));
-    bytes_put(w, c->ahead_us[id]);
+    bytes_put(w, (uint64_t)(c->clocks[id].slowness - ACTION_FASTEST));
+    bytes_put(w, c->clocks[id].ahead_us);
     /* No built-in node reads a wall clock. */
-    if (c->impl->is_strict) bytes_put(w, (uint64_t)c->wall_ahead_us[id]);
+    if (c->impl->is_strict) bytes_put(w, (uint64_t)c->clocks[id].wall_ahead_us);
     put_time(c, p->full_us, w);
     if (p->is_alive) save_alive(c, id, w);
     else if (p->has_memory && detail == CHECKPOINT_EXACT) save_down(p, w);
@@ -187,9 +187,9 @@ static void load_process(struct cluster *c, node_id id, enum checkpoint_detail d
     p->is_alive = flags & 1;
     p->has_memory = flags & 2;
     p->changed = (uint8_t)(flags >> 2);
-    c->slowness[id] = (int32_t)bytes_get(r, SLOWNESS_MAX) + ACTION_FASTEST;
-    c->ahead_us[id] = bytes_get(r, UINT64_MAX);
-    if (c->impl->is_strict) c->wall_ahead_us[id] = (int64_t)bytes_get(r, UINT64_MAX);
+    c->clocks[id].slowness = (int32_t)bytes_get(r, SLOWNESS_MAX) + ACTION_FASTEST;
+    c->clocks[id].ahead_us = bytes_get(r, UINT64_MAX);
+    if (c->impl->is_strict) c->clocks[id].wall_ahead_us = (int64_t)bytes_get(r, UINT64_MAX);
     p->full_us = get_time(c, r);
     if (p->is_alive) load_alive(c, id, r);
     else if (p->has_memory && detail == CHECKPOINT_EXACT) load_down(p, r);
@@ -232,20 +232,20 @@ static void load_client(const struct cluster *c, struct client *client, struct b
 }
 
 static void save_request(const struct cluster *c, struct bytes_writer *w) {
-    bytes_put(w, c->operator_tries);
-    if (c->operator_tries == 0) return;
-    bytes_put(w, c->operator_request.u.wanted.voters);
-    bytes_put(w, c->operator_request.u.wanted.learners);
-    bytes_put(w, c->operator_request.u.wanted.is_joint);
+    bytes_put(w, c->operator.tries);
+    if (c->operator.tries == 0) return;
+    bytes_put(w, c->operator.request.u.wanted.voters);
+    bytes_put(w, c->operator.request.u.wanted.learners);
+    bytes_put(w, c->operator.request.u.wanted.is_joint);
 }
 
 static void load_request(struct cluster *c, struct bytes_reader *r) {
-    c->operator_request = (struct action){.type = ACTION_RECONFIGURE};
-    c->operator_tries = (uint32_t)bytes_get(r, UINT32_MAX);
-    if (c->operator_tries == 0) return;
-    c->operator_request.u.wanted.voters = bytes_get(r, UINT64_MAX);
-    c->operator_request.u.wanted.learners = bytes_get(r, UINT64_MAX);
-    c->operator_request.u.wanted.is_joint = bytes_get_bool(r);
+    c->operator.request =(struct action){.type = ACTION_RECONFIGURE};
+    c->operator.tries =(uint32_t) bytes_get(r, UINT32_MAX);
+    if (c->operator.tries == 0) return;
+    c->operator.request.u.wanted.voters = bytes_get(r, UINT64_MAX);
+    c->operator.request.u.wanted.learners = bytes_get(r, UINT64_MAX);
+    c->operator.request.u.wanted.is_joint = bytes_get_bool(r);
 }
 
 static void save_goal(const struct goal *g, struct bytes_writer *w) {
@@ -412,15 +412,15 @@ static void clear_state(struct cluster *c) {
     queue_clear(&c->queue);
     network_clear(&c->network);
     c->goal = (struct goal){0};
-    c->operator_tries = 0;
+    c->operator.tries = 0;
     c->record.node = 0;
     c->record.effects = NULL;
     c->record.source = 0;
     c->record.received = NULL;
     c->record.fact_count = c->record.unhashed_count = 0;
     c->record.has_answers = false;
-    c->crashed.u.crash.point = CRASH_NONE;
-    c->side_action_count = 0;
+    c->action.crash.u.crash.point = CRASH_NONE;
+    c->action.side_count = 0;
 }
 
 static void load_all(struct cluster *c, struct bytes_reader *r) {

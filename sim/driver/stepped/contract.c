@@ -64,7 +64,7 @@ static bool check_entries(const struct cluster *c, node_id id, uint64_t from,
                           struct contract_breach *out) {
     uint64_t last = cluster_view(c, id)->last;
     for (uint64_t i = from; i <= last; i++) {
-        struct node_entry e = c->impl->entry(cluster_node_const(c, id), i);
+        struct node_entry e = c->impl->entry(cluster_node(c, id), i);
         if (e.type > NODE_MEMBERS)
             return breaks(out, "entry.type", e.type, MESSAGE_INVALID_ENTRY_TYPE);
         if (e.type != NODE_MEMBERS) continue;
@@ -89,7 +89,7 @@ static bool check_save_from(const struct cluster *c, node_id id, uint64_t from,
 
 static bool check_image(const struct cluster *c, node_id id, struct contract_breach *out) {
     struct node_image image;
-    c->impl->image(cluster_node_const(c, id), &image);
+    c->impl->image(cluster_node(c, id), &image);
     return check_members(&image.members, "image.members", out);
 }
 
@@ -200,7 +200,7 @@ static inline bool check_timer(const struct node_effects *e, const struct node_e
 
 static bool check_verdicts(const struct cluster *c, node_id id, struct contract_breach *out) {
     for (uint64_t i = c->effects.apply_from; i <= c->effects.apply_to; i++) {
-        enum node_verdict verdict = c->impl->verdict(cluster_node_const(c, id), i);
+        enum node_verdict verdict = c->impl->verdict(cluster_node(c, id), i);
         if (verdict > NODE_EXPIRED) return breaks(out, "verdict", verdict, MESSAGE_INVALID_VERDICT);
     }
     return true;

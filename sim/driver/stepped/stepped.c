@@ -193,9 +193,9 @@ static void end_faults(struct cluster *c, node_id id) {
 /* ---- queries ---- */
 
 static uint32_t count_sent(const struct cluster *c) {
-    switch (c->crashed.u.crash.point) {
+    switch (c->action.crash.u.crash.point) {
     case CRASH_SAVE: return 0;
-    case CRASH_SEND: return c->crashed.nth - 1;
+    case CRASH_SEND: return c->action.crash.nth - 1;
     case CRASH_NONE:
     case CRASH_APPLY:
     case CRASH_ANSWER:

@@ -29,8 +29,8 @@ static uint32_t roll(uint64_t *random, uint32_t bound) {
 
 static void open_simulators(const struct node_impl *impl) {
     /* A checkpoint does not say which signs of life and round trips there were: see shadow.h. */
-    const check_set checks = CHECK_ALL & ~check_bit(CHECK_CONTACT) & ~check_bit(CHECK_CHECK_QUORUM) &
-                             ~CHECK_OF_READ_HISTORY;
+    const check_set checks = CHECK_ALL & ~check_bit(CHECK_CONTACT) &
+                             ~check_bit(CHECK_CHECK_QUORUM) & ~CHECK_OF_READ_HISTORY;
     cr_assert(simulator_new(&saved, impl, checks));
     cr_assert(simulator_new(&loaded, impl, checks));
 }

@@ -6,8 +6,8 @@
 static const char *compare_logs(const struct cluster *a, const struct cluster *b, node_id id) {
     const struct node_view *v = cluster_view(a, id);
     for (uint64_t i = v->snapshot.index + 1; i <= v->last; i++) {
-        struct node_entry e = a->impl->entry(cluster_node_const(a, id), i);
-        struct node_entry f = b->impl->entry(cluster_node_const(b, id), i);
+        struct node_entry e = a->impl->entry(cluster_node(a, id), i);
+        struct node_entry f = b->impl->entry(cluster_node(b, id), i);
         if (memcmp(&e, &f, sizeof e) != 0) return "log";
     }
     return NULL;

@@ -30,8 +30,8 @@ struct mirror {
 
 /* A disk that is corrupted in a crash is corrupted when the crash is reported; the action follows. */
 static bool is_corrupted_next(const struct cluster *c, node_id id) {
-    for (uint32_t i = 0; i < c->side_action_count; i++)
-        if (c->side_actions[i].type == ACTION_CORRUPT && c->side_actions[i].node == id) return true;
+    for (uint32_t i = 0; i < c->action.side_count; i++)
+        if (c->action.sides[i].type == ACTION_CORRUPT && c->action.sides[i].node == id) return true;
     return false;
 }
 

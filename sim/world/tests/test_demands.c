@@ -13,7 +13,7 @@ Test(cluster, timer_of_own_length) {
     begin_run(quiet(3));
     for (int32_t slow = 0; slow <= SLOW; slow += SLOW) {
         uint32_t drawn = asked[CHOICE_TIMEOUT];
-        world->slowness[1] = slow;
+        world->clocks[1].slowness = slow;
         next_effects(1)->timer = NODE_TIMER_ELECTION;
         next_effects(1)->timer_us = OWN_US;
         poke(1);

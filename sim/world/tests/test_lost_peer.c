@@ -54,12 +54,11 @@ static node_id leader(void) {
 /* A voter that has acknowledged entries to the leader. */
 static node_id acknowledged(node_id leads) {
     struct node_members members;
-    node_raft.members(cluster_node_const(world, leads), &members);
+    node_raft.members(cluster_node(world, leads), &members);
     for (node_set rest = members.voters & ~node_bit(leads); rest != 0; rest &= rest - 1) {
         node_id id = (node_id)__builtin_ctzll(rest);
         bool is_alive = world->processes[id].is_alive;
-        if (is_alive && node_raft.progress(cluster_node_const(world, leads), id).match > 0)
-            return id;
+        if (is_alive && node_raft.progress(cluster_node(world, leads), id).match > 0) return id;
     }
     return 0;
 }
