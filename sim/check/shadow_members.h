@@ -50,7 +50,8 @@ static inline bool shadow_is_quorum_at(const struct checks *k, const struct obse
 }
 /* True if the set is a quorum of a configuration that was in force during the step. If the step has
  * changed the configuration, the node may have decided before that or after it. Either order is
- * legal, so accepting both excuses no decision by a configuration that the node should not use. */
+ * legal, except for the commit of a configuration that takes effect when it is applied, which
+ * check_commit.c therefore counts again. */
 static inline bool shadow_is_quorum(const struct checks *k, const struct observation *o,
                                     enum quorum kind, node_set set) {
     return cluster_is_quorum(o->cluster, kind, shadow_acting(k, o->node), set) ||

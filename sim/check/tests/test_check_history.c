@@ -298,6 +298,27 @@ Test(late_commit, a_restarted_leader_has_counted_by_the_configuration_before_the
     }
 }
 
+/* One event commits and applies the entry that leaves n1 as the only voter. */
+Test(late_commit, a_configuration_is_committed_by_the_one_before_it) {
+    for (node_id copies = 1; copies <= 2; copies++) {
+        struct host_impl *impl = declare(2);
+        impl->variations = HOST_MEMBERS_ON_APPLY;
+        impl->capabilities |= HOST_MEMBERSHIP;
+        impl->change = refuse_change;
+        begin(3);
+        for (node_id id = 1; id <= 3; id++) node(id)->status.members.voters = 0xe;
+        elect(3);
+        replicate(3, 0);
+        commit(1);
+        append_voters(3, 0x6);
+        apply_voters(0x6);
+        append_voters(copies, 0x2);
+        EXPECT("");
+        apply_voters(0x2);
+        EXPECT(copies == 2 ? "" : "commit-quorum/too-few-copies");
+    }
+}
+
 /* ---- catching up ---- */
 
 Test(catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
