@@ -6,7 +6,7 @@
 patch=$(echo "$root"/fuzz/mutants/P01-*.patch)
 
 # build_of PATCH - prints the build id that table.sh gives to the mutant of that patch.
-build_of() { sh "$root/fuzz/mutants/table.sh" out.c id.c "$1" && sed -n 's/.*, "\(1234-log[^"]*\)"},$/\1/p' out.c; }
+build_of() { sh "$root/fuzz/mutants/table.sh" out.c id.c "$1" && sed -n 's/^ *{"P01", .*, "\(1234-log[^"]*\)"},$/\1/p' out.c; }
 printf 'const char build_id[] = "1234-log16";\n' >id.c
 before=$(build_of "$patch")
 case $before in 1234-log16-????????) ;; *) fail "the build of $patch is '$before'" ;; esac
