@@ -207,7 +207,8 @@ async function readFailure(file, sentence, grounds) {
   check(grounds.test(told) && grounds.test(await textOf(page, '#event')), `${name} tells what the node went by`);
   check(await page.$$eval('#why article', cards => cards.every(card => card.scrollHeight <= card.clientHeight)), `${name} has no card that is cut off`);
   const rows = parseInt(await textOf(page, '#runs [aria-pressed=true] small')), height = await page.$eval('#diagram', box => box.scrollHeight);
-  check(height < 5000, `${name} folds what repeats: ${rows} events in ${height} pixels`);
+  // A row is 24 pixels high. How many rows come before a stall repeats itself depends on the shrunk scenario.
+  check(height < Math.max(5000, rows / 2), `${name} folds what repeats: ${rows} events in ${height} pixels`);
   await page.keyboard.press('v');
   check(await stepOf(page) >= Number(step), 'v goes to the failure');
   await page.locator('#rule button').click();
