@@ -71,7 +71,7 @@ expect 2 "nobody.scn: node 'mutant:X99'" replay nobody.scn
 
 for jobs in 1 2 3; do
     exits 1 replay tree bad.scn --seeds 1..30 -j $jobs
-    sed -E 's/[0-9.]+ s$//' out >$jobs.txt
+    sed -E 's/[0-9.]+ s\)?$//' out >$jobs.txt
     cmp 1.txt $jobs.txt || fail "-j $jobs changes the result"
 done
 
