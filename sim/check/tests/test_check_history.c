@@ -268,20 +268,25 @@ static void apply_voters(uint64_t voters) {
     commit(node(1)->status.last);
 }
 
+/* n1 leads, and has committed and applied the removal of n3. */
+static void begin_with_third_voter_removed(void) {
+    struct host_impl *impl = declare(2);
+    impl->variations = HOST_MEMBERS_ON_APPLY;
+    impl->capabilities |= HOST_MEMBERSHIP;
+    impl->change = refuse_change;
+    begin(3);
+    for (node_id id = 1; id <= 3; id++) node(id)->status.members.voters = 0xe;
+    elect(3);
+    replicate(3, 0);
+    commit(1);
+    append_voters(3, 0x6);
+    apply_voters(0x6);
+}
+
 /* Only n1 has the last configuration, which is a quorum if n1 was the only voter before it. */
 Test(late_commit, a_restarted_leader_has_counted_by_the_configuration_before_the_entry) {
     for (int was_alone = 0; was_alone <= 1; was_alone++) {
-        struct host_impl *impl = declare(2);
-        impl->variations = HOST_MEMBERS_ON_APPLY;
-        impl->capabilities |= HOST_MEMBERSHIP;
-        impl->change = refuse_change;
-        begin(3);
-        for (node_id id = 1; id <= 3; id++) node(id)->status.members.voters = 0xe;
-        elect(3);
-        replicate(3, 0);
-        commit(1);
-        append_voters(3, 0x6);
-        apply_voters(0x6);
+        begin_with_third_voter_removed();
         if (was_alone) append_voters(2, 0x2);
         if (was_alone) apply_voters(0x2);
         const uint64_t voters = was_alone ? 0x6 : 0xe;
@@ -301,17 +306,7 @@ Test(late_commit, a_restarted_leader_has_counted_by_the_configuration_before_the
 /* One event commits and applies the entry that leaves n1 as the only voter. */
 Test(late_commit, a_configuration_is_committed_by_the_one_before_it) {
     for (node_id copies = 1; copies <= 2; copies++) {
-        struct host_impl *impl = declare(2);
-        impl->variations = HOST_MEMBERS_ON_APPLY;
-        impl->capabilities |= HOST_MEMBERSHIP;
-        impl->change = refuse_change;
-        begin(3);
-        for (node_id id = 1; id <= 3; id++) node(id)->status.members.voters = 0xe;
-        elect(3);
-        replicate(3, 0);
-        commit(1);
-        append_voters(3, 0x6);
-        apply_voters(0x6);
+        begin_with_third_voter_removed();
         append_voters(copies, 0x2);
         EXPECT("");
         apply_voters(0x2);
