@@ -53,6 +53,9 @@ void checks_compare_node(struct checks *k, const struct cluster *c, node_id id);
 void checks_stalled(struct checks *k, const struct cluster *c);
 /* The liveness phase did not reach its goal within that many events per node. */
 void checks_stalled_by_storm(struct checks *k, const struct cluster *c, uint64_t events);
+/* Returns the message that checks_stalled_by_storm() would report now, and records nothing. With 0
+ * `events` it is that of checks_stalled(). MESSAGE_COUNT: no violation would end the run. */
+enum message_id checks_stall_message(struct checks *k, const struct cluster *c, uint64_t events);
 
 /* Tells how far the checks have looked since the last call. */
 enum check_reach checks_reach(struct checks *k);

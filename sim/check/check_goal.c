@@ -154,7 +154,7 @@ static void check_converged(struct checks *k, const struct cluster *c) {
 void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events) {
     bool is_transfer = c->goal.stage == GOAL_TRANSFER;
     const char *limit = is_transfer ? NULL : full_log(c);
-    if (client_waits_for_misdirected_reply(c))
+    if (storm_events == 0 && client_waits_for_misdirected_reply(c))
         check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE,
                    .node = c->reports.misdirected_reply.node,
                    .target = c->reports.misdirected_reply.asked);

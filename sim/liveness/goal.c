@@ -41,7 +41,7 @@ static uint64_t elections_us(const struct cluster *c, uint32_t count) {
     return count * schedule_longest_election_us(c) * (PER_MILLE + c->config.drift) / PER_MILLE;
 }
 
-static uint64_t settle_us(const struct cluster *c) {
+uint64_t goal_settle_us(const struct cluster *c) {
     const struct cluster_config *config = &c->config;
     uint64_t retries_us = (uint64_t)SETTLE_RETRIES * config->retry_us;
     uint64_t search_us = (uint64_t)SEARCH_INTERVALS * cluster_count(c) * config->client_us;
@@ -57,7 +57,7 @@ static uint64_t settle_us(const struct cluster *c) {
 
 static void begin_settle(struct cluster *c) {
     c->goal.stage = GOAL_SETTLE;
-    c->goal.due_us = c->clock_us + settle_us(c);
+    c->goal.due_us = c->clock_us + goal_settle_us(c);
 }
 
 /* Both writes and their absence can hide a stall. A new entry makes a leader send to every follower,

@@ -7,6 +7,8 @@
 
 #include "cluster.h"
 
+/* The time that the live quorum has to converge. */
+uint64_t goal_settle_us(const struct cluster *c);
 /* Chooses the stages, and begins the first one. REQUIRES: choices are still taken. */
 void goal_begin(struct cluster *c);
 /* Begins the next stage if the goal of this one is reached. It is called after each step. */

@@ -7,6 +7,7 @@
 #include "engine.h"
 #include "goal.h"
 #include "node_pair.h"
+#include "suspicion.h"
 
 bool simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled) {
     *s = (struct simulator){.enabled = enabled};
@@ -70,32 +71,31 @@ static void describe_state(struct simulator *s) {
     s->description->waits_for[0] = 0;
 }
 
-/* The most events of the liveness phase for each node. There are more of them if a timeout, or the
- * pause of a client, has more than 100 heartbeats. */
-static uint64_t liveness_events(const struct cluster *c) {
-    const struct cluster_config *config = &c->config;
-    uint64_t longest = config->election_us_max;
-    if (longest < config->client_us) longest = config->client_us;
-    return RUN_LIVENESS_EVENTS * (1 + longest / ((uint64_t)config->heartbeat_us * 100)) >>
-           c->limit_halvings;
+static void report_stall(struct simulator *s, const struct stall_watch *w, enum stall_limit limit) {
+    checks_stalled_by_storm(s->checks, s->cluster, limit == STALL_EVENT_LIMIT ? w->node_events : 0);
+    if (s->description != NULL) describe_stall(s->cluster, s->description);
 }
 
-static void run_liveness(struct simulator *s) {
+static void run_liveness(struct simulator *s, struct run_result *out) {
     struct cluster *c = s->cluster;
+    struct stall_watch watch;
+    struct suspicion suspicion = {0};
     if (!c->is_liveness_phase) cluster_begin_liveness(c);
-    uint64_t events_max = liveness_events(c) * cluster_count(c), idle_steps = c->idle_steps;
     goal_advance(c);
+    stall_begin(&watch, c);
     while (c->goal.stage != GOAL_REACHED) {
-        bool is_late = c->goal.stage != GOAL_STAY && c->clock_us > c->goal.due_us;
-        bool is_storm = c->events - (c->idle_steps - idle_steps) > c->excused_events + events_max;
-        if (is_storm || is_late) {
-            if (is_storm) checks_stalled_by_storm(s->checks, c, liveness_events(c));
-            else checks_stalled(s->checks, c);
-            if (s->description != NULL) describe_stall(c, s->description);
+        enum stall_limit limit = stall_reached_limit(&watch, c);
+        if (limit != STALL_NO_LIMIT) {
+            report_stall(s, &watch, limit);
             return;
         }
         if (!advance(s, cluster_step(c))) return;
         goal_advance(c);
+        if (!stall_observe(&watch, c) || !s->screens_stalls) continue;
+        if (!suspicion_update(&suspicion, &watch, s->checks, c, SUSPICION_SCREEN_PARTS)) continue;
+        report_stall(s, &watch, suspicion.limit);
+        out->is_early = true;
+        return;
     }
     checks_compare(s->checks, c);
 }
@@ -131,7 +131,7 @@ static void run_phases(struct simulator *s, struct run_result *out) {
     struct cluster *c = s->cluster;
     if (!c->is_liveness_phase && !run_faults(s)) return;
     uint64_t liveness_from = c->clock_us;
-    run_liveness(s);
+    run_liveness(s, out);
     out->liveness_us = c->clock_us - liveness_from;
 }
 

@@ -19,6 +19,7 @@ struct run_result {
     enum run_outcome outcome;
     struct violation violation; /* RUN_VIOLATED, RUN_STALLED */
     char reason[80];            /* RUN_UNDECIDED, RUN_DIVERGED */
+    bool is_early;              /* The violation is a stall that has not reached its limit. */
     uint64_t steps, events, digest;
     uint64_t liveness_us; /* The length of the liveness phase, in virtual time. */
     uint64_t counts[COVERAGE_POINT_COUNT];
@@ -28,12 +29,6 @@ struct run_result {
  * faults that keep all nodes from taking steps could continue forever. 100,000 seeds of 1 to 9 nodes
  * need up to 35. */
 enum { RUN_FAULT_EVENTS = 100 };
-
-/* The nodes may cause this many events each in the liveness phase, apart from `excused_events`. More
- * are a storm of messages, which could run for hours before its virtual time is over. Correct nodes take up to 820
- * events (20,000 seeds of 1 to 9 nodes); nodes that stall until their time is over take 11,000
- * (mutant T03). */
-enum { RUN_LIVENESS_EVENTS = 50000 };
 
 /* The digests of a run after each event, to find the first event at which its repetition differs.
  * Only the first RUN_WATCH_MAX events of a run are kept. */
@@ -54,6 +49,9 @@ struct simulator {
     struct cluster_place *place; /* Gets the last call of a node; may be NULL. */
     /* The cluster at the end of a liveness phase that is given up, otherwise empty; may be NULL. */
     struct description *description;
+    /* A stall ends as soon as it is suspected, with the violation that its limit would most likely
+     * give. A correct node may need the full limit, so such a result is no verdict. */
+    bool screens_stalls;
 };
 
 /* False when there is no memory. */

@@ -408,7 +408,7 @@ void client_begin(struct cluster *c) {
 bool client_waits_for_misdirected_reply(const struct cluster *c) {
     enum { RECENT_TIMEOUTS = 32 };
     const struct misdirected_reply *reply = &c->reports.misdirected_reply;
-    if (reply->node == 0 || !c->is_liveness_phase || c->clock_us <= c->goal.due_us) return false;
+    if (reply->node == 0 || !c->is_liveness_phase) return false;
     return !c->clients[0].has_written &&
            c->clock_us - reply->at_us < (uint64_t)RECENT_TIMEOUTS * c->config.election_us_max;
 }

@@ -25,7 +25,7 @@ bool client_is_done(const struct cluster *c, uint32_t number);
 bool client_all_are_done(const struct cluster *c);
 /* The highest number of a client; the lowest is 0. */
 uint32_t client_last(const struct cluster *c);
-/* True if the liveness phase is overdue, and replies of the wrong node keep the clients waiting. */
+/* True if replies of the wrong node keep the clients of a stalled liveness phase waiting. */
 bool client_waits_for_misdirected_reply(const struct cluster *c);
 
 #endif

@@ -10,6 +10,7 @@
 
 #include "nodes.h"
 #include "profile.h"
+#include "stall.h"
 
 struct setup {
     enum profile profile;
@@ -261,7 +262,15 @@ Test(run, a_storm_of_messages_is_bounded) {
     run_execute(&s, &config, &choices, &result);
     cr_expect_eq(result.outcome, RUN_STALLED);
     cr_expect(result.violation.message == MESSAGE_STORM, "%s", result.violation.text);
-    cr_expect_lt(result.events, 2 * 3 * RUN_LIVENESS_EVENTS);
+    cr_expect_lt(result.events, 2 * 3 * STALL_STORM_EVENTS);
+    cr_expect_not(result.is_early);
+
+    s.screens_stalls = true;
+    choices_random(&choices, 1, &probabilities, NULL);
+    run_execute(&s, &config, &choices, &result);
+    cr_expect(result.is_early);
+    cr_expect(result.violation.message == MESSAGE_STORM, "%s", result.violation.text);
+    cr_expect_lt(result.events, 3 * STALL_STORM_EVENTS / 20);
     simulator_free(&s);
 }
 
@@ -281,6 +290,6 @@ Test(run, faults_end_without_steps) {
     run_execute(&s, &config, &choices, &result);
     cr_expect_eq(result.outcome, RUN_PASSED);
     cr_expect_lt(result.steps, 1000);
-    cr_expect_lt(result.events, 1000 * RUN_FAULT_EVENTS + RUN_LIVENESS_EVENTS);
+    cr_expect_lt(result.events, 1000 * RUN_FAULT_EVENTS + STALL_STORM_EVENTS);
     simulator_free(&s);
 }

@@ -1,0 +1,61 @@
+/* stall.h - measures for how long the liveness phase has made no progress, and projects which of its
+ * limits it will reach. A watch only reads the cluster, so it changes no run.
+ *
+ * Progress is what brings the live quorum nearer to its goal: a new stage, a client that is served,
+ * or a node that stores, commits or applies more of the entries that existed when the stage began,
+ * or the first one after them. Later entries and new terms do not count, because a stalled cluster
+ * may elect leaders and append entries for ever. */
+#ifndef STALL_H
+#define STALL_H
+
+#include "cluster.h"
+
+/* The nodes may cause this many events each in the liveness phase, apart from `excused_events`. More
+ * are a storm of messages, which could run for hours before its virtual time is over. Correct nodes
+ * take up to 820 events (20,000 seeds of 1 to 9 nodes); nodes that stall until their time is over
+ * take 11,000 (mutant T03). */
+enum { STALL_STORM_EVENTS = 50000 };
+
+/* The time without progress is counted in parts. A stage has this many of them before it reaches
+ * its limit of time or of events, so a part is about one election timeout, or less in a storm. */
+enum { STALL_PARTS = 360 };
+
+enum stall_limit {
+    STALL_NO_LIMIT,
+    STALL_TIME_LIMIT, /* The stage is overdue. */
+    STALL_EVENT_LIMIT /* There is a storm. */
+};
+
+struct stall_point {
+    uint64_t step, clock_us;
+    int64_t events; /* Those that count toward a storm. Allowances can make them fall. */
+};
+
+struct stall_watch {
+    uint64_t node_events; /* The limit of events for each node. */
+    uint64_t idle_steps;  /* Those of the fault phase. */
+
+    /* The stage, which its deadline identifies, and the most that was achieved in it. */
+    uint64_t due_us, index_max;
+    struct stall_marks {
+        uint64_t last, commit, applied;
+    } marks[NODE_MAX + 1];
+    uint32_t served_clients;
+
+    struct stall_point progress; /* The last progress. */
+    uint32_t parts;              /* The parts that have ended since then. */
+    uint64_t part_us;
+    struct stall_point ends[STALL_PARTS + 1]; /* The ends of those parts; 0 is `progress`. */
+};
+
+/* REQUIRES: the liveness phase has begun. */
+void stall_begin(struct stall_watch *w, const struct cluster *c);
+/* Follows one event, after goal_advance(). Returns true if a part ends with it. */
+bool stall_observe(struct stall_watch *w, const struct cluster *c);
+
+enum stall_limit stall_reached_limit(const struct stall_watch *w, const struct cluster *c);
+/* The limit that the stage will reach if the cluster continues as it has since its last progress.
+ * There is none if the operator will intervene, or if the stage ends by itself. */
+enum stall_limit stall_expected_limit(const struct stall_watch *w, const struct cluster *c);
+
+#endif
