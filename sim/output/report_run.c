@@ -10,7 +10,12 @@
 #include "shared_memory.h"
 #include "single_run.h"
 
-static void name_check(const struct violation *v, struct report_about *about) {
+/* A cluster in its liveness phase always waits for something, but that explains only a stall. */
+static void take_violation(const struct violation *v, const struct description *description,
+                           struct report_about *about) {
+    bool is_stall = v->is_found && v->check == CHECK_PROGRESS;
+    snprintf(about->waits, sizeof about->waits, "%s", is_stall ? description->waits_for : "");
+    snprintf(about->backtrace, sizeof about->backtrace, "%s", description->backtrace);
     if (!v->is_found) return;
     about->check = check_table[v->check].name;
     about->violation = *v;
@@ -30,11 +35,9 @@ static bool replay_choices(const struct shrink_input *run, struct observer *obse
     struct finding_text text = finding_describe(about->has_failed ? &finding : NULL);
     snprintf(about->outcome, sizeof about->outcome, "%s", text.outcome);
     snprintf(about->text, sizeof about->text, "%s", text.message);
-    name_check(&finding.result.violation, about);
+    take_violation(&finding.result.violation, &description, about);
     bool has_died = finding.kind == FINDING_ABORTED || finding.kind == FINDING_HUNG;
     if (about->has_failed && has_died) about->crashed_node = finding.place.node;
-    snprintf(about->waits, sizeof about->waits, "%s", description.waits_for);
-    snprintf(about->backtrace, sizeof about->backtrace, "%s", description.backtrace);
     about->step = finding.result.steps;
     about->digest = finding.result.digest;
     return true;
@@ -45,16 +48,13 @@ static bool replay_choices(const struct shrink_input *run, struct observer *obse
 static void describe_scenario(const struct scenario_job *job, struct scenario_job_result *result,
                               struct report_about *about) {
     bool has_failed = scenario_job_has_failed(result);
-    const char *waits = scenario_job_has_stalled(result) ? result->description.waits_for : "";
     struct batch_result batch = {.failure = has_failed ? result : NULL};
     struct scenario_report report = {.path = "", .job = job, .result = &batch};
     struct text text = text_begin(about->text, sizeof about->text);
     about->has_failed = has_failed;
-    snprintf(about->waits, sizeof about->waits, "%s", waits);
-    snprintf(about->backtrace, sizeof about->backtrace, "%s", result->description.backtrace);
     about->step = result->play.steps;
     about->digest = result->play.digest;
-    name_check(&result->play.violation, about);
+    take_violation(&result->play.violation, &result->description, about);
     if (result->has_died) about->crashed_node = result->finding.place.node;
     struct text outcome = text_begin(about->outcome, sizeof about->outcome);
     /* A violation may be what the scenario expects; it is what the report is about all the same. */
