@@ -29,6 +29,11 @@ void simulator_free(struct simulator *s) {
 
 static bool has_diverged(const struct choices *choices) { return choices->has_diverged; }
 
+static bool is_abandoned(const struct simulator *s) {
+    return s->events_max != NULL &&
+           s->cluster->events >= atomic_load_explicit(s->events_max, memory_order_relaxed);
+}
+
 static void note_digest(struct run_watch *w, const struct cluster *c) {
     if (c->events >= RUN_WATCH_MAX || w->has_difference) return;
     if (!w->is_repeat) {
@@ -46,7 +51,7 @@ static bool advance(struct simulator *s, const struct step_record *record) {
     if (s->heartbeat != NULL && s->cluster->events % 1024 == 0)
         atomic_fetch_add_explicit(s->heartbeat, 1, memory_order_relaxed);
     return checks_violation(s->checks) == NULL && checks_undecided(s->checks) == NULL &&
-           !has_diverged(s->cluster->choices);
+           !has_diverged(s->cluster->choices) && !is_abandoned(s);
 }
 
 static bool begin_run(struct simulator *s, const struct cluster_config *config,
@@ -114,6 +119,9 @@ static void set_outcome(const struct simulator *s, struct run_result *out) {
     } else if (undecided != NULL) {
         out->outcome = RUN_UNDECIDED;
         snprintf(out->reason, sizeof out->reason, "%s", undecided);
+    } else if (is_abandoned(s)) {
+        out->outcome = RUN_UNDECIDED;
+        snprintf(out->reason, sizeof out->reason, "the run takes too many events");
     } else if (record != NULL && record->count > record->capacity) {
         out->outcome = RUN_UNDECIDED;
         snprintf(out->reason, sizeof out->reason, "too many choices to record");

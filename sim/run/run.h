@@ -52,6 +52,9 @@ struct simulator {
     /* A stall ends as soon as it is suspected, with the violation that its limit would most likely
      * give. A correct node may need the full limit, so such a result is no verdict. */
     bool screens_stalls;
+    /* The run ends undecided once the cluster has had this many events; may be NULL. Another process
+     * may lower it. */
+    const _Atomic uint64_t *events_max;
 };
 
 /* False when there is no memory. */
