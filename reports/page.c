@@ -102,6 +102,7 @@ static void write_violation(struct json_writer *w, const struct violation *v) {
     put_text(w, "message", v->is_found ? message_table[v->message].id : NULL);
     violation_put_fields(w, "fields", v);
     violation_put_nodes(w, "nodes", v);
+    violation_put_evidence(w, "evidence", v);
     json_close(w);
 }
 

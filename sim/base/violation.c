@@ -144,6 +144,33 @@ struct violation violation_make(enum message_id message, uint64_t step,
     return v;
 }
 
+/* ---- evidence ---- */
+
+static bool is_later(uint64_t step, uint64_t other) {
+    return other != 0 && (step == 0 || step > other);
+}
+
+void violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, const char *format,
+                            ...) {
+    if (v->evidence_count == EVIDENCE_MAX) return;
+    char line[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    va_list arguments;
+    va_start(arguments, format);
+    text_add_list(&t, format, arguments);
+    va_end(arguments);
+    struct evidence *e = &v->evidence[v->evidence_count++];
+    for (; e > v->evidence && is_later(e[-1].step, step); e--) *e = e[-1];
+    *e = (struct evidence){.step = step, .node = node};
+    t = text_begin(e->text, sizeof e->text);
+    text_add_printable(&t, line);
+}
+
+void evidence_add_line(struct text *t, const struct evidence *e) {
+    if (e->step != 0) text_add(t, "step %" PRIu64 ": ", e->step);
+    text_add(t, "%s", e->text);
+}
+
 /* ---- signature and JSON ---- */
 
 static const char *find_text(const struct violation *v, size_t offset) {
@@ -189,5 +216,22 @@ void violation_put_nodes(struct json_writer *w, const char *key, const struct vi
     for (const struct violation_field *f = v->fields; f < v->fields + v->field_count; f++)
         if (field_table[f->name].type == FIELD_NODE && f->value != 0)
             json_put_uint(w, NULL, f->value);
+    json_close(w);
+}
+
+static void put_unless_zero(struct json_writer *w, const char *key, uint64_t value) {
+    if (value != 0) json_put_uint(w, key, value);
+    else json_put_string(w, key, NULL);
+}
+
+void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v) {
+    json_begin_array(w, key);
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
+        json_begin_object(w, NULL);
+        put_unless_zero(w, "step", e->step);
+        put_unless_zero(w, "node", e->node);
+        json_put_string(w, "text", e->text);
+        json_close(w);
+    }
     json_close(w);
 }

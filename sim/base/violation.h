@@ -6,8 +6,9 @@
  *         fields     {"other":1,"node":2,"term":5}
  *
  * All three are rendered from one row of violation_table.h. Programs compare signatures and read
- * fields; the text is only for people. A violation holds no pointers, so it can be copied between
- * processes. */
+ * fields; the text is only for people. The check that finds a violation adds evidence: the earlier
+ * events that made each side of the contradiction true, such as "step 31: n3 voted for n1". A
+ * violation holds no pointers, so it can be copied between processes. */
 #ifndef VIOLATION_H
 #define VIOLATION_H
 
@@ -87,7 +88,15 @@ struct violation_fields {
 
 /* ---- violations ---- */
 
-enum { VIOLATION_FIELDS_MAX = 8, VIOLATION_TEXT_SIZE = 288 };
+enum { VIOLATION_FIELDS_MAX = 12, VIOLATION_TEXT_SIZE = 400 };
+enum { EVIDENCE_MAX = 12, EVIDENCE_TEXT_SIZE = 160 };
+
+/* An event that is part of the contradiction. If its step handles a packet, that packet is too. */
+struct evidence {
+    uint64_t step;                 /* 0: it is a fact of the state, or its step is unknown. */
+    uint32_t node;                 /* 0: it is about no single node. */
+    char text[EVIDENCE_TEXT_SIZE]; /* One printable line, without the step. */
+};
 
 struct violation {
     bool is_found;
@@ -101,11 +110,20 @@ struct violation {
         uint64_t value; /* For a text field, its offset in `strings`. */
     } fields[VIOLATION_FIELDS_MAX];
     char strings[VIOLATION_TEXT_SIZE];
+    uint32_t evidence_count;
+    struct evidence evidence[EVIDENCE_MAX]; /* In the order of the steps; those without one last. */
 };
 
 /* Copies the fields and renders the text. A long text field is truncated. */
 struct violation violation_make(enum message_id message, uint64_t step,
                                 const struct violation_fields *fields);
+
+/* Adds evidence after any other of the same step. A violation keeps only the first EVIDENCE_MAX that
+ * are added, so the most important must come first. A long text is truncated. */
+__attribute__((format(printf, 4, 5))) void
+violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, const char *format, ...);
+/* Adds "step N: TEXT", or only the text. */
+void evidence_add_line(struct text *t, const struct evidence *e);
 
 /* Returns what a stalled cluster is waiting for, or NULL if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
@@ -116,5 +134,7 @@ void violation_add_signature(struct text *t, const struct violation *v);
 void violation_put_fields(struct json_writer *w, const char *key, const struct violation *v);
 /* Writes the nodes among the fields as an array. */
 void violation_put_nodes(struct json_writer *w, const char *key, const struct violation *v);
+/* Writes the evidence as an array of objects. An unknown step or node is null. */
+void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v);
 
 #endif

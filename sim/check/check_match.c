@@ -7,8 +7,7 @@ static bool is_probed_match(struct checks *k, const struct cluster *c, node_id i
                             uint64_t match) {
     if (node_set_has(c->unrecoverable, peer) || match <= k->tree.base) return true;
     tree_id record = chain_record_in(&k->chain, &k->nodes[id].memory, match);
-    if (record != 0 &&
-        durable_has_entry(k, c, peer, match, record_of(k, record)->term, EVIDENCE_ANY))
+    if (record != 0 && durable_has_entry(k, c, peer, match, record_of(k, record)->term, PROOF_ANY))
         return true;
     return durable_has_term(k, c, peer, cluster_view(c, id)->term + 1);
 }

@@ -42,7 +42,7 @@ static void check_append(struct checks *k, const struct observation *o, const st
         uint64_t disk_term = durable_term(k, c, o->node);
         check_fail(&k->found, MESSAGE_TERM_NOT_DURABLE, .node = o->node, .term = p->term,
                    .disk_term = disk_term);
-    } else if (!durable_has_entry(k, c, o->node, p->index, p->index_term, EVIDENCE_ANY) &&
+    } else if (!durable_has_entry(k, c, o->node, p->index, p->index_term, PROOF_ANY) &&
                !is_overtaken(k, o, p)) {
         check_fail(&k->found, MESSAGE_ENTRY_NOT_DURABLE, .node = o->node, .index = p->index,
                    .entry_term = p->index_term, .term = p->term);
@@ -59,7 +59,7 @@ void check_promise_leave(struct checks *k, const struct observation *o) {
         return;
     }
     check_only_vote(k, o->node, p);
-    if (!durable_has_vote(k, o->cluster, o->node, p->term, p->candidate, EVIDENCE_ANY))
+    if (!durable_has_vote(k, o->cluster, o->node, p->term, p->candidate, PROOF_ANY))
         check_fail(&k->found, MESSAGE_VOTE_NOT_DURABLE, .node = o->node, .candidate = p->candidate,
                    .term = p->term);
 }

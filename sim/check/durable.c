@@ -60,10 +60,10 @@ static bool is_vote(uint64_t its_term, node_id its_vote, uint64_t term, node_id 
 }
 
 bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uint64_t term,
-                      node_id candidate, enum evidence evidence) {
+                      node_id candidate, enum proof proof) {
     if (sees(k, SEES_DISK)) return is_vote(k->nodes[id].term, k->nodes[id].vote, term, candidate);
     const struct node_view *v = cluster_view(c, id);
-    if (evidence == EVIDENCE_ANY && is_vote(v->term, v->vote, term, candidate) &&
+    if (proof == PROOF_ANY && is_vote(v->term, v->vote, term, candidate) &&
         probe_is_synced(c, id, 0))
         return true;
     v = ask_probe(k, c, id).view;
@@ -79,13 +79,13 @@ static bool log_has_entry(const struct checks *k, const struct log_shadow *log, 
 }
 
 bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
-                       uint64_t term, enum evidence evidence) {
+                       uint64_t term, enum proof proof) {
     const struct node_shadow *n = &k->nodes[id];
     if (sees(k, SEES_DISK)) return log_has_entry(k, &n->disk, index, term);
     if (index == 0) return true;
     if (!node_may_crash(c->impl))
         return !n->is_current || log_has_entry(k, &n->memory, index, term);
-    if (evidence == EVIDENCE_ANY && log_has_entry(k, &n->memory, index, term) &&
+    if (proof == PROOF_ANY && log_has_entry(k, &n->memory, index, term) &&
         probe_is_synced(c, id, index))
         return true;
     struct answer a = ask_probe(k, c, id);

@@ -9,7 +9,7 @@
 
 #include "shadow.h"
 
-enum evidence { EVIDENCE_ANY, EVIDENCE_PROBE };
+enum proof { PROOF_ANY, PROOF_PROBE };
 
 /* The nodes whose disks the world has corrupted. They count as if they had lost nothing. */
 node_set durable_excused(const struct checks *k, const struct cluster *c);
@@ -19,10 +19,10 @@ node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index)
 bool durable_has_term(struct checks *k, const struct cluster *c, node_id id, uint64_t term);
 /* True if it has that vote, or a later term, since it never votes in an earlier one again. */
 bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uint64_t term,
-                      node_id candidate, enum evidence evidence);
+                      node_id candidate, enum proof proof);
 /* True if it has an entry of `term` at `index`, or a snapshot that covers such an entry. */
 bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
-                       uint64_t term, enum evidence evidence);
+                       uint64_t term, enum proof proof);
 /* The view with which a node that reports would restart, until the next probe; NULL: unknown. */
 const struct node_view *durable_view(const struct cluster *c, node_id id);
 /* The durable term, for a message. */

@@ -20,13 +20,13 @@ static struct violation *claim_slot(struct findings *f, enum message_id message)
 }
 
 void findings_add(struct findings *f, const struct violation *violation) {
-    struct violation *slot = claim_slot(f, violation->message);
+    struct violation *slot = f->latest = claim_slot(f, violation->message);
     if (slot == NULL) return;
     *slot = *violation;
     slot->step = f->step;
 }
 
 void findings_report(struct findings *f, enum message_id message) {
-    struct violation *slot = claim_slot(f, message);
+    struct violation *slot = f->latest = claim_slot(f, message);
     if (slot != NULL) *slot = violation_make(message, f->step, &f->arguments);
 }

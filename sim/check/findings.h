@@ -23,6 +23,7 @@ struct findings {
     const char *undecided;     /* NULL, or a literal that says why checking cannot continue. */
     struct violation violation;
     struct violation deferred; /* The first violation of a deferring check. */
+    struct violation *latest;  /* What the last check_fail() has recorded; NULL: nothing. */
     /* The arguments of check_fail(). On the stack they would enlarge the frames of the checks, and
      * the compiler would no longer inline them. */
     struct violation_fields arguments;
@@ -36,5 +37,10 @@ __attribute__((cold)) void findings_report(struct findings *f, enum message_id m
 /* check_fail(&k->found, MESSAGE_VOTE_FORGOTTEN, .node = id, .previous_vote = vote, .term = term) */
 #define check_fail(f, message, ...)                                                                \
     ((f)->arguments = (struct violation_fields){__VA_ARGS__}, findings_report(f, message))
+
+/* Adds evidence to the violation of the preceding check_fail(), if that was recorded:
+ * check_cite(&k->found, step, voter, "n%u voted for n%u", voter, candidate) */
+#define check_cite(f, ...)                                                                         \
+    ((f)->latest != NULL ? violation_add_evidence((f)->latest, __VA_ARGS__) : (void)0)
 
 #endif

@@ -38,10 +38,10 @@ static bool parse_test(const struct embedded_text *source, const char *node,
 
 /* Runs the job with an observer. Returns false after Ctrl-C, or with os_error set. */
 static bool run_observed(struct scenario_job job, struct scenario_job_result *result,
-                         struct evidence *out) {
-    struct evidence *shared = shared_memory_new(sizeof *shared);
+                         struct activity *out) {
+    struct activity *shared = shared_memory_new(sizeof *shared);
     if (shared == NULL) return false;
-    evidence_begin(shared);
+    activity_begin(shared);
     job.observer = &shared->observer;
     bool is_done = scenario_job_run(&job, result);
     *out = *shared;
@@ -57,33 +57,33 @@ static bool is_test(const struct node_test *test, const char *name) {
 
 /* A node may ignore a request for a snapshot, or keep the log that the snapshot covers. It then meets
  * the expectations of these tests without doing what they are about. */
-static const char *missing_subject(const struct node_test *test, const struct evidence *e) {
-    if (is_test(test, "compaction") && !e->has_snapshot) return "log compaction on request";
-    if (is_test(test, "follower-snapshot") && !e->has_snapshot)
+static const char *missing_subject(const struct node_test *test, const struct activity *a) {
+    if (is_test(test, "compaction") && !a->has_snapshot) return "log compaction on request";
+    if (is_test(test, "follower-snapshot") && !a->has_snapshot)
         return "a follower that applies and compacts entries while the leader hears nothing from "
                "it";
-    if ((is_test(test, "install") || is_test(test, "lost-snapshot")) && !e->has_installed)
+    if ((is_test(test, "install") || is_test(test, "lost-snapshot")) && !a->has_installed)
         return "a leader that compacts its log on request, and then sends its snapshot";
-    if ((is_test(test, "own-snapshot") || is_test(test, "slow-snapshot")) && !e->has_loaded)
+    if ((is_test(test, "own-snapshot") || is_test(test, "slow-snapshot")) && !a->has_loaded)
         return "a snapshot on request, from which the node restarts";
     return NULL;
 }
 
 /* Raft does not say to which peers a node sends first. The first test shows that it sends at all. */
-static const char *missing_packet(const struct node_test *test, const struct evidence *e) {
+static const char *missing_packet(const struct node_test *test, const struct activity *a) {
     const struct play_result *play = &test->result.play;
     bool is_delivery = test->scenario.statements[play->statement].form == FORM_DELIVER;
-    return play->outcome == PLAY_IMPOSSIBLE && is_delivery && e->has_sent
+    return play->outcome == PLAY_IMPOSSIBLE && is_delivery && a->has_sent
                ? "a candidate that asks all peers at once"
                : NULL;
 }
 
 static const char *reason_to_skip(const struct node_test *test, const struct subject *node,
-                                  const struct evidence *e) {
+                                  const struct activity *a) {
     if (test->result.has_died) return NULL;
-    if (!scenario_job_has_failed(&test->result)) return missing_subject(test, e);
+    if (!scenario_job_has_failed(&test->result)) return missing_subject(test, a);
     const char *unmet = requirement_unmet(&test->scenario, node, &test->result.play);
-    return unmet != NULL ? unmet : missing_packet(test, e);
+    return unmet != NULL ? unmet : missing_packet(test, a);
 }
 
 /* ---- hints ---- */
@@ -95,21 +95,21 @@ static bool diagnose_silence(struct node_test *test) {
     static struct scenario_job_result result;
     struct scenario idle;
     struct scenario_errors errors;
-    struct evidence evidence;
+    struct activity activity;
     if (!scenario_parse(text, strlen(text), &idle, &errors)) return os_fail_allocation();
     struct scenario_job job = test->job;
     job.scenario = &idle;
     job.is_quiet = true;
-    bool is_done = run_observed(job, &result, &evidence);
-    if (is_done && (evidence.has_sent || !scenario_job_has_failed(&result)))
-        test->hint = diagnosis_of_silence(&evidence);
+    bool is_done = run_observed(job, &result, &activity);
+    if (is_done && (activity.has_sent || !scenario_job_has_failed(&result)))
+        test->hint = diagnosis_of_silence(&activity);
     scenario_free(&idle);
     return is_done;
 }
 
 /* A crash, a panic and a breach of the interface explain themselves, and end the run before the node
  * has shown what it does. Random faults show no single cause. */
-static bool diagnose(struct node_test *test, const struct evidence *e) {
+static bool diagnose(struct node_test *test, const struct activity *a) {
     const struct host_impl *host = node_declarations(test->job.impl);
     const struct violation *v = &test->result.play.violation;
     if (!node_traits(test->job.impl)->has_declarations || test->result.has_died ||
@@ -117,8 +117,8 @@ static bool diagnose(struct node_test *test, const struct evidence *e) {
         return true;
     if (v->is_found && (v->check == CHECK_PANIC || v->check == CHECK_CONTRACT)) return true;
     bool has_peers = scenario_find(&test->scenario, FORM_CLUSTER)->count > 1;
-    if (!e->has_sent && has_peers) return v->is_found || diagnose_silence(test);
-    test->hint = diagnosis_find(e, host, v);
+    if (!a->has_sent && has_peers) return v->is_found || diagnose_silence(test);
+    test->hint = diagnosis_find(a, host, v);
     return true;
 }
 
@@ -153,7 +153,7 @@ static bool compare_runs(struct node_test *test) {
 
 bool node_test_run(const struct embedded_text *source, const struct subject *node,
                    struct node_test *out) {
-    struct evidence evidence;
+    struct activity activity;
     out->name = source->name;
     out->verdict = NODE_TEST_UNSUPPORTED;
     out->hint = out->difference = NULL;
@@ -170,14 +170,14 @@ bool node_test_run(const struct embedded_text *source, const struct subject *nod
                                      .finds_leaks = is_test(out, "memory"),
                                      .is_repeated = is_test(out, "determinism"),
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS};
-    if (!run_observed(out->job, &out->result, &evidence)) return false;
+    if (!run_observed(out->job, &out->result, &activity)) return false;
     if (out->job.is_repeated && !compare_runs(out)) return false;
-    out->missing = reason_to_skip(out, node, &evidence);
+    out->missing = reason_to_skip(out, node, &activity);
     if (out->missing != NULL) return true;
     bool has_failed = scenario_job_has_failed(&out->result);
     bool is_good = !has_failed && out->result.leaked_bytes == 0 && out->difference == NULL;
     out->verdict = is_good ? NODE_TEST_PASSED : NODE_TEST_FAILED;
-    return !has_failed || diagnose(out, &evidence);
+    return !has_failed || diagnose(out, &activity);
 }
 
 bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size) {

@@ -16,7 +16,7 @@ void failure_files_save(struct failure_files *files, const struct shrink_input *
     if (is_shrunk) {
         about->scenario = files->scenario;
         about->scenario_text = files->result.text;
-        about->scenario_message = files->result.message;
+        about->scenario_failure = files->result.failure;
     }
     struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);
     shrink_add_command(&again, program, is_shrunk ? files->scenario : path, files->scenario);

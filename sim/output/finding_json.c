@@ -17,6 +17,8 @@ void finding_put_signature(struct json_writer *w, const struct finding *f) {
     json_put_string(w, "signature", f != NULL ? signature : NULL);
     if (f != NULL) violation_put_fields(w, "fields", finding_violation(f));
     else json_put_string(w, "fields", NULL);
+    if (f != NULL) violation_put_evidence(w, "evidence", finding_violation(f));
+    else json_put_string(w, "evidence", NULL);
 }
 
 void finding_print_json(const struct finding *f, const struct finding_context *context) {

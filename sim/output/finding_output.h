@@ -4,19 +4,20 @@
 
 #include "campaign.h"
 #include "output.h"
+#include "signature.h"
 #include "trace.h"
 
 /* The facts that accompany a finding. All are borrowed, and NULL means that there is none. */
 struct finding_context {
-    const char *node, *build;              /* Required. */
-    const char *origin;                    /* Required; for example "seed 42, profile swarm". */
-    const char *program;                   /* The name of the program, as it was typed. */
-    const char *saved_run;                 /* The path of the saved run. */
-    const char *report;                    /* The path of the HTML report. */
-    const char *scenario;                  /* The path of the shrunk scenario. */
-    const char *scenario_text;             /* Its text. */
-    const char *scenario_message;          /* Its failure, with its node numbers and indexes. */
-    const char *shrink_again;              /* The command that resumes an unfinished shrink. */
+    const char *node, *build;                 /* Required. */
+    const char *origin;                       /* Required; for example "seed 42, profile swarm". */
+    const char *program;                      /* The name of the program, as it was typed. */
+    const char *saved_run;                    /* The path of the saved run. */
+    const char *report;                       /* The path of the HTML report. */
+    const char *scenario;                     /* The path of the shrunk scenario. */
+    const char *scenario_text;                /* Its text. */
+    const struct signature *scenario_failure; /* Its failure, with its nodes, indexes and steps. */
+    const char *shrink_again;                 /* The command that resumes an unfinished shrink. */
     const char *again;                     /* The command that reproduces the run from its seed. */
     const struct description *description; /* The final state of the cluster; may be empty. */
     bool is_verbose;                /* The text includes the last actions and the node states. */
@@ -30,6 +31,10 @@ void finding_print(enum output_format format, const struct finding *finding,
 char *finding_abridge(const char *scenario);
 /* Prints the abridged scenario on stdout. NULL prints nothing. */
 void finding_print_scenario(const char *scenario);
+/* Prints the evidence of a violation on stdout, as indented lines below its message. */
+void finding_print_evidence(const struct violation *v);
+/* Adds each piece of evidence after a line break. */
+void finding_add_evidence(struct text *t, const struct violation *v);
 /* Prints the line that a user pastes into a file of known findings, if there can be one. */
 void finding_print_known_line(const char *signature);
 /* The JSON half of finding_print(). REQUIRES: description and trace are NULL if they are empty. */
@@ -42,7 +47,7 @@ struct finding_text {
 /* NULL stands for a run that passed. */
 struct finding_text finding_describe(const struct finding *finding);
 
-/* Writes the JSON members "signature" and "fields", which are null if the finding is NULL. */
+/* Writes the JSON members "signature", "fields" and "evidence", which are null for NULL. */
 void finding_put_signature(struct json_writer *w, const struct finding *finding);
 
 /* Returns the name of the event that the node was handling. */

@@ -72,6 +72,22 @@ struct finding_text finding_describe(const struct finding *finding) {
     return out;
 }
 
+void finding_print_evidence(const struct violation *v) {
+    for (uint32_t i = 0; i < v->evidence_count; i++) {
+        char line[OUTPUT_TEXT_MAX];
+        struct text t = text_begin(line, sizeof line);
+        evidence_add_line(&t, &v->evidence[i]);
+        output_line(stdout, "    ", line);
+    }
+}
+
+void finding_add_evidence(struct text *t, const struct violation *v) {
+    for (uint32_t i = 0; i < v->evidence_count; i++) {
+        text_add(t, "\n  ");
+        evidence_add_line(t, &v->evidence[i]);
+    }
+}
+
 void finding_print_known_line(const char *signature) {
     char line[OUTPUT_TEXT_MAX];
     struct text t = text_begin(line, sizeof line);
@@ -164,9 +180,11 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
         fprintf(out, " (%s%s)", is_of_paper ? "Raft " : "", section);
     }
     /* Shrinking changes node numbers and indexes, so each run comes with its own message. */
-    bool is_shrunk = context->scenario_message != NULL;
+    const struct signature *shrunk = context->scenario_failure;
+    bool is_shrunk = shrunk != NULL;
     if (f->result.steps > 0 && !is_shrunk) fprintf(out, " at step %" PRIu64, f->result.steps);
-    output_line(out, "\n  ", is_shrunk ? context->scenario_message : text.message);
+    output_line(out, "\n  ", is_shrunk ? shrunk->sentence : text.message);
+    finding_print_evidence(is_shrunk ? &shrunk->violation : &f->result.violation);
     if (is_shrunk) print_actions(context->scenario_text);
     fprintf(out, "  %s%s, %u node%s, node %s, build %s\n",
             is_shrunk ? "before shrinking (other node numbers): " : "", context->origin, f->nodes,

@@ -42,8 +42,9 @@ static void end_case(struct junit *j) { fputs("</testcase>\n", j->cases); }
 struct case_failure {
     bool is_error;
     const char *type, *message;
-    const char *place; /* The line before the message; NULL: none. */
-    const char *again; /* The command that repeats it; NULL: none. */
+    const char *place;                 /* The line before the message; NULL: none. */
+    const char *again;                 /* The command that repeats it; NULL: none. */
+    const struct violation *violation; /* Its evidence follows the message; may be NULL. */
 };
 
 /* Some readers show only the text of the element, so it contains the message. */
@@ -57,6 +58,10 @@ static void add_failure(struct junit *j, const struct case_failure *f) {
     if (f->place != NULL) write_escaped(j->cases, f->place);
     if (f->place != NULL) fputc('\n', j->cases);
     write_escaped(j->cases, f->message);
+    char evidence[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(evidence, sizeof evidence);
+    if (f->violation != NULL) finding_add_evidence(&t, f->violation);
+    write_escaped(j->cases, evidence);
     if (f->again != NULL) fputs("\nagain: ", j->cases);
     if (f->again != NULL) write_escaped(j->cases, f->again);
     fprintf(j->cases, "\n</%s>\n  ", element);
@@ -84,7 +89,8 @@ static void add_scenario_failure(struct junit *j, const struct scenario_report *
                                                       : scenario_outcome(r),
                                           .message = message,
                                           .place = place,
-                                          .again = report->again});
+                                          .again = report->again,
+                                          .violation = is_of_check ? &r->play.violation : NULL});
 }
 
 void junit_add_scenario(struct junit *j, const struct scenario_report *report) {
@@ -124,7 +130,8 @@ static void add_finding(struct junit *j, const struct finding *finding, const ch
                                           .type = finding_name(finding),
                                           .message = text.message,
                                           .place = place,
-                                          .again = again});
+                                          .again = again,
+                                          .violation = &finding->result.violation});
 }
 
 /* The duration of a single run is not measured. */

@@ -115,6 +115,7 @@ static void print_failure(const struct scenario_report *report) {
     t = text_begin(line, sizeof line);
     scenario_explain(report, &t);
     output_line(stdout, "  ", line);
+    if (r->play.outcome == PLAY_VIOLATED) finding_print_evidence(&r->play.violation);
     finding_print_backtrace(r->description.backtrace, report->is_verbose);
     printf("  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", r->seed, report->job->impl->name,
            r->play.steps);

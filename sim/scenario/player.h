@@ -52,7 +52,7 @@ enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
 struct play_result {
     enum play_outcome outcome;
     size_t statement;           /* The one that failed, or at which the run ended. */
-    char text[400];             /* Failed: what was expected, and what is. */
+    char text[512];             /* Failed: what was expected, and what is. */
     struct violation violation; /* The violation that was found, even if it was expected. */
     uint64_t steps, clock_us, digest;
     uint32_t skipped;   /* Lenient: the number of skipped statements. */

@@ -279,7 +279,7 @@ bool annotate_scenario(struct shrinker *k) {
     k->simulator->cluster->observer = NULL;
     commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
-    snprintf(k->message, sizeof k->message, "%s", failure.sentence);
+    k->final = failure;
     if ((broken & ~k->broken) != 0) return false;
     if (!failure.is_found) return true; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,

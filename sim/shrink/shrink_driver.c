@@ -37,7 +37,8 @@ static size_t cost_of(const struct scenario *s) {
 }
 
 /* Double buffering: writes the buffer that the parent is not reading, then makes it current. */
-static void publish(struct shrink_state *state, const struct scenario *s, const char *message) {
+static void publish(struct shrink_state *state, const struct scenario *s,
+                    const struct signature *failure) {
     uint32_t next = state->version + 1;
     FILE *out = fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w");
     if (out == NULL) return;
@@ -47,7 +48,7 @@ static void publish(struct shrink_state *state, const struct scenario *s, const 
     fclose(out);
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
-    snprintf(state->messages[next % 2], sizeof state->messages[0], "%s", message);
+    state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
     state->length = shrink_length(s);
     state->cost = cost_of(s);
     state->version = next;
@@ -63,7 +64,7 @@ static void report_progress(struct shrinker *k) {
     bool is_better = state->version == 0 || cost_of(&k->scenario) < state->cost;
     if (!is_better || clock_seconds() < published + pause) return;
     published = clock_seconds();
-    publish(state, &k->scenario, "");
+    publish(state, &k->scenario, NULL);
 }
 
 /* ---- the child ---- */
@@ -111,7 +112,7 @@ static void shrink(struct session *a, struct recording *recorded) {
         struct scenario s = recorded->scenario;
         if (cost_of(&s) >= cost) return;
         cost = cost_of(&s);
-        if (state->version == 0 || cost <= state->cost) publish(state, &s, a->shrinker.message);
+        if (state->version == 0 || cost <= state->cost) publish(state, &s, &a->shrinker.final);
         if (shrink_is_over(&a->shrinker)) return;
         recording_of_scenario(a->simulator, &s, setup_seed(&s), recorded);
     }
@@ -135,7 +136,7 @@ static void confirm(struct session *a, struct recording *recorded, const struct 
     k->original_faults |= a->driver->original_faults;
     is_published = is_published && annotate_scenario(k);
     recorded->scenario = shrink_end(k);
-    if (is_published) publish(a->driver->state, &recorded->scenario, k->message);
+    if (is_published) publish(a->driver->state, &recorded->scenario, &k->final);
     if (is_confirmed) return;
     a->driver->input = *original;
     scenario_free(&recorded->scenario);
@@ -241,7 +242,7 @@ static void run_in_child(void *context) {
     r->state->has_failure = recording.failure.is_found;
     if (r->input.is_explained) explain(&simulator, &recording.scenario);
     recording.scenario.has_released_spelling = r->input.has_released_spelling;
-    if (r->input.is_recorded_only) publish(r->state, &recording.scenario, "");
+    if (r->input.is_recorded_only) publish(r->state, &recording.scenario, NULL);
     else if (recording.failure.is_found) shrink_with_all_strategies(r, &simulator, &recording);
     crash_trap_call(stop_machines, simulator.checks, 1);
 }
@@ -264,8 +265,8 @@ static void take_text(struct shrink_result *r) {
     r->version = version;
     r->text = r->state->texts[version % 2];
     r->size = r->state->sizes[version % 2];
-    r->message = r->state->messages[version % 2];
-    if (r->message[0] == 0) r->message = NULL;
+    r->failure = &r->state->failures[version % 2];
+    if (!r->failure->is_found) r->failure = NULL;
 }
 
 /* The note travels with the scenario into saved files, JUnit, merged results and HTML reports.

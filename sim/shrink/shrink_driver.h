@@ -8,6 +8,7 @@
 #define SHRINK_DRIVER_H
 
 #include "scenario.h"
+#include "signature.h"
 #include "single_run.h"
 #include "supervisor.h"
 
@@ -44,15 +45,15 @@ struct shrink_state {
     bool has_failure;
     bool is_complete; /* No strategy was stopped by the time limit or by `stops`. */
     size_t sizes[2];
-    char messages[2][VIOLATION_TEXT_SIZE];
+    struct signature failures[2];
     char texts[2][SHRINK_TEXT_MAX];
 };
 
 /* The text is borrowed from `state` until shrink_result_free(). */
 struct shrink_result {
     struct shrink_state *state;
-    const char *text;    /* The best scenario so far, with a final 0; NULL: there is none. */
-    const char *message; /* The failure of that scenario; NULL: unknown. */
+    const char *text; /* The best scenario so far, with a final 0; NULL: there is none. */
+    const struct signature *failure; /* The failure of that scenario; NULL: unknown. */
     size_t size;
     uint32_t version; /* Of that text; it grows with each better one. */
     double seconds;

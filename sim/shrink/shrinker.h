@@ -18,8 +18,7 @@ struct shrinker {
     struct player player;
     struct scenario scenario; /* The best so far. Its texts and items only grow. */
     struct signature failure; /* Every accepted candidate fails with this signature. */
-    char
-        message[VIOLATION_TEXT_SIZE]; /* The failure of the result of shrink_run(); may be empty. */
+    struct signature final;   /* The failure of the result of shrink_run(); may be empty. */
     /* The faults of the original scenario (fault_summary.h). The caller may add those of the run
      * from which it was recorded. */
     uint32_t original_faults;

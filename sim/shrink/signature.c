@@ -27,6 +27,7 @@ struct signature signature_of(const struct simulator *s, const struct violation 
     if (signal_number != 0) return death_of(signal_number, crash);
     if (!f.is_found) return f;
     f.check = violation->check;
+    f.violation = *violation;
     struct text name = text_begin(f.name, sizeof f.name);
     violation_add_signature(&name, violation);
     if (violation_waiting_for(violation) != NULL) f.waits = describe_waits(s->cluster);

@@ -13,6 +13,7 @@ struct signature {
     char name[128];      /* The signature of that violation (violation_add_signature). */
     uint32_t waits;      /* For a stall, describe_waits(). */
     char sentence[VIOLATION_TEXT_SIZE]; /* The title of the shrunk scenario; never compared. */
+    struct violation violation;         /* For its evidence; empty if a node crashed. */
 };
 
 /* Returns the failure, if any, of the run that has just ended in the simulator. `signal_number` and

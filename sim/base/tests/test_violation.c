@@ -133,3 +133,24 @@ Test(violation, long_fields_are_truncated) {
         strstr(json(violation_put_fields, &v), "x\",\"actual\":\"\",\"expected\":\"\"}"), "%s",
         output);
 }
+
+Test(violation, evidence_is_in_the_order_of_its_steps) {
+    struct violation v = MAKE(MESSAGE_NO_LEADER, .time_us = 9, .waiting_for = "election");
+    violation_add_evidence(&v, 0, 0, "no step");
+    violation_add_evidence(&v, 7, 2, "first of %d", 7);
+    violation_add_evidence(&v, 3, 1, "%s", "a\nb");
+    violation_add_evidence(&v, 7, 3, "second");
+    cr_assert_str_eq(json(violation_put_evidence, &v),
+                     "[{\"step\":3,\"node\":1,\"text\":\"a\\\\x0ab\"},"
+                     "{\"step\":7,\"node\":2,\"text\":\"first of 7\"},"
+                     "{\"step\":7,\"node\":3,\"text\":\"second\"},"
+                     "{\"step\":null,\"node\":null,\"text\":\"no step\"}]");
+}
+
+Test(violation, keeps_the_evidence_that_was_added_first) {
+    struct violation v = MAKE(MESSAGE_NO_LEADER, .time_us = 9, .waiting_for = "election");
+    for (uint64_t step = 100; step > 0; step--) violation_add_evidence(&v, step, 1, "%200s", "");
+    cr_assert_eq(v.evidence_count, EVIDENCE_MAX);
+    cr_assert_eq(v.evidence[0].step, 101 - EVIDENCE_MAX);
+    cr_assert_eq(v.evidence[EVIDENCE_MAX - 1].step, 100);
+}

@@ -238,7 +238,7 @@ static enum exit_code report_failure(struct session *s, enum explore_end end) {
                                     .saved_run = is_saved ? files.path : NULL,
                                     .scenario = is_shrunk ? files.shrunk_path : NULL,
                                     .scenario_text = text,
-                                    .scenario_message = is_shrunk ? files.shrunk.message : NULL,
+                                    .scenario_failure = is_shrunk ? files.shrunk.failure : NULL,
                                     .shrink_again =
                                         files.shrunk.is_cut_short ? files.shrink_again : NULL,
                                     .description = &description};

@@ -1,12 +1,12 @@
-/* evidence.h - an observer that notes what the nodes did at all in a conformance test. It shows
+/* activity.h - an observer that notes what the nodes did at all in a conformance test. It shows
  * whether the subject of the test has happened, and why the test may have failed. */
-#ifndef EVIDENCE_H
-#define EVIDENCE_H
+#ifndef ACTIVITY_H
+#define ACTIVITY_H
 
 #include "cluster.h"
 
 /* Each flag is about any node, at any time of one run. */
-struct evidence {
+struct activity {
     struct observer observer; /* First, so that its function finds the rest. */
     bool has_timer, has_sent, has_applied, has_replied;
     bool has_written, has_synced;                     /* After its start. */
@@ -21,7 +21,7 @@ struct evidence {
     node_set asked, compacted, restarting;
 };
 
-/* `e` must be in shared memory if the run is in a child process. */
-void evidence_begin(struct evidence *e);
+/* `a` must be in shared memory if the run is in a child process. */
+void activity_begin(struct activity *a);
 
 #endif

@@ -1,0 +1,65 @@
+/* activity.c - collects the activity from the facts and the state after each action. */
+#include "activity.h"
+
+#include "node_set.h"
+
+static void note_fact(struct activity *a, const struct cluster *c, const struct fact *fact) {
+    node_set node = node_bit(fact->node);
+    switch (fact->type) {
+    case FACT_APPLY: a->has_applied = true; return;
+    case FACT_ANSWER: a->has_replied = true; return;
+    case FACT_RESTORE:
+        a->has_loaded = a->has_loaded || (a->restarting & node);
+        a->restarting &= ~node;
+        return;
+    case FACT_START:
+        a->has_restarted = a->has_restarted || c->processes[fact->node].start_count > 1;
+        if (node_traits(c->impl)->has_own_snapshots) a->restarting |= a->compacted & node;
+        else if (a->compacted & node) /* The world loads the snapshot on the disk. */
+            a->has_loaded = a->has_loaded || c->disks[fact->node].snapshot.index > 0;
+        return;
+    default: return;
+    }
+}
+
+/* A node may take its snapshot some steps after the request. */
+static bool has_compacted(const struct cluster *c, node_id id) {
+    if (node_traits(c->impl)->has_own_snapshots)
+        return c->counts[COVERAGE_SNAPSHOT_TAKEN] > 0 && c->processes[id].compacted > 0;
+    const struct node_effects *effects = c->record.node == id ? c->record.effects : NULL;
+    return effects != NULL && effects->save_snapshot && !effects->apply_snapshot;
+}
+
+static bool commits_command(const struct cluster *c, node_id id) {
+    const struct node_view *v = cluster_view(c, id);
+    if (c->level < LEVEL_LOG || c->processes[id].is_behind) return false;
+    return v->commit > v->snapshot.index && v->commit <= v->last &&
+           c->impl->entry(cluster_node(c, id), v->commit).type == NODE_COMMAND;
+}
+
+static void note_node(struct activity *a, const struct cluster *c, node_id id) {
+    const struct process *p = &c->processes[id];
+    if (!p->is_alive || !p->has_started) return;
+    a->has_timer = a->has_timer || p->timer != NODE_TIMER_KEEP;
+    a->has_written = a->has_written || c->disk_driver->unsynced(c, id) > 0;
+    a->has_synced = a->has_synced || c->disks[id].pending > 0;
+    a->has_term = a->has_term || p->view.term > 0;
+    a->has_leader = a->has_leader || p->view.role == NODE_LEADER;
+    a->has_entry = a->has_entry || p->view.last > 0;
+    a->has_commit = a->has_commit || p->view.commit > 0;
+    a->has_committed_command = a->has_committed_command || commits_command(c, id);
+    if (node_set_has(a->asked, id) && has_compacted(c, id)) a->compacted |= node_bit(id);
+    a->has_skipped_load = a->has_skipped_load || node_set_has(a->restarting, id);
+}
+
+static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
+    struct activity *a = (struct activity *)self;
+    if (p->action->type == ACTION_SNAPSHOT) a->asked |= node_bit(p->action->node);
+    for (uint32_t i = 0; i < p->fact_count; i++) note_fact(a, c, &p->facts[i]);
+    for (node_id id = 1; id <= cluster_count(c); id++) note_node(a, c, id);
+    a->has_sent = a->has_sent || c->driver->sent(c) > 0;
+    a->has_installed = c->counts[COVERAGE_SNAPSHOT_INSTALLED] > 0;
+    a->has_snapshot = a->compacted != 0;
+}
+
+void activity_begin(struct activity *a) { *a = (struct activity){.observer.observe = observe}; }
