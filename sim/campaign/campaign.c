@@ -18,10 +18,12 @@ struct campaign_state {
     const struct campaign_watcher *watcher;
     struct campaign_result *result;
     uint64_t next_seed;   /* The first seed of the next chunk. */
-    uint64_t chunk_seeds; /* Seeds in a chunk. */
+    uint64_t chunk_seeds; /* The most seeds in a chunk. */
+    double run_seconds;   /* The time of the merged runs. */
     bool is_out_of_seeds;
     struct coverage coverage; /* That of the merged chunks, if until_covered is set. */
     double start_time, progress_time;
+    double cut_time; /* When the runs in progress were cut off. */
 };
 
 /* ---- seeds ---- */
@@ -36,6 +38,16 @@ static uint64_t choose_chunk_seeds(const struct campaign *c) {
     /* Coverage is updated per run, so that the last seed does not depend on the worker count. */
     if (seeds < 1 || c->until_covered > 0) return 1;
     return seeds < CHUNK_SEEDS_MAX ? seeds : CHUNK_SEEDS_MAX;
+}
+
+/* Runs of real nodes take a thousand times as long as those of the core. With a time limit, chunks
+ * are therefore sized by the measured time, so that those in progress can still be finished. */
+static uint64_t next_chunk_seeds(const struct campaign_state *s) {
+    static const double chunk_seconds = 0.1;
+    if (s->campaign->seconds == 0) return s->chunk_seeds;
+    if (s->run_seconds <= 0) return 1;
+    double fit = 1 + chunk_seconds * (double)s->result->tally.runs / s->run_seconds;
+    return fit < (double)s->chunk_seeds ? (uint64_t)fit : s->chunk_seeds;
 }
 
 /* Ends the chunk, and the campaign, before the first seed whose configuration is invalid with the
@@ -58,7 +70,6 @@ static bool fit_chunk(struct campaign_state *s, struct chunk *chunk) {
     return true;
 }
 
-/* After the time limit, the chunks that were dispatched are still finished. */
 static bool next_chunk(void *context, void *state) {
     struct campaign_state *s = context;
     struct chunk *chunk = state;
@@ -66,8 +77,9 @@ static bool next_chunk(void *context, void *state) {
     bool is_late = c->seconds > 0 && clock_seconds() > s->start_time + c->seconds;
     if (s->is_out_of_seeds || is_late) return false;
     uint64_t left = (c->last - s->next_seed) / c->shards;
-    uint64_t more = left < s->chunk_seeds - 1 ? left : s->chunk_seeds - 1;
-    chunk->seed = s->next_seed;
+    uint64_t more = next_chunk_seeds(s) - 1;
+    if (more > left) more = left;
+    chunk->first = chunk->seed = s->next_seed;
     chunk->last = s->next_seed + more * c->shards;
     s->is_out_of_seeds = left == more;
     s->next_seed = chunk->last + c->shards;
@@ -87,15 +99,21 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
     struct choices choices;
     struct cluster_config config;
     campaign_draw(c, chunk->seed, NULL, &config, &choices);
-    struct finding *finding = &chunk->findings[chunk->finding_count++];
+    struct finding *finding = chunk_current(chunk);
     *finding = (struct finding){.seed = chunk->seed, .nodes = config.nodes};
     supervisor_report(worker, &chunk->place, finding);
     chunk->place = (struct cluster_place){0};
-    chunk->tally.runs++;
-    chunk->tally.steps += finding->result.steps;
-    chunk->tally.failures++;
-    chunk->tally.steps_to_failure += finding->result.steps;
+    chunk_add_run(chunk, true, NULL);
     return chunk_advance(c, chunk, finding);
+}
+
+/* A seed whose first run has failed is a finding, even if its second run was cut off. */
+static void cut_chunk(void *context, void *state) {
+    struct campaign_state *s = context;
+    struct chunk *chunk = state;
+    s->cut_time = clock_seconds();
+    if (chunk->is_repeating && finding_classify(chunk_current(chunk)))
+        chunk_add_run(chunk, true, NULL);
 }
 
 static void report_kill(void *context, const void *state, int signal_number) {
@@ -112,7 +130,7 @@ static void show_progress(void *context, const struct pool_task *oldest) {
     s->progress_time = now + progress_seconds;
     struct tally sum = s->result->tally;
     for (const struct pool_task *task = oldest; task != NULL; task = task->next)
-        sum.runs += ((const struct chunk *)task->state)->tally.runs;
+        sum.runs += chunk_results(task->state)->tally.runs;
     s->watcher->progress(s->watcher->context, s->campaign, &sum, now - s->start_time);
 }
 
@@ -133,15 +151,52 @@ static bool merge_finding(struct campaign_state *s, const struct finding *findin
     return s->campaign->keep_going;
 }
 
+static void merge_seeds(struct campaign_state *s, const struct chunk *chunk) {
+    const struct campaign *c = s->campaign;
+    struct campaign_result *r = s->result;
+    const struct chunk_results *finished = chunk_results(chunk);
+    if (finished->tally.runs == 0) return;
+    s->run_seconds += finished->seconds;
+    tally_merge(&r->tally, &finished->tally);
+    r->seed_last = chunk->first + (finished->tally.runs - 1) * c->shards;
+    if (r->seed_last > chunk->last) r->seed_last = chunk->last; /* It died after its last run. */
+    if (r->seed_next == chunk->first) r->seed_next = r->seed_last + c->shards;
+    uint64_t seeds = (r->seed_last - c->first) / c->shards + 1;
+    r->gaps = seeds > r->tally.runs ? seeds - r->tally.runs : 0;
+}
+
+/* A run that took less than a second is not worth a warning, however fast the others were. */
+static void note_slow_seed(struct campaign_state *s, const struct chunk *chunk) {
+    struct campaign_result *r = s->result;
+    double seconds = s->cut_time - chunk->start_time;
+    if (chunk->start_time == 0 || seconds < 1 || r->slow_seed_count == CAMPAIGN_SLOW_SEEDS_MAX)
+        return;
+    r->slow_seeds[r->slow_seed_count++] =
+        (struct slow_seed){.seed = chunk->seed, .steps = chunk->place.step, .seconds = seconds};
+}
+
+/* The mean time of a run is known only when all chunks are merged. */
+static void keep_slow_seeds(const struct campaign_state *s) {
+    enum { SLOW_FACTOR = 10 };
+    struct campaign_result *r = s->result;
+    double mean = r->tally.runs > 0 ? s->run_seconds / (double)r->tally.runs : 0;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < r->slow_seed_count; i++)
+        if (r->slow_seeds[i].seconds >= SLOW_FACTOR * mean)
+            r->slow_seeds[kept++] = r->slow_seeds[i];
+    r->slow_seed_count = kept;
+}
+
 static bool merge_chunk(void *context, const void *state) {
     struct campaign_state *s = context;
     const struct chunk *chunk = state;
-    tally_merge(&s->result->tally, &chunk->tally);
-    s->result->seed_last = chunk->seed;
-    for (uint32_t i = 0; i < chunk->finding_count; i++)
+    const struct chunk_results *finished = chunk_results(chunk);
+    merge_seeds(s, chunk);
+    note_slow_seed(s, chunk);
+    for (uint32_t i = 0; i < finished->finding_count; i++)
         if (!merge_finding(s, &chunk->findings[i])) return false;
     if (s->campaign->until_covered == 0) return true;
-    coverage_add(&s->coverage, chunk->tally.counts);
+    coverage_add(&s->coverage, finished->tally.counts);
     s->result->is_covered = coverage_is_full(&s->coverage, s->campaign->until_covered);
     return !s->result->is_covered;
 }
@@ -149,18 +204,22 @@ static bool merge_chunk(void *context, const void *state) {
 void campaign_run(const struct campaign *campaign, const struct campaign_watcher *watcher,
                   struct campaign_result *out) {
     enum { WINDOW_CHUNKS = 4 }; /* A slow worker lets each of the others run a few chunks ahead. */
+    enum { GRACE_SECONDS = 1 }; /* Most chunks that began before the time limit end within it. */
     assert(campaign->shard >= 1 && campaign->shard <= campaign->shards);
-    *out = (struct campaign_result){.seed_last = campaign->first};
+    uint64_t first = campaign->first + campaign->shard - 1;
+    *out = (struct campaign_result){.seed_last = campaign->first, .seed_next = first};
     struct campaign_state s = {.campaign = campaign,
                                .watcher = watcher,
                                .result = out,
-                               .next_seed = campaign->first + campaign->shard - 1,
+                               .next_seed = first,
                                .chunk_seeds = choose_chunk_seeds(campaign),
                                .is_out_of_seeds = campaign_seeds(campaign) == 0,
                                .start_time = clock_seconds()};
+    double deadline = s.start_time + campaign->seconds + GRACE_SECONDS;
     const struct worker_pool pool = {.workers = campaign->workers,
                                      .tasks_max = campaign->workers * WINDOW_CHUNKS,
                                      .hang_seconds = campaign->hang_seconds,
+                                     .deadline = campaign->seconds > 0 ? deadline : 0,
                                      .state_size = sizeof(struct chunk) +
                                                    (s.chunk_seeds + 1) * sizeof(struct finding),
                                      .context = &s,
@@ -169,10 +228,11 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                      .crashed = record_crash,
                                      .killed = report_kill,
                                      .merge = merge_chunk,
+                                     .cut = cut_chunk,
                                      .progress = show_progress};
-    interrupt_catch();
     signal(SIGPIPE, SIG_IGN);
     out->is_failed = !worker_pool_run(&pool);
     if (out->is_failed) out->error = os_error;
-    out->is_interrupted = interrupt_signal != 0;
+    out->is_interrupted = interrupt_is_external();
+    keep_slow_seeds(&s);
 }

@@ -3,7 +3,10 @@
  * The parent merges the results in seed order and stops at the first finding, so the result is the
  * same for any number of workers. If a worker crashes or hangs, the seed that it ran is a finding,
  * and a new worker replaces it. If a signal from outside kills a worker, there is no finding: its
- * chunk of seeds is run again. */
+ * chunk of seeds is run again.
+ *
+ * The time limit and an interrupt cut off the runs in progress, which neither pass nor fail. All
+ * finished runs count, so with several workers the seeds of the result may have gaps. */
 #ifndef CAMPAIGN_H
 #define CAMPAIGN_H
 
@@ -13,9 +16,20 @@
 #include "tally.h"
 #include "trace.h"
 
+/* A run that was cut off after it had taken much longer than the others. */
+struct slow_seed {
+    uint64_t seed, steps;
+    double seconds;
+};
+enum { CAMPAIGN_SLOW_SEEDS_MAX = 8 };
+
 struct campaign_result {
     struct tally tally;
     uint64_t seed_last; /* The last seed whose run is part of the tally. */
+    uint64_t seed_next; /* The first seed whose run is not. */
+    uint64_t gaps;      /* The number of seeds before seed_last whose runs are not. */
+    struct slow_seed slow_seeds[CAMPAIGN_SLOW_SEEDS_MAX]; /* The lowest ones. */
+    uint32_t slow_seed_count;
     uint64_t findings;
     uint64_t known;  /* Runs that ended in a known finding. They are not failures of the tally. */
     uint64_t kills;  /* Workers that were killed from outside, and replaced. */
@@ -37,7 +51,7 @@ struct campaign_watcher {
     void *context;
 };
 
-/* Catches Ctrl-C and SIGTERM, and stops early if interrupt_signal is set. */
+/* Stops early if interrupt_signal is set. */
 void campaign_run(const struct campaign *campaign, const struct campaign_watcher *watcher,
                   struct campaign_result *out);
 

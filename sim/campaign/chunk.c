@@ -3,8 +3,30 @@
 
 #include <stdio.h>
 
+#include "clock.h"
 #include "known.h"
 #include "supervisor.h"
+
+const struct chunk_results *chunk_results(const struct chunk *chunk) {
+    return &chunk->results[chunk->version % 2];
+}
+
+struct finding *chunk_current(struct chunk *chunk) {
+    return &chunk->findings[chunk_results(chunk)->finding_count];
+}
+
+void chunk_add_run(struct chunk *chunk, bool has_failed, const struct sequence_watch *sequences) {
+    struct chunk_results *next = &chunk->results[(chunk->version + 1) % 2];
+    *next = *chunk_results(chunk);
+    tally_add_run(&next->tally, &chunk_current(chunk)->result, has_failed);
+    if (sequences != NULL)
+        tally_add_sequences(&next->tally, sequences->completions, sequences->most);
+    next->finding_count += has_failed;
+    if (chunk->start_time > 0) next->seconds += clock_seconds() - chunk->start_time;
+    chunk->start_time = 0;
+    chunk->version++;
+    chunk->is_repeating = false;
+}
 
 bool chunk_advance(const struct campaign *campaign, struct chunk *chunk,
                    const struct finding *finding) {
@@ -30,11 +52,14 @@ static void run_seed(const struct campaign *campaign, struct simulator *s, uint6
 static bool differs_when_repeated(const struct campaign *campaign, struct simulator *s,
                                   struct finding *finding) {
     struct finding again = {0};
+    struct observer *observer = s->cluster->observer;
+    s->cluster->observer = NULL; /* Sequences are counted in the first run only. */
     s->watch->is_repeat = true;
     subprocess_set_quiet(true);
     run_seed(campaign, s, finding->seed, &again);
     subprocess_set_quiet(false);
     s->watch->is_repeat = false;
+    s->cluster->observer = observer;
     if (again.result.digest == finding->result.digest && !s->watch->has_difference) return false;
     finding->kind = FINDING_NONDETERMINISTIC;
     uint64_t step = s->watch->has_difference ? s->watch->step : again.result.steps;
@@ -47,20 +72,18 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
  * NULL. */
 static const struct finding *add_run(const struct campaign *campaign, struct simulator *s,
                                      struct sequence_watch *sequences, struct chunk *chunk) {
-    struct finding *finding = &chunk->findings[chunk->finding_count];
+    struct finding *finding = chunk_current(chunk);
     *finding = (struct finding){0};
     subprocess_beat();
+    chunk->start_time = clock_seconds();
     if (sequences != NULL) sequence_watch_begin(sequences);
     run_seed(campaign, s, chunk->seed, finding);
-    if (sequences != NULL)
-        tally_add_sequences(&chunk->tally, sequences->completions, sequences->most);
     bool is_found = finding_classify(finding);
-    tally_add_run(&chunk->tally, &finding->result, is_found);
-    if (campaign->check_determinism && differs_when_repeated(campaign, s, finding)) {
-        chunk->tally.failures += !is_found;
-        is_found = true;
+    if (campaign->check_determinism) {
+        chunk->is_repeating = true;
+        is_found |= differs_when_repeated(campaign, s, finding);
     }
-    chunk->finding_count += is_found;
+    chunk_add_run(chunk, is_found, sequences);
     return is_found ? finding : NULL;
 }
 

@@ -146,7 +146,7 @@ static int compare_shards(const void *a, const void *b) {
 /* A shard counts once, however often it ran. The same seeds give the same digest anywhere. */
 static void check_repeat(struct merge *m, const struct merged_shard *a,
                          const struct merged_shard *b) {
-    if (a->runs != b->runs ||
+    if (a->runs != b->runs || a->gaps + b->gaps > 0 ||
         is_same(json_member(a->line, "digest"), json_member(b->line, "digest"))) {
         m->input->warn("shard %" PRIu64 " appears twice, in %s and %s; it is counted once",
                        a->shard, a->file, b->file);
@@ -233,7 +233,8 @@ static void check_end(struct merge *m, const struct merged_shard *summary, const
     const char *covered = json_member(summary->line, "covered");
     bool is_stopped = strcmp(ended, "finding") == 0;
     if (is_stopped) m->campaign.keep_going = false;
-    if (!is_stopped && strcmp(ended, "seeds") != 0 && strcmp(ended, "time") != 0 &&
+    bool has_used_time = strcmp(ended, "time") == 0 && summary->runs > 0;
+    if (!is_stopped && strcmp(ended, "seeds") != 0 && !has_used_time &&
         strcmp(ended, "covered") != 0) {
         m->result.is_interrupted = true;
         verdict_add(&m->verdict, EXIT_UNREACHED, "incomplete-shard",
@@ -278,6 +279,7 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
         r->tally.events += number_member(line, "events");
         r->tally.failures += summary->failures;
         r->tally.digest += strtoull(digest, NULL, 16);
+        r->gaps += summary->gaps;
         r->kills += number_member(line, "killed");
         uint64_t last = number_member(line, "seed_last");
         if (summary->runs > 0 && last > r->seed_last) r->seed_last = last;

@@ -91,10 +91,21 @@ static bool add_shard(struct merge *m, const char *file, const char *record) {
         !json_number(json_member(record, "runs"), &summary.runs) ||
         !json_number(json_member(record, "failures"), &summary.failures))
         return false;
+    json_number(json_member(record, "unfinished"),
+                &summary.gaps); /* Released versions have none. */
     summary.line = exit_if_null(strndup(record, (size_t)(json_end(record) - record)));
     m->shards = grow(m->shards, m->shard_count, sizeof summary);
     m->shards[m->shard_count++] = summary;
     return true;
+}
+
+/* Other notices of a shard are derived again from the merged totals. */
+static void add_notice(struct merge *m, const char *record, enum exit_code code) {
+    char *kind = json_member_string(record, "kind"), *text = json_member_string(record, "text");
+    if (kind != NULL && text != NULL && strcmp(kind, "slow-seed") == 0)
+        verdict_add(&m->verdict, code, "slow-seed", "%s", text);
+    free(kind);
+    free(text);
 }
 
 /* REQUIRES: the record is a whole object. Objects of other types are ignored. */
@@ -103,6 +114,8 @@ static bool add_record(struct merge *m, const char *file, const char *record) {
     bool is_known = true;
     if (type != NULL && strcmp(type, "finding") == 0) is_known = add_finding(m, file, record);
     if (type != NULL && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
+    if (type != NULL && strcmp(type, "warning") == 0) add_notice(m, record, EXIT_PASSED);
+    if (type != NULL && strcmp(type, "error") == 0) add_notice(m, record, EXIT_UNREACHED);
     if (!is_known)
         verdict_add(&m->verdict, EXIT_USAGE, "input",
                     "%s: the %s is from an incompatible version of raftsim", file, type);

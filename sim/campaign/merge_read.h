@@ -32,7 +32,7 @@ struct merged_finding {
 struct merged_shard {
     const char *file;
     char *line; /* The summary record. */
-    uint64_t shard, runs, failures;
+    uint64_t shard, runs, failures, gaps;
 };
 
 struct merge {

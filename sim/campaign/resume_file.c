@@ -83,13 +83,11 @@ bool resume_file_begin(struct resume_file *f, const char *path, struct campaign 
     return true;
 }
 
-bool resume_file_end(struct resume_file *f, const struct campaign *c,
-                     const struct campaign_result *result) {
+bool resume_file_end(struct resume_file *f, const struct campaign_result *result) {
     struct store_error error;
     char text[32];
     if (f->path == NULL) return true;
-    uint64_t next = result->tally.runs > 0 ? result->seed_last + 1 : c->first;
-    int length = snprintf(text, sizeof text, "%" PRIu64 "\n", next);
+    int length = snprintf(text, sizeof text, "%" PRIu64 "\n", result->seed_next);
     if (store_file(f->path, text, (size_t)length, &error)) {
         release_lock(f);
         return true;

@@ -23,8 +23,7 @@ struct resume_file {
 /* Shifts the seeds of the campaign so that they follow those of the previous run; their number stays
  * the same. */
 bool resume_file_begin(struct resume_file *f, const char *path, struct campaign *c);
-/* Saves the next seed and releases the lock. */
-bool resume_file_end(struct resume_file *f, const struct campaign *c,
-                     const struct campaign_result *result);
+/* Saves the first seed that has no result, and releases the lock. */
+bool resume_file_end(struct resume_file *f, const struct campaign_result *result);
 
 #endif

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "campaign_plan.h"
+#include "clock.h"
 #include "gcov.h"
 #include "interrupt.h"
 #include "shared_memory.h"
@@ -171,7 +172,8 @@ static void remove_oldest(struct dispatcher *d) {
 /* Returns false if the pool must stop. */
 static bool merge(struct dispatcher *d) {
     const struct worker_pool *pool = d->pool;
-    for (; d->oldest != NULL && !interrupt_signal; remove_oldest(d)) {
+    for (; d->oldest != NULL; remove_oldest(d)) {
+        if (interrupt_signal && pool->cut == NULL) break;
         const struct pool_task *task = d->oldest;
         if (pool->is_obsolete != NULL && pool->is_obsolete(pool->context, task->state)) continue;
         if (task->worker != NULL) break;
@@ -180,15 +182,33 @@ static bool merge(struct dispatcher *d) {
     return true;
 }
 
-static bool run_tasks(struct dispatcher *d) {
-    while (!interrupt_signal) {
-        if (!dispatch(d)) return false;
-        if (d->oldest == NULL) break;
-        if (!wait_for_workers(d)) return false;
-        if (!merge(d)) break;
-        d->pool->progress(d->pool->context, d->oldest);
+/* A worker that has crashed since the last poll has a result, which killing it would lose. */
+static bool cut_tasks(struct dispatcher *d) {
+    const struct worker_pool *pool = d->pool;
+    for (struct worker *w = d->workers; w < d->workers + pool->workers; w++) {
+        if (w->task == NULL) continue;
+        bool has_died = subprocess_poll(&w->process) != SUBPROCESS_RUNNING &&
+                        !supervisor_was_killed_externally(&w->process);
+        if (has_died && !handle_death(w)) return false;
+        if (w->task == NULL) continue;
+        stop_worker(w);
+        pool->cut(pool->context, w->task->state);
+        end_task(w);
     }
+    merge(d);
     return true;
+}
+
+static bool run_tasks(struct dispatcher *d) {
+    const struct worker_pool *pool = d->pool;
+    while (!interrupt_signal && (pool->deadline == 0 || clock_seconds() < pool->deadline)) {
+        if (!dispatch(d)) return false;
+        if (d->oldest == NULL) return true;
+        if (!wait_for_workers(d)) return false;
+        if (!merge(d)) return true;
+        pool->progress(pool->context, d->oldest);
+    }
+    return pool->cut == NULL || cut_tasks(d);
 }
 
 bool worker_pool_run(const struct worker_pool *pool) {

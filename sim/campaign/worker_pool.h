@@ -6,7 +6,9 @@
  *                run           run                       in workers, on shared memory
  *
  * If a signal from outside kills a worker, a new one runs its task again from the start. Any other
- * death, a hang, or more than CAMPAIGN_KILLS_MAX kills are blamed on the task. */
+ * death, a hang, or more than CAMPAIGN_KILLS_MAX kills are blamed on the task.
+ *
+ * An interrupt or the deadline stops all workers at once. */
 #ifndef WORKER_POOL_H
 #define WORKER_POOL_H
 
@@ -28,6 +30,7 @@ struct worker_pool {
     uint32_t tasks_max;    /* The limit of unmerged tasks; 0: none. */
     uint32_t hang_seconds; /* As in subprocess.h. */
     bool isolates_tasks;   /* Each task gets a new process. */
+    double deadline;       /* By clock_seconds(); 0: none. */
     size_t state_size;
     void *context;
 
@@ -43,11 +46,14 @@ struct worker_pool {
     bool (*is_obsolete)(void *context, const void *state);
     /* Returns false to end all other tasks. */
     bool (*merge)(void *context, const void *state);
+    /* Completes the state of a task whose worker was stopped by an interrupt or the deadline. All
+     * remaining tasks are then merged. If it is NULL, they are dropped. */
+    void (*cut)(void *context, void *state);
     /* Called several times a second, and after an interrupt. `oldest` may be NULL. */
     void (*progress)(void *context, const struct pool_task *oldest);
 };
 
-/* Returns false, with os_error set, on failure. Stops early when interrupt_signal is set. */
+/* Returns false, with os_error set, on failure. */
 bool worker_pool_run(const struct worker_pool *pool);
 
 #endif

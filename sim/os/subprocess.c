@@ -24,6 +24,7 @@ static void isolate_child(pid_t parent) {
     if (getppid() != parent) _exit(1); /* The parent died before the signal was requested. */
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
+    signal(SIGALRM, SIG_DFL); /* The time limit of the parent is not inherited either. */
     /* The runtime of a loaded library may have installed handlers, but its threads are gone. */
     signal(SIGPIPE, SIG_DFL);
     signal(SIGURG, SIG_DFL);

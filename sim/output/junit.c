@@ -192,6 +192,7 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
     text_add(&t, "seeds %" PRIu64 "..%" PRIu64, campaign->first, result->seed_last);
     if (campaign->shards > 1) text_add(&t, ", shard %u/%u", campaign->shard, campaign->shards);
     if (result->findings + result->known > 0) text_add(&t, ", all others");
+    if (result->gaps > 0) text_add(&t, ", except %" PRIu64 " unfinished", result->gaps);
     for (size_t i = 0; campaign->known != NULL && i < campaign->known->count; i++)
         if (campaign->known->entries[i].count > 0) add_known(j, &campaign->known->entries[i]);
     begin_case(j, "random", name, seconds);

@@ -186,8 +186,12 @@ static void print_totals(FILE *out, const struct summary *s) {
     const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
     const struct tally *t = &r->tally;
     if (r->findings > 0 || s->has_counts || c->has_sequences) fputc('\n', out);
-    fprintf(out, "seed%s ", c->first == r->seed_last ? "" : "s");
-    print_range(out, c->first, r->seed_last);
+    if (t->runs == 0) {
+        fputs("no seeds", out);
+    } else {
+        fprintf(out, "seed%s ", c->first == r->seed_last ? "" : "s");
+        print_range(out, c->first, r->seed_last);
+    }
     if (c->shards > 1) fprintf(out, ", shard %u/%u", c->shard, c->shards);
     fprintf(out, ", profile %s, node ", profile_table[c->request.profile].name);
     output_printable(out, c->impl->name);
@@ -212,6 +216,10 @@ static void print_totals(FILE *out, const struct summary *s) {
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
+    if (r->gaps > 0)
+        fprintf(out,
+                "note: %" PRIu64 " of these seeds did not finish, and neither passed nor failed\n",
+                r->gaps);
     if (r->kills > 0)
         fprintf(out, "note: %" PRIu64 " worker%s killed externally; those seeds were run again\n",
                 r->kills, r->kills == 1 ? " was" : "s were");

@@ -77,6 +77,12 @@ static void put_faults(struct json_writer *w, const struct campaign *c) {
     json_close(w);
 }
 
+static void put_slow_seeds(struct json_writer *w, const struct campaign_result *r) {
+    json_begin_array(w, "slow_seeds");
+    for (uint32_t i = 0; i < r->slow_seed_count; i++) json_put_uint(w, NULL, r->slow_seeds[i].seed);
+    json_close(w);
+}
+
 void summary_print_json(const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
@@ -85,6 +91,8 @@ void summary_print_json(const struct summary *s) {
     json_put_uint(&w, "runs", t->runs);
     json_put_uint(&w, "seed_first", c->first);
     json_put_uint(&w, "seed_last", r->seed_last);
+    json_put_uint(&w, "unfinished", r->gaps);
+    put_slow_seeds(&w, r);
     json_put_uint(&w, "steps", t->steps);
     json_put_uint(&w, "events", t->events);
     json_put_uint(&w, "findings", r->findings);
