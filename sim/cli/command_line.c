@@ -147,7 +147,8 @@ static bool complete(struct options *o) {
     campaign_set_node(c, c->impl);
     if (c->enabled == 0) return fail("--check: all checks are disabled");
     if (!check_settings(c)) return false;
-    if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0) o->has_trace = true;
+    if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0 || o->trace_logs)
+        o->has_trace = true;
     if (c->last - c->first >= c->shard - 1) return true;
     return fail("--shard %u/%u: none of the seeds %" PRIu64 "..%" PRIu64 " is in this shard",
                 c->shard, c->shards, c->first, c->last);

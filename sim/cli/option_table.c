@@ -556,6 +556,8 @@ const struct option_row option_table[] = {
            NUMBER("STEP", trace_until, 1, UINT64_MAX)),
     OPTION(DEBUGGING, "last", "run replay", "trace only the last N actions",
            NUMBER("N", trace_last, 1, TRACE_LAST_MAX)),
+    OPTION(DEBUGGING, "logs", "run replay", "trace each node's Raft log whenever it changes",
+           FLAG(trace_logs)),
     OPTION(CLUSTER, "nodes", "explore", "start a new cluster with N voters (default 3)",
            NUMBER("N", explore_nodes, 1, EXPLORE_NODES_MAX), .initial = 3),
     OPTION(BOUNDS, "timeouts", "explore", "allow N election timeouts (default 2)",

@@ -68,6 +68,7 @@ struct options {
     uint64_t trace_until;       /* The step after which the trace ends; 0: the end of the run. */
     uint32_t trace_last;        /* Print only so many of its last lines; 0: all. */
     node_set trace_nodes;       /* Only actions of these nodes; 0: of all. */
+    bool trace_logs;            /* It shows the log of a node whenever that changes. */
     bool has_coverage;          /* run, merge: print the coverage table. */
     bool is_verbose;            /* A finding includes its last actions and the node states. */
     bool no_shrink;             /* run, report */

@@ -32,6 +32,7 @@ void tracing_begin(struct tracing *t, const struct options *o) {
     t->trace.format = format_of(o);
     t->trace.until = o->trace_until;
     t->trace.nodes = o->trace_nodes;
+    t->trace.has_logs = o->trace_logs;
     if (o->has_trace && o->trace_last == 0) {
         signal(SIGPIPE, SIG_IGN); /* A reader that goes away must not end the run. */
         t->trace.out = open_stdout();

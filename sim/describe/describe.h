@@ -5,12 +5,16 @@
 
 #include "cluster.h"
 
-/* Both texts consist of whole lines. A text that is too long is cut off and ends with the line
+enum { DESCRIPTION_LOGS_SIZE = 4096 };
+
+/* The texts consist of whole lines. A text that is too long is cut off and ends with the line
  * "...". */
 struct description {
     char state[16384];    /* A line for each node. */
     char waits_for[4096]; /* A line for each thing that keeps the liveness phase from its goal. */
     char backtrace[8192]; /* The text of a panic after its first line, or the stacks of tasks. */
+    /* The logs that explain a violation. Only a traced run has them (trace_describe_logs). */
+    char logs[DESCRIPTION_LOGS_SIZE];
 };
 
 struct text;

@@ -35,10 +35,6 @@ void performed_text_packet(const struct cluster *c, const struct packet *packet,
     describe_packet(c, packet->bytes, packet->size, words, size);
 }
 
-static const char *find_name(const struct operation_names *n, uint64_t operation) {
-    return n->name_of == NULL ? NULL : n->name_of(n->context, operation);
-}
-
 /* Without a node seed, only a machine that was asked for takes part in the run. */
 static void add_machine_text(const struct cluster *c, const struct action *a, char *words,
                              size_t size) {
@@ -62,7 +58,7 @@ void performed_text_alone(const struct operation_names *names, const struct clus
                           const struct action *a, char *words, size_t size) {
     bool has_operation =
         a->type == ACTION_PROPOSE || a->type == ACTION_OPEN || a->type == ACTION_READ;
-    const char *name = has_operation ? find_name(names, a->u.request.command) : NULL;
+    const char *name = has_operation ? operation_name(names, a->u.request.command) : NULL;
     action_text_named(a, name, words, size);
     if (name == NULL) add_machine_text(c, a, words, size);
 }
@@ -218,7 +214,7 @@ static void add_range(struct list *l, const char *word, uint64_t first, uint64_t
 }
 
 static void add_command(struct list *l, const char *word, uint64_t command) {
-    const char *name = find_name(l->names, command);
+    const char *name = operation_name(l->names, command);
     if (name != NULL) {
         ADD(l, "%s %s", word, name);
         return;

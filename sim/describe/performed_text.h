@@ -13,6 +13,11 @@ struct operation_names {
     const void *context;
 };
 
+/* NULL: the operation has no name. */
+static inline const char *operation_name(const struct operation_names *n, uint64_t operation) {
+    return n->name_of == NULL ? NULL : n->name_of(n->context, operation);
+}
+
 extern const char *const performed_role_names[]; /* By enum node_role. */
 
 /* The action without its packet. A command or a query that no scenario has named is followed by

@@ -38,6 +38,8 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     if (context->description != NULL) {
         json_put_lines(&w, "waits_for", context->description->waits_for);
         json_put_lines(&w, "state", context->description->state);
+        if (context->description->logs[0] != 0)
+            json_put_lines(&w, "logs", context->description->logs);
         if (context->description->backtrace[0] != 0)
             json_put_lines(&w, "backtrace", context->description->backtrace);
     }

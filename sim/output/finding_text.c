@@ -186,6 +186,8 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     output_line(out, "\n  ", is_shrunk ? shrunk->sentence : text.message);
     finding_print_evidence(is_shrunk ? &shrunk->violation : &f->result.violation);
     if (is_shrunk) print_actions(context->scenario_text);
+    if (is_shrunk) output_lines(out, "logs", shrunk->logs);
+    else if (context->description != NULL) output_lines(out, "logs", context->description->logs);
     fprintf(out, "  %s%s, %u node%s, node %s, build %s\n",
             is_shrunk ? "before shrinking (other node numbers): " : "", context->origin, f->nodes,
             plural(f->nodes), context->node, context->build);

@@ -116,6 +116,7 @@ static void print_failure(const struct scenario_report *report) {
     scenario_explain(report, &t);
     output_line(stdout, "  ", line);
     if (r->play.outcome == PLAY_VIOLATED) finding_print_evidence(&r->play.violation);
+    output_lines(stdout, "logs", report->logs);
     finding_print_backtrace(r->description.backtrace, report->is_verbose);
     printf("  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", r->seed, report->job->impl->name,
            r->play.steps);
@@ -158,6 +159,7 @@ static void put_failure(struct json_writer *w, const struct scenario_report *rep
     scenario_put_signature(w, r);
     json_put_string(w, "again", report->again);
     json_put_lines(w, "state", r->description.state);
+    if (report->logs != NULL && report->logs[0] != 0) json_put_lines(w, "logs", report->logs);
     if (r->description.backtrace[0] != 0) json_put_lines(w, "backtrace", r->description.backtrace);
     if (scenario_job_has_stalled(r)) json_put_lines(w, "waits_for", r->description.waits_for);
     if (report->trace != NULL) trace_ring_put(report->trace, w, "trace");

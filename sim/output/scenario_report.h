@@ -13,6 +13,7 @@ struct scenario_report {
     const struct batch_result *result;
     const char *again; /* The command that reproduces a failure; needed to print one. */
     const struct trace_ring *trace; /* The last actions before the failure; NULL: none. */
+    const char *logs;               /* The logs that explain its violation; NULL: none. */
     bool is_verbose;                /* The text includes the last actions and the node states. */
 };
 

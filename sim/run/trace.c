@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node_set.h"
+#include "violation_logs.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -114,6 +115,38 @@ static bool add_nodes(struct trace *t, const struct cluster *c, const struct per
     return cells.has_changed;
 }
 
+/* ---- the logs ---- */
+
+/* Returns the nodes whose line differs from that after the last entry. Once a log has been read, it
+ * can change only with a fact about its node. */
+static node_set update_logs(struct trace *t, const struct cluster *c, const struct performed *p) {
+    const struct log_source source = {c, &t->history, &t->names};
+    node_set touched = 0, changed = 0;
+    if (!t->has_logs || p->action->type == ACTION_CRASH_BEFORE || p->is_early) return 0;
+    for (uint32_t i = 0; i < p->fact_count; i++) touched |= node_bit(p->facts[i].node);
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        if (!has_column(t, id) || (t->logs[id][0] != 0 && !node_set_has(touched, id))) continue;
+        char line[LOG_TEXT_LINE_SIZE];
+        struct text text = text_begin(line, sizeof line);
+        log_text_line(&source, id, &text);
+        if (strcmp(line, t->logs[id]) != 0) changed |= node_bit(id);
+        memcpy(t->logs[id], line, text.length + 1);
+    }
+    return changed;
+}
+
+static void write_logs(const struct trace *t, node_set nodes, char text[TRACE_LINE_MAX]) {
+    struct text lines = text_begin(text, TRACE_LINE_MAX);
+    FOR_EACH_NODE (id, nodes)
+        if (t->logs[id][0] != 0) text_add(&lines, "\n%*s%s", LINE_INDENT, "", t->logs[id]);
+}
+
+void trace_describe_logs(const struct trace *t, const struct cluster *c, const struct violation *v,
+                         struct description *out) {
+    violation_logs_write(&(struct log_source){c, &t->history, &t->names}, v, out->logs,
+                         sizeof out->logs);
+}
+
 /* ---- an entry ---- */
 
 /* Adds the words, wrapped at LINE_WIDTH. */
@@ -151,8 +184,9 @@ static void add_line(const struct trace *t, const struct cluster *c, const struc
         text_add(line, "\n%*s| %.*s", LINE_INDENT + 2, "", (int)strcspn(at, "\n"), at);
 }
 
+/* `log` is NULL unless it is shown. */
 static void put_node(struct json_writer *w, enum level level, node_id id,
-                     const struct trace_cell *cell) {
+                     const struct trace_cell *cell, const char *log) {
     const char *role = level >= LEVEL_ROLE ? performed_role_names[cell->role] : "up";
     json_begin_object(w, NULL);
     json_put_uint(w, "node", id);
@@ -168,11 +202,12 @@ static void put_node(struct json_writer *w, enum level level, node_id id,
     } else {
         json_put_uint(w, "applied", cell->applied);
     }
+    if (log != NULL) json_put_string(w, "entries", log);
     json_close(w);
 }
 
 static void add_json(struct trace *t, const struct cluster *c, const struct performed *p,
-                     struct text *line) {
+                     node_set changed_logs, struct text *line) {
     struct json_writer w = {.text = line};
     char words[WORDS_MAX];
     json_begin_object(&w, NULL);
@@ -195,7 +230,8 @@ static void add_json(struct trace *t, const struct cluster *c, const struct perf
     json_begin_array(&w, "nodes");
     for (node_id id = 1; id <= cluster_count(c); id++) {
         t->cells[id] = cell_of(t, c, p, id);
-        if (has_column(t, id)) put_node(&w, node_level(c->impl), id, &t->cells[id]);
+        const char *log = node_set_has(changed_logs, id) ? t->logs[id] : NULL;
+        if (has_column(t, id)) put_node(&w, node_level(c->impl), id, &t->cells[id], log);
     }
     json_close(&w);
     json_close(&w);
@@ -208,11 +244,12 @@ static bool is_about(const struct trace *t, const struct cluster *c, const struc
            (c->record.effects != NULL && has_column(t, c->record.node));
 }
 
-/* The first entry that is printed shows the nodes even if nothing has changed. */
+/* The first entry that is printed shows the nodes and their logs even if nothing has changed. */
 static void print_entry(const struct trace_entry *entry, bool is_first, FILE *out) {
     if (is_first && entry->nodes[0] != 0)
         fprintf(out, "  step       time  action => what it caused\n");
-    fprintf(out, "%s%s\n", entry->line, is_first || entry->has_changed ? entry->nodes : "");
+    fprintf(out, "%s%s%s\n", entry->line, is_first || entry->has_changed ? entry->nodes : "",
+            is_first ? entry->logs : entry->changed_logs);
 }
 
 /* Nothing is marked in the first entry. */
@@ -231,6 +268,7 @@ static void add_to_ring(struct trace_ring *ring, const struct trace_entry *entry
 
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct trace *t = (struct trace *)self;
+    apply_history_add(&t->history, c, p);
     if (t->until != 0 && c->steps > t->until) return;
     if (!is_about(t, c, p->action)) return;
     bool is_first = !t->has_begun;
@@ -239,9 +277,16 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     entry.has_changed = false;
     struct text line = text_begin(entry.line, sizeof entry.line);
     struct text nodes = text_begin(entry.nodes, sizeof entry.nodes);
-    if (t->format == TRACE_JSON) add_json(t, c, p, &line);
-    else add_line(t, c, p, &line);
-    if (t->format != TRACE_JSON) entry.has_changed = add_nodes(t, c, p, &nodes);
+    node_set changed_logs = update_logs(t, c, p);
+    entry.logs[0] = entry.changed_logs[0] = 0;
+    if (t->format == TRACE_JSON) {
+        add_json(t, c, p, changed_logs, &line);
+    } else {
+        add_line(t, c, p, &line);
+        entry.has_changed = add_nodes(t, c, p, &nodes);
+        write_logs(t, cluster_ids(c), entry.logs);
+        write_logs(t, changed_logs, entry.changed_logs);
+    }
     if (t->out != NULL) print_entry(&entry, is_first, t->out);
     if (t->out != NULL) fflush(t->out); /* The node may end the process at any time. */
     if (t->ring != NULL) add_to_ring(t->ring, &entry);

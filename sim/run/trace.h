@@ -6,16 +6,18 @@
  *
  * The nodes follow if a value of theirs has changed: role and term, vote, commit index, last log
  * entry as term/index. Below level 2 the applied index replaces what the node does not reveal. The
- * log lines of a hosted node follow its action, after a `|`. The trace is an observer of the cluster and changes nothing. To see more of
- * a run, run it again. */
+ * log lines of a hosted node follow its action, after a `|`. On request, each Raft log that has changed
+ * comes last (log_text.h). The trace is an observer of the cluster and changes nothing. To see more of a
+ * run, run it again. */
 #ifndef TRACE_H
 #define TRACE_H
 
 #include <stdio.h>
 
+#include "describe.h"
 #include "engine.h"
 #include "json_writer.h"
-#include "performed_text.h"
+#include "log_text.h"
 
 enum { TRACE_LINE_MAX = 8192, TRACE_LAST_MAX = 1000 };
 
@@ -31,6 +33,8 @@ struct trace_entry {
     char line[TRACE_LINE_MAX + 3 * PERFORMED_LOGS_MAX];
     char nodes[TRACE_LINE_MAX]; /* Each line begins with a '\n'; JSON: "". */
     bool has_changed;           /* A node has changed; otherwise `nodes` need not be printed. */
+    /* With `has_logs`, the logs of all nodes and of those that have changed, as `nodes` has lines. */
+    char logs[TRACE_LINE_MAX], changed_logs[TRACE_LINE_MAX];
 };
 
 /* The last entries of a trace, which may lie in shared memory. */
@@ -49,6 +53,7 @@ struct trace {
     enum trace_format format;
     uint64_t until;          /* Nothing is written after that step; 0: no limit. */
     node_set nodes;          /* Only these nodes and their actions; 0: all. */
+    bool has_logs;           /* The log of a node is shown whenever it changes. */
     FILE *out;               /* Gets each entry at once; NULL: none. */
     struct trace_ring *ring; /* Gets each entry; NULL: none. */
     struct operation_names names;
@@ -60,9 +65,14 @@ struct trace {
         node_id vote;
         uint64_t term, commit, last, last_term, applied;
     } cells[NODE_MAX + 1];
+    char logs[NODE_MAX + 1][LOG_TEXT_LINE_SIZE]; /* With `has_logs`; "": not yet read. */
+    struct apply_history history;
 };
 
 /* Initialises a trace. The caller then sets the fields from `format` to `names`. */
 void trace_begin(struct trace *t);
+/* After the run: writes the logs that explain its violation, as violation_logs_write() does. */
+void trace_describe_logs(const struct trace *t, const struct cluster *c, const struct violation *v,
+                         struct description *out);
 
 #endif

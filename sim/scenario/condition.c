@@ -9,8 +9,8 @@
 #include "argument.h"
 #include "excerpt.h"
 #include "liveness.h"
+#include "log_text.h"
 #include "node_set.h"
-#include "node_table.h"
 #include "packet_type.h"
 #include "replicas.h"
 
@@ -95,7 +95,7 @@ static void say_log(const struct query *q, node_id id) {
     const struct node_view *v = cluster_view(q->cluster, id);
     SAY(q, "n%u holds", id);
     if (v->last == v->snapshot.index) SAY(q, " no entry");
-    if (q->is != NULL) node_table_log(q->cluster, id, 0, q->is);
+    if (q->is != NULL) log_text_terms(q->cluster, id, 0, q->is);
 }
 
 static bool is_command(const struct query *q, uint64_t index, text_id name) {

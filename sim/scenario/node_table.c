@@ -3,57 +3,9 @@
 
 #include <stdio.h>
 
+#include "log_text.h"
+
 typedef unsigned long long ull; /* For printf. */
-
-/* ---- logs ---- */
-
-/* A node that broke the contract of node.h may have another log than its last view says. */
-static bool is_readable(const struct cluster *c, node_id id) {
-    return c->processes[id].is_alive && !c->processes[id].has_breached;
-}
-
-struct log {
-    const struct cluster *cluster;
-    node_id id;
-    uint64_t base, last; /* It has the entries above `base`, up to `last`. */
-};
-
-static struct log log_of(const struct cluster *c, node_id id) {
-    const struct disk *d = &c->disks[id];
-    const struct node_view *v = cluster_view(c, id);
-    if (is_readable(c, id)) return (struct log){c, id, v->snapshot.index, v->last};
-    return (struct log){c, id, d->snapshot.index, disk_last(d)};
-}
-
-static uint64_t term_at(const struct log *log, uint64_t index) {
-    const struct cluster *c = log->cluster;
-    if (!is_readable(c, log->id)) return c->disks[log->id].entries[index - log->base - 1].term;
-    return c->impl->entry(cluster_node(c, log->id), index).term;
-}
-
-/* The first entry of the range of one term that ends with that entry. */
-static uint64_t range_begin(const struct log *log, uint64_t to) {
-    uint64_t term = term_at(log, to), from = to;
-    while (from - 1 > log->base && term_at(log, from - 1) == term) from--;
-    return from;
-}
-
-void node_table_log(const struct cluster *c, node_id id, uint32_t runs, struct text *out) {
-    struct log log = log_of(c, id);
-    uint64_t begin = log.last + 1;
-    for (uint32_t i = 0; begin > log.base + 1 && (runs == 0 || i < runs); i++)
-        begin = range_begin(&log, begin - 1);
-    if (log.base > 0) text_add(out, " snapshot at %llu", (ull)log.base);
-    if (begin > log.base + 1) text_add(out, " ...");
-    for (uint64_t from = begin, to; from <= log.last; from = to + 1) {
-        uint64_t term = term_at(&log, from);
-        for (to = from; to < log.last && term_at(&log, to + 1) == term;) to++;
-        text_add(out, " %llu/%llu", (ull)term, (ull)from);
-        if (to > from) text_add(out, "..%llu/%llu", (ull)term, (ull)to);
-    }
-}
-
-/* ---- nodes ---- */
 
 static const char *role_of(const struct cluster *c, node_id id) {
     static const char *const names[] = {[NODE_FOLLOWER] = "follower",
@@ -104,7 +56,7 @@ static void add_node(struct text *out, const struct cluster *c, node_id id, enum
     if (level >= LEVEL_LOG) {
         text_add(out, " ");
         size_t length = out->length;
-        node_table_log(c, id, RUNS_SHOWN, out);
+        log_text_terms(c, id, RUNS_SHOWN, out);
         if (out->length == length) text_add(out, " -");
     }
     add_cuts(out, c, id);

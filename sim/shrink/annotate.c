@@ -8,6 +8,7 @@
 #include "fault_summary.h"
 #include "node_set.h"
 #include "simplify_commands.h"
+#include "violation_logs.h"
 
 /* ---- names of nodes ---- */
 
@@ -266,13 +267,39 @@ static size_t head_length(const struct scenario *s) {
     return i;
 }
 
+/* ---- the logs at the end ---- */
+
+struct apply_observer {
+    struct observer observer; /* First: the observer is this. */
+    struct apply_history history;
+};
+
+static void observe_applies(struct observer *self, const struct cluster *c,
+                            const struct performed *p) {
+    apply_history_add(&((struct apply_observer *)self)->history, c, p);
+}
+
+static const char *name_of(const void *context, uint64_t operation) {
+    const struct shrinker *k = context;
+    text_id name = client_history_name(&k->player.history, operation);
+    return name == 0 ? NULL : scenario_text(&k->scenario, name);
+}
+
+static void add_logs(struct shrinker *k, const struct apply_history *history) {
+    const struct operation_names names = {name_of, k};
+    violation_logs_write(&(struct log_source){k->simulator->cluster, history, &names},
+                         &k->final.violation, k->final.logs, sizeof k->final.logs);
+}
+
 bool annotate_scenario(struct shrinker *k) {
     struct commenter commenter;
     struct fault_summary faults;
+    struct apply_observer applies = {.observer.observe = observe_applies};
     struct scenario *s = &k->scenario;
     commenter_begin(&commenter, s, &k->player);
     fault_summary_begin(&faults);
     commenter.observer.next = &faults.observer;
+    faults.observer.next = &applies.observer;
     k->simulator->cluster->observer = &commenter.observer;
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
@@ -280,6 +307,7 @@ bool annotate_scenario(struct shrinker *k) {
     commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
     k->final = failure;
+    add_logs(k, &applies.history);
     if ((broken & ~k->broken) != 0) return false;
     if (!failure.is_found) return true; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,

@@ -14,6 +14,7 @@ struct signature {
     uint32_t waits;      /* For a stall, describe_waits(). */
     char sentence[VIOLATION_TEXT_SIZE]; /* The title of the shrunk scenario; never compared. */
     struct violation violation;         /* For its evidence; empty if a node crashed. */
+    char logs[DESCRIPTION_LOGS_SIZE];   /* Those that explain it; only annotate.c adds them. */
 };
 
 /* Returns the failure, if any, of the run that has just ended in the simulator. `signal_number` and

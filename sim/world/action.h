@@ -47,9 +47,9 @@ struct packet;
     /* The node crashes, if it is alive, and does not restart by itself. */                        \
     ROW(STOP, "stop NODE", KEPT)                                                                   \
     /* The disk loses all that it held. */                                                         \
-    ROW(WIPE, "wipe NODE", NONE, .needs_down = true)                                               \
+    ROW(WIPE, "wipe NODE", NONE, .needs_down = true, .fault = FAULT_WIPE)                          \
     /* The node handles no event. */                                                               \
-    ROW(PAUSE, "pause NODE", UNTIL, .needs_up = true)                                              \
+    ROW(PAUSE, "pause NODE", UNTIL, .needs_up = true, .fault = FAULT_PAUSE)                        \
     /* The disk completes no write. */                                                             \
     ROW(HANG, "sync NODE hang", UNTIL, .needs_up = true, .fault = FAULT_HANG)                      \
     /* A paused node resumes. */                                                                   \
@@ -78,7 +78,7 @@ struct packet;
     /* The disk is full: its writes fail. With file errors, `nth` bytes are free. */               \
     ROW(FULL, "disk NODE full", UNTIL, .fault = FAULT_WRITE)                                       \
     /* A crash loses the nth oldest pending write, even if later ones survive. */                  \
-    ROW(TEAR, "tear NODE", NTH, .needs_up = true)                                                  \
+    ROW(TEAR, "tear NODE", NTH, .needs_up = true, .fault = FAULT_TEAR)                             \
     /* The state machine durably holds all that it had applied. */                                 \
     ROW(STORE, "store NODE", NONE, .needs_down = true)                                             \
     /* A record or a sector of the disk is corrupted. */                                           \
@@ -110,6 +110,8 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
 /* ROW(kind, name): the kinds of faults that the summary of a shrunk scenario distinguishes. */
 #define FAULT_KINDS(ROW)                                                                           \
     ROW(REORDER, "reordering")                                                                     \
+    ROW(DELAY, "delays")                                                                           \
+    ROW(PAUSE, "pauses")                                                                           \
     ROW(CRASH, "crashes")                                                                          \
     ROW(PARTITION, "partitions")                                                                   \
     ROW(LOSS, "packet loss")                                                                       \
@@ -118,6 +120,7 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
     ROW(TEAR, "torn writes")                                                                       \
     ROW(WRITE, "disk errors")                                                                      \
     ROW(CORRUPTION, "corruption")                                                                  \
+    ROW(WIPE, "wiped disks")                                                                       \
     ROW(CLOCK, "clock faults")                                                                     \
     ROW(MEMBERSHIP, "membership changes")                                                          \
     ROW(TRANSFER, "leadership transfers")                                                          \
@@ -157,7 +160,8 @@ struct action_row {
      * fields of those names. */
     const char *text;
     enum action_operand operand;
-    enum fault_kind fault; /* Crashes, partitions and reordering are recognized by their effects. */
+    enum fault_kind
+        fault; /* Some kinds are recognized by their effects instead (fault_summary.c). */
     bool needs_up, needs_down; /* The action is possible only while `node` is alive, or down. */
     enum files_call fails; /* It makes a file call of a hosted node fail: the `nth`, or the next. */
 };

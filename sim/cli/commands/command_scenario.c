@@ -123,9 +123,10 @@ static bool is_same(const struct scenario_job_result *a, const struct scenario_j
     return a->play.outcome == b->play.outcome && a->play.digest == b->play.digest;
 }
 
-/* Fills the ring of the trace with the last actions. The replay must have the same outcome. */
-static void trace_again(struct session *s, const struct scenario_job *job,
-                        const struct scenario_job_result *failure) {
+/* Fills the ring of the trace with the last actions. The replay must have the same outcome. Returns
+ * the logs that explain it, until the next call, or NULL. */
+static const char *trace_again(struct session *s, const struct scenario_job *job,
+                               const struct scenario_job_result *failure) {
     static struct scenario_job_result again;
     struct scenario_job one = *job;
     one.first = one.last = failure->seed;
@@ -134,9 +135,11 @@ static void trace_again(struct session *s, const struct scenario_job *job,
     s->tracing.ring->count = 0;
     bool is_done = s->options->no_fork ? scenario_job_run_unforked(&one, &again)
                                        : scenario_job_run(&one, &again);
-    if (!is_done || is_same(failure, &again)) return;
+    if (!is_done) return NULL;
+    if (is_same(failure, &again)) return again.description.logs;
     fprintf(stderr, "raftsim: nondeterminism: the same scenario and seed gave two results\n");
     s->code = EXIT_NONDETERMINISTIC;
+    return NULL;
 }
 
 /* ---- results ---- */
@@ -205,8 +208,9 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
     struct text command = text_begin(again, sizeof again);
     if (result->failure != NULL) add_repro(o, &report, &command);
     report.again = again;
+    if (result->failure != NULL) report.logs = result->failure->description.logs;
     if (result->failure != NULL && !o->has_trace && s->tracing.ring != NULL) {
-        trace_again(s, report.job, result->failure);
+        report.logs = trace_again(s, report.job, result->failure);
         report.trace = s->tracing.ring;
     }
     if (o->has_trace) tracing_end(&s->tracing, o);

@@ -1,0 +1,60 @@
+/* violation_logs.c - takes the nodes and the index from the fields and the evidence of a violation. */
+#include "violation_logs.h"
+
+#define POSITION(name) POSITION_##name,
+enum position { VIOLATION_FIELDS(POSITION, POSITION, POSITION) POSITION_COUNT };
+
+#define YES(name) true,
+#define NO(name) false,
+static const bool is_node[POSITION_COUNT] = {VIOLATION_FIELDS(YES, NO, NO)};
+
+/* Returns 0 if the violation has no such field. */
+static uint64_t find_field(const struct violation *v, enum position position) {
+    for (uint32_t i = 0; i < v->field_count; i++)
+        if (v->fields[i].name == position) return v->fields[i].value;
+    return 0;
+}
+
+static bool is_about_logs(const struct violation *v) {
+    switch (v->check) {
+    case CHECK_LEADER_APPEND_ONLY:
+    case CHECK_LOG_MATCHING:
+    case CHECK_LEADER_COMPLETENESS:
+    case CHECK_STATE_MACHINE_SAFETY:
+    case CHECK_COMMIT_QUORUM:
+    case CHECK_COMMITTED_DURABILITY:
+    case CHECK_MATCH_TRUTH:
+    case CHECK_ACKNOWLEDGED:
+    case CHECK_CLIENT_ORDER:
+    case CHECK_EXACTLY_ONCE:
+    case CHECK_LOG_RETENTION: return true;
+    /* These also have messages about terms, votes and roles. */
+    case CHECK_PROMISE_DURABLE:
+    case CHECK_MONOTONIC:
+    case CHECK_CONFIGURATION: return find_field(v, POSITION_index) != 0;
+    default: return false;
+    }
+}
+
+/* One log says little by itself, and a quorum consists of nodes that no message names. */
+static node_set nodes_involved(const struct cluster *c, const struct violation *v) {
+    node_set nodes = 0;
+    for (uint32_t i = 0; i < v->field_count; i++)
+        if (is_node[v->fields[i].name] && v->fields[i].value <= NODE_MAX)
+            nodes |= node_bit((node_id)v->fields[i].value);
+    for (uint32_t i = 0; i < v->evidence_count; i++)
+        nodes |= node_bit((node_id)v->evidence[i].node);
+    nodes &= cluster_ids(c);
+    bool is_of_quorum = v->check == CHECK_COMMIT_QUORUM || v->check == CHECK_COMMITTED_DURABILITY;
+    if (!is_of_quorum && node_set_count(nodes) > 1) return nodes;
+    FOR_EACH_NODE (id, cluster_ids(c))
+        if (node_set_count(nodes) < LOG_TEXT_NODES_MAX) nodes |= node_bit(id);
+    return nodes;
+}
+
+void violation_logs_write(const struct log_source *s, const struct violation *v, char *text,
+                          size_t size) {
+    struct text t = text_begin(text, size);
+    if (!v->is_found || v->step != s->cluster->steps || !is_about_logs(v)) return;
+    log_text_table(s, nodes_involved(s->cluster, v), find_field(v, POSITION_index), &t);
+}
