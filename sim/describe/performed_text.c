@@ -222,7 +222,8 @@ static void add_command(struct list *l, const char *word, uint64_t command) {
     ADD(l, "%s c%u.%llu", word, client_of(command), (ull)number_of(command));
 }
 
-bool performed_text_crash(const struct cluster *c, const struct fact *crash, struct text *out) {
+/* False: the crash has left the disk as the node saw it, and durable. */
+static bool add_crash(const struct cluster *c, const struct fact *crash, struct text *out) {
     const struct files *files = c->disk_driver->files(c, crash->node);
     const char *lost = files != NULL ? files_lost(files) : "";
     uint32_t unsynced = files != NULL ? files_unsynced(files, UINT64_MAX) : 0;
@@ -232,6 +233,17 @@ bool performed_text_crash(const struct cluster *c, const struct fact *crash, str
         text_add(out, node_traits(c->impl)->has_own_files ? " (%s)" : " (in its files: %s)", lost);
     if (unsynced > 0) text_add(out, " (%u still unsynced)", unsynced);
     return count > 0 || lost[0] != '\0' || unsynced > 0;
+}
+
+bool performed_text_loss(const struct cluster *c, const struct fact *f, struct text *out) {
+    if (f->type == FACT_CRASH) return add_crash(c, f, out);
+    if (f->type == FACT_GONE)
+        text_add(out, "reported as durable, but lost: write %llu", (ull)f->u.write);
+    else if (f->type != FACT_CORRUPTION) return false;
+    else if (f->u.corrupted == 0)
+        text_add(out, "n%u has lost its term and vote permanently", f->node);
+    else text_add(out, "n%u has lost its entries from %llu on", f->node, (ull)f->u.corrupted);
+    return true;
 }
 
 const char *performed_text_start_loss(const struct cluster *c, const struct action *a) {
@@ -257,15 +269,12 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
     case FACT_ANSWER: add_command(l, "answers", f->u.applied.entry.command); return;
     case FACT_SERVE: add_command(l, "serves the read", f->u.read.handle); return;
     case FACT_CRASH:
-        add_item(l);
-        performed_text_crash(c, f, l->text);
-        return;
     case FACT_CORRUPTION:
-        if (f->u.corrupted == 0) ADD(l, "n%u has lost its term and vote permanently", f->node);
-        else ADD(l, "n%u has lost its entries from %llu on", f->node, (ull)f->u.corrupted);
+    case FACT_GONE:
+        add_item(l);
+        performed_text_loss(c, f, l->text);
         return;
     case FACT_CONTRACT: ADD(l, "breaks the contract: %s", f->u.breach.field); return;
-    case FACT_GONE: ADD(l, "reported as durable, but lost: write %llu", (ull)f->u.write); return;
     case FACT_REFUSE:
         if (f->u.refusal.is_late)
             add_command(l, f->u.refusal.is_definite ? "refuses" : "gives up on",

@@ -39,8 +39,9 @@ enum { PERFORMED_LOGS_MAX = 8192 };
 /* Adds the lines that a hosted node has logged in the action, and those of its panic, as
  * describe_lines() does. */
 void performed_text_logs(const struct performed *p, struct text *out);
-/* Adds what a FACT_CRASH has lost. False: it has left the disk as the node saw it, and durable. */
-bool performed_text_crash(const struct cluster *c, const struct fact *crash, struct text *out);
+/* Adds what a crash, a corruption or a failed write has lost. False: the fact is of another type, or
+ * has left the disk as the node saw it, and durable. */
+bool performed_text_loss(const struct cluster *c, const struct fact *fact, struct text *out);
 /* What the action has lost if it is an interrupted start; otherwise "". */
 const char *performed_text_start_loss(const struct cluster *c, const struct action *a);
 

@@ -1,7 +1,6 @@
 /* node_hosted.c - the reports and the declarations of a node of host.h. */
 #include "node_hosted.h"
 
-#include "config.h"
 #include "instance.h"
 
 /* ---- reports ---- */
@@ -25,6 +24,28 @@ static void image(const void *node, struct node_image *out) {
 static struct node_progress progress(const void *node, node_id peer) {
     const struct status *status = &instance_of(node)->status;
     return (struct node_progress){.match = status->match[peer], .next = status->next[peer]};
+}
+
+/* ---- sizes ---- */
+
+static uint32_t at_least(uint32_t value, uint32_t least) { return value > least ? value : least; }
+
+struct payload_sizes node_hosted_sizes(const struct host_impl *host,
+                                       const struct cluster_config *config) {
+    enum { COMMAND_MAX_DEFAULT = 64 };
+    return (struct payload_sizes){
+        .seed = config->node_seed,
+        .command = config->command_size != 0 ? at_least(config->command_size, COMMAND_SIZE_MIN) : 0,
+        .command_max = host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT,
+        .snapshot = at_least(config->snapshot, SNAPSHOT_SIZE_MIN),
+    };
+}
+
+size_t node_hosted_command_size(const struct node_impl *impl, const struct cluster_config *config,
+                                uint64_t command) {
+    if (impl->host == NULL) return 0;
+    const struct payload_sizes sizes = node_hosted_sizes(impl->host, config);
+    return payload_command_size(&sizes, command);
 }
 
 /* ---- declarations ---- */

@@ -1,26 +1,46 @@
-/* commenter.h - generates the comments of a scenario. A statement gets one if it changes the
- * leader, commits entries or loses data. */
+/* commenter.h - generates the comments of a scenario. A statement gets one if it changes the leader,
+ * commits entries, replaces a log or a state machine, or loses data, and if a violation cites one of its
+ * steps:
+ *
+ *     settle  # n2 leads term 3, n1 steps down, n2 commits up to 4; includes step 87; fails at step 99
+ *
+ * The notes stand in the order in which they became true. */
 #ifndef COMMENTER_H
 #define COMMENTER_H
 
 #include "scenario_play.h"
 #include "text.h"
 
+enum { COMMENTER_NOTES_MAX = 8, COMMENTER_NOTE_SIZE = 160 };
+
 /* An observer of a play of that scenario. */
 struct commenter {
     struct observer observer; /* First: the observer is the commenter. */
     struct scenario *scenario;
     const struct player *player; /* Knows the present statement. */
-    size_t statement;            /* The one that `words` are about. */
-    node_id committer;           /* A leader that has committed up to `commit` in it; 0: none. */
-    uint64_t commit;
-    struct text words;
-    char text[300];
+    bool has_action;
+    size_t statement; /* That of the last action. The notes are about it. */
+    uint64_t steps;   /* The steps of the run up to that action. */
+    uint32_t note_count;
+    bool has_gap; /* Notes in the middle were dropped. */
+    struct note {
+        enum note_kind { NOTE_TEXT, NOTE_COMMIT, NOTE_APPLY } kind;
+        node_id node; /* NOTE_COMMIT, NOTE_APPLY: the node has reached `index`. */
+        uint64_t index;
+        char text[COMMENTER_NOTE_SIZE];
+    } notes[COMMENTER_NOTES_MAX];
+    /* By statement; NULL: there was no memory. */
+    struct step_span {
+        uint64_t before, last; /* It has the steps above `before`, up to `last`. */
+        node_set interrupted;  /* The nodes that crash or start in it before any step. */
+    } *spans;
 };
 
 /* `player` is the one that will play the scenario. */
 void commenter_begin(struct commenter *n, struct scenario *scenario, const struct player *player);
-/* After the play. */
+/* After the play: names the steps that its violation cites, and the one that fails. */
+void commenter_cite(struct commenter *n, const struct violation *violation);
+/* Must be called last. */
 void commenter_end(struct commenter *n);
 
 #endif

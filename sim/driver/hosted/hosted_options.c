@@ -2,15 +2,13 @@
 #include "hosted_options.h"
 
 #include "hash.h"
+#include "node_hosted.h"
 #include "node_mixed.h"
 #include "node_options.h"
-
-static uint32_t at_least(uint32_t value, uint32_t least) { return value > least ? value : least; }
 
 /* The files of a hosted node do not distinguish its incarnations, so their number does. */
 void hosted_options_set(const struct cluster *c, const struct node_config *options,
                         struct instance *in) {
-    enum { COMMAND_MAX_DEFAULT = 64 };
     const struct cluster_config *config = &c->config;
     const struct host_impl *impl = node_host(c->impl, options->self, options->build);
     uint64_t words[] = {config->node_seed, options->self, options->start_count};
@@ -33,12 +31,7 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         .is_tracing = c->observer != NULL || c->is_scripted,
         .file_corruption = config->file_corruption != 0,
     };
-    in->calls.sizes = (struct payload_sizes){
-        .seed = config->node_seed,
-        .command = config->command_size != 0 ? at_least(config->command_size, COMMAND_SIZE_MIN) : 0,
-        .command_max = impl->command_max != 0 ? impl->command_max : COMMAND_MAX_DEFAULT,
-        .snapshot = at_least(config->snapshot, SNAPSHOT_SIZE_MIN),
-    };
+    in->calls.sizes = node_hosted_sizes(impl, config);
     files_set_model(in->calls.files, (struct files_model){config->strict_names, config->garbage});
     in->clock_us = cluster_node_us(c, options->self);
     in->wall_offset_us = cluster_wall_offset_us(c, options->self);
