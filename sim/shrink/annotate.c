@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "command.h"
 #include "commenter.h"
 #include "fault_summary.h"
 #include "node_set.h"
@@ -250,15 +251,34 @@ static void add_comment(struct scenario *s, size_t position, const char *words) 
 }
 
 /* Lists the faults that the scenario needs, and those that shrinking has removed. */
-static void add_fault_summary(struct shrinker *k, uint32_t seen, size_t position) {
+static void add_fault_summary(struct shrinker *k, uint32_t seen, bool is_minimal, size_t position) {
     char words[600];
     struct text t = text_begin(words, sizeof words);
-    fault_summary_describe(seen, k->original_faults, &t);
+    fault_summary_describe(seen, k->original_faults, is_minimal, &t);
     if (k->broken != 0)
         text_add(&t,
                  " Like its input, this scenario needs %s, which the node or a setting rules out.",
                  guarantees_rule_out(k->broken));
     add_comment(&k->scenario, position, words);
+}
+
+/* An operation keeps the name that it had in the run if the failure does not survive another one. */
+static void explain_recorded_names(struct scenario *s, size_t position) {
+    for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
+         line++) {
+        if (line->form != FORM_PROPOSE && line->form != FORM_OPEN && line->form != FORM_READ)
+            continue;
+        const char *name = scenario_text(s, line->form == FORM_PROPOSE ? line->name : line->value);
+        uint64_t operation = client_history_recorded(name);
+        if (operation == 0) continue;
+        char words[200];
+        snprintf(words, sizeof words,
+                 "%s is request %llu of client %u. Such a name determines the content and size of "
+                 "a command.",
+                 name, (unsigned long long)number_of(operation), client_of(operation));
+        add_comment(s, position, words);
+        return;
+    }
 }
 
 static size_t head_length(const struct scenario *s) {
@@ -291,7 +311,7 @@ static void add_logs(struct shrinker *k, const struct apply_history *history) {
                          &k->final.violation, k->final.logs, sizeof k->final.logs);
 }
 
-bool annotate_scenario(struct shrinker *k) {
+bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     struct commenter commenter;
     struct fault_summary faults;
     struct apply_observer applies = {.observer.observe = observe_applies};
@@ -304,6 +324,7 @@ bool annotate_scenario(struct shrinker *k) {
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
     k->simulator->cluster->observer = NULL;
+    commenter_cite(&commenter, &failure.violation);
     commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
     k->final = failure;
@@ -314,7 +335,8 @@ bool annotate_scenario(struct shrinker *k) {
              failure.signal_number != 0 ? NULL : check_table[failure.check].section);
     size_t head = head_length(s);
     add_blank(s, head);
-    add_fault_summary(k, faults.seen, head + 1);
+    explain_recorded_names(s, head + 1);
+    add_fault_summary(k, faults.seen, is_minimal, head + 1);
     add_blank(s, s->statement_count);
     struct statement end = {.form = FORM_DEATH, .clause = CLAUSE_EXPECT};
     if (failure.signal_number == 0) end.form = FORM_VIOLATION;

@@ -7,8 +7,9 @@
 
 /* Renames nodes and operations, provided that the scenario keeps its failure signature. */
 void annotate_names(struct shrinker *k);
-/* Adds a title, the section of the paper, comments, and the expected violation.
+/* Adds a title, the section of the paper, comments, and the expected violation. `is_minimal`: shrinking
+ * has finished, so the failure needs the faults that are left.
  * Returns false, and adds nothing, if its replay breaks a guarantee that the input kept. */
-bool annotate_scenario(struct shrinker *k);
+bool annotate_scenario(struct shrinker *k, bool is_minimal);
 
 #endif

@@ -1,5 +1,6 @@
 /* fault_summary.c - collects the kinds of faults of a run (FAULT_KINDS in action.h). Most kinds
- * follow from the row of an action. Crashes, partitions and reordering follow from its effects. */
+ * follow from the row of an action. Crashes, partitions and reordering follow from its effects, and
+ * delays and pauses also from what does not happen (timing_faults.h). */
 #include "fault_summary.h"
 
 static_assert((int)FAULT_KIND_COUNT <= 32, "a set of kinds is one word");
@@ -33,8 +34,27 @@ static enum fault_kind kind_of(const struct fault_summary *summary, const struct
     bool is_request = a->type == ACTION_RECONFIGURE || a->type == ACTION_TRANSFER;
     if (is_request && c->effects.refused) return FAULT_NONE;
     if (a->type == ACTION_DROP_ALL && !summary->has_packets) return FAULT_NONE;
+    if (a->type == ACTION_CLOCK && a->u.slow == 0) return FAULT_NONE;
+    if (a->type == ACTION_DELIVER && fact_count == 0 && c->processes[a->node].is_alive &&
+        network_is_cut(&c->network, a->source, a->node))
+        return FAULT_PARTITION;
     if (a->type == ACTION_DELIVER && a->nth > 1 && fact_count > 0) return FAULT_REORDER;
     return action_table[a->type].fault;
+}
+
+/* These settings slow the liveness phase down, and no action shows that. */
+static bool is_slow(const struct cluster *c, const struct performed *p) {
+    const struct cluster_config *config = &c->config;
+    if (c->is_manual) return false;
+    if (p->action->type == ACTION_SYNC && config->sync_us_max > config->heartbeat_us) return true;
+    return p->action->type == ACTION_DELIVER && config->latency_us_max > config->heartbeat_us;
+}
+
+/* With `install-time`, a node that restores a snapshot is blocked. */
+static bool is_blocked(const struct cluster *c, const struct performed *p) {
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++)
+        if (f->type == FACT_RESTORE && c->processes[f->node].resume_us > c->clock_us) return true;
+    return false;
 }
 
 static void add_kind(struct fault_summary *summary, enum fault_kind kind) {
@@ -45,6 +65,9 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     struct fault_summary *summary = (struct fault_summary *)self;
     add_kind(summary, kind_of(summary, c, p->action, p->fact_count));
     if (has_crash(c, p)) add_kind(summary, FAULT_CRASH);
+    if (is_slow(c, p)) add_kind(summary, FAULT_DELAY);
+    if (is_blocked(c, p)) add_kind(summary, FAULT_PAUSE);
+    summary->seen |= timing_faults_observe(&summary->timing, c, p);
     /* A link that is cut and healed between two steps does not affect the run. */
     if (p->fact_count > 0 && has_cut(c)) add_kind(summary, FAULT_PARTITION);
     summary->has_packets = network_after(&c->network, 0) != 0;
@@ -67,9 +90,12 @@ static void add_list(uint32_t set, struct text *out) {
     }
 }
 
-void fault_summary_describe(uint32_t has, uint32_t had, struct text *out) {
+void fault_summary_describe(uint32_t has, uint32_t had, bool is_minimal, struct text *out) {
     uint32_t removed = had & ~has;
-    text_add(out, "Faults needed: ");
+    /* Without any fault, none can be needed. */
+    text_add(out, is_minimal || has == 0
+                      ? "Faults needed: "
+                      : "Not fully shrunk, so some of its faults may be unnecessary: ");
     if (has == 0) text_add(out, "none");
     add_list(has, out);
     text_add(out, ".");

@@ -2,6 +2,7 @@ module_sources = files(
   'annotate.c',
   'drawn_texts.c',
   'fault_summary.c',
+  'timing_faults.c',
   'recording.c',
   'shrink.c',
   'shrink_choices.c',

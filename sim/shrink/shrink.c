@@ -169,7 +169,7 @@ bool shrink_run(struct shrinker *k) {
     k->is_ending = false;
     /* Some of the commands may be alike now, and no longer needed. */
     while (simplify_commands_run(k) && !shrink_is_over(k)) drop_spans(k);
-    return annotate_scenario(k);
+    return annotate_scenario(k, !shrink_is_over(k));
 }
 
 size_t shrink_length(const struct scenario *s) {

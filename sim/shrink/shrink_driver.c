@@ -134,7 +134,7 @@ static void confirm(struct session *a, struct recording *recorded, const struct 
     bool is_confirmed = shrink_begin(k, a->simulator, NULL, &recorded->scenario, failure);
     bool is_published = is_confirmed && a->simulator->cluster->limit_halvings == 0;
     k->original_faults |= a->driver->original_faults;
-    is_published = is_published && annotate_scenario(k);
+    is_published = is_published && annotate_scenario(k, false);
     recorded->scenario = shrink_end(k);
     if (is_published) publish(a->driver->state, &recorded->scenario, &k->final);
     if (is_confirmed) return;

@@ -147,7 +147,7 @@ static void expect_summary(const char *last_line, const char *words) {
     play(&correct, &s, false);
     correct.cluster->observer = NULL;
     fault_summary_end(&faults, correct.cluster);
-    fault_summary_describe(faults.seen, 0, &out);
+    fault_summary_describe(faults.seen, 0, true, &out);
     cr_expect_str_eq(summary, words, "%s: %s", last_line, summary);
     scenario_free(&s);
 }
@@ -289,8 +289,9 @@ Test(shrink, plain_numbers_and_a_plain_liveness_phase) {
     FILE *file = open_memstream(&text, &size);
     scenario_print(&s, file);
     fclose(file);
-    cr_expect(strstr(text, "rate 100/s") != NULL && strstr(text, "\nliveness\n") != NULL, "%s",
-              text);
+    cr_expect(strstr(text, "rate 100/s") != NULL &&
+                  strstr(text, "\nliveness  # fails at step ") != NULL,
+              "%s", text);
     free(text);
     scenario_free(&s);
     simulator_free(&faulty);
