@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 enum {
-    COLUMNS_MAX = 48,
+    COLUMNS_MAX = 64,
     /* 128 MiB. The 200,000 steps of a report took 6 MiB with 63 busy nodes. Unused chunks count
      * against a limit on address space (ulimit -v), and a report holds up to four runs. */
     COLUMNS_CHUNKS_MAX = 2048,

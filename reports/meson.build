@@ -1,7 +1,8 @@
 # Built by sim/meson.build, between the modules that it may see and those that may see it.
 reports_include = include_directories('.', 'play')
 # In the order in which the browser reads them.
-viewer = files('viewer/dom.js', 'viewer/columns.js', 'viewer/run.js', 'viewer/causes.js', 'viewer/folds.js', 'viewer/diagram.js',
+viewer = files('viewer/dom.js', 'viewer/columns.js', 'viewer/applies.js', 'viewer/run.js', 'viewer/causes.js', 'viewer/folds.js',
+               'viewer/focus.js', 'viewer/diagram.js', 'viewer/marks.js', 'viewer/evidence.js', 'viewer/comparison.js',
                'viewer/why.js', 'viewer/machines.js', 'viewer/grounds.js', 'viewer/parting.js', 'viewer/inspector.js',
                'viewer/minimap.js', 'viewer/search.js', 'viewer/main.js')
 make_template = find_program('page_template.sh')
@@ -28,4 +29,4 @@ endforeach
 rule_scenarios = custom_target('rule_scenarios.c', output: 'rule_scenarios.c', depend_files: rule_files,
   command: [find_program('../sim/base/embed.sh'), '@OUTPUT@', 'rule_scenarios', rule_pairs])
 reports_source = [files('columns.c', 'event.c', 'gallery.c', 'mermaid.c', 'packed.c', 'page.c', 'perfetto.c', 'picture.c', 'play/play_page.c',
-                        'raft_trace.c', 'shiviz.c', 'timeline.c'), page_template, gallery_template, play_template, rule_scenarios]
+                        'raft_trace.c', 'shiviz.c', 'timeline.c', 'triggers.c'), page_template, gallery_template, play_template, rule_scenarios]

@@ -64,6 +64,19 @@ static void write_block(FILE *out, const char *name, const char *text) {
     fputs("</pre>\n", out);
 }
 
+static void write_evidence(FILE *out, const struct violation *v) {
+    if (v->evidence_count == 0) return;
+    fputs("<p>Why the run failed:<ol>", out);
+    for (uint32_t i = 0; i < v->evidence_count; i++) {
+        char line[EVIDENCE_TEXT_SIZE + 32];
+        struct text t = text_begin(line, sizeof line);
+        evidence_add_line(&t, &v->evidence[i]);
+        fputs("<li>", out);
+        page_add_html(out, line);
+    }
+    fputs("</ol>\n", out);
+}
+
 static void write_summary(FILE *out, const struct page_run *run) {
     const struct report_about *a = run->about;
     fputs("<section><h2>", out);
@@ -81,6 +94,7 @@ static void write_summary(FILE *out, const struct page_run *run) {
     if (a->replay != NULL) fputs("<p>Reproduce: <code>", out);
     page_add_html(out, a->replay);
     if (a->replay != NULL) fputs("</code>\n", out);
+    write_evidence(out, &a->violation);
     write_block(out, "Waiting for:", a->waits);
     write_block(out, "Backtrace:", a->backtrace);
     write_block(out, "Scenario:", a->scenario);
@@ -159,6 +173,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     json_put_digest(w, "digest", a->digest);
     json_put_uint(w, "nodes", t->node_count);
     json_put_uint(w, "level", t->level);
+    json_put_uint(w, "checkedLevel", t->checked_level);
     json_put_uint(w, "calmRow", t->liveness_row);
     json_put_uint(w, "gapRow", t->gap_row);
     json_put_bool(w, "isCut", t->columns.is_full);

@@ -2,6 +2,7 @@
 #include "timeline.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "action_text.h"
@@ -190,13 +191,25 @@ static void note_node(struct timeline *t, const struct cluster *c, const struct 
         note_progress(t, c, id);
 }
 
-/* A command that was executed before, or whose session has expired, changes nothing. */
-static void note_passes(struct timeline *t, const struct performed *p) {
+static void note_applies(struct timeline *t, const struct performed *p) {
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
-        if (f->type != FACT_APPLY || f->u.applied.verdict == NODE_EXECUTED) continue;
-        CHANGE(t, pass_row, t->row_count);
-        ADD(t, pass_entry, f->u.applied.index << 1 | (f->u.applied.verdict == NODE_EXPIRED));
+        if (f->type != FACT_APPLY) continue;
+        const struct node_entry *e = &f->u.applied.entry;
+        CHANGE(t, apply_row, t->row_count);
+        ADD(t, apply_kind, (unsigned)f->node << 4 | (unsigned)e->type << 2 | f->u.applied.verdict);
+        CHANGE(t, apply_index, f->u.applied.index);
+        if (e->type != NODE_COMMAND && e->type != NODE_SESSION) continue;
+        CHANGE(t, apply_client, client_of(e->command));
+        CHANGE(t, apply_number, number_of(e->command));
+        if (t->level < LEVEL_LOG) note_name(t, e->command); /* No log has named it. */
     }
+}
+
+static void note_trigger(struct timeline *t, const struct cluster *c, const struct performed *p) {
+    uint64_t trigger = triggers_follow(&t->triggers, c, p, t->row_count);
+    if (trigger == t->row_count) return;
+    CHANGE(t, trigger_row, t->row_count);
+    ADD(t, trigger_distance, t->row_count - trigger);
 }
 
 static void note_loads(struct timeline *t, const struct performed *p) {
@@ -204,6 +217,7 @@ static void note_loads(struct timeline *t, const struct performed *p) {
         if (f->type != FACT_START && f->type != FACT_RESTORE) continue;
         CHANGE(t, load_row, t->row_count);
         ADD(t, load_node, (unsigned)f->node << 1 | (f->type == FACT_RESTORE));
+        ADD(t, load_index, f->type == FACT_RESTORE ? f->u.restore.snapshot.index : 0);
     }
 }
 
@@ -233,8 +247,13 @@ static void note_words(struct timeline *t, const struct cluster *c, const struct
     struct text caused = text_begin(effects, sizeof effects);
     struct timeline_line *line = &t->lines[t->row_count % TIMELINE_LINES_MAX];
     struct text all = text_begin(line->text, sizeof line->text);
-    performed_text_alone(&t->names, c, e->performed->action, action, sizeof action);
-    performed_text_caused(&t->names, c, e->performed, "", &caused);
+    /* A packet that meets a cut link as it leaves is reported with the action that sent it. */
+    if (e->kind == REPORT_LOSE && e->slot == 0 && e->performed->action->type != ACTION_DROP) {
+        snprintf(action, sizeof action, "lost n%u -> n%u", e->peer, e->node);
+    } else {
+        performed_text_alone(&t->names, c, e->performed->action, action, sizeof action);
+        performed_text_caused(&t->names, c, e->performed, "", &caused);
+    }
     TEXT(t, row_text, action);
     TEXT(t, row_caused, effects);
     line->step = e->step;
@@ -258,9 +277,12 @@ static void note_row(struct timeline *t, const struct cluster *c, const struct r
     if (!(is_lost && a->slot == 0)) t->sender = t->row_count + is_before;
     if (a->type == ACTION_END_FAULTS) t->liveness_row = t->row_count + 1;
     for (node_id id = 1; id <= t->node_count && !is_before; id++) note_node(t, c, e->performed, id);
-    if (!is_before && !is_lost) note_passes(t, e->performed);
-    if (!is_before && !is_lost) note_loads(t, e->performed);
-    if (!is_before && !is_lost) note_printed(t, e->performed);
+    if (!is_before && !is_lost) {
+        note_trigger(t, c, e->performed);
+        note_applies(t, e->performed);
+        note_loads(t, e->performed);
+        note_printed(t, e->performed);
+    }
     if (!is_before) note_cuts(t, c);
     if (!is_before) t->is_resuming = false;
     t->last_step = e->step;
@@ -280,11 +302,15 @@ static void note_event(void *context, const struct cluster *c, const struct repo
     struct timeline *t = context;
     t->node_count = cluster_count(c);
     t->level = node_level(c->impl);
+    t->checked_level = c->level;
     if (e->step >= t->gap_from && e->step <= t->gap_to && t->gap_to != 0) {
         t->is_resuming = true;
         return;
     }
-    if (t->gap_row == 0 && t->gap_to != 0 && e->step > t->gap_to) t->gap_row = t->row_count;
+    if (t->gap_row == 0 && t->gap_to != 0 && e->step > t->gap_to) {
+        t->gap_row = t->row_count;
+        memset(&t->triggers, 0, sizeof t->triggers); /* A node may have restarted unseen. */
+    }
     if (e->kind == REPORT_SEND) note_message(t, e);
     else note_row(t, c, e);
 }

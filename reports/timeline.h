@@ -5,6 +5,7 @@
  *                messages: the row that sent it, link, words; a row names the message that ends in it
  *                cells:    row, node, the fields of the node that changed
  *                logs:     row, node, the entries that replace the end of its log
+ *                applies:  row, node, index, command
  *                cuts:     row, source, the nodes that it does not reach
  *
  * reports/viewer/run.js reads them back. A timeline lies in memory that processes share, and is
@@ -15,6 +16,7 @@
 #include "columns.h"
 #include "event.h"
 #include "performed_text.h"
+#include "triggers.h"
 
 /* X(name): a column. The one after a text holds its numbers. */
 #define TIMELINE_COLUMNS(X)                                                                        \
@@ -50,10 +52,16 @@
     X(progress_link) /* leader << 6 | peer */                                                      \
     X(progress_match)                                                                              \
     X(progress_next)                                                                               \
-    X(pass_row)   /* An entry is applied, but its command is not executed (again). */              \
-    X(pass_entry) /* index << 1 | the session has expired */                                       \
+    X(trigger_row)      /* A step works on an earlier event (triggers.h). */                       \
+    X(trigger_distance) /* The number of rows back to that event. */                               \
+    X(apply_row)        /* An entry is applied. */                                                 \
+    X(apply_kind)       /* node << 4 | enum node_entry_type << 2 | enum node_verdict */            \
+    X(apply_index)                                                                                 \
+    X(apply_client) /* Only of commands and sessions, like the next one. */                        \
+    X(apply_number)                                                                                \
     X(load_row)   /* A state machine starts, or installs a snapshot. */                            \
     X(load_node)  /* node << 1 | it installs a snapshot */                                         \
+    X(load_index) /* The index of that snapshot, or 0. */                                          \
     X(cut_row)                                                                                     \
     X(cut_source)                                                                                  \
     X(cut_targets)                                                                                 \
@@ -104,8 +112,9 @@ struct timeline {
     uint64_t liveness_row; /* The row in which the liveness phase begins, from 1; 0: none. */
     uint64_t last_step, last_time_us;
     uint32_t node_count;
-    enum level level; /* What the nodes reveal. */
-    bool is_resuming; /* Rows were left out just before. */
+    enum level level;         /* What the nodes reveal. */
+    enum level checked_level; /* What the checks see of that; the setting `observe` lowers it. */
+    bool is_resuming;         /* Rows were left out just before. */
     int64_t cells[NODE_MAX + 1][TIMELINE_FIELD_COUNT];
     struct node_progress progress[NODE_MAX + 1][NODE_MAX + 1]; /* By leader and peer. */
     node_set cuts[NODE_MAX + 1];
@@ -115,6 +124,7 @@ struct timeline {
         uint64_t step, time_us;
         char text[400];
     } lines[TIMELINE_LINES_MAX];
+    struct triggers triggers;
     struct columns columns;
 };
 

@@ -25,6 +25,10 @@ static char *page_of(const char *words, struct timeline *t) {
     char *page = NULL;
     size_t size;
     snprintf(about.text, sizeof about.text, "%s", words);
+    about.violation = violation_make(MESSAGE_TWO_LEADERS, 2, &(struct violation_fields){0});
+    violation_add_evidence(&about.violation, 1, 1, "%s", words);
+    snprintf(about.waits, sizeof about.waits, "%s", words);
+    snprintf(about.backtrace, sizeof about.backtrace, "%s", words);
     FILE *out = open_memstream(&page, &size);
     struct page_place place = {.path = "a/b", .gallery = {words, words}};
     cr_assert(page_write(out, &run, 1, &place));
@@ -39,6 +43,7 @@ Test(page, texts_stay_in_their_elements) {
     cr_assert(t != MAP_FAILED);
     char *plain = page_of("plain", t), *wild = page_of(words, t);
     cr_assert(strstr(wild, "onerror") != NULL && strstr(wild, "<img") == NULL);
+    cr_assert(strstr(plain, "<li>step 1: plain") != NULL, "the evidence needs no script");
     static const char *const marks[] = {"</", "<!--", "<script", "<"};
     for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
         cr_assert(count_of(plain, marks[i]) == count_of(wild, marks[i]), "%s", marks[i]);

@@ -17,19 +17,29 @@ function pastOf(run, rows) {
   return past;
 }
 
-// The rows at which the story turns, each with a few words. A scenario tells them in its comments;
-// of other runs they are leaders, commitments, crashes and what is overwritten. The comments are about
-// the node that fails, and not about the correct one that plays the same scenario.
+// The rows at which the story turns, each with a few words. A scenario tells them in its comments; of other runs and of failures
+// they are leaders, crashes and what is overwritten. The comments are about the node that fails, and not about the correct one that
+// plays the same scenario. The shrinker's comments only sum up a statement, so the events replace them, each at its own row.
 function turnsOf(run) {
   const told = run.about.scenario && run.about.role !== 'reference' ? commentsOf(run) : [];
-  return [...told.length > 0 ? told : eventsOf(run), ...machineTurns(run)].sort((a, b) => a.above - b.above);
+  const turns = told.length > 0 && !run.isBad ? told : [...told.filter(turn => !GENERATED_COMMENT.test(turn.text)), ...eventsOf(run)];
+  return [...turns, ...machineTurns(run)].sort((a, b) => a.above - b.above);
+}
+
+// The clauses of sim/scenario/commenter.c.
+const GENERATED_COMMENT = /^(n\d+ (leads term \d+|steps down|overwrites its log from \d+ on|commits up to \d+|loses .*)(, |$))+$/;
+
+// A failure ends its run, so the comments after the last statement are about the file, such as the notice that shrinking was cut short.
+function splitScenario(run) {
+  const lines = run.about.scenario.split('\n'), end = run.isBad ? lines.findLastIndex(line => /^\s*[^#\s]/.test(line)) + 1 : lines.length;
+  return { lines: lines.slice(0, end), remark: lines.slice(end).map(line => line.trim().slice(1)).join('').trim() };
 }
 
 // A comment on lines of its own is shown above what the next line does; if the next line only looks at
 // the state, or the comment stands behind a statement, it is shown below what happened last. `above` is
 // the row that it is shown above.
 function commentsOf(run) {
-  const lines = run.about.scenario.split('\n'), turns = [];
+  const { lines } = splitScenario(run), turns = [];
   let block = [];
   const add = (line, text, isAbove) => {
     const next = run.line.findIndex(at => at >= line + (isAbove ? 0 : 1));
@@ -71,9 +81,13 @@ function eventsOf(run) {
     run.cells[node].rows.forEach((row, at) => {
       const state = run.stateAt(node, at);
       const text = before && turnText(node, before, state);
-      if (text) turns.push({ row, above: row, text, isPlain: true });
+      if (text) turns.push({ row, above: row, text, isPlain: true, isMinor: before.role === 3 && state.alive && state.role !== 3 });
       before = state;
     });
+  }
+  for (let row = 0; row < run.count; row++) {
+    const from = run.caused.has(row, 'truncates from ') && /truncates from (\d+)/.exec(run.caused.get(row))?.[1];
+    if (from) turns.push({ row, above: row, text: `n${run.node[row]} truncates from ${from}`, isPlain: true });
   }
   turns.sort((a, b) => a.row - b.row);
   return turns.slice(-TURNS_MAX);

@@ -2,9 +2,10 @@
 // Only the rows that can be seen are drawn.
 
 const HEIGHTS = [3, 6, 12, 18, 24, 32, 44];
-const HEAD = 46, CAPTION_LINE = 19, CAPTION_PAD = 14;
+const HEAD = 46, FOOT = 36, CAPTION_LINE = 19, CAPTION_PAD = 14;
 const FONT = 'ui-sans-serif, system-ui, sans-serif', MONO = 'ui-monospace, "DejaVu Sans Mono", monospace';
 const MAIN_ITEM = /^(becomes (leader|candidate)|commits|truncates|installs|answers|serves|n\d+ (loses|starts)|hands over|transfers leadership|switches to|compacts)/;
+const NOTED_ITEM = /^(becomes leader|truncates from) /; // The note of the row says the same.
 const LONG = 2000; // Messages that travel for more rows are looked for one by one.
 
 class Diagram {
@@ -24,13 +25,24 @@ class Diagram {
 
   get height() { return HEIGHTS[this.zoom]; }
 
-  show(run, turns) {
+  // The diagram hides events so that the rows of `focus` fit on one screen (focus.js).
+  show(run, turns, citations, focus) {
     this.run = run;
     this.turns = turns;
+    this.notes = new Map();
+    for (const { row, text, isPlain } of turns) if (isPlain) this.notes.set(row, [...this.notes.get(row) ?? [], text]);
+    this.marks = marksOf(run, citations);
+    this.cited = new Set(citations.flatMap(citation => citation.messages));
+    this.focus = focus;
     this.groups = run.cuts.map(cut => groupsOf(run, cut.sets));
-    this.folds = foldsOf(run, turns);
+    this.repeats = foldsOf(run, turns);
+    this.folds = [];
     this.findLong();
     this.resize();
+    const heightOf = row => 1 + this.captions.reduce((sum, caption) => sum + (caption.row === row ? caption.height : 0), 0) / this.height;
+    const notes = turns.filter(turn => !turn.isMinor).map(turn => turn.row).sort((a, b) => a - b), room = (this.visible - HEAD - FOOT) / this.height;
+    this.folds = focus.length > 0 ? focusFolds(focusRows(run, citations, focus, notes, heightOf, room), this.repeats) : this.repeats;
+    this.placeCaptions();
   }
 
   // ---- places ----
@@ -46,27 +58,34 @@ class Diagram {
     this.pen.setTransform(ratio, 0, 0, ratio, 0, 0);
     const nodes = this.run.about.nodes + (this.run.hasClients ? 1 : 0); // Clients share a lane.
     this.left = 28 + 7 * Math.max(4, String(this.run.about.step).length); // Behind the numbers of steps.
-    this.lane = Math.max(26, Math.min(74, (this.width * 0.42) / nodes));
+    this.lane = Math.max(26, Math.min(66, (this.width * 0.42) / nodes));
     this.textLeft = this.left + this.lane * nodes + 14;
     this.placeCaptions();
     this.request();
   }
 
-  // Each caption takes room above its row. `captions` are sorted by row.
+  // Each caption takes room above its row, and so do the further lines of the marked row before it. `captions` are sorted by row.
   placeCaptions() {
-    this.captions = [];
-    let extra = 0;
+    const captions = [];
+    for (const [row, mark] of this.marks) {
+      mark.lines = mark.isWhole && this.height >= 18 ? wholeLines(this, row, mark) : undefined;
+      if (mark.lines) captions.push({ row, height: (mark.lines.length - 1) * DETAIL_LINE, above: row + 1 });
+    }
     if (this.height >= 18) for (const turn of this.turns) {
       if (turn.isPlain) continue;
       this.pen.font = `600 13px ${FONT}`;
       const lines = wrap(this.pen, turn.text, this.width - this.textLeft - 24);
-      const height = lines.length * CAPTION_LINE + CAPTION_PAD;
-      this.captions.push({ turn, lines, height, above: turn.above, before: extra });
-      extra += height;
+      captions.push({ row: turn.row, lines, height: lines.length * CAPTION_LINE + CAPTION_PAD, above: turn.above });
+    }
+    this.captions = captions.filter(caption => !this.foldAt(caption.row)).sort((a, b) => a.above - b.above);
+    let extra = 0;
+    for (const caption of this.captions) {
+      caption.before = extra;
+      extra += caption.height;
     }
     this.captionRows = this.captions.map(caption => caption.above);
     this.end = this.top(this.run.count); // Below all rows and captions.
-    this.total = this.end + 60;
+    this.total = this.end + FOOT;
     this.spacer.style.height = Math.max(0, this.total + HEAD - this.visible) + 'px';
   }
 
@@ -100,12 +119,14 @@ class Diagram {
     this.selected = row;
     const fold = this.isActive && this.foldAt(row);
     if (fold) {
-      this.folds = this.folds.filter(other => other !== fold);
+      const inner = fold.isRepeat ? [] : this.repeats.map(other => ({ ...other, from: Math.max(other.from, fold.from + EDGE), to: Math.min(other.to, fold.to - EDGE) }));
+      this.folds = [...this.folds.filter(other => other !== fold), ...inner.filter(({ from, to }) => from < to && (row < from || to < row))];
       this.placeCaptions();
     }
     const top = this.top(row), seen = this.visible - HEAD, now = this.box.scrollTop;
     const margin = Math.min(90, seen / 4);
-    if (isCentred && (top < now + margin || top > now + seen * 0.6)) this.box.scrollTop = top - seen * 0.25;
+    if (isCentred && this.focus.includes(row) && top >= this.total - seen) this.box.scrollTop = this.total;
+    else if (isCentred && (top < now + margin || top > now + seen * 0.6)) this.box.scrollTop = top - seen * 0.25;
     else if (top < now + margin) this.box.scrollTop = top - margin;
     else if (top + this.height > now + seen - margin) this.box.scrollTop = top + this.height - seen + margin;
     this.request();
@@ -164,8 +185,9 @@ class Diagram {
   readColours() {
     const style = getComputedStyle(document.documentElement);
     const colour = name => style.getPropertyValue('--' + name).trim();
+    /** @type {Record<string, string>} */
     this.ink = {};
-    for (const name of ['ink', 'quiet', 'line', 'paper', 'panel', 'accent', 'tint', 'wrong', 'wrong-tint', 'cut', 'on-accent', 'caption'])
+    for (const name of ['ink', 'quiet', 'line', 'paper', 'panel', 'accent', 'tint', 'wrong', 'wrong-tint', 'cut', 'on-accent', 'caption', 'mark', 'mark-tint'])
       this.ink[name] = colour(name);
   }
 
@@ -173,7 +195,7 @@ class Diagram {
     const { pen, run } = this;
     this.readColours();
     const scroll = this.box.scrollTop, height = this.visible - HEAD;
-    const first = this.rowAt(scroll), last = this.rowAt(scroll + height);
+    const top = this.rowAt(scroll), first = this.foldAt(top)?.from ?? top, last = this.rowAt(scroll + height);
     pen.clearRect(0, 0, this.width, this.visible);
     pen.save();
     pen.beginPath();
@@ -186,10 +208,11 @@ class Diagram {
     for (const node of run.nodes) this.drawLane(node, first, last);
     this.drawMessages(first, last);
     if (run.hasClients) this.drawOperations(first, last);
+    for (const fold of this.folds) if (fold.from <= last && fold.to >= first) this.drawFold(fold);
+    if (this.height >= 6) for (const i of this.cited) this.drawMessage(i, true);
     for (let row = first; row <= last; row++) {
       const fold = this.foldAt(row);
-      if (fold) this.drawFold(fold);
-      else this.drawRow(row);
+      if (!fold) this.drawRow(row);
       row = fold?.to ?? row;
     }
     this.drawCaptions(first, last);
@@ -201,12 +224,13 @@ class Diagram {
 
   band(row, colour) {
     this.pen.fillStyle = colour;
-    this.pen.fillRect(0, this.top(row), this.width, this.height);
+    this.pen.fillRect(0, this.top(row), this.width, this.height + (this.foldAt(row) ? 0 : (this.marks.get(row)?.lines?.length ?? 1) - 1) * DETAIL_LINE);
   }
 
   drawBands(first, last) {
     const { run, ink } = this;
     if (run.isBad && last === run.lastRow) this.band(last, ink['wrong-tint']);
+    for (const [row, mark] of this.marks) if (mark.badges[0].isCited) this.band(row, ink['mark-tint']);
     if (this.selected >= first && this.selected <= last) this.band(this.selected, ink.tint);
     if (!this.hits.size || this.height < 6) return;
     this.pen.fillStyle = ink.accent;
@@ -327,7 +351,8 @@ class Diagram {
     if (this.height < 6) return;
     const related = new Set(run.sent(this.selected));
     if (run.message[this.selected] >= 0) related.add(run.message[this.selected]);
-    const found = this.messagesIn(Math.max(0, first - 1), last);
+    const m = run.messages, isHidden = i => this.foldAt(m.row[i]) && (m.end[i] < 0 || this.foldAt(m.end[i]));
+    const found = this.messagesIn(Math.max(0, first - 1), last).filter(i => !this.cited.has(i) && !isHidden(i));
     for (const i of found) if (!related.has(i)) this.drawMessage(i, false);
     for (const i of found) if (related.has(i)) this.drawMessage(i, true);
     pen.globalAlpha = 1;
@@ -342,7 +367,7 @@ class Diagram {
     const top = this.middle(m.row[i]) + offset;
     const bottom = (end < 0 ? this.total : this.middle(end)) + offset;
     pen.globalAlpha = isDim ? 0.12 : isRelated ? 1 : end < 0 ? 0.25 : 0.62;
-    pen.strokeStyle = pen.fillStyle = isRelated ? ink.accent : isLost ? ink.wrong : ink.ink;
+    pen.strokeStyle = pen.fillStyle = this.cited.has(i) ? ink.mark : isRelated ? ink.accent : isLost ? ink.wrong : ink.ink;
     pen.lineWidth = isRelated ? 2.2 : 1;
     if (isLost || end < 0) {
       const part = Math.min(0.45, (this.height * 1.1) / Math.max(1, bottom - top) + 0.12);
@@ -373,17 +398,22 @@ class Diagram {
         pen.textAlign = 'left';
       }
     }
-    if (this.height >= 18) this.drawWords(row, y);
+    const mark = this.marks.get(row);
+    if (mark && this.height >= 12) drawMark(this, mark, y);
+    if (this.height >= 18 && !mark?.lines) this.drawWords(row, y);
     pen.globalAlpha = 1;
   }
 
-  drawFold({ from, to }) {
-    const { pen, ink } = this;
+  drawFold(fold) {
+    const { pen, ink } = this, { from } = fold;
+    pen.globalAlpha = 0.75; // The lanes show through.
     this.band(from, ink.caption);
+    pen.globalAlpha = 1;
     if (this.height < 12) return;
-    pen.fillStyle = ink.ink;
-    pen.font = `600 13px ${FONT}`;
-    pen.fillText(clip(pen, `${to - from + 1} repeated events; click to show them`, this.width - this.textLeft - 10), this.textLeft, this.middle(from) + 4);
+    pen.fillStyle = ink.quiet;
+    pen.font = `italic 12px ${FONT}`;
+    pen.fillText('⋮', this.left - 22, this.middle(from) + 4);
+    pen.fillText(clip(pen, foldText(fold, this.turns), this.width - this.textLeft - 10), this.textLeft, this.middle(from) + 4);
   }
 
   // What clients have asked for, from the request to the answer; without an answer the line is dashed.
@@ -449,6 +479,9 @@ class Diagram {
     if (!before || now.commit <= before.commit || this.lane < 40) return;
     pen.font = `600 11px ${FONT}`;
     pen.fillStyle = ink.ink;
+    pen.strokeStyle = ink.paper; // An arrow may end here.
+    pen.lineWidth = 3;
+    pen.strokeText('✓' + now.commit, x + (isNew ? 15 : 8), y + 4);
     pen.fillText('✓' + now.commit, x + (isNew ? 15 : 8), y + 4);
   }
 
@@ -482,13 +515,15 @@ class Diagram {
 
   // What happened in quiet letters, what it caused in plain ones, and the turns of the run in bold.
   drawWords(row, y) {
-    const { pen, run, ink } = this, right = this.width - 10, isQuiet = run.action.get(row).startsWith('sync ');
+    const { pen, run, ink } = this, isQuiet = run.action.get(row).startsWith('sync ');
+    const start = this.textLeft + (this.marks.get(row)?.badges.length ?? 0) * BADGE;
+    const right = this.width - 10 - (this.notes.has(row) ? drawNote(this, this.notes.get(row).join(', '), y) : 0);
     pen.font = `12px ${MONO}`;
     pen.fillStyle = ink.quiet;
-    const items = run.items(row), share = items.length > 0 ? 0.62 : 1;
-    const words = clip(pen, run.words(row), (right - this.textLeft) * share);
-    pen.fillText(words, this.textLeft, y + 4);
-    let left = this.textLeft + pen.measureText(words).width + 12;
+    const items = run.items(row).filter(item => !this.notes.has(row) || !NOTED_ITEM.test(item)), share = items.length > 0 ? 0.62 : 1;
+    const words = clip(pen, run.words(row), (right - start) * share);
+    pen.fillText(words, start, y + 4);
+    let left = start + pen.measureText(words).width + 12;
     if (!isQuiet) pen.fillStyle = ink.ink;
     for (const item of items) {
       if (right - left < 24) return;
@@ -502,9 +537,10 @@ class Diagram {
   drawCaptions(first, last) {
     const { pen, ink } = this;
     for (const caption of this.captions) {
-      if (caption.above < first || caption.above > last + 1) continue;
-      const top = caption.above * this.height + caption.before;
-      const isNow = caption.turn.row === this.selected;
+      if (!caption.lines || caption.above < first || caption.above > last + 1) continue;
+      const lowest = this.captions[lastUpTo(this.captionRows, caption.above)];
+      const top = this.top(caption.above) - lowest.before - lowest.height + caption.before;
+      const isNow = caption.row === this.selected;
       pen.fillStyle = ink.caption;
       pen.beginPath();
       pen.roundRect(this.textLeft - 8, top + 4, this.width - this.textLeft, caption.height - 6, 4);

@@ -11,7 +11,7 @@ function kindOf(run, row) { return [run.action.ids[row], run.caused.ids[row], ru
 // Stretches { from, to } of the calm phase in which nothing is new. A turn of the story always is.
 /** @param {Run} run @param {any[]} turns */
 function foldsOf(run, turns) {
-  /** @type {{ from: number, to: number }[]} */
+  /** @type {{ from: number, to: number, isRepeat: boolean }[]} */
   const folds = [];
   const counts = new Map(), told = new Set(turns.filter(turn => !turn.isPlain).flatMap(turn => [turn.row, turn.above]));
   if (!run.about.calmRow) return folds;
@@ -19,7 +19,7 @@ function foldsOf(run, turns) {
     const kind = row < run.count && !told.has(row) ? kindOf(run, row) : '', seen = counts.get(kind) ?? 0;
     counts.set(kind, seen + 1);
     if (kind && seen >= SEEN_MIN) continue;
-    if (row - from >= FOLD_MIN + 2 * EDGE) folds.push({ from: from + EDGE, to: row - 1 - EDGE });
+    if (row - from >= FOLD_MIN + 2 * EDGE) folds.push({ from: from + EDGE, to: row - 1 - EDGE, isRepeat: true });
     from = row + 1;
   }
   return folds;

@@ -5,7 +5,7 @@ const LOG_COLUMNS = 14;
 function showEvent(run, row, turns) {
   const message = run.message[row], cause = run.cause(row);
   const parts = [make('h2', {}, `Step ${run.step[row]}`, make('small', {}, `${run.hasTime ? ` ${run.seconds(row)} s,` : ''} event ${row + 1} of ${run.count}`))];
-  const turn = turns.filter(turn => !turn.isPlain && turn.row === row).map(turn => turn.text).join(' ');
+  const turn = turns.filter(turn => turn.row === row).map(turn => turn.text).join(' · ');
   if (turn) parts.push(make('p', { class: 'caption' }, turn));
   parts.push(make('p', { class: 'words' }, run.words(row)));
   const items = run.items(row);
@@ -13,7 +13,7 @@ function showEvent(run, row, turns) {
   if (run.logged(row).length > 0) parts.push(make('pre', { class: 'logged', tabindex: 0 }, run.logged(row).join('\n')));
   parts.push(...groundsOf(run, row).map(line => make('p', { class: 'grounds' }, line)));
   const links = [];
-  if (cause >= 0) links.push(make('span', {}, message >= 0 ? 'Caused by ' : `Previous event on n${run.node[row]}: `, jump(cause, `step ${run.step[cause]}: ${short(run.words(cause))}`)));
+  if (cause >= 0) links.push(make('span', {}, message >= 0 || run.trigger(row) !== row ? 'Caused by ' : `Previous event on n${run.node[row]}: `, jump(cause, `step ${run.step[cause]}: ${short(run.words(cause))}`)));
   if (message >= 0 && run.isLost(row)) links.push(make('span', { class: 'wrong' }, 'The packet was lost.'));
   links.push(...requestLinks(run, row));
   links.push(...sentLinks(run, row));

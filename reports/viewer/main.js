@@ -2,7 +2,7 @@
 // address, so that a link leads back to it.
 
 // `diagram` shows the selected run. `beside` shows another one, or nothing; each click in it makes it the first.
-const page = { runs: [], original: null, run: null, turns: [], parting: null, row: 0, node: 0, hits: [], query: '', diagram: null, beside: null };
+const page = { runs: [], original: null, run: null, turns: [], citations: [], parting: null, row: 0, node: 0, hits: [], query: '', diagram: null, beside: null };
 
 // ---- moving ----
 
@@ -59,9 +59,11 @@ function showBeside(run) {
   if (isShown) {
     page.beside.label = run.about.label;
     page.beside.hits = new Set();
-    page.beside.show(run, turnsOf(run));
+    page.beside.show(run, turnsOf(run), citationsOf(run), []);
   }
-  page.diagram.resize();
+  // Two runs side by side must have the same rows.
+  const cited = page.citations.map(citation => citation.row).filter(row => row >= 0);
+  page.diagram.show(page.run, page.turns, page.citations, page.run.isBad && !isShown ? [...cited, startRow(), page.run.lastRow] : []);
 }
 
 // A click in the other run: it becomes the selected one, and keeps its place on the screen.
@@ -77,6 +79,7 @@ function selectRun(index, beside = null) {
   const partner = beside ?? (page.beside.run && page.beside.run !== page.runs[index] ? page.beside.run : page.beside.run && page.run);
   page.run = page.runs[index];
   page.turns = turnsOf(page.run);
+  page.citations = citationsOf(page.run);
   page.row = page.run.lastRow;
   page.diagram.past = null;
   byId('past').checked = false;
@@ -90,9 +93,8 @@ function selectRun(index, beside = null) {
   const reference = page.run.isBad && page.runs.find(run => run.about.role === 'reference' && run.about.scenario === page.run.about.scenario);
   page.parting = reference ? partingOf(page.run, reference) : null;
   showParting(page.run, reference, page.parting);
-  showWhy(page.run, page.parting?.row === page.run.lastRow);
+  showWhy(page.run, page.citations);
   showNotice(page.run);
-  page.diagram.show(page.run, page.turns);
   showBeside(partner);
   search(page.query);
 }
@@ -133,8 +135,11 @@ function readAddress() {
   page.diagram.select(page.row, true); // High up, where also a small window shows it.
 }
 
-// A failure is shown where a correct node does otherwise, or at its end, a story from its beginning.
-function startRow() { return page.parting?.row ?? (page.run.isBad ? page.run.lastRow : 0); }
+// A failure is shown where a correct node does otherwise, or at its end, a stall at its repeating exchange, a story from its beginning.
+function startRow() {
+  const exchange = isStall(page.run) ? page.citations.findLast(citation => citation.row >= 0) : undefined;
+  return page.parting?.row ?? exchange?.row ?? (page.run.isBad ? page.run.lastRow : 0);
+}
 
 // ---- what stands above ----
 
@@ -152,13 +157,15 @@ function showVerdict(run) {
   const time = run.hasTime ? `, ${run.seconds(run.lastRow)} s` : '';
   byId('place').textContent = run.count === 0 ? '' : `at step ${run.step[run.lastRow]}${time}`;
   byId('sentence').textContent = headlineOf(run);
+  byId('sentence').classList.toggle('long', headlineOf(run).length > 120);
   const reference = /^reference "(.*)"/m.exec(about.scenario)?.[1];
   const example = isBad && page.runs.find(other => other.about.role === 'rule');
   const note = about.role === 'rule' ? `This scenario illustrates the check ${page.original.about.check}. It is unrelated to the failing run.` : reference;
   byId('rule').replaceChildren(about.holds ? `Rule: ${about.holds}. ` : note ?? '',
     example ? make('button', { type: 'button', class: 'jump', onclick: () => showRun(example) }, 'See an example of the rule (not this bug)') : '');
   const { title } = page.original.about; // Where a shrunk run comes from.
-  byId('origin').textContent = `${isBad && title !== about.text ? title + ' · ' : ''}${about.nodes} node${about.nodes === 1 ? '' : 's'} · ${about.node} · build ${about.build}`;
+  byId('origin').textContent = `${isBad && title !== about.text ? title + ' · ' : ''}${about.nodes} node${about.nodes === 1 ? '' : 's'} · ${about.node}${about.checkedLevel < LEVEL_NODE_H ? ` · level ${about.checkedLevel}` : ''} · build ${about.build}`;
+  byId('origin').title = byId('origin').textContent;
 }
 
 function showTimelineLabels(run) {
@@ -183,6 +190,8 @@ function showNotice(run) {
   const notes = [], { gapRow, isCut } = run.about;
   if (gapRow > 0) notes.push(`Steps ${run.step[gapRow - 1] + 1} to ${run.step[gapRow] - 1} of this long run are omitted. Use replay --trace to see them.`);
   if (isCut) notes.push('This run is too long for a report, so its end is incomplete. Use replay --trace to see all of it.');
+  const { remark } = splitScenario(run);
+  if (remark) notes.push(remark);
   byId('notice').hidden = notes.length === 0;
   byId('notice').textContent = notes.join(' ');
 }
@@ -332,7 +341,8 @@ function connect() {
   matchMedia('print').addEventListener('change', () => page.diagram.draw()); // Paper has the light colours.
 }
 
-const LEGEND = ['thick lane: leader (L3: leader of term 3)', 'dashed lane: candidate (C) or pre-candidate (P)',
+const LEGEND = ['filled circle with a number: a step that the failure cites; empty circle: its packet is sent or delivered',
+  'thick lane: leader (L3: leader of term 3)', 'dashed lane: candidate (C) or pre-candidate (P)',
   'thin lane: follower (F); dotted lane: the node is down', 'dashed arrow: a message from an older term than its receiver is in', 'line that ends in ✕: a lost message',
   '✓3: the commit index advances to 3', 'shaded lane: partitioned from the largest group; brackets join nodes that can reach each other',
   'S4: the log is compacted into a snapshot up to entry 4', 'hatched lane: a joint configuration, which needs two majorities',
@@ -358,13 +368,13 @@ async function start() {
       else if (row >= 0) selectRow(row, true);
       else selectNode(node === page.node ? 0 : node);
     });
-    diagram.onDraw = (from, to) => diagram === page.diagram && drawMinimap(byId('minimap'), page.run, page.turns, [from, to], page.row);
+    diagram.onDraw = (from, to) => diagram === page.diagram && drawMinimap(byId('minimap'), page.run, page.turns, page.citations, [from, to], page.row);
     return diagram;
   });
   Object.assign(page, { diagram: first, beside: second });
   byId('pair').hidden = page.runs.length < 2;
   byId('runs').hidden = page.runs.length < 2;
-  byId('runs').replaceChildren(...page.runs.map(run => make('button', { type: 'button', onclick: () => showRun(run) }, `${run.about.label}`, make('small', { title: 'events' }, ` ${run.count}`))));
+  byId('runs').replaceChildren(...page.runs.map(run => make('button', { type: 'button', onclick: () => showRun(run) }, `${run.about.label}`, make('small', {}, ` ${run.step[run.lastRow]} step${run.step[run.lastRow] === 1 ? '' : 's'}`))));
   byId('legend').replaceChildren(...LEGEND.map(text => make('li', {}, text)));
   setTheme(isDark() ? 'dark' : 'light');
   connect();

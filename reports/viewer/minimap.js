@@ -1,6 +1,6 @@
 // minimap.js - the whole run in one strip: a line for each node, with its role, and the turns above.
 
-function drawMinimap(canvas, run, turns, range, selected) {
+function drawMinimap(canvas, run, turns, citations, range, selected) {
   const ratio = window.devicePixelRatio || 1, width = canvas.clientWidth, height = canvas.clientHeight;
   if (width === 0) return;
   const style = getComputedStyle(document.documentElement), colour = name => style.getPropertyValue('--' + name).trim();
@@ -13,6 +13,8 @@ function drawMinimap(canvas, run, turns, range, selected) {
   pen.fillStyle = colour('tint');
   pen.fillRect(x(range[0]) - 1, 0, Math.max(3, x(range[1]) - x(range[0]) + 2), height);
   pen.drawImage(run.strips.canvas, 0, 0, width, height);
+  pen.fillStyle = colour('mark');
+  for (const { row } of citations) if (row >= 0) circle(pen, Math.min(x(row), width - 4), 4, 4);
   pen.fillStyle = colour('accent');
   pen.fillRect(x(selected) - 1, 0, 2, height);
 }
@@ -26,7 +28,7 @@ function drawStrips(run, turns, width, height, ratio, colour, key) {
   pen.setTransform(ratio, 0, 0, ratio, 0, 0);
   for (const node of run.nodes) drawStrip(pen, run, node, 9 + (node - 1) * lane, lane, width, colour);
   pen.fillStyle = colour('quiet');
-  for (const turn of turns) if (!turn.isPlain) pen.fillRect(x(turn.row) - 1, 1, 2, 5);
+  for (const turn of turns) pen.fillRect(x(turn.row) - 1, 1, 2, 5);
   pen.fillStyle = colour('wrong');
   if (run.about.gapRow > 0) pen.fillRect(x(run.about.gapRow) - 1, 0, 2, height);
   if (run.isBad) pen.fillRect(width - 3, 0, 3, height);

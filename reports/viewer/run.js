@@ -37,11 +37,13 @@ class Run {
     this.readRows(columns, phrases);
     this.readMessages(columns, phrases);
     this.readCells(columns);
-    this.readLogs(columns);
+    const names = this.readNames(columns);
+    this.readLogs(columns, names);
     this.readProgress(columns);
     this.readCuts(columns);
-    this.passes = { rows: columns.changes('pass_row'), entries: columns.numbers('pass_entry') };
-    this.loads = { rows: columns.changes('load_row'), nodes: columns.numbers('load_node') };
+    this.applies = new Applies(columns, names);
+    this.loads = this.applies.loads;
+    this.triggers = { rows: columns.changes('trigger_row'), distances: columns.numbers('trigger_distance') };
     this.printed = { rows: columns.changes('printed_row'), lines: columns.lines('printed_text') };
     this.nodes = Array.from({ length: about.nodes }, (_, i) => i + 1);
   }
@@ -109,12 +111,11 @@ class Run {
     }
   }
 
-  readLogs(columns) {
+  readLogs(columns, names) {
     const rows = columns.changes('log_row'), nodes = columns.numbers('log_node');
     const from = columns.changes('log_from'), counts = columns.numbers('log_count');
     const types = columns.numbers('entry_type'), terms = columns.changes('entry_term');
     const a = columns.changes('entry_a'), b = columns.changes('entry_b');
-    const names = this.readNames(columns);
     this.logs = Array.from({ length: this.about.nodes + 1 }, () => []);
     let entry = 0, extra = 0;
     for (let i = 0; i < rows.length; i++) {
@@ -216,13 +217,9 @@ class Run {
   // The last row of that step, or of the last step before it.
   rowOfStep(step) { return Math.max(0, lastUpTo(this.step, step)); }
 
-  // A packet that met a cut link as it left has a row of its own, with the action that sent it.
-  isCut(row) { return this.isLost(row) && !this.action.startsWith(row, 'deliver ') && !this.action.startsWith(row, 'drop '); }
-
   words(row) {
     const message = this.message[row];
-    const action = this.isCut(row) ? `lost n${this.peer[row]} -> n${this.node[row]}` : this.action.get(row);
-    return action + (message < 0 ? '' : ' ' + this.messages.text.get(message));
+    return this.action.get(row) + (message < 0 ? '' : ' ' + this.messages.text.get(message));
   }
 
   // A client asks a node for something.
@@ -264,13 +261,9 @@ class Run {
   // What the row has led to, as items: also the value of a read, commands that are not executed, a vote that a node no
   // longer knows, and the configuration that it now acts on.
   items(row) {
-    if (this.isCut(row)) return [];
     const caused = this.caused.get(row), items = caused ? splitItems(caused) : [], node = this.node[row];
     const told = items.map(item => item.startsWith('serves the read ') && node > 0 ? `${item}: ${this.valueText(node, row)}` : item);
-    for (let at = lastUpTo(this.passes.rows, row); this.passes.rows[at] === row; at--) {
-      const index = Math.floor(this.passes.entries[at] / 2), isExpired = this.passes.entries[at] % 2 === 1;
-      told.push(`skips entry ${index}: ${isExpired ? 'its session has expired' : 'duplicate command'}`);
-    }
+    for (const { index, skipped } of this.applies.inRow(row)) if (skipped) told.push(`skips entry ${index}: ${skipped}`);
     if (node === 0 || row === 0) return told;
     const now = this.state(node, row), before = this.state(node, row - 1), members = configurationText(now);
     const [, write, cause] = /^interrupt \S+ write (\d+) (\S+)/.exec(this.action.get(row)) ?? [];
@@ -323,10 +316,17 @@ class Run {
     return rows[next] ?? -1;
   }
 
-  // The row that the event follows from: the one that sent its message, or the last one of its node.
+  // The row of the event that the row works on, which is the row itself unless the node had to wait (triggers.h).
+  trigger(row) {
+    const at = lastUpTo(this.triggers.rows, row);
+    return this.triggers.rows[at] === row ? row - this.triggers.distances[at] : row;
+  }
+
+  // The row that the event follows from: the one that sent its message, its trigger, or the last one of its node.
   cause(row) {
     const message = this.message[row], node = this.node[row];
     if (message >= 0) return this.messages.row[message];
+    if (this.trigger(row) !== row) return this.trigger(row);
     let before = node > 0 ? this.neighbour(row, node, -1) : -1;
     while (before >= 0 && this.isLost(before)) before = this.neighbour(before, node, -1);
     return before;

@@ -207,8 +207,7 @@ async function readFailure(file, sentence, grounds) {
   check(grounds.test(told) && grounds.test(await textOf(page, '#event')), `${name} tells what the node went by`);
   check(await page.$$eval('#why article', cards => cards.every(card => card.scrollHeight <= card.clientHeight)), `${name} has no card that is cut off`);
   const rows = parseInt(await textOf(page, '#runs [aria-pressed=true] small')), height = await page.$eval('#diagram', box => box.scrollHeight);
-  // A row is 24 pixels high. How many rows come before a stall repeats itself depends on the shrunk scenario.
-  check(height < Math.max(5000, rows / 2), `${name} folds what repeats: ${rows} events in ${height} pixels`);
+  check(height < 5000, `${name} folds what repeats: ${rows} steps in ${height} pixels`);
   await page.keyboard.press('v');
   check(await stepOf(page) >= Number(step), 'v goes to the failure');
   await page.locator('#rule button').click();
@@ -481,11 +480,11 @@ const twice = report(failingRun('CS01', '--nodes', '3'));
 await readFacts(twice, '#parting', /A correct n\d skips entry \d+: duplicate command/, 'a command that is executed twice');
 await readFacts(twice, '#nodes', /^.*sessions /m, 'the sessions that a node knows');
 await readFacts(report(failingRun('P03', '--nodes', '2', '--check', 'commit-quorum')), '#why', /^(?!.*could be elected without it)/s, 'both of two nodes have the entry');
-await readFacts(report(failingRun('C01')), '#why', /n\d commits up to \d+.*The entry is from term \d+/s, 'the cards show the fields of the violation');
+await readFacts(report(failingRun('C01')), '#why', /step \d+: .*Logs at the failure.*commit/s, 'a commit shows its step and the logs');
 await readHarmlessCommit();
 const lostWrite = scenarioReport('lost', 'propose n1 "x=1"\ndeliver n1 -> n2 append\nheartbeat n1\ntimeout n3\nsettle\n',
   '--node', 'mutant:R01', '--check', 'state-machine-safety');
-await readFacts(lostWrite, '#why', /acknowledged write is lost.*reply to "x=1" at step \d+/s, 'a lost write is named');
+await readFacts(lostWrite, '#why', /First difference.*A client got the reply to "x=1" at step \d+/s, 'a lost write is named');
 const killed = report(join(scenarios, '../fuzz/mutants/scenarios/ST09.scn'));
 await readFacts(killed, '#why', /Unsynced writes.*At step \d+, n3 loses data\/marks bytes/s, 'lost writes to files are named');
 await readFacts(killed, '#event', /n3 starts, and the power fails before it syncs write 2/, 'an interrupted start is explained');

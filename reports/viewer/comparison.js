@@ -1,0 +1,149 @@
+/// <reference path="dom.js" />
+/// <reference path="run.js" />
+/// <reference path="applies.js" />
+/// <reference path="evidence.js" />
+/// <reference path="why.js" />
+// comparison.js - the logs of the nodes of a failure side by side, or below level 2 the commands that they applied.
+
+const COMPARED_MAX = 4; // The number of columns that fit into the panel.
+const CONTEXT = 2; // The number of indexes on each side of the one in question.
+
+/**
+ * The log of `nodes` after `row`. Entries up to `base` are in a snapshot, unless `entries` has them.
+ * @typedef {{ term?: number, text: string }} Entry
+ * @typedef {{ nodes: number[], row: number, entries: Map<number, Entry>, applies: Map<number, Apply>, base: number, last: number,
+ *   commit: number, applied: number }} LogView
+ */
+
+// A user who lowers the level may not trust the logs that the node reports.
+/** @param {Run} run */
+const hasLogs = run => run.about.checkedLevel >= LEVEL_LOG;
+
+/** @param {Run} run @param {number} node @param {number} row @returns {LogView} */
+function logViewOf(run, node, row) {
+  const { entries: applies, base, last } = run.applies.since(node, row), state = run.state(node, row), view = { nodes: [node], row, applies };
+  if (hasLogs(run))
+    return { ...view, entries: run.log(node, row), base: state.snapshot, last: state.last, commit: state.commit, applied: state.applied };
+  /** @type {Map<number, Entry>} */
+  const entries = new Map();
+  for (let index = base + 1; index <= last; index++) entries.set(index, { text: 'no command' });
+  for (const [index, { command, skipped }] of applies) entries.set(index, { text: command + (skipped && ` (skipped: ${skipped})`) });
+  return { ...view, entries, base, last, commit: 0, applied: last };
+}
+
+/** @param {LogView} view @param {number} index */
+function entryKey(view, index) {
+  const entry = view.entries.get(index);
+  return entry && `${entry.term} ${entry.text}`;
+}
+
+/**
+ * Returns the first index at which two logs have different entries, or else at which one has ended and another has not.
+ * @param {LogView[]} views
+ */
+function firstDifference(views) {
+  const indexes = [...new Set(views.flatMap(view => [...view.entries.keys()]))].sort((a, b) => a - b);
+  const conflict = indexes.find(index => new Set(views.map(view => entryKey(view, index)).filter(Boolean)).size > 1);
+  const shortest = Math.min(...views.map(view => view.last));
+  return conflict ?? (views.some(view => view.last > shortest) ? shortest + 1 : undefined);
+}
+
+/**
+ * A contradiction may span time. Returns the node's log at the last cited step at which it had an entry that is now gone.
+ * @param {Run} run @param {Citation[]} citations @param {LogView} now @param {number | undefined} index
+ */
+function earlierView(run, citations, now, index) {
+  const [node] = now.nodes, cited = citations.filter(citation => citation.node === node && citation.row > 0);
+  for (const row of cited.flatMap(citation => [citation.row - 1, citation.row]).reverse()) {
+    const then = logViewOf(run, node, row), isGone = (/** @type {number} */ at) => at > now.base && entryKey(then, at) !== entryKey(now, at);
+    if ([...then.entries.keys()].some(at => isGone(at) && (index === undefined || at <= index + CONTEXT))) return then;
+  }
+  return null;
+}
+
+/**
+ * Nodes whose logs are equal at the failure share a column.
+ * @param {LogView[]} views
+ */
+function mergeViews(views) {
+  /** @type {Map<string, LogView>} */
+  const merged = new Map();
+  for (const view of views) {
+    const key = JSON.stringify([view.row, view.base, view.last, view.commit, view.applied, [...view.entries].sort((a, b) => a[0] - b[0])]);
+    merged.set(key, { ...merged.get(key) ?? view, nodes: [...merged.get(key)?.nodes ?? [], ...view.nodes].sort((a, b) => a - b) });
+  }
+  return [...merged.values()];
+}
+
+/** @param {Run} run @param {LogView} view */
+function viewHeading(run, { nodes, row }) {
+  const roles = nodes.map(node => {
+    const state = run.state(node, row);
+    return !state.alive ? 'down' : run.about.level >= LEVEL_ROLE ? `${state.roleText}, term ${state.term}` : '';
+  });
+  const lines = [...new Set(roles)].filter(Boolean).map(role => {
+    const holders = nodes.filter((_, i) => roles[i] === role);
+    return make('small', {}, holders.length < nodes.length && `${names(holders)}: `, role);
+  });
+  return make('th', { scope: 'col' }, names(nodes), row < run.lastRow && [' at ', stepLink(run, row)], lines);
+}
+
+/** @param {LogView} view @param {number} index */
+function entryCell(view, index) {
+  const entry = view.entries.get(index), command = view.applies.get(index)?.command;
+  if (!entry) return make('td', { class: 'quiet' }, index <= view.base ? 'in snapshot' : '–');
+  if (entry.term === undefined) return make('td', { class: !command && 'quiet' }, entry.text);
+  return make('td', {}, make('i', { class: index <= view.commit ? 'entry committed' : 'entry' }, entry.term), ` ${entry.text}`,
+    command && (command === entry.text ? make('span', { class: 'tag' }, ' applied') : make('span', { class: 'wrong' }, ` but applied ${command}`)));
+}
+
+/** @param {LogView[]} views @param {number | undefined} index @param {number | undefined} difference */
+function entryRows(views, index, difference) {
+  const end = Math.max(index ?? 0, ...views.map(view => view.last)), centre = index ?? difference ?? end, shown = new Set();
+  for (let at = centre - CONTEXT; at <= centre + CONTEXT; at++) shown.add(at);
+  if (difference !== undefined) shown.add(difference - 1).add(difference);
+  return [...shown].filter(at => at >= 1 && at <= end).sort((a, b) => a - b).flatMap((at, i, all) => [
+    i > 0 && all[i - 1] < at - 1 && make('tr', {}, make('td', { class: 'quiet' }, '⋮')),
+    make('tr', { class: at === difference ? 'difference' : at === index && 'asked' },
+      make('th', { scope: 'row' }, at, at === difference && ' ≠'), views.map(view => entryCell(view, at)))]);
+}
+
+/** @param {Run} run @param {LogView[]} views */
+function summaryRows(run, views) {
+  /** @type {[string, 'last' | 'commit' | 'applied' | 'base'][]} */
+  const fields = hasLogs(run) ? [['last', 'last'], ['commit', 'commit'], ['applied', 'applied']] : [['applied', 'applied']];
+  if (views.some(view => view.base > 0)) fields.push(['snapshot', 'base']);
+  return fields.map(([name, field]) => make('tr', {}, make('th', { scope: 'row' }, name), views.map(view => make('td', {}, view[field]))));
+}
+
+/**
+ * Says if a client got a reply for one of the commands that conflict at the index.
+ * @param {Run} run @param {LogView[]} views @param {number} index
+ */
+function replyLine(run, views, index) {
+  const texts = [...new Set(views.map(view => view.entries.get(index)?.text).filter(Boolean))];
+  const text = texts.find(name => run.operations.get(name)?.answered.length > 0);
+  return texts.length > 1 && text && make('p', {}, `A client got the reply to ${text} at `, stepLink(run, run.operations.get(text).answered[0]), '.');
+}
+
+/**
+ * Returns nothing if the failure is not about an index, unless it is a stall, a panic or a crash in which the logs differ.
+ * @param {Run} run @param {Citation[]} citations
+ */
+function comparisonCard(run, citations) {
+  const { check, violation: { fields } } = run.about, involved = involvedNodes(run);
+  const index = fields.observed || fields.index || fields.match || (isStall(run) ? undefined : fields.last);
+  if (index === undefined && !['progress', 'panic', ''].includes(check)) return null;
+  const now = [...new Set([...involved, ...run.nodes])].map(node => logViewOf(run, node, run.lastRow));
+  const merged = mergeViews(now.flatMap((view, i) => [i < involved.length && !isStall(run) && earlierView(run, citations, view, index) || [], view].flat()));
+  const isInvolved = (/** @type {LogView} */ view) => view.nodes.some(node => involved.includes(node));
+  const views = merged.slice(0, COMPARED_MAX).sort((a, b) => Math.min(...a.nodes) - Math.min(...b.nodes) || a.row - b.row);
+  if (views.every(view => view.last === 0) || (index === undefined && views.length < 2)) return null;
+  const difference = firstDifference(views.filter(isInvolved)) ?? firstDifference(views), omitted = merged.slice(COMPARED_MAX).flatMap(view => view.nodes);
+  const legend = hasLogs(run) && ['Boxes are terms: ', make('i', { class: 'entry committed' }, 'committed'), ' ', make('i', { class: 'entry' }, 'not committed'), '. '];
+  return make('article', { id: 'comparison', class: 'whole' }, make('h3', {}, hasLogs(run) ? 'Logs at the failure' : 'Commands applied since each node last started'),
+    make('table', {}, make('thead', {}, make('tr', {}, make('th', { scope: 'col' }, make('small', {}, 'index')), views.map(view => viewHeading(run, view)))),
+      make('tbody', {}, entryRows(views, index, difference)), make('tfoot', {}, summaryRows(run, views))),
+    make('p', { class: 'quiet' }, legend, difference !== undefined && `≠ First difference: index ${difference}. `, omitted.length > 0 && `Not shown: ${names(omitted)}.`),
+    difference !== undefined && replyLine(run, views, difference));
+}

@@ -1,0 +1,79 @@
+/// <reference path="dom.js" />
+/// <reference path="run.js" />
+/// <reference path="why.js" />
+// evidence.js - finds the events that a violation cites (struct violation), and the packets that led to them.
+
+/**
+ * `row` is -1 if the page does not have the step. `trigger` is the row of the event that the step works on (triggers.h), and
+ * `messages` are the packets that were delivered in either row.
+ * @typedef {{ number: number, step: number, node: number, text: string, row: number, trigger: number, messages: number[] }} Citation
+ */
+
+// Faults and restarts do not count as steps, so they share their number with the step before them. The verb that follows the
+// node's name distinguishes them.
+/** @type {[RegExp, RegExp][]} */
+const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down)/, /^(crash|stop|interrupt) /],
+  [/^n\d+ (restarted|recovered|started(?! an? ))/, /^(restart|upgrade|start|join) /]];
+
+/** @param {Run} run @param {{ step: number, node: number, text: string }} item */
+function citedRow(run, { step, node, text }) {
+  const rows = [];
+  for (let row = lastUpTo(run.step, step - 1) + 1; step > 0 && run.step[row] === step; row++) rows.push(row);
+  const own = rows.filter(row => run.node[row] === node && !run.isLost(row)), action = UNCOUNTED.find(([verb]) => verb.test(text))?.[1];
+  return own.filter(row => action?.test(run.action.get(row))).pop() ?? own.find(row => run.fault(row) === null) ?? own[0] ?? rows[0] ?? -1;
+}
+
+/** @param {Run} run */
+const isStall = run => run.about.check === 'progress';
+
+/**
+ * Returns the evidence that has a step, in time order. Without any, a safety violation cites the event in which it was found.
+ * @param {Run} run @returns {Citation[]}
+ */
+function citationsOf(run) {
+  /** @type {{ step: number, node: number, text: string }[]} */
+  const evidence = run.about.violation.evidence;
+  const items = evidence.filter(item => item.step > 0).map(item => ({ ...item, row: citedRow(run, item) }));
+  if (items.length === 0 && run.isBad && !isStall(run) && !run.about.check.startsWith('machine-')) {
+    let row = run.lastRow;
+    while (row > 0 && run.isLost(row)) row--;
+    const effects = run.items(row).join(', '), text = run.words(row) + (effects && `: ${effects}`);
+    items.push({ step: run.step[row], node: run.node[row], row, text: run.about.check ? text : `The last complete event: ${text}` });
+  }
+  return items.sort((a, b) => a.step - b.step || a.row - b.row).map((item, i) => {
+    const trigger = run.trigger(item.row), delivered = [...new Set([trigger, item.row])].filter(row => row >= 0 && !run.isLost(row));
+    return { ...item, number: i + 1, trigger, messages: delivered.map(row => run.message[row]).filter(message => message >= 0) };
+  });
+}
+
+/**
+ * Returns the nodes that the failure names, in its message or its evidence.
+ * @param {Run} run @returns {number[]}
+ */
+function involvedNodes(run) {
+  const { violation, crashedNode } = run.about;
+  const cited = violation.evidence.map((/** @type {{ node: number }} */ item) => item.node);
+  return [...new Set([...violation.nodes, crashedNode, ...cited])].filter(node => run.nodes.includes(node));
+}
+
+/** @param {Run} run @param {Citation} citation @param {number} message */
+function packetLine(run, citation, message) {
+  const m = run.messages, sent = m.row[message], end = m.end[message];
+  return make('p', { class: 'packet' }, `packet from n${m.source[message]}: `, make('code', {}, m.text.get(message)), m.isCopy[message] === 1 && ' (a duplicate)',
+    ', sent at ', stepLink(run, sent), end !== citation.row && [', delivered at ', stepLink(run, end)]);
+}
+
+/** @param {Run} run @param {Citation[]} citations */
+function evidenceCard(run, citations) {
+  const listed = new Set();
+  const items = citations.map(citation => {
+    const { number, step, row, text } = citation, messages = citation.messages.filter(message => !listed.has(message));
+    for (const message of messages) listed.add(message);
+    return make('li', {}, make('b', { class: 'badge' }, number), make('p', {}, row >= 0 ? stepLink(run, row) : `step ${step}`, ': ', text),
+      messages.map(message => packetLine(run, citation, message)));
+  });
+  const facts = run.about.violation.evidence.filter((/** @type {{ step: number }} */ item) => !item.step)
+    .map((/** @type {{ text: string }} */ item) => make('li', {}, item.text));
+  return items.length + facts.length > 0 &&
+    make('article', { id: 'evidence', class: 'whole' }, items.length > 0 && make('ol', {}, items), facts.length > 0 && make('ul', {}, facts));
+}
