@@ -22,6 +22,7 @@
 #define VIOLATION_FIELDS(NODE, NUMBER, TEXT) \
     NODE(node) /* The node at fault, if there is one. */ \
     NODE(candidate) NODE(leader) NODE(other) NODE(peer) NODE(previous_vote) NODE(target) NODE(vote) \
+    NODE(voter) TEXT(members) TEXT(other_members) \
     NUMBER(client) NUMBER(command) NUMBER(commit) NUMBER(commit_term) NUMBER(count) \
     NUMBER(declared_first) NUMBER(declared_last) NUMBER(disk_term) NUMBER(entry_term) \
     NUMBER(events) NUMBER(first) NUMBER(index) NUMBER(last) NUMBER(last_term) NUMBER(leader_commit) \
@@ -100,7 +101,7 @@ MESSAGE(CONTRACT, EFFECT_AT_START, "effect-at-start", 0, \
 MESSAGE(CONTRACT, INVALID_PROMISE_TYPE, "invalid-promise-type", 0, BREACH("an enum promise_type")) \
 MESSAGE(CONTRACT, INVALID_PROMISE_CANDIDATE, "invalid-promise-candidate", 0, BREACH("a node id")) \
 MESSAGE(CONTRACT, VOTE_WHILE_RECOVERING, "vote-while-recovering", 0, \
-    "{node} gave {field} = {value}, but a node may not vote while it reports is_recovering") \
+    "{node} sent a vote or a pre-vote ({field} = {value}), but a node may not vote while it reports is_recovering") \
 MESSAGE(CONTRACT, MACHINE_OVERFLOW, "machine-result-too-long", 0, \
     "{function}() of the state machine returned {size} bytes, but machine.h allows at most {limit}") \
 MESSAGE(CONTRACT, MACHINE_DRAW, "machine-invalid-draw", 0, \
@@ -112,29 +113,29 @@ MESSAGE(CONTRACT, QUERY_WRITES, "machine-query-changed-state", 0, \
 MESSAGE(CONTRACT, HOST_INVALID_ENUM, "host-invalid-enum", 0, \
     HOST_BREACH("a value of its enum")) \
 MESSAGE(CONTRACT, HOST_INVALID_NODE, "host-invalid-node", 0, \
-    HOST_BREACH("the id of a node")) \
+    HOST_BREACH("the id of a node, which is at most {limit}")) \
 MESSAGE(CONTRACT, HOST_INVALID_PEER, "host-invalid-peer", 0, \
-    HOST_BREACH("the id of another node")) \
+    HOST_BREACH("the id of another node, from 1 to {limit}")) \
 MESSAGE(CONTRACT, HOST_INVALID_MEMBERS, "host-invalid-members", 0, \
-    HOST_BREACH("sets of node ids, in which bit 0 is clear")) \
+    HOST_BREACH("sets of node ids, in which only the bits 1 to {limit} may be set")) \
 MESSAGE(CONTRACT, HOST_INVALID_LAST, "host-invalid-last", 0, \
-    HOST_BREACH("at least status.base")) \
+    HOST_BREACH("at least status.base, which is {limit}")) \
 MESSAGE(CONTRACT, HOST_INVALID_REQUEST, "host-invalid-request", 0, \
-    HOST_BREACH("the id of a request")) \
+    HOST_BREACH("the id of a request that a node has received")) \
 MESSAGE(CONTRACT, HOST_INVALID_OUTCOME, "host-invalid-outcome", 0, \
-    HOST_BREACH("an outcome that this kind of request can have")) \
+    HOST_BREACH("an outcome that a request of {request} can have")) \
 MESSAGE(CONTRACT, HOST_INVALID_SESSION, "host-invalid-session", 0, \
     HOST_BREACH("the id of the new session, which is not 0")) \
 MESSAGE(CONTRACT, HOST_PACKET_TOO_LONG, "host-packet-too-long", 0, \
     HOST_BREACH("at most 1 MiB")) \
 MESSAGE(CONTRACT, HOST_INVALID_COMMAND, "host-invalid-command", 0, \
-    "{node} applied {value} bytes that no client has proposed") \
+    "{node} applied {value} bytes that no client has proposed, at index {index}[; the command with that id has {limit} bytes]") \
 MESSAGE(CONTRACT, HOST_TOO_MANY_TIMERS, "host-too-many-timers", 0, \
     "{node} has set {value} timers at once, more than raftsim can hold") \
 MESSAGE(CONTRACT, HOST_FLOOD, "host-flood", 0, \
     "{node} made more calls in one event than raftsim can hold ({value}), probably in an endless loop") \
 MESSAGE(CONTRACT, HOST_CALL_IN_STATUS, "host-call-in-status", 0, \
-    "{node} called {field}() outside of an event") \
+    "{node} called {field}() outside of an event, but status() and entry() may only read files, log and panic") \
 MESSAGE(CONTRACT, HOST_NO_SYNCED, "host-no-synced", 0, \
     "{node} called sync_async(), but has no function synced()") \
 MESSAGE(CONTRACT, HOST_NO_NODE, "host-no-node", 0, \
@@ -145,9 +146,9 @@ MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", 0, \
 CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
     "each term has at most one leader, which a quorum elected") \
 MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", SEES_ROLE, \
-    "{other} and {node} were both elected leader in term {term}") \
+    "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; {reason}]") \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", SEES_ROLE, \
-    "{node} became leader in term {term} with votes from only {count} of {size} {group}") \
+    "{node} became leader in term {term} with votes from only {count} of {size} {group}[: {voter} had voted for it, but has forgotten that vote in a crash][: {reason}]") \
 \
 CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, "paper/figure-3-leader-append-only.scn", \
     "a leader never overwrites or deletes entries in its log") \
@@ -168,7 +169,7 @@ MESSAGE(LEADER_COMPLETENESS, LEADER_LACKS_ENTRY, "elected-without-entry", SEES_L
 MESSAGE(LEADER_COMPLETENESS, LATE_COMMIT, "commit-after-election", SEES_LOG, \
     "{node} committed entry {index} in term {commit_term}, but {leader} was already elected in term {term} without it") \
 MESSAGE(LEADER_COMPLETENESS, VOTE_FOR_STALE_LOG, "vote-for-stale-log", SEES_LOG, \
-    "in term {term}, {node} voted for {candidate}, whose log (last entry {last} of term {last_term}) is less up-to-date than its own") \
+    "in term {term}, {node} voted for {candidate}, whose log (last entry {last} of term {last_term}) is less up-to-date than its own (last entry {index} of term {entry_term})") \
 \
 CHECK(STATE_MACHINE_SAFETY, "state-machine-safety", "5.4.3", CLIENT, "paper/figure-3-state-machine-safety.scn", \
     "all nodes commit and apply the same entries, in order and without gaps") \
@@ -224,7 +225,7 @@ MESSAGE(VOTE_ONCE, VOTE_OVERWRITTEN, "vote-overwritten", SEES_DISK, \
 MESSAGE(VOTE_ONCE, SECOND_VOTE_SENT, "second-vote-sent", SEES_REPLICATION, \
     "{node} sent a vote for {vote} in term {term} after sending one for {previous_vote}") \
 MESSAGE(VOTE_ONCE, VOTE_FORGOTTEN, "vote-forgotten", SEES_ROLE, \
-    "{node} forgot its vote for {previous_vote} in term {term}") \
+    "{node} forgot its vote for {previous_vote} in term {term}[ when it became {role}]") \
 MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", SEES_REPORTS | SEES_ROLE, \
     "{node} changed its vote in term {term} from {previous_vote} to {vote}") \
 MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", SEES_REPORTS | SEES_ROLE, \
@@ -233,17 +234,17 @@ MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", SEES_REPORTS | SEES_ROLE,
 CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, "storage/vote-is-durable.scn", \
     "a node sends a vote or acknowledges a leader's entry only after it is durable") \
 MESSAGE(PROMISE_DURABLE, VOTE_NOT_DURABLE, "vote-not-durable", SEES_REPLICATION, \
-    "{node} sent a vote for {candidate} in term {term} before the vote was durable") \
+    "{node} sent a vote for {candidate} in term {term}, but could forget it in a crash: {node} {reason}") \
 MESSAGE(PROMISE_DURABLE, TERM_NOT_DURABLE, "term-not-durable", SEES_REPLICATION, \
-    "{node} acknowledged entries in term {term} while its durable term was {disk_term}") \
+    "{node} acknowledged entries in term {term} while its durable term was {disk_term}: it {reason}") \
 MESSAGE(PROMISE_DURABLE, ENTRY_NOT_DURABLE, "entry-not-durable", SEES_REPLICATION, \
-    "{node} acknowledged entry {index} of term {entry_term} to the leader of term {term} before the entry was durable") \
+    "{node} acknowledged entry {index} of term {entry_term} to the leader of term {term} before the entry was durable: {node} {reason}") \
 MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", SEES_REPLICATION, \
-    "{node} acknowledged entry {index} of term {entry_term}, which the leader of term {term} does not have") \
+    "{node} acknowledged entry {index} of term {entry_term}, which leader {leader} of term {term} does not have") \
 MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", SEES_REPORTS | SEES_ROLE, \
-    "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash") \
+    "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash[: {voter} ][{reason}]") \
 MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", SEES_REPORTS | SEES_LOG, \
-    "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}; after a crash, {node} could lead that term again") \
+    "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}, so that it could lead that term again after a crash: {node} {reason}") \
 \
 CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, "paper/figure-3-state-machine-safety.scn", \
     "terms, commit indexes and match indexes never decrease") \
@@ -271,17 +272,17 @@ MESSAGE(MATCH_TRUTH, MATCH_NOT_DURABLE, "match-not-durable", SEES_REPLICATION, \
 CHECK(CONFIGURATION, "configuration", "D 4.1", INTERNAL, "membership/one-at-a-time.scn", \
     "membership changes happen one at a time, keep quorums overlapping, and follow the log") \
 MESSAGE(CONFIGURATION, CONCURRENT_CHANGE, "concurrent-change", SEES_LOG, \
-    "{node} appended a configuration at index {index} before the one at index {previous} was committed") \
+    "{node} appended a configuration at index {index} before the one at index {previous} was committed: {members} follows {other_members}, but its commit index is {commit}") \
 MESSAGE(CONFIGURATION, DISJOINT_QUORUMS, "disjoint-quorums", SEES_LOG, \
-    "{node} has consecutive configurations at indexes {previous} and {index} that allow disjoint quorums") \
+    "{node} has consecutive configurations at indexes {previous} and {index} that allow disjoint quorums: {other_members} and {members}") \
 MESSAGE(CONFIGURATION, EARLY_CHANGE, "change-before-first-commit", SEES_LOG, \
-    "leader {node} changed the voters at index {index} before committing an entry of its term {term}") \
+    "leader {node} changed the voters at index {index} before committing an entry of its term {term}: {members} follows {other_members}, but its commit index {commit} is of term {commit_term}") \
 MESSAGE(CONFIGURATION, LEADER_NOT_VOTER, "leader-not-voter", SEES_LOG, \
-    "{node} is still leader in term {term} at commit index {commit}, but is not a voter in the configuration at index {index}") \
+    "{node} is still leader in term {term} at commit index {commit}, but is not a voter in the configuration at index {index}, {members}[: {reason}]") \
 MESSAGE(CONFIGURATION, MEMBERS_NOT_OF_LOG, "differs-from-log", SEES_LOG, \
-    "{node} uses a configuration that differs from the latest one in its log ({first}..{last})") \
+    "{node} uses the configuration {members}, but the latest one in its log ({first}..{last}) is {other_members}[, from index {index}]") \
 MESSAGE(CONFIGURATION, MEMBERS_NOT_APPLIED, "differs-from-applied", SEES_LOG, \
-    "{node} uses a configuration that differs from the latest one that it applied up to index {index}") \
+    "{node} uses the configuration {members}, but the latest one that it applied up to index {index} is {other_members}") \
 \
 CHECK(RECOVERY, "recovery", "5.1", INTERNAL, "storage/vote-survives.scn", \
     "a restart recovers all synced writes and a prefix of the pending ones") \
@@ -321,7 +322,7 @@ MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", 0, \
 CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
     "an election needs pre-votes from a quorum, and a node grants one only if it would vote") \
 MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", SEES_REPLICATION, \
-    "{node} started an election in term {term} with valid pre-votes from only {count} of {size} {group}") \
+    "{node} started an election in term {term} with valid pre-votes from only {count} of {size} {group}[: {reason}]") \
 MESSAGE(PREVOTE, VOTE_REFUSED, "vote-refused", SEES_REPLICATION | SEES_PROMPT_STEPS, \
     "{node} refused {candidate} its vote in term {term} directly after granting the pre-vote") \
 \
@@ -378,9 +379,9 @@ MESSAGE(MACHINE_INVARIANT, INVARIANT_FAILED, "failed", 0, \
 CHECK(CONTACT, "contact", "5.2", INTERNAL, NULL, \
     "messages from a leader and replies to it reset timeouts, and no lease outlasts an election") \
 MESSAGE(CONTACT, TIMER_NOT_RESET, "election-timer-not-reset", SEES_LOG | SEES_TIMER, \
-    "{node} timed out in term {term}, although a message from leader {leader} should have reset its election timer") \
+    "{node} timed out in term {term}, although a message from leader {leader} should have reset its election timer {time_us} earlier") \
 MESSAGE(CONTACT, NEEDLESS_STEP_DOWN, "step-down-despite-quorum", SEES_LOG | SEES_TIMER, \
-    "leader {node} stepped down in term {term}, although a quorum had replied since its last heartbeat") \
+    "leader {node} stepped down in term {term}, although a quorum ({group}) had replied since its last heartbeat") \
 MESSAGE(CONTACT, STALE_LEASE, "stale-lease", SEES_LOG | SEES_PROMPT_READS, \
     "{node} served a read under its lease from term {term} after {leader} became leader in term {new_term}") \
 \
@@ -389,11 +390,11 @@ CHECK(TRANSFER, "transfer", "D 3.10", INTERNAL, "transfer/ok.scn", \
 MESSAGE(TRANSFER, TRANSFER_REFUSED, "refused", SEES_ROLE, \
     "leader {node} of term {term} refused to transfer leadership to {target}, whose log is up to date") \
 MESSAGE(TRANSFER, TRANSFER_DISRUPTED, "unexpected-election", SEES_ROLE, \
-    "{candidate} started an election in term {new_term} while leader {node} of term {term} was transferring leadership to {target}") \
+    "{candidate} became {role} in term {new_term} while leader {node} of term {term} was transferring leadership to {target}") \
 MESSAGE(TRANSFER, TRANSFER_BY_NON_LEADER, "not-leader", SEES_REPLICATION, \
-    "{node} is transferring leadership to {target}, but is not the leader") \
+    "{node} is transferring leadership to {target}, but is not the leader: it is {role} in term {term}") \
 MESSAGE(TRANSFER, TRANSFER_TO_NON_VOTER, "target-not-voter", SEES_REPLICATION, \
-    "leader {node} of term {term} is transferring leadership to {target}, which is not a voter") \
+    "leader {node} of term {term} is transferring leadership to {target}, which is not a voter in {members}") \
 MESSAGE(TRANSFER, TRANSFER_TIMED_OUT, "timed-out", SEES_ROLE, \
     "leader {node} of term {term} was asked to transfer leadership to {target}, whose log is up to date, but {target} is not leader at {time_us}") \
 \
@@ -423,7 +424,7 @@ MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", 0, \
 MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", SEES_REPORTS | SEES_LOG | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} declares prompt replication, but {target} has waited for {count} heartbeats on an idle link, and still lacks entry {index}") \
 MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", SEES_REPORTS | SEES_LOG, \
-    "leader {node} has appended {count} entries in term {term}, for only {value} requests") \
+    "leader {node} has appended {count} entries in term {term}, for only {value} requests and {events} timers") \
 \
 CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.scn", \
     "a read without a lease needs a round trip to a quorum that began after the read") \

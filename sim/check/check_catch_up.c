@@ -10,6 +10,8 @@
  * A prompt leader would have sent that entry in reply to the follower's last packet. */
 #include "rules.h"
 
+#include "history_cite.h"
+
 /* Packets that were lost before the liveness phase may fill the leader's window, and it may take
  * this many heartbeats to send them again. */
 enum { LATE_HEARTBEATS_MAX = 3 };
@@ -54,6 +56,12 @@ static void report(struct checks *k, const struct observation *o, node_id peer, 
         check_fail(&k->found, MESSAGE_SLOW_CATCH_UP, .node = o->node, .term = o->after->term,
                    .target = peer, .index = index,
                    .count = k->nodes[o->node].catch_up.late_heartbeats[peer]);
+    check_cite(&k->found, k->nodes[o->node].catch_up.late_step[peer], o->node,
+               "n%u sent a heartbeat on an idle link, while n%u already lacked entries", o->node,
+               peer);
+    history_cite_contact(k, o->node, peer);
+    history_cite_state(k, o->node);
+    history_cite_state(k, peer);
 }
 
 static void check_heartbeat(struct checks *k, const struct observation *o, node_id peer) {
@@ -67,6 +75,7 @@ static void check_heartbeat(struct checks *k, const struct observation *o, node_
     }
     if (!is_at_rest(c, o->node) || !is_at_rest(c, peer) || has_traffic(&c->network, o->node, peer))
         return;
+    if (u->late_heartbeats[peer] == 0) u->late_step[peer] = k->found.step;
     if (++u->late_heartbeats[peer] > LATE_HEARTBEATS_MAX) report(k, o, peer, due);
 }
 

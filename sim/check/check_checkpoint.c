@@ -408,6 +408,7 @@ bool checks_load_part(struct checks *k, const struct cluster *c, node_id part,
     k->electable_in = (struct node_members){0}; /* It only saves time, and is found anew. */
     k->has_machine = false; /* State machines are no part of a checkpoint: they are left behind. */
     k->found.enabled &= ~CHECK_OF_READ_HISTORY;
+    k->has_history = false;
     if (part == 0) tree_load(&k->tree, &first, r);
     else if (part <= k->node_count) load_node(k, c, part, r);
     else load_rest(k, r);

@@ -2,6 +2,7 @@
  * entry will be present in the logs of the leaders for all higher-numbered terms" (5.4). */
 #include "rules.h"
 
+#include "history_cite.h"
 #include "voters.h"
 
 /* A candidate that reports may build a request long after it has started its election, in a task of
@@ -27,7 +28,11 @@ void check_completeness_vote(struct checks *k, const struct observation *o) {
     if (!is_below(log, (struct log_key){before->last_term, before->last})) return;
     if (!is_below(log, (struct log_key){after->last_term, after->last})) return;
     check_fail(&k->found, MESSAGE_VOTE_FOR_STALE_LOG, .node = o->node, .term = after->term,
-               .candidate = candidate, .last = log.index, .last_term = log.term);
+               .candidate = candidate, .last = log.index, .last_term = log.term,
+               .index = after->last, .entry_term = after->last_term);
+    history_cite_candidacy(k, candidate, after->term, log);
+    history_cite_cause(k, o);
+    history_cite(k, o->node, history_vote(k, o->node, after->term, candidate));
 }
 
 void check_completeness_leader(struct checks *k, const struct observation *o) {

@@ -1,6 +1,8 @@
 /* check_config.c - configurations in logs, and the leaders that act on them. */
 #include "rules.h"
 
+#include "history_cite.h"
+
 /* The least number of common members in a majority of `set`. */
 static uint32_t least_common(node_set set, node_set common) {
     uint32_t majority = node_set_count(set) / 2 + 1, others = node_set_count(set & ~common);
@@ -47,6 +49,11 @@ static uint64_t last_change_of_voters(const struct checks *k, const struct log_s
     return past;
 }
 
+static struct node_text members_at(const struct checks *k, node_id id, uint64_t index) {
+    const struct log_shadow *log = &k->nodes[id].memory;
+    return members_text(shadow_members_at(k, id, log, index > log->base ? index : log->base));
+}
+
 /* The node has appended the configuration at `index`; the one before it is at `past`. A hosted leader
  * may commit one and append the next in a single event, and crash before its view shows either. */
 static void check_change(struct checks *k, const struct observation *o, uint64_t index,
@@ -58,12 +65,18 @@ static void check_change(struct checks *k, const struct observation *o, uint64_t
     if (!changes_voters(k, log, index)) return;
     uint64_t pending = last_change_of_voters(k, log, past);
     bool is_unseen = pending > k->chain.last && pending <= o->cluster->reports.unreported_commit;
-    if (!is_committed(k, log, pending) && !is_unseen)
+    if (!is_committed(k, log, pending) && !is_unseen) {
         check_fail(&k->found, MESSAGE_CONCURRENT_CHANGE, .node = id, .index = index,
-                   .previous = pending);
-    if (!quorums_meet(&before->members, &now->members))
+                   .previous = pending, .members = members_text(&now->members).text,
+                   .other_members = members_at(k, id, pending).text, .commit = o->after->commit);
+        history_cite_cause(k, o);
+    }
+    if (!quorums_meet(&before->members, &now->members)) {
         check_fail(&k->found, MESSAGE_DISJOINT_QUORUMS, .node = id, .previous = past,
-                   .index = index);
+                   .index = index, .members = members_text(&now->members).text,
+                   .other_members = members_text(&before->members).text);
+        history_cite_cause(k, o);
+    }
 }
 
 /* A peer that is removed and added again is a new peer, of which the leader knows nothing yet: its
@@ -89,8 +102,12 @@ static void check_right_to_change(struct checks *k, const struct observation *o,
     if (record_of(k, shadow_at(log, index))->term != view->term) return;
     if (!shadow_holds(log, view->commit)) return;
     if (record_of(k, shadow_at(log, view->commit))->term == view->term) return;
-    check_fail(&k->found, MESSAGE_EARLY_CHANGE, .node = o->node, .index = index,
-               .term = view->term);
+    check_fail(&k->found, MESSAGE_EARLY_CHANGE, .node = o->node, .index = index, .term = view->term,
+               .members = members_text(now).text, .other_members = members_text(before).text,
+               .commit = view->commit,
+               .commit_term = record_of(k, shadow_at(log, view->commit))->term);
+    history_cite_victory(k, o->node, view->term);
+    history_cite_cause(k, o);
 }
 
 /* The entries from save_from on are new. Those that hold configurations are visited from the last one
@@ -130,7 +147,9 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     bool is_ready = record_of(k, shadow_at(log, view->commit))->term == view->term;
     if (members->voters != 0 && (view->commit < index || !is_ready)) return;
     check_fail(&k->found, MESSAGE_LEADER_NOT_VOTER, .node = o->node, .term = view->term,
-               .commit = view->commit, .index = index);
+               .commit = view->commit, .index = index, .members = members_text(members).text,
+               .reason = history_missing_members(k, o->node));
+    history_cite_victory(k, o->node, view->term);
 }
 
 /* A follower whose library waits for its disk before it acts on a new configuration. */
@@ -158,20 +177,34 @@ static bool may_lack_members(const struct checks *k, const struct observation *o
            (members.voters == 0 || same_members(&members, &record_of(k, record)->members));
 }
 
+static void report_members(struct checks *k, const struct observation *o,
+                           const struct node_members *used) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    const struct log_shadow *log = &n->memory;
+    struct node_text actual = members_text(used), due = members_text(shadow_acting(k, o->node));
+    if (shadow_acts_on_apply(n))
+        check_fail(&k->found, MESSAGE_MEMBERS_NOT_APPLIED, .node = o->node,
+                   .index = shadow_acts_at(n), .members = actual.text, .other_members = due.text);
+    else
+        check_fail(&k->found, MESSAGE_MEMBERS_NOT_OF_LOG, .node = o->node, .first = log->base + 1,
+                   .last = log->last, .members = actual.text, .other_members = due.text,
+                   .index = record_of(k, shadow_at(log, log->last))->members_index);
+    if (o->changed_from != 0 && o->changed_from <= o->before->last)
+        check_cite(&k->found, k->found.step, o->node,
+                   "n%u removed its entries from index %" PRIu64 " on", o->node, o->changed_from);
+    if (o->is_first_of_incarnation || (o->fact != NULL && o->fact->type == FACT_START))
+        history_cite_restart(k, o->node, 0);
+    else history_cite_cause(k, o);
+}
+
 void check_config_compare(struct checks *k, const struct observation *o) {
-    const struct log_shadow *log = &k->nodes[o->node].memory;
     if (k->found.undecided != NULL) return;
     struct node_members members = observed_members(o);
     if (same_members(&members, shadow_acting(k, o->node))) return;
     if (sees(k, SEES_REPORTS) && may_lack_members(k, o)) return;
     if (stores_members(o) && !sees(k, SEES_DISK)) return;
     if (stores_members(o) && same_members(&members, shadow_stored(k, o->node))) return;
-    if (shadow_acts_on_apply(&k->nodes[o->node]))
-        check_fail(&k->found, MESSAGE_MEMBERS_NOT_APPLIED, .node = o->node,
-                   .index = shadow_acts_at(&k->nodes[o->node]));
-    else
-        check_fail(&k->found, MESSAGE_MEMBERS_NOT_OF_LOG, .node = o->node, .first = log->base + 1,
-                   .last = log->last);
+    report_members(k, o, &members);
 }
 
 /* True if the configuration in force may have changed. Votes are counted by it, so it is also compared

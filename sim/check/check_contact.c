@@ -15,6 +15,8 @@
  * show the reset. */
 #include "rules.h"
 
+#include "history_cite.h"
+
 void check_contact_start(struct checks *k, const struct observation *o) {
     k->nodes[o->node].heard_leader = 0;
     k->nodes[o->node].answered = 0;
@@ -37,7 +39,13 @@ static void check_follower(struct checks *k, const struct observation *o) {
     if (leader == 0 || o->after->role == NODE_FOLLOWER) return;
     if (!is_recent(k, o, earliest_election_us(&o->cluster->config))) return;
     check_fail(&k->found, MESSAGE_TIMER_NOT_RESET, .node = o->node, .term = o->before->term,
-               .leader = leader);
+               .leader = leader, .time_us = o->step->cause.now_us - k->nodes[o->node].contact_us);
+    check_cite(&k->found, k->nodes[o->node].contact_step, o->node,
+               "n%u received a packet from leader n%u, and replied to it", o->node, leader);
+    check_cite(&k->found, k->found.step, o->node, "a timer made n%u a %s in term %" PRIu64, o->node,
+               role_text(o->after->role), o->after->term);
+    check_cite(&k->found, 0, 0, "the shortest election timeout is %s",
+               seconds_text(o->cluster->config.election_us_min).text);
 }
 
 /* A leader may also step down because it was removed, or because its disk hangs. For all it knows, the
@@ -57,7 +65,11 @@ static void check_leader(struct checks *k, const struct observation *o) {
     if (!cluster_is_quorum(c, QUORUM_COMMIT, m, heard) ||
         !cluster_is_quorum(c, QUORUM_ELECTION, m, heard))
         return;
-    check_fail(&k->found, MESSAGE_NEEDLESS_STEP_DOWN, .node = o->node, .term = o->after->term);
+    check_fail(&k->found, MESSAGE_NEEDLESS_STEP_DOWN, .node = o->node, .term = o->after->term,
+               .group = nodes_text(heard).text);
+    history_cite_victory(k, o->node, o->after->term);
+    history_cite_members(k, o->node);
+    FOR_EACH_NODE (id, heard & ~node_bit(o->node)) history_cite_contact(k, o->node, id);
 }
 
 /* ---- packets ---- */
@@ -87,6 +99,7 @@ void check_contact_step(struct checks *k, const struct observation *o) {
         n->heard_leader = 0;
     } else if (observed_reply_to_leader(o)) {
         n->heard_leader = cause->source;
+        n->contact_step = cause->step;
         n->contact_us = cause->now_us;
     }
 }
@@ -102,4 +115,12 @@ void check_contact_serve(struct checks *k, const struct observation *o) {
     if (newest->term <= view->term) return;
     check_fail(&k->found, MESSAGE_STALE_LEASE, .node = o->node, .term = view->term,
                .leader = newest->leader, .new_term = newest->term);
+    history_cite_victory(k, o->node, view->term);
+    history_cite_victory(k, newest->leader, newest->term);
+    for (node_id id = 1; id <= k->node_count; id++) {
+        const struct history_event *vote = history_vote(k, id, newest->term, newest->leader);
+        if (vote == NULL) continue;
+        history_cite(k, id, vote);
+        history_cite_contact(k, o->node, id);
+    }
 }

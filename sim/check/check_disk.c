@@ -1,6 +1,8 @@
 /* check_disk.c - the shadow of each disk: the durable state, and the writes that are pending. */
 #include "rules.h"
 
+#include "history_cite.h"
+
 #include <assert.h>
 
 static uint32_t slot_of(const struct node_shadow *n, uint32_t i) {
@@ -13,12 +15,16 @@ static uint32_t slot_of(const struct node_shadow *n, uint32_t i) {
 /* A vote that the disk holds for a term does not change in that term. */
 static void check_vote(struct checks *k, node_id id, const struct pending_write *w) {
     const struct node_shadow *n = &k->nodes[id];
-    if (w->term == n->term && n->vote != 0 && w->vote != n->vote)
+    if (w->term == n->term && n->vote != 0 && w->vote != n->vote) {
         check_fail(&k->found, MESSAGE_VOTE_OVERWRITTEN, .node = id, .previous_vote = n->vote,
                    .term = n->term, .vote = w->vote);
-    if (w->term < n->term)
+        history_cite_from(k, id, history_vote(k, id, n->term, n->vote));
+    }
+    if (w->term < n->term) {
         check_fail(&k->found, MESSAGE_DISK_TERM_DECREASED, .node = id, .value = w->term,
                    .previous = n->term);
+        history_cite_from(k, id, history_term(k, id, n->term));
+    }
 }
 
 static void note_log(const struct node_shadow *n, uint64_t from, uint64_t to,

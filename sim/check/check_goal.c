@@ -5,6 +5,7 @@
 
 #include "client.h"
 #include "describe.h"
+#include "history_cite.h"
 #include "liveness.h"
 
 /* The node follows, or is, the leader on which the live quorum has settled. */
@@ -13,17 +14,29 @@ static bool is_undisturbed(const struct goal *g, const struct node_view *v, node
     return v->role == (id == g->leader ? NODE_LEADER : NODE_FOLLOWER);
 }
 
+/* The time since the last packet shows whether the leader was silent, or the node too impatient. */
+static void cite_disruption(struct checks *k, const struct observation *o) {
+    const struct goal *g = &o->cluster->goal;
+    history_cite_victory(k, g->leader, g->term);
+    history_cite_cause(k, o);
+    check_cite(&k->found, 0, 0, "the shortest election timeout is %s",
+               seconds_text(o->cluster->config.election_us_min).text);
+    node_id source = o->step->effects != NULL ? o->step->cause.source : 0;
+    if (source != 0) history_cite_state(k, source);
+    if (o->node != g->leader) history_cite_contact(k, o->node, g->leader);
+    else if (source == 0)
+        FOR_EACH_NODE (id, o->cluster->live_quorum & ~node_bit(o->node))
+            history_cite_contact(k, o->node, id);
+}
+
 static void check_stability(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     node_id id = o->node;
     if (!node_set_has(o->cluster->live_quorum, id) || is_undisturbed(g, v, id)) return;
-    static const char *const roles[] = {[NODE_FOLLOWER] = "follower",
-                                        [NODE_PRECANDIDATE] = "pre-candidate",
-                                        [NODE_CANDIDATE] = "candidate",
-                                        [NODE_LEADER] = "leader"};
-    check_fail(&k->found, MESSAGE_LEADER_DISRUPTED, .node = id, .role = roles[v->role],
+    check_fail(&k->found, MESSAGE_LEADER_DISRUPTED, .node = id, .role = role_text(v->role),
                .term = v->term, .leader = g->leader, .leader_term = g->term);
+    cite_disruption(k, o);
 }
 
 /* Only the target may start an election, and only in the next term. */
@@ -33,28 +46,48 @@ static bool is_transfer(const struct goal *g, const struct node_view *v, node_id
     return v->role == NODE_LEADER && id == g->leader && v->term == g->term;
 }
 
+/* Cites how far the transfer of the liveness phase has come. */
+static void cite_transfer(struct checks *k, const struct goal *g) {
+    history_cite_transfer(k, g->leader);
+    history_cite_contact(k, g->target, g->leader);
+    history_cite_state(k, g->leader);
+    history_cite_state(k, g->target);
+    history_cite(k, g->target, history_role(k, g->target, g->term + 1, NODE_CANDIDATE));
+    history_cite_voters(k, g->target, g->term + 1);
+}
+
 static void check_final_transfer(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     node_id id = o->node;
-    if (g->is_refused)
+    if (g->is_refused) {
         check_fail(&k->found, MESSAGE_TRANSFER_REFUSED, .node = g->leader, .term = g->term,
                    .target = g->target);
+        cite_transfer(k, g);
+    }
     if (!node_set_has(o->cluster->live_quorum, id) || is_transfer(g, v, id)) return;
     check_fail(&k->found, MESSAGE_TRANSFER_DISRUPTED, .node = g->leader, .term = g->term,
-               .target = g->target, .candidate = id, .new_term = v->term);
+               .target = g->target, .candidate = id, .new_term = v->term,
+               .role = role_text(v->role));
+    history_cite_cause(k, o);
+    cite_transfer(k, g);
 }
 
 /* A node without a vote starts no election, so that the leader would wait in vain. */
 static void check_transfer(struct checks *k, const struct observation *o) {
     node_id target = o->after->transfer;
-    if (o->after->role != NODE_LEADER)
-        check_fail(&k->found, MESSAGE_TRANSFER_BY_NON_LEADER, .node = o->node, .target = target);
+    if (o->after->role != NODE_LEADER) {
+        check_fail(&k->found, MESSAGE_TRANSFER_BY_NON_LEADER, .node = o->node, .target = target,
+                   .role = role_text(o->after->role), .term = o->after->term);
+        history_cite_transfer(k, o->node);
+        history_cite(k, o->node, history_role(k, o->node, o->after->term, o->after->role));
+    }
     if (target == o->before->transfer) return;
     const struct node_members *m = shadow_acting(k, o->node);
     if ((m->voters | m->outgoing) >> target & 1) return;
     check_fail(&k->found, MESSAGE_TRANSFER_TO_NON_VOTER, .node = o->node, .term = o->after->term,
-               .target = target);
+               .target = target, .members = members_text(m).text);
+    history_cite_transfer(k, o->node);
 }
 
 void check_goal_step(struct checks *k, const struct observation *o) {
@@ -75,13 +108,15 @@ void check_goal_step(struct checks *k, const struct observation *o) {
 
 static void check_late(struct checks *k, const struct cluster *c) {
     const struct goal *g = &c->goal;
-    if (g->is_asked)
-        check_fail(&k->found, MESSAGE_TRANSFER_TIMED_OUT, .node = g->leader, .term = g->term,
-                   .target = g->target, .time_us = c->clock_us);
-    else
+    if (!g->is_asked) {
         check_fail(&k->found, MESSAGE_MATCH_UNKNOWN, .node = g->leader, .term = g->term,
                    .target = g->target, .time_us = c->clock_us,
                    .waiting_for = describe_waiting_for(c));
+        return;
+    }
+    check_fail(&k->found, MESSAGE_TRANSFER_TIMED_OUT, .node = g->leader, .term = g->term,
+               .target = g->target, .time_us = c->clock_us);
+    cite_transfer(k, g);
 }
 
 /* Whether the log is full, and the node does not know of its last quarter, which no client has
@@ -151,13 +186,18 @@ static void check_converged(struct checks *k, const struct cluster *c) {
                .waiting_for = describe_waiting_for(c));
 }
 
+static void report_misdirected(struct checks *k, const struct misdirected_reply *reply) {
+    check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE, .node = reply->node,
+               .target = reply->asked);
+    check_cite(&k->found, reply->step, reply->node,
+               "n%u replied to a request that n%u had received", reply->node, reply->asked);
+}
+
 void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events) {
     bool is_transfer = c->goal.stage == GOAL_TRANSFER;
     const char *limit = is_transfer ? NULL : full_log(c);
     if (storm_events == 0 && client_waits_for_misdirected_reply(c))
-        check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE,
-                   .node = c->reports.misdirected_reply.node,
-                   .target = c->reports.misdirected_reply.asked);
+        report_misdirected(k, &c->reports.misdirected_reply);
     else if (limit != NULL) k->found.undecided = limit;
     else if (storm_events != 0 && !(is_transfer && c->goal.is_asked))
         check_fail(&k->found, MESSAGE_STORM, .events = storm_events, .time_us = c->clock_us,

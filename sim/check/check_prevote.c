@@ -14,6 +14,9 @@
  * SEES_PROMPT_STEPS. Packets that have arrived then only say what the node may know. */
 #include "rules.h"
 
+#include "history_cite.h"
+#include "text.h"
+
 /* ---- the asker ---- */
 
 static struct log_key memory_key(const struct checks *k, node_id id) {
@@ -85,15 +88,106 @@ static bool needs_prevotes(const struct checks *k, const struct observation *o) 
     return k->nodes[o->node].prevote.term <= before->term && !may_be_transfer(k, o);
 }
 
+/* Returns the pre-vote that the voter has granted to the asker; NULL: none is known. */
+static const struct history_prevote *prevote_of(const struct checks *k, node_id asker,
+                                                node_id voter) {
+    const struct node_history *h = &k->nodes[asker].history;
+    return k->has_history && node_set_has(h->prevoters, voter) ? &h->prevotes[voter] : NULL;
+}
+
+/* Returns why the voter should have refused its pre-vote, as in is_willing(); NULL: it was right to
+ * grant it, or has granted none in this term. */
+static const char *flaw_of(const struct checks *k, const struct observation *o, node_id voter) {
+    const struct prevote_shadow *p = &k->nodes[o->node].prevote;
+    const struct history_prevote *g = prevote_of(k, o->node, voter);
+    if (g == NULL || g->term != p->term || p->term != o->before->term) return NULL;
+    if (node_set_has(p->granted, voter)) return NULL;
+    if (is_below(p->best, (struct log_key){g->voter_last_term, g->voter_last}))
+        return "granted one although its own log is more up-to-date";
+    if (g->voter_term > g->term + 1) return "granted one although it was in a later term";
+    bool has_voted = g->voter_term > g->term && g->voter_vote != 0 && g->voter_vote != o->node;
+    return has_voted && sees(k, SEES_PREVOTE_GROUNDS)
+               ? "granted one although it had voted for another node in that term"
+               : NULL;
+}
+
+static void cite_prevoter(struct checks *k, const struct observation *o, node_id id,
+                          node_set valid) {
+    const struct history_prevote *g = prevote_of(k, o->node, id);
+    struct findings *f = &k->found;
+    node_id asker = o->node;
+    if (g == NULL) {
+        if (k->has_history) check_cite(f, 0, id, "n%u has granted n%u no pre-vote", id, asker);
+    } else if (g->term != o->before->term) {
+        check_cite(f, g->step, id, "n%u granted n%u a pre-vote for term %" PRIu64 ", not %" PRIu64,
+                   id, asker, g->term + 1, o->after->term);
+    } else if (flaw_of(k, o, id) != NULL) {
+        check_cite(f, g->step, id,
+                   "n%u granted n%u a pre-vote while in term %" PRIu64
+                   ", with %s and last entry %" PRIu64 " of term %" PRIu64,
+                   id, asker, g->voter_term, vote_text(g->voter_vote).text, g->voter_last,
+                   g->voter_last_term);
+    } else {
+        bool is_received = node_set_has(k->nodes[asker].prevote.received, id);
+        check_cite(f, g->step, id, "n%u granted n%u a pre-vote, which %s", id, asker,
+                   node_set_has(valid, id) ? "counts"
+                   : is_received           ? "does not count"
+                                           : "has not reached this incarnation");
+    }
+}
+
+/* The contents of a packet without a promise are unknown, but only a TimeoutNow and a pre-vote give a
+ * reason to start an election. */
+static void add_trigger(struct text *t, const struct observation *o) {
+    const struct cause *cause = &o->step->cause;
+    if (cause->source == 0 || cause->has_promise) return;
+    if (cause->led_term != 0 && cause->led_term < o->before->term)
+        text_add(t,
+                 "it acted on a packet, such as a late TimeoutNow, that n%u had sent as leader of "
+                 "term %" PRIu64 ", although it was in term %" PRIu64 " itself",
+                 cause->source, cause->led_term, o->before->term);
+    else
+        text_add(
+            t,
+            "it acted on a packet from n%u that is neither a pre-vote nor a TimeoutNow from the "
+            "leader of its term %" PRIu64,
+            cause->source, o->before->term);
+}
+
+static void report_campaign(struct checks *k, const struct observation *o, node_set valid) {
+    const struct prevote_shadow *p = &k->nodes[o->node].prevote;
+    const struct node_members *members = shadow_acting(k, o->node);
+    node_id voter = 0;
+    FOR_EACH_NODE (id, p->received & (members->voters | members->outgoing))
+        if (voter == 0 && flaw_of(k, o, id) != NULL) voter = id;
+    char reason[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(reason, sizeof reason);
+    if (members->voters == 0) text_add(&t, "%s", history_missing_members(k, o->node));
+    else if (voter != 0) text_add(&t, "n%u %s", voter, flaw_of(k, o, voter));
+    else add_trigger(&t, o);
+    struct minority lacking = shadow_minority(members, valid);
+    check_fail(&k->found, MESSAGE_TOO_FEW_PREVOTES, .node = o->node, .term = o->after->term,
+               .count = lacking.count, .size = lacking.size, .group = lacking.kind,
+               .reason = t.length > 0 ? reason : NULL);
+    history_cite_cause(k, o);
+    const struct history_event *request =
+        history_role(k, o->node, o->before->term, NODE_PRECANDIDATE);
+    if (request != NULL && p->term == o->before->term)
+        check_cite(&k->found, request->step, o->node,
+                   "n%u asked for pre-votes, with at best last entry %" PRIu64 " of term %" PRIu64,
+                   o->node, p->best.index, p->best.term);
+    else history_cite(k, o->node, history_term(k, o->node, o->before->term));
+    FOR_EACH_NODE (id, (members->voters | members->outgoing) & ~node_bit(o->node))
+        cite_prevoter(k, o, id, valid);
+    history_cite_members(k, o->node);
+}
+
 static void check_campaign(struct checks *k, const struct observation *o) {
     const struct prevote_shadow *p = &k->nodes[o->node].prevote;
     const struct node_members *members = shadow_acting(k, o->node);
     node_set set = p->term == o->before->term ? p->granted & p->received : 0;
     set |= node_bit(o->node);
-    if (cluster_is_quorum(o->cluster, QUORUM_ELECTION, members, set)) return;
-    struct minority lacking = shadow_minority(members, set);
-    check_fail(&k->found, MESSAGE_TOO_FEW_PREVOTES, .node = o->node, .term = o->after->term,
-               .count = lacking.count, .size = lacking.size, .group = lacking.kind);
+    if (!cluster_is_quorum(o->cluster, QUORUM_ELECTION, members, set)) report_campaign(k, o, set);
 }
 
 /* ---- the voter ---- */
@@ -120,6 +214,13 @@ static void check_vote(struct checks *k, const struct observation *o) {
     if (o->after->term == request->term && o->after->vote == p->asker) return;
     check_fail(&k->found, MESSAGE_VOTE_REFUSED, .node = o->node, .candidate = p->asker,
                .term = request->term);
+    const struct history_prevote *grant = prevote_of(k, p->asker, o->node);
+    if (grant != NULL)
+        check_cite(&k->found, grant->step, o->node, "n%u granted n%u a pre-vote", o->node,
+                   p->asker);
+    history_cite_candidacy(k, p->asker, request->term, k->nodes[p->asker].prevote.entry);
+    history_cite_cause(k, o);
+    history_cite_state(k, o->node);
 }
 
 /* The voter would have voted for the candidate in the next term, even if it is in that term

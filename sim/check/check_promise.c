@@ -2,14 +2,17 @@
 #include "rules.h"
 
 #include "durable.h"
+#include "history_cite.h"
 
 /* "Each server will vote for at most one candidate in a given term" (5.2). The votes that have left
  * are compared here, whether they are durable or not. */
 static void check_only_vote(struct checks *k, node_id id, const struct promise *p) {
     struct node_shadow *n = &k->nodes[id];
-    if (p->term == n->promised_term && p->candidate != n->promised_candidate)
+    if (p->term == n->promised_term && p->candidate != n->promised_candidate) {
         check_fail(&k->found, MESSAGE_SECOND_VOTE_SENT, .node = id, .vote = p->candidate,
                    .term = p->term, .previous_vote = n->promised_candidate);
+        history_cite_from(k, id, history_vote(k, id, p->term, n->promised_candidate));
+    }
     if (p->term <= n->promised_term) return;
     n->promised_term = p->term;
     n->promised_candidate = p->candidate;
@@ -36,20 +39,65 @@ static bool is_of_leader(const struct checks *k, const struct observation *o,
     return of_leader == chain_record_in(&k->chain, &n->disk, p->index);
 }
 
+static void report_term(struct checks *k, const struct observation *o, const struct promise *p) {
+    uint64_t disk_term = durable_term(k, o->cluster, o->node);
+    enum durable_gap gap = durable_term_gap(k, o->node, p->term);
+    struct node_text reason = durable_gap_text(gap, "the new term");
+    check_fail(&k->found, MESSAGE_TERM_NOT_DURABLE, .node = o->node, .term = p->term,
+               .disk_term = disk_term, .reason = reason.text);
+    history_cite(k, o->node, history_term(k, o->node, p->term));
+    history_cite_cause(k, o);
+    durable_cite_vote(k, o->node, gap);
+}
+
+static void report_entry(struct checks *k, const struct observation *o, const struct promise *p) {
+    enum durable_gap gap = durable_entry_gap(k, o->node, p->index, p->index_term);
+    struct node_text reason = durable_gap_text(gap, "that entry");
+    check_fail(&k->found, MESSAGE_ENTRY_NOT_DURABLE, .node = o->node, .index = p->index,
+               .entry_term = p->index_term, .term = p->term, .reason = reason.text);
+    history_cite_cause(k, o);
+    durable_cite_entry(k, o->node, p->index, p->index_term);
+}
+
+/* REQUIRES: is_of_leader() is false, so the leader is known. */
+static void report_foreign_entry(struct checks *k, const struct observation *o,
+                                 const struct promise *p) {
+    const struct leader_record *r = leader_of(k, p->term);
+    check_fail(&k->found, MESSAGE_ENTRY_NOT_OF_LEADER, .node = o->node, .index = p->index,
+               .entry_term = p->index_term, .term = p->term, .leader = r->leader);
+    if (p->index > r->last)
+        check_cite(&k->found, r->step, r->leader,
+                   "n%u became leader with a log up to index %" PRIu64
+                   ", so its later entries are of term %" PRIu64,
+                   r->leader, r->last, p->term);
+    else
+        check_cite(&k->found, r->step, r->leader,
+                   "n%u became leader with an entry of term %" PRIu64 " at index %" PRIu64,
+                   r->leader, record_of(k, tree_ancestor(&k->tree, r->record, p->index))->term,
+                   p->index);
+    history_cite_cause(k, o);
+}
+
 static void check_append(struct checks *k, const struct observation *o, const struct promise *p) {
     const struct cluster *c = o->cluster;
     if (!durable_has_term(k, c, o->node, p->term)) {
-        uint64_t disk_term = durable_term(k, c, o->node);
-        check_fail(&k->found, MESSAGE_TERM_NOT_DURABLE, .node = o->node, .term = p->term,
-                   .disk_term = disk_term);
+        report_term(k, o, p);
     } else if (!durable_has_entry(k, c, o->node, p->index, p->index_term, PROOF_ANY) &&
                !is_overtaken(k, o, p)) {
-        check_fail(&k->found, MESSAGE_ENTRY_NOT_DURABLE, .node = o->node, .index = p->index,
-                   .entry_term = p->index_term, .term = p->term);
+        report_entry(k, o, p);
     } else if (!is_of_leader(k, o, p)) {
-        check_fail(&k->found, MESSAGE_ENTRY_NOT_OF_LEADER, .node = o->node, .index = p->index,
-                   .entry_term = p->index_term, .term = p->term);
+        report_foreign_entry(k, o, p);
     }
+}
+
+static void report_vote(struct checks *k, const struct observation *o, const struct promise *p) {
+    enum durable_gap gap = durable_vote_gap(k, o->node, p->term, p->candidate);
+    struct node_text reason = durable_gap_text(gap, "that vote");
+    check_fail(&k->found, MESSAGE_VOTE_NOT_DURABLE, .node = o->node, .candidate = p->candidate,
+               .term = p->term, .reason = reason.text);
+    history_cite_cause(k, o);
+    history_cite_from(k, o->node, history_vote(k, o->node, p->term, p->candidate));
+    durable_cite_vote(k, o->node, gap);
 }
 
 void check_promise_leave(struct checks *k, const struct observation *o) {
@@ -60,8 +108,7 @@ void check_promise_leave(struct checks *k, const struct observation *o) {
     }
     check_only_vote(k, o->node, p);
     if (!durable_has_vote(k, o->cluster, o->node, p->term, p->candidate, PROOF_ANY))
-        check_fail(&k->found, MESSAGE_VOTE_NOT_DURABLE, .node = o->node, .candidate = p->candidate,
-                   .term = p->term);
+        report_vote(k, o, p);
 }
 
 /* A leader that forgets its term can win it again, because voters repeat their votes, and then append
@@ -81,6 +128,14 @@ void check_promise_replicated(struct checks *k, const struct observation *o) {
     if (node_set_has(c->unrecoverable, r->leader)) return; /* It may crash later in this step. */
     if (durable_has_term(k, c, r->leader, term)) return;
     uint64_t disk_term = durable_term(k, c, r->leader);
+    enum durable_gap gap = durable_term_gap(k, r->leader, term);
+    struct node_text reason = durable_gap_text(gap, "its term");
     check_fail(&k->found, MESSAGE_LEADER_TERM_NOT_DURABLE, .node = r->leader, .peer = o->node,
-               .term = term, .disk_term = disk_term);
+               .term = term, .disk_term = disk_term, .reason = reason.text);
+    history_cite(k, r->leader, history_role(k, r->leader, term, NODE_CANDIDATE));
+    history_cite_victory(k, r->leader, term);
+    history_cite_cause(k, o);
+    check_cite(&k->found, k->found.step, o->node, "n%u appended entry %" PRIu64 " of term %" PRIu64,
+               o->node, o->after->last, term);
+    durable_cite_vote(k, r->leader, gap);
 }

@@ -19,6 +19,7 @@
 #include <string.h>
 
 #include "command.h"
+#include "history_cite.h"
 
 static bool is_enabled(const struct checks *k) {
     return (k->found.enabled & CHECK_OF_READ_HISTORY) != 0;
@@ -45,7 +46,8 @@ void check_read_begin(struct checks *k, const struct observation *o) {
     struct read_record *read = record_of_read(k, handle);
     node_id id = o->step->node;
     if (read != NULL && read->handle < handle) {
-        *read = (struct read_record){.handle = handle, .stamp = cluster_stamp(c)};
+        *read = (struct read_record){
+            .handle = handle, .stamp = cluster_stamp(c), .step = k->found.step, .asked = id};
         if (!sees(k, SEES_EVERY_STEP)) {
             read->leader = cluster_view(c, id)->role == NODE_LEADER ? id : 0;
             read->members = *shadow_acting(k, id);
@@ -56,6 +58,7 @@ void check_read_begin(struct checks *k, const struct observation *o) {
     if (!(c->live_quorum >> o->step->node & 1)) return;
     k->nodes[o->step->node].read.awaited = handle;
     k->nodes[o->step->node].read.awaited_us = c->clock_us;
+    k->nodes[o->step->node].read.awaited_step = k->found.step;
 }
 
 /* ---- round trips ---- */
@@ -121,18 +124,55 @@ static void note_leader(struct checks *k, const struct observation *o) {
 
 /* ---- a read is served ---- */
 
+static void cite_read(struct checks *k, const struct observation *o,
+                      const struct read_record *read) {
+    check_cite(&k->found, read->step, read->asked, "the read began at n%u", read->asked);
+    history_cite_cause(k, o);
+    check_cite(&k->found, k->found.step, o->node, "n%u served the read", o->node);
+}
+
+/* The leader may have counted the replies of learners, so these are cited too. */
+static node_set peers_of(const struct checks *k, node_id leader) {
+    return node_members_all(shadow_acting(k, leader)) & ~node_bit(leader);
+}
+
+static void cite_lease_reply(struct checks *k, node_id leader, node_id peer) {
+    const struct history_packet *p = history_packet(k, leader, peer);
+    uint64_t echo = k->nodes[leader].read.echo[peer];
+    if (p == NULL || echo == 0) {
+        check_cite(&k->found, 0, peer, "n%u has replied to no packet of n%u", peer, leader);
+        return;
+    }
+    check_cite(
+        &k->found, p->step, leader,
+        "n%u received its last packet from n%u, which has replied to nothing that n%u sent in "
+        "the last %s",
+        leader, peer, leader, seconds_text(k->cluster->clock_us - stamp_us(echo)).text);
+}
+
 /* The target of a leadership transfer is elected without waiting for any timeout (D 3.10). */
-static void check_lease(struct checks *k, const struct observation *o) {
+static void check_lease(struct checks *k, const struct observation *o,
+                        const struct read_record *read) {
     const struct read_shadow *r = &k->nodes[o->node].read;
     uint64_t term = o->after->term;
-    if (o->cluster->config.lease_us == 0)
+    if (o->cluster->config.lease_us == 0) {
         check_fail(&k->found, MESSAGE_LEASE_DISABLED, .node = o->node, .term = term);
-    else if (sees(k, SEES_DIRECT_REPLIES) && !may_have_lease(o, r))
+        cite_read(k, o, read);
+    } else if (sees(k, SEES_DIRECT_REPLIES) && !may_have_lease(o, r)) {
         check_fail(&k->found, MESSAGE_LEASE_EXPIRED, .node = o->node, .term = term,
                    .time_us = o->cluster->config.election_us_min);
-    else if (r->successor != 0 && r->succeeded_term == term)
+        cite_read(k, o, read);
+        history_cite_members(k, o->node);
+        FOR_EACH_NODE (peer, peers_of(k, o->node)) cite_lease_reply(k, o->node, peer);
+    } else if (r->successor != 0 && r->succeeded_term == term) {
         check_fail(&k->found, MESSAGE_LEASE_AFTER_TRANSFER, .node = o->node, .term = term,
                    .target = r->successor);
+        cite_read(k, o, read);
+        history_cite_transfer(k, o->node);
+        check_cite(&k->found, r->succeeded_step, r->successor,
+                   "n%u started an election in term %" PRIu64 ", on a packet from n%u",
+                   r->successor, term + 1, o->node);
+    }
 }
 
 static node_set replied_since(const struct checks *k, node_id leader, uint64_t stamp) {
@@ -161,18 +201,71 @@ static bool is_confirmed_late(const struct checks *k, const struct observation *
     return false;
 }
 
+/* Any packet of the peer counts as a reply to the newest packet that the peer had received by then. */
+static void cite_reply(struct checks *k, node_id leader, node_id peer,
+                       const struct read_record *read) {
+    const struct node_members *m = shadow_acting(k, leader);
+    const struct history_packet *p = history_packet(k, leader, peer);
+    struct findings *f = &k->found;
+    bool is_fresh = k->nodes[leader].read.echo[peer] >= read->stamp;
+    const char *verdict = !is_fresh ? "before the read, so it does not count"
+                          : node_set_has(m->voters | m->outgoing, peer)
+                              ? "after the read began, so it counts"
+                              : "but it is not from a voter, so it does not count";
+    if (p == NULL) check_cite(f, 0, leader, "n%u has received no packet from n%u", leader, peer);
+    else if (is_fresh && p->echo_step < read->step)
+        check_cite(f, 0, leader, "n%u has received a reply from n%u to a packet sent %s", leader,
+                   peer, verdict);
+    else if (p->echo_step == 0)
+        check_cite(f, p->step, leader,
+                   "n%u received its last packet from n%u, which replies to none of its own",
+                   leader, peer);
+    else
+        check_cite(f, p->step, leader,
+                   "n%u received its last reply from n%u, to a packet sent in step %" PRIu64
+                   "%s, %s",
+                   leader, peer, p->echo_step, is_fresh ? "" : " or earlier", verdict);
+}
+
+static void cite_replies(struct checks *k, node_id leader, const struct read_record *read) {
+    history_cite_members(k, leader);
+    FOR_EACH_NODE (peer, peers_of(k, leader)) cite_reply(k, leader, peer, read);
+}
+
+/* Either the node has not waited for the leader, or the leader has not waited for its quorum. */
+static void cite_leader(struct checks *k, const struct observation *o,
+                        const struct read_record *read) {
+    const struct leader_record *l = leader_of(k, o->after->term);
+    if (l == NULL || l->leader == o->node) {
+        history_cite_from(k, o->node, history_term(k, o->node, o->after->term));
+        return;
+    }
+    const struct history_packet *p = history_packet(k, o->node, l->leader);
+    if (p == NULL) history_cite_contact(k, o->node, l->leader);
+    else
+        check_cite(&k->found, p->step, o->node,
+                   "n%u received its last packet from leader n%u, sent in step %" PRIu64 ", %s",
+                   o->node, l->leader, p->sent_step,
+                   p->sent_step < read->step ? "before the read" : "after the read began");
+    if (p != NULL && p->sent_step >= read->step) cite_replies(k, l->leader, read);
+}
+
 static void report_unconfirmed(struct checks *k, const struct observation *o,
                                const struct read_record *read) {
     uint32_t client = client_of(read->handle);
     if (o->after->role != NODE_LEADER) {
         check_fail(&k->found, MESSAGE_FOLLOWER_UNCONFIRMED, .node = o->node, .client = client,
                    .term = o->after->term);
+        cite_read(k, o, read);
+        cite_leader(k, o, read);
         return;
     }
     node_set replied = replied_since(k, o->node, read->stamp);
     struct minority m = shadow_minority(shadow_acting(k, o->node), replied);
     check_fail(&k->found, MESSAGE_LEADER_UNCONFIRMED, .node = o->node, .client = client,
                .term = o->after->term, .count = m.count, .size = m.size, .group = m.kind);
+    cite_read(k, o, read);
+    cite_replies(k, o->node, read);
 }
 
 /* "The leader needs to make sure it hasn't been superseded by a newer leader of which it is unaware.
@@ -185,7 +278,7 @@ void check_read_serve(struct checks *k, const struct observation *o) {
         return;
     if (o->fact->u.read.is_lease && o->after->role == NODE_LEADER) {
         k->has_lease_read = true;
-        check_lease(k, o);
+        check_lease(k, o, read);
     } else if (sees(k, SEES_DIRECT_REPLIES) &&
                k->nodes[o->node].read.confirmed_stamp < read->stamp) {
         if (!is_confirmed_late(k, o, read)) report_unconfirmed(k, o, read);
@@ -216,6 +309,12 @@ static void check_support(struct checks *k, const struct observation *o, enum me
     if (l->leader == candidate || is_released(k, o, l)) return;
     check_fail(&k->found, message, .node = o->node, .candidate = candidate, .term = term,
                .time_us = since_us, .leader = l->leader, .leader_term = l->term);
+    check_cite(
+        &k->found, r->replied_step, o->node,
+        "n%u received a packet from leader n%u, and replied to it, which grants a lease of %s",
+        o->node, l->leader, seconds_text(o->cluster->config.lease_us).text);
+    history_cite_restart(k, o->node, r->replied_step);
+    history_cite_cause(k, o);
 }
 
 /* A grant that leaves in a later event than its request may be older than the promise. */
@@ -234,6 +333,7 @@ static void note_election(struct checks *k, const struct observation *o) {
     if (l == NULL || l->leader != cause->source) return;
     k->nodes[l->leader].read.successor = o->node;
     k->nodes[l->leader].read.succeeded_term = l->term;
+    k->nodes[l->leader].read.succeeded_step = k->found.step;
 }
 
 /* The promise begins with each reply to the leader, and survives a restart. It ends when the timer
@@ -253,6 +353,7 @@ void check_read_promise(struct checks *k, const struct observation *o) {
     if (observed_reply_to_leader(o)) {
         r->replied_term = o->after->term;
         r->replied_us = cause->now_us;
+        r->replied_step = cause->step;
     }
 }
 
@@ -278,6 +379,12 @@ static void check_completion(struct checks *k, const struct observation *o) {
     else
         check_fail(&k->found, MESSAGE_READ_PENDING, .node = o->node, .time_us = since_us,
                    .leader = c->goal.leader, .term = c->goal.term);
+    node_id leader = is_early ? o->node : c->goal.leader;
+    check_cite(&k->found, r->awaited_step, o->node, "the read began at n%u", o->node);
+    history_cite_victory(k, leader, cluster_view(c, leader)->term);
+    if (leader == o->node) return;
+    history_cite_contact(k, o->node, leader);
+    history_cite_contact(k, leader, o->node);
 }
 
 void check_read_step(struct checks *k, const struct observation *o) {

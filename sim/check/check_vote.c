@@ -4,6 +4,7 @@
 #include "rules.h"
 
 #include "durable.h"
+#include "history_cite.h"
 #include "voters.h"
 
 /* ---- the history of a node that reports ---- */
@@ -66,9 +67,20 @@ static bool must_refuse(const struct checks *k, node_id voter, node_id candidate
     return log.term < term && is_below(of_candidate->offered, log);
 }
 
+/* The vote that the node has recovered is probably its last one for that candidate. */
+static void cite_recovered_vote(struct checks *k, node_id voter, node_id candidate, uint64_t term) {
+    const struct history_event *vote = history_last_vote(k, voter, candidate, term - 1);
+    history_cite(k, voter, vote);
+    history_cite_restart(k, voter, 0);
+}
+
 static void report_stale_grant(struct checks *k, node_id voter, node_id candidate, uint64_t term) {
+    const struct log_key offered = k->nodes[candidate].votes.offered;
     check_fail(&k->found, MESSAGE_VOTE_NEVER_CAST, .node = voter, .vote = candidate, .term = term,
                .reason = "it has granted that vote to a log that is less up-to-date");
+    cite_recovered_vote(k, voter, candidate, term);
+    history_cite_candidacy(k, candidate, term, offered);
+    history_cite_state(k, voter);
 }
 
 /* A reply may wait in its node, whose log can change once this term or a later one has a leader. It is
@@ -110,6 +122,8 @@ static void check_recovered_vote(struct checks *k, const struct observation *o) 
     check_fail(
         &k->found, MESSAGE_VOTE_NEVER_CAST, .node = o->node, .vote = v->vote, .term = v->term,
         .reason = "its disk had held no vote in that term, and that node has not asked for one");
+    cite_recovered_vote(k, o->node, v->vote, v->term);
+    history_cite_state(k, v->vote);
 }
 
 /* ---- views ---- */
@@ -130,25 +144,40 @@ static bool is_vote_for_leader(const struct checks *k, const struct observation 
     return cluster_is_quorum(o->cluster, QUORUM_ELECTION, &first, others);
 }
 
+/* The node has the vote since it cast it, or since it restarted with it. */
+static void cite_previous_vote(struct checks *k, const struct observation *o) {
+    const struct history_event *vote = history_vote(k, o->node, o->before->term, o->before->vote);
+    history_cite_from(k, o->node, vote != NULL ? vote : history_term(k, o->node, o->before->term));
+    history_cite_cause(k, o);
+}
+
 static bool check_reported_vote(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     note_history(k, o);
     if (!observed_new_vote(o)) return false;
     if (may_be_recovered(o)) check_recovered_vote(k, o);
     if (is_vote_for_leader(k, o)) return false;
-    if (after->term == before->term && before->vote != 0)
+    if (after->term == before->term && before->vote != 0) {
         check_fail(&k->found, MESSAGE_VOTE_CHANGED, .node = o->node, .term = after->term,
                    .previous_vote = before->vote, .vote = after->vote);
+        cite_previous_vote(k, o);
+    }
     return true;
 }
 
 bool check_vote_step(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
-    if (after->term < before->term)
+    if (after->term < before->term) {
         check_fail(&k->found, MESSAGE_TERM_DECREASED, .node = o->node, .previous = before->term,
                    .value = after->term);
-    if (after->term == before->term && before->vote != 0 && after->vote == 0)
+        history_cite(k, o->node, history_term(k, o->node, before->term));
+        history_cite_cause(k, o);
+    }
+    if (after->term == before->term && before->vote != 0 && after->vote == 0) {
         check_fail(&k->found, MESSAGE_VOTE_FORGOTTEN, .node = o->node,
-                   .previous_vote = before->vote, .term = after->term);
+                   .previous_vote = before->vote, .term = after->term,
+                   .role = after->role != before->role ? role_text(after->role) : NULL);
+        cite_previous_vote(k, o);
+    }
     return sees(k, SEES_REPORTS) ? check_reported_vote(k, o) : observed_new_vote(o);
 }

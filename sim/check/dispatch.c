@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "declared.h"
+#include "history_cite.h"
 #include "reported.h"
 #include "rules.h"
 
@@ -41,7 +42,9 @@ static void observe_victory(struct checks *k, const struct observation *o) {
 
 static void observe_election(struct checks *k, const struct observation *o) {
     if (sees(k, SEES_LOG)) check_prevote_note_campaign(k, o);
+    if (o->is_first_of_incarnation) history_record_start(k, o);
     bool has_voted = check_vote_step(k, o);
+    if (!o->is_first_of_incarnation) history_record_change(k, o, has_voted);
     if (has_voted && o->after->vote != o->node && sees(k, SEES_LOG)) check_completeness_vote(k, o);
     if (o->after->role == NODE_LEADER && !observed_same_leader(o)) observe_victory(k, o);
 }
@@ -108,6 +111,7 @@ static void observe_event(struct checks *k, const struct observation *o) {
 
 static void observe_step(struct checks *k, struct observation *o) {
     o->before = o->step->before;
+    history_record_step(k, o);
     if (sees(k, SEES_REPORTS)) reported_step(k, o);
     else declared_step(k, o);
     observe_view(k, o);
@@ -145,6 +149,7 @@ static void observe_recovery(struct checks *k, const struct observation *o) {
 }
 
 static void observe_wipe(struct checks *k, const struct observation *o) {
+    history_record_loss(k, o);
     check_disk_wiped(k, o);
     if (sees(k, SEES_DISK)) check_durability_all(k);
     observe_machine(k, o);
@@ -162,6 +167,7 @@ static void observe_start(struct checks *k, const struct observation *start) {
         reported_start(k, &o);
         observe_view(k, &o);
     } else {
+        history_record_start(k, &o);
         observe_recovery(k, &o);
         declared_start(k, &o);
     }
@@ -171,6 +177,7 @@ static void observe_start(struct checks *k, const struct observation *start) {
 static void observe_crash(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     n->is_alive = n->is_current = false;
+    history_record_loss(k, o);
     if (sees(k, SEES_DISK)) n->pending -= (uint32_t)o->fact->u.write;
     leaders_crash(k, o);
     check_vote_crash(k, o);
@@ -179,11 +186,13 @@ static void observe_crash(struct checks *k, const struct observation *o) {
 /* ---- packets and clients ---- */
 
 static void observe_promise(struct checks *k, const struct observation *o) {
+    if (o->fact->u.promise.type == PROMISE_VOTE) history_record_vote(k, o);
     if (sees(k, SEES_REPORTS)) check_vote_grant(k, o);
     check_promise_leave(k, o);
 }
 
 static void observe_prevote(struct checks *k, const struct observation *o) {
+    history_record_prevote(k, o);
     check_prevote_grant(k, o);
     check_read_prevote(k, o);
 }
@@ -212,7 +221,9 @@ static void observe_breach(struct checks *k, const struct observation *o) {
         k->found.undecided = "a log that is longer than the simulator can hold";
         return;
     }
-    check_fail(&k->found, b->rule, .node = o->node, .field = b->field, .value = b->value);
+    k->found.arguments = breach_fields(b, o->node);
+    findings_report(&k->found, b->rule);
+    history_cite_cause(k, o);
     k->found.undecided = sees(k, SEES_EFFECTS) ? "a node that breaks the contract of node.h"
                                                : "a node that breaks the contract of host.h";
 }
@@ -223,6 +234,8 @@ static void observe_panic(struct checks *k, const struct observation *o) {
     snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
     check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
                .reason = reason);
+    history_cite_cause(k, o);
+    history_cite_restart(k, o->node, 0);
     k->found.undecided = "a node that has panicked";
 }
 

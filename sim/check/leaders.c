@@ -53,7 +53,8 @@ void leaders_add(struct checks *k, const struct observation *o) {
         k->found.undecided = "the table of leaders is full";
         return;
     }
-    *slot = (struct leader_record){term, log->last, shadow_at(log, log->last), o->node};
+    *slot =
+        (struct leader_record){term, log->last, shadow_at(log, log->last), o->node, k->found.step};
     if (k->term_max < term) k->term_max = term;
 }
 

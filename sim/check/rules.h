@@ -7,6 +7,31 @@
 #include "leaders.h"
 #include "shadow_members.h"
 
+/* ---- history_record.c: the events that violations cite (node_history.h) ---- */
+
+/* Any step. */
+static inline void history_record_step(struct checks *k, const struct observation *o) {
+    struct node_history *h = &k->nodes[o->node].history;
+    const struct step_record *s = o->step;
+    if (s->source != 0) {
+        h->heard |= node_bit(s->source);
+        h->packets[s->source] = (struct history_packet){k->found.step, o->cluster->clock_us,
+                                                        s->sent_step, s->echo_step};
+    } else if (s->event == NODE_TRANSFER) {
+        h->transfer_step = k->found.step;
+    }
+}
+/* The term, the vote or the role has changed within an incarnation. */
+void history_record_change(struct checks *k, const struct observation *o, bool has_cast_vote);
+/* The first view of an incarnation. */
+void history_record_start(struct checks *k, const struct observation *o);
+/* FACT_CRASH or FACT_WIPE */
+void history_record_loss(struct checks *k, const struct observation *o);
+/* FACT_LEAVE of a vote, before check_promise_leave() has seen it. */
+void history_record_vote(struct checks *k, const struct observation *o);
+/* FACT_PREVOTE */
+void history_record_prevote(struct checks *k, const struct observation *o);
+
 /* ---- check_log.c: leader-append-only and log-matching (5.3), snapshots, shadow ---- */
 
 /* A step that is not quiet: carries its declared changes over to the shadow of the log in memory. */

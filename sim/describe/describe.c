@@ -6,6 +6,7 @@
 
 #include "client.h"
 #include "liveness.h"
+#include "probe.h"
 #include "text.h"
 
 typedef unsigned long long ull;
@@ -411,6 +412,8 @@ static void describe_panic(const struct cluster *c, char *text, size_t size) {
         const char *end = fact->type == FACT_PANIC ? strchr(fact->u.panic.text, '\n') : NULL;
         if (end != NULL) describe_lines(end + 1, &t);
     }
+    const struct probe *probe = probe_last_failure(c);
+    if (t.length == 0 && probe != NULL) describe_lines(probe->backtrace, &t);
 }
 
 static void add_stacks(struct text *t, const struct cluster *c, node_id id) {

@@ -216,6 +216,7 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     memset(c->counts, 0, sizeof c->counts);
     c->stamps.read_count = 0;
     c->stamps.is_on = false;
+    memset(c->stamps.newest_step, 0, (cluster_count(c) + 1) * sizeof c->stamps.newest_step[0]);
     if (c->config.lease_us > 0 && (c->impl->supports & NODE_HAS_READS)) transport_begin_stamps(c);
     queue_clear(&c->queue);
     network_clear(&c->network);

@@ -139,6 +139,8 @@ uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept);
 uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept);
 /* Names what the last crash has lost, as in "wal bytes 512..600; rename to wal"; "" if nothing. */
 const char *files_lost(const struct files *f);
+/* Adds the oldest `count` unsynced writes in the same words, without losing them. */
+void files_describe_unsynced(const struct files *f, uint32_t count, struct text *out);
 
 struct files_loss {
     uint32_t kept, tear_count;

@@ -107,6 +107,29 @@ static void report_change(struct power_loss *p, const struct file_operation *ope
     if (operation->change == FILE_RESIZE) text_add(&p->words, " size %u", operation->offset);
 }
 
+static void report_undecided(struct power_loss *p, const struct undecided *u) {
+    if (!begin_item(p)) return;
+    files_describe(p->files, u->place, &p->words);
+    text_add(&p->words, " of a failed sync");
+}
+
+/* The functions of the report only read the files. */
+void files_describe_unsynced(const struct files *f, uint32_t count, struct text *out) {
+    struct power_loss p = {.files = (struct files *)f, .words = *out};
+    for (p.nth = 1; p.nth <= f->undecided_count && p.nth <= count; p.nth++)
+        report_undecided(&p, &f->undecided[p.nth - 1]);
+    const struct inode *names = &f->inodes[INODE_NAMES];
+    size_t name_at = names->queued_start;
+    for (uint32_t i = f->operations[0].newer; p.nth <= count; i = f->operations[i].newer, p.nth++) {
+        const struct file_operation *operation = &f->operations[i];
+        bool is_name = operation->change == FILE_NAME;
+        if (operation->change == FILE_WRITE) report_bytes(&p, operation, false);
+        else report_change(&p, operation, is_name ? names->queued.bytes + name_at : NULL);
+        if (is_name) name_at += operation->size;
+    }
+    *out = p.words;
+}
+
 /* ---- one write ---- */
 
 /* The tear of the visited write that hits this sector of it, from 1. With 0: that hits all. */
@@ -168,9 +191,7 @@ static void visit_undecided(struct power_loss *p, const struct undecided *u) {
         freeze(p, u->place.inode, u->place.sector, u->place.sector);
     }
     sector_replace(p->files, u->place, u->old);
-    if (!begin_item(p)) return;
-    files_describe(p->files, u->place, &p->words);
-    text_add(&p->words, " of a failed sync");
+    report_undecided(p, u);
 }
 
 static void lose_change(struct power_loss *p, const struct file_operation *operation,

@@ -24,10 +24,16 @@ static bool grow(struct calls *c) {
 }
 
 /* The last place of the list is kept free for this call. */
-void calls_breach(struct calls *c, const char *field, uint64_t value, enum message_id rule) {
+void calls_add_breach(struct calls *c, struct contract_breach breach) {
     if (c->mode == CALLS_IGNORED) return;
-    c->items[c->count++] = (struct call){.type = CALL_BREACH, .u.breach = {field, rule, value}};
+    breach.is_full = breach.rule == MESSAGE_LOG_TOO_LONG;
+    c->items[c->count++] = (struct call){.type = CALL_BREACH, .u.breach = breach};
     c->mode = CALLS_IGNORED;
+}
+
+void calls_breach(struct calls *c, const char *field, uint64_t value, enum message_id rule) {
+    calls_add_breach(c,
+                     (struct contract_breach){field, rule, .value = value, .limit = c->node_count});
 }
 
 /* The earlier calls are dropped, because carrying out a million of them would hide the cause. */
@@ -138,12 +144,17 @@ static void cancel_timer(struct host *host, uint64_t timer) {
 static void apply(struct host *host, uint64_t index, const void *command, size_t size,
                   enum host_verdict verdict) {
     struct calls *c = enter(host, "apply");
-    struct node_entry entry;
-    if (c == NULL) return;
-    if (!require(c, verdict <= HOST_EXPIRED, "apply.verdict", verdict, MESSAGE_HOST_INVALID_ENUM) ||
-        !require(c, payload_get_command(&c->sizes, command, size, &entry), "apply.size", size,
-                 MESSAGE_HOST_INVALID_COMMAND))
+    struct node_entry entry = {0};
+    if (c == NULL ||
+        !require(c, verdict <= HOST_EXPIRED, "apply.verdict", verdict, MESSAGE_HOST_INVALID_ENUM))
         return;
+    if (!payload_get_command(&c->sizes, command, size, &entry)) {
+        size_t proposed = entry.command != 0 ? payload_command_size(&c->sizes, entry.command) : 0;
+        calls_add_breach(c, (struct contract_breach){"apply.size", MESSAGE_HOST_INVALID_COMMAND,
+                                                     .value = size, .limit = proposed,
+                                                     .index = index});
+        return;
+    }
     if (verdict == HOST_EXECUTED) c->state = hash_apply(c->state, entry.term, entry.command);
     struct call *call = add(c, CALL_APPLY);
     if (call == NULL) return;
@@ -174,10 +185,17 @@ static void restore(struct host *host, uint64_t index, const void *bytes, size_t
     call->u.restore.state = c->state;
 }
 
-static bool fits_request(uint64_t request, enum host_outcome outcome) {
-    if (outcome == HOST_BY_LEASE) return request_type(request) == REQUEST_READ;
-    if (outcome == HOST_NO_SESSION) return request_type(request) == REQUEST_COMMAND;
-    return outcome <= HOST_UNKNOWN;
+static bool check_outcome(struct calls *c, enum request_type type, enum host_outcome outcome) {
+    static const char *const functions[] = {[REQUEST_COMMAND] = "propose()",
+                                            [REQUEST_READ] = "read()",
+                                            [REQUEST_SESSION] = "open_session()",
+                                            [REQUEST_OPERATOR] = "change() or transfer()"};
+    if (outcome <= HOST_UNKNOWN || (outcome == HOST_BY_LEASE && type == REQUEST_READ) ||
+        (outcome == HOST_NO_SESSION && type == REQUEST_COMMAND))
+        return true;
+    calls_add_breach(c, (struct contract_breach){"reply.outcome", MESSAGE_HOST_INVALID_OUTCOME,
+                                                 .value = outcome, .request = functions[type]});
+    return false;
 }
 
 static void reply(struct host *host, uint64_t request, enum host_outcome outcome, uint64_t value) {
@@ -185,8 +203,7 @@ static void reply(struct host *host, uint64_t request, enum host_outcome outcome
     if (c == NULL ||
         !require(c, request_is_valid(request), "reply.request", request,
                  MESSAGE_HOST_INVALID_REQUEST) ||
-        !require(c, fits_request(request, outcome), "reply.outcome", outcome,
-                 MESSAGE_HOST_INVALID_OUTCOME))
+        !check_outcome(c, request_type(request), outcome))
         return;
     bool is_opened = outcome == HOST_OK && request_type(request) == REQUEST_SESSION;
     if (!require(c, outcome != HOST_REFUSED || value <= c->node_count, "reply.value", value,

@@ -4,11 +4,11 @@
 #define CALLS_H
 
 #include "arena.h"
+#include "breach.h"
 #include "files.h"
 #include "payload.h"
 #include "raftsim/host.h"
 #include "timers.h"
-#include "violation.h"
 
 enum call_type {
     CALL_SEND,
@@ -56,11 +56,7 @@ struct call {
         struct {
             uint32_t at, kind_at; /* Only a panic has a kind. */
         } text;
-        struct {
-            const char *field; /* A literal. */
-            enum message_id rule;
-            uint64_t value;
-        } breach;
+        struct contract_breach breach;
     } u;
 };
 
@@ -96,6 +92,8 @@ void calls_free(struct calls *c);
 /* Forgets the calls of the last event. */
 void calls_clear(struct calls *c);
 /* Records that the node has broken a rule, and ignores its later calls. */
+void calls_add_breach(struct calls *c, struct contract_breach breach);
+/* The same for a rule whose only limit, if it has one, is the highest id of a node. */
 void calls_breach(struct calls *c, const char *field, uint64_t value, enum message_id rule);
 
 static inline const char *calls_text(const struct calls *c, uint32_t at) {

@@ -41,7 +41,7 @@ struct payload_sizes {
 size_t payload_command_size(const struct payload_sizes *sizes, uint64_t operation);
 /* REQUIRES: `size` is that of the command. */
 void payload_put_command(const struct node_entry *command, void *bytes, size_t size);
-/* False: the bytes are not those of a command. */
+/* False: the bytes are not those of a command. `out` is then set if only their size is wrong. */
 bool payload_get_command(const struct payload_sizes *sizes, const void *bytes, size_t size,
                          struct node_entry *out);
 

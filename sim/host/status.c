@@ -30,7 +30,11 @@ static bool check_members(struct calls *calls, const char *field, const struct h
 }
 
 static bool check_log(struct calls *calls, const struct host_status *s) {
-    if (s->last < s->base) return breaks(calls, "status.last", s->last, MESSAGE_HOST_INVALID_LAST);
+    if (s->last < s->base) {
+        calls_add_breach(calls, (struct contract_breach){"status.last", MESSAGE_HOST_INVALID_LAST,
+                                                         .value = s->last, .limit = s->base});
+        return false;
+    }
     if (s->last - s->base > NODE_LOG_MAX)
         return breaks(calls, "status.last", s->last, MESSAGE_LOG_TOO_LONG);
     return check_members(calls, "status.members", &s->members);

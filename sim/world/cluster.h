@@ -70,6 +70,8 @@ struct stamps {
     bool is_on;
     uint64_t read_count;                         /* Requests for reads so far. */
     uint64_t newest[NODE_MAX + 1][NODE_MAX + 1]; /* By target and source: the newest to arrive. */
+    /* The same for packet.sent_step, which packets carry even before the first read. */
+    uint64_t newest_step[NODE_MAX + 1][NODE_MAX + 1];
 };
 
 /* What the hosted driver has gathered from the reports and calls of all nodes, because no single view
@@ -84,7 +86,7 @@ struct gathered_reports {
     uint64_t command_index; /* The last committed command that every member must apply. */
     struct misdirected_reply {
         node_id node, asked; /* 0: there is none. */
-        uint64_t at_us;
+        uint64_t at_us, step;
     } misdirected_reply; /* The last reply of a node that its client had not asked. */
 };
 

@@ -5,6 +5,8 @@
 
 #include "cluster.h"
 
+struct text;
+
 struct probe {
     struct node_view view;
     struct node_members members;
@@ -13,6 +15,7 @@ struct probe {
     bool is_too_long; /* It has failed only because the simulator cannot hold its log. */
     bool has_exited;  /* It has called exit() in its start. */
     char kind[64], reason[200];
+    char backtrace[8192]; /* The text of its panic after the first line. */
 };
 
 /* The caller frees the result. NULL: there is no memory. */
@@ -22,6 +25,14 @@ void probes_clear(struct cluster *c);
 
 /* The node after a power loss that keeps only what is durable now. Borrowed until the next call. */
 const struct probe *probe_durable(const struct cluster *c, node_id id);
+/* The node after a crash that loses none of its writes, not even those that its present event has yet
+ * to carry out. Borrowed until the next call of any probe. */
+const struct probe *probe_written(const struct cluster *c, node_id id);
+/* The last probe_durable() that has failed, if that was since the last step; else NULL. */
+const struct probe *probe_last_failure(const struct cluster *c);
+/* Adds the writes that probe_durable() leaves out, in the words of files_lost(). REQUIRES: the node has
+ * files. */
+void probe_add_losses(struct text *t, const struct cluster *c, node_id id);
 /* True if the live node has synced all that it had written when it first reported its entry at
  * `index`, or its term and vote for index 0. That suggests the result of a probe, at no cost. */
 static inline bool probe_is_synced(const struct cluster *c, node_id id, uint64_t index) {

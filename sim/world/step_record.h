@@ -3,9 +3,9 @@
 #ifndef STEP_RECORD_H
 #define STEP_RECORD_H
 
+#include "breach.h"
 #include "cause.h"
 #include "network.h"
-#include "violation.h"
 
 /* The facts of a step record stand in the order in which they happened. */
 enum fact_type {
@@ -35,14 +35,6 @@ enum fact_type {
                     */
     FACT_CONTRACT /* The node breaks the rule of node.h that `u.breach` names. Its remaining effects
                      are not carried out, and the run must end. */
-};
-
-/* A field whose value node.h does not allow, and the rule that the value breaks. */
-struct contract_breach {
-    const char *field; /* A literal. */
-    enum message_id rule;
-    uint64_t value;
-    bool is_full; /* The log is longer than the simulator allows. */
 };
 
 struct refusal {
@@ -91,6 +83,7 @@ struct step_record {
     node_id source;                     /* FACT_STEP: the sender of the packet; 0: no packet. */
     const struct promise *received;     /* The promise of that packet; NULL: none. */
     uint64_t stamp, echo;               /* As in that packet, if the cluster has stamps. */
+    uint64_t sent_step, echo_step;      /* As in that packet. */
     struct cause cause;                 /* FACT_STEP: what the node works on. */
     uint32_t fact_count;
     uint32_t unhashed_count; /* The number of FACT_PREVOTE and FACT_LOG, which digests leave out. */

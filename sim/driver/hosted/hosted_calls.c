@@ -138,11 +138,7 @@ static void fail(struct cluster *c, node_id id, const struct instance *in,
         fact->u.panic.text = calls_text(&in->calls, call->u.text.at);
         return;
     }
-    record_add(c, FACT_CONTRACT, id)->u.breach =
-        (struct contract_breach){.field = call->u.breach.field,
-                                 .rule = call->u.breach.rule,
-                                 .value = call->u.breach.value,
-                                 .is_full = call->u.breach.rule == MESSAGE_LOG_TOO_LONG};
+    record_add(c, FACT_CONTRACT, id)->u.breach = call->u.breach;
 }
 
 void hosted_calls_carry_out(struct cluster *c, node_id id, struct instance *in,

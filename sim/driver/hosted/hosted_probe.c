@@ -8,10 +8,17 @@
 #include "node_options.h"
 
 static void note_failure(struct probe *out, const char *kind, const char *reason) {
+    const char *end = strchr(reason, '\n');
+    snprintf(out->backtrace, sizeof out->backtrace, "%s", end != NULL ? end + 1 : "");
     out->view = (struct node_view){0};
     out->has_failed = true;
     snprintf(out->kind, sizeof out->kind, "%s", kind);
     snprintf(out->reason, sizeof out->reason, "%.*s", (int)strcspn(reason, "\n"), reason);
+}
+
+static void note_breach(struct probe *out, node_id id, const struct contract_breach *breach) {
+    const struct violation_fields fields = breach_fields(breach, id);
+    note_failure(out, "contract", violation_make(breach->rule, 0, &fields).text);
 }
 
 /* The calls of the copy are never carried out. */
@@ -21,7 +28,7 @@ static void read_report(struct instance *in, struct probe *out) {
     if (instance_report(in)) return;
     const struct call *last = &in->calls.items[in->calls.count - 1];
     out->is_too_long = last->type == CALL_BREACH && last->u.breach.rule == MESSAGE_LOG_TOO_LONG;
-    if (last->type == CALL_BREACH) note_failure(out, "contract", last->u.breach.field);
+    if (last->type == CALL_BREACH) note_breach(out, (node_id)in->config.id, &last->u.breach);
     else
         note_failure(out, calls_text(&in->calls, last->u.text.kind_at),
                      calls_text(&in->calls, last->u.text.at));

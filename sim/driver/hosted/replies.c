@@ -29,6 +29,6 @@ bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation) {
     if (c->impl->host->variations & HOST_FORWARDS) return true;
     if (r->operation != operation || r->nodes == 0 || node_set_has(r->nodes, id)) return true;
     c->reports.misdirected_reply =
-        (struct misdirected_reply){id, node_set_first(r->nodes), c->clock_us};
+        (struct misdirected_reply){id, node_set_first(r->nodes), c->clock_us, c->steps + 1};
     return false;
 }

@@ -93,11 +93,21 @@ static bool run_to(struct simulator *s, const struct cluster_config *config,
     return !has_ended(s);
 }
 
+/* A checkpoint has no history, so a message may lack the optional parts that name earlier events. */
+static void compare_violations(const struct violation *a, const struct violation *b,
+                               const char *what) {
+    bool is_same = a->message == b->message && a->step == b->step;
+    for (uint32_t i = 0; i < a->field_count; i++)
+        for (uint32_t j = 0; j < b->field_count; j++)
+            if (a->fields[i].name == b->fields[j].name && a->fields[i].value != b->fields[j].value)
+                is_same = false;
+    cr_assert(is_same, "%s: %s, or %s", what, a->text, b->text);
+}
+
 static void compare_results(const struct run_result *a, const struct run_result *b,
                             const char *what) {
     cr_assert_eq(a->outcome, b->outcome, "%s: outcome", what);
-    cr_assert_str_eq(a->violation.text, b->violation.text, "%s: %s, or %s", what, a->violation.text,
-                     b->violation.text);
+    compare_violations(&a->violation, &b->violation, what);
     cr_assert_str_eq(a->reason, b->reason, "%s", what);
     cr_assert_eq(a->steps, b->steps, "%s: steps", what);
     cr_assert_eq(a->events, b->events, "%s: events", what);

@@ -1,0 +1,62 @@
+/* history_cite.h - looks up events of node_history.h, and cites them as evidence for the violation of
+ * the preceding check_fail().
+ *
+ * A history is bounded, and lost with a checkpoint. An event that is not found may therefore have
+ * happened all the same, and no text may say that it has not. */
+#ifndef HISTORY_CITE_H
+#define HISTORY_CITE_H
+
+#include <inttypes.h>
+
+#include "node_text.h"
+#include "shadow.h"
+
+/* ---- lookups; NULL: no such event is known ---- */
+
+/* The first event that shows the voter casting that vote, in its view or in a packet. */
+const struct history_event *history_vote(const struct checks *k, node_id voter, uint64_t term,
+                                         node_id candidate);
+/* The last such event of a term up to `term`. */
+const struct history_event *history_last_vote(const struct checks *k, node_id voter,
+                                              node_id candidate, uint64_t term);
+/* The first view of the node with that role in that term. */
+const struct history_event *history_role(const struct checks *k, node_id id, uint64_t term,
+                                         enum node_role role);
+/* The first view of the node in that term. */
+const struct history_event *history_term(const struct checks *k, node_id id, uint64_t term);
+/* The first crash of the node after that event of it. */
+const struct history_event *history_crash_after(const struct checks *k, node_id id,
+                                                const struct history_event *event);
+/* The last packet that the node has received from the peer. */
+const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer);
+
+/* NULL, or why the node has no voters at all, for a message about its quorum. */
+const char *history_missing_members(const struct checks *k, node_id id);
+
+/* ---- evidence; a NULL event adds none ---- */
+
+void history_cite(struct checks *k, node_id id, const struct history_event *event);
+/* Cites that event of the node, and its later ones. Of a long series it omits the middle. */
+void history_cite_from(struct checks *k, node_id id, const struct history_event *event);
+/* Cites the node's last crash, with what it has lost, if it was in that step or later. */
+void history_cite_crash(struct checks *k, node_id id, uint64_t since_step);
+/* The same, and the start that has followed it. */
+void history_cite_restart(struct checks *k, node_id id, uint64_t since_step);
+/* Cites the start of the node's election in that term, with the end of the log that it offered. */
+void history_cite_candidacy(struct checks *k, node_id id, uint64_t term, struct log_key log);
+/* Cites the step in which the node became the leader of that term. */
+void history_cite_victory(struct checks *k, node_id leader, uint64_t term);
+/* Cites the votes of the other nodes for it. */
+void history_cite_voters(struct checks *k, node_id leader, uint64_t term);
+/* Cites the event that the observed node is handling, at the step that delivered it. */
+void history_cite_cause(struct checks *k, const struct observation *o);
+/* Cites the last packet that the node has received from the peer, and how long ago that was. */
+void history_cite_contact(struct checks *k, node_id id, node_id peer);
+/* Cites the last request to the node for a leadership transfer. */
+void history_cite_transfer(struct checks *k, node_id leader);
+/* Cites the configuration that the node acts on. */
+void history_cite_members(struct checks *k, node_id id);
+/* Cites the node's present role, term and vote, and the end of its log if that is known. */
+void history_cite_state(struct checks *k, node_id id);
+
+#endif

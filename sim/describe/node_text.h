@@ -1,0 +1,24 @@
+/* node_text.h - nodes, votes and configurations in the words of messages.
+ *
+ * The results are values, so a call can be an argument: check_cite(..., "%s", nodes_text(set).text).
+ * The text then lives until the end of that full expression. */
+#ifndef NODE_TEXT_H
+#define NODE_TEXT_H
+
+#include "raftsim/node.h"
+
+struct node_text {
+    char text[128]; /* A longer text is cut off. */
+};
+
+/* "n1, n2 and n3", or "none". */
+struct node_text nodes_text(node_set set);
+/* "a vote for n2", or "no vote". */
+struct node_text vote_text(node_id vote);
+/* "{voters n1 n2 n3, outgoing n1 n2, learners n4}", or "{}". */
+struct node_text members_text(const struct node_members *members);
+/* "0.25 s" */
+struct node_text seconds_text(uint64_t time_us);
+const char *role_text(enum node_role role);
+
+#endif
