@@ -31,7 +31,6 @@ struct campaign_state {
 /* Chunks must be small enough to keep all workers busy to the end and to meet the time limit. */
 static uint64_t choose_chunk_seeds(const struct campaign *c) {
     enum { CHUNK_STEPS = 200000, WORKER_CHUNKS = 8 }; /* A chunk takes about a tenth of a second. */
-    enum { CHUNK_SEEDS_MAX = 64 };
     uint64_t share = campaign_seeds(c) / ((uint64_t)c->workers * WORKER_CHUNKS);
     uint64_t short_enough = CHUNK_STEPS / ((uint64_t)c->request.steps + 1);
     uint64_t seeds = share < short_enough ? share : short_enough;
@@ -98,10 +97,16 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
     struct chunk *chunk = state;
     struct choices choices;
     struct cluster_config config;
-    campaign_draw(c, chunk->seed, NULL, &config, &choices);
-    struct finding *finding = chunk_current(chunk);
-    *finding = (struct finding){.seed = chunk->seed, .nodes = config.nodes};
-    supervisor_report(worker, &chunk->place, finding);
+    uint64_t seed = chunk->is_before_first ? chunk->early_seed : chunk->seed;
+    campaign_draw(c, seed, NULL, &config, &choices);
+    struct finding crash = {.seed = seed, .nodes = config.nodes}, *finding = chunk_current(chunk);
+    supervisor_report(worker, &chunk->place, &crash);
+    if (chunk->is_repeating) {
+        finding_diverge(finding, finding_classify(finding), &crash, true);
+        finding->divergence.is_in_one_process = true;
+    } else {
+        *finding = crash;
+    }
     chunk->place = (struct cluster_place){0};
     chunk_add_run(chunk, true, NULL);
     return chunk_advance(c, chunk, finding);
@@ -119,14 +124,15 @@ static void cut_chunk(void *context, void *state) {
 static void report_kill(void *context, const void *state, int signal_number) {
     const struct campaign_state *s = context;
     s->result->kills++;
-    s->watcher->killed(s->watcher->context, ((const struct chunk *)state)->seed, signal_number);
+    if (s->watcher->killed != NULL)
+        s->watcher->killed(s->watcher->context, ((const struct chunk *)state)->seed, signal_number);
 }
 
 static void show_progress(void *context, const struct pool_task *oldest) {
     static const double progress_seconds = 0.2; /* Often enough for a progress line. */
     struct campaign_state *s = context;
     double now = clock_seconds();
-    if (now < s->progress_time) return;
+    if (now < s->progress_time || s->watcher->progress == NULL) return;
     s->progress_time = now + progress_seconds;
     struct tally sum = s->result->tally;
     for (const struct pool_task *task = oldest; task != NULL; task = task->next)
@@ -137,7 +143,9 @@ static void show_progress(void *context, const struct pool_task *oldest) {
 /* ---- merging ---- */
 
 /* Returns false if the finding ends the campaign. */
-static bool merge_finding(struct campaign_state *s, const struct finding *finding) {
+static bool merge_finding(struct campaign_state *s, const struct chunk *chunk, uint32_t index) {
+    static struct finding_origin origin;
+    const struct finding *finding = &chunk->findings[index];
     struct known_entry *known = known_find(s->campaign->known, finding);
     if (known != NULL) {
         known->count++;
@@ -147,7 +155,8 @@ static bool merge_finding(struct campaign_state *s, const struct finding *findin
         return true;
     }
     s->result->findings++;
-    s->watcher->finding(s->watcher->context, s->campaign, finding);
+    chunk_explain(s->campaign, chunk, index, &origin);
+    s->watcher->finding(s->watcher->context, s->campaign, finding, &origin);
     return s->campaign->keep_going;
 }
 
@@ -194,7 +203,7 @@ static bool merge_chunk(void *context, const void *state) {
     merge_seeds(s, chunk);
     note_slow_seed(s, chunk);
     for (uint32_t i = 0; i < finished->finding_count; i++)
-        if (!merge_finding(s, &chunk->findings[i])) return false;
+        if (!merge_finding(s, chunk, i)) return false;
     if (s->campaign->until_covered == 0) return true;
     coverage_add(&s->coverage, finished->tally.counts);
     s->result->is_covered = coverage_is_full(&s->coverage, s->campaign->until_covered);

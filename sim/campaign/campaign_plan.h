@@ -5,6 +5,7 @@
 #include "observables.h"
 #include "profile.h"
 #include "run.h"
+#include "seed_list.h"
 
 /* A value that replaces the one that the profile has drawn. */
 struct campaign_override {
@@ -31,6 +32,9 @@ struct campaign {
     /* Findings that neither stop nor fail the campaign, which counts them there; may be NULL. */
     struct known_list *known;
     const struct rules_off *rules_off; /* Of merged shards, whose node is not loaded; else NULL. */
+    struct seed_list after; /* Each process runs these seeds first, and ignores their results. */
+    /* Observes the runs unless check_determinism is set; in shared memory, or NULL. */
+    struct run_watch *watch;
     uint32_t override_count;
     struct campaign_override overrides[CONFIG_FIELD_COUNT]; /* No two for the same field. */
 };

@@ -2,6 +2,7 @@
 #include "chunk.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "clock.h"
 #include "known.h"
@@ -37,11 +38,60 @@ bool chunk_advance(const struct campaign *campaign, struct chunk *chunk,
     return true;
 }
 
+/* ---- descriptions ---- */
+
+static void add_text(struct chunk *chunk, const char *text) {
+    size_t size = strlen(text) + 1;
+    memcpy(chunk->texts + chunk->texts_size, text, size);
+    chunk->texts_size += (uint32_t)size;
+}
+
+/* A failure that does not repeat can be described only by the worker. The states of the nodes are
+ * left out once many findings need the space for their backtraces. */
+static void keep_description(const struct campaign *campaign, struct chunk *chunk,
+                             const struct description *d) {
+    if (chunk->texts_size + sizeof *d > CHUNK_TEXTS_SIZE) return;
+    if (!campaign->check_determinism && known_find(campaign->known, chunk_current(chunk)) != NULL)
+        return;
+    uint32_t offset = chunk->texts_size;
+    add_text(chunk, offset < CHUNK_TEXTS_SIZE / 4 ? d->state : "");
+    add_text(chunk, d->waits_for);
+    add_text(chunk, d->backtrace);
+    chunk->details[chunk_results(chunk)->finding_count].texts = offset + 1;
+}
+
+/* Returns the offset of the next text. The node may have overwritten the terminators. */
+static size_t take_text(const struct chunk *chunk, size_t offset, char *out, size_t size) {
+    if (offset >= CHUNK_TEXTS_SIZE) return offset;
+    size_t length = strnlen(chunk->texts + offset, CHUNK_TEXTS_SIZE - offset);
+    snprintf(out, size, "%.*s", (int)length, chunk->texts + offset);
+    return offset + length + 1;
+}
+
+void chunk_explain(const struct campaign *campaign, const struct chunk *chunk, uint32_t index,
+                   struct finding_origin *out) {
+    const struct chunk_details *details = &chunk->details[index];
+    *out = (struct finding_origin){0};
+    /* A process that began within the chunk has replaced one that died. */
+    out->earlier = details->from == chunk->first ? chunk->earlier : campaign->after;
+    for (uint64_t seed = details->from; seed >= chunk->first && seed < chunk->findings[index].seed;
+         seed += campaign->shards)
+        seed_list_add(&out->earlier, seed);
+    if (details->texts == 0) return;
+    struct description *d = &out->description;
+    size_t offset = take_text(chunk, details->texts - 1, d->state, sizeof d->state);
+    offset = take_text(chunk, offset, d->waits_for, sizeof d->waits_for);
+    take_text(chunk, offset, d->backtrace, sizeof d->backtrace);
+}
+
+/* ---- runs ---- */
+
 static void run_seed(const struct campaign *campaign, struct simulator *s, uint64_t seed,
                      struct finding *out) {
     struct choices choices;
     struct cluster_config config;
     campaign_draw(campaign, seed, NULL, &config, &choices);
+    if (s->description != NULL) s->description->backtrace[0] = 0;
     run_execute(s, &config, &choices, &out->result);
     out->seed = seed;
     out->nodes = config.nodes;
@@ -50,7 +100,8 @@ static void run_seed(const struct campaign *campaign, struct simulator *s, uint6
 
 /* The second run must produce the same sequence of digests as the first. */
 static bool differs_when_repeated(const struct campaign *campaign, struct simulator *s,
-                                  struct finding *finding) {
+                                  struct chunk *chunk, bool has_failed) {
+    struct finding *finding = chunk_current(chunk);
     struct finding again = {0};
     struct observer *observer = s->cluster->observer;
     s->cluster->observer = NULL; /* Sequences are counted in the first run only. */
@@ -61,30 +112,45 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
     s->watch->is_repeat = false;
     s->cluster->observer = observer;
     if (again.result.digest == finding->result.digest && !s->watch->has_difference) return false;
-    finding->kind = FINDING_NONDETERMINISTIC;
-    uint64_t step = s->watch->has_difference ? s->watch->step : again.result.steps;
-    snprintf(finding->result.reason, sizeof finding->result.reason,
-             "two runs differ from step %llu on", (unsigned long long)step);
+    bool has_failed_again = finding_classify(&again);
+    finding_diverge(finding, has_failed, &again, has_failed_again);
+    finding->divergence.is_in_one_process = true;
+    finding->divergence.step = s->watch->has_difference ? s->watch->step : again.result.steps;
+    if (!has_failed && has_failed_again) keep_description(campaign, chunk, s->description);
     return true;
 }
 
 /* Returns the finding of the chunk's current seed, or NULL. `sequences` observes the run; it may be
  * NULL. */
 static const struct finding *add_run(const struct campaign *campaign, struct simulator *s,
-                                     struct sequence_watch *sequences, struct chunk *chunk) {
+                                     struct sequence_watch *sequences, struct chunk *chunk,
+                                     uint64_t from) {
     struct finding *finding = chunk_current(chunk);
     *finding = (struct finding){0};
+    chunk->details[chunk_results(chunk)->finding_count] = (struct chunk_details){.from = from};
     subprocess_beat();
     chunk->start_time = clock_seconds();
     if (sequences != NULL) sequence_watch_begin(sequences);
     run_seed(campaign, s, chunk->seed, finding);
     bool is_found = finding_classify(finding);
+    if (is_found) keep_description(campaign, chunk, s->description);
     if (campaign->check_determinism) {
         chunk->is_repeating = true;
-        is_found |= differs_when_repeated(campaign, s, finding);
+        is_found |= differs_when_repeated(campaign, s, chunk, is_found);
     }
     chunk_add_run(chunk, is_found, sequences);
     return is_found ? finding : NULL;
+}
+
+void chunk_run_after(const struct campaign *campaign, struct simulator *s, uint64_t *seed) {
+    uint64_t count = seed_list_count(&campaign->after);
+    for (uint64_t i = 0; i < count; i++) {
+        struct finding ignored;
+        *seed = seed_list_at(&campaign->after, i);
+        subprocess_beat();
+        run_seed(campaign, s, *seed, &ignored);
+        if (campaign->check_determinism) run_seed(campaign, s, *seed, &ignored);
+    }
 }
 
 /* A worker keeps its simulator, because starting the program of a node can take seconds. */
@@ -92,12 +158,23 @@ void chunk_run(const struct campaign *campaign, struct chunk *chunk) {
     static struct simulator s;
     static struct run_watch watch;
     static struct sequence_watch sequences;
+    static struct description description;
+    static struct seed_list earlier;
     if (s.cluster == NULL) {
         supervisor_simulator_new(&s, campaign->impl, campaign->enabled, &chunk->place);
-        s.watch = campaign->check_determinism ? &watch : NULL;
+        s.description = &description;
+        chunk->is_before_first = true;
+        chunk_run_after(campaign, &s, &chunk->early_seed);
+        chunk->is_before_first = false;
+        earlier = campaign->after;
+        s.watch = campaign->check_determinism ? &watch : campaign->watch;
         if (campaign->has_sequences) s.cluster->observer = &sequences.observer;
     }
+    const uint64_t from = chunk->seed;
+    if (from == chunk->first) chunk->earlier = earlier;
     const struct finding *finding;
-    do finding = add_run(campaign, &s, campaign->has_sequences ? &sequences : NULL, chunk);
-    while (chunk_advance(campaign, chunk, finding));
+    do {
+        finding = add_run(campaign, &s, campaign->has_sequences ? &sequences : NULL, chunk, from);
+        seed_list_add(&earlier, chunk->seed);
+    } while (chunk_advance(campaign, chunk, finding));
 }

@@ -2,9 +2,9 @@
 #ifndef CHUNK_H
 #define CHUNK_H
 
-#include "campaign_plan.h"
-#include "finding.h"
-#include "tally.h"
+#include "campaign.h"
+
+enum { CHUNK_SEEDS_MAX = 64, CHUNK_TEXTS_SIZE = 1 << 17 };
 
 /* The finished runs of a chunk. Their seeds are its first `tally.runs` ones. */
 struct chunk_results {
@@ -24,18 +24,35 @@ struct chunk {
      * is not in use, and then switches to it. */
     struct chunk_results results[2];
     _Atomic uint32_t version;
-    struct finding findings[]; /* One per seed, and one for a death after the last run. */
+    /* A node may keep state between runs, so a finding may depend on the worker's earlier seeds. */
+    struct seed_list earlier; /* Those before `first`. */
+    bool is_before_first;     /* The worker runs `early_seed`, which is one of campaign->after. */
+    uint64_t early_seed;
+    struct chunk_details {
+        uint64_t from;  /* The first seed of this chunk that the process of the finding ran. */
+        uint32_t texts; /* The offset of its description, plus 1; 0: it has none. */
+    } details[CHUNK_SEEDS_MAX + 1];
+    uint32_t texts_size;
+    char texts[CHUNK_TEXTS_SIZE]; /* The strings of the descriptions, one after the other. */
+    struct finding findings[];    /* One per seed, and one for a death after the last run. */
 };
 
 /* Runs the remaining seeds. REQUIRES: the process is a worker, which always passes the same
  * campaign and the same address. */
 void chunk_run(const struct campaign *campaign, struct chunk *chunk);
 
+/* Runs the seeds of campaign->after, as a worker does. `seed` shows the one in progress. */
+void chunk_run_after(const struct campaign *campaign, struct simulator *s, uint64_t *seed);
+
 const struct chunk_results *chunk_results(const struct chunk *chunk);
 /* Returns the place for the result of the current seed, which is a finding if it fails. */
 struct finding *chunk_current(struct chunk *chunk);
 /* Adds that result to the finished runs. `sequences` has observed the run; it may be NULL. */
 void chunk_add_run(struct chunk *chunk, bool has_failed, const struct sequence_watch *sequences);
+
+/* Fills in what the worker knew of findings[index]. The description may be empty. */
+void chunk_explain(const struct campaign *campaign, const struct chunk *chunk, uint32_t index,
+                   struct finding_origin *out);
 
 /* Advances to the next seed, or returns false if none needs to run. `finding` is that of the
  * current seed, or NULL. */

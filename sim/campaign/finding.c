@@ -19,6 +19,32 @@ bool finding_classify(struct finding *finding) {
     return false;
 }
 
+struct run_end finding_run_end(const struct finding *run, bool has_failed) {
+    struct run_end end = {.steps = run->result.steps, .digest = run->result.digest};
+    if (has_failed) finding_signature(run, end.signature);
+    return end;
+}
+
+void finding_diverge(struct finding *first, bool has_failed, const struct finding *second,
+                     bool has_second_failed) {
+    struct divergence divergence = {.is_found = true,
+                                    .first = finding_run_end(first, has_failed),
+                                    .second = finding_run_end(second, has_second_failed)};
+    if (!has_failed && has_second_failed) *first = *second;
+    divergence.failure_kind = first->kind;
+    first->kind = FINDING_NONDETERMINISTIC;
+    first->divergence = divergence;
+}
+
+bool finding_original(const struct finding *finding, struct finding *out) {
+    const struct divergence *d = &finding->divergence;
+    if (d->first.signature[0] == 0 && d->second.signature[0] == 0) return false;
+    *out = *finding;
+    out->kind = d->failure_kind;
+    out->divergence = (struct divergence){0};
+    return true;
+}
+
 const char *finding_kind_name(enum finding_kind kind) {
     static const char *const names[] = {
         [FINDING_VIOLATED] = "violation",  [FINDING_STALLED] = "stalled",

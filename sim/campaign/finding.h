@@ -14,6 +14,23 @@ enum finding_kind {
     FINDING_HUNG
 };
 
+enum { FINDING_SIGNATURE_MAX = 64 + CRASH_SITE_MAX };
+
+/* How a run ended, as far as is needed to compare it with another. */
+struct run_end {
+    char signature[FINDING_SIGNATURE_MAX]; /* Empty: the run passed. */
+    uint64_t steps, digest;
+};
+
+/* Two runs of one seed that differ. */
+struct divergence {
+    bool is_found;
+    bool is_in_one_process; /* Otherwise the second run had a process of its own, and a trace. */
+    struct run_end first, second;
+    uint64_t step;                  /* The first one in which they differ; 0: it is unknown. */
+    enum finding_kind failure_kind; /* Of the first of them that failed, if one did. */
+};
+
 struct finding {
     uint64_t seed;
     enum finding_kind kind;
@@ -26,16 +43,26 @@ struct finding {
     char site[CRASH_SITE_MAX];          /* FINDING_ABORTED: see crash.h; empty if it is unknown. */
     bool is_unrepeated;                 /* The seed was run again and did not fail. */
     uint32_t kills; /* The number of times that the run was killed externally and restarted. */
+    /* FINDING_NONDETERMINISTIC, unless a replay has left its recorded choices. The other members then
+     * describe the first of the two runs that failed, or else the first run. */
+    struct divergence divergence;
 };
 
 /* Sets the kind from the result of a completed run. Returns false if the run passed. */
 bool finding_classify(struct finding *finding);
 
+/* Returns the end of the run, which is a finding if it has failed. */
+struct run_end finding_run_end(const struct finding *run, bool has_failed);
+/* Turns `first` into the finding that it and `second`, two runs of its seed, differ. */
+void finding_diverge(struct finding *first, bool has_failed, const struct finding *second,
+                     bool has_second_failed);
+/* Returns false unless the finding is a divergence in which a run failed. `out` gets that failure. */
+bool finding_original(const struct finding *finding, struct finding *out);
+
 const char *finding_kind_name(enum finding_kind kind);
 /* Returns the name of the check that fired, or else the name of the kind. */
 const char *finding_name(const struct finding *finding);
 
-enum { FINDING_SIGNATURE_MAX = 64 + CRASH_SITE_MAX };
 /* Returns the violation of the finding. It is empty for two runs that differ, even if one failed. */
 const struct violation *finding_violation(const struct finding *finding);
 /* Writes the key by which findings are grouped: the signature of a violation, "aborted/SIGNAL/SITE"

@@ -3,6 +3,7 @@
 #ifndef SINGLE_RUN_H
 #define SINGLE_RUN_H
 
+#include "campaign_plan.h"
 #include "finding.h"
 #include "trace.h"
 
@@ -13,6 +14,7 @@ struct single_run {
     check_set enabled; /* Checks. */
     uint32_t hang_seconds;
     bool is_quiet; /* Discards the output of nodes, because an earlier run has printed it. */
+    const struct campaign *campaign; /* The child first runs its seeds `after`; may be NULL. */
     struct description *description; /* As in struct simulator; may be NULL. */
     const struct trace *trace;       /* Observes the run; may be NULL. */
     /* Observes the run if there is no trace; may be NULL. It is called in the child, so its results

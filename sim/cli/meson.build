@@ -25,9 +25,11 @@ module_sources = files(
   'node_choice.c',
   'option_table.c',
   'option_value.c',
+  'repetition.c',
   'repro_command.c',
   'run_file.c',
   'run_record.c',
   'shard.c',
   'tracing.c',
+  'trial_process.c',
 )

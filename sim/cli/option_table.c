@@ -36,6 +36,15 @@ static bool set_seed(struct options *o, const char *value) {
     return set_seeds(o, value) && o->campaign.first == o->campaign.last;
 }
 
+static bool set_after(struct options *o, const char *value) {
+    return seed_list_parse(value, &o->campaign.after);
+}
+
+static void print_after(const struct campaign *c, struct text *out) {
+    if (c->after.range_count > 0) text_add(out, " --after ");
+    seed_list_print(&c->after, out);
+}
+
 static bool set_shard(struct options *o, const char *value) {
     uint64_t shard, shards;
     if (strcmp(value, "auto") == 0) {
@@ -411,6 +420,10 @@ const struct option_row option_table[] = {
            CUSTOM("S", set_seed, a_seed)),
     OPTION(RUNNING, "seeds", "replay", "run each scenario with these seeds, until one fails",
            CUSTOM("A..B", set_seeds, a_seed_range)),
+    OPTION(DEBUGGING, "after", "run",
+           "first run these seeds in the same process, and ignore their results",
+           CUSTOM("SEEDS", set_after, "seeds and ranges such as 3,10..20,31..39/2"),
+           .is_reproduced = true, .print = print_after),
     OPTION(RUNNING, "time", "run", "run for this time (s, m or h), or until --seeds are done",
            DURATION("60s", campaign.seconds)),
     OPTION(RUNNING, "mutants", "detect",

@@ -34,7 +34,7 @@ void run_record_free(struct choice_list *record) {
  * or has no end to which its actions could lead. */
 static char *record_actions(struct shrink_input run, const struct finding *finding) {
     struct shrink_result recorded;
-    if (finding->kind == FINDING_HUNG || finding->kind == FINDING_NONDETERMINISTIC) return NULL;
+    if (finding->kind == FINDING_HUNG) return NULL;
     run.is_recorded_only = run.has_released_spelling = true;
     shrink_and_save(&run, NULL, &recorded);
     char *text = recorded.text != NULL ? strdup(recorded.text) : NULL;

@@ -21,6 +21,19 @@ void finding_put_signature(struct json_writer *w, const struct finding *f) {
     else json_put_string(w, "evidence", NULL);
 }
 
+/* The members of the finding itself describe the nondeterminism, as released versions did. */
+static void put_original(struct json_writer *w, const struct finding *f) {
+    struct finding original;
+    if (!finding_original(f, &original)) return;
+    json_begin_object(w, "original");
+    json_put_string(w, "kind", finding_kind_name(original.kind));
+    json_put_string(w, "check", finding_name(&original));
+    finding_put_signature(w, &original);
+    json_put_string(w, "text", finding_describe(&original).message);
+    if (original.kind == FINDING_ABORTED || original.kind == FINDING_HUNG) put_crash(w, &original);
+    json_close(w);
+}
+
 void finding_print_json(const struct finding *f, const struct finding_context *context) {
     const struct violation *v = &f->result.violation;
     struct finding_text text = finding_describe(f);
@@ -35,6 +48,8 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     json_put_uint(&w, "step", f->result.steps);
     json_put_digest(&w, "digest", f->result.digest);
     if (f->kind == FINDING_ABORTED || f->kind == FINDING_HUNG) put_crash(&w, f);
+    put_original(&w, f);
+    if (context->nondeterminism != NULL) nondeterminism_put(&w, context->nondeterminism);
     if (context->description != NULL) {
         json_put_lines(&w, "waits_for", context->description->waits_for);
         json_put_lines(&w, "state", context->description->state);

@@ -3,6 +3,7 @@
 #define FINDING_OUTPUT_H
 
 #include "campaign.h"
+#include "nondeterminism.h"
 #include "output.h"
 #include "signature.h"
 #include "trace.h"
@@ -22,6 +23,7 @@ struct finding_context {
     const struct description *description; /* The final state of the cluster; may be empty. */
     bool is_verbose;                /* The text includes the last actions and the node states. */
     const struct trace_ring *trace; /* The last actions; may be empty. */
+    const struct nondeterminism *nondeterminism; /* The diagnosis of a divergence. */
 };
 
 /* Prints the finding on stdout, and flushes it. */
@@ -42,7 +44,7 @@ void finding_print_json(const struct finding *finding, const struct finding_cont
 
 struct finding_text {
     char outcome[64]; /* As in a saved run: "violation commit-quorum", "aborted SIGABRT", "held". */
-    char message[OUTPUT_TEXT_MAX];
+    char message[3 * OUTPUT_TEXT_MAX]; /* That of a divergence also names both runs. */
 };
 /* NULL stands for a run that passed. */
 struct finding_text finding_describe(const struct finding *finding);

@@ -43,7 +43,7 @@ static void describe_death(struct text *t, const struct finding *f) {
                  CAMPAIGN_KILLS_MAX + 1);
 }
 
-static void describe(const struct finding *finding, struct text *t) {
+static void describe_run(const struct finding *finding, struct text *t) {
     switch (finding->kind) {
     case FINDING_VIOLATED:
     case FINDING_STALLED: text_add(t, "%s", finding->result.violation.text); return;
@@ -55,6 +55,13 @@ static void describe(const struct finding *finding, struct text *t) {
         add_place(t, &finding->place);
         return;
     }
+}
+
+static void describe(const struct finding *finding, struct text *t) {
+    struct finding original;
+    if (!finding->divergence.is_found) describe_run(finding, t);
+    else if (finding_original(finding, &original)) describe_run(&original, t);
+    if (finding->divergence.is_found) nondeterminism_add_other_run(t, &finding->divergence);
 }
 
 struct finding_text finding_describe(const struct finding *finding) {
@@ -213,6 +220,7 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     output_line(out, "  scenario:  ", context->scenario);
     output_line(out, "  report:    ", context->report);
     output_line(out, "  saved run: ", context->saved_run);
+    if (context->nondeterminism != NULL) nondeterminism_print(context->nondeterminism);
     print_reproduction(out, context);
     finding_signature(f, signature);
     finding_print_known_line(signature);
@@ -221,10 +229,12 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
 void finding_print(enum output_format format, const struct finding *finding,
                    const struct finding_context *context) {
     struct finding_context c = *context;
-    bool is_one_run = finding->kind != FINDING_NONDETERMINISTIC; /* Otherwise there are two ends. */
-    if (!is_one_run || (c.description != NULL && c.description->state[0] == 0))
+    /* A replay that has left its recorded choices ends anywhere. */
+    bool has_end = finding->kind != FINDING_NONDETERMINISTIC || finding->divergence.is_found;
+    const struct description *d = c.description;
+    if (!has_end || (d != NULL && d->state[0] == 0 && d->waits_for[0] == 0 && d->backtrace[0] == 0))
         c.description = NULL;
-    if (!is_one_run || (c.trace != NULL && c.trace->count == 0)) c.trace = NULL;
+    if (!has_end || (c.trace != NULL && c.trace->count == 0)) c.trace = NULL;
     if (format == OUTPUT_JSON) finding_print_json(finding, &c);
     else print_text(stdout, finding, &c);
     fflush(stdout);

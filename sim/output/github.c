@@ -109,6 +109,8 @@ void github_show_finding(enum output_format format, uint64_t nth, const struct f
     struct text t = text_begin(words, sizeof words);
     text_add(&t, "step %" PRIu64 ": %s", finding->result.steps, text.message);
     finding_add_evidence(&t, &finding->result.violation);
+    if (context->nondeterminism != NULL)
+        nondeterminism_add_lines(&t, context->nondeterminism, "\n");
     if (context->again != NULL) text_add(&t, "\n%s", context->again);
     annotate(format, &(struct annotation){.title = title, .text = words});
     FILE *out = open_summary();

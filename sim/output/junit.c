@@ -45,6 +45,8 @@ struct case_failure {
     const char *place;                 /* The line before the message; NULL: none. */
     const char *again;                 /* The command that repeats it; NULL: none. */
     const struct violation *violation; /* Its evidence follows the message; may be NULL. */
+    const char *backtrace;             /* May be NULL. */
+    const struct nondeterminism *nondeterminism; /* May be NULL. */
 };
 
 /* Some readers show only the text of the element, so it contains the message. */
@@ -58,10 +60,13 @@ static void add_failure(struct junit *j, const struct case_failure *f) {
     if (f->place != NULL) write_escaped(j->cases, f->place);
     if (f->place != NULL) fputc('\n', j->cases);
     write_escaped(j->cases, f->message);
-    char evidence[OUTPUT_COMMAND_MAX];
-    struct text t = text_begin(evidence, sizeof evidence);
+    char details[3 * OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(details, sizeof details);
     if (f->violation != NULL) finding_add_evidence(&t, f->violation);
-    write_escaped(j->cases, evidence);
+    if (f->backtrace != NULL && f->backtrace[0] != 0)
+        text_add(&t, "\nbacktrace:\n%.*s", (int)strlen(f->backtrace) - 1, f->backtrace);
+    if (f->nondeterminism != NULL) nondeterminism_add_lines(&t, f->nondeterminism, "\n");
+    write_escaped(j->cases, details);
     if (f->again != NULL) fputs("\nagain: ", j->cases);
     if (f->again != NULL) write_escaped(j->cases, f->again);
     fprintf(j->cases, "\n</%s>\n  ", element);
@@ -121,17 +126,22 @@ static bool is_of_check(const struct finding *finding) {
     return finding->kind == FINDING_VIOLATED || finding->kind == FINDING_STALLED;
 }
 
-static void add_finding(struct junit *j, const struct finding *finding, const char *again) {
+static void add_finding(struct junit *j, const struct finding *finding,
+                        const struct finding_context *context) {
+    const struct description *description = context->description;
     struct finding_text text = finding_describe(finding);
     char place[80];
     snprintf(place, sizeof place, "step %" PRIu64 ", %u nodes", finding->result.steps,
              finding->nodes);
-    add_failure(j, &(struct case_failure){.is_error = !is_of_check(finding),
-                                          .type = finding_name(finding),
-                                          .message = text.message,
-                                          .place = place,
-                                          .again = again,
-                                          .violation = &finding->result.violation});
+    add_failure(
+        j, &(struct case_failure){.is_error = !is_of_check(finding),
+                                  .type = finding_name(finding),
+                                  .message = text.message,
+                                  .place = place,
+                                  .again = context->again,
+                                  .violation = &finding->result.violation,
+                                  .backtrace = description != NULL ? description->backtrace : NULL,
+                                  .nondeterminism = context->nondeterminism});
 }
 
 /* The duration of a single run is not measured. */
@@ -153,7 +163,7 @@ static void end_seed(struct junit *j, const char *attached) {
 void junit_add_finding(struct junit *j, const struct finding *finding,
                        const struct finding_context *context) {
     begin_seed(j, finding->seed);
-    add_finding(j, finding, context->again);
+    add_finding(j, finding, context);
     end_seed(j, context->report != NULL ? context->report : context->saved_run);
 }
 
@@ -170,7 +180,7 @@ void junit_add_merged(struct junit *j, const struct finding *finding, const char
 void junit_add_replay(struct junit *j, const char *path, const struct finding *finding,
                       double seconds) {
     begin_case(j, "saved", path, seconds);
-    if (finding != NULL) add_finding(j, finding, NULL);
+    if (finding != NULL) add_finding(j, finding, &(struct finding_context){0});
     end_case(j);
 }
 

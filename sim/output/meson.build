@@ -8,6 +8,7 @@ module_sources = files(
   'junit.c',
   'last_line.c',
   'merge_page.c',
+  'nondeterminism.c',
   'output.c',
   'progress_line.c',
   'report_events.c',

@@ -95,14 +95,17 @@ enum { SEEN_MAX = 64 };
 struct seen {
     uint32_t count;
     struct finding findings[SEEN_MAX];
+    struct seed_list earlier[SEEN_MAX];
     uint64_t killed_seed; /* The seed of the last worker that was killed from outside. */
     int killed_by;
 };
 
-static void see_finding(void *context, const struct campaign *c, const struct finding *finding) {
+static void see_finding(void *context, const struct campaign *c, const struct finding *finding,
+                        const struct finding_origin *origin) {
     (void)c;
     struct seen *seen = context;
     cr_assert_lt(seen->count, SEEN_MAX);
+    seen->earlier[seen->count] = origin->earlier;
     seen->findings[seen->count++] = *finding;
 }
 
@@ -234,6 +237,27 @@ Test(campaign, a_node_that_exits_loses_its_seed) {
     cr_expect_eq(seen.findings[0].kind, FINDING_ABORTED);
     cr_expect_eq(seen.findings[0].signal, 0);
     cr_expect_eq(seen.findings[0].exit_status, 5);
+}
+
+/* Goal: a finding comes with the seeds that its process ran before, which begin after a crash. */
+Test(campaign, a_finding_names_the_earlier_seeds_of_its_process) {
+    struct node_impl impl = wrap("exit", step_exit);
+    struct campaign c = plain(&impl);
+    static struct seen seen;
+    c.keep_going = true;
+    c.last = 100;
+    c.shards = 2;
+    run(&c, &seen);
+    uint64_t next = c.first, total = 0;
+    for (uint32_t i = 0; i < seen.count; i++) {
+        uint64_t count = seed_list_count(&seen.earlier[i]);
+        for (uint64_t k = 0; k < count; k++, next += c.shards)
+            cr_expect_eq(seed_list_at(&seen.earlier[i], k), next);
+        cr_expect_eq(seen.findings[i].seed, next);
+        next += c.shards;
+        total += count;
+    }
+    cr_expect_gt(total, 0);
 }
 
 /* Goal: a worker that is killed from outside changes nothing but the count of such workers. */
@@ -424,7 +448,8 @@ Test(campaign, check_determinism_finds_dice) {
     run(&c, &seen);
     cr_assert_eq(seen.count, 1);
     cr_expect_eq(seen.findings[0].kind, FINDING_NONDETERMINISTIC);
-    cr_expect(strstr(seen.findings[0].result.reason, "from step") != NULL);
+    cr_expect(seen.findings[0].divergence.is_in_one_process);
+    cr_expect_gt(seen.findings[0].divergence.step, 0);
     struct campaign good = plain(&node_raft);
     good.check_determinism = true;
     cr_expect_eq(run(&good, &seen).findings, 0);

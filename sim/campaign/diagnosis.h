@@ -1,0 +1,56 @@
+/* diagnosis.h - finds out by trials why two runs of a seed differ, and how to reproduce the failure.
+ *
+ * A trial runs the seed in a fresh process, perhaps after other seeds. If trials of the seed alone
+ * differ, the process matters. If they agree, but not with the failed run, the seeds that its process
+ * had run before are tried, and reduced to those that matter. */
+#ifndef DIAGNOSIS_H
+#define DIAGNOSIS_H
+
+#include "finding.h"
+#include "seed_list.h"
+
+struct trial_request {
+    const struct seed_list *after; /* These seeds run first. */
+    bool is_traced;
+    double deadline; /* By clock_seconds(). */
+};
+
+struct trial_result {
+    bool has_run;                 /* Otherwise an earlier seed has crashed the process. */
+    struct run_end first, second; /* They are equal unless the seed is run twice. */
+    uint64_t difference_step;     /* The first one that differs from the first trial; 0: unknown. */
+};
+
+struct diagnosis_input {
+    const struct divergence *divergence;
+    const struct seed_list *earlier; /* The seeds that the process of the failed run had run. */
+    double seconds;                  /* The time limit of all trials. */
+    /* Returns false if the trial did not finish, which ends the diagnosis. */
+    bool (*run_trial)(void *context, const struct trial_request *, struct trial_result *out);
+    void *context;
+};
+
+enum divergence_cause {
+    CAUSE_UNKNOWN,
+    CAUSE_PROCESS,      /* Equal trials have different results. */
+    CAUSE_EARLIER_RUNS, /* State leaks from one run into the next. */
+    CAUSE_TRACING       /* The node behaves differently when it is traced. */
+};
+
+/* A diagnosis without trials is all zeros. */
+struct diagnosis {
+    enum divergence_cause cause;
+    bool is_cut_short;                  /* A trial did not finish. */
+    uint32_t fresh_runs, fresh_matches; /* Trials of the seed alone; those with the signature. */
+    bool do_fresh_runs_differ;
+    struct run_end fresh;     /* The first of them. */
+    uint64_t difference_step; /* Where the cause first shows; 0: unknown. */
+    /* The best way to reproduce the finding is to run the seed after these. */
+    struct seed_list after;
+    uint32_t trials, reproductions; /* How often that was tried, and succeeded. */
+    bool is_reliable;               /* It always succeeded, and no trial depended on chance. */
+};
+
+void diagnosis_run(const struct diagnosis_input *input, struct diagnosis *out);
+
+#endif

@@ -1,0 +1,235 @@
+/* repetition.c - repeats, compares, saves and diagnoses the findings of a campaign. */
+#include "repetition.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "clock.h"
+#include "interrupt.h"
+#include "repro_command.h"
+#include "run_record.h"
+#include "saved_run.h"
+#include "single_run.h"
+#include "store.h"
+
+void repetition_origin(const struct campaign *c, uint64_t seed, char *text, size_t size) {
+    snprintf(text, size, "seed %" PRIu64 ", profile %s", seed,
+             profile_table[c->request.profile].name);
+}
+
+struct shrink_input repetition_input(const struct campaign *c, uint64_t seed) {
+    struct shrink_input run = {.impl = c->impl, .enabled = c->enabled};
+    char origin[80];
+    repetition_origin(c, seed, origin, sizeof origin);
+    snprintf(run.title, sizeof run.title, "A run of %s", origin);
+    campaign_draw(c, seed, NULL, &run.config, &run.choices);
+    return run;
+}
+
+/* ---- saving ---- */
+
+static struct choice_list *new_record(const struct campaign *c) {
+    struct cluster_config largest = {.nodes = c->request.nodes_max, .steps = c->request.steps};
+    for (uint32_t i = 0; i < c->override_count; i++)
+        config_set(&largest, c->overrides[i].field, c->overrides[i].value);
+    return run_record_new(largest.nodes, largest.steps);
+}
+
+static bool make_directory(const char *path, struct saved_run_error *error) {
+    char made[PATH_MAX];
+    snprintf(made, sizeof made, "%s/", path);
+    if (store_make_directories(made)) return true;
+    snprintf(error->text, sizeof error->text, "cannot create %.200s: %s", made, strerror(errno));
+    return false;
+}
+
+static bool save_run(const struct options *o, const struct finding *finding,
+                     const struct choice_list *record, char *path, size_t size) {
+    struct shrink_input run = repetition_input(&o->campaign, finding->seed);
+    struct saved_run a;
+    char origin[sizeof a.origin], stem[256];
+    repetition_origin(&o->campaign, finding->seed, origin, sizeof origin);
+    if (!run_record_describe(record, &run, finding, origin, &a)) return false;
+    struct text t = text_begin(stem, sizeof stem);
+    repro_file_stem(&o->campaign, finding, &t);
+    struct saved_run_error error;
+    bool is_saved = make_directory(o->out_dir, &error) &&
+                    saved_run_path(o->out_dir, stem, &a, path, size, &error) &&
+                    saved_run_save(path, &a, &error);
+    free(a.actions);
+    return is_saved || output_fail("%s", error.text);
+}
+
+/* ---- repeating ---- */
+
+/* `record` may be NULL. */
+static bool run_traced(struct repetition *r, uint64_t seed, struct choice_list *record,
+                       struct finding *out, bool *has_failed) {
+    const struct campaign *c = &r->options->campaign;
+    struct single_run run = {.impl = c->impl,
+                             .enabled = c->enabled,
+                             .hang_seconds = c->hang_seconds,
+                             .is_quiet = true,
+                             .campaign = c,
+                             .description = &r->description,
+                             .trace = &r->tracing->trace};
+    campaign_draw(c, seed, record, &run.config, &run.choices);
+    if (!single_run_execute(&run, out, has_failed)) return false;
+    out->seed = seed;
+    return true;
+}
+
+bool repetition_trace(struct repetition *r, struct run_end *out) {
+    struct finding run;
+    bool has_failed;
+    if (!run_traced(r, r->options->campaign.first, NULL, &run, &has_failed)) return false;
+    *out = finding_run_end(&run, has_failed);
+    return true;
+}
+
+static bool is_of_machine(const struct finding *f) {
+    return f->kind == FINDING_VIOLATED && (CHECK_OF_MACHINES >> f->result.violation.check & 1) != 0;
+}
+
+static bool is_same_failure(const struct finding *a, const struct finding *b) {
+    if (a->kind != b->kind) return false;
+    if (a->kind == FINDING_ABORTED || a->kind == FINDING_HUNG) return true;
+    /* A state machine whose answers do not follow from its commands fails elsewhere each time. */
+    if (is_of_machine(a) && is_of_machine(b)) return true;
+    return a->result.steps == b->result.steps && a->result.digest == b->result.digest;
+}
+
+static void show_worker_run(struct repetition *r, const struct finding_origin *origin) {
+    r->description = origin->description;
+    if (r->tracing->ring != NULL) r->tracing->ring->count = 0;
+}
+
+static bool explain_unrepeated(const struct repetition *r) {
+    if (!interrupt_signal) os_error_print("run the seed again");
+    else if (interrupt_signal != SIGPIPE)
+        output_remark("seed %" PRIu64 " was not repeated and saved, because of the %s",
+                      r->finding.seed, interrupt_is_external() ? "interrupt" : "time limit");
+    return interrupt_signal != 0;
+}
+
+/* The run is saved if there is a record. */
+static bool repeat(struct repetition *r, const struct finding_origin *origin,
+                   struct choice_list *record) {
+    struct finding again, *finding = &r->finding;
+    bool has_failed;
+    if (interrupt_signal || !run_traced(r, finding->seed, record, &again, &has_failed)) {
+        show_worker_run(r, origin);
+        return explain_unrepeated(r);
+    }
+    if (again.kills > 0)
+        output_remark("seed %" PRIu64 ": the run was killed externally, and restarted", again.seed);
+    if (has_failed && is_same_failure(finding, &again)) {
+        *finding = again;
+        if (record == NULL || save_run(r->options, finding, record, r->path, sizeof r->path))
+            return true;
+        r->path[0] = 0;
+        return false;
+    }
+    show_worker_run(r, origin);
+    finding->is_unrepeated =
+        finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal);
+    if (!finding->is_unrepeated) finding_diverge(finding, true, &again, has_failed);
+    return true;
+}
+
+/* The record of a long run takes up to 768 MiB of address space, so it is released before the run
+ * is shrunk and reported. */
+static bool repeat_and_save(struct repetition *r, const struct finding_origin *origin) {
+    struct choice_list *record = new_record(&r->options->campaign);
+    bool is_done = record != NULL ? repeat(r, origin, record) : explain_unrepeated(r);
+    run_record_free(record);
+    return is_done;
+}
+
+/* ---- diagnosing ---- */
+
+static void add_command(const void *context, const char *program, const struct seed_list *after,
+                        struct text *out) {
+    const struct repetition *r = context;
+    struct campaign campaign = r->options->campaign;
+    campaign.after = *after;
+    repro_command(&campaign, program, r->finding.seed, out);
+}
+
+/* The findings of a campaign mostly have one cause, and each diagnosis may take minutes. */
+static void diagnose(struct repetition *r, const struct finding_origin *origin) {
+    enum { DIAGNOSES_MAX = 3 };
+    const struct divergence *d = &r->finding.divergence;
+    const char *signature = d->first.signature[0] != 0 ? d->first.signature : d->second.signature;
+    r->divergences++;
+    const struct trial_subject subject = {
+        .impl = r->options->campaign.impl,
+        .program = r->options->program,
+        .divergence = d,
+        .earlier = &origin->earlier,
+        .seconds_so_far = clock_seconds() - r->start_time,
+        .has_trials = r->diagnosed.count < DIAGNOSES_MAX &&
+                      finding_table_add(&r->diagnosed, signature, r->finding.seed),
+        .add_command = add_command,
+        .context = r};
+    trial_process_diagnose(&subject, &r->nondeterminism);
+}
+
+bool repetition_run(struct repetition *r, const struct finding *finding,
+                    const struct finding_origin *origin, bool may_save) {
+    r->finding = *finding;
+    r->path[0] = 0;
+    show_worker_run(r, origin);
+    bool is_done = true;
+    if (!finding->divergence.is_found) {
+        /* A saved run is replayed in a fresh process, without the seeds of --after. */
+        if (may_save && r->options->campaign.after.range_count == 0)
+            is_done = repeat_and_save(r, origin);
+        else if (may_save || r->divergences > 0) is_done = repeat(r, origin, NULL);
+    }
+    if (r->finding.divergence.is_found) diagnose(r, origin);
+    return is_done;
+}
+
+void repetition_free(struct repetition *r) { finding_table_free(&r->diagnosed); }
+
+/* ---- a trial ---- */
+
+static void take_finding(void *context, const struct campaign *c, const struct finding *finding,
+                         const struct finding_origin *origin) {
+    struct trial_result *result = context;
+    const struct divergence *d = &finding->divergence;
+    (void)origin;
+    result->has_run = finding->seed == c->first;
+    result->first = d->is_found ? d->first : finding_run_end(finding, true);
+    result->second = d->is_found ? d->second : result->first;
+}
+
+static bool run_campaign(const struct options *o, struct trial_memory *memory) {
+    struct campaign campaign = o->campaign;
+    struct campaign_result ended;
+    campaign.watch = &memory->watch;
+    campaign_run(&campaign,
+                 &(struct campaign_watcher){.finding = take_finding, .context = &memory->result},
+                 &ended);
+    if (ended.findings == 0) {
+        const struct run_end end = {.steps = ended.tally.steps, .digest = ended.tally.digest};
+        memory->result = (struct trial_result){.has_run = true, .first = end, .second = end};
+    }
+    return ended.tally.runs > 0;
+}
+
+void repetition_serve_trial(const struct options *o, struct trial_memory *memory) {
+    static struct repetition r;
+    static struct tracing tracing;
+    if (!o->has_trace) {
+        memory->is_done = run_campaign(o, memory);
+        return;
+    }
+    tracing_begin(&tracing, o);
+    r = (struct repetition){.options = o, .tracing = &tracing};
+    memory->result.has_run = true;
+    memory->is_done = repetition_trace(&r, &memory->result.first);
+}

@@ -1,0 +1,24 @@
+/* node_language.h - guesses the language of the code under test from its files, for advice. */
+#ifndef NODE_LANGUAGE_H
+#define NODE_LANGUAGE_H
+
+#include "raftsim/node.h"
+
+enum node_language {
+    LANGUAGE_UNKNOWN,
+    LANGUAGE_C,
+    LANGUAGE_CPP,
+    LANGUAGE_RUST,
+    LANGUAGE_GO,
+    LANGUAGE_PYTHON,
+    LANGUAGE_JAVA,
+    LANGUAGE_COUNT
+};
+
+/* Reads the files of the node, its upgrade and its state machine. The language is unknown unless they
+ * all have the same one. */
+enum node_language node_language_of(const struct node_impl *impl);
+/* Returns NULL for LANGUAGE_UNKNOWN. */
+const char *node_language_name(enum node_language language);
+
+#endif
