@@ -7,7 +7,6 @@ does not show its bug, and 2 for invalid arguments or rows.
 """
 
 import argparse
-import ctypes
 import json
 import os
 import re
@@ -21,16 +20,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NoReturn
 
+from benchmark_lib import Failure, adopt_orphans, build_adapter, tree_seconds
+
 SECONDS = 60.0
 # The fixed release gets this multiple of the seeds that the affected one needed, but at least the minimum.
 SEEDS_FACTOR, SEEDS_MIN = 5, 100
 BEGIN, END = "<!-- rediscovery -->", "<!-- end of rediscovery -->"
 HEAD = ["| library | bug | affected | campaign | CPU s | fixed | with the fix |", "|---|---|---|---|---:|---|---|"]
 FOUND, GONE = "found at seed", "gone"
-
-
-class Failure(Exception):
-    """A step of the benchmark did not work, as opposed to a bug that was missed."""
 
 
 def reject(message: str) -> NoReturn:
@@ -96,30 +93,6 @@ def read_bugs(path: Path) -> list[Bug]:
 # ---- campaigns ----
 
 
-def tree_seconds(pid: int) -> float:
-    """Returns the CPU time of the descendants of a process, living or dead."""
-    children: dict[int, list[tuple[int, int]]] = {}
-    for name in filter(str.isdigit, os.listdir("/proc")):
-        try:
-            stat = Path("/proc", name, "stat").read_bytes().rpartition(b")")[2].split()
-            # The parent, and the user and system ticks of the process and of the children that it has waited for.
-            children.setdefault(int(stat[1]), []).append((int(name), sum(map(int, stat[11:15]))))
-        except (OSError, IndexError):
-            continue  # The process has just ended.
-    ticks, pending = 0, list(children.get(pid, []))
-    while pending:
-        child, used = pending.pop()
-        ticks += used
-        pending += children.get(child, [])
-    return ticks / os.sysconf("SC_CLK_TCK")
-
-
-def adopt_orphans() -> None:
-    """Keeps the programs of dead workers in this process tree, as zombies that still show their CPU time."""
-    set_child_subreaper = 36
-    ctypes.CDLL(None).prctl(set_child_subreaper, 1, 0, 0, 0)
-
-
 @dataclass
 class Campaign:
     runs: int = 0
@@ -137,8 +110,7 @@ class Library:
 
     def node(self, version: str) -> str:
         if version not in self.nodes:
-            command = [str(self.directory / "build.sh"), f"{self.name}@{version}"]
-            self.nodes[version] = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False).stdout.strip()
+            self.nodes[version] = build_adapter(self.directory, f"{self.name}@{version}")
         if not self.nodes[version]:
             raise Failure(f"{version} does not build")
         return self.nodes[version]
