@@ -1,4 +1,4 @@
-/* adapter.c - connects the library toy.h to raftsim, at level 1. */
+/* adapter.c - connects the library toy.h to raftsim, at level 2. */
 #include <raftsim/record_log.h>
 
 #include "toy.h"
@@ -13,9 +13,21 @@ struct node {
 
 /* ---- the library calls the host ---- */
 
-static void send(void *node, uint32_t to, const void *bytes, size_t size, const char *type) {
-    struct host *host = ((struct node *)node)->sim.host;
-    host->send(host, to, bytes, size, type, NULL);
+/* Traces and reports show a packet by its label, so it has all that the receiver will act on. */
+static void send(void *node, uint32_t to, const struct toy_message *m, size_t size) {
+    const struct raftsim_context *sim = &((struct node *)node)->sim;
+    const unsigned long long term = m->term, index = m->index, index_term = m->index_term,
+                             count = m->count, commit = m->commit;
+    const char *result = m->is_accepted ? "ok" : "refused";
+    if (m->type == TOY_VOTE)
+        raftsim_send(sim, to, m, size, "vote term %llu last %llu/%llu", term, index_term, index);
+    else if (m->type == TOY_VOTE_REPLY)
+        raftsim_send(sim, to, m, size, "vote-reply term %llu %s", term, result);
+    else if (m->type == TOY_APPEND)
+        raftsim_send(sim, to, m, size, "append term %llu prev %llu/%llu entries %llu commit %llu",
+                     term, index_term, index, count, commit);
+    else
+        raftsim_send(sim, to, m, size, "append-reply term %llu %s index %llu", term, result, index);
 }
 
 static void save(void *node, const void *record, size_t size) {
@@ -67,18 +79,29 @@ static void propose(void *node, uint64_t request, const void *command, size_t si
         n->sim.host->reply(n->sim.host, request, HOST_REFUSED, toy_state(n->raft).leader);
 }
 
+/* ---- the host observes the library ---- */
+
 static void status(void *node, struct host_status *out) {
     static const enum host_role roles[] = {HOST_FOLLOWER, HOST_CANDIDATE, HOST_LEADER};
-    struct toy_state s = toy_state(((struct node *)node)->raft);
+    const struct toy *raft = ((struct node *)node)->raft;
+    struct toy_state s = toy_state(raft);
     out->role = roles[s.role];
     out->term = s.term;
     out->vote = s.vote;
     out->leader = s.leader;
+    out->commit = toy_commit_index(raft);
+    out->last = toy_last_index(raft); /* Without snapshots, `base` and `base_term` stay 0. */
+}
+
+static void entry(void *node, uint64_t index, struct host_entry *out) {
+    const struct toy_entry *e = toy_entry_at(((struct node *)node)->raft, index);
+    out->term = e->term;
+    if (e->size > 0) out->command = raftsim_command_header(e->command).id;
 }
 
 const struct host_impl raftsim_host = {
     .version = HOST_VERSION,
-    .level = 1,
+    .level = 2,
     .heartbeat_us = TOY_HEARTBEAT_TICKS * (uint64_t)TICK_US,
     .election_min_us = TOY_ELECTION_TICKS * (uint64_t)TICK_US,
     .election_max_us = 2 * (TOY_ELECTION_TICKS * (uint64_t)TICK_US),
@@ -88,4 +111,5 @@ const struct host_impl raftsim_host = {
     .timer = timer,
     .propose = propose,
     .status = status,
+    .entry = entry,
 };

@@ -4,25 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { BATCH_MAX = 8 };
-enum type { VOTE, VOTE_REPLY, APPEND, APPEND_REPLY };
-
-struct entry {
-    uint64_t term, size; /* A no-op has the size 0. */
-    unsigned char command[TOY_COMMAND_MAX];
-};
-
-/* Vote: `index` is the last entry. Append: it precedes the entries. Append reply: it is the last entry
- * that matches or, if the append is refused, that may match. */
-struct message {
-    uint64_t type, term, index, index_term, commit, is_accepted;
-    struct entry entries[BATCH_MAX];
-};
-
 /* An entry replaces the log from its index on. Index 0 means that there is none. */
 struct record {
     uint64_t term, vote, index;
-    struct entry entry;
+    struct toy_entry entry;
 };
 
 struct toy {
@@ -30,7 +15,7 @@ struct toy {
     struct toy_state state;
     uint32_t id, count, ticks_left;
     uint64_t random, votes, commit, last, capacity;
-    struct entry *log; /* Element 0 is unused, and has term 0. */
+    struct toy_entry *log; /* Element 0 is unused, and has term 0. */
     uint64_t next[TOY_NODES_MAX + 1], match[TOY_NODES_MAX + 1];
 };
 
@@ -45,10 +30,10 @@ static void reset_timer(struct toy *t) {
 
 /* ---- the log ---- */
 
-static void put(struct toy *t, uint64_t index, const struct entry *entry) {
+static void put(struct toy *t, uint64_t index, const struct toy_entry *entry) {
     if (index >= t->capacity) {
         t->capacity = 2 * index + 1;
-        struct entry *log = realloc(t->log, t->capacity * sizeof *entry);
+        struct toy_entry *log = realloc(t->log, t->capacity * sizeof *entry);
         if (log == NULL) abort();
         t->log = log;
     }
@@ -62,27 +47,27 @@ static void save(struct toy *t, uint64_t index) {
 
 static void commit_to(struct toy *t, uint64_t index) {
     while (t->commit < index) {
-        const struct entry *e = &t->log[++t->commit];
+        const struct toy_entry *e = &t->log[++t->commit];
         bool is_own = t->state.role == TOY_LEADER && e->term == t->state.term;
         if (e->size > 0) t->io.apply(t->io.context, t->commit, e->command, e->size, is_own);
     }
 }
 
-/* Sends the message with the `count` entries that follow its index. */
-static void send(struct toy *t, uint32_t to, struct message m, uint64_t count) {
-    static const char *const types[] = {"vote", "vote-reply", "append", "append-reply"};
+/* Adds the term, and the entries that follow the index of the message. */
+static void send(struct toy *t, uint32_t to, struct toy_message m) {
     m.term = t->state.term;
-    for (uint64_t i = 0; i < count; i++) m.entries[i] = t->log[m.index + 1 + i];
-    size_t size = offsetof(struct message, entries) + count * sizeof m.entries[0];
-    t->io.send(t->io.context, to, &m, size, types[m.type]);
+    for (uint64_t i = 0; i < m.count; i++) m.entries[i] = t->log[m.index + 1 + i];
+    size_t size = offsetof(struct toy_message, entries) + m.count * sizeof m.entries[0];
+    t->io.send(t->io.context, to, &m, size);
 }
 
 /* ---- the leader ---- */
 
 static void replicate(struct toy *t, uint32_t peer) {
-    struct message m = {.type = APPEND, .index = t->next[peer] - 1, .commit = t->commit};
+    struct toy_message m = {.type = TOY_APPEND, .index = t->next[peer] - 1, .commit = t->commit};
     m.index_term = t->log[m.index].term;
-    if (peer != t->id) send(t, peer, m, min(t->last - m.index, BATCH_MAX));
+    m.count = min(t->last - m.index, TOY_BATCH_MAX);
+    if (peer != t->id) send(t, peer, m);
 }
 
 /* Only an entry of the current term is committed by counting replicas (5.4.2). */
@@ -94,14 +79,14 @@ static void advance_commit(struct toy *t) {
     }
 }
 
-static void append(struct toy *t, const struct entry *entry) {
+static void append(struct toy *t, const struct toy_entry *entry) {
     put(t, t->last + 1, entry);
     save(t, t->last);
     for (uint32_t peer = 1; peer <= t->count; peer++) replicate(t, peer);
     advance_commit(t);
 }
 
-static void on_append_reply(struct toy *t, uint32_t from, const struct message *m) {
+static void on_append_reply(struct toy *t, uint32_t from, const struct toy_message *m) {
     const uint64_t next = t->next[from];
     if (m->index < t->match[from]) return; /* A later reply has overtaken it. */
     if (m->is_accepted) t->match[from] = m->index;
@@ -122,20 +107,21 @@ static void count_vote(struct toy *t, uint32_t voter) {
         t->match[peer] = 0;
     }
     reset_timer(t);
-    append(t, &(struct entry){.term = t->state.term});
+    append(t, &(struct toy_entry){.term = t->state.term});
 }
 
 static void start_election(struct toy *t) {
     t->state = (struct toy_state){.role = TOY_CANDIDATE, .vote = t->id, .term = t->state.term + 1};
     t->votes = 0;
     save(t, 0);
-    const struct message m = {.type = VOTE, .index = t->last, .index_term = t->log[t->last].term};
+    const struct toy_message m = {
+        .type = TOY_VOTE, .index = t->last, .index_term = t->log[t->last].term};
     for (uint32_t peer = 1; peer <= t->count; peer++)
-        if (peer != t->id) send(t, peer, m, 0);
+        if (peer != t->id) send(t, peer, m);
     count_vote(t, t->id);
 }
 
-static void on_vote(struct toy *t, uint32_t from, const struct message *m) {
+static void on_vote(struct toy *t, uint32_t from, const struct toy_message *m) {
     const uint64_t last_term = t->log[t->last].term;
     bool is_current = m->index_term != last_term ? m->index_term > last_term : m->index >= t->last;
     bool is_free = t->state.vote == 0 || t->state.vote == from;
@@ -145,14 +131,14 @@ static void on_vote(struct toy *t, uint32_t from, const struct message *m) {
         save(t, 0);
         reset_timer(t);
     }
-    send(t, from, (struct message){.type = VOTE_REPLY, .is_accepted = grants}, 0);
+    send(t, from, (struct toy_message){.type = TOY_VOTE_REPLY, .is_accepted = grants});
 }
 
 /* ---- the follower ---- */
 
-static void on_append(struct toy *t, uint32_t from, const struct message *m, uint64_t count) {
-    struct message reply = {.type = APPEND_REPLY,
-                            .index = m->index > t->last ? t->last : t->commit};
+static void on_append(struct toy *t, uint32_t from, const struct toy_message *m) {
+    struct toy_message reply = {.type = TOY_APPEND_REPLY,
+                                .index = m->index > t->last ? t->last : t->commit};
     if (m->term == t->state.term) {
         t->state.role = TOY_FOLLOWER;
         t->state.leader = from;
@@ -161,15 +147,15 @@ static void on_append(struct toy *t, uint32_t from, const struct message *m, uin
     }
     if (reply.is_accepted) {
         /* Only a conflict truncates the log, because this message may be an old one (5.3). */
-        for (uint64_t i = 0, index = m->index + 1; i < count; i++, index++) {
+        for (uint64_t i = 0, index = m->index + 1; i < m->count; i++, index++) {
             if (index <= t->last && t->log[index].term == m->entries[i].term) continue;
             put(t, index, &m->entries[i]);
             save(t, index);
         }
-        reply.index = m->index + count;
+        reply.index = m->index + m->count;
         commit_to(t, min(m->commit, reply.index));
     }
-    send(t, from, reply, 0);
+    send(t, from, reply);
 }
 
 /* ---- the interface ---- */
@@ -178,7 +164,7 @@ struct toy *toy_new(uint32_t id, uint32_t count, uint64_t seed, struct toy_io io
     struct toy *t = malloc(sizeof *t);
     if (t == NULL) abort();
     *t = (struct toy){.io = io, .id = id, .count = count, .random = seed};
-    put(t, 0, &(struct entry){0});
+    put(t, 0, &(struct toy_entry){0});
     reset_timer(t);
     return t;
 }
@@ -205,7 +191,7 @@ void toy_tick(struct toy *t) {
 }
 
 void toy_receive(struct toy *t, uint32_t from, const void *bytes, size_t size) {
-    struct message m;
+    struct toy_message m;
     memcpy(&m, bytes, size);
     if (m.term > t->state.term) {
         bool has_led = t->state.role == TOY_LEADER;
@@ -213,21 +199,24 @@ void toy_receive(struct toy *t, uint32_t from, const void *bytes, size_t size) {
         save(t, 0);
         if (has_led) reset_timer(t);
     }
-    if (m.type == VOTE) on_vote(t, from, &m);
-    else if (m.type == APPEND)
-        on_append(t, from, &m, (size - offsetof(struct message, entries)) / sizeof m.entries[0]);
+    if (m.type == TOY_VOTE) on_vote(t, from, &m);
+    else if (m.type == TOY_APPEND) on_append(t, from, &m);
     else if (m.term != t->state.term) return;
-    else if (m.type == APPEND_REPLY && t->state.role == TOY_LEADER) on_append_reply(t, from, &m);
-    else if (m.type == VOTE_REPLY && t->state.role == TOY_CANDIDATE && m.is_accepted)
+    else if (m.type == TOY_APPEND_REPLY && t->state.role == TOY_LEADER)
+        on_append_reply(t, from, &m);
+    else if (m.type == TOY_VOTE_REPLY && t->state.role == TOY_CANDIDATE && m.is_accepted)
         count_vote(t, from);
 }
 
 bool toy_propose(struct toy *t, const void *command, size_t size) {
     if (t->state.role != TOY_LEADER || size == 0 || size > TOY_COMMAND_MAX) return false;
-    struct entry entry = {.term = t->state.term, .size = size};
+    struct toy_entry entry = {.term = t->state.term, .size = size};
     memcpy(entry.command, command, size);
     append(t, &entry);
     return true;
 }
 
 struct toy_state toy_state(const struct toy *t) { return t->state; }
+uint64_t toy_commit_index(const struct toy *t) { return t->commit; }
+uint64_t toy_last_index(const struct toy *t) { return t->last; }
+const struct toy_entry *toy_entry_at(const struct toy *t, uint64_t index) { return &t->log[index]; }

@@ -7,13 +7,28 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { TOY_NODES_MAX = 63, TOY_COMMAND_MAX = 64, TOY_HEARTBEAT_TICKS = 1, TOY_ELECTION_TICKS = 5 };
+enum { TOY_NODES_MAX = 63, TOY_COMMAND_MAX = 64, TOY_BATCH_MAX = 8 };
+enum { TOY_HEARTBEAT_TICKS = 1, TOY_ELECTION_TICKS = 5 };
 enum toy_role { TOY_FOLLOWER, TOY_CANDIDATE, TOY_LEADER };
+enum toy_type { TOY_VOTE, TOY_VOTE_REPLY, TOY_APPEND, TOY_APPEND_REPLY };
+
+struct toy_entry {
+    uint64_t term, size; /* A no-op has the size 0. */
+    unsigned char command[TOY_COMMAND_MAX];
+};
+
+/* Vote: `index` is the last entry. Append: it precedes the `count` entries. Append reply: it is the
+ * last entry that matches or, if the append is refused, that may match. */
+struct toy_message {
+    uint64_t type, term, index, index_term, commit, is_accepted, count;
+    struct toy_entry entries[TOY_BATCH_MAX];
+};
 
 /* The application provides the network, the storage and the state machine. */
 struct toy_io {
     void *context;
-    void (*send)(void *context, uint32_t to, const void *bytes, size_t size, const char *type);
+    /* Only the first `size` bytes of the message need to be sent. */
+    void (*send)(void *context, uint32_t to, const struct toy_message *m, size_t size);
     /* The record must be durable when this returns. */
     void (*save)(void *context, const void *record, size_t size);
     /* `is_own`: this node has accepted the proposal, and its client is waiting. */
@@ -36,5 +51,8 @@ void toy_receive(struct toy *t, uint32_t from, const void *bytes, size_t size);
 /* Returns false if the node does not lead. */
 bool toy_propose(struct toy *t, const void *command, size_t size);
 struct toy_state toy_state(const struct toy *t);
+uint64_t toy_commit_index(const struct toy *t);
+uint64_t toy_last_index(const struct toy *t);
+const struct toy_entry *toy_entry_at(const struct toy *t, uint64_t index);
 
 #endif

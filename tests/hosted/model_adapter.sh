@@ -1,0 +1,68 @@
+#!/bin/sh
+# model_adapter.sh RAFTSIM - the adapter of examples/adapter, which users copy, passes at level 2 and labels every packet. The default
+# campaign finds classic bugs in its library by the rule that each one breaks.
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require jq
+example=$root/examples/adapter
+
+# toy NAME [SCRIPT]... - builds NAME.so, with a library that the sed scripts have edited.
+toy() {
+    _name=$1
+    shift
+    edit "$example/toy.c" "$_name.c" "$@"
+    library "$_name.c" "$_name.so" -I"$example" -I"$root/sdk/c/include" "$example/adapter.c"
+}
+
+# ---- the correct library ----
+
+toy correct
+expect 0 "level 2:" check-node ./correct.so
+expect 0 " 0 reproduced" check-node --known-bugs ./correct.so
+expect_json 0 'summary | .level == 2 and .runs == 300' run --node ./correct.so --seeds 1..300 --nodes 1..7
+
+cat >labels.scn <<'SCENARIO'
+cluster 3
+mode manual
+isolate n3
+timeout n1
+settle
+propose n1 "x=1"
+settle
+expect log n2 1/1..1/2
+expect commit n1 2
+heal
+timeout n3
+timeout n3
+settle
+timeout n2
+settle
+SCENARIO
+exits 0 replay labels.scn --node ./correct.so --trace
+prints "n1 -> n2 vote term 1 last 0/0" "n2 -> n1 vote-reply term 1 ok" "n2 -> n3 vote-reply term 2 refused" "n2 -> n3 vote term 3 last 1/2" \
+    "n1 -> n2 append term 1 prev 1/1 entries 1 commit 1" "n2 -> n1 append-reply term 1 ok index 2" \
+    "n3 -> n2 append-reply term 3 refused index 0"
+
+# ---- bugs ----
+
+# finds NAME SIGNATURE - the default campaign ends with this finding, whose message names the node that it is about.
+finds() {
+    expect_json 1 "finding | .signature == \"$2\" and (\"n\\(.fields.node) \" as \$node | .text | contains(\$node))" \
+        run --node "./$1.so" --no-shrink
+}
+
+# A follower commits entries that it has not compared with those of the leader.
+toy commit 's/min(m->commit, reply.index)/min(m->commit, t->last)/'
+finds commit state-machine-safety/commit-wrong-entry
+
+# A voter compares only the lengths of the logs.
+toy vote 's/m->index_term != last_term ? m->index_term > last_term : //'
+finds vote leader-completeness/vote-for-stale-log
+exits 1 check-node --known-bugs ./vote.so
+matches out '^reproduced +Of two logs the longer one'
+
+# A leader commits an entry of an earlier term by counting its replicas (figure 8 of the paper).
+toy figure8 's/ && t->log\[i\].term == t->state.term; i--/; i--/'
+finds figure8 commit-quorum/old-term-entry
+
+finish
