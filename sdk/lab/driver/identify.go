@@ -158,8 +158,42 @@ func (id *identifier) candidates(name string, leaders map[int]bool) (paths []str
 	return slices.Compact(paths)
 }
 
+// logShape is the only form of a log that reflection can read.
+const logShape = "one slice of structs, each with an integer term and a command of type interface{}"
+
+// meanings says what an integer field must hold.
+var meanings = map[string]string{
+	"vote":      "the number of the peer that got the vote, from 0",
+	"commit":    "the commit index",
+	"base":      "the last index that the snapshot covers",
+	"base-term": "the term of the last entry that the snapshot covers",
+}
+
+// logPaths returns the fields that have the shape of a log.
+func (id *identifier) logPaths() (paths []string) {
+	for _, f := range id.fields {
+		if f.typ.Kind() == reflect.Slice && len(layouts(pointee(f.typ.Elem()))) > 0 {
+			paths = append(paths, f.path)
+		}
+	}
+	return paths
+}
+
+// advice is for a name without a candidate. --field cannot help with the log then, because identify
+// accepts only a log that the trial run has confirmed.
+func (id *identifier) advice(name string) string {
+	switch paths := id.logPaths(); {
+	case name != "log":
+		return fmt.Sprintf("if an integer field holds %s, name it with --field %s=FIELD", meanings[name], name)
+	case len(paths) == 0:
+		return "raftsim can read only " + logShape
+	default:
+		return "in the trial run, the entries were not at their indexes in " + strings.Join(paths, " or ")
+	}
+}
+
 // choose returns the path of a field, or else the reason why there is none.
-func choose(name string, candidates []string) (path, doubt string) {
+func (id *identifier) choose(name string, candidates []string) (path, doubt string) {
 	for _, pattern := range names[name] {
 		pattern := regexp.MustCompile(pattern)
 		matching := slices.DeleteFunc(slices.Clone(candidates), func(path string) bool { return !pattern.MatchString(strings.ToLower(path)) })
@@ -172,7 +206,7 @@ func choose(name string, candidates []string) (path, doubt string) {
 		}
 	}
 	if len(candidates) == 0 {
-		return "", fmt.Sprintf("no field behaves like '%[1]s'; name it with --field %[1]s=FIELD", name)
+		return "", fmt.Sprintf("no field behaves like '%s'; %s", name, id.advice(name))
 	}
 	return "", fmt.Sprintf("'%[1]s' may be %[2]s; name it with --field %[1]s=FIELD", name, strings.Join(candidates, " or "))
 }
@@ -190,6 +224,9 @@ func (id *identifier) check(chosen map[string]string) string {
 				paths = append(paths, f.path)
 			}
 		}
+		if name == "log" && len(paths) == 0 {
+			return fmt.Sprintf("--field log=%s: raftsim can read only %s, and no field is one", path, logShape)
+		}
 		return fmt.Sprintf("--field %s=%s: expected one of: %s", name, path, strings.Join(append(paths, "none"), ", "))
 	}
 	return ""
@@ -202,7 +239,7 @@ func (id *identifier) identify(p *profile.Profile, needed []string, chosen map[s
 	p.Fields, p.Level, p.Doubt = map[string]string{}, 0, ""
 	for _, name := range needed {
 		candidates := id.candidates(name, leaders)
-		path, doubt := choose(name, candidates)
+		path, doubt := id.choose(name, candidates)
 		switch given := chosen[name]; {
 		case given == "none":
 			path, doubt = "", fmt.Sprintf("--field %s=none was given", name)

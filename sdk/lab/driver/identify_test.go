@@ -158,3 +158,28 @@ func TestChoicesReplaceTheResult(t *testing.T) {
 		t.Errorf("an integer is accepted as the log: %+v", p)
 	}
 }
+
+// parallel keeps the terms and the commands of its log in two slices.
+type parallel struct {
+	votedFor, commitIndex int
+	log                   []any
+	terms                 []int
+}
+
+func TestAdviceIsGivenOnlyWhereItWorks(t *testing.T) {
+	newParallel := func(vote, _ int) any { return &parallel{votedFor: vote, commitIndex: 3} }
+	for want, build := range map[string]func(vote, base int) any{
+		"can read only one slice of structs": newParallel,
+		"were not at their indexes in log":   edited(func(f *flat) { f.log = entriesAfter(0) }),
+	} {
+		if p := identified(build, nil); p.Level != 1 || !strings.Contains(p.Doubt, want) || strings.Contains(p.Doubt, "--field") {
+			t.Errorf("%s: %+v", want, p)
+		}
+	}
+	if p := identified(newParallel, map[string]string{"log": "log"}); !strings.Contains(p.Error, "can read only one slice of structs") {
+		t.Errorf("the error does not say what a log must be: %+v", p)
+	}
+	if p := identified(edited(func(f *flat) { f.lastIncludedIndex++ }), nil); !strings.Contains(p.Doubt, "the snapshot covers, name it with --field base=") {
+		t.Errorf("an integer can be named: %+v", p)
+	}
+}

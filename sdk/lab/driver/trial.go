@@ -2,6 +2,7 @@ package driver
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"os"
 	"runtime"
@@ -54,7 +55,7 @@ func (t *trial) run() {
 	if t.result.Error = t.id.check(t.choices.Fields); t.result.Error != "" {
 		t.finish()
 	}
-	t.awaitLeader()
+	t.awaitFirstLeader()
 	t.notePersistence()
 	t.write(reelect)
 	isGetStateBlocking := t.getStateBlocks()
@@ -159,6 +160,20 @@ func (t *trial) awaitLeader() *member {
 	leader := t.lastingLeader()
 	require(leader != nil)
 	return leader
+}
+
+// awaitFirstLeader says what is missing if no leader comes, as with the course's skeleton. The campaign
+// then runs at level 0, and sees only that clients get no replies.
+func (t *trial) awaitFirstLeader() {
+	if t.lastingLeader() != nil {
+		return
+	}
+	t.result.Symptom = fmt.Sprintf("its peers sent RPCs, but GetState did not show one leader and a common term for %v", restTime)
+	if !t.hasCalled {
+		t.result.Symptom = fmt.Sprintf("no peer sent an RPC in %v, although a follower must start an election when it hears from no leader (part A)", patience)
+	}
+	t.write("elect a leader")
+	require(false)
 }
 
 // getStateBlocks detects a solution that answers GetState over a channel, which a status report cannot

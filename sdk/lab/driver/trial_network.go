@@ -28,9 +28,10 @@ type member struct {
 
 // network connects the peers of the trial run, all of which live in one simulated node.
 type network struct {
-	makeRaft any
-	members  [trialPeers]*member
-	id       *identifier
+	makeRaft  any
+	members   [trialPeers]*member
+	id        *identifier
+	hasCalled bool // A peer has sent a request.
 }
 
 // startCluster replaces all peers by new ones without any state.
@@ -79,6 +80,7 @@ func (m *member) readApplyCh() {
 }
 
 func (n *network) call(from *member, to int, method string, args, reply any) bool {
+	n.hasCalled = true
 	request := encodeRequest(method, args)
 	if from.peer != nil {
 		n.id.observeVote(from.value, from.me, true)

@@ -12,6 +12,7 @@ type Profile struct {
 	Log                                 LogLayout
 	Doubt                               string // Why the level is below 2.
 	Failure                             string // What the solution failed to do in the trial run, if anything.
+	Symptom                             string // What it did instead, if that is known.
 	Error                               string // Why an option cannot be obeyed.
 }
 

@@ -142,6 +142,8 @@ breaks() {
 }
 breaks "no RPC handler Raft.Vote" 's/"Raft.RequestVote"/"Raft.Vote"/'
 prints "failed to elect a leader in a trial run" "level 0 of 2"
+solution part 2023 's/^func (rf \*Raft) send(.*/&\n\treturn/'
+expect 3 "failed to elect a leader in a trial run: no peer sent an RPC in 30s" lab part --seed 1 --no-shrink
 breaks "cannot encode" 's/^\tFrom, Term int/&\n\tExtra interface{}/; s/term), data}/term), struct{ A int }{1}, data}/'
 breaks "start blocks" 's/^\tgo rf.deliver()$/&\n\trf.applyCh <- ApplyMsg{}/'
 breaks "Start returned index" 's/isLeader = int(n.last())/& - 1/'
