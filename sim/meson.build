@@ -13,7 +13,7 @@ sim = [] # The library of the top one, which brings those below it.
 sim_sources = {}
 adapter_include = []
 foreach name : ['base', 'os', 'files', 'host', 'machine', 'node', 'driver', 'world', 'driver/stepped', 'driver/hosted',
-                'faults', 'liveness', 'engine', 'describe', 'check', 'run',
+                'faults', 'liveness', 'engine', 'describe', 'log_tree', 'check', 'run',
                 'scenario', 'campaign', 'shrink', 'explore', 'fuzzing', 'conformance', 'bench', 'output', 'cli']
   subdir(name)
   sim_sources += {name: module_sources}

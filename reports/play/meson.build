@@ -13,7 +13,7 @@ if has_wasm
   includes = ['-I' + meson.project_source_root() / 'raft', '-I' + meson.project_source_root() / 'include']
   sources = [raft_sources, storage_source, adapter_source, files('engine_wasm.c', 'play.c', '../../sim/node/raft_bytes.c')]
   foreach module : ['base', 'files', 'host', 'machine', 'node', 'driver', 'world', 'driver/stepped', 'driver/hosted',
-                    'faults', 'liveness', 'engine', 'describe', 'check', 'run', 'scenario']
+                    'faults', 'liveness', 'engine', 'describe', 'log_tree', 'check', 'run', 'scenario']
     includes += '-I' + meson.project_source_root() / 'sim' / module
     foreach source : sim_sources[module]
       if not fs.name(source).startswith('pipe') and fs.name(source) not in [
