@@ -122,13 +122,25 @@ static void render_field(struct rendering *r, uint32_t name) {
     store_field(r, name);
 }
 
+/* Returns the first wording whose condition holds. The last one has no condition. */
+static const char *choose_wording(const struct rendering *r, const char *template) {
+    const char *at = template;
+    while (strncmp(at, "if {", 4) == 0) {
+        if (is_set(r, next_field(at))) return strstr(at, "}: ") + 3;
+        at = strstr(at, WORDING_SEPARATOR) + strlen(WORDING_SEPARATOR);
+    }
+    return at;
+}
+
 struct violation violation_make(enum message_id message, uint64_t step,
                                 const struct violation_fields *fields) {
     const struct violation_message *m = &message_table[message];
     struct violation v = {.is_found = true, .check = m->check, .message = message, .step = step};
     char line[VIOLATION_TEXT_SIZE];
     struct rendering r = {fields, &v, text_begin(line, sizeof line), 0};
-    for (const char *at = m->template; *at != 0; at++) {
+    const char *wording = choose_wording(&r, m->template),
+               *end = strstr(wording, WORDING_SEPARATOR);
+    for (const char *at = wording; at != end && *at != 0; at++) {
         if (*at == '{') {
             render_field(&r, next_field(at));
             at += strcspn(at, "}");

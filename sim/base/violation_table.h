@@ -11,7 +11,9 @@
  *   needs     the facts of observable.h without which it is never reported. The level of a check and
  *             the list of the checks that are off follow from these, and findings.c asserts them.
  *   template  {name} stands for a field. A part in [brackets] has one field, and is omitted if that
- *             field is 0 or NULL.
+ *             field is 0 or NULL. Where the facts may prove more, a template has several wordings:
+ *             WHEN(field, wording) is used if the field is set, and the last one otherwise. Each of them
+ *             names all the fields that the message had in a release.
  *
  * The position of a check is its bit in stored masks, so new checks go at the end. If two checks
  * fail in one step, the earlier one is reported. */
@@ -31,8 +33,16 @@
     NUMBER(value) \
     TEXT(actual) TEXT(event) TEXT(expected) TEXT(field) TEXT(function) TEXT(group) TEXT(reason) \
     TEXT(request) TEXT(role) TEXT(call) \
+    TEXT(entry) TEXT(other_entry) /* A command or an entry, on each side of a contradiction. */ \
+    NUMBER(node_step) NUMBER(other_step) /* When each side came about. */ \
     TEXT(kind) /* Only panics have it. It is the third part of their signature. */ \
     TEXT(waiting_for) /* Only stalls have it. It is the third part of their signature. */
+
+#define WORDING_SEPARATOR " | "
+#define WHEN(field, wording) "if {" #field "}: " wording WORDING_SEPARATOR
+
+/* Who has brought the other side about, and when, as far as that is known. */
+#define BY_OTHER "[ by {other}][ in step {other_step}]"
 
 /* The messages for a rule of node.h, and of host.h. */
 #define BREACH(rule) "{node} returned {field} = {value}, but node.h requires " rule
@@ -153,70 +163,81 @@ MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", SEES_ROLE, \
 CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, "paper/figure-3-leader-append-only.scn", \
     "a leader never overwrites or deletes entries in its log") \
 MESSAGE(LEADER_APPEND_ONLY, LOG_TRUNCATED, "log-truncated", SEES_LOG, \
-    "leader {node} of term {term} truncated its log from index {index} to {last}") \
+    "leader {node} of term {term} truncated its log from index {index} to {last}[, and so deleted {entry}][, which it had held since step {node_step}]") \
 MESSAGE(LEADER_APPEND_ONLY, ENTRY_OVERWRITTEN, "entry-overwritten", SEES_LOG, \
-    "leader {node} of term {term} overwrote its entry {index}") \
+    "leader {node} of term {term} overwrote its entry {index} with {entry}; it had held {other_entry} there[ since step {node_step}]") \
 \
 CHECK(LOG_MATCHING, "log-matching", "5.3", INTERNAL, "paper/figure-3-log-matching.scn", \
     "logs with an entry of the same index and term are identical up to that entry") \
 MESSAGE(LOG_MATCHING, LOGS_DIFFER, "logs-differ", SEES_LOG, \
-    "{node} and another log both have entry {index} of term {entry_term}, but differ in it or before it") \
+    WHEN(snapshot, "{node} kept entry {index} of term {entry_term} after installing a snapshot at index {snapshot}[ in step {node_step}], although its log conflicts with that snapshot: at index {first} it had {entry}, but {other_entry} was committed there" BY_OTHER) \
+    WHEN(other, "{node} has entry {index} of term {entry_term}, as {other} had[ in step {other_step}], but their logs differ at index {first}: {node} has {entry} there, and {other} had {other_entry}") \
+    "{node} has entry {index} of term {entry_term}, as an earlier log had[ in step {other_step}], but the logs differ at index {first}: {node} has {entry} there, and that log had {other_entry}") \
 \
 CHECK(LEADER_COMPLETENESS, "leader-completeness", "5.4", INTERNAL, "paper/figure-3-leader-completeness.scn", \
     "a leader's log contains every entry that was committed in an earlier term") \
 MESSAGE(LEADER_COMPLETENESS, LEADER_LACKS_ENTRY, "elected-without-entry", SEES_LOG, \
-    "{node} became leader in term {term} without entry {index}, which was committed in term {commit_term}") \
+    "{node} became leader in term {term} without entry {index} ({entry}), which was committed in term {commit_term}" BY_OTHER "[; of its voters, {reason}]") \
 MESSAGE(LEADER_COMPLETENESS, LATE_COMMIT, "commit-after-election", SEES_LOG, \
-    "{node} committed entry {index} in term {commit_term}, but {leader} was already elected in term {term} without it") \
+    "{node} committed entry {index} ({entry}) in term {commit_term}, but {leader} was already elected in term {term} without it[, in step {other_step}]") \
 MESSAGE(LEADER_COMPLETENESS, VOTE_FOR_STALE_LOG, "vote-for-stale-log", SEES_LOG, \
     "in term {term}, {node} voted for {candidate}, whose log (last entry {last} of term {last_term}) is less up-to-date than its own (last entry {index} of term {entry_term})") \
 \
 CHECK(STATE_MACHINE_SAFETY, "state-machine-safety", "5.4.3", CLIENT, "paper/figure-3-state-machine-safety.scn", \
     "all nodes commit and apply the same entries, in order and without gaps") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_RESULT, "apply-result-differs", 0, \
-    "{node} applied entry {index} as {actual}, but another node applied it as {expected}") \
+    WHEN(other, "{other} applied entry {index} as {expected}[ in step {other_step}], but {node} applied it ({entry}) as {actual}") \
+    "{node} applied entry {index} ({entry}) as {actual}, but another node applied it as {expected}") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_ORDER, "apply-out-of-order", 0, \
-    "{node} applied entry {index} directly after entry {previous}") \
+    WHEN(snapshot, "{node} applied entry {index} ({entry}) directly after restoring a snapshot at index {previous}[ in step {node_step}]") \
+    "{node} applied entry {index} ({entry}) directly after entry {previous}[, which it had applied in step {node_step}]") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", SEES_APPLIED_ENTRIES, \
-    "{node} applied entry {index} of term {entry_term}, which is not the committed entry at that index") \
+    WHEN(other_entry, "{node} applied entry {index} of term {entry_term}, but {other_entry} was committed there" BY_OTHER) \
+    "{node} applied entry {index} of term {entry_term}, but no leader has committed beyond index {leader_commit}") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", SEES_LOG, \
     "{node} advanced its commit index to {index}, but no leader has committed beyond {leader_commit}") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_WRONG_ENTRY, "commit-wrong-entry", SEES_LOG, \
-    "{node} treats index {index} as committed, but its log lacks the entry that was committed there") \
+    "{node} treats index {index} as committed, but has {entry} at index {first}, where {other_entry} was committed" BY_OTHER) \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AT_START, "commit-at-start", SEES_DISK, \
     "{node} started with commit index {index}, beyond its snapshot at index {snapshot}") \
 MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_ROLLBACK, "snapshot-rollback", 0, \
-    "{node} rolled back to a snapshot at index {index} after applying entry {previous}") \
+    "{node} rolled back to a snapshot at index {index}[ in step {node_step}], after applying entry {previous}[, and has not applied that entry again within {time_us}]") \
 MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_INCOMPLETE, "snapshot-incomplete", 0, \
-    "{node} installed an incomplete snapshot at index {index}") \
+    "{node} installed an incomplete snapshot at index {index}: {reason}") \
 MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_MEMBERS, "snapshot-wrong-configuration", SEES_DISK, \
-    "{node} has a snapshot at index {index} whose configuration is not the committed one") \
+    "{node} has a snapshot at index {index} with the configuration {actual}, but the committed one is {expected}") \
 MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_UNCOMMITTED, "snapshot-wrong-state", SEES_LOG, \
-    "{node} has a snapshot at index {index} of term {entry_term} that does not match the committed log") \
+    "{node} has a snapshot at index {index} of term {entry_term}, but {reason}") \
 MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_LOG_CONFLICT, "snapshot-conflicts-with-log", SEES_DISK, \
-    "{node} has a snapshot at index {index} of term {entry_term}, but kept a log that does not contain that entry") \
+    "{node} has a snapshot at index {index} of term {entry_term}, but kept its log up to index {last}, which has {entry} there") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_BEFORE_COMMIT, "applied-uncommitted-command", SEES_REPORTS | SEES_LOG, \
-    "{node} applied a command at index {index} that is not the committed entry there") \
+    WHEN(other_entry, "{node} applied {entry} at index {index}[ in step {node_step}], but {other_entry} was committed there" BY_OTHER) \
+    "{node} applied {entry} at index {index}, but no leader has committed beyond index {leader_commit}") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_DIFFERENT, "applied-different-command", SEES_REPORTS, \
-    "{node} executed a command at index {index} that another node did not execute there") \
+    WHEN(commit, "{node} applied {entry} at index {index}, but {other_entry} is committed there, and {other} applied it[ in step {other_step}]") \
+    WHEN(other_entry, "{other} applied {other_entry} at index {index}[ in step {other_step}], but {node} applied {entry} there") \
+    "{node} applied {entry} at index {index}, but {other} executed no command there: it passed that index[ in step {other_step}]") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_SKIPPED, "skipped-command", SEES_REPORTS, \
-    "{node} applied index {index} after {previous}, and skipped the command at index {last}") \
+    WHEN(observed, "{node} moved its state machine back from index {observed} to {snapshot} by restoring a snapshot[ in step {node_step}]; it then applied index {index} directly after {previous}, and skipped {entry} at index {last}") \
+    WHEN(commit, "{node} skipped {entry} at index {last}, which is committed and which {other} applied[ in step {other_step}]: it applied index {index} directly after {previous}") \
+    "{other} applied {entry} at index {last}[ in step {other_step}], but {node} has no command there: it applied index {index} directly after {previous}") \
 MESSAGE(STATE_MACHINE_SAFETY, RESTORE_WRONG, "restored-wrong-state", SEES_REPORTS, \
-    "{node} restored a snapshot for index {index} that does not hold the commands up to there") \
+    WHEN(last, "{node} restored a snapshot[ from {peer}] for index {index}, but it {reason} {entry}, which {other} applied at index {last}[ in step {other_step}]") \
+    "{node} restored a snapshot[ from {peer}] for index {index}, but no sequence of applied commands has led to its state") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMAND_NOT_APPLIED, "committed-command-not-applied", SEES_REPORTS | SEES_LOG, \
-    "{node} has passed index {index} without applying the command that is committed there") \
+    "{node} passed index {index}[ in step {node_step}] without applying {entry}, which was committed there" BY_OTHER) \
 \
 CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, "commit/old-term-waits.scn", \
     "a leader commits an entry only if it is of the current term and durable on a quorum") \
 MESSAGE(COMMIT_QUORUM, OLD_TERM_ENTRY, "old-term-entry", SEES_LOG, \
     "leader {node} of term {term} committed up to entry {index}, which is from term {entry_term}") \
 MESSAGE(COMMIT_QUORUM, TOO_FEW_COPIES, "too-few-copies", SEES_LOG, \
-    "leader {node} of term {term} committed entry {index}, which is durable on only {count} of {size} {group}") \
+    "leader {node} of term {term} committed entry {index} ({entry})[ on a packet from {peer}], but it is durable on only {count} of {size} {group}: {reason}") \
 \
 CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, "paper/figure-8-safe.scn", \
     "a node that lacks a committed entry cannot win an election") \
 MESSAGE(COMMITTED_DURABILITY, ELECTABLE, "electable-without-entry", SEES_LOG, \
-    "{node} lacks committed entry {index}, but could win an election with its log (last entry {last} of term {last_term})") \
+    "entry {index} ({entry}) was committed" BY_OTHER ", but {node} could win an election without it, with last entry {last} of term {last_term}[: {reason}]") \
 \
 CHECK(VOTE_ONCE, "vote-once", "5.2", INTERNAL, "election/double-vote.scn", \
     "a node votes for at most one candidate per term, and remembers its vote") \
@@ -253,21 +274,22 @@ MESSAGE(MONOTONIC, TERM_DECREASED, "term-decreased", SEES_ROLE, \
 MESSAGE(MONOTONIC, DISK_TERM_DECREASED, "durable-term-decreased", SEES_DISK, \
     "{node} wrote term {value} over its durable term {previous}") \
 MESSAGE(MONOTONIC, COMMIT_DECREASED, "commit-decreased", SEES_LOG, \
-    "the commit index of {node} decreased from {previous} to {value}") \
+    "{node} lowered its commit index from {previous}[, which it had reached in step {node_step},] to {value}") \
 MESSAGE(MONOTONIC, MATCH_DECREASED, "match-decreased", SEES_REPLICATION, \
-    "{node} decreased its match index for {peer} from {previous} to {value}") \
+    "{node} lowered its match index for {peer} from {previous}[, which it had set in step {node_step},] to {value}") \
 MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", SEES_DISK, \
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
 \
 CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, "replication/inaccurate-ack.scn", \
     "a leader's next index for a peer exceeds its match index") \
 MESSAGE(NEXT_ABOVE_MATCH, NEXT_TOO_LOW, "next-too-low", SEES_REPLICATION | SEES_NEXT, \
-    "{node} has next index {next} for {peer}, which does not exceed match index {match}") \
+    "{node} has next index {next} for {peer}, which does not exceed match index {match}[ of step {node_step}]") \
 \
 CHECK(MATCH_TRUTH, "match-truth", "5.3", INTERNAL, "replication/late-acknowledgement.scn", \
     "a peer's durable log matches the leader's log up to the match index") \
 MESSAGE(MATCH_TRUTH, MATCH_NOT_DURABLE, "match-not-durable", SEES_REPLICATION, \
-    "leader {node} of term {term} has match index {index} for {peer}, but that entry is not durable on {peer}") \
+    WHEN(entry, "leader {node} of term {term} has match index {index} for {peer}[ since step {node_step}], but that entry ({entry}) is not durable there: {reason}") \
+    "leader {node} of term {term} has match index {index} for {peer}, but its own log ends at index {last}") \
 \
 CHECK(CONFIGURATION, "configuration", "D 4.1", INTERNAL, "membership/one-at-a-time.scn", \
     "membership changes happen one at a time, keep quorums overlapping, and follow the log") \
@@ -287,37 +309,40 @@ MESSAGE(CONFIGURATION, MEMBERS_NOT_APPLIED, "differs-from-applied", SEES_LOG, \
 CHECK(RECOVERY, "recovery", "5.1", INTERNAL, "storage/vote-survives.scn", \
     "a restart recovers all synced writes and a prefix of the pending ones") \
 MESSAGE(RECOVERY, RECOVERED_WRONG, "wrong-state-recovered", SEES_DISK, \
-    "{node} recovered term {term}, vote {vote} and a log up to index {last}, which is not what it wrote") \
+    "{node} recovered term {term}, vote {vote} and a log up to index {last}, which is not what it wrote: {reason}") \
 MESSAGE(RECOVERY, FILES_UNUSABLE, "files-unusable", SEES_EFFECTS, \
     "{node} cannot use files that its format promises to recover: {reason}") \
 MESSAGE(RECOVERY, DISK_DIFFERS, "disk-differs", SEES_DISK, \
-    "the disk of {node} differs from its synced writes") \
+    "the disk of {node} differs from its synced writes: {reason}") \
 \
 CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, "replication/majority.scn", \
     "a command is committed before it is acknowledged to its client") \
 MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", SEES_APPLIED_ENTRIES, \
-    "{node} acknowledged the command at index {index} of its log, which is not committed") \
+    WHEN(other_entry, "{node} acknowledged {entry} at index {index} of its log, but {other_entry} was committed there" BY_OTHER) \
+    "{node} acknowledged {entry} at index {index} of its log, but no leader has committed beyond index {leader_commit}") \
 MESSAGE(ACKNOWLEDGED, ACK_UNEXECUTED, "acknowledged-unexecuted", SEES_REPORTS, \
-    "{node} acknowledged a command that no node has executed") \
+    WHEN(other_entry, "{node} acknowledged {entry}, which no node has executed: it was appended at index {index}, but {other_entry} is committed there") \
+    WHEN(index, "{node} acknowledged {entry}, which no node has executed: it was appended at index {index}, but no leader has committed beyond index {leader_commit}") \
+    "{node} acknowledged {entry}, which no node has executed") \
 MESSAGE(ACKNOWLEDGED, REFUSED_EXECUTED, "refused-but-executed", 0, \
-    "{node} refused a command, but it was executed at index {index}") \
+    "{node} refused {entry}[ in step {node_step}], but it was executed at index {index}" BY_OTHER) \
 \
 CHECK(CLIENT_ORDER, "client-order", "D 6.3", CLIENT, "session/overtaken.scn", \
     "a client's commands are executed in the order in which it sent them") \
 MESSAGE(CLIENT_ORDER, COMMAND_REORDERED, "out-of-order", SEES_CLIENT_ORDER, \
-    "{node} executed command {command} of client {client} at index {index}, after its command {previous}") \
+    "{node} executed command {command} of client {client} ({entry}) at index {index}, after its command {previous} ({other_entry})[, which was executed at index {first}]" BY_OTHER) \
 \
 CHECK(EXACTLY_ONCE, "exactly-once", "D 6.3", CLIENT, "session/retry.scn", \
     "no command is executed twice, and only an executed command counts as a duplicate") \
 MESSAGE(EXACTLY_ONCE, EXECUTED_TWICE, "executed-twice", 0, \
-    "{node} executed command {command} of client {client} a second time at index {index}") \
+    "{node} executed command {command} of client {client} ({entry}) a second time at index {index}[; it was first executed at index {first}]" BY_OTHER) \
 MESSAGE(EXACTLY_ONCE, FALSE_DUPLICATE, "false-duplicate", 0, \
-    "{node} skipped command {command} of client {client} at index {index} as a duplicate, but it was never executed") \
+    "{node} skipped command {command} of client {client} ({entry}) at index {index} as a duplicate, but it was never executed[; the highest executed one of that client is command {previous}]") \
 \
 CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-index-partition.scn", \
     "a read reflects every write that a client observed before the read began") \
 MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", 0, \
-    "{node} served client {client} a stale read at index {index}: a client had observed index {observed} before the read began") \
+    "{node} served client {client} a stale read ({request}) at index {index}: a client had been shown index {observed}" BY_OTHER ", before the read began[ in step {node_step}]") \
 \
 CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
     "an election needs pre-votes from a quorum, and a node grants one only if it would vote") \
@@ -331,7 +356,7 @@ CHECK(SHADOW, "shadow", "5.3", INTERNAL, "replication/divergence.scn", \
 MESSAGE(SHADOW, UNDECLARED_RANGE, "log-range-differs", SEES_DISK, \
     "{node} has log {first}..{last}, but its effects declared {declared_first}..{declared_last}") \
 MESSAGE(SHADOW, UNDECLARED_CONTENT, "log-content-differs", SEES_DISK, \
-    "the log of {node} differs from the log that its effects declared ({first}..{last})") \
+    "the log of {node} differs from the log that its effects declared ({first}..{last}): {reason}") \
 \
 CHECK(MACHINE_REPLY, "machine-reply", "machine.h", MACHINE, "machines/retry.scn", \
     "a command gets the same reply as from a reference state machine that never crashes") \
@@ -471,7 +496,7 @@ MESSAGE(CHECK_QUORUM, LEADS_WITHOUT_QUORUM, "leads-without-quorum", SEES_ROLE | 
 CHECK(LOG_RETENTION, "log-retention", "5.3", INTERNAL, "replication/divergence.scn", \
     "a node never deletes an entry that was committed in its term or an earlier one") \
 MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", SEES_REPORTS | SEES_LOG, \
-    "{node} deleted entry {index}, which was committed in term {commit_term}; its log now ends at index {last}")
+    "{node} deleted entry {index} ({entry}), which was committed in term {commit_term}" BY_OTHER "; its log now ends at index {last}")
 /* clang-format on */
 
 #endif

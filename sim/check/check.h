@@ -14,6 +14,7 @@
 
 struct checks;
 struct machine_impl;
+struct operation_names;
 struct replica_states;
 
 /* NULL when there is no memory. Nothing is allocated after. */
@@ -33,6 +34,8 @@ void checks_await(struct checks *k, enum check_id check);
 
 /* Gives a command or a question of the run its text, for the state machine. */
 void checks_name(struct checks *k, uint64_t operation, const char *text);
+/* Until the next reset, messages call operations by these names, as the trace does. */
+void checks_use_names(struct checks *k, const struct operation_names *names);
 /* The text of an operation; false: the run has no state machine, or draw() broke its contract. */
 bool checks_text(const struct checks *k, uint64_t operation, bool is_question, char *text,
                  size_t size);

@@ -6,6 +6,7 @@
 
 #include "leaders.h"
 #include "node_bytes.h"
+#include "provenance.h"
 #include "tree_bytes.h"
 
 /* ---- records ---- */
@@ -353,24 +354,24 @@ static void load_leaders(struct checks *k, struct bytes_reader *r) {
 /* ---- clients ---- */
 
 static void save_clients(const struct checks *k, struct bytes_writer *w) {
-    bytes_put(w, k->shown);
+    bytes_put(w, k->shown.index);
     for (uint32_t i = 0; i <= CONFIG_CLIENTS_MAX; i++) {
         const struct client_shadow *s = &k->clients[i];
         bytes_put(w, s->number);
         if (s->number != 0) bytes_put_word(w, s->executed);
         bytes_put(w, s->read);
-        if (s->read != 0) bytes_put(w, s->floor);
+        if (s->read != 0) bytes_put(w, s->floor.index);
     }
 }
 
 static void load_clients(struct checks *k, struct bytes_reader *r) {
-    k->shown = bytes_get(r, UINT64_MAX);
+    k->shown = (struct shown){.index = bytes_get(r, UINT64_MAX)};
     for (uint32_t i = 0; i <= CONFIG_CLIENTS_MAX; i++) {
         struct client_shadow *s = &k->clients[i];
         *s = (struct client_shadow){.number = bytes_get(r, UINT64_MAX)};
         if (s->number != 0) s->executed = bytes_get_word(r);
         s->read = bytes_get(r, UINT64_MAX);
-        if (s->read != 0) s->floor = bytes_get(r, UINT64_MAX);
+        if (s->read != 0) s->floor.index = bytes_get(r, UINT64_MAX);
     }
 }
 
@@ -412,6 +413,7 @@ bool checks_load_part(struct checks *k, const struct cluster *c, node_id part,
     if (part == 0) tree_load(&k->tree, &first, r);
     else if (part <= k->node_count) load_node(k, c, part, r);
     else load_rest(k, r);
+    if (part != 0 && part <= k->node_count && !r->has_failed) provenance_reset(&k->nodes[part]);
     return !r->has_failed;
 }
 

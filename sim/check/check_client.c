@@ -4,6 +4,10 @@
 #include <assert.h>
 
 #include "command.h"
+#include "history_cite.h"
+#include "provenance.h"
+
+typedef unsigned long long ull; /* For printf. */
 
 /* ---- commands ---- */
 
@@ -27,12 +31,47 @@ static void note_executed(struct client_shadow *s, uint64_t number) {
     if (back < WINDOW) s->executed |= (uint64_t)1 << back;
 }
 
+/* Returns the last index below `end` at which the command was executed, or 0 if none is known. */
+static uint64_t find_execution(const struct checks *k, uint64_t command, uint64_t end) {
+    for (uint64_t i = end - 1; i > 0 && end - i < TREE_INDEXES_MAX / 2; i--)
+        if (chain_at(&k->chain, i)->command == command) return i;
+    return 0;
+}
+
+static void cite_execution(struct checks *k, uint64_t index) {
+    if (index > k->tree.base && index <= k->chain.last)
+        cite_created(k, chain_at(&k->chain, index)->record);
+    cite_first_applied(k, index);
+}
+
+/* Reports the applied command, which contradicts the execution of the client's command `earlier`. A node
+ * that has restarted or restored a snapshot in between may have lost its sessions. */
+REPORTER void report_command(struct checks *k, const struct observation *o, enum message_id message,
+                             uint64_t earlier) {
+    uint64_t command = o->fact->u.applied.entry.command, index = o->fact->u.applied.index;
+    uint64_t earlier_command = command_of(client_of(command), earlier);
+    uint64_t first = earlier != 0 ? find_execution(k, earlier_command, index) : 0;
+    struct origin executed = first != 0 ? chain_at(&k->chain, first)->applied : (struct origin){0};
+    check_fail(&k->found, message, .node = o->node, .command = number_of(command),
+               .client = client_of(command), .entry = operation_text(k, command).text,
+               .index = index, .previous = earlier,
+               .other_entry = operation_text(k, earlier_command).text, .first = first,
+               .other = executed.node, .other_step = executed.step);
+    cite_execution(k, first);
+    const struct restore *restore = &k->nodes[o->node].provenance.restore;
+    if (first != 0 && restore->to >= first && restore->to < index)
+        cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
+    if (executed.step != 0) history_cite_crash(k, o->node, executed.step);
+    cite_execution(k, index);
+}
+
 /* Every log has the commands of a client in the order of their numbers, even if the client does not
  * wait for answers or has given a command up. The client proposes in the order of its numbers, and
  * proposes copies of a command only before the next one. When a leader appends an entry, all
  * entries that come before it in any log that will ever hold it are there already (5.3): every log
  * has its entries in the order in which they were proposed. */
-static void check_executed(struct checks *k, const struct fact *fact) {
+static void check_executed(struct checks *k, const struct observation *o) {
+    const struct fact *fact = o->fact;
     uint64_t command = fact->u.applied.entry.command, number = number_of(command);
     struct client_shadow *s = &k->clients[client_of(command)];
     bool is_old = number <= s->number, is_again = may_be_executed(s, number);
@@ -42,23 +81,29 @@ static void check_executed(struct checks *k, const struct fact *fact) {
     /* The network duplicates forwarded proposals, and only a session can detect that. */
     if ((k->variations & HOST_FORWARDS) && fact->u.applied.entry.session == 0) is_again = false;
     if (sees(k, SEES_CLIENT_ORDER) && is_old && (is_far || !is_again))
-        check_fail(&k->found, MESSAGE_COMMAND_REORDERED, .node = fact->node, .command = number,
-                   .client = client_of(command), .index = fact->u.applied.index,
-                   .previous = s->number);
-    if (is_again)
-        check_fail(&k->found, MESSAGE_EXECUTED_TWICE, .node = fact->node, .command = number,
-                   .client = client_of(command), .index = fact->u.applied.index);
+        report_command(k, o, MESSAGE_COMMAND_REORDERED, s->number);
+    if (is_again) report_command(k, o, MESSAGE_EXECUTED_TWICE, number);
     note_executed(s, number);
 }
 
-static void check_duplicate(struct checks *k, const struct fact *fact) {
-    uint64_t command = fact->u.applied.entry.command, number = number_of(command);
-    if (may_be_executed(&k->clients[client_of(command)], number)) return;
-    check_fail(&k->found, MESSAGE_FALSE_DUPLICATE, .node = fact->node, .command = number,
-               .client = client_of(command), .index = fact->u.applied.index);
+static void check_duplicate(struct checks *k, const struct observation *o) {
+    uint64_t command = o->fact->u.applied.entry.command;
+    const struct client_shadow *s = &k->clients[client_of(command)];
+    if (!may_be_executed(s, number_of(command)))
+        report_command(k, o, MESSAGE_FALSE_DUPLICATE, s->number);
 }
 
 /* ---- refusals ---- */
+
+REPORTER void report_refusal(struct checks *k, const struct command_refusal *r, uint64_t index) {
+    struct origin executed = chain_at(&k->chain, index)->applied;
+    check_fail(&k->found, MESSAGE_REFUSED_EXECUTED, .node = r->origin.node,
+               .entry = operation_text(k, r->command).text, .node_step = r->origin.step,
+               .index = index, .other = executed.node, .other_step = executed.step);
+    cite_execution(k, index);
+    cite_origin(k, r->origin, "refused %s, which tells its client that it will never be executed",
+                operation_text(k, r->command).text);
+}
 
 /* Only a client without a session never sends a command twice. A scenario's commands have no client. */
 void check_client_refusal(struct checks *k, const struct observation *o) {
@@ -66,21 +111,19 @@ void check_client_refusal(struct checks *k, const struct observation *o) {
     const struct refusal *refusal = &o->fact->u.refusal;
     uint32_t client = client_of(refusal->operation);
     if (!refusal->is_definite || (client != 0 && client != CONFIG_CLIENTS_MAX + 1)) return;
-    k->refusals[number_of(refusal->operation) % CHECK_REFUSALS_MAX] =
-        (struct command_refusal){refusal->operation, o->node};
+    struct command_refusal *r = &k->refusals[number_of(refusal->operation) % CHECK_REFUSALS_MAX];
+    *r = (struct command_refusal){refusal->operation, origin_now(k, o)};
     k->has_refusals = true;
     uint64_t applied = k->chain.applied;
     for (uint64_t i = applied; refusal->is_late && i > 0 && applied - i < RECENT; i--)
-        if (chain_at(&k->chain, i)->command == refusal->operation)
-            check_fail(&k->found, MESSAGE_REFUSED_EXECUTED, .node = o->node, .index = i);
+        if (chain_at(&k->chain, i)->command == refusal->operation) report_refusal(k, r, i);
 }
 
 static void check_not_refused(struct checks *k, const struct fact *fact) {
     uint64_t command = fact->u.applied.entry.command;
     const struct command_refusal *r = &k->refusals[number_of(command) % CHECK_REFUSALS_MAX];
     if (r->command != command || fact->u.applied.verdict != NODE_EXECUTED) return;
-    check_fail(&k->found, MESSAGE_REFUSED_EXECUTED, .node = r->node,
-               .index = fact->u.applied.index);
+    report_refusal(k, r, fact->u.applied.index);
 }
 
 /* ---- both ---- */
@@ -90,8 +133,8 @@ void check_client_apply(struct checks *k, const struct observation *o) {
     if (k->has_refusals) check_not_refused(k, o->fact);
     if (entry->type != NODE_COMMAND || client_of(entry->command) > CONFIG_CLIENTS_MAX) return;
     switch (o->fact->u.applied.verdict) {
-    case NODE_EXECUTED: check_executed(k, o->fact); return;
-    case NODE_DUPLICATE: check_duplicate(k, o->fact); return;
+    case NODE_EXECUTED: check_executed(k, o); return;
+    case NODE_DUPLICATE: check_duplicate(k, o); return;
     case NODE_EXPIRED: return;
     }
     assert(false);
@@ -99,8 +142,11 @@ void check_client_apply(struct checks *k, const struct observation *o) {
 
 /* ---- reads ---- */
 
-void check_client_show(struct checks *k, uint64_t index) {
-    if (k->shown < index) k->shown = index;
+void check_client_show(struct checks *k, const struct observation *o, uint64_t index) {
+    if (index <= k->shown.index) return;
+    bool is_read = o->fact->type == FACT_SERVE;
+    uint64_t operation = is_read ? o->fact->u.read.handle : o->fact->u.applied.entry.command;
+    k->shown = (struct shown){index, operation, origin_now(k, o), is_read};
 }
 
 /* A client has at most one pending read: the last one that it has begun. */
@@ -111,6 +157,35 @@ void check_client_read(struct checks *k, const struct observation *o) {
     if (s->read == handle) return; /* The client asks again: the read began before. */
     s->read = handle;
     s->floor = k->shown;
+    s->read_step = k->found.step;
+    s->asked = o->step->node;
+}
+
+REPORTER void report_stale_read(struct checks *k, const struct observation *o, uint64_t index) {
+    uint64_t handle = o->fact->u.read.handle;
+    const struct client_shadow *s = &k->clients[client_of(handle)];
+    const struct shown *floor = &s->floor;
+    check_fail(&k->found, MESSAGE_STALE_READ, .node = o->node, .client = client_of(handle),
+               .request = operation_text(k, handle).text, .index = index, .observed = floor->index,
+               .other = floor->origin.node, .other_step = floor->origin.step,
+               .node_step = s->read_step);
+    if (floor->origin.term > o->after->term && leader_of(k, floor->origin.term) != NULL)
+        history_cite_victory(k, leader_of(k, floor->origin.term)->leader, floor->origin.term);
+    cite_machine_move(k, o->node, o->fact->u.read.index);
+    if (floor->is_read) {
+        cite_first_applied(k, floor->index);
+        cite_origin(k, floor->origin, "served the read %s at index %llu",
+                    operation_text(k, floor->operation).text, (ull)floor->index);
+    } else {
+        cite_origin(k, floor->origin, "acknowledged %s, at index %llu, to its client",
+                    operation_text(k, floor->operation).text, (ull)floor->index);
+    }
+    if (s->read_step != 0)
+        check_cite(&k->found, s->read_step, s->asked, "client %u began the read %s at n%u",
+                   client_of(handle), operation_text(k, handle).text, s->asked);
+    cite_origin(k, origin_now(k, o), "served the read %s%s at index %llu",
+                operation_text(k, handle).text, o->fact->u.read.is_lease ? " under its lease" : "",
+                (ull)index);
 }
 
 /* "Linearizability requires the results of a read to reflect a state of the system sometime after
@@ -125,8 +200,6 @@ void check_client_serve(struct checks *k, const struct observation *o) {
     if (!sees(k, SEES_APPLIED_ENTRIES))
         index =
             chain_at(&k->chain, index < k->chain.applied ? index : k->chain.applied)->executed_at;
-    check_client_show(k, index);
-    if (index >= s->floor) return;
-    check_fail(&k->found, MESSAGE_STALE_READ, .node = o->node, .client = client_of(handle),
-               .index = index, .observed = s->floor);
+    check_client_show(k, o, index);
+    if (index < s->floor.index) report_stale_read(k, o, index);
 }

@@ -1,9 +1,13 @@
 /* check_disk.c - the shadow of each disk: the durable state, and the writes that are pending. */
 #include "rules.h"
 
-#include "history_cite.h"
-
 #include <assert.h>
+
+#include "history_cite.h"
+#include "provenance.h"
+#include "text.h"
+
+typedef unsigned long long ull; /* For printf. */
 
 static uint32_t slot_of(const struct node_shadow *n, uint32_t i) {
     assert(i < DISK_WRITES_MAX);
@@ -125,7 +129,10 @@ struct disk_change check_disk_durable(struct checks *k, const struct observation
     assert(n->pending > 0);
     const struct pending_write *w = &n->writes[slot_of(n, 0)];
     bool is_gone = o->fact->type == FACT_GONE;
-    if (is_gone || o->fact->type == FACT_DURABLE) assert(w->sequence == o->fact->u.write);
+    if (is_gone || o->fact->type == FACT_DURABLE) {
+        assert(w->sequence == o->fact->u.write);
+        n->provenance.synced_step = k->found.step;
+    }
     n->first = slot_of(n, 1);
     n->pending--;
     struct disk_change change = {
@@ -170,6 +177,55 @@ static bool holds_disk(const struct checks *k, const struct observation *o) {
     return holds_snapshot(k, o->node, d) && holds_log(k, n, d, is_cut);
 }
 
+/* Adds the first difference between the disk and the writes. Returns the record of the written entry if
+ * that is what differs, and otherwise 0. */
+static tree_id add_difference(const struct checks *k, const struct observation *o, struct text *t) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    const struct disk *d = &o->cluster->disks[o->node];
+    if (n->term != d->term || n->vote != d->vote) {
+        text_add(t, "the disk has term %llu with %s, but it wrote term %llu with %s", (ull)d->term,
+                 vote_text(d->vote).text, (ull)n->term, vote_text(n->vote).text);
+        return 0;
+    }
+    if (!holds_snapshot(k, o->node, d)) {
+        text_add(t, "the disk has a snapshot at index %llu of term %llu", (ull)d->snapshot.index,
+                 (ull)d->snapshot.term);
+        if (d->snapshot.index == n->snapshot.index && d->snapshot.term == n->snapshot.term)
+            text_add(t, ", with another state or configuration than it wrote");
+        else
+            text_add(t, ", but it wrote one at index %llu of term %llu", (ull)n->snapshot.index,
+                     (ull)n->snapshot.term);
+        return 0;
+    }
+    uint64_t index = n->disk.base + 1, last = disk_last(d);
+    while (
+        index <= last && index <= n->disk.last &&
+        tree_is_entry(&k->tree, shadow_at(&n->disk, index), &d->entries[index - n->disk.base - 1]))
+        index++;
+    tree_id written = index <= n->disk.last ? shadow_at(&n->disk, index) : 0;
+    struct node_text found =
+        index <= last ? entry_text(k, &d->entries[index - n->disk.base - 1]) : record_text(k, 0);
+    text_add(t, "the disk has %s at index %llu, but it wrote %s there", found.text, (ull)index,
+             record_text(k, written).text);
+    return written;
+}
+
+REPORTER void report_difference(struct checks *k, const struct observation *o,
+                                enum message_id message) {
+    const struct disk *d = &o->cluster->disks[o->node];
+    char reason[VIOLATION_TEXT_SIZE];
+    struct text t = text_begin(reason, sizeof reason);
+    tree_id written = add_difference(k, o, &t);
+    check_fail(&k->found, message, .node = o->node, .term = d->term, .vote = d->vote,
+               .last = disk_last(d), .reason = reason);
+    cite_created(k, written);
+    uint64_t synced_step = k->nodes[o->node].provenance.synced_step;
+    if (synced_step != 0)
+        check_cite(&k->found, synced_step, o->node, "n%u was last told that a write is durable",
+                   o->node);
+    history_cite_crash(k, o->node, 0);
+}
+
 /* The state read back shows how many pending writes survived the crash: they are applied to the
  * shadow, oldest first, until it equals the disk. */
 bool check_disk_lags(const struct checks *k, const struct observation *o) {
@@ -177,11 +233,9 @@ bool check_disk_lags(const struct checks *k, const struct observation *o) {
 }
 
 void check_disk_recovered(struct checks *k, const struct observation *o) {
-    const struct disk *d = &o->cluster->disks[o->node];
     k->nodes[o->node].pending = 0;
     if (holds_disk(k, o)) return;
-    check_fail(&k->found, MESSAGE_RECOVERED_WRONG, .node = o->node, .term = d->term,
-               .vote = d->vote, .last = disk_last(d));
+    report_difference(k, o, MESSAGE_RECOVERED_WRONG);
     k->found.undecided = "a disk that holds what was never written";
 }
 
@@ -216,6 +270,5 @@ void check_disk_wiped(struct checks *k, const struct observation *o) {
 }
 
 void check_disk_compare(struct checks *k, const struct observation *o) {
-    if (holds_disk(k, o)) return;
-    check_fail(&k->found, MESSAGE_DISK_DIFFERS, .node = o->node);
+    if (!holds_disk(k, o)) report_difference(k, o, MESSAGE_DISK_DIFFERS);
 }

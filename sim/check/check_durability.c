@@ -1,6 +1,8 @@
 /* check_durability.c - elections that the durable logs would allow. */
 #include "rules.h"
 
+#include "provenance.h"
+
 /* The disk of a node that reports is unknown, but it votes by the log of a current view. */
 static const struct log_shadow *log_of_voter(const struct checks *k, node_id id) {
     const struct node_shadow *n = &k->nodes[id];
@@ -52,6 +54,38 @@ static const struct node_members *applied_members(const struct checks *k, node_i
     return shadow_members_at(k, id, log, index > log->base ? index : log->base);
 }
 
+/* The electable node has done nothing wrong by lacking the entry. The fault is with a voter that has
+ * lost it, or with the leader that committed it, so the evidence follows each voter's copy. */
+REPORTER void report_electable(struct checks *k, node_id id, const struct log_shadow *log) {
+    uint64_t index = k->chain.last;
+    const struct chain_entry *e = chain_at(&k->chain, index);
+    const struct node_members *members = shadow_members(k, id, log);
+    struct log_key key = shadow_key(&k->tree, log);
+    node_set voters = (members->voters | members->outgoing) & cluster_ids(k->cluster);
+    node_set supporters = 0, missing = 0, losers = 0;
+    FOR_EACH_NODE (voter, voters) {
+        const struct log_shadow *its = log_of_voter(k, voter);
+        if (its == NULL || is_below(key, shadow_key(&k->tree, its))) continue;
+        supporters |= node_bit(voter);
+        if (chain_is_held(&k->chain, its, index)) continue;
+        missing |= node_bit(voter);
+        if (provenance_loss(k, voter, index, e->record) != NULL) losers |= node_bit(voter);
+    }
+    check_fail(&k->found, MESSAGE_ELECTABLE, .node = id, .index = index, .last = key.index,
+               .last_term = key.term, .entry = record_text(k, e->record).text,
+               .other = e->committed.node, .other_step = e->committed.step,
+               .reason =
+                   missing != 0 ? missing_copies_text(k, missing, index, e->record).text : NULL);
+    cite_created(k, e->record);
+    cite_committed(k, index);
+    check_cite(&k->found, 0, id, "%s could vote for n%u, whose configuration is %s",
+               nodes_text(supporters).text, id, members_text(members).text);
+    if (key.term > record_of(k, e->record)->term) cite_created(k, shadow_at(log, log->last));
+    FOR_EACH_NODE (voter, losers) cite_missing_copy(k, voter, index, e->record);
+    FOR_EACH_NODE (voter, missing & ~losers) cite_missing_copy(k, voter, index, e->record);
+    if (!node_set_has(missing, id)) cite_copy(k, id, index, e->record);
+}
+
 /* No node whose log lacks a committed entry may be electable by the voters of its own
  * configuration, even if that configuration is outdated or does not contain the node. */
 static void check_candidate(struct checks *k, node_id id, const struct log_shadow *log) {
@@ -62,8 +96,7 @@ static void check_candidate(struct checks *k, node_id id, const struct log_shado
      * it, and by an earlier one only if it does not know that a later one is committed. */
     if (shadow_acts_on_apply(&k->nodes[id]) && !is_electable(k, applied_members(k, id, log), key))
         return;
-    check_fail(&k->found, MESSAGE_ELECTABLE, .node = id, .index = k->chain.last, .last = key.index,
-               .last_term = key.term);
+    report_electable(k, id, log);
 }
 
 void check_durability_memory(struct checks *k, const struct observation *o) {

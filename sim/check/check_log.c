@@ -3,6 +3,14 @@
 
 #include <assert.h>
 
+#include "history_cite.h"
+#include "provenance.h"
+#include "text.h"
+
+typedef unsigned long long ull; /* For printf. */
+
+/* ---- log-matching ---- */
+
 /* True if the paths to two records of one index and term are the same before that term. */
 static bool part_within_term(const struct checks *k, tree_id one, tree_id other) {
     const struct tree_record *a = record_of(k, one), *b = record_of(k, other);
@@ -28,23 +36,118 @@ static bool replaces_lost_entry(const struct checks *k, tree_id record, tree_id 
     return true;
 }
 
+/* True if the entry was in the node's log, and now follows a snapshot of another log. */
+static bool has_kept_suffix(const struct checks *k, node_id id, tree_id record, tree_id rival) {
+    const struct node_shadow *n = &k->nodes[id];
+    const struct tree_record *r = record_of(k, record);
+    struct log_extent before = n->provenance.log;
+    if (r->index != n->memory.base + 1 || r->parent == record_of(k, rival)->parent) return false;
+    return (r->index <= before.last && tree_ancestor(&k->tree, before.record, r->index) == rival) ||
+           provenance_loss(k, id, r->index, rival) != NULL;
+}
+
+/* "If existing log entry has same index and term as snapshot's last included entry, retain log entries
+ * following it", and otherwise "discard the entire log" (figure 13). */
+REPORTER void report_kept_suffix(struct checks *k, const struct observation *o, tree_id record,
+                                 tree_id rival) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    const struct restore *restore = &n->provenance.restore;
+    const struct tree_record *r = record_of(k, rival);
+    uint64_t first = provenance_fork(k, record, rival), base = n->memory.base;
+    tree_id own = tree_ancestor(&k->tree, rival, first);
+    const struct chain_entry *e = chain_at(&k->chain, first);
+    struct origin now = origin_now(k, o), installed = restore->to == base ? restore->origin : now;
+    check_fail(&k->found, MESSAGE_LOGS_DIFFER, .node = o->node, .index = r->index,
+               .entry_term = r->term, .snapshot = base, .node_step = installed.step, .first = first,
+               .entry = record_text(k, own).text, .other_entry = record_text(k, e->record).text,
+               .other = e->committed.node, .other_step = e->committed.step);
+    cite_created(k, own);
+    cite_created(k, rival);
+    cite_committed(k, first);
+    cite_origin(k, installed, "installed a snapshot at index %llu of term %llu", (ull)base,
+                (ull)record_of(k, n->memory.base_record)->term);
+    check_cite(&k->found, now.step, o->node,
+               "n%u still has entry %llu of term %llu, which followed its entry %llu of term %llu",
+               o->node, (ull)r->index, (ull)r->term, (ull)base, (ull)record_of(k, r->parent)->term);
+    if (o->is_first_of_incarnation) history_cite_crash(k, o->node, 0);
+}
+
+REPORTER void report_logs_differ(struct checks *k, const struct observation *o, tree_id record,
+                                 tree_id rival) {
+    const struct tree_record *r = record_of(k, rival);
+    uint64_t first = provenance_fork(k, record, rival);
+    tree_id own = tree_ancestor(&k->tree, record, first);
+    tree_id others = tree_ancestor(&k->tree, rival, first);
+    check_fail(&k->found, MESSAGE_LOGS_DIFFER, .node = o->node, .index = r->index,
+               .entry_term = r->term, .first = first, .entry = record_text(k, own).text,
+               .other_entry = record_text(k, others).text,
+               .other = r->origin.node != o->node ? r->origin.node : 0,
+               .other_step = r->origin.step);
+    cite_created(k, others);
+    cite_created(k, rival);
+    cite_created(k, own);
+    if (own != record && first > k->nodes[o->node].memory.base)
+        cite_appended(k, o->node, first, own);
+    cite_created(k, record);
+    if (leader_of(k, r->term) != NULL)
+        history_cite_victory(k, leader_of(k, r->term)->leader, r->term);
+    if (r->origin.node == o->node) cite_copy(k, o->node, r->index, rival);
+}
+
 /* Finds or makes the record of an entry that a log now has. "If two logs contain an entry with the
  * same index and term, then the logs are identical in all entries up through the given index"
  * (5.3, Log Matching). */
-static tree_id add_record(struct checks *k, node_id id, tree_id parent,
+static tree_id add_record(struct checks *k, const struct observation *o, tree_id parent,
                           const struct node_entry *entry) {
     tree_id rival = 0, used = k->tree.used, free_first = k->tree.free_first;
     uint64_t top = k->tree.top;
     tree_id record = parent == 0 ? 0 : tree_add(&k->tree, parent, entry, &rival);
     bool is_new = k->tree.used != used || k->tree.free_first != free_first;
+    if (is_new) {
+        k->tree.records[record].origin = origin_now(k, o);
+        k->tree.records[record].origin.is_start = o->is_first_of_incarnation;
+    }
     if (is_new && record_of(k, record)->index <= top)
         k->found.reach |=
             REACH_PARTS; /* A checkpoint names the records of other logs by their order. */
-    if (rival != 0 && !replaces_lost_entry(k, record, rival))
-        check_fail(&k->found, MESSAGE_LOGS_DIFFER, .node = id, .index = record_of(k, rival)->index,
-                   .entry_term = entry->term);
-    if (record == 0) k->found.undecided = "the entry tree is full";
+    if (record == 0) {
+        k->found.undecided = "the entry tree is full";
+    } else if (rival != 0 && !replaces_lost_entry(k, record, rival)) {
+        if (has_kept_suffix(k, o->node, record, rival)) report_kept_suffix(k, o, record, rival);
+        else report_logs_differ(k, o, record, rival);
+    }
     return record;
+}
+
+/* ---- leader-append-only ---- */
+
+REPORTER void report_truncation(struct checks *k, const struct observation *o) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    uint64_t index = o->after->last + 1;
+    bool is_known = index > n->memory.base && index <= n->memory.last;
+    tree_id record = is_known ? shadow_at(&n->memory, index) : 0;
+    check_fail(&k->found, MESSAGE_LOG_TRUNCATED, .node = o->node, .term = o->after->term,
+               .index = o->before->last, .last = o->after->last,
+               .entry = is_known ? record_text(k, record).text : NULL,
+               .node_step = is_known ? n->provenance.appended[index % NODE_LOG_MAX].step : 0);
+    history_cite_victory(k, o->node, o->after->term);
+    if (is_known) cite_appended(k, o->node, index, record);
+    cite_origin(k, origin_now(k, o), "deleted its entries from index %llu on", (ull)index);
+}
+
+REPORTER void report_overwrite(struct checks *k, const struct observation *o, uint64_t index) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    tree_id record = shadow_at(&n->memory, index);
+    struct node_entry entry = observed_entry(o, index);
+    bool is_in_log = index > n->memory.base;
+    check_fail(&k->found, MESSAGE_ENTRY_OVERWRITTEN, .node = o->node, .term = o->after->term,
+               .index = index, .other_entry = record_text(k, record).text,
+               .node_step = is_in_log ? n->provenance.appended[index % NODE_LOG_MAX].step : 0,
+               .entry = entry_text(k, &entry).text);
+    history_cite_victory(k, o->node, o->after->term);
+    if (is_in_log) cite_appended(k, o->node, index, record);
+    cite_origin(k, origin_now(k, o), "replaced entry %llu with %s", (ull)index,
+                entry_text(k, &entry).text);
 }
 
 /* A leader keeps all entries above its snapshot that it had before the step. */
@@ -52,17 +155,63 @@ static void check_append_only(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     const struct log_shadow *log = &k->nodes[o->node].memory;
     uint64_t from = o->changed_from;
-    if (after->last < before->last)
-        check_fail(&k->found, MESSAGE_LOG_TRUNCATED, .node = o->node, .term = after->term,
-                   .index = before->last, .last = after->last);
+    if (after->last < before->last) report_truncation(k, o);
     if (from == 0 || from > before->last) return;
     for (uint64_t i = from; i <= before->last && i <= after->last; i++) {
         if (i <= after->snapshot.index || !shadow_holds(log, i)) continue;
         struct node_entry entry = observed_entry(o, i);
-        if (tree_is_entry(&k->tree, shadow_at(log, i), &entry)) continue;
-        check_fail(&k->found, MESSAGE_ENTRY_OVERWRITTEN, .node = o->node, .term = after->term,
-                   .index = i);
+        if (!tree_is_entry(&k->tree, shadow_at(log, i), &entry)) report_overwrite(k, o, i);
     }
+}
+
+/* ---- snapshots ---- */
+
+static void cite_snapshot(struct checks *k, const struct observation *o) {
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    cite_origin(k, origin_now(k, o), "%s a snapshot at index %llu of term %llu",
+                o->is_first_of_incarnation ? "started with" : "began its log after",
+                (ull)snapshot->index, (ull)snapshot->term);
+}
+
+/* Says how a snapshot differs from what is committed or applied at its index. */
+static void add_snapshot_fault(const struct checks *k, const struct observation *o,
+                               struct text *t) {
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    const struct chain_entry *e = chain_at(&k->chain, snapshot->index);
+    uint64_t base = k->nodes[o->node].memory.base;
+    if (snapshot->index > k->chain.last)
+        text_add(t, "no leader has committed beyond index %llu", (ull)k->chain.last);
+    else if (snapshot->index >= k->tree.base && record_of(k, e->record)->term != snapshot->term)
+        text_add(t, "the committed entry there is %s", record_text(k, e->record).text);
+    else if (snapshot->index < base)
+        text_add(t, "it already had a later one, at index %llu", (ull)base);
+    else if (snapshot->index > k->chain.applied)
+        text_add(t, "no node has applied beyond index %llu", (ull)k->chain.applied);
+    else text_add(t, "its state is not the result of the commands up to there");
+}
+
+REPORTER void report_wrong_snapshot(struct checks *k, const struct observation *o) {
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    char reason[sizeof(struct node_text)];
+    struct text t = text_begin(reason, sizeof reason);
+    add_snapshot_fault(k, o, &t);
+    check_fail(&k->found, MESSAGE_SNAPSHOT_UNCOMMITTED, .node = o->node, .index = snapshot->index,
+               .entry_term = snapshot->term, .reason = reason);
+    cite_committed(k, snapshot->index);
+    if (sees(k, SEES_APPLIED_ENTRIES)) cite_first_applied(k, snapshot->index);
+    if (o->is_first_of_incarnation) history_cite_crash(k, o->node, 0);
+    cite_snapshot(k, o);
+}
+
+REPORTER void report_log_conflict(struct checks *k, const struct observation *o) {
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    tree_id own = shadow_holds(log, snapshot->index) ? shadow_at(log, snapshot->index) : 0;
+    check_fail(&k->found, MESSAGE_SNAPSHOT_LOG_CONFLICT, .node = o->node, .index = snapshot->index,
+               .entry_term = snapshot->term, .entry = record_text(k, own).text, .last = log->last);
+    cite_copy(k, o->node, snapshot->index, chain_at(&k->chain, snapshot->index)->record);
+    cite_committed(k, snapshot->index);
+    cite_snapshot(k, o);
 }
 
 /* The image of a snapshot holds the configuration of the committed prefix that it replaces. */
@@ -70,8 +219,12 @@ static void check_image(struct checks *k, const struct observation *o, tree_id r
     struct node_image image;
     o->cluster->impl->image(observed_node(o), &image);
     if (same_members(&image.members, &record_of(k, record)->members)) return;
-    check_fail(&k->found, MESSAGE_SNAPSHOT_MEMBERS, .node = o->node,
-               .index = record_of(k, record)->index);
+    const struct tree_record *r = record_of(k, record);
+    check_fail(&k->found, MESSAGE_SNAPSHOT_MEMBERS, .node = o->node, .index = r->index,
+               .actual = members_text(&image.members).text,
+               .expected = members_text(&r->members).text);
+    cite_committed(k, r->members_index);
+    cite_snapshot(k, o);
 }
 
 /* The chain has been applied up to the snapshot, and says the same term and state there. */
@@ -100,18 +253,16 @@ static void rebase_log(struct checks *k, const struct observation *o) {
     }
     bool is_applied = snapshot->index <= k->chain.applied && snapshot->index >= log->base;
     tree_id record = is_applied ? chain_at(&k->chain, snapshot->index)->record : 0;
-    if (!is_applied || !is_of_chain(k, snapshot))
-        check_fail(&k->found, MESSAGE_SNAPSHOT_UNCOMMITTED, .node = o->node,
-                   .index = snapshot->index, .entry_term = snapshot->term);
-    else if (!is_continued(log, snapshot, o->step->effects, record))
-        check_fail(&k->found, MESSAGE_SNAPSHOT_LOG_CONFLICT, .node = o->node,
-                   .index = snapshot->index, .entry_term = snapshot->term);
+    if (!is_applied || !is_of_chain(k, snapshot)) report_wrong_snapshot(k, o);
+    else if (!is_continued(log, snapshot, o->step->effects, record)) report_log_conflict(k, o);
     if (!is_applied) k->found.undecided = "a snapshot of what was never applied";
     else check_image(k, o, record);
     log->base = snapshot->index;
     log->base_record = record;
     if (log->last < log->base) log->last = log->base;
 }
+
+/* ---- logs that are declared ---- */
 
 static void append_entries(struct checks *k, const struct observation *o) {
     struct log_shadow *log = &k->nodes[o->node].memory;
@@ -120,7 +271,8 @@ static void append_entries(struct checks *k, const struct observation *o) {
     tree_id parent = shadow_at(log, from - 1);
     for (uint64_t i = from; i <= last && k->found.undecided == NULL; i++) {
         struct node_entry entry = observed_entry(o, i);
-        parent = add_record(k, o->node, parent, &entry);
+        parent = add_record(k, o, parent, &entry);
+        provenance_append(k, o, i, parent);
         log->records[i % NODE_LOG_MAX] = parent;
     }
     log->last = last;
@@ -134,6 +286,7 @@ void check_log_declared(struct checks *k, const struct observation *o) {
     if (e->save_snapshot) rebase_log(k, o);
     if (k->found.undecided != NULL) return;
     if (e->save_from != 0) append_entries(k, o);
+    provenance_follow_log(k, o);
     if (after->last == log->last && after->snapshot.index == log->base) return;
     check_fail(&k->found, MESSAGE_UNDECLARED_RANGE, .node = o->node,
                .first = after->snapshot.index + 1, .last = after->last,
@@ -166,7 +319,8 @@ static void commit_compacted(struct checks *k, const struct observation *o) {
     *log = (struct log_shadow){.base = from, .last = snapshot->index, .base_record = first};
     for (uint64_t i = log->last; i > from; i--, record = record_of(k, record)->parent)
         log->records[i % NODE_LOG_MAX] = record;
-    chain_extend(&k->chain, log, log->last, term);
+    chain_extend(&k->chain, log, log->last, term,
+                 leader->role == NODE_LEADER ? origin_now(k, o) : origin_of_leader(k, term));
 }
 
 /* Entries that stay behind a snapshot of another log get new records, which shows the mismatch. */
@@ -182,8 +336,7 @@ static void follow_base(struct checks *k, const struct observation *o) {
                          ? chain_at(&k->chain, snapshot->index)->record
                          : 0;
     if (record == 0 || record_of(k, record)->term != snapshot->term) {
-        check_fail(&k->found, MESSAGE_SNAPSHOT_UNCOMMITTED, .node = o->node,
-                   .index = snapshot->index, .entry_term = snapshot->term);
+        report_wrong_snapshot(k, o);
         k->found.undecided = "a snapshot of what was never committed";
         return;
     }
@@ -208,6 +361,7 @@ void check_log_reported(struct checks *k, struct observation *o) {
     o->changed_from = same < log->last || same < after->last ? same + 1 : 0;
     if (observed_same_leader(o)) check_append_only(k, o);
     if (o->changed_from != 0) append_entries(k, o);
+    provenance_follow_log(k, o);
 }
 
 /* ---- starts and comparisons ---- */
@@ -220,12 +374,12 @@ void check_log_fill(struct checks *k, const struct observation *o) {
     n->vote = d->vote;
     n->disk.last = d->entry_count;
     for (uint32_t i = 0; i < d->entry_count; i++) {
-        parent = add_record(k, o->node, parent, &d->entries[i]);
+        parent = add_record(k, o, parent, &d->entries[i]);
         n->disk.records[(i + 1) % NODE_LOG_MAX] = parent;
     }
     /* The entry with the first configuration is committed, as that configuration is. */
     bool is_first = d->entry_count == 1 && d->entries[0].type == NODE_MEMBERS;
-    if (is_first) chain_extend(&k->chain, &n->disk, 1, d->term);
+    if (is_first) chain_extend(&k->chain, &n->disk, 1, d->term, (struct origin){0});
 }
 
 void check_log_start(struct checks *k, const struct observation *o) {
@@ -233,39 +387,64 @@ void check_log_start(struct checks *k, const struct observation *o) {
     n->memory.base = n->disk.base;
     n->memory.base_record = n->disk.base_record;
     n->memory.last = n->disk.last;
-    for (uint64_t i = n->disk.base + 1; i <= n->disk.last; i++)
+    for (uint64_t i = n->disk.base + 1; i <= n->disk.last; i++) {
+        provenance_append(k, o, i, n->disk.records[i % NODE_LOG_MAX]);
         n->memory.records[i % NODE_LOG_MAX] = n->disk.records[i % NODE_LOG_MAX];
+    }
+    provenance_follow_log(k, o);
     const struct node_view *view = o->after;
     if (view->term < n->term || view->commit < n->disk.base)
         check_fail(&k->found, MESSAGE_START_BELOW_DISK, .node = o->node, .term = view->term,
                    .commit = view->commit, .disk_term = n->term, .snapshot = n->disk.base);
-    if (view->commit > n->disk.base)
+    if (view->commit > n->disk.base) {
         check_fail(&k->found, MESSAGE_COMMIT_AT_START, .node = o->node, .index = view->commit,
                    .snapshot = n->disk.base);
+        history_cite_crash(k, o->node, 0);
+        cite_origin(k, origin_now(k, o), "started with commit index %llu", (ull)view->commit);
+    }
     check_log_compare(k, o);
 }
 
-static bool is_shadow_of(const struct checks *k, const struct observation *o) {
+/* Returns false if the log is as declared, and otherwise adds the first difference. */
+static bool find_undeclared(const struct checks *k, const struct observation *o, struct text *t) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     const struct node_view *view = o->after;
-    uint64_t state = log->base == 0 ? 0 : chain_at(&k->chain, log->base)->state;
-    if (view->snapshot.index != log->base || view->last != log->last) return false;
-    if (view->last_term != record_of(k, shadow_at(log, log->last))->term) return false;
-    if (view->snapshot.term != record_of(k, log->base_record)->term) return false;
-    if (view->snapshot.state != state) return false;
+    if (view->snapshot.index != log->base || view->last != log->last) {
+        text_add(t, "it holds %llu..%llu", (ull)view->snapshot.index + 1, (ull)view->last);
+        return true;
+    }
     for (uint64_t i = log->base + 1; i <= log->last; i++) {
         struct node_entry entry = observed_entry(o, i);
-        if (!tree_is_entry(&k->tree, shadow_at(log, i), &entry)) return false;
+        if (tree_is_entry(&k->tree, shadow_at(log, i), &entry)) continue;
+        text_add(t, "entry %llu is %s, but was declared as %s", (ull)i, entry_text(k, &entry).text,
+                 record_text(k, shadow_at(log, i)).text);
+        return true;
     }
     struct node_image image;
     o->cluster->impl->image(observed_node(o), &image);
-    return same_members(&image.members, shadow_members_at(k, o->node, log, log->base));
+    const struct node_members *members = shadow_members_at(k, o->node, log, log->base);
+    uint64_t last_term = shadow_key(&k->tree, log).term;
+    uint64_t base_term = record_of(k, log->base_record)->term;
+    if (view->last_term != last_term)
+        text_add(t, "its last term is %llu instead of %llu", (ull)view->last_term, (ull)last_term);
+    else if (view->snapshot.term != base_term)
+        text_add(t, "its snapshot has term %llu instead of %llu", (ull)view->snapshot.term,
+                 (ull)base_term);
+    else if (view->snapshot.state != (log->base == 0 ? 0 : chain_at(&k->chain, log->base)->state))
+        text_add(t, "its snapshot has another state");
+    else if (!same_members(&image.members, members))
+        text_add(t, "its snapshot has the configuration %s instead of %s",
+                 members_text(&image.members).text, members_text(members).text);
+    else return false;
+    return true;
 }
 
 void check_log_compare(struct checks *k, const struct observation *o) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
-    if (is_shadow_of(k, o)) return;
+    char reason[VIOLATION_TEXT_SIZE];
+    struct text t = text_begin(reason, sizeof reason);
+    if (!find_undeclared(k, o, &t)) return;
     check_fail(&k->found, MESSAGE_UNDECLARED_CONTENT, .node = o->node, .first = log->base + 1,
-               .last = log->last);
+               .last = log->last, .reason = reason);
     k->found.undecided = "a log that is not what its node declared";
 }

@@ -2,7 +2,11 @@
 #include "rules.h"
 
 #include "command.h"
+#include "history_cite.h"
+#include "provenance.h"
 #include "replicas.h"
+
+typedef unsigned long long ull; /* For printf. */
 
 void check_machine_reset(struct checks *k, const struct cluster_config *config) {
     check_set checks = CHECK_OF_MACHINES | check_bit(CHECK_CONTRACT);
@@ -67,9 +71,31 @@ static void note_place(const struct observation *o) {
         .step = o->cluster->steps, .event = CLUSTER_PLACE_MACHINE, .node = o->node};
 }
 
-static void report_finding(struct checks *k) {
+/* A machine that has agreed with the reference so far differs from it only by its crashes and snapshots,
+ * so these are the evidence. The reference executes each command when the first node does. */
+REPORTER void cite_machine(struct checks *k, const struct observation *o) {
+    const struct fact *fact = o->fact;
+    const struct restore *restore = &k->nodes[o->node].provenance.restore;
+    uint64_t applied = k->nodes[o->node].applied;
+    struct origin first = chain_at(&k->chain, applied)->applied;
+    bool is_known = applied != 0 && applied <= k->chain.applied;
+    if (fact->type == FACT_APPLY && is_known && first.step != k->found.step)
+        cite_origin(k, first, "was the first to apply index %llu, and agreed with the reference",
+                    (ull)applied);
+    history_cite_crash(k, o->node, 0);
+    if (restore->to != 0)
+        cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
+    cite_machine_move(k, o->node, applied);
+    if (fact->type == FACT_SERVE)
+        cite_origin(k, origin_now(k, o), "served the read %s",
+                    operation_text(k, fact->u.read.handle).text);
+}
+
+/* The machines keep their violation, so a deferred one comes again with each later fact. */
+static void report_finding(struct checks *k, const struct observation *o, bool was_found) {
     const struct violation *violation = replicas_violation(k->replicas);
     if (violation != NULL) findings_add(&k->found, violation);
+    if (violation != NULL && !was_found) cite_machine(k, o);
     if (replicas_undecided(k->replicas) != NULL)
         k->found.undecided = replicas_undecided(k->replicas);
 }
@@ -77,6 +103,7 @@ static void report_finding(struct checks *k) {
 void check_machine_fact(struct checks *k, const struct observation *o) {
     const struct fact *fact = o->fact;
     const struct node_effects *e = o->step->effects;
+    bool was_found = replicas_violation(k->replicas) != NULL;
     if (o->cluster->place != NULL) note_place(o);
     uint64_t now_us = cluster_node_us(o->cluster, o->node);
     replicas_set_clocks(k->replicas, now_us, now_us + cluster_wall_offset_us(o->cluster, o->node));
@@ -89,5 +116,5 @@ void check_machine_fact(struct checks *k, const struct observation *o) {
         replicas_stage(k->replicas, o->node, e->chunk.state, e->chunk.size, e->chunk.offset,
                        e->chunk.length);
     else append_entries(k, o);
-    report_finding(k);
+    report_finding(k, o, was_found);
 }

@@ -9,6 +9,8 @@
  * pending, because the node has acknowledged none of those. */
 #include "rules.h"
 
+#include "provenance.h"
+
 /* True if the path to `id` has all committed entries, and they were committed by `term`. An entry that
  * is applied but not in the chain shows that the view of some leader is behind its commit index. */
 static bool has_all_committed(const struct checks *k, tree_id id, uint64_t term) {
@@ -16,6 +18,16 @@ static bool has_all_committed(const struct checks *k, tree_id id, uint64_t term)
     const struct chain_entry *last = chain_at(chain, chain->last);
     return chain->applied <= chain->last && chain->last > k->tree.base && last->term <= term &&
            tree_ancestor(&k->tree, id, chain->last) == last->record;
+}
+
+REPORTER void report_deletion(struct checks *k, const struct observation *o, uint64_t index) {
+    const struct chain_entry *e = chain_at(&k->chain, index);
+    check_fail(&k->found, MESSAGE_COMMITTED_DROPPED, .node = o->node, .index = index,
+               .entry = record_text(k, e->record).text, .commit_term = e->term,
+               .other = e->committed.node, .other_step = e->committed.step,
+               .last = k->nodes[o->node].memory.last);
+    cite_committed(k, index);
+    cite_copy(k, o->node, index, e->record);
 }
 
 void check_retention_step(struct checks *k, const struct observation *o) {
@@ -26,8 +38,7 @@ void check_retention_step(struct checks *k, const struct observation *o) {
         uint64_t index = k->chain.last;
         if (n->synced_index >= index && !chain_is_held(&k->chain, log, index) &&
             has_all_committed(k, n->synced_record, o->before->term))
-            check_fail(&k->found, MESSAGE_COMMITTED_DROPPED, .node = o->node, .index = index,
-                       .commit_term = chain_at(&k->chain, index)->term, .last = log->last);
+            report_deletion(k, o, index);
         n->synced_index = 0;
     }
     if (o->cluster->disks[o->node].pending > 0) return;

@@ -12,6 +12,7 @@
 
 #include "declared.h"
 #include "history_cite.h"
+#include "provenance.h"
 #include "reported.h"
 #include "rules.h"
 
@@ -160,6 +161,7 @@ static void observe_wipe(struct checks *k, const struct observation *o) {
 static void observe_start(struct checks *k, const struct observation *start) {
     struct observation o = *start;
     k->nodes[o.node].contact.term = 0;
+    provenance_start(k, &o);
     check_prevote_start(k, &o);
     check_contact_start(k, &o);
     check_catch_up_start(k, o.node);
@@ -188,6 +190,7 @@ static void observe_crash(struct checks *k, const struct observation *o) {
 static void observe_promise(struct checks *k, const struct observation *o) {
     if (o->fact->u.promise.type == PROMISE_VOTE) history_record_vote(k, o);
     if (sees(k, SEES_REPORTS)) check_vote_grant(k, o);
+    provenance_promise(k, o);
     check_promise_leave(k, o);
 }
 
@@ -278,7 +281,7 @@ static void observe_fact(struct checks *k, struct observation *o) {
         if (check_apply_entry(k, o)) check_client_apply(k, o);
         observe_machine(k, o);
         return;
-    case FACT_ANSWER: check_client_show(k, check_apply_answer(k, o)); return;
+    case FACT_ANSWER: check_client_show(k, o, check_apply_answer(k, o)); return;
     case FACT_REFUSE: check_client_refusal(k, o); return;
     case FACT_READ: observe_read(k, o); return;
     case FACT_SERVE:

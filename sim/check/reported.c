@@ -71,7 +71,7 @@ void reported_start(struct checks *k, struct observation *o) {
     shadow_clear(&n->memory);
     n->acts_at = (o->supports & NODE_APPLIES_MEMBERS) && sees(k, SEES_LOG) ? 0 : INDEX_NONE;
     n->growth.term = n->rollback.from = n->synced_index = 0;
-    check_apply_state(k, o->node, p->applied, p->state);
+    check_apply_state(k, o, p->applied, p->state);
     o->before = &nothing;
     o->changed_from = 0;
     follow_step(k, o);

@@ -178,7 +178,8 @@ void check_apply_snapshot(struct checks *k, const struct observation *o);
 /* FACT_ANSWER. Returns the index that the answer shows to its client; 0: none. */
 uint64_t check_apply_answer(struct checks *k, const struct observation *o);
 /* The state machine of a node that reports has become `state`, which should be that of `index`. */
-void check_apply_state(struct checks *k, node_id id, uint64_t index, uint64_t state);
+void check_apply_state(struct checks *k, const struct observation *o, uint64_t index,
+                       uint64_t state);
 /* Compares what nodes that report have applied or skipped with what is committed at those indexes. */
 void check_apply_committed(struct checks *k);
 /* Any step of a node that has a rollback. */
@@ -188,8 +189,8 @@ void check_apply_rollback(struct checks *k, const struct observation *o);
 
 /* FACT_APPLY, where no state machine has applied the entry before. */
 void check_client_apply(struct checks *k, const struct observation *o);
-/* A client has learned that the log is applied up to `index`. */
-void check_client_show(struct checks *k, uint64_t index);
+/* FACT_ANSWER or FACT_SERVE: a client has learned that the log is applied up to `index`. */
+void check_client_show(struct checks *k, const struct observation *o, uint64_t index);
 /* FACT_REFUSE */
 void check_client_refusal(struct checks *k, const struct observation *o);
 /* FACT_READ */

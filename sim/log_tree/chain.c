@@ -13,12 +13,14 @@ void chain_reset(struct chain *chain) {
 
 /* A stale leader may commit an entry late that a leader of a later term has committed before it:
  * the lowest term counts, and it counts for all earlier entries, too. */
-void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t index,
-                  uint64_t term) {
+void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t index, uint64_t term,
+                  struct origin origin) {
     assert(shadow_holds(log, index));
     if (index <= chain->last) {
         struct chain_entry *e = chain_edit(chain, index);
-        if (e->term > term) e->term = term;
+        if (e->term <= term) return;
+        e->term = term;
+        e->committed = origin;
         return;
     }
     if (!chain_is_held(chain, log, chain->last)) return;
@@ -26,25 +28,27 @@ void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t in
         chain_edit(chain, i)->record = shadow_at(log, i);
         chain_edit(chain, i)->term = term;
         chain_edit(chain, i)->is_acknowledged = false;
+        chain_edit(chain, i)->committed = origin;
     }
     chain->last = index;
 }
 
-void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_verdict verdict) {
+void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_verdict verdict,
+                 struct origin origin) {
     bool is_executed = entry->type == NODE_COMMAND && verdict == NODE_EXECUTED;
     const struct chain_entry *before = chain_at(chain, chain->applied);
     struct chain_entry *e = chain_edit(chain, ++chain->applied);
     e->verdict = (uint8_t)verdict;
     e->is_skipped = false;
+    e->applied = origin;
     e->state = is_executed ? hash_apply(before->state, entry->term, entry->command) : before->state;
     e->command = is_executed ? entry->command : 0;
     e->executed_at = is_executed ? chain->applied : before->executed_at;
 }
 
-void chain_skip(struct chain *chain, node_id id, uint64_t index) {
+void chain_skip(struct chain *chain, uint64_t index, struct origin origin) {
     while (chain->applied < index) {
-        chain_apply(chain, &(struct node_entry){0}, NODE_EXPIRED);
-        chain_edit(chain, chain->applied)->applier = id;
+        chain_apply(chain, &(struct node_entry){0}, NODE_EXPIRED, origin);
         chain_edit(chain, chain->applied)->is_skipped = true;
     }
 }

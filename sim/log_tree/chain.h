@@ -12,8 +12,7 @@
 struct chain_entry {
     tree_id record;
     uint8_t verdict; /* Up to `applied`: enum node_verdict, as the first node to apply it said. */
-    node_id applier; /* Up to `applied`, if nodes report: the first one to apply or to skip it. */
-    bool is_skipped; /* Likewise: that node has skipped it. */
+    bool is_skipped; /* Up to `applied`: the first node to pass it has applied nothing here. */
     /* Between `applied` and `last`: a node that reports has acknowledged the entry's command. */
     bool is_acknowledged;
     uint64_t term;  /* The lowest term in which this entry, or a later one, was committed. */
@@ -21,6 +20,8 @@ struct chain_entry {
     /* Up to `applied`: the command that was executed here, or 0, and the last index up to here that
      * has one. Checkpoints lack both, because only nodes that report need them. */
     uint64_t command, executed_at;
+    struct origin committed; /* Up to `last`: the commit in `term`. */
+    struct origin applied;   /* Up to `applied`: the first node to apply or to skip it. */
 };
 
 struct chain {
@@ -56,11 +57,13 @@ static inline tree_id chain_record_in(const struct chain *chain, const struct lo
 void chain_reset(struct chain *chain);
 /* A leader of `term` commits its log up to `index`. The chain stays as it is if the log contradicts
  * it. REQUIRES: shadow_holds(log, index). */
-void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t index, uint64_t term);
+void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t index, uint64_t term,
+                  struct origin origin);
 /* The entry after `applied` is applied for the first time. */
-void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_verdict verdict);
-/* The node executes nothing up to `index`, if that is above `applied`. */
-void chain_skip(struct chain *chain, node_id id, uint64_t index);
+void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_verdict verdict,
+                 struct origin origin);
+/* A node executes nothing up to `index`, if that is above `applied`. */
+void chain_skip(struct chain *chain, uint64_t index, struct origin origin);
 /* The highest index, down to `base`, that was committed in a term below `term`. */
 uint64_t chain_committed_before(const struct chain *chain, uint64_t base, uint64_t term);
 

@@ -23,6 +23,17 @@ enum {
 typedef uint32_t tree_id; /* 0: none. */
 enum { TREE_ROOT = 1 };
 
+/* The event in which a node did something, for the evidence of a violation (provenance.h). A field is 0
+ * if it is unknown, or too large. Origins are not in checkpoints. */
+struct origin {
+    uint32_t step;
+    uint32_t delivery_step; /* Of the packet from `source`, if the node was handling one. */
+    uint32_t term;          /* The node's term at the end of the event, with `role`. */
+    node_id node, source;
+    uint8_t role;  /* enum node_role */
+    bool is_start; /* The node has started, and found this in its files. */
+};
+
 struct tree_record {
     uint64_t index, term;
     uint64_t body;               /* tree_body() of the entry. */
@@ -31,6 +42,7 @@ struct tree_record {
     struct node_members members; /* The last configuration up to here (6). */
     tree_id parent;              /* May be forgotten already, when its index is below `base`. */
     tree_id next;                /* The next record of the same index, or the next free one. */
+    struct origin origin;        /* The first log that had it. */
 };
 
 struct entry_tree {

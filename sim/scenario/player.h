@@ -94,6 +94,8 @@ node_set player_set(const struct player *p, node_set set);
 /* Converts a time of the scenario. All times stretch with the election timeout of a node that declares
  * its own. */
 uint64_t player_us(const struct player *p, uint64_t us);
+/* The function `name_of` of struct operation_names, with a player as its context. */
+const char *player_name_of(const void *player, uint64_t operation);
 /* Gives the state machine the text of a command or a query, without the suffix that distinguishes
  * equal texts ("put a 1 #2"). A recorded operation, such as c1.3, already has a text. */
 void player_name(struct player *p, uint64_t operation, text_id name);

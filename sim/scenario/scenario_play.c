@@ -10,6 +10,7 @@
 #include "condition.h"
 #include "engine.h"
 #include "node_pair.h"
+#include "performed_text.h"
 #include "player_action.h"
 #include "scenario_print.h"
 
@@ -224,6 +225,7 @@ static void begin(struct player *p) {
     bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != NULL;
     if (expects_death(p) || is_known_bug) listed |= check_bit(CHECK_PANIC);
     checks_reset(sim->checks, sim->enabled & listed, config);
+    checks_use_names(sim->checks, &(struct operation_names){player_name_of, p});
     uint32_t awaited = awaited_check(p);
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
     choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, NULL);

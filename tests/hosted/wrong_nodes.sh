@@ -41,7 +41,7 @@ wrong skips 'state-machine-safety/committed-command-not-applied|progress/not-con
     for i in 2 3 4 5 6 7 8; do echo "propose n1 \"x=$i\""; done
     echo settle
 } >skip.scn
-expect 1 "n1 has passed index 7 without applying" replay skip.scn --node ./skips.so
+expect 1 "n1 passed index 7 in step" replay skip.scn --node ./skips.so
 wrong never_applies progress/not-converged '/host->apply(host, n->commit/d'
 wrong rolls_back 'state-machine-safety/(snapshot-rollback|skipped-command)' \
     's/^    if (reply.accepted) commit_to.*/&\n    if (m->type == SNAPSHOT) n->sim.host->restore(n->sim.host, m->index, rest, size);/'

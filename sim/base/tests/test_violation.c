@@ -114,6 +114,17 @@ Test(violation, optional_part_needs_its_field) {
     cr_assert_str_eq(json(violation_put_fields, &v), "{\"index\":4,\"event\":\"a test\"}");
 }
 
+Test(violation, the_first_wording_whose_field_is_set_is_used) {
+    struct violation v = MAKE(MESSAGE_ACK_UNEXECUTED, .node = 1, .entry = "a | b");
+    cr_assert_str_eq(v.text, "n1 acknowledged a | b, which no node has executed");
+    v = MAKE(MESSAGE_ACK_UNEXECUTED, .node = 1, .entry = "x", .index = 3, .leader_commit = 2);
+    cr_assert_str_eq(json(violation_put_fields, &v),
+                     "{\"node\":1,\"entry\":\"x\",\"index\":3,\"leader_commit\":2}");
+    v = MAKE(MESSAGE_ACK_UNEXECUTED, .node = 1, .entry = "x", .index = 3, .other_entry = "y");
+    cr_assert_str_eq(v.text, "n1 acknowledged x, which no node has executed: it was appended at "
+                             "index 3, but y is committed there");
+}
+
 Test(violation, user_text_is_not_a_template) {
     struct violation v =
         MAKE(MESSAGE_INVARIANT_FAILED, .node = 1, .index = 2, .reason = "{node} [%s]\n\"");

@@ -208,6 +208,8 @@ void store(node_id id) {
     complete(id);
 }
 
+struct checks *scripted_checks(void) { return checks; }
+
 const char *finding(void) {
     static char signature[200];
     struct text t = text_begin(signature, sizeof signature);

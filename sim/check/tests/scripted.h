@@ -91,6 +91,7 @@ bool deliver(node_id source, node_id target);
 /* Saves the node's memory and syncs it, in one event. */
 void store(node_id id);
 
+struct checks *scripted_checks(void);
 /* The signature of the violation, or "". The run must not be undecided without one. */
 const char *finding(void);
 /* True if the run is undecided, without a violation. */

@@ -129,8 +129,8 @@ static void run_verdicts(struct world *w, uint32_t variant) {
 Test(exactly_once, same_on_all_nodes) {
     silent(3, run_verdicts, FORGED_2);
     expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_verdicts, FORGED);
-    cr_assert_str_eq(verdict_text(&world),
-                     "n2 applied entry 3 as duplicate, but another node applied it as executed");
+    cr_assert_str_eq(verdict_text(&world), "n1 applied entry 3 as executed in step 23, but n2 "
+                                           "applied it (c1.2 of term 1) as duplicate");
 }
 
 /* ---- against the definition ---- */

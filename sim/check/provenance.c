@@ -1,0 +1,329 @@
+/* provenance.c - keeps the origins of entries, and puts them into words. */
+#include "provenance.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+#include "command.h"
+#include "durable.h"
+#include "history_cite.h"
+#include "text.h"
+
+typedef unsigned long long ull; /* For printf. */
+
+/* ---- records ---- */
+
+static struct log_extent extent_of(const struct log_shadow *log) {
+    return (struct log_extent){log->base, log->last, shadow_at(log, log->last)};
+}
+
+static void forget_incarnation(struct provenance *p) {
+    p->committed = p->moved = (struct origin){0};
+    p->rewind.from = p->moved_by = 0;
+    p->has_restored_last = false;
+}
+
+void provenance_reset(struct node_shadow *n) {
+    struct provenance *p = &n->provenance;
+    forget_incarnation(p);
+    p->log = extent_of(&n->memory);
+    p->loss_count = 0;
+    p->restore.to = p->acknowledged.term = 0;
+    p->matched = p->synced_step = 0;
+    for (uint64_t i = n->memory.base + 1; i <= n->memory.last; i++)
+        p->appended[i % NODE_LOG_MAX] = (struct origin){0};
+}
+
+void provenance_start(struct checks *k, const struct observation *o) {
+    struct provenance *p = &k->nodes[o->node].provenance;
+    forget_incarnation(p);
+    p->moved = origin_now(k, o);
+    p->moved.is_start = true;
+}
+
+static bool is_start(const struct observation *o) {
+    return o->is_first_of_incarnation || o->fact->type == FACT_START;
+}
+
+/* An entry that outlasts a restart keeps its origin. The shadow still has the records of the last
+ * incarnation then, although it was cleared. */
+void provenance_append(struct checks *k, const struct observation *o, uint64_t index,
+                       tree_id record) {
+    struct node_shadow *n = &k->nodes[o->node];
+    struct provenance *p = &n->provenance;
+    bool had_index = index > p->log.base && index <= p->log.last;
+    if (had_index && n->memory.records[index % NODE_LOG_MAX] == record) return;
+    struct origin *origin = &p->appended[index % NODE_LOG_MAX];
+    *origin = origin_now(k, o);
+    origin->is_start = is_start(o);
+}
+
+void provenance_follow_log(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    struct provenance *p = &n->provenance;
+    const struct log_shadow *log = &n->memory;
+    if (p->log.last > 0 && chain_record_in(&k->chain, log, p->log.last) != p->log.record) {
+        struct log_loss *loss = &p->losses[p->loss_count++ % PROVENANCE_LOSSES_MAX];
+        *loss = (struct log_loss){origin_now(k, o), p->log, log->base,
+                                  o->cluster->processes[o->node].start_count};
+        loss->origin.is_start = is_start(o);
+    }
+    p->log = extent_of(log);
+}
+
+void provenance_restore(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    struct provenance *p = &n->provenance;
+    p->restore =
+        (struct restore){origin_now(k, o), p->moved, n->applied, o->fact->u.restore.snapshot.index};
+    if (p->restore.to < n->applied && n->applied >= p->rewind.from) p->rewind = p->restore;
+    p->moved = p->restore.origin;
+    p->has_restored_last = true;
+}
+
+/* Heartbeats repeat an acknowledgement, and the first one is the event of interest. */
+void provenance_promise(struct checks *k, const struct observation *o) {
+    const struct promise *promise = &o->fact->u.promise;
+    struct acknowledgement *last = &k->nodes[o->node].provenance.acknowledged;
+    if (promise->type != PROMISE_APPEND || promise->term < last->term) return;
+    if (promise->term == last->term && promise->index <= last->index) return;
+    *last = (struct acknowledgement){k->found.step, promise->term, promise->index};
+}
+
+static bool has_entry(const struct checks *k, struct log_extent log, uint64_t index,
+                      tree_id record) {
+    return index > k->tree.base && index <= log.last &&
+           tree_ancestor(&k->tree, log.record, index) == record;
+}
+
+const struct log_loss *provenance_loss(const struct checks *k, node_id id, uint64_t index,
+                                       tree_id record) {
+    const struct provenance *p = &k->nodes[id].provenance;
+    for (uint32_t age = 1; age <= PROVENANCE_LOSSES_MAX && age <= p->loss_count; age++) {
+        const struct log_loss *loss = &p->losses[(p->loss_count - age) % PROVENANCE_LOSSES_MAX];
+        if (has_entry(k, loss->before, index, record)) return loss;
+    }
+    return NULL;
+}
+
+uint64_t provenance_fork(const struct checks *k, tree_id one, tree_id other) {
+    const struct tree_record *a = record_of(k, one), *b = record_of(k, other);
+    while (a->parent != b->parent && a->index > k->tree.base) {
+        a = record_of(k, a->parent);
+        b = record_of(k, b->parent);
+    }
+    return a->index;
+}
+
+/* ---- texts ---- */
+
+struct node_text operation_text(const struct checks *k, uint64_t operation) {
+    enum { NAME_MAX = 40 }; /* A message has room for two names. */
+    struct node_text out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    const char *name =
+        k->names.name_of != NULL ? k->names.name_of(k->names.context, operation) : NULL;
+    if (name == NULL) text_add(&t, "c%u.%llu", client_of(operation), (ull)number_of(operation));
+    else if (strlen(name) <= NAME_MAX) text_add(&t, "%s", name);
+    else text_add(&t, "%.*s...%s", NAME_MAX - 4, name, name[0] == '"' ? "\"" : "");
+    return out;
+}
+
+static struct node_text with_term(const char *what, uint64_t term) {
+    struct node_text out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    text_add(&t, "%s", what);
+    if (term != 0) text_add(&t, " of term %llu", (ull)term);
+    return out;
+}
+
+/* The log of a node that reports shows an entry that opens a session like a no-op. */
+static const char *commandless_name(const struct checks *k) {
+    bool may_open = sees(k, SEES_REPORTS) && (k->cluster->impl->supports & NODE_HAS_SESSIONS);
+    return may_open ? "a no-op or session entry" : "a no-op";
+}
+
+struct node_text entry_text(const struct checks *k, const struct node_entry *entry) {
+    if (entry->type == NODE_COMMAND)
+        return with_term(operation_text(k, entry->command).text, entry->term);
+    return with_term(entry->type == NODE_MEMBERS   ? "a configuration"
+                     : entry->type == NODE_SESSION ? "a session entry"
+                                                   : commandless_name(k),
+                     entry->term);
+}
+
+/* A record has only a hash of its entry, and after a checkpoint it lacks the command. */
+struct node_text record_text(const struct checks *k, tree_id record) {
+    if (record == 0) return with_term("no entry", 0);
+    const struct tree_record *r = record_of(k, record);
+    struct node_entry entry = {.term = r->term, .type = NODE_NOOP};
+    if (r->command != 0) return with_term(operation_text(k, r->command).text, r->term);
+    if (r->members_index == r->index) entry.type = NODE_MEMBERS;
+    else if (r->body != tree_body(&entry)) return with_term("an entry", r->term);
+    return entry_text(k, &entry);
+}
+
+enum copy { COPY_IN_MEMORY, COPY_CRASHED, COPY_DELETED, COPY_SYNCING, COPY_NONE, COPY_COUNT };
+
+static bool holds(const struct checks *k, node_id id, uint64_t index, tree_id record) {
+    return chain_record_in(&k->chain, &k->nodes[id].memory, index) == record;
+}
+
+/* What has become of a copy that is not durable. The shadow of a node that is down is its log at the
+ * crash, and the view of a node that is blocked may be behind its log. */
+static enum copy missing_copy(const struct checks *k, node_id id, uint64_t index, tree_id record) {
+    if (holds(k, id, index, record)) return k->nodes[id].is_alive ? COPY_IN_MEMORY : COPY_CRASHED;
+    const struct log_loss *loss = provenance_loss(k, id, index, record);
+    if (loss != NULL) return loss->origin.is_start ? COPY_CRASHED : COPY_DELETED;
+    return shadow_is_behind(k, id) && k->cluster->disks[id].pending > 0 ? COPY_SYNCING : COPY_NONE;
+}
+
+struct node_text missing_copies_text(const struct checks *k, node_set nodes, uint64_t index,
+                                     tree_id record) {
+    static const char *const words[COPY_COUNT][2] = {
+        [COPY_IN_MEMORY] = {"would lose it in a power loss", "would lose it in a power loss"},
+        [COPY_CRASHED] = {"lost it in a crash", "lost it in crashes"},
+        [COPY_DELETED] = {"has deleted it", "have deleted it"},
+        [COPY_SYNCING] = {"is still waiting for a sync", "are still waiting for syncs"},
+        [COPY_NONE] = {"lacks it", "lack it"}};
+    node_set groups[COPY_COUNT] = {0};
+    FOR_EACH_NODE (id, nodes)
+        groups[id > k->node_count ? COPY_NONE : missing_copy(k, id, index, record)] |= node_bit(id);
+    struct node_text out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    for (int i = 0; i < COPY_COUNT; i++)
+        if (groups[i] != 0)
+            text_add(&t, "%s%s %s", t.length > 0 ? "; " : "", nodes_text(groups[i]).text,
+                     words[i][node_set_count(groups[i]) > 1]);
+    return out;
+}
+
+/* ---- evidence ---- */
+
+static void add_circumstances(struct text *t, struct origin origin) {
+    if (origin.is_start || (origin.term == 0 && origin.source == 0)) return;
+    text_add(t, " (");
+    if (origin.term != 0)
+        text_add(t, "as %s in term %u%s", role_text((enum node_role)origin.role), origin.term,
+                 origin.source != 0 ? ", " : "");
+    bool has_waited = origin.delivery_step != 0 && origin.delivery_step != origin.step;
+    if (origin.source != 0) text_add(t, "on a packet from n%u", origin.source);
+    if (origin.source != 0 && has_waited) text_add(t, " of step %u", origin.delivery_step);
+    text_add(t, ")");
+}
+
+/* Several questions may lead to one event, such as the creation of an entry and its copy on the leader. */
+static bool is_cited(const struct violation *v, uint64_t step, const char *line) {
+    for (uint32_t i = 0; i < v->evidence_count; i++)
+        if (v->evidence[i].step == step && strcmp(v->evidence[i].text, line) == 0) return true;
+    return false;
+}
+
+void cite_origin(struct checks *k, struct origin origin, const char *format, ...) {
+    if (k->found.latest == NULL || origin.node == 0) return;
+    char line[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    text_add(&t, "n%u ", origin.node);
+    va_list arguments;
+    va_start(arguments, format);
+    text_add_list(&t, format, arguments);
+    va_end(arguments);
+    add_circumstances(&t, origin);
+    if (!is_cited(k->found.latest, origin.step, line))
+        check_cite(&k->found, origin.step, origin.node, "%s", line);
+}
+
+static void cite_entry(struct checks *k, struct origin origin, tree_id record) {
+    cite_origin(k, origin, "%s %s at index %llu", origin.is_start ? "started with" : "appended",
+                record_text(k, record).text, (ull)record_of(k, record)->index);
+}
+
+void cite_created(struct checks *k, tree_id record) {
+    if (record != 0) cite_entry(k, record_of(k, record)->origin, record);
+}
+
+void cite_appended(struct checks *k, node_id id, uint64_t index, tree_id record) {
+    struct origin origin = k->nodes[id].provenance.appended[index % NODE_LOG_MAX];
+    if (origin.node != 0) cite_entry(k, origin, record);
+    else
+        check_cite(&k->found, 0, id, "n%u had %s at index %llu", id, record_text(k, record).text,
+                   (ull)index);
+}
+
+static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss, uint64_t index) {
+    if (loss->origin.is_start) {
+        const struct process *p = &k->cluster->processes[id];
+        if (p->is_alive && p->start_count == loss->start_count) history_cite_crash(k, id, 0);
+        cite_origin(k, loss->origin, "restarted without entry %llu", (ull)index);
+    } else if (loss->base > loss->before.base) {
+        cite_origin(k, loss->origin, "discarded entry %llu for a snapshot at index %llu",
+                    (ull)index, (ull)loss->base);
+    } else {
+        cite_origin(k, loss->origin, "deleted entry %llu", (ull)index);
+    }
+}
+
+void cite_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {
+    if (k->found.latest == NULL || id > k->node_count) return;
+    const struct node_shadow *n = &k->nodes[id];
+    const struct log_shadow *log = &n->memory;
+    tree_id held = chain_record_in(&k->chain, log, index);
+    const struct log_loss *loss = held != record ? provenance_loss(k, id, index, record) : NULL;
+    if (loss != NULL) {
+        bool is_replaced = n->memory.records[index % NODE_LOG_MAX] != record;
+        if (index > loss->before.base && !is_replaced) cite_appended(k, id, index, record);
+        cite_loss(k, id, loss, index);
+    }
+    if (index <= log->base)
+        check_cite(&k->found, 0, id, "n%u has a snapshot up to index %llu", id, (ull)log->base);
+    else if (held != 0) cite_appended(k, id, index, held);
+    else if (loss == NULL)
+        check_cite(&k->found, 0, id, "n%u has no entry %llu: %s log ends at index %llu", id,
+                   (ull)index, n->is_current ? "its" : "its last reported", (ull)log->last);
+}
+
+void cite_missing_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {
+    if (k->found.latest == NULL || id > k->node_count) return;
+    enum copy copy = missing_copy(k, id, index, record);
+    if (copy != COPY_SYNCING) cite_copy(k, id, index, record);
+    if (copy == COPY_SYNCING || holds(k, id, index, record))
+        durable_cite_entry(k, id, index, record_of(k, record)->term);
+}
+
+void cite_committed(struct checks *k, uint64_t index) {
+    const struct chain *chain = &k->chain;
+    if (index <= k->tree.base || !sees(k, SEES_LOG)) return;
+    if (index > chain->last && chain->last == 0) {
+        check_cite(&k->found, 0, 0, "no leader has reported a commit");
+    } else if (index > chain->last) {
+        cite_origin(k, chain_at(chain, chain->last)->committed,
+                    "made the last known commit, up to index %llu", (ull)chain->last);
+    } else {
+        const struct chain_entry *e = chain_at(chain, index);
+        cite_origin(k, e->committed, "committed %s at index %llu", record_text(k, e->record).text,
+                    (ull)index);
+    }
+}
+
+void cite_first_applied(struct checks *k, uint64_t index) {
+    if (index == 0 || index > k->chain.applied) return;
+    const struct chain_entry *e = chain_at(&k->chain, index);
+    if (e->is_skipped)
+        cite_origin(k, e->applied, "passed index %llu without a command", (ull)index);
+    else if (e->command != 0)
+        cite_origin(k, e->applied, "applied %s at index %llu", operation_text(k, e->command).text,
+                    (ull)index);
+    else cite_origin(k, e->applied, "applied index %llu without executing a command", (ull)index);
+}
+
+void cite_machine_move(struct checks *k, node_id id, uint64_t index) {
+    const struct provenance *p = &k->nodes[id].provenance;
+    if (p->has_restored_last)
+        cite_origin(k, p->moved, "restored a snapshot at index %llu", (ull)index);
+    else if (p->moved_by != 0)
+        cite_origin(k, p->moved, "applied %s at index %llu", operation_text(k, p->moved_by).text,
+                    (ull)index);
+    else if (!p->moved.is_start) cite_origin(k, p->moved, "applied index %llu", (ull)index);
+    else if (p->moved.step != 0)
+        cite_origin(k, p->moved, "restarted with its state machine at index %llu", (ull)index);
+}
