@@ -36,7 +36,7 @@ static const struct source levels[] = {[LEVEL_ROLE] = {SEES_ROLE, "level 1"},
                                        [LEVEL_NODE_H] = {SEES_DISK | SEES_EVERY_STEP |
                                                              SEES_APPLIED_ENTRIES | SEES_EFFECTS |
                                                              SEES_PROMPT_STEPS,
-                                                         "node.h"}};
+                                                         "state that no level reveals"}};
 
 /* The first row that a message needs names all the declarations for it. */
 static const struct source declarations[] = {

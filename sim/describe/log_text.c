@@ -85,14 +85,15 @@ static void add_abridged(const char *text, struct text *out) {
     text_add_printable(out, kept);
 }
 
-static void add_command(const struct log_source *s, uint64_t command, struct text *out) {
-    const char *name = operation_name(s->names, command);
+static void add_command(const struct operation_names *names, uint64_t command, struct text *out) {
+    const char *name = operation_name(names, command);
     if (name != NULL) add_abridged(name, out);
     else if (client_of(command) == UINT16_MAX) text_add(out, "command"); /* Unnamed, of `start`. */
     else text_add(out, "c%u.%llu", client_of(command), (ull)number_of(command));
 }
 
-static void add_content(const struct log_source *s, const struct node_entry *e, struct text *out) {
+void log_text_content(const struct operation_names *names, const struct node_entry *e,
+                      struct text *out) {
     if (e->type == NODE_MEMBERS) {
         char members[ACTION_TEXT_MAX];
         struct text t = text_begin(members, sizeof members);
@@ -101,7 +102,7 @@ static void add_content(const struct log_source *s, const struct node_entry *e, 
         action_text_set(e->members.voters, &t);
         add_abridged(members, out);
     } else if (e->type == NODE_COMMAND) {
-        add_command(s, e->command, out);
+        add_command(names, e->command, out);
     } else {
         text_add(out, e->type == NODE_SESSION ? "session" : "no-op");
     }
@@ -111,7 +112,8 @@ static void add_applied(const struct log_source *s, const struct apply_record *r
                         struct text *out) {
     if (r->kind == APPLY_NOTHING) text_add(out, "-");
     if (r->kind == APPLY_RESTORE) text_add(out, "snapshot");
-    if (r->kind == APPLY_COMMAND || r->kind == APPLY_IGNORED) add_command(s, r->command, out);
+    if (r->kind == APPLY_COMMAND || r->kind == APPLY_IGNORED)
+        add_command(s->names, r->command, out);
     if (r->kind == APPLY_IGNORED) text_add(out, " ignored");
 }
 
@@ -132,7 +134,7 @@ static void add_log_line(const struct log_source *s, node_id id, struct text *ou
     for (uint64_t i = first; i <= log.last; i++) {
         struct node_entry entry = entry_at(&log, i);
         text_add(out, "%s %llu/%llu ", i > first ? "," : "", (ull)entry.term, (ull)i);
-        add_content(s, &entry, out);
+        log_text_content(s->names, &entry, out);
     }
     if (log.is_in_memory) text_add(out, "; commit %llu", (ull)cluster_view(s->cluster, id)->commit);
 }
@@ -239,6 +241,7 @@ static void add_heading(struct table *t) {
     }
     struct text remark = text_begin(row->remark, REMARK_SIZE);
     text_add(&remark, has_logs(t->source->cluster) ? "t1 is term 1" : "- is no command");
+    if (t->source->names->name_of == NULL) text_add(&remark, "; c0.7 is request 7 of client 0");
 }
 
 /* A node in the midst of an event has not yet reported what that event has changed. */
@@ -266,7 +269,7 @@ static void add_log_row(struct table *t, node_id id) {
         if (has_entry(&log, index)) {
             struct node_entry entry = entry_at(&log, index);
             text_add(&cell, "t%llu ", (ull)entry.term);
-            add_content(t->source, &entry, &cell);
+            log_text_content(t->source->names, &entry, &cell);
         } else if (index != 0 && index <= log.base.index) {
             if (index == log.base.index) text_add(&cell, "t%llu ", (ull)log.base.term);
             text_add(&cell, "snapshot");

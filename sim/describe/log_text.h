@@ -11,6 +11,10 @@
  * last `runs` entries or ranges; 0: all. */
 void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, struct text *out);
 
+/* Adds what the entry holds: the name of its command, a configuration, "session" or "no-op". */
+void log_text_content(const struct operation_names *names, const struct node_entry *e,
+                      struct text *out);
+
 /* The sources of the texts below. All are borrowed. */
 struct log_source {
     const struct cluster *cluster;

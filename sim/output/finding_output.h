@@ -33,6 +33,8 @@ void finding_print(enum output_format format, const struct finding *finding,
 char *finding_abridge(const char *scenario);
 /* Prints the abridged scenario on stdout. NULL prints nothing. */
 void finding_print_scenario(const char *scenario);
+/* The section of the paper, or the header, that a text cites for the violation; NULL: none. */
+const char *finding_section(const struct violation *v);
 /* Prints the evidence of a violation on stdout, as indented lines below its message. */
 void finding_print_evidence(const struct violation *v);
 /* Adds each piece of evidence after a line break. */

@@ -79,6 +79,11 @@ struct finding_text finding_describe(const struct finding *finding) {
     return out;
 }
 
+/* Each interface has a contract of its own, and the message names the one that was broken. */
+const char *finding_section(const struct violation *v) {
+    return v->is_found && v->check != CHECK_CONTRACT ? check_table[v->check].section : NULL;
+}
+
 void finding_print_evidence(const struct violation *v) {
     for (uint32_t i = 0; i < v->evidence_count; i++) {
         char line[OUTPUT_TEXT_MAX];
@@ -181,8 +186,8 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     char signature[FINDING_SIGNATURE_MAX];
     fprintf(out, "\n%s%s%s", output_style(out, STYLE_BAD), text.outcome,
             output_style(out, STYLE_PLAIN));
-    if (f->result.violation.is_found) {
-        const char *section = check_table[f->result.violation.check].section;
+    const char *section = finding_section(&f->result.violation);
+    if (section != NULL) {
         bool is_of_paper = strstr(section, ".h") == NULL;
         fprintf(out, " (%s%s)", is_of_paper ? "Raft " : "", section);
     }

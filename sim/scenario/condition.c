@@ -54,6 +54,8 @@ static bool is_term(const struct query *q) {
     SAY(q, "n%u is in term %llu", q->node, (ull)view_of(q)->term);
     if (q->statement->form == FORM_TERM) return view_of(q)->term == q->statement->count;
     node_id other = player_node(q->player, q->statement->source);
+    if (other == 0) SAY(q, ", and there is no leader");
+    else if (!q->cluster->processes[other].is_alive) SAY(q, ", and n%u is down", other);
     if (other == 0 || !q->cluster->processes[other].is_alive) return false;
     SAY(q, ", n%u in term %llu", other, (ull)cluster_view(q->cluster, other)->term);
     return view_of(q)->term == cluster_view(q->cluster, other)->term;
@@ -63,9 +65,11 @@ static bool is_vote(const struct query *q) {
     node_id vote = view_of(q)->vote;
     if (vote == 0) SAY(q, "n%u has no vote in term %llu", q->node, (ull)view_of(q)->term);
     else SAY(q, "n%u votes for n%u in term %llu", q->node, vote, (ull)view_of(q)->term);
-    node_id wanted =
-        q->statement->form == FORM_VOTE_NONE ? 0 : player_node(q->player, q->statement->source);
-    return vote == wanted;
+    if (q->statement->form == FORM_VOTE_NONE) return vote == 0;
+    node_id wanted = player_node(q->player, q->statement->source);
+    if (q->statement->source == SCENARIO_LEADER && wanted == 0) SAY(q, ", and there is no leader");
+    else if (q->statement->source == SCENARIO_LEADER) SAY(q, ", and n%u leads", wanted);
+    return wanted != 0 && vote == wanted;
 }
 
 /* ---- logs ---- */
@@ -91,11 +95,19 @@ static uint64_t term_at(const struct cluster *c, node_id id, uint64_t index) {
     return c->impl->entry(cluster_node(c, id), index).term;
 }
 
+/* Only the end of a long log is shown, so that there is room for the entry that differs. */
 static void say_log(const struct query *q, node_id id) {
+    enum { RUNS_SHOWN = 6 };
     const struct node_view *v = cluster_view(q->cluster, id);
     SAY(q, "n%u holds", id);
     if (v->last == v->snapshot.index) SAY(q, " no entry");
-    if (q->is != NULL) log_text_terms(q->cluster, id, 0, q->is);
+    if (q->is != NULL) log_text_terms(q->cluster, id, RUNS_SHOWN, q->is);
+}
+
+static void say_content(const struct query *q, uint64_t index) {
+    const struct operation_names names = player_operation_names(q->player);
+    struct node_entry entry = q->cluster->impl->entry(cluster_node(q->cluster, q->node), index);
+    if (q->is != NULL) log_text_content(&names, &entry, q->is);
 }
 
 static bool is_command(const struct query *q, uint64_t index, text_id name) {
@@ -105,27 +117,35 @@ static bool is_command(const struct query *q, uint64_t index, text_id name) {
 }
 
 static bool has_command(const struct query *q) {
+    enum { ENTRIES_SHOWN = 6 };
+    const struct node_view *v = view_of(q);
     say_log(q, q->node);
-    for (uint64_t i = view_of(q)->snapshot.index + 1; i <= view_of(q)->last; i++)
-        if (is_command(q, i, q->statement->name)) return true;
+    for (uint64_t i = v->snapshot.index + 1; i <= v->last; i++) {
+        if (!is_command(q, i, q->statement->name)) continue;
+        SAY(q, "; it is entry %llu", (ull)i);
+        return true;
+    }
+    bool is_long = v->last - v->snapshot.index > ENTRIES_SHOWN;
+    uint64_t first = 1 + (is_long ? v->last - ENTRIES_SHOWN : v->snapshot.index);
+    for (uint64_t i = first; i <= v->last; i++) {
+        SAY(q, "%s", i > first ? ", " : is_long ? ": ..., " : ": ");
+        say_content(q, i);
+    }
     return false;
 }
 
 /* Whether the entry holds the command or the configuration that the statement gives it, if any. */
 static bool has_content(const struct query *q, const struct scenario_item *item) {
-    const struct scenario *s = q->player->scenario;
     struct node_entry entry =
         q->cluster->impl->entry(cluster_node(q->cluster, q->node), item->index);
-    if (item->voters != 0) {
-        bool is_it = entry.type == NODE_MEMBERS &&
-                     entry.members.voters == player_set(q->player, item->voters);
-        if (!is_it) SAY(q, "; entry %llu holds no such configuration", (ull)item->index);
-        return is_it;
-    }
-    if (item->name == 0) return true;
-    bool is_it = is_command(q, item->index, item->name);
-    if (!is_it) SAY(q, "; entry %llu is not %s", (ull)item->index, scenario_text(s, item->name));
-    return is_it;
+    bool is_it = item->name == 0 || is_command(q, item->index, item->name);
+    if (item->voters != 0)
+        is_it = entry.type == NODE_MEMBERS &&
+                entry.members.voters == player_set(q->player, item->voters);
+    if (is_it) return true;
+    SAY(q, "; entry %llu is ", (ull)item->index);
+    say_content(q, item->index);
+    return false;
 }
 
 static bool is_log(const struct query *q) {
@@ -134,31 +154,49 @@ static bool is_log(const struct query *q) {
     say_log(q, q->node);
     for (uint32_t i = 0; i < q->statement->item_count; i++) {
         if (items[i].index != next) return false;
-        for (; next <= items[i].index_last; next++)
-            if (term_at(q->cluster, q->node, next) != items[i].term) return false;
+        for (; next <= items[i].index_last; next++) {
+            uint64_t term = term_at(q->cluster, q->node, next);
+            if (term == items[i].term) continue;
+            if (term != 0) SAY(q, "; entry %llu is of term %llu", (ull)next, (ull)term);
+            return false;
+        }
         if (!has_content(q, &items[i])) return false;
     }
     return next == view_of(q)->last + 1;
 }
 
 /* Compares what both hold above their snapshots; entries of equal index and term are equal, as the
- * checks make sure. */
-static bool have_same_log(const struct query *q, node_id a, node_id b) {
+ * checks make sure. Says only how they differ, after `before`. */
+static bool have_same_log(const struct query *q, node_id a, node_id b, const char *before) {
     const struct node_view *v = cluster_view(q->cluster, a), *w = cluster_view(q->cluster, b);
     uint64_t base = v->snapshot.index > w->snapshot.index ? v->snapshot.index : w->snapshot.index;
-    if (v->last != w->last || v->last_term != w->last_term) return false;
-    for (uint64_t i = base + 1; i <= v->last; i++)
-        if (term_at(q->cluster, a, i) != term_at(q->cluster, b, i)) return false;
+    if (v->last != w->last || v->last_term != w->last_term) {
+        SAY(q, "%sthe last entry of n%u is %llu/%llu, and that of n%u is %llu/%llu", before, a,
+            (ull)v->last_term, (ull)v->last, b, (ull)w->last_term, (ull)w->last);
+        return false;
+    }
+    for (uint64_t i = base + 1; i <= v->last; i++) {
+        uint64_t term = term_at(q->cluster, a, i), other = term_at(q->cluster, b, i);
+        if (term == other) continue;
+        SAY(q, "%sentry %llu is of term %llu in n%u, and of term %llu in n%u", before, (ull)i,
+            (ull)term, a, (ull)other, b);
+        return false;
+    }
     return true;
 }
 
+/* A node that is down is compared by the log that it had last. */
 static bool is_log_of(const struct query *q) {
     node_id other = player_node(q->player, q->statement->source);
-    if (other == 0) return false;
+    if (other == 0) {
+        SAY(q, "there is no leader");
+        return false;
+    }
     say_log(q, q->node);
     SAY(q, ", ");
-    say_log(q, other);
-    return have_same_log(q, q->node, other);
+    if (q->cluster->processes[other].is_alive) say_log(q, other);
+    else SAY(q, "n%u is down", other);
+    return have_same_log(q, q->node, other, "; ");
 }
 
 static bool is_snapshot(const struct query *q) {
@@ -192,23 +230,26 @@ static bool is_progress(const struct query *q) {
 
 /* ---- clients ---- */
 
+/* Of a long list, the part around the first difference is shown. */
 static bool has_applied(const struct query *q) {
+    enum { SHOWN_BEFORE = 4 };
     const struct scenario *s = q->player->scenario;
     const struct client_history *l = &q->player->history;
     const struct scenario_item *items = scenario_items(s, q->statement);
-    uint32_t count = 0;
-    bool is_same = true;
-    SAY(q, "n%u has executed", q->node);
-    for (uint32_t i = 0; i < l->executed_count; i++) {
-        if (l->executed[i].index > q->cluster->processes[q->node].applied) break;
-        const char *name = scenario_text(s, l->executed[i].name);
-        SAY(q, " %s", name);
-        is_same = is_same && count < q->statement->item_count &&
-                  strcmp(name, scenario_text(s, items[count].name)) == 0;
+    uint32_t count = 0, same = 0;
+    while (count < l->executed_count &&
+           l->executed[count].index <= q->cluster->processes[q->node].applied)
         count++;
-    }
+    while (same < count && same < q->statement->item_count &&
+           strcmp(scenario_text(s, l->executed[same].name), scenario_text(s, items[same].name)) ==
+               0)
+        same++;
+    uint32_t first = same > 2 * SHOWN_BEFORE ? same - SHOWN_BEFORE : 0;
+    SAY(q, "n%u has executed", q->node);
     if (count == 0) SAY(q, " no named command");
-    return is_same && count == q->statement->item_count;
+    if (first > 0) SAY(q, " the first %u of them, and then", first);
+    for (uint32_t i = first; i < count; i++) SAY(q, " %s", scenario_text(s, l->executed[i].name));
+    return same == count && count == q->statement->item_count;
 }
 
 static bool has_become(const struct query *q) {
@@ -222,6 +263,8 @@ static bool has_become(const struct query *q) {
     SAY(q, "%s was%s%s%s%s", name, command->is_refused ? " refused" : " accepted",
         command->is_acknowledged ? ", acknowledged" : ", not acknowledged",
         command->is_expired ? ", expired" : "", command->is_lost ? ", lost" : "");
+    if (q->statement->form == FORM_EXPIRED && !command->is_expired) SAY(q, ", not expired");
+    if (q->statement->form == FORM_LOST && !command->is_lost) SAY(q, ", not lost");
     switch (q->statement->form) {
     case FORM_ACKNOWLEDGED: return command->is_acknowledged;
     case FORM_REFUSED: return command->is_refused;
@@ -268,7 +311,6 @@ static bool has_read(const struct query *q) {
            strcmp(scenario_text(s, value), scenario_text(s, q->statement->name)) == 0;
 }
 
-/* The reply is compared as it is shown, with its quotes. */
 /* A scenario may state only a long reply as findings print it: its beginning, and "...". */
 static bool is_abbreviation(const char *expected, const char *reply, size_t size) {
     enum { DOTS = 3 };
@@ -348,26 +390,55 @@ static bool has_lost_disk(const struct query *q) {
     return is_lost;
 }
 
+/* Says only how they differ. */
+static bool have_same_term(const struct query *q, node_id a, node_id b) {
+    uint64_t term = cluster_view(q->cluster, a)->term, other = cluster_view(q->cluster, b)->term;
+    if (term != other)
+        SAY(q, "n%u is in term %llu, and n%u in term %llu", a, (ull)term, b, (ull)other);
+    return term == other;
+}
+
+/* Says only how they differ. */
+static bool have_same_machine(const struct query *q, node_id a, node_id b) {
+    const struct process *p = &q->cluster->processes[a], *other = &q->cluster->processes[b];
+    if (p->state == other->state) return true;
+    SAY(q, "the state machines differ%s: ",
+        q->cluster->level >= LEVEL_LOG ? ", although the logs agree" : "");
+    if (p->applied == other->applied)
+        SAY(q, "n%u and n%u have applied different commands up to index %llu", a, b,
+            (ull)p->applied);
+    else
+        SAY(q, "n%u has applied commands up to index %llu, and n%u up to %llu", a, (ull)p->applied,
+            b, (ull)other->applied);
+    return false;
+}
+
 /* Without their logs, nodes are compared by their state machines and, from level 1, their terms. */
 static bool have_same_state(const struct query *q) {
     const struct cluster *c = q->cluster;
     node_id first = 0;
     FOR_EACH_NODE (id, liveness_members(c)) {
-        const struct process *p = &c->processes[id], *other = &c->processes[first];
-        if (!p->is_alive) continue;
-        bool has_other_term = c->level >= LEVEL_ROLE && p->view.term != other->view.term;
+        if (!c->processes[id].is_alive) continue;
         if (first == 0) first = id;
-        else if (p->state != other->state || has_other_term) {
-            SAY(q, "n%u and n%u %s", first, id,
-                has_other_term ? "are in different terms" : "have applied different commands");
-            return false;
-        }
+        if (c->level >= LEVEL_ROLE && !have_same_term(q, first, id)) return false;
+        if (!have_same_machine(q, first, id)) return false;
     }
-    if (first == 0) SAY(q, "no live node leads");
+    SAY(q, first == 0 ? "no member is alive" : "all live members have applied the same commands");
     return first != 0;
 }
 
-/* The members are those of the leader's configuration. */
+static bool agrees_with_leader(const struct query *q, node_id id, node_id leader) {
+    uint64_t commit = cluster_view(q->cluster, id)->commit;
+    uint64_t leader_commit = cluster_view(q->cluster, leader)->commit;
+    if (!have_same_term(q, id, leader) || !have_same_log(q, id, leader, "")) return false;
+    if (commit == leader_commit) return have_same_machine(q, id, leader);
+    SAY(q, "n%u has commit index %llu, and the leader n%u has %llu", id, (ull)commit, leader,
+        (ull)leader_commit);
+    return false;
+}
+
+/* The members are those of the leader's configuration. A member that lags comes first, because it may
+ * be why the leader has not committed its log. */
 static bool has_converged(const struct query *q) {
     const struct cluster *c = q->cluster;
     if (c->level < LEVEL_LOG) return have_same_state(q);
@@ -378,33 +449,12 @@ static bool has_converged(const struct query *q) {
     }
     struct node_members m;
     c->impl->members(cluster_node(c, leader), &m);
+    FOR_EACH_NODE (id, node_members_all(&m) & ~node_bit(leader))
+        if (c->processes[id].is_alive && !agrees_with_leader(q, id, leader)) return false;
     const struct node_view *v = cluster_view(c, leader);
-    FOR_EACH_NODE (id, node_members_all(&m) | node_bit(leader)) {
-        const struct process *p = &c->processes[id];
-        if (!p->is_alive) continue;
-        bool has_same_log =
-            p->view.commit == v->commit && v->commit == v->last && have_same_log(q, leader, id);
-        if (p->view.term != v->term) {
-            SAY(q, "n%u is in term %llu; the leader n%u is in term %llu", id, (ull)p->view.term,
-                leader, (ull)v->term);
-            return false;
-        }
-        if (has_same_log && p->state != c->processes[leader].state) {
-            SAY(q,
-                "the state machines differ, although the logs agree: n%u has applied commands up "
-                "to index %llu, "
-                "and the leader n%u up to %llu",
-                id, (ull)p->applied, leader, (ull)c->processes[leader].applied);
-            return false;
-        }
-        if (has_same_log) continue;
-        SAY(q,
-            "n%u has last entry %llu/%llu and commit %llu; the leader n%u has %llu/%llu and %llu",
-            id, (ull)p->view.last_term, (ull)p->view.last, (ull)p->view.commit, leader,
-            (ull)v->last_term, (ull)v->last, (ull)v->commit);
-        return false;
-    }
-    return true;
+    SAY(q, "the leader n%u has committed %llu of %llu entries, and all live members agree with it",
+        leader, (ull)v->commit, (ull)v->last);
+    return v->commit == v->last;
 }
 
 /* ---- all of them ---- */

@@ -76,6 +76,16 @@ void player_name(struct player *p, uint64_t operation, text_id name) {
     checks_name(p->simulator->checks, operation, text);
 }
 
+static const char *name_of(const void *player, uint64_t operation) {
+    const struct player *p = player;
+    text_id name = client_history_name(&p->history, operation);
+    return name == 0 ? NULL : scenario_text(p->scenario, name);
+}
+
+struct operation_names player_operation_names(const struct player *p) {
+    return (struct operation_names){name_of, p};
+}
+
 /* ---- steps ---- */
 
 void player_observe(struct player *p) {

@@ -12,6 +12,7 @@
 #include "client_history.h"
 #include "guarantee.h"
 #include "liveness_script.h"
+#include "performed_text.h"
 #include "run.h"
 #include "scenario.h"
 #include "setup.h"
@@ -99,6 +100,9 @@ const char *player_name_of(const void *player, uint64_t operation);
 /* Gives the state machine the text of a command or a query, without the suffix that distinguishes
  * equal texts ("put a 1 #2"). A recorded operation, such as c1.3, already has a text. */
 void player_name(struct player *p, uint64_t operation, text_id name);
+
+/* The names that the scenario has given to operations. They borrow from the player. */
+struct operation_names player_operation_names(const struct player *p);
 
 /* Passes the last step of the cluster to the checks and the client history, and updates `has_ended`. */
 void player_observe(struct player *p);

@@ -181,7 +181,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
                                          [LEVEL_LOG] = "level 2",
                                          [LEVEL_REPLICATION] = "level 3",
-                                         [LEVEL_NODE_H] = "all state of a node of node.h"};
+                                         [LEVEL_NODE_H] = "state that no level reveals"};
     const struct node_impl *impl = node->impl;
     bool is_named = is_written_for(s, node);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);

@@ -299,14 +299,8 @@ static void observe_applies(struct observer *self, const struct cluster *c,
     apply_history_add(&((struct apply_observer *)self)->history, c, p);
 }
 
-static const char *name_of(const void *context, uint64_t operation) {
-    const struct shrinker *k = context;
-    text_id name = client_history_name(&k->player.history, operation);
-    return name == 0 ? NULL : scenario_text(&k->scenario, name);
-}
-
 static void add_logs(struct shrinker *k, const struct apply_history *history) {
-    const struct operation_names names = {name_of, k};
+    const struct operation_names names = player_operation_names(&k->player);
     violation_logs_write(&(struct log_source){k->simulator->cluster, history, &names},
                          &k->final.violation, k->final.logs, sizeof k->final.logs);
 }
