@@ -137,6 +137,24 @@ static bool is_accepted(const struct violation *violation) {
     return false;
 }
 
+/* If the replay of the input passes, nothing else describes the failure. */
+static void print_details(const struct violation *violation) {
+    static struct description description;
+    char line[FINDING_SIGNATURE_MAX + EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    violation_add_signature(&t, violation);
+    fprintf(stderr, "raftsim-signature %s\n", line);
+    for (uint32_t i = 0; i < violation->evidence_count; i++) {
+        t = text_begin(line, sizeof line);
+        evidence_add_line(&t, &violation->evidence[i]);
+        fprintf(stderr, "raftsim-detail %s\n", line);
+    }
+    describe_cluster(target.simulator.cluster, &description);
+    char *rest = description.backtrace;
+    for (const char *frame; (frame = strsep(&rest, "\n")) != NULL && rest != NULL;)
+        fprintf(stderr, "raftsim-detail %s\n", frame);
+}
+
 int target_end_run(const struct violation *violation, bool is_undecided, uint64_t steps) {
     const double report_seconds = 0.05;
     static double report_due;
@@ -144,6 +162,7 @@ int target_end_run(const struct violation *violation, bool is_undecided, uint64_
     if (violation->is_found && !is_accepted(violation)) {
         print_totals();
         fprintf(stderr, "\n%s: %s\n", check_table[violation->check].name, violation->text);
+        print_details(violation);
         abort();
     }
     /* The mutations of a failing input would mostly repeat its violation. */

@@ -36,11 +36,6 @@ static bool run_trial(struct investigation *v, const struct seed_list *after, bo
     return !v->out->is_cut_short;
 }
 
-static bool is_same_end(const struct run_end *a, const struct run_end *b) {
-    return strcmp(a->signature, b->signature) == 0 && a->steps == b->steps &&
-           a->digest == b->digest;
-}
-
 static bool is_failure(const struct investigation *v, const struct run_end *end, bool is_exact) {
     return strcmp(end->signature, v->failure->signature) == 0 &&
            (!is_exact || !v->needs_step || end->steps == v->failure->steps);
@@ -49,7 +44,7 @@ static bool is_failure(const struct investigation *v, const struct run_end *end,
 /* A finding shows the first run that fails, so a failure of the first run hides the second. */
 static bool reproduces(const struct investigation *v, const struct trial_result *t, bool is_exact) {
     if (!t->has_run) return false;
-    if (v->failure == NULL) return !is_same_end(&t->first, &t->second);
+    if (v->failure == NULL) return !run_end_equals(&t->first, &t->second);
     return is_failure(v, t->first.signature[0] != 0 ? &t->first : &t->second, is_exact);
 }
 
@@ -67,7 +62,7 @@ static void run_fresh(struct investigation *v) {
     while (d->fresh_runs < (has_spent(v, 0.25) ? FRESH_RUNS_MIN : FRESH_RUNS) &&
            run_trial(v, &no_seeds, false, &t)) {
         if (d->fresh_runs++ == 0) d->fresh = t.first;
-        d->do_fresh_runs_differ |= !is_same_end(&d->fresh, &t.first);
+        d->do_fresh_runs_differ |= !run_end_equals(&d->fresh, &t.first);
         d->fresh_matches += reproduces(v, &t, false);
         v->exact_matches += reproduces(v, &t, true);
         note_difference(d, &t);
@@ -82,7 +77,7 @@ static void try_tracing(struct investigation *v) {
     struct trial_result t;
     for (int i = 0; i < CONFIRMATIONS; i++) {
         if (!run_trial(v, &no_seeds, true, &t)) return;
-        if (is_same_end(&t.first, &v->input->divergence->second)) continue;
+        if (run_end_equals(&t.first, &v->input->divergence->second)) continue;
         v->out->cause = CAUSE_PROCESS;
         return;
     }
@@ -197,7 +192,7 @@ void diagnosis_run(const struct diagnosis_input *input, struct diagnosis *out) {
     } else if (divergence->is_in_one_process) {
         out->cause = CAUSE_EARLIER_RUNS;
         out->is_reliable = true;
-    } else if (is_same_end(&out->fresh, &divergence->second)) {
+    } else if (run_end_equals(&out->fresh, &divergence->second)) {
         out->is_reliable = true; /* Both runs failed alike, and differ only on the way there. */
     } else {
         try_tracing(&v);

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "text.h"
 
@@ -23,6 +24,11 @@ struct run_end finding_run_end(const struct finding *run, bool has_failed) {
     struct run_end end = {.steps = run->result.steps, .digest = run->result.digest};
     if (has_failed) finding_signature(run, end.signature);
     return end;
+}
+
+bool run_end_equals(const struct run_end *a, const struct run_end *b) {
+    return strcmp(a->signature, b->signature) == 0 && a->steps == b->steps &&
+           a->digest == b->digest;
 }
 
 void finding_diverge(struct finding *first, bool has_failed, const struct finding *second,

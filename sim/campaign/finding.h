@@ -27,7 +27,7 @@ struct divergence {
     bool is_found;
     bool is_in_one_process; /* Otherwise the second run had a process of its own, and a trace. */
     struct run_end first, second;
-    uint64_t step;                  /* The first one in which they differ; 0: it is unknown. */
+    uint64_t step;                  /* The first one in which they differ, if is_in_one_process. */
     enum finding_kind failure_kind; /* Of the first of them that failed, if one did. */
 };
 
@@ -53,6 +53,7 @@ bool finding_classify(struct finding *finding);
 
 /* Returns the end of the run, which is a finding if it has failed. */
 struct run_end finding_run_end(const struct finding *run, bool has_failed);
+bool run_end_equals(const struct run_end *a, const struct run_end *b);
 /* Turns `first` into the finding that it and `second`, two runs of its seed, differ. */
 void finding_diverge(struct finding *first, bool has_failed, const struct finding *second,
                      bool has_second_failed);

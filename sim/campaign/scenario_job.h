@@ -17,7 +17,8 @@ enum scenario_job_verdict {
 struct scenario_job {
     const struct scenario *scenario;
     const struct node_impl *impl;
-    uint64_t first, last; /* Seeds, both included. */
+    uint64_t first, last;          /* Seeds, both included. */
+    const struct seed_list *after; /* These run first, and their results are ignored; or NULL. */
     enum scenario_job_verdict verdict;
     enum check_id check;
     check_set enabled; /* Checks; 0: all. */

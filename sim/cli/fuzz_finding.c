@@ -47,6 +47,7 @@ static bool replay_actions(struct fuzz_finding *f, bool *has_finding) {
     *has_finding = scenario_finding(&result, &f->finding);
     f->finding.nodes = setup_read(run->scenario, run->seed).settings.config.nodes;
     if (!result.has_died) f->finding.result.steps = result.play.steps;
+    if (!result.has_died) f->finding.result.digest = result.play.digest;
     f->description = result.description;
     return true;
 }
@@ -75,6 +76,52 @@ void fuzz_finding_close(struct fuzz_finding *f) {
     if (ring != NULL) shared_memory_free(ring, trace_ring_size(ring->capacity));
     run_record_free(f->record);
     run_file_close(&f->file);
+}
+
+/* ---- a replay that differs from the target's run ---- */
+
+static void print_further_replays(const struct run_end *first, const struct options *o,
+                                  enum fuzzer_target target, const char *path) {
+    enum { REPLAYS = 8 };
+    static struct fuzz_finding again;
+    uint32_t replays = 1, failures = first->signature[0] != 0;
+    bool do_differ = false;
+    for (; replays < REPLAYS; replays++) {
+        enum fuzz_replay replay = fuzz_finding_replay(&again, o, target, path);
+        const struct run_end end = finding_run_end(&again.finding, replay == FUZZ_REPRODUCED);
+        fuzz_finding_close(&again);
+        if (replay == FUZZ_REPLAY_FAILED) return;
+        failures += replay == FUZZ_REPRODUCED;
+        do_differ |= !run_end_equals(first, &end);
+    }
+    if (do_differ)
+        printf("  diagnosis: the run differs between processes; it failed in %u of %u\n", failures,
+               replays);
+    else
+        printf("  diagnosis: in %u new processes the replay was identical. State may leak from the "
+               "target's earlier inputs, or it may have run out of memory or time\n",
+               replays);
+    char causes[2 * OUTPUT_TEXT_MAX];
+    struct text t = text_begin(causes, sizeof causes);
+    nondeterminism_add_causes(&t, do_differ ? CAUSE_PROCESS : CAUSE_UNKNOWN,
+                              node_language_of(o->campaign.impl));
+    output_line(stdout, "  ", causes);
+}
+
+void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
+                          const struct options *o, enum fuzzer_target target,
+                          const struct fuzzer *fuzzer) {
+    bool has_failed = replay == FUZZ_REPRODUCED, is_known = fuzzer->signature[0] != 0;
+    const struct run_end end = finding_run_end(&f->finding, has_failed);
+    if (has_failed && (!is_known || strcmp(end.signature, fuzzer->signature) == 0)) return;
+    output_printable(stdout, f->path);
+    fputs(": not reproduced: the fuzz target failed at this input", stdout);
+    if (is_known) fputs(" with ", stdout);
+    output_printable(stdout, fuzzer->signature);
+    if (has_failed) output_line(stdout, ", but its replay failed with ", end.signature);
+    else puts(", but its replay passed");
+    output_lines(stdout, "the target's failure", fuzzer->failure);
+    print_further_replays(&end, o, target, f->path);
 }
 
 /* ---- saving ---- */

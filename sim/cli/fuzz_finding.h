@@ -25,6 +25,11 @@ enum fuzz_replay {
 /* Replays an input of that target. Call fuzz_finding_close() whatever the result is. */
 enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct options *o,
                                      enum fuzzer_target target, const char *path);
+/* Prints the failure that the fuzz target has reported for its input, if the replay `f` has not shown
+ * the same. Further replays then show whether the node depends on its process. */
+void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
+                          const struct options *o, enum fuzzer_target target,
+                          const struct fuzzer *fuzzer);
 /* Saves a reproduced finding in the directory of --out, shrinks it, and prints it. Returns false,
  * after printing why, if it cannot be saved. */
 bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o);

@@ -29,6 +29,7 @@ module_sources = files(
   'repro_command.c',
   'run_file.c',
   'run_record.c',
+  'scenario_repetition.c',
   'shard.c',
   'tracing.c',
   'trial_process.c',

@@ -420,7 +420,7 @@ const struct option_row option_table[] = {
            CUSTOM("S", set_seed, a_seed)),
     OPTION(RUNNING, "seeds", "replay", "run each scenario with these seeds, until one fails",
            CUSTOM("A..B", set_seeds, a_seed_range)),
-    OPTION(DEBUGGING, "after", "run",
+    OPTION(DEBUGGING, "after", "run replay",
            "first run these seeds in the same process, and ignore their results",
            CUSTOM("SEEDS", set_after, "seeds and ranges such as 3,10..20,31..39/2"),
            .is_reproduced = true, .print = print_after),

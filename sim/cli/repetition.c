@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "clock.h"
+#include "finding_output.h"
 #include "interrupt.h"
 #include "repro_command.h"
 #include "run_record.h"
@@ -98,7 +99,17 @@ static bool is_same_failure(const struct finding *a, const struct finding *b) {
     if (a->kind == FINDING_ABORTED || a->kind == FINDING_HUNG) return true;
     /* A state machine whose answers do not follow from its commands fails elsewhere each time. */
     if (is_of_machine(a) && is_of_machine(b)) return true;
-    return a->result.steps == b->result.steps && a->result.digest == b->result.digest;
+    const struct run_end a_end = finding_run_end(a, true), b_end = finding_run_end(b, true);
+    return run_end_equals(&a_end, &b_end);
+}
+
+/* A crash after memory was overwritten may have another site each time. The repetition is reported,
+ * because it has a trace and can be saved. */
+static void mention_other_signature(const struct finding *first, const struct finding *again) {
+    const struct run_end end = finding_run_end(first, true);
+    if (strcmp(end.signature, finding_run_end(again, true).signature) == 0) return;
+    output_remark("seed %" PRIu64 " first failed with %s: %s", first->seed, end.signature,
+                  finding_describe(first).message);
 }
 
 static void show_worker_run(struct repetition *r, const struct finding_origin *origin) {
@@ -126,6 +137,7 @@ static bool repeat(struct repetition *r, const struct finding_origin *origin,
     if (again.kills > 0)
         output_remark("seed %" PRIu64 ": the run was killed externally, and restarted", again.seed);
     if (has_failed && is_same_failure(finding, &again)) {
+        mention_other_signature(finding, &again);
         *finding = again;
         if (record == NULL || save_run(r->options, finding, record, r->path, sizeof r->path))
             return true;
@@ -158,9 +170,7 @@ static void add_command(const void *context, const char *program, const struct s
     repro_command(&campaign, program, r->finding.seed, out);
 }
 
-/* The findings of a campaign mostly have one cause, and each diagnosis may take minutes. */
 static void diagnose(struct repetition *r, const struct finding_origin *origin) {
-    enum { DIAGNOSES_MAX = 3 };
     const struct divergence *d = &r->finding.divergence;
     const char *signature = d->first.signature[0] != 0 ? d->first.signature : d->second.signature;
     r->divergences++;
@@ -170,7 +180,7 @@ static void diagnose(struct repetition *r, const struct finding_origin *origin) 
         .divergence = d,
         .earlier = &origin->earlier,
         .seconds_so_far = clock_seconds() - r->start_time,
-        .has_trials = r->diagnosed.count < DIAGNOSES_MAX &&
+        .has_trials = r->diagnosed.count < TRIAL_DIAGNOSES_MAX &&
                       finding_table_add(&r->diagnosed, signature, r->finding.seed),
         .add_command = add_command,
         .context = r};

@@ -74,7 +74,8 @@ static bool run_trial(void *context, const struct trial_request *request,
     if (!subprocess_start_program(&child, shell, NULL)) return false;
     wait_for_trial(trials, &child, request->deadline);
     *out = memory->result;
-    if (memory->watch.has_difference) out->difference_step = memory->watch.step;
+    if (memory->watch.has_difference) /* The start of the nodes counts as the first step. */
+        out->difference_step = memory->watch.step > 0 ? memory->watch.step : 1;
     return memory->is_done;
 }
 

@@ -129,12 +129,20 @@ static const char *after(const struct fuzzer *f, const char *marker) {
     return found != NULL ? found + strlen(marker) : NULL;
 }
 
+static void add_failure_line(struct fuzzer *f, const char *line) {
+    size_t length = strlen(f->failure);
+    if (length + strlen(line) + 2 <= sizeof f->failure)
+        snprintf(f->failure + length, sizeof f->failure - length, "%s\n", line);
+}
+
 /* A violation is printed as "CHECK: message". */
 static void read_check(struct fuzzer *f) {
     for (int i = 0; i < CHECK_COUNT; i++) {
         size_t length = strlen(check_table[i].name);
-        if (strncmp(f->line, check_table[i].name, length) == 0 && f->line[length] == ':')
-            f->check = (enum check_id)i;
+        if (strncmp(f->line, check_table[i].name, length) != 0 || f->line[length] != ':') continue;
+        f->check = (enum check_id)i;
+        f->failure[0] = 0;
+        add_failure_line(f, f->line);
     }
 }
 
@@ -150,6 +158,9 @@ static void read_line(struct fuzzer *f) {
     const char *inputs = after(f, " corp: "), *totals = after(f, "raftsim-totals ");
     const char *accepted = after(f, "raftsim-accepted ");
     const char *finding = after(f, "Test unit written to ");
+    const char *signature = after(f, "raftsim-signature "), *detail = after(f, "raftsim-detail ");
+    if (signature != NULL) snprintf(f->signature, sizeof f->signature, "%s", signature);
+    if (detail != NULL) add_failure_line(f, detail);
     if (inputs != NULL && f->line[0] == '#') f->inputs = strtoull(inputs, NULL, 10);
     if (totals != NULL) read_totals(f, totals);
     if (accepted != NULL && f->on_accepted != NULL) f->on_accepted(f->context, accepted);

@@ -4,7 +4,9 @@
  *     #4096 pulse  cov: 1874 ft: 8540 corp: 698/270Kb ...     --> inputs
  *     raftsim-totals 4090 2 5120345 2.816                      --> totals
  *     raftsim-accepted vote-once/second-vote                   --> on_accepted
- *     vote-once: n2 votes for n3 in term 4, after n1           --> check
+ *     vote-once: n2 votes for n3 in term 4, after n1           --> check, failure
+ *     raftsim-signature vote-once/second-vote                  --> signature
+ *     raftsim-detail step 31: n2 voted for n1                  --> failure
  *     Test unit written to corpus/failing/crash-0f3a...        --> finding */
 #ifndef FUZZER_H
 #define FUZZER_H
@@ -12,6 +14,7 @@
 #include <limits.h>
 
 #include "campaign_plan.h"
+#include "finding.h"
 #include "subprocess.h"
 
 /* The fuzz targets find different bugs. */
@@ -45,11 +48,13 @@ struct fuzzer_totals {
 struct fuzzer {
     struct subprocess process;
     struct fuzzer_totals totals;
-    double totals_time;      /* When it started, or last reported its totals. */
-    uint64_t inputs;         /* The size of its corpus. */
-    enum check_id check;     /* The check that fired; CHECK_COUNT: none. */
-    char finding[PATH_MAX];  /* The path of the failing input; "": none. */
-    char line[3 * PATH_MAX]; /* The current or last line of its output. */
+    double totals_time;                    /* When it started, or last reported its totals. */
+    uint64_t inputs;                       /* The size of its corpus. */
+    enum check_id check;                   /* The check that fired; CHECK_COUNT: none. */
+    char signature[FINDING_SIGNATURE_MAX]; /* That of its violation; "": it is unknown. */
+    char failure[8192];                    /* The lines of its message, evidence and backtrace. */
+    char finding[PATH_MAX];                /* The path of the failing input; "": none. */
+    char line[3 * PATH_MAX];               /* The current or last line of its output. */
     /* Private. */
     size_t length;
     int output; /* A pipe from the process, open while it runs. */

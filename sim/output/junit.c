@@ -83,7 +83,7 @@ static bool is_error(const struct scenario_job_result *r) {
 static void add_scenario_failure(struct junit *j, const struct scenario_report *report) {
     const struct scenario_job_result *r = report->result->failure;
     bool is_of_check = !is_error(r) && r->play.outcome == PLAY_VIOLATED;
-    char message[1024], place[8400];
+    char message[4 * OUTPUT_TEXT_MAX], place[8400];
     struct text t = text_begin(message, sizeof message);
     scenario_explain(report, &t);
     t = text_begin(place, sizeof place);
@@ -95,6 +95,8 @@ static void add_scenario_failure(struct junit *j, const struct scenario_report *
                                           .message = message,
                                           .place = place,
                                           .again = report->again,
+                                          .backtrace = r->description.backtrace,
+                                          .nondeterminism = report->nondeterminism,
                                           .violation = is_of_check ? &r->play.violation : NULL});
 }
 

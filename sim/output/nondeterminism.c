@@ -12,6 +12,11 @@ static bool has_failure(const struct divergence *d) {
     return has_failed(&d->first) || has_failed(&d->second);
 }
 
+/* Returns 0 if it is unknown. The start of the nodes counts as the first step. */
+static uint64_t first_difference(const struct divergence *d) {
+    return d->is_in_one_process && d->step == 0 ? 1 : d->step;
+}
+
 static void add_end(struct text *t, const struct run_end *end) {
     if (!has_failed(end)) text_add(t, "passed");
     else text_add(t, "failed with %s at step %" PRIu64, end->signature, end->steps);
@@ -22,7 +27,7 @@ void nondeterminism_add_other_run(struct text *t, const struct divergence *d) {
     const struct run_end *shown = is_first_shown ? &d->first : &d->second;
     const struct run_end *other = is_first_shown ? &d->second : &d->first;
     if (!has_failure(d)) {
-        text_add(t, "two runs differ from step %" PRIu64 " on; both passed", d->step);
+        text_add(t, "two runs differ from step %" PRIu64 " on; both passed", first_difference(d));
         return;
     }
     text_add(t, " (%s at step %" PRIu64 "); %s ", shown->signature, shown->steps,
@@ -31,7 +36,8 @@ void nondeterminism_add_other_run(struct text *t, const struct divergence *d) {
     else if (shown->steps != other->steps)
         text_add(t, "failed in the same way, but at step %" PRIu64, other->steps);
     else text_add(t, "failed in the same way and step, but after other events");
-    if (d->step != 0) text_add(t, ", and the two differ from step %" PRIu64 " on", d->step);
+    if (first_difference(d) != 0)
+        text_add(t, ", and the two differ from step %" PRIu64 " on", first_difference(d));
 }
 
 /* ---- the usual causes ---- */
@@ -208,7 +214,8 @@ void nondeterminism_put(struct json_writer *w, const struct nondeterminism *n) {
     put_end(w, &n->divergence.first);
     put_end(w, &n->divergence.second);
     json_close(w);
-    uint64_t step = n->divergence.step != 0 ? n->divergence.step : d->difference_step;
+    uint64_t step = first_difference(&n->divergence);
+    if (step == 0) step = d->difference_step;
     if (step != 0) json_put_uint(w, "differs_from", step);
     json_put_string(w, "cause", names[d->cause]);
     struct text t = text_begin(words, sizeof words);

@@ -56,7 +56,7 @@ static void explain_unmet(const struct scenario_report *report, struct text *out
     text_add(out, ", but %s", play->text);
 }
 
-void scenario_explain(const struct scenario_report *report, struct text *out) {
+static void explain_run(const struct scenario_report *report, struct text *out) {
     const struct scenario_job_result *r = report->result->failure;
     if (r->has_died) {
         struct finding_text text = finding_describe(&r->finding);
@@ -73,6 +73,12 @@ void scenario_explain(const struct scenario_report *report, struct text *out) {
         return;
     case PLAY_UNDECIDED: text_add(out, "undecided: %s", r->play.text); return;
     }
+}
+
+void scenario_explain(const struct scenario_report *report, struct text *out) {
+    explain_run(report, out);
+    if (report->nondeterminism != NULL)
+        nondeterminism_add_other_run(out, &report->nondeterminism->divergence);
 }
 
 /* ---- text ---- */
@@ -120,7 +126,8 @@ static void print_failure(const struct scenario_report *report) {
     finding_print_backtrace(r->description.backtrace, report->is_verbose);
     printf("  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", r->seed, report->job->impl->name,
            r->play.steps);
-    printf("  reproduce: %s\n", report->again);
+    if (report->nondeterminism != NULL) nondeterminism_print(report->nondeterminism);
+    if (report->again != NULL) printf("  reproduce: %s\n", report->again);
     if (report->is_verbose && report->trace != NULL && report->trace->count > 0) {
         printf("  last actions (--trace prints all of them):\n");
         trace_ring_print(report->trace, stdout);
@@ -158,6 +165,7 @@ static void put_failure(struct json_writer *w, const struct scenario_report *rep
     json_put_string(w, "check", v->is_found ? check_table[v->check].name : NULL);
     scenario_put_signature(w, r);
     json_put_string(w, "again", report->again);
+    if (report->nondeterminism != NULL) nondeterminism_put(w, report->nondeterminism);
     json_put_lines(w, "state", r->description.state);
     if (report->logs != NULL && report->logs[0] != 0) json_put_lines(w, "logs", report->logs);
     if (r->description.backtrace[0] != 0) json_put_lines(w, "backtrace", r->description.backtrace);

@@ -2,6 +2,7 @@
 #ifndef SCENARIO_REPORT_H
 #define SCENARIO_REPORT_H
 
+#include "nondeterminism.h"
 #include "output.h"
 #include "scenario_batch.h"
 #include "text.h"
@@ -11,7 +12,8 @@ struct scenario_report {
     const char *path;
     const struct scenario_job *job;
     const struct batch_result *result;
-    const char *again; /* The command that reproduces a failure; needed to print one. */
+    const char *again; /* The command that reproduces a failure; NULL: none does. */
+    const struct nondeterminism *nondeterminism; /* The repetition differed; NULL: it did not. */
     const struct trace_ring *trace; /* The last actions before the failure; NULL: none. */
     const char *logs;               /* The logs that explain its violation; NULL: none. */
     bool is_verbose;                /* The text includes the last actions and the node states. */

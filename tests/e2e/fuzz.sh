@@ -149,6 +149,12 @@ sed -i 's/mutant:M06/raft/' actions
 rm once twice
 expect 1 "crash-4: not reproduced" fuzz --time 9s
 
+# The target's own report of a failure is kept if the replay passes.
+target fuzz_actions 'cp actions "${prefix}crash-5"' 'echo "vote-once: n2 votes twice"' 'echo "raftsim-signature vote-once/second-vote"' \
+    'echo "raftsim-detail step 31: n2 voted for n1"' 'report crash-5'
+expect 1 "failed at this input with vote-once/second-vote, but its replay passed" fuzz --time 9s
+prints "vote-once: n2 votes twice" "step 31: n2 voted for n1" "in 8 new processes the replay was identical" "usual causes"
+
 # Each trial starts with an empty corpus and its own seed, and leaves no file and no process.
 mkdir temporary
 export TMPDIR="$work/temporary"

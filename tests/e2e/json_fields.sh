@@ -34,6 +34,11 @@ for type in finding action error summary scenario situation machine-test known-b
         query "records(\"$type\")[] | keys[] | select(. != \"type\")" all.json
         # Only the finding of a process that dies has these fields.
         [ $type != finding ] || printf '%s\n' signal exit at_node at_event assertion
+        # tests/hosted/nondeterminism.sh checks these.
+        case $type in
+        finding) printf '%s\n' original nondeterminism ;;
+        scenario) echo nondeterminism ;;
+        esac
         # These belong to a node of host.h, and hosted_findings.sh checks them.
         case $type in
         finding | scenario) echo backtrace ;;

@@ -31,6 +31,7 @@ transcripts() {
     done
 }
 transcripts calls timing failures options reports shared start start-sleeps
+(export EXCLUDE=1 && transcripts options)
 # These are the defaults of a module for Go 1.22 or earlier.
 GODEBUG=asynctimerchan=1,randseednop=0 transcripts calls timing
 
@@ -118,6 +119,41 @@ sed -i 's/^func (n \*node) Save(.*/var mu sync.Mutex\n\n&\n\tmu.Lock()\n\tdefer 
 has node.go 'defer mu.Unlock()'
 must go run raftsim/cmd/buildnode -o shared.so
 exits 0 run --node ./shared.so --seeds 1..20 --check-determinism
+cp "$root/sdk/go/example/node.go" .
+
+# A logger below the root of the subject takes a lock on first use, so a stall hits another operation in the second run of a seed.
+mkdir logger
+cat >logger/logger.go <<'END'
+package logger
+
+import "sync"
+
+var (
+	mu      sync.Mutex
+	isKnown = map[string]bool{}
+)
+
+// Print registers a text on its first use.
+func Print(text string) {
+	if !isKnown[text] {
+		mu.Lock()
+		defer mu.Unlock()
+		isKnown[text] = true
+	}
+}
+END
+edit "$root/sdk/go/example/node.go" node.go 's/^\t"fmt"$/&\n\t"os"\n\t"strings"/' 's|^\t"raftsim"$|\t"example/logger"\n&|' \
+    's/goroutines.Options{}/goroutines.Options{Subject: strings.Fields(os.Getenv("SUBJECT"))}/' \
+    's/^func (n \*node) Serve(.*/&\n\tlogger.Print(string(request))/'
+must go run raftsim/cmd/buildnode -o lazy.so
+set -- run --node ./lazy.so --seeds 1..20 --steps 300 -j 1 --check-determinism
+for SUBJECT in 'main example' '-example example/logger main'; do
+    export SUBJECT
+    expect 4 'diagnosis: state leaks from one run into the next' "$@"
+    prints 'usual causes in Go: package variables' 'Options.Subject'
+done
+for SUBJECT in 'main example -example/logger' '-example/logger/'; do exits 0 "$@"; done
+unset SUBJECT
 cp "$root/sdk/go/example/node.go" .
 
 # A leader that keeps its lock during a call that never times out.

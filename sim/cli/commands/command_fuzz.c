@@ -194,11 +194,7 @@ static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const 
     else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) unlink(path);
 }
 
-static void handle_unreproduced(struct fuzzing *f, const char *path) {
-    progress_line_clear(&f->line);
-    output_printable(stdout, path);
-    puts(": not reproduced: the fuzz target failed at this input, but its replay passed. The node "
-         "may be nondeterministic, or use too much memory or time.");
+static void handle_unreproduced(struct fuzzing *f) {
     f->failed++;
     f->code = exit_code_worse(f->code, EXIT_VIOLATED);
     if (!f->options->campaign.keep_going) f->is_stopping = true;
@@ -216,9 +212,14 @@ static void handle_input(struct fuzzing *f, uint32_t index) {
         stop_with_error(f, EXIT_INTERNAL);
         return;
     }
-    switch (fuzz_finding_replay(&found, f->options, target_of(f, index), fuzzer->finding)) {
+    enum fuzzer_target target = target_of(f, index);
+    enum fuzz_replay replay = fuzz_finding_replay(&found, f->options, target, fuzzer->finding);
+    progress_line_clear(&f->line);
+    if (replay != FUZZ_REPLAY_FAILED)
+        fuzz_finding_compare(&found, replay, f->options, target, fuzzer);
+    switch (replay) {
     case FUZZ_REPRODUCED: handle_finding(f, &found, fuzzer->finding); break;
-    case FUZZ_NOT_REPRODUCED: handle_unreproduced(f, fuzzer->finding); break;
+    case FUZZ_NOT_REPRODUCED: handle_unreproduced(f); break;
     case FUZZ_REPLAY_FAILED:
         if (!interrupt_signal) stop_with_error(f, EXIT_INTERNAL);
         break;

@@ -95,6 +95,16 @@ static void print_advice(const struct replay *r) {
     else fputs("use the build that saved it, or search again with 'raftsim run'\n", stderr);
 }
 
+/* The run was saved from a fresh process, as it is replayed in one, so no earlier run is the cause. */
+static void print_nondeterminism(const struct replay *r) {
+    char causes[2 * OUTPUT_TEXT_MAX];
+    struct text t = text_begin(causes, sizeof causes);
+    nondeterminism_add_causes(&t, CAUSE_PROCESS, node_language_of(r->run->impl));
+    fputs("nondeterminism: the same build gave two results\n", stderr);
+    if (r->saved_run->text[0] != 0) output_line(stderr, "  the saved run: ", r->saved_run->text);
+    output_line(stderr, "  ", causes);
+}
+
 static enum exit_code report_mismatch(const struct replay *r, const char *outcome) {
     const struct saved_run *a = r->saved_run;
     const struct run_result *now = &r->finding.result;
@@ -109,7 +119,7 @@ static enum exit_code report_mismatch(const struct replay *r, const char *outcom
         fprintf(stderr, "replayed as '%s' at step %" PRIu64 ", digest %016" PRIx64, outcome,
                 now->steps, now->digest);
     fputs(": ", stderr);
-    if (is_same_build) fputs("nondeterminism: the same build gave two results\n", stderr);
+    if (is_same_build) print_nondeterminism(r);
     else print_advice(r);
     return is_same_build ? EXIT_NONDETERMINISTIC : EXIT_UNREACHED;
 }
@@ -184,6 +194,7 @@ static bool is_scenario(const char *path) {
 /* Options that a saved run does not take. NULL: none is given. */
 static const char *problem_of(const struct options *o) {
     if (o->file_count > 1) return "only one saved run can be replayed at a time";
+    if (o->campaign.after.range_count > 0) return "--after applies only to scenarios (*.scn)";
     if (o->observe != OBSERVE_ALL) return "--level applies only to scenarios (*.scn)";
     bool has_built_in = o->has_node && !shared_is_meant(o->campaign.impl->name);
     bool has_more = o->has_seeds || has_built_in || o->verdict != JOB_AS_WRITTEN;

@@ -1,6 +1,5 @@
 /* command_scenario.c - raftsim replay for scenarios: reads all files, runs them in a job pool,
- * and replays each failure with a trace. */
-#include <inttypes.h>
+ * and repeats each failure (scenario_repetition.h). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,12 +10,10 @@
 #include "interrupt.h"
 #include "junit.h"
 #include "node_choice.h"
-#include "option_table.h"
 #include "os_error.h"
 #include "requirement.h"
 #include "scenario_file.h"
-#include "scenario_report.h"
-#include "tracing.h"
+#include "scenario_repetition.h"
 
 /* All files of the command line that could be read. */
 struct session {
@@ -49,6 +46,7 @@ static const struct node_impl *make_job(const struct options *o, const char *pat
                                  .check = o->verdict_check,
                                  .enabled = o->campaign.enabled,
                                  .observe = o->observe,
+                                 .after = &o->campaign.after,
                                  .hang_seconds = CAMPAIGN_HANG_SECONDS};
     set_seeds(o, job);
     return job->impl;
@@ -116,32 +114,6 @@ static bool read_files(struct session *s) {
     return true;
 }
 
-/* ---- a failure once more, with a trace ---- */
-
-static bool is_same(const struct scenario_job_result *a, const struct scenario_job_result *b) {
-    if (a->has_died || b->has_died) return a->has_died == b->has_died;
-    return a->play.outcome == b->play.outcome && a->play.digest == b->play.digest;
-}
-
-/* Fills the ring of the trace with the last actions. The replay must have the same outcome. Returns
- * the logs that explain it, until the next call, or NULL. */
-static const char *trace_again(struct session *s, const struct scenario_job *job,
-                               const struct scenario_job_result *failure) {
-    static struct scenario_job_result again;
-    struct scenario_job one = *job;
-    one.first = one.last = failure->seed;
-    one.trace = &s->tracing.trace;
-    one.is_quiet = true;
-    s->tracing.ring->count = 0;
-    bool is_done = s->options->no_fork ? scenario_job_run_unforked(&one, &again)
-                                       : scenario_job_run(&one, &again);
-    if (!is_done) return NULL;
-    if (is_same(failure, &again)) return again.description.logs;
-    fprintf(stderr, "raftsim: nondeterminism: the same scenario and seed gave two results\n");
-    s->code = EXIT_NONDETERMINISTIC;
-    return NULL;
-}
-
 /* ---- results ---- */
 
 static enum exit_code code_of(const struct scenario_job_result *failure) {
@@ -149,22 +121,6 @@ static enum exit_code code_of(const struct scenario_job_result *failure) {
     if (failure->has_died) return EXIT_VIOLATED;
     bool is_undecided = failure->play.outcome == PLAY_UNDECIDED;
     return is_undecided || scenario_job_has_stalled(failure) ? EXIT_UNREACHED : EXIT_VIOLATED;
-}
-
-/* Adds the command that reproduces the failure. */
-static void add_repro(const struct options *o, const struct scenario_report *report,
-                      struct text *out) {
-    const struct scenario_job *job = report->job;
-    text_add_quoted(out, o->program);
-    text_add(out, " replay ");
-    text_add_quoted(out, report->path);
-    if (o->has_node) text_add(out, " --node ");
-    if (o->has_node) text_add_quoted(out, job->impl->name);
-    if (o->has_seeds) text_add(out, " --seed %" PRIu64, report->result->failure->seed);
-    option_print_checks(&o->campaign, out);
-    option_print_level(o, out);
-    if (job->verdict == JOB_PASSED) text_add(out, " --expect pass");
-    if (job->verdict == JOB_VIOLATED) text_add(out, " --expect %s", check_table[job->check].name);
 }
 
 /* Returns the assumption of the scenario that explains its failure, or NULL. The core, its mutants
@@ -204,14 +160,10 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
         report_skip(s, report.path, report.job, assumption);
         return;
     }
-    char again[OUTPUT_COMMAND_MAX];
-    struct text command = text_begin(again, sizeof again);
-    if (result->failure != NULL) add_repro(o, &report, &command);
-    report.again = again;
-    if (result->failure != NULL) report.logs = result->failure->description.logs;
-    if (result->failure != NULL && !o->has_trace && s->tracing.ring != NULL) {
-        report.logs = trace_again(s, report.job, result->failure);
-        report.trace = s->tracing.ring;
+    if (result->failure != NULL) scenario_repetition_run(o, &s->tracing, &report);
+    if (report.nondeterminism != NULL) {
+        output_remark("nondeterminism: the same scenario and seed gave two results");
+        s->code = exit_code_worse(s->code, EXIT_NONDETERMINISTIC);
     }
     if (o->has_trace) tracing_end(&s->tracing, o);
     if (!o->is_quiet || result->failure != NULL) scenario_report_print(o->format, &report);
@@ -242,6 +194,11 @@ static enum exit_code run_files(struct session *s) {
                                    .context = s};
     tracing_begin(&s->tracing, o);
     if (o->has_trace && batch.count > 0) s->jobs[0].trace = &s->tracing.trace;
+    struct trial_memory *trial = trial_process_memory();
+    if (trial != NULL) {
+        if (batch.count > 0) scenario_repetition_serve_trial(&s->jobs[0], trial);
+        return EXIT_PASSED;
+    }
     double start = clock_seconds();
     interrupt_catch();
     bool is_done = scenario_batch_run(&batch);
@@ -272,8 +229,9 @@ static enum exit_code run_session(struct session *s) {
     if (!read_files(s)) return EXIT_INTERNAL;
     if (s->totals.unreadable > 0) s->code = EXIT_USAGE;
     bool is_one = s->files.count == 1 && s->jobs[0].first == s->jobs[0].last;
-    if (o->has_trace && s->files.count > 0 && !is_one) {
-        output_remark("--trace needs a single scenario and a single seed");
+    if ((o->has_trace || o->campaign.after.range_count > 0) && s->files.count > 0 && !is_one) {
+        output_remark("%s needs a single scenario and a single seed",
+                      o->has_trace ? "--trace" : "--after");
         return EXIT_USAGE;
     }
     return run_files(s);

@@ -45,7 +45,10 @@ static void misbehave(struct host *host, const struct host_config *config) {
     if (is_flaky("untraced")) fails = !config->is_tracing;
     if (is_flaky("twice")) fails = key == last_key;
     if (is_flaky("crash")) assert(runs <= 2);
+    if (is_flaky("crash-twice")) assert(key != last_key);
     if (is_flaky("timer")) host->set_timer(host, 0, (uint64_t)runs);
+    if (is_flaky("other") && runs == 1) host->panic(host, "first", "the first run");
+    if (is_flaky("other")) fails = runs > 1;
     is_poisoned |= is_run("POISON", key);
     last_key = key;
     if (fails) host->panic(host, "stale", "the pool is exhausted\nat take_buffer\nat start");

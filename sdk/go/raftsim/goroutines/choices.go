@@ -127,14 +127,23 @@ func (s *sites) at(pc uintptr) *site {
 	hash := fnv.New64a()
 	hash.Write([]byte(function))
 	found := &site{name: hash.Sum64(), isUser: s.isUser(function)}
-	found.isSubject = found.isUser && len(s.subject) == 0
-	for _, prefix := range s.subject {
-		if found.isUser && strings.HasPrefix(backtrace.Package(function)+"/", strings.TrimSuffix(prefix, "/")+"/") {
-			found.isSubject = true
-		}
-	}
+	found.isSubject = found.isUser && s.isSubject(backtrace.Package(function))
 	s.known[pc] = found
 	return found
+}
+
+// isSubject applies Options.Subject to an import path. The longest entry that contains it decides, and
+// of two equal ones the exclusion.
+func (s *sites) isSubject(path string) bool {
+	longest, isIncluded, hasInclusion := -1, false, false
+	for _, entry := range s.subject {
+		root, excludes := strings.TrimPrefix(strings.TrimSuffix(entry, "/"), "-"), strings.HasPrefix(entry, "-")
+		hasInclusion = hasInclusion || !excludes
+		if strings.HasPrefix(path+"/", root+"/") && (len(root) > longest || len(root) == longest && excludes) {
+			longest, isIncluded = len(root), !excludes
+		}
+	}
+	return isIncluded || longest < 0 && !hasInclusion
 }
 
 func (s *sites) isUser(function string) bool {
