@@ -201,7 +201,9 @@ static bool set_option(struct options *o, int key, const char *value) {
     if (o->given_count < OPTIONS_GIVEN_MAX)
         o->given[o->given_count] = (struct given_option){row, value};
     o->given_count++;
-    if (option_set(row, o, value)) return true;
+    bool is_set = option_set(row, o, value);
+    if (strcmp(row->name, "jobs") == 0) o->shrink_workers = o->campaign.workers;
+    if (is_set) return true;
     if (o->node_problem.text[0] != 0)
         return fail("--%s '%s': %s", row->name, value, o->node_problem.text);
     if (o->problem[0] != 0) return fail("--%s '%s': %s", row->name, value, o->problem);

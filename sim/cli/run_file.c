@@ -16,7 +16,8 @@ bool run_file_use_scenario(const struct options *o, const char *path,
                                  .reference = shrink_reference_for(impl),
                                  .scenario = scenario,
                                  .seed = o->has_seeds ? o->campaign.first : setup_seed(scenario),
-                                 .enabled = o->campaign.enabled};
+                                 .enabled = o->campaign.enabled,
+                                 .workers = o->shrink_workers};
     return impl != NULL;
 }
 
@@ -57,6 +58,7 @@ static bool open_saved_run(struct run_file *file, const struct options *o, const
     run->reference = shrink_reference_for(run->impl);
     run->enabled = o->has_checks ? o->campaign.enabled : a->enabled;
     run->config = a->config;
+    run->workers = o->shrink_workers;
     snprintf(run->title, sizeof run->title, "A run of %s", a->is_bytes ? "the fuzzer" : a->origin);
     if (read_actions(file, path)) {
         run->scenario = &file->scenario;

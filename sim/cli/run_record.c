@@ -36,6 +36,7 @@ static char *record_actions(struct shrink_input run, const struct finding *findi
     struct shrink_result recorded;
     if (finding->kind == FINDING_HUNG) return NULL;
     run.is_recorded_only = run.has_released_spelling = true;
+    shrink_input_expect(&run, finding);
     shrink_and_save(&run, NULL, &recorded);
     char *text = recorded.text != NULL ? strdup(recorded.text) : NULL;
     shrink_result_free(&recorded);

@@ -80,6 +80,8 @@ const char *program_build(const struct node_impl *impl) {
     return NULL;
 }
 
+bool programs_are_open(void) { return program_count > 0; }
+
 void program_add_option(struct text *command) {
     if (program_count == 0) return;
     text_add(command, " --node ");

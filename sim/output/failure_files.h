@@ -14,7 +14,7 @@ struct failure_files {
     char shrink_again[OUTPUT_COMMAND_MAX];
 };
 
-/* Shrinks the run for some seconds, saves both files beside `path`, and names them in `about`,
+/* Shrinks the run within the budget, saves both files beside `path`, and names them in `about`,
  * which borrows from `files`. `program` is as it was typed. */
 void failure_files_save(struct failure_files *files, const struct shrink_input *run,
                         const char *program, const char *path, struct finding_context *about);

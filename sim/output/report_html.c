@@ -215,7 +215,7 @@ bool html_report_save(struct html_report *r, const char *path) {
 
 /* ---- the command ---- */
 
-/* Shrinks the run for a few seconds, if a check has fired. A handwritten scenario is left as it is. */
+/* Shrinks the run within the budget, if a check has fired. A handwritten scenario is left as it is. */
 static bool shrink_run(const struct report_run *run, struct shrink_result *result) {
     struct shrink_input input = run->run;
     struct report_about about = {0};
@@ -224,7 +224,7 @@ static bool shrink_run(const struct report_run *run, struct shrink_result *resul
     if (!run->may_shrink || is_handwritten) return true;
     if (!report_run_replay(&first, NULL, &about)) return false;
     if (!about.has_failed) return true;
-    input.seconds = SHRINK_BRIEF_SECONDS;
+    input.has_budget = true;
     return shrink_and_save(&input, NULL, result);
 }
 

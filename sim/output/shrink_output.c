@@ -11,7 +11,7 @@
 
 struct watch {
     const char *path;
-    uint32_t limit_seconds; /* 0: none. */
+    const struct shrink_input *input;
     struct progress_line line;
     uint32_t saved_version;
     double saved_at;
@@ -22,15 +22,22 @@ static bool save_text(const struct shrink_result *r, const char *path) {
     return store_file(path, r->text, r->size, &error) || output_fail("%s", error.text);
 }
 
-/* The number of replays is not known in advance, so only a time limit bounds the remaining time. */
+/* The number of replays is not known in advance, so only a limit bounds what remains. */
 static void show_progress(struct watch *w, const struct shrink_result *r) {
     char words[OUTPUT_TEXT_MAX];
     struct text t = text_begin(words, sizeof words);
-    uint64_t replays = r->state->replays;
-    text_add(&t, "shrinking: %zu of %zu statements, %" PRIu64 " replays, %.0f/s", r->state->length,
-             r->state->length_first, replays, r->seconds > 0 ? (double)replays / r->seconds : 0);
-    if (w->limit_seconds > r->seconds)
-        text_add(&t, ", at most %.0f s left", w->limit_seconds - r->seconds);
+    const struct shrink_state *state = r->state;
+    uint64_t percent = state->work < SHRINK_BUDGET ? 100 * state->work / SHRINK_BUDGET : 100;
+    if (state->length_first == 0) text_add(&t, "recording the run");
+    else text_add(&t, "shrinking: %zu of %zu statements", state->length, state->length_first);
+    if (state->is_confirming)
+        text_add(&t, ", confirming the stall%s", r->is_interrupted ? " (Ctrl-C discards it)" : "");
+    else if (state->length_first > 0) {
+        text_add(&t, ", %" PRIu64 " replays", (uint64_t)state->replays);
+        if (w->input->has_budget) text_add(&t, ", %" PRIu64 "%% of the budget", percent);
+        if (w->input->seconds > r->seconds)
+            text_add(&t, ", at most %.0f s left", w->input->seconds - r->seconds);
+    }
     progress_line_show(&w->line, "%s", words);
 }
 
@@ -57,7 +64,7 @@ static void print_problem(const struct shrink_result *r) {
 
 bool shrink_and_save(const struct shrink_input *input, const char *path,
                      struct shrink_result *out) {
-    struct watch w = {.path = path, .limit_seconds = input->seconds};
+    struct watch w = {.path = path, .input = input};
     progress_line_begin(&w.line);
     bool has_run = shrink_driver_run(input, on_progress, &w, out);
     progress_line_clear(&w.line);

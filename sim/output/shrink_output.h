@@ -8,7 +8,7 @@
  * Returns false, after printing why, if it cannot start or the file cannot be written. */
 bool shrink_and_save(const struct shrink_input *input, const char *path, struct shrink_result *out);
 
-/* Adds the command that shrinks the file `from` into the file `to`, without a time limit. */
+/* Adds the command that shrinks the file `from` into the file `to`, without a limit. */
 void shrink_add_command(struct text *t, const char *program, const char *from, const char *to);
 /* Prints on stderr that shrinking was cut short, and that command. */
 void shrink_print_resume(const char *program, const char *from, const char *to);

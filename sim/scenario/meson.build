@@ -14,7 +14,7 @@ module_sources = files(
   'node_table.c',
   'packet_origin.c',
   'packet_type.c',
-  'player.c',
+  'played.c', 'player.c',
   'player_action.c',
   'reader.c',
   'requirement.c',

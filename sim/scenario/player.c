@@ -31,6 +31,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->stopped = p->doomed = 0;
     memset(p->held, 0, sizeof p->held);
     p->next = p->deferred_at = 0;
+    p->log = (struct played_log){0};
     client_history_begin(&p->history);
     liveness_script_begin(&p->liveness, simulator->cluster);
 }
@@ -92,9 +93,12 @@ void player_observe(struct player *p) {
     const struct cluster *c = p->simulator->cluster;
     checks_observe(p->simulator->checks, c, &c->record);
     client_history_observe(&p->history, c);
+    played_observe(&p->log, c);
     if (p->simulator->heartbeat != NULL)
         atomic_fetch_add_explicit(p->simulator->heartbeat, 1, memory_order_relaxed);
     uint64_t events_max = p->options->events_max == 0 ? PLAY_EVENTS_MAX : p->options->events_max;
+    const _Atomic uint64_t *outer_max = p->simulator->events_max;
+    if (outer_max != NULL && *outer_max < events_max) events_max = *outer_max;
     p->has_ended = checks_violation(p->simulator->checks) != NULL ||
                    checks_undecided(p->simulator->checks) != NULL || c->events >= events_max;
 }

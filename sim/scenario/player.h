@@ -13,6 +13,7 @@
 #include "guarantee.h"
 #include "liveness_script.h"
 #include "performed_text.h"
+#include "played.h"
 #include "run.h"
 #include "scenario.h"
 #include "setup.h"
@@ -23,16 +24,6 @@ enum play_outcome {
     PLAY_IMPOSSIBLE, /* A statement was not enabled in that state. */
     PLAY_VIOLATED,   /* A check found a violation that the scenario does not expect. */
     PLAY_UNDECIDED   /* The checks could not continue. */
-};
-
-/* The record of one executed statement. */
-struct played {
-    bool is_skipped;       /* Lenient: it was skipped. */
-    uint64_t since;        /* Packets that it sent have a higher `order` (network.h). */
-    bool is_idle, has_led; /* TIMER: the hosted node did nothing; it was a leader before. */
-    /* DELIVER, DROP, DUPLICATE: the two names of its packet. */
-    uint32_t nth;
-    struct packet_origin origin;
 };
 
 struct play_options {
@@ -74,6 +65,7 @@ struct player {
     struct client_history history;
     struct play_result *result;
     struct liveness_script liveness;
+    struct played_log log;
     size_t deferred_at; /* The last statement that began without a deferred violation. */
     size_t next;        /* The statement that comes next. */
     guarantee_set enforced;

@@ -137,18 +137,6 @@ static node_id asked_node(const struct player *p, const struct statement *s) {
     return player_node(p, s->source == 0 ? SCENARIO_LEADER : s->source);
 }
 
-/* Notes for the shrinker what the timer has done. */
-static enum action_status fire_noted(struct player *p, struct action *a) {
-    const struct cluster *c = p->simulator->cluster;
-    struct played *played = &p->options->played[p->result->statement];
-    uint64_t idle_steps = c->idle_steps;
-    bool was_busy = cluster_backlog(c, a->node) > 0; /* Then the timer waits, and may act later. */
-    played->has_led = cluster_view(c, a->node)->role == NODE_LEADER;
-    enum action_status status = player_act(p, a);
-    played->is_idle = c->idle_steps > idle_steps && !was_busy;
-    return status;
-}
-
 static const char *do_action(struct player *p, const struct statement *s) {
     struct action a = {.type = grammar_table[s->form].action,
                        .node = player_node(p, s->node),
@@ -165,8 +153,7 @@ static const char *do_action(struct player *p, const struct statement *s) {
         return a.type == ACTION_DELIVER ? "with links=tcp packets arrive in order" : is_ruled_out;
     if (s->form == FORM_PROPOSE || s->form == FORM_READ)
         player_name(p, a.u.request.command, s->name);
-    bool is_noted = s->form == FORM_TIMER && p->options->played != NULL;
-    return player_status_texts[is_noted ? fire_noted(p, &a) : player_act(p, &a)];
+    return player_status_texts[player_act(p, &a)];
 }
 
 /* ---- several packets ---- */

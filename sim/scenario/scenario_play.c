@@ -291,7 +291,7 @@ void scenario_play_to(struct player *p, size_t count) {
     while (p->next < count && out->outcome == PLAY_PASSED) {
         const struct statement *s = &p->scenario->statements[p->next++];
         if (p->options->played != NULL)
-            p->options->played[p->next - 1].since = network_newest(&p->simulator->cluster->network);
+            played_begin(&p->log, p->simulator->cluster, s, &p->options->played[p->next - 1]);
         if (checks_deferred(checks) == NULL) p->deferred_at = p->next - 1;
         if (s->form == FORM_START) fill_disk(p, s);
         if (is_head(s)) continue;

@@ -9,8 +9,7 @@
 #ifndef SHRINK_CHOICES_H
 #define SHRINK_CHOICES_H
 
-#include "run.h"
-#include "signature.h"
+#include "trial.h"
 
 /* The smallest run so far. */
 struct shrunk_run {
@@ -19,13 +18,10 @@ struct shrunk_run {
     uint64_t cost;             /* The steps that a scenario of it would have to repeat. */
 };
 
-/* Returns true if the search must stop. It is called before each run. */
-typedef bool shrink_stop(void *context);
-
 /* Searches for a shorter run with the same failure. Returns false, with nothing to free, if the run
  * does not have that failure, has too many choices, or if there is no memory. */
-bool shrink_choices(struct simulator *s, const struct cluster_config *config,
+bool shrink_choices(struct trials *trials, const struct cluster_config *config,
                     const struct choices *choices, const struct signature *failure,
-                    shrink_stop *stops, void *context, struct shrunk_run *out);
+                    struct shrunk_run *out);
 
 #endif

@@ -20,17 +20,21 @@ struct shrink_input {
     struct cluster_config config;
     struct choices choices;
     const struct scenario *scenario;
-    uint64_t seed;              /* The seed of the scenario. */
-    char title[96];             /* The title for a recorded run. */
-    uint32_t seconds;           /* The time limit; 0: none. */
-    bool is_recorded_only;      /* The run is recorded, and not shrunk; it need not fail. */
-    bool is_explained;          /* The recording gets comments at its key events. */
+    uint64_t seed;         /* The seed of the scenario. */
+    char title[96];        /* The title for a recorded run. */
+    char signature[128];   /* That of the violation, if it is known. It saves time for a stall. */
+    uint32_t seconds;      /* The time limit; 0: none. */
+    bool has_budget;       /* The work is limited to SHRINK_BUDGET. */
+    uint32_t workers;      /* 0: one for each CPU. */
+    bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
+    bool is_explained;     /* The recording gets comments at its key events. */
     bool has_released_spelling; /* The recording becomes part of a saved run (spelling.h). */
 };
 
 enum {
     SHRINK_TEXT_MAX = 16 * 1024 * 1024,
-    SHRINK_BRIEF_SECONDS = 10 /* The time limit of every command except `raftsim shrink`. */
+    /* The work (trial.h) that every command except `raftsim shrink` spends on one failure. */
+    SHRINK_BUDGET = 16 * 1000 * 1000
 };
 
 /* In memory that is shared with the child. */
@@ -39,11 +43,14 @@ struct shrink_state {
     _Atomic bool stops;       /* Set by the parent. */
     _Atomic uint32_t version; /* The version of the text: texts[version % 2] is complete; 0: there
                                  is none yet. */
-    _Atomic uint64_t replays;
+    _Atomic uint64_t replays, work;
+    _Atomic bool
+        is_confirming; /* The best scenario is being replayed with the full limit of a stall. */
     size_t length_first, length; /* Statements of the recording, and now. */
-    size_t cost;                 /* The rank of the text; see cost_of() in shrink_driver.c. */
+    size_t cost;                 /* The rank of the text; see cost_of() in shrink_session.c. */
     bool has_failure;
-    bool is_complete; /* No strategy was stopped by the time limit or by `stops`. */
+    bool
+        is_complete; /* The best scenario is a local minimum, and only the budget may have ended later strategies. */
     size_t sizes[2];
     struct signature failures[2];
     char texts[2][SHRINK_TEXT_MAX];
@@ -70,6 +77,8 @@ bool shrink_driver_run(const struct shrink_input *input,
                        struct shrink_result *out);
 void shrink_result_free(struct shrink_result *r);
 
+/* Notes the signature of the finding that the input reproduces. */
+void shrink_input_expect(struct shrink_input *input, const struct finding *finding);
 /* Returns the built-in Raft as a reference, or NULL if `impl` is that Raft. */
 const struct node_impl *shrink_reference_for(const struct node_impl *impl);
 /* Returns a quiet run of the input. REQUIRES: the input has choices, not a scenario. */

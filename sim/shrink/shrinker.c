@@ -4,48 +4,61 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "clock.h"
 #include "fault_summary.h"
+#include "hash.h"
 
-/* ---- plays ---- */
+/* ---- plays in this process ---- */
 
 struct attempt {
-    struct shrinker *shrinker;
+    struct player *player;
     struct simulator *simulator;
     const struct scenario *scenario;
     struct play_options options;
     struct play_result result;
 };
 
-static void play_attempt(void *context) {
-    struct attempt *a = context;
-    scenario_play(&a->shrinker->player, a->simulator, a->scenario, &a->options, &a->result);
+/* `played` receives the record of each statement; without it, the scenario is played as a user would
+ * replay it. */
+static struct play_options options_of(const struct shrinker *k, const struct scenario *s,
+                                      struct played *played) {
+    enum { EVENTS_MAX = 10 * 1000 * 1000 };
+    return (struct play_options){.seed = setup_seed(s),
+                                 .is_lenient = true,
+                                 .events_max = EVENTS_MAX,
+                                 .played = played,
+                                 .enforced = played != NULL ? ~k->broken : 0};
 }
 
-/* Replays the scenario. `played` receives the record of each statement; without it, the scenario is
- * played as a user would replay it. */
+static void play_attempt(void *context) {
+    struct attempt *a = context;
+    struct played *played = a->options.played;
+    if (played != NULL) memset(played, 0, a->scenario->statement_count * sizeof played[0]);
+    scenario_play(a->player, a->simulator, a->scenario, &a->options, &a->result);
+}
+
 static struct signature play(struct shrinker *k, struct simulator *simulator,
                              const struct scenario *s, struct played *played,
                              struct play_result *out) {
-    enum { EVENTS_MAX = 10 * 1000 * 1000 };
+    enum { SECONDS_MAX = 60 };
     struct crash crash;
-    struct attempt a = {
-        .shrinker = k,
-        .simulator = simulator,
-        .scenario = s,
-        .options = {
-            .seed = setup_seed(s), .is_lenient = true, .events_max = EVENTS_MAX, .played = played}};
-    if (played != NULL) a.options.enforced = ~k->broken;
-    if (played != NULL) memset(played, 0, s->statement_count * sizeof played[0]);
-    int signal_number = signature_trap(&k->failure, simulator, play_attempt, &a, &crash);
-    k->replays++;
+    struct attempt a = {.player = &k->player,
+                        .simulator = simulator,
+                        .scenario = s,
+                        .options = options_of(k, s, played)};
+    int signal_number =
+        signature_trap(&k->failure, simulator, play_attempt, &a, SECONDS_MAX, &crash);
     *out = a.result;
     return signature_of(simulator, &a.result.violation, signal_number, &crash);
 }
 
+/* The full limit of a stall is no part of the search, and would take most of its budget. */
 struct signature shrink_replay(struct shrinker *k, guarantee_set *broken) {
     struct play_result result;
+    bool screens_stalls = k->simulator->screens_stalls;
+    k->simulator->screens_stalls = false;
     struct signature failure = play(k, k->simulator, &k->scenario, NULL, &result);
+    k->simulator->screens_stalls = screens_stalls;
+    trials_count(&k->trials, k->events);
     *broken = result.broken;
     return failure;
 }
@@ -53,14 +66,10 @@ struct signature shrink_replay(struct shrinker *k, guarantee_set *broken) {
 void shrink_observe(struct shrinker *k) {
     struct play_result result;
     play(k, k->simulator, &k->scenario, k->played, &result);
+    trials_count(&k->trials, k->events);
 }
 
-/* ---- candidates ---- */
-
-bool shrink_is_over(const struct shrinker *k) {
-    if (k->is_ending) return false;
-    return (k->stops != NULL && *k->stops) || (k->until > 0 && clock_seconds() > k->until);
-}
+/* ---- which candidates are allowed ---- */
 
 /* These statements define the system under test, so no candidate may drop them. */
 static bool is_fixed(const struct statement *s) {
@@ -93,48 +102,143 @@ static bool is_ordered(const struct statement *statements, size_t count) {
     return true;
 }
 
-/* Each statement needs a unique line number, because packets are identified by the line that sent
- * them. */
-static void number_lines(struct shrinker *k, struct statement *statements, size_t count) {
-    for (size_t i = 0; i < count; i++)
-        if (statements[i].line == 0) statements[i].line = ++k->line_last;
+/* ---- candidates as trials ---- */
+
+/* The data of a trial. The arrays of the scenario follow it, because a worker has no copy of them. */
+struct candidate {
+    struct attempt attempt;
+    struct scenario scenario;
+    uint32_t line_last;
+    struct statement statements[];
+};
+
+struct search {
+    struct shrinker *shrinker;
+    shrink_edit *edit;
+    const void *context;
+};
+
+static size_t candidate_size(const struct scenario *s) {
+    return sizeof(struct candidate) + s->item_count * sizeof s->items[0] + s->text_size +
+           s->statement_count * (sizeof s->statements[0] + sizeof(struct played));
 }
 
-/* The packets of the first `count` statements get the names that they had in the play. */
-static void name_packets(struct shrinker *k, struct statement *statements, size_t count) {
-    for (size_t i = 0; i < count; i++) {
-        const struct played *played = &k->played[i];
-        if (played->nth == 0) continue;
-        statements[i].nth = played->nth == 1 ? 0 : played->nth;
-        if (!k->counts_packets) statements[i].origin = played->origin;
+/* Each statement needs a unique line number, because packets are identified by the line that sent
+ * them. Returns the last number. */
+static uint32_t number_lines(struct scenario *s, uint32_t line_last) {
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (s->statements[i].line == 0) s->statements[i].line = ++line_last;
+    return line_last;
+}
+
+/* Texts and items never change, so their numbers stand for them. */
+static uint64_t hash_statements(const struct statement *statements, size_t count) {
+    uint64_t hash = 0;
+    for (const struct statement *s = statements; s < statements + count; s++) {
+        uint64_t words[] = {(uint64_t)s->form << 48 | (uint64_t)s->clause << 40 |
+                                (uint64_t)s->ticked << 32 | (uint64_t)s->node << 24 |
+                                (uint64_t)s->source << 16 | (uint64_t)s->word << 8 | s->has_option,
+                            (uint64_t)s->line << 32 | s->nth,
+                            (uint64_t)s->origin.line << 32 | s->origin.nth,
+                            (uint64_t)s->name << 32 | s->value,
+                            (uint64_t)s->item_first << 32 | s->item_count,
+                            s->clause_us,
+                            s->count,
+                            s->count_max,
+                            s->time_us,
+                            s->set,
+                            s->other};
+        hash = hash_words(hash, words, sizeof words / sizeof words[0]);
     }
+    return hash | 1;
+}
+
+static uint64_t prepare_candidate(void *context, size_t index, struct trial *trial) {
+    const struct search *search = context;
+    struct shrinker *k = search->shrinker;
+    const struct scenario *best = &k->scenario;
+    size_t count = search->edit(k, search->context, index);
+    if (count == 0 || !is_ordered(k->candidate, count)) return 0;
+    if (count_fixed(k->candidate, count) < count_fixed(best->statements, best->statement_count))
+        return 0;
+    struct candidate *c = trial->data;
+    struct played *played = (struct played *)(c->statements + count);
+    struct scenario *s = &c->scenario;
+    *s = *best;
+    s->statements = memcpy(c->statements, k->candidate, count * sizeof c->statements[0]);
+    s->statement_count = count;
+    s->items = (struct scenario_item *)(played + count);
+    s->text = (char *)(s->items + s->item_count);
+    if (s->item_count > 0) memcpy(s->items, best->items, s->item_count * sizeof s->items[0]);
+    if (s->text_size > 0) memcpy(s->text, best->text, s->text_size);
+    c->line_last = number_lines(s, k->line_last);
+    c->attempt.player = &k->player;
+    c->attempt.scenario = s;
+    c->attempt.options = options_of(k, s, played);
+    return hash_statements(k->candidate, count);
+}
+
+static const struct violation *run_candidate(struct simulator *s, void *data) {
+    struct candidate *c = data;
+    c->attempt.simulator = s;
+    play_attempt(&c->attempt);
+    return &c->attempt.result.violation;
+}
+
+/* The packets get the names that they had in the play. */
+static void name_packets(const struct shrinker *k, struct scenario *s,
+                         const struct played *played) {
+    for (size_t i = 0; i < s->statement_count; i++) {
+        if (played[i].nth == 0) continue;
+        s->statements[i].nth = played[i].nth == 1 ? 0 : played[i].nth;
+        if (!k->counts_packets) s->statements[i].origin = played[i].origin;
+    }
+}
+
+static bool accept_candidate(void *context, const struct trial *trial) {
+    struct shrinker *k = ((const struct search *)context)->shrinker;
+    struct candidate *c = trial->data;
+    const struct play_result *result = &c->attempt.result;
+    const struct played *played = c->attempt.options.played;
+    if ((result->broken & ~k->broken) != 0 || (k->in_force & ~result->in_force) != 0) return false;
+    name_packets(k, &c->scenario, played);
+    if (fails_on_reference(k, &c->scenario)) return false;
+    /* No action after the failure matters. A node may fail as it starts, before any statement. */
+    size_t kept = 0;
+    for (size_t i = 0; i < c->scenario.statement_count; i++) {
+        if (i > result->statement && grammar_table[c->statements[i].form].kind != KIND_HEAD) break;
+        if (played[i].is_skipped) continue;
+        k->played[kept] = played[i];
+        k->scenario.statements[kept++] = c->statements[i];
+    }
+    k->scenario.statement_count = kept;
+    k->line_last = c->line_last;
+    k->broken = result->broken;
+    k->events = trial->events;
+    return true;
+}
+
+size_t shrink_search(struct shrinker *k, shrink_edit *edit, const void *context, size_t first,
+                     size_t end) {
+    struct search search = {k, edit, context};
+    const struct trial_series series = {.wanted = &k->failure,
+                                        .data_size = candidate_size(&k->scenario),
+                                        .events = k->events,
+                                        .context = &search,
+                                        .prepare = prepare_candidate,
+                                        .run = run_candidate,
+                                        .accept = accept_candidate};
+    return trials_search(&k->trials, &series, first, end);
+}
+
+static size_t keep_candidate(struct shrinker *k, const void *count, size_t index) {
+    (void)k;
+    (void)index;
+    return *(const size_t *)count;
 }
 
 bool shrink_try(struct shrinker *k, size_t count) {
-    struct scenario tried = k->scenario;
-    struct play_result result;
-    tried.statements = k->candidate;
-    tried.statement_count = count;
-    if (shrink_is_over(k) || !is_ordered(k->candidate, count)) return false;
-    if (count_fixed(k->candidate, count) <
-        count_fixed(k->scenario.statements, k->scenario.statement_count))
-        return false;
-    number_lines(k, k->candidate, count);
-    struct signature f = play(k, k->simulator, &tried, k->played, &result);
-    if (k->progress != NULL) k->progress(k);
-    if (!signature_matches(&f, &k->failure)) return false;
-    if ((result.broken & ~k->broken) != 0 || (k->in_force & ~result.in_force) != 0) return false;
-    name_packets(k, k->candidate, count);
-    if (fails_on_reference(k, &tried)) return false;
-    /* No action after the failure matters. A node may fail as it starts, before any statement. */
-    size_t kept = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (i > result.statement && grammar_table[k->candidate[i].form].kind != KIND_HEAD) break;
-        if (!k->played[i].is_skipped) k->scenario.statements[kept++] = k->candidate[i];
-    }
-    k->scenario.statement_count = kept;
-    k->broken = result.broken;
-    return true;
+    return shrink_search(k, keep_candidate, &count, 0, 1) == 0;
 }
 
 void shrink_copy(struct shrinker *k) {
@@ -142,11 +246,19 @@ void shrink_copy(struct shrinker *k) {
     memcpy(k->candidate, s->statements, s->statement_count * sizeof k->candidate[0]);
 }
 
-bool shrink_try_copy(struct shrinker *k) {
+size_t shrink_close_gaps(struct shrinker *k) {
     size_t kept = 0;
     for (size_t i = 0; i < k->scenario.statement_count; i++)
         if (k->candidate[i].form != FORM_REMOVED) k->candidate[kept++] = k->candidate[i];
-    return shrink_try(k, kept);
+    return kept;
+}
+
+bool shrink_try_copy(struct shrinker *k) { return shrink_try(k, shrink_close_gaps(k)); }
+
+bool shrink_is_frame(const struct statement *s) {
+    return grammar_table[s->form].kind == KIND_HEAD || s->form == FORM_LIVENESS ||
+           s->form == FORM_OUTSIDE || s->form == FORM_OUTSIDE_HUNG ||
+           s->form == FORM_OUTSIDE_LINKED;
 }
 
 bool shrink_is_setting(const struct shrinker *k, const struct statement *s, const char *name) {
@@ -180,15 +292,14 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     k->reference = reference;
     k->scenario = *scenario;
     k->failure = (struct signature){0};
-    k->replays = 0;
+    k->trials.simulator = simulator;
+    trials_forget(&k->trials);
     k->broken = ~(guarantee_set)0; /* The input is played as it is. */
-    k->is_ending = false;
-    k->line_last = 0;
     drop_annotations(&k->scenario);
     k->candidate = calloc(k->scenario.statement_count + 1, sizeof k->candidate[0]);
     k->played = calloc(k->scenario.statement_count + 1, sizeof k->played[0]);
     if (k->candidate == NULL || k->played == NULL) return false;
-    number_lines(k, k->scenario.statements, k->scenario.statement_count);
+    k->line_last = number_lines(&k->scenario, 0);
     struct fault_summary faults;
     fault_summary_begin(&faults);
     simulator->cluster->observer = &faults.observer;
@@ -198,7 +309,9 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     k->original_faults = faults.seen;
     k->in_force = result.in_force;
     k->broken = result.broken;
-    name_packets(k, k->scenario.statements, k->scenario.statement_count);
+    k->events = simulator->cluster->events;
+    trials_count(&k->trials, k->events);
+    name_packets(k, &k->scenario, k->played);
     return wanted != NULL ? signature_matches(&k->failure, wanted) : k->failure.is_found;
 }
 

@@ -8,7 +8,7 @@
 #define SHRINKER_H
 
 #include "scenario_play.h"
-#include "signature.h"
+#include "trial.h"
 
 struct shrinker {
     struct simulator *simulator;
@@ -25,20 +25,16 @@ struct shrinker {
     /* Those of the best scenario. Only an input that no seeded run has produced breaks any. */
     guarantee_set in_force, broken;
     struct statement *candidate; /* Has room for as many statements as the scenario. */
-    struct played *played;       /* By statement of the candidate. */
+    struct played *played;       /* By statement of the scenario. */
+    uint64_t events;             /* Those of a replay of the scenario. */
 
     /* The caller chooses the strategy. Different strategies reach different local minima. */
     bool counts_packets; /* Identify a packet by its position in flight, not by its origin. */
     bool starts_forward; /* Remove spans from the front first, and then from the back. */
     uint32_t voters_min; /* A cluster of this many voters loses none. */
 
-    uint32_t line_last; /* The last line number given to a statement. */
-    uint64_t replays;
-    double until;                        /* The deadline, as clock_seconds(); 0: none. */
-    const _Atomic bool *stops;           /* A flag that cancels the reduction; may be NULL. */
-    bool is_ending;                      /* The final replays, which ignore deadline and flag. */
-    void (*progress)(struct shrinker *); /* Called often; may be NULL. */
-    void *context;
+    uint32_t line_last;   /* The last line number given to a statement. */
+    struct trials trials; /* The caller may set its workers and limits, and then closes it. */
 };
 
 /* Takes ownership of the scenario. `reference` may be NULL. Returns false if the scenario does not
@@ -51,22 +47,42 @@ struct scenario shrink_end(struct shrinker *k);
 /* Replays the first `count` statements of the candidate. If they fail with the same signature, they
  * become the scenario, and the result is true. */
 bool shrink_try(struct shrinker *k, size_t count);
+/* Writes the candidate with that index, and returns its number of statements, or 0 to skip it. It
+ * is called ahead of time, so it must change nothing else. */
+typedef size_t shrink_edit(struct shrinker *k, const void *context, size_t index);
+/* Like shrink_try() for each candidate from `first` to before `end`, but on all workers. Returns the
+ * index of the first one that is accepted, or `end`. */
+size_t shrink_search(struct shrinker *k, shrink_edit *edit, const void *context, size_t first,
+                     size_t end);
 /* Copies the scenario to the candidate. A pass then edits statements, or gives them FORM_REMOVED. */
 void shrink_copy(struct shrinker *k);
 #define FORM_REMOVED FORM_COUNT
+/* Closes the gaps of the removed statements in that copy, and returns how many remain. */
+size_t shrink_close_gaps(struct shrinker *k);
 /* Calls shrink_try() on that copy, without the removed statements. */
 bool shrink_try_copy(struct shrinker *k);
+/* Passes whose cost grows faster than the scenario wait until it is short. */
+enum { SHRINK_SHORT_MAX = 64 };
+static inline bool shrink_is_long(const struct shrinker *k) {
+    return k->scenario.statement_count > SHRINK_SHORT_MAX;
+}
+/* Removing one action changes when and what such a node sends, so later statements no longer fit. */
+static inline bool shrink_has_own_timers(const struct shrinker *k) {
+    return node_traits(k->simulator->cluster->impl)->has_own_timers;
+}
+/* True for the head and the liveness phase, which no long span takes with it. */
+bool shrink_is_frame(const struct statement *s);
 /* True if the statement is `set NAME ...`. */
 bool shrink_is_setting(const struct shrinker *k, const struct statement *s, const char *name);
-/* Replays the current scenario as a user would. `broken` receives the guarantees that it breaks. */
+/* Replays the current scenario as a user would, which gives a stall its full limit.
+ * `broken` receives the guarantees that it breaks. */
 struct signature shrink_replay(struct shrinker *k, guarantee_set *broken);
-/* Replays the current scenario, and fills in `played`. */
+/* Replays the current scenario in this process, so that the caller can read the checks. */
 void shrink_observe(struct shrinker *k);
 /* True if commands and queries must keep texts that the state machine accepts. */
 static inline bool shrink_has_machine(const struct shrinker *k) {
     return signature_involves_machine(&k->failure, k->simulator->cluster->impl);
 }
-/* True after the deadline or a cancellation. */
-bool shrink_is_over(const struct shrinker *k);
+static inline bool shrink_is_over(const struct shrinker *k) { return trials_are_over(&k->trials); }
 
 #endif

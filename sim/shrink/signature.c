@@ -11,7 +11,7 @@
 #include "shared_object.h"
 #include "text.h"
 
-static struct signature death_of(int signal_number, const struct crash *crash) {
+struct signature signature_of_death(int signal_number, const struct crash *crash) {
     struct signature f = {.is_found = true, .signal_number = signal_number, .crash = *crash};
     struct text t = text_begin(f.sentence, sizeof f.sentence);
     if (crash->assertion[0] != 0) text_add(&t, "%s", crash->assertion);
@@ -24,7 +24,7 @@ static struct signature death_of(int signal_number, const struct crash *crash) {
 struct signature signature_of(const struct simulator *s, const struct violation *violation,
                               int signal_number, const struct crash *crash) {
     struct signature f = {.is_found = violation->is_found};
-    if (signal_number != 0) return death_of(signal_number, crash);
+    if (signal_number != 0) return signature_of_death(signal_number, crash);
     if (!f.is_found) return f;
     f.check = violation->check;
     f.violation = *violation;
@@ -39,14 +39,14 @@ struct signature signature_of(const struct simulator *s, const struct violation 
  * a node whose runtime reports its panics, as that of Go does. A jump out of that runtime would corrupt
  * it, so there only the parent ends a trial that takes too long. */
 int signature_trap(const struct signature *expected, struct simulator *s,
-                   void (*work)(void *context), void *context, struct crash *crash) {
-    enum { SECONDS_MAX = 5 };
+                   void (*work)(void *context), void *context, unsigned seconds,
+                   struct crash *crash) {
     const struct node_impl *impl = s->cluster->impl;
     bool is_violation = expected->is_found && expected->signal_number == 0;
     bool is_go = shared_runtime_handles_faults();
     if (is_violation && (!impl->is_strict || node_has_tasks(impl) || is_go))
-        return crash_trap_play_unforked(s, work, context, is_go ? 0 : SECONDS_MAX, crash);
-    return crash_trap_play(s, work, context, SECONDS_MAX, crash);
+        return crash_trap_play_unforked(s, work, context, is_go ? 0 : seconds, crash);
+    return crash_trap_play(s, work, context, seconds, crash);
 }
 
 bool signature_involves_machine(const struct signature *f, const struct node_impl *impl) {

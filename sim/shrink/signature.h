@@ -21,6 +21,7 @@ struct signature {
  * `crash` come from crash_trap_play(). */
 struct signature signature_of(const struct simulator *s, const struct violation *violation,
                               int signal_number, const struct crash *crash);
+struct signature signature_of_death(int signal_number, const struct crash *crash);
 /* True if the texts of commands may matter to the failure: the user has chosen a state machine, or
  * the default one has failed a check. */
 bool signature_involves_machine(const struct signature *f, const struct node_impl *impl);
@@ -30,6 +31,7 @@ bool signature_involves_machine(const struct signature *f, const struct node_imp
 bool signature_matches(const struct signature *a, const struct signature *b);
 /* Calls crash_trap_play() for a trial that is expected to end in that way. */
 int signature_trap(const struct signature *expected, struct simulator *s,
-                   void (*work)(void *context), void *context, struct crash *crash);
+                   void (*work)(void *context), void *context, unsigned seconds,
+                   struct crash *crash);
 
 #endif

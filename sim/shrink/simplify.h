@@ -12,10 +12,20 @@ void simplify_all_times(struct shrinker *k);
 void simplify_times(struct shrinker *k);
 /* Lets writes become durable by themselves, and hosted nodes finish their events. */
 void simplify_syncs(struct shrinker *k);
-/* For a hosted node, replaces its ticks by `timeout` and `heartbeat`, and then removes its syncs. */
-void simplify_hosted(struct shrinker *k);
 /* Replaces deliveries whose order does not matter by `settle` or `deliver all`. */
 void simplify_deliveries(struct shrinker *k);
+
+/* ---- simplify_timers.c ---- */
+
+/* Replaces the ticks of a hosted node by `timeout` and `heartbeat`. */
+void simplify_timers(struct shrinker *k);
+/* Removes each long run of timers as a whole. */
+void simplify_timer_runs(struct shrinker *k);
+
+/* ---- simplify_snapshots.c ---- */
+
+/* Lowers the setting compact-after, and replaces the commands that fill a log by `snapshot`. */
+void simplify_snapshots(struct shrinker *k);
 
 /* ---- simplify_cluster.c ---- */
 
@@ -30,7 +40,5 @@ void simplify_machine(struct shrinker *k);
 void simplify_arguments(struct shrinker *k);
 /* Rounds the numbers in settings, and lowers the counts of `undo`. This runs last, too. */
 void simplify_numbers(struct shrinker *k);
-/* Lowers the setting compact-after. */
-void simplify_compaction(struct shrinker *k);
 
 #endif

@@ -1,7 +1,6 @@
 /* simplify_arguments.c - lowers the arguments of single statements. */
 #include "simplify.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "setting.h"
@@ -165,22 +164,5 @@ void simplify_numbers(struct shrinker *k) {
         if (s.form == FORM_SET) round_setting(k, i);
         if (s.form == FORM_WORKLOAD && !try_rate(k, i, USUAL_RATE))
             try_rate(k, i, round_number(s.count_max));
-    }
-}
-
-/* A log that is compacted earlier needs fewer commands. */
-void simplify_compaction(struct shrinker *k) {
-    static const char *const values[] = {"1", "2", "5", "10", "20"};
-    for (size_t i = 0; i < k->scenario.statement_count; i++) {
-        const struct statement *s = &k->scenario.statements[i];
-        if (!shrink_is_setting(k, s, "compact-after")) continue;
-        unsigned long now = strtoul(scenario_text(&k->scenario, s->value), NULL, 10);
-        for (size_t j = 0; j < sizeof values / sizeof values[0]; j++) {
-            if (strtoul(values[j], NULL, 10) >= now) return;
-            text_id value = scenario_add_text(&k->scenario, values[j], strlen(values[j]));
-            shrink_copy(k);
-            k->candidate[i].value = value;
-            if (shrink_try_copy(k)) return;
-        }
     }
 }

@@ -1,5 +1,5 @@
 /* simplify_schedule.c - leaves the timing of events to the player wherever the failure does not
- * depend on it: times, syncs, timers and the order of deliveries. */
+ * depend on it: times, syncs and the order of deliveries. */
 #include "simplify.h"
 
 #include <string.h>
@@ -48,57 +48,6 @@ void simplify_syncs(struct shrinker *k) {
     if (is_manual) shrink_try_copy(k);
 }
 
-/* ---- timers of hosted nodes ---- */
-
-/* Returns true if the node's next timer after statement `i` that does something is before `end`. */
-static bool is_followed(const struct shrinker *k, size_t i, size_t end) {
-    const struct statement *s = k->scenario.statements;
-    for (size_t j = i + 1; j < end; j++)
-        if (s[j].form == FORM_TIMER && s[j].node == s[i].node && !k->played[j].is_idle) return true;
-    return false;
-}
-
-/* In the span, `timeout` or `heartbeat` replaces each timer that does something, along
- * with the idle ticks before it. Returns true if nothing is left to do there. */
-static bool try_named_timers(struct shrinker *k, size_t first, size_t end) {
-    size_t timers = 0;
-    shrink_copy(k);
-    for (size_t i = first; i < end; i++) timers += k->candidate[i].form == FORM_TIMER;
-    if (timers == 0 || shrink_is_over(k)) return true;
-    shrink_observe(k);
-    bool has_changed = false;
-    for (size_t i = 0; i < end; i++) {
-        struct statement *s = &k->candidate[i];
-        if (s->form != FORM_TIMER) continue;
-        bool is_idle = k->played[i].is_idle;
-        /* Before the span, only the idle ticks that lead up to a timer of the span are removed. */
-        bool leads_in = i < first && is_idle && !is_followed(k, i, first) && is_followed(k, i, end);
-        if (i < first && !leads_in) continue;
-        const enum form named = k->played[i].has_led ? FORM_HEARTBEAT : FORM_TIMEOUT;
-        s->form = is_idle ? FORM_REMOVED : named;
-        has_changed = true;
-    }
-    return !has_changed || shrink_try_copy(k);
-}
-
-/* As halve_times(), but success may also remove earlier statements, so the limits are checked. */
-static void halve_timers(struct shrinker *k, size_t first, size_t end) {
-    if (end > k->scenario.statement_count) end = k->scenario.statement_count;
-    if (first >= end || try_named_timers(k, first, end) || end - first == 1) return;
-    halve_timers(k, first + (end - first) / 2, end);
-    halve_timers(k, first, first + (end - first) / 2);
-}
-
-/* A long scenario gets only one attempt, because removing spans is faster there. */
-void simplify_hosted(struct shrinker *k) {
-    enum { STATEMENTS_MAX = 300 };
-    if (!node_traits(k->simulator->cluster->impl)->has_own_timers) return;
-    if (k->scenario.statement_count > STATEMENTS_MAX)
-        try_named_timers(k, 0, k->scenario.statement_count);
-    else halve_timers(k, 0, k->scenario.statement_count);
-    simplify_syncs(k);
-}
-
 /* ---- deliveries ---- */
 
 static bool is_passive(const struct statement *s) {
@@ -107,24 +56,29 @@ static bool is_passive(const struct statement *s) {
            s->form == FORM_DELIVER_TO || s->form == FORM_SETTLE || s->form == FORM_CONTINUE;
 }
 
-/* One statement of that form stands for `count` statements from `first` on. */
-static bool try_merged(struct shrinker *k, size_t first, size_t count, enum form form) {
+/* Each statement has two candidates for each length of a span: the longest, half of it, and so on. */
+enum { MERGED_LENGTHS = 20, MERGED_WAYS = 2 * MERGED_LENGTHS };
+
+/* The indexes go through the first statements from back to front, beginning before `*position`. */
+static size_t merge_deliveries(struct shrinker *k, const void *position, size_t index) {
+    const struct scenario *s = &k->scenario;
+    size_t first = *(const size_t *)position - 1 - index / MERGED_WAYS, count = 0;
+    while (first + count < s->statement_count && is_passive(&s->statements[first + count])) count++;
+    for (size_t halvings = index % MERGED_WAYS / 2; halvings > 0 && count > 1; halvings--)
+        count = count == 3 ? 2 : count / 2;
+    if (count <= 1) return 0;
     shrink_copy(k);
-    k->candidate[first] = (struct statement){.form = form};
+    k->candidate[first] =
+        (struct statement){.form = index % 2 == 0 ? FORM_SETTLE : FORM_DELIVER_ALL};
     for (size_t i = 1; i < count; i++) k->candidate[first + i].form = FORM_REMOVED;
-    return shrink_try_copy(k);
+    return shrink_close_gaps(k);
 }
 
-/* From each statement on, the longest span is tried first, and then spans of half the size. */
 void simplify_deliveries(struct shrinker *k) {
-    for (size_t i = k->scenario.statement_count; i-- > 0 && !shrink_is_over(k);) {
-        size_t count = 0;
-        if (i >= k->scenario.statement_count) continue;
-        while (i + count < k->scenario.statement_count &&
-               is_passive(&k->scenario.statements[i + count]))
-            count++;
-        for (; count > 1; count = count == 3 ? 2 : count / 2)
-            if (try_merged(k, i, count, FORM_SETTLE) || try_merged(k, i, count, FORM_DELIVER_ALL))
-                break;
+    for (size_t position = k->scenario.statement_count; position > 0;) {
+        size_t index = shrink_search(k, merge_deliveries, &position, 0, position * MERGED_WAYS);
+        if (index == position * MERGED_WAYS) return;
+        position -= index / MERGED_WAYS + 1;
+        if (position > k->scenario.statement_count) position = k->scenario.statement_count;
     }
 }

@@ -52,15 +52,16 @@ static uint32_t shrink_run(const struct campaign *c, const struct detect_sample 
     struct shrink_input run = {.impl = c->impl,
                                .reference = &node_raft,
                                .enabled = c->enabled,
-                               .seconds = SHRINK_BRIEF_SECONDS};
+                               .has_budget = true,
+                               .workers = c->workers};
     campaign_draw(c, s->seed, NULL, &run.config, &run.choices);
     bool is_shrunk = shrink_and_save(&run, NULL, &reduced) && reduced.text != NULL;
     uint32_t statements = is_shrunk ? (uint32_t)reduced.state->length : 0;
     if (reduced.is_cut_short && !reduced.is_interrupted)
         fprintf(stderr,
-                "raftsim: %s, seed %llu: shrinking stopped after %d s, so its number of "
+                "raftsim: %s, seed %llu: shrinking used up its budget, so its number of "
                 "statements is an upper bound\n",
-                c->impl->name, (unsigned long long)s->seed, SHRINK_BRIEF_SECONDS);
+                c->impl->name, (unsigned long long)s->seed);
     shrink_result_free(&reduced);
     return statements;
 }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "annotate.h"
 #include "campaign.h"
 #include "fault_summary.h"
 #include "nodes.h"
@@ -72,20 +73,27 @@ static struct play_result play(struct simulator *simulator, const struct scenari
     return result;
 }
 
+static void shrink_and_annotate(struct shrinker *k) {
+    shrink_run(k);
+    cr_assert(annotate_scenario(k, true));
+}
+
 /* Shrinks the failure in one way. After it was printed and read again, it fails as it says, and a
  * correct core does not. Returns its length. */
 static size_t shrink_with_strategy(const struct budget *b, int strategy) {
     static struct shrinker k;
     struct scenario s;
     load(b->mutant, &s);
+    k.trials.replays = 0;
     k.counts_packets = strategy & 1;
     k.starts_forward = strategy & 2;
     cr_assert(shrink_begin(&k, &faulty, &correct, &s, NULL), "%s does not fail", b->mutant);
-    shrink_run(&k);
+    shrink_and_annotate(&k);
     s = shrink_end(&k);
     size_t length = shrink_length(&s);
-    cr_expect(k.replays <= (strategy == 0 ? b->replays : b->most_replays),
-              "%s, way %d: %llu replays", b->mutant, strategy, (unsigned long long)k.replays);
+    cr_expect(k.trials.replays <= (strategy == 0 ? b->replays : b->most_replays),
+              "%s, way %d: %llu replays", b->mutant, strategy,
+              (unsigned long long)k.trials.replays);
     reread(&s);
     struct play_result result = play(&faulty, &s, false);
     cr_expect(result.outcome == PLAY_PASSED && result.violation.is_found, "%s, way %d: %s",
@@ -205,7 +213,7 @@ Test(shrink, stall_keeps_its_reason) {
                "propose n1 \"x=2\"\nsettle\nheartbeat n1\nsettle\ncrash n1\ncalm\n",
                &s);
     cr_assert(shrink_begin(&k, &faulty, NULL, &s, NULL));
-    shrink_run(&k);
+    shrink_and_annotate(&k);
     s = shrink_end(&k);
     struct play_result result = play(&faulty, &s, true);
     cr_assert(result.violation.is_found && result.violation.check == CHECK_PROGRESS);
@@ -284,7 +292,7 @@ Test(shrink, plain_numbers_and_a_plain_liveness_phase) {
         "workload rate 185/s clients 3\ntimeout n1\nsettle\noutside n1 hung\ncalm handover n2\n",
         &s);
     cr_assert(shrink_begin(&k, &faulty, NULL, &s, NULL));
-    shrink_run(&k);
+    shrink_and_annotate(&k);
     s = shrink_end(&k);
     FILE *file = open_memstream(&text, &size);
     scenario_print(&s, file);
@@ -387,7 +395,7 @@ Test(shrink, keeps_the_time_that_matters) {
     record_seed(1, &r);
     cr_assert(r.failure.is_found && r.failure.check == CHECK_CONTRACT);
     cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
-    shrink_run(&k);
+    shrink_and_annotate(&k);
     struct scenario s = shrink_end(&k);
     for (size_t i = 0; i < s.statement_count; i++) times += s.statements[i].clause == CLAUSE_AT;
     cr_assert(times == 1 && shrink_length(&s) == 1, "%zu of %zu", times, shrink_length(&s));
@@ -415,7 +423,7 @@ Test(shrink, death_of_a_node) {
     cr_assert(r.failure.is_found && r.failure.signal_number == SIGSEGV);
     cr_assert(scenario_find(&r.scenario, FORM_DEATH) != NULL);
     cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
-    shrink_run(&k);
+    shrink_and_annotate(&k);
     struct scenario s = shrink_end(&k);
     reread(&s);
     cr_assert(scenario_find(&s, FORM_DEATH) != NULL);
@@ -454,7 +462,7 @@ Test(shrink, death_that_ends_the_process) {
         cr_assert(r.failure.is_found && r.failure.signal_number != 0);
         cr_assert(scenario_find(&r.scenario, FORM_DEATH) != NULL);
         cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
-        shrink_run(&k);
+        shrink_and_annotate(&k);
         struct scenario s = shrink_end(&k);
         cr_assert(scenario_find(&s, FORM_DEATH) != NULL);
         cr_assert(shrink_length(&s) >= 6 && shrink_length(&s) <= 8, "%zu", shrink_length(&s));

@@ -10,13 +10,13 @@
 static struct simulator simulator;
 static struct cluster_config config;
 static struct choices choices;
-static uint32_t runs_left;
+static struct trials trials = {.simulator = &simulator};
+static uint64_t replays_max;
+static _Atomic bool stops;
 
-static bool stops(void *context) {
+static void stop_in_time(void *context) {
     (void)context;
-    if (runs_left == 0) return true;
-    runs_left--;
-    return false;
+    stops = trials.replays > replays_max;
 }
 
 static struct signature run(const struct cluster_config *c, struct choices source) {
@@ -42,8 +42,10 @@ static struct signature run_seed(uint64_t seed) {
 static uint64_t shrink(const struct signature *failure, uint32_t runs) {
     struct shrunk_run shrunk;
     struct choices replay;
-    runs_left = runs;
-    cr_assert(shrink_choices(&simulator, &config, &choices, failure, stops, NULL, &shrunk));
+    replays_max = trials.replays + runs;
+    trials.stops = &stops;
+    trials.progress = stop_in_time;
+    cr_assert(shrink_choices(&trials, &config, &choices, failure, &shrunk));
     choices_replay(&replay, shrunk.record.items, shrunk.record.count);
     struct signature again = run(&shrunk.config, replay);
     cr_assert(signature_matches(&again, failure), "%s", again.name);
@@ -75,6 +77,6 @@ Test(choices, of_a_run_without_that_failure) {
     struct signature failure = {.is_found = true, .name = "election-safety/two-leaders"};
     cr_assert(simulator_new(&simulator, node_find("raft"), CHECK_ALL));
     cr_assert_not(run_seed(1).is_found);
-    cr_assert_not(shrink_choices(&simulator, &config, &choices, &failure, stops, NULL, &shrunk));
+    cr_assert_not(shrink_choices(&trials, &config, &choices, &failure, &shrunk));
     simulator_free(&simulator);
 }

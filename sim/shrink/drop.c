@@ -1,0 +1,159 @@
+/* drop.c - delta debugging on the statements of a scenario. */
+#include "drop.h"
+
+#include <string.h>
+
+#include "outline.h"
+
+/* ---- kinds ---- */
+
+static size_t without_form(struct shrinker *k, const void *context, size_t form) {
+    (void)context;
+    const struct scenario *s = &k->scenario;
+    size_t count = 0;
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (s->statements[i].form != (enum form)form) k->candidate[count++] = s->statements[i];
+    return count < s->statement_count ? count : 0;
+}
+
+void drop_kinds(struct shrinker *k) {
+    for (size_t form = FORM_NONE + 1; form < FORM_COUNT; form++)
+        form = shrink_search(k, without_form, NULL, form, FORM_COUNT);
+}
+
+/* Most schedules of tasks have no effect, but each span of a recording has one that does. They are
+ * therefore removed on their own, from spans of halving size. The second half comes first, so that
+ * the positions in the first half stay valid. */
+static void halve_schedules(struct shrinker *k, size_t first, size_t end) {
+    const struct scenario *s = &k->scenario;
+    size_t count = 0;
+    for (size_t i = 0; i < s->statement_count; i++) {
+        enum form form = s->statements[i].form;
+        if (i < first || i >= end || (form != FORM_SHUFFLE && form != FORM_STALL))
+            k->candidate[count++] = s->statements[i];
+    }
+    size_t removed = s->statement_count - count;
+    if (removed == 0 || shrink_try(k, count) || removed == 1 || shrink_is_over(k)) return;
+    halve_schedules(k, first + (end - first) / 2, end);
+    halve_schedules(k, first, first + (end - first) / 2);
+}
+
+void drop_schedules(struct shrinker *k) { halve_schedules(k, 0, k->scenario.statement_count); }
+
+/* ---- the beginning ---- */
+
+static size_t with_tail(struct shrinker *k, const void *context, size_t index) {
+    (void)context;
+    size_t tail = (size_t)1 << index / OUTLINE_DETAILS, count = k->scenario.statement_count;
+    if (tail > count / 2) return 0;
+    return outline_span(k, 0, count - tail, (enum outline_detail)(index % OUTLINE_DETAILS));
+}
+
+/* The cause of most failures is recent. The shortest tails come first, because they are the cheapest
+ * to try and gain the most. */
+void drop_beginning(struct shrinker *k) {
+    enum { DOUBLINGS = 20 }; /* They reach SCENARIO_LINES_MAX. */
+    shrink_search(k, with_tail, NULL, 0, (size_t)DOUBLINGS * OUTLINE_DETAILS);
+}
+
+/* ---- spans ---- */
+
+static size_t replace_span(struct shrinker *k, size_t first, size_t end,
+                           const struct statement *replacement, size_t replacement_count) {
+    const struct scenario *s = &k->scenario;
+    size_t rest = s->statement_count - end, count = first + replacement_count;
+    memcpy(k->candidate, s->statements, first * sizeof k->candidate[0]);
+    memcpy(k->candidate + first, replacement, replacement_count * sizeof k->candidate[0]);
+    memcpy(k->candidate + count, s->statements + end, rest * sizeof k->candidate[0]);
+    return count + rest;
+}
+
+/* What takes the place of a span: nothing, an outline, the delivery of all packets in flight, or an
+ * undisturbed election with each node as the winner in turn. */
+enum {
+    BY_NOTHING,
+    BY_OUTLINE,
+    BY_SETTLE = BY_OUTLINE + OUTLINE_DETAILS,
+    BY_ELECTION,
+    WAYS = BY_ELECTION + NODE_MAX
+};
+
+static size_t edit_span(struct shrinker *k, size_t first, size_t end, size_t way) {
+    enum { OUTLINED_MIN = 16 };
+    const struct scenario *s = &k->scenario;
+    bool is_outlined = shrink_has_own_timers(k) && shrink_is_long(k) && end - first >= OUTLINED_MIN;
+    if (shrink_has_own_timers(k) && end - first > 2) {
+        while (first < end && shrink_is_frame(&s->statements[first])) first++;
+        while (first < end && shrink_is_frame(&s->statements[end - 1])) end--;
+    }
+    node_id id = (node_id)(way - BY_ELECTION + 1);
+    const struct statement election[] = {{.form = FORM_TIMEOUT, .node = id}, {.form = FORM_SETTLE}};
+    if (first == end) return 0;
+    if (way == BY_NOTHING) return replace_span(k, first, end, election, 0);
+    if (way < BY_SETTLE)
+        return is_outlined ? outline_span(k, first, end, (enum outline_detail)(way - BY_OUTLINE))
+                           : 0;
+    if (way == BY_SETTLE)
+        return end - first > 2 && !is_outlined ? replace_span(k, first, end, election + 1, 1) : 0;
+    if (end - first <= 3 || shrink_is_long(k) || id > scenario_find(s, FORM_CLUSTER)->count)
+        return 0;
+    return replace_span(k, first, end, election, 2);
+}
+
+/* The spans of that size which adjoin a position, in one direction. */
+struct spans {
+    size_t size, position;
+};
+
+static size_t edit_backward(struct shrinker *k, const void *context, size_t index) {
+    const struct spans *spans = context;
+    size_t end = spans->position - index / WAYS * spans->size;
+    return edit_span(k, end > spans->size ? end - spans->size : 0, end, index % WAYS);
+}
+
+/* After a removal, the scenario may end before that span. */
+void drop_spans_backward(struct shrinker *k, size_t size) {
+    for (struct spans spans = {size, k->scenario.statement_count}; spans.position > 0;) {
+        size_t count = (spans.position + size - 1) / size;
+        size_t passed = shrink_search(k, edit_backward, &spans, 0, count * WAYS) / WAYS + 1;
+        if (passed >= count) return;
+        spans.position -= passed * size;
+        if (spans.position > k->scenario.statement_count)
+            spans.position = k->scenario.statement_count;
+    }
+}
+
+static size_t edit_forward(struct shrinker *k, const void *context, size_t index) {
+    const struct spans *spans = context;
+    size_t first = spans->position + index / WAYS * spans->size;
+    return edit_span(k, first, first + spans->size, index % WAYS);
+}
+
+void drop_spans_forward(struct shrinker *k, size_t size) {
+    for (struct spans spans = {size, 0}; spans.position + size <= k->scenario.statement_count;) {
+        size_t count = (k->scenario.statement_count - spans.position) / size;
+        size_t passed = shrink_search(k, edit_forward, &spans, 0, count * WAYS) / WAYS;
+        if (passed == count) return;
+        spans.position += passed * size;
+    }
+}
+
+/* ---- pairs ---- */
+
+/* The indexes go through the later statement from back to front, and then through the earlier one. */
+static size_t without_pair(struct shrinker *k, const void *context, size_t index) {
+    (void)context;
+    size_t later = SHRINK_SHORT_MAX - 1 - index / SHRINK_SHORT_MAX;
+    size_t earlier = SHRINK_SHORT_MAX - 1 - index % SHRINK_SHORT_MAX;
+    if (earlier >= later || later >= k->scenario.statement_count) return 0;
+    shrink_copy(k);
+    k->candidate[earlier].form = k->candidate[later].form = FORM_REMOVED;
+    return shrink_close_gaps(k);
+}
+
+void drop_pairs(struct shrinker *k) {
+    const size_t end = (size_t)SHRINK_SHORT_MAX * SHRINK_SHORT_MAX;
+    if (shrink_is_long(k)) return;
+    for (size_t index = 0; index < end; index += SHRINK_SHORT_MAX - index % SHRINK_SHORT_MAX)
+        index = shrink_search(k, without_pair, NULL, index, end);
+}

@@ -1,0 +1,19 @@
+/* drop.h - reduction passes that remove statements. shrink.c orders them. */
+#ifndef DROP_H
+#define DROP_H
+
+#include "shrinker.h"
+
+/* Removes all statements of one form at a time. */
+void drop_kinds(struct shrinker *k);
+/* Removes the statements that schedule tasks. */
+void drop_schedules(struct shrinker *k);
+/* Replaces all but the last few statements by their outline (outline.h). */
+void drop_beginning(struct shrinker *k);
+/* Removes or replaces each span of that size. Each direction removes some that the other cannot. */
+void drop_spans_backward(struct shrinker *k, size_t size);
+void drop_spans_forward(struct shrinker *k, size_t size);
+/* Removes two statements that depend on each other, such as a crash and its restart. */
+void drop_pairs(struct shrinker *k);
+
+#endif

@@ -1,0 +1,145 @@
+/* outline.c - selects the statements of a span that have a lasting effect. */
+#include "outline.h"
+
+#include <string.h>
+
+enum role {
+    ROLE_PASSING, /* `settle` or an election does its job, or nothing does. */
+    ROLE_FRAME,   /* The head and the liveness phase. */
+    ROLE_COMMAND,
+    ROLE_MEMBERS,
+    ROLE_LINKS,
+    ROLE_DOWN,  /* It may take a node down. */
+    ROLE_FAULT, /* It is part of a crash, or makes a difference only until the next one. */
+    ROLE_UP,
+    ROLE_LASTING
+};
+
+static enum role role_of(const struct statement *s) {
+    if (shrink_is_frame(s)) return ROLE_FRAME;
+    switch (s->form) {
+    case FORM_PROPOSE: return ROLE_COMMAND;
+    case FORM_RECONFIGURE: return ROLE_MEMBERS;
+    case FORM_RESTART: return ROLE_UP;
+    case FORM_SNAPSHOT:
+    case FORM_END_FAULTS: return ROLE_LASTING;
+    default: break;
+    }
+    switch (grammar_table[s->form].action) {
+    case ACTION_PARTITION:
+    case ACTION_CUT:
+    case ACTION_HEAL:
+    case ACTION_JOIN: return ROLE_LINKS;
+    case ACTION_CRASH:
+    case ACTION_CRASH_BEFORE:
+    case ACTION_STOP:
+    case ACTION_FAIL:
+    case ACTION_FULL: return ROLE_DOWN;
+    case ACTION_WIPE:
+    case ACTION_CORRUPT:
+    case ACTION_UPGRADE:
+    case ACTION_HANG: return ROLE_FAULT;
+    default: return ROLE_PASSING;
+    }
+}
+
+struct outline {
+    struct shrinker *shrinker;
+    size_t end, count;
+    enum outline_detail detail;
+    node_id leader;   /* After the statements so far. */
+    bool has_command; /* Since the last fault or election. */
+};
+
+/* A count that reaches that of the scenario means that the candidate is too long. */
+static void add(struct outline *o, struct statement s) {
+    if (o->count < o->shrinker->scenario.statement_count) o->shrinker->candidate[o->count++] = s;
+}
+
+static void add_settle(struct outline *o) {
+    if (o->count == 0 || o->shrinker->candidate[o->count - 1].form != FORM_SETTLE)
+        add(o, (struct statement){.form = FORM_SETTLE});
+}
+
+static void elect(struct outline *o, node_id id) {
+    if (id == 0 || id == o->leader) return;
+    add(o, (struct statement){.form = FORM_TIMEOUT, .node = id});
+    add_settle(o);
+    o->leader = id;
+    o->has_command = false;
+}
+
+/* True if a later statement of the span undoes statement `i`. */
+static bool is_undone(const struct outline *o, size_t i, enum role role) {
+    const struct statement *all = o->shrinker->scenario.statements;
+    for (const struct statement *s = all + i + 1; s < all + o->end; s++) {
+        if (role == ROLE_LINKS ? s->form == FORM_HEAL
+                               : s->form == FORM_RESTART && s->node == all[i].node)
+            return true;
+    }
+    return false;
+}
+
+/* A restart of a node that is up is skipped, and then removed like any such statement. */
+static bool is_kept(const struct outline *o, size_t i, enum role role) {
+    const struct played *played = &o->shrinker->played[i];
+    bool is_history = o->detail == OUTLINE_HISTORY;
+    switch (role) {
+    case ROLE_PASSING: return false;
+    case ROLE_FRAME: return true;
+    case ROLE_COMMAND: return is_history && played->has_led && !o->has_command;
+    case ROLE_MEMBERS: return !played->is_refused;
+    case ROLE_LASTING:
+        return is_history || o->shrinker->scenario.statements[i].form != FORM_SNAPSHOT;
+    case ROLE_LINKS:
+    case ROLE_DOWN:
+    case ROLE_FAULT:
+    case ROLE_UP: return is_history || !is_undone(o, i, role);
+    }
+    return false;
+}
+
+static void add_statement(struct outline *o, size_t i) {
+    const struct shrinker *k = o->shrinker;
+    struct statement s = k->scenario.statements[i];
+    enum role role = role_of(&s);
+    if (!is_kept(o, i, role)) return;
+    if (role == ROLE_MEMBERS) elect(o, k->played[i].leader);
+    if (s.form == FORM_CRASH_BEFORE || s.form == FORM_SYNC_FAIL)
+        s = (struct statement){
+            .form = FORM_CRASH, .node = s.node, .clause = s.clause, .clause_us = s.clause_us};
+    add(o, s);
+    if (role == ROLE_COMMAND || role == ROLE_MEMBERS) add_settle(o);
+    if (role == ROLE_DOWN && s.node == o->leader) o->leader = 0;
+    o->has_command = role == ROLE_COMMAND;
+}
+
+/* The statement before which the last leader of the span has taken office; `end` if there is none. */
+static size_t last_election(const struct shrinker *k, size_t first, size_t end) {
+    for (size_t i = end; i > first; i--)
+        if (k->played[i].leader != 0 && k->played[i].leader != k->played[i - 1].leader) return i;
+    return SIZE_MAX;
+}
+
+size_t outline_span(struct shrinker *k, size_t first, size_t end, enum outline_detail detail) {
+    const struct scenario *s = &k->scenario;
+    if (end >= s->statement_count) end = s->statement_count - 1; /* It causes the failure. */
+    if (first >= end) return 0;
+    struct outline o = {.shrinker = k,
+                        .end = end,
+                        .count = first,
+                        .detail = detail,
+                        .leader = k->played[first].leader};
+    size_t election = last_election(k, first, end);
+    memcpy(k->candidate, s->statements, first * sizeof k->candidate[0]);
+    for (size_t i = first; i < end; i++) {
+        bool is_action = grammar_table[s->statements[i].form].kind != KIND_HEAD;
+        if (is_action && i == first) add_settle(&o);
+        add_statement(&o, i);
+        bool has_changed = k->played[i + 1].leader != k->played[i].leader;
+        if (i + 1 == election || (has_changed && detail == OUTLINE_HISTORY))
+            elect(&o, k->played[i + 1].leader);
+    }
+    for (size_t i = end; i < s->statement_count; i++) add(&o, s->statements[i]);
+    return o.count < s->statement_count ? o.count : 0;
+}

@@ -1,0 +1,275 @@
+/* shrink_session.c - decides which searches run, and what is published.
+ *
+ * All searches end a stall as soon as it is suspected (run.h), so a scenario with a liveness phase is
+ * published only after a replay with the full limit. */
+#include "shrink_session.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "annotate.h"
+#include "clock.h"
+#include "commenter.h"
+#include "crash_trap.h"
+#include "node_cost.h"
+#include "recording.h"
+#include "scenario_print.h"
+#include "shrink.h"
+#include "shrink_choices.h"
+
+enum { USUAL_VOTERS = 3 };
+
+struct session {
+    const struct shrink_input *input;
+    struct shrink_state *state;
+    struct simulator simulator, *reference;
+    struct shrinker shrinker;
+    bool is_shrinking;        /* The shrinker has a scenario. */
+    struct signature failure; /* That of the input. */
+    uint32_t original_faults; /* Likewise. */
+    struct shrunk_run run;    /* A shorter run than the input's, if it has a record. */
+    struct scenario best;     /* Owned; it has no statements at first. */
+    bool is_minimal;          /* No limit has ended the search that found it. */
+    double published_at;
+};
+
+/* ---- texts ---- */
+
+/* Ranks scenarios by how hard they are to read. Different bugs look alike with two voters, so such a
+ * scenario must be much shorter to beat one with three: 4 statements cost as much as 7. */
+static size_t cost_of(const struct scenario *s) {
+    if (s->statement_count == 0) return SIZE_MAX;
+    size_t length = shrink_length(s);
+    bool has_few = scenario_find(s, FORM_CLUSTER)->count < USUAL_VOTERS;
+    return has_few ? 3 * length + 2 : 2 * length;
+}
+
+/* Double buffering: writes the buffer that the parent is not reading, then makes it current. */
+static void publish(struct shrink_state *state, const struct scenario *s,
+                    const struct signature *failure) {
+    uint32_t next = state->version + 1;
+    FILE *out = fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w");
+    if (out == NULL) return;
+    scenario_print(s, out);
+    bool is_written = fflush(out) == 0;
+    long size = ftell(out);
+    fclose(out);
+    if (!is_written || size <= 0) return;
+    state->sizes[next % 2] = (size_t)size;
+    state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
+    state->length = shrink_length(s);
+    state->cost = cost_of(s);
+    state->version = next;
+}
+
+static bool may_stall(const struct scenario *s) { return scenario_find(s, FORM_LIVENESS) != NULL; }
+
+/* These texts are for a process that is killed. finish() replaces them, so the clock decides nothing
+ * about the result. */
+static void report_progress(void *context) {
+    const double pause = 0.2;
+    struct session *a = context;
+    struct shrink_state *state = a->state;
+    const struct scenario *s = &a->shrinker.scenario;
+    state->replays = a->shrinker.trials.replays;
+    state->work = a->shrinker.trials.work;
+    state->progress.heartbeat++;
+    if (!a->is_shrinking || clock_seconds() < a->published_at + pause) return;
+    a->published_at = clock_seconds();
+    if (shrink_length(s) < state->length) state->length = shrink_length(s);
+    if (a->simulator.screens_stalls && may_stall(s)) return;
+    if (state->version == 0 || cost_of(s) < state->cost) publish(state, s, NULL);
+}
+
+/* ---- recordings ---- */
+
+static void record(struct session *a, struct recording *out) {
+    const struct shrink_input *input = a->input;
+    struct choices choices = input->choices; /* The run consumes them. */
+    const struct cluster_config *config = &input->config;
+    if (a->run.record.items != NULL) {
+        config = &a->run.config;
+        choices_replay(&choices, a->run.record.items, a->run.record.count);
+    }
+    if (input->scenario != NULL)
+        recording_of_scenario(&a->simulator, input->scenario, input->seed, out);
+    else recording_of_run(&a->simulator, config, &choices, input->title, out);
+    trials_count(&a->shrinker.trials, a->simulator.cluster->steps);
+}
+
+/* A suspected stall is the failure of the input only if the caller already knows that. */
+static void record_input(struct session *a, struct recording *out) {
+    a->simulator.screens_stalls = a->input->signature[0] != 0;
+    record(a, out);
+    if (!a->simulator.screens_stalls || strcmp(out->failure.name, a->input->signature) == 0) return;
+    a->simulator.screens_stalls = false;
+    scenario_free(&out->scenario);
+    record(a, out);
+}
+
+static void explain(struct simulator *simulator, struct scenario *s) {
+    static struct player player;
+    struct commenter commenter;
+    struct play_options options = {.seed = setup_seed(s), .is_lenient = true};
+    struct play_result result;
+    commenter_begin(&commenter, s, &player);
+    simulator->cluster->observer = &commenter.observer;
+    scenario_play(&player, simulator, s, &options, &result);
+    simulator->cluster->observer = NULL;
+    commenter_end(&commenter);
+}
+
+/* ---- searches ---- */
+
+/* Gives the scenario to the shrinker. Returns false if it does not have the failure of the input. */
+static bool begin(struct session *a, struct scenario *s) {
+    struct shrinker *k = &a->shrinker;
+    bool fails = shrink_begin(k, &a->simulator, a->reference, s, &a->failure);
+    a->original_faults = k->original_faults |= a->original_faults;
+    return fails;
+}
+
+/* True while a better result is worth another search. It always is without a budget; otherwise only
+ * early on, or while the best one is hard to read. */
+static bool may_improve(const struct session *a) {
+    enum { READABLE_STATEMENTS = 30, EARLY_SHARE = 16 };
+    const struct trials *t = &a->shrinker.trials;
+    if (trials_are_over(t)) return false;
+    return t->work_max == 0 || t->work < t->work_max / EARLY_SHARE ||
+           a->best.statement_count == 0 || shrink_length(&a->best) > READABLE_STATEMENTS;
+}
+
+/* Shrinks the recording, and takes its scenario. The result is recorded and shrunk again, as long as it
+ * becomes shorter, because recording expands one statement into several actions, some of which may
+ * be unnecessary. */
+static void shrink(struct session *a, struct recording *recorded) {
+    struct shrinker *k = &a->shrinker;
+    for (size_t cost = SIZE_MAX;;) {
+        bool fails = a->is_shrinking = begin(a, &recorded->scenario);
+        if (fails) shrink_run(k);
+        a->is_shrinking = false;
+        struct scenario s = shrink_end(k), replaced = s;
+        bool is_shorter = fails && cost_of(&s) < cost;
+        cost = cost_of(&s);
+        if (is_shorter && cost <= cost_of(&a->best)) {
+            replaced = a->best;
+            a->is_minimal = !shrink_is_over(k) || (a->is_minimal && cost == cost_of(&replaced));
+            a->best = s;
+        }
+        bool repeats = is_shorter && may_improve(a);
+        if (repeats) recording_of_scenario(&a->simulator, &s, setup_seed(&s), recorded);
+        scenario_free(&replaced);
+        if (!repeats) return;
+    }
+}
+
+static void forget_run(struct session *a) {
+    free(a->run.record.items);
+    a->run = (struct shrunk_run){0};
+}
+
+/* Replaces the recording of a hosted node by that of a shorter run. */
+static void shorten_run(struct session *a, struct recording *recorded) {
+    const struct shrink_input *input = a->input;
+    struct trials *t = &a->shrinker.trials;
+    struct shrunk_run run;
+    struct recording shorter;
+    if (!node_traits(input->impl)->has_own_timers || input->scenario != NULL) return;
+    const double until = t->until, share = 0.3; /* Of both limits. */
+    const uint64_t work_max = t->work_max;
+    if (until > 0) t->until = clock_seconds() + share * (until - clock_seconds());
+    if (work_max > 0) t->work_max = t->work + (uint64_t)(share * (double)work_max);
+    bool is_found = shrink_choices(t, &input->config, &input->choices, &a->failure, &run);
+    t->until = until;
+    t->work_max = work_max;
+    if (!is_found) return;
+    a->run = run;
+    record(a, &shorter);
+    if (!signature_matches(&shorter.failure, &a->failure)) forget_run(a);
+    scenario_free(a->run.record.items != NULL ? &recorded->scenario : &shorter.scenario);
+    if (a->run.record.items != NULL) *recorded = shorter;
+}
+
+/* Tries several strategies, which reach different local minima. Only the last one may use fewer than
+ * the usual number of voters. */
+static void search(struct session *a, struct recording *recorded) {
+    enum { STRATEGIES = 5 };
+    struct shrinker *k = &a->shrinker;
+    for (int strategy = 0; strategy == 0 || (strategy < STRATEGIES && may_improve(a)); strategy++) {
+        k->counts_packets = strategy & 1;
+        k->starts_forward = strategy & 2;
+        k->voters_min = strategy == STRATEGIES - 1 ? 1 : USUAL_VOTERS;
+        if (strategy > 0) record(a, recorded);
+        if (strategy == 1) shorten_run(a, recorded);
+        shrink(a, recorded);
+        if (a->best.statement_count == 0) forget_run(a);
+    }
+    forget_run(a);
+}
+
+/* Annotates and publishes the best scenario. Returns false if there is none, or if it does not fail
+ * in the same way with the full limits. */
+static bool finish(struct session *a) {
+    struct shrinker *k = &a->shrinker;
+    if (a->best.statement_count == 0) return false;
+    a->state->length = shrink_length(&a->best);
+    a->state->is_confirming = may_stall(&a->best);
+    begin(a, &a->best);
+    bool is_valid = annotate_scenario(k, a->is_minimal);
+    if (a->state->is_confirming && strcmp(k->final.name, a->failure.name) != 0) is_valid = false;
+    a->state->is_confirming = false;
+    a->best = shrink_end(k);
+    if (is_valid) publish(a->state, &a->best, &k->final);
+    scenario_free(&a->best);
+    return is_valid;
+}
+
+static void shrink_input(struct session *a, struct recording *recorded) {
+    const struct shrink_input *input = a->input;
+    struct trials *t = &a->shrinker.trials;
+    static struct simulator reference;
+    if (input->reference != NULL) {
+        supervisor_simulator_new(&reference, input->reference, CHECK_ALL, NULL);
+        a->reference = &reference;
+    }
+    a->failure = recorded->failure;
+    t->worker_count = node_is_external(input->impl) ? input->workers : 0;
+    t->work = 0;
+    t->work_max = input->has_budget ? SHRINK_BUDGET : 0;
+    t->until = input->seconds > 0 ? clock_seconds() + input->seconds : 0;
+    t->stops = &a->state->stops;
+    bool is_stall = may_stall(&recorded->scenario);
+    a->simulator.screens_stalls = true;
+    search(a, recorded);
+    if (!finish(a) && is_stall) {
+        a->simulator.screens_stalls = false;
+        record(a, recorded);
+        search(a, recorded);
+        finish(a);
+    }
+    bool is_stopped = *t->stops || (t->until > 0 && clock_seconds() > t->until);
+    a->state->is_complete = !is_stopped && (a->is_minimal || !trials_are_over(t));
+    trials_close(t);
+}
+
+static void stop_machines(void *checks) { checks_stop_machines(checks); }
+
+void shrink_session_run(const struct shrink_input *input, struct shrink_state *state) {
+    static struct session a;
+    struct recording recorded;
+    a.input = input;
+    a.state = state;
+    supervisor_simulator_new(&a.simulator, input->impl, input->enabled, NULL);
+    a.shrinker.trials.simulator = &a.simulator;
+    a.shrinker.trials.progress = report_progress;
+    a.shrinker.trials.context = &a;
+    record_input(&a, &recorded);
+    state->length = state->length_first = shrink_length(&recorded.scenario);
+    state->has_failure = recorded.failure.is_found;
+    if (input->is_explained) explain(&a.simulator, &recorded.scenario);
+    recorded.scenario.has_released_spelling = input->has_released_spelling;
+    if (input->is_recorded_only) publish(state, &recorded.scenario, NULL);
+    else if (recorded.failure.is_found) shrink_input(&a, &recorded);
+    crash_trap_call(stop_machines, a.simulator.checks, 1);
+}
