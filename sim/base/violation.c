@@ -141,7 +141,10 @@ struct violation violation_make(enum message_id message, uint64_t step,
     const char *wording = choose_wording(&r, m->template),
                *end = strstr(wording, WORDING_SEPARATOR);
     for (const char *at = wording; at != end && *at != 0; at++) {
-        if (*at == '{') {
+        if (*at == '~') {
+            store_field(&r, next_field(at));
+            at += strcspn(at, "}");
+        } else if (*at == '{') {
             render_field(&r, next_field(at));
             at += strcspn(at, "}");
         } else if (*at == '[') {

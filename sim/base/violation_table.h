@@ -13,7 +13,8 @@
  *   template  {name} stands for a field. A part in [brackets] has one field, and is omitted if that
  *             field is 0 or NULL. Where the facts may prove more, a template has several wordings:
  *             WHEN(field, wording) is used if the field is set, and the last one otherwise. Each of them
- *             names all the fields that the message had in a release.
+ *             names all the fields that the message had in a release; ~{name} does so without
+ *             printing the field.
  *
  * The position of a check is its bit in stored masks, so new checks go at the end. If two checks
  * fail in one step, the earlier one is reported. */
@@ -24,7 +25,7 @@
 #define VIOLATION_FIELDS(NODE, NUMBER, TEXT) \
     NODE(node) /* The node at fault, if there is one. */ \
     NODE(candidate) NODE(leader) NODE(other) NODE(peer) NODE(previous_vote) NODE(target) NODE(vote) \
-    NODE(voter) TEXT(members) TEXT(other_members) \
+    NODE(voter) TEXT(voters) TEXT(members) TEXT(other_members) TEXT(rule) NUMBER(repeats_kind) \
     NUMBER(client) NUMBER(command) NUMBER(commit) NUMBER(commit_term) NUMBER(count) \
     NUMBER(declared_first) NUMBER(declared_last) NUMBER(disk_term) NUMBER(entry_term) \
     NUMBER(events) NUMBER(first) NUMBER(index) NUMBER(last) NUMBER(last_term) NUMBER(leader_commit) \
@@ -43,6 +44,9 @@
 
 /* Who has brought the other side about, and when, as far as that is known. */
 #define BY_OTHER "[ by {other}][ in step {other_step}]"
+
+/* A node without a configuration has "0 of 0 voters", which would only confuse. */
+#define NO_VOTERS "~{count}~{size}~{group}"
 
 /* The messages for a rule of node.h, and of host.h. */
 #define BREACH(rule) "{node} returned {field} = {value}, but node.h requires " rule
@@ -156,9 +160,10 @@ MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", 0, \
 CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
     "each term has at most one leader, which a quorum elected") \
 MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", SEES_ROLE, \
-    "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; {reason}]") \
+    "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; the latter has no configuration, and {rule}]") \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", SEES_ROLE, \
-    "{node} became leader in term {term} with votes from only {count} of {size} {group}[: {voter} had voted for it, but has forgotten that vote in a crash][: {reason}]") \
+    WHEN(rule, "{node} became leader in term {term} although it has no configuration: {rule}" NO_VOTERS) \
+    "{node} became leader in term {term} with votes from only {count} of {size} {group}[: {voter} had voted for it, but has forgotten that vote in a crash]") \
 \
 CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, "paper/figure-3-leader-append-only.scn", \
     "a leader never overwrites or deletes entries in its log") \
@@ -263,9 +268,10 @@ MESSAGE(PROMISE_DURABLE, ENTRY_NOT_DURABLE, "entry-not-durable", SEES_REPLICATIO
 MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", SEES_REPLICATION, \
     "{node} acknowledged entry {index} of term {entry_term}, which leader {leader} of term {term} does not have") \
 MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", SEES_REPORTS | SEES_ROLE, \
+    WHEN(voters, "{node} became leader in term {term} without a quorum: only the votes of {voters} can have reached it, and only {count} of {size} {group} have a durable vote for it") \
     "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash[: {voter} ][{reason}]") \
 MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", SEES_REPORTS | SEES_LOG, \
-    "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}, so that it could lead that term again after a crash: {node} {reason}") \
+    "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}: {node} {reason}, and so could lead that term again after a crash") \
 \
 CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, "paper/figure-3-state-machine-safety.scn", \
     "terms, commit indexes and match indexes never decrease") \
@@ -300,7 +306,7 @@ MESSAGE(CONFIGURATION, DISJOINT_QUORUMS, "disjoint-quorums", SEES_LOG, \
 MESSAGE(CONFIGURATION, EARLY_CHANGE, "change-before-first-commit", SEES_LOG, \
     "leader {node} changed the voters at index {index} before committing an entry of its term {term}: {members} follows {other_members}, but its commit index {commit} is of term {commit_term}") \
 MESSAGE(CONFIGURATION, LEADER_NOT_VOTER, "leader-not-voter", SEES_LOG, \
-    "{node} is still leader in term {term} at commit index {commit}, but is not a voter in the configuration at index {index}, {members}[: {reason}]") \
+    "{node} is still leader in term {term} at commit index {commit}, but is not a voter in the configuration at index {index}, {members}[: {rule}]") \
 MESSAGE(CONFIGURATION, MEMBERS_NOT_OF_LOG, "differs-from-log", SEES_LOG, \
     "{node} uses the configuration {members}, but the latest one in its log ({first}..{last}) is {other_members}[, from index {index}]") \
 MESSAGE(CONFIGURATION, MEMBERS_NOT_APPLIED, "differs-from-applied", SEES_LOG, \
@@ -347,6 +353,7 @@ MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", 0, \
 CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
     "an election needs pre-votes from a quorum, and a node grants one only if it would vote") \
 MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", SEES_REPLICATION, \
+    WHEN(rule, "{node} started an election in term {term} although it has no configuration: {rule}" NO_VOTERS) \
     "{node} started an election in term {term} with valid pre-votes from only {count} of {size} {group}[: {reason}]") \
 MESSAGE(PREVOTE, VOTE_REFUSED, "vote-refused", SEES_REPLICATION | SEES_PROMPT_STEPS, \
     "{node} refused {candidate} its vote in term {term} directly after granting the pre-vote") \
@@ -406,7 +413,7 @@ CHECK(CONTACT, "contact", "5.2", INTERNAL, NULL, \
 MESSAGE(CONTACT, TIMER_NOT_RESET, "election-timer-not-reset", SEES_LOG | SEES_TIMER, \
     "{node} timed out in term {term}, although a message from leader {leader} should have reset its election timer {time_us} earlier") \
 MESSAGE(CONTACT, NEEDLESS_STEP_DOWN, "step-down-despite-quorum", SEES_LOG | SEES_TIMER, \
-    "leader {node} stepped down in term {term}, although a quorum ({group}) had replied since its last heartbeat") \
+    "leader {node} stepped down in term {term}, although a quorum ({voters}) had replied since its last heartbeat") \
 MESSAGE(CONTACT, STALE_LEASE, "stale-lease", SEES_LOG | SEES_PROMPT_READS, \
     "{node} served a read under its lease from term {term} after {leader} became leader in term {new_term}") \
 \
@@ -484,8 +491,10 @@ MESSAGE(READ_COMPLETION, EARLY_READ_PENDING, "dropped-by-new-leader", SEES_ROLE,
 CHECK(PANIC, "panic", "host.h", CLIENT, NULL, \
     "a node raises no exception and fails no assertion") \
 MESSAGE(PANIC, PANICKED, "panicked", 0, \
+    WHEN(repeats_kind, "{node} panicked~{kind}: {reason}") \
     "{node} panicked with {kind}: {reason}") \
 MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", SEES_REPORTS | SEES_ROLE, \
+    WHEN(repeats_kind, "{node} would panic after a power loss~{kind}: {reason}") \
     "{node} would panic after a power loss, with {kind}: {reason}") \
 \
 CHECK(CHECK_QUORUM, "check-quorum", "D 6.2", INTERNAL, NULL, \

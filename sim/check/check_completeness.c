@@ -33,6 +33,8 @@ void check_completeness_vote(struct checks *k, const struct observation *o) {
                .candidate = candidate, .last = log.index, .last_term = log.term,
                .index = after->last, .entry_term = after->last_term);
     history_cite_candidacy(k, candidate, after->term, log);
+    const struct log_shadow *own = &k->nodes[o->node].memory;
+    if (own->last > own->base) cite_appended(k, o->node, own->last, shadow_at(own, own->last));
     history_cite_cause(k, o);
     history_cite(k, o->node, history_vote(k, o->node, after->term, candidate));
 }

@@ -2,6 +2,7 @@
 #include "rules.h"
 
 #include "history_cite.h"
+#include "provenance.h"
 
 /* The least number of common members in a majority of `set`. */
 static uint32_t least_common(node_set set, node_set common) {
@@ -54,6 +55,12 @@ static struct node_text members_at(const struct checks *k, node_id id, uint64_t 
     return members_text(shadow_members_at(k, id, log, index > log->base ? index : log->base));
 }
 
+/* A snapshot holds no entry that could be cited. */
+static void cite_configuration(struct checks *k, node_id id, uint64_t index) {
+    const struct log_shadow *log = &k->nodes[id].memory;
+    if (index > log->base) cite_appended(k, id, index, shadow_at(log, index));
+}
+
 /* The node has appended the configuration at `index`; the one before it is at `past`. A hosted leader
  * may commit one and append the next in a single event, and crash before its view shows either. */
 static void check_change(struct checks *k, const struct observation *o, uint64_t index,
@@ -69,13 +76,15 @@ static void check_change(struct checks *k, const struct observation *o, uint64_t
         check_fail(&k->found, MESSAGE_CONCURRENT_CHANGE, .node = id, .index = index,
                    .previous = pending, .members = members_text(&now->members).text,
                    .other_members = members_at(k, id, pending).text, .commit = o->after->commit);
-        history_cite_cause(k, o);
+        cite_configuration(k, id, pending);
+        cite_configuration(k, id, index);
     }
     if (!quorums_meet(&before->members, &now->members)) {
         check_fail(&k->found, MESSAGE_DISJOINT_QUORUMS, .node = id, .previous = past,
                    .index = index, .members = members_text(&now->members).text,
                    .other_members = members_text(&before->members).text);
-        history_cite_cause(k, o);
+        cite_configuration(k, id, past);
+        cite_configuration(k, id, index);
     }
 }
 
@@ -107,7 +116,7 @@ static void check_right_to_change(struct checks *k, const struct observation *o,
                .commit = view->commit,
                .commit_term = record_of(k, shadow_at(log, view->commit))->term);
     history_cite_victory(k, o->node, view->term);
-    history_cite_cause(k, o);
+    cite_configuration(k, o->node, index);
 }
 
 /* The entries from save_from on are new. Those that hold configurations are visited from the last one
@@ -148,8 +157,10 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     if (members->voters != 0 && (view->commit < index || !is_ready)) return;
     check_fail(&k->found, MESSAGE_LEADER_NOT_VOTER, .node = o->node, .term = view->term,
                .commit = view->commit, .index = index, .members = members_text(members).text,
-               .reason = history_missing_members(k, o->node));
+               .rule = history_missing_members(k, o->node));
     history_cite_victory(k, o->node, view->term);
+    cite_configuration(k, o->node, index);
+    cite_committed(k, index);
 }
 
 /* A follower whose library waits for its disk before it acts on a new configuration. */
@@ -189,7 +200,12 @@ static void report_members(struct checks *k, const struct observation *o,
         check_fail(&k->found, MESSAGE_MEMBERS_NOT_OF_LOG, .node = o->node, .first = log->base + 1,
                    .last = log->last, .members = actual.text, .other_members = due.text,
                    .index = record_of(k, shadow_at(log, log->last))->members_index);
-    if (o->changed_from != 0 && o->changed_from <= o->before->last)
+    cite_configuration(k, o->node, record_of(k, shadow_at(log, shadow_acts_at(n)))->members_index);
+    bool is_step = o->fact != NULL && o->fact->type == FACT_STEP && !o->is_first_of_incarnation;
+    if (is_step && o->after->snapshot.index > o->before->commit && o->step->cause.source != 0)
+        check_cite(&k->found, k->found.step, o->node, "n%u got a snapshot at index %" PRIu64,
+                   o->node, o->after->snapshot.index);
+    else if (is_step && o->changed_from != 0 && o->changed_from <= o->before->last)
         check_cite(&k->found, k->found.step, o->node,
                    "n%u removed its entries from index %" PRIu64 " on", o->node, o->changed_from);
     if (o->is_first_of_incarnation || (o->fact != NULL && o->fact->type == FACT_START))

@@ -66,7 +66,7 @@ static void check_leader(struct checks *k, const struct observation *o) {
         !cluster_is_quorum(c, QUORUM_ELECTION, m, heard))
         return;
     check_fail(&k->found, MESSAGE_NEEDLESS_STEP_DOWN, .node = o->node, .term = o->after->term,
-               .group = nodes_text(heard).text);
+               .voters = nodes_text(heard).text);
     history_cite_victory(k, o->node, o->after->term);
     history_cite_members(k, o->node);
     FOR_EACH_NODE (id, heard & ~node_bit(o->node)) history_cite_contact(k, o->node, id);

@@ -54,6 +54,9 @@ static void cite_transfer(struct checks *k, const struct goal *g) {
     history_cite_state(k, g->target);
     history_cite(k, g->target, history_role(k, g->target, g->term + 1, NODE_CANDIDATE));
     history_cite_voters(k, g->target, g->term + 1);
+    if (cluster_view(k->cluster, g->target)->term <= g->term) return;
+    FOR_EACH_NODE (id, k->cluster->live_quorum & ~node_bit(g->leader) & ~node_bit(g->target))
+        if (history_vote(k, id, g->term + 1, g->target) == NULL) history_cite_state(k, id);
 }
 
 static void check_final_transfer(struct checks *k, const struct observation *o) {

@@ -119,7 +119,8 @@ static void cite_prevoter(struct checks *k, const struct observation *o, node_id
     if (g == NULL) {
         if (k->has_history) check_cite(f, 0, id, "n%u has granted n%u no pre-vote", id, asker);
     } else if (g->term != o->before->term) {
-        check_cite(f, g->step, id, "n%u granted n%u a pre-vote for term %" PRIu64 ", not %" PRIu64,
+        check_cite(f, g->step, id,
+                   "n%u granted n%u its last pre-vote, for term %" PRIu64 " instead of %" PRIu64,
                    id, asker, g->term + 1, o->after->term);
     } else if (flaw_of(k, o, id) != NULL) {
         check_cite(f, g->step, id,
@@ -132,7 +133,7 @@ static void cite_prevoter(struct checks *k, const struct observation *o, node_id
         check_cite(f, g->step, id, "n%u granted n%u a pre-vote, which %s", id, asker,
                    node_set_has(valid, id) ? "counts"
                    : is_received           ? "does not count"
-                                           : "has not reached this incarnation");
+                                           : "is lost or still on its way");
     }
 }
 
@@ -140,6 +141,9 @@ static void cite_prevoter(struct checks *k, const struct observation *o, node_id
  * reason to start an election. */
 static void add_trigger(struct text *t, const struct observation *o) {
     const struct cause *cause = &o->step->cause;
+    if (cause->event == NODE_TIMEOUT && o->before->role != NODE_PRECANDIDATE)
+        text_add(t, "it was %s in term %" PRIu64 ", and a timer started the election at once",
+                 role_text(o->before->role), o->before->term);
     if (cause->source == 0 || cause->has_promise) return;
     if (cause->led_term != 0 && cause->led_term < o->before->term)
         text_add(t,
@@ -162,13 +166,12 @@ static void report_campaign(struct checks *k, const struct observation *o, node_
         if (voter == 0 && flaw_of(k, o, id) != NULL) voter = id;
     char reason[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(reason, sizeof reason);
-    if (members->voters == 0) text_add(&t, "%s", history_missing_members(k, o->node));
-    else if (voter != 0) text_add(&t, "n%u %s", voter, flaw_of(k, o, voter));
+    if (voter != 0) text_add(&t, "n%u %s", voter, flaw_of(k, o, voter));
     else add_trigger(&t, o);
     struct minority lacking = shadow_minority(members, valid);
     check_fail(&k->found, MESSAGE_TOO_FEW_PREVOTES, .node = o->node, .term = o->after->term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind,
-               .reason = t.length > 0 ? reason : NULL);
+               .reason = t.length > 0 ? reason : NULL, .rule = history_missing_members(k, o->node));
     history_cite_cause(k, o);
     const struct history_event *request =
         history_role(k, o->node, o->before->term, NODE_PRECANDIDATE);

@@ -46,7 +46,7 @@ static void report_term(struct checks *k, const struct observation *o, const str
     check_fail(&k->found, MESSAGE_TERM_NOT_DURABLE, .node = o->node, .term = p->term,
                .disk_term = disk_term, .reason = reason.text);
     history_cite(k, o->node, history_term(k, o->node, p->term));
-    history_cite_cause(k, o);
+    history_cite_packet(k, o);
     durable_cite_vote(k, o->node, gap);
 }
 
@@ -55,7 +55,7 @@ static void report_entry(struct checks *k, const struct observation *o, const st
     struct node_text reason = durable_gap_text(gap, "that entry");
     check_fail(&k->found, MESSAGE_ENTRY_NOT_DURABLE, .node = o->node, .index = p->index,
                .entry_term = p->index_term, .term = p->term, .reason = reason.text);
-    history_cite_cause(k, o);
+    history_cite_packet(k, o);
     durable_cite_entry(k, o->node, p->index, p->index_term);
 }
 
@@ -75,7 +75,8 @@ static void report_foreign_entry(struct checks *k, const struct observation *o,
                    "n%u became leader with an entry of term %" PRIu64 " at index %" PRIu64,
                    r->leader, record_of(k, tree_ancestor(&k->tree, r->record, p->index))->term,
                    p->index);
-    history_cite_cause(k, o);
+    cite_acknowledged(k, o->node, p);
+    history_cite_packet(k, o);
 }
 
 static void check_append(struct checks *k, const struct observation *o, const struct promise *p) {
@@ -95,7 +96,7 @@ static void report_vote(struct checks *k, const struct observation *o, const str
     struct node_text reason = durable_gap_text(gap, "that vote");
     check_fail(&k->found, MESSAGE_VOTE_NOT_DURABLE, .node = o->node, .candidate = p->candidate,
                .term = p->term, .reason = reason.text);
-    history_cite_cause(k, o);
+    history_cite_packet(k, o);
     history_cite_from(k, o->node, history_vote(k, o->node, p->term, p->candidate));
     durable_cite_vote(k, o->node, gap);
 }
@@ -134,7 +135,7 @@ void check_promise_replicated(struct checks *k, const struct observation *o) {
                .term = term, .disk_term = disk_term, .reason = reason.text);
     history_cite(k, r->leader, history_role(k, r->leader, term, NODE_CANDIDATE));
     history_cite_victory(k, r->leader, term);
-    history_cite_cause(k, o);
+    history_cite_packet(k, o);
     check_cite(&k->found, k->found.step, o->node, "n%u appended entry %" PRIu64 " of term %" PRIu64,
                o->node, o->after->last, term);
     durable_cite_vote(k, r->leader, gap);

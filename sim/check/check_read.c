@@ -127,13 +127,17 @@ static void note_leader(struct checks *k, const struct observation *o) {
 static void cite_read(struct checks *k, const struct observation *o,
                       const struct read_record *read) {
     check_cite(&k->found, read->step, read->asked, "the read began at n%u", read->asked);
-    history_cite_cause(k, o);
     check_cite(&k->found, k->found.step, o->node, "n%u served the read", o->node);
 }
 
-/* The leader may have counted the replies of learners, so these are cited too. */
+/* The peers whose replies are cited. The leader may have counted those of learners too. Of a large
+ * cluster only the first ones fit, beside the read itself and the configuration. */
 static node_set peers_of(const struct checks *k, node_id leader) {
-    return node_members_all(shadow_acting(k, leader)) & ~node_bit(leader);
+    enum { PEERS_MAX = EVIDENCE_MAX - 4 };
+    node_set peers = 0;
+    FOR_EACH_NODE (id, node_members_all(shadow_acting(k, leader)) & ~node_bit(leader))
+        if (node_set_count(peers) < PEERS_MAX) peers |= node_bit(id);
+    return peers;
 }
 
 static void cite_lease_reply(struct checks *k, node_id leader, node_id peer) {
@@ -237,7 +241,8 @@ static void cite_leader(struct checks *k, const struct observation *o,
                         const struct read_record *read) {
     const struct leader_record *l = leader_of(k, o->after->term);
     if (l == NULL || l->leader == o->node) {
-        history_cite_from(k, o->node, history_term(k, o->node, o->after->term));
+        history_cite(k, o->node, history_role(k, o->node, o->after->term, o->after->role));
+        history_cite_state(k, o->node);
         return;
     }
     const struct history_packet *p = history_packet(k, o->node, l->leader);
@@ -256,16 +261,16 @@ static void report_unconfirmed(struct checks *k, const struct observation *o,
     if (o->after->role != NODE_LEADER) {
         check_fail(&k->found, MESSAGE_FOLLOWER_UNCONFIRMED, .node = o->node, .client = client,
                    .term = o->after->term);
-        cite_read(k, o, read);
         cite_leader(k, o, read);
+        cite_read(k, o, read);
         return;
     }
     node_set replied = replied_since(k, o->node, read->stamp);
     struct minority m = shadow_minority(shadow_acting(k, o->node), replied);
     check_fail(&k->found, MESSAGE_LEADER_UNCONFIRMED, .node = o->node, .client = client,
                .term = o->after->term, .count = m.count, .size = m.size, .group = m.kind);
-    cite_read(k, o, read);
     cite_replies(k, o->node, read);
+    cite_read(k, o, read);
 }
 
 /* "The leader needs to make sure it hasn't been superseded by a newer leader of which it is unaware.

@@ -236,9 +236,12 @@ static void observe_panic(struct checks *k, const struct observation *o) {
     char reason[VIOLATION_TEXT_SIZE];
     snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
     check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
-               .reason = reason);
+               .repeats_kind = panic_repeats_kind(o->fact->u.panic.kind, reason), .reason = reason);
     history_cite_cause(k, o);
-    history_cite_restart(k, o->node, 0);
+    const struct history_event *crash = history_last_crash(k, o->node);
+    bool is_starting = o->step->effects == NULL || o->step->cause.step == 0;
+    if (crash != NULL && (is_starting || crash->lost_count > 0))
+        history_cite_restart(k, o->node, 0);
     k->found.undecided = "a node that has panicked";
 }
 

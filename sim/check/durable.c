@@ -24,13 +24,15 @@ struct answer {
 };
 
 static void report_panic(struct checks *k, node_id id, const struct probe *p) {
-    check_fail(&k->found, MESSAGE_PROBE_PANICKED, .node = id, .kind = p->kind, .reason = p->reason);
+    check_fail(&k->found, MESSAGE_PROBE_PANICKED, .node = id, .kind = p->kind, .reason = p->reason,
+               .repeats_kind = panic_repeats_kind(p->kind, p->reason));
     char losses[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(losses, sizeof losses);
     probe_add_losses(&t, k->cluster, id);
     if (t.length > 0) check_cite(&k->found, 0, id, "a power loss of n%u would lose %s", id, losses);
     else check_cite(&k->found, 0, id, "n%u has synced all that it has written", id);
-    history_cite_crash(k, id, 0);
+    const struct history_event *crash = history_last_crash(k, id);
+    if (crash != NULL && crash->lost_count > 0) history_cite(k, id, crash);
 }
 
 /* A power loss may happen at any time, so a node that could not start from it has a bug. It

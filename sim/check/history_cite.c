@@ -70,7 +70,7 @@ const struct history_event *history_crash_after(const struct checks *k, node_id 
     return NULL;
 }
 
-static const struct history_event *last_crash(const struct checks *k, node_id id) {
+const struct history_event *history_last_crash(const struct checks *k, node_id id) {
     for (uint64_t i = end(k, id); i > first(k, id); i--)
         if (event_at(k, id, i - 1)->type == HISTORY_CRASH) return event_at(k, id, i - 1);
     return NULL;
@@ -112,8 +112,8 @@ static void cite_change(struct checks *k, node_id id, const struct history_event
 static const char *lost_files(const struct checks *k, node_id id, const struct history_event *e) {
     const struct cluster *c = k->cluster;
     const struct files *files = c->disk_driver->files(c, id);
-    bool is_last =
-        c->processes[id].is_alive ? e == last_crash(k, id) : e == event_at(k, id, end(k, id) - 1);
+    bool is_last = c->processes[id].is_alive ? e == history_last_crash(k, id)
+                                             : e == event_at(k, id, end(k, id) - 1);
     return files != NULL && is_last ? files_lost(files) : "";
 }
 
@@ -158,12 +158,12 @@ void history_cite_from(struct checks *k, node_id id, const struct history_event 
 }
 
 void history_cite_crash(struct checks *k, node_id id, uint64_t since_step) {
-    const struct history_event *crash = last_crash(k, id);
+    const struct history_event *crash = history_last_crash(k, id);
     if (crash != NULL && crash->step >= since_step) history_cite(k, id, crash);
 }
 
 void history_cite_restart(struct checks *k, node_id id, uint64_t since_step) {
-    const struct history_event *crash = last_crash(k, id);
+    const struct history_event *crash = history_last_crash(k, id);
     if (crash == NULL || crash->step < since_step) return;
     history_cite(k, id, crash);
     for (uint64_t i = number_in_run(k, id, crash); i < end(k, id); i++)
@@ -211,19 +211,24 @@ static const char *event_text(enum node_event_type event) {
     return NULL;
 }
 
+static const struct cause *cause_of(const struct checks *k, const struct observation *o) {
+    static const struct cause none = {.event = NODE_CONTINUE};
+    return k->has_history && o->step != NULL && o->step->effects != NULL ? &o->step->cause : &none;
+}
+
+void history_cite_packet(struct checks *k, const struct observation *o) {
+    const struct cause *cause = cause_of(k, o);
+    if (cause->source == 0) return;
+    check_cite(&k->found, cause->step, o->node,
+               "n%u was handling %sa packet that n%u had sent in step %" PRIu64, o->node,
+               cause->is_duplicate ? "a duplicate of " : "", cause->source, cause->sent_step);
+}
+
 void history_cite_cause(struct checks *k, const struct observation *o) {
-    if (!k->has_history || o->step == NULL || o->step->effects == NULL) return;
-    const struct cause *cause = &o->step->cause;
-    node_id id = o->node;
-    if (cause->source != 0 && cause->sent_step != 0)
-        check_cite(&k->found, cause->step, id,
-                   "n%u was handling a packet that n%u had sent in step %" PRIu64, id,
-                   cause->source, cause->sent_step);
-    else if (cause->source != 0)
-        check_cite(&k->found, cause->step, id, "n%u was handling a packet from n%u", id,
-                   cause->source);
-    else if (event_text(cause->event) != NULL)
-        check_cite(&k->found, cause->step, id, "n%u was handling %s", id, event_text(cause->event));
+    const struct cause *cause = cause_of(k, o);
+    const char *event = event_text(cause->event);
+    if (event == NULL) history_cite_packet(k, o);
+    else check_cite(&k->found, cause->step, o->node, "n%u was handling %s", o->node, event);
 }
 
 void history_cite_contact(struct checks *k, node_id id, node_id peer) {

@@ -27,10 +27,11 @@ const struct history_event *history_term(const struct checks *k, node_id id, uin
 /* The first crash of the node after that event of it. */
 const struct history_event *history_crash_after(const struct checks *k, node_id id,
                                                 const struct history_event *event);
+const struct history_event *history_last_crash(const struct checks *k, node_id id);
 /* The last packet that the node has received from the peer. */
 const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer);
 
-/* NULL, or why the node has no voters at all, for a message about its quorum. */
+/* If the node has no configuration, the rule that keeps it out of elections; else NULL. */
 const char *history_missing_members(const struct checks *k, node_id id);
 
 /* ---- evidence; a NULL event adds none ---- */
@@ -50,6 +51,8 @@ void history_cite_victory(struct checks *k, node_id leader, uint64_t term);
 void history_cite_voters(struct checks *k, node_id leader, uint64_t term);
 /* Cites the event that the observed node is handling, at the step that delivered it. */
 void history_cite_cause(struct checks *k, const struct observation *o);
+/* The same, only if that event is a packet. */
+void history_cite_packet(struct checks *k, const struct observation *o);
 /* Cites the last packet that the node has received from the peer, and how long ago that was. */
 void history_cite_contact(struct checks *k, node_id id, node_id peer);
 /* Cites the last request to the node for a leadership transfer. */

@@ -17,6 +17,7 @@ void history_record_change(struct checks *k, const struct observation *o, bool h
     struct history_event event = of_view(HISTORY_CHANGE, o->after);
     event.is_new_term = o->after->term != o->before->term;
     event.is_new_role = o->after->role != o->before->role;
+    event.cause_step = o->step->cause.step;
     event.has_cast_vote = has_cast_vote;
     event.written_before = is_known ? files_last(files) : UINT64_MAX;
     event.members = *shadow_acting(k, o->node);

@@ -23,6 +23,7 @@ struct history_event {
     /* HISTORY_CHANGE. A node that only records its leader as its vote has not cast one. */
     bool is_new_term, is_new_role, has_cast_vote;
     uint64_t step, term;
+    uint64_t cause_step; /* HISTORY_CHANGE: the step that delivered that event; 0: unknown. */
     uint64_t lost_count; /* HISTORY_CRASH: the writes that it has lost. */
     /* HISTORY_CHANGE: the node's last file operation before that event; UINT64_MAX: unknown. */
     uint64_t written_before;
@@ -48,6 +49,7 @@ enum { HISTORY_EVENTS_MAX = 32 };
 
 struct node_history {
     uint64_t event_count;      /* Of the run. The last ones are in `events`, as a ring. */
+    uint64_t cause_step;       /* The step that delivered the last event that it has worked on. */
     uint64_t transfer_step;    /* The last request for a leadership transfer; 0: none. */
     node_set heard, prevoters; /* The valid elements of `packets` and of `prevotes`. */
     struct history_packet packets[NODE_MAX + 1];   /* The last one from each peer. */

@@ -1,6 +1,8 @@
 /* node_text.c - formats the values of node_text.h. */
 #include "node_text.h"
 
+#include <string.h>
+
 #include "node_set.h"
 #include "text.h"
 
@@ -53,4 +55,8 @@ const char *role_text(enum node_role role) {
                                         [NODE_CANDIDATE] = "candidate",
                                         [NODE_LEADER] = "leader"};
     return roles[role];
+}
+
+bool panic_repeats_kind(const char *kind, const char *message) {
+    return strchr(kind, '%') != NULL || strncmp(message, kind, strlen(kind)) == 0;
 }

@@ -1,4 +1,4 @@
-/* node_text.h - nodes, votes and configurations in the words of messages.
+/* node_text.h - nodes, votes, configurations and panics in the words of messages.
  *
  * The results are values, so a call can be an argument: check_cite(..., "%s", nodes_text(set).text).
  * The text then lives until the end of that full expression. */
@@ -20,5 +20,8 @@ struct node_text members_text(const struct node_members *members);
 /* "0.25 s" */
 struct node_text seconds_text(uint64_t time_us);
 const char *role_text(enum node_role role);
+/* True if the kind of a panic adds nothing to its message: it is the start of that message, or the
+ * format string from which the message was made. */
+bool panic_repeats_kind(const char *kind, const char *message);
 
 #endif

@@ -47,10 +47,12 @@ static inline node_id event_node(struct event event) { return (node_id)event.key
 /* The call of a node that is in progress, or the last one. It is all that is known of a run whose
  * process has died. */
 struct cluster_place {
-    uint64_t step;  /* Number of the step, from 1; of a start, that of the step before it. */
-    uint8_t event;  /* enum node_event_type, or CLUSTER_PLACE_*. */
-    node_id node;   /* 0: no node was called yet. */
-    node_id source; /* The sender of a packet; 0: no packet. */
+    uint64_t step;    /* Number of the step, from 1; of a start, that of the step before it. */
+    uint8_t event;    /* enum node_event_type, or CLUSTER_PLACE_*. */
+    node_id node;     /* 0: no node was called yet. */
+    node_id source;   /* The sender of a packet; 0: no packet. */
+    bool is_probe;    /* The node is a copy that starts as after a power loss (probe.h). */
+    char losses[128]; /* If so, what that power loss would lose. */
 };
 enum {
     CLUSTER_PLACE_START = NODE_FAILED + 1,
@@ -219,8 +221,16 @@ static inline struct fact *record_add(struct cluster *c, enum fact_type type, no
 void cluster_add_side_action(struct cluster *c, struct action side_action,
                              const struct packet *packet);
 /* Notes the call of a node that follows, for the report of a process that dies in it. */
-static inline void cluster_enter_node(const struct cluster *c, struct cluster_place place) {
-    if (c->place != NULL) *c->place = place;
+static inline void cluster_enter_node(const struct cluster *c, uint8_t event, node_id id,
+                                      node_id source) {
+    struct cluster_place *place = c->place;
+    if (place != NULL) {
+        place->step = c->steps + (event != CLUSTER_PLACE_START);
+        place->event = event;
+        place->node = id;
+        place->source = source;
+        place->is_probe = false;
+    }
     if (c->before_call != NULL) c->before_call();
 }
 /* Frees the memory of the node's last incarnation, or of the probe for the id 0. */

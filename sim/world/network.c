@@ -136,6 +136,8 @@ uint32_t network_copy(struct network *n, uint32_t slot) {
     n->packets[copy].answered_term = p->answered_term;
     n->packets[copy].stamp = p->stamp;
     n->packets[copy].echo = p->echo;
+    n->packets[copy].sent_step = p->sent_step;
+    n->packets[copy].echo_step = p->echo_step;
     n->packets[copy].is_copy = true;
     network_fly(n, copy);
     n->packets[copy].order |= COPY;

@@ -8,6 +8,12 @@
 
 #define EXPECT(signature) cr_assert_str_eq(finding(), signature)
 
+/* The target makes these calls when it handles the oldest packet of the source. */
+#define RECEIVE(from, to, ...)                                                                     \
+    cr_assert(perform_with(                                                                        \
+        (struct action){.type = ACTION_DELIVER, .source = (from), .node = (to), .nth = 1},         \
+        OPS(__VA_ARGS__)))
+
 static inline void begin_at(uint32_t level) {
     declare(level);
     begin(3);

@@ -16,12 +16,6 @@ static void begin_with(uint32_t capabilities) {
     elect(3);
 }
 
-/* The target makes these calls when it handles the oldest packet of the source. */
-#define RECEIVE(from, to, ...)                                                                     \
-    cr_assert(perform_with(                                                                        \
-        (struct action){.type = ACTION_DELIVER, .source = (from), .node = (to), .nth = 1},         \
-        OPS(__VA_ARGS__)))
-
 /* The node's clock jumps to that timer. */
 static void fire_after(node_id id, uint64_t delay_us, enum host_role role) {
     EVENT(id, TIMER(0, delay_us));

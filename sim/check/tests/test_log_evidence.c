@@ -1,17 +1,8 @@
 /* Goal: a finding about logs, commits, state machines or clients names both sides, and cites the steps in
- * which they came about. Method: a script on nodes of host.h marks its events with letters. The expected
- * output writes "$a" for the step that was marked with 'a'. */
-#include <criterion/criterion.h>
-#include <stdio.h>
-#include <string.h>
-
+ * which they came about. Method: that of evidence_cases.h, on nodes of host.h. */
 #include "command.h"
+#include "evidence_cases.h"
 #include "scripted_raft.h"
-#include "text.h"
-
-static uint64_t marks['z' + 1];
-
-static void mark(char letter) { marks[(int)letter] = cluster->steps; }
 
 static void deliver_with(node_id source, node_id target, const struct op *ops) {
     EVENT(source, SEND(target));
@@ -336,11 +327,7 @@ static void match_falls(void) {
     deliver_with(2, 1, NULL);
 }
 
-/* The output is the signature, the message and the evidence, as lines. "$z" is the last step. */
-static const struct {
-    void (*script)(void);
-    const char *output;
-} cases[] = {
+static const struct evidence_case cases[] = {
     {first_node_applies_too_much,
      "state-machine-safety/skipped-command\n"
      "n3 applied c0.1 at index 1 in step $a, but n2 has no command there: it applied index 2 "
@@ -550,36 +537,6 @@ static const struct {
      "n2)\n"},
 };
 
-static void add_expected(struct text *t, const char *output) {
-    for (const char *at = output; *at != 0; at++)
-        if (*at == '$') text_add(t, "%llu", (unsigned long long)marks[(int)*++at]);
-        else text_add(t, "%c", *at);
-}
-
-/* The report draws each item at its node, so the text must be about that node. */
-static void add_actual(struct text *t, const struct violation *v) {
-    text_add(t, "%s\n%s\n", finding(), v->text);
-    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
-        char name[8];
-        snprintf(name, sizeof name, "n%u", e->node);
-        cr_expect(e->step == 0 || strstr(e->text, name) != NULL, "%s", e->text);
-        evidence_add_line(t, e);
-        text_add(t, "\n");
-    }
-}
-
 Test(log_evidence, names_both_sides_and_their_steps) {
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char expected[4096], actual[4096];
-        struct text e = text_begin(expected, sizeof expected),
-                    a = text_begin(actual, sizeof actual);
-        memset(marks, 0, sizeof marks);
-        cases[i].script();
-        mark('z');
-        const struct violation *v = checks_violation(scripted_checks());
-        cr_assert_not_null(v, "case %zu", i);
-        add_expected(&e, cases[i].output);
-        add_actual(&a, v);
-        cr_expect_str_eq(actual, expected, "case %zu:\n%sinstead of\n%s", i, actual, expected);
-    }
+    evidence_cases_run(cases, sizeof cases / sizeof cases[0]);
 }
