@@ -3,6 +3,7 @@
 
 #include "durable.h"
 #include "history_cite.h"
+#include "provenance.h"
 
 /* "Each server will vote for at most one candidate in a given term" (5.2). The votes that have left
  * are compared here, whether they are durable or not. */
@@ -50,12 +51,21 @@ static void report_term(struct checks *k, const struct observation *o, const str
     durable_cite_vote(k, o->node, gap);
 }
 
+/* The view of a node that is blocked may not show the entry yet. */
+static void cite_acknowledged(struct checks *k, node_id id, const struct promise *p) {
+    const struct log_shadow *log = &k->nodes[id].memory;
+    if (p->index <= log->base || p->index > log->last) return;
+    tree_id record = shadow_at(log, p->index);
+    if (record_of(k, record)->term == p->index_term) cite_appended(k, id, p->index, record);
+}
+
 static void report_entry(struct checks *k, const struct observation *o, const struct promise *p) {
     enum durable_gap gap = durable_entry_gap(k, o->node, p->index, p->index_term);
     struct node_text reason = durable_gap_text(gap, "that entry");
     check_fail(&k->found, MESSAGE_ENTRY_NOT_DURABLE, .node = o->node, .index = p->index,
                .entry_term = p->index_term, .term = p->term, .reason = reason.text);
     history_cite_packet(k, o);
+    cite_acknowledged(k, o->node, p);
     durable_cite_entry(k, o->node, p->index, p->index_term);
 }
 

@@ -109,9 +109,10 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
 
 /* ---- why something is not durable ---- */
 
-/* The node after a crash that loses no write. NULL: it would fail, or never crashes. */
+/* The node after a crash that loses no write. NULL: it would fail, or never crashes, or its
+ * writes are effects, which reach no file before they are durable. */
 static const struct probe *written_state(const struct checks *k, node_id id) {
-    if (!node_may_crash(k->cluster->impl)) return NULL;
+    if (!node_may_crash(k->cluster->impl) || sees(k, SEES_EFFECTS)) return NULL;
     const struct probe *p = probe_written(k->cluster, id);
     return p->has_failed ? NULL : p;
 }
@@ -229,8 +230,9 @@ static void add_losses(struct text *t, const struct checks *k, node_id id, enum 
     if (sees(k, SEES_DISK)) {
         if (gap == GAP_UNSYNCED) text_add(t, ", because its write is still pending");
     } else if (count == 0 && !k->cluster->processes[id].is_alive) {
-        const char *lost = files_lost(k->cluster->disk_driver->files(k->cluster, id));
-        if (lost[0] != 0) text_add(t, "; its crash has lost %s", lost);
+        const struct files *files = k->cluster->disk_driver->files(k->cluster, id);
+        if (files != NULL && files_lost(files)[0] != 0)
+            text_add(t, "; its crash has lost %s", files_lost(files));
     } else if (count == 0) {
         if (gap == GAP_UNSYNCED) text_add(t, ", because it writes only later in its event");
         else text_add(t, ", although it has synced all that it has written");

@@ -13,7 +13,7 @@ static struct history_event of_view(enum history_type type, const struct node_vi
 
 void history_record_change(struct checks *k, const struct observation *o, bool has_cast_vote) {
     const struct files *files = o->cluster->disk_driver->files(o->cluster, o->node);
-    bool is_known = sees(k, SEES_REPORTS) && !o->step->cause.has_written;
+    bool is_known = !sees(k, SEES_EFFECTS) && !o->step->cause.has_written;
     struct history_event event = of_view(HISTORY_CHANGE, o->after);
     event.is_new_term = o->after->term != o->before->term;
     event.is_new_role = o->after->role != o->before->role;

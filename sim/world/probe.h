@@ -30,8 +30,7 @@ const struct probe *probe_durable(const struct cluster *c, node_id id);
 const struct probe *probe_written(const struct cluster *c, node_id id);
 /* The last probe_durable() that has failed, if that was since the last step; else NULL. */
 const struct probe *probe_last_failure(const struct cluster *c);
-/* Adds the writes that probe_durable() leaves out, in the words of files_lost(). REQUIRES: the node has
- * files. */
+/* Adds the writes that probe_durable() leaves out, in the words of files_lost(). */
 void probe_add_losses(struct text *t, const struct cluster *c, node_id id);
 /* True if the live node has synced all that it had written when it first reported its entry at
  * `index`, or its term and vote for index 0. That suggests the result of a probe, at no cost. */
