@@ -17,7 +17,7 @@ struct report_about {
     const char *scenario;     /* The text of the scenario. */
     bool has_failed;
     char outcome[64];  /* "violation commit-quorum", "held", "stalled progress", ... */
-    char text[512];    /* One sentence about it. */
+    char text[1536];   /* The message of the finding. */
     const char *check; /* The name of the check that failed. */
     struct violation violation;
     uint32_t crashed_node; /* The node in whose call the process died or hung, or 0. */

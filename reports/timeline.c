@@ -206,10 +206,10 @@ static void note_applies(struct timeline *t, const struct performed *p) {
 }
 
 static void note_trigger(struct timeline *t, const struct cluster *c, const struct performed *p) {
-    uint64_t trigger = triggers_follow(&t->triggers, c, p, t->row_count);
-    if (trigger == t->row_count) return;
+    uint64_t trigger = triggers_follow(&t->triggers, c, p);
+    if (trigger == c->steps) return;
     CHANGE(t, trigger_row, t->row_count);
-    ADD(t, trigger_distance, t->row_count - trigger);
+    ADD(t, trigger_distance, c->steps - trigger);
 }
 
 static void note_loads(struct timeline *t, const struct performed *p) {
@@ -303,6 +303,7 @@ static void note_event(void *context, const struct cluster *c, const struct repo
     t->node_count = cluster_count(c);
     t->level = node_level(c->impl);
     t->checked_level = c->level;
+    if (t->end_step != 0 && e->step > t->end_step) return;
     if (e->step >= t->gap_from && e->step <= t->gap_to && t->gap_to != 0) {
         t->is_resuming = true;
         return;

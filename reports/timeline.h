@@ -53,7 +53,7 @@
     X(progress_match)                                                                              \
     X(progress_next)                                                                               \
     X(trigger_row)      /* A step works on an earlier event (triggers.h). */                       \
-    X(trigger_distance) /* The number of rows back to that event. */                               \
+    X(trigger_distance) /* The number of steps back to that event. */                              \
     X(apply_row)        /* An entry is applied. */                                                 \
     X(apply_kind)       /* node << 4 | enum node_entry_type << 2 | enum node_verdict */            \
     X(apply_index)                                                                                 \
@@ -105,6 +105,7 @@ struct timeline {
         const void *context); /* The line of the scenario that is played; or NULL. */
     const void *line_context;
     uint64_t gap_from, gap_to; /* Steps within are left out, both included; 0, 0: none. */
+    uint64_t end_step;         /* Later steps are left out; 0: none is. */
     /* Facts about the rows. */
     uint64_t row_count, message_count;
     uint64_t sender;       /* The row that sends the packets that are reported next. */

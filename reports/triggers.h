@@ -1,33 +1,25 @@
-/* triggers.h - finds the event that a step works on. A hosted node may act on a packet long after
- * its delivery, because the packet waited in its inbox or the node waited for a sync:
+/* triggers.h - finds the event that a step works on. `struct cause` follows an event through the
+ * inbox and the blocking syncs of a node. This module also follows it through a sync whose
+ * completion is an event of its own:
  *
- *     row 51  deliver n2 -> n1 append   begins sync 6
- *     row 52  sync n1                   durable: sync 6, commits 3      the trigger is row 51 */
+ *     step 51  deliver n2 -> n1 append   begins sync 6
+ *     step 52  sync n1                   durable: sync 6, commits 3      the trigger is step 51 */
 #ifndef TRIGGERS_H
 #define TRIGGERS_H
 
 #include "event.h"
 
-/* An inbox holds at most 256 packets. If an older record has been overwritten, a step counts as its
- * own trigger. */
-enum { TRIGGERS_KEPT = 512 };
-
-/* The recent packets or writes of a node, each with the row of its trigger. */
-struct trigger_ring {
-    uint64_t count;
-    struct trigger_record {
-        uint64_t key, row;
-    } records[TRIGGERS_KEPT];
-};
+/* If a node has more pending writes, the completion of an old one counts as its own trigger. */
+enum { TRIGGERS_KEPT = 64 };
 
 /* All zeros is the state before the first event. */
 struct triggers {
-    struct trigger_ring packets[NODE_MAX + 1]; /* The key is the order of a packet. */
-    struct trigger_ring writes[NODE_MAX + 1];  /* The key is the number of a write. */
+    struct triggered_write {
+        uint64_t write, step;
+    } writes[NODE_MAX + 1][TRIGGERS_KEPT]; /* By node, and by number modulo TRIGGERS_KEPT. */
 };
 
-/* Takes note of the action in `row`, and returns the row of its trigger, which may be `row`. */
-uint64_t triggers_follow(struct triggers *t, const struct cluster *c, const struct performed *p,
-                         uint64_t row);
+/* Takes note of the action, and returns the step of its trigger, which may be the current one. */
+uint64_t triggers_follow(struct triggers *t, const struct cluster *c, const struct performed *p);
 
 #endif

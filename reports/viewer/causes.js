@@ -22,12 +22,16 @@ function pastOf(run, rows) {
 // plays the same scenario. The shrinker's comments only sum up a statement, so the events replace them, each at its own row.
 function turnsOf(run) {
   const told = run.about.scenario && run.about.role !== 'reference' ? commentsOf(run) : [];
-  const turns = told.length > 0 && !run.isBad ? told : [...told.filter(turn => !GENERATED_COMMENT.test(turn.text)), ...eventsOf(run)];
+  const turns = told.length > 0 && !run.isBad ? told : [...told.map(withoutSummary).filter(turn => turn.text), ...eventsOf(run)];
   return [...turns, ...machineTurns(run)].sort((a, b) => a.above - b.above);
 }
 
 // The clauses of sim/scenario/commenter.c.
-const GENERATED_COMMENT = /^(n\d+ (leads term \d+|steps down|overwrites its log from \d+ on|commits up to \d+|loses .*)(, |$))+$/;
+const SUMMARY_CLAUSES = ['(n\\d+ )+(leads term|commits up to|appl(y|ies) up to|compacts up to|restores the snapshot at) \\d+', 'n\\d+ steps down',
+  'n\\d+ \\w+ its log from \\d+ on', 'n\\d+ loses .*', '\\.\\.\\.', '(after|includes|fails at) steps? \\d+(, \\d+)*'];
+const SUMMARY = new RegExp(`(^|; )((${SUMMARY_CLAUSES.join('|')})(, |; |$))+$`);
+
+function withoutSummary(turn) { return { ...turn, text: turn.text.replace(SUMMARY, '') }; }
 
 // A failure ends its run, so the comments after the last statement are about the file, such as the notice that shrinking was cut short.
 function splitScenario(run) {

@@ -49,16 +49,19 @@ function firstDifference(views) {
 }
 
 /**
- * A contradiction may span time. Returns the node's log at the last cited step at which it had an entry that is now gone.
- * @param {Run} run @param {Citation[]} citations @param {LogView} now @param {number | undefined} index
+ * A contradiction may span time. Returns for each node its log at the last cited step that shows something of the contradiction that
+ * is gone at the failure: an entry, or a commit or applied index. An entry that a snapshot has replaced counts only if it conflicts.
+ * @param {Run} run @param {Citation[]} citations @param {LogView[]} now @param {number | undefined} index
  */
-function earlierView(run, citations, now, index) {
-  const [node] = now.nodes, cited = citations.filter(citation => citation.node === node && citation.row > 0);
-  for (const row of cited.flatMap(citation => [citation.row - 1, citation.row]).reverse()) {
-    const then = logViewOf(run, node, row), isGone = (/** @type {number} */ at) => at > now.base && entryKey(then, at) !== entryKey(now, at);
-    if ([...then.entries.keys()].some(at => isGone(at) && (index === undefined || at <= index + CONTEXT))) return then;
-  }
-  return null;
+function earlierViews(run, citations, now, index = Infinity) {
+  const cited = citations.filter(({ node, row }) => run.nodes.includes(node) && row > 0);
+  const past = cited.flatMap(({ node, row }) => [logViewOf(run, node, row - 1), logViewOf(run, node, row)]).reverse();
+  /** @param {LogView} then @param {number} at */
+  const conflicts = (then, at) => [...past, ...now].some(other => other.entries.has(at) && entryKey(other, at) !== entryKey(then, at));
+  /** @param {LogView} then @param {LogView} view */
+  const isGone = (then, view) => (then.commit >= index && then.commit > view.commit) || (then.applied >= index && then.applied > view.applied) ||
+    [...then.entries.keys()].some(at => at <= index + CONTEXT && entryKey(then, at) !== entryKey(view, at) && (at > view.base || conflicts(then, at)));
+  return now.map(view => past.find(then => then.nodes[0] === view.nodes[0] && isGone(then, view)));
 }
 
 /**
@@ -85,7 +88,7 @@ function viewHeading(run, { nodes, row }) {
     const holders = nodes.filter((_, i) => roles[i] === role);
     return make('small', {}, holders.length < nodes.length && `${names(holders)}: `, role);
   });
-  return make('th', { scope: 'col' }, names(nodes), row < run.lastRow && [' at ', stepLink(run, row)], lines);
+  return make('th', { scope: 'col' }, names(nodes), row < run.lastRow && [' after ', stepLink(run, row)], lines);
 }
 
 /** @param {LogView} view @param {number} index */
@@ -93,7 +96,8 @@ function entryCell(view, index) {
   const entry = view.entries.get(index), command = view.applies.get(index)?.command;
   if (!entry) return make('td', { class: 'quiet' }, index <= view.base ? 'in snapshot' : '–');
   if (entry.term === undefined) return make('td', { class: !command && 'quiet' }, entry.text);
-  return make('td', {}, make('i', { class: index <= view.commit ? 'entry committed' : 'entry' }, entry.term), ` ${entry.text}`,
+  return make('td', {}, make('i', { class: index <= view.commit ? 'entry committed' : 'entry' }, entry.term), ' ',
+    make('span', { class: entry.text.startsWith('members ') && 'tag' }, entry.text),
     command && (command === entry.text ? make('span', { class: 'tag' }, ' applied') : make('span', { class: 'wrong' }, ` but applied ${command}`)));
 }
 
@@ -135,15 +139,17 @@ function comparisonCard(run, citations) {
   const index = fields.observed || fields.index || fields.match || (isStall(run) ? undefined : fields.last);
   if (index === undefined && !['progress', 'panic', ''].includes(check)) return null;
   const now = [...new Set([...involved, ...run.nodes])].map(node => logViewOf(run, node, run.lastRow));
-  const merged = mergeViews(now.flatMap((view, i) => [i < involved.length && !isStall(run) && earlierView(run, citations, view, index) || [], view].flat()));
+  const earlier = earlierViews(run, isStall(run) ? [] : citations, now, index);
+  const merged = mergeViews(now.flatMap((view, i) => earlier[i] ? [earlier[i], view] : view));
   const isInvolved = (/** @type {LogView} */ view) => view.nodes.some(node => involved.includes(node));
   const views = merged.slice(0, COMPARED_MAX).sort((a, b) => Math.min(...a.nodes) - Math.min(...b.nodes) || a.row - b.row);
   if (views.every(view => view.last === 0) || (index === undefined && views.length < 2)) return null;
   const difference = firstDifference(views.filter(isInvolved)) ?? firstDifference(views), omitted = merged.slice(COMPARED_MAX).flatMap(view => view.nodes);
-  const legend = hasLogs(run) && ['Boxes are terms: ', make('i', { class: 'entry committed' }, 'committed'), ' ', make('i', { class: 'entry' }, 'not committed'), '. '];
-  return make('article', { id: 'comparison', class: 'whole' }, make('h3', {}, hasLogs(run) ? 'Logs at the failure' : 'Commands applied since each node last started'),
+  const title = hasLogs(run) ? 'Logs' : 'Commands applied since the last start';
+  return make('article', { id: 'comparison', class: 'whole' },
+    make('h3', {}, title, difference !== undefined && make('span', { class: 'wrong' }, ` first differ at index ${difference}`)),
     make('table', {}, make('thead', {}, make('tr', {}, make('th', { scope: 'col' }, make('small', {}, 'index')), views.map(view => viewHeading(run, view)))),
       make('tbody', {}, entryRows(views, index, difference)), make('tfoot', {}, summaryRows(run, views))),
-    make('p', { class: 'quiet' }, legend, difference !== undefined && `≠ First difference: index ${difference}. `, omitted.length > 0 && `Not shown: ${names(omitted)}.`),
+    make('p', { class: 'quiet' }, hasLogs(run) && 'A box holds the term, and is filled if that node has committed the entry. ', omitted.length > 0 && `Not shown: ${names(omitted)}.`),
     difference !== undefined && replyLine(run, views, difference));
 }

@@ -5,7 +5,6 @@ const HEIGHTS = [3, 6, 12, 18, 24, 32, 44];
 const HEAD = 46, FOOT = 36, CAPTION_LINE = 19, CAPTION_PAD = 14;
 const FONT = 'ui-sans-serif, system-ui, sans-serif', MONO = 'ui-monospace, "DejaVu Sans Mono", monospace';
 const MAIN_ITEM = /^(becomes (leader|candidate)|commits|truncates|installs|answers|serves|n\d+ (loses|starts)|hands over|transfers leadership|switches to|compacts)/;
-const NOTED_ITEM = /^(becomes leader|truncates from) /; // The note of the row says the same.
 const LONG = 2000; // Messages that travel for more rows are looked for one by one.
 
 class Diagram {
@@ -32,7 +31,7 @@ class Diagram {
     this.notes = new Map();
     for (const { row, text, isPlain } of turns) if (isPlain) this.notes.set(row, [...this.notes.get(row) ?? [], text]);
     this.marks = marksOf(run, citations);
-    this.cited = new Set(citations.flatMap(citation => citation.messages));
+    this.cited = new Set(citations.flatMap(citation => highlightedMessages(run, citation)));
     this.focus = focus;
     this.groups = run.cuts.map(cut => groupsOf(run, cut.sets));
     this.repeats = foldsOf(run, turns);
@@ -68,7 +67,7 @@ class Diagram {
   placeCaptions() {
     const captions = [];
     for (const [row, mark] of this.marks) {
-      mark.lines = mark.isWhole && this.height >= 18 ? wholeLines(this, row, mark) : undefined;
+      mark.lines = mark.isWhole && this.height >= 18 ? wholeLines(this, row) : undefined;
       if (mark.lines) captions.push({ row, height: (mark.lines.length - 1) * DETAIL_LINE, above: row + 1 });
     }
     if (this.height >= 18) for (const turn of this.turns) {
@@ -230,7 +229,7 @@ class Diagram {
   drawBands(first, last) {
     const { run, ink } = this;
     if (run.isBad && last === run.lastRow) this.band(last, ink['wrong-tint']);
-    for (const [row, mark] of this.marks) if (mark.badges[0].isCited) this.band(row, ink['mark-tint']);
+    for (const [row, mark] of this.marks) if (mark.isCited) this.band(row, ink['mark-tint']);
     if (this.selected >= first && this.selected <= last) this.band(this.selected, ink.tint);
     if (!this.hits.size || this.height < 6) return;
     this.pen.fillStyle = ink.accent;
@@ -400,6 +399,7 @@ class Diagram {
     }
     const mark = this.marks.get(row);
     if (mark && this.height >= 12) drawMark(this, mark, y);
+    if (this.height >= 18 && this.notes.has(row)) drawNote(this, row, y);
     if (this.height >= 18 && !mark?.lines) this.drawWords(row, y);
     pen.globalAlpha = 1;
   }
@@ -516,11 +516,11 @@ class Diagram {
   // What happened in quiet letters, what it caused in plain ones, and the turns of the run in bold.
   drawWords(row, y) {
     const { pen, run, ink } = this, isQuiet = run.action.get(row).startsWith('sync ');
-    const start = this.textLeft + (this.marks.get(row)?.badges.length ?? 0) * BADGE;
-    const right = this.width - 10 - (this.notes.has(row) ? drawNote(this, this.notes.get(row).join(', '), y) : 0);
+    const start = this.textLeft + (this.marks.has(row) ? BADGE : 0);
+    const right = this.width - 10 - noteOf(this, row).size;
     pen.font = `12px ${MONO}`;
     pen.fillStyle = ink.quiet;
-    const items = run.items(row).filter(item => !this.notes.has(row) || !NOTED_ITEM.test(item)), share = items.length > 0 ? 0.62 : 1;
+    const items = drawnItems(this, row), share = items.length > 0 ? 0.62 : 1;
     const words = clip(pen, run.words(row), (right - start) * share);
     pen.fillText(words, start, y + 4);
     let left = start + pen.measureText(words).width + 12;

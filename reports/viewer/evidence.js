@@ -5,44 +5,64 @@
 
 /**
  * `row` is -1 if the page does not have the step. `trigger` is the row of the event that the step works on (triggers.h), and
- * `messages` are the packets that were delivered in either row.
- * @typedef {{ number: number, step: number, node: number, text: string, row: number, trigger: number, messages: number[] }} Citation
+ * `messages` are the packets that were delivered in either row. `texts` are the items of the evidence that cite the row.
+ * @typedef {{ number: number, step: number, node: number, texts: string[], row: number, trigger: number, messages: number[] }} Citation
  */
 
 // Faults and restarts do not count as steps, so they share their number with the step before them. The verb that follows the
-// node's name distinguishes them.
+// node's name distinguishes them. A crash within a step is drawn in the row of that step.
 /** @type {[RegExp, RegExp][]} */
-const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down)/, /^(crash|stop|interrupt) /],
+const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down)/, /^(crash|stop|interrupt) (?!\S+ before )/],
   [/^n\d+ (restarted|recovered|started(?! an? ))/, /^(restart|upgrade|start|join) /]];
 
 /** @param {Run} run @param {{ step: number, node: number, text: string }} item */
 function citedRow(run, { step, node, text }) {
-  const rows = [];
-  for (let row = lastUpTo(run.step, step - 1) + 1; step > 0 && run.step[row] === step; row++) rows.push(row);
-  const own = rows.filter(row => run.node[row] === node && !run.isLost(row)), action = UNCOUNTED.find(([verb]) => verb.test(text))?.[1];
-  return own.filter(row => action?.test(run.action.get(row))).pop() ?? own.find(row => run.fault(row) === null) ?? own[0] ?? rows[0] ?? -1;
+  const own = run.rowsAt(step, node), action = UNCOUNTED.find(([verb]) => verb.test(text))?.[1], first = lastUpTo(run.step, step - 1) + 1;
+  return own.filter(row => action?.test(run.action.get(row))).pop() ?? own[0] ?? (run.step[first] === step ? first : -1);
 }
 
 /** @param {Run} run */
 const isStall = run => run.about.check === 'progress';
 
 /**
- * Returns the evidence that has a step, in time order. Without any, a safety violation cites the event in which it was found.
+ * Returns the evidence that has a step, in time order. A panic, or a failure without such evidence, also cites its last event.
  * @param {Run} run @returns {Citation[]}
  */
 function citationsOf(run) {
   /** @type {{ step: number, node: number, text: string }[]} */
   const evidence = run.about.violation.evidence;
   const items = evidence.filter(item => item.step > 0).map(item => ({ ...item, row: citedRow(run, item) }));
-  if (items.length === 0 && run.isBad && !isStall(run) && !run.about.check.startsWith('machine-')) {
+  const lacksEnd = items.length === 0 || (run.about.check === 'panic' && items.every(item => item.step < run.step[run.lastRow]));
+  if (lacksEnd && run.isBad && !isStall(run) && !run.about.check.startsWith('machine-')) {
     let row = run.lastRow;
     while (row > 0 && run.isLost(row)) row--;
     const effects = run.items(row).join(', '), text = run.words(row) + (effects && `: ${effects}`);
-    items.push({ step: run.step[row], node: run.node[row], row, text: run.about.check ? text : `The last complete event: ${text}` });
+    items.push({ step: run.step[row], node: run.node[row], row, text: run.about.check ? text : `The last ${run.about.crashedNode ? 'complete ' : ''}event: ${text}` });
   }
-  return items.sort((a, b) => a.step - b.step || a.row - b.row).map((item, i) => {
-    const trigger = run.trigger(item.row), delivered = [...new Set([trigger, item.row])].filter(row => row >= 0 && !run.isLost(row));
-    return { ...item, number: i + 1, trigger, messages: delivered.map(row => run.message[row]).filter(message => message >= 0) };
+  /** @type {Citation[]} */
+  const citations = [];
+  for (const { step, node, row, text } of items.sort((a, b) => a.step - b.step || a.row - b.row)) {
+    const last = citations.at(-1);
+    if (last?.step !== step || last.row !== row) citations.push({ number: citations.length + 1, step, node, row, texts: [], trigger: run.trigger(row), messages: [] });
+    const citation = citations[citations.length - 1];
+    citation.texts.push(text);
+    if (row >= 0 && (!node || run.node[row] === node))
+      citation.messages = [...new Set([citation.trigger, row])].map(at => run.message[at]).filter(message => message >= 0);
+  }
+  return citations;
+}
+
+/**
+ * Returns the packets that the diagram highlights. A reply confirms a read only if the packet that it answers left after the read
+ * began, so for a read these include that packet.
+ * @param {Run} run @param {Citation} citation
+ */
+function highlightedMessages(run, { messages }) {
+  if (!['linearizable-reads', 'read-quorum', 'leader-lease'].includes(run.about.check)) return messages;
+  const m = run.messages;
+  return messages.flatMap(reply => {
+    const request = run.message[run.trigger(m.row[reply])];
+    return request >= 0 && m.source[request] === m.target[reply] && m.target[reply] === run.about.violation.fields.node ? [reply, request] : reply;
   });
 }
 
@@ -67,10 +87,10 @@ function packetLine(run, citation, message) {
 function evidenceCard(run, citations) {
   const listed = new Set();
   const items = citations.map(citation => {
-    const { number, step, row, text } = citation, messages = citation.messages.filter(message => !listed.has(message));
+    const { number, step, row, texts } = citation, messages = citation.messages.filter(message => !listed.has(message));
     for (const message of messages) listed.add(message);
-    return make('li', {}, make('b', { class: 'badge' }, number), make('p', {}, row >= 0 ? stepLink(run, row) : `step ${step}`, ': ', text),
-      messages.map(message => packetLine(run, citation, message)));
+    return make('li', {}, make('b', { class: 'badge' }, number), make('p', {}, row >= 0 ? stepLink(run, row) : `step ${step}`, ': ', texts[0]),
+      texts.slice(1).map(text => make('p', {}, text)), messages.map(message => packetLine(run, citation, message)));
   });
   const facts = run.about.violation.evidence.filter((/** @type {{ step: number }} */ item) => !item.step)
     .map((/** @type {{ text: string }} */ item) => make('li', {}, item.text));

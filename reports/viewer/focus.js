@@ -3,6 +3,7 @@
 // focus.js - hides events between the steps that a violation cites, so that all of those steps fit on one screen.
 
 const FOCUS_NOTES_MAX = 3; // More of them would displace the events around the cited steps.
+const SHORT_GAP = 4; // Folds of up to so many rows save little, and chop up the diagram.
 
 /** @typedef {{ from: number, to: number, isRepeat?: boolean }} Fold */
 
@@ -17,7 +18,7 @@ function gapsOf(shown) {
 
 /**
  * Chooses the rows of the first screen: the required ones, and then as many as fit of the events that the cited steps work on, the
- * sendings of their packets, the last notes, and the neighbours of all these.
+ * sendings of their packets, the last notes, the short gaps, and the neighbours of all these.
  * @param {Run} run @param {Citation[]} citations @param {number[]} required @param {number[]} notes Rows, in order.
  * @param {(row: number) => number} heightOf In rows, with its captions. @param {number} room In rows.
  */
@@ -27,17 +28,23 @@ function focusRows(run, citations, required, notes, heightOf, room) {
     const gap = i > 0 ? row - rows[i - 1] - 1 : 0;
     return sum + heightOf(row) + (gap === 1 ? heightOf(row - 1) : Math.min(gap, 1));
   }, 0);
-  const offer = (/** @type {number} */ row) => {
-    if (row < 0 || row > run.lastRow || shown.has(row)) return shown.has(row);
-    if (shown.add(row) && height() > room) shown.delete(row);
-    return shown.has(row);
+  // Adds all of the rows or none, and returns whether they are shown.
+  const offer = (/** @type {number[]} */ ...rows) => {
+    const added = rows.filter(row => !shown.has(row));
+    if (added.length === 0 || added.some(row => row < 0 || row > run.lastRow)) return added.length === 0;
+    added.forEach(row => shown.add(row));
+    if (height() <= room) return true;
+    added.forEach(row => shown.delete(row));
+    return false;
   };
   for (const { trigger } of citations) offer(trigger);
-  for (const { messages } of citations) for (const message of messages) offer(run.messages.row[message]);
+  for (const citation of citations) for (const message of highlightedMessages(run, citation)) offer(run.messages.row[message]);
   const first = Math.min(...shown), stallRow = isStall(run) && run.about.calmRow || Infinity;
   // The last event of a stall is arbitrary, and so are the notes of its repetitions.
   const centres = [...shown].filter(row => row < run.lastRow || !isStall(run) || citations.length === 0).sort((a, b) => b - a);
-  notes.filter(row => row > first && row < stallRow).slice(-FOCUS_NOTES_MAX).reverse().forEach(offer);
+  notes.filter(row => row > first && row < stallRow).slice(-FOCUS_NOTES_MAX).reverse().forEach(row => offer(row));
+  for (const { from, to } of gapsOf(shown).sort((a, b) => (a.to - a.from) - (b.to - b.from)))
+    if (to - from < SHORT_GAP) offer(...Array.from({ length: to - from + 1 }, (_, i) => from + i));
   for (let distance = 1; distance < room; distance++) {
     for (const row of centres) {
       if (row - distance > first && shown.has(row - distance + 1)) offer(row - distance);

@@ -5,11 +5,12 @@
 // in which its packet was sent and delivered have that number in an empty one.
 
 const BADGE = 20; // The width of a number, with the space after it.
+const NOTE_FONT = `600 12px ${FONT}`;
 const DETAIL_LINE = 17, DETAIL_LINES_MAX = 4;
 
 /**
  * `isWhole`: the text of the row is wrapped instead of cut off, because a packet's label often shows the bug.
- * @typedef {{ badges: { number: number, isCited: boolean }[], isWhole: boolean, lines?: Piece[][] }} Mark
+ * @typedef {{ number: number, isCited: boolean, isWhole: boolean, lines?: Piece[][] }} Mark
  * @typedef {{ text: string, font: string, x: number }} Piece
  */
 
@@ -18,26 +19,23 @@ function marksOf(run, citations) {
   /** @type {Map<number, Mark>} */
   const marks = new Map();
   /** @param {number} row @param {number} number @param {boolean} isCited @param {boolean} isWhole */
-  const add = (row, number, isCited, isWhole) => {
-    const mark = marks.get(row) ?? { badges: [], isWhole };
-    if (isCited || mark.badges.length === 0) mark.badges.push({ number, isCited });
-    marks.set(row, mark);
-  };
+  const add = (row, number, isCited, isWhole) => marks.has(row) || marks.set(row, { number, isCited, isWhole });
   const shown = citations.filter(citation => citation.row >= 0);
   for (const { row, number } of shown) add(row, number, true, true);
   for (const { trigger, number } of shown) add(trigger, number, false, true);
-  for (const { messages, number } of shown) for (const message of messages) add(run.messages.row[message], number, false, false);
+  for (const citation of shown) for (const message of highlightedMessages(run, citation)) add(run.messages.row[message], citation.number, false, false);
   return marks;
 }
 
 /**
  * Breaks the event of a marked row and its effects into lines.
- * @param {Diagram} diagram @param {number} row @param {Mark} mark
+ * @param {Diagram} diagram @param {number} row
  */
-function wholeLines({ pen, run, width, textLeft }, row, mark) {
-  const left = mark.badges.length * BADGE, right = width - 10 - textLeft;
+function wholeLines(diagram, row) {
+  const { pen, run, width, textLeft } = diagram, note = noteOf(diagram, row).size;
+  const left = BADGE, right = width - 10 - textLeft;
   const words = run.words(row).split(' ').map((/** @type {string} */ text) => ({ text, font: `12px ${MONO}`, gap: 7 }));
-  const items = run.items(row).map((/** @type {string} */ text) => ({ text, font: `${MAIN_ITEM.test(text) ? 650 : 400} 13px ${FONT}`, gap: 12 }));
+  const items = drawnItems(diagram, row).map(text => ({ text, font: `${MAIN_ITEM.test(text) ? 650 : 400} 13px ${FONT}`, gap: 12 }));
   /** @type {Piece[][]} */
   const lines = [[]];
   let x = left;
@@ -45,7 +43,7 @@ function wholeLines({ pen, run, width, textLeft }, row, mark) {
     pen.font = font;
     const fitted = clip(pen, text, right - left), size = pen.measureText(fitted).width;
     if (x > left) x += gap;
-    if (x > left && x + size > right) {
+    if (x + size > right - (lines.length === 1 ? note : 0)) {
       lines.push([]);
       x = left;
     }
@@ -57,42 +55,54 @@ function wholeLines({ pen, run, width, textLeft }, row, mark) {
 }
 
 /**
- * Draws the numbers of a marked row, and its text if that is wrapped.
+ * Draws the number of a marked row, and its text if that is wrapped.
  * @param {Diagram} diagram @param {Mark} mark @param {number} y
  */
 function drawMark({ pen, ink, textLeft }, mark, y) {
-  mark.badges.forEach(({ number, isCited }, i) => {
-    const x = textLeft + i * BADGE + 6;
-    pen.fillStyle = isCited ? ink.mark : ink.paper;
-    pen.strokeStyle = ink.mark;
-    pen.lineWidth = 1.2;
-    circle(pen, x, y, 8.5);
-    pen.stroke();
-    pen.fillStyle = isCited ? ink['on-accent'] : ink.mark;
-    pen.font = `700 11px ${FONT}`;
-    pen.fillText(String(number), x - pen.measureText(String(number)).width / 2, y + 4);
-  });
+  const x = textLeft + 6, number = String(mark.number);
+  pen.fillStyle = mark.isCited ? ink.mark : ink.paper;
+  pen.strokeStyle = ink.mark;
+  pen.lineWidth = 1.2;
+  circle(pen, x, y, 8.5);
+  pen.stroke();
+  pen.fillStyle = mark.isCited ? ink['on-accent'] : ink.mark;
+  pen.font = `700 11px ${FONT}`;
+  pen.fillText(number, x - pen.measureText(number).width / 2, y + 4);
   pen.fillStyle = ink.ink;
   mark.lines?.forEach((pieces, i) => {
-    for (const { text, font, x } of pieces) {
-      pen.font = font;
-      pen.fillText(text, textLeft + x, y + 4 + i * DETAIL_LINE);
+    for (const piece of pieces) {
+      pen.font = piece.font;
+      pen.fillText(piece.text, textLeft + piece.x, y + 4 + i * DETAIL_LINE);
     }
   });
 }
 
 /**
- * Draws a note at the right end of the row in which it happened, and returns its width.
- * @param {Diagram} diagram @param {string} note @param {number} y
+ * Returns the notes of the row as one text, with the room that it takes at the right end.
+ * @param {Diagram} diagram @param {number} row
  */
-function drawNote({ pen, ink, width, textLeft }, note, y) {
-  pen.font = `600 12px ${FONT}`;
-  const text = clip(pen, note, (width - textLeft) / 2), size = pen.measureText(text).width + 14;
-  pen.fillStyle = ink.tint;
+function noteOf({ pen, notes, width, textLeft }, row) {
+  if (!notes.has(row)) return { text: '', size: 0 };
+  pen.font = NOTE_FONT;
+  const text = clip(pen, notes.get(row).join(', '), (width - textLeft) / 2);
+  return { text, size: pen.measureText(text).width + 18 };
+}
+
+/** @param {Diagram} diagram @param {number} row @param {number} y */
+function drawNote(diagram, row, y) {
+  const { pen, ink, width } = diagram, { text, size } = noteOf(diagram, row);
+  pen.fillStyle = row === diagram.selected ? ink.paper : ink.tint;
   pen.beginPath();
-  pen.roundRect(width - 8 - size, y - 9, size, 18, 9);
+  pen.roundRect(width - 4 - size, y - 9, size - 4, 18, 9);
   pen.fill();
   pen.fillStyle = ink.ink;
-  pen.fillText(text, width - 1 - size, y + 4);
-  return size + 4;
+  pen.fillText(text, width + 3 - size, y + 4);
+}
+
+/**
+ * Returns the effects of the row, without one that its note repeats.
+ * @param {Diagram} diagram @param {number} row @returns {string[]}
+ */
+function drawnItems({ run, notes }, row) {
+  return run.items(row).filter((/** @type {string} */ item) => !notes.has(row) || !/^(becomes leader|truncates from) /.test(item));
 }

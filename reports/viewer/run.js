@@ -319,7 +319,16 @@ class Run {
   // The row of the event that the row works on, which is the row itself unless the node had to wait (triggers.h).
   trigger(row) {
     const at = lastUpTo(this.triggers.rows, row);
-    return this.triggers.rows[at] === row ? row - this.triggers.distances[at] : row;
+    if (this.triggers.rows[at] !== row) return row;
+    return this.rowsAt(this.step[row] - this.triggers.distances[at], this.node[row])[0] ?? row;
+  }
+
+  // The events of the node that have this step number: the step itself, if the node took it, and then the faults that follow it.
+  rowsAt(step, node) {
+    const rows = [];
+    for (let row = lastUpTo(this.step, step - 1) + 1; this.step[row] === step; row++) if (this.node[row] === node && !this.isLost(row)) rows.push(row);
+    const own = rows.find(row => this.fault(row) === null);
+    return own === undefined ? rows : [own, ...rows.filter(row => row !== own)];
   }
 
   // The row that the event follows from: the one that sent its message, its trigger, or the last one of its node.

@@ -67,6 +67,8 @@ static bool record_view(struct report_run *r, struct picture *picture, struct vi
         return false;
     }
     timeline_begin(view->timeline);
+    /* A scenario that expects another violation has continued after this one. */
+    if (about->violation.is_found) view->timeline->end_step = about->step = about->violation.step;
     leave_gap(view->timeline, about->step);
     if (r->run.scenario != NULL) {
         view->timeline->names = (struct operation_names){scenario_job_name_of, r->run.scenario};

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { readHostedFailures } from './evidence.js';
 
 const [raftsim, work] = process.argv.slice(2);
 const scenarios = resolve(dirname(fileURLToPath(import.meta.url)), '../../../scenarios');
@@ -480,17 +481,18 @@ const twice = report(failingRun('CS01', '--nodes', '3'));
 await readFacts(twice, '#parting', /A correct n\d skips entry \d+: duplicate command/, 'a command that is executed twice');
 await readFacts(twice, '#nodes', /^.*sessions /m, 'the sessions that a node knows');
 await readFacts(report(failingRun('P03', '--nodes', '2', '--check', 'commit-quorum')), '#why', /^(?!.*could be elected without it)/s, 'both of two nodes have the entry');
-await readFacts(report(failingRun('C01')), '#why', /step \d+: .*Logs at the failure.*commit/s, 'a commit shows its step and the logs');
+await readFacts(report(failingRun('C01')), '#why', /step \d+: .*Logs.*commit/s, 'a commit shows its step and the logs');
 await readHarmlessCommit();
 const lostWrite = scenarioReport('lost', 'propose n1 "x=1"\ndeliver n1 -> n2 append\nheartbeat n1\ntimeout n3\nsettle\n',
   '--node', 'mutant:R01', '--check', 'state-machine-safety');
-await readFacts(lostWrite, '#why', /First difference.*A client got the reply to "x=1" at step \d+/s, 'a lost write is named');
+await readFacts(lostWrite, '#why', /first differ at index 2.*A client got the reply to "x=1" at step \d+/s, 'a lost write is named');
 const killed = report(join(scenarios, '../fuzz/mutants/scenarios/ST09.scn'));
 await readFacts(killed, '#why', /Unsynced writes.*At step \d+, n3 loses data\/marks bytes/s, 'lost writes to files are named');
 await readFacts(killed, '#event', /n3 starts, and the power fails before it syncs write 2/, 'an interrupted start is explained');
 await readFacts(storeReport(), '#why', /Recovery of n\d.*The restart at step \d+ follows a power loss.* lost .*stock\.db/s, 'the lost writes of a store are named');
 const library = libraryReport();
 await readLibraryFailure(library);
+await readHostedFailures({ raftsim, root: dirname(scenarios), work, open, close, check, report });
 machineReport('B02');
 const machines = [await readMachineFailure('install', /n3 installed the leader's snapshot of entry 2/,
     loadReport('install', 'isolate n3\n', 'heal\nheartbeat n1\nsettle\nheartbeat n1\nsettle\n')),

@@ -1,0 +1,205 @@
+// evidence.js - tests that the first screen of a report leads to the bug of a node of host.h. page.js runs these tests.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/**
+ * @typedef {any} Page
+ * @typedef {{ raftsim: string, root: string, work: string, open: (file: string, hash: string, options: object) => Promise<Page>,
+ *   close: (page: Page, name: string) => Promise<void>, check: (isGood: boolean, what: string) => void,
+ *   report: (file: string, ...options: string[]) => string }} Harness
+ * @typedef {{ text: string, y: number, colour: string }} Drawn
+ * @typedef {{ step: number | null, node: number | null, text: string }} Evidence
+ */
+
+const SCREEN = { width: 1400, height: 900 };
+const HEAD = 46; // The names of the nodes cover the top of the diagram.
+const MARK = '#a84e00', ON_MARK = '#ffffff';
+
+// Runs in the page, and keeps the texts and the thick lines of the diagram's last frame.
+function recordDrawing() {
+  const pen = /** @type {any} */ (CanvasRenderingContext2D.prototype), drawn = { texts: /** @type {Drawn[]} */ ([]), lines: /** @type {Drawn[]} */ ([]) };
+  /** @param {string} name @param {(context: any, values: any[]) => void} record */
+  const watch = (name, record) => {
+    const original = pen[name];
+    pen[name] = function (/** @type {any[]} */ ...values) {
+      if (this.canvas.parentElement?.id === 'diagram') record(this, values);
+      return original.apply(this, values);
+    };
+  };
+  watch('clearRect', () => Object.assign(drawn, { texts: [], lines: [] }));
+  watch('fillText', (context, [text, , y]) => drawn.texts.push({ text: String(text), y: y + context.getTransform().f, colour: context.fillStyle }));
+  watch('moveTo', (context, [, y]) => context.lineWidth > 2 && drawn.lines.push({ text: '', y: y + context.getTransform().f, colour: context.strokeStyle }));
+  Object.assign(window, { drawn });
+}
+
+/** @param {Harness} harness @param {string} file @param {object} viewport */
+async function firstScreen(harness, file, viewport = SCREEN) {
+  const page = await harness.open(file, '', { viewport, before: recordDrawing });
+  /** @type {{ texts: Drawn[], lines: Drawn[] }} */
+  const drawn = await page.evaluate('drawn');
+  const { height } = await page.locator('#diagram').boundingBox(), texts = drawn.texts.filter(({ y }) => y > HEAD + 8 && y < height);
+  /** @type {Evidence[]} */
+  const evidence = JSON.parse(await page.locator('#about').textContent())[0].violation.evidence;
+  // Returns the texts in the row of a step, which follow its number.
+  const rowOf = (/** @type {number} */ step) => {
+    const number = texts.find(({ text, colour }) => text === String(step) && colour !== ON_MARK && colour !== MARK);
+    return texts.filter(({ y }) => y === number?.y);
+  };
+  return { page, texts, rowOf, lines: drawn.lines.filter(({ colour }) => colour === MARK), cited: evidence.filter(item => item.step) };
+}
+
+/** @param {Page} page @param {string} selector @returns {Promise<string>} The text of the element, if all of it is on the screen. */
+function visibleText(page, selector) {
+  return page.evaluate((/** @type {string} */ wanted) => {
+    const element = /** @type {HTMLElement | null} */ (document.querySelector(wanted)), box = element?.getBoundingClientRect();
+    return element && box && box.bottom <= innerHeight && box.right <= innerWidth ? element.innerText : '';
+  }, selector);
+}
+
+/** @param {Page} page */
+const selectedStep = async page => Number(/Step (\d+)/.exec(await page.locator('#event h2').innerText())?.[1]);
+
+/** @param {Harness} harness @param {string} name @param {string} statements */
+function writeScenario({ work }, name, statements) {
+  const file = join(work, `${name}.scn`);
+  writeFileSync(file, `cluster 3\nmode manual\n${statements}`);
+  return file;
+}
+
+/**
+ * Builds the template of the C SDK with one change.
+ * @param {Harness} harness @param {string} name @param {string} from @param {string} to
+ */
+function templateWith({ root, work }, name, from, to) {
+  const library = join(work, `${name}.so`), source = readFileSync(join(root, 'sdk/c/template/node.c'), 'utf8');
+  if (!source.includes(from)) throw new Error(`the template lacks "${from}"`);
+  execFileSync('cc', ['-shared', '-fPIC', `-I${root}/include`, `-I${root}/sdk/c/include`, '-x', 'c', '-', '-o', library], { input: source.replace(from, to) });
+  return library;
+}
+
+/**
+ * Each item of the evidence is in the list and in the diagram, with the same number.
+ * @param {Harness} harness @param {Awaited<ReturnType<firstScreen>>} screen @param {string} name
+ */
+async function checkEvidence({ check }, { page, rowOf, cited }, name) {
+  const list = (await visibleText(page, '#evidence')).replace(/\s+/g, ' ');
+  const steps = [...new Set(cited.map(({ step }) => Number(step)))];
+  check(steps.length >= 2 && steps.every((step, i) => list.includes(`${i + 1} step ${step}: `)) && cited.every(({ text }) => list.includes(text)),
+    `${name} lists its evidence: ${list}`);
+  const marked = steps.map(step => rowOf(step).find(({ text, colour }) => colour === ON_MARK && /^\d+$/.test(text))?.text);
+  check(marked.every((number, i) => number === String(i + 1)), `${name} marks each cited step on the first screen: ${marked.join(' ')}`);
+  await page.locator('#evidence .jump').first().click();
+  check(await selectedStep(page) === steps[0], `${name} links to its first step`);
+}
+
+// n1 keeps a command that nobody else has, and commits it much later on the word of the next leader.
+const STALE_COMMIT = `timeout n1\nsettle\nisolate n1\npropose n1 "<b>old</b>"\ntimeout n2\nsettle\npropose n2 "new"\nsettle\n${'heartbeat n2\nsettle\n'.repeat(12)}` +
+  'heal\nread n2 r1\ndeliver n2 -> n1 append\n';
+
+/** @param {Harness} harness @param {string} observed */
+async function readStaleCommit(harness, observed) {
+  const { check } = harness, name = `a wrong commit, observing ${observed}`, hasLogs = ['log', 'all'].includes(observed);
+  const file = writeScenario(harness, `stale-commit-${observed}`, `set observe ${observed}\n${STALE_COMMIT}`);
+  const screen = await firstScreen(harness, harness.report(file, '--node', 'hosted:C12')), { page, texts } = screen;
+  const table = await visibleText(page, '#comparison'), difference = await visibleText(page, '#comparison .difference');
+  check((hasLogs ? /^2 ≠\s+1 "<b>old<\/b>".*\s2 no-op/s : /^2 ≠\s+"<b>old<\/b>"\s+no command/).test(difference), `${name} shows the first difference: ${difference}`);
+  check((hasLogs ? /^Logs.*n1.*n2.*\ncommit\s+2\s+3/s : /^Commands applied.*n1.*n2.*\napplied\s+2\s+3/s).test(table), `${name} shows both nodes`);
+  check(await page.locator('#why b:not(.badge)').count() === 0, `${name} keeps a command as text`);
+  check(texts.some(({ text }) => /^\d+ events hidden/.test(text)), `${name} hides the events between the cited steps`);
+  const last = /at step (\d+)/.exec(await visibleText(page, '#place'))?.[1];
+  check((await visibleText(page, '#runs button')).endsWith(` ${last} steps`), `${name} counts steps in its tab`);
+  await checkEvidence(harness, screen, name);
+  await harness.close(page, `stale-commit-${observed}`);
+}
+
+/** @param {Harness} harness */
+async function readStaleRead(harness) {
+  const screen = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/RD12.scn'), '--node', 'hosted:RD12'));
+  const packet = await visibleText(screen.page, '#evidence ol li:last-child .packet'), sent = Number(/sent at step (\d+)/.exec(packet)?.[1]);
+  const row = screen.rowOf(sent);
+  harness.check(/from n2: append-reply/.test(packet) && await selectedStep(screen.page) - sent > 10, `a stale read names the old reply: ${packet}`);
+  harness.check(row.length > 0 && screen.lines.some(({ y }) => y === row[0].y - 4), 'and highlights it from its sending');
+  await checkEvidence(harness, screen, 'a stale read');
+  await harness.close(screen.page, 'stale-read');
+}
+
+// The second append waits in the inbox of n2 during a sync, and n2 panics over it after another one.
+/** @param {Harness} harness */
+async function readPanic(harness) {
+  const library = templateWith(harness, 'panics', 'if (reply.accepted) commit_to(',
+    'if (last(n) == 2) n->sim.host->panic(n->sim.host, "Boom", "<i>why</i>\\n<img src=x> inner()\\nouter()");\n    if (reply.accepted) commit_to(');
+  const file = writeScenario(harness, 'panics', 'set disk manual\ntimeout n1\nsync n1\ndeliver n1 -> n3 vote\nsync n3\nsync n3\ndeliver n3 -> n1 vote-reply\nsync n1\n' +
+    'propose n1 "x=1"\nsync n1\ndeliver n1 -> n2 vote\ndeliver n1 -> n2 append nth 2\ndeliver n1 -> n3 append\nsync n2\nsync n2\ncontinue n2\nsync n2\n');
+  const { page, texts } = await firstScreen(harness, harness.report(file, '--node', library));
+  const event = await page.locator('#event').innerText(), delivered = Number(/Caused by step (\d+): deliver n1 -> n2 nth 2 append/.exec(event)?.[1]);
+  harness.check(await selectedStep(page) - delivered > 2 && /from n1: append.*panics/s.test(await visibleText(page, '#evidence')), 'a panic names the packet that had waited');
+  harness.check(/<img src=x> inner\(\)\nouter\(\)/.test(await visibleText(page, '#why .backtrace')), 'and shows its backtrace as text');
+  harness.check(texts.some(({ text }) => text === 'panics'), 'and its effects');
+  await harness.close(page, 'panic');
+}
+
+// A crash and a restart have the number of the step before them. The second vote leaves when a sync completes.
+/** @param {Harness} harness */
+async function readForgottenVote(harness) {
+  const { page, texts } = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/P02.scn'), '--node', 'hosted:P02'));
+  const items = await page.locator('#evidence ol li').allInnerTexts();
+  for (const [verb, action] of [['crashed', 'crash'], ['started', 'restart']]) {
+    const number = String(1 + items.findIndex((/** @type {string} */ item) => item.includes(`n3 ${verb}`)));
+    const badge = texts.find(({ text, colour }) => text === number && colour === ON_MARK);
+    harness.check(texts.some(({ text, y }) => text === action && y === badge?.y), `"n3 ${verb}" marks the ${action}`);
+  }
+  harness.check(/sync n3.*Caused by step \d+: deliver n2 -> n3 vote/s.test(await page.locator('#event').innerText()), 'a sync leads to the packet that began it');
+  harness.check(await page.locator('#comparison').count() === 0, 'a vote shows no logs');
+  await harness.close(page, 'forgotten-vote');
+}
+
+// The duplicate of an old append makes n2 delete an entry.
+/** @param {Harness} harness */
+async function readDeletedEntry(harness) {
+  const { page } = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/R01.scn'), '--node', 'hosted:R01'));
+  const table = await visibleText(page, '#comparison');
+  harness.check(/n2 after step \d+.*\n3 ≠[^\n]*"x=2"[^\n]*\t–/s.test(table), `a deleted entry is shown in the earlier log of its node: ${table}`);
+  await harness.close(page, 'deleted-entry');
+}
+
+/** @param {Harness} harness */
+async function readStall(harness) {
+  const screen = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/L05.scn'), '--node', 'hosted:L05')), { page } = screen;
+  const waits = await visibleText(page, '#why article');
+  harness.check(/^The cluster waits for\s+\S/.test(waits), `a stall that its scenario expects shows what the cluster waits for: ${waits}`);
+  await harness.close(page, 'stall');
+}
+
+// The shrinker's comment on a `settle` sums up many steps.
+/** @param {Harness} harness */
+async function readNotes(harness) {
+  const file = join(harness.work, 'notes.scn'), original = writeScenario(harness, 'long-notes', `node hosted:C12\n${STALE_COMMIT}`);
+  spawnSync(harness.raftsim, ['shrink', original, '-o', file]);
+  appendFileSync(file, '# Shrinking was cut short.\n');
+  const { page, texts } = await firstScreen(harness, harness.report(file), { width: 1400, height: 1600 });
+  const notes = texts.filter(({ text }) => /leads term|steps down|at step|[Ss]hrinking was/.test(text));
+  const signOf = (/** @type {Drawn} */ note) => texts.find(({ text, y }) => y === note.y && /^[LF]\d$/.test(text))?.text;
+  harness.check(/#.*leads term 2/.test(readFileSync(file, 'utf8')) && notes.map(signOf).join() === 'L1,L2,F2',
+    `notes stand in the rows in which roles change: ${notes.map(note => `${note.text} (${signOf(note)})`).join(', ')}`);
+  harness.check(await visibleText(page, '#notice') === 'Shrinking was cut short.' && !/Shrinking/.test(await page.locator('#event').innerText()),
+    'a remark on the file is no caption of a step');
+  await harness.close(page, 'notes');
+}
+
+// The run continues in search of the violation that the scenario expects.
+/** @param {Harness} harness */
+async function readEarlierViolation(harness) {
+  const file = writeScenario(harness, 'earlier', `${STALE_COMMIT}heartbeat n2\nsettle\nexpect violation election-safety\n`);
+  const { page } = await firstScreen(harness, harness.report(file, '--node', 'hosted:C12'), { width: 600, height: 900 });
+  await page.keyboard.press('v');
+  harness.check(/n2 -> n1 append/.test(await page.locator('#event .words').innerText()), 'a report ends at its violation');
+  harness.check(await visibleText(page, '#evidence') !== '', 'a narrow window begins with the evidence');
+  await harness.close(page, 'narrow');
+}
+
+/** @param {Harness} harness */
+export async function readHostedFailures(harness) {
+  for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
+  for (const read of [readStaleRead, readPanic, readForgottenVote, readDeletedEntry, readNotes, readEarlierViolation, readStall]) await read(harness);
+}
