@@ -29,6 +29,9 @@ static void add_place(struct text *t, const struct cluster_place *place) {
     }
     text_add(t, "in n%u, %s", place->node, finding_event_name(place));
     if (place->source != 0) text_add(t, " of n%u", place->source);
+    if (!place->is_probe) return;
+    text_add(t, " of a probe after a power loss that would lose %s",
+             place->losses[0] != 0 ? place->losses : "nothing");
 }
 
 static void describe_death(struct text *t, const struct finding *f) {

@@ -434,6 +434,7 @@ static const struct evidence_case cases[] = {
      "n2 acknowledged entry 1 of term 1 to the leader of term 1 before the entry was durable: "
      "n2 has written that entry, but not synced it\n"
      "step $z: n2 was handling a packet that n1 had sent in step $a\n"
+     "step $z: n2 appended c0.1 of term 1 at index 1 (as follower in term 1, on a packet from n1)\n"
      "n2 would restart with a log that ends at index 0 after a power loss, which would lose "
      "state bytes 0..1760\n"},
     {timeout_now_arrives_late,
