@@ -125,6 +125,8 @@ static void add_leak(struct text *t, const struct nondeterminism *n) {
     if (d->difference_step != 0)
         text_add(t, ", it differs from step %" PRIu64 " on, and", d->difference_step);
     text_add(t, has_failure(&n->divergence) ? " it fails as above" : " two runs of it differ");
+    if (has_failure(&n->divergence) && d->fresh_matches > 0)
+        text_add(t, ". Since the seed alone fails too, the command without --after can shrink it");
 }
 
 static void add_process(struct text *t, const struct nondeterminism *n) {

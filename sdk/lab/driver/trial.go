@@ -21,6 +21,7 @@ func RegisterTrial(makeRaft any, module, choices string) {
 	goroutines.Register(raftsim.Declaration{}, options, func(*goroutines.Host, raftsim.Config) *trial {
 		t := &trial{network: network{makeRaft: makeRaft}, leaders: map[int]bool{}, entries: map[int]entry{}}
 		must(json.Unmarshal([]byte(choices), &t.choices))
+		t.onStorm = t.endByStorm
 		go t.run()
 		return t
 	})
@@ -39,6 +40,7 @@ type trial struct {
 	network
 	choices    profile.Choices
 	result     profile.Profile
+	step       string // What the solution must do next.
 	leaders    map[int]bool
 	entries    map[int]entry // The commands that were committed, by index.
 	lastIndex  int
@@ -105,6 +107,7 @@ func (t *trial) testParts() []string {
 
 // write saves the profile. `step` is what the solution must do next, or empty at the end.
 func (t *trial) write(step string) {
+	t.step = step
 	p := t.result
 	if step != "" {
 		p.Failure, p.Doubt = step, "the trial run ended early"
@@ -121,6 +124,12 @@ func (t *trial) write(step string) {
 func (t *trial) finish() {
 	t.write("")
 	os.Exit(0)
+}
+
+func (t *trial) endByStorm() {
+	t.result.Symptom = fmt.Sprintf("its peers sent more than %d RPCs in a second", trialStorm)
+	t.write(t.step)
+	require(false)
 }
 
 // require ends the trial with the profile that was written last, unless the solution has succeeded.

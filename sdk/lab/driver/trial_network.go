@@ -11,6 +11,9 @@ const (
 	trialPeers   = 3
 	trialLatency = time.Millisecond
 	trialTimeout = 50 * time.Millisecond // Until a call of an isolated peer fails.
+	// Heartbeats every millisecond are a fifth of this many requests per second. A solution that
+	// answers each rejection at once, forever, would otherwise keep the trial busy for minutes.
+	trialStorm = 10000
 )
 
 // member is a peer of the trial run, with all that its network and its service have seen.
@@ -32,6 +35,10 @@ type network struct {
 	members   [trialPeers]*member
 	id        *identifier
 	hasCalled bool // A peer has sent a request.
+
+	second    time.Time // The start of the current second of virtual time.
+	delivered int       // The requests that have arrived in it.
+	onStorm   func()    // It does not return.
 }
 
 // startCluster replaces all peers by new ones without any state.
@@ -94,6 +101,7 @@ func (n *network) call(from *member, to int, method string, args, reply any) boo
 		time.Sleep(trialTimeout)
 		return false
 	}
+	n.countDelivery()
 	if !target.heard.IsZero() {
 		target.gaps = append(target.gaps, time.Since(target.heard))
 	}
@@ -104,6 +112,15 @@ func (n *network) call(from *member, to int, method string, args, reply any) boo
 	time.Sleep(trialLatency)
 	decode(data, reply)
 	return true
+}
+
+func (n *network) countDelivery() {
+	if time.Since(n.second) >= time.Second {
+		n.second, n.delivered = time.Now(), 0
+	}
+	if n.delivered++; n.delivered > trialStorm {
+		n.onStorm()
+	}
 }
 
 func (n *network) connected() []*member {

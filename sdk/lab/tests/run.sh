@@ -144,6 +144,9 @@ breaks "no RPC handler Raft.Vote" 's/"Raft.RequestVote"/"Raft.Vote"/'
 prints "failed to elect a leader in a trial run" "level 0 of 2"
 solution part 2023 's/^func (rf \*Raft) send(.*/&\n\treturn/'
 expect 3 "failed to elect a leader in a trial run: no peer sent an RPC in 30s" lab part --seed 1 --no-shrink
+# Each request is repeated forever. The campaign's seed either stalls or is cut off, and both exit with 3.
+solution part 2023 's/^\t\tvar reply Packet$/&\n\t\tfor rf.peers[to-1].Call(method, \&packet, \&Packet{}) {\n\t\t}/'
+expect 3 "in a trial run: its peers sent more than 10000 RPCs in a second" lab part --seed 1 --profile calm --time 1s --no-shrink
 breaks "cannot encode" 's/^\tFrom, Term int/&\n\tExtra interface{}/; s/term), data}/term), struct{ A int }{1}, data}/'
 breaks "start blocks" 's/^\tgo rf.deliver()$/&\n\trf.applyCh <- ApplyMsg{}/'
 breaks "Start returned index" 's/isLeader = int(n.last())/& - 1/'
