@@ -176,6 +176,7 @@ CHECK(LOG_MATCHING, "log-matching", "5.3", INTERNAL, "paper/figure-3-log-matchin
     "logs with an entry of the same index and term are identical up to that entry") \
 MESSAGE(LOG_MATCHING, LOGS_DIFFER, "logs-differ", SEES_LOG, \
     WHEN(snapshot, "{node} kept entry {index} of term {entry_term} after installing a snapshot at index {snapshot}[ in step {node_step}], although its log conflicts with that snapshot: at index {first} it had {entry}, but {other_entry} was committed there" BY_OTHER) \
+    WHEN(last, "{node} replaced {other_entry} at index {first} with {entry}, but kept entry {index} of term {entry_term}, which came after the old entry; its log ends at index {last}") \
     WHEN(other, "{node} has entry {index} of term {entry_term}, as {other} had[ in step {other_step}], but their logs differ at index {first}: {node} has {entry} there, and {other} had {other_entry}") \
     "{node} has entry {index} of term {entry_term}, as an earlier log had[ in step {other_step}], but the logs differ at index {first}: {node} has {entry} there, and that log had {other_entry}") \
 \
@@ -224,11 +225,11 @@ MESSAGE(STATE_MACHINE_SAFETY, APPLY_DIFFERENT, "applied-different-command", SEES
     "{node} applied {entry} at index {index}, but {other} executed no command there: it passed that index[ in step {other_step}]") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_SKIPPED, "skipped-command", SEES_REPORTS, \
     WHEN(observed, "{node} moved its state machine back from index {observed} to {snapshot} by restoring a snapshot[ in step {node_step}]; it then applied index {index} directly after {previous}, and skipped {entry} at index {last}") \
-    WHEN(commit, "{node} skipped {entry} at index {last}, which is committed and which {other} applied[ in step {other_step}]: it applied index {index} directly after {previous}") \
+    WHEN(entry_term, "{node} skipped {entry} of term {entry_term} at index {last}, which {other} applied[ in step {other_step}]: it applied index {index} directly after {previous}") \
     "{other} applied {entry} at index {last}[ in step {other_step}], but {node} has no command there: it applied index {index} directly after {previous}") \
 MESSAGE(STATE_MACHINE_SAFETY, RESTORE_WRONG, "restored-wrong-state", SEES_REPORTS, \
-    WHEN(last, "{node} restored a snapshot[ from {peer}] for index {index}, but it {reason} {entry}, which {other} applied at index {last}[ in step {other_step}]") \
-    "{node} restored a snapshot[ from {peer}] for index {index}, but no sequence of applied commands has led to its state") \
+    WHEN(last, "the snapshot that {node} restored for index {index}[ on a packet from {peer}] {reason} {entry}, which {other} applied at index {last}[ in step {other_step}]") \
+    "the snapshot that {node} restored for index {index}[ on a packet from {peer}] has a state that no node has reached by applying commands") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMAND_NOT_APPLIED, "committed-command-not-applied", SEES_REPORTS | SEES_LOG, \
     "{node} passed index {index}[ in step {node_step}] without applying {entry}, which was committed there" BY_OTHER) \
 \
@@ -242,7 +243,7 @@ MESSAGE(COMMIT_QUORUM, TOO_FEW_COPIES, "too-few-copies", SEES_LOG, \
 CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, "paper/figure-8-safe.scn", \
     "a node that lacks a committed entry cannot win an election") \
 MESSAGE(COMMITTED_DURABILITY, ELECTABLE, "electable-without-entry", SEES_LOG, \
-    "entry {index} ({entry}) was committed" BY_OTHER ", but {node} could win an election without it, with last entry {last} of term {last_term}[: {reason}]") \
+    "entry {index} ({entry}) was committed" BY_OTHER ", but {node} could win an election without it, with last entry {last} of term {last_term}: {reason}") \
 \
 CHECK(VOTE_ONCE, "vote-once", "5.2", INTERNAL, "election/double-vote.scn", \
     "a node votes for at most one candidate per term, and remembers its vote") \

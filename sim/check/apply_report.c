@@ -42,11 +42,23 @@ static void cite_agreement(struct checks *k, const struct observation *o, uint64
                    nodes_text(agreeing).text, node_set_count(agreeing) == 1 ? "s" : "", first);
 }
 
+/* Neither node need be at fault if nothing proves which entry belongs at the index: a third one may have
+ * lost it, or voted for a leader without it. The crashes and the election since then lead there. */
+static void cite_events_since(struct checks *k, const struct observation *o, struct origin first) {
+    const struct leader_record *r = leader_of(k, o->after->term);
+    if (r != NULL && r->step > first.step) {
+        history_cite_victory(k, r->leader, r->term);
+        history_cite_voters(k, r->leader, r->term);
+    }
+    for (node_id id = 1; id <= k->node_count; id++) history_cite_crash(k, id, first.step);
+}
+
 /* ---- the order of entries ---- */
 
 static void cite_rewind(struct checks *k, const struct restore *restore) {
     if (!restore->reached.is_start)
-        cite_origin(k, restore->reached, "had its state machine at index %llu", (ull)restore->from);
+        cite_origin(k, restore->reached, "advanced its state machine to index %llu",
+                    (ull)restore->from);
     cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
 }
 
@@ -68,16 +80,29 @@ static bool is_rewound(const struct checks *k, const struct node_shadow *n) {
            chain_at(&k->chain, from)->executed_at > n->applied;
 }
 
+/* Returns the term of the command's entry if the node had to apply it at that index, because it is
+ * committed or in the node's own log. Otherwise returns 0. */
+static uint64_t term_of_due_command(const struct checks *k, node_id id, uint64_t index,
+                                    uint64_t command) {
+    const struct node_shadow *n = &k->nodes[id];
+    const struct chain_entry *e = committed_at(k, index);
+    tree_id record = e != NULL       ? e->record
+                     : n->is_current ? chain_record_in(&k->chain, &n->memory, index)
+                                     : 0;
+    return record != 0 && record_of(k, record)->command == command ? record_of(k, record)->term : 0;
+}
+
 void apply_report_skipped(struct checks *k, const struct observation *o, uint64_t skipped) {
     const struct node_shadow *n = &k->nodes[o->node];
     const struct restore *rewind = &n->provenance.rewind;
     const struct chain_entry *e = chain_at(&k->chain, skipped);
-    bool has_rewound = is_rewound(k, n), is_committed = is_committed_as(k, skipped, e->command);
+    bool has_rewound = is_rewound(k, n);
+    uint64_t due_term = term_of_due_command(k, o->node, skipped, e->command);
     check_fail(&k->found, MESSAGE_APPLY_SKIPPED, .node = o->node, .index = o->fact->u.applied.index,
                .previous = n->applied, .last = skipped, .entry = operation_text(k, e->command).text,
-               .other = e->applied.node, .other_step = e->applied.step,
-               .commit = is_committed ? skipped : 0, .observed = has_rewound ? rewind->from : 0,
-               .snapshot = rewind->to, .node_step = rewind->origin.step);
+               .other = e->applied.node, .other_step = e->applied.step, .entry_term = due_term,
+               .observed = has_rewound ? rewind->from : 0, .snapshot = rewind->to,
+               .node_step = rewind->origin.step);
     if (has_rewound) {
         cite_rewind(k, rewind);
         if (n->applied != rewind->to) cite_machine_move(k, o->node, n->applied);
@@ -88,9 +113,11 @@ void apply_report_skipped(struct checks *k, const struct observation *o, uint64_
     cite_first_applied(k, skipped);
     cite_machine_move(k, o->node, n->applied);
     cite_application(k, o);
-    if (!is_committed) cite_log(k, e->applied.node, skipped);
     cite_log(k, o->node, skipped);
+    if (due_term != 0) return;
+    cite_log(k, e->applied.node, skipped);
     cite_agreement(k, o, skipped);
+    cite_events_since(k, o, e->applied);
 }
 
 /* ---- the content of entries ---- */
@@ -111,10 +138,8 @@ void apply_report_result(struct checks *k, const struct observation *o) {
                .expected = verdict_name(e->verdict), .other = e->applied.node,
                .other_step = e->applied.step);
     cite_origin(k, e->applied, "applied entry %llu as %s", (ull)index, verdict_name(e->verdict));
-    const struct restore *restore = &k->nodes[o->node].provenance.restore;
-    if (restore->to != 0 && restore->to < index)
-        cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
-    history_cite_crash(k, o->node, restore->to != 0 ? restore->origin.step : 0);
+    history_cite_crash(k, o->node, 0);
+    cite_restore(k, o->node, 1, index);
     cite_origin(k, origin_now(k, o), "applied entry %llu as %s", (ull)index, actual);
     cite_agreement(k, o, index);
 }
@@ -131,9 +156,11 @@ void apply_report_different(struct checks *k, const struct observation *o) {
     cite_committed(k, index);
     cite_first_applied(k, index);
     cite_application(k, o);
-    if (!is_committed) cite_log(k, e->applied.node, index);
     cite_log(k, o->node, index);
+    if (is_committed) return;
+    cite_log(k, e->applied.node, index);
     cite_agreement(k, o, index);
+    cite_events_since(k, o, e->applied);
 }
 
 /* Reports an entry that is not the committed one at its index. The message shows either that one, or how
@@ -192,6 +219,14 @@ void apply_report_rollback(struct checks *k, const struct observation *o,
                    (ull)o->cluster->processes[o->node].applied);
 }
 
+/* The first restore after a crash is usually of the node's own files. */
+static void cite_restored(struct checks *k, const struct observation *o, uint64_t index) {
+    const struct provenance *p = &k->nodes[o->node].provenance;
+    bool is_first = !p->has_restored_last || p->restore.reached.is_start;
+    if (is_first && origin_now(k, o).source == 0) history_cite_crash(k, o->node, 0);
+    cite_machine_move(k, o->node, index);
+}
+
 void apply_report_incomplete(struct checks *k, const struct observation *o) {
     const struct process *p = &o->cluster->processes[o->node];
     uint64_t index = o->fact->u.restore.snapshot.index;
@@ -205,8 +240,7 @@ void apply_report_incomplete(struct checks *k, const struct observation *o) {
                  (ull)p->staging.bytes, (ull)p->staging.size);
     check_fail(&k->found, MESSAGE_SNAPSHOT_INCOMPLETE, .node = o->node, .index = index,
                .reason = reason);
-    if (origin_now(k, o).source == 0) history_cite_crash(k, o->node, 0);
-    cite_machine_move(k, o->node, index);
+    cite_restored(k, o, index);
 }
 
 /* Returns the index of the last command in that state, or INDEX_NONE if no node has had the state. */
@@ -230,8 +264,8 @@ void apply_report_wrong_state(struct checks *k, const struct observation *o, uin
                .entry = operation_text(k, e->command).text, .other = e->applied.node,
                .other_step = e->applied.step);
     cite_first_applied(k, differing);
-    if (origin_now(k, o).source == 0) history_cite_crash(k, o->node, 0);
-    cite_machine_move(k, o->node, index);
+    cite_restored(k, o, index);
+    cite_compactions(k, index);
     if (held != INDEX_NONE)
         check_cite(&k->found, 0, o->node, "the snapshot holds the commands up to index %llu",
                    (ull)held);
@@ -272,6 +306,6 @@ void apply_report_unexecuted_answer(struct checks *k, const struct observation *
     cite_created(k, record);
     cite_committed(k, index);
     if (record != 0) cite_copy(k, o->node, index, record);
-    else cite_machine_move(k, o->node, applied);
+    else if (applied != 0) cite_machine_move(k, o->node, applied);
     cite_answer(k, o);
 }

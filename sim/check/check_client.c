@@ -58,10 +58,8 @@ REPORTER void report_command(struct checks *k, const struct observation *o, enum
                .other_entry = operation_text(k, earlier_command).text, .first = first,
                .other = executed.node, .other_step = executed.step);
     cite_execution(k, first);
-    const struct restore *restore = &k->nodes[o->node].provenance.restore;
-    if (first != 0 && restore->to >= first && restore->to < index)
-        cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
     if (executed.step != 0) history_cite_crash(k, o->node, executed.step);
+    if (first != 0) cite_restore(k, o->node, first, index);
     cite_execution(k, index);
 }
 
@@ -157,10 +155,12 @@ void check_client_read(struct checks *k, const struct observation *o) {
     if (s->read == handle) return; /* The client asks again: the read began before. */
     s->read = handle;
     s->floor = k->shown;
-    s->read_step = k->found.step;
+    s->read_step = k->has_history ? k->found.step : 0;
     s->asked = o->step->node;
 }
 
+/* The usual causes are a leader that was deposed, and a new one that has yet to catch up, so the
+ * evidence has the election of the later term. */
 REPORTER void report_stale_read(struct checks *k, const struct observation *o, uint64_t index) {
     uint64_t handle = o->fact->u.read.handle;
     const struct client_shadow *s = &k->clients[client_of(handle)];
@@ -169,9 +169,9 @@ REPORTER void report_stale_read(struct checks *k, const struct observation *o, u
                .request = operation_text(k, handle).text, .index = index, .observed = floor->index,
                .other = floor->origin.node, .other_step = floor->origin.step,
                .node_step = s->read_step);
-    if (floor->origin.term > o->after->term && leader_of(k, floor->origin.term) != NULL)
-        history_cite_victory(k, leader_of(k, floor->origin.term)->leader, floor->origin.term);
-    cite_machine_move(k, o->node, o->fact->u.read.index);
+    uint64_t term = floor->origin.term > o->after->term ? floor->origin.term : o->after->term;
+    if (floor->origin.term != o->after->term && leader_of(k, term) != NULL)
+        history_cite_victory(k, leader_of(k, term)->leader, term);
     if (floor->is_read) {
         cite_first_applied(k, floor->index);
         cite_origin(k, floor->origin, "served the read %s at index %llu",
@@ -180,6 +180,8 @@ REPORTER void report_stale_read(struct checks *k, const struct observation *o, u
         cite_origin(k, floor->origin, "acknowledged %s, at index %llu, to its client",
                     operation_text(k, floor->operation).text, (ull)floor->index);
     }
+    history_cite_crash(k, o->node, floor->origin.step);
+    cite_machine_move(k, o->node, o->fact->u.read.index);
     if (s->read_step != 0)
         check_cite(&k->found, s->read_step, s->asked, "client %u began the read %s at n%u",
                    client_of(handle), operation_text(k, handle).text, s->asked);

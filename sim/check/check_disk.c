@@ -190,8 +190,14 @@ static tree_id add_difference(const struct checks *k, const struct observation *
     if (!holds_snapshot(k, o->node, d)) {
         text_add(t, "the disk has a snapshot at index %llu of term %llu", (ull)d->snapshot.index,
                  (ull)d->snapshot.term);
-        if (d->snapshot.index == n->snapshot.index && d->snapshot.term == n->snapshot.term)
-            text_add(t, ", with another state or configuration than it wrote");
+        const struct node_members *members = shadow_members_at(k, o->node, &n->disk, n->disk.base);
+        bool is_same =
+            d->snapshot.index == n->snapshot.index && d->snapshot.term == n->snapshot.term;
+        if (is_same && d->snapshot.state != n->snapshot.state)
+            text_add(t, " with another state than it wrote");
+        else if (is_same)
+            text_add(t, " with the configuration %s, but it wrote %s",
+                     members_text(&d->image.members).text, members_text(members).text);
         else
             text_add(t, ", but it wrote one at index %llu of term %llu", (ull)n->snapshot.index,
                      (ull)n->snapshot.term);

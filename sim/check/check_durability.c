@@ -1,7 +1,9 @@
 /* check_durability.c - elections that the durable logs would allow. */
 #include "rules.h"
 
+#include "history_cite.h"
 #include "provenance.h"
+#include "text.h"
 
 /* The disk of a node that reports is unknown, but it votes by the log of a current view. */
 static const struct log_shadow *log_of_voter(const struct checks *k, node_id id) {
@@ -71,16 +73,26 @@ REPORTER void report_electable(struct checks *k, node_id id, const struct log_sh
         missing |= node_bit(voter);
         if (provenance_loss(k, voter, index, e->record) != NULL) losers |= node_bit(voter);
     }
+    struct node_text lacking = missing_copies_text(k, missing, index, e->record);
+    char reason[2 * sizeof lacking.text];
+    struct text t = text_begin(reason, sizeof reason);
+    text_add(&t, "%s", lacking.text);
+    if (supporters != missing)
+        text_add(&t, "%s%s %s it, but no more up-to-date log", missing != 0 ? "; " : "",
+                 nodes_text(supporters & ~missing).text,
+                 node_set_count(supporters & ~missing) == 1 ? "has" : "have");
     check_fail(&k->found, MESSAGE_ELECTABLE, .node = id, .index = index, .last = key.index,
                .last_term = key.term, .entry = record_text(k, e->record).text,
-               .other = e->committed.node, .other_step = e->committed.step,
-               .reason =
-                   missing != 0 ? missing_copies_text(k, missing, index, e->record).text : NULL);
+               .other = e->committed.node, .other_step = e->committed.step, .reason = reason);
     cite_created(k, e->record);
     cite_committed(k, index);
     check_cite(&k->found, 0, id, "%s could vote for n%u, whose configuration is %s",
                nodes_text(supporters).text, id, members_text(members).text);
-    if (key.term > record_of(k, e->record)->term) cite_created(k, shadow_at(log, log->last));
+    if (supporters != missing && leader_of(k, key.term) != NULL) {
+        history_cite_victory(k, leader_of(k, key.term)->leader, key.term);
+        history_cite_voters(k, leader_of(k, key.term)->leader, key.term);
+    }
+    if (supporters != missing) cite_created(k, shadow_at(log, log->last));
     FOR_EACH_NODE (voter, losers) cite_missing_copy(k, voter, index, e->record);
     FOR_EACH_NODE (voter, missing & ~losers) cite_missing_copy(k, voter, index, e->record);
     if (!node_set_has(missing, id)) cite_copy(k, id, index, e->record);

@@ -36,16 +36,6 @@ static bool replaces_lost_entry(const struct checks *k, tree_id record, tree_id 
     return true;
 }
 
-/* True if the entry was in the node's log, and now follows a snapshot of another log. */
-static bool has_kept_suffix(const struct checks *k, node_id id, tree_id record, tree_id rival) {
-    const struct node_shadow *n = &k->nodes[id];
-    const struct tree_record *r = record_of(k, record);
-    struct log_extent before = n->provenance.log;
-    if (r->index != n->memory.base + 1 || r->parent == record_of(k, rival)->parent) return false;
-    return (r->index <= before.last && tree_ancestor(&k->tree, before.record, r->index) == rival) ||
-           provenance_loss(k, id, r->index, rival) != NULL;
-}
-
 /* "If existing log entry has same index and term as snapshot's last included entry, retain log entries
  * following it", and otherwise "discard the entire log" (figure 13). */
 REPORTER void report_kept_suffix(struct checks *k, const struct observation *o, tree_id record,
@@ -72,8 +62,27 @@ REPORTER void report_kept_suffix(struct checks *k, const struct observation *o, 
     if (o->is_first_of_incarnation) history_cite_crash(k, o->node, 0);
 }
 
-REPORTER void report_logs_differ(struct checks *k, const struct observation *o, tree_id record,
-                                 tree_id rival) {
+/* "If an existing entry conflicts with a new one, delete the existing entry and all that follow it"
+ * (figure 2). */
+REPORTER void report_kept_successor(struct checks *k, const struct observation *o, tree_id record,
+                                    tree_id rival) {
+    const struct tree_record *r = record_of(k, rival);
+    uint64_t first = provenance_fork(k, record, rival);
+    tree_id new_entry = tree_ancestor(&k->tree, record, first);
+    tree_id old_entry = tree_ancestor(&k->tree, rival, first);
+    check_fail(&k->found, MESSAGE_LOGS_DIFFER, .node = o->node, .index = r->index,
+               .entry_term = r->term, .first = first, .entry = record_text(k, new_entry).text,
+               .other_entry = record_text(k, old_entry).text, .last = o->after->last);
+    cite_created(k, old_entry);
+    cite_appended(k, o->node, r->index, rival);
+    cite_created(k, new_entry);
+    if (o->is_first_of_incarnation) history_cite_crash(k, o->node, 0);
+    cite_origin(k, origin_now(k, o), "has %s at index %llu, and still has entry %llu of term %llu",
+                record_text(k, new_entry).text, (ull)first, (ull)r->index, (ull)r->term);
+}
+
+REPORTER void report_other_log(struct checks *k, const struct observation *o, tree_id record,
+                               tree_id rival) {
     const struct tree_record *r = record_of(k, rival);
     uint64_t first = provenance_fork(k, record, rival);
     tree_id own = tree_ancestor(&k->tree, record, first);
@@ -94,6 +103,22 @@ REPORTER void report_logs_differ(struct checks *k, const struct observation *o, 
     if (r->origin.node == o->node) cite_copy(k, o->node, r->index, rival);
 }
 
+/* A node that had the very same entry after another past has contradicted itself. */
+REPORTER void report_logs_differ(struct checks *k, const struct observation *o, tree_id record,
+                                 tree_id rival) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    const struct tree_record *r = record_of(k, record);
+    struct log_extent before = n->provenance.log;
+    bool is_same_entry = r->body == record_of(k, rival)->body;
+    bool had_it = is_same_entry && r->index > before.base && r->index <= before.last &&
+                  tree_ancestor(&k->tree, before.record, r->index) == rival;
+    bool has_deleted = is_same_entry && provenance_loss(k, o->node, r->index, rival) != NULL;
+    bool follows_snapshot = r->index == n->memory.base + 1;
+    if (follows_snapshot && (had_it || has_deleted)) report_kept_suffix(k, o, record, rival);
+    else if (had_it) report_kept_successor(k, o, record, rival);
+    else report_other_log(k, o, record, rival);
+}
+
 /* Finds or makes the record of an entry that a log now has. "If two logs contain an entry with the
  * same index and term, then the logs are identical in all entries up through the given index"
  * (5.3, Log Matching). */
@@ -110,12 +135,9 @@ static tree_id add_record(struct checks *k, const struct observation *o, tree_id
     if (is_new && record_of(k, record)->index <= top)
         k->found.reach |=
             REACH_PARTS; /* A checkpoint names the records of other logs by their order. */
-    if (record == 0) {
-        k->found.undecided = "the entry tree is full";
-    } else if (rival != 0 && !replaces_lost_entry(k, record, rival)) {
-        if (has_kept_suffix(k, o->node, record, rival)) report_kept_suffix(k, o, record, rival);
-        else report_logs_differ(k, o, record, rival);
-    }
+    if (record == 0) k->found.undecided = "the entry tree is full";
+    else if (rival != 0 && !replaces_lost_entry(k, record, rival))
+        report_logs_differ(k, o, record, rival);
     return record;
 }
 
@@ -169,7 +191,9 @@ static void check_append_only(struct checks *k, const struct observation *o) {
 static void cite_snapshot(struct checks *k, const struct observation *o) {
     const struct node_snapshot *snapshot = &o->after->snapshot;
     cite_origin(k, origin_now(k, o), "%s a snapshot at index %llu of term %llu",
-                o->is_first_of_incarnation ? "started with" : "began its log after",
+                o->is_first_of_incarnation         ? "started with"
+                : o->step->effects->apply_snapshot ? "installed"
+                                                   : "switched to",
                 (ull)snapshot->index, (ull)snapshot->term);
 }
 
@@ -200,6 +224,7 @@ REPORTER void report_wrong_snapshot(struct checks *k, const struct observation *
     cite_committed(k, snapshot->index);
     if (sees(k, SEES_APPLIED_ENTRIES)) cite_first_applied(k, snapshot->index);
     if (o->is_first_of_incarnation) history_cite_crash(k, o->node, 0);
+    cite_compactions(k, snapshot->index);
     cite_snapshot(k, o);
 }
 
@@ -224,6 +249,9 @@ static void check_image(struct checks *k, const struct observation *o, tree_id r
                .actual = members_text(&image.members).text,
                .expected = members_text(&r->members).text);
     cite_committed(k, r->members_index);
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    uint64_t latest = record_of(k, shadow_at(log, log->last))->members_index;
+    if (latest > r->index) cite_appended(k, o->node, latest, shadow_at(log, latest));
     cite_snapshot(k, o);
 }
 

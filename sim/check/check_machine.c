@@ -75,7 +75,6 @@ static void note_place(const struct observation *o) {
  * so these are the evidence. The reference executes each command when the first node does. */
 REPORTER void cite_machine(struct checks *k, const struct observation *o) {
     const struct fact *fact = o->fact;
-    const struct restore *restore = &k->nodes[o->node].provenance.restore;
     uint64_t applied = k->nodes[o->node].applied;
     struct origin first = chain_at(&k->chain, applied)->applied;
     bool is_known = applied != 0 && applied <= k->chain.applied;
@@ -83,8 +82,7 @@ REPORTER void cite_machine(struct checks *k, const struct observation *o) {
         cite_origin(k, first, "was the first to apply index %llu, and agreed with the reference",
                     (ull)applied);
     history_cite_crash(k, o->node, 0);
-    if (restore->to != 0)
-        cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
+    cite_restore(k, o->node, 1, INDEX_NONE);
     cite_machine_move(k, o->node, applied);
     if (fact->type == FACT_SERVE)
         cite_origin(k, origin_now(k, o), "served the read %s",

@@ -247,6 +247,7 @@ static void observe_panic(struct checks *k, const struct observation *o) {
 
 static void observe_unusable_files(struct checks *k, const struct observation *o) {
     check_fail(&k->found, MESSAGE_FILES_UNUSABLE, .node = o->node, .reason = o->fact->u.text);
+    history_cite_crash(k, o->node, 0);
     k->found.undecided = "a node that cannot use its files";
 }
 

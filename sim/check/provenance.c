@@ -28,7 +28,7 @@ void provenance_reset(struct node_shadow *n) {
     forget_incarnation(p);
     p->log = extent_of(&n->memory);
     p->loss_count = 0;
-    p->restore.to = p->acknowledged.term = 0;
+    p->restore.to = p->compaction.index = p->acknowledged.term = 0;
     p->matched = p->synced_step = 0;
     for (uint64_t i = n->memory.base + 1; i <= n->memory.last; i++)
         p->appended[i % NODE_LOG_MAX] = (struct origin){0};
@@ -64,10 +64,15 @@ void provenance_follow_log(struct checks *k, const struct observation *o) {
     const struct log_shadow *log = &n->memory;
     if (p->log.last > 0 && chain_record_in(&k->chain, log, p->log.last) != p->log.record) {
         struct log_loss *loss = &p->losses[p->loss_count++ % PROVENANCE_LOSSES_MAX];
-        *loss = (struct log_loss){origin_now(k, o), p->log, log->base,
-                                  o->cluster->processes[o->node].start_count};
+        const struct history_event *crash = history_last_crash(k, o->node);
+        *loss =
+            (struct log_loss){origin_now(k, o), p->log, log->base, crash != NULL ? crash->step : 0};
         loss->origin.is_start = is_start(o);
     }
+    if (log->base > p->log.base && !is_start(o) && !o->step->effects->apply_snapshot &&
+        log->base != p->restore.to)
+        p->compaction = (struct compaction){origin_now(k, o), log->base,
+                                            o->cluster->processes[o->node].applied};
     p->log = extent_of(log);
 }
 
@@ -140,7 +145,7 @@ static struct node_text with_term(const char *what, uint64_t term) {
 /* The log of a node that reports shows an entry that opens a session like a no-op. */
 static const char *commandless_name(const struct checks *k) {
     bool may_open = sees(k, SEES_REPORTS) && (k->cluster->impl->supports & NODE_HAS_SESSIONS);
-    return may_open ? "a no-op or session entry" : "a no-op";
+    return may_open ? "a non-command entry" : "a no-op";
 }
 
 struct node_text entry_text(const struct checks *k, const struct node_entry *entry) {
@@ -159,20 +164,26 @@ struct node_text record_text(const struct checks *k, tree_id record) {
     struct node_entry entry = {.term = r->term, .type = NODE_NOOP};
     if (r->command != 0) return with_term(operation_text(k, r->command).text, r->term);
     if (r->members_index == r->index) entry.type = NODE_MEMBERS;
-    else if (r->body != tree_body(&entry)) return with_term("an entry", r->term);
+    else if (r->body == TREE_UNKNOWN || !k->has_history) return with_term("an entry", r->term);
+    else if (r->body != tree_body(&entry)) entry.type = NODE_SESSION;
     return entry_text(k, &entry);
 }
 
 enum copy { COPY_IN_MEMORY, COPY_CRASHED, COPY_DELETED, COPY_SYNCING, COPY_NONE, COPY_COUNT };
 
-static bool holds(const struct checks *k, node_id id, uint64_t index, tree_id record) {
-    return chain_record_in(&k->chain, &k->nodes[id].memory, index) == record;
+/* The entry in the last log that the node has shown; 0: none. The shadow is empty while it restarts. */
+static tree_id held_by(const struct checks *k, node_id id, uint64_t index) {
+    struct log_extent log = k->nodes[id].provenance.log;
+    if (index > log.last) return 0;
+    if (index <= log.base || index <= k->tree.base) return chain_at(&k->chain, index)->record;
+    return tree_ancestor(&k->tree, log.record, index);
 }
 
-/* What has become of a copy that is not durable. The shadow of a node that is down is its log at the
+/* What has become of a copy that is not durable. A node that is down last showed its log before the
  * crash, and the view of a node that is blocked may be behind its log. */
 static enum copy missing_copy(const struct checks *k, node_id id, uint64_t index, tree_id record) {
-    if (holds(k, id, index, record)) return k->nodes[id].is_alive ? COPY_IN_MEMORY : COPY_CRASHED;
+    if (held_by(k, id, index) == record)
+        return k->nodes[id].is_alive ? COPY_IN_MEMORY : COPY_CRASHED;
     const struct log_loss *loss = provenance_loss(k, id, index, record);
     if (loss != NULL) return loss->origin.is_start ? COPY_CRASHED : COPY_DELETED;
     return shadow_is_behind(k, id) && k->cluster->disks[id].pending > 0 ? COPY_SYNCING : COPY_NONE;
@@ -252,8 +263,10 @@ void cite_appended(struct checks *k, node_id id, uint64_t index, tree_id record)
 
 static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss, uint64_t index) {
     if (loss->origin.is_start) {
-        const struct process *p = &k->cluster->processes[id];
-        if (p->is_alive && p->start_count == loss->start_count) history_cite_crash(k, id, 0);
+        const struct history_event *crash = history_last_crash(k, id);
+        if (crash != NULL && crash->step == loss->crash_step) history_cite(k, id, crash);
+        else if (loss->crash_step != 0)
+            check_cite(&k->found, loss->crash_step, id, "n%u crashed", id);
         cite_origin(k, loss->origin, "restarted without entry %llu", (ull)index);
     } else if (loss->base > loss->before.base) {
         cite_origin(k, loss->origin, "discarded entry %llu for a snapshot at index %llu",
@@ -266,8 +279,8 @@ static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss,
 void cite_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {
     if (k->found.latest == NULL || id > k->node_count) return;
     const struct node_shadow *n = &k->nodes[id];
-    const struct log_shadow *log = &n->memory;
-    tree_id held = chain_record_in(&k->chain, log, index);
+    const struct log_extent *log = &n->provenance.log;
+    tree_id held = held_by(k, id, index);
     const struct log_loss *loss = held != record ? provenance_loss(k, id, index, record) : NULL;
     if (loss != NULL) {
         bool is_replaced = n->memory.records[index % NODE_LOG_MAX] != record;
@@ -286,7 +299,7 @@ void cite_missing_copy(struct checks *k, node_id id, uint64_t index, tree_id rec
     if (k->found.latest == NULL || id > k->node_count) return;
     enum copy copy = missing_copy(k, id, index, record);
     if (copy != COPY_SYNCING) cite_copy(k, id, index, record);
-    if (copy == COPY_SYNCING || holds(k, id, index, record))
+    if (copy == COPY_SYNCING || held_by(k, id, index) == record)
         durable_cite_entry(k, id, index, record_of(k, record)->term);
 }
 
@@ -314,6 +327,22 @@ void cite_first_applied(struct checks *k, uint64_t index) {
         cite_origin(k, e->applied, "applied %s at index %llu", operation_text(k, e->command).text,
                     (ull)index);
     else cite_origin(k, e->applied, "applied index %llu without executing a command", (ull)index);
+}
+
+void cite_restore(struct checks *k, node_id id, uint64_t first, uint64_t last) {
+    const struct restore *restore = &k->nodes[id].provenance.restore;
+    if (restore->to != 0 && restore->to >= first && restore->to <= last)
+        cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
+}
+
+void cite_compactions(struct checks *k, uint64_t index) {
+    for (node_id id = 1; id <= k->node_count && index != 0; id++) {
+        const struct compaction *c = &k->nodes[id].provenance.compaction;
+        if (c->index == index)
+            cite_origin(k, c->origin,
+                        "compacted its log up to index %llu, with its state machine at index %llu",
+                        (ull)index, (ull)c->applied);
+    }
 }
 
 void cite_machine_move(struct checks *k, node_id id, uint64_t index) {

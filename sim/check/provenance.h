@@ -19,9 +19,11 @@ static inline uint32_t origin_number(uint64_t value) {
     return value <= UINT32_MAX ? (uint32_t)value : 0;
 }
 
-/* The event that is being observed. */
+/* The event that is being observed. After a checkpoint, step numbers may mean nothing. */
 static inline struct origin origin_now(const struct checks *k, const struct observation *o) {
-    struct origin origin = {.step = origin_number(k->found.step), .node = o->node};
+    struct origin origin = {.node = o->node};
+    if (!k->has_history) return origin;
+    origin.step = origin_number(k->found.step);
     if (sees(k, SEES_ROLE) && !shadow_is_behind(k, o->node)) {
         origin.term = origin_number(o->after->term);
         origin.role = (uint8_t)o->after->role;
@@ -88,6 +90,10 @@ void cite_missing_copy(struct checks *k, node_id id, uint64_t index, tree_id rec
 void cite_committed(struct checks *k, uint64_t index);
 /* The first state machine that applied the index, or passed it without a command. */
 void cite_first_applied(struct checks *k, uint64_t index);
+/* The node's last restore, if it was of an index from `first` to `last`. */
+void cite_restore(struct checks *k, node_id id, uint64_t first, uint64_t last);
+/* The nodes that have last compacted their logs at that index. */
+void cite_compactions(struct checks *k, uint64_t index);
 /* The last event that moved the node's state machine, which has reached `index` by that. */
 void cite_machine_move(struct checks *k, node_id id, uint64_t index);
 

@@ -82,6 +82,35 @@ static void different_commands(void) {
     EVENT(2, APPLY(1, 2));
 }
 
+/* Nothing shows whether n1 or n2 is wrong, but n3 has crashed, and then helped to elect n2. */
+static void new_leader_lacks_a_command(void) {
+    begin_at(1);
+    elect(3);
+    EVENT(1, APPLY(1, 1));
+    mark('a');
+    EVENT(3, SAVE);
+    mark('k');
+    crash(3, 0);
+    restart(3);
+    for (node_id id = 2; id <= 3; id++) {
+        vote(id, 2, 2);
+        store(id);
+    }
+    mark('v');
+    lead(2);
+    mark('e');
+    EVENT(2, APPLY(1, 2));
+}
+
+static void skips_a_committed_command(void) {
+    begin_committed(2);
+    EVENT(1, APPLY(1, 1));
+    mark('f');
+    replicate(2, 2);
+    commit(2);
+    EVENT(2, APPLY(2, 2));
+}
+
 static void command_in_a_gap(void) {
     begin_at(0);
     EVENT(1, APPLY(2, 1));
@@ -202,6 +231,13 @@ static void follower_ignores_the_previous_term(void) {
     deliver_with(2, 1, NULL);
 }
 
+static void follower_overwrites_without_truncating(void) {
+    begin_diverged();
+    vote(1, 2, 0);
+    node(1)->log[1] = node(2)->log[1];
+    deliver_with(2, 1, OPS(SAVE));
+}
+
 static void follower_keeps_a_conflicting_suffix(void) {
     begin_overruled();
     node(1)->status.base = node(1)->status.commit = 1;
@@ -264,6 +300,19 @@ static void follower_replies_before_its_sync(void) {
     mark('b');
     node(1)->status.commit = 1;
     deliver_with(2, 1, NULL);
+}
+
+static void leader_counts_an_old_reply(void) {
+    begin_at(2);
+    elect(3);
+    EVENT(3, SEND(1));
+    mark('s');
+    append(1, 1);
+    store(1);
+    mark('a');
+    RECEIVE(3, 1, NOTHING);
+    mark('r');
+    commit(1);
 }
 
 /* The simulator believes a node that has synced, and probes only the first commits of a leader. */
@@ -339,6 +388,22 @@ static const struct evidence_case cases[] = {
                          "step $a: n1 applied c0.1 at index 1 (as leader in term 1)\n"
                          "step $z: n2 applied c0.2 at index 1 (as follower in term 1)\n"
                          "at index 1, n3 agrees with n1\n"},
+    {new_leader_lacks_a_command,
+     "state-machine-safety/applied-different-command\n"
+     "n1 applied c0.1 at index 1 in step $a, but n2 applied c0.2 there\n"
+     "step $a: n1 applied c0.1 at index 1 (as leader in term 1)\n"
+     "step $k: n3 crashed, and lost state bytes 0..1760\n"
+     "step $v: n3 voted for n2 in term 2\n"
+     "step $e: n2 became leader in term 2\n"
+     "step $z: n2 applied c0.2 at index 1 (as leader in term 2)\n"},
+    {skips_a_committed_command,
+     "state-machine-safety/skipped-command\n"
+     "n2 skipped c0.1 of term 1 at index 1, which n1 applied in step $f: it applied index 2 "
+     "directly after 0\n"
+     "step $b: n2 appended c0.1 of term 1 at index 1 (as follower in term 1)\n"
+     "step $c: n1 committed c0.1 of term 1 at index 1 (as leader in term 1)\n"
+     "step $f: n1 applied c0.1 at index 1 (as leader in term 1)\n"
+     "step $z: n2 applied c0.2 at index 2 (as follower in term 1)\n"},
     {command_in_a_gap,
      "state-machine-safety/applied-different-command\n"
      "n2 applied c0.2 at index 1, but n1 executed no command there: it passed that index in "
@@ -349,14 +414,14 @@ static const struct evidence_case cases[] = {
      "state-machine-safety/skipped-command\n"
      "n2 moved its state machine back from index 2 to 1 by restoring a snapshot in step $r; it"
      " then applied index 3 directly after 1, and skipped c0.2 at index 2\n"
-     "step $b: n2 had its state machine at index 2\n"
+     "step $b: n2 advanced its state machine to index 2\n"
      "step $r: n2 restored a snapshot at index 1 (on a packet from n1)\n"
      "step $z: n2 applied c0.3 at index 3\n"},
     {rollback_is_never_undone,
      "state-machine-safety/snapshot-rollback\n"
      "n1 rolled back to a snapshot at index 1 in step $r, after applying entry 2, and has not "
      "applied that entry again within 0.15 s\n"
-     "step $a: n1 had its state machine at index 2\n"
+     "step $a: n1 advanced its state machine to index 2\n"
      "step $r: n1 restored a snapshot at index 1\n"
      "step $z: the state machine of n1 is still at index 1\n"},
     {applies_what_its_snapshot_holds,
@@ -366,14 +431,14 @@ static const struct evidence_case cases[] = {
      "step $z: n2 applied c0.1 at index 1\n"},
     {snapshot_is_ahead_of_its_index,
      "state-machine-safety/restored-wrong-state\n"
-     "n2 restored a snapshot from n1 for index 1, but it already holds c0.2, which n1 applied "
-     "at index 2 in step $a\n"
+     "the snapshot that n2 restored for index 1 on a packet from n1 already holds c0.2, which "
+     "n1 applied at index 2 in step $a\n"
      "step $a: n1 applied c0.2 at index 2\n"
      "step $z: n2 restored a snapshot at index 1 (on a packet from n1)\n"
      "the snapshot holds the commands up to index 2\n"},
     {snapshot_is_behind_its_index,
      "state-machine-safety/restored-wrong-state\n"
-     "n2 restored a snapshot for index 2, but it lacks c0.2, which n1 applied at index 2 in "
+     "the snapshot that n2 restored for index 2 lacks c0.2, which n1 applied at index 2 in "
      "step $a\n"
      "step $a: n1 applied c0.2 at index 2\n"
      "step $z: n2 restored a snapshot at index 2\n"
@@ -436,6 +501,15 @@ static const struct evidence_case cases[] = {
      "step $f: n2 appended a no-op of term 2 at index 2 (as leader in term 2)\n"
      "step $z: n1 appended a no-op of term 2 at index 2 (as follower in term 2, on a packet "
      "from n2)\n"},
+    {follower_overwrites_without_truncating,
+     "log-matching/logs-differ\n"
+     "n1 replaced c0.1 of term 1 at index 1 with c0.3 of term 2, but kept entry 2 of term 1, "
+     "which came after the old entry; its log ends at index 2\n"
+     "step $a: n1 appended c0.1 of term 1 at index 1 (as leader in term 1)\n"
+     "step $b: n1 appended c0.2 of term 1 at index 2 (as leader in term 1)\n"
+     "step $d: n2 appended c0.3 of term 2 at index 1 (as leader in term 2)\n"
+     "step $z: n1 has c0.3 of term 2 at index 1, and still has entry 2 of term 1 (as follower "
+     "in term 2, on a packet from n2)\n"},
     {follower_keeps_a_conflicting_suffix,
      "log-matching/logs-differ\n"
      "n1 kept entry 2 of term 1 after installing a snapshot at index 1 in step $r, although "
@@ -495,9 +569,20 @@ static const struct evidence_case cases[] = {
      "step $b: n2 appended c0.1 of term 1 at index 1 (as follower in term 1)\n"
      "step $z: n1 advanced its commit index from 0 to 1 (as leader in term 1, on a packet from"
      " n2)\n"
-     "of the voters n1, n2 and n3, entry 1 is durable on n1\n"
+     "entry 1 is durable on n1 of {voters n1 n2 n3}\n"
      "n2 would restart with a log that ends at index 0 after a power loss, which would lose "
      "state bytes 0..1760\n"
+     "n3 has no entry 1: its log ends at index 0\n"},
+    {leader_counts_an_old_reply,
+     "commit-quorum/too-few-copies\n"
+     "leader n1 of term 1 committed entry 1 (c0.1 of term 1), but it is durable on only 1 of 3"
+     " voters: n2 and n3 lack it\n"
+     "step $a: n1 appended c0.1 of term 1 at index 1 (as leader in term 1)\n"
+     "step $r: n1 received its last packet from n3, which was sent in step $s, before the "
+     "entry existed\n"
+     "step $z: n1 advanced its commit index from 0 to 1 (as leader in term 1)\n"
+     "entry 1 is durable on n1 of {voters n1 n2 n3}\n"
+     "n2 has no entry 1: its log ends at index 0\n"
      "n3 has no entry 1: its log ends at index 0\n"},
     {follower_forgets_its_entry,
      "committed-durability/electable-without-entry\n"
@@ -523,8 +608,8 @@ static const struct evidence_case cases[] = {
      "n3 has no entry 3: its log ends at index 0\n"},
     {match_exceeds_the_acknowledgement,
      "match-truth/match-not-durable\n"
-     "leader n1 of term 1 has match index 2 for n2 since step $z, but that entry (c0.2 of term"
-     " 1) is not durable there: n2 lacks it\n"
+     "leader n1 of term 1 has match index 2 for n2, but that entry (c0.2 of term 1) is not "
+     "durable there: n2 lacks it\n"
      "step $k: n2 sent its highest acknowledgement so far: index 1, in term 1\n"
      "step $f: n1 appended c0.2 of term 1 at index 2 (as leader in term 1)\n"
      "step $z: n1 set its match index for n2 to 2 (as leader in term 1, on a packet from n2)\n"
