@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "chunk.h"
 #include "clock.h"
@@ -21,7 +22,8 @@ struct campaign_state {
     uint64_t chunk_seeds; /* The most seeds in a chunk. */
     double run_seconds;   /* The time of the merged runs. */
     bool is_out_of_seeds;
-    struct coverage coverage; /* That of the merged chunks, if until_covered is set. */
+    struct coverage coverage;   /* That of the merged chunks, if until_covered is set. */
+    struct stall_set confirmed; /* The stalls that the merged chunks have confirmed. */
     double start_time, progress_time;
     double cut_time; /* When the runs in progress were cut off. */
 };
@@ -80,9 +82,26 @@ static bool next_chunk(void *context, void *state) {
     if (more > left) more = left;
     chunk->first = chunk->seed = s->next_seed;
     chunk->last = s->next_seed + more * c->shards;
+    chunk->stalls.confirmed = s->confirmed;
     s->is_out_of_seeds = left == more;
     s->next_seed = chunk->last + c->shards;
     return fit_chunk(s, chunk);
+}
+
+/* With one worker, a stall that an earlier chunk has confirmed would have ended early. The chunk is
+ * run again, so that the results do not depend on which chunk has finished first. */
+static bool is_outdated(void *context, const void *state) {
+    const struct campaign_state *s = context;
+    return stall_sets_overlap(&((const struct chunk *)state)->stalls.doubted, &s->confirmed);
+}
+
+static void renew_chunk(void *context, void *state) {
+    struct chunk *chunk = state;
+    uint64_t first = chunk->first, last = chunk->last;
+    memset(chunk, 0, sizeof *chunk);
+    chunk->first = chunk->seed = first;
+    chunk->last = last;
+    chunk->stalls.confirmed = ((const struct campaign_state *)context)->confirmed;
 }
 
 /* ---- workers ---- */
@@ -202,6 +221,7 @@ static bool merge_chunk(void *context, const void *state) {
     const struct chunk_results *finished = chunk_results(chunk);
     merge_seeds(s, chunk);
     note_slow_seed(s, chunk);
+    stall_set_add_all(&s->confirmed, &chunk->stalls.confirmed);
     for (uint32_t i = 0; i < finished->finding_count; i++)
         if (!merge_finding(s, chunk, i)) return false;
     if (s->campaign->until_covered == 0) return true;
@@ -236,6 +256,8 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                      .run = run_chunk,
                                      .crashed = record_crash,
                                      .killed = report_kill,
+                                     .is_outdated = is_outdated,
+                                     .renew = renew_chunk,
                                      .merge = merge_chunk,
                                      .cut = cut_chunk,
                                      .progress = show_progress};

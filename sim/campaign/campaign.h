@@ -5,6 +5,9 @@
  * and a new worker replaces it. If a signal from outside kills a worker, there is no finding: its
  * chunk of seeds is run again.
  *
+ * The first stall of each signature runs to its limit, and later ones end when they are suspected
+ * (suspicion.h). "First" is by seed, not by time.
+ *
  * The time limit and an interrupt cut off the runs in progress, which neither pass nor fail. All
  * finished runs count, so with several workers the seeds of the result may have gaps. */
 #ifndef CAMPAIGN_H

@@ -138,6 +138,8 @@ static const struct finding *add_run(const struct campaign *campaign, struct sim
         chunk->is_repeating = true;
         is_found |= differs_when_repeated(campaign, s, chunk, is_found);
     }
+    if (finding->result.is_confirmation)
+        stall_set_add(&chunk->stalls.confirmed, finding->result.stall);
     chunk_add_run(chunk, is_found, sequences);
     return is_found ? finding : NULL;
 }
@@ -167,6 +169,7 @@ void chunk_run(const struct campaign *campaign, struct chunk *chunk) {
         chunk_run_after(campaign, &s, &chunk->early_seed);
         chunk->is_before_first = false;
         earlier = campaign->after;
+        s.stalls = &chunk->stalls;
         s.watch = campaign->check_determinism ? &watch : campaign->watch;
         if (campaign->has_sequences) s.cluster->observer = &sequences.observer;
     }

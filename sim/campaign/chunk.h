@@ -18,6 +18,7 @@ struct chunk {
     uint64_t seed;              /* The one that is running. */
     struct cluster_place place; /* Within the run of `seed`. */
     double start_time;          /* Of that run, by clock_seconds(); 0: no run is in progress. */
+    struct stall_record stalls; /* Those of the merged chunks, and of this one's earlier seeds. */
     /* With --check-determinism: the seed's first run is over, and chunk_current() has its result. */
     _Atomic bool is_repeating;
     /* The parent may kill the worker at any instruction. The worker therefore updates the copy that

@@ -279,6 +279,7 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
         r->tally.events += number_member(line, "events");
         r->tally.failures += summary->failures;
         r->tally.digest += strtoull(digest, NULL, 16);
+        r->tally.early_stalls += number_member(line, "early_stalls");
         r->gaps += summary->gaps;
         r->kills += number_member(line, "killed");
         uint64_t last = number_member(line, "seed_last");

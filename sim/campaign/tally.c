@@ -5,7 +5,9 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     tally->runs++;
     tally->steps += result->steps;
     tally->events += result->events;
-    tally->digest += result->digest;
+    bool is_suspected = has_failed && result->suspicion_digest != 0;
+    tally->digest += is_suspected ? result->suspicion_digest : result->digest;
+    tally->early_stalls += result->is_early;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] += result->counts[i];
     /* A run that failed may have ended before an attempt could succeed. */
     for (int i = 0; i < CAPABILITY_COUNT && !has_failed; i++)
@@ -28,6 +30,7 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     sum->steps += tally->steps;
     sum->events += tally->events;
     sum->digest += tally->digest;
+    sum->early_stalls += tally->early_stalls;
     sum->failures += tally->failures;
     sum->steps_to_failure += tally->steps_to_failure;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) sum->counts[i] += tally->counts[i];

@@ -9,7 +9,10 @@
 
 struct tally {
     uint64_t runs, steps, events;
-    uint64_t digest; /* The sum over all runs: the same however the seeds are split. */
+    /* The sum over all runs: the same however the seeds are split. A failed run counts only up to
+     * its first suspicion, because each shard runs other stalls to their limit. */
+    uint64_t digest;
+    uint64_t early_stalls; /* Runs that ended at a suspicion whose signature was confirmed. */
     uint64_t counts[COVERAGE_POINT_COUNT];
     uint64_t attempted[CAPABILITY_COUNT]; /* Passing runs that attempted each capability. */
     uint64_t completions[SEQUENCE_COUNT]; /* Completions of each sequence. */

@@ -118,8 +118,30 @@ static bool read_reply(struct worker *w) {
 
 /* ---- all workers ---- */
 
+static bool is_outdated(const struct worker_pool *pool, const struct pool_task *task) {
+    return pool->is_outdated != NULL && pool->is_outdated(pool->context, task->state);
+}
+
+/* A task that is running keeps its worker. The others take the workers that are idle, oldest first. */
+static bool renew_tasks(struct dispatcher *d) {
+    const struct worker_pool *pool = d->pool;
+    struct worker *idle = d->workers, *end = d->workers + pool->workers;
+    for (struct pool_task *task = d->oldest; task != NULL; task = task->next) {
+        if (!is_outdated(pool, task)) continue;
+        while (idle < end && (idle->task != NULL || idle->shared == NULL)) idle++;
+        if (task->worker != NULL) stop_worker(task->worker);
+        else if (idle < end) task->worker = idle;
+        else continue;
+        task->worker->task = task;
+        pool->renew(pool->context, task->copy);
+        if (!begin_task(task->worker)) return false;
+    }
+    return true;
+}
+
 static bool dispatch(struct dispatcher *d) {
     const struct worker_pool *pool = d->pool;
+    if (!renew_tasks(d)) return false;
     for (struct worker *w = d->workers; w < d->workers + pool->workers; w++) {
         if (w->task != NULL) continue;
         if (pool->tasks_max != 0 && d->task_count == pool->tasks_max) break;
@@ -169,14 +191,14 @@ static void remove_oldest(struct dispatcher *d) {
     free(task);
 }
 
-/* Returns false if the pool must stop. */
-static bool merge(struct dispatcher *d) {
+/* Returns false if the pool must stop. The last merge takes outdated tasks as they are. */
+static bool merge(struct dispatcher *d, bool is_last) {
     const struct worker_pool *pool = d->pool;
     for (; d->oldest != NULL; remove_oldest(d)) {
         if (interrupt_signal && pool->cut == NULL) break;
         const struct pool_task *task = d->oldest;
         if (pool->is_obsolete != NULL && pool->is_obsolete(pool->context, task->state)) continue;
-        if (task->worker != NULL) break;
+        if (task->worker != NULL || (!is_last && is_outdated(pool, task))) break;
         if (!pool->merge(pool->context, task->state)) return false;
     }
     return true;
@@ -195,7 +217,7 @@ static bool cut_tasks(struct dispatcher *d) {
         pool->cut(pool->context, w->task->state);
         end_task(w);
     }
-    merge(d);
+    merge(d, true);
     return true;
 }
 
@@ -205,7 +227,7 @@ static bool run_tasks(struct dispatcher *d) {
         if (!dispatch(d)) return false;
         if (d->oldest == NULL) return true;
         if (!wait_for_workers(d)) return false;
-        if (!merge(d)) return true;
+        if (!merge(d, false)) return true;
         pool->progress(pool->context, d->oldest);
     }
     return pool->cut == NULL || cut_tasks(d);

@@ -19,7 +19,7 @@ struct pool_task {
     struct pool_task *next;
     void *state; /* Its input and its results so far. */
     /* The rest is private. */
-    struct worker *worker; /* NULL: the task is done. */
+    struct worker *worker; /* NULL: the task is done, or waits to be run again. */
     uint32_t kills;
     max_align_t copy[]; /* The state before and after the task runs. */
 };
@@ -44,6 +44,10 @@ struct worker_pool {
     void (*killed)(void *context, const void *state, int signal_number);
     /* Returns true if the oldest task is no longer needed, and is not merged; may be NULL. */
     bool (*is_obsolete)(void *context, const void *state);
+    /* Returns true if a task, which may still be running, depends on a result that was merged after
+     * it began. renew() then resets its state, and it is run again. Both may be NULL. */
+    bool (*is_outdated)(void *context, const void *state);
+    void (*renew)(void *context, void *state);
     /* Returns false to end all other tasks. */
     bool (*merge)(void *context, const void *state);
     /* Completes the state of a task whose worker was stopped by an interrupt or the deadline. All

@@ -193,7 +193,9 @@ bool repetition_run(struct repetition *r, const struct finding *finding,
     r->path[0] = 0;
     show_worker_run(r, origin);
     bool is_done = true;
-    if (!finding->divergence.is_found) {
+    /* A stall that was decided early follows one of its signature, and its repetition would take the
+     * whole limit. */
+    if (!finding->divergence.is_found && !finding->result.is_early) {
         /* A saved run is replayed in a fresh process, without the seeds of --after. */
         if (may_save && r->options->campaign.after.range_count == 0)
             is_done = repeat_and_save(r, origin);

@@ -351,29 +351,41 @@ static struct wait_context step_of(const struct cluster *c) {
     return s;
 }
 
-/* Each of these may be the cause of those after it. A missing proposal has no name, because it is
+/* Each of these may be the cause of those after it. A missing proposal is of no kind, because it is
  * never the only one: some node has not committed its last entry either. */
 static const struct {
     void (*add)(struct wait_context *, struct text *);
-    const char *name; /* Part of the signature of a stall, so it never changes. */
+    enum waiting_for kind;
 } waits[] = {
-    {wait_for_leader, "election"},           {wait_for_transfer, "transfer"},
-    {wait_for_members, "membership-change"}, {wait_for_proposal, NULL},
-    {wait_for_nodes, "replication"},         {wait_for_clients, "clients"},
+    {wait_for_leader, WAITING_ELECTION},           {wait_for_transfer, WAITING_TRANSFER},
+    {wait_for_members, WAITING_MEMBERSHIP_CHANGE}, {wait_for_proposal, WAITING_COUNT},
+    {wait_for_nodes, WAITING_REPLICATION},         {wait_for_clients, WAITING_CLIENTS},
 };
 enum { WAIT_COUNT = sizeof waits / sizeof waits[0] };
 
-const char *describe_waiting_for(const struct cluster *c) {
+enum waiting_for describe_waiting(const struct cluster *c) {
     char unused[1];
     struct text t = text_begin(unused, sizeof unused);
     struct wait_context s = step_of(c);
-    if (c->goal.stage == GOAL_TRANSFER) return "transfer";
+    if (c->goal.stage == GOAL_TRANSFER) return WAITING_TRANSFER;
     for (size_t i = 0; i < WAIT_COUNT && c->goal.stage == GOAL_SETTLE; i++) {
-        if (waits[i].name == NULL) continue;
+        if (waits[i].kind == WAITING_COUNT) continue;
         waits[i].add(&s, &t);
-        if (s.waits != 0) return waits[i].name;
+        if (s.waits != 0) return waits[i].kind;
     }
-    return "quiescence";
+    return WAITING_QUIESCENCE;
+}
+
+/* Known-findings files hold these names, so they never change. */
+const char *describe_waiting_for(const struct cluster *c) {
+    static const char *const names[WAITING_COUNT] = {[WAITING_ELECTION] = "election",
+                                                     [WAITING_TRANSFER] = "transfer",
+                                                     [WAITING_MEMBERSHIP_CHANGE] =
+                                                         "membership-change",
+                                                     [WAITING_REPLICATION] = "replication",
+                                                     [WAITING_CLIENTS] = "clients",
+                                                     [WAITING_QUIESCENCE] = "quiescence"};
+    return names[describe_waiting(c)];
 }
 
 /* Clients wait for everything else, so they do not distinguish two stalls. */

@@ -30,8 +30,18 @@ void describe_stall(const struct cluster *c, struct description *out);
 /* A line for each thing that keeps the liveness phase from its goal, each with its end. At least one
  * until the goal is reached. */
 void describe_goal(const struct cluster *c, char *text, size_t size);
-/* Names the kind of the first of these lines: "election", "transfer", "membership-change",
- * "replication", "clients" or "quiescence". Stalls with different names have different causes. */
+/* The kind of the first of these lines. Stalls of different kinds have different causes. */
+enum waiting_for {
+    WAITING_ELECTION,
+    WAITING_TRANSFER,
+    WAITING_MEMBERSHIP_CHANGE,
+    WAITING_REPLICATION,
+    WAITING_CLIENTS,
+    WAITING_QUIESCENCE,
+    WAITING_COUNT
+};
+enum waiting_for describe_waiting(const struct cluster *c);
+/* Returns the name of that kind, which is part of the signature of a stall. */
 const char *describe_waiting_for(const struct cluster *c);
 /* Returns the kinds of all of these lines as a set, so that stalls can be compared in more detail. */
 uint32_t describe_waits(const struct cluster *c);

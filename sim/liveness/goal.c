@@ -41,23 +41,28 @@ static uint64_t elections_us(const struct cluster *c, uint32_t count) {
     return count * schedule_longest_election_us(c) * (PER_MILLE + c->config.drift) / PER_MILLE;
 }
 
-uint64_t goal_settle_us(const struct cluster *c) {
+uint64_t goal_election_us(const struct cluster *c) { return elections_us(c, 1); }
+
+uint64_t goal_clients_us(const struct cluster *c) {
     const struct cluster_config *config = &c->config;
     uint64_t retries_us = (uint64_t)SETTLE_RETRIES * config->retry_us;
-    uint64_t search_us = (uint64_t)SEARCH_INTERVALS * cluster_count(c) * config->client_us;
+    return retries_us + (uint64_t)SEARCH_INTERVALS * cluster_count(c) * config->client_us;
+}
+
+static uint64_t settle_us(const struct cluster *c) {
+    const struct cluster_config *config = &c->config;
     /* An event of the fault phase may still be on its way: its packet was delayed, and its node was
      * paused or blocked by its disk. */
     uint64_t late_us = (uint64_t)config->latency_us_max + config->delay_us_max +
                        config->pause_us_max + config->hang_us_max;
-    return elections_us(c, SETTLE_ELECTIONS >> c->limit_halvings) + retries_us + search_us +
-           late_us;
+    return elections_us(c, SETTLE_ELECTIONS) + goal_clients_us(c) + late_us;
 }
 
 /* ---- the beginnings of the stages ---- */
 
 static void begin_settle(struct cluster *c) {
     c->goal.stage = GOAL_SETTLE;
-    c->goal.due_us = c->clock_us + goal_settle_us(c);
+    c->goal.due_us = c->clock_us + settle_us(c);
 }
 
 /* Both writes and their absence can hide a stall. A new entry makes a leader send to every follower,

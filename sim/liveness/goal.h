@@ -7,8 +7,11 @@
 
 #include "cluster.h"
 
-/* The time that the live quorum has to converge. */
-uint64_t goal_settle_us(const struct cluster *c);
+/* The units of the time limit: the longest election timeout, and the time that clients get for their
+ * retries and for two searches of the leader. */
+uint64_t goal_election_us(const struct cluster *c);
+uint64_t goal_clients_us(const struct cluster *c);
+
 /* Chooses the stages, and begins the first one. REQUIRES: choices are still taken. */
 void goal_begin(struct cluster *c);
 /* Begins the next stage if the goal of this one is reached. It is called after each step. */

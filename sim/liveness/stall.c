@@ -43,7 +43,7 @@ static bool is_client_served(struct stall_watch *w, const struct cluster *c) {
 }
 
 static void note_progress(struct stall_watch *w, const struct cluster *c) {
-    w->ends[0] = w->progress = point_now(w, c);
+    w->ends[0] = point_now(w, c);
     w->parts = 0;
 }
 
@@ -70,7 +70,8 @@ void stall_begin(struct stall_watch *w, const struct cluster *c) {
     if (longest_us < config->client_us) longest_us = config->client_us;
     w->node_events = STALL_STORM_EVENTS * (1 + longest_us / ((uint64_t)config->heartbeat_us * 100));
     w->idle_steps = c->idle_steps;
-    w->part_us = goal_settle_us(c) / STALL_PARTS;
+    w->part_us = goal_election_us(c);
+    w->search_us = goal_clients_us(c) / 2;
     begin_stage(w, c);
 }
 
@@ -80,7 +81,8 @@ bool stall_observe(struct stall_watch *w, const struct cluster *c) {
     if (node_set_has(c->live_quorum, id) && has_node_advanced(w, c, id)) note_progress(w, c);
     if (c->record.has_answers && is_client_served(w, c)) note_progress(w, c);
     struct stall_point now = point_now(w, c), *begin = &w->ends[w->parts];
-    bool has_ended = now.clock_us - begin->clock_us >= w->part_us ||
+    uint64_t part_us = w->part_us + (w->parts == 0 ? w->search_us : 0);
+    bool has_ended = now.clock_us - begin->clock_us >= part_us ||
                      (now.events - begin->events) * STALL_PARTS >= events_max(w, c);
     if (!has_ended || w->parts == STALL_PARTS) return false;
     w->ends[++w->parts] = now;
@@ -101,10 +103,15 @@ static int64_t rate(const struct stall_point *from, const struct stall_point *to
 }
 
 enum stall_limit stall_expected_limit(const struct stall_watch *w, const struct cluster *c) {
+    enum { GROWTH_MAX = 16 }; /* About that of a linear growth from a suspicion to the limit. */
     const struct stall_point *middle = &w->ends[w->parts / 2], *now = &w->ends[w->parts];
     int64_t left_ms = ((int64_t)c->goal.due_us - (int64_t)now->clock_us) / 1000;
-    if (left_ms > 0 && rate(middle, now) > (events_max(w, c) - now->events) * 1000 / left_ms)
-        return STALL_EVENT_LIMIT;
-    return c->goal.stage == GOAL_SETTLE && !liveness_is_blocked(c) ? STALL_TIME_LIMIT
-                                                                   : STALL_NO_LIMIT;
+    int64_t storm_rate = (events_max(w, c) - now->events) * 1000 / (left_ms > 0 ? left_ms : 1);
+    int64_t recent_rate = rate(middle, now);
+    if (recent_rate > storm_rate) return STALL_EVENT_LIMIT;
+    /* If every heartbeat starts another endless exchange, a harmless rate grows into a storm. */
+    bool is_growing = recent_rate > 2 * rate(&w->ends[0], middle);
+    if (is_growing && recent_rate > storm_rate / GROWTH_MAX) return STALL_NO_LIMIT;
+    bool is_final = c->goal.stage == GOAL_SETTLE && !liveness_is_blocked(c);
+    return is_final ? STALL_TIME_LIMIT : STALL_NO_LIMIT;
 }

@@ -16,8 +16,9 @@
  * take 11,000 (mutant T03). */
 enum { STALL_STORM_EVENTS = 50000 };
 
-/* The time without progress is counted in parts. A stage has this many of them before it reaches
- * its limit of time or of events, so a part is about one election timeout, or less in a storm. */
+/* The time without progress is counted in parts. A part lasts for one election timeout, or in a storm
+ * for this fraction of the limit of events, so that a stall reaches either limit after about as many
+ * parts. The first part also lasts for as long as a client needs to find the leader. */
 enum { STALL_PARTS = 360 };
 
 enum stall_limit {
@@ -42,10 +43,9 @@ struct stall_watch {
     } marks[NODE_MAX + 1];
     uint32_t served_clients;
 
-    struct stall_point progress; /* The last progress. */
-    uint32_t parts;              /* The parts that have ended since then. */
-    uint64_t part_us;
-    struct stall_point ends[STALL_PARTS + 1]; /* The ends of those parts; 0 is `progress`. */
+    uint64_t part_us, search_us;
+    uint32_t parts; /* The parts that have ended since the last progress. */
+    struct stall_point ends[STALL_PARTS + 1]; /* The ends of those parts; 0 is that progress. */
 };
 
 /* REQUIRES: the liveness phase has begun. */
@@ -55,7 +55,7 @@ bool stall_observe(struct stall_watch *w, const struct cluster *c);
 
 enum stall_limit stall_reached_limit(const struct stall_watch *w, const struct cluster *c);
 /* The limit that the stage will reach if the cluster continues as it has since its last progress.
- * There is none if the operator will intervene, or if the stage ends by itself. */
+ * There is none if the operator will intervene, if the stage ends by itself, or if it is unclear. */
 enum stall_limit stall_expected_limit(const struct stall_watch *w, const struct cluster *c);
 
 #endif

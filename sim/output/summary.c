@@ -220,6 +220,11 @@ static void print_totals(FILE *out, const struct summary *s) {
         fprintf(out,
                 "note: %" PRIu64 " of these seeds did not finish, and neither passed nor failed\n",
                 r->gaps);
+    if (t->early_stalls > 0)
+        fprintf(out,
+                "note: %" PRIu64 " stall%s decided early, after one with the same signature had "
+                "reached the limit\n",
+                t->early_stalls, t->early_stalls == 1 ? " was" : "s were");
     if (r->kills > 0)
         fprintf(out, "note: %" PRIu64 " worker%s killed externally; those seeds were run again\n",
                 r->kills, r->kills == 1 ? " was" : "s were");

@@ -98,6 +98,7 @@ void summary_print_json(const struct summary *s) {
     json_put_uint(&w, "findings", r->findings);
     json_put_uint(&w, "failures", t->failures);
     put_known(&w, c->known, r->known);
+    json_put_uint(&w, "early_stalls", t->early_stalls);
     json_put_uint(&w, "steps_per_failure", t->failures > 0 ? t->steps / t->failures : 0);
     json_put_digest(&w, "digest", t->digest);
     json_put_bool(&w, "interrupted", r->is_interrupted);

@@ -7,7 +7,6 @@
 #include "engine.h"
 #include "goal.h"
 #include "node_pair.h"
-#include "suspicion.h"
 
 bool simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled) {
     *s = (struct simulator){.enabled = enabled};
@@ -81,6 +80,18 @@ static void report_stall(struct simulator *s, const struct stall_watch *w, enum 
     if (s->description != NULL) describe_stall(s->cluster, s->description);
 }
 
+/* Called at the end of each part without progress. */
+static void suspect(struct simulator *s, const struct stall_watch *w, struct suspicion *suspicion,
+                    struct run_result *out) {
+    enum patience patience = s->screens_stalls ? PATIENCE_SCREEN : PATIENCE_CAMPAIGN;
+    if (!s->screens_stalls && s->stalls == NULL) return;
+    if (!suspicion_update(suspicion, w, s->checks, s->cluster, patience)) return;
+    if (out->suspicion_digest == 0) out->suspicion_digest = s->cluster->digest;
+    out->stall = suspicion->kind;
+    out->is_early = s->screens_stalls || stall_set_has(&s->stalls->confirmed, out->stall);
+    if (!out->is_early) stall_set_add(&s->stalls->doubted, out->stall);
+}
+
 static void run_liveness(struct simulator *s, struct run_result *out) {
     struct cluster *c = s->cluster;
     struct stall_watch watch;
@@ -89,18 +100,16 @@ static void run_liveness(struct simulator *s, struct run_result *out) {
     goal_advance(c);
     stall_begin(&watch, c);
     while (c->goal.stage != GOAL_REACHED) {
-        enum stall_limit limit = stall_reached_limit(&watch, c);
+        enum stall_limit limit = out->is_early ? suspicion.limit : stall_reached_limit(&watch, c);
         if (limit != STALL_NO_LIMIT) {
             report_stall(s, &watch, limit);
+            out->is_confirmation =
+                !out->is_early && suspicion_is_right(&suspicion, &watch, s->checks, c);
             return;
         }
         if (!advance(s, cluster_step(c))) return;
         goal_advance(c);
-        if (!stall_observe(&watch, c) || !s->screens_stalls) continue;
-        if (!suspicion_update(&suspicion, &watch, s->checks, c, SUSPICION_SCREEN_PARTS)) continue;
-        report_stall(s, &watch, suspicion.limit);
-        out->is_early = true;
-        return;
+        if (stall_observe(&watch, c)) suspect(s, &watch, &suspicion, out);
     }
     checks_compare(s->checks, c);
 }

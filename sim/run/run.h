@@ -6,6 +6,7 @@
 
 #include "check.h"
 #include "describe.h"
+#include "suspicion.h"
 
 enum run_outcome {
     RUN_PASSED,    /* Every check held, and the liveness phase reached its goal. */
@@ -20,6 +21,9 @@ struct run_result {
     struct violation violation; /* RUN_VIOLATED, RUN_STALLED */
     char reason[80];            /* RUN_UNDECIDED, RUN_DIVERGED */
     bool is_early;              /* The violation is a stall that has not reached its limit. */
+    bool is_confirmation;       /* It is one that was rightly suspected, and has reached it. */
+    struct stall_kind stall;    /* The kind of that stall. */
+    uint64_t suspicion_digest;  /* The digest at the first suspicion of a stall; 0: none. */
     uint64_t steps, events, digest;
     uint64_t liveness_us; /* The length of the liveness phase, in virtual time. */
     uint64_t counts[COVERAGE_POINT_COUNT];
@@ -39,6 +43,12 @@ struct run_watch {
     uint64_t digests[RUN_WATCH_MAX];
 };
 
+/* What a campaign knows of the stalls of its earlier seeds. */
+struct stall_record {
+    struct stall_set confirmed; /* A run ends early if it is suspected of one of these. */
+    struct stall_set doubted;   /* Gets the suspicions after which a run continues. */
+};
+
 /* The memory that a run needs, built once for many runs. */
 struct simulator {
     struct cluster *cluster;
@@ -52,6 +62,7 @@ struct simulator {
     /* A stall ends as soon as it is suspected, with the violation that its limit would most likely
      * give. A correct node may need the full limit, so such a result is no verdict. */
     bool screens_stalls;
+    struct stall_record *stalls; /* May be NULL. Without either, a stall runs to its limit. */
     /* The run ends undecided once the cluster has had this many events; may be NULL. Another process
      * may lower it. */
     const _Atomic uint64_t *events_max;

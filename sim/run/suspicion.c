@@ -1,21 +1,72 @@
 /* suspicion.c - asks the checks what they would report if the limit were reached now. */
 #include "suspicion.h"
 
-#include "describe.h"
+/* ---- sets ---- */
 
+bool stall_set_has(const struct stall_set *set, struct stall_kind kind) {
+    return (set->waiting_for[kind.message] >> kind.waiting_for & 1) != 0;
+}
+
+void stall_set_add(struct stall_set *set, struct stall_kind kind) {
+    set->waiting_for[kind.message] |= (uint8_t)(1u << kind.waiting_for);
+}
+
+void stall_set_add_all(struct stall_set *set, const struct stall_set *other) {
+    for (size_t i = 0; i < MESSAGE_COUNT; i++) set->waiting_for[i] |= other->waiting_for[i];
+}
+
+bool stall_sets_overlap(const struct stall_set *a, const struct stall_set *b) {
+    for (size_t i = 0; i < MESSAGE_COUNT; i++)
+        if ((a->waiting_for[i] & b->waiting_for[i]) != 0) return true;
+    return false;
+}
+
+/* ---- suspicions ---- */
+
+/* The parts without progress before a suspicion. Elections succeed by chance, and clients may wait
+ * for a long timer of a node, so these get longer: correct runs of libraft have been without a leader
+ * for 55 parts. Such stalls have few packets, and are cheap. */
+static const struct {
+    uint32_t parts, long_parts;
+} patiences[] = {[PATIENCE_SCREEN] = {12, 16}, [PATIENCE_CAMPAIGN] = {32, 72}};
+
+static struct stall_kind predict(const struct stall_watch *w, struct checks *k,
+                                 const struct cluster *c, enum stall_limit limit) {
+    struct stall_kind kind = {MESSAGE_COUNT, describe_waiting(c)};
+    if (limit != STALL_NO_LIMIT)
+        kind.message = checks_stall_message(k, c, limit == STALL_EVENT_LIMIT ? w->node_events : 0);
+    return kind;
+}
+
+static bool is_same(struct stall_kind a, struct stall_kind b) {
+    return a.message == b.message && a.waiting_for == b.waiting_for;
+}
+
+/* A cluster that keeps losing its leader waits for different things in turn. Its signature depends
+ * on the moment of the limit, so only a steady prediction becomes a suspicion. */
 bool suspicion_update(struct suspicion *s, const struct stall_watch *w, struct checks *k,
-                      const struct cluster *c, uint32_t parts) {
-    if (w->parts <= parts / 2) {
-        s->parts = 0;
+                      const struct cluster *c, enum patience patience) {
+    uint32_t steady_parts = patiences[patience].parts / 2;
+    if (w->parts <= steady_parts) {
+        *s = (struct suspicion){0};
         return false;
     }
-    s->limit = stall_expected_limit(w, c);
-    struct stall_kind kind = {MESSAGE_COUNT, describe_waiting_for(c)};
-    if (s->limit != STALL_NO_LIMIT)
-        kind.message =
-            checks_stall_message(k, c, s->limit == STALL_EVENT_LIMIT ? w->node_events : 0);
-    bool is_same = kind.message == s->kind.message && kind.waiting_for == s->kind.waiting_for;
-    s->parts = is_same ? s->parts + 1 : 1;
-    s->kind = kind;
-    return kind.message != MESSAGE_COUNT && s->parts >= parts / 2;
+    enum stall_limit limit = stall_expected_limit(w, c);
+    struct stall_kind kind = predict(w, k, c, limit);
+    if (!is_same(kind, s->kind)) *s = (struct suspicion){.kind = kind};
+    s->limit = limit;
+    if (++s->parts < steady_parts || s->is_raised || kind.message == MESSAGE_COUNT) return false;
+    bool is_long = limit == STALL_TIME_LIMIT &&
+                   (kind.waiting_for == WAITING_ELECTION || kind.waiting_for == WAITING_CLIENTS);
+    if (is_long && w->parts < patiences[patience].long_parts) return false;
+    s->is_raised = true;
+    return true;
+}
+
+bool suspicion_is_right(const struct suspicion *s, const struct stall_watch *w,
+                        const struct checks *k, const struct cluster *c) {
+    const struct violation *v = checks_violation(k);
+    bool has_recovered = w->parts == 0;
+    return s->is_raised && !has_recovered && v != NULL &&
+           is_same(s->kind, (struct stall_kind){v->message, describe_waiting(c)});
 }

@@ -1,17 +1,34 @@
-/* suspicion.h - predicts the verdict of a liveness phase that has stopped making progress. */
+/* suspicion.h - predicts the verdict of a liveness phase that has stopped making progress.
+ *
+ * A correct node may need the whole limit, so a suspicion is no verdict. It is confirmed if the run
+ * reaches the limit with the predicted signature. */
 #ifndef SUSPICION_H
 #define SUSPICION_H
 
 #include "check.h"
+#include "describe.h"
 #include "stall.h"
 
-/* The parts of the limit (stall.h) without progress after which a stall is suspected. */
-enum { SUSPICION_SCREEN_PARTS = 12 };
-
-/* The message of a stall and what it waits for, which make up its signature. */
+/* What makes up the signature of a stall. */
 struct stall_kind {
-    enum message_id message;
-    const char *waiting_for; /* A literal of describe_waiting_for(). */
+    enum message_id message; /* MESSAGE_COUNT: no violation is expected. */
+    enum waiting_for waiting_for;
+};
+
+/* An empty set is all zeros. */
+struct stall_set {
+    uint8_t waiting_for[MESSAGE_COUNT]; /* Bit i: enum waiting_for i. */
+};
+static_assert(WAITING_COUNT <= 8, "a stall_set has a bit for each kind");
+
+bool stall_set_has(const struct stall_set *set, struct stall_kind kind);
+void stall_set_add(struct stall_set *set, struct stall_kind kind);
+void stall_set_add_all(struct stall_set *set, const struct stall_set *other);
+bool stall_sets_overlap(const struct stall_set *a, const struct stall_set *b);
+
+enum patience {
+    PATIENCE_SCREEN,  /* A few correct runs in a thousand are suspected. */
+    PATIENCE_CAMPAIGN /* Hardly any is. */
 };
 
 /* It begins as all zeros. */
@@ -19,11 +36,14 @@ struct suspicion {
     enum stall_limit limit; /* The limit that the run is expected to reach. */
     struct stall_kind kind; /* The violation that it would then have. */
     uint32_t parts;         /* The parts in a row that have ended with this prediction. */
+    bool is_raised;         /* The prediction has lasted long enough to be a suspicion. */
 };
 
-/* Predicts again at the end of a part. Returns true if the run has made no progress for `parts`, and
- * the prediction has been the same for the last half of them. */
+/* Predicts again at the end of a part (stall.h). Returns true if that raises the suspicion. */
 bool suspicion_update(struct suspicion *s, const struct stall_watch *w, struct checks *k,
-                      const struct cluster *c, uint32_t parts);
+                      const struct cluster *c, enum patience patience);
+/* True if the stall that the checks have just reported was suspected, and predicted ever since. */
+bool suspicion_is_right(const struct suspicion *s, const struct stall_watch *w,
+                        const struct checks *k, const struct cluster *c);
 
 #endif
