@@ -15,11 +15,17 @@ cat >slow.h <<'END'
 #include <sys/stat.h>
 #include <unistd.h>
 static bool is(const char *name, uint64_t key) { return getenv(name) && strtoull(getenv(name), NULL, 10) == key; }
+static bool is_spared(void) {
+    char name[32];
+    for (int run = 1; getenv("FROM") && run < atoi(getenv("FROM")); run++)
+        if (sprintf(name, "run-%d", run) > 0 && mkdir(name, 0700) == 0) return true;
+    return false;
+}
 static void misbehave(struct host *host, const struct host_config *config) {
     const uint64_t key = config->seed;
     if (config->id != 1) return;
     if (getenv("LOG")) fprintf(stderr, "key %" PRIu64 "\n", key);
-    if (is("SLOW", key) && (!getenv("LATER") || mkdir("first-run", 0700) != 0))
+    if (is("SLOW", key) && !is_spared())
         for (mkdir("asleep", 0700);;) pause();
     if (is("WRONG", key)) host->panic(host, "wrong", "the wrong seed");
 }
@@ -57,16 +63,16 @@ exits 0 "$@" --seeds 1..8 --time 1h -j 2 --shard 2/2 --format json && mv out 2.j
 expect 0 "7 passed, 0 failed" merge 1.json 2.json
 prints "warning: seed 5 was cut off" "1 of these seeds did not finish"
 
-# A finding that waits for an earlier seed is reported and saved.
+# A finding that waits for an earlier seed is reported and saved. With so few seeds, each chunk has one.
 export WRONG="$sixth"
-expect_json 1 '(finding | .seed == 6 and .artefact != null) and summary.slow_seeds == [5]' "$@" --time 1s -j 2 --no-shrink
+expect_json 1 '(finding | .seed == 6 and .artefact != null) and summary.slow_seeds == [5]' "$@" --seeds 1..6 --time 1s -j 2 --no-shrink
 unset WRONG
 
 # stops SIGNAL ARGUMENT... - raftsim gets the signal when a run has slept for long enough to be called slow.
 stops() {
     _signal=$1
     shift
-    rm -rf asleep first-run
+    rm -rf asleep run-*
     start "$raftsim" "$@"
     wait_for test -d asleep
     sleep 1.1
@@ -80,15 +86,20 @@ stops INT "$@" --seed 5 --trace --last 5
 prints "interrupted" "0 passed, 0 failed"
 
 # The repetition of a finding never ends.
-export WRONG="$fifth" LATER=1
+export WRONG="$fifth" FROM=2
 stops INT "$@" --seeds 1..1000 -j 1
 prints "the wrong seed" "4 passed, 1 failed" "seed 5 was not repeated and saved, because of the interrupt"
 stops TERM "$@" --seeds 1..1000 -j 1 --check-determinism
 prints "the wrong seed" "4 passed, 1 failed"
-rm -r first-run
+rm -r run-*
 expect 1 "the wrong seed" "$@" --time 1s -j 1
 prints "4 passed, 1 failed" "because of the time limit"
-unset SLOW WRONG LATER
+# So does the run that records its actions, or the first one of the shrinker.
+for FROM in 3 4; do
+    stops TERM "$@" --seeds 1..1000 -j 1
+    prints "the wrong seed" "4 passed, 1 failed" "saved run:"
+done
+unset SLOW WRONG FROM
 
 # A program that never answers is killed with its worker.
 cat >mute <<END
