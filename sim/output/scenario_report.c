@@ -47,6 +47,13 @@ static void add_condition(const struct scenario_report *report, struct text *out
     scenario_print_statement(report->job->scenario, &condition, out);
 }
 
+static void explain_violation(const struct play_result *play, struct text *out) {
+    const char *section = finding_section(&play->violation);
+    text_add(out, "violation %s", check_table[play->violation.check].name);
+    if (section != NULL) text_add(out, " (%s)", section);
+    text_add(out, ": %s", play->text);
+}
+
 static void explain_unmet(const struct scenario_report *report, struct text *out) {
     const struct play_result *play = &report->result->failure->play;
     text_add(out, "expected ");
@@ -67,10 +74,7 @@ static void explain_run(const struct scenario_report *report, struct text *out) 
     case PLAY_PASSED: return;
     case PLAY_UNMET: explain_unmet(report, out); return;
     case PLAY_IMPOSSIBLE: text_add(out, "the action is not possible: %s", r->play.text); return;
-    case PLAY_VIOLATED:
-        text_add(out, "violation %s (%s): %s", check_table[r->play.violation.check].name,
-                 check_table[r->play.violation.check].section, r->play.text);
-        return;
+    case PLAY_VIOLATED: explain_violation(&r->play, out); return;
     case PLAY_UNDECIDED: text_add(out, "undecided: %s", r->play.text); return;
     }
 }

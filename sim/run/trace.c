@@ -258,10 +258,19 @@ static void begin(struct trace *t, const struct cluster *c) {
     for (node_id id = 1; id <= cluster_count(c); id++) t->cells[id] = state_of(c, id);
 }
 
+/* The texts of an entry fill a tiny part of its buffers, so a copy of the whole would take most of the
+ * time of a traced run. */
+static void copy_text(char *to, const char *from) { memcpy(to, from, strlen(from) + 1); }
+
 /* The process may be killed in the midst of the copy, and another one still reads the ring. It therefore
  * has a spare slot, and an entry counts only once it is whole. */
 static void add_to_ring(struct trace_ring *ring, const struct trace_entry *entry) {
-    ring->entries[ring->count % (ring->capacity + 1)] = *entry;
+    struct trace_entry *slot = &ring->entries[ring->count % (ring->capacity + 1)];
+    copy_text(slot->line, entry->line);
+    copy_text(slot->nodes, entry->nodes);
+    copy_text(slot->logs, entry->logs);
+    copy_text(slot->changed_logs, entry->changed_logs);
+    slot->has_changed = entry->has_changed;
     atomic_signal_fence(memory_order_release);
     ring->count++;
 }

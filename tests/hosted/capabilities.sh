@@ -42,12 +42,26 @@ names_no_flag() {
     [ -s out ] || fail "raftsim $* prints nothing"
     if grep -E "$flags" out; then fail "raftsim $* names a flag of node.h"; fi
 }
+
+# names_no_header ARGUMENT... - what is printed about a node of host.h names nothing at all of node.h.
+names_no_header() {
+    names_no_flag "$@"
+    if grep -E 'NODE_[A-Z]|node\.h' out; then fail "raftsim $* names node.h"; fi
+}
 sample pretender 's/HOST_TIMER_RESETS/HOST_PRE_VOTE/'
-names_no_flag run --node ./pretender.so --seeds 1..60 --steps 300 --set pre-vote=255 --check all,-pre-vote --junit seeds.xml
+names_no_header run --node ./pretender.so --seeds 1..60 --steps 300 --set pre-vote=255 --check all,-pre-vote --junit seeds.xml
 has out "pre-vote never worked"
 if grep -E "$flags" seeds.xml; then fail "the JUnit report names a flag of node.h"; fi
-names_no_flag check-node ./pretender.so
-names_no_flag replay "$root/scenarios" --node ./pretender.so
+names_no_header check-node ./pretender.so
+names_no_header replay "$root/scenarios" --node ./pretender.so
+echo 'expect lost disk n3' >inner.scn
+names_no_header replay inner.scn --node ./pretender.so
+has out "needs state that no level reveals"
+sample breaker 's/out->vote = n->vote;/out->vote = 99;/'
+names_no_header run --node ./breaker.so --seed 1
+has out "violation contract"
+names_no_header replay raftsim-out/breaker*.scn --expect pass
+has out "violation contract: "
 for table in checks signatures settings mutants; do names_no_flag list $table; done
 names_no_flag run --help
 finish

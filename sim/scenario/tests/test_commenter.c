@@ -60,7 +60,7 @@ Test(commenter, applies_replace_commits_below_level_2) {
     comment("set observe role\n" ELECT "propose n1 \"x=1\"\npropose n1 \"x=2\"\nsettle\n"
             "heartbeat n1\nsettle",
             NULL);
-    expect_comment(3, "n1 applies up to 3");
+    expect_comment(3, "n2 n3 apply up to 1, n1 applies up to 3");
     expect_comment(1, "n2 n3 apply up to 3");
 }
 

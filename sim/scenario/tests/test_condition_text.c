@@ -15,6 +15,7 @@ static const char common[] =
     "cluster 3\nmode manual\ntimeout n1\nsettle\npropose n1 \"x=1\"\nsettle\n";
 
 #define CONVERGE "heartbeat n1\nsettle\n"
+#define REFUSED "propose n2 \"y=1\"\n"
 #define COMMIT(n) "propose n1 \"x=" #n "\"\nsettle\n"
 
 static const struct {
@@ -42,15 +43,15 @@ static const struct {
     {"", "crash n1\nexpect log n2 == leader", "there is no leader"},
     {"", "propose n1 \"x=2\"\nexpect log n1 == n2",
      "n1 holds 1/1..1/3, n2 holds 1/1..1/2; the last entry of n1 is 1/3, and that of n2 is 1/2"},
-    {"", "expect log n1 has \"y=1\"", "n1 holds 1/1..1/2: no-op, \"x=1\""},
+    {"", REFUSED "expect log n1 has \"y=1\"", "n1 holds 1/1..1/2: no-op, \"x=1\""},
     {"", "expect not log n1 has \"x=1\"", "n1 holds 1/1..1/2; it is entry 2"},
-    {"", "expect log n1 1/1 1/2=\"y=1\"", "n1 holds 1/1..1/2; entry 2 is \"x=1\""},
+    {"", REFUSED "expect log n1 1/1 1/2=\"y=1\"", "n1 holds 1/1..1/2; entry 2 is \"x=1\""},
     {"", "expect log n1 1/1 2/2", "n1 holds 1/1..1/2; entry 2 is of term 1"},
     {"", "expect lost \"x=1\"", "\"x=1\" was accepted, acknowledged, not lost"},
     {"",
      COMMIT(2) COMMIT(3) COMMIT(4) COMMIT(5) COMMIT(6) COMMIT(7) COMMIT(8) COMMIT(9)
          COMMIT(10) "expect applied n1 \"x=1\" \"x=2\" \"x=3\" \"x=4\" \"x=5\" \"x=6\" \"x=7\" "
-                    "\"x=8\" \"x=9\" \"y\"",
+                    "\"x=8\" \"x=9\" \"x=1\"",
      "n1 has executed the first 5 of them, and then \"x=6\" \"x=7\" \"x=8\" \"x=9\" \"x=10\""},
 };
 

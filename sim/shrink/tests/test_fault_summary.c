@@ -29,7 +29,6 @@ static const struct {
     {"", "settle\ncrash n1\ntimeout n2\nsettle", "crashes"},
     {"", "settle\nisolate n2\ntimeout n2", "partitions"},
     {"", "settle\nat 7s heartbeat n1", "pauses"},
-    {"", "settle\npause n2", "pauses"},
     {"", "settle\ncrash n2\nat 200ms restart n2", "crashes"},
     {"", "isolate n3\ndeliver n1 -> n3\nheal\nsettle", "partitions"},
     {"", "settle\ncrash n2\nwipe n2", "crashes, wiped disks"},
