@@ -294,6 +294,8 @@ static void note_message(struct timeline *t, const struct report_event *e) {
     CHANGE(t, message_id, e->message);
     CHANGE(t, message_row, t->sender);
     ADD(t, message_link, (unsigned)e->node << 7 | (unsigned)e->peer << 1 | e->is_copy);
+    if (e->is_copy)
+        CHANGE(t, message_original, e->original != 0 ? t->source.messages[e->original] : 0);
     TEXT(t, message_text, e->words);
     t->message_count++;
 }

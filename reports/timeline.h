@@ -33,7 +33,8 @@
     X(row_caused_numbers)                                                                          \
     X(message_id)                                                                                  \
     X(message_row)                                                                                 \
-    X(message_link) /* source << 7 | target << 1 | is a copy */                                    \
+    X(message_link)     /* source << 7 | target << 1 | is a copy */                                \
+    X(message_original) /* Only of copies: the id of the packet that was doubled, or 0. */         \
     X(message_text)                                                                                \
     X(message_text_numbers)                                                                        \
     X(cell_row)                                                                                    \

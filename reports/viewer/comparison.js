@@ -5,7 +5,7 @@
 /// <reference path="why.js" />
 // comparison.js - the logs of the nodes of a failure side by side, or below level 2 the commands that they applied.
 
-const COMPARED_MAX = 4; // The number of columns that fit into the panel.
+const COMPARED_MAX = 4; // The number of columns that fit into the panel. Only a node that is involved gets the last one.
 const CONTEXT = 2; // The number of indexes on each side of the one in question.
 
 /**
@@ -38,14 +38,18 @@ function entryKey(view, index) {
 }
 
 /**
- * Returns the first index at which two logs have different entries, or else at which one has ended and another has not.
+ * Returns the first index at which two logs have different entries, or else at which one has ended and another has not, with a
+ * sentence about it.
  * @param {LogView[]} views
  */
 function firstDifference(views) {
   const indexes = [...new Set(views.flatMap(view => [...view.entries.keys()]))].sort((a, b) => a - b);
   const conflict = indexes.find(index => new Set(views.map(view => entryKey(view, index)).filter(Boolean)).size > 1);
-  const shortest = Math.min(...views.map(view => view.last));
-  return conflict ?? (views.some(view => view.last > shortest) ? shortest + 1 : undefined);
+  if (conflict !== undefined) return { index: conflict, text: `conflict at index ${conflict}` };
+  const end = Math.min(...views.map(view => view.last)), shortest = views.filter(view => view.last === end);
+  if (shortest.length === views.length) return undefined;
+  const nodes = [...new Set(shortest.flatMap(view => view.nodes))].sort((a, b) => a - b);
+  return { index: end + 1, text: `${names(nodes)} ${nodes.length > 1 ? 'lack' : 'lacks'} index ${end + 1}` };
 }
 
 /**
@@ -91,14 +95,14 @@ function viewHeading(run, { nodes, row }) {
   return make('th', { scope: 'col' }, names(nodes), row < run.lastRow && [' after ', stepLink(run, row)], lines);
 }
 
-/** @param {LogView} view @param {number} index */
-function entryCell(view, index) {
+/** @param {LogView} view @param {number} index @param {boolean} isKey */
+function entryCell(view, index, isKey) {
   const entry = view.entries.get(index), command = view.applies.get(index)?.command;
   if (!entry) return make('td', { class: 'quiet' }, index <= view.base ? 'in snapshot' : '–');
   if (entry.term === undefined) return make('td', { class: !command && 'quiet' }, entry.text);
   return make('td', {}, make('i', { class: index <= view.commit ? 'entry committed' : 'entry' }, entry.term), ' ',
     make('span', { class: entry.text.startsWith('members ') && 'tag' }, entry.text),
-    command && (command === entry.text ? make('span', { class: 'tag' }, ' applied') : make('span', { class: 'wrong' }, ` but applied ${command}`)));
+    command && (command === entry.text ? (isKey || index === view.applied) && make('span', { class: 'tag' }, ' applied') : make('span', { class: 'wrong' }, ` but applied ${command}`)));
 }
 
 /** @param {LogView[]} views @param {number | undefined} index @param {number | undefined} difference */
@@ -109,7 +113,7 @@ function entryRows(views, index, difference) {
   return [...shown].filter(at => at >= 1 && at <= end).sort((a, b) => a - b).flatMap((at, i, all) => [
     i > 0 && all[i - 1] < at - 1 && make('tr', {}, make('td', { class: 'quiet' }, '⋮')),
     make('tr', { class: at === difference ? 'difference' : at === index && 'asked' },
-      make('th', { scope: 'row' }, at, at === difference && ' ≠'), views.map(view => entryCell(view, at)))]);
+      make('th', { scope: 'row' }, at, at === difference && ' ≠'), views.map(view => entryCell(view, at, at === difference || at === index)))]);
 }
 
 /** @param {Run} run @param {LogView[]} views */
@@ -135,21 +139,22 @@ function replyLine(run, views, index) {
  * @param {Run} run @param {Citation[]} citations
  */
 function comparisonCard(run, citations) {
-  const { check, violation: { fields } } = run.about, involved = involvedNodes(run);
-  const index = fields.observed || fields.index || fields.match || (isStall(run) ? undefined : fields.last);
+  const { check, violation: { message, fields } } = run.about, involved = involvedNodes(run);
+  const index = (message === 'commit-decreased' && fields.previous) || fields.observed || fields.index || fields.match || (isStall(run) ? undefined : fields.last);
   if (index === undefined && !['progress', 'panic', ''].includes(check)) return null;
   const now = [...new Set([...involved, ...run.nodes])].map(node => logViewOf(run, node, run.lastRow));
   const earlier = earlierViews(run, isStall(run) ? [] : citations, now, index);
   const merged = mergeViews(now.flatMap((view, i) => earlier[i] ? [earlier[i], view] : view));
   const isInvolved = (/** @type {LogView} */ view) => view.nodes.some(node => involved.includes(node));
-  const views = merged.slice(0, COMPARED_MAX).sort((a, b) => Math.min(...a.nodes) - Math.min(...b.nodes) || a.row - b.row);
+  const count = Math.min(COMPARED_MAX, Math.max(COMPARED_MAX - 1, merged.filter(isInvolved).length));
+  const views = merged.slice(0, count).sort((a, b) => Math.min(...a.nodes) - Math.min(...b.nodes) || a.row - b.row);
   if (views.every(view => view.last === 0) || (index === undefined && views.length < 2)) return null;
-  const difference = firstDifference(views.filter(isInvolved)) ?? firstDifference(views), omitted = merged.slice(COMPARED_MAX).flatMap(view => view.nodes);
+  const difference = firstDifference(views.filter(isInvolved)) ?? firstDifference(views), omitted = run.nodes.filter(node => !views.some(view => view.nodes.includes(node)));
   const title = hasLogs(run) ? 'Logs' : 'Commands applied since the last start';
   return make('article', { id: 'comparison', class: 'whole' },
-    make('h3', {}, title, difference !== undefined && make('span', { class: 'wrong' }, ` first differ at index ${difference}`)),
+    make('h3', {}, title, difference && [': ', make('span', { class: 'wrong' }, difference.text)]),
     make('table', {}, make('thead', {}, make('tr', {}, make('th', { scope: 'col' }, make('small', {}, 'index')), views.map(view => viewHeading(run, view)))),
-      make('tbody', {}, entryRows(views, index, difference)), make('tfoot', {}, summaryRows(run, views))),
+      make('tbody', {}, entryRows(views, index, difference?.index)), make('tfoot', {}, summaryRows(run, views))),
     make('p', { class: 'quiet' }, hasLogs(run) && 'A box holds the term, and is filled if that node has committed the entry. ', omitted.length > 0 && `Not shown: ${names(omitted)}.`),
-    difference !== undefined && replyLine(run, views, difference));
+    difference && replyLine(run, views, difference.index));
 }

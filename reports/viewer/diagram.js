@@ -165,7 +165,7 @@ class Diagram {
   isLate(i) {
     const m = this.run.messages;
     if (m.end[i] < 1) return false;
-    const sender = this.run.state(m.source[i], m.row[i]), target = this.run.state(m.target[i], m.end[i] - 1);
+    const sender = this.run.state(m.source[i], m.origin[i]), target = this.run.state(m.target[i], m.end[i] - 1);
     return target.alive && target.term > sender.term;
   }
 
@@ -363,7 +363,7 @@ class Diagram {
     const isLost = end < 0 ? false : run.isLost(end), isDim = this.past && !this.past[end < 0 ? m.row[i] : end];
     const from = this.x(m.source[i]), to = this.x(m.target[i]), side = Math.sign(to - from);
     const offset = m.isCopy[i] ? 3 : 0;
-    const top = this.middle(m.row[i]) + offset;
+    const top = this.middle(m.origin[i]) + offset;
     const bottom = (end < 0 ? this.total : this.middle(end)) + offset;
     pen.globalAlpha = isDim ? 0.12 : isRelated ? 1 : end < 0 ? 0.25 : 0.62;
     pen.strokeStyle = pen.fillStyle = this.cited.has(i) ? ink.mark : isRelated ? ink.accent : isLost ? ink.wrong : ink.ink;

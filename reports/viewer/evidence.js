@@ -61,7 +61,7 @@ function highlightedMessages(run, { messages }) {
   if (!['linearizable-reads', 'read-quorum', 'leader-lease'].includes(run.about.check)) return messages;
   const m = run.messages;
   return messages.flatMap(reply => {
-    const request = run.message[run.trigger(m.row[reply])];
+    const request = run.message[run.trigger(m.origin[reply])];
     return request >= 0 && m.source[request] === m.target[reply] && m.target[reply] === run.about.violation.fields.node ? [reply, request] : reply;
   });
 }
@@ -78,7 +78,7 @@ function involvedNodes(run) {
 
 /** @param {Run} run @param {Citation} citation @param {number} message */
 function packetLine(run, citation, message) {
-  const m = run.messages, sent = m.row[message], end = m.end[message];
+  const m = run.messages, sent = m.origin[message], end = m.end[message];
   return make('p', { class: 'packet' }, `packet from n${m.source[message]}: `, make('code', {}, m.text.get(message)), m.isCopy[message] === 1 && ' (a duplicate)',
     ', sent at ', stepLink(run, sent), end !== citation.row && [', delivered at ', stepLink(run, end)]);
 }

@@ -38,7 +38,7 @@ function focusRows(run, citations, required, notes, heightOf, room) {
     return false;
   };
   for (const { trigger } of citations) offer(trigger);
-  for (const citation of citations) for (const message of highlightedMessages(run, citation)) offer(run.messages.row[message]);
+  for (const citation of citations) for (const message of highlightedMessages(run, citation)) offer(run.messages.origin[message]);
   const first = Math.min(...shown), stallRow = isStall(run) && run.about.calmRow || Infinity;
   // The last event of a stall is arbitrary, and so are the notes of its repetitions.
   const centres = [...shown].filter(row => row < run.lastRow || !isStall(run) || citations.length === 0).sort((a, b) => b - a);

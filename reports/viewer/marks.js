@@ -23,7 +23,7 @@ function marksOf(run, citations) {
   const shown = citations.filter(citation => citation.row >= 0);
   for (const { row, number } of shown) add(row, number, true, true);
   for (const { trigger, number } of shown) add(trigger, number, false, true);
-  for (const citation of shown) for (const message of highlightedMessages(run, citation)) add(run.messages.row[message], citation.number, false, false);
+  for (const citation of shown) for (const message of highlightedMessages(run, citation)) add(run.messages.origin[message], citation.number, false, false);
   return marks;
 }
 

@@ -79,6 +79,13 @@ class Run {
       end: new Int32Array(count).fill(-1),
       text: columns.texts('message_text', phrases),
     };
+    // The row in which the node sent the packet. A copy appears later, when the network doubles it.
+    const originals = columns.changes('message_original'), origin = this.messages.origin = this.messages.row.slice();
+    for (let i = 0, next = 0; i < count; i++) {
+      if (!this.messages.isCopy[i]) continue;
+      const id = originals[next++], original = lastUpTo(ids, id);
+      if (ids[original] === id) origin[i] = origin[original];
+    }
     this.message = new Int32Array(this.count).fill(-1);
     for (let row = 0, next = 0; row < this.count; row++) {
       if (this.kind[row] !== ARRIVED && this.kind[row] < LOST) continue;
@@ -334,7 +341,7 @@ class Run {
   // The row that the event follows from: the one that sent its message, its trigger, or the last one of its node.
   cause(row) {
     const message = this.message[row], node = this.node[row];
-    if (message >= 0) return this.messages.row[message];
+    if (message >= 0) return this.messages.origin[message];
     if (this.trigger(row) !== row) return this.trigger(row);
     let before = node > 0 ? this.neighbour(row, node, -1) : -1;
     while (before >= 0 && this.isLost(before)) before = this.neighbour(before, node, -1);

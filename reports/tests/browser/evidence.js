@@ -160,6 +160,8 @@ async function readDeletedEntry(harness) {
   const { page } = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/R01.scn'), '--node', 'hosted:R01'));
   const table = await visibleText(page, '#comparison');
   harness.check(/n2 after step \d+.*\n3 ≠[^\n]*"x=2"[^\n]*\t–/s.test(table), `a deleted entry is shown in the earlier log of its node: ${table}`);
+  await page.locator('#evidence .packet', { hasText: 'a duplicate' }).locator('.jump').click();
+  harness.check(/propose n1 "x=1"/.test(await page.locator('#event .words').innerText()), 'a duplicate leads to the sending of its original');
   await harness.close(page, 'deleted-entry');
 }
 

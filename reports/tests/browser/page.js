@@ -485,7 +485,7 @@ await readFacts(report(failingRun('C01')), '#why', /step \d+: .*Logs.*commit/s, 
 await readHarmlessCommit();
 const lostWrite = scenarioReport('lost', 'propose n1 "x=1"\ndeliver n1 -> n2 append\nheartbeat n1\ntimeout n3\nsettle\n',
   '--node', 'mutant:R01', '--check', 'state-machine-safety');
-await readFacts(lostWrite, '#why', /first differ at index 2.*A client got the reply to "x=1" at step \d+/s, 'a lost write is named');
+await readFacts(lostWrite, '#why', /conflict at index 2.*A client got the reply to "x=1" at step \d+/s, 'a lost write is named');
 const killed = report(join(scenarios, '../fuzz/mutants/scenarios/ST09.scn'));
 await readFacts(killed, '#why', /Unsynced writes.*At step \d+, n3 loses data\/marks bytes/s, 'lost writes to files are named');
 await readFacts(killed, '#event', /n3 starts, and the power fails before it syncs write 2/, 'an interrupted start is explained');
