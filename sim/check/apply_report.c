@@ -43,14 +43,15 @@ static void cite_agreement(struct checks *k, const struct observation *o, uint64
 }
 
 /* Neither node need be at fault if nothing proves which entry belongs at the index: a third one may have
- * lost it, or voted for a leader without it. The crashes and the election since then lead there. */
+ * lost it, or voted for a leader without it. The next crashes and the last election lead there. */
 static void cite_events_since(struct checks *k, const struct observation *o, struct origin first) {
     const struct leader_record *r = leader_of(k, o->after->term);
     if (r != NULL && r->step > first.step) {
         history_cite_victory(k, r->leader, r->term);
         history_cite_voters(k, r->leader, r->term);
     }
-    for (node_id id = 1; id <= k->node_count; id++) history_cite_crash(k, id, first.step);
+    for (node_id id = 1; id <= k->node_count; id++)
+        history_cite(k, id, history_crash_since(k, id, first.step));
 }
 
 /* ---- the order of entries ---- */

@@ -78,7 +78,7 @@ REPORTER void report_electable(struct checks *k, node_id id, const struct log_sh
     struct text t = text_begin(reason, sizeof reason);
     text_add(&t, "%s", lacking.text);
     if (supporters != missing)
-        text_add(&t, "%s%s %s it, but no more up-to-date log", missing != 0 ? "; " : "",
+        text_add(&t, "%s%s %s it, but no entry of so late a term", missing != 0 ? "; " : "",
                  nodes_text(supporters & ~missing).text,
                  node_set_count(supporters & ~missing) == 1 ? "has" : "have");
     check_fail(&k->found, MESSAGE_ELECTABLE, .node = id, .index = index, .last = key.index,

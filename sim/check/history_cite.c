@@ -70,6 +70,14 @@ const struct history_event *history_crash_after(const struct checks *k, node_id 
     return NULL;
 }
 
+const struct history_event *history_crash_since(const struct checks *k, node_id id, uint64_t step) {
+    for (uint64_t i = first(k, id); i < end(k, id); i++) {
+        const struct history_event *e = event_at(k, id, i);
+        if (e->type == HISTORY_CRASH && e->step >= step) return e;
+    }
+    return NULL;
+}
+
 const struct history_event *history_last_crash(const struct checks *k, node_id id) {
     for (uint64_t i = end(k, id); i > first(k, id); i--)
         if (event_at(k, id, i - 1)->type == HISTORY_CRASH) return event_at(k, id, i - 1);

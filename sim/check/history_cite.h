@@ -27,6 +27,8 @@ const struct history_event *history_term(const struct checks *k, node_id id, uin
 /* The first crash of the node after that event of it. */
 const struct history_event *history_crash_after(const struct checks *k, node_id id,
                                                 const struct history_event *event);
+/* The first crash of the node in that step or later. */
+const struct history_event *history_crash_since(const struct checks *k, node_id id, uint64_t step);
 const struct history_event *history_last_crash(const struct checks *k, node_id id);
 /* The last packet that the node has received from the peer. */
 const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer);
