@@ -205,12 +205,12 @@ static void note_slow_seed(struct campaign_state *s, const struct chunk *chunk) 
 
 /* The mean time of a run is known only when all chunks are merged. */
 static void keep_slow_seeds(const struct campaign_state *s) {
-    enum { SLOW_FACTOR = 10 };
+    static const double slow_factor = 10;
     struct campaign_result *r = s->result;
     double mean = r->tally.runs > 0 ? s->run_seconds / (double)r->tally.runs : 0;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < r->slow_seed_count; i++)
-        if (r->slow_seeds[i].seconds >= SLOW_FACTOR * mean)
+        if (r->slow_seeds[i].seconds >= slow_factor * mean)
             r->slow_seeds[kept++] = r->slow_seeds[i];
     r->slow_seed_count = kept;
 }
@@ -233,7 +233,7 @@ static bool merge_chunk(void *context, const void *state) {
 void campaign_run(const struct campaign *campaign, const struct campaign_watcher *watcher,
                   struct campaign_result *out) {
     enum { WINDOW_CHUNKS = 4 }; /* A slow worker lets each of the others run a few chunks ahead. */
-    enum { GRACE_SECONDS = 1 }; /* Most chunks that began before the time limit end within it. */
+    static const double grace_seconds = 1; /* Enough for most chunks that began in time. */
     assert(campaign->shard >= 1 && campaign->shard <= campaign->shards);
     uint64_t first = campaign->first + campaign->shard - 1;
     *out = (struct campaign_result){.seed_last = campaign->first, .seed_next = first};
@@ -244,7 +244,7 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                .chunk_seeds = choose_chunk_seeds(campaign),
                                .is_out_of_seeds = campaign_seeds(campaign) == 0,
                                .start_time = clock_seconds()};
-    double deadline = s.start_time + campaign->seconds + GRACE_SECONDS;
+    double deadline = s.start_time + campaign->seconds + grace_seconds;
     const struct worker_pool pool = {.workers = campaign->workers,
                                      .tasks_max = campaign->workers * WINDOW_CHUNKS,
                                      .hang_seconds = campaign->hang_seconds,

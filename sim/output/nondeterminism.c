@@ -138,6 +138,7 @@ static void add_process(struct text *t, const struct nondeterminism *n) {
              has_failure(&n->divergence) ? "; it failed in this way in %u of %u"
                                          : "; two runs in one process differed in %u of %u",
              d->fresh_matches, d->fresh_runs);
+    if (d->after.range_count > 0) text_add(t, ". Earlier runs in the same process may matter too");
 }
 
 static void add_unknown(struct text *t, const struct diagnosis *d) {
