@@ -47,6 +47,26 @@ static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, ui
            chain_record_in(&k->chain, &k->nodes[leader].memory, index);
 }
 
+static void cite_log(struct checks *k, node_id id) {
+    const struct node_view *v = cluster_view(k->cluster, id);
+    check_cite(&k->found, 0, id,
+               "the log of n%u begins after index %" PRIu64 " and ends with entry %" PRIu64
+               " of term %" PRIu64 "; its commit index is %" PRIu64,
+               id, v->snapshot.index, v->last, v->last_term, v->commit);
+}
+
+static void cite_progress(struct checks *k, const struct observation *o, node_id peer) {
+    if (!sees(k, SEES_REPLICATION)) return;
+    struct node_progress p = o->cluster->impl->progress(observed_node(o), peer);
+    if (sees(k, SEES_NEXT))
+        check_cite(&k->found, 0, o->node,
+                   "n%u has match index %" PRIu64 " and next index %" PRIu64 " for n%u", o->node,
+                   p.match, p.next, peer);
+    else
+        check_cite(&k->found, 0, o->node, "n%u has match index %" PRIu64 " for n%u", o->node,
+                   p.match, peer);
+}
+
 /* Files of known findings name the rule by another signature for nodes of node.h. */
 static void report(struct checks *k, const struct observation *o, node_id peer, uint64_t index) {
     if (sees(k, SEES_EVERY_STEP))
@@ -59,9 +79,11 @@ static void report(struct checks *k, const struct observation *o, node_id peer, 
     check_cite(&k->found, k->nodes[o->node].catch_up.late_step[peer], o->node,
                "n%u sent a heartbeat on an idle link, while n%u already lacked entries", o->node,
                peer);
+    history_cite_contact(k, peer, o->node);
     history_cite_contact(k, o->node, peer);
-    history_cite_state(k, o->node);
-    history_cite_state(k, peer);
+    cite_log(k, o->node);
+    cite_log(k, peer);
+    cite_progress(k, o, peer);
 }
 
 static void check_heartbeat(struct checks *k, const struct observation *o, node_id peer) {

@@ -41,7 +41,8 @@ static void check_follower(struct checks *k, const struct observation *o) {
     check_fail(&k->found, MESSAGE_TIMER_NOT_RESET, .node = o->node, .term = o->before->term,
                .leader = leader, .time_us = o->step->cause.now_us - k->nodes[o->node].contact_us);
     check_cite(&k->found, k->nodes[o->node].contact_step, o->node,
-               "n%u received a packet from leader n%u, and replied to it", o->node, leader);
+               "n%u received a packet from leader n%u%s, and replied to it", o->node, leader,
+               history_label(k, k->nodes[o->node].contact_step).text);
     check_cite(&k->found, k->found.step, o->node, "a timer made n%u a %s in term %" PRIu64, o->node,
                role_text(o->after->role), o->after->term);
     check_cite(&k->found, 0, 0, "the shortest election timeout is %s",

@@ -116,9 +116,8 @@ static void cite_prevoter(struct checks *k, const struct observation *o, node_id
     const struct history_prevote *g = prevote_of(k, o->node, id);
     struct findings *f = &k->found;
     node_id asker = o->node;
-    if (g == NULL) {
-        if (k->has_history) check_cite(f, 0, id, "n%u has granted n%u no pre-vote", id, asker);
-    } else if (g->term != o->before->term) {
+    if (g == NULL) return;
+    if (g->term != o->before->term) {
         check_cite(f, g->step, id,
                    "n%u granted n%u its last pre-vote, for term %" PRIu64 " instead of %" PRIu64,
                    id, asker, g->term + 1, o->after->term);

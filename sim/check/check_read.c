@@ -212,23 +212,22 @@ static void cite_reply(struct checks *k, node_id leader, node_id peer,
     const struct history_packet *p = history_packet(k, leader, peer);
     struct findings *f = &k->found;
     bool is_fresh = k->nodes[leader].read.echo[peer] >= read->stamp;
-    const char *verdict = !is_fresh ? "before the read, so it does not count"
-                          : node_set_has(m->voters | m->outgoing, peer)
-                              ? "after the read began, so it counts"
-                              : "but it is not from a voter, so it does not count";
+    const char *verdict = !is_fresh ? ": older than the read, not counted"
+                          : node_set_has(m->voters | m->outgoing, peer) ? ": counted"
+                                                                        : ": no voter, not counted";
     if (p == NULL) check_cite(f, 0, leader, "n%u has received no packet from n%u", leader, peer);
     else if (is_fresh && p->echo_step < read->step)
-        check_cite(f, 0, leader, "n%u has received a reply from n%u to a packet sent %s", leader,
+        check_cite(f, 0, leader, "n%u has received a reply from n%u since the read began%s", leader,
                    peer, verdict);
     else if (p->echo_step == 0)
         check_cite(f, p->step, leader,
-                   "n%u received its last packet from n%u, which replies to none of its own",
-                   leader, peer);
+                   "n%u received its last packet from n%u%s, which is no reply: not counted",
+                   leader, peer, history_label(k, p->step).text);
     else
         check_cite(f, p->step, leader,
-                   "n%u received its last reply from n%u, to a packet sent in step %" PRIu64
-                   "%s, %s",
-                   leader, peer, p->echo_step, is_fresh ? "" : " or earlier", verdict);
+                   "n%u received its last reply from n%u%s, to a packet of step %" PRIu64 "%s%s",
+                   leader, peer, history_label(k, p->step).text, p->echo_step,
+                   is_fresh ? "" : " or earlier", verdict);
 }
 
 static void cite_replies(struct checks *k, node_id leader, const struct read_record *read) {
@@ -249,8 +248,8 @@ static void cite_leader(struct checks *k, const struct observation *o,
     if (p == NULL) history_cite_contact(k, o->node, l->leader);
     else
         check_cite(&k->found, p->step, o->node,
-                   "n%u received its last packet from leader n%u, sent in step %" PRIu64 ", %s",
-                   o->node, l->leader, p->sent_step,
+                   "n%u received its last packet from leader n%u%s, sent in step %" PRIu64 ", %s",
+                   o->node, l->leader, history_label(k, p->step).text, p->sent_step,
                    p->sent_step < read->step ? "before the read" : "after the read began");
     if (p != NULL && p->sent_step >= read->step) cite_replies(k, l->leader, read);
 }
@@ -314,10 +313,10 @@ static void check_support(struct checks *k, const struct observation *o, enum me
     if (l->leader == candidate || is_released(k, o, l)) return;
     check_fail(&k->found, message, .node = o->node, .candidate = candidate, .term = term,
                .time_us = since_us, .leader = l->leader, .leader_term = l->term);
-    check_cite(
-        &k->found, r->replied_step, o->node,
-        "n%u received a packet from leader n%u, and replied to it, which grants a lease of %s",
-        o->node, l->leader, seconds_text(o->cluster->config.lease_us).text);
+    check_cite(&k->found, r->replied_step, o->node,
+               "n%u received a packet from leader n%u%s, and its reply granted a lease of %s",
+               o->node, l->leader, history_label(k, r->replied_step).text,
+               seconds_text(o->cluster->config.lease_us).text);
     history_cite_restart(k, o->node, r->replied_step);
     history_cite_cause(k, o);
 }

@@ -1,8 +1,13 @@
 /* history_cite.c - puts the events of a node's history into words. */
 #include "history_cite.h"
 
+#include <string.h>
+
 #include "leaders.h"
+#include "performed_text.h"
 #include "shadow_members.h"
+#include "text.h"
+#include "transport.h"
 
 /* ---- lookups ---- */
 
@@ -87,6 +92,18 @@ const struct history_event *history_last_crash(const struct checks *k, node_id i
 const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer) {
     const struct node_history *h = &k->nodes[id].history;
     return k->has_history && node_set_has(h->heard, peer) ? &h->packets[peer] : NULL;
+}
+
+struct node_text history_label(const struct checks *k, uint64_t step) {
+    enum { LABEL_MAX = 52 }; /* The longest item of evidence has room for this. */
+    struct node_text out = {""};
+    const struct packet *packet = k->has_history ? transport_delivered(k->cluster, step) : NULL;
+    if (packet == NULL) return out;
+    char label[sizeof out.text];
+    performed_text_packet(k->cluster, packet, label, sizeof label);
+    struct text t = text_begin(out.text, sizeof out.text);
+    text_add(&t, " (%.*s%s)", LABEL_MAX, label, strlen(label) > LABEL_MAX ? "..." : "");
+    return out;
 }
 
 const char *history_missing_members(const struct checks *k, node_id id) {
@@ -227,9 +244,17 @@ static const struct cause *cause_of(const struct checks *k, const struct observa
 void history_cite_packet(struct checks *k, const struct observation *o) {
     const struct cause *cause = cause_of(k, o);
     if (cause->source == 0) return;
-    check_cite(&k->found, cause->step, o->node,
-               "n%u was handling %sa packet that n%u had sent in step %" PRIu64, o->node,
-               cause->is_duplicate ? "a duplicate of " : "", cause->source, cause->sent_step);
+    const char *duplicate = cause->is_duplicate ? "a duplicate of " : "";
+    struct node_text label = history_label(k, cause->step);
+    if (cause->step == k->found.step)
+        check_cite(&k->found, cause->step, o->node,
+                   "n%u was handling %sa packet that n%u had sent in step %" PRIu64 "%s", o->node,
+                   duplicate, cause->source, cause->sent_step, label.text);
+    else
+        check_cite(&k->found, cause->step, o->node,
+                   "n%u received %sa packet that n%u had sent in step %" PRIu64
+                   "%s, and was handling it in step %" PRIu64,
+                   o->node, duplicate, cause->source, cause->sent_step, label.text, k->found.step);
 }
 
 void history_cite_cause(struct checks *k, const struct observation *o) {
@@ -243,7 +268,8 @@ void history_cite_contact(struct checks *k, node_id id, node_id peer) {
     const struct history_packet *p = history_packet(k, id, peer);
     if (p != NULL)
         check_cite(&k->found, p->step, id,
-                   "n%u received its last packet from n%u, %s before the violation", id, peer,
+                   "n%u received its last packet from n%u%s, %s before the violation", id, peer,
+                   history_label(k, p->step).text,
                    seconds_text(k->cluster->clock_us - p->at_us).text);
     else if (k->has_history)
         check_cite(&k->found, 0, id, "n%u has received no packet from n%u", id, peer);
@@ -259,6 +285,7 @@ void history_cite_transfer(struct checks *k, node_id leader) {
 
 void history_cite_members(struct checks *k, node_id id) {
     const struct node_members *members = shadow_acting(k, id);
+    if (!k->cluster->has_changed && k->node_count == k->first_count && members->voters != 0) return;
     if (members->voters == 0) check_cite(&k->found, 0, id, "n%u has no configuration", id);
     else
         check_cite(&k->found, 0, id, "n%u has the configuration %s", id,

@@ -33,6 +33,8 @@ const struct history_event *history_last_crash(const struct checks *k, node_id i
 /* The last packet that the node has received from the peer. */
 const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer);
 
+/* " (LABEL)" for the packet that the step has delivered, or "" if the run has no labels. */
+struct node_text history_label(const struct checks *k, uint64_t step);
 /* If the node has no configuration, the rule that keeps it out of elections; else NULL. */
 const char *history_missing_members(const struct checks *k, node_id id);
 
@@ -59,7 +61,7 @@ void history_cite_packet(struct checks *k, const struct observation *o);
 void history_cite_contact(struct checks *k, node_id id, node_id peer);
 /* Cites the last request to the node for a leadership transfer. */
 void history_cite_transfer(struct checks *k, node_id leader);
-/* Cites the configuration that the node acts on. */
+/* Cites the configuration that the node acts on, unless all nodes have always been the voters. */
 void history_cite_members(struct checks *k, node_id id);
 /* Cites the node's present role, term and vote, and the end of its log if that is known. */
 void history_cite_state(struct checks *k, node_id id);

@@ -76,6 +76,13 @@ struct stamps {
     uint64_t newest_step[NODE_MAX + 1][NODE_MAX + 1];
 };
 
+/* A packet that a step has delivered. Evidence quotes its label (transport_delivered). */
+struct delivery {
+    uint64_t step;
+    struct kept_packet kept;
+};
+enum { CLUSTER_DELIVERIES_MAX = 256 }; /* More steps than most shrunk scenarios have. */
+
 /* What the hosted driver has gathered from the reports and calls of all nodes, because no single view
  * shows it. */
 struct gathered_reports {
@@ -180,6 +187,7 @@ struct cluster {
     struct node_effects effects;
     struct step_record record;
     struct action_record action;
+    struct delivery deliveries[CLUSTER_DELIVERIES_MAX]; /* By step, as a ring (transport.c). */
     /* Coverage counters. They decide nothing (tests/source/modules.sh). */
     uint64_t counts[COVERAGE_POINT_COUNT];
 };
@@ -239,6 +247,11 @@ void cluster_stop_node(const struct cluster *c, node_id id);
 static inline bool cluster_listens(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     return node_set_has(c->reach, id) && p->is_alive && p->resume_us <= c->clock_us;
+}
+
+/* True if packets have labels, which the nodes need not format otherwise. */
+static inline bool cluster_is_tracing(const struct cluster *c) {
+    return c->observer != NULL || c->is_scripted;
 }
 
 static inline bool cluster_has_clients(const struct cluster *c) {

@@ -12,7 +12,7 @@ cp node.so other.so
 shrinks_legally() {
     rm -rf raftsim-out
     export BUG=1
-    expect 1 "panicked with injected" run --node ./node.so --seeds 1..300 -j 1 --no-shrink "$@"
+    expect 1 "panicked: injected" run --node ./node.so --seeds 1..300 -j 1 --no-shrink "$@"
     exits 0 shrink raftsim-out/*.run --time 1 -o shrunk.scn
     exits 0 shrink shrunk.scn --time 4 -o shrunk.scn # The last strategies are reached only with a short input.
     expect 0 "reproduced the expected violation" replay shrunk.scn
@@ -25,7 +25,7 @@ shrinks_legally() {
 keeps() {
     export WATCH="$1"
     shift
-    expect 1 "panicked with injected" run --node ./node.so --seeds 1..300 -j 1 --no-shrink "$@"
+    expect 1 "panicked: injected" run --node ./node.so --seeds 1..300 -j 1 --no-shrink "$@"
     export DECLARE=1
     exits 0 run --node ./node.so --seeds 1..60 -j 1 --no-shrink "$@"
     shrinks_legally "$@"

@@ -66,11 +66,12 @@ verdicts='records("action") as $trace | def at($step): $trace[] | select(.step =
         | ["vote", any(at($step) | node($node); "\(.vote) \(.term)" == "\($c.vote) \($c.term)")]),
       (select(test("started an election")) | ["election", any(at($step); .caused // "" | test("becomes candidate"))]),
       (select(test("became leader")) | ["victory", any(at($step); (.caused // "" | test("becomes leader")) and node($node).role == "leader")]),
-      (capture("handling .*packet that n(?<from>\\d+) had sent in step (?<sent>\\d+)") as $c
+      (capture("packet that n(?<from>\\d+) had sent in step (?<sent>\\d+)") as $c
         | ["packet", any(at($step); delivers($c.from; $node)) and sends($c.sent; $c.from; $node)]),
-      (capture("last reply from n(?<from>\\d+), to a packet sent in step (?<sent>\\d+)") as $c
+      (capture("last reply from n(?<from>\\d+).*, to a packet of step (?<sent>\\d+)") as $c
         | ["reply", any(at($step); delivers($c.from; $node)) and sends($c.sent; $node; $c.from)]),
-      (capture("(last|a) packet from (leader )?n(?<from>\\d+),") as $c | ["contact", any(at($step); delivers($c.from; $node))]),
+      (capture("(last|a) packet from (leader )?n(?<from>\\d+)[, ]") as $c | ["contact", any(at($step); delivers($c.from; $node))]),
+      (capture("had sent in step \\d+ \\((?<words>[^).]*)") as $c | ["label", any(at($step); .packet // "" | startswith($c.words))]),
       (select(test("the read began at")) | ["read", any(at($step); .action | startswith("read n\($node)"))]),
       (select(test("crashed")) | ["crash", any(at($step); .action | startswith("crash n\($node)"))]),
       (select(test("asked to transfer")) | ["transfer", any(at($step); .action | startswith("transfer n\($node)"))])
@@ -81,5 +82,5 @@ for mutant in E01 E02 E03 L01 L02 M01 PV1 RD05 RD08 RD10 RD12 T02; do
     query "$verdicts" | sed "s/\$/ $mutant/" >>verdicts
 done
 lacks verdicts false
-equal "$(cut -d ' ' -f 1 verdicts | sort -u | tr '\n' ' ')" 'contact crash election packet read reply transfer victory vote ' 'kinds of evidence'
+equal "$(cut -d ' ' -f 1 verdicts | sort -u | tr '\n' ' ')" 'contact crash election label packet read reply transfer victory vote ' 'kinds of evidence'
 finish

@@ -364,14 +364,12 @@ static const struct evidence_case cases[] = {
      "step $v: n2 crashed, and lost the new name state; state bytes 0..1760\n"
      "step $r: n2 started in term 0 with no vote\n"
      "step $z: n1 was handling a packet that n2 had sent in step $v\n"
-     "n1 has the configuration {voters n1 n2 n3}\n"
      "n3 is follower in term 0, with no vote\n"},
     {candidate_does_not_wait,
      "promise-durable/elected-by-volatile-votes\n"
      "n1 became leader in term 1 without a quorum: only the votes of n1 can have reached it, "
      "and only 1 of 3 voters have a durable vote for it\n"
      "step $s: n1 started an election in term 1\n"
-     "n1 has the configuration {voters n1 n2 n3}\n"
      "n3 is follower in term 0, with no vote\n"
      "no packet that could hold a vote of n2 has reached n1\n"},
     {refusal_is_counted, "election-safety/too-few-votes\n"
@@ -379,7 +377,6 @@ static const struct evidence_case cases[] = {
                          "step $o: n2 started an election in term 1\n"
                          "step $s: n1 started an election in term 1\n"
                          "step $z: n1 was handling a packet that n2 had sent in step $v\n"
-                         "n1 has the configuration {voters n1 n2 n3}\n"
                          "n3 is follower in term 0, with no vote\n"},
     {duplicate_is_counted,
      "election-safety/too-few-votes\n"
@@ -387,7 +384,6 @@ static const struct evidence_case cases[] = {
      "step $s: n1 started an election in term 1\n"
      "step $w: n2 voted for n1 in term 1\n"
      "step $z: n1 was handling a duplicate of a packet that n2 had sent in step $w\n"
-     "n1 has the configuration {voters n1 n2 n3 n4 n5}\n"
      "n3 is follower in term 0, with no vote\n"
      "n4 is follower in term 0, with no vote\n"
      "n5 is follower in term 0, with no vote\n"},
@@ -403,7 +399,8 @@ static const struct evidence_case cases[] = {
     {vote_changes, "vote-once/vote-changed\n"
                    "n2 changed its vote in term 1 from n1 to n3\n"
                    "step $v: n2 voted for n1 in term 1\n"
-                   "step $z: n2 was handling a packet that n3 had sent in step $p\n"},
+                   "step $z: n2 was handling a packet that n3 had sent in step $p\n"
+                   "step $z: n2 voted for n3 in term 1\n"},
     {vote_is_cleared_on_stepping_down,
      "vote-once/vote-forgotten\n"
      "n1 forgot its vote for n1 in term 1 when it became follower\n"
@@ -419,7 +416,8 @@ static const struct evidence_case cases[] = {
      "its own (last entry 1 of term 1)\n"
      "step $a: n2 appended c0.1 of term 1 at index 1 (as follower in term 1)\n"
      "step $s: n3 started an election in term 2, with last entry 0 of term 0\n"
-     "step $p: n2 was handling a packet that n3 had sent in step $s\n"
+     "step $p: n2 received a packet that n3 had sent in step $s, and was handling it in step "
+     "$z\n"
      "step $z: n2 voted for n3 in term 2\n"},
     {vote_leaves_before_its_sync,
      "promise-durable/vote-not-durable\n"
@@ -434,7 +432,8 @@ static const struct evidence_case cases[] = {
      "n2 acknowledged entry 1 of term 1 to the leader of term 1 before the entry was durable: "
      "n2 has written that entry, but not synced it\n"
      "step $z: n2 was handling a packet that n1 had sent in step $a\n"
-     "step $z: n2 appended c0.1 of term 1 at index 1 (as follower in term 1, on a packet from n1)\n"
+     "step $z: n2 appended c0.1 of term 1 at index 1 (as follower in term 1, on a packet from "
+     "n1)\n"
      "n2 would restart with a log that ends at index 0 after a power loss, which would lose "
      "state bytes 0..1760\n"},
     {timeout_now_arrives_late,
@@ -443,10 +442,7 @@ static const struct evidence_case cases[] = {
      "on a packet, such as a late TimeoutNow, that n1 had sent as leader of term 1, although "
      "it was in term 2 itself\n"
      "step $t: n3 entered term 2 with no vote\n"
-     "step $z: n3 was handling a packet that n1 had sent in step $p\n"
-     "n1 has granted n3 no pre-vote\n"
-     "n2 has granted n3 no pre-vote\n"
-     "n3 has the configuration {voters n1 n2 n3}\n"},
+     "step $z: n3 was handling a packet that n1 had sent in step $p\n"},
     {stale_log_gets_a_pre_vote,
      "pre-vote/too-few-pre-votes\n"
      "n3 started an election in term 2 with valid pre-votes from only 1 of 3 voters: n2 "
@@ -454,9 +450,7 @@ static const struct evidence_case cases[] = {
      "step $q: n3 asked for pre-votes, with at best last entry 0 of term 0\n"
      "step $g: n2 granted n3 a pre-vote while in term 1, with a vote for n1 and last entry 1 "
      "of term 1\n"
-     "step $z: n3 was handling a packet that n2 had sent in step $g\n"
-     "n1 has granted n3 no pre-vote\n"
-     "n3 has the configuration {voters n1 n2 n3}\n"},
+     "step $z: n3 was handling a packet that n2 had sent in step $g\n"},
     {changes_overlap,
      "configuration/concurrent-change\n"
      "n1 appended a configuration at index 3 before the one at index 2 was committed: {voters "
@@ -474,12 +468,10 @@ static const struct evidence_case cases[] = {
      "leader n1 of term 1 served a read of client 1, but only 2 of 5 voters have confirmed its"
      " leadership since the read began\n"
      "step $r: the read began at n1\n"
-     "step $f: n1 received its last reply from n2, to a packet sent in step $r, after the read"
-     " began, so it counts\n"
-     "step $z: n1 received its last reply from n3, to a packet sent in step $h or earlier, "
-     "before the read, so it does not count\n"
+     "step $f: n1 received its last reply from n2, to a packet of step $r: counted\n"
+     "step $z: n1 received its last reply from n3, to a packet of step $h or earlier: older "
+     "than the read, not counted\n"
      "step $z: n1 served the read\n"
-     "n1 has the configuration {voters n1 n2 n3 n4 n5}\n"
      "n1 has received no packet from n4\n"
      "n1 has received no packet from n5\n"},
     {lease_has_expired,
@@ -492,15 +484,13 @@ static const struct evidence_case cases[] = {
      "in the last 0.4 s\n"
      "step $z: the read began at n1\n"
      "step $z: n1 served the read\n"
-     "n1 has the configuration {voters n1 n2 n3 n4 n5}\n"
      "n4 has replied to no packet of n1\n"
      "n5 has replied to no packet of n1\n"},
     {restart_forgets_a_lease,
      "lease-promise/vote-within-lease\n"
      "n2 voted for n4 in term 2 only 0.03 s after replying to leader n1 of term 1, whose lease"
      " may still be valid\n"
-     "step $a: n2 received a packet from leader n1, and replied to it, which grants a lease of"
-     " 0.1 s\n"
+     "step $a: n2 received a packet from leader n1, and its reply granted a lease of 0.1 s\n"
      "step $k: n2 crashed, and lost no write\n"
      "step $k: n2 started in term 1 with a vote for n1\n"
      "step $z: n2 was handling a packet that n4 had sent in step $p\n"},
@@ -518,7 +508,8 @@ static const struct evidence_case cases[] = {
      "panic/panicked/Key-Error\n"
      "n2 panicked with Key Error: no such key\n"
      "step $k: n2 crashed, and lost the new name state; state bytes 0..1760\n"
-     "step $d: n2 was handling a packet that n1 had sent in step $p\n"},
+     "step $d: n2 received a packet that n1 had sent in step $p, and was handling it in step "
+     "$z\n"},
     {command_is_cut, "contract/host-invalid-command\n"
                      "n1 applied 23 bytes that no client has proposed, at index 7\n"
                      "step $z: n1 was handling a request for a snapshot\n"},
@@ -526,7 +517,6 @@ static const struct evidence_case cases[] = {
      "contract/host-invalid-last\n"
      "n1 gave status.last = 4, but host.h requires at least status.base, which is 5\n"
      "step $z: n1 was handling a request for a snapshot\n"},
-
 };
 
 Test(vote_evidence, names_both_sides_and_their_steps) {

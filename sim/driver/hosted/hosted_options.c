@@ -28,7 +28,7 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         .compact_after = node_options_compact_after(c, options->self),
         .pre_vote = options->pre_vote,
         .check_quorum = options->check_quorum,
-        .is_tracing = c->observer != NULL || c->is_scripted,
+        .is_tracing = cluster_is_tracing(c),
         .file_corruption = config->file_corruption != 0,
     };
     in->calls.sizes = node_hosted_sizes(impl, config);

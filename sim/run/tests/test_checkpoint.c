@@ -93,12 +93,16 @@ static bool run_to(struct simulator *s, const struct cluster_config *config,
     return !has_ended(s);
 }
 
-/* A checkpoint has no history, so a message may lack the optional parts that name earlier events. */
+/* A checkpoint has no history, so a message may say less about earlier events, in its optional parts
+ * and in its text fields. */
 static void compare_violations(const struct violation *a, const struct violation *b,
                                const char *what) {
+#define NO(name) false,
+#define YES(name) true,
+    static const bool is_text[] = {VIOLATION_FIELDS(NO, NO, YES)};
     bool is_same = a->message == b->message && a->step == b->step;
     for (uint32_t i = 0; i < a->field_count; i++)
-        for (uint32_t j = 0; j < b->field_count; j++)
+        for (uint32_t j = 0; j < b->field_count && !is_text[a->fields[i].name]; j++)
             if (a->fields[i].name == b->fields[j].name && a->fields[i].value != b->fields[j].value)
                 is_same = false;
     cr_assert(is_same, "%s: %s, or %s", what, a->text, b->text);
