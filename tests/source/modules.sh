@@ -8,7 +8,7 @@ sim=$(realpath "$1")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export LC_ALL=C
-modules=$(sed -n '/^foreach name : \[/,/\]/p' "$sim/meson.build" | grep -o "'[a-z/]*'" | tr "'\n" '  ')
+modules=$(sed -n '/^foreach name : \[/,/\]/p' "$sim/meson.build" | grep -o "'[a-z_/]*'" | tr "'\n" '  ')
 
 # includes TREE - prints each include of a header of the tree, as FILE LINE HEADER, with paths below the tree.
 # shellcheck disable=SC2016 # awk

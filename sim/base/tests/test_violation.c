@@ -80,6 +80,27 @@ Test(violation, every_template_renders) {
     }
 }
 
+/* The test above renders only the first wording of each template. */
+Test(violation, every_wording_names_known_fields_and_fits) {
+#define NAME(name) "{" #name "}"
+    static const char known[] = VIOLATION_FIELDS(NAME, NAME, NAME);
+    for (const struct violation_message *m = message_table; m < message_table + MESSAGE_COUNT;
+         m++) {
+        int count = 0;
+        for (const char *at = m->template; *at != 0; at++) {
+            if (strncmp(at, WORDING_SEPARATOR, strlen(WORDING_SEPARATOR)) == 0) count = 0;
+            if (*at != '{') continue;
+            char name[40];
+            struct text t = text_begin(name, sizeof name);
+            text_add(&t, "%.*s", (int)strcspn(at, "}") + 1, at);
+            cr_expect_not_null(strstr(known, name), "%s in %s", name, m->id);
+            const char *again = strstr(at + 1, name), *end = strstr(at, WORDING_SEPARATOR);
+            if (again == NULL || (end != NULL && again > end)) count++;
+            cr_expect_leq(count, VIOLATION_FIELDS_MAX, "%s", m->id);
+        }
+    }
+}
+
 Test(violation, text_signature_and_fields_agree) {
     struct violation v = MAKE(MESSAGE_TOO_FEW_VOTES, .node = 2, .term = 5, .count = 1, .size = 3,
                               .group = "voters", .index = 99);

@@ -97,14 +97,13 @@ static bool run_to(struct simulator *s, const struct cluster_config *config,
  * and in its text fields. */
 static void compare_violations(const struct violation *a, const struct violation *b,
                                const char *what) {
-#define NO(name) false,
-#define YES(name) true,
-    static const bool is_text[] = {VIOLATION_FIELDS(NO, NO, YES)};
+#define NUMERIC(name) false,
+#define TEXT(name) true,
+    static const bool is_text[] = {VIOLATION_FIELDS(NUMERIC, NUMERIC, TEXT)};
     bool is_same = a->message == b->message && a->step == b->step;
-    for (uint32_t i = 0; i < a->field_count; i++)
-        for (uint32_t j = 0; j < b->field_count && !is_text[a->fields[i].name]; j++)
-            if (a->fields[i].name == b->fields[j].name && a->fields[i].value != b->fields[j].value)
-                is_same = false;
+    for (const struct violation_field *f = a->fields; f < a->fields + a->field_count; f++)
+        for (const struct violation_field *g = b->fields; g < b->fields + b->field_count; g++)
+            if (f->name == g->name && !is_text[f->name] && f->value != g->value) is_same = false;
     cr_assert(is_same, "%s: %s, or %s", what, a->text, b->text);
 }
 
