@@ -36,6 +36,7 @@
     TEXT(request) TEXT(role) TEXT(call) \
     TEXT(entry) TEXT(other_entry) /* A command or an entry, on each side of a contradiction. */ \
     NUMBER(node_step) NUMBER(other_step) /* When each side came about. */ \
+    TEXT(stuck) TEXT(cycle) /* What does not advance in a stall, and what repeats. */ \
     TEXT(kind) /* Only panics have it. It is the third part of their signature. */ \
     TEXT(waiting_for) /* Only stalls have it. It is the third part of their signature. */
 
@@ -441,19 +442,19 @@ CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \
 MESSAGE(PROGRESS, REPLICATION_IDLE, "replication-waits-for-heartbeat", SEES_EVERY_STEP | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} has entries up to {last}, but waits for a heartbeat to send them to {target}, which has acknowledged {match}") \
 MESSAGE(PROGRESS, NO_LEADER, "no-leader", SEES_ROLE, \
-    "the live quorum has no leader at {time_us} (waiting for {waiting_for})") \
+    "the live quorum has no leader at {time_us} (waiting for {waiting_for})[; {stuck}][; {cycle}]") \
 MESSAGE(PROGRESS, LEADER_DISK_HUNG, "leader-disk-hung", SEES_ROLE, \
     "the only leader at {time_us} is {node}, whose disk hangs (waiting for {waiting_for})") \
 MESSAGE(PROGRESS, MATCH_UNKNOWN, "match-not-updated", SEES_ROLE, \
     "leader {node} of term {term} has not learned by {time_us} that the log of {target} is up to date (waiting for {waiting_for})") \
 MESSAGE(PROGRESS, STARVED, "starved-under-load", SEES_LOG, \
-    "{node} is stuck under load at commit index {commit}, while leader {leader} has reached {leader_commit} at {time_us} (waiting for {waiting_for})") \
+    "{node} is stuck under load at commit index {commit}, while leader {leader} has reached {leader_commit} at {time_us} (waiting for {waiting_for})[; {stuck}][; {cycle}]") \
 MESSAGE(PROGRESS, NOT_CONVERGED, "not-converged", SEES_LOG, \
-    "the live quorum has not converged at {time_us} (waiting for {waiting_for}); leader {node} of term {term} has committed {commit} of {last} entries") \
+    "the live quorum has not converged at {time_us} (waiting for {waiting_for}); leader {node} of term {term} has committed {commit} of {last} entries[; {stuck}][; {cycle}]") \
 MESSAGE(PROGRESS, STORM, "message-storm", 0, \
-    "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})") \
+    "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})[; {stuck}][; {cycle}]") \
 MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", 0, \
-    "at {time_us}, long after the last fault, the cluster is still waiting for {waiting_for}") \
+    "at {time_us}, long after the last fault, the cluster is still waiting for {waiting_for}[; {stuck}][; {cycle}]") \
 MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", SEES_REPORTS | SEES_LOG | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} declares prompt replication, but {target} has waited for {count} heartbeats on an idle link, and still lacks entry {index}") \
 MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", SEES_REPORTS | SEES_LOG, \

@@ -65,8 +65,24 @@ static const char *pattern_problem(const char *pattern) {
     return "the check has no such message; see 'raftsim list signatures'";
 }
 
+/* Stalls that wait for replies were split from these kinds, whose patterns still match them. */
+static bool matches_former(const char *pattern, const char *signature) {
+    static const char *const kinds[] = {"replication", "clients"};
+    const char *kind = strrchr(signature, '/');
+    if (strncmp(signature, "progress/", strlen("progress/")) != 0 || strcmp(kind, "/replies") != 0)
+        return false;
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        char former[FINDING_SIGNATURE_MAX];
+        struct text t = text_begin(former, sizeof former);
+        text_add(&t, "%.*s/%s", (int)(kind - signature), signature, kinds[i]);
+        if (glob(pattern, strlen(pattern), former)) return true;
+    }
+    return false;
+}
+
 bool known_matches(const struct known_entry *entry, const char *signature) {
-    return glob(entry->pattern, strlen(entry->pattern), signature);
+    return glob(entry->pattern, strlen(entry->pattern), signature) ||
+           matches_former(entry->pattern, signature);
 }
 
 struct known_entry *known_find_signature(const struct known_list *list, const char *signature) {

@@ -16,6 +16,7 @@ struct checks;
 struct machine_impl;
 struct operation_names;
 struct replica_states;
+struct stall_report;
 
 /* NULL when there is no memory. Nothing is allocated after. */
 struct checks *checks_new(void);
@@ -52,13 +53,11 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
 /* The comparison of all logs, as at the end of a run. */
 void checks_compare(struct checks *k, const struct cluster *c);
 void checks_compare_node(struct checks *k, const struct cluster *c, node_id id);
-/* The liveness phase did not reach its goal in time. */
-void checks_stalled(struct checks *k, const struct cluster *c);
-/* The liveness phase did not reach its goal within that many events per node. */
-void checks_stalled_by_storm(struct checks *k, const struct cluster *c, uint64_t events);
-/* Returns the message that checks_stalled_by_storm() would report now, and records nothing. With 0
- * `events` it is that of checks_stalled(). MESSAGE_COUNT: no violation would end the run. */
-enum message_id checks_stall_message(struct checks *k, const struct cluster *c, uint64_t events);
+/* The liveness phase did not reach its goal. */
+void checks_stalled(struct checks *k, const struct cluster *c, const struct stall_report *stall);
+/* Returns the message that checks_stalled() would report now, and records nothing. MESSAGE_COUNT: no
+ * violation would end the run. */
+enum message_id checks_stall_message(struct checks *k, const struct cluster *c, bool is_storm);
 
 /* Tells how far the checks have looked since the last call. */
 enum check_reach checks_reach(struct checks *k);

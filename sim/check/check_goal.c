@@ -7,6 +7,7 @@
 #include "describe.h"
 #include "history_cite.h"
 #include "liveness.h"
+#include "stall_report.h"
 
 /* The node follows, or is, the leader on which the live quorum has settled. */
 static bool is_undisturbed(const struct goal *g, const struct node_view *v, node_id id) {
@@ -153,40 +154,42 @@ static const char *full_log(const struct cluster *c) {
     return NULL;
 }
 
+static const char *unless_empty(const char *text) { return text[0] != 0 ? text : NULL; }
+
+/* The fields that the messages of all stalls have. */
+#define STALL_FIELDS(c, stall)                                                                     \
+    .time_us = (c)->clock_us, .waiting_for = describe_waiting_for(c),                              \
+    .stuck = unless_empty((stall)->stuck), .cycle = unless_empty((stall)->cycle)
+
 /* A leader whose disk hangs cannot commit, and stands in the way of others. */
-static void check_led(struct checks *k, const struct cluster *c) {
+static void check_led(struct checks *k, const struct cluster *c, const struct stall_report *stall) {
     node_id outside = cluster_leader(c, cluster_ids(c) & ~c->live_quorum);
     if (outside != 0 && c->processes[outside].hung_us > c->clock_us)
-        check_fail(&k->found, MESSAGE_LEADER_DISK_HUNG, .node = outside, .time_us = c->clock_us,
-                   .waiting_for = describe_waiting_for(c));
-    else
-        check_fail(&k->found, MESSAGE_NO_LEADER, .time_us = c->clock_us,
-                   .waiting_for = describe_waiting_for(c));
+        check_fail(&k->found, MESSAGE_LEADER_DISK_HUNG, .node = outside, STALL_FIELDS(c, stall));
+    else check_fail(&k->found, MESSAGE_NO_LEADER, STALL_FIELDS(c, stall));
 }
 
-static void check_converged(struct checks *k, const struct cluster *c) {
+static void check_converged(struct checks *k, const struct cluster *c,
+                            const struct stall_report *stall) {
     node_id leader = cluster_leader(c, c->live_quorum);
     if (!sees(k, SEES_ROLE) || (!sees(k, SEES_LOG) && leader != 0)) {
-        check_fail(&k->found, MESSAGE_NOT_APPLIED, .time_us = c->clock_us,
-                   .waiting_for = describe_waiting_for(c));
+        check_fail(&k->found, MESSAGE_NOT_APPLIED, STALL_FIELDS(c, stall));
         return;
     }
     if (leader == 0) {
-        check_led(k, c);
+        check_led(k, c, stall);
         return;
     }
     const struct node_view *v = cluster_view(c, leader);
     node_set behind = c->goal.load_index != 0 ? liveness_behind_load(c, liveness_members(c)) : 0;
     if (behind != 0 && !node_set_has(behind, leader)) {
-        node_id id = node_set_first(behind);
+        node_id id = node_set_has(behind, stall->lagging) ? stall->lagging : node_set_first(behind);
         check_fail(&k->found, MESSAGE_STARVED, .node = id, .commit = cluster_view(c, id)->commit,
-                   .leader = leader, .leader_commit = v->commit, .time_us = c->clock_us,
-                   .waiting_for = describe_waiting_for(c));
+                   .leader = leader, .leader_commit = v->commit, STALL_FIELDS(c, stall));
         return;
     }
     check_fail(&k->found, MESSAGE_NOT_CONVERGED, .node = leader, .term = v->term,
-               .commit = v->commit, .last = v->last, .time_us = c->clock_us,
-               .waiting_for = describe_waiting_for(c));
+               .commit = v->commit, .last = v->last, STALL_FIELDS(c, stall));
 }
 
 static void report_misdirected(struct checks *k, const struct misdirected_reply *reply) {
@@ -196,15 +199,23 @@ static void report_misdirected(struct checks *k, const struct misdirected_reply 
                "n%u replied to a request that n%u had received", reply->node, reply->asked);
 }
 
-void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events) {
+void check_goal_stalled(struct checks *k, const struct cluster *c,
+                        const struct stall_report *stall) {
     bool is_transfer = c->goal.stage == GOAL_TRANSFER;
     const char *limit = is_transfer ? NULL : full_log(c);
-    if (storm_events == 0 && client_waits_for_misdirected_reply(c))
+    if (!stall->is_storm && client_waits_for_misdirected_reply(c)) {
         report_misdirected(k, &c->reports.misdirected_reply);
-    else if (limit != NULL) k->found.undecided = limit;
-    else if (storm_events != 0 && !(is_transfer && c->goal.is_asked))
-        check_fail(&k->found, MESSAGE_STORM, .events = storm_events, .time_us = c->clock_us,
-                   .waiting_for = describe_waiting_for(c));
+        return;
+    }
+    if (limit != NULL) {
+        k->found.undecided = limit;
+        return;
+    }
+    if (stall->is_storm && !(is_transfer && c->goal.is_asked))
+        check_fail(&k->found, MESSAGE_STORM, .events = stall->node_events, STALL_FIELDS(c, stall));
     else if (is_transfer) check_late(k, c);
-    else check_converged(k, c);
+    else check_converged(k, c, stall);
+    for (const struct evidence *e = stall->evidence; e < stall->evidence + stall->evidence_count;
+         e++)
+        check_cite(&k->found, e->step, e->node, "%s", e->text);
 }

@@ -241,7 +241,9 @@ static inline bool check_goal_is_due(const struct observation *o) {
 }
 /* The liveness phase did not reach its goal. `storm_events` is the exceeded limit of events per node,
  * or 0 if the time ran out. */
-void check_goal_stalled(struct checks *k, const struct cluster *c, uint64_t storm_events);
+struct stall_report;
+void check_goal_stalled(struct checks *k, const struct cluster *c,
+                        const struct stall_report *stall);
 
 /* ---- check_machine.c: the state machines keep up with the reference (sim/machine/replicas.h) ---- */
 

@@ -165,6 +165,7 @@ enum wait {
     WAIT_JOINT,
     WAIT_STEP_DOWN,
     WAIT_PROPOSAL,
+    WAIT_REPLIES,
     WAIT_RESTART,
     WAIT_TERM,
     WAIT_ENTRIES,
@@ -198,7 +199,9 @@ static void wait_for_clients(struct wait_context *s, struct text *t) {
     for (uint32_t i = 0; i <= client_last(s->c); i++) {
         const struct client *client = &s->c->clients[i];
         if (client_is_done(s->c, i)) continue;
-        ADD_WAIT(s, t, WAIT_CLIENT, "client %u %s", i, asks[client->wait]);
+        /* Client 0 sends one command after the other, without waiting for any. */
+        ADD_WAIT(s, t, WAIT_CLIENT, "client %u %s", i,
+                 asks[i == 0 ? CLIENT_COMMAND : client->wait]);
         if (client->leader != 0) text_add(t, ", it asks n%u", client->leader);
         text_add(t, "\n");
     }
@@ -310,8 +313,16 @@ static void wait_for_logs(struct wait_context *s, struct text *t) {
         wait_for_node(s, node, t);
 }
 
+static void wait_for_replies(struct wait_context *s, struct text *t) {
+    if (!liveness_lacks_replies(s->c)) return;
+    ADD_WAIT(s, t, WAIT_REPLIES,
+             "%llu commands of client 0 were applied, but none was acknowledged\n",
+             (ull)s->c->goal.unanswered.count);
+}
+
 static void wait_for_nodes(struct wait_context *s, struct text *t) {
     uint32_t before = s->waits;
+    if (liveness_lacks_replies(s->c)) return;
     if (s->leader != 0 && s->c->level >= LEVEL_LOG) wait_for_logs(s, t);
     if (cluster_is_reported(s->c) && s->waits == before) wait_for_states(s, t);
 }
@@ -359,7 +370,8 @@ static const struct {
 } waits[] = {
     {wait_for_leader, WAITING_ELECTION},           {wait_for_transfer, WAITING_TRANSFER},
     {wait_for_members, WAITING_MEMBERSHIP_CHANGE}, {wait_for_proposal, WAITING_COUNT},
-    {wait_for_nodes, WAITING_REPLICATION},         {wait_for_clients, WAITING_CLIENTS},
+    {wait_for_replies, WAITING_REPLIES},           {wait_for_nodes, WAITING_REPLICATION},
+    {wait_for_clients, WAITING_CLIENTS},
 };
 enum { WAIT_COUNT = sizeof waits / sizeof waits[0] };
 
@@ -382,6 +394,7 @@ const char *describe_waiting_for(const struct cluster *c) {
                                                      [WAITING_TRANSFER] = "transfer",
                                                      [WAITING_MEMBERSHIP_CHANGE] =
                                                          "membership-change",
+                                                     [WAITING_REPLIES] = "replies",
                                                      [WAITING_REPLICATION] = "replication",
                                                      [WAITING_CLIENTS] = "clients",
                                                      [WAITING_QUIESCENCE] = "quiescence"};

@@ -35,6 +35,7 @@ enum waiting_for {
     WAITING_ELECTION,
     WAITING_TRANSFER,
     WAITING_MEMBERSHIP_CHANGE,
+    WAITING_REPLIES, /* Commands are applied, but not answered. */
     WAITING_REPLICATION,
     WAITING_CLIENTS,
     WAITING_QUIESCENCE,

@@ -72,6 +72,28 @@ static bool have_same_state(const struct cluster *c) {
     return true;
 }
 
+bool liveness_lacks_replies(const struct cluster *c) {
+    enum { UNANSWERED_MIN = 16 };
+    const struct unanswered *u = &c->goal.unanswered;
+    if (u->count < UNANSWERED_MIN) return false;
+    FOR_EACH_NODE (id, liveness_members(c))
+        if (c->processes[id].applied < u->older_index) return false;
+    return true;
+}
+
+static bool has_newer_log(const struct node_view *a, const struct node_view *b) {
+    return a->last_term != b->last_term ? a->last_term > b->last_term : a->last > b->last;
+}
+
+node_id liveness_newest_log(const struct cluster *c) {
+    node_id newest = 0;
+    FOR_EACH_NODE (id, c->live_quorum) {
+        if (!c->processes[id].is_alive) continue;
+        if (newest == 0 || has_newer_log(cluster_view(c, id), cluster_view(c, newest))) newest = id;
+    }
+    return newest;
+}
+
 bool liveness_has_converged(const struct cluster *c) {
     if (!client_all_are_done(c)) return false;
     if (cluster_is_reported(c) && !have_same_state(c)) return false;

@@ -89,6 +89,7 @@ void goal_begin(struct cluster *c) {
             (node_id)choice_take(c->choices, CHOICE_FINAL_TRANSFER, 0, cluster_count(c) + 1);
     if (c->level == LEVEL_CALLS) *g = (struct goal){0}; /* Both stages are about roles. */
     g->has_transfer = g->target != 0;
+    g->unanswered.number = c->clients[0].number;
     choose_workload(c);
     begin_settle(c);
 }
@@ -168,8 +169,26 @@ static void begin_quiet_time(struct cluster *c) {
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
+static void count_unanswered(struct cluster *c) {
+    struct unanswered *u = &c->goal.unanswered;
+    if (c->clients[0].has_written) {
+        *u = (struct unanswered){.number = c->clients[0].number};
+        return;
+    }
+    for (const struct fact *f = c->record.facts; f < c->record.facts + c->record.fact_count; f++) {
+        if (f->type != FACT_APPLY || f->u.applied.entry.type != NODE_COMMAND) continue;
+        uint64_t command = f->u.applied.entry.command;
+        if (client_of(command) != 0 || number_of(command) <= u->number) continue;
+        u->number = number_of(command);
+        if (__builtin_popcountll(++u->count) != 1) continue;
+        u->older_index = u->newer_index;
+        u->newer_index = f->u.applied.index;
+    }
+}
+
 static void advance_settle(struct cluster *c) {
     struct goal *g = &c->goal;
+    count_unanswered(c);
     /* The operator intervenes only at the limit, so that it cannot hide a stall that the nodes
      * should have ended by themselves in that time. */
     if (c->clock_us > g->due_us && liveness_is_blocked(c)) {

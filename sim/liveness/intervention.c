@@ -65,20 +65,6 @@ static node_id find_blocking_leader(const struct cluster *c) {
 
 /* ---- a removal that cannot be committed ---- */
 
-/* The order is that of the election restriction (5.4.1). */
-static bool has_newer_log(const struct node_view *a, const struct node_view *b) {
-    return a->last_term != b->last_term ? a->last_term > b->last_term : a->last > b->last;
-}
-
-static node_id find_newest_log(const struct cluster *c) {
-    node_id newest = 0;
-    FOR_EACH_NODE (id, c->live_quorum) {
-        if (!c->processes[id].is_alive) continue;
-        if (newest == 0 || has_newer_log(cluster_view(c, id), cluster_view(c, newest))) newest = id;
-    }
-    return newest;
-}
-
 /* True if a possible leader has compacted entries that one of the nodes lacks. */
 static bool may_need_snapshot(const struct cluster *c, node_set nodes) {
     FOR_EACH_NODE (leader, c->live_quorum) {
@@ -95,7 +81,7 @@ static bool may_need_snapshot(const struct cluster *c, node_set nodes) {
  * with the newest log can be elected without them. */
 static node_set find_disruptors(const struct cluster *c) {
     if (!c->has_changed || c->config.snapshot <= c->config.chunk) return 0;
-    node_id newest = find_newest_log(c);
+    node_id newest = liveness_newest_log(c);
     if (newest == 0) return 0;
     struct node_members m = members_of(c, newest);
     node_set kept = c->live_quorum & (node_members_all(&m) | node_bit(newest));

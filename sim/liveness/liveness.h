@@ -56,6 +56,13 @@ enum lag {
 /* Returns the first difference. REQUIRES: level 2 or higher. */
 enum lag liveness_lag(const struct cluster *c, node_id id, const struct node_view *leader);
 
+/* True if all members keep applying the commands of client 0, which gets no reply. It then never stops
+ * writing, so the followers lag at almost any moment although replication works. */
+bool liveness_lacks_replies(const struct cluster *c);
+
+/* The live node of the live quorum whose log is most up to date (5.4.1); 0: all are down. */
+node_id liveness_newest_log(const struct cluster *c);
+
 /* True if the live quorum has a leader, its members have committed and applied the leader's log, no
  * membership change or leadership transfer is in progress, and every client has its replies. Below
  * level 2, equal state machines stand for equal logs. */

@@ -1,8 +1,6 @@
 /* stall.c - follows the progress of the liveness phase. */
 #include "stall.h"
 
-#include <string.h>
-
 #include "client.h"
 #include "goal.h"
 #include "liveness.h"
@@ -18,19 +16,21 @@ static int64_t events_max(const struct stall_watch *w, const struct cluster *c) 
 
 /* ---- progress ---- */
 
-static bool raise_mark(uint64_t *mark, uint64_t index, uint64_t index_max) {
-    if (index > index_max) index = index_max;
-    if (index <= *mark) return false;
-    *mark = index;
-    return true;
+/* Returns true for progress. */
+static bool raise_mark(const struct stall_watch *w, const struct cluster *c,
+                       struct stall_mark *mark, uint64_t index) {
+    if (index <= mark->index) return false;
+    bool is_progress = mark->index < w->index_max;
+    *mark = (struct stall_mark){index, c->steps};
+    return is_progress;
 }
 
 static bool has_node_advanced(struct stall_watch *w, const struct cluster *c, node_id id) {
     struct stall_marks *m = &w->marks[id];
-    bool has_advanced = raise_mark(&m->applied, c->processes[id].applied, w->index_max);
+    bool has_advanced = raise_mark(w, c, &m->applied, c->processes[id].applied);
     if (c->level < LEVEL_LOG) return has_advanced;
-    has_advanced |= raise_mark(&m->last, cluster_view(c, id)->last, w->index_max);
-    has_advanced |= raise_mark(&m->commit, cluster_view(c, id)->commit, w->index_max);
+    has_advanced |= raise_mark(w, c, &m->last, cluster_view(c, id)->last);
+    has_advanced |= raise_mark(w, c, &m->commit, cluster_view(c, id)->commit);
     return has_advanced;
 }
 
@@ -56,8 +56,11 @@ static void begin_stage(struct stall_watch *w, const struct cluster *c) {
         if (w->index_max <= held) w->index_max = held + 1;
     }
     if (w->index_max < c->goal.load_index) w->index_max = c->goal.load_index;
-    memset(w->marks, 0, (cluster_count(c) + 1) * sizeof w->marks[0]);
-    FOR_EACH_NODE (id, c->live_quorum) has_node_advanced(w, c, id);
+    const struct stall_mark none = {0, c->steps};
+    FOR_EACH_NODE (id, c->live_quorum) {
+        w->marks[id] = (struct stall_marks){none, none, none};
+        has_node_advanced(w, c, id);
+    }
     w->served_clients = 0;
     is_client_served(w, c);
     note_progress(w, c);
@@ -90,6 +93,12 @@ bool stall_observe(struct stall_watch *w, const struct cluster *c) {
 }
 
 /* ---- limits ---- */
+
+uint64_t stall_node_events(const struct stall_watch *w, const struct cluster *c) {
+    int64_t events = point_now(w, c).events;
+    if (events > events_max(w, c)) return w->node_events;
+    return events > 0 ? (uint64_t)events / cluster_count(c) : 0;
+}
 
 enum stall_limit stall_reached_limit(const struct stall_watch *w, const struct cluster *c) {
     if (point_now(w, c).events > events_max(w, c)) return STALL_EVENT_LIMIT;

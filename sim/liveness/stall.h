@@ -32,15 +32,20 @@ struct stall_point {
     int64_t events; /* Those that count toward a storm. Allowances can make them fall. */
 };
 
+/* The highest indexes of a node, and the steps since which it has had them, at the latest. */
+struct stall_marks {
+    struct stall_mark {
+        uint64_t index, step;
+    } last, commit, applied;
+};
+
 struct stall_watch {
     uint64_t node_events; /* The limit of events for each node. */
     uint64_t idle_steps;  /* Those of the fault phase. */
 
-    /* The stage, which its deadline identifies, and the most that was achieved in it. */
-    uint64_t due_us, index_max;
-    struct stall_marks {
-        uint64_t last, commit, applied;
-    } marks[NODE_MAX + 1];
+    uint64_t due_us;    /* That of the stage, which it identifies. */
+    uint64_t index_max; /* Marks that rise from here on are no progress. */
+    struct stall_marks marks[NODE_MAX + 1];
     uint32_t served_clients;
 
     uint64_t part_us, search_us;
@@ -53,6 +58,8 @@ void stall_begin(struct stall_watch *w, const struct cluster *c);
 /* Follows one event, after goal_advance(). Returns true if a part ends with it. */
 bool stall_observe(struct stall_watch *w, const struct cluster *c);
 
+/* The events that count toward a storm so far, for each node. */
+uint64_t stall_node_events(const struct stall_watch *w, const struct cluster *c);
 enum stall_limit stall_reached_limit(const struct stall_watch *w, const struct cluster *c);
 /* The limit that the stage will reach if the cluster continues as it has since its last progress.
  * There is none if the operator will intervene, if the stage ends by itself, or if it is unclear. */

@@ -7,6 +7,7 @@
 #include "engine.h"
 #include "goal.h"
 #include "node_pair.h"
+#include "stall_report.h"
 
 bool simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled) {
     *s = (struct simulator){.enabled = enabled};
@@ -75,41 +76,61 @@ static void describe_state(struct simulator *s) {
     s->description->waits_for[0] = 0;
 }
 
-static void report_stall(struct simulator *s, const struct stall_watch *w, enum stall_limit limit) {
-    checks_stalled_by_storm(s->checks, s->cluster, limit == STALL_EVENT_LIMIT ? w->node_events : 0);
-    if (s->description != NULL) describe_stall(s->cluster, s->description);
-}
+/* What a liveness phase has shown of a stall. */
+struct stall_state {
+    struct stall_watch watch;
+    struct exchange exchange; /* Valid from the end of the first part without progress. */
+    struct suspicion suspicion;
+};
 
-/* Called at the end of each part without progress. */
-static void suspect(struct simulator *s, const struct stall_watch *w, struct suspicion *suspicion,
-                    struct run_result *out) {
+static void suspect(struct simulator *s, struct stall_state *stall, struct run_result *out) {
     enum patience patience = s->screens_stalls ? PATIENCE_SCREEN : PATIENCE_CAMPAIGN;
     if (!s->screens_stalls && s->stalls == NULL) return;
-    if (!suspicion_update(suspicion, w, s->checks, s->cluster, patience)) return;
+    if (!suspicion_update(&stall->suspicion, &stall->watch, s->checks, s->cluster, patience))
+        return;
     if (out->suspicion_digest == 0) out->suspicion_digest = s->cluster->digest;
-    out->stall = suspicion->kind;
+    out->stall = stall->suspicion.kind;
     out->is_early = s->screens_stalls || stall_set_has(&s->stalls->confirmed, out->stall);
     if (!out->is_early) stall_set_add(&s->stalls->doubted, out->stall);
 }
 
+static void watch_event(struct simulator *s, struct stall_state *stall, struct run_result *out) {
+    bool has_part_ended = stall_observe(&stall->watch, s->cluster);
+    if (stall->watch.parts == 0) return;
+    if (has_part_ended && stall->watch.parts == 1) exchange_begin(&stall->exchange, s->cluster);
+    else exchange_observe(&stall->exchange, s->cluster);
+    if (has_part_ended) suspect(s, stall, out);
+}
+
+static void report_stall(struct simulator *s, struct stall_state *stall, enum stall_limit limit,
+                         struct run_result *out) {
+    const struct cluster *c = s->cluster;
+    struct stall_report report;
+    if (stall->watch.parts == 0) exchange_begin(&stall->exchange, c);
+    stall_report_write(c, &stall->watch, &stall->exchange, limit, out->is_early, &report);
+    checks_stalled(s->checks, c, &report);
+    if (s->description != NULL) describe_stall(c, s->description);
+    out->is_confirmation =
+        !out->is_early && suspicion_is_right(&stall->suspicion, &stall->watch, s->checks, c);
+}
+
 static void run_liveness(struct simulator *s, struct run_result *out) {
     struct cluster *c = s->cluster;
-    struct stall_watch watch;
-    struct suspicion suspicion = {0};
+    struct stall_state stall; /* It is too large to be cleared for each run. */
     if (!c->is_liveness_phase) cluster_begin_liveness(c);
     goal_advance(c);
-    stall_begin(&watch, c);
+    stall_begin(&stall.watch, c);
+    stall.suspicion = (struct suspicion){0};
     while (c->goal.stage != GOAL_REACHED) {
-        enum stall_limit limit = out->is_early ? suspicion.limit : stall_reached_limit(&watch, c);
+        enum stall_limit limit =
+            out->is_early ? stall.suspicion.limit : stall_reached_limit(&stall.watch, c);
         if (limit != STALL_NO_LIMIT) {
-            report_stall(s, &watch, limit);
-            out->is_confirmation =
-                !out->is_early && suspicion_is_right(&suspicion, &watch, s->checks, c);
+            report_stall(s, &stall, limit, out);
             return;
         }
         if (!advance(s, cluster_step(c))) return;
         goal_advance(c);
-        if (stall_observe(&watch, c)) suspect(s, &watch, &suspicion, out);
+        watch_event(s, &stall, out);
     }
     checks_compare(s->checks, c);
 }

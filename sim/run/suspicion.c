@@ -28,13 +28,14 @@ bool stall_sets_overlap(const struct stall_set *a, const struct stall_set *b) {
  * for 55 parts. Such stalls have few packets, and are cheap. */
 static const struct {
     uint32_t parts, long_parts;
-} patiences[] = {[PATIENCE_SCREEN] = {12, 16}, [PATIENCE_CAMPAIGN] = {32, 72}};
+    uint32_t guess_parts; /* From then on, the prediction need not be steady. */
+} patiences[] = {[PATIENCE_SCREEN] = {12, 16, 32}, [PATIENCE_CAMPAIGN] = {32, 72, UINT32_MAX}};
 
-static struct stall_kind predict(const struct stall_watch *w, struct checks *k,
-                                 const struct cluster *c, enum stall_limit limit) {
+static struct stall_kind predict(struct checks *k, const struct cluster *c,
+                                 enum stall_limit limit) {
     struct stall_kind kind = {MESSAGE_COUNT, describe_waiting(c)};
     if (limit != STALL_NO_LIMIT)
-        kind.message = checks_stall_message(k, c, limit == STALL_EVENT_LIMIT ? w->node_events : 0);
+        kind.message = checks_stall_message(k, c, limit == STALL_EVENT_LIMIT);
     return kind;
 }
 
@@ -52,10 +53,11 @@ bool suspicion_update(struct suspicion *s, const struct stall_watch *w, struct c
         return false;
     }
     enum stall_limit limit = stall_expected_limit(w, c);
-    struct stall_kind kind = predict(w, k, c, limit);
+    struct stall_kind kind = predict(k, c, limit);
     if (!is_same(kind, s->kind)) *s = (struct suspicion){.kind = kind};
     s->limit = limit;
-    if (++s->parts < steady_parts || s->is_raised || kind.message == MESSAGE_COUNT) return false;
+    bool is_steady = ++s->parts >= steady_parts || w->parts >= patiences[patience].guess_parts;
+    if (!is_steady || s->is_raised || kind.message == MESSAGE_COUNT) return false;
     bool is_long = limit == STALL_TIME_LIMIT &&
                    (kind.waiting_for == WAITING_ELECTION || kind.waiting_for == WAITING_CLIENTS);
     if (is_long && w->parts < patiences[patience].long_parts) return false;

@@ -130,9 +130,6 @@ struct cluster {
     struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */
     void (*before_call)(void);   /* Called before a node starts, steps or stops; may be NULL. */
     bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
-    /* The limits of the liveness phase are halved this often. Only the shrinker sets it, to screen
-     * candidates, because a correct node may need the full limits. */
-    uint32_t limit_halvings;
 
     /* The run and its progress (engine.c). */
     const struct disk_driver *disk_driver;

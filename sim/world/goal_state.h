@@ -28,6 +28,15 @@ struct goal {
     uint64_t load_index;
     node_set unread; /* The members that have yet to be asked for a read. */
     uint64_t read;   /* The pending read of the transfer's target; 0: none. */
+    /* The commands of client 0 that were applied since it had a reply. They only describe a stall, and
+     * are not in checkpoints. */
+    struct unanswered {
+        uint64_t
+            number; /* That of the last one; before it, of the last command of the fault phase. */
+        uint64_t count;
+        /* The indexes of those that took the count to its last two powers of 2. */
+        uint64_t older_index, newer_index;
+    } unanswered;
 
     /* GOAL_STAY and GOAL_TRANSFER */
     uint64_t term;             /* That of the leader with which the live quorum has converged. */

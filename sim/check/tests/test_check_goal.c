@@ -3,6 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "stall_report.h"
 #include "variants.h"
 
 TestSuite(goal, .init = open_world, .fini = close_world);
@@ -179,7 +180,7 @@ static const struct violation *stall(enum goal_stage at, bool is_asked) {
     stage = at;
     reach(&world, is_asked);
     cr_assert_null(checks_violation(world.checks));
-    checks_stalled(world.checks, world.cluster);
+    checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
     const struct violation *violation = checks_violation(world.checks);
     cr_assert_not_null(violation);
     return violation;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "shadow.h"
+#include "stall_report.h"
 #include "text.h"
 #include "variants.h"
 
@@ -15,7 +16,7 @@ static void stall(check_set enabled, node_set core) {
     world_reset(&world, 3, enabled);
     elects(&world, 1, 1, nodes(1, 2));
     world.cluster->live_quorum = core;
-    checks_stalled(world.checks, world.cluster);
+    checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
 }
 
 static void expect_signature(const char *expected) {
@@ -44,7 +45,7 @@ Test(progress, stalled_by_a_disk_that_hangs) {
     elects(&world, 1, 1, nodes(1, 2));
     world.cluster->live_quorum = nodes(2, 3);
     world.cluster->processes[1].hung_us = UINT64_MAX;
-    checks_stalled(world.checks, world.cluster);
+    checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
     expect_signature("progress/leader-disk-hung/election");
 }
 
@@ -52,13 +53,13 @@ Test(progress, stalled_by_a_disk_that_hangs) {
 Test(progress, stalled_in_a_change) {
     world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     begin_change(&world, joint(three(1, 2, 3), three(1, 2, 3)));
-    checks_stalled(world.checks, world.cluster);
+    checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
     expect_signature("progress/not-converged/membership-change");
     world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     agree(&world, 1);
     scripts[1].view.transfer = 2;
     steps(&world, 1);
-    checks_stalled(world.checks, world.cluster);
+    checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
     expect_signature("progress/not-converged/transfer");
 }
 
@@ -74,7 +75,7 @@ Test(progress, full_of_committed) {
         for (node_id id = 1; id <= 2 && variant != LEGAL; id++) commits(&world, id, NODE_LOG_MAX);
         world.cluster->live_quorum = nodes(1, 2);
         world.cluster->processes[3].view.snapshot.index = variant == FORGED;
-        checks_stalled(world.checks, world.cluster);
+        checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
         if (variant == FORGED) expect_violation(&world, CHECK_PROGRESS, variant);
         else cr_assert_null(checks_violation(world.checks), "%s", verdict_text(&world));
         cr_assert_eq(checks_undecided(world.checks) != NULL, variant != FORGED);
@@ -257,7 +258,7 @@ Test(undecided, full_log) {
         fill_log(&world, variant == FORGED ? 3 : 1, CLIENTS_MAX + (variant == FORGED_2));
         world.cluster->live_quorum = nodes(1, 2);
         world.cluster->processes[3].view.snapshot.index = 1; /* Logs can be compacted. */
-        checks_stalled(world.checks, world.cluster);
+        checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
         cr_assert_eq(checks_undecided(world.checks) != NULL, variant == LEGAL, "%u", variant);
         cr_assert_eq(checks_violation(world.checks) != NULL, variant != LEGAL, "%u", variant);
     }
