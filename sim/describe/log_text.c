@@ -192,6 +192,19 @@ static uint64_t last_of(const struct cluster *c, node_set nodes) {
     return last;
 }
 
+/* The first index that a live node lacks and another one has or, if they have the same, that one has
+ * not applied. If there is none, that is the end of their logs. */
+static uint64_t find_lag(const struct cluster *c, node_set nodes, uint64_t last) {
+    uint64_t shortest = last, applied = last;
+    FOR_EACH_NODE (id, nodes) {
+        const struct process *p = &c->processes[id];
+        if (!p->is_alive) continue;
+        if (has_logs(c) && log_of(c, id).last < shortest) shortest = log_of(c, id).last;
+        if (p->applied < applied) applied = p->applied;
+    }
+    return shortest < last ? shortest + 1 : applied < last ? applied + 1 : last;
+}
+
 static bool is_same_entry(struct node_entry a, struct node_entry b) {
     return a.term == b.term && a.type == b.type &&
            (a.type != NODE_COMMAND || a.command == b.command);
@@ -215,7 +228,7 @@ static uint64_t find_difference(const struct cluster *c, node_set nodes) {
 static void choose_columns(struct table *t, node_set nodes, uint64_t index) {
     const struct cluster *c = t->source->cluster;
     uint64_t difference = find_difference(c, nodes), last = last_of(c, nodes);
-    if (index == 0) index = difference != 0 ? difference : last;
+    if (index == 0) index = difference != 0 ? difference : find_lag(c, nodes, last);
     if (index > last + 1) index = last + 1;
     uint64_t from = index > TABLE_BEFORE ? index - TABLE_BEFORE : 1;
     t->column_count = 1;

@@ -30,7 +30,7 @@ enum { LOG_TEXT_LINE_SIZE = 512 };
 void log_text_line(const struct log_source *s, node_id id, struct text *out);
 
 /* Adds whole lines with the logs of the nodes side by side, around the index. For the index 0, that is
- * where they first differ, or else their end.
+ * where they first differ, or else where the node that is furthest behind has stopped.
  *
  *     index  7         8         9         10
  *     n2     t1 "x=6"  t1 "x=7"  t2 no-op  t3 no-op  | leader in term 3, commit 10, applied 10

@@ -15,7 +15,21 @@ static uint64_t find_field(const struct violation *v, enum position position) {
     return 0;
 }
 
-static bool is_about_logs(const struct violation *v) {
+/* Equal logs explain no stall. */
+static bool do_nodes_differ(const struct cluster *c) {
+    const struct process *first = NULL;
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        const struct process *p = &c->processes[id];
+        if (!p->is_alive) continue;
+        if (first == NULL) first = p;
+        if (p->applied != first->applied || p->view.commit != first->view.commit ||
+            p->view.last != first->view.last || p->view.last_term != first->view.last_term)
+            return true;
+    }
+    return false;
+}
+
+static bool is_about_logs(const struct cluster *c, const struct violation *v) {
     switch (v->check) {
     case CHECK_LEADER_APPEND_ONLY:
     case CHECK_LOG_MATCHING:
@@ -32,6 +46,7 @@ static bool is_about_logs(const struct violation *v) {
     case CHECK_PROMISE_DURABLE:
     case CHECK_MONOTONIC:
     case CHECK_CONFIGURATION: return find_field(v, POSITION_index) != 0;
+    case CHECK_PROGRESS: return do_nodes_differ(c);
     default: return false;
     }
 }
@@ -45,7 +60,8 @@ static node_set nodes_involved(const struct cluster *c, const struct violation *
     for (uint32_t i = 0; i < v->evidence_count; i++)
         nodes |= node_bit((node_id)v->evidence[i].node);
     nodes &= cluster_ids(c);
-    bool is_of_quorum = v->check == CHECK_COMMIT_QUORUM || v->check == CHECK_COMMITTED_DURABILITY;
+    bool is_of_quorum = v->check == CHECK_COMMIT_QUORUM || v->check == CHECK_COMMITTED_DURABILITY ||
+                        violation_waiting_for(v) != NULL;
     if (!is_of_quorum && node_set_count(nodes) > 1) return nodes;
     FOR_EACH_NODE (id, cluster_ids(c))
         if (node_set_count(nodes) < LOG_TEXT_NODES_MAX) nodes |= node_bit(id);
@@ -55,6 +71,6 @@ static node_set nodes_involved(const struct cluster *c, const struct violation *
 void violation_logs_write(const struct log_source *s, const struct violation *v, char *text,
                           size_t size) {
     struct text t = text_begin(text, size);
-    if (!v->is_found || v->step != s->cluster->steps || !is_about_logs(v)) return;
+    if (!v->is_found || v->step != s->cluster->steps || !is_about_logs(s->cluster, v)) return;
     log_text_table(s, nodes_involved(s->cluster, v), find_field(v, POSITION_index), &t);
 }

@@ -5,7 +5,7 @@
 
 #include "log_text.h"
 
-/* Writes whole lines. The text is empty if the violation is not about logs or applied entries, or if
+/* Writes whole lines. The text is empty if the violation is neither about logs or applied entries nor a stall of nodes that differ, or if
  * the cluster has taken a step since. */
 void violation_logs_write(const struct log_source *s, const struct violation *v, char *text,
                           size_t size);

@@ -160,6 +160,7 @@ static void note_fact(struct commenter *n, const struct cluster *c, const struct
 static void extend_span(struct commenter *n, const struct cluster *c, const struct performed *p) {
     struct step_span *span = &n->spans[n->statement];
     span->last = c->steps;
+    if (p->fact_count > 0 && c->record.effects != NULL) span->last_node = c->record.node;
     for (const struct fact *fact = p->facts; fact < p->facts + p->fact_count; fact++)
         if (c->steps == span->before && (fact->type == FACT_CRASH || fact->type == FACT_START))
             span->interrupted |= node_bit(fact->node);
@@ -192,15 +193,32 @@ void commenter_begin(struct commenter *n, struct scenario *scenario, const struc
 /* ---- the steps that the violation cites ---- */
 
 /* A crash or a start is no step. Traces and evidence give it the number of the step before it. */
-static void add_cited_steps(const struct step_span *span, const struct violation *v,
-                            uint64_t failing, struct text *out) {
+static bool is_interruption(const struct step_span *span, const struct evidence *e) {
+    return e->step == span->before && node_set_has(span->interrupted, (node_id)e->node);
+}
+
+/* True if the evidence has the number of the statement's last step, but is about a later crash or start
+ * of another node than the one that takes that step. */
+static bool is_of_later_statement(const struct commenter *n, size_t position,
+                                  const struct evidence *e) {
+    const struct step_span *span = &n->spans[position];
+    if (e->step != span->last || e->step == span->before || e->node == span->last_node)
+        return false;
+    for (size_t i = position + 1; i <= n->statement; i++)
+        if (is_interruption(&n->spans[i], e)) return true;
+    return false;
+}
+
+static void add_cited_steps(const struct commenter *n, size_t position, const struct violation *v,
+                            struct text *out) {
+    const struct step_span *span = &n->spans[position];
+    const uint64_t failing = position == n->statement ? v->step : 0;
     uint64_t steps[EVIDENCE_MAX];
     uint32_t count = 0;
     bool follows_step = false;
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
-        if (e->step == 0 || e->step == failing) continue;
-        if (e->step == span->before && node_set_has(span->interrupted, (node_id)e->node))
-            follows_step = true;
+        if (e->step == 0 || e->step == failing || is_of_later_statement(n, position, e)) continue;
+        follows_step = follows_step || is_interruption(span, e);
         bool is_repeated = count > 0 && steps[count - 1] == e->step;
         if (e->step > span->before && e->step <= span->last && !is_repeated)
             steps[count++] = e->step;
@@ -216,7 +234,7 @@ void commenter_cite(struct commenter *n, const struct violation *v) {
     write_notes(n);
     for (size_t i = 0; n->spans != NULL && i <= n->statement; i++) {
         struct text t = text_begin(words, sizeof words);
-        add_cited_steps(&n->spans[i], v, i == n->statement ? v->step : 0, &t);
+        add_cited_steps(n, i, v, &t);
         extend_comment(n, i, words);
     }
     struct text t = text_begin(words, sizeof words);

@@ -33,6 +33,7 @@ struct commenter {
     struct step_span {
         uint64_t before, last; /* It has the steps above `before`, up to `last`. */
         node_set interrupted;  /* The nodes that crash or start in it before any step. */
+        node_id last_node;     /* The node that takes the step `last`. */
     } *spans;
 };
 

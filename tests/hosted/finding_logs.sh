@@ -56,6 +56,13 @@ matches shrunk '^    n[1-3] '
 exits 1 replay raftsim-out/*.scn --expect pass
 equal "$(sed -n '/^  logs:/,/^  seed/p' out | sed '$d')" "$(cat shrunk)" "the logs of the shrunk scenario"
 
+# A stall shows where the node that lags has stopped. This leader never sends entries to n3.
+sample deaf 's/^    const bool is_compacted = /    if (peer == 3 \&\& n->next[peer] > 2) n->next[peer] = last(n) + 1;\n&/' 's/^    if (n->next\[from\] != next/    if (from != 3 \&\& n->next[from] != next/'
+scenario stall.scn ./deaf.so 'set heartbeat 140ms' 'timeout n1' settle 'propose n1 "x=1"' settle 'propose n1 "x=2"' settle liveness
+exits 3 replay stall.scn
+matches out '^    n1 +t1 no-op +t1 "x=1" +t1 "x=2" +\| leader'
+matches out '^    n3 +t1 no-op +t1 "x=1" +\| follower'
+
 # Other findings have none.
 sample double 's/(n->vote == 0 || n->vote == from) && //'
 expect 1 vote-once run --node ./double.so --nodes 3 --check vote-once --no-shrink -j 1

@@ -109,4 +109,5 @@ Test(commenter, cited_steps_are_named_at_their_statements) {
     t = text_begin(words, sizeof words);
     text_add(&t, "after step %llu", (unsigned long long)settled);
     expect_comment(2, words);
+    expect_comment(3, "n1 leads term 1, n1 commits up to 1; includes steps 3, 5");
 }
