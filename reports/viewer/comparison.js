@@ -39,15 +39,15 @@ function entryKey(view, index) {
 
 /**
  * Returns the first index at which two logs have different entries, or else at which one has ended and another has not, with a
- * sentence about it.
+ * sentence about it. Logs differ in length all the time, so an end after the index in question is no news.
  * @param {LogView[]} views
  */
-function firstDifference(views) {
+function firstDifference(views, index = Infinity) {
   const indexes = [...new Set(views.flatMap(view => [...view.entries.keys()]))].sort((a, b) => a - b);
-  const conflict = indexes.find(index => new Set(views.map(view => entryKey(view, index)).filter(Boolean)).size > 1);
+  const conflict = indexes.find(at => new Set(views.map(view => entryKey(view, at)).filter(Boolean)).size > 1);
   if (conflict !== undefined) return { index: conflict, text: `conflict at index ${conflict}` };
   const end = Math.min(...views.map(view => view.last)), shortest = views.filter(view => view.last === end);
-  if (shortest.length === views.length) return undefined;
+  if (shortest.length === views.length || end >= index) return undefined;
   const nodes = [...new Set(shortest.flatMap(view => view.nodes))].sort((a, b) => a - b);
   return { index: end + 1, text: `${names(nodes)} ${nodes.length > 1 ? 'lack' : 'lacks'} index ${end + 1}` };
 }
@@ -149,7 +149,8 @@ function comparisonCard(run, citations) {
   const count = Math.min(COMPARED_MAX, Math.max(COMPARED_MAX - 1, merged.filter(isInvolved).length));
   const views = merged.slice(0, count).sort((a, b) => Math.min(...a.nodes) - Math.min(...b.nodes) || a.row - b.row);
   if (views.every(view => view.last === 0) || (index === undefined && views.length < 2)) return null;
-  const difference = firstDifference(views.filter(isInvolved)) ?? firstDifference(views), omitted = run.nodes.filter(node => !views.some(view => view.nodes.includes(node)));
+  const difference = firstDifference(views.filter(isInvolved), index) ?? firstDifference(views, index);
+  const omitted = run.nodes.filter(node => !views.some(view => view.nodes.includes(node)));
   const title = hasLogs(run) ? 'Logs' : 'Commands applied since the last start';
   return make('article', { id: 'comparison', class: 'whole' },
     make('h3', {}, title, difference && [': ', make('span', { class: 'wrong' }, difference.text)]),

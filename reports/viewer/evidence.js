@@ -25,14 +25,15 @@ function citedRow(run, { step, node, text }) {
 const isStall = run => run.about.check === 'progress';
 
 /**
- * Returns the evidence that has a step, in time order. A panic, or a failure without such evidence, also cites its last event.
+ * Returns the evidence that has a step, in time order. A panic, a breach of contract and a failure without such evidence also
+ * cite the last event.
  * @param {Run} run @returns {Citation[]}
  */
 function citationsOf(run) {
   /** @type {{ step: number, node: number, text: string }[]} */
   const evidence = run.about.violation.evidence;
   const items = evidence.filter(item => item.step > 0).map(item => ({ ...item, row: citedRow(run, item) }));
-  const lacksEnd = items.length === 0 || (run.about.check === 'panic' && items.every(item => item.step < run.step[run.lastRow]));
+  const lacksEnd = items.length === 0 || (['panic', 'contract'].includes(run.about.check) && items.every(item => item.step < run.step[run.lastRow]));
   if (lacksEnd && run.isBad && !isStall(run) && !run.about.check.startsWith('machine-')) {
     let row = run.lastRow;
     while (row > 0 && run.isLost(row)) row--;
@@ -87,7 +88,9 @@ function packetLine(run, citation, message) {
 function evidenceCard(run, citations) {
   const listed = new Set();
   const items = citations.map(citation => {
-    const { number, step, row, texts } = citation, messages = citation.messages.filter(message => !listed.has(message));
+    const { number, step, row, texts } = citation;
+    // The evidence of a stall quotes the labels itself, and the age of a repeated packet says nothing.
+    const messages = isStall(run) && run.message[row] >= 0 ? [] : citation.messages.filter(message => !listed.has(message));
     for (const message of messages) listed.add(message);
     return make('li', {}, make('b', { class: 'badge' }, number), make('p', {}, row >= 0 ? stepLink(run, row) : `step ${step}`, ': ', texts[0]),
       texts.slice(1).map(text => make('p', {}, text)), messages.map(message => packetLine(run, citation, message)));

@@ -327,7 +327,8 @@ class Run {
   trigger(row) {
     const at = lastUpTo(this.triggers.rows, row);
     if (this.triggers.rows[at] !== row) return row;
-    return this.rowsAt(this.step[row] - this.triggers.distances[at], this.node[row])[0] ?? row;
+    const [earlier] = this.rowsAt(this.step[row] - this.triggers.distances[at], this.node[row]);
+    return earlier === undefined ? row : this.trigger(earlier);
   }
 
   // The events of the node that have this step number: the step itself, if the node took it, and then the faults that follow it.
