@@ -12,7 +12,7 @@ edit "$root/sdk/c/template/node.c" node.c \
     's/if (n->role == HOST_LEADER && e->term == n->term)/if (!has("no-reply") \&\& n->role == HOST_LEADER \&\& e->term == n->term)/' \
     's/^    memcpy(&m, bytes, sizeof m);/&\n    if (has("deaf") \&\& n->sim.config.id == 3) { reset_timer(n); return; }/' \
     's/const bool grants = /&!has("no-vote") \&\& /' \
-    's/^    (void)id;/    if (has("skeleton")) return;\n    if (has("late") \&\& n->sim.host->now_us < 200ull * n->sim.config.election_us_max) { reset_timer(n); return; }/' \
+    's/^    (void)id;/    if (has("skeleton")) return;\n    if (has("late") \&\& n->sim.host->now_us < 200ull * n->sim.config.election_max_us) { reset_timer(n); return; }/' \
     's/ | HOST_PROMPT_REPLICATION//'
 library node.c node.so -I"$root/sdk/c/include"
 
