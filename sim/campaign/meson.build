@@ -4,7 +4,7 @@ module_sources = files(
   'chunk.c',
   'coverage.c',
   'crash_trap.c',
-  'diagnosis.c',
+  'divergence.c',
   'exit_code.c',
   'finding.c',
   'finding_table.c',

@@ -92,12 +92,13 @@ static void diagnose(const struct trial_subject *subject, struct diagnosis *out)
         trials.memory = map_memory(trials.file);
     if (trials.memory != NULL) {
         progress_line_begin(&trials.line);
-        diagnosis_run(&(struct diagnosis_input){.divergence = subject->divergence,
-                                                .earlier = subject->earlier,
-                                                .seconds = time_limit(subject->seconds_so_far),
-                                                .run_trial = run_trial,
-                                                .context = &trials},
-                      out);
+        divergence_diagnose(
+            &(struct diagnosis_input){.divergence = subject->divergence,
+                                      .earlier = subject->earlier,
+                                      .seconds = time_limit(subject->seconds_so_far),
+                                      .run_trial = run_trial,
+                                      .context = &trials},
+            out);
         progress_line_clear(&trials.line);
         munmap(trials.memory, sizeof *trials.memory);
     } else {

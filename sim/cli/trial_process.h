@@ -1,4 +1,4 @@
-/* trial_process.h - runs the trials of a diagnosis (diagnosis.h) as commands.
+/* trial_process.h - runs the trials of a diagnosis (divergence.h) as commands.
  *
  * A forked child has the addresses and the initialised libraries of its parent, so it cannot show what
  * a user's next command will do. Each trial therefore executes raftsim with the command line that

@@ -2,7 +2,7 @@
 #ifndef NONDETERMINISM_H
 #define NONDETERMINISM_H
 
-#include "diagnosis.h"
+#include "divergence.h"
 #include "json_writer.h"
 #include "node_language.h"
 #include "output.h"

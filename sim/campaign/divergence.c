@@ -1,5 +1,5 @@
-/* diagnosis.c - chooses the trials, and draws the conclusions from them. */
-#include "diagnosis.h"
+/* divergence.c - chooses the trials, and draws the conclusions from them. */
+#include "divergence.h"
 
 #include <string.h>
 
@@ -171,7 +171,7 @@ static void try_earlier_seeds_by_chance(struct investigation *v) {
     d->trials = d->fresh_runs;
 }
 
-void diagnosis_run(const struct diagnosis_input *input, struct diagnosis *out) {
+void divergence_diagnose(const struct diagnosis_input *input, struct diagnosis *out) {
     const struct divergence *divergence = input->divergence;
     struct investigation v = {.input = input, .out = out, .start_time = clock_seconds()};
     if (divergence->second.signature[0] != 0) v.failure = &divergence->second;

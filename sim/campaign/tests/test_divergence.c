@@ -1,6 +1,6 @@
-/* test_diagnosis.c - the conclusions of a diagnosis, and its cost. A function stands for the node: it
+/* test_divergence.c - the conclusions of a diagnosis, and its cost. A function stands for the node: it
  * decides whether a trial fails. */
-#include "diagnosis.h"
+#include "divergence.h"
 
 #include <criterion/criterion.h>
 
@@ -31,7 +31,7 @@ static struct diagnosis diagnose(bool (*node)(const struct trial_request *)) {
     cr_assert(seed_list_parse("1..100,201..300,401..450", &earlier));
     fails = node;
     trials = 0;
-    diagnosis_run(&(struct diagnosis_input){&divergence, &earlier, 1e6, run_trial, NULL}, &d);
+    divergence_diagnose(&(struct diagnosis_input){&divergence, &earlier, 1e6, run_trial, NULL}, &d);
     cr_expect_leq(trials, 35);
     return d;
 }
@@ -62,7 +62,7 @@ static bool across_a_gap(const struct trial_request *r) {
     return has(r, 99) && has(r, 202) && !has(r, 101);
 }
 
-Test(diagnosis, reduces_the_earlier_seeds) {
+Test(divergence, reduces_the_earlier_seeds) {
     struct diagnosis d = diagnose(after_any_run);
     expect(&d, CAUSE_EARLIER_RUNS, true, "450");
     d = diagnose(after_seed_222);
@@ -78,7 +78,7 @@ static bool once_by_luck(const struct trial_request *r) { return count(r) > 0 &&
 static bool mostly(const struct trial_request *r) { return count(r) == 0; }
 
 /* Goal: a command is never reliable if the node depends on chance, however well it has done. */
-Test(diagnosis, does_not_trust_luck) {
+Test(divergence, does_not_trust_luck) {
     struct diagnosis d = diagnose(sometimes);
     expect(&d, CAUSE_PROCESS, false, "");
     cr_expect(d.trials == 8 && d.reproductions == 2);
@@ -92,7 +92,7 @@ Test(diagnosis, does_not_trust_luck) {
 static bool never(const struct trial_request *r) { return r->is_traced && count(r) > 0; }
 static bool untraced(const struct trial_request *r) { return !r->is_traced; }
 
-Test(diagnosis, blames_tracing_only_if_trials_show_it) {
+Test(divergence, blames_tracing_only_if_trials_show_it) {
     struct diagnosis d = diagnose(untraced);
     expect(&d, CAUSE_TRACING, true, "");
     d = diagnose(never);
@@ -101,7 +101,7 @@ Test(diagnosis, blames_tracing_only_if_trials_show_it) {
 }
 
 /* Goal: wherever the trials are cut short, a reliable command is one that reproduces the failure. */
-Test(diagnosis, claims_nothing_untested_when_it_is_cut_short) {
+Test(divergence, claims_nothing_untested_when_it_is_cut_short) {
     for (trials_max = 0; trials_max < 35; trials_max++) {
         struct diagnosis d = diagnose(after_seed_222);
         cr_expect(after_seed_222(&(struct trial_request){.after = &d.after}));

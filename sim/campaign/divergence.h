@@ -1,10 +1,10 @@
-/* diagnosis.h - finds out by trials why two runs of a seed differ, and how to reproduce the failure.
+/* divergence.h - finds out by trials why two runs of a seed differ, and how to reproduce the failure.
  *
  * A trial runs the seed in a fresh process, perhaps after other seeds. If trials of the seed alone
  * differ, the process matters. If they agree, but not with the failed run, the seeds that its process
  * had run before are tried, and reduced to those that matter. */
-#ifndef DIAGNOSIS_H
-#define DIAGNOSIS_H
+#ifndef DIVERGENCE_H
+#define DIVERGENCE_H
 
 #include "finding.h"
 #include "seed_list.h"
@@ -51,6 +51,6 @@ struct diagnosis {
     bool is_reliable;               /* It always succeeded, and no trial depended on chance. */
 };
 
-void diagnosis_run(const struct diagnosis_input *input, struct diagnosis *out);
+void divergence_diagnose(const struct diagnosis_input *input, struct diagnosis *out);
 
 #endif
