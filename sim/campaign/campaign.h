@@ -45,12 +45,6 @@ struct campaign_result {
     char misfit[120];      /* The problem with its configuration. */
 };
 
-/* What the worker knew of a finding, in case its repetition ends differently. */
-struct finding_origin {
-    struct description description; /* The end of the failed run; may be empty. */
-    struct seed_list earlier;       /* The seeds that its process had run before. */
-};
-
 /* The functions that campaign_run() calls: for each new finding, in the order of the seeds; for each
  * worker that was killed from outside; and several times a second with the progress. The last two may
  * be NULL. */

@@ -2,7 +2,9 @@
 #ifndef CHUNK_H
 #define CHUNK_H
 
-#include "campaign.h"
+#include "campaign_plan.h"
+#include "finding.h"
+#include "tally.h"
 
 enum { CHUNK_SEEDS_MAX = 64, CHUNK_TEXTS_SIZE = 1 << 17 };
 

@@ -4,6 +4,7 @@
 
 #include "crash.h"
 #include "run.h"
+#include "seed_list.h"
 
 enum finding_kind {
     FINDING_VIOLATED,
@@ -46,6 +47,12 @@ struct finding {
     /* FINDING_NONDETERMINISTIC, unless a replay has left its recorded choices. The other members then
      * describe the first of the two runs that failed, or else the first run. */
     struct divergence divergence;
+};
+
+/* What the worker knew of a finding, in case its repetition ends differently. */
+struct finding_origin {
+    struct description description; /* The end of the failed run; may be empty. */
+    struct seed_list earlier;       /* The seeds that its process had run before. */
 };
 
 /* Sets the kind from the result of a completed run. Returns false if the run passed. */
