@@ -9,7 +9,7 @@
 #include "programs.h"
 
 uint32_t node_event_cost_us(const struct node_impl *impl) {
-    enum { BUILT_IN_US = 1, LIBRARY_US = 6, TASKS_US = 12, RUNTIME_US = 25, PROGRAM_US = 100 };
+    enum { BUILT_IN_US = 1, LIBRARY_US = 6, TASKS_US = 12, RUNTIME_US = 25, PROGRAM_US = 150 };
     if (programs_are_open()) return PROGRAM_US;
     if (!node_is_external(impl)) return BUILT_IN_US;
     if (shared_runtime_handles_faults()) return RUNTIME_US;

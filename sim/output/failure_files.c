@@ -8,7 +8,7 @@
 void failure_files_save(struct failure_files *files, const struct shrink_input *run,
                         const char *program, const char *path, struct finding_context *about) {
     struct shrink_input shrunk = *run;
-    shrunk.has_budget = true;
+    shrunk.budget = SHRINK_BUDGET;
     path_beside(path, ".scn", files->scenario, sizeof files->scenario);
     path_beside(path, ".html", files->report, sizeof files->report);
     bool is_shrunk =

@@ -226,7 +226,7 @@ static bool shrink_run(const struct report_run *run, struct shrink_result *resul
     if (!run->may_shrink || is_handwritten) return true;
     if (!report_run_replay(&first, NULL, &about)) return false;
     if (!about.has_failed) return true;
-    input.has_budget = true;
+    input.budget = SHRINK_BUDGET;
     return shrink_and_save(&input, NULL, result);
 }
 

@@ -27,14 +27,14 @@ static void show_progress(struct watch *w, const struct shrink_result *r) {
     char words[OUTPUT_TEXT_MAX];
     struct text t = text_begin(words, sizeof words);
     const struct shrink_state *state = r->state;
-    uint64_t percent = state->work < SHRINK_BUDGET ? 100 * state->work / SHRINK_BUDGET : 100;
+    const uint64_t budget = w->input->budget, work = state->work < budget ? state->work : budget;
     if (state->length_first == 0) text_add(&t, "recording the run");
     else text_add(&t, "shrinking: %zu of %zu statements", state->length, state->length_first);
     if (state->is_confirming)
         text_add(&t, ", confirming the stall%s", r->is_interrupted ? " (Ctrl-C discards it)" : "");
     else if (state->length_first > 0) {
         text_add(&t, ", %" PRIu64 " replays", (uint64_t)state->replays);
-        if (w->input->has_budget) text_add(&t, ", %" PRIu64 "%% of the budget", percent);
+        if (budget > 0) text_add(&t, ", %" PRIu64 "%% of the budget", 100 * work / budget);
         if (w->input->seconds > r->seconds)
             text_add(&t, ", at most %.0f s left", w->input->seconds - r->seconds);
     }

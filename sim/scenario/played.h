@@ -14,6 +14,8 @@ struct played {
     bool is_refused;    /* A request: its node has refused it at once. */
     bool is_idle;       /* TIMER: the node has made no call for it. */
     bool has_acted;     /* TIMER: the node has sent a packet for it, or changed its role or term. */
+    bool is_blocked;    /* TIMER: its event waits for a sync, and may never have ended. */
+    bool has_crashed;   /* A node has crashed in one of its steps. */
     node_set compacted; /* The nodes that have taken a snapshot of their own during it. */
     uint64_t since;     /* Packets that it sent have a higher `order` (network.h). */
     /* DELIVER, DROP, DUPLICATE: the two names of its packet. */

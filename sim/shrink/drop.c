@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "outline.h"
+#include "simplify.h"
 
 /* ---- kinds ---- */
 
@@ -14,6 +15,10 @@ static size_t without_form(struct shrinker *k, const void *context, size_t form)
     for (size_t i = 0; i < s->statement_count; i++)
         if (s->statements[i].form != (enum form)form) k->candidate[count++] = s->statements[i];
     return count < s->statement_count ? count : 0;
+}
+
+void drop_workload(struct shrinker *k) {
+    shrink_search(k, without_form, NULL, FORM_WORKLOAD, FORM_WORKLOAD + 1);
 }
 
 void drop_kinds(struct shrinker *k) {
@@ -40,20 +45,65 @@ static void halve_schedules(struct shrinker *k, size_t first, size_t end) {
 
 void drop_schedules(struct shrinker *k) { halve_schedules(k, 0, k->scenario.statement_count); }
 
+/* A node with tasks refuses a request only later, so the first candidate drops all those to followers. */
+static size_t without_refused(struct shrinker *k, const void *context, size_t index) {
+    (void)context;
+    const size_t count = k->scenario.statement_count;
+    shrink_copy(k);
+    for (size_t i = 0; i + 1 < count; i++) {
+        enum form form = k->candidate[i].form;
+        bool is_request = form == FORM_PROPOSE || form == FORM_READ || form == FORM_OPEN;
+        if (k->played[i].is_refused || (index == 0 && is_request && !k->played[i].has_led))
+            k->candidate[i].form = FORM_REMOVED;
+    }
+    size_t kept = shrink_close_gaps(k, count);
+    return kept < count ? kept : 0;
+}
+
+void drop_refused(struct shrinker *k) { shrink_search(k, without_refused, NULL, 0, 2); }
+
 /* ---- the beginning ---- */
 
+/* Where the tail begins, from back to front: at doubling distances, and after the last elections, since
+ * a new leader knows little of what went before. */
+enum { CUTS_MAX = 32 };
+struct cuts {
+    size_t count, positions[CUTS_MAX];
+};
+
+static struct cuts find_cuts(const struct shrinker *k) {
+    enum { ELECTIONS_MAX = 4 };
+    const size_t end = k->scenario.statement_count;
+    struct cuts cuts = {0};
+    for (size_t tail = 1, elections = 0; tail <= end / 2 && cuts.count < CUTS_MAX; tail++) {
+        const struct played *p = &k->played[end - tail];
+        bool is_election =
+            p->leader != 0 && p->leader != p[-1].leader && elections++ < ELECTIONS_MAX;
+        if (is_election || (tail & (tail - 1)) == 0) cuts.positions[cuts.count++] = end - tail;
+    }
+    return cuts;
+}
+
+/* After an outline, the timers of a node are in another order. Named timers do not depend on that,
+ * but some failures need the ticks. */
+enum { TAIL_NAMED, TAIL_UNCHANGED, TAIL_FORMS, TAIL_WAYS = TAIL_FORMS * OUTLINE_DETAILS };
+
 static size_t with_tail(struct shrinker *k, const void *context, size_t index) {
-    (void)context;
-    size_t tail = (size_t)1 << index / OUTLINE_DETAILS, count = k->scenario.statement_count;
-    if (tail > count / 2) return 0;
-    return outline_span(k, 0, count - tail, (enum outline_detail)(index % OUTLINE_DETAILS));
+    const struct cuts *cuts = context;
+    size_t cut = cuts->positions[index / TAIL_WAYS], way = index % TAIL_WAYS;
+    size_t count = outline_span(k, 0, cut, (enum outline_detail)(way / TAIL_FORMS));
+    if (count == 0 || way % TAIL_FORMS == TAIL_UNCHANGED) return count;
+    size_t first = count - (k->scenario.statement_count - cut);
+    for (size_t i = first; i < count; i++)
+        if (k->candidate[i].form == FORM_TIMER) simplify_name_timer(k, i, cut + i - first);
+    return shrink_close_gaps(k, count);
 }
 
 /* The cause of most failures is recent. The shortest tails come first, because they are the cheapest
  * to try and gain the most. */
 void drop_beginning(struct shrinker *k) {
-    enum { DOUBLINGS = 20 }; /* They reach SCENARIO_LINES_MAX. */
-    shrink_search(k, with_tail, NULL, 0, (size_t)DOUBLINGS * OUTLINE_DETAILS);
+    const struct cuts cuts = find_cuts(k);
+    shrink_search(k, with_tail, &cuts, 0, cuts.count * TAIL_WAYS);
 }
 
 /* ---- spans ---- */
@@ -68,6 +118,15 @@ static size_t replace_span(struct shrinker *k, size_t first, size_t end,
     return count + rest;
 }
 
+/* The time of a few statements is short, and later ones may depend on their exact times. */
+static size_t remove_span(struct shrinker *k, size_t first, size_t end) {
+    enum { CLOSED_MIN = 4 };
+    size_t count = replace_span(k, first, end, k->scenario.statements, 0);
+    if (shrink_has_own_timers(k) && end - first >= CLOSED_MIN)
+        outline_close_time(k, count, first, end);
+    return count;
+}
+
 /* What takes the place of a span: nothing, an outline, the delivery of all packets in flight, or an
  * undisturbed election with each node as the winner in turn. */
 enum {
@@ -79,9 +138,10 @@ enum {
 };
 
 static size_t edit_span(struct shrinker *k, size_t first, size_t end, size_t way) {
-    enum { OUTLINED_MIN = 16 };
+    enum { OUTLINED_MIN = 16 }; /* A shorter span rarely has anything that lasts. */
     const struct scenario *s = &k->scenario;
     bool is_outlined = shrink_has_own_timers(k) && shrink_is_long(k) && end - first >= OUTLINED_MIN;
+    /* The first and the last span would otherwise never go. Settings are removed one by one. */
     if (shrink_has_own_timers(k) && end - first > 2) {
         while (first < end && shrink_is_frame(&s->statements[first])) first++;
         while (first < end && shrink_is_frame(&s->statements[end - 1])) end--;
@@ -89,7 +149,7 @@ static size_t edit_span(struct shrinker *k, size_t first, size_t end, size_t way
     node_id id = (node_id)(way - BY_ELECTION + 1);
     const struct statement election[] = {{.form = FORM_TIMEOUT, .node = id}, {.form = FORM_SETTLE}};
     if (first == end) return 0;
-    if (way == BY_NOTHING) return replace_span(k, first, end, election, 0);
+    if (way == BY_NOTHING) return remove_span(k, first, end);
     if (way < BY_SETTLE)
         return is_outlined ? outline_span(k, first, end, (enum outline_detail)(way - BY_OUTLINE))
                            : 0;
@@ -148,7 +208,7 @@ static size_t without_pair(struct shrinker *k, const void *context, size_t index
     if (earlier >= later || later >= k->scenario.statement_count) return 0;
     shrink_copy(k);
     k->candidate[earlier].form = k->candidate[later].form = FORM_REMOVED;
-    return shrink_close_gaps(k);
+    return shrink_close_gaps(k, k->scenario.statement_count);
 }
 
 void drop_pairs(struct shrinker *k) {

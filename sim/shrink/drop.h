@@ -6,8 +6,12 @@
 
 /* Removes all statements of one form at a time. */
 void drop_kinds(struct shrinker *k);
+/* Removes the clients of the liveness phase, which cause many of its steps. */
+void drop_workload(struct shrinker *k);
 /* Removes the statements that schedule tasks. */
 void drop_schedules(struct shrinker *k);
+/* Removes all requests that were refused. */
+void drop_refused(struct shrinker *k);
 /* Replaces all but the last few statements by their outline (outline.h). */
 void drop_beginning(struct shrinker *k);
 /* Removes or replaces each span of that size. Each direction removes some that the other cannot. */

@@ -6,7 +6,6 @@ module_sources = files(
   'outline.c',
   'recording.c',
   'shrink.c',
-  'shrink_choices.c',
   'shrink_driver.c',
   'shrink_session.c',
   'shrinker.c',

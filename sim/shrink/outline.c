@@ -114,11 +114,28 @@ static void add_statement(struct outline *o, size_t i) {
     o->has_command = role == ROLE_COMMAND;
 }
 
-/* The statement before which the last leader of the span has taken office; `end` if there is none. */
+/* The statement before which the last leader of the span has taken office; SIZE_MAX if none has. */
 static size_t last_election(const struct shrinker *k, size_t first, size_t end) {
     for (size_t i = end; i > first; i--)
         if (k->played[i].leader != 0 && k->played[i].leader != k->played[i - 1].leader) return i;
     return SIZE_MAX;
+}
+
+static uint64_t time_before(const struct scenario *s, size_t i) {
+    while (i-- > 0)
+        if (s->statements[i].clause == CLAUSE_AT) return s->statements[i].clause_us;
+    return 0;
+}
+
+void outline_close_time(struct shrinker *k, size_t count, size_t first, size_t end) {
+    const struct scenario *s = &k->scenario;
+    const uint64_t from_us = time_before(s, first), to_us = time_before(s, end);
+    for (struct statement *c = k->candidate + first; c < k->candidate + count; c++) {
+        if (c->clause == CLAUSE_AT)
+            c->clause_us = c->clause_us > to_us ? c->clause_us - (to_us - from_us) : from_us;
+        if ((c->form == FORM_SYNC_HANG || c->form == FORM_SYNC_FULL) && c->time_us > from_us)
+            c->time_us = c->time_us > to_us ? c->time_us - (to_us - from_us) : from_us + 1;
+    }
 }
 
 size_t outline_span(struct shrinker *k, size_t first, size_t end, enum outline_detail detail) {
@@ -141,5 +158,6 @@ size_t outline_span(struct shrinker *k, size_t first, size_t end, enum outline_d
             elect(&o, k->played[i + 1].leader);
     }
     for (size_t i = end; i < s->statement_count; i++) add(&o, s->statements[i]);
+    if (detail == OUTLINE_RESULT) outline_close_time(k, o.count, first, end);
     return o.count < s->statement_count ? o.count : 0;
 }

@@ -19,4 +19,8 @@ enum outline_detail {
  * Returns its number of statements, or 0 if it is not shorter than the scenario. */
 size_t outline_span(struct shrinker *k, size_t first, size_t end, enum outline_detail detail);
 
+/* For a candidate of `count` statements in which that span is gone: takes the span's duration out of all
+ * later times. After a gap in time every timer would be overdue, so followers would start elections. */
+void outline_close_time(struct shrinker *k, size_t count, size_t first, size_t end);
+
 #endif

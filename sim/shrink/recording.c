@@ -89,38 +89,43 @@ static bool reproduces(struct simulator *s, const struct recording *recording) {
 }
 
 /* The liveness phase of the recording draws other times, with one seed after the other. A hosted node
- * may take seconds for each, so its events are limited, too. */
-static void find_seed(struct simulator *s, struct recording *recording) {
-    enum { SEEDS_MAX = 100, HOSTED_EVENTS_MAX = 300000 };
+ * may take seconds for each, so its events are limited, too. Returns true if a seed has the failure. */
+static bool find_seed(struct simulator *s, struct recording *recording, uint64_t seeds_max) {
+    enum { HOSTED_EVENTS_MAX = 300000 };
     uint64_t events = 0;
     struct scenario *scenario = &recording->scenario;
-    struct statement seed = {.form = FORM_SEED};
+    struct statement seed = {.form = FORM_SEED, .count = setup_seed(scenario)};
     scenario_add(scenario, &seed);
-    if (scenario->has_failed) return;
+    if (scenario->has_failed) return false;
     memmove(scenario->statements + 1, scenario->statements,
             (scenario->statement_count - 1) * sizeof seed);
-    do {
-        seed.count++;
-        scenario->statements[0] = seed;
+    scenario->statements[0] = seed;
+    while (scenario->statements[0].count < seeds_max && events < HOSTED_EVENTS_MAX) {
+        scenario->statements[0].count++;
+        if (reproduces(s, recording)) return true;
         if (node_traits(s->cluster->impl)->has_own_timers) events += s->cluster->events;
-    } while (seed.count < SEEDS_MAX && events < HOSTED_EVENTS_MAX && !reproduces(s, recording));
+    }
+    return false;
 }
 
 /* When the faults end, timers and clients are due at times that no action records. With other
- * times, the liveness phase may reach its goals. A run that has stalled usually stays stalled with
- * any times, so the second attempt also records the actions of that phase. The remaining case is a
- * run that alternates between two things to wait for; some seed ends it at the right moment. */
+ * times, the liveness phase may reach its goals, so a few other seeds are tried. A run that has stalled
+ * usually stays stalled with any times, so the next attempt also records the actions of that phase,
+ * which are many. The remaining case is a run that alternates between two things to wait for; some seed
+ * ends it at the right moment. */
 static void record(struct recorded *r, const char *title, const struct cluster_config *config,
                    struct recording *out) {
+    enum { FEW_SEEDS = 8, SEEDS_MAX = 100 };
     struct choices choices = {0};
     if (r->choices != NULL) choices = *r->choices; /* They are used up. */
     record_once(r, title, config, false, out);
-    if (scenario_find(&out->scenario, FORM_LIVENESS) == NULL || reproduces(r->simulator, out))
+    if (scenario_find(&out->scenario, FORM_LIVENESS) == NULL || reproduces(r->simulator, out) ||
+        find_seed(r->simulator, out, FEW_SEEDS))
         return;
     scenario_free(&out->scenario);
     if (r->choices != NULL) *r->choices = choices;
     record_once(r, title, config, true, out);
-    if (!reproduces(r->simulator, out)) find_seed(r->simulator, out);
+    if (!reproduces(r->simulator, out)) find_seed(r->simulator, out, SEEDS_MAX);
 }
 
 void recording_of_run(struct simulator *s, const struct cluster_config *config,

@@ -31,8 +31,10 @@ static void simplify_hosted(struct shrinker *k) {
 /* These passes take a few replays each, and may remove most of a long scenario. */
 static void take_shortcuts(struct shrinker *k) {
     if (!shrink_has_own_timers(k)) return;
+    drop_workload(k);
     if (shrink_is_long(k)) drop_beginning(k);
     simplify_hosted(k);
+    if (shrink_is_long(k)) drop_refused(k);
     if (shrink_is_long(k)) simplify_snapshots(k);
     if (shrink_is_long(k)) simplify_timer_runs(k);
 }
@@ -43,11 +45,12 @@ static size_t largest_span(const struct shrinker *k) {
     return size;
 }
 
-/* Halves the size of the spans, down to `size_min`. A shortcut that has failed may work once the
- * scenario is much shorter. */
-static void drop_all(struct shrinker *k, size_t size_min, bool is_forward) {
+/* Halves the size of the spans, down to `size_min`, or until there would be more than `parts_max` of
+ * them. A shortcut that has failed may work once the scenario is much shorter. */
+static void drop_all(struct shrinker *k, size_t size_min, size_t parts_max, bool is_forward) {
     size_t tried = k->scenario.statement_count;
     for (size_t size = largest_span(k); size >= size_min && !shrink_is_over(k); size /= 2) {
+        if (k->scenario.statement_count / size > parts_max) return;
         if (is_forward) drop_spans_forward(k, size);
         else drop_spans_backward(k, size);
         if (!shrink_is_long(k) || k->scenario.statement_count > tried - tried / 4) continue;
@@ -57,8 +60,8 @@ static void drop_all(struct shrinker *k, size_t size_min, bool is_forward) {
 }
 
 static void drop_spans(struct shrinker *k) {
-    drop_all(k, 1, k->starts_forward);
-    drop_all(k, 2, !k->starts_forward);
+    drop_all(k, 1, SIZE_MAX, k->starts_forward);
+    drop_all(k, 2, SIZE_MAX, !k->starts_forward);
 }
 
 /* Runs each of the cheap passes once. */
@@ -76,12 +79,12 @@ static void simplify(struct shrinker *k) {
 }
 
 void shrink_run(struct shrinker *k) {
-    enum { COARSE_SPAN_MIN = 32 };
+    enum { COARSE_PARTS_MAX = 12 };
     size_t before;
     simplify_machine(k);
     take_shortcuts(k);
     if (shrink_has_own_timers(k) && shrink_is_long(k))
-        drop_all(k, COARSE_SPAN_MIN, k->starts_forward);
+        drop_all(k, 1, COARSE_PARTS_MAX, k->starts_forward);
     drop_kinds(k);
     do {
         before = weigh(&k->scenario);

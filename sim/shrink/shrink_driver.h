@@ -24,7 +24,7 @@ struct shrink_input {
     char title[96];        /* The title for a recorded run. */
     char signature[128];   /* That of the violation, if it is known. It saves time for a stall. */
     uint32_t seconds;      /* The time limit; 0: none. */
-    bool has_budget;       /* The work is limited to SHRINK_BUDGET. */
+    uint64_t budget;       /* The limit of work (trial.h); 0: none. */
     uint32_t workers;      /* 0: one for each CPU. */
     bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
     bool is_explained;     /* The recording gets comments at its key events. */
@@ -34,7 +34,7 @@ struct shrink_input {
 enum {
     SHRINK_TEXT_MAX = 16 * 1024 * 1024,
     /* The work (trial.h) that every command except `raftsim shrink` spends on one failure. */
-    SHRINK_BUDGET = 16 * 1000 * 1000
+    SHRINK_BUDGET = 30 * 1000 * 1000
 };
 
 /* In memory that is shared with the child. */

@@ -5,7 +5,6 @@
 #include "shrink_session.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "annotate.h"
@@ -16,7 +15,6 @@
 #include "recording.h"
 #include "scenario_print.h"
 #include "shrink.h"
-#include "shrink_choices.h"
 
 enum { USUAL_VOTERS = 3 };
 
@@ -28,7 +26,6 @@ struct session {
     bool is_shrinking;        /* The shrinker has a scenario. */
     struct signature failure; /* That of the input. */
     uint32_t original_faults; /* Likewise. */
-    struct shrunk_run run;    /* A shorter run than the input's, if it has a record. */
     struct scenario best;     /* Owned; it has no statements at first. */
     bool is_minimal;          /* No limit has ended the search that found it. */
     double published_at;
@@ -87,14 +84,9 @@ static void report_progress(void *context) {
 static void record(struct session *a, struct recording *out) {
     const struct shrink_input *input = a->input;
     struct choices choices = input->choices; /* The run consumes them. */
-    const struct cluster_config *config = &input->config;
-    if (a->run.record.items != NULL) {
-        config = &a->run.config;
-        choices_replay(&choices, a->run.record.items, a->run.record.count);
-    }
     if (input->scenario != NULL)
         recording_of_scenario(&a->simulator, input->scenario, input->seed, out);
-    else recording_of_run(&a->simulator, config, &choices, input->title, out);
+    else recording_of_run(&a->simulator, &input->config, &choices, input->title, out);
     trials_count(&a->shrinker.trials, a->simulator.cluster->steps);
 }
 
@@ -130,14 +122,15 @@ static bool begin(struct session *a, struct scenario *s) {
     return fails;
 }
 
-/* True while a better result is worth another search. It always is without a budget; otherwise only
- * early on, or while the best one is hard to read. */
+/* True while a better result is worth another search. It always is without a budget. Otherwise the
+ * user of a slow node is waiting, and a readable scenario is good enough. */
 static bool may_improve(const struct session *a) {
-    enum { READABLE_STATEMENTS = 30, EARLY_SHARE = 16 };
+    enum { READABLE_STATEMENTS = 30, QUICK_WORK = 500 * 1000 };
     const struct trials *t = &a->shrinker.trials;
     if (trials_are_over(t)) return false;
-    return t->work_max == 0 || t->work < t->work_max / EARLY_SHARE ||
-           a->best.statement_count == 0 || shrink_length(&a->best) > READABLE_STATEMENTS;
+    if (t->work_max == 0 || t->work < QUICK_WORK || a->best.statement_count == 0) return true;
+    bool is_readable = shrink_length(&a->best) <= READABLE_STATEMENTS;
+    return t->work < t->work_max / 3 && !(is_readable && node_is_external(a->input->impl));
 }
 
 /* Shrinks the recording, and takes its scenario. The result is recorded and shrunk again, as long as it
@@ -164,33 +157,6 @@ static void shrink(struct session *a, struct recording *recorded) {
     }
 }
 
-static void forget_run(struct session *a) {
-    free(a->run.record.items);
-    a->run = (struct shrunk_run){0};
-}
-
-/* Replaces the recording of a hosted node by that of a shorter run. */
-static void shorten_run(struct session *a, struct recording *recorded) {
-    const struct shrink_input *input = a->input;
-    struct trials *t = &a->shrinker.trials;
-    struct shrunk_run run;
-    struct recording shorter;
-    if (!node_traits(input->impl)->has_own_timers || input->scenario != NULL) return;
-    const double until = t->until, share = 0.3; /* Of both limits. */
-    const uint64_t work_max = t->work_max;
-    if (until > 0) t->until = clock_seconds() + share * (until - clock_seconds());
-    if (work_max > 0) t->work_max = t->work + (uint64_t)(share * (double)work_max);
-    bool is_found = shrink_choices(t, &input->config, &input->choices, &a->failure, &run);
-    t->until = until;
-    t->work_max = work_max;
-    if (!is_found) return;
-    a->run = run;
-    record(a, &shorter);
-    if (!signature_matches(&shorter.failure, &a->failure)) forget_run(a);
-    scenario_free(a->run.record.items != NULL ? &recorded->scenario : &shorter.scenario);
-    if (a->run.record.items != NULL) *recorded = shorter;
-}
-
 /* Tries several strategies, which reach different local minima. Only the last one may use fewer than
  * the usual number of voters. */
 static void search(struct session *a, struct recording *recorded) {
@@ -201,11 +167,8 @@ static void search(struct session *a, struct recording *recorded) {
         k->starts_forward = strategy & 2;
         k->voters_min = strategy == STRATEGIES - 1 ? 1 : USUAL_VOTERS;
         if (strategy > 0) record(a, recorded);
-        if (strategy == 1) shorten_run(a, recorded);
         shrink(a, recorded);
-        if (a->best.statement_count == 0) forget_run(a);
     }
-    forget_run(a);
 }
 
 /* Annotates and publishes the best scenario. Returns false if there is none, or if it does not fail
@@ -236,7 +199,7 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     a->failure = recorded->failure;
     t->worker_count = node_is_external(input->impl) ? input->workers : 0;
     t->work = 0;
-    t->work_max = input->has_budget ? SHRINK_BUDGET : 0;
+    t->work_max = input->budget;
     t->until = input->seconds > 0 ? clock_seconds() + input->seconds : 0;
     t->stops = &a->state->stops;
     bool is_stall = may_stall(&recorded->scenario);

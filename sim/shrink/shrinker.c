@@ -171,6 +171,9 @@ static uint64_t prepare_candidate(void *context, size_t index, struct trial *tri
     s->text = (char *)(s->items + s->item_count);
     if (s->item_count > 0) memcpy(s->items, best->items, s->item_count * sizeof s->items[0]);
     if (s->text_size > 0) memcpy(s->text, best->text, s->text_size);
+    const struct setup setup = setup_read(s, setup_seed(s));
+    if (config_problem(&setup.settings.config) != NULL)
+        return 0; /* Settings depend on each other. */
     c->line_last = number_lines(s, k->line_last);
     c->attempt.player = &k->player;
     c->attempt.scenario = s;
@@ -246,14 +249,16 @@ void shrink_copy(struct shrinker *k) {
     memcpy(k->candidate, s->statements, s->statement_count * sizeof k->candidate[0]);
 }
 
-size_t shrink_close_gaps(struct shrinker *k) {
+size_t shrink_close_gaps(struct shrinker *k, size_t count) {
     size_t kept = 0;
-    for (size_t i = 0; i < k->scenario.statement_count; i++)
+    for (size_t i = 0; i < count; i++)
         if (k->candidate[i].form != FORM_REMOVED) k->candidate[kept++] = k->candidate[i];
     return kept;
 }
 
-bool shrink_try_copy(struct shrinker *k) { return shrink_try(k, shrink_close_gaps(k)); }
+bool shrink_try_copy(struct shrinker *k) {
+    return shrink_try(k, shrink_close_gaps(k, k->scenario.statement_count));
+}
 
 bool shrink_is_frame(const struct statement *s) {
     return grammar_table[s->form].kind == KIND_HEAD || s->form == FORM_LIVENESS ||

@@ -57,8 +57,8 @@ size_t shrink_search(struct shrinker *k, shrink_edit *edit, const void *context,
 /* Copies the scenario to the candidate. A pass then edits statements, or gives them FORM_REMOVED. */
 void shrink_copy(struct shrinker *k);
 #define FORM_REMOVED FORM_COUNT
-/* Closes the gaps of the removed statements in that copy, and returns how many remain. */
-size_t shrink_close_gaps(struct shrinker *k);
+/* Closes the gaps of removed statements among the candidate's first `count`. Returns how many remain. */
+size_t shrink_close_gaps(struct shrinker *k, size_t count);
 /* Calls shrink_try() on that copy, without the removed statements. */
 bool shrink_try_copy(struct shrinker *k);
 /* Passes whose cost grows faster than the scenario wait until it is short. */

@@ -19,6 +19,9 @@ void simplify_deliveries(struct shrinker *k);
 
 /* Replaces the ticks of a hosted node by `timeout` and `heartbeat`. */
 void simplify_timers(struct shrinker *k);
+/* Names or removes the timer at that position of the candidate, which is statement `i` of the
+ * scenario. Returns false if it stays as it is. */
+bool simplify_name_timer(struct shrinker *k, size_t position, size_t i);
 /* Removes each long run of timers as a whole. */
 void simplify_timer_runs(struct shrinker *k);
 

@@ -71,7 +71,7 @@ static size_t merge_deliveries(struct shrinker *k, const void *position, size_t 
     k->candidate[first] =
         (struct statement){.form = index % 2 == 0 ? FORM_SETTLE : FORM_DELIVER_ALL};
     for (size_t i = 1; i < count; i++) k->candidate[first + i].form = FORM_REMOVED;
-    return shrink_close_gaps(k);
+    return shrink_close_gaps(k, k->scenario.statement_count);
 }
 
 void simplify_deliveries(struct shrinker *k) {

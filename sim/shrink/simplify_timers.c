@@ -15,13 +15,35 @@ static bool is_followed(const struct shrinker *k, size_t i, size_t end) {
     return false;
 }
 
-/* `timeout` and `heartbeat` fire timers until the node acts. One that only applies or writes would
- * thereby start an election, so it stays, unless it causes the failure. */
+/* True if a crash has prevented some calls of this timer, and has not just followed it. */
+static bool is_cut_off(const struct shrinker *k, size_t i) {
+    const struct statement *s = k->scenario.statements;
+    if (!k->played[i].has_crashed) return k->played[i].is_blocked;
+    for (size_t j = i; j-- > 0;)
+        if (s[j].form == FORM_CRASH_BEFORE && s[j].node == s[i].node) return s[j].word != CRASH_END;
+    return false;
+}
+
+/* `timeout` and `heartbeat` fire timers until the node acts. A timer that only applies, writes or
+ * leads to a crash would thereby start an election, so it stays, unless it causes the failure. */
 static enum form name_of_timer(const struct shrinker *k, size_t i) {
     const struct played *played = &k->played[i];
-    if (played->has_acted || i + 1 == k->scenario.statement_count)
+    if (played->has_acted || is_cut_off(k, i) || i + 1 == k->scenario.statement_count)
         return played->has_led ? FORM_HEARTBEAT : FORM_TIMEOUT;
-    return played->is_idle ? FORM_REMOVED : FORM_TIMER;
+    return played->is_idle && !played->has_crashed ? FORM_REMOVED : FORM_TIMER;
+}
+
+static bool is_schedule(const struct statement *s) {
+    return s->form == FORM_SHUFFLE || s->form == FORM_STALL;
+}
+
+/* The schedule of a removed tick would otherwise apply to the node's next event. */
+bool simplify_name_timer(struct shrinker *k, size_t position, size_t i) {
+    struct statement *timer = &k->candidate[position];
+    timer->form = name_of_timer(k, i);
+    for (struct statement *s = timer - 1; timer->form == FORM_REMOVED && is_schedule(s); s--)
+        if (s->node == timer->node) s->form = FORM_REMOVED;
+    return timer->form != FORM_TIMER;
 }
 
 /* In the span, a name replaces each timer that acts, along with the idle ticks before it. Returns true
@@ -35,26 +57,26 @@ static bool try_named_timers(struct shrinker *k, size_t first, size_t end) {
         if (i < first &&
             (!k->played[i].is_idle || is_followed(k, i, first) || !is_followed(k, i, end)))
             continue;
-        k->candidate[i].form = name_of_timer(k, i);
-        has_changed = has_changed || k->candidate[i].form != FORM_TIMER;
+        if (simplify_name_timer(k, i, i)) has_changed = true;
     }
     return !has_changed || shrink_try_copy(k);
 }
 
 /* If a span needs some of its ticks, one of its halves may still need none. Success may also remove
  * earlier statements, so the limits are checked. */
-static void halve_timers(struct shrinker *k, size_t first, size_t end) {
+static void halve_timers(struct shrinker *k, size_t first, size_t end, size_t size_min) {
     if (end > k->scenario.statement_count) end = k->scenario.statement_count;
     if (first >= end || shrink_is_over(k)) return;
-    if (try_named_timers(k, first, end) || end - first == 1) return;
-    halve_timers(k, first + (end - first) / 2, end);
-    halve_timers(k, first, first + (end - first) / 2);
+    if (try_named_timers(k, first, end) || end - first < 2 * size_min) return;
+    halve_timers(k, first + (end - first) / 2, end, size_min);
+    halve_timers(k, first, first + (end - first) / 2, size_min);
 }
 
-/* A long scenario gets only one attempt, because removing spans is faster there. */
+/* A long scenario gets only a few attempts, because removing spans is faster there. */
 void simplify_timers(struct shrinker *k) {
-    if (shrink_is_long(k)) try_named_timers(k, 0, k->scenario.statement_count);
-    else halve_timers(k, 0, k->scenario.statement_count);
+    enum { LONG_PARTS_MAX = 4 };
+    const size_t count = k->scenario.statement_count;
+    halve_timers(k, 0, count, shrink_is_long(k) ? count / LONG_PARTS_MAX : 1);
 }
 
 /* ---- runs ---- */
@@ -69,19 +91,19 @@ enum { KEEP_NONE, KEEP_LAST, KEEP_WAYS };
 
 /* The indexes go through the ends of the runs from back to front, beginning at `*position`. */
 static size_t without_run(struct shrinker *k, const void *position, size_t index) {
-    enum { RUN_MIN = 8 };
+    enum { RUN_MIN = 8, PARTS_MAX = 32 }; /* A smaller gain is not worth a replay. */
     const struct scenario *s = &k->scenario;
     size_t end = *(const size_t *)position - index / KEEP_WAYS, first = end;
     if (end < s->statement_count && is_timer(&s->statements[end])) return 0;
     while (first > 0 && is_timer(&s->statements[first - 1])) first--;
-    if (end - first < RUN_MIN) return 0;
+    if (end - first < RUN_MIN || end - first < s->statement_count / PARTS_MAX) return 0;
     node_set kept = index % KEEP_WAYS == KEEP_LAST ? 0 : UINT64_MAX;
     shrink_copy(k);
     for (struct statement *c = &k->candidate[end]; c-- > &k->candidate[first];) {
         if (c->form == FORM_SHUFFLE || node_set_has(kept, c->node)) c->form = FORM_REMOVED;
         else kept |= node_bit(c->node);
     }
-    size_t count = shrink_close_gaps(k);
+    size_t count = shrink_close_gaps(k, k->scenario.statement_count);
     return count < s->statement_count ? count : 0;
 }
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "campaign_plan.h"
+#include "clock.h"
 #include "crash_trap.h"
 #include "node_cost.h"
 #include "shared_memory.h"
@@ -258,16 +259,22 @@ void trial_workers_reserve(struct trial_workers **w, struct simulator *s, uint32
     *w = create(s, count, (2 * data_size / UNIT + 1) * UNIT);
 }
 
-/* An idle worker exits by itself, which lets it write its coverage. A busy one may hang. */
+/* A worker exits by itself after its cancelled trial, and has then stopped every node and machine that
+ * it started. One that does not is in a step that hangs. */
+static void end_worker(struct worker *worker, double until) {
+    uint32_t pause_us = 0;
+    shutdown(worker->socket, SHUT_RDWR);
+    while (subprocess_poll(&worker->process) == SUBPROCESS_RUNNING && clock_seconds() < until)
+        subprocess_backoff(&pause_us);
+    subprocess_kill(&worker->process);
+    close(worker->socket);
+}
+
 void trial_workers_free(struct trial_workers *w) {
+    const double patience_seconds = 1, until = clock_seconds() + patience_seconds;
     if (w == NULL) return;
-    for (struct worker *worker = w->workers; worker < w->workers + w->count; worker++) {
-        if (worker->process.state != SUBPROCESS_RUNNING) continue;
-        shutdown(worker->socket, SHUT_RDWR);
-        if (worker->slot != NULL) subprocess_kill(&worker->process);
-        else subprocess_supervise(&worker->process);
-        close(worker->socket);
-    }
+    for (uint32_t i = 0; i < w->count; i++)
+        if (w->workers[i].process.state == SUBPROCESS_RUNNING) end_worker(&w->workers[i], until);
     shared_memory_free(w->shared, w->shared_size);
     free(w);
 }

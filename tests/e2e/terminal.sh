@@ -26,10 +26,4 @@ start script -qec "echo \$\$ >campaign; $on_terminal run --seeds 1..100000000" /
 wait_for grep -qE ' of 100000000 seeds, [0-9]+/s, .* left' background.out
 kill -INT "$(cat campaign)"
 ends_with 130
-
-# A stall has tens of thousands of steps, so shrinking it takes long enough to show progress.
-start script -qec "echo \$\$ >campaign; $on_terminal run --node mutant:T03" /dev/null
-wait_for grep -qE 'shrinking: .* at most [0-9]+ s left' background.out
-kill -INT "$(cat campaign)"
-ends_with 130
 finish

@@ -52,7 +52,7 @@ static uint32_t shrink_run(const struct campaign *c, const struct detect_sample 
     struct shrink_input run = {.impl = c->impl,
                                .reference = &node_raft,
                                .enabled = c->enabled,
-                               .has_budget = true,
+                               .budget = SHRINK_BUDGET,
                                .workers = c->workers};
     campaign_draw(c, s->seed, NULL, &run.config, &run.choices);
     bool is_shrunk = shrink_and_save(&run, NULL, &reduced) && reduced.text != NULL;

@@ -205,7 +205,7 @@ static bool shrink_counterexample(const struct session *s, struct failure_scenar
                                      .enabled = s->simulator.enabled,
                                      .scenario = &s->start,
                                      .seed = 1,
-                                     .has_budget = true,
+                                     .budget = SHRINK_BUDGET,
                                      .workers = s->options->shrink_workers};
     return shrink_and_save(&reduction, files->shrunk_path, &files->shrunk) &&
            files->shrunk.text != NULL;
