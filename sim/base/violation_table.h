@@ -161,7 +161,7 @@ MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", 0, \
 CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
     "each term has at most one leader, which a quorum elected") \
 MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", SEES_ROLE, \
-    "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; the latter has no configuration, and {rule}]") \
+    "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; no quorum has voted for {candidate}][: {rule}]") \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", SEES_ROLE, \
     WHEN(rule, "{node} became leader in term {term} although it has no configuration: {rule}" NO_VOTERS) \
     "{node} became leader in term {term} with votes from only {count} of {size} {group}[: {voter} had voted for it, but has forgotten that vote in a crash]") \
@@ -465,6 +465,7 @@ CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.
 MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES, \
     "leader {node} of term {term} served a read of client {client}, but only {count} of {size} {group} have confirmed its leadership since the read began") \
 MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES, \
+    WHEN(leader, "{node} served a read of client {client} in term {term} after hearing from leader {leader}, which no quorum had confirmed since the read began") \
     "{node} served a read of client {client} in term {term}, but is not the leader and has heard from no leader that a quorum confirmed since the read began") \
 \
 CHECK(LEADER_LEASE, "leader-lease", "D 6.4.1", INTERNAL, "read/lease.scn", \

@@ -138,23 +138,28 @@ static void cite_prevoter(struct checks *k, const struct observation *o, node_id
 
 /* The contents of a packet without a promise are unknown, but only a TimeoutNow and a pre-vote give a
  * reason to start an election. */
-static void add_trigger(struct text *t, const struct observation *o) {
-    const struct cause *cause = &o->step->cause;
-    if (cause->event == NODE_TIMEOUT && o->before->role != NODE_PRECANDIDATE)
-        text_add(t, "it was %s in term %" PRIu64 ", and a timer started the election at once",
-                 role_text(o->before->role), o->before->term);
-    if (cause->source == 0 || cause->has_promise) return;
-    if (cause->led_term != 0 && cause->led_term < o->before->term)
+static void add_trigger(struct text *t, const struct checks *k, const struct observation *o) {
+    const struct cause *input = history_input(k, o);
+    const struct history_prevote *g = prevote_of(k, o->node, input->source);
+    uint64_t term = o->before->term;
+    if (input->event == NODE_TIMEOUT && o->before->role != NODE_PRECANDIDATE)
+        text_add(t, "it was %s in term %" PRIu64 ", and its last input was a timer",
+                 role_text(o->before->role), term);
+    else if (input->source == 0) return;
+    else if (g != NULL && g->step == input->sent_step && g->term < term)
+        text_add(t, "its last input was a late pre-vote of n%u, for term %" PRIu64, input->source,
+                 g->term + 1);
+    else if (!input->has_promise && input->led_term != 0 && input->led_term < term)
         text_add(t,
-                 "it acted on a packet, such as a late TimeoutNow, that n%u had sent as leader of "
-                 "term %" PRIu64 ", although it was in term %" PRIu64 " itself",
-                 cause->source, cause->led_term, o->before->term);
-    else
+                 "it was in term %" PRIu64 ", and its last input was a packet that n%u had sent as "
+                 "leader of term %" PRIu64 ", such as a late TimeoutNow",
+                 term, input->source, input->led_term);
+    else if (!input->has_promise)
         text_add(
             t,
-            "it acted on a packet from n%u that is neither a pre-vote nor a TimeoutNow from the "
+            "its last input, a packet from n%u, is neither a pre-vote nor a TimeoutNow from the "
             "leader of its term %" PRIu64,
-            cause->source, o->before->term);
+            input->source, term);
 }
 
 static void report_campaign(struct checks *k, const struct observation *o, node_set valid) {
@@ -166,7 +171,7 @@ static void report_campaign(struct checks *k, const struct observation *o, node_
     char reason[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(reason, sizeof reason);
     if (voter != 0) text_add(&t, "n%u %s", voter, flaw_of(k, o, voter));
-    else add_trigger(&t, o);
+    else add_trigger(&t, k, o);
     struct minority lacking = shadow_minority(members, valid);
     check_fail(&k->found, MESSAGE_TOO_FEW_PREVOTES, .node = o->node, .term = o->after->term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind,

@@ -212,7 +212,7 @@ static void cite_reply(struct checks *k, node_id leader, node_id peer,
     const struct history_packet *p = history_packet(k, leader, peer);
     struct findings *f = &k->found;
     bool is_fresh = k->nodes[leader].read.echo[peer] >= read->stamp;
-    const char *verdict = !is_fresh ? ": older than the read, not counted"
+    const char *verdict = !is_fresh                                     ? ": too old to count"
                           : node_set_has(m->voters | m->outgoing, peer) ? ": counted"
                                                                         : ": no voter, not counted";
     if (p == NULL) check_cite(f, 0, leader, "n%u has received no packet from n%u", leader, peer);
@@ -236,32 +236,30 @@ static void cite_replies(struct checks *k, node_id leader, const struct read_rec
 }
 
 /* Either the node has not waited for the leader, or the leader has not waited for its quorum. */
-static void cite_leader(struct checks *k, const struct observation *o,
-                        const struct read_record *read) {
+static void report_follower(struct checks *k, const struct observation *o,
+                            const struct read_record *read) {
     const struct leader_record *l = leader_of(k, o->after->term);
-    if (l == NULL || l->leader == o->node) {
-        history_cite(k, o->node, history_role(k, o->node, o->after->term, o->after->role));
-        history_cite_state(k, o->node);
-        return;
-    }
-    const struct history_packet *p = history_packet(k, o->node, l->leader);
-    if (p == NULL) history_cite_contact(k, o->node, l->leader);
-    else
+    node_id leader = l != NULL && l->leader != o->node ? l->leader : 0;
+    const struct history_packet *p = history_packet(k, o->node, leader);
+    bool has_heard = p != NULL && p->echo_step >= read->step;
+    check_fail(&k->found, MESSAGE_FOLLOWER_UNCONFIRMED, .node = o->node,
+               .client = client_of(read->handle), .term = o->after->term,
+               .leader = has_heard ? leader : 0);
+    if (p != NULL)
         check_cite(&k->found, p->step, o->node,
-                   "n%u received its last packet from leader n%u%s, sent in step %" PRIu64 ", %s",
-                   o->node, l->leader, history_label(k, p->step).text, p->sent_step,
-                   p->sent_step < read->step ? "before the read" : "after the read began");
-    if (p != NULL && p->sent_step >= read->step) cite_replies(k, l->leader, read);
+                   "n%u received its last packet from leader n%u%s, sent in step %" PRIu64, o->node,
+                   leader, history_label(k, p->step).text, p->sent_step);
+    else history_cite(k, o->node, history_role(k, o->node, o->after->term, o->after->role));
+    if (has_heard) cite_replies(k, leader, read);
+    else if (read->leader == o->node) cite_replies(k, o->node, read);
+    cite_read(k, o, read);
 }
 
 static void report_unconfirmed(struct checks *k, const struct observation *o,
                                const struct read_record *read) {
     uint32_t client = client_of(read->handle);
     if (o->after->role != NODE_LEADER) {
-        check_fail(&k->found, MESSAGE_FOLLOWER_UNCONFIRMED, .node = o->node, .client = client,
-                   .term = o->after->term);
-        cite_leader(k, o, read);
-        cite_read(k, o, read);
+        report_follower(k, o, read);
         return;
     }
     node_set replied = replied_since(k, o->node, read->stamp);

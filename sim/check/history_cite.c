@@ -94,6 +94,13 @@ const struct history_packet *history_packet(const struct checks *k, node_id id, 
     return k->has_history && node_set_has(h->heard, peer) ? &h->packets[peer] : NULL;
 }
 
+const struct cause *history_input(const struct checks *k, const struct observation *o) {
+    static const struct cause none = {.event = NODE_CONTINUE};
+    if (!k->has_history || o->step == NULL || o->step->effects == NULL) return &none;
+    const struct cause *input = &k->nodes[o->node].history.input;
+    return o->step->cause.event == NODE_SAVED && input->step != 0 ? input : &o->step->cause;
+}
+
 struct node_text history_label(const struct checks *k, uint64_t step) {
     enum { LABEL_MAX = 52 }; /* The longest item of evidence has room for this. */
     struct node_text out = {""};
@@ -236,32 +243,34 @@ static const char *event_text(enum node_event_type event) {
     return NULL;
 }
 
-static const struct cause *cause_of(const struct checks *k, const struct observation *o) {
-    static const struct cause none = {.event = NODE_CONTINUE};
-    return k->has_history && o->step != NULL && o->step->effects != NULL ? &o->step->cause : &none;
+/* `what` is the input, as in "a timer". */
+static void cite_input(struct checks *k, const struct observation *o, const char *what) {
+    uint64_t step = history_input(k, o)->step, now = k->found.step;
+    node_id id = o->node;
+    if (step == now) check_cite(&k->found, step, id, "n%u was handling %s", id, what);
+    else if (step == o->step->cause.step)
+        check_cite(&k->found, step, id, "n%u received %s, and was handling it in step %" PRIu64, id,
+                   what, now);
+    else
+        check_cite(&k->found, step, id, "n%u received %s, its last input before step %" PRIu64, id,
+                   what, now);
 }
 
 void history_cite_packet(struct checks *k, const struct observation *o) {
-    const struct cause *cause = cause_of(k, o);
-    if (cause->source == 0) return;
-    const char *duplicate = cause->is_duplicate ? "a duplicate of " : "";
-    struct node_text label = history_label(k, cause->step);
-    if (cause->step == k->found.step)
-        check_cite(&k->found, cause->step, o->node,
-                   "n%u was handling %sa packet that n%u had sent in step %" PRIu64 "%s", o->node,
-                   duplicate, cause->source, cause->sent_step, label.text);
-    else
-        check_cite(&k->found, cause->step, o->node,
-                   "n%u received %sa packet that n%u had sent in step %" PRIu64
-                   "%s, and was handling it in step %" PRIu64,
-                   o->node, duplicate, cause->source, cause->sent_step, label.text, k->found.step);
+    const struct cause *input = history_input(k, o);
+    if (input->source == 0) return;
+    char what[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(what, sizeof what);
+    text_add(&t, "%sa packet that n%u had sent in step %" PRIu64 "%s",
+             input->is_duplicate ? "a duplicate of " : "", input->source, input->sent_step,
+             history_label(k, input->step).text);
+    cite_input(k, o, what);
 }
 
 void history_cite_cause(struct checks *k, const struct observation *o) {
-    const struct cause *cause = cause_of(k, o);
-    const char *event = event_text(cause->event);
-    if (event == NULL) history_cite_packet(k, o);
-    else check_cite(&k->found, cause->step, o->node, "n%u was handling %s", o->node, event);
+    const char *what = event_text(history_input(k, o)->event);
+    if (what != NULL) cite_input(k, o, what);
+    else history_cite_packet(k, o);
 }
 
 void history_cite_contact(struct checks *k, node_id id, node_id peer) {
@@ -285,7 +294,7 @@ void history_cite_transfer(struct checks *k, node_id leader) {
 
 void history_cite_members(struct checks *k, node_id id) {
     const struct node_members *members = shadow_acting(k, id);
-    if (!k->cluster->has_changed && k->node_count == k->first_count && members->voters != 0) return;
+    if (same_members(members, &(struct node_members){.voters = cluster_voters(k->cluster)})) return;
     if (members->voters == 0) check_cite(&k->found, 0, id, "n%u has no configuration", id);
     else
         check_cite(&k->found, 0, id, "n%u has the configuration %s", id,

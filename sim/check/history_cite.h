@@ -33,6 +33,9 @@ const struct history_event *history_last_crash(const struct checks *k, node_id i
 /* The last packet that the node has received from the peer. */
 const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer);
 
+/* The event that the observed node is handling. If that is the end of a sync, it is its last other event.
+ * Never NULL; an unknown event has the step 0. */
+const struct cause *history_input(const struct checks *k, const struct observation *o);
 /* " (LABEL)" for the packet that the step has delivered, or "" if the run has no labels. */
 struct node_text history_label(const struct checks *k, uint64_t step);
 /* If the node has no configuration, the rule that keeps it out of elections; else NULL. */
@@ -53,7 +56,7 @@ void history_cite_candidacy(struct checks *k, node_id id, uint64_t term, struct 
 void history_cite_victory(struct checks *k, node_id leader, uint64_t term);
 /* Cites the votes of the other nodes for it. */
 void history_cite_voters(struct checks *k, node_id leader, uint64_t term);
-/* Cites the event that the observed node is handling, at the step that delivered it. */
+/* Cites history_input(), at the step that delivered it. */
 void history_cite_cause(struct checks *k, const struct observation *o);
 /* The same, only if that event is a packet. */
 void history_cite_packet(struct checks *k, const struct observation *o);
@@ -61,7 +64,7 @@ void history_cite_packet(struct checks *k, const struct observation *o);
 void history_cite_contact(struct checks *k, node_id id, node_id peer);
 /* Cites the last request to the node for a leadership transfer. */
 void history_cite_transfer(struct checks *k, node_id leader);
-/* Cites the configuration that the node acts on, unless all nodes have always been the voters. */
+/* Cites the configuration that the node acts on, unless that is the first one. */
 void history_cite_members(struct checks *k, node_id id);
 /* Cites the node's present role, term and vote, and the end of its log if that is known. */
 void history_cite_state(struct checks *k, node_id id);

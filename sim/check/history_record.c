@@ -1,6 +1,8 @@
 /* history_record.c - appends to the histories of the nodes (node_history.h). */
 #include "rules.h"
 
+#include "history_cite.h"
+
 static void append(struct checks *k, node_id id, struct history_event event) {
     struct node_history *h = &k->nodes[id].history;
     event.step = k->found.step;
@@ -17,7 +19,7 @@ void history_record_change(struct checks *k, const struct observation *o, bool h
     struct history_event event = of_view(HISTORY_CHANGE, o->after);
     event.is_new_term = o->after->term != o->before->term;
     event.is_new_role = o->after->role != o->before->role;
-    event.cause_step = o->step->cause.step;
+    event.cause_step = history_input(k, o)->step;
     event.has_cast_vote = has_cast_vote;
     event.written_before = is_known ? files_last(files) : UINT64_MAX;
     event.members = *shadow_acting(k, o->node);
@@ -29,6 +31,7 @@ void history_record_start(struct checks *k, const struct observation *o) {
 }
 
 void history_record_loss(struct checks *k, const struct observation *o) {
+    k->nodes[o->node].history.input.step = 0;
     if (o->fact->type == FACT_WIPE)
         append(k, o->node, (struct history_event){.type = HISTORY_WIPE});
     else

@@ -6,7 +6,7 @@
 #ifndef NODE_HISTORY_H
 #define NODE_HISTORY_H
 
-#include "raftsim/node.h"
+#include "cause.h"
 
 enum history_type {
     HISTORY_CHANGE,    /* Its view shows another term, vote or role. */
@@ -23,7 +23,7 @@ struct history_event {
     /* HISTORY_CHANGE. A node that only records its leader as its vote has not cast one. */
     bool is_new_term, is_new_role, has_cast_vote;
     uint64_t step, term;
-    uint64_t cause_step; /* HISTORY_CHANGE: the step that delivered that event; 0: unknown. */
+    uint64_t cause_step; /* HISTORY_CHANGE: the step that delivered its input; 0: unknown. */
     uint64_t lost_count; /* HISTORY_CRASH: the writes that it has lost. */
     /* HISTORY_CHANGE: the node's last file operation before that event; UINT64_MAX: unknown. */
     uint64_t written_before;
@@ -48,8 +48,10 @@ struct history_prevote {
 enum { HISTORY_EVENTS_MAX = 32 };
 
 struct node_history {
-    uint64_t event_count;      /* Of the run. The last ones are in `events`, as a ring. */
-    uint64_t cause_step;       /* The step that delivered the last event that it has worked on. */
+    uint64_t event_count; /* Of the run. The last ones are in `events`, as a ring. */
+    /* Of a node that reports: the last event that it has worked on, apart from the ends of syncs. What
+     * such an event changes may show only when the sync that it has begun is complete. */
+    struct cause input;
     uint64_t transfer_step;    /* The last request for a leadership transfer; 0: none. */
     node_set heard, prevoters; /* The valid elements of `packets` and of `prevotes`. */
     struct history_packet packets[NODE_MAX + 1];   /* The last one from each peer. */

@@ -13,7 +13,8 @@
 static inline void history_record_step(struct checks *k, const struct observation *o) {
     struct node_history *h = &k->nodes[o->node].history;
     const struct step_record *s = o->step;
-    if (s->cause.step != 0) h->cause_step = s->cause.step;
+    if (sees(k, SEES_REPORTS) && s->cause.step != 0 && s->cause.event != NODE_SAVED)
+        h->input = s->cause;
     if (s->source != 0) {
         h->heard |= node_bit(s->source);
         h->packets[s->source] = (struct history_packet){k->found.step, o->cluster->clock_us,

@@ -58,5 +58,10 @@ const char *role_text(enum node_role role) {
 }
 
 bool panic_repeats_kind(const char *kind, const char *message) {
+    enum { QUOTED_MIN = 12 }; /* Later characters may differ, since a kind has no numbers. */
+    const char *quote = strstr(kind, ": ");
+    if (quote != NULL && strlen(quote + 2) >= QUOTED_MIN &&
+        strncmp(message, quote + 2, QUOTED_MIN) == 0)
+        return true;
     return strchr(kind, '%') != NULL || strncmp(message, kind, strlen(kind)) == 0;
 }

@@ -20,8 +20,8 @@ struct node_text members_text(const struct node_members *members);
 /* "0.25 s" */
 struct node_text seconds_text(uint64_t time_us);
 const char *role_text(enum node_role role);
-/* True if the kind of a panic adds nothing to its message: it is the start of that message, or the
- * format string from which the message was made. */
+/* True if the kind of a panic adds nothing to its message: it is the start of that message, perhaps
+ * after a prefix as in "lib.rs: cannot start", or the format string from which the message was made. */
 bool panic_repeats_kind(const char *kind, const char *message);
 
 #endif

@@ -77,6 +77,8 @@ enum { RECORD_FACTS_MAX = 2 * NETWORK_PACKETS_MAX + 2 * NODE_LOG_MAX };
 
 struct step_record {
     node_id node; /* The node that the step is about; 0: none, or all nodes start. */
+    uint64_t
+        number; /* FACT_STEP: that of the step, from 1, also before the driver has counted it. */
     const struct node_effects *effects; /* FACT_STEP: the effects of the step. */
     const struct node_view *before;     /* FACT_STEP: the node before the step. */
     enum node_event_type event;         /* FACT_STEP: what the node has got. */

@@ -52,6 +52,10 @@ holds 'finding | .signature == "panic/after-power-loss/snapshot--d-has-no-marker
 finds ./aborts.so --nodes 3 --profile calm
 holds 'finding | .at_event == "start" and (.text | contains("of a probe after a power loss that would lose the new name new"))'
 
+# A node of node.h has no files, but is probed at a lower level too.
+finds mutant:P01 --level 1
+holds 'finding | any(.evidence[]; .text | test("would restart in term .* would lose [0-9]+ pending write"))'
+
 # ---- cited steps ----
 
 # Each kind of evidence, as a pattern and a condition on `at`, the actions with the cited step number. A kind that no
@@ -60,7 +64,7 @@ holds 'finding | .at_event == "start" and (.text | contains("of a probe after a 
 verdicts='records("action") as $trace | def at($step): $trace[] | select(.step == ($step | tonumber));
     def node($id): .nodes[$id - 1];
     def delivers($from; $to): .action | test("^deliver n\($from) -> n\($to)( |$)");
-    def sends($step; $from; $to): any(at($step); (.action | test("n\($from)")) and (.caused // "" | test("sends .*(n\($to)|to all)")));
+    def sends($step; $from; $to): any(at($step); (.action | test("n\($from)")) and (.caused // "" | test("(sends|holds) .*(n\($to)|to all)")));
     finding.evidence[] | select(.step != null) | . as {$step, $node} | .text
     | (capture("voted for n(?<vote>\\d+) in term (?<term>\\d+)") as $c
         | ["vote", any(at($step) | node($node); "\(.vote) \(.term)" == "\($c.vote) \($c.term)")]),
@@ -76,11 +80,12 @@ verdicts='records("action") as $trace | def at($step): $trace[] | select(.step =
       (select(test("crashed")) | ["crash", any(at($step); .action | startswith("crash n\($node)"))]),
       (select(test("asked to transfer")) | ["transfer", any(at($step); .action | startswith("transfer n\($node)"))])
     | "\(.[0]) \(.[1])"'
-for mutant in E01 E02 E03 L01 L02 M01 PV1 RD05 RD08 RD10 RD12 T02; do
-    finds "hosted:$mutant"
-    exits 1 run --node "hosted:$mutant" --seed "$(query finding.seed)" --no-shrink --trace --format json
+for mutant in hosted:E01 hosted:E02 hosted:E03 hosted:L01 hosted:L02 hosted:M01 hosted:PV1 hosted:RD05 hosted:RD08 hosted:RD10 \
+    hosted:RD12 hosted:T02 mutant:E02 mutant:E08; do
+    finds "$mutant"
+    exits 1 run --node "$mutant" --seed "$(query finding.seed)" --no-shrink --trace --format json
     query "$verdicts" | sed "s/\$/ $mutant/" >>verdicts
 done
-lacks verdicts false
+equal "$(grep false verdicts)" '' 'evidence that the trace contradicts'
 equal "$(cut -d ' ' -f 1 verdicts | sort -u | tr '\n' ' ')" 'contact crash election label packet read reply transfer victory vote ' 'kinds of evidence'
 finish

@@ -113,6 +113,18 @@ static void voter_elects_two_leaders(void) {
     lead(3);
 }
 
+static void second_leader_has_no_votes(void) {
+    begin_at(1);
+    stand();
+    vote(2, 1, 1);
+    store(2);
+    mark('v');
+    lead(1);
+    mark('e');
+    vote(3, 1, 3);
+    lead(3);
+}
+
 static void vote_changes(void) {
     begin_at(1);
     VOTE_AFTER(SEND(1));
@@ -184,8 +196,11 @@ static void timeout_now_arrives_late(void) {
     vote(3, 2, 0);
     store(3);
     mark('t');
+    RECEIVE(1, 3, SAVE,
+            SYNC_ASYNC(1)); /* As in a node with tasks, the new term shows only after it. */
+    mark('d');
     vote(3, 3, 3);
-    deliver(1, 3);
+    complete(3);
 }
 
 static void stale_log_gets_a_pre_vote(void) {
@@ -243,6 +258,18 @@ static void stale_reply_confirms_a_read(void) {
     deliver(2, 1);
     mark('f');
     RECEIVE(3, 1, SERVE);
+}
+
+/* n1 gives n2 a read index without asking anybody. */
+static void follower_trusts_an_unconfirmed_leader(void) {
+    begin_at(2);
+    elect(3);
+    struct action read = {.type = ACTION_READ, .node = 2, .u.request.command = command_of(1, 1)};
+    cr_assert(perform_with(read, OPS(SEND(1))));
+    mark('r');
+    RECEIVE(2, 1, SEND(2));
+    mark('a');
+    RECEIVE(1, 2, SERVE);
 }
 
 /* n2 and n3 reply to a heartbeat (a, b), whose replies arrive at once (c, d). */
@@ -396,6 +423,12 @@ static const struct evidence_case cases[] = {
      "step $e: n2 started in term 0 with no vote\n"
      "step $d: n2 voted for n3 in term 1\n"
      "step $z: n3 became leader in term 1\n"},
+    {second_leader_has_no_votes,
+     "election-safety/two-leaders\n"
+     "n1 and n3 were both elected leader in term 1; no quorum has voted for n3\n"
+     "step $v: n2 voted for n1 in term 1\n"
+     "step $e: n1 became leader in term 1\n"
+     "step $z: n3 became leader in term 1\n"},
     {vote_changes, "vote-once/vote-changed\n"
                    "n2 changed its vote in term 1 from n1 to n3\n"
                    "step $v: n2 voted for n1 in term 1\n"
@@ -438,11 +471,11 @@ static const struct evidence_case cases[] = {
      "state bytes 0..1760\n"},
     {timeout_now_arrives_late,
      "pre-vote/too-few-pre-votes\n"
-     "n3 started an election in term 3 with valid pre-votes from only 1 of 3 voters: it acted "
-     "on a packet, such as a late TimeoutNow, that n1 had sent as leader of term 1, although "
-     "it was in term 2 itself\n"
+     "n3 started an election in term 3 with valid pre-votes from only 1 of 3 voters: it was in "
+     "term 2, and its last input was a packet that n1 had sent as leader of term 1, such as a late "
+     "TimeoutNow\n"
      "step $t: n3 entered term 2 with no vote\n"
-     "step $z: n3 was handling a packet that n1 had sent in step $p\n"},
+     "step $d: n3 received a packet that n1 had sent in step $p, its last input before step $z\n"},
     {stale_log_gets_a_pre_vote,
      "pre-vote/too-few-pre-votes\n"
      "n3 started an election in term 2 with valid pre-votes from only 1 of 3 voters: n2 "
@@ -469,11 +502,20 @@ static const struct evidence_case cases[] = {
      " leadership since the read began\n"
      "step $r: the read began at n1\n"
      "step $f: n1 received its last reply from n2, to a packet of step $r: counted\n"
-     "step $z: n1 received its last reply from n3, to a packet of step $h or earlier: older "
-     "than the read, not counted\n"
+     "step $z: n1 received its last reply from n3, to a packet of step $h or earlier: too old to "
+     "count\n"
      "step $z: n1 served the read\n"
      "n1 has received no packet from n4\n"
      "n1 has received no packet from n5\n"},
+    {follower_trusts_an_unconfirmed_leader,
+     "read-quorum/follower-not-confirmed\n"
+     "n2 served a read of client 1 in term 1 after hearing from leader n1, which no quorum had "
+     "confirmed since the read began\n"
+     "step $r: the read began at n2\n"
+     "step $a: n1 received its last packet from n2, which is no reply: not counted\n"
+     "step $z: n2 received its last packet from leader n1, sent in step $a\n"
+     "step $z: n2 served the read\n"
+     "n1 has received no packet from n3\n"},
     {lease_has_expired,
      "leader-lease/expired\n"
      "leader n1 of term 1 served a read under its lease, but no quorum has replied to a "
