@@ -204,6 +204,7 @@ MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", SEES
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", SEES_LOG, \
     "{node} advanced its commit index to {index}, but no leader has committed beyond {leader_commit}") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_WRONG_ENTRY, "commit-wrong-entry", SEES_LOG, \
+    WHEN(entry_term, "term {entry_term} has two different entries at index {first}: {other_entry} was committed" BY_OTHER ", but {node} has {entry} there, and treats index {index} as committed") \
     "{node} treats index {index} as committed, but has {entry} at index {first}, where {other_entry} was committed" BY_OTHER) \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AT_START, "commit-at-start", SEES_DISK, \
     "{node} started with commit index {index}, beyond its snapshot at index {snapshot}") \

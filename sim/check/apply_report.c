@@ -177,6 +177,8 @@ static void fail_uncommitted(struct checks *k, enum message_id message, node_id 
     cite_log(k, id, index);
     if (e != NULL) cite_created(k, e->record);
     cite_committed(k, index);
+    if (e != NULL)
+        cite_rival_entries(k, chain_record_in(&k->chain, &k->nodes[id].memory, index), e->record);
 }
 
 void apply_report_uncommitted_entry(struct checks *k, const struct observation *o) {

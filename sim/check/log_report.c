@@ -73,7 +73,8 @@ static void report_other_log(struct checks *k, const struct observation *o, tree
     if (own != record && first > k->nodes[o->node].memory.base)
         cite_appended(k, o->node, first, own);
     cite_created(k, record);
-    if (leader_of(k, r->term) != NULL)
+    if (record_of(k, own)->term == record_of(k, others)->term) cite_rival_entries(k, own, others);
+    else if (leader_of(k, r->term) != NULL)
         history_cite_victory(k, leader_of(k, r->term)->leader, r->term);
     if (r->origin.node == o->node) cite_copy(k, o->node, r->index, rival);
 }

@@ -303,6 +303,14 @@ void cite_missing_copy(struct checks *k, node_id id, uint64_t index, tree_id rec
         durable_cite_entry(k, id, index, record_of(k, record)->term);
 }
 
+void cite_rival_entries(struct checks *k, tree_id one, tree_id other) {
+    if (one == 0 || one == other || record_of(k, one)->term != record_of(k, other)->term) return;
+    const struct leader_record *r = leader_of(k, record_of(k, one)->term);
+    if (r == NULL) return;
+    history_cite_restart(k, r->leader, 0);
+    history_cite_victory(k, r->leader, r->term);
+}
+
 void cite_committed(struct checks *k, uint64_t index) {
     const struct chain *chain = &k->chain;
     if (index <= k->tree.base || !sees(k, SEES_LOG)) return;

@@ -86,6 +86,9 @@ void cite_appended(struct checks *k, node_id id, uint64_t index, tree_id record)
 void cite_copy(struct checks *k, node_id id, uint64_t index, tree_id record);
 /* Why the node has no durable copy of the entry. */
 void cite_missing_copy(struct checks *k, node_id id, uint64_t index, tree_id record);
+/* If two entries of one index have the same term, cites the election of its leader and its last restart.
+ * A leader that forgets entries which it has sent, and leads that term again, creates such a pair. */
+void cite_rival_entries(struct checks *k, tree_id one, tree_id other);
 /* The commit of that index, or the last commit if the index is not committed. */
 void cite_committed(struct checks *k, uint64_t index);
 /* The first state machine that applied the index, or passed it without a command. */

@@ -261,6 +261,31 @@ static void follower_commits_its_own_entry(void) {
     deliver_with(2, 1, NULL);
 }
 
+/* n2 is correct: both entries are of term 1, so no message reveals the conflict to it. */
+static void leader_resumes_without_its_entry(void) {
+    begin_at(2);
+    elect(3);
+    mark('e');
+    store(1);
+    append(2, 1);
+    store(2);
+    mark('a');
+    has_resuming_start = true;
+    crash(1, 0);
+    restart(1);
+    has_resuming_start = false;
+    checks_await(scripted_checks(), CHECK_STATE_MACHINE_SAFETY);
+    append(1, 2);
+    store(1);
+    mark('b');
+    append(3, 2);
+    store(3);
+    commit(1);
+    mark('c');
+    node(2)->status.commit = 1;
+    EVENT(2, NOTHING);
+}
+
 static void follower_applies_its_own_entry(void) {
     begin_overruled();
     EVENT(1, APPLY(1, 1));
@@ -536,6 +561,17 @@ static const struct evidence_case cases[] = {
      "step $c: n2 committed c0.3 of term 2 at index 1 (as leader in term 2)\n"
      "step $z: n1 advanced its commit index from 0 to 1 (as follower in term 2, on a packet "
      "from n2)\n"},
+    {leader_resumes_without_its_entry,
+     "state-machine-safety/commit-wrong-entry\n"
+     "term 1 has two different entries at index 1: c0.2 of term 1 was committed by n1 in step "
+     "$c, but n2 has c0.1 of term 1 there, and treats index 1 as committed\n"
+     "step $e: n1 became leader in term 1\n"
+     "step $a: n2 appended c0.1 of term 1 at index 1 (as follower in term 1)\n"
+     "step $a: n1 crashed, and lost no write\n"
+     "step $a: n1 started in term 1 with a vote for n1\n"
+     "step $b: n1 appended c0.2 of term 1 at index 1 (as leader in term 1)\n"
+     "step $c: n1 committed c0.2 of term 1 at index 1 (as leader in term 1)\n"
+     "step $z: n2 advanced its commit index from 0 to 1 (as follower in term 1)\n"},
     {follower_applies_its_own_entry,
      "state-machine-safety/applied-uncommitted-command\n"
      "n1 applied c0.1 at index 1, but c0.3 of term 2 was committed there by n2 in step $c\n"
