@@ -45,15 +45,17 @@ prints "n1 -> n2 vote term 1 last 0/0" "n2 -> n1 vote-reply term 1 ok" "n2 -> n3
 
 # ---- bugs ----
 
-# finds NAME SIGNATURE - the default campaign ends with this finding, whose message names the node that it is about.
+# finds NAME SIGNATURE - the default campaign ends with this finding, which names the faulty node and cites an earlier step.
 finds() {
     expect_json 1 "finding | .signature == \"$2\" and (\"n\\(.fields.node) \" as \$node | .text | contains(\$node))" \
         run --node "./$1.so" --no-shrink
+    holds 'finding | .evidence[0].step > 0 and .evidence[0].step < .step'
 }
 
 # A follower commits entries that it has not compared with those of the leader.
 toy commit 's/min(m->commit, reply.index)/min(m->commit, t->last)/'
 finds commit state-machine-safety/commit-wrong-entry
+holds 'finding.text | test("^n[0-9] .* where .* was committed by n[0-9] in step [0-9]+")'
 
 # A voter compares only the lengths of the logs.
 toy vote 's/m->index_term != last_term ? m->index_term > last_term : //'
