@@ -17,6 +17,8 @@
 #include "interrupt.h"
 #include "shared_memory.h"
 
+enum { POLL_MS = 100 }; /* Hang detection needs a few polls per second. */
+
 struct worker_memory {
     struct subprocess_progress progress;
     max_align_t state[];
@@ -164,7 +166,6 @@ static bool dispatch(struct dispatcher *d) {
 }
 
 static bool wait_for_workers(struct dispatcher *d) {
-    enum { POLL_MS = 100 }; /* Hang detection needs a few polls per second. */
     struct pollfd fds[CAMPAIGN_WORKERS_MAX];
     for (uint32_t i = 0; i < d->pool->workers; i++)
         fds[i] = (struct pollfd){d->workers[i].is_started ? d->workers[i].socket : -1, POLLIN, 0};
@@ -204,11 +205,22 @@ static bool merge(struct dispatcher *d, bool is_last) {
     return true;
 }
 
+/* A worker without a heartbeat may hang, which is a finding. It gets the time to show that, because a
+ * short time limit would otherwise hide every endless loop. */
+static void await_heartbeat(struct worker *w) {
+    static const double suspicious_seconds = 0.5;
+    struct pollfd reply = {w->socket, POLLIN, 0};
+    while (!interrupt_is_external() && subprocess_silent_seconds(&w->process) > suspicious_seconds)
+        if (poll(&reply, 1, POLL_MS) > 0 || subprocess_poll(&w->process) != SUBPROCESS_RUNNING)
+            return;
+}
+
 /* A worker that has crashed since the last poll has a result, which killing it would lose. */
 static bool cut_tasks(struct dispatcher *d) {
     const struct worker_pool *pool = d->pool;
     for (struct worker *w = d->workers; w < d->workers + pool->workers; w++) {
         if (w->task == NULL) continue;
+        await_heartbeat(w);
         bool has_died = subprocess_poll(&w->process) != SUBPROCESS_RUNNING &&
                         !supervisor_was_killed_externally(&w->process);
         if (has_died && !handle_death(w)) return false;

@@ -8,7 +8,7 @@
  * If a signal from outside kills a worker, a new one runs its task again from the start. Any other
  * death, a hang, or more than CAMPAIGN_KILLS_MAX kills are blamed on the task.
  *
- * An interrupt or the deadline stops all workers at once. */
+ * An interrupt stops all workers at once. So does the deadline, except for one that may hang. */
 #ifndef WORKER_POOL_H
 #define WORKER_POOL_H
 

@@ -91,6 +91,10 @@ void subprocess_kill(struct subprocess *p);
 
 /* Returns the CPU time that the child has used so far. */
 double subprocess_cpu_seconds(const struct subprocess *p);
+/* Returns the time that counted toward `hang_seconds` at the last poll. */
+static inline double subprocess_silent_seconds(const struct subprocess *p) {
+    return p->watchdog.own_seconds;
+}
 
 /* ---- in the child ---- */
 

@@ -5,8 +5,8 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq xmllint
 
-# A seed is recognised by the config.seed of n1, which the node prints if $LOG is set. The seed $SLOW sleeps forever,
-# from its run number $FROM on, and the seed $WRONG panics.
+# A seed is recognised by the config.seed of n1, which the node prints if $LOG is set. From its run number $FROM on,
+# the seed $SLOW takes endless slow steps or, with $HANGS, one that never returns. The seed $WRONG panics.
 cat >slow.h <<'END'
 #include <inttypes.h>
 #include <raftsim/sdk.h>
@@ -21,16 +21,23 @@ static bool is_spared(void) {
         if (sprintf(name, "run-%d", run) > 0 && mkdir(name, 0700) == 0) return true;
     return false;
 }
+static bool is_slow;
+static bool crawls(struct host *host) {
+    if (is_slow && usleep(100) == 0) host->set_timer(host, 0, 1);
+    return is_slow;
+}
 static void misbehave(struct host *host, const struct host_config *config) {
     const uint64_t key = config->seed;
     if (config->id != 1) return;
     if (getenv("LOG")) fprintf(stderr, "key %" PRIu64 "\n", key);
-    if (is("SLOW", key) && !is_spared())
-        for (mkdir("asleep", 0700);;) pause();
+    if (is("SLOW", key) && !is_spared()) {
+        is_slow = true;
+        for (mkdir("asleep", 0700); getenv("HANGS");) pause();
+    }
     if (is("WRONG", key)) host->panic(host, "wrong", "the wrong seed");
 }
 END
-edit "$root/sdk/c/template/node.c" slow.c 's/^    recover(n);/    misbehave(host, config);\n&/'
+edit "$root/sdk/c/template/node.c" slow.c 's/^    recover(n);/    misbehave(host, config);\n&/; s/^    (void)id;/    if (crawls(n->sim.host)) return;\n&/'
 library slow.c slow.so -I"$root/sdk/c/include" -include slow.h
 set -- run --node ./slow.so --steps 50 --hang-after 1h
 key() { LOG=1 "$raftsim" run --node ./slow.so --steps 50 --seed "$1" 2>&1 | sed -n 's/^key //p' | head -n 1; }
@@ -63,6 +70,11 @@ exits 0 "$@" --seeds 1..8 --time 1h -j 2 --shard 2/2 --format json && mv out 2.j
 expect 0 "7 passed, 0 failed" merge 1.json 2.json
 prints "warning: seed 5 was cut off" "1 of these seeds did not finish"
 
+# The time limit does not hide a hang.
+export HANGS=1
+expect_json 4 '(finding | .seed == 5 and .kind == "hung") and summary.slow_seeds == []' "$@" --time 1s -j 1 --hang-after 3s --no-shrink
+unset HANGS
+
 # A finding that waits for an earlier seed is reported and saved. With so few seeds, each chunk has one.
 export WRONG="$sixth"
 expect_json 1 '(finding | .seed == 6 and .artefact != null) and summary.slow_seeds == [5]' "$@" --seeds 1..6 --time 1s -j 2 --no-shrink
@@ -79,7 +91,8 @@ stops() {
     kill "-$_signal" "$pid"
     ends_with 130
 }
-# The first chunk has many seeds.
+# The first chunk has many seeds. A signal also ends a step that does not return.
+export HANGS=1
 stops TERM "$@" --seeds 1..1000 -j 1
 prints "4 passed, 0 failed" "warning: seed 5 was cut off"
 stops INT "$@" --seed 5 --trace --last 5
@@ -99,7 +112,7 @@ for FROM in 3 4; do
     stops TERM "$@" --seeds 1..1000 -j 1
     prints "the wrong seed" "4 passed, 1 failed" "saved run:"
 done
-unset SLOW WRONG FROM
+unset SLOW WRONG FROM HANGS
 
 # A program that never answers is killed with its worker.
 cat >mute <<END
@@ -108,8 +121,7 @@ echo '{"call":"hello","version":1}' >&4
 read -r line <&3 && echo \$\$ >"$work/mute.pid" && while :; do sleep 1; done
 END
 chmod +x mute
-expect 3 "no seed finished within the time limit" run --node ./mute --time 1s -j 1
-prints "seed 1 was cut off"
+expect 4 "a step does not return" run --node ./mute --time 1s -j 1 --hang-after 3s --no-shrink
 # shellcheck disable=SC2317 # wait_for calls it.
 is_gone() { ! grep -qs '^State:.[^Z]' "/proc/$1/status"; }
 wait_for is_gone "$(cat mute.pid)"
