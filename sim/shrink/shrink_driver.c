@@ -8,7 +8,6 @@
 #include "interrupt.h"
 #include "nodes.h"
 #include "shared_memory.h"
-#include "shrink_session.h"
 
 struct shrink_driver {
     struct shrink_input input;

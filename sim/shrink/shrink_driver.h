@@ -7,54 +7,9 @@
 #ifndef SHRINK_DRIVER_H
 #define SHRINK_DRIVER_H
 
-#include "scenario.h"
-#include "signature.h"
+#include "shrink_session.h"
 #include "single_run.h"
 #include "supervisor.h"
-
-/* The failing run, or the failing scenario if that is not NULL. */
-struct shrink_input {
-    const struct node_impl *impl;
-    const struct node_impl *reference; /* A correct implementation, or NULL (shrink.h). */
-    check_set enabled;                 /* Checks. */
-    struct cluster_config config;
-    struct choices choices;
-    const struct scenario *scenario;
-    uint64_t seed;         /* The seed of the scenario. */
-    char title[96];        /* The title for a recorded run. */
-    char signature[128];   /* That of the violation, if it is known. It saves time for a stall. */
-    uint32_t seconds;      /* The time limit; 0: none. */
-    uint64_t budget;       /* The limit of work (trial.h); 0: none. */
-    uint32_t workers;      /* 0: one for each CPU. */
-    bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
-    bool is_explained;     /* The recording gets comments at its key events. */
-    bool has_released_spelling; /* The recording becomes part of a saved run (spelling.h). */
-};
-
-enum {
-    SHRINK_TEXT_MAX = 16 * 1024 * 1024,
-    /* The work (trial.h) that every command except `raftsim shrink` spends on one failure. */
-    SHRINK_BUDGET = 30 * 1000 * 1000
-};
-
-/* In memory that is shared with the child. */
-struct shrink_state {
-    struct subprocess_progress progress;
-    _Atomic bool stops;       /* Set by the parent. */
-    _Atomic uint32_t version; /* The version of the text: texts[version % 2] is complete; 0: there
-                                 is none yet. */
-    _Atomic uint64_t replays, work;
-    _Atomic bool
-        is_confirming; /* The best scenario is being replayed with the full limit of a stall. */
-    size_t length_first, length; /* Statements of the recording, and now. */
-    size_t cost;                 /* The rank of the text; see cost_of() in shrink_session.c. */
-    bool has_failure;
-    bool
-        is_complete; /* The best scenario is a local minimum, and only the budget may have ended later strategies. */
-    size_t sizes[2];
-    struct signature failures[2];
-    char texts[2][SHRINK_TEXT_MAX];
-};
 
 /* The text is borrowed from `state` until shrink_result_free(). */
 struct shrink_result {

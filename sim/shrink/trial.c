@@ -6,7 +6,6 @@
 
 #include "clock.h"
 #include "node_cost.h"
-#include "trial_workers.h"
 
 /* ---- work ---- */
 

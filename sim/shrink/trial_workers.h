@@ -7,7 +7,23 @@
 #ifndef TRIAL_WORKERS_H
 #define TRIAL_WORKERS_H
 
-#include "trial.h"
+#include "signature.h"
+
+/* One run of a candidate, in memory that the workers share. */
+struct trial {
+    /* Runs the candidate, and returns its violation, which may be empty. It may be repeated. */
+    const struct violation *(*run)(struct simulator *s, void *data);
+    void *data;
+    bool screens_stalls;
+    _Atomic uint64_t events_max; /* The run is abandoned there; 0 cancels it. */
+
+    _Atomic bool has_begun, has_ended;
+    struct signature failure;
+    uint64_t events, steps;     /* If a node has died, both are the steps up to then. */
+    struct cluster_place place; /* The last call of a node. */
+};
+
+struct trial_workers;
 
 enum {
     TRIAL_WORKERS_MAX = 16, /* A search rarely rejects more candidates in a row. */
