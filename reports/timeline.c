@@ -191,9 +191,17 @@ static void note_node(struct timeline *t, const struct cluster *c, const struct 
         note_progress(t, c, id);
 }
 
+/* Where the log and the applied index say the same, a record would only make the page larger. */
+static bool is_implied(struct timeline *t, const struct fact *apply) {
+    if (t->checked_level < LEVEL_LOG || apply->u.applied.verdict != NODE_EXECUTED) return false;
+    const struct node_entry *e = &apply->u.applied.entry;
+    return e->type != NODE_COMMAND ||
+           e->command == known_entry(t, apply->node, apply->u.applied.index)->command;
+}
+
 static void note_applies(struct timeline *t, const struct performed *p) {
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
-        if (f->type != FACT_APPLY) continue;
+        if (f->type != FACT_APPLY || is_implied(t, f)) continue;
         const struct node_entry *e = &f->u.applied.entry;
         CHANGE(t, apply_row, t->row_count);
         ADD(t, apply_kind, (unsigned)f->node << 4 | (unsigned)e->type << 2 | f->u.applied.verdict);
@@ -205,11 +213,11 @@ static void note_applies(struct timeline *t, const struct performed *p) {
     }
 }
 
-static void note_trigger(struct timeline *t, const struct cluster *c, const struct performed *p) {
+/* Returns true if the step works on an earlier event. */
+static bool note_trigger(struct timeline *t, const struct cluster *c, const struct performed *p) {
     uint64_t trigger = triggers_follow(&t->triggers, c, p);
-    if (trigger == c->steps) return;
-    CHANGE(t, trigger_row, t->row_count);
-    ADD(t, trigger_distance, c->steps - trigger);
+    if (trigger != c->steps) ADD(t, trigger_distance, c->steps - trigger);
+    return trigger != c->steps;
 }
 
 static void note_loads(struct timeline *t, const struct performed *p) {
@@ -265,20 +273,20 @@ static void note_words(struct timeline *t, const struct cluster *c, const struct
 static void note_row(struct timeline *t, const struct cluster *c, const struct report_event *e) {
     const struct action *a = e->performed->action;
     bool is_lost = e->kind == REPORT_LOSE;
+    /* A crash within a step is reported before the step, which sends the packets. */
+    bool is_before = a->type == ACTION_CRASH_BEFORE || e->performed->is_early;
+    bool has_trigger = !is_before && !is_lost && note_trigger(t, c, e->performed);
     CHANGE(t, row_step, e->step);
     CHANGE(t, row_time, e->time_us);
-    ADD(t, row_kind, (unsigned)a->type | (is_lost ? 64u : 0u));
-    ADD(t, row_nodes, (unsigned)e->node << 6 | e->peer);
+    ADD(t, row_kind, (unsigned)a->type | (is_lost ? 64u : 0u) | (has_trigger ? 128u : 0u));
+    ADD(t, row_nodes, e->node * (t->node_count + 1) + e->peer);
     if (e->message != 0) CHANGE(t, row_message, e->message);
     CHANGE(t, row_line, t->line_of == NULL ? 0 : t->line_of(t->line_context));
     note_words(t, c, e);
-    /* A crash within a step is reported before the step, which sends the packets. */
-    bool is_before = a->type == ACTION_CRASH_BEFORE || e->performed->is_early;
     if (!(is_lost && a->slot == 0)) t->sender = t->row_count + is_before;
     if (a->type == ACTION_END_FAULTS) t->liveness_row = t->row_count + 1;
     for (node_id id = 1; id <= t->node_count && !is_before; id++) note_node(t, c, e->performed, id);
     if (!is_before && !is_lost) {
-        note_trigger(t, c, e->performed);
         note_applies(t, e->performed);
         note_loads(t, e->performed);
         note_printed(t, e->performed);

@@ -23,8 +23,8 @@
     X(phrases)                                                                                     \
     X(row_step)                                                                                    \
     X(row_time)                                                                                    \
-    X(row_kind)    /* enum action_type; + 64: the packet was lost. 0: one has arrived. */          \
-    X(row_nodes)   /* node << 6 | peer */                                                          \
+    X(row_kind)    /* enum action_type; + 64: the packet was lost; + 128: see triggers.h. */       \
+    X(row_nodes)   /* node * (node_count + 1) + peer, which mostly fits into a byte. */            \
     X(row_message) /* Only of rows in which a packet arrives, or is lost. */                       \
     X(row_line)    /* The line of the scenario. */                                                 \
     X(row_text)                                                                                    \
@@ -53,9 +53,8 @@
     X(progress_link) /* leader << 6 | peer */                                                      \
     X(progress_match)                                                                              \
     X(progress_next)                                                                               \
-    X(trigger_row)      /* A step works on an earlier event (triggers.h). */                       \
-    X(trigger_distance) /* The number of steps back to that event. */                              \
-    X(apply_row)        /* An entry is applied. */                                                 \
+    X(trigger_distance) /* Only of rows with a trigger: the number of steps back to it. */         \
+    X(apply_row)        /* An entry is applied, which no log implies. */                           \
     X(apply_kind)       /* node << 4 | enum node_entry_type << 2 | enum node_verdict */            \
     X(apply_index)                                                                                 \
     X(apply_client) /* Only of commands and sessions, like the next one. */                        \

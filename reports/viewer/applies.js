@@ -1,6 +1,7 @@
 /// <reference path="columns.js" />
 /// <reference path="run.js" />
-// applies.js - what the state machine of each node has got. Below level 2, this is all that is known of a node's log.
+// applies.js - what the state machine of each node has got. Below level 2, this is all that is known of a node's log. From
+// level 2 on, it has only the commands that were skipped or that differ from the log.
 
 const VERDICTS = ['', 'duplicate command', 'its session has expired']; // By enum node_verdict.
 

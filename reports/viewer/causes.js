@@ -28,7 +28,7 @@ function turnsOf(run) {
 
 // The clauses of sim/scenario/commenter.c.
 const SUMMARY_CLAUSES = ['(n\\d+ )+(leads term|commits up to|appl(y|ies) up to|compacts up to|restores the snapshot at) \\d+', 'n\\d+ steps down',
-  'n\\d+ \\w+ its log from \\d+ on', 'n\\d+ loses .*', '\\.\\.\\.', '(after|includes|fails at) steps? \\d+(, \\d+)*'];
+  'n\\d+ \\w+ its log from \\d+ on', '(n\\d+ (loses|has lost its)|reported as durable,) .*', '\\.\\.\\.', '(after|includes|fails at) steps? \\d+(, \\d+)*'];
 const SUMMARY = new RegExp(`(^|; )((${SUMMARY_CLAUSES.join('|')})(, |; |$))+$`);
 
 function withoutSummary(turn) { return { ...turn, text: turn.text.replace(SUMMARY, '') }; }

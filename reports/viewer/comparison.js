@@ -95,14 +95,14 @@ function viewHeading(run, { nodes, row }) {
   return make('th', { scope: 'col' }, names(nodes), row < run.lastRow && [' after ', stepLink(run, row)], lines);
 }
 
-/** @param {LogView} view @param {number} index @param {boolean} isKey */
-function entryCell(view, index, isKey) {
+/** @param {LogView} view @param {number} index */
+function entryCell(view, index) {
   const entry = view.entries.get(index), command = view.applies.get(index)?.command;
   if (!entry) return make('td', { class: 'quiet' }, index <= view.base ? 'in snapshot' : '–');
   if (entry.term === undefined) return make('td', { class: !command && 'quiet' }, entry.text);
   return make('td', {}, make('i', { class: index <= view.commit ? 'entry committed' : 'entry' }, entry.term), ' ',
     make('span', { class: entry.text.startsWith('members ') && 'tag' }, entry.text),
-    command && (command === entry.text ? (isKey || index === view.applied) && make('span', { class: 'tag' }, ' applied') : make('span', { class: 'wrong' }, ` but applied ${command}`)));
+    command && command !== entry.text ? make('span', { class: 'wrong' }, ` but applied ${command}`) : index === view.applied && make('span', { class: 'tag' }, ' applied'));
 }
 
 /** @param {LogView[]} views @param {number | undefined} index @param {number | undefined} difference */
@@ -113,7 +113,7 @@ function entryRows(views, index, difference) {
   return [...shown].filter(at => at >= 1 && at <= end).sort((a, b) => a - b).flatMap((at, i, all) => [
     i > 0 && all[i - 1] < at - 1 && make('tr', {}, make('td', { class: 'quiet' }, '⋮')),
     make('tr', { class: at === difference ? 'difference' : at === index && 'asked' },
-      make('th', { scope: 'row' }, at, at === difference && ' ≠'), views.map(view => entryCell(view, at, at === difference || at === index)))]);
+      make('th', { scope: 'row' }, at, at === difference && ' ≠'), views.map(view => entryCell(view, at)))]);
 }
 
 /** @param {Run} run @param {LogView[]} views */

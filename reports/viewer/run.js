@@ -9,7 +9,7 @@ const LEVEL_ROLE = 1, LEVEL_LOG = 2, LEVEL_NODE_H = 4; // What the nodes reveal 
 const INTERVAL_COLUMNS = 4;
 const FAULTS = { crash: 'crash', stop: 'crash', restart: 'crash', upgrade: 'crash', wipe: 'disk', corrupt: 'disk', tear: 'disk', disk: 'disk',
   interrupt: 'crash', pause: 'clock', resume: 'clock', clock: 'clock', drop: 'loss', duplicate: 'loss', partition: 'partition', cut: 'partition', heal: 'partition' };
-const ARRIVED = 0, LOST = 64; // Kinds of rows.
+const ARRIVED = 0, LOST = 64, TRIGGERED = 128; // Kinds of rows.
 
 // The last place in a sorted array whose value is at most `value`; -1: there is none.
 function lastUpTo(values, value) {
@@ -43,7 +43,6 @@ class Run {
     this.readCuts(columns);
     this.applies = new Applies(columns, names);
     this.loads = this.applies.loads;
-    this.triggers = { rows: columns.changes('trigger_row'), distances: columns.numbers('trigger_distance') };
     this.printed = { rows: columns.changes('printed_row'), lines: columns.lines('printed_text') };
     this.nodes = Array.from({ length: about.nodes }, (_, i) => i + 1);
   }
@@ -53,12 +52,15 @@ class Run {
   readRows(columns, phrases) {
     this.step = columns.changes('row_step');
     this.time = columns.changes('row_time');
-    this.kind = columns.numbers('row_kind');
+    const kinds = columns.numbers('row_kind'), distances = columns.numbers('trigger_distance');
+    let next = 0;
+    this.kind = Uint8Array.from(kinds, kind => kind % TRIGGERED);
+    this.triggerDistance = Uint32Array.from(kinds, kind => kind >= TRIGGERED ? distances[next++] : 0);
     this.line = columns.changes('row_line');
     this.count = this.step.length;
     const nodes = columns.numbers('row_nodes');
-    this.node = Uint8Array.from(nodes, value => value >> 6);
-    this.peer = Uint8Array.from(nodes, value => value & 63);
+    this.node = Uint8Array.from(nodes, value => value / (this.about.nodes + 1));
+    this.peer = Uint8Array.from(nodes, value => value % (this.about.nodes + 1));
     this.action = columns.texts('row_text', phrases);
     this.caused = columns.texts('row_caused', phrases);
     this.hasClients = phrases.some(phrase => /^(propose|open|read) /.test(phrase[0]));
@@ -325,9 +327,8 @@ class Run {
 
   // The row of the event that the row works on, which is the row itself unless the node had to wait (triggers.h).
   trigger(row) {
-    const at = lastUpTo(this.triggers.rows, row);
-    if (this.triggers.rows[at] !== row) return row;
-    const [earlier] = this.rowsAt(this.step[row] - this.triggers.distances[at], this.node[row]);
+    if (!this.triggerDistance[row]) return row;
+    const [earlier] = this.rowsAt(this.step[row] - this.triggerDistance[row], this.node[row]);
     return earlier === undefined ? row : this.trigger(earlier);
   }
 

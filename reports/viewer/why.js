@@ -59,7 +59,7 @@ function showWhy(run, citations) {
   const stack = backtrace && make('article', { class: 'backtrace' }, make('h3', {}, isStall(run) ? 'Stacks of the tasks' : 'Backtrace'),
     make('pre', { class: 'logged', tabindex: 0 }, backtrace));
   const cards = check.startsWith('machine-') ? [evidenceCard(run, citations), ...machineWhy(run, run.lastRow, violation.fields, violation.message), stack]
-    : [waits && wideCard('The cluster waits for', ...waits.trim().split('\n')), evidenceCard(run, citations), !isStall(run) && stack,
+    : [waits && wideCard('What the cluster waits for', ...waits.trim().split('\n')), evidenceCard(run, citations), !isStall(run) && stack,
       comparisonCard(run, citations), harmlessCard(run), lostWritesCard(run), isStall(run) && stack];
   byId('why').replaceChildren(...cards.filter(Boolean));
 }

@@ -40,10 +40,17 @@ static uint32_t line_of(const void *context) {
 /* Of a longer run, a report shows only this many steps from the start and from the end. */
 enum { STEPS_HEAD = 20000, STEPS_TAIL = 180000 };
 
-static void leave_gap(struct timeline *t, uint64_t steps) {
-    if (steps <= STEPS_HEAD + STEPS_TAIL) return;
-    t->gap_from = STEPS_HEAD + 1;
-    t->gap_to = steps - STEPS_TAIL;
+/* A stall cites steps from long before its end, so the head grows to include them if it can. */
+static void leave_gap(struct timeline *t, uint64_t steps, const struct violation *v) {
+    enum { KEPT = STEPS_HEAD + STEPS_TAIL, MARGIN = 1000 };
+    if (steps <= KEPT) return;
+    uint64_t head = STEPS_HEAD;
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
+        bool is_left_out = e->step > head && e->step <= steps - (KEPT - head);
+        if (is_left_out && e->step + MARGIN <= KEPT - MARGIN) head = e->step + MARGIN;
+    }
+    t->gap_from = head + 1;
+    t->gap_to = steps - (KEPT - head);
 }
 
 static const char *title_of(const struct shrink_input *run, char *text, size_t size) {
@@ -69,7 +76,7 @@ static bool record_view(struct report_run *r, struct picture *picture, struct vi
     timeline_begin(view->timeline);
     /* A scenario that expects another violation has continued after this one. */
     if (about->violation.is_found) view->timeline->end_step = about->step = about->violation.step;
-    leave_gap(view->timeline, about->step);
+    leave_gap(view->timeline, about->step, &about->violation);
     if (r->run.scenario != NULL) {
         view->timeline->names = (struct operation_names){scenario_job_name_of, r->run.scenario};
         view->timeline->line_of = line_of;

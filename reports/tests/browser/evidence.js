@@ -139,6 +139,17 @@ async function readPanic(harness) {
   await harness.close(page, 'panic');
 }
 
+// No node restarts in this run, so only a probe meets the panic.
+/** @param {Harness} harness */
+async function readProbePanic(harness) {
+  const library = templateWith(harness, 'probed', '    recover(n);', '    recover(n);\n    if (n->term > 0) host->panic(host, "Boom", "why\\nrecover()\\nstart()");');
+  const file = writeScenario(harness, 'probed', 'timeout n1\nsettle\npropose n1 "x=1"\nsettle\n');
+  const { page } = await firstScreen(harness, harness.report(file, '--node', library));
+  harness.check(/would panic after a power loss/.test(await visibleText(page, 'h1')) && /recover\(\)\nstart\(\)/.test(await visibleText(page, '#why .backtrace')),
+    'the backtrace of a probe is shown');
+  await harness.close(page, 'probe');
+}
+
 // A crash and a restart have the number of the step before them. The second vote leaves when a sync completes.
 /** @param {Harness} harness */
 async function readForgottenVote(harness) {
@@ -167,9 +178,11 @@ async function readDeletedEntry(harness) {
 
 /** @param {Harness} harness */
 async function readStall(harness) {
-  const screen = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/L05.scn'), '--node', 'hosted:L05')), { page } = screen;
+  const screen = await firstScreen(harness, harness.report(join(harness.root, 'fuzz/mutants/scenarios/L05.scn'), '--node', 'hosted:L05')), { page, cited } = screen;
   const waits = await visibleText(page, '#why article');
-  harness.check(/^The cluster waits for\s+\S/.test(waits), `a stall that its scenario expects shows what the cluster waits for: ${waits}`);
+  harness.check(/^What the cluster waits for\s+\S/.test(waits), `a stall that its scenario expects shows what the cluster waits for: ${waits}`);
+  harness.check(await selectedStep(page) === cited.at(-1)?.step, 'and opens at its repeating exchange');
+  await checkEvidence(harness, screen, 'a stall');
   await harness.close(page, 'stall');
 }
 
@@ -180,7 +193,7 @@ async function readNotes(harness) {
   spawnSync(harness.raftsim, ['shrink', original, '-o', file]);
   appendFileSync(file, '# Shrinking was cut short.\n');
   const { page, texts } = await firstScreen(harness, harness.report(file), { width: 1400, height: 1600 });
-  const notes = texts.filter(({ text }) => /leads term|steps down|at step|[Ss]hrinking was/.test(text));
+  const notes = texts.filter(({ text }) => /leads term|steps down|(at|includes|after) step|[Ss]hrinking was/.test(text));
   const signOf = (/** @type {Drawn} */ note) => texts.find(({ text, y }) => y === note.y && /^[LF]\d$/.test(text))?.text;
   harness.check(/#.*leads term 2/.test(readFileSync(file, 'utf8')) && notes.map(signOf).join() === 'L1,L2,F2',
     `notes stand in the rows in which roles change: ${notes.map(note => `${note.text} (${signOf(note)})`).join(', ')}`);
@@ -203,5 +216,5 @@ async function readEarlierViolation(harness) {
 /** @param {Harness} harness */
 export async function readHostedFailures(harness) {
   for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
-  for (const read of [readStaleRead, readPanic, readForgottenVote, readDeletedEntry, readNotes, readEarlierViolation, readStall]) await read(harness);
+  for (const read of [readStaleRead, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readEarlierViolation, readStall]) await read(harness);
 }
