@@ -30,20 +30,10 @@ struct frozen_size {
 };
 static_assert(FILES_BLOCK / FILES_SECTOR <= 8, "a block has a bit for each sector");
 
-struct power_loss {
-    struct files *files;
-    uint32_t kept;
+struct loss_report {
+    const struct files *files;
     uint32_t nth; /* The write that is being visited. */
     uint32_t lost_count, last_lost;
-    /* Each tear freezes at most one range of sectors, and one size. */
-    uint32_t frozen_count, size_count;
-    struct frozen {
-        uint32_t inode, first, last;
-    } frozen[FILES_TEARS_MAX];
-    struct frozen_size sizes[FILES_TEARS_MAX];
-    /* The first lost operation that changes of names may follow. The directories that have lost a
-     * change are marked. */
-    uint64_t first_lost;
     uint32_t item_count;
     struct text words;
     /* The last item, if it is a range of bytes, and the words before its end. */
@@ -54,80 +44,94 @@ struct power_loss {
     } range;
 };
 
+struct power_loss {
+    struct files *files;
+    uint32_t kept;
+    /* Each tear freezes at most one range of sectors, and one size. */
+    uint32_t frozen_count, size_count;
+    struct frozen {
+        uint32_t inode, first, last;
+    } frozen[FILES_TEARS_MAX];
+    struct frozen_size sizes[FILES_TEARS_MAX];
+    /* The first lost operation that changes of names may follow. The directories that have lost a
+     * change are marked. */
+    uint64_t first_lost;
+    struct loss_report report;
+};
+
 /* ---- the report ---- */
 
-static void count_lost(struct power_loss *p) {
-    p->lost_count += p->last_lost != p->nth;
-    p->last_lost = p->nth;
+static void count_lost(struct loss_report *r) {
+    r->lost_count += r->last_lost != r->nth;
+    r->last_lost = r->nth;
 }
 
 /* Counts the visited write as lost. False: the report has no room for another item. */
-static bool begin_item(struct power_loss *p) {
+static bool begin_item(struct loss_report *r) {
     enum { ITEMS_MAX = 4 };
-    count_lost(p);
-    p->range.inode = INODE_NONE;
-    if (p->item_count++ > ITEMS_MAX) return false;
-    if (p->item_count > 1) text_add(&p->words, p->item_count > ITEMS_MAX ? "; ..." : "; ");
-    return p->item_count <= ITEMS_MAX;
+    count_lost(r);
+    r->range.inode = INODE_NONE;
+    if (r->item_count++ > ITEMS_MAX) return false;
+    if (r->item_count > 1) text_add(&r->words, r->item_count > ITEMS_MAX ? "; ..." : "; ");
+    return r->item_count <= ITEMS_MAX;
 }
 
 /* Bytes that continue the last item extend it. */
-static void report_bytes(struct power_loss *p, const struct file_operation *write,
+static void report_bytes(struct loss_report *r, const struct file_operation *write,
                          bool is_garbage) {
-    if (p->range.inode == write->inode && p->range.end == write->offset &&
-        p->range.is_garbage == is_garbage) {
-        count_lost(p);
-        p->words = p->range.words;
-    } else if (begin_item(p)) {
-        inodes_add_path(p->files, write->inode, &p->words);
-        text_add(&p->words, " bytes %u..", write->offset);
-        p->range.inode = write->inode;
-        p->range.is_garbage = is_garbage;
-        p->range.words = p->words;
+    if (r->range.inode == write->inode && r->range.end == write->offset &&
+        r->range.is_garbage == is_garbage) {
+        count_lost(r);
+        r->words = r->range.words;
+    } else if (begin_item(r)) {
+        inodes_add_path(r->files, write->inode, &r->words);
+        text_add(&r->words, " bytes %u..", write->offset);
+        r->range.inode = write->inode;
+        r->range.is_garbage = is_garbage;
+        r->range.words = r->words;
     } else {
         return;
     }
-    p->range.end = write->offset + write->size;
-    text_add(&p->words, "%u%s", p->range.end, is_garbage ? " as garbage" : "");
+    r->range.end = write->offset + write->size;
+    text_add(&r->words, "%u%s", r->range.end, is_garbage ? " as garbage" : "");
 }
 
-static void report_change(struct power_loss *p, const struct file_operation *operation,
+static void report_change(struct loss_report *r, const struct file_operation *operation,
                           const uint8_t *data) {
-    if (!begin_item(p)) return;
+    if (!begin_item(r)) return;
     const uint32_t target = operation->directories[DIRECTORY_TARGET];
     if (target != INODE_NONE) {
-        text_add(&p->words, "the new name ");
-        inodes_add_path(p->files, target, &p->words);
-        if (target != INODE_ROOT) text_add(&p->words, "/");
-        text_add_printable(&p->words, (const char *)data);
+        text_add(&r->words, "the new name ");
+        inodes_add_path(r->files, target, &r->words);
+        if (target != INODE_ROOT) text_add(&r->words, "/");
+        text_add_printable(&r->words, (const char *)data);
         return;
     }
-    if (operation->change == FILE_NAME) text_add(&p->words, "the removal of ");
-    inodes_add_path(p->files, operation->inode, &p->words);
-    if (operation->change == FILE_RESIZE) text_add(&p->words, " size %u", operation->offset);
+    if (operation->change == FILE_NAME) text_add(&r->words, "the removal of ");
+    inodes_add_path(r->files, operation->inode, &r->words);
+    if (operation->change == FILE_RESIZE) text_add(&r->words, " size %u", operation->offset);
 }
 
-static void report_undecided(struct power_loss *p, const struct undecided *u) {
-    if (!begin_item(p)) return;
-    files_describe(p->files, u->place, &p->words);
-    text_add(&p->words, " of a failed sync");
+static void report_undecided(struct loss_report *r, const struct undecided *u) {
+    if (!begin_item(r)) return;
+    files_describe(r->files, u->place, &r->words);
+    text_add(&r->words, " of a failed sync");
 }
 
-/* The functions of the report only read the files. */
 void files_describe_unsynced(const struct files *f, uint32_t count, struct text *out) {
-    struct power_loss p = {.files = (struct files *)f, .words = *out};
-    for (p.nth = 1; p.nth <= f->undecided_count && p.nth <= count; p.nth++)
-        report_undecided(&p, &f->undecided[p.nth - 1]);
+    struct loss_report r = {.files = f, .words = *out};
+    for (r.nth = 1; r.nth <= f->undecided_count && r.nth <= count; r.nth++)
+        report_undecided(&r, &f->undecided[r.nth - 1]);
     const struct inode *names = &f->inodes[INODE_NAMES];
     size_t name_at = names->queued_start;
-    for (uint32_t i = f->operations[0].newer; p.nth <= count; i = f->operations[i].newer, p.nth++) {
+    for (uint32_t i = f->operations[0].newer; r.nth <= count; i = f->operations[i].newer, r.nth++) {
         const struct file_operation *operation = &f->operations[i];
         bool is_name = operation->change == FILE_NAME;
-        if (operation->change == FILE_WRITE) report_bytes(&p, operation, false);
-        else report_change(&p, operation, is_name ? names->queued.bytes + name_at : NULL);
+        if (operation->change == FILE_WRITE) report_bytes(&r, operation, false);
+        else report_change(&r, operation, is_name ? names->queued.bytes + name_at : NULL);
         if (is_name) name_at += operation->size;
     }
-    *out = p.words;
+    *out = r.words;
 }
 
 /* ---- one write ---- */
@@ -136,7 +140,7 @@ void files_describe_unsynced(const struct files *f, uint32_t count, struct text 
 static const struct files_tear *find_tear(const struct power_loss *p, uint32_t sector) {
     for (uint32_t i = 0; i < p->files->tear_count; i++) {
         const struct files_tear *tear = &p->files->tears[i];
-        if (tear->nth == p->nth && tear->sector == sector && tear->kind != FILES_TEAR_END)
+        if (tear->nth == p->report.nth && tear->sector == sector && tear->kind != FILES_TEAR_END)
             return tear;
     }
     return NULL;
@@ -147,7 +151,7 @@ static uint32_t find_end(const struct power_loss *p) {
     uint32_t count = UINT32_MAX;
     for (uint32_t i = 0; i < p->files->tear_count; i++) {
         const struct files_tear *tear = &p->files->tears[i];
-        if (tear->nth != p->nth || tear->kind != FILES_TEAR_END) continue;
+        if (tear->nth != p->report.nth || tear->kind != FILES_TEAR_END) continue;
         const uint32_t before = tear->sector > 0 ? tear->sector - 1 : 0;
         if (before < count) count = before;
     }
@@ -186,24 +190,24 @@ static void freeze_size(struct power_loss *p, uint32_t inode, uint32_t cut) {
 }
 
 static void visit_undecided(struct power_loss *p, const struct undecided *u) {
-    if (p->nth <= p->kept) {
+    if (p->report.nth <= p->kept) {
         if (!is_torn(p) && find_tear(p, 1) == NULL) return;
         freeze(p, u->place.inode, u->place.sector, u->place.sector);
     }
     sector_replace(p->files, u->place, u->old);
-    report_undecided(p, u);
+    report_undecided(&p->report, u);
 }
 
 static void lose_change(struct power_loss *p, const struct file_operation *operation,
                         const uint8_t *data) {
-    report_change(p, operation, data);
+    report_change(&p->report, operation, data);
     const bool is_ordered = operation->change == FILE_NAME || precedes_names(p->files, operation);
     if (is_ordered && operation->number < p->first_lost) p->first_lost = operation->number;
 }
 
 static void visit_name(struct power_loss *p, const struct file_operation *name,
                        const uint8_t *data) {
-    if (p->nth <= p->kept && !is_torn(p) && name->follows < p->first_lost &&
+    if (p->report.nth <= p->kept && !is_torn(p) && name->follows < p->first_lost &&
         !has_marked_directory(p->files, name)) {
         inodes_apply(p->files, IMAGE_DURABLE, name, data);
         return;
@@ -215,7 +219,7 @@ static void visit_name(struct power_loss *p, const struct file_operation *name,
 /* A file that loses a second change of its size loses all later writes, which is always legal. */
 static void visit_resize(struct power_loss *p, const struct file_operation *resize) {
     struct frozen_size *frozen = find_frozen_size(p, resize->inode);
-    if (p->nth <= p->kept && !is_torn(p) && frozen == NULL) {
+    if (p->report.nth <= p->kept && !is_torn(p) && frozen == NULL) {
         inodes_apply(p->files, IMAGE_DURABLE, resize, NULL);
         return;
     }
@@ -262,7 +266,7 @@ static void visit_part(struct power_loss *p, const struct file_operation *part, 
     struct frozen_size *frozen = find_frozen_size(p, part->inode);
     if (frozen != NULL && !is_lost) zero_cut_bytes(p->files, frozen, sector);
     if (is_garbage) write_garbage(p->files, part);
-    if (is_lost) report_bytes(p, part, is_garbage);
+    if (is_lost) report_bytes(&p->report, part, is_garbage);
     else inodes_apply(p->files, IMAGE_DURABLE, part, data);
 }
 
@@ -293,7 +297,7 @@ static void freeze_torn_sectors(struct power_loss *p, const struct file_operatio
     const uint32_t first = first_sector(write), last = last_sector(write);
     for (uint32_t i = 0; i < p->files->tear_count; i++) {
         const struct files_tear *tear = &p->files->tears[i];
-        if (tear->nth != p->nth || tear->sector > 1 + last - first) continue;
+        if (tear->nth != p->report.nth || tear->sector > 1 + last - first) continue;
         const uint32_t from = tear->sector > 0 ? first + tear->sector - 1 : first;
         const bool is_single = tear->sector > 0 && tear->kind != FILES_TEAR_END;
         freeze(p, write->inode, from, is_single ? from : last);
@@ -308,7 +312,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     const uint32_t first = first_sector(write), before_end = find_end(p);
     const bool ends_early = before_end <= last_sector(write) - first;
     struct file_operation head = *write;
-    if (p->nth > p->kept || (whole != NULL && whole->kind == FILES_TEAR_OLD)) head.size = 0;
+    if (p->report.nth > p->kept || (whole != NULL && whole->kind == FILES_TEAR_OLD)) head.size = 0;
     if (frozen != NULL) head = head_of(&head, frozen->limit);
     if (ends_early) head = head_of(&head, (first + before_end) * FILES_SECTOR);
     if (head.size > 0) visit_head(p, &head, data);
@@ -316,7 +320,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     struct file_operation tail = *write;
     tail.offset += head.size;
     tail.size -= head.size;
-    if (tail.size > 0) report_bytes(p, &tail, false);
+    if (tail.size > 0) report_bytes(&p->report, &tail, false);
     freeze_torn_sectors(p, write);
     if (ends_early && frozen == NULL) freeze_size(p, write->inode, FILES_BYTES_MAX);
 }
@@ -327,12 +331,12 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
     struct power_loss p = {.files = f,
                            .kept = kept,
                            .first_lost = UINT64_MAX,
-                           .words = text_begin(f->lost, sizeof f->lost)};
+                           .report = {.files = f, .words = text_begin(f->lost, sizeof f->lost)}};
     f->pass++;
-    for (p.nth = 1; p.nth <= f->undecided_count; p.nth++)
-        visit_undecided(&p, &f->undecided[p.nth - 1]);
+    for (p.report.nth = 1; p.report.nth <= f->undecided_count; p.report.nth++)
+        visit_undecided(&p, &f->undecided[p.report.nth - 1]);
     f->undecided_count = 0;
-    for (uint32_t i = f->operations[0].newer; i != 0; i = f->operations[i].newer, p.nth++) {
+    for (uint32_t i = f->operations[0].newer; i != 0; i = f->operations[i].newer, p.report.nth++) {
         const struct file_operation *operation = &f->operations[i];
         struct inode *queue = queue_of(f, operation);
         const uint8_t *data = queue->queued.bytes + queue->queued_start;
@@ -344,7 +348,7 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
     if (kept > 0) f->durable_version++;
     journal_undo(f, 0);
     if (f->model.has_strict_names) inodes_remove_orphans(f);
-    return p.lost_count;
+    return p.report.lost_count;
 }
 
 static bool is_process_crash(const struct files *f, uint64_t issued, uint32_t kept) {

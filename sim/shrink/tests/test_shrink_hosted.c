@@ -31,7 +31,7 @@ static void timer(void *node, uint64_t id) {
     if (id != TICK) core->timer(node, id);
 }
 
-static void receive(void *node, uint8_t source, const void *bytes, size_t size) {
+static void receive(void *node, uint32_t source, const void *bytes, size_t size) {
     struct host_status before = {0}, after = {0};
     core->status(node, &before);
     core->receive(node, source, bytes, size);
