@@ -17,7 +17,8 @@ if has_wasm
     includes += '-I' + meson.project_source_root() / 'sim' / module
     foreach source : sim_sources[module]
       if not fs.name(source).startswith('pipe') and fs.name(source) not in [
-          'programs.c', 'store.c', 'shared_object.c', 'saved_run.c', 'file_list.c', 'scenario_file.c', 'saved_run_source.c']
+          'programs.c', 'store.c', 'shared_object.c', 'saved_run.c', 'file_list.c', 'scenario_file.c', 'saved_run_source.c',
+          'node_cost.c', 'node_language.c']
         sources += source
       endif
     endforeach
