@@ -3,6 +3,9 @@ package raftsim
 // Applier applies the committed entries of a node, and replies to the requests that wait for them. It
 // is for a library that returns committed entries and read indexes, and leaves the clients to its caller.
 type Applier struct {
+	// ReadOutcome is the reply to a read: [OK] unless it is set, or [ByLease].
+	ReadOutcome Outcome
+
 	host      *Host
 	applied   uint64
 	committed uint64 // It is never below applied.
@@ -31,7 +34,7 @@ func (a *Applier) Committed() uint64 { return a.committed }
 // AwaitCommand replies [OK] to a proposal once its command is applied.
 func (a *Applier) AwaitCommand(request uint64) { a.proposals[request] = true }
 
-// AwaitIndex replies [OK] to a read once the index is applied, which may be at once.
+// AwaitIndex replies to a read once the index is applied, which may be at once.
 func (a *Applier) AwaitIndex(request, index uint64) {
 	a.reads = append(a.reads, waitingRead{request, index})
 	a.advance(a.applied)
@@ -61,7 +64,7 @@ func (a *Applier) advance(index uint64) {
 	waiting := a.reads[:0]
 	for _, read := range a.reads {
 		if read.index <= index {
-			a.host.Reply(read.request, OK)
+			a.host.Reply(read.request, a.ReadOutcome)
 		} else {
 			waiting = append(waiting, read)
 		}
