@@ -43,9 +43,10 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t size_max, unsi
         random_next(&random) % 100 < GENERATED_PERCENT) {
         profile_plan(&target.campaign.request, random_next(&random), &plan);
     } else {
+        uint32_t options = declared_options_count(node_declarations(target.campaign.impl));
         input_plan_read(input.bytes, input.size, &plan);
         if (random_next(&random) % 100 < BRANCH_PERCENT) mutation_branch(&plan, &random);
-        else mutation_turn_knobs(&plan, &random);
+        else mutation_turn_knobs(&plan, options, &random);
     }
     uint8_t body[INPUT_PLAN_SIZE_MAX];
     size_t body_size = input_plan_write(&plan, body);

@@ -20,6 +20,16 @@ extern "C" {
 
 enum { HOST_VERSION = 1, HOST_NODE_MAX = 63, HOST_BYTES_MAX = 1 << 20 /* A packet or command. */ };
 
+/* A part of the node's own configuration, such as a limit or a mode, that campaigns draw by seed. All
+ * nodes of a run get the same value, also after restarts. Every combination must be valid. */
+enum { HOST_OPTIONS_MAX = 32, HOST_OPTION_NAME_SIZE = 40, HOST_OPTION_VALUES_MAX = 8 };
+struct host_option {
+    char name[HOST_OPTION_NAME_SIZE]; /* Of a-z, 0-9 and '-', and not that of a setting. */
+    uint32_t count;                   /* Of the values; at least 2. */
+    /* Each is below 2^32. The first is the default, and shrinking prefers earlier ones. */
+    uint64_t values[HOST_OPTION_VALUES_MAX];
+};
+
 /* Sets of nodes: bit i is the node with id i. Ids start at 1, and 0 means none. `outgoing` holds
  * the old voters of a joint configuration. */
 struct host_members {
@@ -38,6 +48,9 @@ struct host_config {
     bool is_tracing; /* If false, labels and log lines are dropped, and need not be formatted. */
     bool is_probe; /* A throw-away copy on the durable files: it only gets status() and entry(). */
     bool file_corruption; /* Synced sectors may change in this run. Otherwise they never do. */
+    /* The value of each of impl->options. Read it only with HOST_OPTIONS: an older raftsim rejects
+     * that declaration, and lacks this field. */
+    uint64_t options[HOST_OPTIONS_MAX];
 };
 
 enum host_verdict { HOST_EXECUTED, HOST_DUPLICATE, HOST_EXPIRED }; /* With sessions (D 6.3). */
@@ -183,7 +196,8 @@ enum host_capability {
     HOST_RECOVERY = 32768,
     /* With config.check_quorum, a leader whose syncs do not complete steps down or blocks, so the
      * others make progress although its disk hangs for ever. */
-    HOST_HUNG_DISKS = 65536
+    HOST_HUNG_DISKS = 65536,
+    HOST_OPTIONS = 131072 /* It has `options`, and obeys config.options. */
 };
 enum host_requirement {
     HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */
@@ -234,6 +248,8 @@ struct host_impl {
     /* Returns lines that say where the node's tasks wait, for the report of a liveness failure. It
      * must not call the host. The text is borrowed until the next call. */
     const char *(*stacks)(void *node);
+
+    struct host_option options[HOST_OPTIONS_MAX]; /* HOST_OPTIONS. Unused elements are all 0. */
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;

@@ -90,6 +90,7 @@ detects() {
 #
 #   next         an acknowledgement sets the next index to the match index
 #   timer        a message of the leader does not reset the election timer
+#   option       the node reads an option that it has not declared
 #   recovering   the node reports that it recovers, without which a loss of committed entries is a finding
 checks_reports() {
     cp "$source" "$work/correct"
@@ -98,6 +99,9 @@ checks_reports() {
     export VARIANT=none
     if $is_full; then passes_seeds 300; else passes_seeds 10; fi
     expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
+    expect 0 'options 7 4294967295' replay --node "$node" "$root/sdk/tests/options.scn" --trace
+    VARIANT=option
+    expect 1 'the option other is not declared' replay --node "$node" "$root/sdk/tests/options.scn"
     VARIANT=recovering
     expect 0 '1 passed' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
     VARIANT=next

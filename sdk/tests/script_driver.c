@@ -89,7 +89,8 @@ static void start(struct machine *m, uint64_t seed, bool is_probe) {
                                  .election_max_us = 100000,
                                  .lease_us = lease_us,
                                  .is_tracing = true,
-                                 .is_probe = is_probe};
+                                 .is_probe = is_probe,
+                                 .options = {42}};
     begin_event(m);
     m->node = impl->start(host, &config);
 }

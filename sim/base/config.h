@@ -8,11 +8,13 @@
 #include <stdint.h>
 
 #include "config_table.h"
+#include "option_values.h"
 
 struct cluster_config {
 #define ROW(name, member, values, initial, help) uint32_t member;
     CONFIG_TABLE(ROW)
 #undef ROW
+    struct option_values options; /* Those that the node declares. They have no rows. */
 };
 
 /* The network model. */
@@ -58,7 +60,7 @@ struct config_field {
     uint32_t initial; /* The default in scenarios. */
 };
 enum {
-    CONFIG_FIELD_COUNT = sizeof(struct cluster_config) / sizeof(uint32_t),
+    CONFIG_FIELD_COUNT = offsetof(struct cluster_config, options) / sizeof(uint32_t),
     CONFIG_NODES_MAX = 63,
     CONFIG_CLIENTS_MAX = 8,
     CONFIG_BYTES_MAX = 1000 * 1000,

@@ -64,6 +64,8 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     config_fit(config, &drawn, set);
     needs_apply(campaign->impl, config);
     add_required_voters(config);
+    declared_options_draw(campaign->impl, plan->seed, &plan->settings[PLAN_OPTIONS_FIRST],
+                          &campaign->option_overrides, &config->options);
     choices_random(choices, plan->seed, &probabilities, record);
 }
 

@@ -37,6 +37,7 @@ struct campaign {
     struct run_watch *watch;
     uint32_t override_count;
     struct campaign_override overrides[CONFIG_FIELD_COUNT]; /* No two for the same field. */
+    struct option_values option_overrides;                  /* The node declares all of them. */
 };
 enum {
     CAMPAIGN_WORKERS_MAX = 256,

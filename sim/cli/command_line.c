@@ -127,6 +127,22 @@ static bool check_settings(const struct campaign *c) {
     return true;
 }
 
+static bool check_node_option(const struct node_impl *impl, const char *name, uint64_t value) {
+    char problem[DECLARED_OPTIONS_TEXT_SIZE];
+    struct text t = text_begin(problem, sizeof problem);
+    if (declared_option_find(impl, name) == NULL)
+        text_add(&t, "unknown setting '%s' (see 'raftsim list config'), and ", name);
+    return declared_options_accept(impl, name, value, &t) || fail("--set: %s", problem);
+}
+
+static bool check_node_options(const struct options *o) {
+    const struct option_values *given = &o->campaign.option_overrides;
+    for (const struct option_value *v = given->items; v < given->items + given->count; v++)
+        if (!check_node_option(o->campaign.impl, v->name, v->value)) return false;
+    return o->malformed_option[0] == 0 ||
+           check_node_option(o->campaign.impl, o->malformed_option, UINT64_MAX);
+}
+
 /* Completes and checks what depends on several options. */
 static bool complete(struct options *o) {
     struct campaign *c = &o->campaign;
@@ -146,7 +162,7 @@ static bool complete(struct options *o) {
     if (!o->has_checks) c->enabled = CHECK_ALL;
     campaign_set_node(c, c->impl);
     if (c->enabled == 0) return fail("--check: all checks are disabled");
-    if (!check_settings(c)) return false;
+    if (!check_node_options(o) || !check_settings(c)) return false;
     if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0 || o->trace_logs)
         o->has_trace = true;
     if (c->last - c->first >= c->shard - 1) return true;

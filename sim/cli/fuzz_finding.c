@@ -192,6 +192,7 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o) {
                                     .is_verbose = o->is_verbose,
                                     .build = node_build_id(f->file.run.impl),
                                     .origin = is_plan ? "a fuzzed plan" : "fuzzed actions",
+                                    .node_options = &f->file.run.config.options,
                                     .program = o->program,
                                     .description = &f->description,
                                     .trace = tracing_of_finding(&f->tracing, o)};

@@ -103,16 +103,25 @@ static void add_override(struct campaign *c, const struct config_field *field, u
     if (i == c->override_count) c->override_count++;
 }
 
+/* --node may follow, so command_line.c checks later that the node declares the option. */
+static bool set_node_option(struct options *o, const char *name, const char *value,
+                            struct text *problem) {
+    if (!option_name_is_valid(name)) {
+        text_add(problem, "unknown setting '%s'; see 'raftsim list config'", name);
+        return false;
+    }
+    if (option_values_parse(&o->campaign.option_overrides, name, value) == NULL) return true;
+    memcpy(o->malformed_option, name, strlen(name) + 1);
+    return true;
+}
+
 static bool set_override(struct options *o, const char *value) {
     char name[NAME_SIZE];
     if (!copy_name(value, "=", name) || value[strlen(name)] == 0) return false;
     const struct config_field *field = config_find(name);
     struct text problem = text_begin(o->problem, sizeof o->problem);
     struct settings given = {0};
-    if (field == NULL) {
-        text_add(&problem, "unknown setting '%s'; see 'raftsim list config'", name);
-        return false;
-    }
+    if (field == NULL) return set_node_option(o, name, value + strlen(name) + 1, &problem);
     if (!setting_apply(field, 0, value + strlen(name) + 1, &given, &problem)) return false;
     if (given.is_disk_manual)
         fputs("raftsim: warning: --set disk=manual has no effect outside manual mode\n", stderr);
@@ -139,6 +148,7 @@ static void print_overrides(const struct campaign *c, struct text *out) {
     for (uint32_t i = 0; i < c->override_count; i++)
         text_add(out, " --set %s=%s", c->overrides[i].field->name,
                  setting_show(c->overrides[i].field, c->overrides[i].value));
+    option_values_print(&c->option_overrides, " --set ", out);
 }
 
 /* ---- implementations ---- */
@@ -516,7 +526,8 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "level", "run fuzz detect replay check-node",
            "check only what a node of this level reports (sets 'observe')",
            CUSTOM("N", set_level, "0, 1, 2 or 3")),
-    OPTION(CLUSTER, "set", "run fuzz", "override a setting from 'raftsim list config' for all runs",
+    OPTION(CLUSTER, "set", "run fuzz",
+           "fix a setting ('raftsim list config') or an option of the node",
            CUSTOM("NAME=VALUE", set_override,
                   "NAME=VALUE with a name and a value of 'raftsim list config'"),
            .is_reproduced = true, .print = print_overrides),

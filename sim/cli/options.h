@@ -39,10 +39,11 @@ struct options {
     const char *file;     /* The first argument that is not an option, or NULL. */
     char **files;         /* replay, fmt, merge, new-node: all; borrowed from the command line. */
     size_t file_count;
-    bool has_node;                     /* replay: --node names an implementation. */
-    struct node_problem node_problem;  /* Why --node cannot be had; or empty. */
-    char problem[512];                 /* Why the value of another option is wrong; or empty. */
-    const struct node_impl *upgrade;   /* --upgrade; NULL: nodes have one build. */
+    bool has_node;                    /* replay: --node names an implementation. */
+    struct node_problem node_problem; /* Why --node cannot be had; or empty. */
+    char problem[512];                /* Why the value of another option is wrong; or empty. */
+    char malformed_option[OPTION_NAME_SIZE]; /* A name of --set that has no number; or empty. */
+    const struct node_impl *upgrade;         /* --upgrade; NULL: nodes have one build. */
     const char *machine;               /* --machine; NULL: that of the node, or of the file. */
     const char *model;                 /* --model; likewise. */
     enum scenario_job_verdict verdict; /* replay: --expect */

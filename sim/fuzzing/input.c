@@ -14,11 +14,22 @@ void input_request_format(const struct campaign *c, char out[INPUT_REQUEST_SIZE]
         for (uint32_t i = 0; i < c->override_count; i++)
             if (c->overrides[i].field == &config_fields[field])
                 text_add(&t, " %s=%u", config_fields[field].name, c->overrides[i].value);
+    option_values_print(&c->option_overrides, " ", &t);
     assert(!t.is_cut);
 }
 
+static const char *parse_option(const char *name, const char *text, struct campaign *c) {
+    char unused[1];
+    struct text problem = text_begin(unused, sizeof unused);
+    uint64_t value = 0;
+    text = parse_number(text, UINT32_MAX, &value);
+    if (text == NULL || !declared_options_accept(c->impl, name, value, &problem)) return NULL;
+    option_values_set(&c->option_overrides, name, value);
+    return text;
+}
+
 /* Parses "NAME=VALUE", and returns the rest of the text, or NULL. */
-static const char *parse_override(const char *text, struct campaign_override *out) {
+static const char *parse_override(const char *text, struct campaign *c) {
     char name[64];
     uint64_t value = 0;
     size_t length = strcspn(text, "=");
@@ -26,9 +37,11 @@ static const char *parse_override(const char *text, struct campaign_override *ou
     memcpy(name, text, length);
     name[length] = 0;
     const struct config_field *field = config_find(name);
-    if (field == NULL || field >= config_fields + CONFIG_FIELD_COUNT) return NULL;
+    if (field == NULL) return parse_option(name, text + length + 1, c);
+    if (field >= config_fields + CONFIG_FIELD_COUNT || c->override_count == CONFIG_FIELD_COUNT)
+        return NULL;
     text = parse_number(text + length + 1, field->max, &value);
-    *out = (struct campaign_override){field, (uint32_t)value};
+    c->overrides[c->override_count++] = (struct campaign_override){field, (uint32_t)value};
     return value >= field->min ? text : NULL;
 }
 
@@ -44,8 +57,7 @@ bool input_request_parse(const char *request, const struct node_impl *impl, stru
                                          .steps_min = PROFILE_STEPS_MIN},
                              .enabled = CHECK_ALL};
     campaign_set_node(out, impl);
-    while (at != NULL && *at == ' ' && out->override_count < CONFIG_FIELD_COUNT)
-        at = parse_override(at + 1, &out->overrides[out->override_count++]);
+    while (at != NULL && *at == ' ') at = parse_override(at + 1, out);
     return at != NULL && *at == 0 && min >= 1 && min <= max;
 }
 

@@ -17,7 +17,7 @@
 #define INPUT_REQUEST_DEFAULT "3..5"
 
 enum {
-    INPUT_REQUEST_SIZE = 2048, /* It has room for every setting. */
+    INPUT_REQUEST_SIZE = 4096, /* It has room for every setting and option. */
     INPUT_STEPS_MAX = 10000,
     INPUT_PLAN_SIZE_MAX = 1024
 };

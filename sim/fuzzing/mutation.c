@@ -7,13 +7,18 @@ static uint32_t below(uint64_t *random, uint32_t bound) {
     return (uint32_t)(random_next(random) % bound);
 }
 
-void mutation_turn_knobs(struct plan *plan, uint64_t *random) {
+static bool has_setting(uint32_t index, uint32_t option_count) {
+    if (index < PLAN_OPTIONS_FIRST) return plan_has_setting(index);
+    return index - PLAN_OPTIONS_FIRST < option_count;
+}
+
+void mutation_turn_knobs(struct plan *plan, uint32_t option_count, uint64_t *random) {
     enum { KNOBS_MAX = 15 };
     for (uint32_t left = 1 + below(random, KNOBS_MAX); left > 0;) {
         uint32_t index = below(random, PLAN_SETTINGS_MAX + CHOICE_LABELS_MAX);
         bool is_setting = index < PLAN_SETTINGS_MAX;
         if (!is_setting) index -= PLAN_SETTINGS_MAX;
-        if (!(is_setting ? plan_has_setting(index) : plan_has_rate(index))) continue;
+        if (!(is_setting ? has_setting(index, option_count) : plan_has_rate(index))) continue;
         (is_setting ? plan->settings : plan->rates)[index] = (uint8_t)random_next(random);
         left--;
     }

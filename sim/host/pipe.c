@@ -51,6 +51,26 @@ static void read_quorums(struct pipe_object *o, const char *name, uint8_t *out) 
     for (uint32_t i = 0; i < count; i++) out[i] = (uint8_t)sizes[i];
 }
 
+/* node_hosted_make() checks the names and the values, as for a library. */
+static void read_option(struct pipe_reader *r, const char *element, struct host_option *out) {
+    struct pipe_object o;
+    uint64_t values[HOST_NODE_MAX + 1] = {0};
+    pipe_object_open(r, "options", element, &o);
+    const char *name = pipe_string(&o, "name");
+    if (name != NULL) memcpy(out->name, name, strnlen(name, sizeof out->name));
+    out->count = pipe_numbers(&o, "values", UINT64_MAX, values);
+    memcpy(out->values, values, sizeof out->values);
+    pipe_object_close(&o);
+}
+
+static void read_options(struct pipe_object *o, struct host_impl *impl) {
+    const char *at = pipe_first(o, "options?");
+    if (at != NULL) impl->capabilities |= HOST_OPTIONS;
+    for (uint32_t i = 0; at != NULL && i < HOST_OPTIONS_MAX; i++, at = pipe_next(at))
+        read_option(o->reader, at, &impl->options[i]);
+    if (at != NULL) pipe_reject(o->reader, "a node has at most %d options", HOST_OPTIONS_MAX);
+}
+
 /* The words are in the order of their bits in host.h. */
 static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
     static const char *const capabilities[] = {
@@ -79,6 +99,7 @@ static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
     impl->heartbeat_us = pipe_number(o, "heartbeat_us?");
     read_quorums(o, "election_quorum?", impl->election_quorum);
     read_quorums(o, "commit_quorum?", impl->commit_quorum);
+    read_options(o, impl);
     pipe_string(o, "build?");
     return pipe_object_close(o);
 }
@@ -180,6 +201,14 @@ static void finish(struct node *n) {
 
 /* ---- the functions of host.h ---- */
 
+static void put_options(struct pipe_buffer *b, const struct host_config *c) {
+    if (!(c->impl->capabilities & HOST_OPTIONS)) return;
+    pipe_put_text(b, ",\"options\":{");
+    for (uint32_t i = 0; i < HOST_OPTIONS_MAX && c->impl->options[i].count > 0; i++)
+        pipe_put_number(b, c->impl->options[i].name, c->options[i]);
+    pipe_put_text(b, "}");
+}
+
 static void put_config(struct pipe_buffer *b, const struct host_config *c) {
     pipe_put_text(b, ",\"config\":{");
     pipe_put_number(b, "id", c->id);
@@ -199,6 +228,7 @@ static void put_config(struct pipe_buffer *b, const struct host_config *c) {
     pipe_put_bool(b, "is_tracing", c->is_tracing);
     pipe_put_bool(b, "is_probe", c->is_probe);
     pipe_put_bool(b, "file_corruption", c->file_corruption);
+    put_options(b, c);
     pipe_put_text(b, "}");
 }
 

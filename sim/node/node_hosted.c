@@ -1,6 +1,7 @@
 /* node_hosted.c - the reports and the declarations of a node of host.h. */
 #include "node_hosted.h"
 
+#include "declared_options.h"
 #include "instance.h"
 
 /* ---- reports ---- */
@@ -71,6 +72,7 @@ static const struct flag capabilities[] = {{HOST_SNAPSHOTS, 0},
                                            {HOST_TIMER_RESETS, 0},
                                            {HOST_RECOVERY, 0},
                                            {HOST_HUNG_DISKS, NODE_HAS_PENDING_WRITES},
+                                           {HOST_OPTIONS, 0},
                                            {0}};
 static const struct flag requirements[] = {{HOST_ORDERED_LINKS, NODE_NEEDS_TCP},
                                            {HOST_FRESH_IDS, NODE_NEEDS_NEW_IDS},
@@ -158,6 +160,7 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
     const char *problem = check_functions(host);
     if (problem == NULL) problem = check_timeouts(host);
     if (problem == NULL) problem = check_quorums(host);
+    if (problem == NULL) problem = declared_options_problem(host);
     *out = (struct node_impl){.version = NODE_VERSION,
                               .size = sizeof(struct instance *),
                               .log_max = NODE_LOG_MAX,

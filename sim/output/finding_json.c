@@ -34,6 +34,14 @@ static void put_original(struct json_writer *w, const struct finding *f) {
     json_close(w);
 }
 
+static void put_node_options(struct json_writer *w, const struct option_values *options) {
+    if (options == NULL || options->count == 0) return;
+    json_begin_object(w, "node_options");
+    for (uint32_t i = 0; i < options->count; i++)
+        json_put_uint(w, options->items[i].name, options->items[i].value);
+    json_close(w);
+}
+
 void finding_print_json(const struct finding *f, const struct finding_context *context) {
     const struct violation *v = &f->result.violation;
     struct finding_text text = finding_describe(f);
@@ -62,6 +70,7 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     if (context->trace != NULL) trace_ring_put(context->trace, &w, "trace");
     json_put_string(&w, "node", context->node);
     json_put_string(&w, "build", context->build);
+    put_node_options(&w, context->node_options);
     json_put_string(&w, "artefact", context->saved_run);
     json_put_string(&w, "scenario", context->scenario);
     json_put_string(&w, "scenario_text", context->scenario_text);

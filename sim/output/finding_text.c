@@ -184,6 +184,14 @@ static void print_reproduction(FILE *out, const struct finding_context *context)
     fprintf(out, "  reproduce: %s\n", context->again != NULL ? context->again : replay);
 }
 
+static void print_node_options(FILE *out, const struct option_values *options) {
+    char line[OPTION_VALUES_TEXT_SIZE];
+    if (options == NULL || options->count == 0) return;
+    struct text t = text_begin(line, sizeof line);
+    option_values_print(options, " ", &t);
+    fprintf(out, "    options:%s\n", line);
+}
+
 static void print_text(FILE *out, const struct finding *f, const struct finding_context *context) {
     struct finding_text text = finding_describe(f);
     char signature[FINDING_SIGNATURE_MAX];
@@ -206,6 +214,7 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     fprintf(out, "  %s%s, %u node%s, node %s, build %s\n",
             is_shrunk ? "before shrinking (other node numbers): " : "", context->origin, f->nodes,
             plural(f->nodes), context->node, context->build);
+    print_node_options(out, context->node_options);
     if (is_shrunk) {
         fputs("    ", out);
         if (f->result.steps > 0) fprintf(out, "step %" PRIu64 ": ", f->result.steps);

@@ -26,7 +26,7 @@ struct view {
     struct report_about about;
     struct timeline *timeline;
     char *scenario; /* Its canonical text. */
-    char title[200], replay[OUTPUT_COMMAND_MAX];
+    char title[200 + OPTION_VALUES_TEXT_SIZE], replay[OUTPUT_COMMAND_MAX];
 };
 
 /* ---- replaying ---- */
@@ -57,7 +57,9 @@ static const char *title_of(const struct shrink_input *run, char *text, size_t s
     const struct statement *title =
         run->scenario != NULL ? scenario_find(run->scenario, FORM_TITLE) : NULL;
     const char *words = title != NULL ? scenario_text(run->scenario, title->name) : run->title;
-    snprintf(text, size, "%s", words);
+    struct text t = text_begin(text, size);
+    text_add(&t, "%.199s", words);
+    if (run->scenario == NULL) option_values_print(&run->config.options, ", ", &t);
     return text;
 }
 

@@ -204,6 +204,9 @@ static void print_totals(FILE *out, const struct summary *s) {
     for (uint32_t i = 0; i < c->override_count; i++)
         fprintf(out, ", %s %s", c->overrides[i].field->name,
                 setting_show(c->overrides[i].field, c->overrides[i].value));
+    for (uint32_t i = 0; i < c->option_overrides.count; i++)
+        fprintf(out, ", %s %u", c->option_overrides.items[i].name,
+                c->option_overrides.items[i].value);
     for (const struct node_need *need = node_needs; need->field != NULL; need++)
         if (node_has_need(c->impl, need))
             fprintf(out, ", %s %s", need->field,

@@ -117,6 +117,8 @@ void summary_print_json(const struct summary *s) {
     json_begin_object(&w, "set");
     for (uint32_t i = 0; i < c->override_count; i++)
         json_put_uint(&w, spelling_released(c->overrides[i].field->name), c->overrides[i].value);
+    for (uint32_t i = 0; i < c->option_overrides.count; i++)
+        json_put_uint(&w, c->option_overrides.items[i].name, c->option_overrides.items[i].value);
     json_close(&w);
     put_level(&w, c);
     put_faults(&w, c);

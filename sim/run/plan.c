@@ -7,7 +7,7 @@
 
 enum { MS = 1000, KNOB_MAX = 255 };
 
-static_assert((int)CONFIG_FIELD_COUNT <= (int)PLAN_SETTINGS_MAX, "each setting has a byte");
+static_assert((int)CONFIG_FIELD_COUNT <= (int)PLAN_OPTIONS_FIRST, "each setting has a byte");
 
 /* `off` percent of a knob's values, the lowest ones, mean 0. The others run from `low` to `high`, and
  * each doubling gets as many of them, unless the knob is linear. */

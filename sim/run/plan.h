@@ -9,8 +9,10 @@
 
 #include "choice.h"
 #include "config.h"
+#include "declared_options.h"
 
-enum { PLAN_SETTINGS_MAX = 64 };
+/* The last knobs of the settings are those of the node's options. Only the fuzzer turns them. */
+enum { PLAN_SETTINGS_MAX = 64, PLAN_OPTIONS_FIRST = PLAN_SETTINGS_MAX - DECLARED_OPTIONS_KNOBS };
 
 /* A phase begins at a step, restarts the random source, and may change some probabilities. A run is
  * the same up to that step with and without the phase. */

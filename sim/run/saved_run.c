@@ -45,6 +45,9 @@ static void write_all(gzFile file, const struct saved_run *a) {
     for (size_t i = 0; i < CONFIG_FIELD_COUNT; i++)
         gzprintf(file, "%s %u\n", spelling_released(config_fields[i].name),
                  config_get(&a->config, &config_fields[i]));
+    const struct option_values *options = &a->config.options;
+    for (uint32_t i = 0; i < options->count; i++)
+        gzprintf(file, "option %s %u\n", options->items[i].name, options->items[i].value);
     gzprintf(file, "outcome %s\ntext %s\nat-step %" PRIu64 "\ndigest %016" PRIx64 "\n", a->outcome,
              a->text, a->at_step, a->digest);
     gzprintf(file, "choices %zu\n", a->choices.count);
@@ -274,12 +277,24 @@ static bool read_checks(struct reader *r, struct saved_run *a) {
     return true;
 }
 
-/* Lines "FIELD VALUE", up to the line "outcome ...". */
+/* Lines "option NAME VALUE". */
+static bool read_options(struct reader *r, struct option_values *options) {
+    while (next_is(r, "option ")) {
+        char *name = NULL;
+        if (!next_line(r) || !expect_word(r, "option") || !next_word(r, "an option", &name))
+            return false;
+        const char *problem = option_values_parse(options, name, r->word);
+        if (problem != NULL) return fail(r, "%s", problem);
+    }
+    return true;
+}
+
+/* Lines "FIELD VALUE", up to the options or the line "outcome ...". */
 static bool read_config(struct reader *r, struct cluster_config *config) {
     struct settings read = {0};
     for (size_t i = 0; i < CONFIG_FIELD_COUNT; i++)
         config_set(&read.config, &config_fields[i], config_fields[i].min);
-    while (!next_is(r, "outcome ")) {
+    while (!next_is(r, "option ") && !next_is(r, "outcome ")) {
         char *name = NULL, invalid[200];
         if (!next_line(r) || !next_word(r, "a setting", &name)) return false;
         const struct config_field *field = config_find(name);
@@ -348,6 +363,7 @@ static bool read_run(struct reader *r, struct saved_run *a) {
     return read_version(r) && read_text(r, "build", a->build, sizeof a->build) &&
            read_text(r, "node", a->node, sizeof a->node) && read_checks(r, a) &&
            read_text(r, "origin", a->origin, sizeof a->origin) && read_config(r, &a->config) &&
+           read_options(r, &a->config.options) &&
            read_text(r, "outcome", a->outcome, sizeof a->outcome) &&
            read_text(r, "text", a->text, sizeof a->text) &&
            read_number(r, "at-step", UINT64_MAX, 10, &a->at_step) &&

@@ -8,6 +8,7 @@
  *     origin seed 42, profile swarm
  *     nodes 5                               each field of the configuration (config.h)
  *     ...
+ *     option max-inflight 4                 each option of the node that is not at its default
  *     outcome violation commit-quorum
  *     text n1 leads term 3 ...
  *     at-step 1873

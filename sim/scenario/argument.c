@@ -364,6 +364,8 @@ const struct argument argument_table[] = {
      is_set_word},
     {"SETTING", offsetof(struct statement, name), "a setting of 'raftsim list settings'", NULL,
      read_name, print_setting, is_set_word},
+    {"NAME", offsetof(struct statement, name), "an option that the node declares", NULL, read_name,
+     print_text, is_set_word},
     {"VALUE", offsetof(struct statement, value), "a value", NULL, read_value, print_text,
      is_set_word},
     {"NAMES", 0, "names", NULL, argument_read_names, argument_print_names, argument_has_items},

@@ -70,6 +70,9 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
         "compact-late"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
+    const struct option_values *options = &config->options;
+    for (uint32_t i = 0; i < options->count; i++)
+        add_line(s, "set option %s %u", options->items[i].name, options->items[i].value);
 }
 
 static void add_spares(struct scenario *s, const struct cluster_config *config) {

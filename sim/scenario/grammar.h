@@ -41,6 +41,8 @@ enum form_kind {
          "timers and packets follow virtual time (default)")                                       \
     FORM(SEED, HEAD, "seed COUNT", "seed 42",                                                      \
          "the seed for latencies, timeouts and random faults; default 1")                          \
+    FORM(SET_OPTION, HEAD, "set option NAME COUNT", "set option max-inflight 4",                   \
+         "an option that the node declares; without it, the option has its default")               \
     FORM(SET_NODE, HEAD, "set SOURCE SETTING VALUE", "set n3 pre-vote off",                        \
          "a setting of one node: pre-vote or check-quorum")                                        \
     FORM(SET, HEAD, "set SETTING VALUE", "set election-timeout 150ms..300ms",                      \

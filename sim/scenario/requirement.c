@@ -85,6 +85,7 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     bool has_one_voter = (s->form == FORM_CLUSTER && s->count == 1) ||
                          (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1);
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
+    if (s->form == FORM_SET_OPTION && !declares(impl, HOST_OPTIONS)) return "declared options";
     bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
     if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
     if (node_traits(impl)->has_own_files) return ruled_out_by_host(s, impl);

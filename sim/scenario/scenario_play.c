@@ -8,6 +8,7 @@
 
 #include "check_list.h"
 #include "condition.h"
+#include "declared_options.h"
 #include "engine.h"
 #include "node_pair.h"
 #include "performed_text.h"
@@ -200,6 +201,15 @@ static void fill_disk(struct player *p, const struct statement *s) {
     player_observe(p);
 }
 
+static void check_option(struct player *p, const struct statement *s) {
+    char problem[sizeof p->result->text];
+    struct text t = text_begin(problem, sizeof problem);
+    const char *name = scenario_text(p->scenario, s->name);
+    if (declared_options_accept(p->simulator->cluster->impl, name, s->count, &t)) return;
+    p->result->statement = p->next - 1;
+    fail(p, PLAY_IMPOSSIBLE, problem);
+}
+
 /* A later release may have a check that finds the same bug sooner, so a scenario that expects a
  * violation runs on until that very check fires. Returns 1 + the check; 0: there is none. */
 static uint32_t awaited_check(const struct player *p) {
@@ -294,6 +304,7 @@ void scenario_play_to(struct player *p, size_t count) {
             played_begin(&p->log, p->simulator->cluster, s, &p->options->played[p->next - 1]);
         if (checks_deferred(checks) == NULL) p->deferred_at = p->next - 1;
         if (s->form == FORM_START) fill_disk(p, s);
+        if (s->form == FORM_SET_OPTION) check_option(p, s);
         if (is_head(s)) continue;
         out->statement = p->next - 1;
         if (p->has_ended) break;

@@ -41,7 +41,7 @@ void simplify_machine(struct shrinker *k);
 
 /* Omits optional arguments, and replaces faults by milder ones. */
 void simplify_arguments(struct shrinker *k);
-/* Rounds the numbers in settings, and lowers the counts of `undo`. This runs last, too. */
+/* Rounds the numbers in settings, and lowers options and the counts of `undo`. This runs last, too. */
 void simplify_numbers(struct shrinker *k);
 
 #endif

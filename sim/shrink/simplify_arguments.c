@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "declared_options.h"
 #include "setting.h"
 
 /* ---- optional arguments ---- */
@@ -150,6 +151,19 @@ static void round_setting(struct shrinker *k, size_t i) {
     shrink_try_copy(k);
 }
 
+/* The default needs no trial: the passes that remove statements have tried it. */
+static void lower_option(struct shrinker *k, size_t i) {
+    const struct statement s = k->scenario.statements[i];
+    const struct host_option *option =
+        declared_option_find(k->simulator->cluster->impl, scenario_text(&k->scenario, s.name));
+    uint32_t position = option != NULL ? declared_option_position(option, s.count) : 0;
+    for (uint32_t earlier = 1; earlier < position; earlier++) {
+        shrink_copy(k);
+        k->candidate[i].count = option->values[earlier];
+        if (shrink_try_copy(k)) return;
+    }
+}
+
 static bool try_rate(struct shrinker *k, size_t i, uint64_t rate) {
     shrink_copy(k);
     k->candidate[i].count_max = rate;
@@ -162,6 +176,7 @@ void simplify_numbers(struct shrinker *k) {
     for (size_t i = 0; i < k->scenario.statement_count; i++) {
         const struct statement s = k->scenario.statements[i];
         if (s.form == FORM_SET) round_setting(k, i);
+        if (s.form == FORM_SET_OPTION) lower_option(k, i);
         if (s.form == FORM_WORKLOAD && !try_rate(k, i, USUAL_RATE))
             try_rate(k, i, round_number(s.count_max));
     }

@@ -46,6 +46,7 @@ for type in finding action error summary scenario situation machine-test known-b
         summary) printf '%s\n' level checks_off signatures_off faults_off ;;
         esac
         case $type in finding | scenario) echo logs ;; esac # tests/hosted/finding_logs.sh checks it.
+        [ $type != finding ] || echo node_options # tests/hosted/node_options.sh checks it.
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"
 done

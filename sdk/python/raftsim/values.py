@@ -1,5 +1,5 @@
 """The values that a node and its host exchange. include/raftsim/host.h defines their meaning."""
-from typing import Collection, Literal, Mapping, NamedTuple
+from typing import Collection, Literal, Mapping, NamedTuple, Sequence
 
 Role = Literal["follower", "pre_candidate", "candidate", "leader"]
 Verdict = Literal["executed", "duplicate", "expired"]
@@ -28,6 +28,8 @@ class Declaration(NamedTuple):
     # Quorum sizes by the number of voters, where they are not a majority.
     election_quorum: Mapping[int, int] = {}
     commit_quorum: Mapping[int, int] = {}
+    # Up to 32 options that each seed draws, for Host.option(). Each has 2 to 8 values below 2^32, of which the first is the default.
+    options: Mapping[str, Sequence[int]] = {}
 
 
 class Config(NamedTuple):

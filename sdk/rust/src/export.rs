@@ -4,7 +4,7 @@
 //! and the other pointers are valid during the call.
 use crate::host::c_text;
 use crate::node::REQUIREMENT_SHIFT;
-use crate::{ffi, panic, Config, Entry, Extension, Host, Members, Node, NODE_MAX};
+use crate::{ffi, panic, Config, Entry, Extension, Host, Members, Node, NodeOption, NODE_MAX};
 use std::ffi::CString;
 use std::os::raw::{c_char, c_void};
 use std::ptr::addr_of_mut;
@@ -43,11 +43,41 @@ const fn quorums(sizes: &[u8]) -> [u8; NODE_MAX + 1] {
     all
 }
 
+const NO_OPTION: ffi::DeclaredOption =
+    ffi::DeclaredOption { name: [0; 40], count: 0, values: [0; 8] };
+
+const fn option(declared: NodeOption) -> ffi::DeclaredOption {
+    let (name, values) = (declared.name.as_bytes(), declared.values);
+    let (mut raw, mut i) = (NO_OPTION, 0);
+    assert!(name.len() < raw.name.len(), "the name of an option has at most 39 characters");
+    assert!(values.len() <= raw.values.len(), "an option has at most 8 values");
+    while i < name.len() {
+        raw.name[i] = name[i];
+        i += 1;
+    }
+    while (raw.count as usize) < values.len() {
+        raw.values[raw.count as usize] = values[raw.count as usize];
+        raw.count += 1;
+    }
+    raw
+}
+
+const fn options(declared: &[NodeOption]) -> [ffi::DeclaredOption; ffi::OPTIONS_MAX] {
+    assert!(declared.len() <= ffi::OPTIONS_MAX, "a node has at most 32 options");
+    let (mut all, mut i) = ([NO_OPTION; ffi::OPTIONS_MAX], 0);
+    while i < declared.len() {
+        all[i] = option(declared[i]);
+        i += 1;
+    }
+    all
+}
+
 /// The value of `raftsim_host`.
 pub const fn implementation<N: Node>() -> ffi::Impl {
     let declared = N::DECLARATION;
     assert!(declared.level <= 3, "the level is 0, 1, 2 or 3");
-    let extensions = bits!(N::EXTENSIONS);
+    let implied = if N::OPTIONS.is_empty() { 0 } else { ffi::HAS_OPTIONS };
+    let extensions = bits!(N::EXTENSIONS) | implied;
     ffi::Impl {
         version: ffi::VERSION,
         level: declared.level,
@@ -74,6 +104,7 @@ pub const fn implementation<N: Node>() -> ffi::Impl {
         change: change::<N>,
         transfer: transfer::<N>,
         stacks: stacks::<N>,
+        options: options(N::OPTIONS),
     }
 }
 
@@ -86,6 +117,8 @@ struct Instance<N> {
 }
 
 unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Config) -> *mut c_void {
+    let value = |i: usize| unsafe { (*raw.cast::<ffi::ConfigWithOptions>()).options[i] };
+    let options = N::OPTIONS.iter().enumerate().map(|(i, o)| (o.name, value(i))).collect();
     let raw = unsafe { &*raw };
     let config = Config {
         id: raw.id,
@@ -106,7 +139,7 @@ unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Confi
         is_probe: raw.is_probe,
         file_corruption: raw.file_corruption != 0,
     };
-    let host = unsafe { Host::attach(host, &config) };
+    let host = unsafe { Host::attach(host, &config, options) };
     panic::install_hook();
     let node = panic::catch(&host, || N::start(host.clone(), &config));
     let (has_panicked, stacks) = (node.is_none(), CString::default());

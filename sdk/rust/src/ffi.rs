@@ -3,6 +3,16 @@ use crate::{Entry, Members, NodeSet, NODE_MAX};
 use std::os::raw::{c_char, c_int, c_void};
 
 pub const VERSION: u32 = 1;
+pub const HAS_OPTIONS: u32 = 131072;
+pub const OPTIONS_MAX: usize = 32;
+
+#[derive(Clone, Copy)]
+#[repr(C)]
+pub struct DeclaredOption {
+    pub name: [u8; 40],
+    pub count: u32,
+    pub values: [u64; 8],
+}
 
 #[repr(C)]
 pub struct Config {
@@ -24,6 +34,13 @@ pub struct Config {
     pub is_tracing: bool,
     pub is_probe: bool,
     pub file_corruption: u8, // For an older raftsim this is padding, which need not be a valid bool.
+}
+
+/// An older raftsim passes only `common`, and refuses a node that declares options.
+#[repr(C)]
+pub struct ConfigWithOptions {
+    pub common: Config,
+    pub options: [u64; OPTIONS_MAX],
 }
 
 /// An older raftsim has room only for `common`, so there must be no reference to the whole struct.
@@ -114,6 +131,7 @@ pub struct Impl {
     pub(crate) change: unsafe extern "C" fn(*mut c_void, u64, *const Members, bool),
     pub(crate) transfer: unsafe extern "C" fn(*mut c_void, u64, u32),
     pub(crate) stacks: unsafe extern "C" fn(*mut c_void) -> Text,
+    pub(crate) options: [DeclaredOption; OPTIONS_MAX],
 }
 
 /// # Safety

@@ -17,6 +17,7 @@ pub struct Host(Rc<Shared>);
 struct Shared {
     raw: Cell<*mut ffi::Host>, // Null after the node has stopped.
     is_tracing: bool,
+    options: Vec<(&'static str, u64)>,
     random: Cell<u64>,
     event_us: Cell<u64>,
     ahead_us: Cell<u64>,
@@ -86,10 +87,15 @@ pub(crate) fn c_text(text: impl Display) -> CString {
 impl Host {
     /// # Safety
     /// `raw` stays valid until `detach`.
-    pub(crate) unsafe fn attach(raw: *mut ffi::Host, config: &Config) -> Self {
+    pub(crate) unsafe fn attach(
+        raw: *mut ffi::Host,
+        config: &Config,
+        options: Vec<(&'static str, u64)>,
+    ) -> Self {
         Self(Rc::new(Shared {
             raw: Cell::new(raw),
             is_tracing: config.is_tracing,
+            options,
             random: Cell::new(config.seed),
             event_us: Cell::new(0),
             ahead_us: Cell::new(0),
@@ -122,6 +128,16 @@ impl Host {
     /// host, such as a global logger or the clock of an async runtime.
     pub fn current() -> Option<Host> {
         CURRENT.try_with(|current| current.borrow().clone()).ok().flatten()
+    }
+
+    /// Returns the value that one of [`Node::OPTIONS`](crate::Node::OPTIONS) has in this run. Any
+    /// other name panics.
+    #[track_caller]
+    pub fn option(&self, name: &str) -> u64 {
+        match self.0.options.iter().find(|option| option.0 == name) {
+            Some(option) => option.1,
+            None => panic!("the option {name} is not declared"),
+        }
     }
 
     /// Returns the node's monotonic clock. It stands still during an event, except that each

@@ -12,6 +12,8 @@ pub trait Node: Sized + 'static {
     const DECLARATION: Declaration;
     /// Further capabilities and requirements of the node.
     const EXTENSIONS: &'static [Extension] = &[];
+    /// The options that each seed draws, and that [`Host::option`] returns. There may be 32.
+    const OPTIONS: &'static [NodeOption] = &[];
 
     /// Recovers from the node's files. The state machine is empty.
     fn start(host: Host, config: &Config) -> Self;
@@ -111,6 +113,16 @@ impl Declaration {
             commit_quorum: &[],
         }
     }
+}
+
+/// A part of the node's own configuration, such as a limit or a mode. All nodes of a run get the
+/// same value, also after restarts. Every combination of values must be valid.
+#[derive(Clone, Copy, Debug)]
+pub struct NodeOption {
+    /// Up to 39 of a-z, 0-9 and '-', and not the name of a setting.
+    pub name: &'static str,
+    /// 2 to 8 numbers below 2^32. The first is the default, and shrinking prefers earlier ones.
+    pub values: &'static [u64],
 }
 
 /// An optional feature of Raft.

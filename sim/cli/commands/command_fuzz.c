@@ -286,7 +286,8 @@ static void run_fuzzers(struct fuzzing *f) {
     enum { POLL_US = 10 * 1000 };
     const struct campaign *c = &f->options->campaign;
     /* Lists of actions cannot obey --set, because most settings govern timers and random faults. */
-    const uint32_t all = c->override_count > 0 ? c->workers : FUZZER_TARGETS * c->workers;
+    const bool has_overrides = c->override_count + c->option_overrides.count > 0;
+    const uint32_t all = has_overrides ? c->workers : FUZZER_TARGETS * c->workers;
     uint32_t wanted = c->workers;
     progress_line_begin(&f->line);
     while (!f->is_stopping && !interrupt_signal && has_time(f)) {
@@ -344,6 +345,8 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
     for (const struct campaign_override *set = c->overrides; set < c->overrides + c->override_count;
          set++)
         printf(", %s=%s", set->field->name, setting_show(set->field, set->value));
+    for (uint32_t i = 0; i < c->option_overrides.count; i++)
+        printf(", %s=%u", c->option_overrides.items[i].name, c->option_overrides.items[i].value);
     printf(", %" PRIu64 " input%s", inputs, plural(inputs));
     output_line(stdout, " in ", f->corpus);
     summary_print_level(stdout, c);

@@ -131,6 +131,7 @@ static void show(const struct replay *r) {
                                     .is_verbose = o->is_verbose,
                                     .build = node_build_id(r->run->impl),
                                     .origin = r->saved_run->origin,
+                                    .node_options = &r->run->config.options,
                                     .program = o->program,
                                     .saved_run = o->file,
                                     .description = &r->description,

@@ -1,6 +1,7 @@
 /* hosted_options.c - configures an instance for a start or a probe. */
 #include "hosted_options.h"
 
+#include "declared_options.h"
 #include "hash.h"
 #include "node_hosted.h"
 #include "node_mixed.h"
@@ -31,6 +32,8 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         .is_tracing = cluster_is_tracing(c),
         .file_corruption = config->file_corruption != 0,
     };
+    for (uint32_t i = 0, count = declared_options_count(impl); i < count; i++)
+        in->config.options[i] = declared_option_value(&impl->options[i], &config->options);
     in->calls.sizes = node_hosted_sizes(impl, config);
     files_set_model(in->calls.files, (struct files_model){config->strict_names, config->garbage});
     in->clock_us = cluster_node_us(c, options->self);

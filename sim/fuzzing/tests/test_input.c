@@ -64,7 +64,7 @@ Test(input, a_plan_reads_back) {
             cr_assert_arr_eq(&read, &plan, offsetof(struct plan, phases));
             cr_assert(memcmp(read.phases, plan.phases, plan.phase_count * sizeof plan.phases[0]) ==
                       0);
-            if (i % 4 == 0) mutation_turn_knobs(&plan, &random);
+            if (i % 4 == 0) mutation_turn_knobs(&plan, HOST_OPTIONS_MAX, &random);
             else mutation_branch(&plan, &random);
         }
     }

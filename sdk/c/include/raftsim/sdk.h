@@ -79,10 +79,14 @@ struct raftsim_context {
     uint64_t random;
 };
 
+/* The options are copied only for a node that declares them, because an older raftsim has none. */
 static inline void raftsim_init(struct raftsim_context *sim, struct host *host,
                                 const struct host_config *config) {
     sim->host = host;
-    sim->config = *config;
+    memset(&sim->config, 0, sizeof sim->config);
+    const bool has_options = config->impl && (config->impl->capabilities & HOST_OPTIONS);
+    memcpy(&sim->config, config,
+           has_options ? sizeof *config : offsetof(struct host_config, options));
     sim->random = config->seed;
 }
 
@@ -189,6 +193,24 @@ static inline void raftsim_panic(const struct raftsim_context *sim, const char *
     struct raftsim_backtrace where;
     raftsim_backtrace_take(&where);
     raftsim_panic_at(sim->host, format, message, &where);
+}
+
+/* ---- options ---- */
+
+/* Returns the position of an option in config.options, or -1 if the node does not declare it. */
+static inline int raftsim_find_option(const struct raftsim_context *sim, const char *name) {
+    const struct host_impl *impl = sim->config.impl;
+    for (int i = 0; i < HOST_OPTIONS_MAX && (impl->capabilities & HOST_OPTIONS); i++)
+        if (impl->options[i].count > 0 && strcmp(impl->options[i].name, name) == 0) return i;
+    return -1;
+}
+
+/* Returns the value that an option has in this run. If it is not declared, it panics and returns 0. */
+static inline uint64_t raftsim_option(const struct raftsim_context *sim, const char *name) {
+    const int position = raftsim_find_option(sim, name);
+    if (position >= 0) return sim->config.options[position];
+    raftsim_panic(sim, "the option %s is not declared", name);
+    return 0;
 }
 
 /* ---- files ---- */

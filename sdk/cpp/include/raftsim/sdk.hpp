@@ -6,11 +6,13 @@
 #include <raftsim/record_log.h>
 #include <raftsim/sdk.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstring>
 #include <cxxabi.h>
 #include <dlfcn.h>
+#include <initializer_list>
 #include <memory>
 #include <sstream>
 #include <stdexcept>
@@ -46,6 +48,21 @@ template <class Result> Result check(Result result, const char *action, const st
 inline raftsim_command command_header(Bytes command) {
     if (command.size() < sizeof(raftsim_command)) throw std::length_error("not a command");
     return raftsim_command_header(command.data());
+}
+
+// Declares an option (struct host_option) for Host::option(). The first value is the default. raftsim
+// refuses the node if the name or the values do not fit.
+inline void add_option(Declaration &declaration, std::string_view name,
+                       std::initializer_list<uint64_t> values) {
+    for (host_option &option : declaration.options) {
+        if (option.count != 0 || option.name[0] != 0) continue;
+        name.copy(option.name, sizeof option.name);
+        option.count = static_cast<uint32_t>(values.size());
+        std::copy_n(values.begin(), std::min(values.size(), std::size(option.values)),
+                    option.values);
+        return;
+    }
+    throw std::length_error("a node has at most 32 options");
 }
 
 // An open file. Every failure throws std::system_error, as do those of Host and RecordLog.
@@ -124,6 +141,12 @@ class Host {
     Host &operator=(const Host &) = delete;
 
     const Config &config() const { return sim_.config; }
+    // The value of an option of add_option() in this run. Any other name throws.
+    uint64_t option(const std::string &name) const {
+        const int position = raftsim_find_option(&sim_, name.c_str());
+        if (position < 0) throw std::invalid_argument("the option " + name + " is not declared");
+        return config().options[position];
+    }
     Duration now() const { return Duration(raftsim_now(&sim_)); }
     // The time since 1970. This clock differs between nodes, and jumps both ways.
     Duration wall() const { return Duration(raftsim_wall(&sim_)); }
@@ -332,6 +355,8 @@ template <class T> struct Instance {
     static host_impl describe() noexcept {
         host_impl impl = T::declaration();
         impl.version = HOST_VERSION;
+        if (impl.options[0].count != 0 || impl.options[0].name[0] != 0)
+            impl.capabilities |= HOST_OPTIONS;
         impl.start = start;
         impl.stop = [](void *self) { delete static_cast<Instance *>(self); };
         impl.receive = [](void *self, uint32_t from, const void *bytes, size_t size) {

@@ -1,8 +1,8 @@
 //! A node whose events are `async` functions. Each request and each incoming call is one task.
 use super::{Call, Executor};
 use crate::{
-    Config, Declaration, Entry, Extension, Host, Members, Node, NodeId, Outcome, Role, Status,
-    NODE_MAX,
+    Config, Declaration, Entry, Extension, Host, Members, Node, NodeId, NodeOption, Outcome, Role,
+    Status, NODE_MAX,
 };
 use std::cell::Cell;
 use std::future::Future;
@@ -46,6 +46,8 @@ pub trait AsyncNode: Sized + 'static {
     const DECLARATION: Declaration;
     /// See [`Node::EXTENSIONS`].
     const EXTENSIONS: &'static [Extension] = &[];
+    /// See [`Node::OPTIONS`].
+    const OPTIONS: &'static [NodeOption] = &[];
 
     /// See [`Node::start`]. Like [`Executor::block_on`], it cannot wait for a later event.
     async fn start(host: Host, config: Config) -> Self;
@@ -112,6 +114,7 @@ pub struct Async<N> {
 impl<N: AsyncNode> Node for Async<N> {
     const DECLARATION: Declaration = N::DECLARATION;
     const EXTENSIONS: &'static [Extension] = N::EXTENSIONS;
+    const OPTIONS: &'static [NodeOption] = N::OPTIONS;
 
     fn start(host: Host, config: &Config) -> Self {
         let tasks = Executor::new(&host, config);

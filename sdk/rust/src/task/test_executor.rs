@@ -144,7 +144,7 @@ impl Node {
             addr_of_mut!((*raw).pwrite).write(file::pwrite);
             addr_of_mut!((*raw).sync_async).write(file::sync_async);
             (*raw).all_syncs_succeeded = true;
-            Host::attach(raw, &config)
+            Host::attach(raw, &config, Vec::new())
         };
         Self { tasks: Executor::new(&host, &config), host, config, _raw: memory }
     }

@@ -1,7 +1,9 @@
 //! Drives an `AsyncNode` on the host of `test_executor.rs`.
 use super::{ask, last_packet, ms, note, notes, Node as Bench};
 use crate::task::{sleep, sync, Async, AsyncNode, Call};
-use crate::{Config, Declaration, Host, Members, Node, NodeId, NodeSet, Outcome, Role, Status};
+use crate::{
+    Config, Declaration, Host, Members, Node, NodeId, NodeOption, NodeSet, Outcome, Role, Status,
+};
 use std::cell::Cell;
 
 thread_local! {
@@ -15,6 +17,7 @@ struct Sample;
 
 impl AsyncNode for Sample {
     const DECLARATION: Declaration = Declaration::level(2);
+    const OPTIONS: &'static [NodeOption] = &[NodeOption { name: "limit", values: &[5, 1] }];
 
     async fn start(_: Host, _: Config) -> Self {
         Sample
@@ -60,6 +63,15 @@ fn start() -> (Bench, Async<Sample>) {
 
 fn only(voter: NodeId) -> Members {
     Members { voters: NodeSet::from_iter([voter]), ..Members::default() }
+}
+
+#[test]
+fn the_options_are_exported() {
+    let exported = crate::implementation::<Async<Sample>>();
+    assert_eq!(exported.capabilities, crate::ffi::HAS_OPTIONS);
+    let [option, unused, ..] = exported.options;
+    assert_eq!((&option.name[..6], option.count, unused.count), (&b"limit\0"[..], 2, 0));
+    assert_eq!(option.values[..2], [5, 1]);
 }
 
 #[test]

@@ -1,6 +1,8 @@
 package raftsim;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** What a node reports, supports and requires. Each method returns this declaration. */
@@ -86,6 +88,7 @@ public final class Declaration {
 
     final int level;
     final JsonObject hello;
+    private final List<JsonObject> options = new ArrayList<>();
     private List<Capability> declared = List.of();
 
     private Declaration(int level) {
@@ -138,6 +141,20 @@ public final class Declaration {
     /** Element n is the quorum that commits among n voters; 0 or missing: a majority. */
     public Declaration commitQuorum(Integer... sizes) {
         return put("commit_quorum", List.of(sizes));
+    }
+
+    /**
+     * Adds an option, which each seed draws and {@link Host#option} returns. All nodes of a run get
+     * the same value, also after restarts. There may be 32, and every combination must be valid.
+     *
+     * @param name up to 39 of a-z, 0-9 and '-', and not the name of a setting
+     * @param values 2 to 8 numbers below 2^32; the first is the default, and shrinking prefers
+     *     earlier ones
+     */
+    public Declaration option(String name, long... values) {
+        List<Long> numbers = Arrays.stream(values).boxed().toList();
+        options.add(new JsonObject().put("name", name).put("values", numbers));
+        return put("options", options);
     }
 
     private Declaration put(String name, Object value) {

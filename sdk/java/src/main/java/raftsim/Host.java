@@ -31,6 +31,7 @@ public final class Host {
     private final boolean isTracing;
     private final Random random;
     private final HostExecutor executor = new HostExecutor(this);
+    private JsonObject options;
     private Schedule schedule;
     private long eventMicros;
     private long aheadMicros;
@@ -44,6 +45,14 @@ public final class Host {
         this.pipe = pipe;
         isTracing = config.isTracing();
         random = new Random(config.seed());
+    }
+
+    /** Returns the value that an option of {@link Declaration#option} has in this run. */
+    public long option(String name) {
+        if (options == null || !options.has(name)) {
+            throw new IllegalArgumentException("the option " + name + " is not declared");
+        }
+        return options.number(name);
     }
 
     /** Returns the host of the running event, for code that cannot be given one; or null. */
@@ -259,6 +268,7 @@ public final class Host {
 
     void beginEvent(JsonObject event) {
         if (event.text("event").equals("start")) {
+            options = event.object("config").object("options");
             allSyncsSucceeded = event.flag("all_syncs_succeeded");
         }
         eventMicros = event.number("now_us");
