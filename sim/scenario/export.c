@@ -147,6 +147,8 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     struct statement *s = &r->scenario->statements[count];
     s->clause = CLAUSE_AT;
     s->clause_us = p->action->at_us;
+    for (uint32_t i = 0; i < p->fact_count; i++)
+        if (p->facts[i].type == FACT_STEP) r->step_statement = count;
     if (s->form == FORM_PROPOSE && s->value != 0) name_session(r, p->action, s);
     if (p->packet != NULL) name_packet(c, p->packet, s);
 }
@@ -307,7 +309,32 @@ static void add_host_settings(struct recorder *r, const struct cluster *c) {
     move_to_head(r->scenario, first);
 }
 
+bool recorder_ends_in_crash(const struct cluster *c) {
+    const struct step_record *step = &c->record;
+    return step->effects != NULL && !c->processes[step->node].is_alive;
+}
+
+static bool is_tear(const struct statement *s) {
+    return s->form == FORM_TEAR || s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END;
+}
+
+/* The crash and its tears go before the statement of the step, as a plan for its end. */
+static void move_crash_into_step(struct recorder *r, node_id id) {
+    struct statement *all = r->scenario->statements;
+    for (size_t to = r->step_statement, i = to + 1; i < r->scenario->statement_count; i++) {
+        struct statement moved = all[i];
+        if (moved.node != id || (moved.form != FORM_CRASH && !is_tear(&moved))) continue;
+        if (moved.form == FORM_CRASH) {
+            moved.form = FORM_CRASH_BEFORE;
+            moved.word = CRASH_END;
+        }
+        memmove(&all[to + 1], &all[to], (i - to) * sizeof moved);
+        all[to++] = moved;
+    }
+}
+
 void recorder_end(struct recorder *r, const struct cluster *c, int check) {
+    if (r->crashes_within_step) move_crash_into_step(r, c->record.node);
     if (is_goal(c, check) && r->liveness_from > 0) end_with_liveness(r, c);
     else add_host_settings(r, c);
     if (!needs_node_seed(c, check)) drop_node_seed(r->scenario);

@@ -17,6 +17,9 @@ struct recorder {
     size_t liveness_from; /* The statement with which the liveness phase began; 0: it did not. */
     bool keeps_liveness;  /* Set by the caller: a run that misses a goal keeps the actions of its
                            * liveness phase, and another liveness phase follows. */
+    /* Set by the caller: a final crash that follows a step of its node is moved into that step. */
+    bool crashes_within_step;
+    size_t step_statement;           /* That of the last step. */
     struct client_history history;   /* Records which operation has opened a session. */
     struct liveness_script liveness; /* The choices about the liveness phase. */
 };
@@ -32,5 +35,7 @@ void recorder_copy_head(const struct scenario *from, struct scenario *to);
 void recorder_end(struct recorder *r, const struct cluster *c, int check);
 /* The same for a run in which a node has died: its last action led to that. */
 void recorder_end_by_death(struct recorder *r, const struct cluster *c);
+/* True if the cluster's last event was a step in or after which its node has crashed. */
+bool recorder_ends_in_crash(const struct cluster *c);
 
 #endif

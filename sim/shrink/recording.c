@@ -56,8 +56,10 @@ static void restore_texts(const struct simulator *s, const struct scenario *play
     }
 }
 
+enum ending { ENDING_PLAIN, ENDING_WITH_LIVENESS_ACTIONS, ENDING_CRASH_WITHIN_STEP };
+
 static void record_once(struct recorded *r, const char *title, const struct cluster_config *config,
-                        bool keeps_liveness, struct recording *out) {
+                        enum ending ending, struct recording *out) {
     struct recorder recorder;
     struct cluster *c = r->simulator->cluster;
     struct crash crash;
@@ -66,7 +68,8 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     if (r->scenario != NULL) recorder_copy_head(r->scenario, &out->scenario);
     if (r->scenario != NULL) enabled &= check_list_read(r->scenario);
     check_list_add(&out->scenario, enabled);
-    recorder.keeps_liveness = keeps_liveness;
+    recorder.keeps_liveness = ending == ENDING_WITH_LIVENESS_ACTIONS;
+    recorder.crashes_within_step = ending == ENDING_CRASH_WITHIN_STEP;
     c->observer = &recorder.observer;
     int signal_number = crash_trap_play(r->simulator, run, r, SECONDS_MAX, &crash);
     c->observer = NULL;
@@ -112,20 +115,25 @@ static bool find_seed(struct simulator *s, struct recording *recording, uint64_t
  * times, the liveness phase may reach its goals, so a few other seeds are tried. A run that has stalled
  * usually stays stalled with any times, so the next attempt also records the actions of that phase,
  * which are many. The remaining case is a run that alternates between two things to wait for; some seed
- * ends it at the right moment. */
+ * ends it at the right moment.
+ *
+ * A seeded run checks a step only after a crash at that critical moment, and then probes the files of a
+ * node that it would otherwise believe. A scenario does the same only for a crash within the step. */
 static void record(struct recorded *r, const char *title, const struct cluster_config *config,
                    struct recording *out) {
     enum { FEW_SEEDS = 8, SEEDS_MAX = 100 };
     struct choices choices = {0};
     if (r->choices != NULL) choices = *r->choices; /* They are used up. */
-    record_once(r, title, config, false, out);
-    if (scenario_find(&out->scenario, FORM_LIVENESS) == NULL || reproduces(r->simulator, out) ||
-        find_seed(r->simulator, out, FEW_SEEDS))
-        return;
+    record_once(r, title, config, ENDING_PLAIN, out);
+    bool has_liveness = scenario_find(&out->scenario, FORM_LIVENESS) != NULL;
+    bool has_crash = out->failure.is_found && recorder_ends_in_crash(r->simulator->cluster);
+    if ((!has_liveness && !has_crash) || reproduces(r->simulator, out)) return;
+    if (has_liveness && find_seed(r->simulator, out, FEW_SEEDS)) return;
     scenario_free(&out->scenario);
     if (r->choices != NULL) *r->choices = choices;
-    record_once(r, title, config, true, out);
-    if (!reproduces(r->simulator, out)) find_seed(r->simulator, out, SEEDS_MAX);
+    record_once(r, title, config,
+                has_liveness ? ENDING_WITH_LIVENESS_ACTIONS : ENDING_CRASH_WITHIN_STEP, out);
+    if (has_liveness && !reproduces(r->simulator, out)) find_seed(r->simulator, out, SEEDS_MAX);
 }
 
 void recording_of_run(struct simulator *s, const struct cluster_config *config,
