@@ -207,7 +207,7 @@ Test(cluster, any_writes_survive_a_crash) {
         world->record.fact_count = 0;
         struct action crash = {.type = ACTION_CRASH, .node = 1, .u.crash.kept = 4};
         cr_assert(action_perform(world, &crash) == ACTION_OK);
-        struct text expected = {0};
+        struct words expected = {0};
         uint64_t term = 0, last = 0;
         for (uint32_t i = 1; i <= 4; i++) {
             bool is_torn = torn >> (i - 1) & 1;
@@ -340,7 +340,7 @@ Test(cluster, few_packets_wait_for_a_hung_disk) {
         cr_assert(world->counts[COVERAGE_LOSS] == (is_hung ? 6 : 0));
         heard_count = 0;
         run_for(HANG_US + LATENCY_US);
-        struct text expected = {0};
+        struct words expected = {0};
         for (uint64_t i = 1; i <= count; i++) add_word(&expected, "receive", i);
         cr_assert_str_eq(heard_by(2), expected.line);
         order_packet(1, 2, 1, 2);

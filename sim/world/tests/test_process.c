@@ -33,7 +33,7 @@ static void order_plan(const struct plan *plan) {
 
 /* The expected result of a plan. */
 struct story {
-    struct text text;
+    struct words text;
     uint32_t effects;
     enum coverage_point
         crash_point; /* The counter of the crash; SOMETIMES_CRASH: it happens after all effects. */
@@ -272,7 +272,7 @@ struct flow {
     } held[8192];
 };
 
-static void tell_durable(struct flow *f, struct text *t) {
+static void tell_durable(struct flow *f, struct words *t) {
     add_word(t, "durable", ++f->durable);
     for (; f->first < f->count && f->held[f->first].after <= f->durable; f->first++)
         add_word(t, "leave", f->held[f->first].word);
@@ -280,7 +280,7 @@ static void tell_durable(struct flow *f, struct text *t) {
 
 /* Issues a write, and sends packets that wait for it or for none. */
 static void write_some(struct flow *f, uint64_t *random) {
-    struct text t = {0};
+    struct words t = {0};
     order_write(1, f->written + 1);
     add_word(&t, "step", 0);
     if (f->written - f->durable == DISK_WRITES_MAX) tell_durable(f, &t);
@@ -305,7 +305,7 @@ static void sync_some(struct flow *f, uint64_t *random) {
     if (record->node != 1) return;
     cr_assert(is_sync && waiting > 0);
     if (left >= waiting) left = waiting - 1;
-    struct text t = {0};
+    struct words t = {0};
     while (waiting-- > left) tell_durable(f, &t);
     add_word(&t, "step", 0);
     cr_assert_str_eq(facts(record), t.line);

@@ -220,7 +220,7 @@ void order_apply(node_id id, uint64_t from, uint64_t to) {
 
 /* ---- facts and events as text ---- */
 
-void add_word(struct text *t, const char *word, uint64_t value) {
+void add_word(struct words *t, const char *word, uint64_t value) {
     char number[24] = "";
     if (value != 0) snprintf(number, sizeof number, ":%" PRIu64, value);
     int n = snprintf(t->line + t->length, sizeof t->line - t->length, "%s%s%s",
@@ -265,8 +265,8 @@ const char *facts(const struct step_record *record) {
         [FACT_SERVE] = "serve",      [FACT_CRASH] = "crash",      [FACT_WIPE] = "wipe",
         [FACT_GONE] = "gone",        [FACT_FILL] = "fill",        [FACT_CONTRACT] = "contract",
         [FACT_PREVOTE] = "pre-vote", [FACT_CORRUPTION] = "damage"};
-    static struct text t;
-    t = (struct text){0};
+    static struct words t;
+    t = (struct words){0};
     for (uint32_t i = 0; i < record->fact_count; i++)
         add_word(&t, names[record->facts[i].type], fact_value(&record->facts[i]));
     return t.line;
@@ -278,8 +278,8 @@ const char *heard_by(node_id id) {
         [NODE_READ] = "read",       [NODE_CHANGE] = "change",   [NODE_TRANSFER] = "transfer",
         [NODE_SAVED] = "saved",     [NODE_COMPACT] = "compact", [NODE_CONTINUE] = "continue",
         [NODE_FAILED] = "failed"};
-    static struct text t;
-    t = (struct text){0};
+    static struct words t;
+    t = (struct words){0};
     for (uint32_t i = 0; i < heard_count; i++)
         if (heard[i].node == id) add_word(&t, names[heard[i].type], heard[i].value);
     return t.line;

@@ -90,12 +90,12 @@ void order_apply(node_id id, uint64_t from, uint64_t to);
 /* ---- Facts and events as text. ---- */
 
 /* A line of words such as "write:1 leave:7", which a test compares with the expected one. */
-struct text {
+struct words {
     char line[6000];
     size_t length;
 };
 /* Adds a word, with its value unless that is 0. */
-void add_word(struct text *t, const char *word, uint64_t value);
+void add_word(struct words *t, const char *word, uint64_t value);
 /* The facts of a step record as text; valid until the next call. */
 const char *facts(const struct step_record *record);
 /* The events that the node got since the run began, or since the test set the count to 0, as text;
