@@ -79,9 +79,18 @@ static char *value_of(char *argument, const char *prefix) {
     return strncmp(argument, prefix, strlen(prefix)) == 0 ? argument + strlen(prefix) : NULL;
 }
 
+static void parse_conditions(const char *text) {
+    char cause[KNOWN_LINE_MAX];
+    struct text error = text_begin(cause, sizeof cause);
+    if (accepted_count == 0) reject("conditions", text, "expected --accept before them");
+    if (!conditions_parse(text, &accepted[accepted_count - 1].conditions, &error))
+        reject("conditions", text, cause);
+}
+
 static void parse_option(char *argument, check_set *checks) {
     char *node = value_of(argument, "--node="), *request = value_of(argument, "--request=");
     char *check = value_of(argument, "--check="), *pattern = value_of(argument, "--accept=");
+    char *conditions = value_of(argument, "--when=");
     enum check_id id;
     if (node != NULL) target.node = node;
     if (request != NULL) target.request = request;
@@ -89,6 +98,7 @@ static void parse_option(char *argument, check_set *checks) {
         reject("check", check, "expected one of 'raftsim list checks'");
     if (check != NULL) *checks |= (check_set)1 << id;
     if (pattern != NULL) accepted[accepted_count++].pattern = pattern;
+    if (conditions != NULL) parse_conditions(conditions);
     if (strcmp(argument, "--unguided") == 0) target.is_unguided = true;
 }
 
@@ -129,9 +139,11 @@ static bool is_accepted(const struct violation *violation) {
     char signature[FINDING_SIGNATURE_MAX];
     struct text t = text_begin(signature, sizeof signature);
     violation_add_signature(&t, violation);
+    const struct circumstances run =
+        circumstances_of(&target.simulator.cluster->circumstances, violation);
     for (size_t i = 0; i < accepted_count; i++) {
-        if (!known_matches(&accepted[i], signature)) continue;
-        fprintf(stderr, "raftsim-accepted %s\n", signature);
+        if (!known_accepts(&accepted[i], signature, &run)) continue;
+        fprintf(stderr, "raftsim-accepted %zu %s\n", i, signature);
         return true;
     }
     return false;

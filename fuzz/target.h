@@ -5,6 +5,7 @@
  *     --request=TEXT     the values of --nodes and --set, as in input.h
  *     --check=NAME       enables only the named checks; may be repeated
  *     --accept=PATTERN   counts a violation with such a signature, and continues; may be repeated
+ *     --when=CONDITIONS  limits the preceding --accept to runs that meet them (known_condition.h)
  *     --unguided         fuzz_cluster generates every input, as the control of a benchmark */
 #ifndef TARGET_H
 #define TARGET_H

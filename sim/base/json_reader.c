@@ -82,6 +82,14 @@ const char *json_next_name(const char *value) {
     return *at == ',' ? skip_blanks(at + 1) : NULL;
 }
 
+const char *json_first_element(const char *array) {
+    if (array == NULL || *array != '[') return NULL;
+    const char *element = skip_blanks(array + 1);
+    return *element != ']' ? element : NULL;
+}
+
+const char *json_next_element(const char *element) { return json_next_name(element); }
+
 const char *json_value(const char *name) {
     return skip_blanks(skip_blanks(string_end(name)) + 1); /* After the colon. */
 }

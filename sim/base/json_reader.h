@@ -16,6 +16,9 @@ const char *json_member(const char *object, const char *name);
 /* Return the first name of an object, and the name after one of its values; NULL at the end. */
 const char *json_first_name(const char *object);
 const char *json_next_name(const char *value);
+/* The same for the elements of an array, which may be NULL. */
+const char *json_first_element(const char *array);
+const char *json_next_element(const char *element);
 /* The value that belongs to a name. */
 const char *json_value(const char *name);
 

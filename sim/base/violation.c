@@ -198,6 +198,17 @@ const char *violation_waiting_for(const struct violation *v) {
     return find_text(v, offsetof(struct violation_fields, waiting_for));
 }
 
+/* A node that breaks the contract may name any id. */
+static uint64_t bit_of(uint64_t id) { return id > 0 && id < 64 ? (uint64_t)1 << id : 0; }
+
+uint64_t violation_nodes(const struct violation *v) {
+    uint64_t nodes = 0;
+    for (const struct violation_field *f = v->fields; f < v->fields + v->field_count; f++)
+        if (field_table[f->name].type == FIELD_NODE) nodes |= bit_of(f->value);
+    for (uint32_t i = 0; i < v->evidence_count; i++) nodes |= bit_of(v->evidence[i].node);
+    return nodes;
+}
+
 /* A signature is one word of a known-findings file, so it has no spaces, slashes or wildcards. */
 static void add_kind(struct text *t, const char *kind) {
     enum { KIND_MAX = 80 };

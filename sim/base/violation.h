@@ -127,6 +127,8 @@ void evidence_add_line(struct text *t, const struct evidence *e);
 
 /* Returns what a stalled cluster is waiting for, or NULL if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
+/* Returns the nodes that the fields and the evidence name, as bit i for the id i. */
+uint64_t violation_nodes(const struct violation *v);
 /* Adds CHECK/MESSAGE, or CHECK/MESSAGE/WAITING-FOR for a stall, or CHECK/MESSAGE/KIND for a panic. */
 void violation_add_signature(struct text *t, const struct violation *v);
 

@@ -167,7 +167,7 @@ static bool merge_finding(struct campaign_state *s, const struct chunk *chunk, u
     const struct finding *finding = &chunk->findings[index];
     struct known_entry *known = known_find(s->campaign->known, finding);
     if (known != NULL) {
-        known->count++;
+        known_count(known, finding->seed);
         s->result->known++;
         s->result->tally.failures--;
         s->result->tally.steps_to_failure -= finding->result.steps;

@@ -153,6 +153,7 @@ static int dry_run(struct checks *checks, void (*work)(void *context), void *con
     counted.fatal = shared->calls;
     *crash = shared->progress.crash;
     if (child.signal != 0) return child.signal;
+    crash->exit_status = child.exit_status;
     snprintf(crash->assertion, sizeof crash->assertion, "a node exited with status %d",
              child.exit_status);
     return CRASH_TRAP_EXITED;

@@ -1,126 +1,26 @@
-/* known.c - parses a file of known findings, and matches signatures against it. */
+/* known.c - parses a file of known findings, and finds the entry that accepts a finding. */
 #include "known.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "exit_code.h"
+#include "pattern.h"
 
 static const char placeholder[] = "REASON";
 
-/* ---- patterns ---- */
-
-/* Only the last `*` is ever retried, so the time is at most the product of the lengths. */
-static bool glob(const char *pattern, size_t length, const char *text) {
-    size_t at = 0, after_star = 0;
-    const char *retry = NULL;
-    while (*text != 0) {
-        if (at < length && pattern[at] == '*') {
-            after_star = ++at;
-            retry = text;
-        } else if (at < length && pattern[at] == *text) {
-            at++;
-            text++;
-        } else if (retry != NULL) {
-            at = after_star;
-            text = ++retry;
-        } else {
-            return false;
-        }
-    }
-    while (at < length && pattern[at] == '*') at++;
-    return at == length;
-}
-
-/* A wider pattern would also accept raftsim's own assertions. */
-static bool is_one_crash(const char *rest) {
-    const char *site = rest + strcspn(rest, "/*");
-    return *site == 0 || (*site == '/' && site[strspn(site, "/*")] != 0);
-}
-
-/* The first part must be spelled out. Then no pattern accepts everything, and none matches
- * nondeterminism. Returns NULL for a valid pattern. */
-static const char *pattern_problem(const char *pattern) {
-    char name[64];
-    enum check_id check;
-    size_t length = strcspn(pattern, "/");
-    const char *rest = pattern[length] == '/' ? pattern + length + 1 : NULL;
-    snprintf(name, sizeof name, "%.*s", (int)length, pattern);
-    if (strcmp(name, finding_kind_name(FINDING_NONDETERMINISTIC)) == 0)
-        return "nondeterminism cannot be accepted";
-    if (strcmp(name, finding_kind_name(FINDING_HUNG)) == 0 ||
-        strcmp(name, finding_kind_name(FINDING_UNDECIDED)) == 0)
-        return rest == NULL ? NULL : "this signature has only one part";
-    bool is_crash = strcmp(name, finding_kind_name(FINDING_ABORTED)) == 0;
-    if (!is_crash && !check_find(name, &check))
-        return "a pattern starts with the name of a check, aborted, hung or undecided";
-    if (rest == NULL) return "the pattern is incomplete; NAME/* matches every finding of NAME";
-    if (is_crash)
-        return is_one_crash(rest) ? NULL : "a crash needs its signal, and a part of its site";
-    for (size_t i = 0; i < MESSAGE_COUNT; i++)
-        if (message_table[i].check == check && glob(rest, strcspn(rest, "/"), message_table[i].id))
-            return NULL;
-    return "the check has no such message; see 'raftsim list signatures'";
-}
-
-/* Stalls that wait for replies were split from these kinds, whose patterns still match them. */
-static bool matches_former(const char *pattern, const char *signature) {
-    static const char *const kinds[] = {"replication", "clients"};
-    const char *kind = strrchr(signature, '/');
-    if (strncmp(signature, "progress/", strlen("progress/")) != 0 || strcmp(kind, "/replies") != 0)
-        return false;
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        char former[FINDING_SIGNATURE_MAX];
-        struct text t = text_begin(former, sizeof former);
-        text_add(&t, "%.*s/%s", (int)(kind - signature), signature, kinds[i]);
-        if (glob(pattern, strlen(pattern), former)) return true;
-    }
-    return false;
-}
-
-bool known_matches(const struct known_entry *entry, const char *signature) {
-    return glob(entry->pattern, strlen(entry->pattern), signature) ||
-           matches_former(entry->pattern, signature);
-}
-
-struct known_entry *known_find_signature(const struct known_list *list, const char *signature) {
-    for (size_t i = 0; list != NULL && i < list->count; i++)
-        if (list->entries[i].line != 0 && known_matches(&list->entries[i], signature))
-            return &list->entries[i];
-    return NULL;
-}
-
-struct known_entry *known_find(const struct known_list *list, const struct finding *finding) {
-    char signature[FINDING_SIGNATURE_MAX];
-    if (finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal))
-        return NULL;
-    finding_signature(finding, signature);
-    return known_find_signature(list, signature);
-}
-
-/* A crash site may contain the separator, or bytes that a terminal would show escaped. */
-bool known_suggest(const char *signature, struct text *out) {
-    if (pattern_problem(signature) != NULL) return false;
-    for (const char *at = signature; *at != 0; at++) {
-        bool is_lost = *at == '|' || text_is_unsafe(signature, at) || (*at == ' ' && at[1] == 0);
-        text_add(out, "%c", is_lost ? '*' : *at);
-    }
-    text_add(out, " | %s", placeholder);
-    return true;
-}
-
 /* ---- the file ---- */
 
-struct known_entry *known_add(struct known_list *list, const char *pattern, const char *reason) {
+struct known_entry *known_add(struct known_list *list, const char *name, const char *reason) {
     for (size_t i = 0; i < list->count; i++)
-        if (strcmp(list->entries[i].pattern, pattern) == 0) return &list->entries[i];
+        if (strcmp(list->entries[i].name, name) == 0) return &list->entries[i];
     if (list->count == KNOWN_ENTRIES_MAX) return NULL;
     if (list->entries == NULL)
         list->entries = exit_if_null(calloc(KNOWN_ENTRIES_MAX, sizeof list->entries[0]));
     struct known_entry *entry = &list->entries[list->count++];
-    entry->pattern = exit_if_null(strdup(pattern));
+    entry->name = exit_if_null(strdup(name));
     entry->reason = exit_if_null(strdup(reason));
     return entry;
 }
@@ -142,27 +42,92 @@ static char *resolve(const char *file, const char *scenario) {
     return exit_if_null(asprintf(&path, "%.*s%s", prefix, file, scenario) < 0 ? NULL : path);
 }
 
-/* Returns the problem with the line, or NULL. */
-static const char *add_line(struct known_list *list, char *line, unsigned number) {
+static bool fail(struct text *error, const char *problem) {
+    text_add(error, "%s", problem);
+    return false;
+}
+
+/* Returns the text after the number, or NULL. */
+static char *parse_count(char *text, uint64_t *out) {
+    if (!isdigit((unsigned char)*text)) return NULL;
+    errno = 0;
+    *out = strtoull(text, &text, 10);
+    return errno == 0 ? text : NULL;
+}
+
+/* The options are borrowed from the text. */
+static bool parse_rate(char *text, struct known_rate *rate, struct text *error) {
+    text = parse_count(text, &rate->runs);
+    text = text != NULL && *text == '/' ? parse_count(text + 1, &rate->seeds) : NULL;
+    rate->options = trim(text);
+    bool is_whole = text != NULL && (*text == 0 || (*text == ' ' && rate->options[0] == '-'));
+    return (is_whole && rate->seeds > 0 && rate->runs <= rate->seeds) ||
+           fail(error, "invalid rate; expected RUNS/SEEDS, as --update-rates writes it");
+}
+
+/* Returns the text after the keyword, or NULL. */
+static char *after(char *clause, const char *keyword) {
+    return strncmp(clause, keyword, strlen(keyword)) == 0 ? trim(clause + strlen(keyword)) : NULL;
+}
+
+static bool parse_clause(char *clause, struct known_entry *e, struct text *error) {
+    static const char twice[] = "the entry has two clauses of the same kind";
+    char *conditions = after(clause, "when "), *rate = after(clause, "rate ");
+    if (conditions != NULL)
+        return e->conditions.count > 0 ? fail(error, twice)
+                                       : conditions_parse(conditions, &e->conditions, error);
+    if (rate != NULL)
+        return e->rate.seeds > 0 ? fail(error, twice) : parse_rate(rate, &e->rate, error);
+    if (strcmp(clause, "harmless") != 0)
+        return fail(error, "after PATTERN | REASON | SCENARIO, each field is 'when CONDITIONS', "
+                           "'rate RUNS/SEEDS' or 'harmless'");
+    if (e->is_harmless) return fail(error, twice);
+    e->is_harmless = true;
+    return true;
+}
+
+/* The strings of `parsed` are borrowed from the line. */
+static bool add_entry(struct known_list *list, const struct known_entry *parsed,
+                      struct text *error) {
+    char name[2 * KNOWN_LINE_MAX];
+    struct text t = text_begin(name, sizeof name);
+    text_add(&t, "%s%s", parsed->pattern, parsed->conditions.count > 0 ? " when " : "");
+    conditions_print(&parsed->conditions, &t);
+    for (size_t i = 0; i < list->count; i++)
+        if (strcmp(list->entries[i].name, parsed->pattern) == 0 ||
+            strcmp(list->entries[i].name, name) == 0)
+            return fail(error, "an earlier entry has the same pattern, and accepts all that this "
+                               "one would");
+    struct known_entry *entry = known_add(list, name, parsed->reason);
+    if (entry == NULL) return fail(error, "more than 1000 entries");
+    entry->pattern = exit_if_null(strdup(parsed->pattern));
+    entry->conditions = parsed->conditions;
+    entry->is_harmless = parsed->is_harmless;
+    entry->line = parsed->line;
+    entry->rate = parsed->rate;
+    if (parsed->rate.seeds > 0) entry->rate.options = exit_if_null(strdup(parsed->rate.options));
+    if (parsed->scenario != NULL && parsed->scenario[0] != 0)
+        entry->scenario = resolve(list->path, parsed->scenario);
+    return true;
+}
+
+static bool add_line(struct known_list *list, char *line, unsigned number, struct text *error) {
     static const char byte_order_mark[] = "\xef\xbb\xbf";
     if (strncmp(line, byte_order_mark, strlen(byte_order_mark)) == 0)
         line += strlen(byte_order_mark);
     line = trim(line);
-    if (line[0] == 0 || line[0] == '#') return NULL;
-    const char *pattern = trim(strsep(&line, "|"));
-    const char *reason = trim(strsep(&line, "|"));
-    const char *scenario = trim(strsep(&line, "|"));
-    const char *problem = pattern_problem(pattern);
-    if (problem != NULL) return problem;
-    if (reason == NULL || reason[0] == 0 || strcmp(reason, placeholder) == 0)
-        return "the entry needs a reason after '|', such as a link to the bug report";
-    if (line != NULL) return "too many fields; expected PATTERN | REASON | SCENARIO";
-    struct known_entry *entry = known_add(list, pattern, reason);
-    if (entry == NULL) return "more than 1000 entries";
-    if (entry->line != 0) return "an earlier entry has the same pattern";
-    entry->line = number;
-    if (scenario != NULL && scenario[0] != 0) entry->scenario = resolve(list->path, scenario);
-    return NULL;
+    if (line[0] == 0 || line[0] == '#') return true;
+    struct known_entry e = {.line = number};
+    e.pattern = trim(strsep(&line, "|"));
+    e.reason = trim(strsep(&line, "|"));
+    e.scenario = trim(strsep(&line, "|"));
+    const char *problem = pattern_problem(e.pattern);
+    if (problem != NULL) return fail(error, problem);
+    if (e.reason == NULL || e.reason[0] == 0 || strcmp(e.reason, placeholder) == 0)
+        return fail(error, "the entry needs a reason after '|', such as a link to the bug report");
+    while (line != NULL)
+        if (!parse_clause(trim(strsep(&line, "|")), &e, error)) return false;
+    return add_entry(list, &e, error);
 }
 
 /* Reads up to the next newline. Returns the problem with those bytes, or NULL. */
@@ -177,8 +142,9 @@ static const char *read_line(FILE *in, char line[KNOWN_LINE_MAX + 1]) {
 }
 
 bool known_load(struct known_list *list, const char *path, struct text *error) {
-    char line[KNOWN_LINE_MAX + 1];
-    const char *problem = NULL;
+    char line[KNOWN_LINE_MAX + 1], cause[600];
+    struct text t = text_begin(cause, sizeof cause);
+    bool is_valid = true;
     unsigned number = 0;
     *list = (struct known_list){.path = path};
     FILE *in = fopen(path, "r");
@@ -186,21 +152,90 @@ bool known_load(struct known_list *list, const char *path, struct text *error) {
         text_add(error, "cannot open %s: %s", path, strerror(errno));
         return false;
     }
-    while (problem == NULL && !feof(in)) {
+    while (is_valid && !feof(in)) {
         number++;
-        problem = read_line(in, line);
-        if (problem == NULL) problem = add_line(list, line, number);
+        const char *problem = read_line(in, line);
+        is_valid = problem != NULL ? fail(&t, problem) : add_line(list, line, number, &t);
     }
-    if (problem != NULL) text_add(error, "%s:%u: %s", path, number, problem);
+    if (!is_valid) text_add(error, "%s:%u: %s", path, number, cause);
     fclose(in);
-    return problem == NULL;
+    return is_valid;
 }
 
 void known_free(struct known_list *list) {
     for (size_t i = 0; i < list->count; i++) {
-        free(list->entries[i].pattern);
-        free(list->entries[i].reason);
-        free(list->entries[i].scenario);
+        struct known_entry *e = &list->entries[i];
+        free(e->name), free(e->pattern), free(e->reason), free(e->scenario), free(e->rate.options);
     }
     free(list->entries);
+    free(list->options);
+}
+
+/* ---- findings ---- */
+
+/* An entry from the result of a shard only holds a count. */
+static bool matches(const struct known_entry *entry, const char *signature) {
+    return entry->pattern != NULL && pattern_matches(entry->pattern, signature);
+}
+
+bool known_accepts(const struct known_entry *entry, const char *signature,
+                   const struct circumstances *run) {
+    return matches(entry, signature) && conditions_unmet(&entry->conditions, run) == NULL;
+}
+
+struct known_entry *known_find_signature(const struct known_list *list, const char *signature,
+                                         const struct circumstances *run) {
+    for (size_t i = 0; list != NULL && i < list->count; i++)
+        if (known_accepts(&list->entries[i], signature, run)) return &list->entries[i];
+    return NULL;
+}
+
+struct known_entry *known_find(const struct known_list *list, const struct finding *finding) {
+    char signature[FINDING_SIGNATURE_MAX];
+    if (finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal))
+        return NULL;
+    finding_signature(finding, signature);
+    return known_find_signature(list, signature, &finding->result.circumstances);
+}
+
+void known_explain(const struct known_list *list, const char *signature,
+                   const struct circumstances *run, struct text *out) {
+    for (size_t i = 0; list != NULL && i < list->count; i++) {
+        const struct known_entry *entry = &list->entries[i];
+        const struct condition *unmet = conditions_unmet(&entry->conditions, run);
+        if (!matches(entry, signature) || unmet == NULL) continue;
+        text_add_printable(out, list->path);
+        text_add(out, ":%u needs '%s': ", entry->line, unmet->text);
+        condition_explain(unmet, run, out);
+        text_add(out, "\n");
+    }
+}
+
+void known_count(struct known_entry *entry, uint64_t seed) {
+    entry->count++;
+    known_keep_seed(entry, seed);
+}
+
+void known_keep_seed(struct known_entry *entry, uint64_t seed) {
+    if (entry->seed_count < KNOWN_SEEDS_MAX) entry->seed_count++;
+    else if (seed >= entry->seeds[KNOWN_SEEDS_MAX - 1]) return;
+    uint32_t at = entry->seed_count - 1;
+    for (; at > 0 && entry->seeds[at - 1] > seed; at--) entry->seeds[at] = entry->seeds[at - 1];
+    entry->seeds[at] = seed;
+}
+
+/* A crash site may contain the separator, or bytes that a terminal would show escaped. */
+bool known_suggest(const char *signature, const struct circumstances *original,
+                   const struct circumstances *shrunk, struct text *out) {
+    char conditions[CONDITIONS_MAX * CONDITION_TEXT_SIZE];
+    struct text proposed = text_begin(conditions, sizeof conditions);
+    if (pattern_problem(signature) != NULL) return false;
+    for (const char *at = signature; *at != 0; at++) {
+        bool is_lost = *at == '|' || text_is_unsafe(signature, at) || (*at == ' ' && at[1] == 0);
+        text_add(out, "%c", is_lost ? '*' : *at);
+    }
+    text_add(out, " | %s", placeholder);
+    if (shrunk != NULL) conditions_propose(original, shrunk, &proposed);
+    if (proposed.length > 0) text_add(out, " | | when %s", conditions);
+    return true;
 }

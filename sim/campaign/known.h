@@ -1,24 +1,37 @@
-/* known.h - known findings: signatures that a user accepts, so that a campaign fails only for new
- * bugs. A file has one entry per line:
+/* known.h - known findings: bugs that a user accepts, so that a campaign fails only for new ones. A
+ * file has one entry per line, in which everything after the reason is optional:
  *
- *     PATTERN | REASON
- *     PATTERN | REASON | SCENARIO
+ *     PATTERN | REASON | SCENARIO | when CONDITIONS | rate RUNS/SEEDS | harmless
  *
- * A pattern is a signature in which `*` stands for any text. The scenario must still fail with a
- * matching signature, so that an entry cannot outlive its bug and hide the next one. */
+ * An entry accepts a finding whose signature matches its pattern (pattern.h) and whose run meets
+ * its conditions (known_condition.h). Its rate limits how many it may accept (known_rate.h). The
+ * scenario must still fail in that way, so that an entry cannot outlive its bug and hide the next. */
 #ifndef KNOWN_H
 #define KNOWN_H
 
-#include "finding.h"
-#include "text.h"
+#include "exit_code.h"
+#include "known_condition.h"
 
-enum { KNOWN_ENTRIES_MAX = 1000, KNOWN_LINE_MAX = 4096 };
+enum { KNOWN_ENTRIES_MAX = 1000, KNOWN_LINE_MAX = 4096, KNOWN_SEEDS_MAX = 8 };
 
+/* A campaign with those options had `runs` accepted findings in that many seeds. */
+struct known_rate {
+    uint64_t runs, seeds; /* 0 seeds: there is no rate. */
+    char *options;        /* Owned; empty for the default campaign. */
+};
+
+/* The strings are owned. */
 struct known_entry {
-    char *pattern, *reason; /* Owned. */
-    char *scenario;         /* Owned; relative to the working directory. NULL: there is none. */
-    unsigned line;          /* In the file; 0: the entry comes from the result of a shard. */
-    uint64_t count;         /* The findings that it has accepted. */
+    char *name; /* Unique: the pattern, and any conditions after " when ". */
+    char *pattern, *reason;
+    char *scenario; /* Relative to the working directory. NULL: there is none. */
+    struct conditions conditions;
+    struct known_rate rate;
+    bool is_harmless;
+    unsigned line;  /* In the file; 0: the entry comes from the result of a shard. */
+    uint64_t count; /* The runs in which it has accepted a finding. */
+    uint32_t seed_count;
+    uint64_t seeds[KNOWN_SEEDS_MAX]; /* The lowest of their seeds, in order. */
 };
 
 /* An empty list is all zeros. */
@@ -26,6 +39,8 @@ struct known_list {
     const char *path; /* Borrowed; NULL: no file was loaded. */
     struct known_entry *entries;
     size_t count;
+    /* Owned: the options that decide which runs the counted campaign has. NULL: they are unknown. */
+    char *options;
 };
 
 /* Returns false, with "PATH:LINE: cause" in `error`, if the file is unreadable or malformed. The
@@ -33,16 +48,27 @@ struct known_list {
 bool known_load(struct known_list *list, const char *path, struct text *error);
 void known_free(struct known_list *list);
 
-/* Returns the entry with exactly that pattern, which is added if it is new; NULL: the list is full. */
-struct known_entry *known_add(struct known_list *list, const char *pattern, const char *reason);
+/* Returns the entry with that name, which is added if it is new; NULL: the list is full. */
+struct known_entry *known_add(struct known_list *list, const char *name, const char *reason);
 
-bool known_matches(const struct known_entry *entry, const char *signature);
-/* Returns the first entry of the file that matches, or NULL. The list may be NULL. */
-struct known_entry *known_find_signature(const struct known_list *list, const char *signature);
+bool known_accepts(const struct known_entry *entry, const char *signature,
+                   const struct circumstances *run);
+/* Return the first entry of the file that accepts the finding, or NULL. The list may be NULL. */
+struct known_entry *known_find_signature(const struct known_list *list, const char *signature,
+                                         const struct circumstances *run);
 struct known_entry *known_find(const struct known_list *list, const struct finding *finding);
+/* Adds a line for each entry whose pattern matches, with the condition that the run does not meet. */
+void known_explain(const struct known_list *list, const char *signature,
+                   const struct circumstances *run, struct text *out);
 
-/* Adds a line that accepts the signature once its reason is filled in. Returns false, and adds
- * nothing, if such a finding cannot be accepted. */
-bool known_suggest(const char *signature, struct text *out);
+/* Counts the run of that seed for the entry. Call it at most once for each run. */
+void known_count(struct known_entry *entry, uint64_t seed);
+/* Only keeps the seed, for a run that is already counted. */
+void known_keep_seed(struct known_entry *entry, uint64_t seed);
+
+/* Adds a line that accepts the finding once its reason is filled in. It has conditions unless `shrunk`
+ * is NULL. Returns false, and adds nothing, if such a finding cannot be accepted. */
+bool known_suggest(const char *signature, const struct circumstances *original,
+                   const struct circumstances *shrunk, struct text *out);
 
 #endif

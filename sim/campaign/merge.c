@@ -62,7 +62,7 @@ static bool is_one_campaign(struct merge *m) {
 
 static void free_finding(struct merged_finding *f) {
     free(f->line), free(f->text), free(f->signature), free(f->again), free(f->scenario);
-    free(f->report), free(f->saved_run);
+    free(f->report), free(f->saved_run), free(f->known_line);
 }
 
 /* By signature and seed; of two reports about a seed, the one with a scenario comes first. */
@@ -106,13 +106,14 @@ static void accept_known(struct merge *m) {
     size_t kept = 0;
     for (size_t i = 0; i < m->finding_count; i++) {
         struct merged_finding *f = &m->findings[i];
-        struct known_entry *known = known_find_signature(m->input->known, f->signature);
+        struct known_entry *known =
+            known_find_signature(m->input->known, f->signature, &f->finding.result.circumstances);
         if (known == NULL) {
             verdict_add_finding(&m->verdict, &f->finding);
             m->findings[kept++] = *f;
             continue;
         }
-        known->count++;
+        known_count(known, f->finding.seed);
         m->result.known++;
         m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
         free_finding(f);
@@ -250,6 +251,21 @@ static void check_end(struct merge *m, const struct merged_shard *summary, const
     }
 }
 
+/* The file of the merge overrides the rate that a shard had for an entry. */
+static void add_entry(struct known_entry *entry, const char *value) {
+    const char *rate = json_member(value, "rate"), *seeds = json_member(value, "seeds");
+    uint64_t seed;
+    entry->count += number_member(value, "runs");
+    for (const char *at = json_first_element(seeds); json_number(at, &seed);
+         at = json_next_element(at))
+        known_keep_seed(entry, seed);
+    if (rate == NULL || entry->line != 0 || entry->rate.seeds > 0) return;
+    struct known_rate read = {number_member(rate, "runs"), number_member(rate, "seeds"),
+                              json_member_string(rate, "options")};
+    if (read.options != NULL && read.seeds > 0 && read.runs <= read.seeds) entry->rate = read;
+    else free(read.options);
+}
+
 /* Returns false for a malformed member. A shard that ran without --known has none. */
 static bool add_known(struct merge *m, const char *line) {
     const char *entries = json_member(line, "known_entries");
@@ -261,7 +277,7 @@ static bool add_known(struct merge *m, const char *line) {
         free(pattern);
         free(reason);
         if (entry == NULL) return false;
-        entry->count += number_member(json_value(at), "runs");
+        add_entry(entry, json_value(at));
     }
     m->result.known += number_member(line, "known");
     return true;
@@ -332,6 +348,7 @@ static bool begin_campaign(struct merge *m) {
     char *options = json_member_string(line, "options");
     bool is_good = options != NULL && m->input->read_options(options, c);
     free(options);
+    m->input->known->options = json_member_string(line, "rate_options");
     m->node_name = json_member_string(line, "node");
     m->build = json_member_string(line, "build");
     m->node.name = m->node_name;

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "circumstances_json.h"
 #include "hash.h"
 #include "json_reader.h"
 
@@ -70,6 +71,8 @@ static bool add_finding(struct merge *m, const char *file, const char *record) {
     if (!read_kind(record, &f.finding)) return false;
     f.line = exit_if_null(strndup(record, (size_t)(json_end(record) - record)));
     read_signature(&f);
+    f.finding.result.circumstances = circumstances_read(json_member(record, "circumstances"));
+    f.known_line = json_member_string(record, "known_line");
     f.text = json_member_string(record, "text");
     f.again = json_member_string(record, "again");
     f.scenario = json_member_string(record, "scenario_text");
@@ -99,11 +102,23 @@ static bool add_shard(struct merge *m, const char *file, const char *record) {
     return true;
 }
 
+/* Every shard replays the scenarios of the same entries. */
+static void add_entry_notice(struct merge *m, const char *record, const char *text) {
+    uint64_t code = 0;
+    for (size_t i = 0; i < m->verdict.notice_count; i++)
+        if (strcmp(m->verdict.notices[i].text, text) == 0) return;
+    json_number(json_member(record, "exit"), &code);
+    if (code != EXIT_USAGE && code != EXIT_UNREACHED) code = EXIT_VIOLATED;
+    verdict_add(&m->verdict, (enum exit_code)code, "known-scenario", "%s", text);
+}
+
 /* Other notices of a shard are derived again from the merged totals. */
 static void add_notice(struct merge *m, const char *record, enum exit_code code) {
     char *kind = json_member_string(record, "kind"), *text = json_member_string(record, "text");
     if (kind != NULL && text != NULL && strcmp(kind, "slow-seed") == 0)
         verdict_add(&m->verdict, code, "slow-seed", "%s", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "known-scenario") == 0)
+        add_entry_notice(m, record, text);
     free(kind);
     free(text);
 }

@@ -20,11 +20,11 @@ struct merge_input {
 
 /* A finding as its shard reported it. The strings are owned; those after `line` may be NULL. */
 struct merged_finding {
-    struct finding finding; /* Only the seed, the kind and the check are set. */
+    struct finding finding; /* Only its seed, kind, check and circumstances are set. */
     char *signature;
     char stem[64]; /* Identifies the signature in file names and HTML ids. */
     char *line;    /* The whole JSON record. */
-    char *text, *again, *scenario;
+    char *text, *again, *scenario, *known_line;
     char *report, *saved_run; /* Paths that are valid in our working directory. */
     size_t scenario_lines;    /* SIZE_MAX: there is no scenario. */
 };

@@ -46,6 +46,7 @@ void supervisor_report(const struct subprocess *p, const struct cluster_place *p
     out->kind = p->state == SUBPROCESS_HUNG ? FINDING_HUNG : FINDING_ABORTED;
     out->place = *place;
     out->result.steps = place->step;
+    out->result.circumstances = circumstances_of_death(&place->circumstances, place->node);
     out->signal = p->signal;
     out->exit_status = p->exit_status;
     /* The node may have overwritten the terminators in shared memory. */

@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* A correct node can fail all attempts of one run, for example while it has no quorum. Even if that
  * happened in every second run, 30 runs would cause a false warning once in 10^9 campaigns. */
@@ -19,7 +20,13 @@ void verdict_add(struct verdict *v, enum exit_code code, const char *kind, const
     va_end(args);
     v->notices = exit_if_null(realloc(v->notices, (v->notice_count + 1) * sizeof notice));
     v->notices[v->notice_count++] = notice;
-    v->code = exit_code_worse(code, v->code);
+    bool is_stale = code == EXIT_USAGE && strcmp(kind, "known-scenario") == 0;
+    if (!is_stale) v->code = exit_code_worse(code, v->code);
+}
+
+void verdict_conclude(struct verdict *v) {
+    for (size_t i = 0; i < v->notice_count && v->code == EXIT_PASSED; i++)
+        v->code = v->notices[i].code;
 }
 
 void verdict_add_finding(struct verdict *v, const struct finding *finding) {

@@ -22,6 +22,9 @@ struct verdict {
 
 __attribute__((format(printf, 4, 5))) void verdict_add(struct verdict *v, enum exit_code code,
                                                        const char *kind, const char *format, ...);
+/* A stale known finding decides the code only here, and only if nothing else has failed: a new bug may
+ * be the reason why its scenario passes. */
+void verdict_conclude(struct verdict *v);
 void verdict_add_finding(struct verdict *v, const struct finding *finding);
 /* Adds a warning if known findings ended every run, because the campaign then shows little. */
 void verdict_check_known(struct verdict *v, const struct campaign_result *result);

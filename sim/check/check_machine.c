@@ -67,8 +67,12 @@ static void restore_machine(struct checks *k, const struct observation *o) {
 
 /* A machine may end the process, or never return. */
 static void note_place(const struct observation *o) {
-    *o->cluster->place = (struct cluster_place){
-        .step = o->cluster->steps, .event = CLUSTER_PLACE_MACHINE, .node = o->node};
+    struct cluster_place *place = o->cluster->place;
+    place->step = o->cluster->steps;
+    place->event = CLUSTER_PLACE_MACHINE;
+    place->node = o->node;
+    place->source = 0;
+    place->is_probe = false;
 }
 
 /* A machine that has agreed with the reference so far differs from it only by its crashes and snapshots,

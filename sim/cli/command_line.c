@@ -85,11 +85,7 @@ enum { SEEDS_DEFAULT = 1000 };
 static void set_defaults(struct options *o) {
     *o = (struct options){
         .campaign = {.impl = &node_raft,
-                     .request = {.profile = PROFILE_DEFAULT,
-                                 .nodes_min = 1,
-                                 .nodes_max = 5,
-                                 .steps = PROFILE_STEPS_MAX,
-                                 .steps_min = PROFILE_STEPS_MIN},
+                     .request = PROFILE_REQUEST_DEFAULT,
                      .first = 1,
                      .last = SEEDS_DEFAULT,
                      .shard = 1,

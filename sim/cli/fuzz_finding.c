@@ -185,7 +185,8 @@ static void add_replay_command(const struct options *o, const char *scenario, st
     option_print_checks(&o->campaign, out);
 }
 
-bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o) {
+bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o,
+                         const struct known_list *known) {
     bool is_plan = f->record != NULL;
     char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
     struct finding_context about = {.node = o->campaign.impl->name,
@@ -195,6 +196,7 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o) {
                                     .node_options = &f->file.run.config.options,
                                     .program = o->program,
                                     .description = &f->description,
+                                    .known = known,
                                     .trace = tracing_of_finding(&f->tracing, o)};
     bool is_saved = choose_path(f, o, path) &&
                     (is_plan ? save_run(f, about.origin, path) : save_actions(f, path));
@@ -208,6 +210,7 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o) {
     }
     struct failure_files files = {0};
     bool can_shrink = f->finding.result.violation.is_found || f->finding.kind == FINDING_ABORTED;
+    f->file.run.known = known;
     if (is_saved && can_shrink && !o->no_shrink)
         failure_files_save(&files, &f->file.run, o->program, path, &about);
     finding_print(o->format, &f->finding, &about);

@@ -32,7 +32,8 @@ void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
                           const struct fuzzer *fuzzer);
 /* Saves a reproduced finding in the directory of --out, shrinks it, and prints it. Returns false,
  * after printing why, if it cannot be saved. */
-bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o);
+bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o,
+                         const struct known_list *known);
 void fuzz_finding_close(struct fuzz_finding *f);
 
 #endif

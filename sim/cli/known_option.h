@@ -1,14 +1,33 @@
-/* known_option.h - the option --known: loads the file, and rejects its stale entries. */
+/* known_option.h - the option --known: loads the file, and replays the scenarios of its entries. */
 #ifndef KNOWN_OPTION_H
 #define KNOWN_OPTION_H
 
 #include "known.h"
 #include "options.h"
+#include "verdict.h"
 
-/* Loads the file of --known, if there is one. Unless `impl` is NULL, the scenario of each entry
- * must still fail on that node. Prints any error, and returns its exit code. The caller frees the
- * list in either case. */
-enum exit_code known_option_load(const struct options *o, const struct node_impl *impl,
-                                 struct known_list *out);
+/* Loads the file of --known, if there is one. Returns false, after printing why, if it is invalid.
+ * Otherwise the caller frees the list. */
+bool known_option_load(const struct options *o, struct known_list *out);
+
+/* Replays the scenarios on that node, and adds a notice for each one that its entry does not accept.
+ * Returns another code than EXIT_PASSED, after printing why, if a scenario could not be replayed, or
+ * a condition does not fit the node. */
+enum exit_code known_option_replay(const struct options *o, const struct known_list *list,
+                                   const struct node_impl *impl, struct verdict *v);
+/* The same for a command without a verdict: it prints the notices, and returns their code. */
+enum exit_code known_option_verify(const struct options *o, const struct known_list *list,
+                                   const struct node_impl *impl);
+
+/* Ends a campaign or a merge: rewrites the rates for --update-rates, or else reports each one that was
+ * exceeded. For such an entry, `investigate` adds what the user should look at. */
+void known_option_apply_rates(const struct options *o, const struct campaign *c,
+                              const struct campaign_result *r, struct verdict *v,
+                              void (*investigate)(void *context, const struct known_entry *entry,
+                                                  struct text *advice),
+                              void *context);
+/* Adds the advice for runs that were not shrunk: their seeds, and the command that shrinks one. */
+void known_option_advise(const char *program, const struct campaign *c,
+                         const struct known_entry *entry, struct text *advice);
 
 #endif

@@ -69,6 +69,11 @@ bool option_set(const struct option_row *row, struct options *o, const char *val
 
 /* Appends the options that reproduce any seed of the campaign, each after a space. */
 void option_print_repro(const struct campaign *c, struct text *out);
+/* Appends those of them that name the code under test. */
+void option_print_node(const struct campaign *c, struct text *out);
+/* Appends those on which the rate of a known finding depends, unless they are as in `defaults`. */
+void option_print_sampling(const struct campaign *c, const struct campaign *defaults,
+                           struct text *out);
 /* Applies such options to the campaign, and overwrites `words`. It skips those that load a library,
  * because a data file must not run code and the library need not exist on this machine. Returns
  * false if a value is invalid. */

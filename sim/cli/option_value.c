@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node_mixed.h"
 #include "option_table.h"
 #include "parse.h"
 
@@ -115,6 +116,26 @@ void option_print_repro(const struct campaign *c, struct text *out) {
     struct options o = {.campaign = *c};
     for (size_t i = 0; i < option_count; i++)
         if (option_table[i].is_reproduced) print_option(&option_table[i], &o, out);
+}
+
+void option_print_node(const struct campaign *c, struct text *out) {
+    for (size_t i = 0; i < option_count; i++)
+        if (option_table[i].is_reproduced && option_table[i].loads_code)
+            option_table[i].print(c, out);
+}
+
+/* The paths of libraries are left out, because they differ between machines. */
+void option_print_sampling(const struct campaign *c, const struct campaign *defaults,
+                           struct text *out) {
+    for (const struct option_row *row = option_table; row < option_table + option_count; row++) {
+        char given[OUTPUT_COMMAND_MAX], usual[OUTPUT_TEXT_MAX];
+        struct text g = text_begin(given, sizeof given), u = text_begin(usual, sizeof usual);
+        if (!row->is_reproduced || row->kind != OPTION_CUSTOM || row->loads_code) continue;
+        row->print(c, &g);
+        row->print(defaults, &u);
+        if (strcmp(given, usual) != 0) text_add(out, "%s", given);
+    }
+    if (c->impl->supports & NODE_HAS_BUILDS) text_add(out, " --upgrade");
 }
 
 /* Cuts the next shell word off the text, with its quotes. Returns NULL at the end. */

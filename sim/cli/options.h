@@ -54,6 +54,7 @@ struct options {
     const char *export;          /* run, replay: where the recorded scenario goes; NULL: nowhere. */
     bool is_explained;           /* run, replay: the export has comments. */
     const char *known;           /* The file of known findings; NULL: none. */
+    bool updates_rates;          /* run, merge: that file gets the measured rates. */
     const char *junit;           /* run, replay: the file that gets JUnit XML; NULL: none. */
     bool is_github;              /* run, replay: annotations and a summary for GitHub Actions. */
     bool is_quiet;               /* run, replay: only failures are printed. */

@@ -21,7 +21,7 @@ void repetition_origin(const struct campaign *c, uint64_t seed, char *text, size
 }
 
 struct shrink_input repetition_input(const struct campaign *c, uint64_t seed) {
-    struct shrink_input run = {.impl = c->impl, .enabled = c->enabled};
+    struct shrink_input run = {.impl = c->impl, .enabled = c->enabled, .known = c->known};
     char origin[80];
     repetition_origin(c, seed, origin, sizeof origin);
     snprintf(run.title, sizeof run.title, "A run of %s", origin);

@@ -21,6 +21,15 @@ const char *repro_options(const struct campaign *campaign) {
     return t.is_cut ? NULL : options + strspn(options, " ");
 }
 
+char *repro_sampling(const struct campaign *campaign) {
+    char options[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(options, sizeof options);
+    const struct campaign defaults = {
+        .impl = campaign->impl, .request = PROFILE_REQUEST_DEFAULT, .enabled = CHECK_ALL};
+    option_print_sampling(campaign, &defaults, &t);
+    return exit_if_null(strdup(options + strspn(options, " ")));
+}
+
 void repro_node_name(const struct node_impl *impl, struct text *out) {
     enum { NAME_MAX_LENGTH = 40 };
     static const char mutant[] = "mutant:";

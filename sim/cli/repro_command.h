@@ -21,4 +21,8 @@ void repro_node_name(const struct node_impl *impl, struct text *out);
 void repro_file_stem(const struct campaign *campaign, const struct finding *finding,
                      struct text *out);
 
+/* Returns the options on which the rate of a known finding depends, to be freed. The text is empty
+ * for the default campaign. */
+char *repro_sampling(const struct campaign *campaign);
+
 #endif

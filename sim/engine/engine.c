@@ -192,6 +192,7 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     c->config = *config;
     needs_apply(c->impl, &c->config);
     c->level = needs_level(c->impl, config);
+    cluster_begin_circumstances(c);
     c->disk_driver = c->driver->reset(c);
     c->choices = choices;
     c->clock_us = 0;

@@ -11,6 +11,7 @@
 #include "executable.h"
 #include "exit_code.h"
 #include "input.h"
+#include "known.h"
 #include "store.h"
 
 /* The file name of each target, and its subdirectory of the corpus. */
@@ -86,8 +87,14 @@ static void add_target_options(struct arguments *a, const struct fuzzer_options 
     add(a, "--request=%s", request);
     for (int i = 0; i < CHECK_COUNT && options->campaign->enabled != CHECK_ALL; i++)
         if (options->campaign->enabled >> i & 1) add(a, "--check=%s", check_table[i].name);
-    for (size_t i = 0; i < options->accepted_count; i++)
-        add(a, "--accept=%s", options->accepted[i]);
+    for (size_t i = 0; i < options->accepted_count; i++) {
+        const struct fuzzer_accepted *accepted = &options->accepted[i];
+        char conditions[2 * KNOWN_LINE_MAX];
+        struct text t = text_begin(conditions, sizeof conditions);
+        add(a, "--accept=%s", accepted->pattern);
+        if (accepted->conditions != NULL) conditions_print(accepted->conditions, &t);
+        if (t.length > 0) add(a, "--when=%s", conditions);
+    }
 }
 
 static bool make_directory(char *path) {
@@ -154,6 +161,12 @@ static void read_totals(struct fuzzer *f, const char *text) {
     f->totals_time = clock_seconds();
 }
 
+static void read_accepted(const struct fuzzer *f, const char *text) {
+    char *end;
+    size_t index = strtoul(text, &end, 10);
+    if (*end == ' ') f->on_accepted(f->context, index, end + 1);
+}
+
 static void read_line(struct fuzzer *f) {
     const char *inputs = after(f, " corp: "), *totals = after(f, "raftsim-totals ");
     const char *accepted = after(f, "raftsim-accepted ");
@@ -163,7 +176,7 @@ static void read_line(struct fuzzer *f) {
     if (detail != NULL) add_failure_line(f, detail);
     if (inputs != NULL && f->line[0] == '#') f->inputs = strtoull(inputs, NULL, 10);
     if (totals != NULL) read_totals(f, totals);
-    if (accepted != NULL && f->on_accepted != NULL) f->on_accepted(f->context, accepted);
+    if (accepted != NULL && f->on_accepted != NULL) read_accepted(f, accepted);
     if (finding != NULL) snprintf(f->finding, sizeof f->finding, "%s", finding);
     read_check(f);
 }

@@ -3,7 +3,7 @@
  *
  *     #4096 pulse  cov: 1874 ft: 8540 corp: 698/270Kb ...     --> inputs
  *     raftsim-totals 4090 2 5120345 2.816                      --> totals
- *     raftsim-accepted vote-once/second-vote                   --> on_accepted
+ *     raftsim-accepted 0 vote-once/second-vote                 --> on_accepted
  *     vote-once: n2 votes for n3 in term 4, after n1           --> check, failure
  *     raftsim-signature vote-once/second-vote                  --> signature
  *     raftsim-detail step 31: n2 voted for n1                  --> failure
@@ -32,11 +32,14 @@ struct fuzzer_options {
     const struct campaign *campaign; /* Supplies the node, the checks, --nodes and --set. */
     const char *corpus;              /* Fuzzers may share it; see corpus.h. */
     uint32_t seed;                   /* 0: libFuzzer picks one. */
-    /* The fuzzer continues after a violation whose signature matches one of these patterns (known.h),
-     * and fuzzer_poll() passes the signature to `on_accepted`. */
-    const char *const *accepted;
+    /* The fuzzer continues after a violation that one of these accepts, and fuzzer_poll() passes the
+     * index of the first such one to `on_accepted`. */
+    const struct fuzzer_accepted {
+        const char *pattern;
+        const struct conditions *conditions; /* May be NULL. */
+    } *accepted;
     size_t accepted_count;
-    void (*on_accepted)(void *context, const char *signature);
+    void (*on_accepted)(void *context, size_t index, const char *signature);
     void *context;
 };
 
@@ -58,7 +61,7 @@ struct fuzzer {
     /* Private. */
     size_t length;
     int output; /* A pipe from the process, open while it runs. */
-    void (*on_accepted)(void *context, const char *signature);
+    void (*on_accepted)(void *context, size_t index, const char *signature);
     void *context;
 };
 

@@ -12,6 +12,7 @@ struct crash {
     /* Distinguishes the crashes of one site, within one build: the line of the assertion, or the
      * offset of the faulting instruction in its function. */
     uint64_t position;
+    int exit_status; /* Added by the parent of a process that has exited without a signal. */
 };
 
 #endif

@@ -20,6 +20,7 @@ void failure_files_save(struct failure_files *files, const struct shrink_input *
     }
     struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);
     shrink_add_command(&again, program, is_shrunk ? files->scenario : path, files->scenario);
+    shrink_add_known(&again, run);
     if (files->result.is_cut_short && !again.is_cut) about->shrink_again = files->shrink_again;
     struct html_report report = {.run = {.run = *run, .program = program, .file = path},
                                  .shrunk = files->result.text,

@@ -1,4 +1,5 @@
 /* finding_json.c - the JSON record of a finding. merge_read.c reads it back. */
+#include "circumstances_json.h"
 #include "finding_output.h"
 #include "json_writer.h"
 
@@ -42,6 +43,15 @@ static void put_node_options(struct json_writer *w, const struct option_values *
     json_close(w);
 }
 
+static void put_known(struct json_writer *w, const struct finding *f,
+                      const struct finding_context *context) {
+    struct finding_known known;
+    finding_relate_in(f, context, &known);
+    circumstances_put(w, "circumstances", &f->result.circumstances);
+    json_put_lines(w, "unmet_conditions", known.unmet);
+    json_put_string(w, "known_line", known.line[0] != 0 ? known.line : NULL);
+}
+
 void finding_print_json(const struct finding *f, const struct finding_context *context) {
     const struct violation *v = &f->result.violation;
     struct finding_text text = finding_describe(f);
@@ -58,6 +68,7 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     json_put_bool(&w, "early", f->result.is_early);
     if (f->kind == FINDING_ABORTED || f->kind == FINDING_HUNG) put_crash(&w, f);
     put_original(&w, f);
+    put_known(&w, f, context);
     if (context->nondeterminism != NULL) nondeterminism_put(&w, context->nondeterminism);
     if (context->description != NULL) {
         json_put_lines(&w, "waits_for", context->description->waits_for);

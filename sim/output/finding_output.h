@@ -25,6 +25,7 @@ struct finding_context {
     bool is_verbose;                /* The text includes the last actions and the node states. */
     const struct trace_ring *trace; /* The last actions; may be empty. */
     const struct nondeterminism *nondeterminism; /* The diagnosis of a divergence. */
+    const struct known_list *known;              /* The entries that have not accepted it. */
 };
 
 /* Prints the finding on stdout, and flushes it. */
@@ -40,8 +41,21 @@ const char *finding_section(const struct violation *v);
 void finding_print_evidence(const struct violation *v);
 /* Adds each piece of evidence after a line break. */
 void finding_add_evidence(struct text *t, const struct violation *v);
-/* Prints the line that a user pastes into a file of known findings, if there can be one. */
-void finding_print_known_line(const char *signature);
+
+/* How a new finding relates to a file of known findings. Each text may be empty. */
+struct finding_known {
+    char unmet[OUTPUT_COMMAND_MAX]; /* A line for each entry that has its signature. */
+    char line[OUTPUT_COMMAND_MAX];  /* The entry that a user can add to accept it. */
+};
+/* `list` and `shrunk` may be NULL. */
+void finding_relate(const struct known_list *list, const char *signature,
+                    const struct circumstances *run, const struct signature *shrunk,
+                    struct finding_known *out);
+void finding_relate_in(const struct finding *finding, const struct finding_context *context,
+                       struct finding_known *out);
+/* Prints both on stdout, after `indent`. */
+void finding_print_known(const char *indent, const struct finding_known *known);
+
 /* The JSON half of finding_print(). REQUIRES: description and trace are NULL if they are empty. */
 void finding_print_json(const struct finding *finding, const struct finding_context *context);
 

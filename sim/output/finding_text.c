@@ -103,11 +103,32 @@ void finding_add_evidence(struct text *t, const struct violation *v) {
     }
 }
 
-void finding_print_known_line(const char *signature) {
-    char line[OUTPUT_TEXT_MAX];
-    struct text t = text_begin(line, sizeof line);
-    if (known_suggest(signature, &t))
-        output_line(stdout, "  to accept it, add this line to a --known file: ", line);
+void finding_relate(const struct known_list *list, const char *signature,
+                    const struct circumstances *run, const struct signature *shrunk,
+                    struct finding_known *out) {
+    struct text unmet = text_begin(out->unmet, sizeof out->unmet);
+    struct text line = text_begin(out->line, sizeof out->line);
+    known_explain(list, signature, run, &unmet);
+    known_suggest(signature, run, shrunk != NULL ? &shrunk->circumstances : NULL, &line);
+}
+
+void finding_relate_in(const struct finding *finding, const struct finding_context *context,
+                       struct finding_known *out) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(finding, signature);
+    finding_relate(context->known, signature, &finding->result.circumstances,
+                   context->scenario_failure, out);
+}
+
+void finding_print_known(const char *indent, const struct finding_known *known) {
+    for (const char *line = known->unmet; *line != 0;) {
+        int length = (int)strcspn(line, "\n");
+        printf("%snot the known finding: %.*s\n", indent, length, line);
+        line += length + (line[length] != 0);
+    }
+    if (known->line[0] == 0) return;
+    fputs(indent, stdout);
+    output_line(stdout, "to accept it, add this line to a --known file: ", known->line);
 }
 
 static const char *skip_lines(const char *text, size_t count) {
@@ -194,7 +215,7 @@ static void print_node_options(FILE *out, const struct option_values *options) {
 
 static void print_text(FILE *out, const struct finding *f, const struct finding_context *context) {
     struct finding_text text = finding_describe(f);
-    char signature[FINDING_SIGNATURE_MAX];
+    struct finding_known known;
     fprintf(out, "\n%s%s%s", output_style(out, STYLE_BAD), text.outcome,
             output_style(out, STYLE_PLAIN));
     const char *section = finding_section(&f->result.violation);
@@ -239,8 +260,8 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     output_line(out, "  saved run: ", context->saved_run);
     if (context->nondeterminism != NULL) nondeterminism_print(context->nondeterminism);
     print_reproduction(out, context);
-    finding_signature(f, signature);
-    finding_print_known_line(signature);
+    finding_relate_in(f, context, &known);
+    finding_print_known("  ", &known);
 }
 
 void finding_print(enum output_format format, const struct finding *finding,

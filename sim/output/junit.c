@@ -47,6 +47,7 @@ struct case_failure {
     const struct violation *violation; /* Its evidence follows the message; may be NULL. */
     const char *backtrace;             /* May be NULL. */
     const struct nondeterminism *nondeterminism; /* May be NULL. */
+    const char *unmet;                           /* As in struct finding_known; may be NULL. */
 };
 
 /* Some readers show only the text of the element, so it contains the message. */
@@ -66,6 +67,8 @@ static void add_failure(struct junit *j, const struct case_failure *f) {
     if (f->backtrace != NULL && f->backtrace[0] != 0)
         text_add(&t, "\nbacktrace:\n%.*s", (int)strlen(f->backtrace) - 1, f->backtrace);
     if (f->nondeterminism != NULL) nondeterminism_add_lines(&t, f->nondeterminism, "\n");
+    if (f->unmet != NULL && f->unmet[0] != 0)
+        text_add(&t, "\nnot the known finding: %.*s", (int)strlen(f->unmet) - 1, f->unmet);
     write_escaped(j->cases, details);
     if (f->again != NULL) fputs("\nagain: ", j->cases);
     if (f->again != NULL) write_escaped(j->cases, f->again);
@@ -132,6 +135,8 @@ static void add_finding(struct junit *j, const struct finding *finding,
                         const struct finding_context *context) {
     const struct description *description = context->description;
     struct finding_text text = finding_describe(finding);
+    struct finding_known known;
+    finding_relate_in(finding, context, &known);
     char place[80];
     snprintf(place, sizeof place, "step %" PRIu64 ", %u nodes", finding->result.steps,
              finding->nodes);
@@ -143,6 +148,7 @@ static void add_finding(struct junit *j, const struct finding *finding,
                                   .again = context->again,
                                   .violation = &finding->result.violation,
                                   .backtrace = description != NULL ? description->backtrace : NULL,
+                                  .unmet = known.unmet,
                                   .nondeterminism = context->nondeterminism});
 }
 
@@ -170,11 +176,12 @@ void junit_add_finding(struct junit *j, const struct finding *finding,
 }
 
 void junit_add_merged(struct junit *j, const struct finding *finding, const char *text,
-                      const char *again, const char *file) {
+                      const char *unmet, const char *again, const char *file) {
     begin_seed(j, finding->seed);
     add_failure(j, &(struct case_failure){.is_error = !is_of_check(finding),
                                           .type = finding_name(finding),
                                           .message = text,
+                                          .unmet = unmet,
                                           .again = again});
     end_seed(j, file);
 }
@@ -188,7 +195,7 @@ void junit_add_replay(struct junit *j, const char *path, const struct finding *f
 
 /* One case per entry, because a known bug may end thousands of runs. */
 static void add_known(struct junit *j, const struct known_entry *entry) {
-    begin_case(j, "known", entry->pattern, 0);
+    begin_case(j, "known", entry->name, 0);
     fprintf(j->cases,
             "<skipped message=\"known finding in %" PRIu64 " of the runs: ", entry->count);
     write_escaped(j->cases, entry->reason);

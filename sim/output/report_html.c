@@ -254,7 +254,7 @@ bool report_html(struct report_run *run, const char *path) {
     report.shrunk = result.text;
     report.shrunk_file = find_shrunk(run->file, &result, shrunk_file, sizeof shrunk_file);
     bool is_saved = html_report_save(&report, path);
-    if (result.is_cut_short) shrink_print_resume(run->program, run->file, "shrunk.scn");
+    if (result.is_cut_short) shrink_print_resume(&run->run, run->program, run->file, "shrunk.scn");
     shrink_result_free(&result);
     return is_saved;
 }

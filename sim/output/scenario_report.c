@@ -143,6 +143,7 @@ static void print_failure(const struct scenario_report *report) {
 bool scenario_finding(const struct scenario_job_result *r, struct finding *out) {
     enum finding_kind kind = scenario_job_has_stalled(r) ? FINDING_STALLED : FINDING_VIOLATED;
     *out = (struct finding){.kind = kind, .result.violation = r->play.violation};
+    out->result.circumstances = circumstances_of(&r->place.circumstances, &r->play.violation);
     if (r->has_died) *out = r->finding;
     return r->has_died || r->play.violation.is_found;
 }

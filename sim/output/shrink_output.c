@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "known.h"
 #include "os_error.h"
 #include "output.h"
 #include "programs.h"
@@ -85,9 +86,17 @@ void shrink_add_command(struct text *t, const char *program, const char *from, c
     program_add_option(t);
 }
 
-void shrink_print_resume(const char *program, const char *from, const char *to) {
+void shrink_add_known(struct text *t, const struct shrink_input *input) {
+    if (input->known == NULL || input->known->path == NULL) return;
+    text_add(t, " --known ");
+    text_add_quoted(t, input->known->path);
+}
+
+void shrink_print_resume(const struct shrink_input *input, const char *program, const char *from,
+                         const char *to) {
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     shrink_add_command(&t, program, from, to);
+    shrink_add_known(&t, input);
     fprintf(stderr, "raftsim: shrinking was cut short; continue with: %s\n", command);
 }

@@ -164,7 +164,7 @@ void summary_print_known(const struct known_list *list) {
         const struct known_entry *e = &list->entries[i];
         if (e->count == 0) continue;
         printf("known: %" PRIu64 " x ", e->count);
-        output_printable(stdout, e->pattern);
+        output_printable(stdout, e->name);
         output_line(stdout, ": ", e->reason);
     }
     for (size_t i = 0; list != NULL && i < list->count; i++) {
@@ -249,6 +249,7 @@ static void print_notice(const struct notice *n, const struct summary_options *o
         struct json_writer w = json_begin_line(stdout, is_warning ? "warning" : "error");
         json_put_string(&w, "kind", n->kind);
         json_put_string(&w, "text", n->text);
+        json_put_uint(&w, "exit", n->code);
         json_end_line(&w);
     }
     fflush(stdout);

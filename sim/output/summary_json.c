@@ -37,16 +37,29 @@ static void put_coverage(struct json_writer *w, const struct campaign *c, const 
     json_close(w);
 }
 
-static void put_known(struct json_writer *w, const struct known_list *list, uint64_t runs) {
-    json_put_uint(w, "known", runs);
-    json_begin_object(w, "known_entries");
-    for (size_t i = 0; list != NULL && i < list->count; i++) {
-        json_begin_object(w, list->entries[i].pattern);
-        json_put_string(w, "reason", list->entries[i].reason);
-        json_put_uint(w, "runs", list->entries[i].count);
+static void put_entry(struct json_writer *w, const struct known_entry *e) {
+    json_begin_object(w, e->name);
+    json_put_string(w, "reason", e->reason);
+    json_put_uint(w, "runs", e->count);
+    json_begin_array(w, "seeds");
+    for (uint32_t i = 0; i < e->seed_count; i++) json_put_uint(w, NULL, e->seeds[i]);
+    json_close(w);
+    if (e->rate.seeds > 0) {
+        json_begin_object(w, "rate");
+        json_put_uint(w, "runs", e->rate.runs);
+        json_put_uint(w, "seeds", e->rate.seeds);
+        json_put_string(w, "options", e->rate.options);
         json_close(w);
     }
     json_close(w);
+}
+
+static void put_known(struct json_writer *w, const struct known_list *list, uint64_t runs) {
+    json_put_uint(w, "known", runs);
+    json_begin_object(w, "known_entries");
+    for (size_t i = 0; list != NULL && i < list->count; i++) put_entry(w, &list->entries[i]);
+    json_close(w);
+    json_put_string(w, "rate_options", list != NULL ? list->options : NULL);
 }
 
 static void put_level(struct json_writer *w, const struct campaign *c) {

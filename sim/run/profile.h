@@ -71,4 +71,12 @@ void profile_uniform(struct choice_probabilities *probabilities);
  * random stream of its own, so a new row changes no other value that a seed draws. */
 void profile_draw_ranges(uint64_t seed, struct choice_probabilities *probabilities);
 
+/* The request of a campaign without options. */
+#define PROFILE_REQUEST_DEFAULT                                                                    \
+    {.profile = PROFILE_DEFAULT,                                                                   \
+     .nodes_min = 1,                                                                               \
+     .nodes_max = 5,                                                                               \
+     .steps = PROFILE_STEPS_MAX,                                                                   \
+     .steps_min = PROFILE_STEPS_MIN}
+
 #endif

@@ -180,6 +180,7 @@ static void close_result(struct simulator *s, struct run_result *out) {
     out->steps = c->steps;
     out->events = c->events;
     out->digest = c->digest;
+    out->circumstances = circumstances_of(&c->circumstances, &out->violation);
     memcpy(out->counts, c->counts, sizeof out->counts);
 }
 

@@ -27,6 +27,7 @@ struct run_result {
     uint64_t steps, events, digest;
     uint64_t liveness_us; /* The length of the liveness phase, in virtual time. */
     uint64_t counts[COVERAGE_POINT_COUNT];
+    struct circumstances circumstances;
 };
 
 /* The fault phase also ends after this many events for each step that it was to have: otherwise

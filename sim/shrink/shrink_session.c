@@ -22,6 +22,7 @@ struct session {
     const struct shrink_input *input;
     struct shrink_state *state;
     struct simulator simulator, *reference;
+    struct cluster_place place; /* Of that simulator, for the node that a crash involves. */
     struct shrinker shrinker;
     bool is_shrinking;        /* The shrinker has a scenario. */
     struct signature failure; /* That of the input. */
@@ -181,6 +182,8 @@ static bool finish(struct session *a) {
     begin(a, &a->best);
     bool is_valid = annotate_scenario(k, a->is_minimal);
     if (a->state->is_confirming && strcmp(k->final.name, a->failure.name) != 0) is_valid = false;
+    if (a->state->is_confirming && signature_is_known(&k->final, a->failure.known))
+        is_valid = false;
     a->state->is_confirming = false;
     a->best = shrink_end(k);
     if (is_valid) publish(a->state, &a->best, &k->final);
@@ -197,6 +200,7 @@ static void shrink_input(struct session *a, struct recording *recorded) {
         a->reference = &reference;
     }
     a->failure = recorded->failure;
+    if (!signature_is_known(&a->failure, input->known)) a->failure.known = input->known;
     t->worker_count = node_is_external(input->impl) ? input->workers : 0;
     t->work = 0;
     t->work_max = input->budget;
@@ -223,7 +227,8 @@ void shrink_session_run(const struct shrink_input *input, struct shrink_state *s
     struct recording recorded;
     a.input = input;
     a.state = state;
-    supervisor_simulator_new(&a.simulator, input->impl, input->enabled, NULL);
+    supervisor_simulator_new(&a.simulator, input->impl, input->enabled, &a.place);
+    a.simulator.cluster->place = &a.place;
     a.shrinker.trials.simulator = &a.simulator;
     a.shrinker.trials.progress = report_progress;
     a.shrinker.trials.context = &a;

@@ -12,6 +12,8 @@ struct shrink_input {
     const struct node_impl *impl;
     const struct node_impl *reference; /* A correct implementation, or NULL (shrink.h). */
     check_set enabled;                 /* Checks. */
+    /* A failure that these entries do not accept never shrinks into one that they do; may be NULL. */
+    const struct known_list *known;
     struct cluster_config config;
     struct choices choices;
     const struct scenario *scenario;

@@ -309,6 +309,7 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     fault_summary_begin(&faults);
     simulator->cluster->observer = &faults.observer;
     k->failure = play(k, simulator, &k->scenario, k->played, &result);
+    k->failure.known = wanted != NULL ? wanted->known : NULL;
     simulator->cluster->observer = NULL;
     fault_summary_end(&faults, simulator->cluster);
     k->original_faults = faults.seen;

@@ -6,13 +6,16 @@
 #include <string.h>
 
 #include "crash_trap.h"
+#include "known.h"
 #include "node_pair.h"
 #include "node_traits.h"
 #include "shared_object.h"
 #include "text.h"
 
-struct signature signature_of_death(int signal_number, const struct crash *crash) {
+struct signature signature_of_death(int signal_number, const struct crash *crash,
+                                    const struct cluster_place *place) {
     struct signature f = {.is_found = true, .signal_number = signal_number, .crash = *crash};
+    if (place != NULL) f.circumstances = circumstances_of_death(&place->circumstances, place->node);
     struct text t = text_begin(f.sentence, sizeof f.sentence);
     if (crash->assertion[0] != 0) text_add(&t, "%s", crash->assertion);
     else if (signal_number == SIGVTALRM) text_add(&t, "a node hangs");
@@ -24,10 +27,11 @@ struct signature signature_of_death(int signal_number, const struct crash *crash
 struct signature signature_of(const struct simulator *s, const struct violation *violation,
                               int signal_number, const struct crash *crash) {
     struct signature f = {.is_found = violation->is_found};
-    if (signal_number != 0) return signature_of_death(signal_number, crash);
+    if (signal_number != 0) return signature_of_death(signal_number, crash, s->cluster->place);
     if (!f.is_found) return f;
     f.check = violation->check;
     f.violation = *violation;
+    f.circumstances = circumstances_of(&s->cluster->circumstances, violation);
     struct text name = text_begin(f.name, sizeof f.name);
     violation_add_signature(&name, violation);
     if (violation_waiting_for(violation) != NULL) f.waits = describe_waits(s->cluster);
@@ -53,8 +57,21 @@ bool signature_involves_machine(const struct signature *f, const struct node_imp
     return node_has_machine(impl) || check_table[f->check].group == CHECK_GROUP_MACHINE;
 }
 
+bool signature_is_known(const struct signature *f, const struct known_list *known) {
+    if (known == NULL) return false;
+    if (f->signal_number == 0)
+        return known_find_signature(known, f->name, &f->circumstances) != NULL;
+    struct finding death = {.kind = f->signal_number == SIGVTALRM ? FINDING_HUNG : FINDING_ABORTED,
+                            .result.circumstances = f->circumstances,
+                            .signal = f->signal_number != CRASH_TRAP_EXITED ? f->signal_number : 0,
+                            .exit_status = f->crash.exit_status};
+    memcpy(death.site, f->crash.site, sizeof death.site - 1);
+    return known_find(known, &death) != NULL;
+}
+
 bool signature_matches(const struct signature *a, const struct signature *b) {
     if (!a->is_found || !b->is_found || a->signal_number != b->signal_number) return false;
+    if (signature_is_known(a, b->known)) return false;
     if (a->signal_number != 0)
         return strcmp(a->crash.site, b->crash.site) == 0 && a->crash.position == b->crash.position;
     return strcmp(a->name, b->name) == 0 && (a->waits & ~b->waits) == 0;

@@ -74,11 +74,12 @@ static void execute(void *context) {
 static void execute_here(struct simulator *s, struct trial *t, const struct signature *wanted) {
     struct crash crash;
     struct execution e = {t, s};
+    struct cluster_place *place = s->place;
     int signal_number = signature_trap(wanted, s, execute, &e, HANG_SECONDS, &crash);
     s->events_max = NULL;
-    s->place = s->cluster->place = NULL;
+    s->place = s->cluster->place = place;
     if (signal_number == 0) return;
-    t->failure = signature_of_death(signal_number, &crash);
+    t->failure = signature_of_death(signal_number, &crash, &t->place);
     t->events = t->steps = t->place.step;
 }
 
@@ -147,12 +148,14 @@ static void assign(struct trial_workers *w, struct worker *worker, struct slot *
     send_byte(worker->socket, (uint8_t)(slot - w->slots));
 }
 
-static struct signature failure_of(const struct subprocess *p) {
+static struct signature failure_of(const struct subprocess *p, const struct cluster_place *place) {
     struct crash crash = p->progress->crash;
-    if (p->state == SUBPROCESS_HUNG) return signature_of_death(SIGVTALRM, &(struct crash){0});
+    if (p->state == SUBPROCESS_HUNG)
+        return signature_of_death(SIGVTALRM, &(struct crash){0}, place);
+    crash.exit_status = p->exit_status;
     /* The node may have overwritten the terminators. */
     crash.site[sizeof crash.site - 1] = crash.assertion[sizeof crash.assertion - 1] = 0;
-    return signature_of_death(p->signal != 0 ? p->signal : CRASH_TRAP_EXITED, &crash);
+    return signature_of_death(p->signal != 0 ? p->signal : CRASH_TRAP_EXITED, &crash, place);
 }
 
 /* The trial is repeated if its death may have another cause: a signal from outside, or what earlier
@@ -165,7 +168,7 @@ static void handle_death(struct trial_workers *w, struct worker *worker) {
     worker->slot = NULL;
     slot->is_running = false;
     if (t->has_ended || slot->wanted == NULL) return;
-    t->failure = failure_of(&worker->process);
+    t->failure = failure_of(&worker->process, &t->place);
     t->events = t->steps = t->place.step;
     bool is_expected = t->has_begun && signature_matches(&t->failure, slot->wanted);
     bool is_doubtful =

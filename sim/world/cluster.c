@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "command.h"
+#include "declared_options.h"
 
 #define ACTION_ROW(type, words, ...) {.text = (words), .operand = OPERAND_##__VA_ARGS__},
 const struct action_row action_table[ACTION_TYPE_COUNT] = {ACTION_ROWS(ACTION_ROW)};
@@ -52,4 +53,37 @@ void cluster_add_side_action(struct cluster *c, struct action side_action,
     side_action.at_us = c->clock_us;
     if (packet != NULL) packet_keep(packet, &c->action.side_packets[c->action.side_count]);
     c->action.sides[c->action.side_count++] = side_action;
+}
+
+/* ---- circumstances ---- */
+
+static void publish_circumstances(const struct cluster *c) {
+    if (c->place != NULL) c->place->circumstances = c->circumstances;
+}
+
+void cluster_begin_circumstances(struct cluster *c) {
+    c->circumstances = (struct circumstances){.config = c->config,
+                                              .voter_counts = (uint64_t)1 << c->config.nodes,
+                                              .voters = cluster_voters(c)};
+    const struct host_impl *host = node_declarations(c->impl);
+    for (uint32_t i = 0; i < declared_options_count(host); i++)
+        option_values_set(&c->circumstances.defaults, host->options[i].name,
+                          host->options[i].values[0]);
+    publish_circumstances(c);
+}
+
+void cluster_meet(struct cluster *c, enum met_event event, node_set nodes) {
+    c->circumstances.met[event] |= nodes;
+    if (c->place != NULL) c->place->circumstances.met[event] |= nodes;
+}
+
+void cluster_meet_members(struct cluster *c, const struct node_members *m, bool is_joint) {
+    struct circumstances *run = &c->circumstances;
+    node_set voters = m->voters & cluster_ids(c);
+    run->met[MET_REMOVAL] |= run->voters & ~voters;
+    run->met[MET_LEARNER] |= m->learners & cluster_ids(c);
+    if (is_joint) run->met[MET_JOINT] = cluster_ids(c);
+    run->voters |= voters;
+    if (voters != 0) run->voter_counts |= (uint64_t)1 << node_set_count(voters);
+    publish_circumstances(c);
 }

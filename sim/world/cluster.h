@@ -10,6 +10,7 @@
 
 #include "action.h"
 #include "choice.h"
+#include "circumstances.h"
 #include "client_state.h"
 #include "config.h"
 #include "coverage_point.h"
@@ -53,6 +54,7 @@ struct cluster_place {
     node_id source;   /* The sender of a packet; 0: no packet. */
     bool is_probe;    /* The node is a copy that starts as after a power loss (probe.h). */
     char losses[128]; /* If so, what that power loss would lose. */
+    struct circumstances circumstances; /* A copy of those of the cluster. */
 };
 enum {
     CLUSTER_PLACE_START = NODE_FAILED + 1,
@@ -187,6 +189,7 @@ struct cluster {
     struct delivery deliveries[CLUSTER_DELIVERIES_MAX]; /* By step, as a ring (transport.c). */
     /* Coverage counters. They decide nothing (tests/source/modules.sh). */
     uint64_t counts[COVERAGE_POINT_COUNT];
+    struct circumstances circumstances; /* They decide nothing either (cluster.c). */
 };
 
 /* Forgets the memory of a node that was interrupted for good within a call, by a signal: nothing in
@@ -214,6 +217,12 @@ static inline bool cluster_may_stall(const struct cluster *c, node_id id) {
 static inline void cluster_cover(struct cluster *c, enum coverage_point event) {
     c->counts[event]++;
 }
+/* Begins the circumstances of a run, whose configuration is set. */
+void cluster_begin_circumstances(struct cluster *c);
+/* Notes that the nodes have met the event. Call it before a node handles the event, and may die of it. */
+void cluster_meet(struct cluster *c, enum met_event event, node_set nodes);
+/* Notes a configuration that a leader has accepted or appended. */
+void cluster_meet_members(struct cluster *c, const struct node_members *m, bool is_joint);
 /* A new fact of the step record; the caller fills what its type says. */
 static inline struct fact *record_add(struct cluster *c, enum fact_type type, node_id id) {
     assert(c->record.fact_count < RECORD_FACTS_MAX);

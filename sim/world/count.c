@@ -8,6 +8,9 @@ void count_members(struct cluster *c, node_id id, const struct node_members *bef
     if (m->learners != 0) cluster_cover(c, COVERAGE_LEARNER);
     if (cluster_view(c, id)->role != NODE_LEADER) return;
     cluster_cover(c, COVERAGE_CHANGE);
+    /* Before any request, a leader can only append the first configuration, perhaps voter by voter. */
+    if (c->circumstances.met[MET_MEMBERSHIP_CHANGE] != 0)
+        cluster_meet_members(c, m, m->outgoing != 0);
     if (m->outgoing != 0) cluster_cover(c, COVERAGE_CHANGE_JOINT);
     else if (before->outgoing != 0) cluster_cover(c, COVERAGE_JOINT_LEFT);
     if (!((m->voters | m->outgoing) >> id & 1)) cluster_cover(c, COVERAGE_LEADER_REMOVED);
@@ -86,6 +89,7 @@ static void count_roles(struct cluster *c, node_id id, const struct node_view *b
     if (is_new_term || is_new_role || before->transfer != after->transfer)
         count_transfer(c, id, before);
     if (!is_new_term && !is_new_role) return;
+    if (before->role == NODE_LEADER) cluster_meet(c, MET_STEP_DOWN, node_bit(id));
     bool stands = after->role == NODE_PRECANDIDATE || after->role == NODE_CANDIDATE;
     if (before->role == NODE_CANDIDATE && stands && (is_new_term || is_new_role))
         cluster_cover(c, COVERAGE_SPLIT_VOTE);

@@ -77,6 +77,7 @@ static void corrupt_if_chosen(struct cluster *c, node_id id) {
     struct action corruption = {.type = ACTION_CORRUPT, .node = id};
     if (!downtime_choose_corruption(c, &corruption, false)) return;
     if (c->disks[id].is_damaged) cluster_cover(c, COVERAGE_CORRUPTED_UNWRITTEN);
+    cluster_meet(c, MET_CORRUPTION, node_bit(id));
     c->disk_driver->perform(c, &corruption);
     if (c->observer != NULL) cluster_add_side_action(c, corruption, NULL);
 }

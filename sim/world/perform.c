@@ -36,6 +36,7 @@ static enum action_status fail(struct cluster *c, node_id id) {
     struct node_event event = {.type = NODE_FAILED};
     if (c->disks[id].pending == 0) return ACTION_TOO_FEW_WRITES;
     cluster_cover(c, COVERAGE_WRITE_FAILED);
+    cluster_meet(c, MET_DISK_ERROR, node_bit(id));
     if (c->impl->supports & NODE_HEARS_FAILURES) {
         event.u.failed = writes_fail(c, id);
         return step_node(c, id, &event);
@@ -86,7 +87,11 @@ static enum action_status reconfigure(struct cluster *c, const struct action *a)
     event.u.change.voters = a->u.wanted.voters;
     event.u.change.learners = a->u.wanted.learners;
     event.u.change.is_joint = a->u.wanted.is_joint;
-    return step_node(c, a->node, &event);
+    process_step(c, a->node, &event);
+    const struct node_members wanted = {.voters = a->u.wanted.voters,
+                                        .learners = a->u.wanted.learners};
+    if (!c->effects.refused) cluster_meet_members(c, &wanted, a->u.wanted.is_joint);
+    return ACTION_OK;
 }
 
 static enum action_status transfer(struct cluster *c, const struct action *a) {
@@ -228,11 +233,27 @@ static enum action_status end_faults(struct cluster *c) {
 
 /* ---- all of them ---- */
 
+/* The other events of circumstances.h also happen without an action of their own. */
+static void meet_fault(struct cluster *c, const struct action *a, enum fault_kind fault) {
+    const node_set node = node_bit(a->node);
+    switch (fault) {
+    case FAULT_SNAPSHOT: cluster_meet(c, MET_SNAPSHOT, node); return;
+    case FAULT_TRANSFER: cluster_meet(c, MET_TRANSFER, node | node_bit(a->source)); return;
+    case FAULT_MEMBERSHIP: cluster_meet(c, MET_MEMBERSHIP_CHANGE, cluster_ids(c)); return;
+    case FAULT_WRITE: cluster_meet(c, MET_DISK_ERROR, node); return;
+    case FAULT_CORRUPTION: cluster_meet(c, MET_CORRUPTION, node); return;
+    case FAULT_CLOCK: cluster_meet(c, MET_CLOCK_FAULT, node); return;
+    case FAULT_SCHEDULE: cluster_meet(c, MET_TASK_DELAY, node); return;
+    default: return;
+    }
+}
+
 static enum action_status perform(struct cluster *c, const struct action *a, uint32_t slot) {
     const struct action_row *row = &action_table[a->type];
     struct process *p = &c->processes[a->node];
     if (row->needs_up && !p->is_alive) return ACTION_NODE_DOWN;
     if (row->needs_down && p->is_alive) return ACTION_NODE_UP;
+    if (row->fault != FAULT_NONE) meet_fault(c, a, row->fault);
     switch (a->type) {
     case ACTION_DELIVER: return deliver(c, slot);
     case ACTION_TIMEOUT:

@@ -129,7 +129,7 @@ cp actions old/actions/bad
 expect 0 "64 passed, 0 failed, 1 known" "$@" --known known old
 has lists "--accept=configuration/*"
 cmp actions old/failing/crash-3 || fail "an input of the corpus was lost"
-target fuzz_cluster 'echo "raftsim-accepted configuration/any"'
+target fuzz_cluster 'echo "raftsim-accepted 0 configuration/any"'
 expect 3 "inconclusive: every run ended in a known finding" "$@" --known known old
 echo "vote-once/* | another bug" >known
 cp actions old/actions/bad

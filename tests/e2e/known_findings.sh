@@ -10,6 +10,7 @@ exits 1 run "$@" --keep-going --format json
 cp out all.json
 failures=$(query 'summary.failures')
 old=$(query 'findings | map(select(.signature == "commit-quorum/old-term-entry")) | length')
+seeds=$(query 'findings | map(select(.signature == "commit-quorum/old-term-entry") | .seed) | .[:8]')
 [ "$old" -gt 1 ] || fail "the campaign has only $old findings"
 
 # The printed line accepts the finding, once it has a reason.
@@ -19,7 +20,7 @@ rejects "known:1: the entry needs a reason" run "$@" --known known
 printf '\357\273\277# Saved on Windows.\r\n\r\ncommit-quorum/* | issue <7>\r\nundecided | a full log\r\nhung | never\r\n' >known
 for jobs in 1 3; do
     expect_json 0 "(findings | length) == 0 and (summary | .runs == 100 and .failures == 0 and .known == $failures and
-        .known_entries[\"commit-quorum/*\"] == {reason: \"issue <7>\", runs: $old})" run "$@" --known known -j $jobs --out clean
+        .known_entries[\"commit-quorum/*\"] == {reason: \"issue <7>\", runs: $old, seeds: $seeds})" run "$@" --known known -j $jobs --out clean
 done
 [ ! -e clean ] || fail "a known finding was saved"
 expect 0 "known: $old x commit-quorum/*: issue <7>" run "$@" --known known --junit known.xml
@@ -59,14 +60,43 @@ exits 1 run "$@" --format json
 cp out stopped.json
 expect 3 "a shard stopped at a known finding" merge stopped.json --known known
 
-# An entry is stale if its scenario no longer fails in that way. The node that the scenario names is not loaded.
+# An entry is stale if its scenario passes. The node that the scenario names is not loaded.
 mkdir list
 edit "$root/fuzz/mutants/scenarios/C01.scn" list/bug.scn 's,^node .*,node ./missing.so,'
 printf 'commit-quorum/old-term-entry | figure 8 | bug.scn\nundecided | a full log\n' >list/known
 exits 0 run "$@" --known list/known
-rejects "list/known:1: stale entry: list/bug.scn no longer fails" run --known list/known
-echo "vote-once/* | wrong | bug.scn" >list/known
-rejects "now fails with commit-quorum/old-term-entry" run "$@" --known list/known
+expect 2 "list/known:1: stale entry: list/bug.scn no longer fails" run --seeds 1..3 --known list/known
+rejects "stale entry" check-node raft --known list/known
+exits 2 run --seeds 1..3 --known list/known --format json
+cp out stale.json
+expect 2 "stale entry" merge stale.json
+# A new bug may be why the scenario passes, so its finding decides the exit code.
+expect 1 "stale entry" run --node hosted:P03 --seeds 1..3 --no-shrink --known list/known
+prints "violation promise-durable"
+
+# A scenario that fails in another way is a new finding, in every format and after a merge.
+printf 'vote-once/* | wrong | bug.scn\ncommit-quorum/* | all\n' >list/known
+expect 1 "list/known:1: new finding: list/bug.scn now fails with commit-quorum/old-term-entry" run "$@" --known list/known --junit other.xml
+valid_junit other.xml
+has other.xml '<failure type="known-scenario"'
+command_exits 1 sh -c "$(sed -n 's/.*; reproduce: //p' err)"
+prints "commit-quorum"
+for shard in 1 2; do
+    expect_json 1 'records("error") | map([.kind, .exit]) == [["known-scenario", 1]]' run "$@" --known list/known --shard $shard/2
+    cp out $shard.json
+done
+expect_json 1 'records("error") | length == 1' merge 1.json 2.json
+expect 1 "new finding" check-node mutant:C01 --known list/known
+printf 'commit-quorum/old-term-entry | wrong | bug.scn | when voters=1\ncommit-quorum/* | all\n' >list/known
+expect 1 "old-term-entry, but without 'voters=1' (the run had " run "$@" --known list/known
+echo "vote-once/* | wrong | $root/fuzz/mutants/scenarios/C10.scn" >list/known
+expect 3 "now fails with progress/" run --node mutant:C10 --seeds 1..1 --no-shrink --known list/known
+
+# The first three fields mean what they always did, whatever their text.
+cp list/bug.scn list/harmless
+cp list/bug.scn 'list/when a, b=1'
+printf 'commit-quorum/old-* | rate 1/2 | harmless\ncommit-quorum/* | when #1, "a" = b | when a, b=1\npanic/*crc-mismatch* | wildcards |\n' >list/known
+expect 0 "known: $old x commit-quorum/old-*: rate 1/2" run "$@" --known list/known
 echo "vote-once/* | wrong | gone.scn" >list/known
 expect 2 "list/gone.scn" run --known list/known
 
@@ -80,7 +110,10 @@ nondeterminism | flaky;nondeterminism cannot be accepted
 vote-once | whole;the pattern is incomplete
 vote-once/typo | reason;no such message
 vote-once/*;needs a reason
-hung | a | b | c;too many fields
+vote-once/*typo | reason;no such message
+panic/typo*crc | reason;no such message
+hung | a | b | c;each field is 'when CONDITIONS'
+hung | a | | harmless | harmless;two clauses of the same kind
 hung | a\nhung | b;bad:2: an earlier entry has the same pattern
 h\0000u;zero byte
 END

@@ -38,13 +38,12 @@ static const struct known_entry *accept_known(const struct options *o,
     return entry;
 }
 
-static void print_known_line(const struct scenario_job_result *r) {
+static void print_known_line(const struct options *o, const struct scenario_job_result *r) {
     struct finding finding;
-    char signature[FINDING_SIGNATURE_MAX];
+    struct finding_known known;
     if (!scenario_finding(r, &finding)) return;
-    finding_signature(&finding, signature);
-    fputs("    ", stdout);
-    finding_print_known_line(signature);
+    finding_relate_in(&finding, &(struct finding_context){.known = o->campaign.known}, &known);
+    finding_print_known("      ", &known);
 }
 
 /* ---- conformance tests ---- */
@@ -91,8 +90,8 @@ static void explain_failure(const struct options *o, const struct node_test *tes
 }
 
 /* Several tests often fail for the same reason, which is printed once. */
-static void print_failure(const struct node_test *test, const struct test_failure *f,
-                          struct test_totals *totals) {
+static void print_failure(const struct options *o, const struct node_test *test,
+                          const struct test_failure *f, struct test_totals *totals) {
     if (strcmp(f->reason, totals->last_reason) == 0) {
         printf("      as above\n");
         return;
@@ -105,7 +104,7 @@ static void print_failure(const struct node_test *test, const struct test_failur
     if ((is_first || test->difference != NULL) && test->hint != NULL)
         printf("      hint: %s\n", test->hint);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
-    if (test->difference == NULL) print_known_line(&test->result);
+    if (test->difference == NULL) print_known_line(o, &test->result);
 }
 
 static void report_test(const struct options *o, const struct node_test *test,
@@ -147,7 +146,7 @@ static void report_test(const struct options *o, const struct node_test *test,
            verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
     if (test->missing != NULL) printf(": needs %s", test->missing);
     putchar('\n');
-    if (has_failed) print_failure(test, &f, totals);
+    if (has_failed) print_failure(o, test, &f, totals);
 }
 
 static void print_totals(const struct options *o, const struct node_impl *impl,
@@ -345,7 +344,8 @@ enum exit_code command_check_node(const struct options *o) {
     struct options options = *o;
     struct known_list known;
     options.campaign.known = &known;
-    enum exit_code code = known_option_load(o, impl, &known);
+    if (!known_option_load(o, &known)) return EXIT_USAGE;
+    enum exit_code code = known_option_verify(o, &known, impl);
     if (code == EXIT_PASSED)
         code = o->campaign.has_known_bugs ? check_known_bugs(&options, impl)
                                           : check_conformance(&options, impl);

@@ -139,9 +139,10 @@ static bool count_failure(struct fuzzing *f, const char *signature, struct known
     return finding_table_add(&f->groups, signature, f->failed++);
 }
 
-static void on_accepted(void *context, const char *signature) {
+/* The entries of the file come first in the list of start_fuzzer(). */
+static void on_accepted(void *context, size_t index, const char *signature) {
     struct fuzzing *f = context;
-    count_failure(f, signature, known_find_signature(&f->known, signature));
+    count_failure(f, signature, index < f->known.count ? &f->known.entries[index] : NULL);
 }
 
 /* ---- fuzzing ---- */
@@ -157,11 +158,13 @@ static double seconds_left(const struct fuzzing *f) {
 }
 
 static void start_fuzzer(struct fuzzing *f, uint32_t index) {
-    const char *accepted[KNOWN_ENTRIES_MAX + SIGNATURES_MAX];
+    struct fuzzer_accepted accepted[KNOWN_ENTRIES_MAX + SIGNATURES_MAX];
     size_t count = 0;
-    for (size_t i = 0; i < f->known.count; i++) accepted[count++] = f->known.entries[i].pattern;
+    for (size_t i = 0; i < f->known.count; i++)
+        accepted[count++] =
+            (struct fuzzer_accepted){f->known.entries[i].pattern, &f->known.entries[i].conditions};
     for (size_t i = 0; i < f->groups.count && i < SIGNATURES_MAX; i++)
-        accepted[count++] = f->groups.rows[i].signature;
+        accepted[count++] = (struct fuzzer_accepted){f->groups.rows[i].signature, NULL};
     struct fuzzer_options options = {.target = target_of(f, index),
                                      .campaign = &f->options->campaign,
                                      .corpus = f->corpus,
@@ -190,7 +193,8 @@ static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const 
     if (entry == NULL) f->code = exit_code_worse(f->code, exit_code_of(found->finding.kind));
     if (entry == NULL && !f->options->campaign.keep_going) stop_fuzzers(f);
     if (is_new) progress_line_clear(&f->line);
-    if (is_new && !fuzz_finding_report(found, f->options)) stop_with_error(f, EXIT_INTERNAL);
+    if (is_new && !fuzz_finding_report(found, f->options, &f->known))
+        stop_with_error(f, EXIT_INTERNAL);
     else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) unlink(path);
 }
 
@@ -384,7 +388,8 @@ enum exit_code command_fuzz(const struct options *o) {
     }
     if (!check_settings(&o->campaign) || !prepare_corpus(&f)) return EXIT_USAGE;
     interrupt_catch();
-    enum exit_code code = known_option_load(o, o->campaign.impl, &f.known);
+    if (!known_option_load(o, &f.known)) return EXIT_USAGE;
+    enum exit_code code = known_option_verify(o, &f.known, o->campaign.impl);
     if (code == EXIT_PASSED) code = fuzz(&f);
     known_free(&f.known);
     finding_table_free(&f.groups);

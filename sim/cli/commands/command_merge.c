@@ -29,6 +29,13 @@ static bool path_in(const struct options *o, const char *name, const char *endin
     return false;
 }
 
+/* Only the shard had the shrunk scenario, from which it has proposed conditions. */
+static void relate(const struct merge *m, const struct merged_finding *f,
+                   struct finding_known *out) {
+    finding_relate(m->input->known, f->signature, &f->finding.result.circumstances, NULL, out);
+    if (f->known_line != NULL) snprintf(out->line, sizeof out->line, "%s", f->known_line);
+}
+
 /* Shows one finding for a group of `count`, and saves its scenario. */
 static void show_group(const struct options *o, struct merge *m, const struct merged_finding *f,
                        size_t count) {
@@ -44,7 +51,9 @@ static void show_group(const struct options *o, struct merge *m, const struct me
         output_line(stdout, "  saved run: ", f->saved_run);
         output_line(stdout, "  reproduce: ", f->again);
         output_line(stdout, "  report:    ", f->report);
-        finding_print_known_line(f->signature);
+        struct finding_known known;
+        relate(m, f, &known);
+        finding_print_known("  ", &known);
     }
     if (f->scenario == NULL) return;
     if (!path_in(o, f->stem, ".scn", path, &error) ||
@@ -85,21 +94,31 @@ static void save_junit(const struct options *o, struct merge *m, bool has_totals
     for (size_t i = 0; i < m->finding_count; i++) {
         const struct merged_finding *f = &m->findings[i];
         const char *file = f->report != NULL ? f->report : f->saved_run;
-        junit_add_merged(&j, &f->finding, f->text != NULL ? f->text : f->signature, f->again, file);
+        struct finding_known known;
+        relate(m, f, &known);
+        junit_add_merged(&j, &f->finding, f->text != NULL ? f->text : f->signature, known.unmet,
+                         f->again, file);
     }
     if (has_totals) junit_add_campaign(&j, &m->campaign, &m->result, m->seconds);
     junit_add_notices(&j, &m->verdict);
     if (!junit_end(&j, o->junit, &error)) report_error(m, "--junit", &error);
 }
 
+struct advice {
+    const struct options *options;
+    const struct merge *merge;
+};
+
+/* A merge loads no node, so it cannot shrink. */
+static void advise(void *context, const struct known_entry *entry, struct text *out) {
+    const struct advice *a = context;
+    known_option_advise(a->options->program, &a->merge->campaign, entry, out);
+}
+
 enum exit_code command_merge(const struct options *o) {
     struct merge m;
     struct known_list known;
-    enum exit_code code = known_option_load(o, NULL, &known);
-    if (code != EXIT_PASSED) {
-        known_free(&known);
-        return code;
-    }
+    if (!known_option_load(o, &known)) return EXIT_USAGE;
     struct merge_input input = {.files = o->files,
                                 .known = &known,
                                 .file_count = o->file_count,
@@ -111,7 +130,11 @@ enum exit_code command_merge(const struct options *o) {
         verdict_check_capabilities(&m.verdict, m.node.supports, &m.result.tally,
                                    o->warnings_are_errors);
     if (has_totals) verdict_check_known(&m.verdict, &m.result);
+    if (has_totals)
+        known_option_apply_rates(o, &m.campaign, &m.result, &m.verdict, advise,
+                                 &(struct advice){o, &m});
     if (is_merged) show_findings(o, &m);
+    verdict_conclude(&m.verdict);
     save_junit(o, &m, has_totals);
     struct summary summary = {.campaign = &m.campaign,
                               .result = &m.result,
@@ -122,7 +145,7 @@ enum exit_code command_merge(const struct options *o) {
     summary_print(
         has_totals ? &summary : NULL, &m.verdict,
         &(struct summary_options){o->format, o->is_quiet, github_is_wanted(o->is_github)});
-    code = m.verdict.code;
+    enum exit_code code = m.verdict.code;
     known_free(&known);
     merge_free(&m);
     return code;

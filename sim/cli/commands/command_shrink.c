@@ -1,16 +1,18 @@
 /* command_shrink.c - raftsim shrink: finds the shortest scenario that fails in the same way. */
 #include "commands.h"
 #include "interrupt.h"
+#include "known_option.h"
 #include "run_file.h"
 #include "shrink_output.h"
 #include "store.h"
 
 /* Without a result, shrinking can only begin again from the input. */
-static void report_cut(const struct options *o, const struct shrink_result *r) {
+static void report_cut(const struct options *o, const struct shrink_input *input,
+                       const struct shrink_result *r) {
     const char *output = o->output != NULL ? o->output : "shrunk.scn";
     if (r->text != NULL && o->output == NULL)
         fprintf(stderr, "raftsim: save the scenario on standard output as %s\n", output);
-    shrink_print_resume(o->program, r->text != NULL ? output : o->file, output);
+    shrink_print_resume(input, o->program, r->text != NULL ? output : o->file, output);
 }
 
 static enum exit_code show(const struct options *o, const struct shrink_result *r) {
@@ -33,13 +35,20 @@ enum exit_code command_shrink(const struct options *o) {
         return EXIT_USAGE;
     }
     if (!run_file_open(&file, o, o->file)) return EXIT_USAGE;
+    struct known_list known;
+    if (!known_option_load(o, &known)) {
+        run_file_close(&file);
+        return EXIT_USAGE;
+    }
+    file.run.known = &known;
     file.run.seconds = o->campaign.seconds;
     interrupt_catch();
     bool is_done = shrink_and_save(&file.run, o->output, &result);
     enum exit_code code = is_done ? show(o, &result) : EXIT_INTERNAL;
-    if (is_done && result.is_cut_short) report_cut(o, &result);
+    if (is_done && result.is_cut_short) report_cut(o, &file.run, &result);
     if (is_done && result.is_interrupted) code = EXIT_INTERRUPTED;
     shrink_result_free(&result);
+    known_free(&known);
     run_file_close(&file);
     return code;
 }

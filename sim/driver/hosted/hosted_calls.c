@@ -66,6 +66,16 @@ static void block_for_restore(struct cluster *c, node_id id) {
     if (may_block(c, h, p->applied)) p->resume_us = c->clock_us + c->config.install_us;
 }
 
+/* A node that restarts from a snapshot, and has never taken one, had received it just before its crash.
+ * A snapshot at index 1 only holds the first configuration. */
+static void meet_restore(struct cluster *c, node_id id, uint64_t index) {
+    const struct process *p = &c->processes[id];
+    bool is_first = !node_set_has(c->circumstances.met[MET_SNAPSHOT], id);
+    if (!p->has_started && !(is_first && p->start_count > 1 && index > 1)) return;
+    cluster_meet(c, MET_SNAPSHOT, node_bit(id));
+    cluster_meet(c, MET_INSTALL, node_bit(id));
+}
+
 static void restore_snapshot(struct cluster *c, node_id id, const struct call *call) {
     struct process *p = &c->processes[id];
     struct fact *fact = record_add(c, FACT_RESTORE, id);
@@ -75,6 +85,7 @@ static void restore_snapshot(struct cluster *c, node_id id, const struct call *c
     fact->u.restore.is_whole = call->u.restore.is_whole;
     c->effects.apply_snapshot = true;
     if (p->has_started) cluster_cover(c, COVERAGE_SNAPSHOT_INSTALLED);
+    meet_restore(c, id, call->u.restore.index);
     if (hosted_calls_is_restore_slow(c, id)) block_for_restore(c, id);
 }
 
@@ -160,6 +171,7 @@ void hosted_calls_carry_out(struct cluster *c, node_id id, struct instance *in,
     case CALL_SNAPSHOT:
         c->processes[id].compacted = c->processes[id].applied;
         cluster_cover(c, COVERAGE_SNAPSHOT_TAKEN);
+        cluster_meet(c, MET_SNAPSHOT, node_bit(id));
         return;
     case CALL_RESTORE: restore_snapshot(c, id, call); return;
     case CALL_REPLY: reply(c, id, call, asked); return;

@@ -30,6 +30,8 @@ void applier_restore(struct cluster *c, node_id id) {
     p->state = s->state;
     p->taken.index = 0; /* The state that is being written is that of another machine. */
     cluster_cover(c, COVERAGE_SNAPSHOT_INSTALLED);
+    cluster_meet(c, MET_SNAPSHOT, node_bit(id));
+    cluster_meet(c, MET_INSTALL, node_bit(id));
     struct fact *fact = record_add(c, FACT_RESTORE, id);
     fact->u.restore.snapshot = *s;
     fact->u.restore.is_whole =

@@ -1,0 +1,35 @@
+/* known_rate.h - the rates of known findings. A new bug that has the signature and the conditions of
+ * an entry shows only in the number of runs that the entry accepts.
+ *
+ * A rate and the count of a campaign are two samples, so Fisher's exact test compares them: it allows
+ * for the error of both, however small they are. The entries share one risk of a false alarm. */
+#ifndef KNOWN_RATE_H
+#define KNOWN_RATE_H
+
+#include "known.h"
+#include "verdict.h"
+
+/* An unchanged node fails fewer than one in this many campaigns by chance. */
+enum { KNOWN_RATE_CAMPAIGNS = 1000 };
+
+/* Returns the probability that at least `runs` of all the runs with a finding fall to the campaign's
+ * `seeds`, if both samples have the same true rate. It is 1 if the campaign's share is not higher. */
+double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint64_t seeds);
+
+/* Returns false if the campaign is no sample for any rate. Adds a warning if it would pass without
+ * testing the rates that it has, unless it is a shard or a short trial. */
+bool known_rates_are_testable(const struct campaign *c, const struct campaign_result *r,
+                              struct verdict *v);
+/* True if the entry has accepted significantly more of that many runs than its rate. */
+bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
+                            uint64_t seeds);
+/* Adds the error of such an entry, whose text ends with `advice`. */
+void known_rate_report(const struct known_list *list, const struct known_entry *entry,
+                       uint64_t seeds, const char *advice, struct verdict *v);
+
+/* Replaces the rates in the file by the counts of the campaign, and keeps all other bytes. If that is
+ * impossible, the file stays as it is, and the verdict gets an error. */
+void known_rates_update(const struct campaign *c, const struct campaign_result *r,
+                        struct verdict *v);
+
+#endif

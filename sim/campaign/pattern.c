@@ -1,0 +1,88 @@
+/* pattern.c - validates patterns, and matches signatures against them. */
+#include "pattern.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "finding.h"
+#include "text.h"
+
+/* Only the last `*` is ever retried, so the time is at most the product of the lengths. */
+static bool glob(const char *pattern, size_t length, const char *text) {
+    size_t at = 0, after_star = 0;
+    const char *retry = NULL;
+    while (*text != 0) {
+        if (at < length && pattern[at] == '*') {
+            after_star = ++at;
+            retry = text;
+        } else if (at < length && pattern[at] == *text) {
+            at++;
+            text++;
+        } else if (retry != NULL) {
+            at = after_star;
+            text = ++retry;
+        } else {
+            return false;
+        }
+    }
+    while (at < length && pattern[at] == '*') at++;
+    return at == length;
+}
+
+/* The third part of a signature is any text. If the message has one, the rest of the pattern can
+ * therefore match after a `*` within the second part. */
+static bool may_match(const char *pattern, const struct violation_message *message) {
+    size_t length = strcspn(pattern, "/"), star = strcspn(pattern, "*");
+    if (glob(pattern, length, message->id)) return true;
+    bool has_third_part = message->check == CHECK_PROGRESS || strstr(message->template, "{kind}");
+    return has_third_part && star < length && strncmp(pattern, message->id, star) == 0;
+}
+
+/* A wider pattern would also accept raftsim's own assertions. */
+static bool is_one_crash(const char *rest) {
+    const char *site = rest + strcspn(rest, "/*");
+    return *site == 0 || (*site == '/' && site[strspn(site, "/*")] != 0);
+}
+
+/* The first part must be spelled out. Then no pattern accepts everything, and none matches
+ * nondeterminism. */
+const char *pattern_problem(const char *pattern) {
+    char name[64];
+    enum check_id check;
+    size_t length = strcspn(pattern, "/");
+    const char *rest = pattern[length] == '/' ? pattern + length + 1 : NULL;
+    snprintf(name, sizeof name, "%.*s", (int)length, pattern);
+    if (strcmp(name, finding_kind_name(FINDING_NONDETERMINISTIC)) == 0)
+        return "nondeterminism cannot be accepted";
+    if (strcmp(name, finding_kind_name(FINDING_HUNG)) == 0 ||
+        strcmp(name, finding_kind_name(FINDING_UNDECIDED)) == 0)
+        return rest == NULL ? NULL : "this signature has only one part";
+    bool is_crash = strcmp(name, finding_kind_name(FINDING_ABORTED)) == 0;
+    if (!is_crash && !check_find(name, &check))
+        return "a pattern starts with the name of a check, aborted, hung or undecided";
+    if (rest == NULL) return "the pattern is incomplete; NAME/* matches every finding of NAME";
+    if (is_crash)
+        return is_one_crash(rest) ? NULL : "a crash needs its signal, and a part of its site";
+    for (size_t i = 0; i < MESSAGE_COUNT; i++)
+        if (message_table[i].check == check && may_match(rest, &message_table[i])) return NULL;
+    return "the check has no such message; see 'raftsim list signatures'";
+}
+
+/* Stalls that wait for replies were split from these kinds, whose patterns still match them. */
+static bool matches_former(const char *pattern, const char *signature) {
+    static const char *const kinds[] = {"replication", "clients"};
+    const char *kind = strrchr(signature, '/');
+    if (strncmp(signature, "progress/", strlen("progress/")) != 0 || strcmp(kind, "/replies") != 0)
+        return false;
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        char former[FINDING_SIGNATURE_MAX];
+        struct text t = text_begin(former, sizeof former);
+        text_add(&t, "%.*s/%s", (int)(kind - signature), signature, kinds[i]);
+        if (glob(pattern, strlen(pattern), former)) return true;
+    }
+    return false;
+}
+
+bool pattern_matches(const char *pattern, const char *signature) {
+    return glob(pattern, strlen(pattern), signature) || matches_former(pattern, signature);
+}

@@ -1,0 +1,11 @@
+/* pattern.h - the pattern of a known finding: a signature in which `*` stands for any text. */
+#ifndef PATTERN_H
+#define PATTERN_H
+
+#include <stdbool.h>
+
+/* Returns the reason why a file may not have the pattern, or NULL if it is valid. */
+const char *pattern_problem(const char *pattern);
+bool pattern_matches(const char *pattern, const char *signature);
+
+#endif
