@@ -182,7 +182,7 @@ static bool finish(struct session *a) {
     begin(a, &a->best);
     bool is_valid = annotate_scenario(k, a->is_minimal);
     if (a->state->is_confirming && strcmp(k->final.name, a->failure.name) != 0) is_valid = false;
-    if (a->state->is_confirming && signature_is_known(&k->final, a->failure.known))
+    if (a->state->is_confirming && signature_is_known(&k->final, k->failure.known))
         is_valid = false;
     a->state->is_confirming = false;
     a->best = shrink_end(k);
@@ -200,7 +200,7 @@ static void shrink_input(struct session *a, struct recording *recorded) {
         a->reference = &reference;
     }
     a->failure = recorded->failure;
-    if (!signature_is_known(&a->failure, input->known)) a->failure.known = input->known;
+    a->failure.known = input->known;
     t->worker_count = node_is_external(input->impl) ? input->workers : 0;
     t->work = 0;
     t->work_max = input->budget;

@@ -309,7 +309,6 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     fault_summary_begin(&faults);
     simulator->cluster->observer = &faults.observer;
     k->failure = play(k, simulator, &k->scenario, k->played, &result);
-    k->failure.known = wanted != NULL ? wanted->known : NULL;
     simulator->cluster->observer = NULL;
     fault_summary_end(&faults, simulator->cluster);
     k->original_faults = faults.seen;
@@ -318,7 +317,13 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     k->events = simulator->cluster->events;
     trials_count(&k->trials, k->events);
     name_packets(k, &k->scenario, k->played);
-    return wanted != NULL ? signature_matches(&k->failure, wanted) : k->failure.is_found;
+    if (wanted == NULL) return k->failure.is_found;
+    /* A scenario that is known from the start may stay so. Even the recording of a new finding can be,
+     * because it leaves out the settings that no node sees. */
+    struct signature goal = *wanted;
+    if (signature_is_known(&k->failure, goal.known)) goal.known = NULL;
+    k->failure.known = goal.known;
+    return signature_matches(&k->failure, &goal);
 }
 
 struct scenario shrink_end(struct shrinker *k) {

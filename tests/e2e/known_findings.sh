@@ -71,11 +71,11 @@ exits 2 run --seeds 1..3 --known list/known --format json
 cp out stale.json
 expect 2 "stale entry" merge stale.json
 # A new bug may be why the scenario passes, so its finding decides the exit code.
-expect 1 "stale entry" run --node hosted:P03 --seeds 1..3 --no-shrink --known list/known
-prints "violation promise-durable"
+expect 1 "stale entry" run --node hosted:M06 --no-shrink --known list/known
+prints "violation configuration"
 
 # A scenario that fails in another way is a new finding, in every format and after a merge.
-printf 'vote-once/* | wrong | bug.scn\ncommit-quorum/* | all\n' >list/known
+printf 'vote-once/* | wrong | bug.scn\ncommit-quorum/* | all\nundecided | full\n' >list/known
 expect 1 "list/known:1: new finding: list/bug.scn now fails with commit-quorum/old-term-entry" run "$@" --known list/known --junit other.xml
 valid_junit other.xml
 has other.xml '<failure type="known-scenario"'
@@ -87,7 +87,7 @@ for shard in 1 2; do
 done
 expect_json 1 'records("error") | length == 1' merge 1.json 2.json
 expect 1 "new finding" check-node mutant:C01 --known list/known
-printf 'commit-quorum/old-term-entry | wrong | bug.scn | when voters=1\ncommit-quorum/* | all\n' >list/known
+printf 'commit-quorum/old-term-entry | wrong | bug.scn | when voters=1\ncommit-quorum/* | all\nundecided | full\n' >list/known
 expect 1 "old-term-entry, but without 'voters=1' (the run had " run "$@" --known list/known
 echo "vote-once/* | wrong | $root/fuzz/mutants/scenarios/C10.scn" >list/known
 expect 3 "now fails with progress/" run --node mutant:C10 --seeds 1..1 --no-shrink --known list/known
@@ -95,7 +95,7 @@ expect 3 "now fails with progress/" run --node mutant:C10 --seeds 1..1 --no-shri
 # The first three fields mean what they always did, whatever their text.
 cp list/bug.scn list/harmless
 cp list/bug.scn 'list/when a, b=1'
-printf 'commit-quorum/old-* | rate 1/2 | harmless\ncommit-quorum/* | when #1, "a" = b | when a, b=1\npanic/*crc-mismatch* | wildcards |\n' >list/known
+printf 'commit-quorum/old-* | rate 1/2 | harmless\ncommit-quorum/* | when #1, "a" = b | when a, b=1\npanic/*crc-mismatch* | wildcards |\nundecided | full\n' >list/known
 expect 0 "known: $old x commit-quorum/old-*: rate 1/2" run "$@" --known list/known
 echo "vote-once/* | wrong | gone.scn" >list/known
 expect 2 "list/gone.scn" run --known list/known

@@ -38,10 +38,10 @@ static const char *describe_after(const char *statements) {
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s", errors.items[0].text);
     const struct circumstances *run = play(&s);
     struct text t = text_begin(description, sizeof description);
-    FOR_EACH_NODE(count, run->voter_counts) text_add(&t, "%u", count);
+    FOR_EACH_NODE (count, run->voter_counts) text_add(&t, "%u", count);
     for (int i = 0; i < MET_COUNT; i++) {
         if (run->met[i] != 0) text_add(&t, " %s:", met_names[i]);
-        FOR_EACH_NODE(id, run->met[i]) text_add(&t, "%u", id);
+        FOR_EACH_NODE (id, run->met[i]) text_add(&t, "%u", id);
     }
     scenario_free(&s);
     return description;
