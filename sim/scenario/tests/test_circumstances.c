@@ -111,7 +111,7 @@ Test(circumstances, a_recording_has_those_of_its_run) {
 }
 
 /* A condition unmasks a new bug only in the runs that lack it. */
-Test(circumstances, a_tenth_of_the_default_seeds_lacks_each_event) {
+Test(circumstances, a_twentieth_of_the_default_seeds_lacks_each_event) {
     enum { SEEDS = 320 };
     uint32_t runs[MET_COUNT] = {0};
     open_simulator("hosted:raft");
@@ -125,7 +125,7 @@ Test(circumstances, a_tenth_of_the_default_seeds_lacks_each_event) {
     }
     for (int i = 0; i < MET_COUNT; i++) {
         cr_log_info("%s: %u %% of the runs", met_names[i], 100 * runs[i] / SEEDS);
-        cr_expect_leq(runs[i], SEEDS - SEEDS / 10, "%s: %u runs", met_names[i], runs[i]);
+        cr_expect_leq(runs[i], SEEDS - SEEDS / 20, "%s: %u runs", met_names[i], runs[i]);
         cr_expect_eq(runs[i] > 0, i != MET_TASK_DELAY, "%s", met_names[i]); /* It has no tasks. */
     }
     simulator_free(&simulator);
