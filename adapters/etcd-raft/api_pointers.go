@@ -11,11 +11,12 @@ import (
 )
 
 type (
-	message   = *pb.Message
-	entry     = *pb.Entry
-	snapshot  = *pb.Snapshot
-	hardState = *pb.HardState
-	confState = *pb.ConfState
+	message    = *pb.Message
+	entry      = *pb.Entry
+	snapshot   = *pb.Snapshot
+	hardState  = *pb.HardState
+	confState  = *pb.ConfState
+	confChange = *pb.ConfChangeV2
 )
 
 // val reads a field, and ref makes one.
@@ -34,6 +35,11 @@ func pointer[T any](m *T) *T { return m }
 
 func singleChange(kind pb.ConfChangeType, id uint64) *pb.ConfChangeSingle {
 	return &pb.ConfChangeSingle{Type: &kind, NodeId: &id}
+}
+
+// changeV1 converts a single change to the older message.
+func changeV1(c confChange) pb.ConfChangeI {
+	return &pb.ConfChange{Type: c.Changes[0].Type, NodeId: c.Changes[0].NodeId, Context: c.Context}
 }
 
 func encode(m proto.Message) []byte { return raftsim.Get(proto.Marshal(m)) }

@@ -10,11 +10,12 @@ import (
 )
 
 type (
-	message   = pb.Message
-	entry     = pb.Entry
-	snapshot  = pb.Snapshot
-	hardState = pb.HardState
-	confState = pb.ConfState
+	message    = pb.Message
+	entry      = pb.Entry
+	snapshot   = pb.Snapshot
+	hardState  = pb.HardState
+	confState  = pb.ConfState
+	confChange = pb.ConfChangeV2
 )
 
 func val[T any](field T) T  { return field }
@@ -24,6 +25,10 @@ func pointer[T any](m T) *T { return &m }
 
 func singleChange(kind pb.ConfChangeType, id uint64) pb.ConfChangeSingle {
 	return pb.ConfChangeSingle{Type: kind, NodeID: id}
+}
+
+func changeV1(c confChange) pb.ConfChangeI {
+	return pb.ConfChange{Type: c.Changes[0].Type, NodeID: c.Changes[0].NodeID, Context: c.Context}
 }
 
 func encode(m interface{ Marshal() ([]byte, error) }) []byte { return raftsim.Get(m.Marshal()) }

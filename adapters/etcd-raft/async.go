@@ -1,45 +1,52 @@
 //go:build !noasync
 
-// These are the library's local threads. A write is visible at once, and durable later.
+// This file uses what 3.6 has added, above all the local threads of asynchronous storage writes.
 
 package main
 
 import (
-	"time"
-
 	"go.etcd.io/raft/v3"
 	"raftsim"
 )
 
-// configure sets the options of 3.6.
-func (n *node) configure(options *raft.Config, config raftsim.Config) {
-	options.StepDownOnRemoval = true
-	if config.ChunkMax%2 == 1 {
-		options.AsyncStorageWrites, n.isAsync = true, true
-		n.applyDelay = time.Duration(1 + n.host.Rand().Int63n(int64(tick)))
+const countsUnsyncedEntries = false
+
+func (n *node) configureNewer(c *raft.Config) {
+	n.isAsync = n.isOn("async-storage-writes")
+	c.AsyncStorageWrites, c.StepDownOnRemoval = n.isAsync, n.isOn("step-down-on-removal")
+	c.MaxInflightBytes = n.host.Option("max-inflight-bytes")
+	if c.MaxInflightBytes > 0 && c.MaxInflightBytes < c.MaxSizePerMsg { // The library refuses less.
+		c.MaxInflightBytes = c.MaxSizePerMsg
 	}
 }
+
+func (n *node) forgetLeader() { raftsim.Must(n.raft.ForgetLeader()) }
 
 // dispatch follows save, which has written the contents of the message to the append thread.
 func (n *node) dispatch(ready raft.Ready) {
 	for _, m := range ready.Messages {
-		switch to := val(m.To); {
-		case to == raft.LocalAppendThread && len(m.Responses) > 0:
-			n.respondAfterSync(m.Responses)
+		switch to, responses := val(m.To), m.Responses; {
+		case to == raft.LocalAppendThread && len(responses) > 0:
+			n.respondAfterSync(ready, responses)
 		case to == raft.LocalApplyThread:
-			n.applyAfterDelay(m)
+			n.enqueue(m.Entries, func() {
+				for _, r := range responses {
+					n.step(r)
+				}
+			})
 		case to != raft.LocalAppendThread:
 			n.send(m, n.promise(m))
 		}
 	}
 }
 
-func (n *node) respondAfterSync(responses []message) {
+func (n *node) respondAfterSync(ready raft.Ready, responses []message) {
 	var promises []raftsim.Promise // As of the write, because the log may have changed when it is durable.
 	for _, r := range responses {
 		promises = append(promises, n.promise(r))
 	}
 	raftsim.Must(n.AfterSync(n.disk, func() {
+		n.synced(ready)
 		for i, r := range responses {
 			if val(r.To) == n.raft.BasicStatus().ID {
 				n.step(r)
@@ -49,18 +56,4 @@ func (n *node) respondAfterSync(responses []message) {
 		}
 		n.handleReadys()
 	}))
-}
-
-func (n *node) applyAfterDelay(m message) {
-	n.After(n.applyDelay, func() {
-		for _, e := range m.Entries {
-			if val(e.Index) > n.machine.Applied() { // A snapshot may have overtaken the entry.
-				n.apply(e)
-			}
-		}
-		for _, r := range m.Responses {
-			n.step(r)
-		}
-		n.handleReadys()
-	})
 }

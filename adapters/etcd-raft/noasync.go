@@ -2,11 +2,12 @@
 
 package main
 
-import (
-	"go.etcd.io/raft/v3"
-	"raftsim"
-)
+import "go.etcd.io/raft/v3"
 
-// Before 3.6 there are no asynchronous storage writes.
-func (n *node) configure(*raft.Config, raftsim.Config) {}
-func (n *node) dispatch(raft.Ready)                    {}
+// Before 3.6, a leader's match index includes entries that it has not synced.
+const countsUnsyncedEntries = true
+
+// These versions have none of the options of async.go.
+func (n *node) configureNewer(*raft.Config) {}
+func (n *node) forgetLeader()               {}
+func (n *node) dispatch(raft.Ready)         {}

@@ -7,8 +7,8 @@ reproduces "$node" "$here"/findings/*.scn
 known_bugs 41
 "$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" --node "$node"
 "$raftsim" replay "$here"/findings/3.*/ --node "$node" --expect pass # They are fixed in the pinned version.
-for chunk in 1 2; do
-    expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --set chunk=$chunk --check-determinism
+for writes in async-storage-writes background-sync; do
+    expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --set $writes=1 --check-determinism
 done
 
 # refuses TEXT ARGUMENT... - the build exits with 3 after one line with the text.
@@ -27,7 +27,7 @@ $is_full || exit 0
 
 campaign_passes 1..2000
 # The vote is not saved.
-injected_bug_is_found 1..2000 adapter.go 's/ From: h.Vote,//' promise-durable/
+injected_bug_is_found 1..2000 storage.go 's/ From: n.hard.Vote,//' promise-durable/
 (cd "$here" && go run ./reproduce) >out 2>&1 && fail "the reproduction shows no divergence"
 grep -F 'node 1 applied "y=2", node 2 "x=1"' out || fail "the reproduction prints: $(cat out)"
 

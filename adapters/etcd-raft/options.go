@@ -1,0 +1,84 @@
+package main
+
+import (
+	"time"
+
+	"go.etcd.io/raft/v3"
+	"raftsim"
+)
+
+// README.md explains the options. Every version declares all of them, so that a scenario runs on each.
+var options = []raftsim.Option{
+	// Fields of raft.Config.
+	{Name: "async-storage-writes", Values: []uint64{0, 1}},
+	{Name: "max-size-per-msg", Values: []uint64{0, 4096, 65536}},
+	{Name: "max-committed-size-per-ready", Values: []uint64{0, 65536, 256, 1}},
+	{Name: "max-uncommitted-entries-size", Values: []uint64{0, 8192, 256}},
+	{Name: "max-inflight-bytes", Values: []uint64{0, 8192, 512, 1}},
+	{Name: "read-only-lease-based", Values: []uint64{0, 1}},
+	{Name: "disable-proposal-forwarding", Values: []uint64{0, 1}},
+	{Name: "step-down-on-removal", Values: []uint64{0, 1}},
+
+	// The application around the library.
+	{Name: "background-sync", Values: []uint64{0, 1}},
+	{Name: "send-before-sync", Values: []uint64{0, 1}},
+	{Name: "storage-after-sync", Values: []uint64{0, 1}},
+	{Name: "apply-delay-ms", Values: []uint64{0, 10, 100, 1000}},
+	{Name: "trailing-entries", Values: []uint64{0, 5000, 16, 2}},
+	{Name: "stored-snapshots", Values: []uint64{0, 1}},
+	{Name: "deferred-snapshots", Values: []uint64{0, 1}},
+	{Name: "snapshot-report-ms", Values: []uint64{0, 20, 150}},
+	{Name: "failure-detector", Values: []uint64{0, 1}},
+	{Name: "conf-change-v1", Values: []uint64{0, 1}},
+	{Name: "explicit-leave", Values: []uint64{0, 1}},
+}
+
+// usage holds the options that the adapter itself obeys.
+type usage struct {
+	isAsync, syncsInBackground, sendsBeforeSync, showsOnlySynced bool
+	sendsStoredSnapshot, defersSnapshots                         bool
+	detectsFailures, usesChangeV1, leavesExplicitly              bool
+	applyDelay, reportDelay                                      time.Duration
+	trailingEntries                                              uint64
+}
+
+func (n *node) isOn(option string) bool { return n.host.Option(option) != 0 }
+
+func (n *node) configure(config raftsim.Config) *raft.Config {
+	n.usage = usage{
+		syncsInBackground:   n.isOn("background-sync"),
+		sendsBeforeSync:     n.isOn("send-before-sync"),
+		showsOnlySynced:     n.isOn("storage-after-sync"),
+		sendsStoredSnapshot: n.isOn("stored-snapshots"),
+		defersSnapshots:     n.isOn("deferred-snapshots"),
+		detectsFailures:     n.isOn("failure-detector"),
+		usesChangeV1:        n.isOn("conf-change-v1"),
+		leavesExplicitly:    n.isOn("explicit-leave"),
+		reportDelay:         time.Duration(n.host.Option("snapshot-report-ms")) * time.Millisecond,
+		trailingEntries:     n.host.Option("trailing-entries"),
+	}
+	if limit := int64(n.host.Option("apply-delay-ms")) * int64(time.Millisecond); limit > 0 {
+		n.applyDelay = time.Duration(1 + n.host.Rand().Int63n(limit)) // Some nodes lag behind others.
+	}
+	c := &raft.Config{
+		ID: config.ID, Storage: n.storage, Applied: n.machine.Applied(), ElectionTick: electionTicks, HeartbeatTick: 1,
+		MaxInflightMsgs: config.Window, CheckQuorum: config.CheckQuorum, PreVote: config.PreVote,
+		MaxSizePerMsg:             n.host.Option("max-size-per-msg"),
+		MaxCommittedSizePerReady:  n.host.Option("max-committed-size-per-ready"),
+		MaxUncommittedEntriesSize: n.host.Option("max-uncommitted-entries-size"),
+		DisableProposalForwarding: n.isOn("disable-proposal-forwarding"),
+		Logger:                    &raft.DefaultLogger{Logger: n.host.Logger()},
+	}
+	if c.MaxSizePerMsg == 0 {
+		c.MaxSizePerMsg = uint64(config.BatchMax) * 64 // Most commands have up to 64 bytes.
+	}
+	// raftsim throttles its clients by the reported log, which lacks the entries that wait for a Ready.
+	if c.MaxUncommittedEntriesSize == 0 && (n.syncsInBackground || n.applyDelay > 0) {
+		c.MaxUncommittedEntriesSize = 8192
+	}
+	if config.Lease > 0 && n.isOn("read-only-lease-based") {
+		c.ReadOnlyOption, n.machine.ReadOutcome = raft.ReadOnlyLeaseBased, raftsim.ByLease
+	}
+	n.configureNewer(c)
+	return c
+}

@@ -1,0 +1,91 @@
+// This file has the reports for raftsim's checks.
+
+package main
+
+import (
+	"encoding/json"
+	"math"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
+	"raftsim"
+)
+
+var roles = [...]raftsim.Role{
+	raft.StatePreCandidate: raftsim.PreCandidate, raft.StateCandidate: raftsim.Candidate, raft.StateLeader: raftsim.Leader,
+}
+
+func (n *node) Status() raftsim.Status {
+	s, base := n.raft.BasicStatus(), n.stored.Metadata
+	if n.isAsync || s.RaftState == raft.StateLeader { // Others may commit entries that they have yet to save.
+		n.machine.Commit(val(s.Commit))
+	}
+	status := raftsim.Status{
+		Role: roles[s.RaftState], Term: val(s.Term), Vote: val(s.Vote), Leader: s.Lead, Transfer: s.LeadTransferee,
+		Commit: n.machine.Committed(), Base: val(base.Index), BaseTerm: val(base.Term), Last: raftsim.Get(n.log.LastIndex()),
+		Members: members(n.conf),
+	}
+	if s.RaftState == raft.StateLeader {
+		n.raft.WithProgress(func(id uint64, _ raft.ProgressType, p tracker.Progress) { status.Match[id] = p.Match })
+	} else if s.RaftState == raft.StateCandidate && status.Term != val(n.hard.Term) {
+		status.Role = raftsim.Follower // The log with which it asks for votes comes with its next Ready.
+	}
+	return status
+}
+
+func (n *node) NextIndexes() (next [raftsim.NodeMax + 1]uint64) {
+	if n.raft.BasicStatus().RaftState == raft.StateLeader {
+		n.raft.WithProgress(func(id uint64, _ raft.ProgressType, p tracker.Progress) { next[id] = p.Next })
+	}
+	return next
+}
+
+func (n *node) entry(index uint64) entry {
+	return raftsim.Get(n.log.Entries(index, index+1, math.MaxUint64))[0]
+}
+
+func (n *node) Entry(index uint64) raftsim.Entry {
+	e := n.entry(index)
+	if val(e.Type) != pb.EntryNormal {
+		return raftsim.Entry{Term: val(e.Term), Members: n.membersAt(index)}
+	} else if len(e.Data) > 0 {
+		return raftsim.Entry{Term: val(e.Term), Command: raftsim.Command(e.Data).ID()}
+	}
+	return raftsim.Entry{Term: val(e.Term)}
+}
+
+// membersAt returns the result of a change. An empty one leaves the preceding joint configuration.
+func (n *node) membersAt(index uint64) (m raftsim.Members) {
+	if index <= val(n.stored.Metadata.Index) {
+		m = members(n.stored.Metadata.ConfState)
+	} else if e := n.entry(index); val(e.Type) != pb.EntryNormal && len(changeOf(e).Context) > 0 {
+		raftsim.Must(json.Unmarshal(changeOf(e).Context, &m))
+		return m
+	} else {
+		m = n.membersAt(index - 1)
+	}
+	m.Outgoing = 0
+	return m
+}
+
+func members(c confState) raftsim.Members {
+	learners := raftsim.SetOf(c.Learners...) | raftsim.SetOf(c.LearnersNext...)
+	return raftsim.Members{Voters: raftsim.SetOf(c.Voters...), Outgoing: raftsim.SetOf(c.VotersOutgoing...), Learners: learners}
+}
+
+func (n *node) promise(m message) (none raftsim.Promise) {
+	kind, term, index := val(m.Type), val(m.Term), val(m.Index)
+	switch indexTerm, err := n.log.Term(index); {
+	case val(m.Reject):
+	case kind == pb.MsgVote && !n.isAsync: // Otherwise the request precedes the vote's sync.
+		return raftsim.Promise{Type: raftsim.PromiseVote, Term: term, Candidate: val(m.From)}
+	case kind == pb.MsgVoteResp:
+		return raftsim.Promise{Type: raftsim.PromiseVote, Term: term, Candidate: val(m.To)}
+	case kind == pb.MsgPreVoteResp: // The message has the term of the election that would follow.
+		return raftsim.Promise{Type: raftsim.PromisePreVote, Term: term - 1, Candidate: val(m.To)}
+	case kind == pb.MsgAppResp && index > 0 && err == nil:
+		return raftsim.Promise{Type: raftsim.PromiseAppend, Term: term, Index: index, IndexTerm: indexTerm}
+	}
+	return none
+}

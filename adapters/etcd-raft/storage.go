@@ -1,0 +1,120 @@
+package main
+
+import (
+	"math"
+	"time"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+	"raftsim"
+)
+
+// storage is the library's Storage.
+type storage struct {
+	*raft.MemoryStorage
+	node          *node
+	preparedUntil time.Duration // A deferred snapshot is available from its first request until then.
+}
+
+func (s *storage) InitialState() (hardState, confState, error) { return s.node.hard, s.node.conf, nil }
+
+// Snapshot returns the stored snapshot only while its configuration is in force, because a follower
+// refuses one that lacks it (etcd issue 13741).
+func (s *storage) Snapshot() (none snapshot, _ error) {
+	n := s.node
+	if n.defersSnapshots && n.host.Now() >= s.preparedUntil {
+		s.preparedUntil = n.host.Now() + electionTicks*tick
+		return none, raft.ErrSnapshotTemporarilyUnavailable
+	} else if n.sendsStoredSnapshot && members(n.stored.Metadata.ConfState) == members(n.conf) {
+		return n.stored, nil
+	}
+	return n.presentState(), nil
+}
+
+func (n *node) presentState() snapshot {
+	index := n.machine.Applied()
+	at := own(&pb.SnapshotMetadata{Index: ref(index), Term: ref(raftsim.Get(n.log.Term(index))), ConfState: n.conf})
+	return own(&pb.Snapshot{Metadata: at, Data: n.host.Snapshot()})
+}
+
+// Compact also stores the trailing entries, so a restart has an applied index within its log.
+func (n *node) Compact() {
+	index := n.machine.Applied()
+	if index <= val(n.stored.Metadata.Index) {
+		return
+	}
+	n.stored = n.presentState()
+	first := raftsim.Get(n.log.FirstIndex())
+	if index >= first+n.trailingEntries {
+		first = index - n.trailingEntries + 1
+		raftsim.Must(n.log.Compact(first - 1))
+		raftsim.Must(n.storage.Compact(first - 1))
+	}
+	entries, _ := n.log.Entries(first, raftsim.Get(n.log.LastIndex())+1, math.MaxUint64) // It fails if there are none.
+	r := n.record(n.stored, entries)
+	r.Index, r.LogTerm = ref(first-1), ref(raftsim.Get(n.log.Term(first-1)))
+	raftsim.Must(n.disk.Rewrite(encode(r)))
+}
+
+// record makes the parts of a Ready atomic. It uses a Message only as a container. With a snapshot,
+// Index and LogTerm name the entry after which the log starts.
+func (n *node) record(s snapshot, entries []entry) *pb.Message {
+	r := &pb.Message{Term: n.hard.Term, From: n.hard.Vote, Commit: n.hard.Commit, Entries: entries}
+	if !raft.IsEmptySnap(s) {
+		r.Context, r.Index, r.LogTerm = encode(pointer(s)), s.Metadata.Index, s.Metadata.Term
+	}
+	return r
+}
+
+func (n *node) recover() {
+	disk, records, err := raftsim.OpenRecordLog(n.host, "wal")
+	raftsim.Must(err)
+	n.disk = disk
+	for _, data := range records {
+		r := decode[pb.Message](data)
+		n.hard = own(&pb.HardState{Term: r.Term, Vote: r.From, Commit: r.Commit})
+		n.restore(own(decode[pb.Snapshot](r.Context)))
+		start := own(&pb.Snapshot{Metadata: own(&pb.SnapshotMetadata{Index: r.Index, Term: r.LogTerm})})
+		write(n.log, start, r.Entries)
+		write(n.storage.MemoryStorage, start, r.Entries)
+	}
+}
+
+func (n *node) restore(s snapshot) {
+	if !raft.IsEmptySnap(s) {
+		n.stored, n.conf = s, s.Metadata.ConfState
+		n.machine.Restore(val(s.Metadata.Index), s.Data)
+	}
+}
+
+func write(log *raft.MemoryStorage, s snapshot, entries []entry) {
+	if !raft.IsEmptySnap(s) {
+		raftsim.Must(log.ApplySnapshot(s))
+	}
+	raftsim.Must(log.Append(entries))
+}
+
+// save reports whether the Ready needs a sync. A new commit index alone needs none.
+func (n *node) save(ready raft.Ready) bool {
+	hasState := !raft.IsEmptyHardState(ready.HardState)
+	if hasState {
+		n.hard = ready.HardState
+	}
+	n.restore(ready.Snapshot)
+	write(n.log, ready.Snapshot, ready.Entries)
+	if !n.showsOnlySynced {
+		write(n.storage.MemoryStorage, ready.Snapshot, ready.Entries)
+	}
+	mustSync := ready.MustSync || !raft.IsEmptySnap(ready.Snapshot)
+	if mustSync || hasState {
+		raftsim.Must(n.disk.Append(encode(n.record(ready.Snapshot, ready.Entries))))
+	}
+	return mustSync
+}
+
+// synced follows save once the Ready is durable.
+func (n *node) synced(ready raft.Ready) {
+	if n.showsOnlySynced {
+		write(n.storage.MemoryStorage, ready.Snapshot, ready.Entries)
+	}
+}
