@@ -1,24 +1,25 @@
 // This program connects hashicorp/raft to raftsim. The library runs unchanged, with all its
-// goroutines and timers. A node is its state machine, its stores and its transport.
+// goroutines and timers. A node is its state machine, its stores and its transport, and
+// options.go lists the ways in which they vary.
 package main
 
 import (
-	"io"
 	"time"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	"raftsim"
 	"raftsim/goroutines"
 )
 
-const timeout = 200 * time.Millisecond
+const timeout, callTimeout = 200 * time.Millisecond, 400 * time.Millisecond
 
 func init() {
 	goroutines.Register(raftsim.Declaration{
 		Level:        3,
 		Capabilities: raftsim.Snapshots | raftsim.Membership | raftsim.Reads | raftsim.Transfers | raftsim.CheckQuorum | preVote,
 		Requirements: raftsim.EqualOptions, // The leader's lease cannot be disabled.
+		CommandMax:   4096,
+		Options:      options,
 		// A follower's timer takes up to two timeouts, and then looks back for one.
 		Heartbeat: timeout / 5, ElectionMin: timeout, ElectionMax: 3 * timeout,
 	}, goroutines.Options{Subject: []string{"github.com/hashicorp/raft"}}, start)
@@ -33,9 +34,14 @@ type node struct {
 	raft          *raft.Raft
 	rpcs          chan raft.RPC
 	onHeartbeat   func(raft.RPC)
+	turns         map[position]chan struct{}
 	proposer      chan bool // A lock that keeps proposals in order.
 	verifiesReads bool
 	barrierTerm   uint64 // The last term in which this node has applied a barrier.
+
+	restoresItself bool
+	applyDelay     time.Duration
+	appliedAt      time.Time // The end of the last delay.
 
 	// These are private fields, for which older releases have no getter.
 	commit, latestIndex *uint64
@@ -47,28 +53,33 @@ type node struct {
 
 func start(host *goroutines.Host, config raftsim.Config) *node {
 	n := &node{host: host, config: config, rpcs: make(chan raft.RPC), proposer: make(chan bool, 1)}
-	options := raft.DefaultConfig()
-	options.LocalID, _ = name(config.ID)
-	options.HeartbeatTimeout, options.ElectionTimeout, options.LeaderLeaseTimeout = timeout, timeout, timeout
-	options.CommitTimeout, options.SnapshotInterval, options.ShutdownOnRemove = timeout/2, time.Hour, false
-	options.MaxAppendEntries, options.TrailingLogs = config.BatchMax, uint64(config.Window/4)
-	if options.Logger = hclog.NewNullLogger(); config.IsTracing {
-		options.Logger = hclog.New(&hclog.LoggerOptions{Output: host.Logger().Writer(), DisableTime: true})
-	}
-	configurePreVote(options, config.PreVote)
-	if n.recover(options); config.IsProbe {
+	n.turns = map[position]chan struct{}{}
+	settings := n.configure()
+	if n.recover(settings); config.IsProbe {
 		return n
+	} else if n.restoresItself {
+		n.restoreItself()
 	}
-	// A bug in VerifyLeader ends most runs in which it is used, so most nodes read by Barrier.
-	n.raft, n.verifiesReads = raftsim.Get(raft.NewRaft(options, n, n, n, n, n)), host.Rand().Intn(16) == 0
+	n.raft = raftsim.Get(raft.NewRaft(settings, n.stateMachine(), n.logStore(), n, n, n))
+	if settings.ShutdownOnRemove {
+		go n.exitAfterShutdown()
+	}
 	n.commit = raftsim.Field[uint64](n.raft, "commitIndex")
 	n.latest = raftsim.Field[raft.Configuration](n.raft, "configurations", "latest")
 	n.latestIndex = raftsim.Field[uint64](n.raft, "configurations", "latestIndex")
 	return n
 }
 
+// exitAfterShutdown ends the process of a leader that has committed its own removal.
+func (n *node) exitAfterShutdown() {
+	for n.raft.State() != raft.Shutdown {
+		<-n.raft.LeaderCh()
+	}
+	n.host.Exit()
+}
+
 // recover reads the store. It bootstraps a new voter in memory, which makes that one atomic write.
-func (n *node) recover(options *raft.Config) {
+func (n *node) recover(settings *raft.Config) {
 	disk, records, err := raftsim.OpenRecordLog(n.host.Host, "wal")
 	raftsim.Must(err)
 	for _, data := range records {
@@ -80,7 +91,7 @@ func (n *node) recover(options *raft.Config) {
 			server, address := name(id)
 			first.Servers = append(first.Servers, raft.Server{ID: server, Address: address})
 		}
-		raftsim.Must(raft.BootstrapCluster(options, n, n, n, n, first))
+		raftsim.Must(raft.BootstrapCluster(settings, n, n, n, n, first))
 		raftsim.Must(disk.Append(encode(&n.record)))
 	}
 	n.disk, n.appended = disk, len(records)
@@ -98,7 +109,7 @@ func (n *node) Propose(request uint64, command raftsim.Command) {
 func (n *node) reply(request uint64, err error) {
 	if err == nil {
 		n.host.Reply(request, raftsim.OK)
-	} else if n.host.Logf("%v", err); err != raft.ErrLeadershipLost { // That one leaves the outcome unknown.
+	} else if n.host.Logf("%v", err); err != raft.ErrLeadershipLost && err != raft.ErrRaftShutdown { // Those leave the outcome unknown.
 		n.host.Refuse(request, raftsim.ParseID(n.raft.Leader()))
 	} else {
 		n.host.Reply(request, raftsim.Unknown)
@@ -144,27 +155,7 @@ func (n *node) Change(request uint64, wanted raftsim.Members, _ bool) {
 	}
 }
 
-// An image is the host's snapshot. It is stored with its index, which Restore needs.
-type image struct {
-	Index uint64
-	Data  []byte
-}
-
-func (n *node) Compact()                            { n.raft.Snapshot() }
-func (n *node) Apply(entry *raft.Log) any           { n.host.Apply(entry.Index, entry.Data); return nil }
-func (n *node) Snapshot() (raft.FSMSnapshot, error) { return image{Data: n.host.Snapshot()}, nil }
-func (i image) Release()                            {}
-
-func (i image) Persist(sink raft.SnapshotSink) error {
-	_, err := sink.Write(encode(image{sink.(*snapshot).Meta.Index, i.Data}))
-	return err
-}
-
-func (n *node) Restore(source io.ReadCloser) error {
-	i := decode(raftsim.Get(io.ReadAll(source)), &image{})
-	n.host.Restore(i.Index, i.Data)
-	return nil
-}
+func (n *node) Compact() { n.raft.Snapshot() }
 
 // SetUint64 also notes the start of an election, because the library has no state for a pre-candidate.
 func (n *node) SetUint64(key []byte, term uint64) error {

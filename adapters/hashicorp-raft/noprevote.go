@@ -2,12 +2,8 @@
 
 package main
 
-import "github.com/hashicorp/raft"
-
 // Releases before 1.7 have no pre-vote.
 const preVote = 0
 
 type preVoteRequest struct{ Term uint64 }
 type preVoteResponse struct{ Granted bool }
-
-func configurePreVote(*raft.Config, bool) {}

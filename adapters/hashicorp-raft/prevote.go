@@ -11,5 +11,3 @@ const preVote = raftsim.PreVote
 
 type preVoteRequest = raft.RequestPreVoteRequest
 type preVoteResponse = raft.RequestPreVoteResponse
-
-func configurePreVote(options *raft.Config, isOn bool) { options.PreVoteDisabled = !isOn }

@@ -20,19 +20,25 @@ type store struct {
 	appended   int
 	status     raftsim.Status
 	isAdopting bool // The library may not yet have adopted the configuration that it has stored.
+
+	isMonotonic bool
+	retained    int    // The number of snapshots.
+	restores    uint64 // The option restore-committed-logs.
+	staged      uint64 // The commit index for the next entries.
 }
 
 // A record is a change, or the sum of all changes.
 type record struct {
-	Term, VoteTerm, DeleteFrom, DeleteTo uint64
-	Candidate                            []byte
-	Entries                              raftsim.SparseLog[raft.Log] // A snapshot can leave a gap.
-	Snapshots                            []*snapshot                 // The newest two, the newest first.
+	Term, VoteTerm, DeleteFrom, DeleteTo, Commit uint64
+	Candidate                                    []byte
+	Entries                                      raftsim.SparseLog[raft.Log] // A snapshot can leave a gap.
+	Snapshots                                    []*snapshot                 // The newest first.
 }
 
 func (s *store) save(change record) error {
 	s.writer <- true
-	if s.appended++; s.disk != nil && s.appended%32 == 0 { // Probes replay the file, so keep it short.
+	if s.appended++; s.disk != nil && s.appended >= max(32, len(s.Entries)) { // Probes replay the file, so keep it short.
+		s.appended = 0
 		raftsim.Must(s.disk.Rewrite(encode(&s.record), encode(&change)))
 	} else if s.disk != nil {
 		raftsim.Must(cmp.Or(s.disk.Append(encode(&change)), s.disk.Sync()))
@@ -47,13 +53,14 @@ func (s *store) add(c record) {
 	if s.Term, s.VoteTerm = cmp.Or(c.Term, s.Term), cmp.Or(c.VoteTerm, s.VoteTerm); c.Candidate != nil {
 		s.Candidate = c.Candidate
 	}
+	s.Commit = cmp.Or(c.Commit, s.Commit)
 	s.Entries.Delete(c.DeleteFrom, c.DeleteTo)
 	for _, e := range c.Entries {
 		s.Entries.Put(e.Index, e.Entry)
 	}
 	s.Snapshots = append(s.Snapshots, c.Snapshots...)
 	slices.SortFunc(s.Snapshots, func(a, b *snapshot) int { return cmp.Compare(b.Meta.Index, a.Meta.Index) })
-	s.Snapshots = s.Snapshots[:min(len(s.Snapshots), 2)]
+	s.Snapshots = s.Snapshots[:min(len(s.Snapshots), s.retained)]
 }
 
 func (s *store) Get([]byte) ([]byte, error)    { return s.Candidate, nil }
@@ -78,18 +85,33 @@ func (s *store) GetLog(index uint64, log *raft.Log) error {
 }
 
 func (s *store) StoreLogs(logs []*raft.Log) error {
-	var change record
+	change := record{Commit: s.staged}
 	for _, log := range logs {
 		change.Entries.Put(log.Index, *log)
 	}
 	return s.save(change)
 }
 
+func (s *store) IsMonotonic() bool                   { return s.isMonotonic }
+func (s *store) StageCommitIndex(index uint64) error { s.staged = index; return nil }
+
+// GetCommitIndex avoids two bugs unless it restores all. The library ignores the configurations up to
+// this index, and blocks for good if the entries fill more than the 128 batches of its queue.
+func (s *store) GetCommitIndex() (uint64, error) {
+	commit, base := min(s.Commit, s.Entries.Last()), s.status.Base
+	for index := base + 1; index <= commit && s.restores != restoreAll; index++ {
+		if index > base+s.restores || s.Entries.Get(index).Type == raft.LogConfiguration {
+			return index - 1, nil
+		}
+	}
+	return commit, nil
+}
+
 // A snapshot is also its own raft.SnapshotSink.
 type snapshot struct {
 	Meta  raft.SnapshotMeta
 	Data  []byte
-	store *store
+	store *store // It is nil once the sink is closed.
 }
 
 func (s *store) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, at uint64,
@@ -100,7 +122,15 @@ func (s *store) Create(v raft.SnapshotVersion, index, term uint64, c raft.Config
 
 func (s *snapshot) ID() string    { return s.Meta.ID }
 func (s *snapshot) Cancel() error { return nil }
-func (s *snapshot) Close() error  { return s.store.save(record{Snapshots: []*snapshot{s}}) }
+
+// Close is called twice: by Persist, and by the library.
+func (s *snapshot) Close() error {
+	store := s.store
+	if s.store = nil; store == nil {
+		return nil
+	}
+	return store.save(record{Snapshots: []*snapshot{s}})
+}
 
 func (s *snapshot) Write(data []byte) (int, error) {
 	s.Data, s.Meta.Size = append(s.Data, data...), s.Meta.Size+int64(len(data))

@@ -13,15 +13,18 @@ import (
 	"raftsim/goroutines"
 )
 
-// requests has the types of raftsim's scenarios. A packet holds a type, a request and any snapshot.
+// requests has the types of raftsim's scenarios. A packet holds a type, a request, any snapshot and a position.
 var requests = map[string]any{
 	"append": raft.AppendEntriesRequest{}, "vote": raft.RequestVoteRequest{}, "pre-vote": preVoteRequest{},
 	"snapshot": raft.InstallSnapshotRequest{}, "timeout-now": raft.TimeoutNowRequest{},
 }
 
+func (n *node) message(kind string, request any, data []byte, at position) goroutines.Message {
+	return goroutines.Message{Body: encode(kind, request, data, at), Label: n.host.Label(kind, request)}
+}
+
 func (n *node) call(to raft.ServerID, kind string, request, reply any, data ...byte) error {
-	message := goroutines.Message{Body: encode(kind, request, data), Label: n.host.Label(kind, request)}
-	body, err := n.host.Call(raftsim.ParseID(to), message, 2*timeout)
+	body, err := n.host.Call(raftsim.ParseID(to), n.message(kind, request, data, position{}), callTimeout)
 	if err == nil {
 		decode(body, &reply)
 	}
@@ -30,12 +33,16 @@ func (n *node) call(to raft.ServerID, kind string, request, reply any, data ...b
 
 func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok bool) {
 	kind, responses := *decode(body, new(string)), make(chan raft.RPCResponse, 1)
-	request, data := reflect.New(reflect.TypeOf(requests[kind])).Interface(), []byte(nil)
-	raftsim.Must(cmp.Or(decoder.Decode(request), decoder.Decode(&data)))
+	request, data, at := reflect.New(reflect.TypeOf(requests[kind])).Interface(), []byte(nil), position{}
+	raftsim.Must(cmp.Or(decoder.Decode(request), decoder.Decode(&data), decoder.Decode(&at)))
+	if !n.awaitTurn(at) {
+		return reply, false
+	}
+	defer n.endTurn(at)
 	rpc := raft.RPC{Command: request, Reader: bytes.NewReader(data), RespChan: responses}
-	// Like the library's TCP transport, this one handles heartbeats beside the main loop.
+	// Like the library's TCP transport, this one can handle heartbeats beside the main loop.
 	a, _ := request.(*raft.AppendEntriesRequest)
-	isHeartbeat := a != nil && a.PrevLogEntry == 0 && len(a.Entries) == 0 && a.LeaderCommitIndex == 0
+	isHeartbeat := n.onHeartbeat != nil && a != nil && a.PrevLogEntry == 0 && len(a.Entries) == 0 && a.LeaderCommitIndex == 0
 	if isHeartbeat {
 		n.onHeartbeat(rpc)
 	} else {
@@ -61,18 +68,25 @@ func (n *node) Consumer() <-chan raft.RPC                               { return
 func (n *node) LocalAddr() raft.ServerAddress                           { _, a := name(n.config.ID); return a }
 func (n *node) EncodePeer(_ raft.ServerID, a raft.ServerAddress) []byte { return []byte(a) }
 func (n *node) DecodePeer(a []byte) raft.ServerAddress                  { return raft.ServerAddress(a) }
-func (n *node) SetHeartbeatHandler(handler func(raft.RPC))              { n.onHeartbeat = handler }
 
-func (n *node) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {
-	return nil, raft.ErrPipelineReplicationNotSupported
+func (n *node) SetHeartbeatHandler(handler func(raft.RPC)) {
+	if n.isOn("heartbeat-fast-path") {
+		n.onHeartbeat = handler
+	}
 }
 
 func (n *node) AppendEntries(to raft.ServerID, _ raft.ServerAddress, q *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
 	err := n.call(to, "append", q, r)
-	if match := &n.match[raftsim.ParseID(to)]; err == nil && r.Success && q.Term == n.Term {
-		*match = max(*match, q.PrevLogEntry+uint64(len(q.Entries)))
+	if err == nil {
+		n.noteMatch(raftsim.ParseID(to), q, r)
 	}
 	return err
+}
+
+func (n *node) noteMatch(peer raftsim.ID, q *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) {
+	if r.Success && q.Term == n.Term {
+		n.match[peer] = max(n.match[peer], q.PrevLogEntry+uint64(len(q.Entries)))
+	}
 }
 
 func (n *node) RequestVote(to raft.ServerID, _ raft.ServerAddress, q *raft.RequestVoteRequest, r *raft.RequestVoteResponse) error {

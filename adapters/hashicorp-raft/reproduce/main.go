@@ -1,4 +1,4 @@
-// This program reproduces safety bugs of hashicorp/raft without raftsim: in real time, with the
+// This program reproduces bugs of hashicorp/raft without raftsim: in real time, with the
 // library's default configuration, and with its in-memory transport and stores.
 //
 //	go run .            all of them
@@ -24,6 +24,8 @@ var reproductions = []reproduction{
 	{"stale-read-nonvoter", staleReadNonvoter},
 	{"stale-read-late-reply", staleReadLateReply},
 	{"late-snapshot", lateSnapshot},
+	{"restart-loses-configuration", restartLosesConfiguration},
+	{"restart-hangs", restartHangs},
 }
 
 // The reproductions depend on timing, so a busy machine may need another attempt.

@@ -1,0 +1,98 @@
+package main
+
+import (
+	"cmp"
+	"reflect"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+	"raftsim"
+)
+
+// README.md explains the options. Every version declares all of them, so that a scenario runs on each.
+var options = []raftsim.Option{
+	// Fields of raft.Config.
+	{Name: "trailing-logs", Values: []uint64{0, 10240}}, // With the default, 10240, no run sends a snapshot.
+	{Name: "max-append-entries", Values: []uint64{0, 64}},
+	{Name: "shutdown-on-remove", Values: []uint64{1, 0}},
+	{Name: "batch-apply-ch", Values: []uint64{0, 1}},
+	{Name: "no-snapshot-restore-on-start", Values: []uint64{0, 1}},
+	{Name: "restore-committed-logs", Values: []uint64{0, 128, 16, 2, restoreAll}},
+	{Name: "snapshot-interval-ms", Values: []uint64{120000, 200}},
+	{Name: "election-timeout-ms", Values: []uint64{200, 300}},
+	{Name: "commit-timeout-ms", Values: []uint64{100, 25}},
+
+	// The application around the library.
+	{Name: "rpcs-in-flight", Values: []uint64{1, 2, 128}},
+	{Name: "heartbeat-fast-path", Values: []uint64{1, 0}},
+	{Name: "monotonic-log-store", Values: []uint64{0, 1}},
+	{Name: "log-cache", Values: []uint64{0, 512, 4}},
+	{Name: "retained-snapshots", Values: []uint64{2, 1}},
+	{Name: "fsm", Values: []uint64{0, batchingFSM, configurationFSM}},
+	{Name: "apply-delay-ms", Values: []uint64{0, 5, 50, 250}},
+	{Name: "verify-leader", Values: []uint64{0, 1}},
+}
+
+const (
+	restoreAll                    = 1000000
+	batchingFSM, configurationFSM = 1, 2
+)
+
+func (n *node) isOn(option string) bool { return n.host.Option(option) != 0 }
+
+func (n *node) duration(option string) time.Duration {
+	return time.Duration(n.host.Option(option)) * time.Millisecond
+}
+
+func (n *node) configure() *raft.Config {
+	c := raft.DefaultConfig()
+	c.LocalID, _ = name(n.config.ID)
+	c.HeartbeatTimeout, c.LeaderLeaseTimeout = timeout, timeout
+	c.ElectionTimeout, c.CommitTimeout = n.duration("election-timeout-ms"), n.duration("commit-timeout-ms")
+	c.SnapshotInterval, c.SnapshotThreshold = n.duration("snapshot-interval-ms"), uint64(n.config.CompactAfter)
+	c.MaxAppendEntries = cmp.Or(int(n.host.Option("max-append-entries")), n.config.BatchMax)
+	c.TrailingLogs = cmp.Or(n.host.Option("trailing-logs"), uint64(n.config.Window/4))
+	c.ShutdownOnRemove = n.isOn("shutdown-on-remove")
+	if c.Logger = hclog.NewNullLogger(); n.config.IsTracing {
+		c.Logger = hclog.New(&hclog.LoggerOptions{Output: n.host.Logger().Writer(), DisableTime: true})
+	}
+	setFlag(c, "PreVoteDisabled", !n.config.PreVote)
+	setFlag(c, "BatchApplyCh", n.isOn("batch-apply-ch"))
+	n.restoresItself = setFlag(c, "NoSnapshotRestoreOnStart", n.isOn("no-snapshot-restore-on-start"))
+	if setFlag(c, "RestoreCommittedLogs", n.isOn("restore-committed-logs")) {
+		n.restores = n.host.Option("restore-committed-logs")
+	}
+	n.isMonotonic, n.retained = n.isOn("monotonic-log-store"), int(n.host.Option("retained-snapshots"))
+	n.verifiesReads = n.isOn("verify-leader")
+	if limit := n.duration("apply-delay-ms"); limit > 0 {
+		n.applyDelay = time.Duration(1 + n.host.Rand().Int63n(int64(limit))) // Some nodes lag behind others.
+	}
+	return c
+}
+
+// setFlag sets a field that older releases lack, and reports whether it is on.
+func setFlag(c *raft.Config, name string, isOn bool) bool {
+	field := reflect.ValueOf(c).Elem().FieldByName(name)
+	if field.IsValid() {
+		field.SetBool(isOn)
+	}
+	return field.IsValid() && isOn
+}
+
+func (n *node) logStore() raft.LogStore {
+	if size := int(n.host.Option("log-cache")); size > 0 && n.restores == 0 { // The cache tracks no commit index.
+		return raftsim.Get(raft.NewLogCache(size, n))
+	}
+	return n
+}
+
+func (n *node) stateMachine() raft.FSM {
+	switch n.host.Option("fsm") {
+	case batchingFSM:
+		return batching{n}
+	case configurationFSM:
+		return configurationStore{n}
+	}
+	return n
+}
