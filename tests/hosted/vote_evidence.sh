@@ -23,6 +23,12 @@ sample half 's/return 2 \* __builtin_popcountll(set & voters) >/&=/'
 finds ./half.so --nodes 4 --check promise-durable
 holds 'finding | (.text | test("without a quorum: only the votes of n. and n. can")) and (.fields | has("voter") | not)'
 
+# The candidate counts a reply of its previous term, while the voter is still writing its vote for the new one.
+sample stale 's/^    if (m.term > n->term) {/    if (m.type == VOTE_REPLY \&\& m.term < n->term) m.term = n->term;\n&/'
+printf 'cluster 3\nmode manual\nset disk manual\ntimeout n1\ntimeout n1\nsettle\n' >stale.scn
+expect_json 1 'records("scenario")[0] | (.text | contains("without a quorum: only the votes of n1 can")) and (.fields | has("voter") | not)' \
+    replay stale.scn --node ./stale.so
+
 # The vote is in the files, so the message must not say that it was never persisted.
 sample resets 's/^    recover(n);/& n->vote = 0;/'
 finds ./resets.so --nodes 3
