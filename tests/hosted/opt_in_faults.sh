@@ -52,7 +52,8 @@ reuses_index='/^static void append(/,/^}/s/^    persist(n, last(n));/    replica
     add_state(n, last(n));\
     if (record_log_append(\&n->wal, n->scratch.bytes, n->scratch.size) < 0) n->log.size -= sizeof *e;\
     else raftsim_check(\&n->sim, record_log_sync(\&n->wal), "sync");/'
-sample reusing "$reuses_index"
+# A next index beyond the dropped entry would make it read past its log, which is undefined behaviour.
+sample reusing "$reuses_index" 's/^    const bool is_compacted = /    n->next[peer] = min(n->next[peer], last(n) + 1);\n&/'
 exits 1 run --node ./reusing.so --seeds 1..3000 --out reusing
 cat reusing/*.scn >shrunk.scn
 matches shrunk.scn 'disk n[0-9] (fail write|full)'
