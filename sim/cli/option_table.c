@@ -480,7 +480,7 @@ const struct option_row option_table[] = {
     OPTION(DEBUGGING, "explain", "run replay",
            "add comments on the key events to the exported scenario", FLAG(is_explained)),
     OPTION(RUNNING, "jobs", "run replay shrink report detect explore fuzz",
-           "use N parallel workers (default 1; for shrinking, one per CPU)",
+           "use N parallel workers (default 1); shrinking has one per CPU",
            NUMBER("N", campaign.workers, 1, CAMPAIGN_WORKERS_MAX), .initial = 1, .letter = 'j'),
     OPTION(RUNNING, "shard", "run",
            "run shard I of N; auto reads both from Slurm, Kubernetes or CI",

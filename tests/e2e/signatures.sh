@@ -13,10 +13,10 @@ is_empty missing
 
 # ---- one violation in each command ----
 
-vote='.signature == "promise-durable/vote-not-durable" and (.fields | keys == ["candidate", "node", "term"])'
+vote='.signature == "promise-durable/vote-not-durable" and (.fields | keys == ["candidate", "node", "reason", "term"])'
 expect_json 1 "finding | $vote" run --node mutant:P01 --seeds 1..50
 # shellcheck disable=SC2016 # The variable is for jq.
-holds 'finding | .fields as $f | .text | startswith("n\($f.node) sent a vote for n\($f.candidate) in term \($f.term) ")'
+holds 'finding | .fields as $f | .text | startswith("n\($f.node) sent a vote for n\($f.candidate) in term \($f.term), ")'
 saved=$(query finding.artefact) report=$(query finding.report)
 grep -v '^expect violation' "$(query finding.scenario)" >unexpected.scn
 has "$report" '"violation":{"message":"vote-not-durable","fields":{"node":'

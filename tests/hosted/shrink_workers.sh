@@ -36,7 +36,7 @@ cue() {
     : >cue
     export SIGNAL="$1"
 }
-stop=$(awk 'BEGIN { for (n = 1; n < 32; n++) { "kill -l " n | getline name; if (name == "STOP") print n } }')
+for stop in $(seq 31); do [ "$(kill -l "$stop")" != STOP ] || break; done
 
 cue 9
 # shellcheck disable=SC2086
@@ -77,6 +77,7 @@ wait_for grep -qE 'shrinking: [0-9]+ of [0-9]+ statements, [0-9]+ replays, [0-9]
 kill -INT "$(cat campaign)"
 ends_with 130
 has shrunk/*.scn 'Shrinking was interrupted'
-expect 0 'reproduced' replay shrunk/*.scn
+# The stopped worker has kept the shrinker from adding comments and the expectation, so the replay fails with the finding.
+expect 1 'violation promise-durable' replay shrunk/*.scn
 wait_for is_gone
 finish

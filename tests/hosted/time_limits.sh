@@ -72,7 +72,7 @@ prints "warning: seed 5 was cut off" "1 of these seeds did not finish"
 
 # The time limit does not hide a hang.
 export HANGS=1
-expect_json 4 '(finding | .seed == 5 and .kind == "hung") and summary.slow_seeds == []' "$@" --time 1s -j 1 --hang-after 3s --no-shrink
+expect_json 1 '(finding | .seed == 5 and .kind == "hung") and summary.slow_seeds == []' "$@" --time 1s -j 1 --hang-after 3s --no-shrink
 unset HANGS
 
 # A finding that waits for an earlier seed is reported and saved. With so few seeds, each chunk has one.
@@ -121,7 +121,7 @@ echo '{"call":"hello","version":1}' >&4
 read -r line <&3 && echo \$\$ >"$work/mute.pid" && while :; do sleep 1; done
 END
 chmod +x mute
-expect 4 "a step does not return" run --node ./mute --time 1s -j 1 --hang-after 3s --no-shrink
+expect 1 "a step does not return" run --node ./mute --time 1s -j 1 --hang-after 3s --no-shrink
 # shellcheck disable=SC2317 # wait_for calls it.
 is_gone() { ! grep -qs '^State:.[^Z]' "/proc/$1/status"; }
 wait_for is_gone "$(cat mute.pid)"

@@ -298,7 +298,7 @@ Test(shrink, plain_numbers_and_a_plain_liveness_phase) {
     scenario_print(&s, file);
     fclose(file);
     cr_expect(strstr(text, "rate 100/s") != NULL &&
-                  strstr(text, "\nliveness  # fails at step ") != NULL,
+                  strstr(text, "\nliveness  # includes steps ") != NULL,
               "%s", text);
     free(text);
     scenario_free(&s);
