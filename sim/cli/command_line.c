@@ -123,19 +123,26 @@ static bool check_settings(const struct campaign *c) {
     return true;
 }
 
-static bool check_node_option(const struct node_impl *impl, const char *name, uint64_t value) {
-    char problem[DECLARED_OPTIONS_TEXT_SIZE];
+/* The argument is NAME=VALUE, with a name that option_table.c has found valid. */
+static bool check_node_option(const struct node_impl *impl, const char *argument, uint64_t value) {
+    char name[OPTION_NAME_SIZE], problem[DECLARED_OPTIONS_TEXT_SIZE];
     struct text t = text_begin(problem, sizeof problem);
+    snprintf(name, sizeof name, "%.*s", (int)strcspn(argument, "="), argument);
     if (declared_option_find(impl, name) == NULL)
         text_add(&t, "unknown setting '%s' (see 'raftsim list config'), and ", name);
-    return declared_options_accept(impl, name, value, &t) || fail("--set: %s", problem);
+    return declared_options_accept(impl, name, value, &t) ||
+           fail("--set '%s': %s", argument, problem);
 }
 
 static bool check_node_options(const struct options *o) {
     const struct option_values *given = &o->campaign.option_overrides;
-    for (const struct option_value *v = given->items; v < given->items + given->count; v++)
-        if (!check_node_option(o->campaign.impl, v->name, v->value)) return false;
-    return o->malformed_option[0] == 0 ||
+    for (const struct option_value *v = given->items; v < given->items + given->count; v++) {
+        char argument[OPTION_NAME_SIZE + sizeof "=4294967295"];
+        struct text t = text_begin(argument, sizeof argument);
+        text_add(&t, "%s=%u", v->name, v->value);
+        if (!check_node_option(o->campaign.impl, argument, v->value)) return false;
+    }
+    return o->malformed_option == NULL ||
            check_node_option(o->campaign.impl, o->malformed_option, UINT64_MAX);
 }
 

@@ -104,14 +104,15 @@ static void add_override(struct campaign *c, const struct config_field *field, u
 }
 
 /* --node may follow, so command_line.c checks later that the node declares the option. */
-static bool set_node_option(struct options *o, const char *name, const char *value,
+static bool set_node_option(struct options *o, const char *name, const char *argument,
                             struct text *problem) {
     if (!option_name_is_valid(name)) {
         text_add(problem, "unknown setting '%s'; see 'raftsim list config'", name);
         return false;
     }
-    if (option_values_parse(&o->campaign.option_overrides, name, value) == NULL) return true;
-    memcpy(o->malformed_option, name, strlen(name) + 1);
+    const char *value = argument + strlen(name) + 1;
+    if (option_values_parse(&o->campaign.option_overrides, name, value) != NULL)
+        o->malformed_option = argument;
     return true;
 }
 
@@ -121,7 +122,7 @@ static bool set_override(struct options *o, const char *value) {
     const struct config_field *field = config_find(name);
     struct text problem = text_begin(o->problem, sizeof o->problem);
     struct settings given = {0};
-    if (field == NULL) return set_node_option(o, name, value + strlen(name) + 1, &problem);
+    if (field == NULL) return set_node_option(o, name, value, &problem);
     if (!setting_apply(field, 0, value + strlen(name) + 1, &given, &problem)) return false;
     if (given.is_disk_manual)
         fputs("raftsim: warning: --set disk=manual has no effect outside manual mode\n", stderr);

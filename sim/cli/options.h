@@ -42,8 +42,8 @@ struct options {
     bool has_node;                    /* replay: --node names an implementation. */
     struct node_problem node_problem; /* Why --node cannot be had; or empty. */
     char problem[512];                /* Why the value of another option is wrong; or empty. */
-    char malformed_option[OPTION_NAME_SIZE]; /* A name of --set that has no number; or empty. */
-    const struct node_impl *upgrade;         /* --upgrade; NULL: nodes have one build. */
+    const char *malformed_option; /* NAME=VALUE of --set, for no setting and no number; or NULL. */
+    const struct node_impl *upgrade;   /* --upgrade; NULL: nodes have one build. */
     const char *machine;               /* --machine; NULL: that of the node, or of the file. */
     const char *model;                 /* --model; likewise. */
     enum scenario_job_verdict verdict; /* replay: --expect */

@@ -145,7 +145,7 @@ static const struct {
     {"seed", "1:5: the statement is incomplete; expected a number"},
     {"seed -1", "1:6: '-1' is not valid here; expected a number"},
     {"seed 1 2", "1:8: '2' is not valid here; expected the end of the line"},
-    {"set", "1:4: the statement is incomplete; expected a node such as n1 or a setting of "
+    {"set", "1:4: the statement is incomplete; expected option, a node such as n1 or a setting of "
             "'raftsim list settings'"},
     {"set heartbeat", "1:14: the statement is incomplete; expected a value"},
     {"set heartbeat 50",
