@@ -25,6 +25,9 @@ type File struct {
 	host       *Host
 	descriptor int // -1 after Close, because the host reuses descriptors.
 	path       string
+	offset     int64 // Of Read, Write and Seek.
+	isAppend   bool
+	isOpenDir  bool // It is a directory that [FS] has opened, and has no descriptor.
 }
 
 // pathError converts a result of the host, which is a negated errno if it is below 0.
@@ -53,7 +56,7 @@ func (h *Host) Open(path string, flags OpenFlag) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &File{h.c, h, int(descriptor), path}, nil
+	return &File{c: h.c, host: h, descriptor: int(descriptor), path: path, isAppend: flags&Append != 0}, nil
 }
 
 // Rename atomically renames a file or a directory. It syncs nothing.
@@ -149,8 +152,11 @@ func (f *File) Allocate(size int64) error {
 }
 
 // Sync makes the file and its name durable. It is [File.SyncNode], except in a node with goroutines,
-// where it blocks only the caller.
+// where it blocks only the caller. For a directory it is [Host.SyncDir].
 func (f *File) Sync() error {
+	if f.isOpenDir {
+		return f.host.SyncDir(f.path)
+	}
 	if f.host.sync != nil {
 		return f.host.sync(f)
 	}
@@ -175,6 +181,10 @@ func (f *File) Lock() error { return pathError("lock", f.path, f.c.lock(f.descri
 
 // Close closes the file. It syncs nothing.
 func (f *File) Close() error {
+	if f.isOpenDir {
+		f.isOpenDir = false
+		return nil
+	}
 	result := f.c.close(f.descriptor)
 	f.descriptor = -1
 	return pathError("close", f.path, result)

@@ -37,10 +37,15 @@ func startFiles(h *raftsim.Host, _ raftsim.Config) filesNode {
 	if len(records) == 0 {
 		testFiles(h)
 		testRecordLog(h)
+		testFS(h.FS())
+		testStreams(h.FS())
 		must(log.Rewrite([]byte("rewritten")))
 		must(log.Append([]byte("synced")))
 		must(log.SyncAsync(42))
 		must(log.Append([]byte("unsynced")))
+		syncDirectory(h.FS())
+	} else {
+		checkDirectory(h.FS())
 	}
 	return filesNode{h}
 }
