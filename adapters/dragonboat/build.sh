@@ -1,0 +1,23 @@
+#!/bin/sh
+# build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter for the commit that go.mod pins, for another version of the
+# module v4, or for a checkout.
+# shellcheck source=adapters/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+library=github.com/lni/dragonboat/v4
+export GOWORK=off
+case ${version#v} in '' | 4.*) ;; *) unsupported "dragonboat supports versions of 4, which has the log store Tan, not $version" ;; esac
+copy_project sdk/go/raftsim
+go list -m >/dev/null 2>&1 || unsupported "dragonboat needs Go 1.25 or later, not $(GOTOOLCHAIN=local go env GOVERSION)"
+
+if [ -n "$version" ]; then
+    go mod download "$library@v${version#v}" 2>"$work/error" || unsupported "cannot download dragonboat $version: $(tail -n 1 "$work/error")"
+    go mod edit -replace "$library=$library@v${version#v}"
+elif [ -n "$path" ]; then
+    grep -qsx "module $library" "$path/go.mod" || unsupported "$path is not a checkout of $library"
+    ln -s "$path" checkout # `go mod edit` would read an @ in the path as a version.
+    go mod edit -replace "$library=./checkout"
+fi
+[ -z "$version$path" ] || export GOFLAGS="${GOFLAGS:-} -mod=mod"
+
+go build -o "$work/buildnode" raftsim/cmd/buildnode
+"$work/buildnode" -o "$output" .

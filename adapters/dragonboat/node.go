@@ -1,0 +1,224 @@
+// This program connects dragonboat to raftsim. A node is one NodeHost with one replica, which runs
+// unchanged, with all its goroutines, its snapshot files and its log store Tan on the simulated disk.
+package main
+
+import (
+	"time"
+
+	"github.com/lni/dragonboat/v4"
+	"github.com/lni/dragonboat/v4/client"
+	"github.com/lni/dragonboat/v4/logger"
+	"github.com/lni/dragonboat/v4/raftio"
+	"raftsim"
+	"raftsim/goroutines"
+)
+
+const (
+	library = "github.com/lni/dragonboat/v4"
+	shard   = 1
+
+	tick           = 200 * time.Millisecond // The workers of the library also wake at this interval.
+	electionTicks  = 5
+	heartbeatTicks = 1
+	requestTimeout = 3 * electionTicks * tick
+)
+
+func init() {
+	logger.SetLoggerFactory(func(string) logger.ILogger { return traceLogger{} })
+	goroutines.Register(raftsim.Declaration{
+		Level: 3,
+		Capabilities: raftsim.Snapshots | raftsim.Membership | raftsim.Reads | raftsim.Transfers | raftsim.Sessions |
+			raftsim.CheckQuorum,
+		Requirements: raftsim.OrderedLinks | raftsim.FreshIDs | raftsim.EqualOptions | raftsim.EqualPreVote,
+		Variations:   raftsim.MembersOnApply | raftsim.Forwards,
+		Options:      options,
+		CommandMax:   commandMax,
+		// The first tick of a timeout may come at once.
+		Heartbeat: heartbeatTicks * tick, ElectionMin: (electionTicks - 1) * tick, ElectionMax: 2 * electionTicks * tick,
+	}, goroutines.Options{Subject: []string{library, "-" + library + "/logger"}, AtomicLocks: true}, start)
+}
+
+func main() {}
+
+type node struct {
+	host   *goroutines.Host
+	config raftsim.Config
+
+	address  address // It is empty until the replica is being started.
+	nodeHost *dragonboat.NodeHost
+	replica  *replica // It is nil until the replica has started.
+	store    store
+
+	hasRemoved bool // A removal of a file is not durable yet.
+
+	onMessages raftio.MessageHandler
+	onChunk    raftio.ChunkHandler
+	lanes      map[lane]chan bool
+}
+
+// start starts the replica, unless the node has yet to be added to the cluster.
+func start(host *goroutines.Host, config raftsim.Config) *node {
+	n := &node{host: host, config: config, lanes: map[lane]chan bool{}}
+	for _, a := range []address{addressOf(config.ID, voter), addressOf(config.ID, nonVoting)} {
+		if _, err := host.FS().Stat(a.directory()); err == nil {
+			// Tan relies on records that it has not synced. That bug would end one run in seven.
+			if n.host.Option("sync-at-start") != 0 && !config.IsProbe {
+				syncAll(host.FS(), "/")
+			}
+			n.startReplica(a)
+			return n
+		}
+	}
+	if config.Voters.Has(config.ID) {
+		n.startReplica(addressOf(config.ID, voter))
+		// A new replica writes its first entries at its first tick. A scenario would take that for its timeout.
+		for !config.IsProbe && n.replica.changeIndex() < n.firstEntries() {
+			time.Sleep(tick)
+		}
+	}
+	return n
+}
+
+// startReplica uses the same settings at each start, as the library requires.
+func (n *node) startReplica(a address) {
+	n.address = a
+	n.setLimits()
+	if n.nodeHost = raftsim.Get(dragonboat.NewNodeHost(n.nodeHostConfig())); n.nodeHost == nil {
+		panic("NewNodeHost has recovered from a panic, and returned nothing")
+	}
+	first, isJoining := map[uint64]dragonboat.Target{}, !n.config.Voters.Has(n.config.ID)
+	if !isJoining {
+		for _, id := range n.config.Voters.IDs() {
+			first[id] = string(addressOf(id, voter))
+		}
+	}
+	if m := (&machine{node: n}); n.host.Option("concurrent-machine") != 0 {
+		raftsim.Must(n.nodeHost.StartConcurrentReplica(first, isJoining, m.concurrent, n.replicaConfig()))
+	} else {
+		raftsim.Must(n.nodeHost.StartReplica(first, isJoining, m.regular, n.replicaConfig()))
+	}
+	n.replica = findReplica(n.nodeHost)
+	// The setting WaitReady does the same, but a removed replica could then be gone before it is found.
+	select {
+	case <-n.replica.initialized:
+	case <-n.replica.stopped:
+	}
+}
+
+// await submits a request, and returns its result if it has completed or was rejected when it was
+// applied. Otherwise it replies.
+func (n *node) await(request uint64, submit func() (*dragonboat.RequestState, error)) (result dragonboat.RequestResult, isApplied bool) {
+	if n.replica == nil {
+		n.refuse(request)
+		return result, false
+	}
+	state, err := submit()
+	if err != nil {
+		n.host.Logf("%v", err)
+		n.refuse(request)
+		return result, false
+	}
+	switch result = <-state.AppliedC(); {
+	case result.Completed() || result.Rejected():
+		return result, true
+	case result.Dropped():
+		n.refuse(request)
+	default:
+		n.host.Reply(request, raftsim.Unknown)
+	}
+	return result, false
+}
+
+func (n *node) refuse(request uint64) {
+	var leader raftsim.ID
+	if n.replica != nil {
+		leader = *n.replica.leader
+	}
+	n.host.Refuse(request, leader)
+}
+
+// OpenSession uses the request as the client's id. The library rejects it only if it is registered already.
+func (n *node) OpenSession(request uint64) {
+	session := &client.Session{ShardID: shard, ClientID: request, SeriesID: client.SeriesIDForRegister}
+	if _, isApplied := n.await(request, func() (*dragonboat.RequestState, error) {
+		return n.nodeHost.ProposeSession(session, requestTimeout)
+	}); isApplied {
+		n.host.ReplySession(request, session.ClientID)
+	}
+}
+
+func (n *node) Propose(request uint64, command raftsim.Command) {
+	session := client.NewNoOPSession(shard, n.host.Rand())
+	if serial := command.Serial(); command.Session() != 0 {
+		// A client of raftsim has up to two commands in flight, so it may still wait for the previous one.
+		session = &client.Session{ShardID: shard, ClientID: command.Session(), SeriesID: serial, RespondedTo: max(serial, 2) - 2}
+	}
+	result, isApplied := n.await(request, func() (*dragonboat.RequestState, error) {
+		return n.nodeHost.Propose(session, command, requestTimeout)
+	})
+	if isApplied && result.Rejected() {
+		n.host.Reply(request, raftsim.NoSession)
+	} else if isApplied {
+		n.host.Reply(request, raftsim.OK)
+	}
+}
+
+// Read refuses after a timeout too, because a read has no effect.
+func (n *node) Read(request uint64) {
+	if n.replica != nil {
+		if state, err := n.nodeHost.ReadIndex(shard, requestTimeout); err == nil {
+			if result := <-state.AppliedC(); result.Completed() {
+				n.host.Reply(request, raftsim.OK)
+				return
+			}
+		}
+	}
+	n.refuse(request)
+}
+
+func (n *node) Compact() {
+	if n.replica == nil {
+		return
+	}
+	if _, err := n.nodeHost.RequestSnapshot(shard, dragonboat.DefaultSnapshotOption, requestTimeout); err != nil {
+		n.host.Logf("%v", err) // For example, another request is pending.
+	}
+}
+
+func (n *node) isLeader() bool { return n.replica != nil && n.replica.role() == raftsim.Leader }
+
+func (n *node) Transfer(request uint64, target raftsim.ID) {
+	if !n.isLeader() || n.nodeHost.RequestLeaderTransfer(shard, target) != nil {
+		n.refuse(request)
+	}
+}
+
+// Change refuses what the library cannot do: a change of more than one replica, and a demotion.
+func (n *node) Change(request uint64, wanted raftsim.Members, _ bool) {
+	if !n.isLeader() {
+		n.refuse(request)
+		return
+	}
+	now, index := n.members(), n.replica.changeIndex()
+	changed := (now.Voters ^ wanted.Voters) | (now.Learners ^ wanted.Learners)
+	if changed.Len() != 1 || now.Voters&wanted.Learners != 0 {
+		n.refuse(request)
+		return
+	}
+	id := changed.IDs()[0]
+	result, isApplied := n.await(request, func() (*dragonboat.RequestState, error) {
+		switch {
+		case wanted.Learners.Has(id):
+			return n.nodeHost.RequestAddNonVoting(shard, id, string(addressOf(id, nonVoting)), index, requestTimeout)
+		case !wanted.Voters.Has(id):
+			return n.nodeHost.RequestDeleteReplica(shard, id, index, requestTimeout)
+		case now.Learners.Has(id): // A promotion keeps the address.
+			return n.nodeHost.RequestAddReplica(shard, id, string(addressOf(id, nonVoting)), index, requestTimeout)
+		default:
+			return n.nodeHost.RequestAddReplica(shard, id, string(addressOf(id, voter)), index, requestTimeout)
+		}
+	})
+	if isApplied && result.Rejected() {
+		n.refuse(request)
+	}
+}

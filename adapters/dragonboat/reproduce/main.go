@@ -1,0 +1,129 @@
+// This program reproduces three bugs of dragonboat without raftsim, through its public API and in real time.
+// The disks are the library's strict in-memory file systems, which can lose all that is not synced.
+// It exits with 1 if it reproduces a bug, and with 2 if it cannot set one up.
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lni/dragonboat/v4/logger"
+	"github.com/lni/dragonboat/v4/plugin/tan"
+)
+
+func main() {
+	logger.SetLoggerFactory(func(string) logger.ILogger { return quietLogger{} })
+	code := 0
+	for _, bug := range []struct {
+		name string
+		run  func() bool
+	}{{"commit-before-sync", commitBeforeSync}, {"unsynced-log", unsyncedLog}, {"torn-record", tornRecord}} {
+		if bug.run() {
+			fmt.Printf("%s: reproduced\n", bug.name)
+			code = 1
+		} else {
+			fmt.Printf("%s: not reproduced\n", bug.name)
+		}
+	}
+	os.Exit(code)
+}
+
+// commitBeforeSync uses the default log store, Pebble. An only voter sends an entry together with its commit
+// while it is still writing it, so a non-voting replica applies a command that a power loss then takes.
+func commitBeforeSync() bool {
+	voter, nonVoting := newServer(1, nil), newServer(2, nil)
+	must(voter.start())
+	retry("add the non-voting replica", func(ctx context.Context) error {
+		return voter.host.SyncRequestAddNonVoting(ctx, shard, nonVoting.id, nonVoting.address, 0)
+	})
+	must(nonVoting.start())
+	voter.commit("a")
+	await("a at the non-voting replica", func() bool { return nonVoting.hasApplied("a") })
+
+	voter.crashDuring("lost")
+	time.Sleep(time.Second)
+	voter.disk.ResetToSyncedState()
+	must(voter.start())
+	voter.commit("b")
+	await("b at the non-voting replica", func() bool { return nonVoting.hasApplied("b") })
+	fmt.Printf("  the voter has applied %q, and the non-voting replica %q\n", voter.machine.list(), nonVoting.machine.list())
+	return !slices.Equal(voter.machine.list(), nonVoting.machine.list())
+}
+
+// unsyncedLog crashes the process between a write and its sync. The next start indexes that record without
+// syncing it, so after a later power loss the index names an entry that the log lacks.
+func unsyncedLog() bool {
+	s := newServer(1, tan.Factory)
+	must(s.start())
+	s.commit("a")
+	s.crashDuring("unsynced")
+	must(s.start())
+	await("the recovered command", func() bool { return s.hasApplied("unsynced") })
+	s.crashDuring("last")
+	s.disk.ResetToSyncedState()
+	return failsToStart(s)
+}
+
+// tornRecord loses one sector of a record that was never synced or acknowledged.
+func tornRecord() bool {
+	s := newServer(1, tan.Factory)
+	must(s.start())
+	s.commit("a")
+	command := strings.Repeat("x", 3*sectorSize)
+	s.files.tear.Store(func(data []byte, offset int) []byte {
+		start := bytes.Index(data, []byte(command))
+		if start < 0 {
+			return data
+		}
+		start += sectorSize - (offset+start)%sectorSize
+		return slices.Concat(data[:start], make([]byte, sectorSize), data[start+sectorSize:])
+	})
+	s.crashDuring(command)
+	return failsToStart(s)
+}
+
+func failsToStart(s *server) bool {
+	err := s.start()
+	if err != nil {
+		line, _, _ := strings.Cut(err.Error(), "\n")
+		fmt.Printf("  the restart fails: %s\n", line)
+	}
+	return err != nil
+}
+
+func retry(what string, try func(context.Context) error) {
+	await(what, func() bool {
+		ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+		defer cancel()
+		return try(ctx) == nil
+	})
+}
+
+func await(what string, isDone func() bool) {
+	for deadline := time.Now().Add(30 * time.Second); !isDone(); time.Sleep(20 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			must(fmt.Errorf("timed out: %s", what))
+		}
+	}
+}
+
+func must(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(2)
+	}
+}
+
+type quietLogger struct{}
+
+func (quietLogger) SetLevel(logger.LogLevel)          {}
+func (quietLogger) Debugf(string, ...any)             {}
+func (quietLogger) Infof(string, ...any)              {}
+func (quietLogger) Warningf(string, ...any)           {}
+func (quietLogger) Errorf(string, ...any)             {}
+func (quietLogger) Panicf(format string, args ...any) { panic(fmt.Errorf(format, args...)) }
