@@ -66,4 +66,4 @@ code=0
 (cd "$here/reproduce" && go build -o "$work/reproduce" .) && ./reproduce >out || code=$?
 cat out
 [ $code -eq 1 ] || fail "the standalone reproductions exit with $code"
-[ "$(grep -c ': reproduced$' out)" -eq 6 ] || fail "a standalone reproduction no longer shows its bug"
+[ "$(grep -c ': reproduced$' out)" -eq 7 ] || fail "a standalone reproduction no longer shows its bug"

@@ -143,7 +143,10 @@ func (s snapshot) Release()                             {}
 type store struct {
 	*raft.InmemStore
 	beforeWrite atomic.Value // func([]*raft.Log)
+	isMonotonic atomic.Bool
 }
+
+func (s *store) IsMonotonic() bool { return s.isMonotonic.Load() }
 
 func (s *store) StoreLogs(entries []*raft.Log) error {
 	if hook, ok := s.beforeWrite.Load().(func([]*raft.Log)); ok {

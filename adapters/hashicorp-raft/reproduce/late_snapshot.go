@@ -19,6 +19,48 @@ func lateSnapshot() (observed string, isBug bool) {
 	defer c.shutdown()
 	leader, follower := c[0], c[2]
 
+	late := c.delaySnapshot()
+	must(leader.AddVoter("d", "d", 0, 0).Error())
+	c.write("third")
+	c.awaitApplied("third")
+
+	(<-late)()
+	c.write("last")
+	c.awaitApplied("last")
+	for _, s := range c {
+		observed += fmt.Sprintf("  %s has the configuration %v\n", s.id, s.servers())
+	}
+	return observed + c.String(), len(follower.servers()) != len(leader.servers())
+}
+
+// lateSnapshotMonotonic makes a follower delete a committed entry that it has acknowledged. With a
+// MonotonicLogStore, installSnapshot deletes the whole log, also the entries after the snapshot.
+func lateSnapshotMonotonic() (observed string, isBug bool) {
+	c := newCluster(3, 0)
+	defer c.shutdown()
+	for _, s := range c {
+		s.store.isMonotonic.Store(true)
+	}
+	late := c.delaySnapshot()
+	cut(c[:1], c[1:2])
+	time.Sleep(200 * time.Millisecond) // The pipeline ends.
+	third := c[0].Apply([]byte("third"), 0)
+	must(third.Error())
+
+	(<-late)()
+	copies := 0
+	for _, s := range c {
+		if s.store.GetLog(third.Index(), &raft.Log{}) == nil {
+			copies++
+		}
+	}
+	return fmt.Sprintf("  the committed entry %d is in %d of 3 stores", third.Index(), copies), copies < 2
+}
+
+// delaySnapshot makes the leader send a snapshot to the last server twice. The channel then has a
+// function that delivers the first call.
+func (c cluster) delaySnapshot() chan func() {
+	leader := c[0]
 	// The leader keeps no trailing entries, so that it needs to send a snapshot after one command.
 	config := leader.ReloadableConfig()
 	config.TrailingLogs = 0
@@ -32,17 +74,7 @@ func lateSnapshot() (observed string, isBug bool) {
 	leader.transport.lateSnapshot.Store(&late)
 	c.heal()
 	c.awaitApplied("second")
-	must(leader.AddVoter("d", "d", 0, 0).Error())
-	c.write("third")
-	c.awaitApplied("third")
-
-	(<-late)()
-	c.write("last")
-	c.awaitApplied("last")
-	for _, s := range c {
-		observed += fmt.Sprintf("  %s has the configuration %v\n", s.id, s.servers())
-	}
-	return observed + c.String(), len(follower.servers()) != len(leader.servers())
+	return late
 }
 
 func (s *server) servers() []raft.Server { return s.GetConfiguration().Configuration().Servers }

@@ -24,6 +24,7 @@ var reproductions = []reproduction{
 	{"stale-read-nonvoter", staleReadNonvoter},
 	{"stale-read-late-reply", staleReadLateReply},
 	{"late-snapshot", lateSnapshot},
+	{"late-snapshot-monotonic", lateSnapshotMonotonic},
 	{"restart-loses-configuration", restartLosesConfiguration},
 	{"restart-hangs", restartHangs},
 }
