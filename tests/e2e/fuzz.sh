@@ -12,6 +12,7 @@ rejects "without libFuzzer" fuzz --time 1s
 rejects "libFuzzer" detect --method swarm,fuzz
 
 # The program looks for the targets next to itself.
+real_targets=$(dirname "$raftsim")/fuzz
 cp "$raftsim" raftsim
 raftsim=$work/raftsim
 mkdir fuzz
@@ -135,6 +136,20 @@ echo "vote-once/* | another bug" >known
 cp actions old/actions/bad
 target fuzz_cluster "$pulse"
 expect 1 "violation configuration" "$@" --known known --no-shrink old
+
+# Both the program and a real target test the conditions of an entry.
+echo "configuration/* | accepted | | when membership-change, voters>=2" >known
+cp actions old/actions/bad
+expect 0 "64 passed, 0 failed, 1 known" "$@" --known known old
+has lists "--accept=configuration/* --when=membership-change, voters>=2"
+echo "configuration/* | another bug | | when corruption" >known
+cp actions old/actions/bad
+expect 1 "known:1 needs 'corruption'" "$@" --known known --no-shrink old
+command_exits 0 "$real_targets/fuzz_actions" --node=mutant:M06 '--accept=configuration/*' --when=corruption \
+    '--accept=configuration/*' --when=membership-change actions
+prints "raftsim-accepted 1 configuration/"
+command_exits 134 "$real_targets/fuzz_actions" --node=mutant:M06 '--accept=configuration/*' --when=corruption actions
+command_exits 2 "$real_targets/fuzz_actions" --when=crash actions
 
 # With --keep-going it also restarts after a new finding, which is reported once.
 target fuzz_actions 'echo "$*" >lists' '[ ! -e twice ] || exit 0' '[ ! -e once ] || : >twice' ': >once' 'cp actions "${prefix}crash-4"' \
