@@ -2,7 +2,7 @@
 # known_rates.sh RAFTSIM - --update-rates measures the rates of known findings, and a campaign or a merge fails if one is exceeded.
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require xmllint
 
 # Only the rates change: not the comments, the line breaks, the other clauses or the permissions.

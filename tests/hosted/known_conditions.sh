@@ -3,7 +3,7 @@
 # into a known one.
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require xmllint
 
 signature=commit-quorum/too-few-copies
