@@ -75,7 +75,7 @@ bool known_rate_is_exceeded(const struct known_list *list, const struct known_en
     for (size_t i = 0; i < list->count; i++) tests += applies(list, &list->entries[i]);
     uint64_t runs = entry->count < seeds ? entry->count : seeds; /* Shards are not trusted. */
     double probability = known_rate_probability(&entry->rate, runs, seeds);
-    return probability * (double)tests * KNOWN_RATE_CAMPAIGNS < 1;
+    return probability * (double)tests * (double)KNOWN_RATE_CAMPAIGNS < 1;
 }
 
 static enum exit_code exit_code_of_pattern(const char *pattern) {
