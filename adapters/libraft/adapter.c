@@ -9,7 +9,7 @@
  * for the last configurations of the log. */
 #include "adapter.h"
 
-enum { HEARTBEAT_MS = 100, TRAILING = 4, SNAPSHOT_AFTER_MAX = 16 };
+enum { HEARTBEAT_MS = 100, SNAPSHOT_AFTER_MAX = 16 };
 
 /* ---- the end of each call of the library ---- */
 
@@ -202,7 +202,9 @@ static void start(void *node, const struct node_config *config, const struct dis
     raft_set_election_timeout(r, HEARTBEAT_MS * (config->patience + 1));
     raft_set_install_snapshot_timeout(r, HEARTBEAT_MS * (config->patience + 1));
     raft_set_snapshot_threshold(r, 1 + config->seed % SNAPSHOT_AFTER_MAX);
-    raft_set_snapshot_trailing(r, TRAILING);
+    /* node.h has no options, and the library has no window or batch size, so those settings serve. */
+    raft_set_snapshot_trailing(r, config->window);
+    raft_set_max_catch_up_rounds(r, config->batch_max);
     raft_set_pre_vote(r, config->pre_vote);
     raft_start(r);
 }

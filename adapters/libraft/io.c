@@ -177,7 +177,9 @@ static int io_send(struct raft_io *io, struct raft_io_send *request, const struc
     if (m->server_id == 0) return RAFT_NOCONNECTION; /* An answer to a leader that it has lost. */
     p.message.server_address = NULL;
     if (m->type == RAFT_IO_APPEND_ENTRIES) {
-        count = m->append_entries.n_entries;
+        /* With the trailing entries, a request may exceed a packet. A prefix is a valid request. */
+        count = m->append_entries.n_entries < LOG_MAX ? m->append_entries.n_entries : LOG_MAX;
+        p.message.append_entries.n_entries = (unsigned)count;
         for (size_t i = 0; i < count; i++) p.entries[i] = read_entry(&m->append_entries.entries[i]);
         p.message.append_entries.entries = NULL;
     }
