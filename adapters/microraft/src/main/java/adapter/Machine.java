@@ -22,8 +22,11 @@ record Machine(Host host) implements StateMachine {
     @Override
     public void takeSnapshot(long index, Consumer<Object> chunks) {
         byte[] state = host.snapshot();
-        chunks.accept(Arrays.copyOf(state, state.length / 2));
-        chunks.accept(Arrays.copyOfRange(state, state.length / 2, state.length));
+        int count = (int) host.option("snapshot-chunks");
+        for (int i = 0; i < count; i++) {
+            chunks.accept(Arrays.copyOfRange(
+                    state, state.length * i / count, state.length * (i + 1) / count));
+        }
     }
 
     @Override

@@ -45,6 +45,9 @@ final class Server implements Node, RaftNodeExecutor {
     private static final Duration ELECTION = Duration.ofSeconds(2);
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
+    // The largest value of the setting batch-max stands for the library's default.
+    private static final int BATCH_MAX = 8;
+
     private final Host host;
     private final RaftNodeImpl raft;
     private final RaftState state;
@@ -61,6 +64,11 @@ final class Server implements Node, RaftNodeExecutor {
                         Capability.TRANSFERS, Capability.PROMPT_REPLICATION,
                         Capability.NEXT_INDEXES, Capability.TIMER_RESETS)
                 .requirements(Declaration.Requirement.FRESH_IDS)
+                .option("commits-per-snapshot", 50000, 256, 32)
+                .option("max-pending-entries", 5000, 256, 8)
+                .option("snapshots-from-followers", 1, 0)
+                .option("snapshot-chunks", 2, 1, 5)
+                .option("flush-delay-ms", 0, 30)
                 .timeouts(ELECTION, SILENCE.plus(PERIOD), PERIOD), Server::new);
     }
 
@@ -76,13 +84,7 @@ final class Server implements Node, RaftNodeExecutor {
                 .setTransport(network)
                 // At the epoch, a new node would believe that it has just heard from a leader.
                 .setRandom(host.random()).setClock(Clock.offset(host.clock(), Duration.ofDays(1)))
-                .setConfig(RaftConfig.newBuilder()
-                        .setLeaderHeartbeatPeriodSecs(PERIOD.toSeconds())
-                        .setLeaderHeartbeatTimeoutSecs(SILENCE.toSeconds())
-                        .setLeaderElectionTimeoutMillis(ELECTION.toMillis())
-                        .setAppendEntriesRequestBatchSize(config.batchMax())
-                        .setCommitCountToTakeSnapshot(256)
-                        .setMaxPendingLogEntryCount(256).build());
+                .setConfig(configuration(host, config));
         if (restored != null) {
             builder.setRestoredState(restored);
         } else {
@@ -95,14 +97,35 @@ final class Server implements Node, RaftNodeExecutor {
         execute(() -> isConnected = true);
     }
 
+    private static RaftConfig configuration(Host host, Config config) {
+        RaftConfig.RaftConfigBuilder builder = RaftConfig.newBuilder()
+                .setLeaderHeartbeatPeriodSecs(PERIOD.toSeconds())
+                .setLeaderHeartbeatTimeoutSecs(SILENCE.toSeconds())
+                .setLeaderElectionTimeoutMillis(ELECTION.toMillis())
+                .setCommitCountToTakeSnapshot((int) host.option("commits-per-snapshot"))
+                .setMaxPendingLogEntryCount((int) host.option("max-pending-entries"))
+                .setTransferSnapshotsFromFollowersEnabled(
+                        host.option("snapshots-from-followers") == 1);
+        if (config.batchMax() < BATCH_MAX) {
+            builder.setAppendEntriesRequestBatchSize(config.batchMax());
+        }
+        return builder.build();
+    }
+
     @Override
     public void execute(Runnable task) {
         host.executor().execute(task);
     }
 
+    /** The library submits its flushes, which wait behind other events on a busy node. */
     @Override
     public void submit(Runnable task) {
-        execute(task);
+        long delay = host.option("flush-delay-ms");
+        if (delay == 0) {
+            execute(task);
+        } else {
+            schedule(task, delay, TimeUnit.MILLISECONDS);
+        }
     }
 
     @Override
