@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """Runs the unmodified PySyncObj, with its own journal and snapshot code, on raftsim's network, disk and clock."""
 # mypy: allow-subclassing-any, allow-untyped-decorators
+import copy
 import gzip
+import os
 import pickle
 from functools import lru_cache
 from types import SimpleNamespace
@@ -19,8 +21,13 @@ KINDS = {"request_vote": "vote", "response_vote": "vote-reply", "append_entries"
          "apply_command": "forward", "apply_command_response": "forward-reply", "timeout_now": "timeout-now"}
 CAPABILITIES: list[Capability] = ["snapshots", "next_indexes", "timer_resets"]
 REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
-# Two to four commands fill this batch, and no single one does. The library's default of 64 KiB seldom splits a run's entries.
+# Two to four usual commands fill this batch, and the largest ones exceed it. The default of 64 KiB seldom splits a run's entries.
 SMALL_BATCH_BYTES = 256
+COMMAND_MAX = 400
+# The queues of a cluster that has waited for a leader must fit into the simulator's log, so they are shorter than the default.
+OPTIONS = {"use-batch": (1, 0), "wait-for-leader": (1, 0), "queue-size": (100, 2), "fork": (1, 0), "compaction-entries": (5000, 16),
+           "compaction-seconds": (300, 1), "snapshot-chunk-bytes": (65536, 512), "fallback-elections": (0, 2), "tick-delay-ms": (0, 5)}
+DEADLINE, LATE_TICK, CHILD = range(3)  # The timers.
 
 
 class Mapping:
@@ -50,6 +57,48 @@ class Mapping:
         self.host.sync(self.file)
 
 
+class ChildExit(BaseException):
+    """Ends the child of a fork. Like os._exit(), it passes the library's handlers."""
+
+
+class ForkingSerializer(serializer.Serializer):
+    """Stands in for fork(): a copy of the serializer, with the data of that moment, writes the dump in a later event."""
+
+    WRITE_US = 20_000
+    child: Callable[[], None] | None = None
+    status = 0
+
+    def serialize(self, data: Any, index: int) -> None:
+        before = copy.copy(self)
+
+        def fork() -> int:
+            self.child = lambda: before.run_child(data, index)
+            current().set_timer(CHILD, self.WRITE_US)
+            return 1
+
+        serializer.os = SimpleNamespace(fork=fork)
+        super().serialize(data, index)
+
+    def run_child(self, data: Any, index: int) -> None:
+        def leave(status: int) -> None:
+            raise ChildExit(status)
+
+        serializer.os = SimpleNamespace(fork=lambda: 0, _exit=leave)
+        super().serialize(data, index)
+
+    def finish_child(self) -> None:
+        child, self.child = self.child, None
+        assert child is not None
+        try:
+            child()
+        except ChildExit as end:
+            self.status = end.args[0]
+
+    def checkSerializing(self) -> Any:
+        serializer.os = SimpleNamespace(fork=None, WNOHANG=os.WNOHANG, waitpid=lambda pid, flags: (0 if self.child else pid, self.status))
+        return super().checkSerializing()
+
+
 def replace_system() -> None:
     """Replaces the names through which the library's modules reach the operating system."""
     journal.open = serializer.open = raftsim.open
@@ -64,6 +113,8 @@ def replace_system() -> None:
     syncobj.dir = lambda target: [name for name in vars(type(target)) if name.startswith("run")]
     syncobj.monotonicTime = lambda: current().now()
     syncobj.random = SimpleNamespace(random=lambda: current().random.random())
+    syncobj.Serializer = ForkingSerializer
+    syncobj.PIPE_NOTIFIER_ENABLED = False  # It only wakes the poller for a new command.
     syncobj.createPoller = lambda kind: SimpleNamespace(poll=lambda timeout: None)
 
 
@@ -125,22 +176,32 @@ def command_id(data: bytes) -> int:
     return raftsim.Command.id_of(pickle.loads(data[1:])[1][0]) if data[0] == 0 else 0
 
 
+def configuration(host: Host, config: Config) -> SyncObjConf:
+    defaults, election_max = SyncObjConf(), max(config.election_max_us, config.election_min_us + 1) / 1e6
+    return SyncObjConf(
+        autoTick=False, journalFile="journal", fullDumpFile="dump",
+        raftMinTimeout=config.election_min_us / 1e6, raftMaxTimeout=election_max, connectionTimeout=election_max,
+        appendEntriesPeriod=min(config.heartbeat_us, config.election_min_us // 4) / 1e6,
+        leaderFallbackTimeout=host.option("fallback-elections") * election_max or defaults.leaderFallbackTimeout,
+        appendEntriesBatchSizeBytes=SMALL_BATCH_BYTES if config.batch_max == 1 else defaults.appendEntriesBatchSizeBytes,
+        appendEntriesUseBatch=host.option("use-batch") == 1,
+        commandsWaitLeader=host.option("wait-for-leader") == 1, commandsQueueSize=host.option("queue-size"),
+        useFork=host.option("fork") == 1, logCompactionBatchSize=host.option("snapshot-chunk-bytes"),
+        logCompactionMinEntries=host.option("compaction-entries"), logCompactionMinTime=host.option("compaction-seconds"))
+
+
 class Server(raftsim.Node):
     # The library never syncs, so with power losses that one finding would hide all others.
     declaration = raftsim.Declaration(level=3, requirements=["ordered_links", "no_power_loss"], variations=["forwards"],
+                                      command_max=COMMAND_MAX, options=OPTIONS,
                                       capabilities=[*CAPABILITIES, "transfers"] if hasattr(SyncObj, "transferLeadership") else CAPABILITIES)
 
     def __init__(self, host: Host, config: Config) -> None:
         super().__init__(host, config)
-        election_max_us = max(config.election_max_us, config.election_min_us + 1)
-        options = SyncObjConf(
-            autoTick=False, useFork=False, journalFile="journal", fullDumpFile="dump", commandsWaitLeader=False,
-            raftMinTimeout=config.election_min_us / 1e6, raftMaxTimeout=election_max_us / 1e6, connectionTimeout=election_max_us / 1e6,
-            appendEntriesPeriod=min(config.heartbeat_us, config.election_min_us // 4) / 1e6, logCompactionMinEntries=500,
-            appendEntriesBatchSizeBytes=SMALL_BATCH_BYTES if config.batch_max == 1 else SyncObjConf().appendEntriesBatchSizeBytes)
         peers = [Node(peer) for peer in sorted(config.voters - {config.id})] if config.id in config.voters else []
         self.network, self.machine = Network(host, self.promise), Machine()
-        self.raft = SyncObj(Node(config.id), peers, options, [self.machine], nodeClass=Node, transport=self.network)
+        self.raft = SyncObj(Node(config.id), peers, configuration(host, config), [self.machine], nodeClass=Node, transport=self.network)
+        self.is_tick_due = False
         for peer in peers:
             self.network._onNodeConnected(peer)
         self.tick()
@@ -153,14 +214,30 @@ class Server(raftsim.Node):
         self.raft.doTick()
         self.network.end_event()
         deadline = self.private("newAppendEntriesTime" if self.raft._isLeader() else "raftElectionDeadline")
-        self.host.set_timer(0, max(int(deadline * 1e6) - self.host.now_us(), 0) + 2)
+        self.host.set_timer(DEADLINE, max(int(deadline * 1e6) - self.host.now_us(), 0) + 2)
+
+    def tick_soon(self) -> None:
+        """With a delay, several packets and commands share a tick, which commits and applies for all of them."""
+        delay_ms = self.host.option("tick-delay-ms")
+        # An election that a transfer asks for must begin in this event, or it would count as an early timeout.
+        if delay_ms == 0 or self.private("raftElectionDeadline") == 0:
+            self.tick()
+            return
+        self.network.end_event()
+        if not self.is_tick_due:
+            self.is_tick_due = True
+            self.host.set_timer(LATE_TICK, delay_ms * 1000)
 
     def timer(self, timer: int) -> None:
+        if timer == CHILD:  # The library notices the end of its child at its next tick.
+            self.private("serializer").finish_child()
+            return
+        self.is_tick_due &= timer != LATE_TICK
         self.tick()
 
     def receive(self, sender: int, packet: bytes) -> None:
         self.network.receive(sender, packet)
-        self.tick()
+        self.tick_soon()
 
     def promise(self, to: int, message: dict[str, Any]) -> Promise | None:
         kind = message["type"]
@@ -180,11 +257,11 @@ class Server(raftsim.Node):
 
     def propose(self, request: int, command: bytes) -> None:
         self.machine.run(command, callback=lambda result, reason: self.reply(request, reason))
-        self.tick()
+        self.tick_soon()
 
     def transfer(self, request: int, target: int) -> None:
         self.raft.transferLeadership(Node(target), lambda result, reason: self.reply(request, reason))
-        self.tick()
+        self.tick_soon()
 
     def compact(self) -> None:
         self.raft.forceLogCompaction()

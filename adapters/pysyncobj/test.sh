@@ -6,7 +6,7 @@
 reproduces "$node" "$here"/findings/*.scn
 
 ! PYTHONPATH=$node.d python3 "$here/reproduce/reproduce.py" >out || fail "reproduce.py reproduces nothing"
-[ "$(wc -l <out)" -eq 5 ] || fail "reproduce.py: $(cat out)"
+[ "$(wc -l <out)" -eq 8 ] || fail "reproduce.py: $(cat out)"
 
 # The installed package has the layout of a checkout.
 "$here/build.sh" 'from checkout' --path "$node.d"
@@ -23,4 +23,12 @@ expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --prof
 campaign_passes 1..500
 # A forwarded command counts as refused when the leader changes.
 injected_bug_is_found 1..500 adapter.py 's/^REFUSALS = /&FAIL_REASON.LEADER_CHANGED, /' acknowledged/refused-but-executed
+
+# Half of four voters commit. That has the signature of a known finding, but not its conditions.
+mkdir changed
+cp -R "$node.d/pysyncobj" changed
+sed -i '/if self.__raftMatchIndex\[node\] >= commitIdx:/,/break/s/count <= /count < /' changed/pysyncobj/syncobj.py
+! cmp -s changed/pysyncobj/syncobj.py "$node.d/pysyncobj/syncobj.py" || fail "the edit no longer applies to syncobj.py"
+"$here/build.sh" half --path changed
+expect 1 "needs 'any snapshot'" run --node ./half --known "$here/known.txt" --seeds 1..500 --no-shrink
 older_findings_reproduce

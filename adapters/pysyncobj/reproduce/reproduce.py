@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Reproduces safety bugs of PySyncObj 0.3.17 with only the library: its own files in a temporary directory, and a transport that
+"""Reproduces bugs of PySyncObj 0.3.17 with only the library: its own files in a temporary directory, and a transport that
 delivers in order. The library's clock is replaced, so that nothing depends on speed. None of these has been reported upstream.
 
     pip install pysyncobj==0.3.17 && python3 reproduce.py
@@ -40,20 +40,20 @@ class Link(Transport):
 
 
 class Cluster:
-    """The nodes a, b and c, of which a is the first leader. Each has its own clock, which only wait() advances."""
+    """Nodes that are named by letters, of which a is the first leader. Each has its own clock, which only wait() advances."""
 
-    def __init__(self, directory: str) -> None:
-        self.directory = directory
+    def __init__(self, directory: str, names: str) -> None:
+        self.directory, self.names = directory, names
         self.queues: dict[tuple[str, str], deque[dict[str, Any]]] = defaultdict(deque)
-        self.clocks = dict.fromkeys("abc", 0.0)
-        self.links = {name: Link(self, name) for name in "abc"}
+        self.clocks = dict.fromkeys(names, 0.0)
+        self.links = {name: Link(self, name) for name in names}
         self.states: dict[str, Values] = {}
         self.nodes: dict[str, SyncObj] = {}
         self.acknowledged: list[str] = []
-        for name in "abc":
+        for name in names:
             self.start(name)
         self.wait("a", 2)
-        self.settle("abc")
+        self.settle(names)
 
     def enter(self, name: str) -> None:
         syncobj.monotonicTime = lambda: self.clocks[name]
@@ -63,7 +63,7 @@ class Cluster:
         self.enter(name)
         options = SyncObjConf(autoTick=False, useFork=False, journalFile=f"{self.directory}/{name}.journal",
                               fullDumpFile=f"{self.directory}/{name}.dump")
-        peers = [Node(peer) for peer in "abc" if peer != name]
+        peers = [Node(peer) for peer in self.names if peer != name]
         self.states[name] = Values()
         self.nodes[name] = SyncObj(Node(name), peers, options, [self.states[name]], nodeClass=Node, transport=self.links[name])
         for peer in peers:
@@ -105,13 +105,15 @@ class Cluster:
         self.wait(name, 0)
 
     def survives(self, value: str, names: str) -> bool:
-        """The third node fails for good. Returns whether the value is applied once these two have a leader."""
+        """The other nodes fail for good. Returns whether the value is applied once these have a leader."""
         self.queues.clear()
         while not self.nodes[names[0]]._isLeader():
             names = names[::-1]
             self.wait(names[0], 2)
             self.settle(names)
         self.commit(names, "later")
+        for _ in range(5):  # Each heartbeat removes one conflicting entry of a follower.
+            self.commit(names)
         assert "later" in self.states[names[0]].values
         return value in self.states[names[0]].values
 
@@ -195,11 +197,60 @@ def repeated_batch(c: Cluster) -> str | None:
     return "the acknowledged value is lost" if not c.survives("kept", "cb") else None
 
 
+def reply_of_earlier_term(c: Cluster) -> str | None:
+    """The reply to an append has no term, so a leader that is elected again counts it. This needs five nodes."""
+    for value in "xyz":
+        c.propose("a", value)
+    c.wait("a")
+    c.deliver("a", "b")
+    late_reply = c.queues["b", "a"].popleft()  # Nothing else travels from b to a until it arrives.
+    c.queues.clear()
+    for leader in "ca":  # c replaces the three entries at a.
+        c.wait(leader, 2)
+        c.settle("acde")
+    c.commit("ac", "kept")
+    c.queues["b", "a"].append(late_reply)
+    c.deliver("b", "a")
+    return "the acknowledged value is lost" if "kept" in c.acknowledged and not c.survives("kept", "dbe") else None
+
+
+def reply_to_earlier_process(c: Cluster) -> str | None:
+    """The ids of forwarded commands begin at 1 in every process, so a reply from before a restart matches another command."""
+    c.wait("c", 2)
+    c.deliver("c", "a")  # a knows no leader now, so it keeps the command that b forwards.
+    c.queues.clear()
+    c.propose("b", "old")
+    c.deliver("b", "a")
+    c.start("b")
+    c.propose("b", "new")
+    c.wait("a", 2)
+    c.deliver("a", "b")
+    c.deliver("b", "a")  # a wins, appends "old", and replies.
+    c.deliver("a", "b")
+    c.queues["b", "a"].clear()  # b forwards "new" on a connection that breaks.
+    c.settle("abc")
+    for _ in range(2):
+        c.commit("abc")
+    return "the acknowledged value is lost" if "new" in c.acknowledged and not c.survives("new", "abc") else None
+
+
+def large_command(c: Cluster) -> str | None:
+    """The leader finds the last piece of a large entry by the length of its command, but cuts up the longer pickle of the entry."""
+    c.propose("a", "\u00e9" * 50_000)  # Pickling doubles each byte above 127.
+    c.wait("a")
+    try:
+        c.settle("abc")
+    except (EOFError, UnicodeDecodeError) as error:
+        return f"a follower cannot decode the entry: {type(error).__name__}"
+    return None
+
+
 def main() -> int:
     status = 0
-    for case in snapshot_chunk_commits, restart_after_dump, crash_while_trimming, stale_snapshot, repeated_batch:
+    for case in (snapshot_chunk_commits, restart_after_dump, crash_while_trimming, stale_snapshot, repeated_batch,
+                 reply_of_earlier_term, reply_to_earlier_process, large_command):
         with tempfile.TemporaryDirectory() as directory:
-            if result := case(Cluster(directory)):
+            if result := case(Cluster(directory, "abcde" if case is reply_of_earlier_term else "abc")):
                 print(f"{case.__name__}: {result}")
                 status = 1
     return status
