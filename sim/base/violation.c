@@ -210,13 +210,22 @@ uint64_t violation_nodes(const struct violation *v) {
 }
 
 /* A signature is one word of a known-findings file, so it has no spaces, slashes or wildcards. */
+static void add_word(struct text *t, const char *word, size_t length) {
+    for (size_t i = 0; i < length; i++) {
+        bool is_plain = isalnum((unsigned char)word[i]) || strchr("_.:-", word[i]) != NULL;
+        text_add(t, "%c", is_plain ? word[i] : '-');
+    }
+}
+
 static void add_kind(struct text *t, const char *kind) {
     enum { KIND_MAX = 80 };
     text_add(t, "/");
-    for (size_t i = 0; kind[i] != 0 && i < KIND_MAX; i++) {
-        bool is_plain = isalnum((unsigned char)kind[i]) || strchr("_.:-", kind[i]) != NULL;
-        text_add(t, "%c", is_plain ? kind[i] : '-');
-    }
+    add_word(t, kind, strnlen(kind, KIND_MAX));
+}
+
+void violation_set_blocked_call(struct violation *v, const char *name) {
+    struct text t = text_begin(v->blocked_call, sizeof v->blocked_call);
+    add_word(&t, name, strcspn(name, " \n"));
 }
 
 void violation_add_signature(struct text *t, const struct violation *v) {
@@ -225,6 +234,17 @@ void violation_add_signature(struct text *t, const struct violation *v) {
     if (waiting_for != NULL) text_add(t, "/%s", waiting_for);
     const char *kind = find_text(v, offsetof(struct violation_fields, kind));
     if (kind != NULL && kind[0] != 0) add_kind(t, kind);
+    if (v->blocked_call[0] != 0)
+        text_add(t, VARIANT_SEPARATOR VARIANT_BLOCKED "%s", v->blocked_call);
+    else if (v->variant != VARIANT_NONE)
+        text_add(t, VARIANT_SEPARATOR "%s", variant_table[v->variant].name);
+}
+
+/* The site of a crash is any text, and has no variant. */
+size_t signature_base_length(const char *signature) {
+    static const char crash[] = "aborted/";
+    if (strncmp(signature, crash, strlen(crash)) == 0) return strlen(signature);
+    return strcspn(signature, VARIANT_SEPARATOR);
 }
 
 void violation_put_fields(struct json_writer *w, const char *key, const struct violation *v) {

@@ -14,9 +14,11 @@
 
 #include <assert.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "observable.h"
+#include "variant.h"
 #include "violation_table.h"
 
 struct json_writer;
@@ -89,6 +91,7 @@ struct violation_fields {
 /* ---- violations ---- */
 
 enum { VIOLATION_FIELDS_MAX = 12, VIOLATION_TEXT_SIZE = 400 };
+enum { VIOLATION_CALL_SIZE = 64 };
 enum { EVIDENCE_MAX = 12, EVIDENCE_TEXT_SIZE = 160 };
 
 /* An event that is part of the contradiction. If its step handles a packet, that packet is too. */
@@ -102,6 +105,8 @@ struct violation {
     bool is_found;
     enum check_id check;
     enum message_id message;
+    enum variant_id variant;
+    char blocked_call[VIOLATION_CALL_SIZE]; /* If it is not empty, it replaces the variant. */
     uint64_t step;
     char text[VIOLATION_TEXT_SIZE]; /* One printable line. */
     uint32_t field_count;
@@ -129,8 +134,13 @@ void evidence_add_line(struct text *t, const struct evidence *e);
 const char *violation_waiting_for(const struct violation *v);
 /* Returns the nodes that the fields and the evidence name, as bit i for the id i. */
 uint64_t violation_nodes(const struct violation *v);
-/* Adds CHECK/MESSAGE, or CHECK/MESSAGE/WAITING-FOR for a stall, or CHECK/MESSAGE/KIND for a panic. */
+/* Takes the name of a function, which ends at the first blank or newline. */
+void violation_set_blocked_call(struct violation *v, const char *name);
+/* Adds CHECK/MESSAGE, or CHECK/MESSAGE/WAITING-FOR for a stall, or CHECK/MESSAGE/KIND for a panic, and
+ * then @VARIANT if the violation has one. */
 void violation_add_signature(struct text *t, const struct violation *v);
+/* Returns the length of any signature without its variant. */
+size_t signature_base_length(const char *signature);
 
 /* Writes the fields as an object, which is empty if no violation was found. Nodes are numbers. */
 void violation_put_fields(struct json_writer *w, const char *key, const struct violation *v);

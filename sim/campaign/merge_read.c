@@ -55,12 +55,21 @@ static size_t count_lines(const char *text) {
     return lines;
 }
 
+static void append_variant(struct merged_finding *f) {
+    char *variant = json_member_string(f->line, "variant"), *base = f->signature;
+    if (variant == NULL) return;
+    if (asprintf(&f->signature, "%s" VARIANT_SEPARATOR "%s", base, variant) < 0) exit_if_null(NULL);
+    free(base);
+    free(variant);
+}
+
 /* Released versions wrote no signature. A signature is not safe in a file name. */
 static void read_signature(struct merged_finding *f) {
     const char *name = finding_name(&f->finding);
     struct text stem = text_begin(f->stem, sizeof f->stem);
     f->signature = json_member_string(f->line, "signature");
     if (f->signature == NULL) f->signature = exit_if_null(strdup(name));
+    append_variant(f);
     text_add(&stem, "%s", name);
     if (strcmp(f->signature, name) != 0)
         text_add(&stem, "-%016" PRIx64, (uint64_t)XXH3_64bits(f->signature, strlen(f->signature)));

@@ -32,7 +32,7 @@ static bool glob(const char *pattern, size_t length, const char *text) {
 /* The third part of a signature is any text. If the message has one, the rest of the pattern can
  * therefore match after a `*` within the second part. */
 static bool may_match(const char *pattern, const struct violation_message *message) {
-    size_t length = strcspn(pattern, "/"), star = strcspn(pattern, "*");
+    size_t length = strcspn(pattern, "/" VARIANT_SEPARATOR), star = strcspn(pattern, "*");
     if (glob(pattern, length, message->id)) return true;
     bool has_third_part = message->check == CHECK_PROGRESS || strstr(message->template, "{kind}");
     return has_third_part && star < length && strncmp(pattern, message->id, star) == 0;
@@ -42,6 +42,31 @@ static bool may_match(const char *pattern, const struct violation_message *messa
 static bool is_one_crash(const char *rest) {
     const char *site = rest + strcspn(rest, "/*");
     return *site == 0 || (*site == '/' && site[strspn(site, "/*")] != 0);
+}
+
+/* The name of a blocked call is any text. */
+static bool has_variant(unsigned message, const char *pattern) {
+    size_t fixed = strcspn(pattern, "*"), prefix = strlen(VARIANT_BLOCKED);
+    bool may_be_call = fixed > prefix || pattern[fixed] == '*';
+    if (variant_may_be_blocked(message) && may_be_call &&
+        strncmp(pattern, VARIANT_BLOCKED, fixed < prefix ? fixed : prefix) == 0)
+        return true;
+    for (enum variant_id v = VARIANT_NONE; v < VARIANT_COUNT; v++)
+        if (variant_is_of(v, message) && glob(pattern, strlen(pattern), variant_table[v].name))
+            return true;
+    return false;
+}
+
+/* `rest` follows the name of the check and its slash. */
+static const char *message_problem(enum check_id check, const char *rest) {
+    const char *variant = strstr(rest, VARIANT_SEPARATOR);
+    const char *problem = "the check has no such message; see 'raftsim list signatures'";
+    for (unsigned i = 0; i < MESSAGE_COUNT; i++) {
+        if (message_table[i].check != check || !may_match(rest, &message_table[i])) continue;
+        if (variant == NULL || has_variant(i, variant + 1)) return NULL;
+        problem = "the message has no such variant; see 'raftsim list variants'";
+    }
+    return problem;
 }
 
 /* The first part must be spelled out. Then no pattern accepts everything, and none matches
@@ -63,9 +88,7 @@ const char *pattern_problem(const char *pattern) {
     if (rest == NULL) return "the pattern is incomplete; NAME/* matches every finding of NAME";
     if (is_crash)
         return is_one_crash(rest) ? NULL : "a crash needs its signal, and a part of its site";
-    for (size_t i = 0; i < MESSAGE_COUNT; i++)
-        if (message_table[i].check == check && may_match(rest, &message_table[i])) return NULL;
-    return "the check has no such message; see 'raftsim list signatures'";
+    return message_problem(check, rest);
 }
 
 /* Stalls that wait for replies were split from these kinds, whose patterns still match them. */
@@ -84,5 +107,9 @@ static bool matches_former(const char *pattern, const char *signature) {
 }
 
 bool pattern_matches(const char *pattern, const char *signature) {
-    return glob(pattern, strlen(pattern), signature) || matches_former(pattern, signature);
+    char base[FINDING_SIGNATURE_MAX];
+    snprintf(base, sizeof base, "%.*s", (int)signature_base_length(signature), signature);
+    if (pattern[signature_base_length(pattern)] != 0)
+        return glob(pattern, strlen(pattern), signature);
+    return glob(pattern, strlen(pattern), base) || matches_former(pattern, base);
 }

@@ -6,6 +6,8 @@
 
 /* Returns the reason why a file may not have the pattern, or NULL if it is valid. */
 const char *pattern_problem(const char *pattern);
+/* A pattern also matches the signatures into which a later release has split its own. One without a
+ * variant therefore matches every variant. */
 bool pattern_matches(const char *pattern, const char *signature);
 
 #endif

@@ -159,6 +159,21 @@ void check_client_read(struct checks *k, const struct observation *o) {
     s->asked = o->step->node;
 }
 
+static enum variant_id classify_stale_read(const struct checks *k, const struct observation *o,
+                                           uint64_t index, const struct shown *floor) {
+    if (!sees(k, SEES_LOG)) return VARIANT_NONE;
+    const struct node_members *m = shadow_acting(k, o->node);
+    uint64_t term = o->after->term;
+    bool is_in_chain = floor->index > k->tree.base && floor->index <= k->chain.last;
+    if (node_set_count(m->voters | m->outgoing) == 1) return VARIANT_STALE_ONLY_VOTER;
+    if (o->fact->u.read.is_lease) return VARIANT_STALE_LEASE;
+    if (floor->origin.term > term ||
+        (is_in_chain && chain_at(&k->chain, floor->index)->term > term))
+        return VARIANT_STALE_DEPOSED;
+    if (!leaders_has(k, term, o->node)) return VARIANT_STALE_FOLLOWER;
+    return index <= leader_of(k, term)->last ? VARIANT_STALE_NEW_LEADER : VARIANT_STALE_OTHER;
+}
+
 /* The usual causes are a leader that was deposed, and a new one that has yet to catch up, so the
  * evidence has the election of the later term. */
 REPORTER void report_stale_read(struct checks *k, const struct observation *o, uint64_t index) {
@@ -169,6 +184,7 @@ REPORTER void report_stale_read(struct checks *k, const struct observation *o, u
                .request = operation_text(k, handle).text, .index = index, .observed = floor->index,
                .other = floor->origin.node, .other_step = floor->origin.step,
                .node_step = s->read_step);
+    check_variant(&k->found, classify_stale_read(k, o, index, floor));
     uint64_t term = floor->origin.term > o->after->term ? floor->origin.term : o->after->term;
     if (floor->origin.term != o->after->term && leader_of(k, term) != NULL)
         history_cite_victory(k, leader_of(k, term)->leader, term);

@@ -158,6 +158,8 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     check_fail(&k->found, MESSAGE_LEADER_NOT_VOTER, .node = o->node, .term = view->term,
                .commit = view->commit, .index = index, .members = members_text(members).text,
                .rule = history_missing_members(k, o->node));
+    bool is_learner = node_set_has(members->learners, o->node);
+    check_variant(&k->found, is_learner ? VARIANT_OUTSIDER_LEARNER : VARIANT_OUTSIDER_REMOVED);
     history_cite_victory(k, o->node, view->term);
     cite_configuration(k, o->node, index);
     cite_committed(k, index);
@@ -188,6 +190,17 @@ static bool may_lack_members(const struct checks *k, const struct observation *o
            (members.voters == 0 || same_members(&members, &record_of(k, record)->members));
 }
 
+/* True if these are the members of a snapshot that the node has restored after it had appended its last
+ * configuration. A task may adopt them some events later. */
+static bool is_of_restored(const struct checks *k, node_id id, const struct node_members *used) {
+    const struct node_shadow *n = &k->nodes[id];
+    const struct restore *restore = &n->provenance.restore;
+    uint64_t latest = record_of(k, shadow_at(&n->memory, n->memory.last))->members_index;
+    return restore->to != 0 && shadow_holds(&n->memory, restore->to) && latest > restore->to &&
+           restore->origin.step > n->provenance.appended[latest % NODE_LOG_MAX].step &&
+           same_members(used, shadow_members_at(k, id, &n->memory, restore->to));
+}
+
 static void report_members(struct checks *k, const struct observation *o,
                            const struct node_members *used) {
     const struct node_shadow *n = &k->nodes[o->node];
@@ -200,6 +213,8 @@ static void report_members(struct checks *k, const struct observation *o,
         check_fail(&k->found, MESSAGE_MEMBERS_NOT_OF_LOG, .node = o->node, .first = log->base + 1,
                    .last = log->last, .members = actual.text, .other_members = due.text,
                    .index = record_of(k, shadow_at(log, log->last))->members_index);
+    check_variant(&k->found,
+                  is_of_restored(k, o->node, used) ? VARIANT_UNDO_SNAPSHOT : step_variant(k, o));
     cite_configuration(k, o->node, record_of(k, shadow_at(log, shadow_acts_at(n)))->members_index);
     bool is_step = o->fact != NULL && o->fact->type == FACT_STEP && !o->is_first_of_incarnation;
     if (is_step && o->after->snapshot.index > o->before->commit && o->step->cause.source != 0)

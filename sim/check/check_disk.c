@@ -22,6 +22,7 @@ static void check_vote(struct checks *k, node_id id, const struct pending_write 
     if (w->term == n->term && n->vote != 0 && w->vote != n->vote) {
         check_fail(&k->found, MESSAGE_VOTE_OVERWRITTEN, .node = id, .previous_vote = n->vote,
                    .term = n->term, .vote = w->vote);
+        check_variant(&k->found, history_revote_variant(k, id, n->term, n->vote));
         history_cite_from(k, id, history_vote(k, id, n->term, n->vote));
     }
     if (w->term < n->term) {

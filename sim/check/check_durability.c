@@ -56,6 +56,17 @@ static const struct node_members *applied_members(const struct checks *k, node_i
     return shadow_members_at(k, id, log, index > log->base ? index : log->base);
 }
 
+/* One lost copy may be all that the node needs, so a loss comes before any other kind. */
+static enum variant_id classify_copies(const struct checks *k, node_set missing, uint64_t index) {
+    enum variant_id first = VARIANT_COPIES_ABSENT;
+    FOR_EACH_NODE (id, missing) {
+        enum variant_id kind =
+            missing_copy_variant(k, id, index, chain_at(&k->chain, index)->record);
+        if (kind < first) first = kind;
+    }
+    return first;
+}
+
 /* The electable node has done nothing wrong by lacking the entry. The fault is with a voter that has
  * lost it, or with the leader that committed it, so the evidence follows each voter's copy. */
 REPORTER void report_electable(struct checks *k, node_id id, const struct log_shadow *log) {
@@ -84,6 +95,7 @@ REPORTER void report_electable(struct checks *k, node_id id, const struct log_sh
     check_fail(&k->found, MESSAGE_ELECTABLE, .node = id, .index = index, .last = key.index,
                .last_term = key.term, .entry = record_text(k, e->record).text,
                .other = e->committed.node, .other_step = e->committed.step, .reason = reason);
+    check_variant(&k->found, classify_copies(k, missing, index));
     cite_created(k, e->record);
     cite_committed(k, index);
     check_cite(&k->found, 0, id, "%s could vote for n%u, whose configuration is %s",

@@ -8,6 +8,7 @@
 #include "history_cite.h"
 #include "liveness.h"
 #include "stall_report.h"
+#include "stall_variant.h"
 
 /* The node follows, or is, the leader on which the live quorum has settled. */
 static bool is_undisturbed(const struct goal *g, const struct node_view *v, node_id id) {
@@ -67,12 +68,16 @@ static void check_final_transfer(struct checks *k, const struct observation *o) 
     if (g->is_refused) {
         check_fail(&k->found, MESSAGE_TRANSFER_REFUSED, .node = g->leader, .term = g->term,
                    .target = g->target);
+        check_variant(&k->found, VARIANT_REFUSAL_UNBLOCKED);
+        stall_variant_add_blocked_call(k, g->leader);
         cite_transfer(k, g);
     }
     if (!node_set_has(o->cluster->live_quorum, id) || is_transfer(g, v, id)) return;
     check_fail(&k->found, MESSAGE_TRANSFER_DISRUPTED, .node = g->leader, .term = g->term,
                .target = g->target, .candidate = id, .new_term = v->term,
                .role = role_text(v->role));
+    bool has_stood = history_role(k, g->target, g->term + 1, NODE_CANDIDATE) != NULL;
+    check_variant(&k->found, has_stood ? VARIANT_DISRUPTION_LOST : VARIANT_DISRUPTION_EARLY);
     history_cite_cause(k, o);
     cite_transfer(k, g);
 }
@@ -215,6 +220,7 @@ void check_goal_stalled(struct checks *k, const struct cluster *c,
         check_fail(&k->found, MESSAGE_STORM, .events = stall->node_events, STALL_FIELDS(c, stall));
     else if (is_transfer) check_late(k, c);
     else check_converged(k, c, stall);
+    stall_variant_add(k, stall);
     for (const struct evidence *e = stall->evidence; e < stall->evidence + stall->evidence_count;
          e++)
         check_cite(&k->found, e->step, e->node, "%s", e->text);

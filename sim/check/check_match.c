@@ -32,6 +32,7 @@ REPORTER void report_untrue_match(struct checks *k, node_id id, node_id peer) {
         .index = match, .node_step = set_step != k->found.step ? set_step : 0,
         .last = k->nodes[id].memory.last, .entry = record != 0 ? record_text(k, record).text : NULL,
         .reason = record != 0 ? missing_copies_text(k, node_bit(peer), match, record).text : NULL);
+    check_variant(&k->found, missing_copy_variant(k, peer, match, record));
     cite_created(k, record);
     if (record != 0) cite_missing_copy(k, peer, match, record);
     if (ack->term != 0)

@@ -47,6 +47,8 @@ static void note_received(struct checks *k, const struct observation *o) {
     struct prevote_shadow *p = &k->nodes[o->node].prevote;
     if (promise->candidate == o->node && promise->term == p->term)
         p->received |= node_bit(o->step->source);
+    else if (promise->candidate == o->node && promise->term < p->term)
+        k->nodes[o->node].history.late_prevote_term = p->term;
 }
 
 /* A leader that steps down in its own term, since it was removed, may transfer leadership to any
@@ -138,28 +140,48 @@ static void cite_prevoter(struct checks *k, const struct observation *o, node_id
 
 /* The contents of a packet without a promise are unknown, but only a TimeoutNow and a pre-vote give a
  * reason to start an election. */
-static void add_trigger(struct text *t, const struct checks *k, const struct observation *o) {
+static enum variant_id classify_trigger(const struct checks *k, const struct observation *o) {
     const struct cause *input = history_input(k, o);
     const struct history_prevote *g = prevote_of(k, o->node, input->source);
     uint64_t term = o->before->term;
     if (input->event == NODE_TIMEOUT && o->before->role != NODE_PRECANDIDATE)
+        return VARIANT_PREVOTES_TIMER;
+    if (input->source == 0) return VARIANT_PREVOTES_TOO_FEW;
+    if (g != NULL && g->step == input->sent_step && g->term < term)
+        return VARIANT_PREVOTES_LATE_GRANT;
+    if (input->has_promise) return VARIANT_PREVOTES_TOO_FEW;
+    return input->led_term != 0 && input->led_term < term ? VARIANT_PREVOTES_LATE_TRANSFER
+                                                          : VARIANT_PREVOTES_OTHER_PACKET;
+}
+
+static void add_trigger(struct text *t, const struct checks *k, const struct observation *o,
+                        enum variant_id trigger) {
+    const struct cause *input = history_input(k, o);
+    uint64_t term = o->before->term;
+    if (trigger == VARIANT_PREVOTES_TIMER)
         text_add(t, "it was %s in term %" PRIu64 ", and its last input was a timer",
                  role_text(o->before->role), term);
-    else if (input->source == 0) return;
-    else if (g != NULL && g->step == input->sent_step && g->term < term)
+    else if (trigger == VARIANT_PREVOTES_LATE_GRANT)
         text_add(t, "its last input was a late pre-vote of n%u, for term %" PRIu64, input->source,
-                 g->term + 1);
-    else if (!input->has_promise && input->led_term != 0 && input->led_term < term)
+                 prevote_of(k, o->node, input->source)->term + 1);
+    else if (trigger == VARIANT_PREVOTES_LATE_TRANSFER)
         text_add(t,
                  "it was in term %" PRIu64 ", and its last input was a packet that n%u had sent as "
                  "leader of term %" PRIu64 ", such as a late TimeoutNow",
                  term, input->source, input->led_term);
-    else if (!input->has_promise)
+    else if (trigger == VARIANT_PREVOTES_OTHER_PACKET)
         text_add(
             t,
             "its last input, a packet from n%u, is neither a pre-vote nor a TimeoutNow from the "
             "leader of its term %" PRIu64,
             input->source, term);
+}
+
+/* Only the last grant of each voter is known, and only the last input of the node. A late grant may
+ * also have been an earlier one of the quorum, or have been followed by another. */
+static bool has_late_grant(const struct checks *k, const struct observation *o) {
+    return o->before->role == NODE_PRECANDIDATE && o->before->term != 0 &&
+           k->nodes[o->node].history.late_prevote_term == o->before->term;
 }
 
 static void report_campaign(struct checks *k, const struct observation *o, node_set valid) {
@@ -170,12 +192,17 @@ static void report_campaign(struct checks *k, const struct observation *o, node_
         if (voter == 0 && flaw_of(k, o, id) != NULL) voter = id;
     char reason[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(reason, sizeof reason);
+    enum variant_id variant = voter != 0 ? VARIANT_PREVOTES_WRONG_GRANT : classify_trigger(k, o);
     if (voter != 0) text_add(&t, "n%u %s", voter, flaw_of(k, o, voter));
-    else add_trigger(&t, k, o);
+    else add_trigger(&t, k, o, variant);
+    if (variant != VARIANT_PREVOTES_WRONG_GRANT && has_late_grant(k, o))
+        variant = VARIANT_PREVOTES_LATE_GRANT;
+    if (history_missing_members(k, o->node) != NULL) variant = VARIANT_PREVOTES_NO_MEMBERS;
     struct minority lacking = shadow_minority(members, valid);
     check_fail(&k->found, MESSAGE_TOO_FEW_PREVOTES, .node = o->node, .term = o->after->term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind,
                .reason = t.length > 0 ? reason : NULL, .rule = history_missing_members(k, o->node));
+    check_variant(&k->found, variant);
     history_cite_cause(k, o);
     const struct history_event *request =
         history_role(k, o->node, o->before->term, NODE_PRECANDIDATE);

@@ -12,6 +12,7 @@ static void check_only_vote(struct checks *k, node_id id, const struct promise *
     if (p->term == n->promised_term && p->candidate != n->promised_candidate) {
         check_fail(&k->found, MESSAGE_SECOND_VOTE_SENT, .node = id, .vote = p->candidate,
                    .term = p->term, .previous_vote = n->promised_candidate);
+        check_variant(&k->found, history_revote_variant(k, id, p->term, n->promised_candidate));
         history_cite_from(k, id, history_vote(k, id, p->term, n->promised_candidate));
     }
     if (p->term <= n->promised_term) return;
@@ -40,12 +41,18 @@ static bool is_of_leader(const struct checks *k, const struct observation *o,
     return of_leader == chain_record_in(&k->chain, &n->disk, p->index);
 }
 
+static void add_gap_variant(struct checks *k, enum durable_gap gap) {
+    if (gap == GAP_UNKNOWN) return;
+    check_variant(&k->found, gap == GAP_UNSYNCED ? VARIANT_GAP_UNSYNCED : VARIANT_GAP_MISSING);
+}
+
 static void report_term(struct checks *k, const struct observation *o, const struct promise *p) {
     uint64_t disk_term = durable_term(k, o->cluster, o->node);
     enum durable_gap gap = durable_term_gap(k, o->node, p->term);
     struct node_text reason = durable_gap_text(gap, "the new term");
     check_fail(&k->found, MESSAGE_TERM_NOT_DURABLE, .node = o->node, .term = p->term,
                .disk_term = disk_term, .reason = reason.text);
+    add_gap_variant(k, gap);
     history_cite(k, o->node, history_term(k, o->node, p->term));
     history_cite_packet(k, o);
     durable_cite_vote(k, o->node, gap);
@@ -64,6 +71,7 @@ static void report_entry(struct checks *k, const struct observation *o, const st
     struct node_text reason = durable_gap_text(gap, "that entry");
     check_fail(&k->found, MESSAGE_ENTRY_NOT_DURABLE, .node = o->node, .index = p->index,
                .entry_term = p->index_term, .term = p->term, .reason = reason.text);
+    add_gap_variant(k, gap);
     history_cite_packet(k, o);
     cite_acknowledged(k, o->node, p);
     durable_cite_entry(k, o->node, p->index, p->index_term);
@@ -75,6 +83,8 @@ static void report_foreign_entry(struct checks *k, const struct observation *o,
     const struct leader_record *r = leader_of(k, p->term);
     check_fail(&k->found, MESSAGE_ENTRY_NOT_OF_LEADER, .node = o->node, .index = p->index,
                .entry_term = p->index_term, .term = p->term, .leader = r->leader);
+    check_variant(&k->found,
+                  p->index_term > p->term ? VARIANT_FOREIGN_LATER : VARIANT_FOREIGN_STALE);
     if (p->index > r->last)
         check_cite(&k->found, r->step, r->leader,
                    "n%u became leader with a log up to index %" PRIu64
@@ -106,6 +116,7 @@ static void report_vote(struct checks *k, const struct observation *o, const str
     struct node_text reason = durable_gap_text(gap, "that vote");
     check_fail(&k->found, MESSAGE_VOTE_NOT_DURABLE, .node = o->node, .candidate = p->candidate,
                .term = p->term, .reason = reason.text);
+    add_gap_variant(k, gap);
     history_cite_packet(k, o);
     history_cite_from(k, o->node, history_vote(k, o->node, p->term, p->candidate));
     durable_cite_vote(k, o->node, gap);
@@ -143,6 +154,7 @@ void check_promise_replicated(struct checks *k, const struct observation *o) {
     struct node_text reason = durable_gap_text(gap, "its term");
     check_fail(&k->found, MESSAGE_LEADER_TERM_NOT_DURABLE, .node = r->leader, .peer = o->node,
                .term = term, .disk_term = disk_term, .reason = reason.text);
+    add_gap_variant(k, gap);
     history_cite(k, r->leader, history_role(k, r->leader, term, NODE_CANDIDATE));
     history_cite_victory(k, r->leader, term);
     history_cite_packet(k, o);

@@ -235,6 +235,20 @@ static void cite_replies(struct checks *k, node_id leader, const struct read_rec
     FOR_EACH_NODE (peer, peers_of(k, leader)) cite_reply(k, leader, peer, read);
 }
 
+/* A packet that has arrived since the read began is all that the leader can have counted. */
+static enum variant_id classify_replies(const struct checks *k, node_id leader,
+                                        const struct read_record *read) {
+    const struct node_members *m = shadow_acting(k, leader);
+    node_set heard = node_bit(leader);
+    for (node_id id = 1; id <= k->node_count; id++) {
+        const struct history_packet *p = history_packet(k, leader, id);
+        if (p != NULL && p->step >= read->step) heard |= node_bit(id);
+    }
+    if (cluster_is_quorum(k->cluster, QUORUM_COMMIT, m, heard)) return VARIANT_READ_OLD_REPLIES;
+    return shadow_is_majority_with_others(m, heard) ? VARIANT_READ_NON_VOTERS
+                                                    : VARIANT_READ_TOO_FEW;
+}
+
 /* Either the node has not waited for the leader, or the leader has not waited for its quorum. */
 static void report_follower(struct checks *k, const struct observation *o,
                             const struct read_record *read) {
@@ -245,13 +259,15 @@ static void report_follower(struct checks *k, const struct observation *o,
     check_fail(&k->found, MESSAGE_FOLLOWER_UNCONFIRMED, .node = o->node,
                .client = client_of(read->handle), .term = o->after->term,
                .leader = has_heard ? leader : 0);
+    node_id counter = has_heard ? leader : read->leader == o->node ? o->node : 0;
+    check_variant(&k->found,
+                  counter != 0 ? classify_replies(k, counter, read) : VARIANT_READ_NO_LEADER);
     if (p != NULL)
         check_cite(&k->found, p->step, o->node,
                    "n%u received its last packet from leader n%u%s, sent in step %" PRIu64, o->node,
                    leader, history_label(k, p->step).text, p->sent_step);
     else history_cite(k, o->node, history_role(k, o->node, o->after->term, o->after->role));
-    if (has_heard) cite_replies(k, leader, read);
-    else if (read->leader == o->node) cite_replies(k, o->node, read);
+    if (counter != 0) cite_replies(k, counter, read);
     cite_read(k, o, read);
 }
 
@@ -266,6 +282,7 @@ static void report_unconfirmed(struct checks *k, const struct observation *o,
     struct minority m = shadow_minority(shadow_acting(k, o->node), replied);
     check_fail(&k->found, MESSAGE_LEADER_UNCONFIRMED, .node = o->node, .client = client,
                .term = o->after->term, .count = m.count, .size = m.size, .group = m.kind);
+    check_variant(&k->found, classify_replies(k, o->node, read));
     cite_replies(k, o->node, read);
     cite_read(k, o, read);
 }

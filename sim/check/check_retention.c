@@ -26,6 +26,7 @@ REPORTER void report_deletion(struct checks *k, const struct observation *o, uin
                .entry = record_text(k, e->record).text, .commit_term = e->term,
                .other = e->committed.node, .other_step = e->committed.step,
                .last = k->nodes[o->node].memory.last);
+    check_variant(&k->found, step_variant(k, o));
     cite_committed(k, index);
     cite_copy(k, o->node, index, e->record);
 }

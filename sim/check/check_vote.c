@@ -160,6 +160,7 @@ static bool check_reported_vote(struct checks *k, const struct observation *o) {
     if (after->term == before->term && before->vote != 0) {
         check_fail(&k->found, MESSAGE_VOTE_CHANGED, .node = o->node, .term = after->term,
                    .previous_vote = before->vote, .vote = after->vote);
+        check_variant(&k->found, history_revote_variant(k, o->node, after->term, before->vote));
         cite_previous_vote(k, o);
         check_cite(&k->found, k->found.step, o->node, "n%u voted for n%u in term %" PRIu64, o->node,
                    after->vote, after->term);

@@ -30,3 +30,9 @@ void findings_report(struct findings *f, enum message_id message) {
     struct violation *slot = f->latest = claim_slot(f, message);
     if (slot != NULL) *slot = violation_make(message, f->step, &f->arguments);
 }
+
+void check_variant(struct findings *f, enum variant_id variant) {
+    if (f->latest == NULL) return;
+    assert(variant == VARIANT_NONE || variant_is_of(variant, f->latest->message));
+    f->latest->variant = variant;
+}

@@ -38,6 +38,9 @@ __attribute__((cold)) void findings_report(struct findings *f, enum message_id m
 #define check_fail(f, message, ...)                                                                \
     ((f)->arguments = (struct violation_fields){__VA_ARGS__}, findings_report(f, message))
 
+/* Gives the violation of the preceding check_fail() its variant, if that was recorded. */
+__attribute__((cold)) void check_variant(struct findings *f, enum variant_id variant);
+
 /* Adds evidence to the violation of the preceding check_fail(), if that was recorded:
  * check_cite(&k->found, step, voter, "n%u voted for n%u", voter, candidate) */
 #define check_cite(f, ...)                                                                         \

@@ -83,6 +83,14 @@ const struct history_event *history_crash_since(const struct checks *k, node_id 
     return NULL;
 }
 
+enum variant_id history_revote_variant(const struct checks *k, node_id voter, uint64_t term,
+                                       node_id candidate) {
+    const struct history_event *vote = history_vote(k, voter, term, candidate);
+    if (vote == NULL) vote = history_term(k, voter, term);
+    return history_crash_after(k, voter, vote) != NULL ? VARIANT_REVOTE_RESTART
+                                                       : VARIANT_REVOTE_OTHER;
+}
+
 const struct history_event *history_last_crash(const struct checks *k, node_id id) {
     for (uint64_t i = end(k, id); i > first(k, id); i--)
         if (event_at(k, id, i - 1)->type == HISTORY_CRASH) return event_at(k, id, i - 1);

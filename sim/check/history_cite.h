@@ -40,6 +40,9 @@ const struct cause *history_input(const struct checks *k, const struct observati
 struct node_text history_label(const struct checks *k, uint64_t step);
 /* If the node has no configuration, the rule that keeps it out of elections; else NULL. */
 const char *history_missing_members(const struct checks *k, node_id id);
+/* The variant of a second vote, which the voter has cast after that one. */
+enum variant_id history_revote_variant(const struct checks *k, node_id voter, uint64_t term,
+                                       node_id candidate);
 
 /* ---- evidence; a NULL event adds none ---- */
 

@@ -26,6 +26,7 @@ static void report_kept_suffix(struct checks *k, const struct observation *o, tr
                .entry_term = r->term, .snapshot = base, .node_step = installed.step, .first = first,
                .entry = record_text(k, own).text, .other_entry = record_text(k, e->record).text,
                .other = e->committed.node, .other_step = e->committed.step);
+    check_variant(&k->found, VARIANT_LOGS_SNAPSHOT);
     cite_created(k, own);
     cite_created(k, rival);
     cite_committed(k, first);
@@ -48,6 +49,7 @@ static void report_kept_successor(struct checks *k, const struct observation *o,
     check_fail(&k->found, MESSAGE_LOGS_DIFFER, .node = o->node, .index = r->index,
                .entry_term = r->term, .first = first, .entry = record_text(k, new_entry).text,
                .other_entry = record_text(k, old_entry).text, .last = o->after->last);
+    check_variant(&k->found, VARIANT_LOGS_SUCCESSOR);
     cite_created(k, old_entry);
     cite_appended(k, o->node, r->index, rival);
     cite_created(k, new_entry);
@@ -67,13 +69,15 @@ static void report_other_log(struct checks *k, const struct observation *o, tree
                .other_entry = record_text(k, others).text,
                .other = r->origin.node != o->node ? r->origin.node : 0,
                .other_step = r->origin.step);
+    bool are_rivals = record_of(k, own)->term == record_of(k, others)->term;
+    check_variant(&k->found, are_rivals ? VARIANT_LOGS_RIVALS : VARIANT_LOGS_OTHER);
     cite_created(k, others);
     cite_created(k, rival);
     cite_created(k, own);
     if (own != record && first > k->nodes[o->node].memory.base)
         cite_appended(k, o->node, first, own);
     cite_created(k, record);
-    if (record_of(k, own)->term == record_of(k, others)->term) cite_rival_entries(k, own, others);
+    if (are_rivals) cite_rival_entries(k, own, others);
     else if (leader_of(k, r->term) != NULL)
         history_cite_victory(k, leader_of(k, r->term)->leader, r->term);
     if (r->origin.node == o->node) cite_copy(k, o->node, r->index, rival);

@@ -52,7 +52,9 @@ struct node_history {
     /* Of a node that reports: the last event that it has worked on, apart from the ends of syncs. What
      * such an event changes may show only when the sync that it has begun is complete. */
     struct cause input;
-    uint64_t transfer_step;    /* The last request for a leadership transfer; 0: none. */
+    uint64_t transfer_step; /* The last request for a leadership transfer; 0: none. */
+    /* The last term in which it asked for pre-votes and received one of an earlier term. */
+    uint64_t late_prevote_term;
     node_set heard, prevoters; /* The valid elements of `packets` and of `prevotes`. */
     struct history_packet packets[NODE_MAX + 1];   /* The last one from each peer. */
     struct history_prevote prevotes[NODE_MAX + 1]; /* The last one of each voter. */

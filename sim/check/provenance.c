@@ -209,6 +209,35 @@ struct node_text missing_copies_text(const struct checks *k, node_set nodes, uin
     return out;
 }
 
+/* ---- variants ---- */
+
+enum variant_id missing_copy_variant(const struct checks *k, node_id id, uint64_t index,
+                                     tree_id record) {
+    static const enum variant_id variants[COPY_COUNT] = {[COPY_IN_MEMORY] = VARIANT_COPIES_UNSYNCED,
+                                                         [COPY_CRASHED] = VARIANT_COPIES_CRASHED,
+                                                         [COPY_DELETED] = VARIANT_COPIES_DELETED,
+                                                         [COPY_SYNCING] = VARIANT_COPIES_UNSYNCED,
+                                                         [COPY_NONE] = VARIANT_COPIES_ABSENT};
+    bool is_known = id <= k->node_count && record != 0;
+    return variants[is_known ? missing_copy(k, id, index, record) : COPY_NONE];
+}
+
+/* A node may restore a snapshot in an earlier step of the event whose view shows the violation. */
+enum variant_id step_variant(const struct checks *k, const struct observation *o) {
+    const struct restore *restore = &k->nodes[o->node].provenance.restore;
+    if (o->fact == NULL) return VARIANT_UNDO_OTHER;
+    if (is_start(o)) return VARIANT_UNDO_RESTART;
+    if (o->fact->type != FACT_STEP) return VARIANT_UNDO_OTHER;
+    uint64_t input_step = history_input(k, o)->step;
+    bool has_restored = restore->to != 0 && input_step != 0 && restore->origin.step >= input_step;
+    if (has_restored || o->step->effects->apply_snapshot ||
+        o->after->snapshot.index != o->before->snapshot.index)
+        return VARIANT_UNDO_SNAPSHOT;
+    bool has_replaced = o->changed_from != 0 && o->changed_from <= o->before->last;
+    return has_replaced || o->after->last < o->before->last ? VARIANT_UNDO_TRUNCATION
+                                                            : VARIANT_UNDO_OTHER;
+}
+
 /* ---- evidence ---- */
 
 static void add_circumstances(struct text *t, struct origin origin) {

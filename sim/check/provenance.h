@@ -73,6 +73,14 @@ struct node_text record_text(const struct checks *k, tree_id record);
 struct node_text missing_copies_text(const struct checks *k, node_set nodes, uint64_t index,
                                      tree_id record);
 
+/* ---- variants ---- */
+
+/* What has become of the node's copy of the entry, which is not durable. */
+enum variant_id missing_copy_variant(const struct checks *k, node_id id, uint64_t index,
+                                     tree_id record);
+/* What the observed step has done to the node's log. */
+enum variant_id step_variant(const struct checks *k, const struct observation *o);
+
 /* ---- evidence ---- */
 
 /* Cites "NODE WHAT", with the role that the node had and the packet that it was handling. */

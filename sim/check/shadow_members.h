@@ -58,6 +58,14 @@ static inline bool shadow_is_quorum(const struct checks *k, const struct observa
            shadow_is_quorum_at(k, o, o->acted_at, kind, set);
 }
 
+/* True if the set would have a majority of each half of the configuration if its non-voters counted. */
+static inline bool shadow_is_majority_with_others(const struct node_members *m, node_set set) {
+    uint32_t others = node_set_count(set & ~(m->voters | m->outgoing));
+    return 2 * (node_set_count(set & m->voters) + others) > node_set_count(m->voters) &&
+           (m->outgoing == 0 ||
+            2 * (node_set_count(set & m->outgoing) + others) > node_set_count(m->outgoing));
+}
+
 /* The voters of whom too few are in the set, for a message: if the new voters of a joint configuration
  * have a majority, these are the outgoing ones. */
 struct minority {

@@ -100,6 +100,7 @@ static bool is_same_failure(const struct finding *a, const struct finding *b) {
     /* A state machine whose answers do not follow from its commands fails elsewhere each time. */
     if (is_of_machine(a) && is_of_machine(b)) return true;
     const struct run_end a_end = finding_run_end(a, true), b_end = finding_run_end(b, true);
+    if (a->result.is_early) return strcmp(a_end.signature, b_end.signature) == 0;
     return run_end_equals(&a_end, &b_end);
 }
 
@@ -145,6 +146,7 @@ static bool repeat(struct repetition *r, const struct finding_origin *origin,
         return false;
     }
     show_worker_run(r, origin);
+    if (finding->result.is_early) return true; /* It may end differently at its limit. */
     finding->is_unrepeated =
         finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal);
     if (!finding->is_unrepeated) finding_diverge(finding, true, &again, has_failed);
@@ -188,14 +190,14 @@ static void diagnose(struct repetition *r, const struct finding_origin *origin) 
 }
 
 bool repetition_run(struct repetition *r, const struct finding *finding,
-                    const struct finding_origin *origin, bool may_save) {
+                    const struct finding_origin *origin, bool may_save, bool is_first) {
     r->finding = *finding;
     r->path[0] = 0;
     show_worker_run(r, origin);
     bool is_done = true;
-    /* A stall that was decided early follows one of its signature, and its repetition would take the
-     * whole limit. */
-    if (!finding->divergence.is_found && !finding->result.is_early) {
+    /* The repetition of a stall that was decided early takes the whole limit. It is needed only if the
+     * earlier stalls of that kind were known findings, or had another blocked call. */
+    if (!finding->divergence.is_found && (!finding->result.is_early || is_first)) {
         /* A saved run is replayed in a fresh process, without the seeds of --after. */
         if (may_save && r->options->campaign.after.range_count == 0)
             is_done = repeat_and_save(r, origin);

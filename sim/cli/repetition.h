@@ -30,9 +30,10 @@ struct repetition {
 };
 
 /* Takes a worker's finding, and repeats it. It is saved only if `may_save`; without that, it is not
- * even repeated while the node seems deterministic. Returns false after printing an error. */
+ * even repeated while the node seems deterministic. `is_first`: no earlier finding of the campaign had
+ * its signature. Returns false after printing an error. */
 bool repetition_run(struct repetition *r, const struct finding *finding,
-                    const struct finding_origin *origin, bool may_save);
+                    const struct finding_origin *origin, bool may_save, bool is_first);
 void repetition_free(struct repetition *r);
 
 /* Runs the first seed of the campaign with the trace. Returns as single_run_execute() does. */

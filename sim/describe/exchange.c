@@ -18,6 +18,7 @@ void exchange_begin(struct exchange *e, const struct cluster *c) {
     e->step = c->steps;
     e->term = exchange_term(c);
     e->candidates = 0;
+    memset(e->refusal_steps, 0, sizeof e->refusal_steps);
     e->kind_count = 0;
 }
 
@@ -88,6 +89,7 @@ static void add_packet(struct exchange *e, const struct cluster *c) {
 
 static void add_request(struct exchange *e, const struct cluster *c, enum exchange_type type) {
     struct exchange_kind event = event_of(c, type);
+    if (type == EXCHANGE_REFUSED) e->refusal_steps[event.target] = c->steps;
     if (!count_again(e, &event)) add_kind(e, &event);
 }
 

@@ -28,6 +28,7 @@ struct exchange_kind {
 struct exchange {
     uint64_t step, term; /* It covers the steps after this one, which had that highest term. */
     node_set candidates; /* The nodes that were seen as candidates or pre-candidates. */
+    uint64_t refusal_steps[NODE_MAX + 1]; /* The last refusal of a request by each node; 0: none. */
     uint32_t kind_count;
     struct exchange_kind kinds[EXCHANGE_KINDS_MAX]; /* In the order of their examples. */
 };

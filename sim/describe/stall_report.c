@@ -29,9 +29,7 @@ static const char *has_or_have(node_set nodes) {
 }
 
 /* True if the step is in the second half of the stall. */
-static bool is_recent(const struct stall *s, uint64_t step) {
-    return 2 * step > s->exchange->step + s->c->steps;
-}
+static bool is_recent(const struct stall *s, uint64_t step) { return step > s->out->middle_step; }
 
 static bool repeats(const struct stall *s, const struct exchange_kind *kind) {
     enum { REPEATS_MIN = 3 };
@@ -332,17 +330,37 @@ static node_id find_ahead(const struct cluster *c, node_id leader) {
     return ahead;
 }
 
-void stall_report_write(const struct cluster *c, const struct stall_watch *w,
-                        const struct exchange *e, enum stall_limit limit, bool is_early,
-                        struct stall_report *out) {
+static struct stall begin(const struct cluster *c, const struct stall_watch *w,
+                          const struct exchange *e, enum stall_limit limit,
+                          struct stall_report *out) {
+    enum { PARTS_MIN = 4 }; /* Half of them span an election timeout, and a few heartbeats. */
     struct stall s = {
         .c = c, .watch = w, .exchange = e, .waiting_for = describe_waiting(c), .out = out};
     if (c->level >= LEVEL_ROLE) s.leader = cluster_leader(c, c->live_quorum);
     s.ahead = find_ahead(c, s.leader);
     out->is_storm = limit == STALL_EVENT_LIMIT;
     out->node_events = stall_node_events(w, c);
+    out->middle_step = (e->step + c->steps) / 2;
+    out->is_advancing = w->parts < PARTS_MIN;
+    out->is_refusing = is_recent(&s, e->refusal_steps[s.leader]);
     out->lagging = waits_for_clients(&s) ? 0 : find_lagging(&s);
+    out->stuck[0] = out->cycle[0] = 0;
     out->evidence_count = 0;
+    return s;
+}
+
+void stall_report_predict(const struct cluster *c, const struct stall_watch *w,
+                          const struct exchange *e, enum stall_limit limit,
+                          struct stall_report *out) {
+    begin(c, w, e, limit, out);
+    out->is_prediction = true;
+}
+
+void stall_report_write(const struct cluster *c, const struct stall_watch *w,
+                        const struct exchange *e, enum stall_limit limit, bool is_early,
+                        struct stall_report *out) {
+    struct stall s = begin(c, w, e, limit, out);
+    out->is_prediction = false;
     if (is_early) {
         struct text t = cite(out, 0, 0);
         text_add(&t, "this stall was decided early; on its own, the run continues to the limit");

@@ -12,10 +12,18 @@ static void put_crash(struct json_writer *w, const struct finding *f) {
     json_put_string(w, "assertion", f->assertion[0] != 0 ? f->assertion : NULL);
 }
 
+void signature_put(struct json_writer *w, const char *signature) {
+    char base[FINDING_SIGNATURE_MAX];
+    size_t length = signature_base_length(signature);
+    snprintf(base, sizeof base, "%.*s", (int)length, signature);
+    json_put_string(w, "signature", length > 0 ? base : NULL);
+    json_put_string(w, "variant", signature[length] != 0 ? signature + length + 1 : NULL);
+}
+
 void finding_put_signature(struct json_writer *w, const struct finding *f) {
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[FINDING_SIGNATURE_MAX] = "";
     if (f != NULL) finding_signature(f, signature);
-    json_put_string(w, "signature", f != NULL ? signature : NULL);
+    signature_put(w, signature);
     if (f != NULL) violation_put_fields(w, "fields", finding_violation(f));
     else json_put_string(w, "fields", NULL);
     if (f != NULL) violation_put_evidence(w, "evidence", finding_violation(f));

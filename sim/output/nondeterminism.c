@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "finding_output.h"
+
 /* ---- the two runs ---- */
 
 static bool has_failed(const struct run_end *end) { return end->signature[0] != 0; }
@@ -200,7 +202,7 @@ void nondeterminism_print(const struct nondeterminism *n) {
 
 static void put_end(struct json_writer *w, const struct run_end *end) {
     json_begin_object(w, NULL);
-    json_put_string(w, "signature", has_failed(end) ? end->signature : NULL);
+    signature_put(w, end->signature);
     json_put_uint(w, "step", end->steps);
     json_close(w);
 }

@@ -86,7 +86,8 @@ struct stall_state {
 static void suspect(struct simulator *s, struct stall_state *stall, struct run_result *out) {
     enum patience patience = s->screens_stalls ? PATIENCE_SCREEN : PATIENCE_CAMPAIGN;
     if (!s->screens_stalls && s->stalls == NULL) return;
-    if (!suspicion_update(&stall->suspicion, &stall->watch, s->checks, s->cluster, patience))
+    if (!suspicion_update(&stall->suspicion, &stall->watch, &stall->exchange, s->checks, s->cluster,
+                          patience))
         return;
     if (out->suspicion_digest == 0) out->suspicion_digest = s->cluster->digest;
     out->stall = stall->suspicion.kind;

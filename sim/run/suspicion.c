@@ -4,20 +4,22 @@
 /* ---- sets ---- */
 
 bool stall_set_has(const struct stall_set *set, struct stall_kind kind) {
-    return (set->waiting_for[kind.message] >> kind.waiting_for & 1) != 0;
+    return (set->variants[kind.message][kind.waiting_for] >> kind.variant & 1) != 0;
 }
 
 void stall_set_add(struct stall_set *set, struct stall_kind kind) {
-    set->waiting_for[kind.message] |= (uint8_t)(1u << kind.waiting_for);
+    set->variants[kind.message][kind.waiting_for] |= 1u << kind.variant;
 }
 
 void stall_set_add_all(struct stall_set *set, const struct stall_set *other) {
-    for (size_t i = 0; i < MESSAGE_COUNT; i++) set->waiting_for[i] |= other->waiting_for[i];
+    for (size_t i = 0; i < MESSAGE_COUNT; i++)
+        for (size_t j = 0; j < WAITING_COUNT; j++) set->variants[i][j] |= other->variants[i][j];
 }
 
 bool stall_sets_overlap(const struct stall_set *a, const struct stall_set *b) {
     for (size_t i = 0; i < MESSAGE_COUNT; i++)
-        if ((a->waiting_for[i] & b->waiting_for[i]) != 0) return true;
+        for (size_t j = 0; j < WAITING_COUNT; j++)
+            if ((a->variants[i][j] & b->variants[i][j]) != 0) return true;
     return false;
 }
 
@@ -31,29 +33,32 @@ static const struct {
     uint32_t guess_parts; /* From then on, the prediction need not be steady. */
 } patiences[] = {[PATIENCE_SCREEN] = {12, 16, 32}, [PATIENCE_CAMPAIGN] = {32, 72, UINT32_MAX}};
 
-static struct stall_kind predict(struct checks *k, const struct cluster *c,
+static struct stall_kind predict(const struct stall_watch *w, const struct exchange *e,
+                                 struct checks *k, const struct cluster *c,
                                  enum stall_limit limit) {
-    struct stall_kind kind = {MESSAGE_COUNT, describe_waiting(c)};
-    if (limit != STALL_NO_LIMIT)
-        kind.message = checks_stall_message(k, c, limit == STALL_EVENT_LIMIT);
+    struct stall_kind kind = {MESSAGE_COUNT, describe_waiting(c), VARIANT_NONE};
+    struct stall_report report;
+    if (limit == STALL_NO_LIMIT) return kind;
+    stall_report_predict(c, w, e, limit, &report);
+    kind.message = checks_predict_stall(k, c, &report, &kind.variant);
     return kind;
 }
 
 static bool is_same(struct stall_kind a, struct stall_kind b) {
-    return a.message == b.message && a.waiting_for == b.waiting_for;
+    return a.message == b.message && a.waiting_for == b.waiting_for && a.variant == b.variant;
 }
 
 /* A cluster that keeps losing its leader waits for different things in turn. Its signature depends
  * on the moment of the limit, so only a steady prediction becomes a suspicion. */
-bool suspicion_update(struct suspicion *s, const struct stall_watch *w, struct checks *k,
-                      const struct cluster *c, enum patience patience) {
+bool suspicion_update(struct suspicion *s, const struct stall_watch *w, const struct exchange *e,
+                      struct checks *k, const struct cluster *c, enum patience patience) {
     uint32_t steady_parts = patiences[patience].parts / 2;
     if (w->parts <= steady_parts) {
         *s = (struct suspicion){0};
         return false;
     }
     enum stall_limit limit = stall_expected_limit(w, c);
-    struct stall_kind kind = predict(k, c, limit);
+    struct stall_kind kind = predict(w, e, k, c, limit);
     if (!is_same(kind, s->kind)) *s = (struct suspicion){.kind = kind};
     s->limit = limit;
     bool is_steady = ++s->parts >= steady_parts || w->parts >= patiences[patience].guess_parts;
@@ -70,5 +75,5 @@ bool suspicion_is_right(const struct suspicion *s, const struct stall_watch *w,
     const struct violation *v = checks_violation(k);
     bool has_recovered = w->parts == 0;
     return s->is_raised && !has_recovered && v != NULL &&
-           is_same(s->kind, (struct stall_kind){v->message, describe_waiting(c)});
+           is_same(s->kind, (struct stall_kind){v->message, describe_waiting(c), v->variant});
 }

@@ -7,19 +7,20 @@
 
 #include "check.h"
 #include "describe.h"
-#include "stall.h"
+#include "stall_report.h"
 
 /* What makes up the signature of a stall. */
 struct stall_kind {
     enum message_id message; /* MESSAGE_COUNT: no violation is expected. */
     enum waiting_for waiting_for;
+    enum variant_id variant; /* A blocked call is known only at the end of a run. */
 };
 
 /* An empty set is all zeros. */
 struct stall_set {
-    uint8_t waiting_for[MESSAGE_COUNT]; /* Bit i: enum waiting_for i. */
+    uint32_t variants[MESSAGE_COUNT][WAITING_COUNT]; /* Bit i: enum variant_id i. */
 };
-static_assert(WAITING_COUNT <= 8, "a stall_set has a bit for each kind");
+static_assert(VARIANT_STALL_IDLE < 32, "a stall_set has a bit for each variant of a stall");
 
 bool stall_set_has(const struct stall_set *set, struct stall_kind kind);
 void stall_set_add(struct stall_set *set, struct stall_kind kind);
@@ -40,8 +41,8 @@ struct suspicion {
 };
 
 /* Predicts again at the end of a part (stall.h). Returns true if that raises the suspicion. */
-bool suspicion_update(struct suspicion *s, const struct stall_watch *w, struct checks *k,
-                      const struct cluster *c, enum patience patience);
+bool suspicion_update(struct suspicion *s, const struct stall_watch *w, const struct exchange *e,
+                      struct checks *k, const struct cluster *c, enum patience patience);
 /* True if the stall that the checks have just reported was suspected, and predicted ever since. */
 bool suspicion_is_right(const struct suspicion *s, const struct stall_watch *w,
                         const struct checks *k, const struct cluster *c);

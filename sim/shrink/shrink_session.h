@@ -19,7 +19,7 @@ struct shrink_input {
     const struct scenario *scenario;
     uint64_t seed;         /* The seed of the scenario. */
     char title[96];        /* The title for a recorded run. */
-    char signature[128];   /* That of the violation, if it is known. It saves time for a stall. */
+    char signature[160];   /* That of the violation, if it is known. It saves time for a stall. */
     uint32_t seconds;      /* The time limit; 0: none. */
     uint64_t budget;       /* The limit of work (trial.h); 0: none. */
     uint32_t workers;      /* 0: one for each CPU. */

@@ -16,43 +16,43 @@ edit "$root/sdk/c/template/node.c" node.c \
     's/ | HOST_PROMPT_REPLICATION//'
 library node.c node.so -I"$root/sdk/c/include"
 
-# stalls BUG SIGNATURE PATTERN OPTION... - the first finding has that signature, and its message matches.
+# stalls BUG SIGNATURE PATTERN OPTION... - the first finding has that signature and variant, and its message matches.
 stalls() {
     export BUG="$1"
     signature=$2 pattern=$3
     shift 3
-    expect_json 3 "finding.signature == \"progress/$signature\"" run --node ./node.so --nodes 3 --profile calm --steps 200 --no-shrink "$@"
+    expect_json 3 "finding | [.signature, .variant // empty] | join(\"@\") == \"progress/$signature\"" run --node ./node.so --nodes 3 --profile calm --steps 200 --no-shrink "$@"
     query finding.text >text
     matches text "$pattern"
 }
 
 # n3 refuses every append, and the leader retries at once: with a snapshot, once it has one. The evidence is one turn, in which each
 # packet answers the one before it.
-stalls loop message-storm/replication \
+stalls loop message-storm/replication@missing-entries \
     'n3 has not advanced beyond log index [0-9]+ since step [0-9]+, while leader n[12] has entries up to [0-9]+; [0-9]+ packets since step [0-9]+ repeat: ' \
     --set compact-after=4
 matches text 'n[12] -> n3 snapshot'
 holds 'finding.evidence | length == 4 and (map(.node == 3) | . == [true, false, true, false] or . == [false, true, false, true])'
 holds 'finding.evidence | any(.text | test("^n3 -> n[12] append-reply refused .*[(][0-9]{4,} more like it[)]$"))'
 
-for level in 0 1; do
-    stalls deaf not-applied/replication \
-        'n3 has not advanced beyond applied index 0 since step [0-9]+, while (leader )?n[12] has applied [1-9].* -> n3 .*, and nothing back from n3$' --level $level
+for case in 0: 1:@no-replies; do
+    stalls deaf "not-applied/replication${case#*:}" \
+        'n3 has not advanced beyond applied index 0 since step [0-9]+, while (leader )?n[12] has applied [1-9].* -> n3 .*, and nothing back from n3$' --level "${case%:*}"
 done
 
-stalls no-vote no-leader/election 'n.,[n1-3,]+ have asked for votes; .* n.,[n1-3,]+ -> n.,[n1-3,]+ vote-reply'
+stalls no-vote no-leader/election@split-votes 'n.,[n1-3,]+ have asked for votes; .* n.,[n1-3,]+ -> n.,[n1-3,]+ vote-reply'
 holds 'finding.evidence | any(.text | test("vote-reply refused")) and any(.text | test("the term has risen from"))'
 step=$(query 'finding.evidence[0].step') packet=$(query 'finding.evidence[0].text | sub(" [(].*"; "")')
 exits 3 run --node ./node.so --nodes 3 --profile calm --steps 200 --no-shrink --seed "$(query finding.seed)" \
     --trace --until "$step" --last 1
 prints "$packet"
 
-stalls skeleton no-leader/election 'n.,[n1-3,]+ have not asked for votes; no node has sent a packet in the whole run$'
+stalls skeleton no-leader/election@no-candidate 'n.,[n1-3,]+ have not asked for votes; no node has sent a packet in the whole run$'
 stalls skeleton not-applied/clients 'n.,[n1-3,]+ have refused [0-9]+ requests; no node has applied an index beyond 0; no node has sent a packet' --level 0
 
 # Replication works if the leader only fails to reply. Patterns from before this signature existed still accept it.
 stalls no-reply not-applied/replies '[0-9]+ commands of client 0 were applied, but none was acknowledged; n[123] has taken' --level 0
-stalls no-reply not-converged/replies 'but none was acknowledged'
+stalls no-reply not-converged/replies@requests-unanswered 'but none was acknowledged'
 holds 'finding.waits_for | all(test("client 0"))'
 seed=$(query finding.seed)
 for case in replication:0 clients:0 election:3; do

@@ -179,7 +179,7 @@ Test(recovery, a_node_may_lose_entries_while_it_recovers) {
         if (variant != VOTES) store(2);
         EXPECT(variant == RECOVERS ? ""
                : variant == VOTES  ? "contract/vote-while-recovering"
-                                   : "committed-durability/electable-without-entry");
+                                   : "committed-durability/electable-without-entry@lost-in-crash");
     }
 }
 

@@ -107,7 +107,7 @@ Test(retention, a_follower_keeps_committed_entries_that_it_has_synced) {
         if (variant == COMPACTED) node(3)->status.base = node(3)->status.base_term = 1;
         else node(3)->status.last = 0;
         follow(3, variant == COMPACTED);
-        EXPECT(variant == COMMITTED ? "log-retention/committed-entry-deleted" : "");
+        EXPECT(variant == COMMITTED ? "log-retention/committed-entry-deleted@at-truncation" : "");
     }
 }
 
@@ -121,7 +121,7 @@ Test(retention, a_follower_that_lacks_a_committed_entry_may_discard_its_log) {
         commit(2);
         node(3)->status.last = 0;
         store(3);
-        EXPECT(copies == 3 ? "log-retention/committed-entry-deleted" : "");
+        EXPECT(copies == 3 ? "log-retention/committed-entry-deleted@at-truncation" : "");
     }
 }
 
@@ -164,9 +164,9 @@ Test(matching, an_entry_may_replace_a_lost_one_that_no_peer_has) {
         restart(1);
         append(1, 2);
         store(1);
-        EXPECT(variant == ON_PEER ? "log-matching/logs-differ" : "");
+        EXPECT(variant == ON_PEER ? "log-matching/logs-differ@two-entries-of-term" : "");
         store(2);
-        EXPECT(variant == LOST ? "" : "log-matching/logs-differ");
+        EXPECT(variant == LOST ? "" : "log-matching/logs-differ@two-entries-of-term");
     }
 }
 
@@ -190,7 +190,7 @@ Test(matching, an_entry_that_no_peer_has_does_not_follow_another_snapshot) {
     EXPECT("");
     node(3)->status = (struct host_status){.term = 2, .base = 1, .base_term = 2, .last = 2};
     store(3);
-    EXPECT("log-matching/logs-differ");
+    EXPECT("log-matching/logs-differ@kept-after-snapshot");
 }
 
 /* ---- membership changes ---- */
@@ -299,7 +299,7 @@ Test(late_commit, a_restarted_leader_has_counted_by_the_configuration_before_the
         store(1);
         EXPECT("");
         apply_voters(voters);
-        EXPECT(was_alone ? "" : "commit-quorum/too-few-copies");
+        EXPECT(was_alone ? "" : "commit-quorum/too-few-copies@never-stored");
     }
 }
 
@@ -310,7 +310,7 @@ Test(late_commit, a_configuration_is_committed_by_the_one_before_it) {
         append_voters(copies, 0x2);
         EXPECT("");
         apply_voters(0x2);
-        EXPECT(copies == 2 ? "" : "commit-quorum/too-few-copies");
+        EXPECT(copies == 2 ? "" : "commit-quorum/too-few-copies@never-stored");
     }
 }
 
@@ -400,7 +400,7 @@ Test(pre_vote, a_grant_counts_although_a_crash_has_hidden_the_request) {
         EVENT(1, NOTHING);
         vote(1, 3, 1);
         deliver(2, 1);
-        EXPECT(granted_term == 2 ? "" : "pre-vote/too-few-pre-votes");
+        EXPECT(granted_term == 2 ? "" : "pre-vote/too-few-pre-votes@late-pre-vote");
     }
 }
 
@@ -414,6 +414,6 @@ Test(pre_vote, a_transfer_counts_before_the_view_of_the_leader_shows_it) {
         EVENT(1, SEND(target), SAVE, SYNC);
         vote(2, 2, 2);
         store(2);
-        EXPECT(target == 2 ? "" : "pre-vote/too-few-pre-votes");
+        EXPECT(target == 2 ? "" : "pre-vote/too-few-pre-votes@pre-votes-missing");
     }
 }

@@ -168,7 +168,7 @@ Test(role, a_leader_needs_a_quorum) {
     EXPECT("");
     begin_at(1);
     elect(1);
-    EXPECT("election-safety/too-few-votes");
+    EXPECT("election-safety/too-few-votes@votes-missing");
 }
 
 static void elect_by_unsynced_vote(void) {
@@ -233,7 +233,7 @@ Test(role, a_vote_changes_only_to_the_elected_leader) {
     EXPECT("");
     vote(2, 1, 3);
     store(2);
-    EXPECT("vote-once/vote-changed");
+    EXPECT("vote-once/vote-changed@without-restart");
 }
 
 /* n3 has voted for itself, and then records n1 as its vote. That is sound if n1 may have been elected
@@ -252,7 +252,8 @@ Test(role, a_vote_changes_to_an_unseen_leader_only_if_that_has_a_quorum) {
             if (variant == RESTARTED) restart(1);
             vote(3, 1, 1);
             store(3);
-            EXPECT(has_quorum && variant != CANDIDATE ? "" : "vote-once/vote-changed");
+            EXPECT(has_quorum && variant != CANDIDATE ? ""
+                                                      : "vote-once/vote-changed@without-restart");
         }
     }
 }
@@ -277,7 +278,7 @@ Test(role, a_crash_undoes_a_leadership_only_if_no_packet_has_left) {
         }
         EXPECT("");
         lead(2);
-        EXPECT(has_sent ? "election-safety/two-leaders" : "");
+        EXPECT(has_sent ? "election-safety/two-leaders@double-vote" : "");
     }
 }
 
@@ -416,7 +417,7 @@ Test(log, a_leaders_term_is_durable_before_a_follower_has_its_entries) {
         if (is_synced) complete(1);
         append(2, 1);
         store(2);
-        EXPECT(is_synced ? "" : "promise-durable/leader-term-not-durable");
+        EXPECT(is_synced ? "" : "promise-durable/leader-term-not-durable@not-synced");
     }
 }
 
@@ -448,10 +449,10 @@ Test(log, tasks_may_count_by_the_previous_configuration_up_to_the_newest) {
     EXPECT("");
     replicate(2, 0);
     commit(3);
-    EXPECT("commit-quorum/too-few-copies");
+    EXPECT("commit-quorum/too-few-copies@never-stored");
     begin_change(0, without_n2, 2);
     commit(2);
-    EXPECT("commit-quorum/too-few-copies");
+    EXPECT("commit-quorum/too-few-copies@never-stored");
 }
 
 Test(log, a_removed_leader_steps_down_when_its_stall_ends) {
@@ -463,7 +464,7 @@ Test(log, a_removed_leader_steps_down_when_its_stall_ends) {
     EXPECT("");
     cluster->clock_us += 1;
     replicate(1, 0);
-    EXPECT("configuration/leader-not-voter");
+    EXPECT("configuration/leader-not-voter@removed");
 }
 
 /* n3, which the new configuration needs, has not voted. */
@@ -475,7 +476,7 @@ Test(log, only_the_elected_leader_resumes_its_term_after_a_restart) {
         EVENT(1, SAVE, SYNC);
         crash(1, 1);
         restart(1);
-        EXPECT(term == 1 ? "" : "election-safety/too-few-votes");
+        EXPECT(term == 1 ? "" : "election-safety/too-few-votes@votes-missing");
     }
 }
 
@@ -493,7 +494,7 @@ Test(log, a_leader_may_restore_its_snapshot_and_commit_as_it_starts) {
         crash(1, 1);
         cr_assert(ACT(RESTART, 1, RESTORE(1)));
         while (ACT(CONTINUE, 1, NOTHING)) continue;
-        EXPECT(copies == 2 ? "" : "commit-quorum/too-few-copies");
+        EXPECT(copies == 2 ? "" : "commit-quorum/too-few-copies@never-stored");
     }
 }
 
@@ -578,7 +579,7 @@ Test(log, an_entry_is_not_replaced_below_one_that_stays) {
     replicate(2, 2);
     node(2)->log[1].command = 3;
     store(2);
-    EXPECT("log-matching/logs-differ");
+    EXPECT("log-matching/logs-differ@two-entries-of-term");
 }
 
 /* ---- level 3 ---- */

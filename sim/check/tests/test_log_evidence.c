@@ -517,7 +517,7 @@ static const struct evidence_case cases[] = {
      "step $d: n2 appended c0.3 of term 2 at index 1 (as leader in term 2)\n"
      "step $z: n2 replaced entry 1 with c0.1 of term 2 (as leader in term 2)\n"},
     {follower_ignores_the_previous_term,
-     "log-matching/logs-differ\n"
+     "log-matching/logs-differ@different-prefix\n"
      "n1 has entry 2 of term 2, as n2 had in step $f, but their logs differ at index 1: n1 has"
      " c0.1 of term 1 there, and n2 had c0.3 of term 2\n"
      "step $a: n1 appended c0.1 of term 1 at index 1 (as leader in term 1)\n"
@@ -527,7 +527,7 @@ static const struct evidence_case cases[] = {
      "step $z: n1 appended a no-op of term 2 at index 2 (as follower in term 2, on a packet "
      "from n2)\n"},
     {follower_overwrites_without_truncating,
-     "log-matching/logs-differ\n"
+     "log-matching/logs-differ@kept-after-conflict\n"
      "n1 replaced c0.1 of term 1 at index 1 with c0.3 of term 2, but kept entry 2 of term 1, "
      "which came after the old entry; its log ends at index 2\n"
      "step $a: n1 appended c0.1 of term 1 at index 1 (as leader in term 1)\n"
@@ -536,7 +536,7 @@ static const struct evidence_case cases[] = {
      "step $z: n1 has c0.3 of term 2 at index 1, and still has entry 2 of term 1 (as follower "
      "in term 2, on a packet from n2)\n"},
     {follower_keeps_a_conflicting_suffix,
-     "log-matching/logs-differ\n"
+     "log-matching/logs-differ@kept-after-snapshot\n"
      "n1 kept entry 2 of term 1 after installing a snapshot at index 1 in step $r, although "
      "its log conflicts with that snapshot: at index 1 it had c0.1 of term 1, but c0.3 of term"
      " 2 was committed there by n2 in step $c\n"
@@ -546,14 +546,14 @@ static const struct evidence_case cases[] = {
      "step $r: n1 installed a snapshot at index 1 of term 2 (on a packet from n2)\n"
      "step $z: n1 still has entry 2 of term 1, which followed its entry 1 of term 1\n"},
     {follower_deletes_a_committed_entry,
-     "log-retention/committed-entry-deleted\n"
+     "log-retention/committed-entry-deleted@at-truncation\n"
      "n2 deleted entry 1 (c0.1 of term 1), which was committed in term 1 by n1 in step $c; its"
      " log now ends at index 0\n"
      "step $b: n2 appended c0.1 of term 1 at index 1 (as follower in term 1)\n"
      "step $c: n1 committed c0.1 of term 1 at index 1 (as leader in term 1)\n"
      "step $z: n2 deleted entry 1 (as follower in term 1, on a packet from n1)\n"},
     {follower_commits_its_own_entry,
-     "state-machine-safety/commit-wrong-entry\n"
+     "state-machine-safety/commit-wrong-entry@stale-entry\n"
      "n1 treats index 1 as committed, but has c0.1 of term 1 at index 1, where c0.3 of term 2 "
      "was committed by n2 in step $c\n"
      "step $a: n1 appended c0.1 of term 1 at index 1 (as leader in term 1)\n"
@@ -562,7 +562,7 @@ static const struct evidence_case cases[] = {
      "step $z: n1 advanced its commit index from 0 to 1 (as follower in term 2, on a packet "
      "from n2)\n"},
     {leader_resumes_without_its_entry,
-     "state-machine-safety/commit-wrong-entry\n"
+     "state-machine-safety/commit-wrong-entry@two-entries-of-term\n"
      "term 1 has two different entries at index 1: c0.2 of term 1 was committed by n1 in step "
      "$c, but n2 has c0.1 of term 1 there, and treats index 1 as committed\n"
      "step $e: n1 became leader in term 1\n"
@@ -586,7 +586,7 @@ static const struct evidence_case cases[] = {
      "step $f: n2 appended c0.2 of term 1 at index 2 (as follower in term 1)\n"
      "step $z: n2 advanced its commit index from 0 to 2 (as follower in term 1)\n"},
     {commit_index_falls,
-     "monotonic/commit-decreased\n"
+     "monotonic/commit-decreased@at-other-event\n"
      "n1 lowered its commit index from 1, which it had reached in step $c, to 0\n"
      "step $c: n1 advanced its commit index to 1 (as leader in term 1)\n"
      "step $z: n1 lowered its commit index to 0 (as leader in term 1)\n"},
@@ -598,7 +598,7 @@ static const struct evidence_case cases[] = {
      "step $c: n1 committed c0.1 of term 1 at index 1 (as leader in term 1)\n"
      "step $z: n1 passed index 1 without a command (as leader in term 1)\n"},
     {follower_replies_before_its_sync,
-     "commit-quorum/too-few-copies\n"
+     "commit-quorum/too-few-copies@not-synced\n"
      "leader n1 of term 1 committed entry 1 (c0.1 of term 1) on a packet from n2, but it is "
      "durable on only 1 of 3 voters: n2 would lose it in a power loss; n3 lacks it\n"
      "step $a: n1 appended c0.1 of term 1 at index 1 (as leader in term 1)\n"
@@ -610,7 +610,7 @@ static const struct evidence_case cases[] = {
      "state bytes 0..1760\n"
      "n3 has no entry 1: its log ends at index 0\n"},
     {leader_counts_an_old_reply,
-     "commit-quorum/too-few-copies\n"
+     "commit-quorum/too-few-copies@never-stored\n"
      "leader n1 of term 1 committed entry 1 (c0.1 of term 1), but it is durable on only 1 of 3"
      " voters: n2 and n3 lack it\n"
      "step $a: n1 appended c0.1 of term 1 at index 1 (as leader in term 1)\n"
@@ -621,7 +621,7 @@ static const struct evidence_case cases[] = {
      "n2 has no entry 1: its log ends at index 0\n"
      "n3 has no entry 1: its log ends at index 0\n"},
     {follower_forgets_its_entry,
-     "committed-durability/electable-without-entry\n"
+     "committed-durability/electable-without-entry@lost-in-crash\n"
      "entry 3 (c0.2 of term 1) was committed by n1 in step $c, but n2 could win an election "
      "without it, with last entry 2 of term 1: n2 lost it in a crash; n3 lacks it\n"
      "step $a: n1 appended c0.2 of term 1 at index 3 (as leader in term 1)\n"
@@ -643,7 +643,7 @@ static const struct evidence_case cases[] = {
      "step $z: n2 became leader in term 2\n"
      "n3 has no entry 3: its log ends at index 0\n"},
     {match_exceeds_the_acknowledgement,
-     "match-truth/match-not-durable\n"
+     "match-truth/match-not-durable@never-stored\n"
      "leader n1 of term 1 has match index 2 for n2, but that entry (c0.2 of term 1) is not "
      "durable there: n2 lacks it\n"
      "step $k: n2 sent its highest acknowledgement so far: index 1, in term 1\n"

@@ -383,7 +383,7 @@ static const struct evidence_case cases[] = {
      "n2 would restart in term 0 with no vote, although it has synced all that it has written\n"
      "n3 is follower in term 0, with no vote\n"},
     {vote_is_lost_in_a_crash,
-     "election-safety/too-few-votes\n"
+     "election-safety/too-few-votes@vote-forgotten\n"
      "n1 became leader in term 1 with votes from only 1 of 3 voters: n2 had voted for it, but "
      "has forgotten that vote in a crash\n"
      "step $s: n1 started an election in term 1\n"
@@ -399,14 +399,14 @@ static const struct evidence_case cases[] = {
      "step $s: n1 started an election in term 1\n"
      "n3 is follower in term 0, with no vote\n"
      "no packet that could hold a vote of n2 has reached n1\n"},
-    {refusal_is_counted, "election-safety/too-few-votes\n"
+    {refusal_is_counted, "election-safety/too-few-votes@votes-missing\n"
                          "n1 became leader in term 1 with votes from only 1 of 3 voters\n"
                          "step $o: n2 started an election in term 1\n"
                          "step $s: n1 started an election in term 1\n"
                          "step $z: n1 was handling a packet that n2 had sent in step $v\n"
                          "n3 is follower in term 0, with no vote\n"},
     {duplicate_is_counted,
-     "election-safety/too-few-votes\n"
+     "election-safety/too-few-votes@votes-missing\n"
      "n1 became leader in term 1 with votes from only 2 of 5 voters\n"
      "step $s: n1 started an election in term 1\n"
      "step $w: n2 voted for n1 in term 1\n"
@@ -415,7 +415,7 @@ static const struct evidence_case cases[] = {
      "n4 is follower in term 0, with no vote\n"
      "n5 is follower in term 0, with no vote\n"},
     {voter_elects_two_leaders,
-     "election-safety/two-leaders\n"
+     "election-safety/two-leaders@double-vote\n"
      "n1 and n3 were both elected leader in term 1, and n2 voted for both\n"
      "step $w: n2 voted for n1 in term 1\n"
      "step $e: n1 became leader in term 1\n"
@@ -424,12 +424,12 @@ static const struct evidence_case cases[] = {
      "step $d: n2 voted for n3 in term 1\n"
      "step $z: n3 became leader in term 1\n"},
     {second_leader_has_no_votes,
-     "election-safety/two-leaders\n"
+     "election-safety/two-leaders@no-quorum\n"
      "n1 and n3 were both elected leader in term 1; no quorum has voted for n3\n"
      "step $v: n2 voted for n1 in term 1\n"
      "step $e: n1 became leader in term 1\n"
      "step $z: n3 became leader in term 1\n"},
-    {vote_changes, "vote-once/vote-changed\n"
+    {vote_changes, "vote-once/vote-changed@without-restart\n"
                    "n2 changed its vote in term 1 from n1 to n3\n"
                    "step $v: n2 voted for n1 in term 1\n"
                    "step $z: n2 was handling a packet that n3 had sent in step $p\n"
@@ -453,7 +453,7 @@ static const struct evidence_case cases[] = {
      "$z\n"
      "step $z: n2 voted for n3 in term 2\n"},
     {vote_leaves_before_its_sync,
-     "promise-durable/vote-not-durable\n"
+     "promise-durable/vote-not-durable@not-synced\n"
      "n2 sent a vote for n1 in term 1, but could forget it in a crash: n2 has written that "
      "vote, but not synced it\n"
      "step $z: n2 was handling a packet that n1 had sent in step $q\n"
@@ -461,7 +461,7 @@ static const struct evidence_case cases[] = {
      "n2 would restart in term 0 with no vote after a power loss, which would lose the new "
      "name state; state bytes 0..1760\n"},
     {entry_is_acknowledged_before_its_sync,
-     "promise-durable/entry-not-durable\n"
+     "promise-durable/entry-not-durable@not-synced\n"
      "n2 acknowledged entry 1 of term 1 to the leader of term 1 before the entry was durable: "
      "n2 has written that entry, but not synced it\n"
      "step $z: n2 was handling a packet that n1 had sent in step $a\n"
@@ -470,14 +470,14 @@ static const struct evidence_case cases[] = {
      "n2 would restart with a log that ends at index 0 after a power loss, which would lose "
      "state bytes 0..1760\n"},
     {timeout_now_arrives_late,
-     "pre-vote/too-few-pre-votes\n"
+     "pre-vote/too-few-pre-votes@late-timeout-now\n"
      "n3 started an election in term 3 with valid pre-votes from only 1 of 3 voters: it was in "
      "term 2, and its last input was a packet that n1 had sent as leader of term 1, such as a late "
      "TimeoutNow\n"
      "step $t: n3 entered term 2 with no vote\n"
      "step $d: n3 received a packet that n1 had sent in step $p, its last input before step $z\n"},
     {stale_log_gets_a_pre_vote,
-     "pre-vote/too-few-pre-votes\n"
+     "pre-vote/too-few-pre-votes@wrong-grant\n"
      "n3 started an election in term 2 with valid pre-votes from only 1 of 3 voters: n2 "
      "granted one although its own log is more up-to-date\n"
      "step $q: n3 asked for pre-votes, with at best last entry 0 of term 0\n"
@@ -491,13 +491,13 @@ static const struct evidence_case cases[] = {
      "step $a: n1 appended a configuration of term 1 at index 2 (as leader in term 1)\n"
      "step $z: n1 appended a configuration of term 1 at index 3 (as leader in term 1)\n"},
     {configuration_outlasts_its_entry,
-     "configuration/differs-from-log\n"
+     "configuration/differs-from-log@at-truncation\n"
      "n2 uses the configuration {voters n1 n2}, but the latest one in its log (1..1) is "
      "{voters n1 n2 n3}\n"
      "step $z: n2 removed its entries from index 2 on\n"
      "step $z: n2 was handling a request for a snapshot\n"},
     {stale_reply_confirms_a_read,
-     "read-quorum/leader-not-confirmed\n"
+     "read-quorum/leader-not-confirmed@old-replies\n"
      "leader n1 of term 1 served a read of client 1, but only 2 of 5 voters have confirmed its"
      " leadership since the read began\n"
      "step $r: the read began at n1\n"
@@ -508,7 +508,7 @@ static const struct evidence_case cases[] = {
      "n1 has received no packet from n4\n"
      "n1 has received no packet from n5\n"},
     {follower_trusts_an_unconfirmed_leader,
-     "read-quorum/follower-not-confirmed\n"
+     "read-quorum/follower-not-confirmed@old-replies\n"
      "n2 served a read of client 1 in term 1 after hearing from leader n1, which no quorum had "
      "confirmed since the read began\n"
      "step $r: the read began at n2\n"

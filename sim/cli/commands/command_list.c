@@ -30,6 +30,32 @@ static void list_signatures(void) {
     }
 }
 
+/* Messages with the same variants are listed together. */
+static void list_family(enum variant_id first) {
+    enum { WIDTH = 28 }; /* The longest name. */
+    bool may_be_blocked = false;
+    for (unsigned i = 0; i < MESSAGE_COUNT; i++) {
+        if (!variant_is_of(first, i)) continue;
+        printf("%s/%s\n", check_table[message_table[i].check].name, message_table[i].id);
+        may_be_blocked = variant_may_be_blocked(i);
+    }
+    if (may_be_blocked)
+        printf("  " VARIANT_SEPARATOR "%-*s %s\n", WIDTH, VARIANT_BLOCKED "CALL",
+               "the node that should act has nothing to do, and one of its tasks is blocked in "
+               "that call");
+    for (const struct variant_row *v = &variant_table[first];
+         v < variant_table + VARIANT_COUNT && strcmp(v->family, variant_table[first].family) == 0;
+         v++)
+        printf("  " VARIANT_SEPARATOR "%-*s %s\n", WIDTH, v->name, v->meaning);
+}
+
+static void list_variants(void) {
+    for (enum variant_id v = VARIANT_NONE + 1; v < VARIANT_COUNT; v++)
+        if (v == VARIANT_NONE + 1 ||
+            strcmp(variant_table[v].family, variant_table[v - 1].family) != 0)
+            list_family(v);
+}
+
 static void list_nodes(void) {
     printf("%-14s %s\n", node_raft.name, "the built-in Raft core");
     printf("%-14s %s\n", node_naive.name, "a second built-in Raft, simple and slow");
@@ -181,7 +207,7 @@ static const struct topic topics[] = {
     {"profiles", list_profiles}, {"choices", list_choices},       {"config", list_config},
     {"coverage", list_coverage}, {"statements", list_statements}, {"settings", list_settings},
     {"formats", list_formats},   {"machines", list_machines},     {"signatures", list_signatures},
-    {"paths", list_paths},
+    {"variants", list_variants}, {"paths", list_paths},
 };
 enum { TOPIC_COUNT = sizeof topics / sizeof topics[0] };
 

@@ -12,9 +12,24 @@ import (
 
 const framesMax = 4 // Of one goroutine. The stacks of all nodes share a few kilobytes of a report.
 
-// Stacks has a line for each goroutine. Equal ones are listed once, with their number. The likely causes
-// of a deadlock come first, because a report may be abridged, and otherwise the oldest.
+// Stacks has a line for each goroutine. A last line names the oldest one that waits to send or for a mutex,
+// which those of an idle node never do for long.
 func (p *process) Stacks() string {
+	var blocked string
+	p.sim.Tasks(func(state string, stack, _ []uintptr) {
+		if blocked == "" && (strings.HasPrefix(state, "chan send") || strings.Contains(state, "Mutex")) {
+			blocked = p.innermostCall(stack)
+		}
+	})
+	if blocked == "" {
+		return p.describeTasks()
+	}
+	return p.describeTasks() + "\nblocked in " + blocked
+}
+
+// describeTasks has a line for each goroutine. Equal ones are listed once, with their number. The likely causes
+// of a deadlock come first, because a report may be abridged, and otherwise the oldest.
+func (p *process) describeTasks() string {
 	var lines []string
 	counts, ranks := map[string]int{}, map[string]int{}
 	p.sim.Tasks(func(state string, stack, locks []uintptr) {
@@ -31,6 +46,19 @@ func (p *process) Stacks() string {
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// innermostCall returns the function of the user's code that the goroutine is in. It returns "" if the
+// goroutine waits in the SDK, as it does during a stall or a sync.
+func (p *process) innermostCall(stack []uintptr) string {
+	for _, frame := range backtrace.Frames(stack) {
+		if p.sites.isUser(frame.Function) {
+			return backtrace.ShortName(frame.Function)
+		} else if frame.Function == "runtime.simPoint" || backtrace.IsSDK(backtrace.Package(frame.Function)) {
+			break
+		}
+	}
+	return ""
 }
 
 func rank(state string, holdsLock bool) int {

@@ -120,4 +120,6 @@ func (p *process) fail(kind, text string) {
 }
 
 // report must wait until the goroutines have stopped, because only then can their stacks be read.
-func (p *process) report() { p.host.Panic(p.kind, strings.TrimSuffix(p.text+"\n"+p.Stacks(), "\n")) }
+func (p *process) report() {
+	p.host.Panic(p.kind, strings.TrimSuffix(p.text+"\n"+p.describeTasks(), "\n"))
+}

@@ -1,0 +1,32 @@
+/* variant.h - the part of a signature that distinguishes the causes of one message (variant_table.h). */
+#ifndef VARIANT_H
+#define VARIANT_H
+
+#include <stdbool.h>
+
+#include "variant_table.h"
+
+/* It separates a variant from the rest of its signature. No other part of a violation's signature
+ * contains it. */
+#define VARIANT_SEPARATOR "@"
+/* A blocked call takes the place of the variant's name: "blocked-in-Raft.leadershipTransfer". */
+#define VARIANT_BLOCKED "blocked-in-"
+
+#define X(family, id, ...) VARIANT_##family##_##id,
+#define SKIP(...)
+enum variant_id { VARIANT_NONE, VARIANT_TABLE(X, SKIP) VARIANT_COUNT };
+#undef SKIP
+#undef X
+
+struct variant_row {
+    const char *family, *name, *meaning;
+};
+/* The row of VARIANT_NONE is empty. */
+extern const struct variant_row variant_table[VARIANT_COUNT];
+
+/* `message` is an enum message_id. */
+bool variant_is_of(enum variant_id variant, unsigned message);
+/* True if a violation with that message can name a blocked call. */
+bool variant_may_be_blocked(unsigned message);
+
+#endif
