@@ -169,6 +169,12 @@ static void begin_quiet_time(struct cluster *c) {
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
+/* A node may carry out a membership change in several steps, between which the cluster converges. A
+ * step after the operator's tick can remove a node, which then needs another tick and quiet time. */
+static bool has_unretired_node(const struct cluster *c) {
+    return c->clock_us >= c->goal.quiet_us && (c->live_quorum & ~liveness_members(c)) != 0;
+}
+
 static void count_unanswered(struct cluster *c) {
     struct unanswered *u = &c->goal.unanswered;
     if (c->clients[0].has_written) {
@@ -198,7 +204,7 @@ static void advance_settle(struct cluster *c) {
     if (awaits_load(c) || awaits_read(c) || !liveness_has_converged(c)) return;
     if (!g->has_stay && !g->has_transfer) {
         g->stage = GOAL_REACHED;
-    } else if (!g->has_settled) {
+    } else if (!g->has_settled || has_unretired_node(c)) {
         begin_quiet_time(c);
     } else if (c->clock_us >= g->quiet_us) {
         g->leader = cluster_leader(c, c->live_quorum);

@@ -212,6 +212,23 @@ Test(cluster, quiet_time_begins_again) {
     cr_assert(after(elections_us(1)) == GOAL_STAY);
 }
 
+/* Goal: a node that is removed after the operator's tick is also shut down before GOAL_STAY. Method:
+ * the leader's configuration loses a node during the quiet time. */
+Test(cluster, late_removal_gets_another_quiet_time) {
+    begin(1, 0);
+    settle(LEADER, TERM);
+    after(1);
+    occasion();
+    cr_assert(world->processes[4].is_alive);
+    scripts[LEADER].image.members.voters = cluster_voters(world) & ~node_bit(4);
+    cr_assert(after(elections_us(1)) == GOAL_SETTLE);
+    cr_assert(pending(EVENT_OPERATOR, 0) == world->clock_us);
+    occasion();
+    cr_assert(!world->processes[4].is_alive);
+    cr_assert(after(elections_us(1) - 1) == GOAL_SETTLE);
+    cr_assert(after(1) == GOAL_STAY);
+}
+
 /* ---- the handover ---- */
 
 /* Goal: the target of the handover is a voter in the core, and not the leader; it replaces any
@@ -242,6 +259,8 @@ Test(cluster, handover_needs_room_and_a_target) {
         struct node_members *m = &scripts[LEADER].image.members;
         if (way == NO_VOTER) m->voters = node_bit(LEADER);
         if (way == ONE_VOTER) m->voters = node_bit(LEADER) | node_bit(4);
+        m->learners =
+            cluster_voters(world) & ~m->voters; /* A removal would restart the quiet time. */
         if (way == NO_CORE) world->live_quorum = node_bit(LEADER);
         uint64_t room = way == NO_ROOM ? NODE_LOG_MAX / 2 : NODE_LOG_MAX / 2 - 1;
         for (node_id id = 1; id <= VOTERS && (way == NO_ROOM || way == SOME_ROOM); id++) {
