@@ -25,11 +25,10 @@ cargo_build() {
     [ "$_minor" -ge "$_needed" ] || unsupported "${here##*/} needs Rust 1.$_needed or later, and this is 1.$_minor; see https://rustup.rs"
     copy_project sdk/rust
     if [ -n "$version" ]; then
-        sed -i "/^$_crate = /s/\"=[^\"]*\"/\"=$version\"/" Cargo.toml
-        if ! cargo fetch --quiet 2>errors; then
-            ! grep -q "version $version is yanked" errors ||
-                unsupported "$_crate $version is yanked from crates.io: check out its tag, and build with --path"
-            ! grep -q "select a version for the requirement .$_crate " errors || unsupported "crates.io has no release $version of $_crate"
+        # Cargo selects a yanked release only by --precise, which needs a requirement that the locked release meets, too.
+        sed -i "/^$_crate = /s/\"=[^\"]*\"/\"*\"/" Cargo.toml
+        if ! cargo update --quiet "$_crate" --precise "$version" 2>errors; then
+            ! grep -q "no matching package named .$_crate. found" errors || unsupported "crates.io has no release $version of $_crate"
             cat errors >&2
             exit 1
         fi
