@@ -6,7 +6,10 @@
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-known_bugs 41 D01 R12
+known_bugs 40 R12
+# A hung disk blocks the default server. With asynchronous writes, its node keeps leading.
+sed '/^cluster/a set option async-writes 1' "$here"/../../scenarios/bugs/D01-*.scn >hung.scn
+expect 3 'whose disk hangs' replay hung.scn --node "$node"
 "$raftsim" replay "$here/sole-voter-replaces-entry.scn" --node "$node" # This legal run must give no finding.
 expect 1 'expected waiting n1 -> n2 snapshot 0' replay "$here/findings/0.7.0/late-rejection.scn" --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism
@@ -14,9 +17,8 @@ $is_full || exit 0
 
 campaign_passes 1..2000
 # Votes and acknowledgements do not wait for their sync.
-injected_bug_is_found 1..200 src/lib.rs 's/if must_sync {/if false {/' promise-durable/
-example_reproduces stale_read
-example_reproduces term_used_twice
+injected_bug_is_found 1..200 src/ready.rs 's/if ready.must_sync() {/if false {/' promise-durable/
+for example in late_snapshot long_lease misplaced_batch stale_read term_used_twice; do example_reproduces $example; done
 
 # A checkout is built with its changes. This one keeps the next index above the match index, so the needless snapshot is gone.
 copy_crate raft 'a checkout'

@@ -6,8 +6,20 @@ use raft::prelude::*;
 use raft::StateRole;
 use raftsim::{Host, Members, NodeId, NodeSet, Promise, Role, NODE_MAX};
 
+/// The checks see the log from the newest snapshot on, which may still await its `Ready`.
+fn base(raft: &Raft<Store>) -> &SnapshotMetadata {
+    raft.snap().unwrap_or(&raft.store().snapshot).get_metadata()
+}
+
+fn log_entry(raft: &Raft<Store>, index: u64) -> &Entry {
+    let unstable = &raft.raft_log.unstable;
+    match index.checked_sub(unstable.offset) {
+        Some(position) => &unstable.entries[position as usize],
+        None => raft.store().entry(index),
+    }
+}
+
 pub fn status(raft: &Raft<Store>) -> raftsim::Status {
-    let store = raft.store();
     raftsim::Status {
         role: match raft.state {
             StateRole::Follower => Role::Follower,
@@ -19,10 +31,10 @@ pub fn status(raft: &Raft<Store>) -> raftsim::Status {
         vote: raft.vote as NodeId,
         leader: raft.leader_id as NodeId,
         commit: raft.raft_log.committed,
-        base: store.base().index,
-        base_term: store.base().term,
+        base: base(raft).index,
+        base_term: base(raft).term,
         last: raft.raft_log.last_index(),
-        members: members(&store.conf),
+        members: members(&raft.prs().conf().to_conf_state()),
         transfer: raft.lead_transferee.unwrap_or(0) as NodeId,
         match_index: by_peer(raft, |progress| progress.matched),
     }
@@ -44,18 +56,28 @@ pub fn members(conf: &ConfState) -> Members {
 }
 
 pub fn change_of(entry: &Entry) -> Option<ConfChangeV2> {
-    let is_change = entry.entry_type == EntryType::EntryConfChangeV2;
-    is_change.then(|| ConfChangeV2::parse_from_bytes(&entry.data).expect("a valid change"))
+    match entry.entry_type {
+        EntryType::EntryNormal => None,
+        EntryType::EntryConfChange => {
+            let ConfChange { change_type, node_id, .. } =
+                ConfChange::parse_from_bytes(&entry.data).expect("a valid change");
+            let single = ConfChangeSingle { change_type, node_id, ..Default::default() };
+            Some(ConfChangeV2 { changes: vec![single].into(), ..Default::default() })
+        }
+        EntryType::EntryConfChangeV2 => {
+            Some(ConfChangeV2::parse_from_bytes(&entry.data).expect("a valid change"))
+        }
+    }
 }
 
 /// A change holds only differences, so its result follows from all changes since the snapshot.
-pub fn entry(store: &Store, index: u64) -> raftsim::Entry {
-    let entry = store.entry(index);
+pub fn entry(raft: &Raft<Store>, index: u64) -> raftsim::Entry {
+    let entry = log_entry(raft, index);
     if entry.entry_type == EntryType::EntryNormal {
         return raftsim::Entry::new(entry.term, &entry.data);
     }
-    let mut m = members(store.base().get_conf_state());
-    for change in (store.base().index + 1..=index).filter_map(|i| change_of(store.entry(i))) {
+    let mut m = members(base(raft).get_conf_state());
+    for change in (base(raft).index + 1..=index).filter_map(|i| change_of(log_entry(raft, i))) {
         m.outgoing = change.enter_joint().map_or(NodeSet(0), |_| m.voters);
         for single in &change.changes {
             let bit = |kind| u64::from(single.change_type == kind) << single.node_id;
@@ -67,7 +89,7 @@ pub fn entry(store: &Store, index: u64) -> raftsim::Entry {
 }
 
 /// Returns what the receiver of a message will rely on. The log must still be that of its `Ready`.
-pub fn promise(store: &Store, m: &Message) -> Option<Promise> {
+pub fn promise(raft: &Raft<Store>, m: &Message) -> Option<Promise> {
     let (term, index, to) = (m.term, m.index, m.to as NodeId);
     match m.msg_type {
         _ if m.reject => None,
@@ -75,8 +97,10 @@ pub fn promise(store: &Store, m: &Message) -> Option<Promise> {
         MsgRequestVoteResponse => Some(Promise::Vote { term, candidate: to }),
         // The message has the term of the election that would follow.
         MsgRequestPreVoteResponse => Some(Promise::PreVote { term: term - 1, candidate: to }),
-        MsgAppendResponse if index > 0 => {
-            store.term(index).ok().map(|index_term| Promise::Append { term, index, index_term })
+        // A leader of a later term may have replaced the entry before this Ready was taken.
+        MsgAppendResponse if index > 0 && term == raft.term => {
+            let index_term = raft.store().term(index).ok()?;
+            Some(Promise::Append { term, index, index_term })
         }
         _ => None,
     }
