@@ -6,7 +6,7 @@
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-expect 0 '2 passed' replay "$here/equal-vote.scn" "$here/snapshot-replaces-log.scn" --node "$node"
+expect 0 '3 passed' replay "$here/change-resumes-late.scn" "$here/equal-vote.scn" "$here/snapshot-replaces-log.scn" --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --check-determinism
 
 # The main branch is a workspace, whose crates inherit its version.
@@ -21,10 +21,15 @@ $is_full || exit 0
 campaign_passes 1..2000
 # The library does not wait until its vote is durable.
 injected_bug_is_found 1..200 src/store.rs 's/self.save(Record::Vote(\*vote)).await/Ok(drop(self.save(Record::Vote(*vote))))/' promise-durable/
+example_reproduces early_purge
 example_reproduces snapshot_with_gap
 older_findings_reproduce
 
-# A checkout is built with its changes. Two of them restore how 0.9.14 grants votes, since that release cannot be downloaded.
+# A yanked release builds, and one that does not exist is refused.
+expect 1 'is less up-to-date than its own' replay "$here/equal-vote.scn" --node "$(build_version 0.9.14)"
+build_is_refused 'crates.io has no release 0.9.99' --version 0.9.99
+
+# A checkout is built with its changes. Two of them restore how 0.9.14 grants votes, which the build must detect in the source.
 copy_crate openraft 'a checkout'
 sed -i 's/replication channel closed/edited in the checkout/' 'a checkout/src/core/raft_core.rs'
 sed -i 's/vote_granted: granted/vote_granted: false/' 'a checkout/src/raft/message/vote.rs'

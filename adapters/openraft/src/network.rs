@@ -1,10 +1,13 @@
 //! The library's three RPCs. It sets their timeouts itself.
+use crate::options::{Options, RpcError};
 use crate::{decode, encode, store::Store, Raft, Types, Vote};
 use openraft::error::{Infallible, InstallSnapshotError, RPCError, RaftError, RemoteError};
-use openraft::{network::RPCOption, raft::*, MessageSummary, RaftNetwork, RaftNetworkFactory};
+use openraft::error::{NetworkError, PayloadTooLarge, Unreachable};
+use openraft::network::{Backoff, RPCOption};
+use openraft::{raft::*, MessageSummary, RaftNetwork, RaftNetworkFactory};
 use raftsim::{task, Promise};
 use serde::{de::DeserializeOwned, Deserialize, Serialize};
-use std::error::Error;
+use std::{error::Error, time::Duration};
 
 type Reply<T, E = Infallible> = Result<T, RPCError<u32, (), RaftError<u32, E>>>;
 type Append = AppendEntriesRequest<Types>;
@@ -19,38 +22,69 @@ enum Request {
 }
 
 /// The client of one peer, and also the factory of clients.
-pub struct Peer(pub u32);
+pub struct Peer {
+    pub target: u32,
+    pub options: Options,
+}
 
 impl RaftNetworkFactory<Types> for Peer {
     type Network = Self;
 
     async fn new_client(&mut self, target: u32, _: &()) -> Self {
-        Self(target)
+        Self { target, options: self.options }
     }
 }
 
 impl RaftNetwork<Types> for Peer {
-    async fn vote(&mut self, r: VoteRequest<u32>, _: RPCOption) -> Reply<VoteResponse<u32>> {
-        self.call(Request::Vote(r)).await
+    async fn vote(&mut self, r: VoteRequest<u32>, option: RPCOption) -> Reply<VoteResponse<u32>> {
+        self.call(Request::Vote(r), option).await
     }
-    async fn append_entries(&mut self, r: Append, _: RPCOption) -> Reply<AppendEntriesResponse<u32>> {
-        self.call(Request::Append(r)).await
+    async fn append_entries(&mut self, mut r: Append, option: RPCOption) -> Reply<AppendEntriesResponse<u32>> {
+        let half = r.entries.len() / 2;
+        if half > 0 && self.options.append_bytes_max.is_some_and(|max| encode(&r).len() > max) {
+            return Err(PayloadTooLarge::new_entries_hint(half as u64).into());
+        }
+        if half == 0 || !self.options.partial_appends {
+            return self.call(Request::Append(r), option).await;
+        }
+        r.entries.truncate(half);
+        let last = r.entries[half - 1].log_id;
+        self.call(Request::Append(r), option).await.map(|reply| match reply {
+            AppendEntriesResponse::Success => AppendEntriesResponse::PartialSuccess(Some(last)),
+            other => other,
+        })
     }
-    async fn install_snapshot(&mut self, r: Chunk, _: RPCOption) -> ChunkReply {
-        self.call(Request::Snapshot(r)).await
+    async fn install_snapshot(&mut self, r: Chunk, option: RPCOption) -> ChunkReply {
+        self.call(Request::Snapshot(r), option).await
+    }
+    /// The default of 500 ms is longer than an election timeout, so a lost packet would depose the leader.
+    fn backoff(&self) -> Backoff {
+        Backoff::new(std::iter::repeat(Duration::from_millis(30)))
     }
 }
 
 impl Peer {
-    async fn call<T: DeserializeOwned, E: DeserializeOwned + Error>(&self, request: Request) -> Reply<T, E> {
+    async fn call<T: DeserializeOwned, E: DeserializeOwned + Error>(
+        &self,
+        request: Request,
+        option: RPCOption,
+    ) -> Reply<T, E> {
         let label = std::fmt::from_fn(|f| match &request {
             Request::Vote(r) => write!(f, "vote {}", r.summary()),
             Request::Append(r) => write!(f, "append {}", r.summary()),
             Request::Snapshot(r) => write!(f, "snapshot {} offset {} of {}", r.vote, r.offset, r.meta.summary()),
         });
         let promise = if let Request::Vote(r) = &request { promise(r.vote) } else { None };
-        let reply: Result<T, _> = decode(&task::call(self.0, &encode(&request), label, promise).await);
-        Ok(reply.map_err(|error| RemoteError::new(self.0, error))?)
+        let call = task::call(self.target, &encode(&request), label, promise);
+        let reply = match self.options.rpc_error {
+            RpcError::LibraryTimeout => call.await,
+            // Both timeouts expire together, and the executor lets the result of the call win.
+            kind => task::timeout(option.hard_ttl(), call).await.map_err(|error| match kind {
+                RpcError::Unreachable => RPCError::Unreachable(Unreachable::new(&error)),
+                _ => RPCError::Network(NetworkError::new(&error)),
+            })?,
+        };
+        Ok(decode::<Result<T, _>>(&reply).map_err(|error| RemoteError::new(self.target, error))?)
     }
 }
 

@@ -1,24 +1,25 @@
-//! The library's log storage and state machine. They share one record log, so their writes become
-//! durable in the order of the library's calls. Snapshots are durable, and the state machine is not.
-use crate::{decode, encode, Entry, LogId, Types, Vote};
-use openraft::storage::{LogFlushed, RaftLogStorage, RaftStateMachine};
-use openraft::{EntryPayload, LogState, RaftLogReader, RaftSnapshotBuilder, Snapshot};
+//! The library's log storage. It shares one record log with the state machine of machine.rs, so their
+//! writes become durable in the order of the library's calls.
+use crate::{decode, encode, options::Options, Entry, LogId, Types, Vote};
+use openraft::storage::{LogFlushed, RaftLogStorage};
+use openraft::{EntryPayload, LogState, RaftLogReader};
 use raftsim::{task, task::SharedLog, Host, NodeSet};
 use serde::{Deserialize, Serialize};
-use std::{cell::RefCell, collections::BTreeMap, future::Future, io::Cursor, ops::RangeBounds, rc::Rc};
+use std::{cell::RefCell, collections::BTreeMap, future::Future, ops::RangeBounds, rc::Rc, time::Duration};
 
-type Result<T> = std::result::Result<T, openraft::StorageError<u32>>;
-type Meta = openraft::SnapshotMeta<u32, ()>;
-type Applied = (Option<LogId>, openraft::StoredMembership<u32, ()>);
+pub type Result<T> = std::result::Result<T, openraft::StorageError<u32>>;
+pub type Meta = openraft::SnapshotMeta<u32, ()>;
+pub type Applied = (Option<LogId>, openraft::StoredMembership<u32, ()>);
 
 #[derive(Serialize, Deserialize)]
-enum Record {
+pub enum Record {
     Vote(Vote),
     Commit(Option<LogId>),
     Append(Vec<Entry>),
     Truncate(u64),
     Purge(LogId),
     Snapshot(Meta, Vec<u8>),
+    Apply(Vec<Entry>),
 }
 
 #[derive(Default)]
@@ -31,7 +32,12 @@ pub struct State {
     pub purged: Option<LogId>,
     pub snapshot: Option<(Meta, Vec<u8>)>,
     // The other fields are not stored.
-    applied: Applied,
+    pub applied: Applied,
+    pub applied_at: task::Instant,
+    /// `Raft::new` has returned. Until then no call may wait, because a start is a single event.
+    pub is_running: bool,
+    /// With `late-purge`: a purge that is written only after the snapshot that covers it.
+    pub unwritten_purge: Option<LogId>,
     /// The library also stores a candidate that it has only heard of, so that is not yet a vote.
     pub is_vote_unsent: bool,
 }
@@ -41,7 +47,15 @@ impl State {
         self.log.values().next_back().map(|entry| entry.log_id).or(self.purged)
     }
 
-    fn update(&mut self, record: Record) {
+    fn entries(&self, range: impl RangeBounds<u64>) -> Vec<Entry> {
+        self.log.range(range).map(|(_, entry)| entry.clone()).collect()
+    }
+
+    pub fn snapshot_id(&self) -> Option<LogId> {
+        self.snapshot.as_ref().and_then(|(meta, _)| meta.last_log_id)
+    }
+
+    pub fn update(&mut self, record: Record) {
         match record {
             Record::Vote(vote) => {
                 if vote.leader_id.term > self.vote.leader_id.term {
@@ -54,6 +68,7 @@ impl State {
             Record::Truncate(index) => drop(self.log.split_off(&index)),
             Record::Purge(id) => (self.log, self.purged) = (self.log.split_off(&(id.index + 1)), Some(id)),
             Record::Snapshot(meta, data) => self.snapshot = Some((meta, data)),
+            Record::Apply(_) => {}
         }
     }
 }
@@ -61,33 +76,43 @@ impl State {
 #[derive(Clone)]
 pub struct Store {
     pub host: Host,
+    pub options: Options,
     pub state: Rc<RefCell<State>>,
     disk: SharedLog,
 }
 
 impl Store {
-    /// Each of the first voters begins with the entry that `Raft::initialize` would write.
-    pub fn open(host: &Host, id: u32, voters: NodeSet) -> Self {
+    /// Unless it calls `Raft::initialize`, each of the first voters begins with the entry that this would write.
+    pub fn open(host: &Host, options: Options, id: u32, voters: NodeSet) -> Self {
         let (disk, records) = SharedLog::open(host, "wal").expect("open");
-        let store = Self { host: host.clone(), state: Rc::default(), disk };
-        if voters.contains(id) {
+        let (mut state, mut applied) = (State::default(), vec![]);
+        if voters.contains(id) && !options.initialize {
             let first = openraft::Membership::new(vec![voters.iter().collect()], None);
-            let entry = Entry { log_id: LogId::default(), payload: EntryPayload::Membership(first) };
-            store.state.borrow_mut().log.insert(0, entry);
+            state.log.insert(0, Entry { log_id: LogId::default(), payload: EntryPayload::Membership(first) });
         }
-        records.iter().for_each(|record| store.state.borrow_mut().update(decode(record)));
-        let snapshot = store.state.borrow().snapshot.clone();
+        for record in records {
+            match decode(&record) {
+                Record::Apply(entries) => applied.extend(entries),
+                record => state.update(record),
+            }
+        }
+        // A durable state machine starts without a snapshot, and the library builds one if it needs it.
+        let snapshot = if options.durable_machine { state.snapshot.take() } else { state.snapshot.clone() };
+        let store = Self { host: host.clone(), options, state: Rc::new(state.into()), disk };
         snapshot.inspect(|(meta, data)| store.restore(meta, data));
+        let restored = store.state.borrow().applied.0;
+        applied.into_iter().filter(|entry| Some(entry.log_id) > restored).for_each(|entry| store.execute(entry));
         store
     }
 
-    fn restore(&self, meta: &Meta, data: &[u8]) {
-        self.state.borrow_mut().applied = (meta.last_log_id, meta.last_membership.clone());
-        self.host.restore(meta.last_log_id.map_or(0, |id| id.index), data);
+    pub async fn delay(&self, duration: Duration) {
+        if self.state.borrow().is_running {
+            task::sleep(duration).await;
+        }
     }
 
     /// The record takes effect at once, and the result waits until it is durable.
-    fn save(&self, record: Record) -> impl Future<Output = Result<()>> {
+    pub fn save(&self, record: Record) -> impl Future<Output = Result<()>> + use<> {
         let sync = self.disk.append(&encode(&record));
         self.state.borrow_mut().update(record);
         async { sync.await.map(Ok).expect("sync") }
@@ -96,15 +121,25 @@ impl Store {
 
 impl RaftLogReader<Types> for Store {
     async fn try_get_log_entries<R: RangeBounds<u64>>(&mut self, range: R) -> Result<Vec<Entry>> {
-        Ok(self.state.borrow().log.range(range).map(|(_, entry)| entry.clone()).collect())
+        Ok(self.state.borrow().entries(range))
+    }
+}
+
+/// The reader of a replication task. The log may change while it waits.
+pub struct Reader(Store);
+
+impl RaftLogReader<Types> for Reader {
+    async fn try_get_log_entries<R: RangeBounds<u64>>(&mut self, range: R) -> Result<Vec<Entry>> {
+        self.0.delay(self.0.options.read_delay).await;
+        Ok(self.0.state.borrow().entries(range))
     }
 }
 
 impl RaftLogStorage<Types> for Store {
-    type LogReader = Self;
+    type LogReader = Reader;
 
-    async fn get_log_reader(&mut self) -> Self {
-        self.clone()
+    async fn get_log_reader(&mut self) -> Reader {
+        Reader(self.clone())
     }
     async fn get_log_state(&mut self) -> Result<LogState<Types>> {
         let state = self.state.borrow();
@@ -122,13 +157,21 @@ impl RaftLogStorage<Types> for Store {
         self.save(Record::Vote(*vote)).await
     }
     async fn save_committed(&mut self, id: Option<LogId>) -> Result<()> {
+        if self.options.unsaved_commit {
+            self.state.borrow_mut().commit = id; // Only the status uses it.
+            return Ok(());
+        }
         self.save(Record::Commit(id)).await
     }
-    /// Entries enter the log once they are durable. A leader keeps its term across a restart, so it
-    /// may replace an entry that it has lost, which the library has not sent to anyone by then.
     async fn append<I: IntoIterator<Item = Entry>>(&mut self, entries: I, flushed: LogFlushed<Types>) -> Result<()> {
         let record = Record::Append(Vec::from_iter(entries));
-        flushed.log_io_completed(self.disk.append(&encode(&record)).await);
+        let sync = self.disk.append(&encode(&record));
+        let flush = async { flushed.log_io_completed(sync.await) };
+        if self.options.async_append {
+            task::spawn(flush);
+        } else {
+            flush.await;
+        }
         self.state.borrow_mut().update(record);
         Ok(())
     }
@@ -136,53 +179,13 @@ impl RaftLogStorage<Types> for Store {
         self.save(Record::Truncate(id.index)).await
     }
     async fn purge(&mut self, id: LogId) -> Result<()> {
-        drop(self.save(Record::Purge(id))); // Nothing relies on a purge being durable.
-        Ok(())
-    }
-}
-
-impl RaftStateMachine<Types> for Store {
-    type SnapshotBuilder = Self;
-
-    async fn applied_state(&mut self) -> Result<Applied> {
-        Ok(self.state.borrow().applied.clone())
-    }
-    async fn apply<I: IntoIterator<Item = Entry>>(&mut self, entries: I) -> Result<Vec<()>> {
-        let applied = &mut self.state.borrow_mut().applied;
-        let apply = |Entry { log_id, payload }| {
-            applied.0 = Some(log_id);
-            match payload {
-                EntryPayload::Blank => {}
-                EntryPayload::Normal(command) => self.host.apply(log_id.index, &command),
-                EntryPayload::Membership(m) => applied.1 = openraft::StoredMembership::new(applied.0, m),
-            }
-        };
-        Ok(entries.into_iter().map(apply).collect())
-    }
-    async fn get_snapshot_builder(&mut self) -> Self {
-        self.clone()
-    }
-    async fn begin_receiving_snapshot(&mut self) -> Result<Box<Cursor<Vec<u8>>>> {
-        Ok(Box::default())
-    }
-    async fn install_snapshot(&mut self, meta: &Meta, data: Box<Cursor<Vec<u8>>>) -> Result<()> {
-        self.restore(meta, data.get_ref());
-        self.save(Record::Snapshot(meta.clone(), data.into_inner())).await
-    }
-    async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot<Types>>> {
-        let snapshot = self.state.borrow().snapshot.clone();
-        Ok(snapshot.map(|(meta, data)| Snapshot { meta, snapshot: Box::new(Cursor::new(data)) }))
-    }
-}
-
-impl RaftSnapshotBuilder<Types> for Store {
-    async fn build_snapshot(&mut self) -> Result<Snapshot<Types>> {
-        let (last_log_id, last_membership) = self.applied_state().await?;
-        let snapshot_id = task::random("snapshot id").to_string();
-        let (meta, data) = (Meta { last_log_id, last_membership, snapshot_id }, self.host.snapshot());
-        if last_log_id.is_some() {
-            self.save(Record::Snapshot(meta.clone(), data.clone())).await?;
+        if self.options.late_purge && Some(id) > self.state.borrow().applied.0 {
+            let mut state = self.state.borrow_mut();
+            state.update(Record::Purge(id));
+            state.unwritten_purge = Some(id);
+        } else {
+            drop(self.save(Record::Purge(id))); // Nothing relies on a purge being durable.
         }
-        Ok(Snapshot { meta, snapshot: Box::new(Cursor::new(data)) })
+        Ok(())
     }
 }

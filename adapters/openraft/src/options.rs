@@ -1,0 +1,93 @@
+//! The ways in which servers configure and drive the library. README.md describes each option.
+use raftsim::{Host, NodeOption};
+use std::{sync::LazyLock, time::Duration};
+
+pub const DECLARED: &[NodeOption] = &[
+    NodeOption { name: "large-batches", values: &[0, 1] },
+    // The default of 5,000 entries is more than the checks can follow.
+    NodeOption { name: "logs-since-last", values: &[256, 16, 2] },
+    NodeOption { name: "trailing-entries", values: &[1000, 0, 3] },
+    NodeOption { name: "purge-batch-size", values: &[1, 4] },
+    NodeOption { name: "install-snapshot-timeout-ms", values: &[200, 2000] },
+    NodeOption { name: "purge-on-request", values: &[0, 1] },
+    NodeOption { name: "initialize", values: &[0, 1] },
+    NodeOption { name: "add-voters", values: &[0, 1] },
+    NodeOption { name: "durable-machine", values: &[0, 1] },
+    NodeOption { name: "unsaved-commit", values: &[0, 1] },
+    NodeOption { name: "async-append", values: &[0, 1] },
+    NodeOption { name: "late-purge", values: &[0, 1] },
+    NodeOption { name: "apply-delay-ms", values: &[0, 5, 60] },
+    NodeOption { name: "read-delay-ms", values: &[0, 5] },
+    NodeOption { name: "build-delay-ms", values: &[0, 60] },
+    NodeOption { name: "append-bytes-max", values: &[0, 300] },
+    NodeOption { name: "partial-appends", values: &[0, 1] },
+    NodeOption { name: "rpc-error", values: &[0, 1, 2] },
+];
+
+/// How an RPC without a reply ends.
+#[derive(Clone, Copy, PartialEq)]
+pub enum RpcError {
+    LibraryTimeout,
+    Network,
+    Unreachable,
+}
+
+/// The options that are no fields of the library's `Config`.
+#[derive(Clone, Copy)]
+pub struct Options {
+    pub purge_on_request: bool,
+    pub initialize: bool,
+    pub add_voters: bool,
+    pub durable_machine: bool,
+    pub unsaved_commit: bool,
+    pub async_append: bool,
+    pub late_purge: bool,
+    pub apply_delay: Duration,
+    pub read_delay: Duration,
+    pub build_delay: Duration,
+    pub append_bytes_max: Option<usize>,
+    pub partial_appends: bool,
+    pub rpc_error: RpcError,
+}
+
+impl Options {
+    pub fn read(host: &Host) -> Self {
+        let is_on = |name| host.option(name) != 0;
+        let delay = |name| Duration::from_millis(host.option(name));
+        Self {
+            purge_on_request: is_on("purge-on-request"),
+            initialize: is_on("initialize"),
+            add_voters: is_on("add-voters"),
+            durable_machine: is_on("durable-machine"),
+            unsaved_commit: is_on("unsaved-commit"),
+            async_append: is_on("async-append"),
+            late_purge: is_on("late-purge"),
+            apply_delay: delay("apply-delay-ms"),
+            read_delay: delay("read-delay-ms"),
+            build_delay: delay("build-delay-ms"),
+            append_bytes_max: Some(host.option("append-bytes-max") as usize).filter(|&size| size > 0),
+            partial_appends: is_on("partial-appends"),
+            rpc_error: match host.option("rpc-error") {
+                0 => RpcError::LibraryTimeout,
+                1 => RpcError::Network,
+                _ => RpcError::Unreachable,
+            },
+        }
+    }
+}
+
+pub fn library_config(host: &Host, config: &raftsim::Config) -> openraft::Config {
+    static DEFAULTS: LazyLock<openraft::Config> = LazyLock::new(Default::default); // It is slow.
+    openraft::Config {
+        max_payload_entries: match host.option("large-batches") {
+            0 => config.batch_max.into(),
+            _ => DEFAULTS.max_payload_entries,
+        },
+        snapshot_policy: openraft::SnapshotPolicy::LogsSinceLast(host.option("logs-since-last")),
+        snapshot_max_chunk_size: config.chunk_max.into(),
+        max_in_snapshot_log_to_keep: host.option("trailing-entries"),
+        purge_batch_size: host.option("purge-batch-size"),
+        install_snapshot_timeout: host.option("install-snapshot-timeout-ms"),
+        ..DEFAULTS.clone()
+    }
+}
