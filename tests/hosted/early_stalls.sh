@@ -8,6 +8,7 @@ require jq
 set -- run --node hosted:C10 --nodes 1 --steps 200 --keep-going --no-shrink
 results='[(findings[] | [.seed, .signature, .step, .digest, .early]), (summary | [.digest, .steps, .early_stalls])]'
 expect_json 3 'findings | group_by(.signature) | all(.[0].early == false and .[0].artefact != null)' "$@" --seeds 1..60 -j 1
+# shellcheck disable=SC2016 # a variable of jq
 holds '(findings | map(select(.early)) | length) as $n | $n >= 4 and summary.early_stalls == $n'
 holds 'findings | map(select(.early)) | all(.artefact == null and .again != null)'
 cp out one.json

@@ -27,6 +27,7 @@ accepts 'voters=3' '.voters | any(. == 3)' "$@"
 accepts 'voters>=4, batch-max<=4' '(.voters | any(. >= 4)) and .settings["batch-max"] <= 4' "$@"
 accepts 'drift!=0%' '.settings.drift != 0' "$@"
 accepts 'any crash' '.events | has("crash")' "$@"
+# shellcheck disable=SC2016 # a variable of jq
 accepts 'any pre-vote=off' '.settings | . as {"pre-vote": $mask} | [range(1; .nodes + .spares + 1)] | any($mask / pow(2; . % 8) | floor % 2 == 0)' "$@"
 accepts 'transfer' '.involved - (.events.transfer // []) != .involved' "$@"
 

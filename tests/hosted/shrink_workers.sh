@@ -29,7 +29,9 @@ lacks expected.scn 'To continue'
 expect 0 'reproduced' replay expected.scn
 
 is_same() { cmp -s shrunk/*.scn expected.scn || fail "$1: $(diff shrunk/*.scn expected.scn)"; }
+# shellcheck disable=SC2317 # called by name
 is_stopped() { [ -s worker ] && grep -qs '^State:.T' "/proc/$(cat worker)/status"; }
+# shellcheck disable=SC2317 # called by name
 is_gone() { ! grep -qs '^State:.[^Z]' "/proc/$(cat worker)/status"; }
 cue() {
     rm -rf worker shrunk

@@ -90,8 +90,8 @@ for mutant in hosted:E01 hosted:E02 hosted:E03 hosted:L01 hosted:L02 hosted:M01 
     hosted:RD12 hosted:T02 mutant:E02 mutant:E08; do
     finds "$mutant"
     exits 1 run --node "$mutant" --seed "$(query finding.seed)" --no-shrink --trace --format json
-    query "$verdicts" | sed "s/\$/ $mutant/" >>verdicts
+    query "$verdicts" | sed "s/\$/ $mutant/" >>judged
 done
-equal "$(grep false verdicts)" '' 'evidence that the trace contradicts'
-equal "$(cut -d ' ' -f 1 verdicts | sort -u | tr '\n' ' ')" 'contact crash election label packet read reply transfer victory vote ' 'kinds of evidence'
+equal "$(grep false judged)" '' 'evidence that the trace contradicts'
+equal "$(cut -d ' ' -f 1 judged | sort -u | tr '\n' ' ')" 'contact crash election label packet read reply transfer victory vote ' 'kinds of evidence'
 finish

@@ -30,7 +30,9 @@ static const struct violation *run(struct simulator *s, void *data) {
     if (letter == 'S') usleep(100 * 1000); /* Later candidates finish first. */
     if (letter == 'a') abort();
     if (letter == 'e') exit(0);
-    while (letter == 'h') pause();
+    if (letter == 'h') {
+        for (;;) pause();
+    }
     if (letter == 'K' && shared->kills++ == 0) raise(SIGKILL);
     if (letter == 'p') is_poisoned = true;
     if (letter == 'V' && is_poisoned) abort();
