@@ -71,18 +71,20 @@ class Run {
   readMessages(columns, phrases) {
     const ids = columns.changes('message_id'), links = columns.numbers('message_link');
     const ended = columns.changes('row_message');
-    const count = ids.length;
+    const count = ids.length, rows = columns.changes('message_row');
+    // The row in which the node sent the packet. A copy appears later, when the network doubles it.
+    const origin = rows.slice();
     this.messages = {
       count,
-      row: columns.changes('message_row'),
+      row: rows,
+      origin,
       source: Uint8Array.from(links, link => link >> 7),
       target: Uint8Array.from(links, link => (link >> 1) & 63),
       isCopy: Uint8Array.from(links, link => link & 1),
       end: new Int32Array(count).fill(-1),
       text: columns.texts('message_text', phrases),
     };
-    // The row in which the node sent the packet. A copy appears later, when the network doubles it.
-    const originals = columns.changes('message_original'), origin = this.messages.origin = this.messages.row.slice();
+    const originals = columns.changes('message_original');
     for (let i = 0, next = 0; i < count; i++) {
       if (!this.messages.isCopy[i]) continue;
       const id = originals[next++], original = lastUpTo(ids, id);
