@@ -50,9 +50,9 @@ func commitBeforeSync() bool {
 	voter.disk.ResetToSyncedState()
 	must(voter.start())
 	voter.commit("b")
-	await("b at the non-voting replica", func() bool { return nonVoting.hasApplied("b") })
+	time.Sleep(time.Second)
 	fmt.Printf("  the voter has applied %q, and the non-voting replica %q\n", voter.machine.list(), nonVoting.machine.list())
-	return !slices.Equal(voter.machine.list(), nonVoting.machine.list())
+	return nonVoting.hasApplied("lost") && !voter.hasApplied("lost")
 }
 
 // unsyncedLog crashes the process between a write and its sync. The next start indexes that record without
@@ -63,8 +63,8 @@ func unsyncedLog() bool {
 	s.commit("a")
 	s.crashDuring("unsynced")
 	must(s.start())
-	await("the recovered command", func() bool { return s.hasApplied("unsynced") })
-	s.crashDuring("last")
+	s.files.shouldHang.Store(true) // The power fails before the first election.
+	await("the sync of the next term", s.files.isHanging.Load)
 	s.disk.ResetToSyncedState()
 	return failsToStart(s)
 }

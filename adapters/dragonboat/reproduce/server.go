@@ -50,7 +50,10 @@ func (s *server) start() (err error) {
 	s.files, s.machine = &files{FS: s.disk}, &machine{}
 	s.host, err = dragonboat.NewNodeHost(config.NodeHostConfig{
 		NodeHostDir: "/data", RaftAddress: s.address, RTTMillisecond: 10,
-		Expert: config.ExpertConfig{FS: s.files, LogDBFactory: s.logDB, LogDB: config.GetTinyMemLogDBConfig(), TransportFactory: transport{}},
+		Expert: config.ExpertConfig{
+			FS:           vfs.Wrap(s.files, noErrors{}), // The default log store refuses a file system of another type.
+			LogDBFactory: s.logDB, LogDB: config.GetTinyMemLogDBConfig(), TransportFactory: transport{},
+		},
 	})
 	if err != nil {
 		return err
@@ -85,6 +88,10 @@ func (s *server) crashDuring(command string) {
 
 func (s *server) hasApplied(command string) bool { return slices.Contains(s.machine.list(), command) }
 
+type noErrors struct{}
+
+func (noErrors) MaybeError(vfs.Op) error { return nil }
+
 // files is the disk as one process sees it.
 type files struct {
 	vfs.FS
@@ -102,6 +109,9 @@ func (s *files) Create(name string) (vfs.File, error) {
 	f, err := s.FS.Create(name)
 	return &file{File: f, files: s}, err
 }
+
+// GetDiskUsage keeps Pebble from logging that the in-memory file system lacks it.
+func (*files) GetDiskUsage(string) (vfs.DiskUsage, error) { return vfs.DiskUsage{}, nil }
 
 func (f *file) Write(data []byte) (int, error) {
 	if tear, ok := f.files.tear.Load().(func([]byte, int) []byte); ok {
