@@ -74,14 +74,20 @@ func (f file) Sync() error {
 	return f.File.Sync()
 }
 
-// syncAll makes all that a crashed process has written durable, like the command sync.
-func syncAll(s raftsim.FS, name string) {
+// The values of the option sync-at-start. Tan relies on records of its logs that it has not synced, and
+// that bug would end one run in five. A sync of only those files hides no other bug.
+const syncNothing, syncLogs, syncAll = 0, 1, 2
+
+// syncAtStart makes durable what a crashed process has written below a path.
+func syncAtStart(s raftsim.FS, name string, scope uint64) {
 	f := raftsim.Get(s.Open(name))
 	if raftsim.Get(f.Stat()).IsDir() {
 		for _, child := range raftsim.Get(s.List(name)) {
-			syncAll(s, path.Join(name, child))
+			syncAtStart(s, path.Join(name, child), scope)
 		}
 	}
-	raftsim.Must(f.Sync())
+	if scope == syncAll || path.Ext(name) == ".log" {
+		raftsim.Must(f.Sync())
+	}
 	raftsim.Must(f.Close())
 }

@@ -61,9 +61,8 @@ func start(host *goroutines.Host, config raftsim.Config) *node {
 	n := &node{host: host, config: config, lanes: map[lane]chan bool{}}
 	for _, a := range []address{addressOf(config.ID, voter), addressOf(config.ID, nonVoting)} {
 		if _, err := host.FS().Stat(a.directory()); err == nil {
-			// Tan relies on records that it has not synced. That bug would end one run in seven.
-			if n.host.Option("sync-at-start") != 0 && !config.IsProbe {
-				syncAll(host.FS(), "/")
+			if scope := host.Option("sync-at-start"); scope != syncNothing && !config.IsProbe {
+				syncAtStart(host.FS(), "/", scope)
 			}
 			n.startReplica(a)
 			return n
@@ -147,7 +146,17 @@ func (n *node) OpenSession(request uint64) {
 	}
 }
 
+// isOverloaded keeps the log within raftsim's limit of 1,024 entries, with room for those in the library's
+// queues. raftsim throttles its clients only by the log of the node that they ask, which may forward.
+func (n *node) isOverloaded() bool {
+	return n.replica != nil && n.store.entries.Last() > n.base().Index+640
+}
+
 func (n *node) Propose(request uint64, command raftsim.Command) {
+	if n.isOverloaded() {
+		n.refuse(request)
+		return
+	}
 	session := client.NewNoOPSession(shard, n.host.Rand())
 	if serial := command.Serial(); command.Session() != 0 {
 		// A client of raftsim has up to two commands in flight, so it may still wait for the previous one.

@@ -1,7 +1,9 @@
 package main
 
 import (
+	"errors"
 	"fmt"
+	"strings"
 	_ "unsafe" // For go:linkname.
 
 	"github.com/lni/dragonboat/v4/config"
@@ -29,7 +31,7 @@ var options = []raftsim.Option{
 	{Name: "max-sessions", Values: []uint64{4096, 8}},
 	{Name: "concurrent-machine", Values: []uint64{0, 1}},
 	{Name: "apply-delay-ms", Values: []uint64{0, 20, 300}},
-	{Name: "sync-at-start", Values: []uint64{1, 0}},
+	{Name: "sync-at-start", Values: []uint64{syncLogs, syncAll, syncNothing}},
 }
 
 func (n *node) nodeHostConfig() config.NodeHostConfig {
@@ -115,5 +117,10 @@ func (traceLogger) Errorf(format string, args ...any) {
 	}
 }
 
-// Panicf panics with an error, because NewNodeHost discards any other value.
-func (traceLogger) Panicf(format string, args ...any) { panic(fmt.Errorf(format, args...)) }
+// Panicf panics with an error, because NewNodeHost discards any other value. The stack that may follow
+// the first line goes only to the trace, so that signatures do not depend on the library's version.
+func (l traceLogger) Panicf(format string, args ...any) {
+	l.Errorf(format, args...)
+	line, _, _ := strings.Cut(fmt.Sprintf(format, args...), "\n")
+	panic(errors.New(line))
+}

@@ -20,7 +20,7 @@ cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' github.com/lni/dragonboat/v4)" "
 edit internal/tan/record.go 's/errors.Is(err, ErrZeroedChunk) ||/& errors.Is(err, ErrCRCMismatch) ||/'
 expect 0 '1 passed' replay "$here/findings/torn-record.scn" --node "$checkout" --expect pass
 
-# Tan no longer syncs a new term or vote. The scenarios are left out, because the edits change what they show.
+# Tan no longer syncs a new term or vote. The scenarios are left out, because the first edit has fixed one.
 edit internal/tan/db.go 's/ || stateSyncChange(u.State, st)//'
 sed 's/| findings[^ ]* */| /' "$here/known.txt" >known.txt
 expect 1 promise-durable/ run --node "$checkout" --known known.txt --seeds 1..20 --no-shrink

@@ -52,7 +52,9 @@ func (n *node) Receive(from raftsim.ID, packet []byte) {
 	} else {
 		var batch pb.MessageBatch
 		pb.MustUnmarshal(&batch, packet[2:])
-		n.onMessages(batch)
+		if batch.Requests[0].Type != pb.Propose || !n.isOverloaded() {
+			n.onMessages(batch)
+		}
 	}
 	<-n.lanes[l]
 }
