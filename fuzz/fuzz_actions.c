@@ -7,6 +7,7 @@
 
 #include "action_list.h"
 #include "behaviour.h"
+#include "check_list.h"
 #include "fuzz.h"
 #include "scenario_parse.h"
 #include "scenario_play.h"
@@ -64,7 +65,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     target_begin_input();
     if (!scenario_parse((const char *)data, size, &s, &errors)) return REJECTED;
     bool is_played = is_fair(&s) && is_requested(&s);
+    struct ignored ignored = {0};
     if (is_played) play(&s, &result);
+    while (is_played && target_ignores(&result.violation, &ignored) &&
+           check_list_ignore(&s, &result.violation))
+        play(&s, &result);
     scenario_free(&s);
     if (!is_played) return REJECTED;
     return target_end_run(&result.violation, result.outcome != PLAY_PASSED, result.steps);

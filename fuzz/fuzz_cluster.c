@@ -63,6 +63,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     target_begin_input();
     if (!open_input(data, size, &input)) return REJECTED;
     if (input_draw(&input, target.campaign.impl, NULL, &config, &choices) != NULL) return REJECTED;
-    run_execute(&target.simulator, &config, &choices, &result);
+    do {
+        struct choices copy = choices; /* A run uses them up. */
+        run_execute(&target.simulator, &config, &copy, &result);
+    } while (target_ignores(&result.violation, &config.ignored));
     return target_end_run(&result.violation, result.outcome != RUN_PASSED, result.steps);
 }

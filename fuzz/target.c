@@ -99,6 +99,10 @@ static void parse_option(char *argument, check_set *checks) {
     if (check != NULL) *checks |= (check_set)1 << id;
     if (pattern != NULL) accepted[accepted_count++].pattern = pattern;
     if (conditions != NULL) parse_conditions(conditions);
+    if (strcmp(argument, "--harmless") == 0) {
+        if (accepted_count == 0) reject("option", argument, "expected --accept before it");
+        accepted[accepted_count - 1].is_harmless = true;
+    }
     if (strcmp(argument, "--unguided") == 0) target.is_unguided = true;
 }
 
@@ -135,18 +139,33 @@ void target_begin_input(void) {
     behaviour_note_input();
 }
 
-static bool is_accepted(const struct violation *violation) {
-    char signature[FINDING_SIGNATURE_MAX];
-    struct text t = text_begin(signature, sizeof signature);
+/* Returns the first entry that accepts the violation, or NULL. */
+static const struct known_entry *find_accepted(const struct violation *violation,
+                                               char signature[FINDING_SIGNATURE_MAX]) {
+    struct text t = text_begin(signature, FINDING_SIGNATURE_MAX);
     violation_add_signature(&t, violation);
     const struct circumstances run =
         circumstances_of(&target.simulator.cluster->circumstances, violation);
-    for (size_t i = 0; i < accepted_count; i++) {
-        if (!known_accepts(&accepted[i], signature, &run)) continue;
-        fprintf(stderr, "raftsim-accepted %zu %s\n", i, signature);
-        return true;
-    }
-    return false;
+    for (size_t i = 0; i < accepted_count; i++)
+        if (known_accepts(&accepted[i], signature, &run)) return &accepted[i];
+    return NULL;
+}
+
+bool target_ignores(const struct violation *violation, struct ignored *ignored) {
+    char signature[FINDING_SIGNATURE_MAX];
+    const struct known_entry *entry =
+        violation->is_found ? find_accepted(violation, signature) : NULL;
+    if (entry == NULL || !entry->is_harmless || !ignored_add(ignored, violation)) return false;
+    fprintf(stderr, "raftsim-harmless %td %s\n", entry - accepted, signature);
+    ticks = 0;
+    return true;
+}
+
+static bool is_accepted(const struct violation *violation) {
+    char signature[FINDING_SIGNATURE_MAX];
+    const struct known_entry *entry = find_accepted(violation, signature);
+    if (entry != NULL) fprintf(stderr, "raftsim-accepted %td %s\n", entry - accepted, signature);
+    return entry != NULL;
 }
 
 /* If the replay of the input passes, nothing else describes the failure. */

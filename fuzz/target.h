@@ -6,6 +6,7 @@
  *     --check=NAME       enables only the named checks; may be repeated
  *     --accept=PATTERN   counts a violation with such a signature, and continues; may be repeated
  *     --when=CONDITIONS  limits the preceding --accept to runs that meet them (known_condition.h)
+ *     --harmless         lets a run continue past what the preceding --accept accepts
  *     --unguided         fuzz_cluster generates every input, as the control of a benchmark */
 #ifndef TARGET_H
 #define TARGET_H
@@ -30,6 +31,8 @@ extern struct target target;
 void target_initialize(int argc, char **argv);
 /* Must be called first for every input. */
 void target_begin_input(void);
+/* Returns true if the violation is harmless, and was added to `ignored`. The input must run again. */
+bool target_ignores(const struct violation *violation, struct ignored *ignored);
 /* Counts the run, and returns the result for libFuzzer. Aborts at a violation that is not accepted,
  * so that libFuzzer saves the input. */
 int target_end_run(const struct violation *violation, bool is_undecided, uint64_t steps);

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "config_table.h"
+#include "ignored.h"
 #include "option_values.h"
 
 struct cluster_config {
@@ -15,6 +16,7 @@ struct cluster_config {
     CONFIG_TABLE(ROW)
 #undef ROW
     struct option_values options; /* Those that the node declares. They have no rows. */
+    struct ignored ignored;       /* It has none either, and only the checks read it. */
 };
 
 /* The network model. */

@@ -161,14 +161,31 @@ static void show_progress(void *context, const struct pool_task *oldest) {
 
 /* ---- merging ---- */
 
+static void count_harmless(struct campaign_state *s, const struct chunk *chunk) {
+    const struct campaign *c = s->campaign;
+    for (uint64_t run = 0; run < chunk_results(chunk)->tally.runs; run++) {
+        const struct chunk_harmless *h = &chunk->harmless[run];
+        s->result->continued += h->count > 0;
+        for (uint32_t i = 0; i < h->count; i++)
+            known_count(&c->known->entries[h->entries[i]], chunk->first + run * c->shards);
+    }
+}
+
+static void count_undecided(struct campaign_result *r, const struct finding *finding) {
+    if (r->undecided++ > 0) return;
+    r->undecided_seed = finding->seed;
+    memcpy(r->undecided_reason, finding->result.reason, sizeof r->undecided_reason);
+}
+
 /* Returns false if the finding ends the campaign. */
 static bool merge_finding(struct campaign_state *s, const struct chunk *chunk, uint32_t index) {
     static struct finding_origin origin;
     const struct finding *finding = &chunk->findings[index];
     struct known_entry *known = known_find(s->campaign->known, finding);
-    if (known != NULL) {
-        known_count(known, finding->seed);
-        s->result->known++;
+    if (known != NULL || campaign_tolerates(s->campaign, &finding->result)) {
+        if (known != NULL) known_count(known, finding->seed);
+        else count_undecided(s->result, finding);
+        s->result->known += known != NULL;
         s->result->tally.failures--;
         s->result->tally.steps_to_failure -= finding->result.steps;
         return true;
@@ -220,6 +237,7 @@ static bool merge_chunk(void *context, const void *state) {
     const struct chunk *chunk = state;
     const struct chunk_results *finished = chunk_results(chunk);
     merge_seeds(s, chunk);
+    count_harmless(s, chunk);
     note_slow_seed(s, chunk);
     stall_set_add_all(&s->confirmed, &chunk->stalls.confirmed);
     for (uint32_t i = 0; i < finished->finding_count; i++)

@@ -34,9 +34,13 @@ struct campaign_result {
     struct slow_seed slow_seeds[CAMPAIGN_SLOW_SEEDS_MAX]; /* The lowest ones. */
     uint32_t slow_seed_count;
     uint64_t findings;
-    uint64_t known;  /* Runs that ended in a known finding. They are not failures of the tally. */
-    uint64_t kills;  /* Workers that were killed from outside, and replaced. */
-    bool is_covered; /* The campaign ended because of until_covered. */
+    uint64_t known; /* Runs that ended in a known finding. They are not failures of the tally. */
+    uint64_t continued; /* Runs that have continued past a harmless finding, however they ended. */
+    /* Runs that campaign_tolerates(), which are no failures either, and the first of them. */
+    uint64_t undecided, undecided_seed;
+    char undecided_reason[sizeof(struct run_result){0}.reason];
+    uint64_t kills;        /* Workers that were killed from outside, and replaced. */
+    bool is_covered;       /* The campaign ended because of until_covered. */
     bool is_interrupted;   /* By Ctrl-C or SIGTERM. */
     bool is_failed;        /* A worker could not be started. */
     struct os_error error; /* The cause of that failure. */

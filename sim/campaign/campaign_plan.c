@@ -38,6 +38,11 @@ uint64_t campaign_seeds(const struct campaign *c) {
     return seeds > before ? (seeds - before - 1) / c->shards + 1 : 0;
 }
 
+bool campaign_tolerates(const struct campaign *c, const struct run_result *result) {
+    return result->is_at_limit && c->undecided_percent > 0 &&
+           c->last - c->first >= (100 - 1) / c->undecided_percent;
+}
+
 /* If the plan has used all ids, spares make room for the added voters. */
 static void add_required_voters(struct cluster_config *config) {
     if (config->nodes >= config->voters_min) return;
@@ -66,6 +71,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     add_required_voters(config);
     declared_options_draw(campaign->impl, plan->seed, &plan->settings[PLAN_OPTIONS_FIRST],
                           &campaign->option_overrides, &config->options);
+    config->ignored = campaign->ignored;
     choices_random(choices, plan->seed, &probabilities, record);
 }
 

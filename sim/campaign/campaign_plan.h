@@ -38,6 +38,9 @@ struct campaign {
     uint32_t override_count;
     struct campaign_override overrides[CONFIG_FIELD_COUNT]; /* No two for the same field. */
     struct option_values option_overrides;                  /* The node declares all of them. */
+    struct ignored ignored; /* Every run ignores these signatures. */
+    /* Up to this share of the runs may end at a limit of raftsim without being findings. */
+    uint32_t undecided_percent;
 };
 enum {
     CAMPAIGN_WORKERS_MAX = 256,
@@ -58,6 +61,10 @@ bool campaign_omits_fault(const struct campaign *campaign, const struct opt_in_f
 
 /* Returns the number of seeds in the campaign's shard. */
 uint64_t campaign_seeds(const struct campaign *campaign);
+
+/* True if the run is only counted. A campaign that is too small to allow a single such run reports each
+ * as a finding, which is how the user sees one. */
+bool campaign_tolerates(const struct campaign *campaign, const struct run_result *result);
 
 /* Computes the configuration and the choices of a plan, with the campaign's settings and the needs
  * of its node. */

@@ -19,6 +19,7 @@ struct finding *chunk_current(struct chunk *chunk) {
 void chunk_add_run(struct chunk *chunk, bool has_failed, const struct sequence_watch *sequences) {
     struct chunk_results *next = &chunk->results[(chunk->version + 1) % 2];
     *next = *chunk_results(chunk);
+    chunk_current(chunk)->ignored = chunk->ignored;
     tally_add_run(&next->tally, &chunk_current(chunk)->result, has_failed);
     if (sequences != NULL)
         tally_add_sequences(&next->tally, sequences->completions, sequences->most);
@@ -32,7 +33,8 @@ void chunk_add_run(struct chunk *chunk, bool has_failed, const struct sequence_w
 bool chunk_advance(const struct campaign *campaign, struct chunk *chunk,
                    const struct finding *finding) {
     if (chunk->seed == chunk->last) return false;
-    if (finding != NULL && !campaign->keep_going && known_find(campaign->known, finding) == NULL)
+    if (finding != NULL && !campaign->keep_going && known_find(campaign->known, finding) == NULL &&
+        !campaign_tolerates(campaign, &finding->result))
         return false;
     chunk->seed += campaign->shards;
     return true;
@@ -87,10 +89,11 @@ void chunk_explain(const struct campaign *campaign, const struct chunk *chunk, u
 /* ---- runs ---- */
 
 static void run_seed(const struct campaign *campaign, struct simulator *s, uint64_t seed,
-                     struct finding *out) {
+                     const struct ignored *ignored, struct finding *out) {
     struct choices choices;
     struct cluster_config config;
     campaign_draw(campaign, seed, NULL, &config, &choices);
+    config.ignored = *ignored;
     if (s->description != NULL) s->description->backtrace[0] = 0;
     run_execute(s, &config, &choices, &out->result);
     out->seed = seed;
@@ -107,7 +110,7 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
     s->cluster->observer = NULL; /* Sequences are counted in the first run only. */
     s->watch->is_repeat = true;
     subprocess_set_quiet(true);
-    run_seed(campaign, s, finding->seed, &again);
+    run_seed(campaign, s, finding->seed, &chunk->ignored, &again);
     subprocess_set_quiet(false);
     s->watch->is_repeat = false;
     s->cluster->observer = observer;
@@ -120,19 +123,56 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
     return true;
 }
 
+/* Returns true if the finding is harmless, so that its seed must run again without it. That repeats the
+ * beginning of the run, but it is then exactly the run that a later finding reproduces. */
+static bool ignore_if_harmless(const struct campaign *campaign, struct chunk *chunk,
+                               const struct finding *finding) {
+    struct chunk_harmless *h = &chunk->harmless[chunk_results(chunk)->tally.runs];
+    const struct known_entry *entry = known_find_harmless(campaign->known, finding);
+    if (entry == NULL || !ignored_add(&chunk->ignored, &finding->result.violation)) return false;
+    uint32_t index = (uint32_t)(entry - campaign->known->entries), i = 0;
+    while (i < h->count && h->entries[i] != index) i++;
+    h->entries[i] = index;
+    if (i == h->count) h->count++;
+    return true;
+}
+
+/* A stall is decided early after another of its kind has reached the limit. If that one was known and
+ * this one is not, the verdict of the campaign depends on it, and it may yet recover. */
+static bool needs_full_limit(const struct campaign *campaign, const struct finding *finding) {
+    if (!finding->result.is_early) return false;
+    return campaign->keep_going ? known_lacks_conditions(campaign->known, finding)
+                                : known_find(campaign->known, finding) == NULL;
+}
+
+/* Runs the chunk's current seed, as often as its findings require. Returns true if it has one. */
+static bool decide_seed(const struct campaign *campaign, struct simulator *s,
+                        struct sequence_watch *sequences, struct chunk *chunk) {
+    static struct stall_record unconfirmed;
+    struct finding *finding = chunk_current(chunk);
+    chunk->harmless[chunk_results(chunk)->tally.runs].count = 0;
+    chunk->ignored = campaign->ignored;
+    s->stalls = &chunk->stalls;
+    for (;;) {
+        *finding = (struct finding){0};
+        subprocess_beat();
+        if (sequences != NULL) sequence_watch_begin(sequences);
+        run_seed(campaign, s, chunk->seed, &chunk->ignored, finding);
+        if (!finding_classify(finding)) return false;
+        if (needs_full_limit(campaign, finding)) s->stalls = &unconfirmed;
+        else if (!ignore_if_harmless(campaign, chunk, finding)) return true;
+    }
+}
+
 /* Returns the finding of the chunk's current seed, or NULL. `sequences` observes the run; it may be
  * NULL. */
 static const struct finding *add_run(const struct campaign *campaign, struct simulator *s,
                                      struct sequence_watch *sequences, struct chunk *chunk,
                                      uint64_t from) {
     struct finding *finding = chunk_current(chunk);
-    *finding = (struct finding){0};
     chunk->details[chunk_results(chunk)->finding_count] = (struct chunk_details){.from = from};
-    subprocess_beat();
     chunk->start_time = clock_seconds();
-    if (sequences != NULL) sequence_watch_begin(sequences);
-    run_seed(campaign, s, chunk->seed, finding);
-    bool is_found = finding_classify(finding);
+    bool is_found = decide_seed(campaign, s, sequences, chunk);
     if (is_found) keep_description(campaign, chunk, s->description);
     if (campaign->check_determinism) {
         chunk->is_repeating = true;
@@ -147,11 +187,11 @@ static const struct finding *add_run(const struct campaign *campaign, struct sim
 void chunk_run_after(const struct campaign *campaign, struct simulator *s, uint64_t *seed) {
     uint64_t count = seed_list_count(&campaign->after);
     for (uint64_t i = 0; i < count; i++) {
-        struct finding ignored;
+        struct finding unused;
         *seed = seed_list_at(&campaign->after, i);
         subprocess_beat();
-        run_seed(campaign, s, *seed, &ignored);
-        if (campaign->check_determinism) run_seed(campaign, s, *seed, &ignored);
+        run_seed(campaign, s, *seed, &campaign->ignored, &unused);
+        if (campaign->check_determinism) run_seed(campaign, s, *seed, &campaign->ignored, &unused);
     }
 }
 
@@ -169,7 +209,6 @@ void chunk_run(const struct campaign *campaign, struct chunk *chunk) {
         chunk_run_after(campaign, &s, &chunk->early_seed);
         chunk->is_before_first = false;
         earlier = campaign->after;
-        s.stalls = &chunk->stalls;
         s.watch = campaign->check_determinism ? &watch : campaign->watch;
         if (campaign->has_sequences) s.cluster->observer = &sequences.observer;
     }

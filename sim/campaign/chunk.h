@@ -35,6 +35,12 @@ struct chunk {
         uint64_t from;  /* The first seed of this chunk that the process of the finding ran. */
         uint32_t texts; /* The offset of its description, plus 1; 0: it has none. */
     } details[CHUNK_SEEDS_MAX + 1];
+    /* For each run: the known entries whose harmless findings it has continued past, by their indexes. */
+    struct chunk_harmless {
+        uint32_t count;
+        uint32_t entries[IGNORED_MAX];
+    } harmless[CHUNK_SEEDS_MAX + 1];
+    struct ignored ignored; /* In the run of `seed`. */
     uint32_t texts_size;
     char texts[CHUNK_TEXTS_SIZE]; /* The strings of the descriptions, one after the other. */
     struct finding findings[];    /* One per seed, and one for a death after the last run. */

@@ -43,6 +43,7 @@ struct finding {
     char assertion[ASSERTION_TEXT_MAX]; /* Empty if no assertion failed. */
     char site[CRASH_SITE_MAX];          /* FINDING_ABORTED: see crash.h; empty if it is unknown. */
     bool is_unrepeated;                 /* The seed was run again and did not fail. */
+    struct ignored ignored; /* In a campaign: the signatures that its run has ignored. */
     uint32_t kills; /* The number of times that the run was killed externally and restarted. */
     /* FINDING_NONDETERMINISTIC, unless a replay has left its recorded choices. The other members then
      * describe the first of the two runs that failed, or else the first run. */

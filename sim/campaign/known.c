@@ -82,6 +82,9 @@ static bool parse_clause(char *clause, struct known_entry *e, struct text *error
         return fail(error, "after PATTERN | REASON | SCENARIO, each field is 'when CONDITIONS', "
                            "'rate RUNS/SEEDS' or 'harmless'");
     if (e->is_harmless) return fail(error, twice);
+    if (!pattern_is_ignorable(e->pattern))
+        return fail(error, "'harmless' needs a pattern that matches only messages of 'raftsim list "
+                           "ignorable', because the checks cannot follow a run past any other");
     e->is_harmless = true;
     return true;
 }
@@ -196,6 +199,21 @@ struct known_entry *known_find(const struct known_list *list, const struct findi
         return NULL;
     finding_signature(finding, signature);
     return known_find_signature(list, signature, &finding->result.circumstances);
+}
+
+struct known_entry *known_find_harmless(const struct known_list *list,
+                                        const struct finding *finding) {
+    struct known_entry *entry =
+        finding->kind == FINDING_VIOLATED ? known_find(list, finding) : NULL;
+    return entry != NULL && entry->is_harmless ? entry : NULL;
+}
+
+bool known_lacks_conditions(const struct known_list *list, const struct finding *finding) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(finding, signature);
+    for (size_t i = 0; list != NULL && i < list->count; i++)
+        if (matches(&list->entries[i], signature)) return known_find(list, finding) == NULL;
+    return false;
 }
 
 void known_explain(const struct known_list *list, const char *signature,

@@ -27,9 +27,9 @@ struct known_entry {
     char *scenario; /* Relative to the working directory. NULL: there is none. */
     struct conditions conditions;
     struct known_rate rate;
-    bool is_harmless;
-    unsigned line;  /* In the file; 0: the entry comes from the result of a shard. */
-    uint64_t count; /* The runs in which it has accepted a finding. */
+    bool is_harmless; /* Its findings do not end their runs (ignored.h). */
+    unsigned line;    /* In the file; 0: the entry comes from the result of a shard. */
+    uint64_t count;   /* The runs in which it has accepted a finding. */
     uint32_t seed_count;
     uint64_t seeds[KNOWN_SEEDS_MAX]; /* The lowest of their seeds, in order. */
 };
@@ -57,6 +57,11 @@ bool known_accepts(const struct known_entry *entry, const char *signature,
 struct known_entry *known_find_signature(const struct known_list *list, const char *signature,
                                          const struct circumstances *run);
 struct known_entry *known_find(const struct known_list *list, const struct finding *finding);
+/* Returns the entry that accepts the finding if it lets the run continue, or else NULL. */
+struct known_entry *known_find_harmless(const struct known_list *list,
+                                        const struct finding *finding);
+/* True if no entry accepts the finding, but one has its signature. */
+bool known_lacks_conditions(const struct known_list *list, const struct finding *finding);
 /* Adds a line for each entry whose pattern matches, with the condition that the run does not meet. */
 void known_explain(const struct known_list *list, const char *signature,
                    const struct circumstances *run, struct text *out);

@@ -283,6 +283,18 @@ static bool add_known(struct merge *m, const char *line) {
     return true;
 }
 
+static void add_undecided(struct campaign_result *r, const char *line) {
+    const char *first = json_member(line, "first_undecided");
+    uint64_t count = number_member(line, "undecided");
+    char *reason = count > 0 && first != NULL ? json_member_string(first, "reason") : NULL;
+    if (reason != NULL && (r->undecided == 0 || number_member(first, "seed") < r->undecided_seed)) {
+        r->undecided_seed = number_member(first, "seed");
+        snprintf(r->undecided_reason, sizeof r->undecided_reason, "%s", reason);
+    }
+    r->undecided += count;
+    free(reason);
+}
+
 static bool add_summary(struct merge *m, const struct merged_shard *summary) {
     struct campaign_result *r = &m->result;
     const char *line = summary->line;
@@ -297,6 +309,8 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
         r->tally.digest += strtoull(digest, NULL, 16);
         r->tally.early_stalls += number_member(line, "early_stalls");
         r->gaps += summary->gaps;
+        r->continued += number_member(line, "continued");
+        add_undecided(r, line);
         r->kills += number_member(line, "killed");
         uint64_t last = number_member(line, "seed_last");
         if (summary->runs > 0 && last > r->seed_last) r->seed_last = last;

@@ -91,6 +91,21 @@ const char *pattern_problem(const char *pattern) {
     return message_problem(check, rest);
 }
 
+bool pattern_is_ignorable(const char *pattern) {
+    size_t length = strcspn(pattern, "/");
+    const char *variant = strstr(pattern, VARIANT_SEPARATOR);
+    bool has_match = false;
+    for (unsigned i = 0; i < MESSAGE_COUNT; i++) {
+        const char *check = check_table[message_table[i].check].name;
+        if (!glob(pattern, length, check) || !may_match(pattern + length + 1, &message_table[i]))
+            continue;
+        if (variant != NULL && !has_variant(i, variant + 1)) continue;
+        if (!ignored_allows(i)) return false;
+        has_match = true;
+    }
+    return has_match;
+}
+
 /* Stalls that wait for replies were split from these kinds, whose patterns still match them. */
 static bool matches_former(const char *pattern, const char *signature) {
     static const char *const kinds[] = {"replication", "clients"};

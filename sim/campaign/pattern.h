@@ -9,5 +9,7 @@ const char *pattern_problem(const char *pattern);
 /* A pattern also matches the signatures into which a later release has split its own. One without a
  * variant therefore matches every variant. */
 bool pattern_matches(const char *pattern, const char *signature);
+/* True if a run can continue past every violation that the valid pattern matches (ignored.h). */
+bool pattern_is_ignorable(const char *pattern);
 
 #endif

@@ -38,6 +38,16 @@ void verdict_check_known(struct verdict *v, const struct campaign_result *result
         verdict_add(v, EXIT_PASSED, "known", "every run ended early, at a known finding");
 }
 
+void verdict_check_undecided(struct verdict *v, const struct campaign_result *r, uint32_t percent,
+                             const char *again) {
+    if (r->undecided * 100 <= r->tally.runs * percent) return;
+    verdict_add(v, EXIT_UNREACHED, "undecided",
+                "%" PRIu64 " of %" PRIu64
+                " runs ended at a limit of raftsim, more than the %u %% of "
+                "--max-undecided; the reason of the first: %s; reproduce: %s",
+                r->undecided, r->tally.runs, percent, r->undecided_reason, again);
+}
+
 void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally,
                                 bool is_error) {
     for (size_t i = 0; i < CAPABILITY_COUNT; i++) {

@@ -28,6 +28,10 @@ void verdict_conclude(struct verdict *v);
 void verdict_add_finding(struct verdict *v, const struct finding *finding);
 /* Adds a warning if known findings ended every run, because the campaign then shows little. */
 void verdict_check_known(struct verdict *v, const struct campaign_result *result);
+/* Adds an error if more than that share of the runs has ended at a limit of raftsim. `again` is the
+ * command that reproduces the first of them. */
+void verdict_check_undecided(struct verdict *v, const struct campaign_result *result,
+                             uint32_t percent, const char *again);
 /* Adds a notice for each capability in `supports` that was attempted often and never worked. */
 void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally,
                                 bool is_error);

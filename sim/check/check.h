@@ -69,5 +69,7 @@ const struct violation *checks_deferred(const struct checks *k);
 check_set checks_deferred_set(const struct checks *k);
 /* NULL, or why the checks can judge no further: the run ends undecided. */
 const char *checks_undecided(const struct checks *k);
+/* True if that is a limit of raftsim, which a correct node can reach too. */
+bool checks_are_at_limit(const struct checks *k);
 
 #endif

@@ -213,7 +213,7 @@ void check_goal_stalled(struct checks *k, const struct cluster *c,
         return;
     }
     if (limit != NULL) {
-        k->found.undecided = limit;
+        findings_reach_limit(&k->found, limit);
         return;
     }
     if (stall->is_storm && !(is_transfer && c->goal.is_asked))

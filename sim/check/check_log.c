@@ -53,7 +53,7 @@ static tree_id add_record(struct checks *k, const struct observation *o, tree_id
     if (is_new && record_of(k, record)->index <= top)
         k->found.reach |=
             REACH_PARTS; /* A checkpoint names the records of other logs by their order. */
-    if (record == 0) k->found.undecided = "the entry tree is full";
+    if (record == 0) findings_reach_limit(&k->found, "the entry tree is full");
     else if (rival != 0 && !replaces_lost_entry(k, record, rival))
         log_report_mismatch(k, o, record, rival);
     return record;
@@ -106,7 +106,7 @@ static void rebase_log(struct checks *k, const struct observation *o) {
     const struct node_snapshot *snapshot = &o->after->snapshot;
     struct log_shadow *log = &k->nodes[o->node].memory;
     if (snapshot->index >= log->base && snapshot->index < k->tree.base) {
-        k->found.undecided = "a snapshot that is older than the entry tree";
+        findings_reach_limit(&k->found, "a snapshot that is older than the entry tree");
         return;
     }
     bool is_applied = snapshot->index <= k->chain.applied && snapshot->index >= log->base;
@@ -164,14 +164,15 @@ static void commit_compacted(struct checks *k, const struct observation *o) {
     if (leader->role != NODE_LEADER && !leaders_may_have_committed(k, o, snapshot->index, &term))
         return;
     if (snapshot->index - from > NODE_LOG_MAX) {
-        k->found.undecided = "a snapshot of more unseen entries than the checks can hold";
+        findings_reach_limit(&k->found,
+                             "a snapshot of more unseen entries than the checks can hold");
         return;
     }
     struct node_members members = observed_members(o);
     tree_id first = chain_at(&k->chain, from)->record;
     tree_id record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
     if (record == 0) {
-        k->found.undecided = "the entry tree is full";
+        findings_reach_limit(&k->found, "the entry tree is full");
         return;
     }
     *log = (struct log_shadow){.base = from, .last = snapshot->index, .base_record = first};
@@ -187,7 +188,7 @@ static void follow_base(struct checks *k, const struct observation *o) {
     struct log_shadow *log = &k->nodes[o->node].memory;
     if (snapshot->index > k->chain.last) commit_compacted(k, o);
     if (snapshot->index != 0 && snapshot->index < k->tree.base)
-        k->found.undecided = "a snapshot that is older than the entry tree";
+        findings_reach_limit(&k->found, "a snapshot that is older than the entry tree");
     if (k->found.undecided != NULL) return;
     tree_id record = snapshot->index == 0 ? TREE_ROOT
                      : snapshot->index <= k->chain.last

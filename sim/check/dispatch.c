@@ -221,7 +221,7 @@ static void observe_breach(struct checks *k, const struct observation *o) {
     if (b->is_full && (o->supports & NODE_LOGS_WITHOUT_LIMIT) != 0) {
         if (sees(k, SEES_REPORTS | SEES_LOG) && o->step->effects != NULL)
             check_growth_step(k, o, b->value);
-        k->found.undecided = "a log that is longer than the simulator can hold";
+        findings_reach_limit(&k->found, "a log that is longer than the simulator can hold");
         return;
     }
     k->found.arguments = breach_fields(b, o->node);

@@ -45,7 +45,7 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
     const struct probe *p = probe_durable(c, id);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
     if (p->is_too_long) {
-        k->found.undecided = "a durable log that is longer than the simulator can hold";
+        findings_reach_limit(&k->found, "a durable log that is longer than the simulator can hold");
         return (struct answer){&everything, NULL};
     }
     report_panic(k, id, p);

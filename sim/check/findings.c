@@ -19,15 +19,31 @@ static struct violation *claim_slot(struct findings *f, enum message_id message)
     return slot->is_found && slot->check <= check ? NULL : slot;
 }
 
+void findings_settle(struct findings *f) {
+    if (!f->pending.is_found) return;
+    struct violation *slot =
+        ignored_has(&f->ignored, &f->pending) ? NULL : claim_slot(f, f->pending.message);
+    if (slot != NULL) *slot = f->pending;
+    f->pending.is_found = false;
+    f->latest = NULL;
+}
+
+static struct violation *begin_report(struct findings *f, enum message_id message) {
+    findings_settle(f);
+    bool may_be_ignored = f->ignored.count > 0 && ignored_allows(message);
+    f->latest = may_be_ignored ? &f->pending : claim_slot(f, message);
+    return f->latest;
+}
+
 void findings_add(struct findings *f, const struct violation *violation) {
-    struct violation *slot = f->latest = claim_slot(f, violation->message);
+    struct violation *slot = begin_report(f, violation->message);
     if (slot == NULL) return;
     *slot = *violation;
     slot->step = f->step;
 }
 
 void findings_report(struct findings *f, enum message_id message) {
-    struct violation *slot = f->latest = claim_slot(f, message);
+    struct violation *slot = begin_report(f, message);
     if (slot != NULL) *slot = violation_make(message, f->step, &f->arguments);
 }
 

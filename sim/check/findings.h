@@ -2,6 +2,7 @@
 #ifndef FINDINGS_H
 #define FINDINGS_H
 
+#include "ignored.h"
 #include "violation.h"
 
 /* Most checks depend only on the stepping node, the entry tree, the committed chain and the leaders.
@@ -21,9 +22,14 @@ struct findings {
     check_set deferring;
     check_set deferred_checks; /* The deferring checks that have failed. */
     const char *undecided;     /* NULL, or a literal that says why checking cannot continue. */
+    bool is_at_limit;          /* That reason is a limit of raftsim, and no fault of a node. */
+    struct ignored ignored;
     struct violation violation;
     struct violation deferred; /* The first violation of a deferring check. */
-    struct violation *latest;  /* What the last check_fail() has recorded; NULL: nothing. */
+    /* Whether a violation is ignored depends on its variant, which follows check_fail(). Until then it
+     * waits here, so that it cannot displace another one of the same step. */
+    struct violation pending;
+    struct violation *latest; /* What the last check_fail() has recorded; NULL: nothing. */
     /* The arguments of check_fail(). On the stack they would enlarge the frames of the checks, and
      * the compiler would no longer inline them. */
     struct violation_fields arguments;
@@ -33,6 +39,15 @@ struct findings {
  * earlier one in the table is already recorded. */
 __attribute__((cold)) void findings_add(struct findings *f, const struct violation *violation);
 __attribute__((cold)) void findings_report(struct findings *f, enum message_id message);
+
+/* Records the pending violation, unless it is ignored. It is called before the result of a step is read. */
+__attribute__((cold)) void findings_settle(struct findings *f);
+
+/* Ends the run undecided, because it has outgrown the simulator. */
+static inline void findings_reach_limit(struct findings *f, const char *reason) {
+    f->undecided = reason;
+    f->is_at_limit = true;
+}
 
 /* check_fail(&k->found, MESSAGE_VOTE_FORGOTTEN, .node = id, .previous_vote = vote, .term = term) */
 #define check_fail(f, message, ...)                                                                \

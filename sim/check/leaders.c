@@ -50,7 +50,7 @@ void leaders_add(struct checks *k, const struct observation *o) {
     begin_tentative(k, o);
     if (leader_of(k, term) != NULL) return;
     if (slot->leader != 0 && slot->term >= leaders_oldest_term(k)) {
-        k->found.undecided = "the table of leaders is full";
+        findings_reach_limit(&k->found, "the table of leaders is full");
         return;
     }
     *slot =

@@ -13,6 +13,7 @@
 
 #include "detect_trial.h"
 #include "file_list.h"
+#include "needs.h"
 #include "node_mixed.h"
 #include "option_table.h"
 #include "setting.h"
@@ -123,6 +124,29 @@ static bool check_settings(const struct campaign *c) {
     return true;
 }
 
+/* A campaign would otherwise pass without having tested what was asked for. The time that an
+ * installation takes has no meaning for a node of node.h, so that setting does no harm. */
+static bool check_requirements(const struct campaign *c) {
+    struct cluster_config drawn;
+    struct choices choices;
+    if (c->override_count > 0) campaign_draw(c, c->first, NULL, &drawn, &choices);
+    for (const struct campaign_override *set = c->overrides; set < c->overrides + c->override_count;
+         set++) {
+        char wanted[64]; /* setting_show() reuses its buffer. */
+        struct cluster_config config = drawn;
+        config_set(&config, set->field, set->value);
+        needs_apply(c->impl, &config);
+        uint32_t required = config_get(&config, set->field);
+        if (required == set->value ||
+            set->field->offset == offsetof(struct cluster_config, install_us))
+            continue;
+        snprintf(wanted, sizeof wanted, "%s", setting_show(set->field, set->value));
+        return fail("--set %s=%s: '%s' requires %s=%s", set->field->name, wanted, c->impl->name,
+                    set->field->name, setting_show(set->field, required));
+    }
+    return true;
+}
+
 /* The argument is NAME=VALUE, with a name that option_table.c has found valid. */
 static bool check_node_option(const struct node_impl *impl, const char *argument, uint64_t value) {
     char name[OPTION_NAME_SIZE], problem[DECLARED_OPTIONS_TEXT_SIZE];
@@ -165,7 +189,7 @@ static bool complete(struct options *o) {
     if (!o->has_checks) c->enabled = CHECK_ALL;
     campaign_set_node(c, c->impl);
     if (c->enabled == 0) return fail("--check: all checks are disabled");
-    if (!check_node_options(o) || !check_settings(c)) return false;
+    if (!check_node_options(o) || !check_settings(c) || !check_requirements(c)) return false;
     if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0 || o->trace_logs)
         o->has_trace = true;
     if (c->last - c->first >= c->shard - 1) return true;

@@ -7,7 +7,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "check_list.h"
 #include "failure_files.h"
+#include "known.h"
 #include "option_table.h"
 #include "programs.h"
 #include "repro_command.h"
@@ -22,9 +24,10 @@
 
 static bool replay_plan(struct fuzz_finding *f, bool *has_finding) {
     struct single_run run = shrink_input_run(&f->file.run);
-    f->record = run_record_new(run.config.nodes, run.config.steps);
+    if (f->record == NULL) f->record = run_record_new(run.config.nodes, run.config.steps);
     if (f->record == NULL) return false;
     run_file_draw_input(&f->file, f->record, &run.config, &run.choices);
+    run.config.ignored = f->file.run.config.ignored;
     run.description = &f->description;
     run.trace = &f->tracing.trace;
     return single_run_execute(&run, &f->finding, has_finding);
@@ -52,8 +55,19 @@ static bool replay_actions(struct fuzz_finding *f, bool *has_finding) {
     return true;
 }
 
+/* Returns true if the finding is harmless, so that the input must run again without it. */
+static bool ignore_if_harmless(struct fuzz_finding *f, bool is_plan) {
+    const struct violation *v = &f->finding.result.violation;
+    if (known_find_harmless(f->file.run.known, &f->finding) == NULL ||
+        !ignored_add(&f->file.run.config.ignored, v))
+        return false;
+    if (f->tracing.ring != NULL) f->tracing.ring->count = 0;
+    return is_plan || check_list_ignore(&f->file.scenario, v);
+}
+
 enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct options *o,
-                                     enum fuzzer_target target, const char *path) {
+                                     const struct known_list *known, enum fuzzer_target target,
+                                     const char *path) {
     struct options named = *o;
     named.has_node = false; /* The input names its node, with the upgrade and the state machine. */
     named.machine = named.model = NULL;
@@ -65,8 +79,11 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct option
                        : scenario_load(path, &f->file.scenario, stderr) &&
                              run_file_use_scenario(&named, path, &f->file.scenario, &f->file.run);
     if (!is_open) return FUZZ_REPLAY_FAILED;
-    if (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, &has_finding))
-        return has_finding ? FUZZ_REPRODUCED : FUZZ_NOT_REPRODUCED;
+    f->file.run.known = known;
+    while (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, &has_finding)) {
+        if (!has_finding) return FUZZ_NOT_REPRODUCED;
+        if (!ignore_if_harmless(f, is_plan)) return FUZZ_REPRODUCED;
+    }
     os_error_print("replay %s", path);
     return FUZZ_REPLAY_FAILED;
 }
@@ -81,13 +98,14 @@ void fuzz_finding_close(struct fuzz_finding *f) {
 /* ---- a replay that differs from the target's run ---- */
 
 static void print_further_replays(const struct run_end *first, const struct options *o,
-                                  enum fuzzer_target target, const char *path) {
+                                  const struct known_list *known, enum fuzzer_target target,
+                                  const char *path) {
     enum { REPLAYS = 8 };
     static struct fuzz_finding again;
     uint32_t replays = 1, failures = first->signature[0] != 0;
     bool do_differ = false;
     for (; replays < REPLAYS; replays++) {
-        enum fuzz_replay replay = fuzz_finding_replay(&again, o, target, path);
+        enum fuzz_replay replay = fuzz_finding_replay(&again, o, known, target, path);
         const struct run_end end = finding_run_end(&again.finding, replay == FUZZ_REPRODUCED);
         fuzz_finding_close(&again);
         if (replay == FUZZ_REPLAY_FAILED) return;
@@ -121,7 +139,7 @@ void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
     if (has_failed) output_line(stdout, ", but its replay failed with ", end.signature);
     else puts(", but its replay passed");
     output_lines(stdout, "the target's failure", fuzzer->failure);
-    print_further_replays(&end, o, target, f->path);
+    print_further_replays(&end, o, f->file.run.known, target, f->path);
 }
 
 /* ---- saving ---- */
@@ -167,6 +185,10 @@ static bool save_actions(const struct fuzz_finding *f, const char *path) {
     FILE *from = fopen(f->path, "rb");
     if (from == NULL) return output_fail("cannot read %s: %s", f->path, strerror(errno));
     FILE *to = store_open(&store, path, &error);
+    char ignored[IGNORED_MAX * (IGNORED_SIGNATURE_SIZE + sizeof "ignore ")];
+    struct text lines = text_begin(ignored, sizeof ignored);
+    ignored_print(&f->file.run.config.ignored, "ignore ", "\n", &lines);
+    if (to != NULL) fputs(ignored, to);
     for (int byte; to != NULL && (byte = getc(from)) != EOF;) putc(byte, to);
     bool is_saved = to != NULL && store_close(&store, to, !ferror(from), &error);
     fclose(from);
@@ -210,7 +232,6 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o,
     }
     struct failure_files files = {0};
     bool can_shrink = f->finding.result.violation.is_found || f->finding.kind == FINDING_ABORTED;
-    f->file.run.known = known;
     if (is_saved && can_shrink && !o->no_shrink)
         failure_files_save(&files, &f->file.run, o->program, path, &about);
     finding_print(o->format, &f->finding, &about);

@@ -24,7 +24,8 @@ enum fuzz_replay {
 
 /* Replays an input of that target. Call fuzz_finding_close() whatever the result is. */
 enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct options *o,
-                                     enum fuzzer_target target, const char *path);
+                                     const struct known_list *known, enum fuzzer_target target,
+                                     const char *path);
 /* Prints the failure that the fuzz target has reported for its input, if the replay `f` has not shown
  * the same. Further replays then show whether the node depends on its process. */
 void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,

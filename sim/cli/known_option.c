@@ -4,6 +4,7 @@
 
 #include <inttypes.h>
 
+#include "check_list.h"
 #include "finding_output.h"
 #include "interrupt.h"
 #include "known_rate.h"
@@ -14,6 +15,7 @@
 #include "scenario_file.h"
 #include "scenario_report.h"
 #include "setup.h"
+#include "single_run.h"
 #include "store.h"
 #include "summary.h"
 
@@ -36,6 +38,42 @@ bool known_option_load(const struct options *o, struct known_list *out) {
     if (is_loaded && (!o->updates_rates || may_update(o))) return true;
     known_free(out);
     return false;
+}
+
+/* ---- harmless findings ---- */
+
+static bool has_harmless(const struct known_list *list) {
+    for (size_t i = 0; i < list->count; i++)
+        if (list->entries[i].is_harmless) return true;
+    return false;
+}
+
+struct ignored known_option_ignored(const struct campaign *c, uint64_t seed,
+                                    const struct known_entry *until) {
+    struct single_run run = {
+        .impl = c->impl, .enabled = c->enabled, .hang_seconds = c->hang_seconds, .is_quiet = true};
+    struct finding finding;
+    bool has_failed;
+    campaign_draw(c, seed, NULL, &run.config, &run.choices);
+    if (config_problem(&run.config) != NULL || !has_harmless(c->known)) return c->ignored;
+    while (single_run_execute(&run, &finding, &has_failed) && has_failed) {
+        const struct known_entry *entry = known_find_harmless(c->known, &finding);
+        if (entry == NULL || entry == until) break;
+        if (!ignored_add(&run.config.ignored, &finding.result.violation)) break;
+    }
+    return run.config.ignored;
+}
+
+/* Returns true if the scenario has met the harmless finding of another entry, and now ignores it. */
+static bool pass_other_entry(const struct known_list *list, const struct known_entry *entry,
+                             const struct scenario_job_result *result, struct scenario *scenario) {
+    struct finding finding;
+    char signature[FINDING_SIGNATURE_MAX];
+    if (!scenario_finding(result, &finding)) return false;
+    finding_signature(&finding, signature);
+    return !known_accepts(entry, signature, &finding.result.circumstances) &&
+           known_find_harmless(list, &finding) != NULL &&
+           check_list_ignore(scenario, &finding.result.violation);
 }
 
 /* ---- scenarios ---- */
@@ -81,6 +119,8 @@ static enum exit_code check_entry(const struct options *o, const struct known_li
                                .hang_seconds = CAMPAIGN_HANG_SECONDS,
                                .is_quiet = true};
     bool is_done = scenario_job_run(&job, &result);
+    while (is_done && pass_other_entry(list, entry, &result, &scenario))
+        is_done = scenario_job_run(&job, &result);
     scenario_free(&scenario);
     if (interrupt_signal) return EXIT_INTERRUPTED;
     if (!is_done) {
@@ -158,4 +198,19 @@ void known_option_advise(const char *program, const struct campaign *c,
         text_add(advice, "%s %" PRIu64, i > 0 ? "," : "", entry->seeds[i]);
     text_add(advice, "; shrink one with: ");
     repro_command(c, program, entry->seeds[0], advice);
+}
+
+/* ---- the limits of raftsim ---- */
+
+void known_option_check_undecided(const struct options *o, const struct campaign *c,
+                                  const struct campaign_result *r, struct verdict *v) {
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    if (r->undecided == 0 || c->shards > 1) return;
+    repro_command(c, o->program, r->undecided_seed, &t);
+    if (o->known != NULL) {
+        text_add(&t, " --known ");
+        text_add_quoted(&t, o->known);
+    }
+    verdict_check_undecided(v, r, o->campaign.undecided_percent, command);
 }

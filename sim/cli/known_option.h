@@ -30,4 +30,12 @@ void known_option_apply_rates(const struct options *o, const struct campaign *c,
 void known_option_advise(const char *program, const struct campaign *c,
                          const struct known_entry *entry, struct text *advice);
 
+/* Returns the signatures that the campaign's run of that seed ignores by the time that it ends, or
+ * reaches a finding of `until`, which may be NULL. */
+struct ignored known_option_ignored(const struct campaign *c, uint64_t seed,
+                                    const struct known_entry *until);
+/* Applies --max-undecided. The share of a shard is left to `merge`, like its rates. */
+void known_option_check_undecided(const struct options *o, const struct campaign *c,
+                                  const struct campaign_result *r, struct verdict *v);
+
 #endif

@@ -279,6 +279,16 @@ void option_print_checks(const struct campaign *c, struct text *out) {
     }
 }
 
+static bool set_ignore(struct options *o, const char *value) {
+    const char *problem = ignored_parse(&o->campaign.ignored, value);
+    if (problem != NULL) snprintf(o->problem, sizeof o->problem, "%s", problem);
+    return problem == NULL;
+}
+
+static void print_ignored(const struct campaign *c, struct text *out) {
+    ignored_print(&c->ignored, " --ignore ", "", out);
+}
+
 /* "pass", its released spelling "held", or the name of a check. */
 static bool set_expect(struct options *o, const char *value) {
     bool is_held = strcmp(value, "pass") == 0 || strcmp(value, "held") == 0;
@@ -524,6 +534,9 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "check", "replay shrink report",
            "enable only these checks; a scenario may disable more",
            CUSTOM("A,B  all,-A", set_check, a_check_list)),
+    OPTION(CHECKS, "ignore", "run", "continue past violations with this signature; may be repeated",
+           CUSTOM("SIGNATURE", set_ignore, "one of 'raftsim list ignorable'"),
+           .is_reproduced = true, .print = print_ignored),
     OPTION(CHECKS, "level", "run fuzz detect replay check-node",
            "check only what a node of this level reports (sets 'observe')",
            CUSTOM("N", set_level, "0, 1, 2 or 3")),
@@ -552,6 +565,9 @@ const struct option_row option_table[] = {
            "do not shrink a new finding into one that FILE lists as known", PATH(known)),
     OPTION(CHECKS, "update-rates", "run merge", "write the measured rates into the file of --known",
            FLAG(updates_rates)),
+    OPTION(CHECKS, "max-undecided", "run merge",
+           "allow this share of runs to end at a limit of raftsim (default 1)",
+           NUMBER("PERCENT", campaign.undecided_percent, 0, 100), .initial = 1),
     OPTION(DEBUGGING, "verbose", "run replay explore fuzz",
            "print the last actions and the node states of a failure", FLAG(is_verbose),
            .letter = 'v'),

@@ -274,7 +274,11 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
         add_item(l);
         performed_text_loss(c, f, l->text);
         return;
-    case FACT_CONTRACT: ADD(l, "breaks the contract: %s", f->u.breach.field); return;
+    case FACT_CONTRACT:
+        if (f->u.breach.is_full && (c->impl->supports & NODE_LOGS_WITHOUT_LIMIT) != 0)
+            ADD(l, "outgrows the simulator: %s", f->u.breach.field);
+        else ADD(l, "breaks the contract: %s", f->u.breach.field);
+        return;
     case FACT_REFUSE:
         if (f->u.refusal.is_late)
             add_command(l, f->u.refusal.is_definite ? "refuses" : "gives up on",

@@ -94,6 +94,7 @@ static void add_target_options(struct arguments *a, const struct fuzzer_options 
         add(a, "--accept=%s", accepted->pattern);
         if (accepted->conditions != NULL) conditions_print(accepted->conditions, &t);
         if (t.length > 0) add(a, "--when=%s", conditions);
+        if (accepted->is_harmless) add(a, "--harmless");
     }
 }
 
@@ -161,22 +162,23 @@ static void read_totals(struct fuzzer *f, const char *text) {
     f->totals_time = clock_seconds();
 }
 
-static void read_accepted(const struct fuzzer *f, const char *text) {
+static void read_accepted(const struct fuzzer *f, const char *text, bool has_ended) {
     char *end;
     size_t index = strtoul(text, &end, 10);
-    if (*end == ' ') f->on_accepted(f->context, index, end + 1);
+    if (*end == ' ') f->on_accepted(f->context, index, end + 1, has_ended);
 }
 
 static void read_line(struct fuzzer *f) {
     const char *inputs = after(f, " corp: "), *totals = after(f, "raftsim-totals ");
-    const char *accepted = after(f, "raftsim-accepted ");
+    const char *accepted = after(f, "raftsim-accepted "), *harmless = after(f, "raftsim-harmless ");
     const char *finding = after(f, "Test unit written to ");
     const char *signature = after(f, "raftsim-signature "), *detail = after(f, "raftsim-detail ");
     if (signature != NULL) snprintf(f->signature, sizeof f->signature, "%s", signature);
     if (detail != NULL) add_failure_line(f, detail);
     if (inputs != NULL && f->line[0] == '#') f->inputs = strtoull(inputs, NULL, 10);
     if (totals != NULL) read_totals(f, totals);
-    if (accepted != NULL && f->on_accepted != NULL) read_accepted(f, accepted);
+    if (accepted != NULL && f->on_accepted != NULL) read_accepted(f, accepted, true);
+    if (harmless != NULL && f->on_accepted != NULL) read_accepted(f, harmless, false);
     if (finding != NULL) snprintf(f->finding, sizeof f->finding, "%s", finding);
     read_check(f);
 }

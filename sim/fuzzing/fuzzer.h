@@ -37,9 +37,10 @@ struct fuzzer_options {
     const struct fuzzer_accepted {
         const char *pattern;
         const struct conditions *conditions; /* May be NULL. */
+        bool is_harmless;                    /* The run continues, too. */
     } *accepted;
     size_t accepted_count;
-    void (*on_accepted)(void *context, size_t index, const char *signature);
+    void (*on_accepted)(void *context, size_t index, const char *signature, bool has_ended);
     void *context;
 };
 
@@ -61,7 +62,7 @@ struct fuzzer {
     /* Private. */
     size_t length;
     int output; /* A pipe from the process, open while it runs. */
-    void (*on_accepted)(void *context, size_t index, const char *signature);
+    void (*on_accepted)(void *context, size_t index, const char *signature, bool has_ended);
     void *context;
 };
 

@@ -204,16 +204,29 @@ static void add_known(struct junit *j, const struct known_entry *entry) {
     end_case(j);
 }
 
+static void add_undecided(struct junit *j, const struct campaign_result *result) {
+    begin_case(j, "random", "undecided", 0);
+    fprintf(j->cases,
+            "<skipped message=\"%" PRIu64
+            " of the runs ended at a limit of raftsim, first at seed %" PRIu64 ": ",
+            result->undecided, result->undecided_seed);
+    write_escaped(j->cases, result->undecided_reason);
+    fputs("\"/>", j->cases);
+    j->skipped++;
+    end_case(j);
+}
+
 void junit_add_campaign(struct junit *j, const struct campaign *campaign,
                         const struct campaign_result *result, double seconds) {
     char name[200];
     struct text t = text_begin(name, sizeof name);
     text_add(&t, "seeds %" PRIu64 "..%" PRIu64, campaign->first, result->seed_last);
     if (campaign->shards > 1) text_add(&t, ", shard %u/%u", campaign->shard, campaign->shards);
-    if (result->findings + result->known > 0) text_add(&t, ", all others");
+    if (result->findings + result->known + result->undecided > 0) text_add(&t, ", all others");
     if (result->gaps > 0) text_add(&t, ", except %" PRIu64 " unfinished", result->gaps);
     for (size_t i = 0; campaign->known != NULL && i < campaign->known->count; i++)
         if (campaign->known->entries[i].count > 0) add_known(j, &campaign->known->entries[i]);
+    if (result->undecided > 0) add_undecided(j, result);
     begin_case(j, "random", name, seconds);
     if (result->tally.runs == 0) fputs("<skipped/>", j->cases);
     j->skipped += result->tally.runs == 0;

@@ -180,6 +180,21 @@ static void print_range(FILE *out, uint64_t first, uint64_t last) {
     fprintf(out, "%" PRIu64, last);
 }
 
+static void print_unchecked(FILE *out, const struct campaign *c, const struct campaign_result *r) {
+    char ignored[IGNORED_MAX * IGNORED_SIGNATURE_SIZE];
+    struct text t = text_begin(ignored, sizeof ignored);
+    ignored_print(&c->ignored, " ", "", &t);
+    if (t.length > 0) fprintf(out, "warning: ignored signatures:%s\n", ignored);
+    if (r->continued > 0)
+        fprintf(out, "note: %" PRIu64 " run%s continued past a harmless finding\n", r->continued,
+                plural(r->continued));
+    if (r->undecided == 0) return;
+    fprintf(out,
+            "note: %" PRIu64 " run%s ended undecided at a limit of raftsim, first at seed %" PRIu64,
+            r->undecided, plural(r->undecided), r->undecided_seed);
+    output_line(out, ": ", r->undecided_reason);
+}
+
 static void print_totals(FILE *out, const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
@@ -218,6 +233,7 @@ static void print_totals(FILE *out, const struct summary *s) {
     summary_print_faults(out, c);
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
+    print_unchecked(out, c, r);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
     if (r->gaps > 0)
         fprintf(out,
@@ -270,10 +286,11 @@ static void print_last_line(const struct verdict *v, const struct summary *s) {
     struct last_line line = {0};
     if (s != NULL) {
         const struct tally *t = &s->result->tally;
-        uint64_t others = t->failures + s->result->known;
+        uint64_t others = t->failures + s->result->known + s->result->undecided;
         line = (struct last_line){.passed = t->runs > others ? t->runs - others : 0,
                                   .failed = t->failures,
                                   .known = s->result->known,
+                                  .skipped = s->result->undecided,
                                   .steps = t->steps,
                                   .seconds = s->seconds};
     }

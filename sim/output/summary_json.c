@@ -96,6 +96,18 @@ static void put_slow_seeds(struct json_writer *w, const struct campaign_result *
     json_close(w);
 }
 
+static void put_undecided(struct json_writer *w, const struct campaign_result *r) {
+    json_put_uint(w, "undecided", r->undecided);
+    if (r->undecided == 0) {
+        json_put_string(w, "first_undecided", NULL);
+        return;
+    }
+    json_begin_object(w, "first_undecided");
+    json_put_uint(w, "seed", r->undecided_seed);
+    json_put_string(w, "reason", r->undecided_reason);
+    json_close(w);
+}
+
 void summary_print_json(const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
@@ -111,6 +123,8 @@ void summary_print_json(const struct summary *s) {
     json_put_uint(&w, "findings", r->findings);
     json_put_uint(&w, "failures", t->failures);
     put_known(&w, c->known, r->known);
+    json_put_uint(&w, "continued", r->continued);
+    put_undecided(&w, r);
     json_put_uint(&w, "early_stalls", t->early_stalls);
     json_put_uint(&w, "steps_per_failure", t->failures > 0 ? t->steps / t->failures : 0);
     json_put_digest(&w, "digest", t->digest);

@@ -149,6 +149,7 @@ static void set_outcome(const struct simulator *s, struct run_result *out) {
                  "it requested a different choice than the recorded one");
     } else if (undecided != NULL) {
         out->outcome = RUN_UNDECIDED;
+        out->is_at_limit = checks_are_at_limit(s->checks);
         snprintf(out->reason, sizeof out->reason, "%s", undecided);
     } else if (is_abandoned(s)) {
         out->outcome = RUN_UNDECIDED;

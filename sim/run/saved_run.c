@@ -48,6 +48,10 @@ static void write_all(gzFile file, const struct saved_run *a) {
     const struct option_values *options = &a->config.options;
     for (uint32_t i = 0; i < options->count; i++)
         gzprintf(file, "option %s %u\n", options->items[i].name, options->items[i].value);
+    char ignored[IGNORED_MAX * (IGNORED_SIGNATURE_SIZE + sizeof "ignore ")];
+    struct text lines = text_begin(ignored, sizeof ignored);
+    ignored_print(&a->config.ignored, "ignore ", "\n", &lines);
+    gzputs(file, ignored);
     gzprintf(file, "outcome %s\ntext %s\nat-step %" PRIu64 "\ndigest %016" PRIx64 "\n", a->outcome,
              a->text, a->at_step, a->digest);
     gzprintf(file, "choices %zu\n", a->choices.count);
@@ -289,12 +293,24 @@ static bool read_options(struct reader *r, struct option_values *options) {
     return true;
 }
 
-/* Lines "FIELD VALUE", up to the options or the line "outcome ...". */
+/* Lines "ignore SIGNATURE". */
+static bool read_ignored(struct reader *r, struct ignored *ignored) {
+    while (next_is(r, "ignore ")) {
+        char *signature = NULL;
+        if (!next_line(r) || !expect_word(r, "ignore") || !next_word(r, "a signature", &signature))
+            return false;
+        const char *problem = ignored_parse(ignored, signature);
+        if (problem != NULL) return fail(r, "%s", problem);
+    }
+    return true;
+}
+
+/* Lines "FIELD VALUE", up to any of those or the line "outcome ...". */
 static bool read_config(struct reader *r, struct cluster_config *config) {
     struct settings read = {0};
     for (size_t i = 0; i < CONFIG_FIELD_COUNT; i++)
         config_set(&read.config, &config_fields[i], config_fields[i].min);
-    while (!next_is(r, "option ") && !next_is(r, "outcome ")) {
+    while (!next_is(r, "option ") && !next_is(r, "ignore ") && !next_is(r, "outcome ")) {
         char *name = NULL, invalid[200];
         if (!next_line(r) || !next_word(r, "a setting", &name)) return false;
         const struct config_field *field = config_find(name);
@@ -363,7 +379,7 @@ static bool read_run(struct reader *r, struct saved_run *a) {
     return read_version(r) && read_text(r, "build", a->build, sizeof a->build) &&
            read_text(r, "node", a->node, sizeof a->node) && read_checks(r, a) &&
            read_text(r, "origin", a->origin, sizeof a->origin) && read_config(r, &a->config) &&
-           read_options(r, &a->config.options) &&
+           read_options(r, &a->config.options) && read_ignored(r, &a->config.ignored) &&
            read_text(r, "outcome", a->outcome, sizeof a->outcome) &&
            read_text(r, "text", a->text, sizeof a->text) &&
            read_number(r, "at-step", UINT64_MAX, 10, &a->at_step) &&

@@ -9,6 +9,7 @@
  *     nodes 5                               each field of the configuration (config.h)
  *     ...
  *     option max-inflight 4                 each option of the node that is not at its default
+ *     ignore pre-vote/vote-refused          each signature that does not end the run (ignored.h)
  *     outcome violation commit-quorum
  *     text n1 leads term 3 ...
  *     at-step 1873

@@ -1,6 +1,10 @@
 /* check_list.c - sets of checks as lines. */
 #include "check_list.h"
 
+#include <string.h>
+
+#include "setup.h"
+#include "text.h"
 #include "violation.h"
 
 check_set check_list_read(const struct scenario *s) {
@@ -28,4 +32,19 @@ void check_list_add(struct scenario *s, check_set enabled) {
         scenario_add(s, &line);
     }
     if (has_blank) scenario_add(s, &blank);
+}
+
+bool check_list_ignore(struct scenario *s, const struct violation *v) {
+    struct ignored ignored = setup_read(s, setup_seed(s)).settings.config.ignored;
+    char signature[IGNORED_SIGNATURE_SIZE];
+    struct text t = text_begin(signature, sizeof signature);
+    if (!ignored_add(&ignored, v)) return false;
+    violation_add_signature(&t, v);
+    const struct statement line = {.form = FORM_IGNORE,
+                                   .value = scenario_add_text(s, signature, t.length)};
+    scenario_add(s, &line);
+    if (s->has_failed) return false;
+    memmove(s->statements + 1, s->statements, (s->statement_count - 1) * sizeof line);
+    s->statements[0] = line;
+    return true;
 }

@@ -90,6 +90,12 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
     const struct option_values *options = &config->options;
     for (uint32_t i = 0; i < options->count; i++)
         add_line(s, "set option %s %u", options->items[i].name, options->items[i].value);
+    for (uint32_t i = 0; i < config->ignored.count; i++) {
+        char signature[IGNORED_SIGNATURE_SIZE];
+        struct text t = text_begin(signature, sizeof signature);
+        ignored_add_signature(&t, config->ignored.items[i]);
+        add_line(s, "ignore %s", signature);
+    }
 }
 
 static void add_spares(struct scenario *s, const struct cluster_config *config) {

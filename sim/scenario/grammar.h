@@ -55,6 +55,8 @@ enum form_kind {
          "random faults with these probabilities")                                                 \
     FORM(WORKLOAD, HEAD, "workload rate RATE clients COUNT", "workload rate 100/s clients 2",      \
          "clients that send random commands and reads")                                            \
+    FORM(IGNORE, HEAD, "ignore SIGNATURE", "ignore pre-vote/vote-refused",                         \
+         "continue past violations with this signature")                                           \
     FORM(CHECK_NOT, HEAD, "check not CHECK", "check not progress", "disable this check")           \
     FORM(CHECK, HEAD, "check CHECK", "check vote-once",                                            \
          "enable only the checks that are named this way")                                         \

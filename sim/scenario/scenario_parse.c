@@ -298,6 +298,12 @@ static bool check_option(struct parser *p, const struct statement *s) {
     return problem == NULL || reader_complain(&p->reader, p->reader.line, "%s", problem);
 }
 
+static bool check_ignore(struct parser *p, const struct statement *s) {
+    const char *problem =
+        ignored_parse(&p->settings.config.ignored, scenario_text(p->scenario, s->value));
+    return problem == NULL || reader_complain(&p->reader, p->reader.line, "%s", problem);
+}
+
 /* `set nodes` and `set spares` become the statements `cluster` and `spare`, so that all other code
  * finds the nodes of a scenario in one form. check_setting() reports what cannot be rewritten. */
 static void rewrite_node_counts(const struct parser *p, struct statement *s) {
@@ -356,6 +362,7 @@ static bool check_head(struct parser *p, const struct statement *s) {
     case FORM_SET:
     case FORM_SET_NODE: return check_setting(p, s);
     case FORM_SET_OPTION: return check_option(p, s);
+    case FORM_IGNORE: return check_ignore(p, s);
     case FORM_START: return check_start(p, s);
     case FORM_WORKLOAD:
         return s->count <= CONFIG_CLIENTS_MAX ||

@@ -75,6 +75,7 @@ static void read_line(const struct scenario *scenario, const struct statement *s
     case FORM_SET_OPTION:
         option_values_set(&config->options, scenario_text(scenario, s->name), s->count);
         return;
+    case FORM_IGNORE: ignored_parse(&config->ignored, scenario_text(scenario, s->value)); return;
     case FORM_FAULTS_SWARM: draw_swarm(config, out->seed, &out->probabilities); return;
     case FORM_FAULTS: set_shares(scenario, s, &out->probabilities); return;
     case FORM_WORKLOAD: set_workload(s, config); return;

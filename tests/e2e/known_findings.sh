@@ -113,7 +113,7 @@ vote-once/*;needs a reason
 vote-once/*typo | reason;no such message
 panic/typo*crc | reason;no such message
 hung | a | b | c;each field is 'when CONDITIONS'
-hung | a | | harmless | harmless;two clauses of the same kind
+pre-vote/* | a | | harmless | harmless;two clauses of the same kind
 hung | a\nhung | b;bad:2: an earlier entry has the same pattern
 h\0000u;zero byte
 END

@@ -29,4 +29,8 @@ equal "$(query summary.early_stalls)" $(($(query summary.early_stalls 1.json) + 
 echo 'progress/* | A test' >known.txt
 expect 0 "note: $(query summary.early_stalls one.json) stalls were decided early" "$@" --seeds 1..60 --known known.txt
 
+# A stall that lacks the conditions of its entry is new, so it runs to the limit although its kind is confirmed.
+echo 'progress/* | A test | | when batch-max<=4' >known.txt
+expect_json 3 'summary.known > 0 and (findings | length >= 2 and all(.early | not))' "$@" --seeds 1..60 --known known.txt
+
 finish

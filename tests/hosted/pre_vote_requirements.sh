@@ -16,7 +16,7 @@ picky equal '.requirements = HOST_EQUAL_PRE_VOTE, &'
 
 expect 1 unequal run --node ./undeclared.so --seeds 1..200 --no-shrink
 expect 0 ", pre-vote equal," run --node ./equal.so --seeds 1..200
-exits 0 run --node ./equal.so --seeds 1..10 --set pre-vote=n1
+rejects "--set pre-vote=n1: './equal.so' requires pre-vote=on" run --node ./equal.so --set pre-vote=n1
 for value in on off; do
     expect 1 unequal run --node ./undeclared.so --upgrade ./undeclared.so --set pre-vote=$value --seeds 1..200 --no-shrink
     exits 0 run --node ./equal.so --upgrade ./equal.so --set pre-vote=$value --seeds 1..100
@@ -35,7 +35,8 @@ edit "$root/raft/host/core.c" always.c 's/HOST_PRE_VOTE | //' 's/^    .level = 3
     's/^    raftsim_init(.*/& assert(config->pre_vote);/'
 library always.c always.so -O0 -I"$root/sdk/c/include" -I"$root/raft/host" -I"$root/raft" "$root"/raft/*.c
 expect 0 ", pre-vote on," run --node ./always.so --seeds 1..50
-exits 0 run --node ./always.so --upgrade ./always.so --set pre-vote=off --seeds 1..30
+exits 0 run --node ./always.so --upgrade ./always.so --seeds 1..30
+rejects "requires pre-vote=on" run --node ./always.so --upgrade ./always.so --set pre-vote=off
 expect 0 "needs pre-vote on some nodes only" replay mixed.scn --node ./always.so
 exits 0 check-node ./always.so
 lacks out "needs pre-vote"

@@ -59,6 +59,20 @@ WATCH=4
 shrinks_legally --set voters-min=2
 has shrunk.scn "set voters-min 2"
 
+# ---- settings that a requirement would override ----
+
+export DECLARE=1
+WATCH=1
+rejects "requires links=tcp" run --node ./node.so --set links=datagrams
+WATCH=2
+rejects "--set ids=again: './node.so' requires ids=once" run --node ./node.so --set ids=again
+rejects "requires ids=once" fuzz --node ./node.so --set ids=again
+exits 0 run --node ./node.so --seeds 1..5 --set ids=once --set voters-min=1
+WATCH=4
+rejects "requires voters-min=2" run --node ./node.so --set voters-min=1
+exits 0 run --node ./node.so --seeds 1..5 --set voters-min=3 --set ids=again
+unset DECLARE
+
 # ---- scenarios that break a requirement ----
 
 export WATCH=1 DECLARE=1

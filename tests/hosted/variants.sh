@@ -53,6 +53,9 @@ accepts 'progress/*/clients' 0 "$all" "$@"
 accepts "$stall@blocked-in-Log.*" 3 '[findings[].variant] | unique == ["requests-refused"]' "$@"
 accepts 'progress/*@requests-refused' 3 "[findings[].variant] | unique == [\"$blocked\"]" "$@"
 
+# A wildcard stands for any text, in each part of a signature.
+for pattern in 'progress/*clients*' 'progress/not-*@*'; do accepts "$pattern" 0 "$all" "$@"; done
+
 for pattern in $stall@refused read-quorum/*@blocked-in-f monotonic/term-decreased@*; do
     echo "$pattern | A test" >known.txt
     rejects "the message has no such variant; see 'raftsim list variants'" run "$@" --known known.txt

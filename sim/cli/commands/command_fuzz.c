@@ -140,9 +140,11 @@ static bool count_failure(struct fuzzing *f, const char *signature, struct known
 }
 
 /* The entries of the file come first in the list of start_fuzzer(). */
-static void on_accepted(void *context, size_t index, const char *signature) {
+static void on_accepted(void *context, size_t index, const char *signature, bool has_ended) {
     struct fuzzing *f = context;
-    count_failure(f, signature, index < f->known.count ? &f->known.entries[index] : NULL);
+    struct known_entry *entry = index < f->known.count ? &f->known.entries[index] : NULL;
+    if (has_ended) count_failure(f, signature, entry);
+    else if (entry != NULL) entry->count++;
 }
 
 /* ---- fuzzing ---- */
@@ -162,9 +164,10 @@ static void start_fuzzer(struct fuzzing *f, uint32_t index) {
     size_t count = 0;
     for (size_t i = 0; i < f->known.count; i++)
         accepted[count++] =
-            (struct fuzzer_accepted){f->known.entries[i].pattern, &f->known.entries[i].conditions};
+            (struct fuzzer_accepted){f->known.entries[i].pattern, &f->known.entries[i].conditions,
+                                     f->known.entries[i].is_harmless};
     for (size_t i = 0; i < f->groups.count && i < SIGNATURES_MAX; i++)
-        accepted[count++] = (struct fuzzer_accepted){f->groups.rows[i].signature, NULL};
+        accepted[count++] = (struct fuzzer_accepted){f->groups.rows[i].signature, NULL, false};
     struct fuzzer_options options = {.target = target_of(f, index),
                                      .campaign = &f->options->campaign,
                                      .corpus = f->corpus,
@@ -217,7 +220,8 @@ static void handle_input(struct fuzzing *f, uint32_t index) {
         return;
     }
     enum fuzzer_target target = target_of(f, index);
-    enum fuzz_replay replay = fuzz_finding_replay(&found, f->options, target, fuzzer->finding);
+    enum fuzz_replay replay =
+        fuzz_finding_replay(&found, f->options, &f->known, target, fuzzer->finding);
     progress_line_clear(&f->line);
     if (replay != FUZZ_REPLAY_FAILED)
         fuzz_finding_compare(&found, replay, f->options, target, fuzzer);

@@ -56,6 +56,12 @@ static void list_variants(void) {
             list_family(v);
 }
 
+static void list_ignorable(void) {
+    for (unsigned i = 0; i < MESSAGE_COUNT; i++)
+        if (ignored_allows(i))
+            printf("%s/%s\n", check_table[message_table[i].check].name, message_table[i].id);
+}
+
 static void list_nodes(void) {
     printf("%-14s %s\n", node_raft.name, "the built-in Raft core");
     printf("%-14s %s\n", node_naive.name, "a second built-in Raft, simple and slow");
@@ -207,7 +213,7 @@ static const struct topic topics[] = {
     {"profiles", list_profiles}, {"choices", list_choices},       {"config", list_config},
     {"coverage", list_coverage}, {"statements", list_statements}, {"settings", list_settings},
     {"formats", list_formats},   {"machines", list_machines},     {"signatures", list_signatures},
-    {"variants", list_variants}, {"paths", list_paths},
+    {"variants", list_variants}, {"ignorable", list_ignorable},   {"paths", list_paths},
 };
 enum { TOPIC_COUNT = sizeof topics / sizeof topics[0] };
 

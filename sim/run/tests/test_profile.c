@@ -384,8 +384,9 @@ Test(profile, names_are_found) {
 /* Goal: the text of a configuration is complete. Method: there are as many fields as words in the
  * struct; no two share a word or a name, and each is found by its name. */
 Test(config, table_covers_the_struct) {
-    cr_assert(sizeof(struct cluster_config) ==
-              CONFIG_FIELD_COUNT * sizeof(uint32_t) + sizeof(struct option_values));
+    cr_assert(sizeof(struct cluster_config) == CONFIG_FIELD_COUNT * sizeof(uint32_t) +
+                                                   sizeof(struct option_values) +
+                                                   sizeof(struct ignored));
     bool is_taken[CONFIG_FIELD_COUNT] = {false};
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++) {
         const struct config_field *f = &config_fields[i];

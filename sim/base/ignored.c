@@ -1,0 +1,96 @@
+/* ignored.c - says which violations a run can continue past, and keeps a list of them. */
+#include "ignored.h"
+
+#include <string.h>
+
+#include "text.h"
+#include "violation.h"
+
+static_assert(MESSAGE_COUNT <= UINT8_MAX && VARIANT_COUNT <= UINT8_MAX, "each fits a byte");
+
+/* These rules forbid a step that is risky, or judge one reply. They leave what the checks know of logs,
+ * terms, configurations and the committed entries true, so a later violation is as real as any. After
+ * any other message that knowledge contradicts a node, or the liveness phase cannot reach its goal. */
+bool ignored_allows(unsigned message) {
+    switch (message_table[message].check) {
+    case CHECK_COMMIT_QUORUM:
+    case CHECK_COMMITTED_DURABILITY:
+    case CHECK_PROMISE_DURABLE:
+    case CHECK_NEXT_ABOVE_MATCH:
+    case CHECK_MATCH_TRUTH:
+    case CHECK_LINEARIZABLE_READS:
+    case CHECK_PREVOTE:
+    case CHECK_CONTACT:
+    case CHECK_READ_QUORUM:
+    case CHECK_LEADER_LEASE:
+    case CHECK_LEASE_PROMISE:
+    case CHECK_READ_COMPLETION:
+    case CHECK_CHECK_QUORUM:
+    case CHECK_LOG_RETENTION: return true;
+    default:
+        return message == MESSAGE_TOO_FEW_VOTES || message == MESSAGE_VOTE_NEVER_CAST ||
+               message == MESSAGE_MATCH_DECREASED || message == MESSAGE_CONCURRENT_CHANGE ||
+               message == MESSAGE_EARLY_CHANGE || message == MESSAGE_LEADER_NOT_VOTER;
+    }
+}
+
+static bool covers(const struct ignored *list, unsigned message, unsigned variant) {
+    for (const struct ignored_signature *s = list->items; s < list->items + list->count; s++)
+        if (s->message == message && (s->variant == VARIANT_NONE || s->variant == variant))
+            return true;
+    return false;
+}
+
+static const char *add(struct ignored *list, struct ignored_signature item) {
+    if (!ignored_allows(item.message))
+        return "the checks cannot follow a run past that message; see 'raftsim list ignorable'";
+    if (covers(list, item.message, item.variant)) return NULL;
+    if (list->count == IGNORED_MAX) return "at most 16 signatures can be ignored";
+    list->items[list->count++] = item;
+    return NULL;
+}
+
+bool ignored_has(const struct ignored *list, const struct violation *v) {
+    return covers(list, v->message, v->variant);
+}
+
+bool ignored_add(struct ignored *list, const struct violation *v) {
+    const struct ignored_signature item = {(uint8_t)v->message, (uint8_t)v->variant};
+    return v->is_found && !ignored_has(list, v) && add(list, item) == NULL;
+}
+
+static bool is_named(struct ignored_signature item, const char *signature) {
+    char name[IGNORED_SIGNATURE_SIZE];
+    struct text t = text_begin(name, sizeof name);
+    ignored_add_signature(&t, item);
+    return strcmp(name, signature) == 0;
+}
+
+const char *ignored_parse(struct ignored *list, const char *signature) {
+    for (unsigned message = 0; message < MESSAGE_COUNT; message++) {
+        const char *check = check_table[message_table[message].check].name;
+        if (strncmp(signature, check, strlen(check)) != 0) continue;
+        for (enum variant_id variant = VARIANT_NONE; variant < VARIANT_COUNT; variant++) {
+            const struct ignored_signature item = {(uint8_t)message, (uint8_t)variant};
+            bool exists = variant == VARIANT_NONE || variant_is_of(variant, message);
+            if (exists && is_named(item, signature)) return add(list, item);
+        }
+    }
+    return "expected a signature of 'raftsim list ignorable', with or without a variant";
+}
+
+void ignored_add_signature(struct text *out, struct ignored_signature item) {
+    const struct violation_message *m = &message_table[item.message];
+    text_add(out, "%s/%s", check_table[m->check].name, m->id);
+    if (item.variant != VARIANT_NONE)
+        text_add(out, VARIANT_SEPARATOR "%s", variant_table[item.variant].name);
+}
+
+void ignored_print(const struct ignored *list, const char *before, const char *after,
+                   struct text *out) {
+    for (uint32_t i = 0; i < list->count; i++) {
+        text_add(out, "%s", before);
+        ignored_add_signature(out, list->items[i]);
+        text_add(out, "%s", after);
+    }
+}

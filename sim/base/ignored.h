@@ -1,0 +1,39 @@
+/* ignored.h - the signatures whose violations do not end a run, and are not reported.
+ *
+ * A run continues past a harmless known finding by starting again with its signature in this list. The
+ * list is a part of the configuration, so saved runs and scenarios of a later finding hold it too. */
+#ifndef IGNORED_H
+#define IGNORED_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct text;
+struct violation;
+
+enum { IGNORED_MAX = 16, IGNORED_SIGNATURE_SIZE = 96 };
+
+/* An empty list is all zeros, and so are unused items. */
+struct ignored {
+    uint32_t count;
+    struct ignored_signature {
+        uint8_t message; /* enum message_id */
+        uint8_t variant; /* enum variant_id; VARIANT_NONE stands for all. */
+    } items[IGNORED_MAX];
+};
+
+/* True if the checks can follow a run past a violation with that enum message_id. */
+bool ignored_allows(unsigned message);
+
+bool ignored_has(const struct ignored *list, const struct violation *v);
+/* Returns false, and adds nothing, if the violation cannot be ignored, or the list is full. */
+bool ignored_add(struct ignored *list, const struct violation *v);
+/* Adds CHECK/MESSAGE or CHECK/MESSAGE@VARIANT. Returns NULL, or a literal that says why it cannot. */
+const char *ignored_parse(struct ignored *list, const char *signature);
+
+void ignored_add_signature(struct text *out, struct ignored_signature item);
+/* Adds each signature between `before` and `after`. */
+void ignored_print(const struct ignored *list, const char *before, const char *after,
+                   struct text *out);
+
+#endif
