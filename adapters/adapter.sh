@@ -17,5 +17,7 @@ code=0
 node=$("$adapters/build.sh" "$name") || code=$?
 [ $code -ne 3 ] || { echo "skipped: the installed version of $name is not supported"; exit 77; }
 [ $code -eq 0 ] || exit 1
-"$raftsim" check-node "$node" --known "$adapters/$name/known.txt" || exit 1
+if [ "${1:-}" = --full ] || ! grep -qx '# check-node: full' "$adapters/$name/test.sh"; then
+    "$raftsim" check-node "$node" --known "$adapters/$name/known.txt" || exit 1
+fi
 "$adapters/$name/test.sh" "$raftsim" "$node" "$@"
