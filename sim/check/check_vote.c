@@ -154,7 +154,8 @@ static void cite_previous_vote(struct checks *k, const struct observation *o) {
 static bool check_reported_vote(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     note_history(k, o);
-    if (!observed_new_vote(o)) return false;
+    /* A node whose term decreases shows its old vote again. That violates monotonic, not 5.4.1. */
+    if (!observed_new_vote(o) || after->term < before->term) return false;
     if (may_be_recovered(o)) check_recovered_vote(k, o);
     if (is_vote_for_leader(k, o)) return false;
     if (after->term == before->term && before->vote != 0) {
