@@ -5,7 +5,7 @@
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 known_bugs 41
-"$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" --node "$node"
+"$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" "$here/late-change.scn" --node "$node"
 "$raftsim" replay "$here"/findings/3.*/ --node "$node" --expect pass # They are fixed in the pinned version.
 for writes in async-storage-writes background-sync; do
     expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --set $writes=1 --check-determinism

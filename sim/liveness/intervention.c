@@ -30,10 +30,13 @@ void liveness_retire(struct cluster *c) {
     if (c->has_changed) retire(c, c->live_quorum & ~active_members_find(c, 0).named);
 }
 
-/* A configuration in the log of an isolated node stays active, but it cannot be committed any more. */
+/* A configuration in the log of an isolated node stays active, but it cannot be committed any more.
+ * One that the leader has yet to apply will take effect, so its nodes stay. */
 void liveness_retire_others(struct cluster *c) {
-    struct node_members m = members_of(c, cluster_leader(c, c->live_quorum));
-    retire(c, c->live_quorum & ~node_members_all(&m));
+    node_id leader = cluster_leader(c, c->live_quorum);
+    struct node_members acting = members_of(c, leader), latest = acting;
+    if (c->impl->supports & NODE_APPLIES_MEMBERS) latest = active_members_latest(c, leader);
+    retire(c, c->live_quorum & ~node_members_all(&acting) & ~node_members_all(&latest));
 }
 
 /* ---- a stale leader ---- */

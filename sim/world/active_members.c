@@ -44,6 +44,10 @@ static struct node_members members_at(const struct cluster *c, node_id id, uint6
     return base_members(c, id);
 }
 
+struct node_members active_members_latest(const struct cluster *c, node_id id) {
+    return members_at(c, id, last_of(c, id));
+}
+
 /* ---- all nodes ---- */
 
 static bool can_act(const struct cluster *c, const struct node_members *m, node_set set) {
