@@ -61,6 +61,7 @@ func start(host *goroutines.Host, config raftsim.Config) *node {
 		n.restoreItself()
 	}
 	n.raft = raftsim.Get(raft.NewRaft(settings, n.stateMachine(), n.logStore(), n, n, n))
+	n.isAdopting = false
 	if settings.ShutdownOnRemove {
 		go n.exitAfterShutdown()
 	}

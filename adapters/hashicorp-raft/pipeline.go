@@ -14,8 +14,8 @@ type pipeline struct {
 	node     *node
 	to       raftsim.ID
 	next     position
-	slots    chan bool     // It holds an element for each request in flight.
-	previous chan struct{} // It is closed when the last request so far has been consumed.
+	slots    chan bool // It holds an element for each request in flight.
+	previous *future   // The last request so far.
 	answered chan raft.AppendFuture
 	closed   chan struct{}
 	err      error
@@ -31,9 +31,10 @@ func (n *node) AppendEntriesPipeline(to raft.ServerID, _ raft.ServerAddress) (ra
 	}
 	p := &pipeline{
 		node: n, to: raftsim.ParseID(to), next: position{Connection: n.host.Rand().Uint64() | 1}, slots: make(chan bool, limit),
-		previous: make(chan struct{}), answered: make(chan raft.AppendFuture), closed: make(chan struct{}),
+		previous: newFuture(nil, nil), answered: make(chan raft.AppendFuture), closed: make(chan struct{}),
 	}
-	close(p.previous)
+	close(p.previous.done)
+	close(p.previous.consumed)
 	return p, nil
 }
 
@@ -45,24 +46,25 @@ func (p *pipeline) AppendEntries(q *raft.AppendEntriesRequest, r *raft.AppendEnt
 		<-p.slots
 		return nil, p.err
 	}
-	f := &future{start: time.Now(), request: q, response: r, done: make(chan struct{})}
-	pending, previous, consumed := p.node.host.Start(p.to, p.node.message("append", q, nil, p.next)), p.previous, make(chan struct{})
-	p.next.Number, p.previous = p.next.Number+1, consumed
+	f, previous := newFuture(q, r), p.previous
+	pending := p.node.host.Start(p.to, p.node.message("append", q, nil, p.next))
+	p.next.Number, p.previous = p.next.Number+1, f
 	go func() {
-		p.await(f, pending)
-		<-previous
+		p.await(f, previous, pending)
+		<-previous.consumed
 		select {
 		case p.answered <- f:
 		case <-p.closed:
 		}
-		close(consumed)
+		close(f.consumed)
 	}()
 	return f, nil
 }
 
 // await leaves the response of a failed request empty, as the library's TCP transport does.
-func (p *pipeline) await(f *future, pending *goroutines.Pending) {
+func (p *pipeline) await(f, previous *future, pending *goroutines.Pending) {
 	body, err := pending.Wait(callTimeout)
+	<-previous.done // A reply that overtakes another one frees no slot.
 	if p.err == nil {
 		p.err = err
 	}
@@ -78,7 +80,12 @@ type future struct {
 	request  *raft.AppendEntriesRequest
 	response *raft.AppendEntriesResponse
 	done     chan struct{}
+	consumed chan struct{}
 	err      error
+}
+
+func newFuture(q *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) *future {
+	return &future{start: time.Now(), request: q, response: r, done: make(chan struct{}), consumed: make(chan struct{})}
 }
 
 func (f *future) Error() error                          { <-f.done; return f.err }
