@@ -2,8 +2,6 @@
 #ifndef VARIANT_H
 #define VARIANT_H
 
-#include <stdbool.h>
-
 #include "variant_table.h"
 
 /* It separates a variant from the rest of its signature. No other part of a violation's signature
@@ -23,10 +21,5 @@ struct variant_row {
 };
 /* The row of VARIANT_NONE is empty. */
 extern const struct variant_row variant_table[VARIANT_COUNT];
-
-/* `message` is an enum message_id. */
-bool variant_is_of(enum variant_id variant, unsigned message);
-/* True if a violation with that message can name a blocked call. */
-bool variant_may_be_blocked(unsigned message);
 
 #endif

@@ -209,6 +209,19 @@ uint64_t violation_nodes(const struct violation *v) {
     return nodes;
 }
 
+#define X(message, family) [MESSAGE_##message] = #family,
+static const char *const families[MESSAGE_COUNT] = {VARIANT_TABLE(VIOLATION_SKIP, X)};
+#undef X
+
+bool variant_is_of(enum variant_id variant, unsigned message) {
+    return variant != VARIANT_NONE && families[message] != NULL &&
+           strcmp(families[message], variant_table[variant].family) == 0;
+}
+
+bool variant_may_be_blocked(unsigned message) {
+    return variant_is_of(VARIANT_STALL_REFUSED, message) || message == MESSAGE_TRANSFER_REFUSED;
+}
+
 /* A signature is one word of a known-findings file, so it has no spaces, slashes or wildcards. */
 static void add_word(struct text *t, const char *word, size_t length) {
     for (size_t i = 0; i < length; i++) {

@@ -134,6 +134,10 @@ void evidence_add_line(struct text *t, const struct evidence *e);
 const char *violation_waiting_for(const struct violation *v);
 /* Returns the nodes that the fields and the evidence name, as bit i for the id i. */
 uint64_t violation_nodes(const struct violation *v);
+/* `message` is an enum message_id. */
+bool variant_is_of(enum variant_id variant, unsigned message);
+/* True if a violation with that message can name a blocked call. */
+bool variant_may_be_blocked(unsigned message);
 /* Takes the name of a function, which ends at the first blank or newline. */
 void violation_set_blocked_call(struct violation *v, const char *name);
 /* Adds CHECK/MESSAGE, or CHECK/MESSAGE/WAITING-FOR for a stall, or CHECK/MESSAGE/KIND for a panic, and

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "json_writer.h"
 #include "text.h"
 
 bool finding_classify(struct finding *finding) {
@@ -114,4 +115,12 @@ void finding_signature(const struct finding *f, char signature[FINDING_SIGNATURE
     if (f->signal != 0) text_add(&t, "/%s", finding_signal_name(f->signal));
     else text_add(&t, "/exit-%d", f->exit_status);
     if (f->site[0] != 0) text_add(&t, "/%s", f->site);
+}
+
+void signature_put(struct json_writer *w, const char *signature) {
+    char base[FINDING_SIGNATURE_MAX];
+    size_t length = signature_base_length(signature);
+    snprintf(base, sizeof base, "%.*s", (int)length, signature);
+    json_put_string(w, "signature", length > 0 ? base : NULL);
+    json_put_string(w, "variant", signature[length] != 0 ? signature + length + 1 : NULL);
 }

@@ -84,4 +84,8 @@ const char *finding_signal_name(int signal_number);
  * the out-of-memory killer. */
 bool finding_signal_is_external(int signal_number);
 
+/* Writes the JSON members "signature" and "variant"; both are null for an empty signature. Released
+ * versions had no variants, so "signature" is without it. */
+void signature_put(struct json_writer *w, const char *signature);
+
 #endif

@@ -12,14 +12,6 @@ static void put_crash(struct json_writer *w, const struct finding *f) {
     json_put_string(w, "assertion", f->assertion[0] != 0 ? f->assertion : NULL);
 }
 
-void signature_put(struct json_writer *w, const char *signature) {
-    char base[FINDING_SIGNATURE_MAX];
-    size_t length = signature_base_length(signature);
-    snprintf(base, sizeof base, "%.*s", (int)length, signature);
-    json_put_string(w, "signature", length > 0 ? base : NULL);
-    json_put_string(w, "variant", signature[length] != 0 ? signature + length + 1 : NULL);
-}
-
 void finding_put_signature(struct json_writer *w, const struct finding *f) {
     char signature[FINDING_SIGNATURE_MAX] = "";
     if (f != NULL) finding_signature(f, signature);

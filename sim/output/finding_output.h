@@ -66,10 +66,7 @@ struct finding_text {
 /* NULL stands for a run that passed. */
 struct finding_text finding_describe(const struct finding *finding);
 
-/* Writes the JSON members "signature" and "variant"; both are null for an empty signature. Released
- * versions had no variants, so "signature" is without it. */
-void signature_put(struct json_writer *w, const char *signature);
-/* Writes those members, "fields" and "evidence", which are null for NULL. */
+/* Writes the JSON members "signature", "variant", "fields" and "evidence", which are null for NULL. */
 void finding_put_signature(struct json_writer *w, const struct finding *finding);
 
 /* Returns the name of the event that the node was handling. */

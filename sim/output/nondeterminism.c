@@ -4,8 +4,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "finding_output.h"
-
 /* ---- the two runs ---- */
 
 static bool has_failed(const struct run_end *end) { return end->signature[0] != 0; }

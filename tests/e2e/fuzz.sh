@@ -154,9 +154,9 @@ command_exits 2 "$real_targets/fuzz_actions" --when=crash actions
 # A run continues past a harmless finding: in a real target, and when the program replays and saves its input.
 printf '%s\n' 'cluster 1' 'spare n2' 'node hosted:C15' 'mode manual' 'set disk manual' 'timeout n1' settle 'add learner n2' >harmless
 printf '%s\n' 'crash n1' 'restart n1' 'timeout n1' 'sync n1' | cat harmless - >harmful
-checks=commit-quorum,leader-completeness
 for case in harmless:0 harmful:134; do
-    command_exits "${case#*:}" "$real_targets/fuzz_actions" --node=hosted:C15 --check=$checks '--accept=commit-quorum/*' --harmless "${case%:*}"
+    command_exits "${case#*:}" "$real_targets/fuzz_actions" --node=hosted:C15 --check=commit-quorum --check=leader-completeness \
+        '--accept=commit-quorum/*' --harmless "${case%:*}"
     prints "raftsim-harmless 0 commit-quorum/too-few-copies"
 done
 prints "raftsim-signature leader-completeness/"
@@ -164,7 +164,7 @@ command_exits 2 "$real_targets/fuzz_actions" --harmless actions
 echo "commit-quorum/* | accepted | | harmless" >early
 target fuzz_actions 'echo "$*" >lists' 'echo "raftsim-harmless 0 commit-quorum/too-few-copies"' 'cp harmful "${prefix}crash-5"' 'report crash-5'
 for option in --no-shrink --verbose; do
-    expect 1 "violation leader-completeness" fuzz --time 9s --node hosted:C15 --check $checks --known early $option
+    expect 1 "violation leader-completeness" fuzz --time 9s --node hosted:C15 --check commit-quorum,leader-completeness --known early $option
     prints "known: 1 x commit-quorum/*"
     command_exits 1 sh -c "$(sed -n 's/^  reproduce: //p' out)"
     prints "violation leader-completeness"
