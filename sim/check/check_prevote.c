@@ -218,10 +218,9 @@ static void report_campaign(struct checks *k, const struct observation *o, node_
 
 static void check_campaign(struct checks *k, const struct observation *o) {
     const struct prevote_shadow *p = &k->nodes[o->node].prevote;
-    const struct node_members *members = shadow_acting(k, o->node);
     node_set set = p->term == o->before->term ? p->granted & p->received : 0;
     set |= node_bit(o->node);
-    if (!cluster_is_quorum(o->cluster, QUORUM_ELECTION, members, set)) report_campaign(k, o, set);
+    if (!shadow_is_quorum(k, o, QUORUM_ELECTION, set)) report_campaign(k, o, set);
 }
 
 /* ---- the voter ---- */

@@ -130,6 +130,34 @@ static void run_transfer(struct world *w, uint32_t variant) {
 /* Only the leader of the term can make a pre-candidate campaign without pre-votes (D 3.10). */
 Test(pre_vote, transfer) { expect_variants(CHECK_PREVOTE, 3, run_transfer, FORGED_2); }
 
+static void open_world_that_applies(void) {
+    static struct node_impl applying;
+    open_world();
+    applying = scripted_impl;
+    applying.supports |= NODE_APPLIES_MEMBERS;
+    world.cluster->impl = &applying;
+}
+
+/* n1 is the only voter, until it applies 4/1. It does that in the step in which it starts an
+ * election, or, if FORGED, before. */
+static void run_only_voter(struct world *w, uint32_t variant) {
+    begin_change(w, voters(node_bit(1)));
+    commits(w, 1, 3);
+    reconfigures(w, 1, 4, 1, voters(nodes(1, 2)));
+    syncs(w, 1);
+    if (variant == FORGED) commits(w, 1, 4);
+    w->cluster->processes[1].has_pre_vote = true;
+    will_campaign(w, 1, 2);
+    if (variant == FORGED) steps(w, 1);
+    else commits(w, 1, 4);
+}
+
+/* An only voter needs no pre-vote. It can win, commit and apply a new configuration in one step. */
+Test(pre_vote, only_voter, .init = open_world_that_applies) {
+    silent_with(check_bit(CHECK_PREVOTE), 3, run_only_voter, LEGAL);
+    fires_alone(CHECK_PREVOTE, 3, run_only_voter, FORGED);
+}
+
 /* ---- nodes with a queue ---- */
 
 static struct node_impl queueing;
