@@ -1,10 +1,10 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - the findings are reproduced, followers get their ticks, and runs are deterministic. With --full,
+# test.sh RAFTSIM NODE [--full] - the findings are reproduced, the other scenarios pass, and runs are deterministic. With --full,
 # campaigns find two of the bugs that lose committed entries, and the known-findings file accepts those findings but not a new one.
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-"$raftsim" replay "$here/transfer-expires.scn" --node "$node"
+"$raftsim" replay "$here"/*.scn --node "$node"
 expect 0 ", links tcp, ids once, voters-min 2, digest " run --node "$node" --nodes 3 --profile calm --seeds 1..50 \
     --known "$here/known.txt" --check-determinism
 $is_full || exit 0

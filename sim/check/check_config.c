@@ -171,6 +171,12 @@ static bool stores_members(const struct observation *o) {
     return may_wait && o->after->role == NODE_FOLLOWER;
 }
 
+/* True if the node has asked for a further step, in which it may hear of a write that is durable. */
+static bool has_more_work(const struct observation *o) {
+    bool is_step = o->fact != NULL && o->fact->type == FACT_STEP;
+    return o->cluster->processes[o->node].has_more || (is_step && o->step->effects->has_more);
+}
+
 /* The last configuration of the part of its log that is durable; while it installs a snapshot,
  * that of the log before. */
 static const struct node_members *shadow_stored(const struct checks *k, node_id id) {
@@ -233,7 +239,7 @@ void check_config_compare(struct checks *k, const struct observation *o) {
     struct node_members members = observed_members(o);
     if (same_members(&members, shadow_acting(k, o->node))) return;
     if (sees(k, SEES_REPORTS) && may_lack_members(k, o)) return;
-    if (stores_members(o) && !sees(k, SEES_DISK)) return;
+    if (stores_members(o) && (!sees(k, SEES_DISK) || has_more_work(o))) return;
     if (stores_members(o) && same_members(&members, shadow_stored(k, o->node))) return;
     report_members(k, o, &members);
 }

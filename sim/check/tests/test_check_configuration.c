@@ -394,6 +394,22 @@ Test(configuration, stored, .init = open_world_that_stores) {
     expect_variants(CHECK_CONFIGURATION, 3, run_stored, FORGED_2);
 }
 
+/* n2 has the configuration at 3/1 on its disk, and acts on the one before when it takes a snapshot. */
+static void run_stored_unheard(struct world *w, uint32_t variant) {
+    begin_change(w, voters(FOUR));
+    commits(w, 2, 2);
+    forges(2, voters(FIRST));
+    reconfigures(w, 2, 3, 1, voters(FOUR));
+    syncs(w, 2);
+    scripts[2].effects.has_more = variant != FORGED;
+    compacts(w, 2);
+}
+
+/* It may hear of a durable write in a later step, if it has announced that step. */
+Test(configuration, stored_unheard, .init = open_world_that_stores) {
+    expect_variants(CHECK_CONFIGURATION, 3, run_stored_unheard, FORGED);
+}
+
 /* ---- who leads from outside ---- */
 
 static void run_removed_leader(struct world *w, uint32_t variant) {
