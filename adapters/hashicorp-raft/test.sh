@@ -53,15 +53,24 @@ done
 oldest=$(build_version 1.1.0)
 expect 0 ' passed, 0 failed' run --node "$oldest" --profile calm --seeds 1..5 --check contract,progress,state-machine-safety
 
-# A checkout has the findings of its release, and a new one once its voters ignore the length of a candidate's log.
-cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' github.com/hashicorp/raft)" "my checkout@1" && chmod -R u+w "my checkout@1"
+# A checkout has the findings of its release.
+library=$(cd "$here" && go list -m -f '{{.Dir}}' github.com/hashicorp/raft)
+cp -R "$library" "my checkout@1" && chmod -R u+w "my checkout@1"
 checkout=$("$here/../build.sh" hashicorp-raft --path "my checkout@1")
 reproduces "$checkout" "$here/findings/stale-commit.scn"
 campaign_passes 1..100 "$checkout"
-sed -i 's/lastIdx > req.LastLogIndex/false \&\& &/' "my checkout@1/raft.go"
-checkout=$("$here/../build.sh" hashicorp-raft --path "my checkout@1")
-cut -d '|' -f 1,2 "$here/known.txt" >known.txt # The bug also changes what a scenario of that file shows.
-expect 1 leader-completeness/vote-for-stale-log run --node "$checkout" --known known.txt --seeds 1..500 --no-shrink
+
+# finds CODE SIGNATURE FILE EDIT - the campaign reports the bug that the sed script injects into the library's file.
+finds() {
+    sed -e "$4" "$library/$3" >"my checkout@1/$3"
+    checkout=$("$here/../build.sh" hashicorp-raft --path "my checkout@1")
+    expect "$1" "--known file: $2" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
+    cat "$library/$3" >"my checkout@1/$3"
+}
+finds 1 leader-completeness/vote-for-stale-log raft.go 's/lastIdx > req.LastLogIndex/false \&\& &/'
+# These two have the signatures of known findings, but not their conditions.
+finds 1 read-quorum/leader-not-confirmed@replies-missing raft.go 's/v.quorumSize = r.quorumSize()/v.quorumSize = max(r.quorumSize()-1, 1)/'
+finds 3 progress/not-converged/replication@snapshots-repeat replication.go '/StoreUint64(&s.nextIndex, meta.Index+1)/d'
 
 code=0
 (cd "$here/reproduce" && go build -o "$work/reproduce" .) && ./reproduce >out || code=$?
