@@ -155,7 +155,7 @@ command_exits 2 "$real_targets/fuzz_actions" --when=crash actions
 printf '%s\n' 'cluster 1' 'spare n2' 'node hosted:C15' 'mode manual' 'set disk manual' 'timeout n1' settle 'add learner n2' >harmless
 printf '%s\n' 'crash n1' 'restart n1' 'timeout n1' 'sync n1' | cat harmless - >harmful
 for case in harmless:0 harmful:134; do
-    command_exits "${case#*:}" "$real_targets/fuzz_actions" --node=hosted:C15 --check=commit-quorum --check=leader-completeness \
+    command_exits "${case#*:}" "$real_targets/fuzz_actions" --node=hosted:C15 --request=1..1 --check=commit-quorum --check=leader-completeness \
         '--accept=commit-quorum/*' --harmless "${case%:*}"
     prints "raftsim-harmless 0 commit-quorum/too-few-copies"
 done

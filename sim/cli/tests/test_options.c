@@ -103,12 +103,20 @@ Test(options, invalid_values_are_rejected, .init = cr_redirect_stderr) {
 
 /* Appends the option with a value that differs from the default. */
 static void add_example(struct text *line, const struct option_row *row) {
-    static const char *const examples[][2] = {
-        {"seed", "43"},    {"seeds", "2..9"},          {"shard", "2/3"},
-        {"nodes", "3..7"}, {"steps", "77..99"},        {"profile", "crashy"},
-        {"node", "naive"}, {"upgrade", "raft"},        {"machine", "kv"},
-        {"model", "bank"}, {"check", "all,-progress"}, {"set", "clients=3"},
-        {"format", "json"}};
+    static const char *const examples[][2] = {{"seed", "43"},
+                                              {"seeds", "2..9"},
+                                              {"shard", "2/3"},
+                                              {"nodes", "3..7"},
+                                              {"steps", "77..99"},
+                                              {"profile", "crashy"},
+                                              {"node", "naive"},
+                                              {"upgrade", "raft"},
+                                              {"machine", "kv"},
+                                              {"model", "bank"},
+                                              {"check", "all,-progress"},
+                                              {"set", "clients=3"},
+                                              {"format", "json"},
+                                              {"ignore", "pre-vote/too-few-pre-votes@on-timer"}};
     text_add(line, " --%s", row->name);
     if (row->argument == NULL) return;
     for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
@@ -123,7 +131,8 @@ static void add_example(struct text *line, const struct option_row *row) {
 static bool leaves_results_alone(const struct option_row *row) {
     char word[64];
     snprintf(word, sizeof word, " %s ", row->name);
-    return strstr(" seed seeds time until-covered jobs shard keep-going sequences ", word) != NULL;
+    return strstr(" seed seeds time until-covered jobs shard keep-going max-undecided sequences ",
+                  word) != NULL;
 }
 
 /* Goal: no option that affects a result is missing from the reproduction command. Method: each

@@ -356,18 +356,32 @@ Test(shrink, run_tries_all_strategies) {
     shrink_result_free(&r);
 }
 
-/* Goal: a scenario has fewer than three voters if that makes it much shorter. Method: a leader that
- * commits nothing when it is alone. */
-Test(shrink, one_voter_is_enough_if_that_is_much_shorter) {
-    static const char text[] =
-        "cluster 3\nmode manual\ntimeout n1\nsettle\n"
-        "reconfigure {n1 n2} via n1\nsettle\nreconfigure {n1} via n1\nsettle\n"
-        "propose n1 \"x=1\"\nliveness within 20s\n";
+/* The leader of this mutant commits nothing once it has removed the other two voters. */
+static struct shrink_result shrink_sole_leader(const char *pre_vote) {
+    char text[256];
+    snprintf(text, sizeof text,
+             "cluster 3\nmode manual\nset pre-vote %s\ntimeout n1\nsettle\n"
+             "reconfigure {n1 n2} via n1\nsettle\nreconfigure {n1} via n1\nsettle\n"
+             "propose n1 \"x=1\"\nliveness within 20s\n",
+             pre_vote);
     struct scenario s;
     struct scenario_errors errors;
     cr_assert(scenario_parse(text, strlen(text), &s, &errors));
-    struct shrink_result r = shrink_with_driver("mutant:C10", &s);
+    return shrink_with_driver("mutant:C10", &s);
+}
+
+/* Goal: a scenario has fewer than three voters if that makes it much shorter. */
+Test(shrink, one_voter_is_enough_if_that_is_much_shorter) {
+    struct shrink_result r = shrink_sole_leader("on");
     cr_expect(strstr(r.text, "cluster 1\n") != NULL, "%s", r.text);
+    shrink_result_free(&r);
+}
+
+/* Goal: a scenario keeps its variant, so that it fits the known entry of its finding. Method: without
+ * pre-vote, the removed nodes keep deposing the leader, which a cluster of one cannot show. */
+Test(shrink, the_variant_of_a_signature_stays) {
+    struct shrink_result r = shrink_sole_leader("off");
+    cr_expect_str_eq(r.failure->name, "progress/not-converged/replication@leaders-deposed");
     shrink_result_free(&r);
 }
 
