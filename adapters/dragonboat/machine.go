@@ -17,7 +17,8 @@ type machine struct {
 // apply is slow for one command in eight, so that committed entries queue up.
 func (m *machine) apply(e sm.Entry) {
 	host := m.node.host
-	if delay := time.Duration(host.Option("apply-delay-ms")) * time.Millisecond; delay > 0 && host.Rand().Intn(8) == 0 {
+	delay := time.Duration(host.Option("apply-delay-ms")) * time.Millisecond
+	if delay > 0 && !m.node.isOverloaded() && host.Rand().Intn(8) == 0 {
 		time.Sleep(delay)
 	}
 	m.applied = e.Index

@@ -49,6 +49,9 @@ type node struct {
 	replica  *replica // It is nil until the replica has started.
 	store    store
 
+	reportedCommit  uint64 // These two are those of the last status.
+	reportedMembers raftsim.Members
+
 	hasRemoved bool // A removal of a file is not durable yet.
 
 	onMessages raftio.MessageHandler

@@ -109,10 +109,19 @@ func (n *node) Status() raftsim.Status {
 	} else {
 		_, s.Last = r.log.GetRange()
 	}
-	// An only voter commits an entry as it appends it, but applies it only once it is saved.
-	if commit := min(*r.commit, max(s.Base, n.store.entries.Last())); commit > n.firstEntries() {
-		s.Commit = commit
+	s.Commit = min(*r.commit, max(s.Base, n.store.entries.Last())) // An entry is applied only once it is saved.
+	if s.Role == raftsim.Leader && s.Commit < *r.commit {
+		// An only voter commits an entry as it appends it. That commit is reported once it is saved,
+		// and not after a second voter that the replica has added meanwhile.
+		s.Commit = max(n.reportedCommit, n.store.commit, s.Base)
+		if s.Members.Voters.Len() > 1 {
+			s.Members = n.reportedMembers
+		}
 	}
+	if s.Commit <= n.firstEntries() {
+		s.Commit = 0
+	}
+	n.reportedCommit, n.reportedMembers = s.Commit, s.Members
 	if s.Role == raftsim.Leader {
 		for _, peers := range []reflect.Value{r.voters, r.nonVotings} {
 			for i := peers.MapRange(); i.Next(); {

@@ -15,6 +15,7 @@ import (
 type store struct {
 	raftio.ILogDB
 	entries raftsim.SparseLog[pb.Entry]
+	commit  uint64
 }
 
 type storeFactory struct{ store *store }
@@ -30,6 +31,7 @@ func (f storeFactory) Create(c config.NodeHostConfig, callback config.LogDBCallb
 // ReadRaftState is called once, when the replica starts.
 func (s *store) ReadRaftState(shard, replica, snapshotIndex uint64) (raftio.RaftState, error) {
 	state, err := s.ILogDB.ReadRaftState(shard, replica, snapshotIndex)
+	s.commit = state.State.Commit
 	if err != nil || state.EntryCount == 0 {
 		return state, err
 	}
@@ -47,6 +49,7 @@ func (s *store) SaveRaftState(updates []pb.Update, worker uint64) error {
 			s.entries = nil
 		}
 		s.add(u.EntriesToSave)
+		s.commit = max(s.commit, u.Commit) // It is 0 if the state has not changed.
 	}
 	return nil
 }
