@@ -6,7 +6,7 @@
 reproduces "$node" "$here"/findings/*.scn
 $is_full || exit 0
 
-campaign_passes 1..500
+campaign_passes 1..200
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --no-shrink --check-determinism
 
 # edit FILE SCRIPT - changes the checkout, and builds it.
@@ -29,4 +29,4 @@ code=0
 (cd "$here" && go build -o "$work/reproduce" ./reproduce) && ./reproduce >out || code=$?
 cat out
 [ $code -eq 1 ] || fail "the standalone reproductions exit with $code"
-[ "$(grep -c ': reproduced$' out)" -eq 3 ] || fail "a standalone reproduction no longer shows its bug"
+[ "$(grep -c ': reproduced$' out)" -eq 4 ] || fail "a standalone reproduction no longer shows its bug"

@@ -1,5 +1,6 @@
-// This program reproduces three bugs of dragonboat without raftsim, through its public API and in real time.
-// The disks are the library's strict in-memory file systems, which can lose all that is not synced.
+// This program reproduces three bugs of dragonboat, one of them in two ways, without raftsim,
+// through its public API and in real time. The disks are the library's strict in-memory file systems,
+// which can lose all that is not synced.
 // It exits with 1 if it reproduces a bug, and with 2 if it cannot set one up.
 package main
 
@@ -22,7 +23,7 @@ func main() {
 	for _, bug := range []struct {
 		name string
 		run  func() bool
-	}{{"commit-before-sync", commitBeforeSync}, {"unsynced-log", unsyncedLog}, {"torn-record", tornRecord}} {
+	}{{"commit-before-sync", commitBeforeSync}, {"unsynced-log", unsyncedLog}, {"forgotten-vote", forgottenVote}, {"torn-record", tornRecord}} {
 		if bug.run() {
 			fmt.Printf("%s: reproduced\n", bug.name)
 			code = 1
@@ -67,6 +68,27 @@ func unsyncedLog() bool {
 	await("the sync of the next term", s.files.isHanging.Load)
 	s.disk.ResetToSyncedState()
 	return failsToStart(s)
+}
+
+// forgottenVote has the same cause. The lost record is the one that the index names as the replica's state,
+// so Tan returns an empty state, and the replica votes again in a term whose vote was durable.
+func forgottenVote() bool {
+	s := newServer(1, tan.Factory)
+	s.hasCandidates = true
+	must(s.start())
+	await("the vote for replica 2", func() bool { return s.grants(2, 2) })
+	s.files.shouldHang.Store(true)
+	s.grants(2, 3) // The process crashes before it has synced this vote, and so before it replies.
+	await("the sync of the next term", s.files.isHanging.Load)
+	must(s.start())
+	s.files.shouldHang.Store(true)
+	s.disk.ResetToSyncedState()
+	must(s.start())
+	isGranted := s.grants(3, 2)
+	if isGranted {
+		fmt.Println("  replica 1 has voted for both 2 and 3 in term 2")
+	}
+	return isGranted
 }
 
 // tornRecord loses one sector of a record that was never synced or acknowledged.

@@ -20,12 +20,14 @@ import (
 
 const shard, sectorSize = 1, 512
 
-// server 1 is the only voter. Any other joins as a non-voting replica.
+// server 1 is a voter. Any other joins as a non-voting replica.
 type server struct {
 	id      uint64
 	address string
 	logDB   config.LogDBFactory
 	disk    *vfs.MemFS
+
+	hasCandidates bool // Replicas 2 and 3 are voters too, and this one starts no election. See grants.
 
 	// Each start replaces these.
 	host    *dragonboat.NodeHost
@@ -62,8 +64,12 @@ func (s *server) start() (err error) {
 	if !isJoining {
 		first[s.id] = s.address
 	}
+	electionTicks := uint64(10)
+	if s.hasCandidates {
+		first[2], first[3], electionTicks = candidateAddress(2), candidateAddress(3), 100_000
+	}
 	return s.host.StartReplica(first, isJoining, func(_, _ uint64) sm.IStateMachine { return s.machine },
-		config.Config{ShardID: shard, ReplicaID: s.id, ElectionRTT: 10, HeartbeatRTT: 1, CheckQuorum: true, IsNonVoting: isJoining})
+		config.Config{ShardID: shard, ReplicaID: s.id, ElectionRTT: electionTicks, HeartbeatRTT: 1, CheckQuorum: true, IsNonVoting: isJoining})
 }
 
 func (s *server) commit(command string) {
@@ -84,6 +90,26 @@ func (s *server) crashDuring(command string) {
 	_, err := s.host.Propose(s.host.GetNoOPSession(shard), []byte(command), time.Second)
 	must(err)
 	await("the sync of the command", s.files.isHanging.Load)
+}
+
+func candidateAddress(id uint64) string { return fmt.Sprint("candidate", id) }
+
+// grants sends the vote request of a candidate whose log has only the three entries that add the voters.
+// It returns false if the server refuses, or does not reply within a second.
+func (s *server) grants(candidate, term uint64) bool {
+	replies := make(chan pb.Message, 1)
+	handlers.Store(candidateAddress(candidate), raftio.MessageHandler(func(b pb.MessageBatch) { replies <- b.Requests[0] }))
+	time.Sleep(200 * time.Millisecond) // The replica finishes its start.
+	must(connection(s.address).SendMessageBatch(pb.MessageBatch{
+		DeploymentId: 1, BinVer: raftio.TransportBinVersion, SourceAddress: candidateAddress(candidate),
+		Requests: []pb.Message{{Type: pb.RequestVote, ShardID: shard, From: candidate, To: s.id, Term: term, LogTerm: 1, LogIndex: 3}},
+	}))
+	select {
+	case m := <-replies:
+		return m.Type == pb.RequestVoteResp && m.Term == term && !m.Reject
+	case <-time.After(time.Second):
+		return false
+	}
 }
 
 func (s *server) hasApplied(command string) bool { return slices.Contains(s.machine.list(), command) }
