@@ -21,6 +21,10 @@ $is_full || exit 0
 
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --profile calm --seeds 1..2 --check-determinism
 campaign_passes 1..500
+# Long delays and short elections let a reply outlive two leaders.
+expect 1 match-not-durable@never-stored run --node "$node" --seeds 1..200 --nodes 5 --profile lossy --check match-truth --no-shrink \
+    --set delay-max=400ms --set election-timeout=40ms..80ms --set client=10ms --set batch-max=8 --set compact-after=128 \
+    --set compaction-entries=5000 --set compaction-seconds=300
 # A forwarded command counts as refused when the leader changes.
 injected_bug_is_found 1..500 adapter.py 's/^REFUSALS = /&FAIL_REASON.LEADER_CHANGED, /' acknowledged/refused-but-executed
 
@@ -30,5 +34,5 @@ cp -R "$node.d/pysyncobj" changed
 sed -i '/if self.__raftMatchIndex\[node\] >= commitIdx:/,/break/s/count <= /count < /' changed/pysyncobj/syncobj.py
 ! cmp -s changed/pysyncobj/syncobj.py "$node.d/pysyncobj/syncobj.py" || fail "the edit no longer applies to syncobj.py"
 "$here/build.sh" half --path changed
-expect 1 "needs 'any snapshot'" run --node ./half --known "$here/known.txt" --seeds 1..500 --no-shrink
+expect 1 "needs 'voters>=5'" run --node ./half --known "$here/known.txt" --seeds 1..500 --no-shrink
 older_findings_reproduce
