@@ -61,8 +61,7 @@ has shrunk.scn "set voters-min 2"
 
 # ---- settings that a requirement would override ----
 
-export DECLARE=1
-WATCH=1
+export WATCH=1 DECLARE=1
 rejects "requires links=tcp" run --node ./node.so --set links=datagrams
 WATCH=2
 rejects "--set ids=again: './node.so' requires ids=once" run --node ./node.so --set ids=again
