@@ -1,6 +1,6 @@
 //! The library's three RPCs. It sets their timeouts itself.
 use crate::options::{Options, RpcError};
-use crate::{decode, encode, store::Store, Raft, Types, Vote};
+use crate::{decode, encode, store::Store, Entry, Raft, Types, Vote};
 use openraft::error::{Infallible, InstallSnapshotError, RPCError, RaftError, RemoteError};
 use openraft::error::{NetworkError, PayloadTooLarge, Unreachable};
 use openraft::network::{Backoff, RPCOption};
@@ -40,10 +40,11 @@ impl RaftNetwork<Types> for Peer {
         self.call(Request::Vote(r), option).await
     }
     async fn append_entries(&mut self, mut r: Append, option: RPCOption) -> Reply<AppendEntriesResponse<u32>> {
-        let half = r.entries.len() / 2;
-        if half > 0 && self.options.append_bytes_max.is_some_and(|max| encode(&r).len() > max) {
-            return Err(PayloadTooLarge::new_entries_hint(half as u64).into());
+        let count = self.options.append_bytes_max.map(|max| fitting_count(&r.entries, max));
+        if let Some(count) = count.filter(|&count| count < r.entries.len()) {
+            return Err(PayloadTooLarge::new_entries_hint(count as u64).into());
         }
+        let half = r.entries.len() / 2;
         if half == 0 || !self.options.partial_appends {
             return self.call(Request::Append(r), option).await;
         }
@@ -86,6 +87,16 @@ impl Peer {
         };
         Ok(decode::<Result<T, _>>(&reply).map_err(|error| RemoteError::new(self.target, error))?)
     }
+}
+
+/// The count is exact, because each retry waits for `read-delay-ms`, and many of them would look like a wait for a heartbeat.
+fn fitting_count(entries: &[Entry], bytes_max: usize) -> usize {
+    let mut bytes = 0;
+    let fitting = entries.iter().take_while(|entry| {
+        bytes += encode(entry).len();
+        bytes <= bytes_max
+    });
+    fitting.count().max(1)
 }
 
 fn promise(vote: Vote) -> Option<Promise> {
