@@ -6,7 +6,7 @@
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-expect 0 '3 passed' replay "$here/change-resumes-late.scn" "$here/equal-vote.scn" "$here/snapshot-replaces-log.scn" --node "$node"
+expect 0 '4 passed' replay "$here"/*.scn --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --check-determinism
 
 # The main branch is a workspace, whose crates inherit its version.
@@ -21,8 +21,7 @@ $is_full || exit 0
 campaign_passes 1..2000
 # The library does not wait until its vote is durable.
 injected_bug_is_found 1..200 src/store.rs 's/self.save(Record::Vote(\*vote)).await/Ok(drop(self.save(Record::Vote(*vote))))/' promise-durable/
-example_reproduces early_purge
-example_reproduces snapshot_with_gap
+for example in early_purge snapshot_with_gap spliced_log; do example_reproduces $example; done
 older_findings_reproduce
 
 # A yanked release builds, and one that does not exist is refused.

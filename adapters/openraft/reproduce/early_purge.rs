@@ -3,22 +3,22 @@
 //! The library passes the snapshot to the task of the state machine, and purges without waiting for
 //! it. The source of 0.10 waits. Run it with `cargo run --example early_purge`; it uses only
 //! openraft and Tokio.
-mod follower;
+mod node;
 
 use std::time::Duration;
 
 fn main() {
-    let store = follower::Store::default();
+    let store = node::Store::new(vec![Default::default()]);
     store.0.borrow_mut().is_slow = true;
     // The end of this runtime is the crash.
-    follower::run(async {
-        let raft = follower::start(&store).await.unwrap();
-        let install = raft.install_snapshot(follower::chunk(0, b"x=1;", true));
+    node::run(async {
+        let raft = node::start(2, &store).await.unwrap();
+        let install = raft.install_snapshot(node::chunk(0, b"x=1;", true));
         tokio::time::timeout(Duration::from_millis(100), install).await.unwrap_err();
     });
     println!("the snapshot is not stored, and the log is purged up to {:?}", store.0.borrow().purged);
-    follower::run(async {
-        match follower::start(&store).await {
+    node::run(async {
+        match node::start(2, &store).await {
             Ok(_) => println!("the follower starts again"),
             Err(error) => println!("reproduced: the follower cannot start: {error}"),
         }

@@ -1,8 +1,8 @@
-//! A follower with one committed entry. Its store and its network have only what the programs need.
+//! A node that has voted for node 1 in term 1, and has committed entry 0. Its store and its network have only what the programs need.
 use openraft::error::{Fatal, InstallSnapshotError, RPCError, RaftError};
 use openraft::{network::RPCOption, raft::*, storage::*};
 use openraft::{CommittedLeaderId, Config, Entry, LogId, RaftNetwork, RaftNetworkFactory, StoredMembership, Vote};
-use std::{cell::RefCell, future::Future, io::Cursor, rc::Rc};
+use std::{cell::RefCell, future::pending, future::Future, io::Cursor, ops::RangeBounds, rc::Rc, time::Duration};
 
 openraft::declare_raft_types!(pub Types: R = (), Node = ());
 type Stored<T> = Result<T, openraft::StorageError<u64>>;
@@ -11,24 +11,34 @@ type Data = Box<Cursor<Vec<u8>>>;
 
 #[derive(Default)]
 pub struct Disk {
+    pub log: Vec<Entry<Types>>,
     pub purged: Option<LogId<u64>>,
     pub snapshot: Vec<u8>,
     /// The write of a snapshot does not end.
     pub is_slow: bool,
+    pub read_delay: Duration,
+    /// The requests that node 3 has accepted. No other peer replies.
+    pub sent: Vec<AppendEntriesRequest<Types>>,
 }
 
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub struct Store(pub Rc<RefCell<Disk>>);
 
-struct Network;
+struct Network(u64, Store);
+
+impl Store {
+    pub fn new(log: Vec<Entry<Types>>) -> Self {
+        Self(Rc::new(Disk { log, ..Default::default() }.into()))
+    }
+}
 
 pub fn run(main: impl Future<Output = ()>) {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build().unwrap();
     tokio::task::LocalSet::new().block_on(&runtime, main);
 }
 
-pub async fn start(store: &Store) -> Result<Raft<Types>, Fatal<u64>> {
-    Raft::new(2, Config::default().into(), Network, store.clone(), store.clone()).await
+pub async fn start(id: u64, store: &Store) -> Result<Raft<Types>, Fatal<u64>> {
+    Raft::new(id, Config::default().into(), Network(0, store.clone()), store.clone(), store.clone()).await
 }
 
 /// Returns a chunk of the leader's snapshot of entry 5.
@@ -43,7 +53,7 @@ impl RaftStateMachine<Types> for Store {
 
     async fn install_snapshot(&mut self, _: &SnapshotMeta<u64, ()>, data: Data) -> Stored<()> {
         if self.0.borrow().is_slow {
-            std::future::pending::<()>().await;
+            pending::<()>().await;
         }
         self.0.borrow_mut().snapshot = data.into_inner();
         Ok(())
@@ -72,8 +82,10 @@ impl RaftSnapshotBuilder<Types> for Store {
 }
 
 impl RaftLogReader<Types> for Store {
-    async fn try_get_log_entries<R>(&mut self, _: R) -> Stored<Vec<Entry<Types>>> {
-        Ok(Vec::from_iter(self.0.borrow().purged.is_none().then(Entry::default)))
+    async fn try_get_log_entries<R: RangeBounds<u64>>(&mut self, range: R) -> Stored<Vec<Entry<Types>>> {
+        let delay = self.0.borrow().read_delay;
+        tokio::time::sleep(delay).await;
+        Ok(self.0.borrow().log.iter().filter(|entry| range.contains(&entry.log_id.index)).cloned().collect())
     }
 }
 
@@ -84,8 +96,8 @@ impl RaftLogStorage<Types> for Store {
         self.clone()
     }
     async fn get_log_state(&mut self) -> Stored<LogState<Types>> {
-        let last_purged_log_id = self.0.borrow().purged;
-        Ok(LogState { last_purged_log_id, last_log_id: Some(last_purged_log_id.unwrap_or_default()) })
+        let Disk { log, purged, .. } = &*self.0.borrow();
+        Ok(LogState { last_purged_log_id: *purged, last_log_id: log.last().map(|entry| entry.log_id).or(*purged) })
     }
     async fn read_vote(&mut self) -> Stored<Option<Vote<u64>>> {
         Ok(Some(Vote::new_committed(1, 1)))
@@ -94,38 +106,46 @@ impl RaftLogStorage<Types> for Store {
         Ok(Some(LogId::default()))
     }
     async fn purge(&mut self, id: LogId<u64>) -> Stored<()> {
+        self.0.borrow_mut().log.retain(|entry| entry.log_id.index > id.index);
         self.0.borrow_mut().purged = Some(id);
         Ok(())
     }
     async fn save_vote(&mut self, _: &Vote<u64>) -> Stored<()> {
-        unreachable!()
+        Ok(())
     }
-    async fn append<I>(&mut self, _: I, _: LogFlushed<Types>) -> Stored<()> {
-        unreachable!()
+    async fn append<I: IntoIterator<Item = Entry<Types>>>(&mut self, new: I, flushed: LogFlushed<Types>) -> Stored<()> {
+        self.0.borrow_mut().log.extend(new);
+        flushed.log_io_completed(Ok(()));
+        Ok(())
     }
-    async fn truncate(&mut self, _: LogId<u64>) -> Stored<()> {
-        unreachable!()
+    async fn truncate(&mut self, id: LogId<u64>) -> Stored<()> {
+        self.0.borrow_mut().log.retain(|entry| entry.log_id.index < id.index);
+        Ok(())
     }
 }
 
 impl RaftNetworkFactory<Types> for Network {
     type Network = Self;
 
-    async fn new_client(&mut self, _: u64, _: &()) -> Self {
-        Network
+    async fn new_client(&mut self, target: u64, _: &()) -> Self {
+        Network(target, self.1.clone())
     }
 }
 
 impl RaftNetwork<Types> for Network {
     async fn vote(&mut self, _: VoteRequest<u64>, _: RPCOption) -> Reply<VoteResponse<u64>> {
-        unreachable!()
+        pending().await
     }
     async fn append_entries(
         &mut self,
-        _: AppendEntriesRequest<Types>,
+        request: AppendEntriesRequest<Types>,
         _: RPCOption,
     ) -> Reply<AppendEntriesResponse<u64>> {
-        unreachable!()
+        if self.0 != 3 {
+            return pending().await;
+        }
+        self.1 .0.borrow_mut().sent.push(request);
+        Ok(AppendEntriesResponse::Success)
     }
     async fn install_snapshot(
         &mut self,

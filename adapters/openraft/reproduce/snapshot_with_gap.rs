@@ -4,19 +4,19 @@
 //! a late copy of the first chunk begins the same snapshot again, and the library then accepts any
 //! offset. This has not been reported upstream. Run it with `cargo run --example snapshot_with_gap`;
 //! it uses only openraft and Tokio.
-mod follower;
+mod node;
 
 const SNAPSHOT: &[u8] = b"x=1;y=2;z=3;";
 const CHUNK_SIZE: usize = 4;
 
 fn main() {
-    follower::run(async {
-        let store = follower::Store::default();
-        let raft = follower::start(&store).await.unwrap();
+    node::run(async {
+        let store = node::Store::new(vec![Default::default()]);
+        let raft = node::start(2, &store).await.unwrap();
         // The late copy of chunk 0, and then the leader's next chunk.
         for number in [0, 2] {
             let (offset, end) = (number * CHUNK_SIZE, (number + 1) * CHUNK_SIZE);
-            let chunk = follower::chunk(offset, &SNAPSHOT[offset..end], end == SNAPSHOT.len());
+            let chunk = node::chunk(offset, &SNAPSHOT[offset..end], end == SNAPSHOT.len());
             println!("chunk {number} is accepted: {}", raft.install_snapshot(chunk).await.is_ok());
         }
         let installed = &store.0.borrow().snapshot;
