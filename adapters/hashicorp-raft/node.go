@@ -39,6 +39,8 @@ type node struct {
 	verifiesReads bool
 	barrierTerm   uint64 // The last term in which this node has applied a barrier.
 
+	failedSnapshots int // Each doubles the timeout of the next InstallSnapshot.
+
 	restoresItself bool
 	applyDelay     time.Duration
 	appliedAt      time.Time // The end of the last delay.

@@ -24,7 +24,11 @@ func (n *node) message(kind string, request any, data []byte, at position) gorou
 }
 
 func (n *node) call(to raft.ServerID, kind string, request, reply any, data ...byte) error {
-	body, err := n.host.Call(raftsim.ParseID(to), n.message(kind, request, data, position{}), callTimeout)
+	limit := callTimeout
+	if kind == "snapshot" {
+		limit <<= min(n.failedSnapshots, 3) // raftsim lets an installation take up to 2 s.
+	}
+	body, err := n.host.Call(raftsim.ParseID(to), n.message(kind, request, data, position{}), limit)
 	if err == nil {
 		decode(body, &reply)
 	}
@@ -106,7 +110,11 @@ func (n *node) TimeoutNow(to raft.ServerID, _ raft.ServerAddress, q *raft.Timeou
 
 func (n *node) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, q *raft.InstallSnapshotRequest,
 	r *raft.InstallSnapshotResponse, data io.Reader) error {
-	return n.call(to, "snapshot", q, r, raftsim.Get(io.ReadAll(data))...)
+	err := n.call(to, "snapshot", q, r, raftsim.Get(io.ReadAll(data))...)
+	if err != nil {
+		n.failedSnapshots++
+	}
+	return err
 }
 
 func name(id raftsim.ID) (raft.ServerID, raft.ServerAddress) {
