@@ -17,13 +17,14 @@ var roles = [...]raftsim.Role{
 }
 
 func (n *node) Status() raftsim.Status {
-	s, base := n.raft.BasicStatus(), n.stored.Metadata
-	if n.isAsync || s.RaftState == raft.StateLeader { // Others may commit entries that they have yet to save.
+	s, base, last := n.raft.BasicStatus(), n.stored.Metadata, raftsim.Get(n.log.LastIndex())
+	// Others may commit entries that they have yet to save. Before 3.6, so may a leader that is the only voter.
+	if n.isAsync || (s.RaftState == raft.StateLeader && val(s.Commit) <= last) {
 		n.machine.Commit(val(s.Commit))
 	}
 	status := raftsim.Status{
 		Role: roles[s.RaftState], Term: val(s.Term), Vote: val(s.Vote), Leader: s.Lead, Transfer: s.LeadTransferee,
-		Commit: n.machine.Committed(), Base: val(base.Index), BaseTerm: val(base.Term), Last: raftsim.Get(n.log.LastIndex()),
+		Commit: n.machine.Committed(), Base: val(base.Index), BaseTerm: val(base.Term), Last: last,
 		Members: members(n.conf),
 	}
 	if s.RaftState == raft.StateLeader {
