@@ -69,7 +69,7 @@ finds() {
 }
 finds 1 leader-completeness/vote-for-stale-log raft.go 's/lastIdx > req.LastLogIndex/false \&\& &/'
 # These two have the signatures of known findings, but not their conditions.
-finds 1 read-quorum/leader-not-confirmed@replies-missing raft.go 's/v.quorumSize = r.quorumSize()/v.quorumSize = max(r.quorumSize()-1, 1)/'
+finds 1 read-quorum/leader-not-confirmed@replies-missing raft.go 's/v.quorumSize = r.quorumSize()/&; if v.quorumSize > 1 { v.quorumSize-- }/'
 finds 3 progress/not-converged/replication@snapshots-repeat replication.go '/StoreUint64(&s.nextIndex, meta.Index+1)/d'
 
 code=0
