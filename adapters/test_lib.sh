@@ -71,7 +71,7 @@ injected_bug_is_found() {
     sed -i -e "$3" "injected/adapters/$name/$2"
     ! cmp -s "$here/$2" "injected/adapters/$name/$2" || fail "the edit no longer applies to $2"
     _other=$(cd injected && adapters/build.sh "$name")
-    # The bug may also change what the scenarios of the entries show, which would make them stale.
-    cut -d '|' -f 1,2 "$here/known.txt" >injected/known.txt
+    # The bug may also change what the scenarios of the entries show, which would make them stale. The conditions stay.
+    sed -E 's/^([^|]*\|[^|]*\|)[^|]*/\1 /' "$here/known.txt" >injected/known.txt
     expect 1 "$4" run --node "injected/$_other" --known injected/known.txt --seeds "$1" --no-shrink
 }
