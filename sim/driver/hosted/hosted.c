@@ -40,6 +40,12 @@ static const struct disk_driver *reset(struct cluster *c) {
 
 /* ---- the calls of one step ---- */
 
+static bool has_only_log_lines(const struct instance *in, uint32_t first, uint32_t end) {
+    for (uint32_t i = first; i < end; i++)
+        if (in->calls.items[i].type != CALL_LOG) return false;
+    return true;
+}
+
 /* Returns the end of the calls that one step carries out. Log lines do not count, because a traced
  * run must take the same steps. */
 static uint32_t find_end(const struct instance *in, bool is_restore_slow) {
@@ -54,7 +60,9 @@ static uint32_t find_end(const struct instance *in, bool is_restore_slow) {
             break;
         end++;
         if (call->type == CALL_SYNC && call->u.sync.is_blocking) break;
-        if (call->type == CALL_RESTORE && is_restore_slow) break;
+        if (call->type == CALL_RESTORE && is_restore_slow &&
+            !has_only_log_lines(in, end, in->calls.count))
+            break;
     }
     return end;
 }
@@ -179,8 +187,7 @@ static void start(struct cluster *c, node_id id, const struct node_config *optio
 static bool is_idle(const struct cluster *c, node_id id, const struct instance *in, uint32_t first,
                     const struct node_event *event) {
     const struct node_view *before = &c->before, *after = cluster_view(c, id);
-    for (uint32_t i = first; i < in->next; i++)
-        if (in->calls.items[i].type != CALL_LOG) return false;
+    if (!has_only_log_lines(in, first, in->next)) return false;
     if (event->type != NODE_TIMEOUT && in->awaited == 0) return false;
     return before->role == after->role && before->term == after->term;
 }
