@@ -167,7 +167,7 @@ type parallel struct {
 }
 
 func TestAdviceIsGivenOnlyWhereItWorks(t *testing.T) {
-	newParallel := func(vote, _ int) any { return &parallel{votedFor: vote, commitIndex: 3} }
+	newParallel := func(vote, _ int) any { return &parallel{votedFor: vote, commitIndex: 3, log: []any{}, terms: []int{}} }
 	for want, build := range map[string]func(vote, base int) any{
 		"can read only one slice of structs": newParallel,
 		"were not at their indexes in log":   edited(func(f *flat) { f.log = entriesAfter(0) }),
