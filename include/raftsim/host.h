@@ -74,6 +74,15 @@ struct host_promise {
 
 enum host_open { HOST_CREATE = 1, HOST_EXCLUSIVE = 2, HOST_TRUNCATE = 4, HOST_APPEND = 8 };
 
+struct host_stat {
+    /* Above 0, and equal for all names of a file, also after renames and restarts. Like the number of
+     * an inode, it may be given to a new file once this one is gone. */
+    uint64_t id;
+    uint64_t size;  /* 0 for a directory. */
+    uint32_t links; /* The number of its names: 0 if it is only open, and 1 for a directory. */
+    bool is_directory;
+};
+
 /* With HOST_TASKS: how to run the node's tasks, such as goroutines, during one event. */
 struct host_schedule {
     uint32_t seed;        /* Selects among runnable tasks. 0: first in, first out. */
@@ -140,6 +149,14 @@ struct host {
     /* No sync of this node has failed, also before its restarts. Otherwise its files may show bytes
      * that no later sync makes durable, so recovery must write them again. */
     bool all_syncs_succeeded;
+
+    /* Call these only with HOST_EXTENDED_FILES: an older raftsim rejects that declaration, and lacks
+     * them. link() gives a file a further name, and sync() makes all its names durable.
+     * sync_directory_async() ends with synced(token), in one order with sync_async(). */
+    int (*stat)(struct host *, const char *path, struct host_stat *out);
+    int (*fstat)(struct host *, int file, struct host_stat *out);
+    int (*link)(struct host *, const char *from, const char *to);
+    int (*sync_directory_async)(struct host *, const char *path, uint64_t token);
 };
 
 enum host_role { HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER };
@@ -197,7 +214,9 @@ enum host_capability {
     /* With config.check_quorum, a leader whose syncs do not complete steps down or blocks, so the
      * others make progress although its disk hangs for ever. */
     HOST_HUNG_DISKS = 65536,
-    HOST_OPTIONS = 131072 /* It has `options`, and obeys config.options. */
+    HOST_OPTIONS = 131072, /* It has `options`, and obeys config.options. */
+    HOST_EXTENDED_FILES =
+        262144 /* It may call stat(), fstat(), link() and sync_directory_async(). */
 };
 enum host_requirement {
     HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */

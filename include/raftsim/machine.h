@@ -113,6 +113,15 @@ enum machine_open_flag {
     MACHINE_APPEND = 8
 };
 
+struct machine_stat {
+    /* Above 0, and equal for all names of a file, also after renames and restarts. Like the number of
+     * an inode, it may be given to a new file once this one is gone. */
+    uint64_t id;
+    uint64_t size;  /* 0 for a directory. */
+    uint32_t links; /* The number of its names: 0 if it is only open, and 1 for a directory. */
+    bool is_directory;
+};
+
 /* The directory of a machine, valid from open() until stop(), in which every change fails with EIO,
  * as the process has already crashed. The calls are those of host.h. Paths are relative, and a result
  * below 0 is a negated errno. */
@@ -134,6 +143,12 @@ struct machine_host {
     /* Copies the nth name (from 0, sorted) of a directory. Returns its length, or 0 at the end. */
     int (*list)(struct machine_host *, const char *path, uint32_t nth, char *name, size_t size);
     int (*lock)(struct machine_host *, int file); /* Exclusive, until close() or a crash. */
+
+    /* Without MACHINE_EXTENDED_FILES these fail with ENOSYS. An older raftsim rejects that
+     * declaration, and lacks them. */
+    int (*stat)(struct machine_host *, const char *path, struct machine_stat *out);
+    int (*fstat)(struct machine_host *, int file, struct machine_stat *out);
+    int (*link)(struct machine_host *, const char *from, const char *to);
 };
 
 /* Capabilities. The simulator requires only those that the machine declares. */
@@ -144,7 +159,8 @@ enum machine_support {
     MACHINE_HAS_RETRIES = 1,
     MACHINE_HAS_ALL = 1, /* All capabilities of a machine without files. */
     /* The machine has files, and no crash undoes an apply() or load() that has returned. */
-    MACHINE_IS_DURABLE = 2
+    MACHINE_IS_DURABLE = 2,
+    MACHINE_EXTENDED_FILES = 4 /* The machine may call stat(), fstat() and link(). */
 };
 
 /* A function that writes into a buffer of `max` bytes returns the full size of its result, as

@@ -159,6 +159,19 @@ static int on_rename(struct host *h, const char *from, const char *to) {
     return files_rename(fake(h)->files, from, to);
 }
 
+static int on_link(struct host *h, const char *from, const char *to) {
+    print(h, "link %s %s\n", from, to);
+    return files_link(fake(h)->files, from, to);
+}
+
+static int on_stat(struct host *h, const char *path, struct host_stat *out) {
+    return files_stat(fake(h)->files, path, out);
+}
+
+static int on_fstat(struct host *h, int file, struct host_stat *out) {
+    return files_fstat(fake(h)->files, file, out);
+}
+
 static int on_unlink(struct host *h, const char *path) {
     if (fake(h)->is_verbose) print(h, "unlink %s\n", path);
     return files_unlink(fake(h)->files, path);
@@ -209,6 +222,12 @@ static int on_sync_directory(struct host *h, const char *path) {
     return complete(h, files_sync_directory(fake(h)->files, path, &sync), &sync);
 }
 
+static int on_sync_directory_async(struct host *h, const char *path, uint64_t token) {
+    struct files_sync sync;
+    print(h, "sync_directory_async %s" U "\n", path, token);
+    return complete(h, files_sync_directory(fake(h)->files, path, &sync), &sync);
+}
+
 /* ---- the host ---- */
 
 void fake_open(struct fake_host *f, FILE *transcript) {
@@ -241,7 +260,11 @@ void fake_open(struct fake_host *f, FILE *transcript) {
                             .mkdir = on_mkdir,
                             .list = on_list,
                             .lock = on_lock,
-                            .all_syncs_succeeded = true};
+                            .all_syncs_succeeded = true,
+                            .stat = on_stat,
+                            .fstat = on_fstat,
+                            .link = on_link,
+                            .sync_directory_async = on_sync_directory_async};
 }
 
 void fake_close(struct fake_host *f) {

@@ -152,7 +152,9 @@ MESSAGE(CONTRACT, HOST_FLOOD, "host-flood", 0, \
 MESSAGE(CONTRACT, HOST_CALL_IN_STATUS, "host-call-in-status", 0, \
     "{node} called {field}() outside of an event, but status() and entry() may only read files, log and panic") \
 MESSAGE(CONTRACT, HOST_NO_SYNCED, "host-no-synced", 0, \
-    "{node} called sync_async(), but has no function synced()") \
+    "{node} called {field}(), but has no function synced()") \
+MESSAGE(CONTRACT, HOST_UNDECLARED_CALL, "host-undeclared-call", 0, \
+    "{node} called {field}(), but does not declare HOST_EXTENDED_FILES") \
 MESSAGE(CONTRACT, HOST_NO_NODE, "host-no-node", 0, \
     "start() returned no node for {node}") \
 MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", 0, \

@@ -80,6 +80,13 @@ void undecided_update(struct files *f, const struct file_operation *operation, b
 
 /* ---- corruption ---- */
 
+/* The file with the nth current name. A file with links has only one of them here, and the others
+ * give INODE_NONE, which is empty. */
+static uint32_t nth_file(const struct files *f, uint32_t nth) {
+    const uint32_t file = file_of(f, f->sorted[nth]);
+    return inodes_next_name(f, file, INODE_NONE) == f->sorted[nth] ? file : INODE_NONE;
+}
+
 static uint32_t count_sectors(const struct files *f, uint32_t inode) {
     const size_t size = f->inodes[inode].contents[IMAGE_CURRENT].size;
     return (uint32_t)((size + FILES_SECTOR - 1) / FILES_SECTOR);
@@ -88,24 +95,24 @@ static uint32_t count_sectors(const struct files *f, uint32_t inode) {
 uint32_t files_sector_count(const struct files *f, const char *path) {
     if (path != NULL) return count_sectors(f, file_calls_find(f, path));
     uint32_t count = 0;
-    for (uint32_t i = 0; i < f->name_count; i++) count += count_sectors(f, f->sorted[i]);
+    for (uint32_t i = 0; i < f->name_count; i++) count += count_sectors(f, nth_file(f, i));
     return count;
 }
 
 struct files_place files_sector(const struct files *f, const char *path, uint32_t nth) {
     assert(nth < files_sector_count(f, path));
     if (path != NULL) return (struct files_place){file_calls_find(f, path), nth};
-    const uint32_t *inode = f->sorted;
-    for (; nth >= count_sectors(f, *inode); inode++) nth -= count_sectors(f, *inode);
-    return (struct files_place){*inode, nth};
+    uint32_t i = 0;
+    for (; nth >= count_sectors(f, nth_file(f, i)); i++) nth -= count_sectors(f, nth_file(f, i));
+    return (struct files_place){nth_file(f, i), nth};
 }
 
 uint32_t files_end_of_largest(const struct files *f) {
     uint32_t count = 0, end = 0;
     size_t largest = 0;
     for (uint32_t i = 0; i < f->name_count; i++) {
-        const size_t size = f->inodes[f->sorted[i]].contents[IMAGE_CURRENT].size;
-        count += count_sectors(f, f->sorted[i]);
+        const size_t size = f->inodes[nth_file(f, i)].contents[IMAGE_CURRENT].size;
+        count += count_sectors(f, nth_file(f, i));
         if (size <= largest) continue;
         largest = size;
         end = count;
@@ -115,7 +122,7 @@ uint32_t files_end_of_largest(const struct files *f) {
 
 void files_describe(const struct files *f, struct files_place place, struct text *out) {
     const size_t start = (size_t)place.sector * FILES_SECTOR;
-    inodes_add_path(f, place.inode, out);
+    inodes_add_file(f, place.inode, out);
     text_add(out, " bytes %zu..%zu", start, start + sector_size(f, IMAGE_CURRENT, place));
 }
 

@@ -80,7 +80,7 @@ static int resolve_directory(const struct files *f, const char *path) {
 
 uint32_t file_calls_find(const struct files *f, const char *path) {
     struct place place;
-    return resolve(f, path, &place) < 0 ? INODE_NONE : place.inode;
+    return resolve(f, path, &place) < 0 ? INODE_NONE : file_of(f, place.inode);
 }
 
 /* ---- names ---- */
@@ -138,6 +138,19 @@ int files_mkdir(struct files *f, const char *path) {
     return place.inode == INODE_NONE ? create(f, &place, true) : -EEXIST;
 }
 
+int files_link(struct files *f, const char *from, const char *to) {
+    struct place source, target;
+    int error = resolve(f, from, &source);
+    if (error >= 0) error = source.inode == INODE_NONE ? -ENOENT : resolve(f, to, &target);
+    if (error < 0) return error;
+    if (target.inode != INODE_NONE) return -EEXIST;
+    if (target.has_slash) return -ENOENT;
+    if (f->inodes[source.inode].is_directory) return -EPERM;
+    error = create(f, &target, false);
+    if (error == 0) inodes_link(f, target.inode, file_of(f, source.inode));
+    return error;
+}
+
 static bool has_children(const struct files *f, uint32_t inode) {
     return nth_child(f, inode, "", 0) != INODE_NONE;
 }
@@ -161,7 +174,7 @@ int files_rename(struct files *f, const char *from, const char *to) {
     if (source.name.parent == INODE_NONE || target.name.parent == INODE_NONE) return -EINVAL;
     const bool is_directory = f->inodes[source.inode].is_directory;
     if (target.has_slash && !is_directory) return -ENOTDIR;
-    if (source.inode == target.inode) return 0;
+    if (file_of(f, source.inode) == file_of(f, target.inode)) return 0;
     for (uint32_t i = target.name.parent; i != INODE_ROOT;
          i = f->inodes[i].names[IMAGE_CURRENT].parent)
         if (i == source.inode) return -EINVAL; /* A directory cannot move into itself. */
@@ -185,6 +198,24 @@ int files_list(struct files *f, const char *path, uint32_t nth, char *name, size
     return (int)length;
 }
 
+static int describe(const struct files *f, uint32_t file, struct host_stat *out) {
+    if (out == NULL) return -EFAULT;
+    const struct inode *n = &f->inodes[file];
+    *out = (struct host_stat){.id = file,
+                              .size = n->contents[IMAGE_CURRENT].size,
+                              .links = file == INODE_ROOT,
+                              .is_directory = n->is_directory};
+    for (uint32_t i = INODE_NONE; (i = inodes_next_name(f, file, i)) != INODE_NONE;) out->links++;
+    return 0;
+}
+
+int files_stat(struct files *f, const char *path, struct host_stat *out) {
+    struct place place;
+    const int error = resolve(f, path, &place);
+    if (error < 0) return error;
+    return place.inode == INODE_NONE ? -ENOENT : describe(f, file_of(f, place.inode), out);
+}
+
 /* ---- open files ---- */
 
 static const char size_limit[] = "256 MiB in one file";
@@ -203,6 +234,7 @@ int files_open(struct files *f, const char *path, uint32_t flags) {
     struct place place;
     int error = resolve(f, path, &place);
     if (error < 0) return error;
+    place.inode = file_of(f, place.inode);
     uint32_t slot = 0;
     while (slot < f->open_count && f->open[slot].inode != INODE_NONE) slot++;
     if (slot == FILES_OPEN_MAX) return fail_at_limit(f, EMFILE, "256 open files");
@@ -245,6 +277,11 @@ int files_lock(struct files *f, int file) {
 int64_t files_size(struct files *f, int file) {
     const uint32_t inode = inode_of(f, file);
     return inode == INODE_NONE ? -EBADF : (int64_t)f->inodes[inode].contents[IMAGE_CURRENT].size;
+}
+
+int files_fstat(struct files *f, int file, struct host_stat *out) {
+    const uint32_t inode = inode_of(f, file);
+    return inode == INODE_NONE ? -EBADF : describe(f, inode, out);
 }
 
 static bool take_failure(struct files *f, enum files_call call) {
@@ -313,13 +350,22 @@ static bool has_queued_names(const struct files *f, uint32_t directory) {
     return false;
 }
 
+/* The last unsynced operation that has given the file one of its names, or 0. */
+static uint64_t file_named_by(const struct files *f, uint32_t file) {
+    uint64_t last = f->inodes[file].named_by;
+    if (f->inodes[file].link_count == 0) return last;
+    for (uint32_t i = INODE_NONE; (i = inodes_next_name(f, file, i)) != INODE_NONE;)
+        if (f->inodes[i].named_by > last) last = f->inodes[i].named_by;
+    return last;
+}
+
 int files_sync_file(struct files *f, int file, struct files_sync *out) {
     const uint32_t inode = inode_of(f, file);
     if (inode == INODE_NONE) return -EBADF;
     *out = (struct files_sync){.last = f->last, .inode = inode};
     const bool has_changes = has_queued(f, inode, out->last);
     out->has_failed = has_changes && take_failure(f, FILES_SYNC);
-    if (!out->has_failed && !f->model.has_strict_names) out->last_name = f->inodes[inode].named_by;
+    if (!out->has_failed && !f->model.has_strict_names) out->last_name = file_named_by(f, inode);
     return has_changes || has_queued(f, INODE_NAMES, out->last_name);
 }
 

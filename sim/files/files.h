@@ -23,6 +23,7 @@
 
 #include "choice.h"
 
+struct host_stat;
 struct text;
 
 enum {
@@ -31,7 +32,7 @@ enum {
     FILES_TEARS_MAX = 32,        /* In one crash. */
     FILES_UNDECIDED_MAX = 256,   /* Sectors; a failed sync makes any further ones durable. */
     FILES_PATH_MAX = 255,        /* Bytes; ENAMETOOLONG above. */
-    FILES_NAMES_MAX = 1024,      /* Files and directories; ENOSPC above. */
+    FILES_NAMES_MAX = 1024,      /* Of files and directories; ENOSPC above. */
     FILES_OPEN_MAX = 256,        /* EMFILE above. */
     FILES_BYTES_MAX = 256 << 20, /* In the current image and the journal; ENOSPC above. */
     FILES_UNSYNCED_MAX = 1024    /* See files_limit(). */
@@ -68,6 +69,9 @@ int files_unlink(struct files *f, const char *path);
 int files_mkdir(struct files *f, const char *path);
 int files_list(struct files *f, const char *path, uint32_t nth, char *name, size_t size);
 int files_lock(struct files *f, int file);
+int files_stat(struct files *f, const char *path, struct host_stat *out);
+int files_fstat(struct files *f, int file, struct host_stat *out);
+int files_link(struct files *f, const char *from, const char *to);
 
 /* Names the limit that has made a call fail since the last question, or returns NULL. */
 const char *files_take_limit(struct files *f);
@@ -78,7 +82,7 @@ const char *files_take_limit(struct files *f);
 uint64_t files_last(const struct files *f);
 
 /* The operations up to `last` that change the contents of one file, and all changes of names up to
- * the one that gave the file its name. A directory sync covers all changes of names up to `last`;
+ * the last one that gave the file a name. A directory sync covers all changes of names up to `last`;
  * with strict names only those in that directory, and those that they depend on. */
 struct files_sync {
     uint64_t last;

@@ -34,7 +34,8 @@ static void reset_inode(struct inode *n) {
     }
     n->queued.size = n->queued_start = n->peak = 0;
     n->named_by = 0;
-    n->first = n->last = n->references = 0;
+    n->first = n->last = n->references = n->link_count = 0;
+    n->linked = INODE_NONE;
     n->locked_by = 0;
     n->is_directory = false;
 }
@@ -97,16 +98,15 @@ void files_end_faults(struct files *f) {
 
 static void insert_name(struct files *f, uint32_t inode);
 
-static void copy_inode(struct inode *to, const struct inode *from, enum image source) {
-    const struct file_bytes *contents = &from->contents[source];
+static void copy_contents(struct files *f, uint32_t inode, const struct file_bytes *contents) {
+    struct inode *to = &f->inodes[inode];
     for (int image = 0; image < IMAGE_COUNT; image++) {
         file_bytes_reserve(&to->contents[image], contents->size);
         if (contents->size > 0) memcpy(to->contents[image].bytes, contents->bytes, contents->size);
         to->contents[image].size = contents->size;
-        to->names[image] = from->names[source];
     }
+    f->used_bytes += contents->size - to->peak; /* A file with links is copied for each name. */
     to->peak = contents->size;
-    to->is_directory = from->is_directory;
 }
 
 static bool has_path(const struct files *f, enum image image, uint32_t inode) {
@@ -119,11 +119,15 @@ void files_copy(struct files *to, const struct files *from, bool is_durable) {
     const enum image source = is_durable ? IMAGE_DURABLE : IMAGE_CURRENT;
     files_clear(to);
     grow_inodes(to, from->inode_count);
+    for (uint32_t i = INODE_ROOT + 1; i < from->inode_count; i++) reset_inode(&to->inodes[i]);
     for (uint32_t i = INODE_ROOT + 1; i < from->inode_count; i++) {
-        reset_inode(&to->inodes[i]);
         if (!has_path(from, source, i)) continue;
-        copy_inode(&to->inodes[i], &from->inodes[i], source);
-        to->used_bytes += to->inodes[i].peak;
+        const uint32_t file = file_of(from, i);
+        if (file != i) inodes_link(to, i, file);
+        copy_contents(to, file, &from->inodes[file].contents[source]);
+        for (int image = 0; image < IMAGE_COUNT; image++)
+            to->inodes[i].names[image] = from->inodes[i].names[source];
+        to->inodes[i].is_directory = from->inodes[i].is_directory;
         insert_name(to, i);
     }
     to->inode_count = from->inode_count;
@@ -144,14 +148,35 @@ uint32_t inodes_find_free(struct files *f) {
     return i;
 }
 
+void inodes_link(struct files *f, uint32_t link, uint32_t file) {
+    f->inodes[link].linked = file;
+    f->inodes[file].references++;
+    f->inodes[file].link_count++;
+}
+
+uint32_t inodes_next_name(const struct files *f, uint32_t file, uint32_t previous) {
+    const bool has_links = f->inodes[file].link_count > 0;
+    const uint32_t first = previous == INODE_NONE && !has_links ? file : previous + 1;
+    const uint32_t end = has_links ? f->inode_count : file + 1;
+    for (uint32_t i = first; i < end; i++)
+        if (file_of(f, i) == file && f->inodes[i].names[IMAGE_CURRENT].parent != INODE_NONE)
+            return i;
+    return INODE_NONE;
+}
+
+/* A link that becomes free drops its reference to its file. */
 void inodes_release(struct files *f, uint32_t inode) {
-    struct inode *n = &f->inodes[inode];
-    assert(n->references > 0);
-    n->references--;
-    if (!is_free(n)) return;
-    f->used_bytes -= n->peak;
-    undecided_drop(f, inode, 0, UINT32_MAX);
-    reset_inode(n);
+    while (inode != INODE_NONE) {
+        struct inode *n = &f->inodes[inode];
+        assert(n->references > 0);
+        n->references--;
+        if (!is_free(n)) return;
+        f->used_bytes -= n->peak;
+        undecided_drop(f, inode, 0, UINT32_MAX);
+        inode = n->linked;
+        if (inode != INODE_NONE) f->inodes[inode].link_count--;
+        reset_inode(n);
+    }
 }
 
 uint32_t inodes_search(const struct files *f, uint32_t parent, const char *text) {
@@ -225,6 +250,11 @@ void inodes_add_path(const struct files *f, uint32_t inode, struct text *out) {
         text_add_printable(out, f->inodes[chain[depth]].names[IMAGE_CURRENT].text);
         if (depth > 0) text_add(out, "/");
     }
+}
+
+void inodes_add_file(const struct files *f, uint32_t file, struct text *out) {
+    const uint32_t named = inodes_next_name(f, file, INODE_NONE);
+    inodes_add_path(f, named != INODE_NONE ? named : file, out);
 }
 
 static void extend(struct file_bytes *b, size_t size) {

@@ -2,8 +2,11 @@
  * (durability), power_loss.c (crashes), bad_sectors.c (failed syncs and corruption) and inodes.c
  * (storage and names).
  *
- * There are no hard links, so an inode holds its own name. It holds its name and its contents once
- * for each image. Every operation is in two lists: the journal, and the queue of its inode. A sync
+ * An inode holds one name and its contents, each once for each image. A further name of a file is a
+ * link: an inode without contents that refers to the file, and keeps it alive after the file has lost
+ * its own name. Changes of names treat a link like any other inode.
+ *
+ * Every operation is in two lists: the journal, and the queue of its inode. A sync
  * therefore touches only what it covers. Changes of names share the queue of INODE_NAMES.
  *
  * A change of names is never durable without the earlier ones in its `directories`, nor without those
@@ -37,7 +40,9 @@ struct inode {
     uint64_t named_by;    /* The operation that gave it its current name; 0: that is durable. */
     uint64_t marked_in;   /* The last pass over the journal that has marked this directory. */
     uint32_t first, last; /* Its queue, as indexes of operations; 0 is none. */
-    uint32_t references;  /* Open files, and operations in the journal. */
+    uint32_t references;  /* Open files, links, and operations in the journal. */
+    uint32_t linked;      /* Of a link: its file, which is no link. Otherwise INODE_NONE. */
+    uint32_t link_count;  /* The links to it that are not free. */
     int locked_by;        /* An open file, or 0. */
     bool is_directory;
     struct file_name names[IMAGE_COUNT];
@@ -108,6 +113,11 @@ void file_bytes_reserve(struct file_bytes *b, size_t capacity);
 
 /* Returns a free inode. Pointers to inodes become invalid. */
 uint32_t inodes_find_free(struct files *f);
+/* Makes a new inode a link to a file. */
+void inodes_link(struct files *f, uint32_t link, uint32_t file);
+/* Iterates over the inodes that hold a current name of a file. INODE_NONE is before the first one and
+ * after the last one. */
+uint32_t inodes_next_name(const struct files *f, uint32_t file, uint32_t previous);
 /* Drops a reference. */
 void inodes_release(struct files *f, uint32_t inode);
 /* Carries out an operation on one image. It cannot fail, because journal_add() has made room. */
@@ -121,10 +131,12 @@ void inodes_revert_names(struct files *f, uint32_t first_operation);
 void inodes_remove_orphans(struct files *f);
 /* Adds the current path of an inode. */
 void inodes_add_path(const struct files *f, uint32_t inode, struct text *out);
+/* Adds a current path of a file, which may be that of a link. */
+void inodes_add_file(const struct files *f, uint32_t file, struct text *out);
 
 /* ---- file_calls.c ---- */
 
-/* Returns INODE_NONE if there is no such path. */
+/* Returns the file or directory, or INODE_NONE if there is no such path. */
 uint32_t file_calls_find(const struct files *f, const char *path);
 
 /* ---- bad_sectors.c ---- */
@@ -147,6 +159,11 @@ uint32_t journal_issued(const struct files *f, uint64_t issued);
 void journal_undo(struct files *f, uint64_t last);
 /* Undoes the newest operation, which is a write, except for its first `size` bytes. */
 void journal_shorten(struct files *f, uint32_t size);
+
+/* The inode with the contents that belong to this one's name. */
+static inline uint32_t file_of(const struct files *f, uint32_t inode) {
+    return f->inodes[inode].linked != INODE_NONE ? f->inodes[inode].linked : inode;
+}
 
 static inline struct inode *queue_of(const struct files *f,
                                      const struct file_operation *operation) {

@@ -84,7 +84,7 @@ static void report_bytes(struct loss_report *r, const struct file_operation *wri
         count_lost(r);
         r->words = r->range.words;
     } else if (begin_item(r)) {
-        inodes_add_path(r->files, write->inode, &r->words);
+        inodes_add_file(r->files, write->inode, &r->words);
         text_add(&r->words, " bytes %u..", write->offset);
         r->range.inode = write->inode;
         r->range.is_garbage = is_garbage;
@@ -107,9 +107,13 @@ static void report_change(struct loss_report *r, const struct file_operation *op
         text_add_printable(&r->words, (const char *)data);
         return;
     }
-    if (operation->change == FILE_NAME) text_add(&r->words, "the removal of ");
-    inodes_add_path(r->files, operation->inode, &r->words);
-    if (operation->change == FILE_RESIZE) text_add(&r->words, " size %u", operation->offset);
+    if (operation->change == FILE_NAME) {
+        text_add(&r->words, "the removal of ");
+        inodes_add_path(r->files, operation->inode, &r->words);
+    } else {
+        inodes_add_file(r->files, operation->inode, &r->words);
+        text_add(&r->words, " size %u", operation->offset);
+    }
 }
 
 static void report_undecided(struct loss_report *r, const struct undecided *u) {
@@ -390,7 +394,7 @@ uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept) {
     const struct file_operation *write = &f->operations[f->operations[0].older];
     const uint32_t end = (first_sector(write) + sector - 1) * FILES_SECTOR;
     struct text words = text_begin(f->lost, sizeof f->lost);
-    inodes_add_path(f, write->inode, &words);
+    inodes_add_file(f, write->inode, &words);
     text_add(&words, " bytes %u..%u of the write in progress", end, write->offset + write->size);
     journal_shorten(f, end - write->offset);
     return 1;

@@ -385,6 +385,36 @@ static int file_list(struct host *host, const char *path, uint32_t nth, char *na
 
 static int file_lock(struct host *host, int file) { return files_lock(files_of(host), file); }
 
+/* An older raftsim would crash at such a call, unless the declaration makes it refuse the node. */
+static bool is_declared(struct host *host, const char *function) {
+    struct calls *c = (struct calls *)host;
+    return require(c, c->has_extended_files, function, 0, MESSAGE_HOST_UNDECLARED_CALL);
+}
+
+static int file_stat(struct host *host, const char *path, struct host_stat *out) {
+    return is_declared(host, "stat") ? files_stat(files_of(host), path, out) : -ENOSYS;
+}
+
+static int file_fstat(struct host *host, int file, struct host_stat *out) {
+    return is_declared(host, "fstat") ? files_fstat(files_of(host), file, out) : -ENOSYS;
+}
+
+static int file_link(struct host *host, const char *from, const char *to) {
+    if (!is_declared(host, "link")) return -ENOSYS;
+    struct calls *c = enter(host, "link");
+    return c == NULL ? -EIO : (int)note_file(c, files_link(c->files, from, to));
+}
+
+static int file_sync_directory_async(struct host *host, const char *path, uint64_t token) {
+    static const char function[] = "sync_directory_async";
+    if (!is_declared(host, function)) return -ENOSYS;
+    struct calls *c = enter(host, function);
+    struct sync_request sync = {.token = token};
+    if (c == NULL || !require(c, c->has_synced, function, token, MESSAGE_HOST_NO_SYNCED))
+        return -EIO;
+    return add_sync(c, files_sync_directory(c->files, path, &sync.what), &sync);
+}
+
 /* ---- all of them ---- */
 
 void calls_init(struct calls *c) {
@@ -413,7 +443,11 @@ void calls_init(struct calls *c) {
                             .mkdir = file_mkdir,
                             .list = file_list,
                             .lock = file_lock,
-                            .all_syncs_succeeded = true};
+                            .all_syncs_succeeded = true,
+                            .stat = file_stat,
+                            .fstat = file_fstat,
+                            .link = file_link,
+                            .sync_directory_async = file_sync_directory_async};
     c->files = files_new();
     grow(c);
 }

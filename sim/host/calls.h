@@ -72,6 +72,7 @@ struct calls {
     uint32_t id, node_count;
     bool is_tracing, has_synced; /* The node has a function synced(). */
     bool handles_errors;         /* It declares HOST_FILE_ERRORS. */
+    bool has_extended_files;     /* It declares HOST_EXTENDED_FILES. */
     bool has_eio, has_enospc;    /* It has got this injected error since its start. */
     bool has_halted;             /* It has panicked over such an error, which is an exit at once. */
     struct payload_sizes sizes;

@@ -91,6 +91,8 @@ static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
         pipe_reject(o->reader, "this raftsim has version %d of the protocol", PROTOCOL_VERSION);
     impl->level = pipe_number32(o, "level?");
     impl->capabilities = pipe_flags(o, "capabilities?", capabilities);
+    /* A program need not declare these calls, because an older raftsim rejects each by its name. */
+    impl->capabilities |= HOST_EXTENDED_FILES;
     impl->requirements = pipe_flags(o, "requirements?", requirements);
     impl->variations = pipe_flags(o, "variations?", variations);
     impl->command_max = pipe_number32(o, "command_max?");

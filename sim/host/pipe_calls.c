@@ -14,7 +14,8 @@
 /* clang-format off */
 #define RESULT_CALLS(X) \
     X(pwrite) X(sync) X(snapshot) X(open) X(close) X(lock) X(pread) X(size) X(truncate) \
-    X(allocate) X(sync_async) X(sync_directory) X(unlink) X(mkdir) X(rename) X(list)
+    X(allocate) X(sync_async) X(sync_directory) X(unlink) X(mkdir) X(rename) X(list) \
+    X(stat) X(fstat) X(link) X(sync_directory_async)
 /* clang-format on */
 
 /* ---- calls without a result ---- */
@@ -180,9 +181,40 @@ static int64_t call_pwrite(const struct call *c) {
     return result;
 }
 
-static int64_t call_rename(const struct call *c) {
+static int64_t on_two_paths(const struct call *c,
+                            int (*function)(struct host *, const char *, const char *)) {
     const char *from = pipe_string(c->o, "from"), *to = pipe_string(c->o, "to");
-    return pipe_object_close(c->o) ? c->h->rename(c->h, from, to) : 0;
+    return pipe_object_close(c->o) ? function(c->h, from, to) : 0;
+}
+
+static int64_t call_rename(const struct call *c) { return on_two_paths(c, c->h->rename); }
+static int64_t call_link(const struct call *c) { return on_two_paths(c, c->h->link); }
+
+static int64_t call_sync_directory_async(const struct call *c) {
+    const char *path = pipe_string(c->o, "path");
+    uint64_t token = pipe_number(c->o, "token");
+    return pipe_object_close(c->o) ? c->h->sync_directory_async(c->h, path, token) : 0;
+}
+
+static int answer_stat(const struct call *c, int result, const struct host_stat *s) {
+    if (result < 0) return result;
+    pipe_put_number(c->answer, "id", s->id);
+    pipe_put_number(c->answer, "size", s->size);
+    pipe_put_number(c->answer, "links", s->links);
+    pipe_put_bool(c->answer, "is_directory", s->is_directory);
+    return 0;
+}
+
+static int64_t call_stat(const struct call *c) {
+    struct host_stat s;
+    const char *path = pipe_string(c->o, "path");
+    return pipe_object_close(c->o) ? answer_stat(c, c->h->stat(c->h, path, &s), &s) : 0;
+}
+
+static int64_t call_fstat(const struct call *c) {
+    struct host_stat s;
+    int file = file_of(c);
+    return pipe_object_close(c->o) ? answer_stat(c, c->h->fstat(c->h, file, &s), &s) : 0;
 }
 
 static int64_t call_list(const struct call *c) {

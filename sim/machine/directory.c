@@ -26,7 +26,7 @@ struct operation {
 struct directory {
     struct machine_host host; /* First, because its functions receive this member. */
     struct files *files;
-    bool is_frozen, has_named_limit;
+    bool is_frozen, has_named_limit, has_extended_files;
     const char *function;    /* Of the last call. */
     uint64_t issued_before;  /* files_last() before it. */
     struct arena operations; /* Its struct operation, in order. */
@@ -123,9 +123,35 @@ static int file_list(struct machine_host *h, const char *path, uint32_t nth, cha
 
 static int file_lock(struct machine_host *h, int file) { return files_lock(files_of(h), file); }
 
+static bool is_extended(struct machine_host *h) {
+    return ((struct directory *)h)->has_extended_files;
+}
+
+static int convert_stat(int result, const struct host_stat *s, struct machine_stat *out) {
+    if (result < 0) return result;
+    if (out == NULL) return -EFAULT;
+    *out = (struct machine_stat){s->id, s->size, s->links, s->is_directory};
+    return 0;
+}
+
+static int file_stat(struct machine_host *h, const char *path, struct machine_stat *out) {
+    struct host_stat s;
+    return is_extended(h) ? convert_stat(files_stat(files_of(h), path, &s), &s, out) : -ENOSYS;
+}
+
+static int file_fstat(struct machine_host *h, int file, struct machine_stat *out) {
+    struct host_stat s;
+    return is_extended(h) ? convert_stat(files_fstat(files_of(h), file, &s), &s, out) : -ENOSYS;
+}
+
+static int file_link(struct machine_host *h, const char *from, const char *to) {
+    if (!is_extended(h)) return -ENOSYS;
+    return is_frozen(h) ? -EIO : (int)changed(h, files_link(files_of(h), from, to));
+}
+
 /* ---- the directory ---- */
 
-struct directory *directory_new(uint32_t node) {
+struct directory *directory_new(uint32_t node, uint32_t supports) {
     struct directory *d = calloc(1, sizeof *d);
     if (d == NULL) return NULL;
     d->host = (struct machine_host){.node = node,
@@ -142,7 +168,11 @@ struct directory *directory_new(uint32_t node) {
                                     .unlink = file_unlink,
                                     .mkdir = file_mkdir,
                                     .list = file_list,
-                                    .lock = file_lock};
+                                    .lock = file_lock,
+                                    .stat = file_stat,
+                                    .fstat = file_fstat,
+                                    .link = file_link};
+    d->has_extended_files = (supports & MACHINE_EXTENDED_FILES) != 0;
     d->files = files_new();
     return d;
 }

@@ -32,8 +32,8 @@ struct directory_crashes {
 
 struct directory;
 
-/* NULL: there is no memory. */
-struct directory *directory_new(uint32_t node);
+/* `supports` is that of the machine. NULL: there is no memory. */
+struct directory *directory_new(uint32_t node, uint32_t supports);
 void directory_free(struct directory *d);
 void directory_set_model(struct directory *d, struct files_model model);
 /* Removes all files. REQUIRES: the machine does not run. */

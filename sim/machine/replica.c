@@ -14,7 +14,8 @@ static size_t memory_size(const struct machine_impl *impl) {
 bool replica_prepare(struct replica *p, const struct machine_impl *impl, uint32_t node) {
     p->impl = impl;
     if (p->memory == NULL) p->memory = aligned_alloc(ALIGNMENT, memory_size(impl));
-    if (p->directory == NULL && impl->open != NULL) p->directory = directory_new(node);
+    if (p->directory == NULL && impl->open != NULL)
+        p->directory = directory_new(node, impl->supports);
     return p->memory != NULL && (p->directory != NULL || impl->open == NULL);
 }
 

@@ -73,6 +73,7 @@ static const struct flag capabilities[] = {{HOST_SNAPSHOTS, 0},
                                            {HOST_RECOVERY, 0},
                                            {HOST_HUNG_DISKS, NODE_HAS_PENDING_WRITES},
                                            {HOST_OPTIONS, 0},
+                                           {HOST_EXTENDED_FILES, 0},
                                            {0}};
 static const struct flag requirements[] = {{HOST_ORDERED_LINKS, NODE_NEEDS_TCP},
                                            {HOST_FRESH_IDS, NODE_NEEDS_NEW_IDS},

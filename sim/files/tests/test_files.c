@@ -183,6 +183,124 @@ Test(files, power_loss_takes_what_a_process_crash_has_left) {
     cr_expect_str_eq(text_of("a"), "one");
 }
 
+static struct host_stat stat_of(const char *path) {
+    struct host_stat s;
+    cr_assert_eq(files_stat(f, path, &s), 0, "%s", path);
+    return s;
+}
+
+static void sync_directory(const char *path) {
+    struct files_sync sync;
+    cr_assert_eq(files_sync_directory(f, path, &sync), 1);
+    files_complete(f, &sync);
+}
+
+Test(files, a_file_keeps_its_id) {
+    files_mkdir(f, "d");
+    const int file = create("a", "one");
+    const struct host_stat first = stat_of("a"), directory = stat_of("d/"), root = stat_of("d/..");
+    cr_expect(first.size == 3 && first.links == 1 && !first.is_directory);
+    cr_expect(directory.size == 0 && directory.links == 1 && directory.is_directory);
+    cr_expect(root.id > 0 && root.links == 1 && root.is_directory);
+    cr_expect(first.id != directory.id && first.id != root.id && directory.id != root.id);
+    files_rename(f, "a", "d/b");
+    sync_file(file);
+    lose_power();
+    cr_expect_eq(stat_of("d/b").id, first.id);
+
+    struct host_stat s;
+    const int removed = files_open(f, "d/b", 0);
+    files_unlink(f, "d/b");
+    cr_assert_eq(files_fstat(f, removed, &s), 0);
+    cr_expect(s.id == first.id && s.links == 0 && s.size == 3);
+    cr_expect_eq(files_stat(f, "d/b", &s), -ENOENT);
+    cr_expect_eq(files_stat(f, "d", NULL), -EFAULT);
+    cr_expect_eq(files_fstat(f, removed + 1, &s), -EBADF);
+}
+
+Test(files, links_share_contents_and_locks) {
+    files_mkdir(f, "d");
+    const int file = create("a", "one");
+    cr_expect_eq(files_link(f, "none", "b"), -ENOENT);
+    cr_expect_eq(files_link(f, "a", "b/"), -ENOENT);
+    cr_expect_eq(files_link(f, "a", "d"), -EEXIST);
+    cr_expect_eq(files_link(f, "d", "b"), -EPERM);
+    cr_assert_eq(files_link(f, "a", "b"), 0);
+    cr_assert_eq(files_link(f, "b", "d/c"), 0);
+    cr_expect(stat_of("d/c").id == stat_of("a").id && stat_of("b").links == 3);
+    cr_expect_eq(files_lock(f, file), 0);
+    cr_expect_eq(files_lock(f, create("d/c", "other")), -EAGAIN);
+    cr_expect_str_eq(text_of("a"), "other");
+    cr_expect_eq(files_sector_count(f, NULL), 1);
+    cr_expect_eq(files_rename(f, "a", "b"), 0);
+    cr_expect_eq(stat_of("a").links, 3);
+    files_unlink(f, "a");
+    files_unlink(f, "b");
+    cr_expect_eq(stat_of("d/c").links, 1);
+    cr_expect_eq(files_sector(f, NULL, 0).inode, stat_of("d/c").id);
+    cr_expect_eq(files_sector_count(f, "d/c"), 1);
+}
+
+Test(files, a_power_loss_treats_a_link_like_a_creation) {
+    sync_file(create("a", "one"));
+    files_link(f, "a", "b");
+    lose_power();
+    cr_expect_str_eq(files_lost(f), "the new name b");
+    cr_expect(stat_of("a").links == 1 && strcmp(text_of("b"), "(none)") == 0);
+
+    files_link(f, "a", "b");
+    sync_file(files_open(f, "a", 0));
+    files_unlink(f, "a");
+    sync_directory(".");
+    files_pwrite(f, files_open(f, "b", 0), "two", 3, 0);
+    files_link(f, "b", "c");
+    sync_directory(".");
+    files_unlink(f, "c");
+    lose_power();
+    cr_expect_str_eq(files_lost(f), "b bytes 0..3; the removal of c");
+    cr_expect_str_eq(text_of("c"), "one");
+    cr_expect_eq(stat_of("b").links, 2);
+}
+
+Test(files, a_sync_saves_all_names_unless_they_are_strict) {
+    for (int is_strict = 0; is_strict < 2; is_strict++) {
+        files_clear(f);
+        files_set_model(f, (struct files_model){.has_strict_names = is_strict});
+        const int file = create("a", "one");
+        files_link(f, "a", "b");
+        sync_file(file);
+        lose_power();
+        cr_expect_str_eq(text_of("b"), is_strict ? "(none)" : "one");
+    }
+}
+
+Test(files, a_link_outlives_the_lost_directory_of_its_file) {
+    struct files *const original = f, *const copy = files_new();
+    files_set_model(f, (struct files_model){.has_strict_names = true});
+    files_mkdir(f, "e");
+    sync_directory(".");
+    files_mkdir(f, "d");
+    sync_file(create("d/a", "one"));
+    sync_directory("d");
+    files_link(f, "d/a", "e/b");
+    files_link(f, "d/a", "e/c");
+    sync_directory("e");
+    files_copy(copy, f, true);
+    lose_power();
+    for (int i = 0; i < 2; i++) {
+        f = i == 0 ? copy : original;
+        cr_expect_str_eq(text_of("d/a"), "(none)");
+        cr_expect_str_eq(text_of("e/b"), "one");
+        cr_expect_eq(stat_of("e/c").links, 2);
+        cr_expect_eq(f->used_bytes, 3);
+        files_unlink(f, "e/b");
+        files_unlink(f, "e/c");
+        sync_directory("e");
+        cr_expect_eq(f->used_bytes, 0);
+    }
+    files_free(copy);
+}
+
 static size_t capacity(void) {
     size_t sum = f->inode_capacity + f->operation_capacity;
     for (uint32_t i = 0; i < f->inode_capacity; i++)
