@@ -19,7 +19,9 @@ var roles = [...]raftsim.Role{
 func (n *node) Status() raftsim.Status {
 	s, base, last := n.raft.BasicStatus(), n.stored.Metadata, raftsim.Get(n.log.LastIndex())
 	// Others may commit entries that they have yet to save. Before 3.6, so may a leader that is the only voter.
-	if n.isAsync || (s.RaftState == raft.StateLeader && val(s.Commit) <= last) {
+	// A candidate reports the commit index that it has recovered, which would otherwise look like its commit as a leader.
+	isSavedCandidate := s.RaftState == raft.StateCandidate && val(s.Term) == val(n.hard.Term)
+	if n.isAsync || ((s.RaftState == raft.StateLeader || isSavedCandidate) && val(s.Commit) <= last) {
 		n.machine.Commit(val(s.Commit))
 	}
 	status := raftsim.Status{

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
 	"raftsim"
 )
 
@@ -100,7 +101,10 @@ func (n *node) save(ready raft.Ready) bool {
 	if hasState {
 		n.hard = ready.HardState
 	}
-	n.restore(ready.Snapshot)
+	if n.restore(ready.Snapshot); !raft.IsEmptySnap(ready.Snapshot) {
+		// The library adopted the snapshot's configuration when it arrived, and may have applied an older change to it since.
+		n.conf = (&tracker.ProgressTracker{Config: n.raft.Status().Config}).ConfState()
+	}
 	write(n.log, ready.Snapshot, ready.Entries)
 	if !n.showsOnlySynced {
 		write(n.storage.MemoryStorage, ready.Snapshot, ready.Entries)
