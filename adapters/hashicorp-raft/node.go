@@ -16,7 +16,7 @@ const timeout, callTimeout = 200 * time.Millisecond, 400 * time.Millisecond
 func init() {
 	goroutines.Register(raftsim.Declaration{
 		Level:        3,
-		Capabilities: raftsim.Snapshots | raftsim.Membership | raftsim.Reads | raftsim.Transfers | raftsim.CheckQuorum | preVote,
+		Capabilities: raftsim.Snapshots | raftsim.Membership | raftsim.Reads | raftsim.Transfers | raftsim.CheckQuorum | raftsim.FileErrors | preVote,
 		Requirements: raftsim.EqualOptions, // The leader's lease cannot be disabled.
 		CommandMax:   4096,
 		Options:      options,
@@ -38,6 +38,9 @@ type node struct {
 	proposer      chan bool // A lock that keeps proposals in order.
 	verifiesReads bool
 	barrierTerm   uint64 // The last term in which this node has applied a barrier.
+
+	// The library may reorder waiting calls, so a server is the subject of only one kind at a time.
+	changes, transfers [raftsim.NodeMax + 1]int
 
 	failedSnapshots int // Each doubles the timeout of the next InstallSnapshot.
 
@@ -133,9 +136,16 @@ func (n *node) Read(request uint64) {
 	}
 }
 
-// Transfer refuses a target that is not a voter, which the library leaves to its caller.
+// Transfer refuses a target that is not a voter, which the library leaves to its caller. raftsim expects
+// its own target to win, so the library may choose only if there is no other voter.
 func (n *node) Transfer(request uint64, target raftsim.ID) {
-	if !members(*n.latest).Voters.Has(target) || n.raft.LeadershipTransferToServer(name(target)).Error() != nil {
+	voters, transfer := members(*n.latest).Voters, n.raft.LeadershipTransfer
+	if server, _ := name(target); !n.isOn("transfer-without-target") || voters&^raftsim.SetOf(n.config.ID) != raftsim.SetOf(target) {
+		transfer = func() raft.Future { return n.raft.LeadershipTransferToServer(server, n.addressOf(server)) }
+	}
+	n.transfers[target]++
+	defer func() { n.transfers[target]-- }()
+	if !voters.Has(target) || n.changes[target] > 0 || transfer().Error() != nil {
 		n.host.Refuse(request, raftsim.ParseID(n.raft.Leader()))
 	}
 }
@@ -144,8 +154,15 @@ func (n *node) Transfer(request uint64, target raftsim.ID) {
 func (n *node) Change(request uint64, wanted raftsim.Members, _ bool) {
 	now, index := members(*n.latest), *n.latestIndex
 	changed := (now.Voters ^ wanted.Voters) | (now.Learners ^ wanted.Learners)
-	switch id, address := name(append(changed.IDs(), 0)[0]); {
-	case changed.Len() != 1:
+	subject := append(changed.IDs(), 0)[0]
+	n.changes[subject]++
+	defer func() { n.changes[subject]-- }()
+	id, address := name(subject)
+	if n.isOn("new-addresses") {
+		address = movedAddress(id, index)
+	}
+	switch {
+	case changed.Len() != 1 || n.transfers[subject] > 0:
 		n.host.Refuse(request, raftsim.ParseID(n.raft.Leader()))
 	case wanted.Voters&changed != 0:
 		n.reply(request, n.raft.AddVoter(id, address, index, timeout).Error())

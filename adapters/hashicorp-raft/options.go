@@ -32,6 +32,9 @@ var options = []raftsim.Option{
 	{Name: "fsm", Values: []uint64{0, batchingFSM, configurationFSM}},
 	{Name: "apply-delay-ms", Values: []uint64{0, 5, 50, 250}},
 	{Name: "verify-leader", Values: []uint64{0, 1}},
+	{Name: "transfer-without-target", Values: []uint64{0, 1}},
+	{Name: "new-addresses", Values: []uint64{0, 1}},
+	{Name: "store-errors", Values: []uint64{0, 1}},
 }
 
 const (
@@ -64,7 +67,7 @@ func (n *node) configure() *raft.Config {
 		n.restores = n.host.Option("restore-committed-logs")
 	}
 	n.isMonotonic, n.retained = n.isOn("monotonic-log-store"), int(n.host.Option("retained-snapshots"))
-	n.verifiesReads = n.isOn("verify-leader")
+	n.verifiesReads, n.returnsErrors = n.isOn("verify-leader"), n.isOn("store-errors")
 	if limit := n.duration("apply-delay-ms"); limit > 0 {
 		n.applyDelay = time.Duration(1 + n.host.Rand().Int63n(int64(limit))) // Some nodes lag behind others.
 	}

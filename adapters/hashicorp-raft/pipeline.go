@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	"raftsim"
 	"raftsim/goroutines"
 )
 
@@ -12,7 +11,7 @@ import (
 // fail after one has failed.
 type pipeline struct {
 	node     *node
-	to       raftsim.ID
+	to       raft.ServerAddress
 	next     position
 	slots    chan bool // It holds an element for each request in flight.
 	previous *future   // The last request so far.
@@ -24,13 +23,13 @@ type pipeline struct {
 // position is the place of a request in its pipeline. Other requests have the connection 0.
 type position struct{ Connection, Number uint64 }
 
-func (n *node) AppendEntriesPipeline(to raft.ServerID, _ raft.ServerAddress) (raft.AppendPipeline, error) {
+func (n *node) AppendEntriesPipeline(_ raft.ServerID, to raft.ServerAddress) (raft.AppendPipeline, error) {
 	limit := n.host.Option("rpcs-in-flight")
 	if limit == 1 {
 		return nil, raft.ErrPipelineReplicationNotSupported
 	}
 	p := &pipeline{
-		node: n, to: raftsim.ParseID(to), next: position{Connection: n.host.Rand().Uint64() | 1}, slots: make(chan bool, limit),
+		node: n, to: to, next: position{Connection: n.host.Rand().Uint64() | 1}, slots: make(chan bool, limit),
 		previous: newFuture(nil, nil), answered: make(chan raft.AppendFuture), closed: make(chan struct{}),
 	}
 	close(p.previous.done)
@@ -47,7 +46,7 @@ func (p *pipeline) AppendEntries(q *raft.AppendEntriesRequest, r *raft.AppendEnt
 		return nil, p.err
 	}
 	f, previous := newFuture(q, r), p.previous
-	pending := p.node.host.Start(p.to, p.node.message("append", q, nil, p.next))
+	pending := p.node.host.Start(ownerOf(p.to), p.node.message(p.to, "append", q, nil, p.next))
 	p.next.Number, p.previous = p.next.Number+1, f
 	go func() {
 		p.await(f, previous, pending)
@@ -69,7 +68,7 @@ func (p *pipeline) await(f, previous *future, pending *goroutines.Pending) {
 		p.err = err
 	}
 	if f.err = p.err; f.err == nil {
-		p.node.noteMatch(p.to, f.request, decode(body, f.response))
+		p.node.noteMatch(ownerOf(p.to), f.request, decode(body, f.response))
 	}
 	close(f.done)
 	<-p.slots

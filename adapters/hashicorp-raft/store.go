@@ -21,10 +21,11 @@ type store struct {
 	status     raftsim.Status
 	isAdopting bool // The library may not yet have adopted the configuration that it has stored.
 
-	isMonotonic bool
-	retained    int    // The number of snapshots.
-	restores    uint64 // The option restore-committed-logs.
-	staged      uint64 // The commit index for the next entries.
+	returnsErrors bool
+	isMonotonic   bool
+	retained      int    // The number of snapshots.
+	restores      uint64 // The option restore-committed-logs.
+	staged        uint64 // The commit index for the next entries.
 }
 
 // A record is a change, or the sum of all changes.
@@ -37,15 +38,35 @@ type record struct {
 
 func (s *store) save(change record) error {
 	s.writer <- true
-	if s.appended++; s.disk != nil && s.appended >= max(32, len(s.Entries)) { // Probes replay the file, so keep it short.
+	defer func() { <-s.writer }()
+	if last := s.Entries.Last(); s.isMonotonic && last > 0 && len(change.Entries) > 0 && change.Entries.First() != last+1 {
+		return fmt.Errorf("entry %d does not follow the last entry, %d", change.Entries.First(), last)
+	}
+	err := s.write(change)
+	if err == nil {
+		s.add(change)
+	}
+	s.updateStatus(change.Candidate != nil)
+	return err
+}
+
+// write returns an error only if nothing was stored. After any other, a restart may or may not find the
+// change, so the node ends.
+func (s *store) write(change record) error {
+	if s.disk == nil {
+		return nil
+	} else if s.appended+1 >= max(32, len(s.Entries)) { // Probes replay the file, so keep it short.
 		s.appended = 0
 		raftsim.Must(s.disk.Rewrite(encode(&s.record), encode(&change)))
-	} else if s.disk != nil {
-		raftsim.Must(cmp.Or(s.disk.Append(encode(&change)), s.disk.Sync()))
+		return nil
 	}
-	s.add(change)
-	s.updateStatus(change.Candidate != nil)
-	<-s.writer
+	err := s.disk.Append(encode(&change))
+	if err != nil && s.returnsErrors {
+		return err
+	}
+	s.appended++
+	raftsim.Must(err)
+	raftsim.Must(s.disk.Sync())
 	return nil
 }
 
@@ -89,7 +110,9 @@ func (s *store) StoreLogs(logs []*raft.Log) error {
 	for _, log := range logs {
 		change.Entries.Put(log.Index, *log)
 	}
-	return s.save(change)
+	err := s.save(change)
+	s.isAdopting = s.isAdopting && err == nil // The main loop has adopted all that it has stored before.
+	return err
 }
 
 func (s *store) IsMonotonic() bool                   { return s.isMonotonic }
@@ -151,7 +174,7 @@ func (s *store) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return nil, nil, fmt.Errorf("snapshot %s was deleted", id)
 }
 
-// updateStatus counts a vote from the second of its two writes.
+// updateStatus counts a vote from the second of its two writes, also if that has failed.
 func (s *store) updateStatus(hasVoted bool) {
 	status := raftsim.Status{Term: s.Term}
 	if s.VoteTerm == s.Term && (hasVoted || s.status.Term != s.Term || s.status.Vote != 0) {

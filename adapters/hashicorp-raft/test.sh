@@ -4,7 +4,7 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-known_bugs 40 C12 D01 S02
+known_bugs 43 C12 D01 S02
 "$raftsim" replay "$here/pre-vote-after-vote.scn" --node "$node" # This legal run must give no finding.
 expect 1 'violation monotonic' replay "$here/heartbeat-restores-vote.scn" --node "$node" --expect pass # No other check may report it first.
 "$raftsim" replay "$here/findings/1.1.0/lease-by-non-voter.scn" --node "$node" --expect pass # It is fixed in the pinned version.
@@ -76,4 +76,4 @@ code=0
 (cd "$here/reproduce" && go build -o "$work/reproduce" .) && ./reproduce >out || code=$?
 cat out
 [ $code -eq 1 ] || fail "the standalone reproductions exit with $code"
-[ "$(grep -c ': reproduced$' out)" -eq 7 ] || fail "a standalone reproduction no longer shows its bug"
+[ "$(grep -c ': reproduced$' out)" -eq 8 ] || fail "a standalone reproduction no longer shows its bug"

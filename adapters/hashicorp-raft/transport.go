@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"io"
 	"reflect"
-	"strconv"
 
 	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
@@ -13,22 +12,23 @@ import (
 	"raftsim/goroutines"
 )
 
-// requests has the types of raftsim's scenarios. A packet holds a type, a request, any snapshot and a position.
+// requests has the types of raftsim's scenarios. A packet holds a type, a request, any snapshot, a position and
+// the move that names its target's address.
 var requests = map[string]any{
 	"append": raft.AppendEntriesRequest{}, "vote": raft.RequestVoteRequest{}, "pre-vote": preVoteRequest{},
 	"snapshot": raft.InstallSnapshotRequest{}, "timeout-now": raft.TimeoutNowRequest{},
 }
 
-func (n *node) message(kind string, request any, data []byte, at position) goroutines.Message {
-	return goroutines.Message{Body: encode(kind, request, data, at), Label: n.host.Label(kind, request)}
+func (n *node) message(to raft.ServerAddress, kind string, request any, data []byte, at position) goroutines.Message {
+	return goroutines.Message{Body: encode(kind, request, data, at, moveOf(to)), Label: n.host.Label(kind, request)}
 }
 
-func (n *node) call(to raft.ServerID, kind string, request, reply any, data ...byte) error {
+func (n *node) call(to raft.ServerAddress, kind string, request, reply any, data ...byte) error {
 	limit := callTimeout
 	if kind == "snapshot" {
 		limit <<= min(n.failedSnapshots, 3) // raftsim lets an installation take up to 2 s.
 	}
-	body, err := n.host.Call(raftsim.ParseID(to), n.message(kind, request, data, position{}), limit)
+	body, err := n.host.Call(ownerOf(to), n.message(to, kind, request, data, position{}), limit)
 	if err == nil {
 		decode(body, &reply)
 	}
@@ -37,9 +37,9 @@ func (n *node) call(to raft.ServerID, kind string, request, reply any, data ...b
 
 func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok bool) {
 	kind, responses := *decode(body, new(string)), make(chan raft.RPCResponse, 1)
-	request, data, at := reflect.New(reflect.TypeOf(requests[kind])).Interface(), []byte(nil), position{}
-	raftsim.Must(cmp.Or(decoder.Decode(request), decoder.Decode(&data), decoder.Decode(&at)))
-	if !n.awaitTurn(at) {
+	request, data, at, move := reflect.New(reflect.TypeOf(requests[kind])).Interface(), []byte(nil), position{}, uint64(0)
+	raftsim.Must(cmp.Or(decoder.Decode(request), decoder.Decode(&data), decoder.Decode(&at), decoder.Decode(&move)))
+	if n.hasLeft(move, kind) || !n.awaitTurn(at) {
 		return reply, false
 	}
 	defer n.endTurn(at)
@@ -79,10 +79,10 @@ func (n *node) SetHeartbeatHandler(handler func(raft.RPC)) {
 	}
 }
 
-func (n *node) AppendEntries(to raft.ServerID, _ raft.ServerAddress, q *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
+func (n *node) AppendEntries(_ raft.ServerID, to raft.ServerAddress, q *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
 	err := n.call(to, "append", q, r)
 	if err == nil {
-		n.noteMatch(raftsim.ParseID(to), q, r)
+		n.noteMatch(ownerOf(to), q, r)
 	}
 	return err
 }
@@ -93,32 +93,28 @@ func (n *node) noteMatch(peer raftsim.ID, q *raft.AppendEntriesRequest, r *raft.
 	}
 }
 
-func (n *node) RequestVote(to raft.ServerID, _ raft.ServerAddress, q *raft.RequestVoteRequest, r *raft.RequestVoteResponse) error {
+func (n *node) RequestVote(_ raft.ServerID, to raft.ServerAddress, q *raft.RequestVoteRequest, r *raft.RequestVoteResponse) error {
 	return n.call(to, "vote", q, r)
 }
 
-func (n *node) RequestPreVote(to raft.ServerID, _ raft.ServerAddress, q *preVoteRequest, r *preVoteResponse) error {
+func (n *node) RequestPreVote(_ raft.ServerID, to raft.ServerAddress, q *preVoteRequest, r *preVoteResponse) error {
 	n.preVoteTerm = q.Term
 	return n.call(to, "pre-vote", q, r)
 }
 
-func (n *node) TimeoutNow(to raft.ServerID, _ raft.ServerAddress, q *raft.TimeoutNowRequest, r *raft.TimeoutNowResponse) error {
-	n.transfer = raftsim.ParseID(to)
+func (n *node) TimeoutNow(_ raft.ServerID, to raft.ServerAddress, q *raft.TimeoutNowRequest, r *raft.TimeoutNowResponse) error {
+	n.transfer = ownerOf(to)
 	defer func() { n.transfer = 0 }()
 	return n.call(to, "timeout-now", q, r)
 }
 
-func (n *node) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, q *raft.InstallSnapshotRequest,
+func (n *node) InstallSnapshot(_ raft.ServerID, to raft.ServerAddress, q *raft.InstallSnapshotRequest,
 	r *raft.InstallSnapshotResponse, data io.Reader) error {
 	err := n.call(to, "snapshot", q, r, raftsim.Get(io.ReadAll(data))...)
 	if err != nil {
 		n.failedSnapshots++
 	}
 	return err
-}
-
-func name(id raftsim.ID) (raft.ServerID, raft.ServerAddress) {
-	return raft.ServerID(strconv.FormatUint(id, 10)), raft.ServerAddress(strconv.FormatUint(id, 10))
 }
 
 // All goroutines can share the encoder and the decoder, because only one runs at a time.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -144,6 +145,7 @@ type store struct {
 	*raft.InmemStore
 	beforeWrite atomic.Value // func([]*raft.Log)
 	isMonotonic atomic.Bool
+	failsOnce   atomic.Bool // The next write of entries fails.
 }
 
 func (s *store) IsMonotonic() bool { return s.isMonotonic.Load() }
@@ -151,6 +153,9 @@ func (s *store) IsMonotonic() bool { return s.isMonotonic.Load() }
 func (s *store) StoreLogs(entries []*raft.Log) error {
 	if hook, ok := s.beforeWrite.Load().(func([]*raft.Log)); ok {
 		hook(entries)
+	}
+	if s.failsOnce.Swap(false) {
+		return errors.New("no space left on device")
 	}
 	return s.InmemStore.StoreLogs(entries)
 }

@@ -25,6 +25,7 @@ var reproductions = []reproduction{
 	{"stale-read-late-reply", staleReadLateReply},
 	{"late-snapshot", lateSnapshot},
 	{"late-snapshot-monotonic", lateSnapshotMonotonic},
+	{"unstored-configuration", unstoredConfiguration},
 	{"restart-loses-configuration", restartLosesConfiguration},
 	{"restart-hangs", restartHangs},
 }
