@@ -23,7 +23,7 @@ CAPABILITIES: list[Capability] = ["snapshots", "next_indexes", "timer_resets"]
 REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
 # Two to four usual commands fill this batch, and the largest ones exceed it. The default of 64 KiB seldom splits a run's entries.
 SMALL_BATCH_BYTES = 256
-COMMAND_MAX = 400
+COMMAND_MAX = 4096  # A new journal has 1 KiB, and grows by doubling.
 # The queues of a cluster that has waited for a leader must fit into the simulator's log, so they are shorter than the default.
 OPTIONS = {"use-batch": (1, 0), "wait-for-leader": (1, 0), "queue-size": (100, 2), "fork": (1, 0), "compaction-entries": (5000, 16),
            "compaction-seconds": (300, 1), "snapshot-chunk-bytes": (65536, 512), "fallback-elections": (0, 2), "tick-delay-ms": (0, 5)}

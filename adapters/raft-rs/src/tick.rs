@@ -3,6 +3,7 @@ use crate::options::{ELECTION_TICKS, TICK};
 use crate::{report, Server, TICK_TIMER};
 use raft::prelude::*;
 use raft::StateRole::Leader;
+use raftsim::NodeId;
 
 impl Server {
     pub fn tick(&mut self) {
@@ -48,6 +49,24 @@ impl Server {
                 let capacity = self.host.random_in(1..=self.node.raft.max_inflight as u64);
                 self.node.raft.adjust_max_inflight_msgs(id.into(), capacity as usize);
                 self.node.raft.maybe_free_inflight_buffers();
+            }
+            if self.options.close_inflights && self.host.random_in(0..=3) == 0 {
+                self.node.raft.adjust_max_inflight_msgs(id.into(), 0);
+                self.closed.insert(id);
+            }
+        }
+    }
+
+    /// A window stays closed only until the peer's next packet, so the peer need not wait for a
+    /// later heartbeat. The library does not resume by itself.
+    pub fn reopen_window(&mut self, id: NodeId) {
+        if self.closed.contains(id) {
+            self.closed.remove(id);
+            let raft = &mut self.node.raft;
+            raft.adjust_max_inflight_msgs(id.into(), raft.max_inflight);
+            let last = raft.raft_log.last_index();
+            if raft.state == Leader && raft.prs().get(id.into()).is_some_and(|p| p.matched < last) {
+                raft.send_append(id.into());
             }
         }
     }
