@@ -224,7 +224,11 @@ struct choice_row {
     /* 1: the corruption hits the newest sector of the log instead. */                             \
     ROW(CORRUPT_NEWEST, "corrupt-newest", PARAMETER, .percent = 75)                                \
     /* The number of reads that succeed before the one that fails (none). */                       \
-    ROW(FAIL_READ, "fail-read", PARAMETER, .percent = 50)
+    ROW(FAIL_READ, "fail-read", PARAMETER, .percent = 50)                                          \
+    /* The follower that restarts while the leader must stay (none). */                            \
+    ROW(FINAL_RESTART, "final-restart", PARAMETER, .percent = 50, .is_scripted = true)             \
+    /* The number of voters that the operator removes at the end of the liveness phase (none). */  \
+    ROW(FINAL_REMOVALS, "final-removals", PARAMETER, .percent = 6, .is_scripted = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -439,6 +439,8 @@ CHECK(STABILITY, "stability", "5.2", INTERNAL, "election/heartbeats.scn", \
     "without faults, a converged cluster keeps its leader") \
 MESSAGE(STABILITY, LEADER_DISRUPTED, "leader-disrupted", SEES_ROLE, \
     "{node} became {role} in term {term}, although {leader} was a healthy leader in term {leader_term}") \
+MESSAGE(STABILITY, RESTART_DISRUPTED, "election-after-restart", SEES_ROLE, \
+    "{node} started an election in term {term} after its restart, although {leader} was a healthy leader in term {leader_term}") \
 \
 CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \
     "liveness: once faults stop, the cluster elects a leader, commits and converges") \
@@ -493,6 +495,8 @@ MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", SEES_ROLE, \
     "{node} has neither served nor refused a read after {time_us}, although {leader} is a healthy leader in term {term}") \
 MESSAGE(READ_COMPLETION, EARLY_READ_PENDING, "dropped-by-new-leader", SEES_ROLE, \
     "{node} got a read as it became leader in term {term}, and has neither served nor refused it after {time_us}") \
+MESSAGE(READ_COMPLETION, REMOVAL_READ_PENDING, "dropped-by-removal", SEES_ROLE, \
+    "leader {node} of term {term} got a read while it removed {target}, and has neither served nor refused it after {time_us}") \
 \
 CHECK(PANIC, "panic", "host.h", CLIENT, NULL, \
     "a node raises no exception and fails no assertion") \

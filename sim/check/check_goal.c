@@ -31,13 +31,30 @@ static void cite_disruption(struct checks *k, const struct observation *o) {
             history_cite_contact(k, o->node, id);
 }
 
+/* A follower that has just started may be in an earlier term, and pre-votes disturb nobody. It must hear
+ * from the leader before it starts an election (Figure 2: heartbeats go to each server). */
+static void check_restarted(struct checks *k, const struct observation *o) {
+    const struct goal *g = &o->cluster->goal;
+    const struct node_view *v = o->after;
+    if (v->term <= g->term && v->role < NODE_CANDIDATE) return;
+    check_fail(&k->found, MESSAGE_RESTART_DISRUPTED, .node = o->node, .term = v->term,
+               .leader = g->leader, .leader_term = g->term);
+    history_cite_restart(k, o->node, 0);
+    cite_disruption(k, o);
+}
+
 static void check_stability(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     node_id id = o->node;
     if (!node_set_has(o->cluster->live_quorum, id) || is_undisturbed(g, v, id)) return;
+    if (g->stage == GOAL_STAY && id == g->restarted) {
+        check_restarted(k, o);
+        return;
+    }
     check_fail(&k->found, MESSAGE_LEADER_DISRUPTED, .node = id, .role = role_text(v->role),
                .term = v->term, .leader = g->leader, .leader_term = g->term);
+    if (g->stage == GOAL_STAY && g->restarted != 0) history_cite_restart(k, g->restarted, 0);
     cite_disruption(k, o);
 }
 
@@ -208,6 +225,9 @@ void check_goal_stalled(struct checks *k, const struct cluster *c,
                         const struct stall_report *stall) {
     bool is_transfer = c->goal.stage == GOAL_TRANSFER;
     const char *limit = is_transfer ? NULL : full_log(c);
+    if (!is_transfer && !stall->is_storm && liveness_lacks_quorum(c))
+        limit = "a membership change that no log showed when the faults ended needs a node outside "
+                "the live quorum";
     if (!stall->is_storm && client_waits_for_misdirected_reply(c)) {
         report_misdirected(k, &c->reports.misdirected_reply);
         return;

@@ -380,7 +380,7 @@ void check_read_promise(struct checks *k, const struct observation *o) {
 
 /* While the leader stays, a read takes two round trips and perhaps the wait for two heartbeats. Four
  * election timeouts are half of that stage (goal.c). The target of a transfer has as long for the read
- * that it gets as it takes office. */
+ * that it gets as it takes office, and so has a leader for a read during a removal. */
 static void check_completion(struct checks *k, const struct observation *o) {
     enum { ELECTIONS_MAX = 4 };
     struct read_shadow *r = &k->nodes[o->node].read;
@@ -388,17 +388,21 @@ static void check_completion(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     for (uint32_t i = 0; i < e->read_count; i++)
         if (e->reads[i].handle == r->awaited) r->awaited = 0;
-    bool is_early = r->awaited == c->goal.read && o->after->role == NODE_LEADER;
-    if (r->awaited == 0 || (c->goal.stage != GOAL_STAY && !is_early)) return;
+    bool is_at_leader = r->awaited == c->goal.read && o->after->role == NODE_LEADER;
+    if (r->awaited == 0 || (c->goal.stage != GOAL_STAY && !is_at_leader)) return;
+    if (c->goal.removed != 0 && o->after->term != c->goal.term) return;
     uint64_t since_us = c->clock_us - r->awaited_us;
     if (since_us <= (uint64_t)ELECTIONS_MAX * c->config.election_us_max) return;
-    if (is_early)
+    if (c->goal.removed != 0)
+        check_fail(&k->found, MESSAGE_REMOVAL_READ_PENDING, .node = o->node, .time_us = since_us,
+                   .term = o->after->term, .target = c->goal.removed);
+    else if (is_at_leader)
         check_fail(&k->found, MESSAGE_EARLY_READ_PENDING, .node = o->node, .time_us = since_us,
                    .term = o->after->term);
     else
         check_fail(&k->found, MESSAGE_READ_PENDING, .node = o->node, .time_us = since_us,
                    .leader = c->goal.leader, .term = c->goal.term);
-    node_id leader = is_early ? o->node : c->goal.leader;
+    node_id leader = is_at_leader ? o->node : c->goal.leader;
     check_cite(&k->found, r->awaited_step, o->node, "the read began at n%u", o->node);
     history_cite_victory(k, leader, cluster_view(c, leader)->term);
     if (leader == o->node) return;

@@ -100,6 +100,8 @@ bool liveness_has_converged(const struct cluster *c) {
     if (c->level < LEVEL_LOG && !c->has_changed) return true;
     node_id leader = cluster_leader(c, c->live_quorum);
     if (leader == 0 || cluster_view(c, leader)->transfer != 0) return false;
+    /* A leader that waits for a sync may have appended a change that its view does not show yet. */
+    if (c->has_changed && c->processes[leader].is_behind) return false;
     struct node_members m;
     c->impl->members(cluster_node(c, leader), &m);
     /* A leader must leave a joint configuration, and step down once it is removed (D 4.2.2, 4.3). */

@@ -7,6 +7,7 @@
 #include "command.h"
 #include "fault.h"
 #include "liveness.h"
+#include "maintenance.h"
 #include "perform.h"
 #include "schedule.h"
 
@@ -29,6 +30,10 @@ enum {
     /* Missing heartbeats show after one timeout, and a faulty check-quorum after two. A read has
      * half of the stage to complete (check_read.c). */
     STAY_ELECTIONS = 8,
+    /* A restarted follower is down for half of that stage, so that a leader's backoff has grown. */
+    DOWN_ELECTIONS = STAY_ELECTIONS / 2,
+    /* A removal takes one or two round trips, and so does a read. */
+    REMOVAL_READS = 8,
     /* The leader gives up a transfer after one timeout (D 3.10); the second is for the election. */
     TRANSFER_ELECTIONS = 2,
     /* These last for 8 packets and syncs in a row, which is more than a transfer takes. */
@@ -107,11 +112,18 @@ static node_id find_target(const struct cluster *c) {
     return node_set_has(eligible, g->target) ? g->target : node_set_first(eligible);
 }
 
+/* The next stage waits for another quiet time. */
+static void settle_again(struct cluster *c) {
+    c->goal.has_settled = false;
+    begin_settle(c);
+}
+
 static void begin_transfer(struct cluster *c) {
     struct goal *g = &c->goal;
     g->target = g->has_transfer ? find_target(c) : 0;
-    g->has_stay = g->has_transfer = false;
+    g->has_transfer = g->is_asked = false;
     g->stage = g->target != 0 ? GOAL_TRANSFER : GOAL_REACHED;
+    if (g->target == 0 && g->removals_left != 0) begin_settle(c);
     if (g->target == 0) return;
     g->due_us = c->clock_us + elections_us(c, TRANSFER_ELECTIONS);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
@@ -127,11 +139,14 @@ static void begin_stay(struct cluster *c) {
     struct goal *g = &c->goal;
     g->stage = GOAL_STAY;
     g->due_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
+    g->is_asked = false;
+    g->restarted = g->to_restart != 0 ? maintenance_find_follower(c) : 0;
     schedule_again(c, 0, EVENT_FAULT, 0);
+    if (g->restarted != 0) schedule_again(c, 0, EVENT_OPERATOR, 0);
     if (!has_reads(c)) return;
     struct node_members m;
     c->impl->members(cluster_node(c, g->leader), &m);
-    g->unread = c->live_quorum & node_members_all(&m);
+    g->unread = c->live_quorum & node_members_all(&m) & ~node_bit(g->restarted);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
@@ -149,11 +164,23 @@ static bool awaits_load(struct cluster *c) {
     return false;
 }
 
+/* The leader gets one read after the other during a removal, so that one is pending when the quorum
+ * changes. */
+static void read_during_removal(struct cluster *c) {
+    struct goal *g = &c->goal;
+    if (g->reads_left == 0 || !maintenance_is_removing(c)) return;
+    g->reads_left--;
+    g->unread = node_bit(g->leader);
+    g->quiet_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
+    schedule_again(c, 0, EVENT_OPERATOR, c->config.latency_us_min / 2);
+}
+
 /* The wait ends with the read, or when the check `read-completion` has had its time. */
 static bool awaits_read(struct cluster *c) {
     struct goal *g = &c->goal;
     for (uint32_t i = 0; c->record.has_answers && i < c->effects.read_count; i++)
         if (c->effects.reads[i].handle == g->read) g->read = 0;
+    if (g->unread == 0 && g->read == 0) read_during_removal(c);
     return (g->unread != 0 || g->read != 0) && c->clock_us <= g->quiet_us;
 }
 
@@ -165,6 +192,7 @@ static void begin_quiet_time(struct cluster *c) {
     const struct process *leader = &c->processes[cluster_leader(c, c->live_quorum)];
     if (leader->is_timer_late && leader->timer != NODE_TIMER_KEEP) return;
     c->goal.has_settled = true;
+    c->goal.read = c->goal.reads_left = 0;
     c->goal.quiet_us = c->clock_us + elections_us(c, 1);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
@@ -192,6 +220,10 @@ static void count_unanswered(struct cluster *c) {
     }
 }
 
+static bool is_removal_next(const struct goal *g) {
+    return g->removals_left != 0 && !g->has_stay && !g->has_transfer;
+}
+
 static void advance_settle(struct cluster *c) {
     struct goal *g = &c->goal;
     count_unanswered(c);
@@ -202,14 +234,15 @@ static void advance_settle(struct cluster *c) {
         schedule_again(c, 0, EVENT_OPERATOR, 0);
     }
     if (awaits_load(c) || awaits_read(c) || !liveness_has_converged(c)) return;
-    if (!g->has_stay && !g->has_transfer) {
+    if (!g->has_stay && !g->has_transfer && g->removals_left == 0) {
         g->stage = GOAL_REACHED;
     } else if (!g->has_settled || has_unretired_node(c)) {
         begin_quiet_time(c);
     } else if (c->clock_us >= g->quiet_us) {
         g->leader = cluster_leader(c, c->live_quorum);
         g->term = cluster_view(c, g->leader)->term;
-        if (g->has_stay) begin_stay(c);
+        if (is_removal_next(g)) schedule_again(c, 0, EVENT_OPERATOR, 0);
+        else if (g->has_stay) begin_stay(c);
         else begin_transfer(c);
     }
 }
@@ -217,7 +250,9 @@ static void advance_settle(struct cluster *c) {
 static void advance_stay(struct cluster *c) {
     if (c->clock_us <= c->goal.due_us) return;
     cluster_cover(c, COVERAGE_STAY);
-    begin_transfer(c);
+    c->goal.has_stay = false;
+    if (c->goal.restarted != 0) settle_again(c);
+    else begin_transfer(c);
 }
 
 /* As soon as the target has won, it gets a read, before it has committed an entry of its term. It must
@@ -226,7 +261,8 @@ static void advance_transfer(struct cluster *c) {
     struct goal *g = &c->goal;
     if (!g->is_asked || cluster_view(c, g->target)->role != NODE_LEADER) return;
     cluster_cover(c, COVERAGE_FINAL_TRANSFER);
-    begin_settle(c);
+    if (g->removals_left != 0) settle_again(c);
+    else begin_settle(c);
     if (!has_reads(c)) return;
     g->unread = node_bit(g->target);
     g->quiet_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
@@ -294,17 +330,50 @@ static void request_read(struct cluster *c) {
     action_perform(c, &read);
 }
 
+static void restart_follower(struct cluster *c) {
+    c->goal.is_asked = true;
+    if (c->goal.unread != 0) schedule_event(c, 0, EVENT_OPERATOR, 0);
+    maintenance_restart(c, elections_us(c, DOWN_ELECTIONS));
+}
+
+static void remove_voter(struct cluster *c) {
+    struct goal *g = &c->goal;
+    g->is_removal_due = false;
+    if (!c->processes[g->leader].is_alive || !maintenance_remove(c)) {
+        g->removals_left = 0;
+        return;
+    }
+    g->removals_left--;
+    g->reads_left = has_reads(c) ? REMOVAL_READS : 0;
+    g->quiet_us = c->clock_us + elections_us(c, STAY_ELECTIONS);
+    settle_again(c);
+}
+
+/* The first read comes just before the request, because most leaders act on a change at once. */
+static void begin_removal(struct cluster *c) {
+    c->goal.is_removal_due = true;
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
+    if (!has_reads(c)) return;
+    c->goal.unread = node_bit(c->goal.leader);
+    request_read(c);
+}
+
 /* A live quorum that was disturbed since it converged needs another quiet time. */
 static void intervene(struct cluster *c) {
+    struct goal *g = &c->goal;
     liveness_unblock(c);
-    if (liveness_has_converged(c)) liveness_retire_others(c);
-    else c->goal.has_settled = false;
+    bool is_quiet = g->has_settled && c->clock_us >= g->quiet_us;
+    if (!liveness_has_converged(c)) g->has_settled = false;
+    else if (!is_quiet || !is_removal_next(g)) liveness_retire_others(c);
+    else if (g->leader == cluster_leader(c, c->live_quorum)) begin_removal(c);
 }
 
 void goal_operator_tick(struct cluster *c) {
     const struct goal *g = &c->goal;
     if (g->stage == GOAL_TRANSFER && !g->is_asked) request_transfer(c);
     else if (g->stage == GOAL_TRANSFER) propose_in_transfer(c);
+    else if (g->stage == GOAL_STAY && g->restarted != 0 && !g->is_asked) restart_follower(c);
+    else if (g->is_removal_due) remove_voter(c);
     else if (g->unread != 0) request_read(c);
     else if (g->stage == GOAL_SETTLE) intervene(c);
 }

@@ -1,7 +1,10 @@
 /* goal.h - the stages of the liveness phase, each of which has a goal and a time limit. The checks
  * report a goal that is missed (check_goal.c).
  *
- *     settle --> stay (if chosen) --> transfer leadership (if chosen) --> settle again --> reached */
+ *     settle --> stay --> transfer leadership --> remove voters --> reached
+ *
+ * Each seed chooses which of the three stages it has. The live quorum settles again after a transfer,
+ * after each removal, and after a stay in which a follower has restarted (maintenance.h). */
 #ifndef GOAL_H
 #define GOAL_H
 

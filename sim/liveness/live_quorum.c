@@ -3,6 +3,7 @@
 
 #include "active_members.h"
 #include "fault.h"
+#include "maintenance.h"
 #include "perform.h"
 #include "schedule.h"
 
@@ -41,6 +42,16 @@ static void choose_live_quorum(struct cluster *c) {
     /* If corruption has left no quorum, a correct Raft elects nobody, and only safety is checked. */
     if (!can_progress(c, c->live_quorum)) c->goal.stage = GOAL_REACHED;
     if (c->live_quorum != members) cluster_cover(c, COVERAGE_PARTIAL_LIVE_QUORUM);
+}
+
+/* The live quorum is chosen for the configurations that the logs show, and for the last request. A
+ * node may hold several requests, or combine them into a configuration that nobody has named. */
+bool liveness_lacks_quorum(const struct cluster *c) {
+    node_id newest = liveness_newest_log(c);
+    if (!c->has_changed || !node_traits(c->impl)->has_long_events || newest == 0) return false;
+    struct node_members m = active_members_latest(c, newest);
+    return !cluster_is_quorum(c, QUORUM_ELECTION, &m, c->live_quorum) ||
+           !cluster_is_quorum(c, QUORUM_COMMIT, &m, c->live_quorum);
 }
 
 /* ---- the nodes outside ---- */
@@ -120,6 +131,7 @@ void liveness_begin(struct cluster *c) {
         recover(c, id);
         if (!node_set_has(c->live_quorum, id)) place_outside(c, id);
     }
+    maintenance_choose(c);
     c->is_liveness_phase = true;
     choice_end_faults(c->choices);
     queue_remove(&c->queue, event_key(EVENT_FAULT, 0));

@@ -1,2 +1,2 @@
 module_sources = files(
-  'convergence.c', 'goal.c', 'intervention.c', 'live_quorum.c', 'stall.c')
+  'convergence.c', 'goal.c', 'intervention.c', 'live_quorum.c', 'maintenance.c', 'stall.c')

@@ -376,7 +376,8 @@ static void draw_full_logs(uint64_t *random, const struct profile_request *reque
     probabilities->by_label[CHOICE_INTERRUPT_SAVE] = seldom;
     probabilities->by_label[CHOICE_LIVE_QUORUM] = choice_percent(95);
     probabilities->by_label[CHOICE_CLIENT_READ] = probabilities->by_label[CHOICE_STAY] =
-        probabilities->by_label[CHOICE_FINAL_TRANSFER] = 0;
+        probabilities->by_label[CHOICE_FINAL_TRANSFER] =
+            probabilities->by_label[CHOICE_FINAL_REMOVALS] = 0;
     config->spares = config->reserve = config->operator_us = config->lease_us = 0;
     config->clients = between(random, 0, 1);
     config->client_us = between(random, 200, 600);

@@ -295,7 +295,10 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
         else add_line(s, place == OUTSIDE_HUNG ? "outside n%u hung" : "outside n%u", id);
     }
     add_line(s, r->liveness.is_steady ? "liveness steady" : "liveness");
-    if (r->liveness.target != 0) s->statements[s->statement_count - 1].node = r->liveness.target;
+    struct statement *liveness = &s->statements[s->statement_count - 1];
+    liveness->node = r->liveness.target;
+    liveness->source = c->goal.to_restart;
+    liveness->count = c->goal.removals;
     if (c->goal.is_idle) r->config.client_us = 0;
     add_liveness_settings(s, &r->config);
 }

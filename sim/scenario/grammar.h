@@ -235,10 +235,13 @@ enum form_kind {
          "in the liveness phase, the node's disk hangs forever")                                   \
     FORM(OUTSIDE, ACTION, "outside NODE", "outside n1",                                            \
          "in the liveness phase, the node is isolated")                                            \
-    FORM(LIVENESS, ACTION, "liveness [quorum SET] [STEADY] [transfer NODE] [within TIME]",         \
+    FORM(LIVENESS, ACTION,                                                                         \
+         "liveness [quorum SET] [STEADY] [restart SOURCE] [transfer NODE] [remove COUNT] [within " \
+         "TIME]",                                                                                  \
          "liveness steady within 20s",                                                             \
          "run the liveness phase: the live quorum must converge; with `steady` it must keep its "  \
-         "leader, and with `transfer` transfer leadership",                                        \
+         "leader, with `restart` also while that follower restarts, with `transfer` transfer "     \
+         "leadership, and with `remove` remove up to that many voters",                            \
          .released = "calm [core SET] [STEADY] [handover NODE] [within TIME]")                     \
                                                                                                    \
     FORM(LEADER_ANY, CONDITION, "leader any", "expect leader any", "some node is leader")          \

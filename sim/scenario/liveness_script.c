@@ -15,6 +15,8 @@ static uint32_t answer(const struct liveness_script *s, enum choice_label label,
     case CHOICE_OUTSIDE_LINK: return place_in_live_quorum(s->cluster, s->links[subject]);
     case CHOICE_STAY: return s->is_steady;
     case CHOICE_FINAL_TRANSFER: return s->target;
+    case CHOICE_FINAL_RESTART: return s->restarted;
+    case CHOICE_FINAL_REMOVALS: return s->removals;
     default: return 0; /* The default answer. */
     }
 }

@@ -121,7 +121,9 @@ uint32_t setup_capability(const struct scenario *s, const struct statement *stat
     switch (statement->form) {
     case FORM_SET:
     case FORM_SET_NODE: return capability_of_setting(s, statement);
-    case FORM_LIVENESS: return statement->node != 0 ? NODE_HAS_TRANSFERS : 0;
+    case FORM_LIVENESS:
+        if (statement->node != 0) return NODE_HAS_TRANSFERS;
+        return statement->count != 0 ? NODE_HAS_CHANGES : 0;
     default: return grammar_table[statement->form].capability;
     }
 }

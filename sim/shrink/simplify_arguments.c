@@ -18,6 +18,7 @@ static void omit_keyword(struct statement *s) { s->has_option = false; }
 static void omit_option(struct statement *s) { s->word = 0; }
 static void omit_learners(struct statement *s) { s->other = 0; }
 static void omit_transfer(struct statement *s) { s->node = 0; }
+static void omit_restart(struct statement *s) { s->source = 0; }
 
 static void omit_session(struct statement *s) {
     s->value = 0;
@@ -63,6 +64,8 @@ static const struct rule {
     {FORM_UPGRADE, omit_option},           /* Only the build changes. */
     {FORM_RECONFIGURE, omit_keyword},      /* The change is not `joint`. */
     {FORM_RECONFIGURE, omit_learners},     /* The configuration has only voters. */
+    {FORM_LIVENESS, omit_restart},         /* No follower restarts. */
+    {FORM_LIVENESS, omit_count},           /* No voter is removed. */
     {FORM_LIVENESS, omit_keyword},         /* The leader need not be `steady`. */
     {FORM_LIVENESS, omit_transfer},        /* The leader need not transfer leadership. */
 };
@@ -71,7 +74,7 @@ static const struct rule {
 static bool has_changed(const struct statement *a, const struct statement *b) {
     return a->form != b->form || a->nth != b->nth || a->count != b->count || a->value != b->value ||
            a->other != b->other || a->word != b->word || a->node != b->node ||
-           a->has_option != b->has_option;
+           a->source != b->source || a->has_option != b->has_option;
 }
 
 /* An accepted candidate may have become shorter than `i`. */

@@ -27,7 +27,7 @@ struct goal {
      * node had committed when the faults ended; 0: there is no such load, or no longer. */
     uint64_t load_index;
     node_set unread; /* The members that have yet to be asked for a read. */
-    uint64_t read;   /* The pending read of the transfer's target; 0: none. */
+    uint64_t read;   /* The pending read after a transfer, or during a removal; 0: none. */
     /* The commands of client 0 that were applied since it had a reply. They only describe a stall, and
      * are not in checkpoints. */
     struct unanswered {
@@ -42,6 +42,14 @@ struct goal {
     uint64_t term;             /* That of the leader with which the live quorum has converged. */
     bool is_asked, is_refused; /* The leader was asked for the transfer; it has refused. */
     uint32_t proposals_left;   /* The commands that the old leader has yet to get. */
+
+    /* Maintenance */
+    node_id to_restart; /* The follower that was chosen for a restart in GOAL_STAY; 0: none. */
+    node_id restarted;  /* The one that GOAL_STAY restarts. */
+    uint32_t removals, removals_left; /* The number of voters to remove, after the other stages. */
+    bool is_removal_due;              /* The operator asks for the next one at its next tick. */
+    node_id removed;     /* The last voter that `leader` was asked to remove in `term`. */
+    uint32_t reads_left; /* The reads that it may still get during that removal. */
 };
 
 #endif

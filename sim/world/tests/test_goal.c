@@ -195,6 +195,20 @@ Test(cluster, removed_nodes_leave_in_the_quiet_time) {
     }
 }
 
+/* A change that the leader's view does not show yet may need the node that looks removed. */
+Test(cluster, no_node_leaves_while_the_leader_waits_for_a_sync) {
+    remove_4();
+    world->has_changed = true;
+    cr_assert(after(1) == GOAL_SETTLE);
+    world->processes[LEADER].is_behind = true;
+    occasion();
+    cr_assert(world->processes[4].is_alive);
+    world->processes[LEADER].is_behind = false;
+    cr_assert(after(1) == GOAL_SETTLE);
+    occasion();
+    cr_assert(!world->processes[4].is_alive);
+}
+
 /* Goal: GOAL_STAY does not begin while a removed node is alive. Method: a settled core is disturbed
  * before the operator shuts the node down. When the core settles again, there is another quiet
  * time, in which the node is shut down. */

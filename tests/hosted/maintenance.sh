@@ -1,0 +1,83 @@
+#!/bin/sh
+# maintenance.sh RAFTSIM - in the liveness phase, a leader survives the restart of a follower, and ends its reads while it removes
+# voters. A change that leaves the live quorum without a majority is not the node's fault.
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require jq
+
+scenario() { printf '%s\n' 'cluster 3' 'workload rate 20/s clients 1' 'run 2s' "$@" >s.scn; }
+
+# ---- a restart ----
+
+# This leader sends only every 64th packet to a follower that has ignored the last 8.
+library "$root/sdk/c/template/node.c" template.so -I"$root/sdk/c/include"
+edit "$root/sdk/c/template/node.c" backoff.c \
+    's/^struct node {/&\n    unsigned ignored[64];/' \
+    's/^static void replicate(.*/&\n    if (++n->ignored[peer] > 8 \&\& n->ignored[peer] % 64 != 0) return;/' \
+    's/^    memcpy(&m, bytes, sizeof m);/&\n    n->ignored[from] = 0;/'
+library backoff.c backoff.so -I"$root/sdk/c/include"
+
+scenario 'liveness steady'
+exits 0 replay s.scn --node ./backoff.so
+scenario 'liveness restart n2'
+expect 0 "crash n" replay s.scn --node ./template.so --trace
+expect 1 "after its restart, although" replay s.scn --node ./backoff.so
+prints "received its last packet from"
+# A bare quorum cannot spare a follower.
+scenario 'liveness quorum {n1 n2} restart n2'
+exits 0 replay s.scn --node ./backoff.so
+
+expect_json 1 'finding.signature == "stability/election-after-restart"' \
+    run --node ./backoff.so --profile calm --nodes 3 --steps 50 --seeds 1..500 --out restart
+has restart/*.scn "restart n"
+expect 0 "reproduced the expected violation of stability" replay restart/*.scn
+
+# ---- removals ----
+
+mkdir objects
+(cd objects && cp "$root"/raft/*.c . && rm example.c && core_cc -c ./*.c)
+
+# core NAME SCRIPT... - builds NAME.so from the core's adapter, edited by the sed scripts.
+core() {
+    name=$1
+    shift
+    edit "$root/raft/host/core.c" "$name.c" "$@"
+    core_cc -shared -I"$root/raft/host" -I"$root/sdk/c/include" "$name.c" objects/*.o -o "$name.so"
+}
+
+# A leader that has become the only voter forgets the read that it got before.
+core forgets 's/^struct node {/&\n    uint64_t shared_read;/' \
+    's/^static void read_state(.*/&\n    struct node *n = node;\n    if (__builtin_popcountll(n->raft.members.voters) > 1) n->shared_read = id;/' \
+    's/^        if (!read->is_served)/        if (read->handle == n->shared_read \&\& __builtin_popcountll(n->raft.members.voters) == 1) continue;\n&/'
+
+scenario 'liveness remove 1'
+exits 0 replay s.scn --node ./forgets.so
+scenario 'liveness remove 99'
+exits 0 replay s.scn --node hosted:raft --trace
+equal "$(grep -c ' reconfigure ' out)" 2 "the removals from three voters"
+expect 1 "got a read while it removed n" replay s.scn --node ./forgets.so
+expect 0 "needs membership changes" replay s.scn s.scn --node ./template.so
+scenario 'liveness restart n2 transfer n3 remove 2'
+exits 0 replay s.scn --node hosted:raft
+expect 1 "got a read while it removed n" replay s.scn --node ./forgets.so
+
+expect_json 1 'finding.signature == "read-completion/dropped-by-removal"' \
+    run --node ./forgets.so --profile calm --nodes 3 --steps 50 --seeds 1..500 --out removal
+has removal/*.scn "remove "
+expect 0 "reproduced the expected violation of read-completion" replay removal/*.scn
+
+# ---- a change that no log shows ----
+
+# This leader accepts a change, and appends it a little later.
+core late 's/^struct node {/&\n    struct raft_event later;/' \
+    '/^static void change(/,/^}/s/^    request(.*/    ((struct node *)node)->later = event;\
+    ((struct node *)node)->sim.host->set_timer(((struct node *)node)->sim.host, 1, 1000);/' \
+    's/^    assert(id == TIMER);/    if (id == 1) return step(node, \&((struct node *)node)->later, NULL, 0);/'
+
+late() { printf '%s\n' 'cluster 3' 'mode manual' 'workload rate 20/s clients 1' 'timeout n1' settle 'reconfigure {n1 n3} via n1' "$@" >s.scn; }
+late 'liveness quorum {n1 n2}'
+expect_json 3 'records("scenario")[0].outcome == "undecided"' replay s.scn --node ./late.so
+expect 3 "needs a node outside the live quorum" replay s.scn --node ./late.so
+late 'liveness quorum {n1 n3}'
+exits 0 replay s.scn --node ./late.so
+finish
