@@ -203,6 +203,16 @@ static bool has_unretired_node(const struct cluster *c) {
     return c->clock_us >= c->goal.quiet_us && (c->live_quorum & ~liveness_members(c)) != 0;
 }
 
+/* A pre-vote changes no term, so a node whose timer has expired in the quiet time still counts as
+ * converged. It gets one more timeout to follow its leader again; after that, `stability` reports it. */
+static bool has_quiet_time_ended(const struct cluster *c) {
+    if (c->clock_us < c->goal.quiet_us) return false;
+    FOR_EACH_NODE (id, c->live_quorum)
+        if (cluster_view(c, id)->role == NODE_PRECANDIDATE)
+            return c->clock_us >= c->goal.quiet_us + elections_us(c, 1);
+    return true;
+}
+
 static void count_unanswered(struct cluster *c) {
     struct unanswered *u = &c->goal.unanswered;
     if (c->clients[0].has_written) {
@@ -238,7 +248,7 @@ static void advance_settle(struct cluster *c) {
         g->stage = GOAL_REACHED;
     } else if (!g->has_settled || has_unretired_node(c)) {
         begin_quiet_time(c);
-    } else if (c->clock_us >= g->quiet_us) {
+    } else if (has_quiet_time_ended(c)) {
         g->leader = cluster_leader(c, c->live_quorum);
         g->term = cluster_view(c, g->leader)->term;
         if (is_removal_next(g)) schedule_again(c, 0, EVENT_OPERATOR, 0);

@@ -195,6 +195,19 @@ Test(cluster, removed_nodes_leave_in_the_quiet_time) {
     }
 }
 
+Test(cluster, a_pre_candidate_delays_the_stay_by_at_most_one_timeout) {
+    for (uint32_t follows_again = 0; follows_again < 2; follows_again++) {
+        begin(1, 0);
+        settle(LEADER, TERM);
+        cr_assert(after(1) == GOAL_SETTLE);
+        world->processes[1].view.role = NODE_PRECANDIDATE;
+        cr_assert(after(elections_us(1)) == GOAL_SETTLE);
+        if (follows_again) world->processes[1].view.role = NODE_FOLLOWER;
+        cr_assert(after(1) == (follows_again ? GOAL_STAY : GOAL_SETTLE));
+        cr_assert(after(elections_us(1)) == GOAL_STAY);
+    }
+}
+
 /* A change that the leader's view does not show yet may need the node that looks removed. */
 Test(cluster, no_node_leaves_while_the_leader_waits_for_a_sync) {
     remove_4();
