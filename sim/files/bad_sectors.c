@@ -12,22 +12,20 @@ static size_t sector_size(const struct files *f, enum image image, struct files_
     return size <= start ? 0 : size - start < FILES_SECTOR ? size - start : FILES_SECTOR;
 }
 
-static uint8_t *sector_bytes(const struct files *f, enum image image, struct files_place place) {
-    return f->inodes[place.inode].contents[image].bytes + (size_t)place.sector * FILES_SECTOR;
-}
-
 static void read_sector(const struct files *f, enum image image, struct files_place place,
                         uint8_t out[FILES_SECTOR]) {
-    const size_t size = sector_size(f, image, place);
-    if (size > 0) memcpy(out, sector_bytes(f, image, place), size);
-    memset(out + size, 0, FILES_SECTOR - size);
+    file_contents_read(&f->inodes[place.inode].contents[image], (size_t)place.sector * FILES_SECTOR,
+                       out, FILES_SECTOR);
 }
 
 void sector_replace(struct files *f, struct files_place place, const uint8_t bytes[FILES_SECTOR]) {
-    const size_t size = sector_size(f, IMAGE_DURABLE, place);
-    if (size == 0) return;
-    memcpy(sector_bytes(f, IMAGE_DURABLE, place), bytes, size);
-    memcpy(sector_bytes(f, IMAGE_CURRENT, place), bytes, size);
+    if (sector_size(f, IMAGE_DURABLE, place) == 0) return;
+    for (enum image image = 0; image < IMAGE_COUNT; image++) {
+        const size_t size = sector_size(f, image, place);
+        if (size > 0)
+            file_contents_write(&f->inodes[place.inode].contents[image],
+                                (size_t)place.sector * FILES_SECTOR, bytes, size);
+    }
     f->durable_version++;
 }
 

@@ -292,11 +292,11 @@ int64_t files_pread(struct files *f, int file, void *bytes, size_t size, uint64_
     const uint32_t inode = inode_of(f, file);
     if (inode == INODE_NONE) return -EBADF;
     if (offset > INT64_MAX || size > SIZE_MAX / 2) return -EINVAL;
-    const struct file_bytes *contents = &f->inodes[inode].contents[IMAGE_CURRENT];
+    const struct file_contents *contents = &f->inodes[inode].contents[IMAGE_CURRENT];
     if (size == 0 || offset >= contents->size) return 0;
     if (!bytes) return -EFAULT;
     if (size > contents->size - offset) size = contents->size - (size_t)offset;
-    memcpy(bytes, contents->bytes + offset, size);
+    file_contents_read(contents, (size_t)offset, bytes, size);
     return (int64_t)size;
 }
 

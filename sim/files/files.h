@@ -110,7 +110,8 @@ uint32_t files_unsynced(const struct files *f, uint64_t issued);
 /* Changes whenever the durable image does. */
 uint64_t files_durable_version(const struct files *f);
 /* Replaces `to` by a file system, with no open file and nothing unsynced, that holds the durable or
- * the current image of `from`. */
+ * the current image of `from`. The two share their bytes until either writes, so they must belong to
+ * one thread. */
 void files_copy(struct files *to, const struct files *from, bool is_durable);
 
 /* ---- crashes ---- */
@@ -136,7 +137,7 @@ bool files_has_tears(const struct files *f);
  * files_unsynced() and no tear is planned, only the process has crashed: the other writes stay
  * visible, and unsynced. Otherwise power is lost: the oldest `kept` of them become durable, except
  * for the tears, and the others are undone. Returns the number of writes that are lost, wholly or
- * in part. The time depends on the unsynced data, not on the size of the files. */
+ * in part. */
 uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept);
 /* The same while the operation after `issued` is in progress. If that is a write, and only the process
  * crashes, a planned FILES_TEAR_KILL leaves a prefix of it, visible and unsynced. */

@@ -11,13 +11,6 @@ void *files_reallocate(void *memory, size_t size) {
     return shortage_realloc(memory, size, "store a simulated file");
 }
 
-void file_bytes_reserve(struct file_bytes *b, size_t capacity) {
-    if (capacity <= b->capacity) return;
-    if (capacity < 2 * b->capacity) capacity = 2 * b->capacity;
-    b->bytes = files_reallocate(b->bytes, capacity);
-    b->capacity = capacity;
-}
-
 static void grow_inodes(struct files *f, uint32_t count) {
     if (count <= f->inode_capacity) return;
     f->inodes = files_reallocate(f->inodes, 2 * sizeof *f->inodes * count);
@@ -28,7 +21,7 @@ static void grow_inodes(struct files *f, uint32_t count) {
 
 static void reset_inode(struct inode *n) {
     for (int image = 0; image < IMAGE_COUNT; image++) {
-        n->contents[image].size = 0;
+        file_contents_resize(&n->contents[image], 0);
         n->names[image].parent = INODE_NONE;
         n->names[image].text[0] = '\0';
     }
@@ -52,7 +45,8 @@ struct files *files_new(void) {
 void files_free(struct files *f) {
     if (!f) return;
     for (uint32_t i = 0; i < f->inode_capacity; i++) {
-        for (int image = 0; image < IMAGE_COUNT; image++) free(f->inodes[i].contents[image].bytes);
+        for (int image = 0; image < IMAGE_COUNT; image++)
+            file_contents_free(&f->inodes[i].contents[image]);
         free(f->inodes[i].queued.bytes);
     }
     free(f->inodes);
@@ -63,8 +57,7 @@ void files_free(struct files *f) {
 }
 
 void files_clear(struct files *f) {
-    reset_inode(&f->inodes[INODE_NAMES]);
-    reset_inode(&f->inodes[INODE_ROOT]);
+    for (uint32_t i = 0; i < f->inode_count; i++) reset_inode(&f->inodes[i]);
     f->inodes[INODE_ROOT].is_directory = true;
     f->inode_count = INODE_ROOT + 1;
     f->operations[0] = (struct file_operation){0};
@@ -98,13 +91,10 @@ void files_end_faults(struct files *f) {
 
 static void insert_name(struct files *f, uint32_t inode);
 
-static void copy_contents(struct files *f, uint32_t inode, const struct file_bytes *contents) {
+static void copy_contents(struct files *f, uint32_t inode, const struct file_contents *contents) {
     struct inode *to = &f->inodes[inode];
-    for (int image = 0; image < IMAGE_COUNT; image++) {
-        file_bytes_reserve(&to->contents[image], contents->size);
-        if (contents->size > 0) memcpy(to->contents[image].bytes, contents->bytes, contents->size);
-        to->contents[image].size = contents->size;
-    }
+    for (int image = 0; image < IMAGE_COUNT; image++)
+        file_contents_share(&to->contents[image], contents);
     f->used_bytes += contents->size - to->peak; /* A file with links is copied for each name. */
     to->peak = contents->size;
 }
@@ -119,7 +109,6 @@ void files_copy(struct files *to, const struct files *from, bool is_durable) {
     const enum image source = is_durable ? IMAGE_DURABLE : IMAGE_CURRENT;
     files_clear(to);
     grow_inodes(to, from->inode_count);
-    for (uint32_t i = INODE_ROOT + 1; i < from->inode_count; i++) reset_inode(&to->inodes[i]);
     for (uint32_t i = INODE_ROOT + 1; i < from->inode_count; i++) {
         if (!has_path(from, source, i)) continue;
         const uint32_t file = file_of(from, i);
@@ -257,29 +246,14 @@ void inodes_add_file(const struct files *f, uint32_t file, struct text *out) {
     inodes_add_path(f, named != INODE_NONE ? named : file, out);
 }
 
-static void extend(struct file_bytes *b, size_t size) {
-    assert(size <= b->capacity);
-    if (size <= b->size) return;
-    memset(b->bytes + b->size, 0, size - b->size);
-    b->size = size;
-}
-
 void inodes_apply(struct files *f, enum image image, const struct file_operation *operation,
                   const uint8_t *data) {
     struct inode *n = &f->inodes[operation->inode];
-    struct file_bytes *contents = &n->contents[image];
-    const size_t end = (size_t)operation->offset + operation->size;
     switch (operation->change) {
     case FILE_WRITE:
-        assert(end <= contents->capacity);
-        extend(contents, operation->offset);
-        memcpy(contents->bytes + operation->offset, data, operation->size);
-        if (end > contents->size) contents->size = end;
+        file_contents_write(&n->contents[image], operation->offset, data, operation->size);
         return;
-    case FILE_RESIZE:
-        extend(contents, end);
-        contents->size = end;
-        return;
+    case FILE_RESIZE: file_contents_resize(&n->contents[image], operation->offset); return;
     case FILE_NAME:
         remove_name(f, image, operation->replaced);
         remove_name(f, image, operation->inode);

@@ -1,6 +1,6 @@
 /* inodes.h - the data of a simulated file system, shared by file_calls.c (the calls), journal.c
  * (durability), power_loss.c (crashes), bad_sectors.c (failed syncs and corruption) and inodes.c
- * (storage and names).
+ * (inodes and names).
  *
  * An inode holds one name and its contents, each once for each image. A further name of a file is a
  * link: an inode without contents that refers to the file, and keeps it alive after the file has lost
@@ -15,6 +15,7 @@
 #ifndef INODES_H
 #define INODES_H
 
+#include "file_contents.h"
 #include "files.h"
 #include "text.h"
 
@@ -33,8 +34,8 @@ struct file_name {
 
 /* An inode is free if it has no reference and no name in either image. */
 struct inode {
-    struct file_bytes contents[IMAGE_COUNT]; /* Both have room for `peak` bytes. */
-    struct file_bytes queued;                /* The data of its queue, from `queued_start`. */
+    struct file_contents contents[IMAGE_COUNT];
+    struct file_bytes queued; /* The data of its queue, from `queued_start`. */
     size_t queued_start;
     size_t peak;          /* Its largest size since the queue was last empty. */
     uint64_t named_by;    /* The operation that gave it its current name; 0: that is durable. */
@@ -79,7 +80,7 @@ struct undecided {
 };
 
 struct files {
-    struct inode *inodes; /* Those from `inode_count` on only keep their buffers. */
+    struct inode *inodes; /* Those from `inode_count` on are empty, and keep their buffers. */
     uint32_t inode_count, inode_capacity;
     /* Operation 0 is the head of the circular journal. Free ones are linked by `newer`. */
     struct file_operation *operations;
@@ -109,7 +110,6 @@ struct files {
 
 /* Like realloc(), but it does not return if there is no memory. */
 void *files_reallocate(void *memory, size_t size);
-void file_bytes_reserve(struct file_bytes *b, size_t capacity);
 
 /* Returns a free inode. Pointers to inodes become invalid. */
 uint32_t inodes_find_free(struct files *f);
@@ -120,7 +120,7 @@ void inodes_link(struct files *f, uint32_t link, uint32_t file);
 uint32_t inodes_next_name(const struct files *f, uint32_t file, uint32_t previous);
 /* Drops a reference. */
 void inodes_release(struct files *f, uint32_t inode);
-/* Carries out an operation on one image. It cannot fail, because journal_add() has made room. */
+/* Carries out an operation on one image. */
 void inodes_apply(struct files *f, enum image image, const struct file_operation *operation,
                   const uint8_t *data);
 /* Returns the position in `sorted` of the first name that is not less than this one. */
@@ -145,7 +145,7 @@ uint32_t file_calls_find(const struct files *f, const char *path);
 void undecided_update(struct files *f, const struct file_operation *operation, bool has_failed);
 /* Forgets the sectors of an inode from `first` to `last`. */
 void undecided_drop(struct files *f, uint32_t inode, uint32_t first, uint32_t last);
-/* Puts these bytes into both images, as far as the durable file reaches. */
+/* Puts these bytes into both images, as far as each reaches, if the durable file has the sector. */
 void sector_replace(struct files *f, struct files_place place, const uint8_t bytes[FILES_SECTOR]);
 
 /* ---- journal.c ---- */

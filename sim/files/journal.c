@@ -29,10 +29,13 @@ static void reserve_data(struct inode *queue, size_t size) {
         memmove(b->bytes, b->bytes + queue->queued_start, b->size);
         queue->queued_start = 0;
     }
-    file_bytes_reserve(b, b->size + size + 1); /* Never NULL, even without data. */
+    const size_t needed = b->size + size + 1; /* The bytes are never NULL, even without data. */
+    if (needed <= b->capacity) return;
+    b->capacity = needed > 2 * b->capacity ? needed : 2 * b->capacity;
+    b->bytes = files_reallocate(b->bytes, b->capacity);
 }
 
-/* Reserves everything that the operation needs until it is durable. */
+/* Reserves the space that the operation needs until it is durable. */
 static int reserve(struct files *f, const struct file_operation *operation) {
     struct inode *n = &f->inodes[operation->inode];
     const size_t end = operation->offset + written_size(operation);
@@ -49,7 +52,6 @@ static int reserve(struct files *f, const struct file_operation *operation) {
     }
     reserve_operation(f);
     reserve_data(queue_of(f, operation), operation->size);
-    for (int image = 0; image < IMAGE_COUNT; image++) file_bytes_reserve(&n->contents[image], peak);
     n->peak = peak;
     f->used_bytes += growth;
     return 0;
@@ -261,32 +263,10 @@ void files_limit(struct files *f, uint64_t issued) {
 
 /* ---- undoing ---- */
 
-static void revert_range(struct inode *n, size_t from, size_t to) {
-    const struct file_bytes *durable = &n->contents[IMAGE_DURABLE];
-    if (to > durable->size) to = durable->size;
-    if (from < to)
-        memcpy(n->contents[IMAGE_CURRENT].bytes + from, durable->bytes + from, to - from);
-}
-
-/* Makes the current contents the durable ones, by copying only what the queue has touched. A
- * truncation leaves its bytes in the buffer, until a later operation fills the gap with zeros. */
-static void revert_contents(const struct files *f, struct inode *n) {
-    size_t cut = SIZE_MAX, refilled = 0;
-    for (uint32_t i = n->first; i != 0; i = f->operations[i].next_in_queue) {
-        const struct file_operation *operation = &f->operations[i];
-        const size_t end = operation->offset + written_size(operation);
-        revert_range(n, operation->offset, end);
-        if (cut < end && refilled < end) refilled = end;
-        if (operation->change == FILE_RESIZE && end < cut) cut = end;
-    }
-    revert_range(n, cut, refilled);
-    n->contents[IMAGE_CURRENT].size = n->contents[IMAGE_DURABLE].size;
-}
-
 /* Ends a queue at the operation `last`, and rebuilds what it changes in the current image. */
 static void cut_queue(struct files *f, struct inode *queue, uint64_t last) {
     if (queue == &f->inodes[INODE_NAMES]) inodes_revert_names(f, queue->first);
-    else revert_contents(f, queue);
+    else file_contents_share(&queue->contents[IMAGE_CURRENT], &queue->contents[IMAGE_DURABLE]);
     uint32_t *link = &queue->first;
     queue->queued.size = queue->queued_start;
     for (; *link != 0 && f->operations[*link].number <= last;
@@ -303,7 +283,6 @@ static void cut_queue(struct files *f, struct inode *queue, uint64_t last) {
 void journal_shorten(struct files *f, uint32_t size) {
     struct file_operation *write = &f->operations[f->operations[0].older];
     assert(write->change == FILE_WRITE && size > 0 && size < write->size);
-    revert_contents(f, queue_of(f, write)); /* Only the full size covers all that it has changed. */
     f->used_bytes -= write->size - size;
     write->size = size;
     cut_queue(f, queue_of(f, write), write->number);

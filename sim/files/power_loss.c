@@ -233,10 +233,12 @@ static void visit_resize(struct power_loss *p, const struct file_operation *resi
 }
 
 /* The bytes depend only on their place, so that shrinking does not change them. */
-static void write_garbage(struct files *f, const struct file_operation *write) {
-    uint8_t *bytes = f->inodes[write->inode].contents[IMAGE_DURABLE].bytes;
-    for (uint32_t at = write->offset; at < write->offset + write->size; at++)
-        bytes[at] = (uint8_t)(random_next(&(uint64_t){at}) >> 56);
+static void write_garbage(struct files *f, const struct file_operation *part) {
+    uint8_t bytes[FILES_SECTOR];
+    assert(part->size <= sizeof bytes);
+    for (uint32_t i = 0; i < part->size; i++)
+        bytes[i] = (uint8_t)(random_next(&(uint64_t){part->offset + i}) >> 56);
+    inodes_apply(f, IMAGE_DURABLE, part, bytes);
 }
 
 /* The part of a write that is in one sector. */
@@ -256,9 +258,8 @@ static void zero_cut_bytes(struct files *f, struct frozen_size *frozen, uint32_t
     const uint8_t bit = (uint8_t)(1 << start % FILES_BLOCK / FILES_SECTOR);
     if (from >= to || (frozen->zeroed & bit)) return;
     frozen->zeroed |= bit;
-    /* Undoing the journal restores only the bytes of the current image that it has touched. */
-    for (int image = 0; image < IMAGE_COUNT; image++)
-        memset(f->inodes[frozen->inode].contents[image].bytes + from, 0, to - from);
+    static const uint8_t zeros[FILES_SECTOR];
+    file_contents_write(&f->inodes[frozen->inode].contents[IMAGE_DURABLE], from, zeros, to - from);
 }
 
 /* Visits the part of a write in one sector, which is within the durable file. */

@@ -350,19 +350,19 @@ Test(file_faults, corruption_is_durable_and_numbers_the_sectors_of_all_files) {
     cr_expect_eq(files_size(f, files_open(f, "z", 0)), 5);
 }
 
-/* Method: a byte that differs between the images shows whether a crash has copied its part. */
-Test(file_faults, a_crash_touches_only_what_is_unsynced) {
+Test(file_faults, a_crash_copies_no_synced_bytes) {
     enum { SIZE = 1 << 20 };
+    put("a", SIZE / FILES_SECTOR / 2);
     files_allocate(f, file, SIZE);
     sync_file();
-    const struct inode *n = &f->inodes[files_sector(f, "d/a", 0).inode];
-    n->contents[IMAGE_CURRENT].bytes[SIZE / 2] = 1;
+    const struct file_contents *images = f->inodes[files_sector(f, "d/a", 0).inode].contents;
     put("b", 0);
     put("b", SIZE / FILES_SECTOR);
     files_truncate(f, file, 0);
     cr_expect_eq(crash(1), 2);
     cr_expect_eq(files_size(f, file), SIZE);
-    cr_expect_eq(n->contents[IMAGE_CURRENT].bytes[SIZE / 2], 1);
+    cr_assert_eq(images[IMAGE_CURRENT].count, 2);
+    cr_expect_eq(images[IMAGE_CURRENT].blocks[1].page, images[IMAGE_DURABLE].blocks[1].page);
 }
 
 Test(file_faults, the_largest_file_is_found_by_its_bytes) {

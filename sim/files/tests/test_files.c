@@ -301,6 +301,35 @@ Test(files, a_link_outlives_the_lost_directory_of_its_file) {
     files_free(copy);
 }
 
+Test(files, only_written_blocks_take_memory) {
+    enum { SIZE = 64 << 20, FAR = SIZE - FILES_BLOCK - 2 };
+    const int file = create("a", "near");
+    char bytes[8];
+    cr_assert_eq(files_allocate(f, file, SIZE), 0);
+    cr_assert_eq(files_pwrite(f, file, "far!", 4, FAR), 4);
+    sync_file(file);
+    for (int image = 0; image < IMAGE_COUNT; image++)
+        cr_expect_eq(f->inodes[stat_of("a").id].contents[image].count, 3);
+    cr_assert_eq(files_pread(f, file, bytes, sizeof bytes, FAR - 2), sizeof bytes);
+    cr_expect_arr_eq(bytes, "\0\0far!\0\0", sizeof bytes);
+}
+
+Test(files, a_copy_and_its_original_do_not_see_each_others_writes) {
+    struct files *const original = f, *const copy = files_new();
+    const int file = create("a", "shared");
+    sync_file(file);
+    files_copy(copy, f, true);
+    files_pwrite(f, file, "S", 1, 0);
+    sync_file(file);
+    files_truncate(copy, files_open(copy, "a", 0), 5);
+    files_pwrite(copy, 1, "k", 1, 4);
+    files_write_back(copy, files_last(copy));
+    cr_expect_str_eq(text_of("a"), "Shared");
+    files_free(original);
+    f = copy;
+    cr_expect_str_eq(text_of("a"), "shark");
+}
+
 static size_t capacity(void) {
     size_t sum = f->inode_capacity + f->operation_capacity;
     for (uint32_t i = 0; i < f->inode_capacity; i++)
