@@ -61,6 +61,9 @@ glob = find_program('tools/glob.sh')
 configure_file(output: 'glob.txt', command: glob, capture: true)
 globbed = run_command(glob, check: true).stdout().strip().split('\n')
 
+embed_bytes = find_program('tools/embed_bytes.sh')
+
+subdir('threads')
 subdir('reports')
 subdir('sim')
 subdir('fuzz/mutants')

@@ -1,5 +1,5 @@
 # Everything that a run depends on; the order must not depend on the user's locale.
-id_files = run_command('sh', '-c', 'LC_ALL=C ls "$1"/raft/*.[ch] "$1"/raft/host/*.[ch] "$1"/sdk/c/include/raftsim/*.h "$1"/include/raftsim/*.h "$1"/sim/*/*.[ch] "$1"/sim/driver/*/*.[ch] "$1"/sim/cli/commands/*.[ch]', 'ls',
+id_files = run_command('sh', '-c', 'LC_ALL=C ls "$1"/raft/*.[ch] "$1"/raft/host/*.[ch] "$1"/sdk/c/include/raftsim/*.h "$1"/include/raftsim/*.h "$1"/threads/*.[ch] "$1"/sim/*/*.[ch] "$1"/sim/driver/*/*.[ch] "$1"/sim/cli/commands/*.[ch]', 'ls',
   meson.project_source_root(), check: true).stdout().strip().split('\n')
 build_id = custom_target('build_id.c', output: 'build_id.c', depend_files: id_files,
   command: [find_program('build_id.sh'), '@OUTPUT@', 'log@0@'.format(get_option('raft_log_max')),
@@ -21,7 +21,8 @@ foreach name : ['base', 'os', 'files', 'host', 'machine', 'node', 'driver', 'wor
   if module_sources.length() == 0
     continue
   endif
-  sim = static_library('sim_' + name.underscorify(), module_sources, name == 'node' ? [build_id] : [],
+  sim = static_library('sim_' + name.underscorify(), module_sources, {'node': [build_id], 'os': [threaded_runtime_bytes]}.get(name, []),
+    c_args: name == 'os' ? '-DHAS_THREADED_RUNTIME=@0@'.format(has_threaded_runtime.to_int()) : [],
     include_directories: sim_include, link_with: sim, dependencies: [zlib, threads])
   if name == 'node'
     adapter_include = sim_include

@@ -30,7 +30,7 @@ clang_tidy() {
 lint_c() {
     jq 'group_by(.file) | map(max_by(.command | [contains("RAFT_MARKS"), (contains("mutant_symbols") | not)]))' \
         "$build/compile_commands.json" >"$work/compile_commands.json" &&
-        sources '*.c' raft reports sim fuzz examples/server >"$work/files" || return 1
+        sources '*.c' raft reports sim threads fuzz examples/server >"$work/files" || return 1
     code=0
     grep -v /tests/ "$work/files" | clang_tidy -p "$work" || code=1
     # Each assertion of a test doubles the analyzer's paths, and the sanitizers run the one that is taken.

@@ -63,4 +63,4 @@ if has_wasm
 endif
 
 play_engine = custom_target('play_engine.c', output: 'play_engine.c',
-  command: [find_program('embed_engine.sh'), '@OUTPUT@', engine])
+  command: [embed_bytes, '@OUTPUT@', 'play_engine', engine])

@@ -14,6 +14,7 @@
 #include "shortage.h"
 #include "simulated_libc.h"
 #include "supervisor.h"
+#include "threaded_library.h"
 
 static const int signals[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
 enum { SIGNAL_COUNT = sizeof signals / sizeof signals[0] };
@@ -24,7 +25,7 @@ static sigjmp_buf trap;
 static char signal_stack[1 << 16];
 
 static void jump(int signal_number, siginfo_t *info, void *context) {
-    (void)info;
+    threaded_library_offer_signal(signal_number, info, context);
     if (signal_number != SIGVTALRM) crash_record(context); /* A loop has no single site. */
     siglongjmp(trap, signal_number);
 }

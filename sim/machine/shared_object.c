@@ -19,6 +19,7 @@
 #include "gcov.h"
 #include "hash.h"
 #include "shortage.h"
+#include "threaded_library.h"
 
 bool shared_fail(struct shared_error *error, const char *format, ...) {
     va_list args;
@@ -60,17 +61,15 @@ static void *load(const char *path) {
 }
 
 /* Without a '/', dlopen() would look in the folders of the system. */
-static void *load_file(const char *path) {
-    char full[SHARED_PATH_SIZE + 2];
-    snprintf(full, sizeof full, "%s%s", strchr(path, '/') != NULL ? "" : "./", path);
+static void path_for_loader(const char *path, char *full, size_t size) {
+    snprintf(full, size, "%s%s", strchr(path, '/') != NULL ? "" : "./", path);
     /* dlopen() would expand these names. The descriptor stays open because its number identifies
      * the library for later calls. */
     static const char *const tokens[] = {"$ORIGIN", "$LIB", "$PLATFORM", "${"};
     for (size_t i = 0; i < sizeof tokens / sizeof tokens[0]; i++) {
         if (strstr(full, tokens[i]) == NULL) continue;
-        snprintf(full, sizeof full, "/proc/self/fd/%d", open(path, O_RDONLY | O_CLOEXEC));
+        snprintf(full, size, "/proc/self/fd/%d", open(path, O_RDONLY | O_CLOEXEC));
     }
-    return load(full);
 }
 
 /* ---- libraries with a runtime ---- */
@@ -133,9 +132,17 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     if (strlen(path) >= SHARED_PATH_SIZE)
         return shared_fail(error, "the path has more than %d bytes", SHARED_PATH_SIZE - 1);
     if (!hash_file(path, &out->hash, error)) return false;
+    char full[SHARED_PATH_SIZE + 2];
+    path_for_loader(path, full, sizeof full);
+    out->is_threaded = threaded_library_is(path);
+    if (out->is_threaded) {
+        out->name = alternative != NULL ? alternative : symbol;
+        out->symbol = threaded_library_open(full, out->name, error->text, sizeof error->text);
+        return out->symbol != NULL;
+    }
     uint32_t threads = count_threads();
     uintptr_t handler = fault_handler();
-    void *handle = load_file(path);
+    void *handle = load(full);
     if (handle == NULL) return shared_fail(error, "%s", dlerror());
     out->name = alternative != NULL && dlsym(handle, symbol) == NULL ? alternative : symbol;
     out->symbol = dlsym(handle, out->name);

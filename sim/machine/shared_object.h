@@ -15,6 +15,7 @@ struct shared_object {
     uint64_t hash;      /* Of the file's bytes. */
     const void *symbol; /* What it exports, */
     const char *name;   /* under this name. */
+    bool is_threaded;   /* It uses raftsim/threaded.h, and `symbol` is the runtime's wrapper. */
     /* A library with a runtime of its own, as one in Go has it, starts threads when it is loaded. A
      * process that is forked has none of them, and the runtime would wait for them for ever: the
      * process loads the library again. As the same file would not be loaded twice, these files in
@@ -33,7 +34,7 @@ bool shared_is_meant(const char *name);
 bool shared_exists(const char *name);
 /* Loads the library, which stays until the process ends: also one that lacks the symbol, since its
  * code may have left something behind. If it lacks `symbol`, it may export `alternative`, unless that
- * is NULL. Both are borrowed for ever. */
+ * is NULL; a threaded library must export that one. Both are borrowed for ever. */
 bool shared_open(const char *path, const char *symbol, const char *alternative,
                  struct shared_object *out, struct shared_error *error);
 /* For a process that was forked: true if the library was loaded again, and `symbol` is another one. */

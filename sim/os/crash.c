@@ -12,6 +12,7 @@
 
 #include "crash_stack.h"
 #include "text.h"
+#include "threaded_library.h"
 
 static struct crash *kept;
 
@@ -109,7 +110,7 @@ void crash_record(const void *context) {
 }
 
 static void record_signal(int signal_number, siginfo_t *info, void *context) {
-    (void)info;
+    threaded_library_offer_signal(signal_number, info, context);
     crash_record(context);
     signal(signal_number, SIG_DFL);
     raise(signal_number);

@@ -9,6 +9,7 @@
  * The unwinder is the compiler's own, and reads .eh_frame, which stripped libraries keep. */
 #include "crash_stack.h"
 
+#include <dlfcn.h>
 #include <link.h>
 #include <stdbool.h>
 #include <string.h>
@@ -45,10 +46,14 @@ static int match_object(struct dl_phdr_info *info, size_t size, void *context) {
     return 0;
 }
 
+/* dladdr() is much slower, but it also searches the namespaces of threaded_library.h. */
 static struct object object_at(uintptr_t address) {
     struct object object = {.address = address};
+    Dl_info info;
     dl_iterate_phdr(match_object, &object);
-    return object;
+    /* NOLINTNEXTLINE(performance-no-int-to-ptr) */
+    if (object.path != NULL || dladdr((const void *)address, &info) == 0) return object;
+    return (struct object){address, (uintptr_t)info.dli_fbase, info.dli_fname};
 }
 
 static const char *file_name(const char *path) {
@@ -98,6 +103,10 @@ static bool name_frame(const struct frame *frame, char name[CRASH_SITE_MAX]) {
     text_add(&t, "%.100s+0x%zx", is_named ? file_name(object.path) : "stripped",
              (size_t)(frame->function - object.base));
     return true;
+}
+
+bool crash_stack_name(uintptr_t function, char name[CRASH_SITE_MAX]) {
+    return name_frame(&(struct frame){function, function}, name);
 }
 
 /* ---- the stack ---- */

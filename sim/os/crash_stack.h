@@ -2,11 +2,17 @@
 #ifndef CRASH_STACK_H
 #define CRASH_STACK_H
 
+#include <stdbool.h>
+
 #include "crash_site.h"
 
 /* Sets the site and the position, if it finds the function. Allocates nothing, because the heap may
  * be corrupt; may fault if the stack is. `context` is the third argument of a signal handler, or
  * NULL in a function that exit() or a sanitizer has called. */
 void crash_stack_locate(const void *context, struct crash *out);
+
+/* Writes the symbol of the function that starts at this address, or its offset in a stripped file.
+ * False: it belongs to a run-time library, or to no file. */
+bool crash_stack_name(uintptr_t function, char name[CRASH_SITE_MAX]);
 
 #endif

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 struct image {
-    const char *bytes;
+    char *bytes;
     size_t size;
 };
 
@@ -22,55 +22,91 @@ static const void *range_at(const struct image *image, uint64_t offset, uint64_t
     return is_inside && offset % alignment == 0 ? image->bytes + offset : NULL;
 }
 
+/* Returns false if the file is unreadable or empty. */
+static bool map_image(const char *path, struct image *out) {
+    struct stat status;
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) return false;
+    out->size = fstat(fd, &status) == 0 ? (size_t)status.st_size : 0;
+    out->bytes = out->size > 0 ? mmap(NULL, out->size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
+    close(fd);
+    return out->bytes != MAP_FAILED;
+}
+
+struct table {
+    const ElfW(Sym) * symbols;
+    size_t count;
+    const char *names; /* The last one is terminated. */
+    size_t names_size;
+    bool is_dynamic;
+};
+
+/* Finds the first valid symbol table from the section `*next` on. */
+static bool next_table(const struct image *image, size_t *next, struct table *out) {
+    const ElfW(Ehdr) *header = range_at(image, 0, sizeof *header, 1);
+    if (header == NULL || memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) return false;
+    const ElfW(Shdr) *sections =
+        range_at(image, header->e_shoff, header->e_shnum * sizeof *sections, alignof(ElfW(Shdr)));
+    while (sections != NULL && *next < header->e_shnum) {
+        const ElfW(Shdr) *table = &sections[(*next)++];
+        if (table->sh_type != SHT_SYMTAB && table->sh_type != SHT_DYNSYM) continue;
+        if (table->sh_link >= header->e_shnum) continue;
+        const ElfW(Shdr) *strings = &sections[table->sh_link];
+        *out = (struct table){
+            .symbols = range_at(image, table->sh_offset, table->sh_size, alignof(ElfW(Sym))),
+            .count = table->sh_size / sizeof out->symbols[0],
+            .names = range_at(image, strings->sh_offset, strings->sh_size, 1),
+            .names_size = strings->sh_size,
+            .is_dynamic = table->sh_type == SHT_DYNSYM};
+        if (out->symbols == NULL || out->names == NULL) continue;
+        if (out->names_size > 0 && out->names[out->names_size - 1] == 0) return true;
+    }
+    return false;
+}
+
+static const char *name_of(const struct table *table, const ElfW(Sym) * symbol) {
+    return symbol->st_name < table->names_size ? table->names + symbol->st_name : "";
+}
+
 /* Of several names for one function, the longest is taken: a sanitizer defines both "memcpy" and
  * "__interceptor_memcpy", and only the second shows whose function it is. */
-static const char *scan_table(const struct image *image, const ElfW(Shdr) * table,
-                              const ElfW(Shdr) * strings, uintptr_t address) {
-    const ElfW(Sym) *symbols =
-        range_at(image, table->sh_offset, table->sh_size, alignof(ElfW(Sym)));
-    const char *names = range_at(image, strings->sh_offset, strings->sh_size, 1), *best = NULL;
-    if (symbols == NULL || names == NULL) return NULL;
-    if (strings->sh_size == 0 || names[strings->sh_size - 1] != 0) return NULL;
-    for (size_t i = 0; i < table->sh_size / sizeof symbols[0]; i++) {
-        const ElfW(Sym) *symbol = &symbols[i];
+static const char *function_at(const struct table *table, uintptr_t address) {
+    const char *best = "";
+    for (size_t i = 0; i < table->count; i++) {
+        const ElfW(Sym) *symbol = &table->symbols[i];
         if (address - symbol->st_value >= symbol->st_size) continue;
         if (ELF64_ST_TYPE(symbol->st_info) != STT_FUNC) continue;
-        if (symbol->st_name >= strings->sh_size || names[symbol->st_name] == 0) continue;
-        const char *name = names + symbol->st_name;
-        if (best == NULL || strlen(name) > strlen(best)) best = name;
+        if (strlen(name_of(table, symbol)) > strlen(best)) best = name_of(table, symbol);
     }
     return best;
 }
 
-static const char *scan_image(const struct image *image, uintptr_t address) {
-    const ElfW(Ehdr) *header = range_at(image, 0, sizeof *header, 1);
-    if (header == NULL || memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) return NULL;
-    const ElfW(Shdr) *sections =
-        range_at(image, header->e_shoff, header->e_shnum * sizeof *sections, alignof(ElfW(Shdr)));
-    for (size_t i = 0; sections != NULL && i < header->e_shnum; i++) {
-        const ElfW(Shdr) *table = &sections[i];
-        if (table->sh_type != SHT_SYMTAB && table->sh_type != SHT_DYNSYM) continue;
-        if (table->sh_link >= header->e_shnum) continue;
-        const char *name = scan_table(image, table, &sections[table->sh_link], address);
-        if (name != NULL) return name;
-    }
-    return NULL;
-}
-
 bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t size) {
-    struct stat status;
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) return false;
-    size_t file_size = fstat(fd, &status) == 0 ? (size_t)status.st_size : 0;
-    void *bytes = file_size > 0 ? mmap(NULL, file_size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
-    close(fd);
-    if (bytes == MAP_FAILED) return false;
-    const char *found = scan_image(&(struct image){bytes, file_size}, address);
-    if (found != NULL) {
+    struct image image;
+    struct table table;
+    const char *found = "";
+    if (!map_image(path, &image)) return false;
+    for (size_t next = 0; found[0] == 0 && next_table(&image, &next, &table);)
+        found = function_at(&table, address);
+    const bool is_found = found[0] != 0;
+    if (is_found) {
         size_t length = strnlen(found, size - 1);
         memcpy(name, found, length);
         name[length] = 0;
     }
-    munmap(bytes, file_size);
-    return found != NULL;
+    munmap(image.bytes, image.size);
+    return is_found;
+}
+
+bool elf_symbol_is_exported(const char *path, const char *name) {
+    struct image image;
+    struct table table;
+    bool is_found = false;
+    if (!map_image(path, &image)) return false;
+    for (size_t next = 0; next_table(&image, &next, &table);)
+        for (size_t i = 0; table.is_dynamic && i < table.count && !is_found; i++)
+            is_found = table.symbols[i].st_shndx != SHN_UNDEF &&
+                       strcmp(name_of(&table, &table.symbols[i]), name) == 0;
+    munmap(image.bytes, image.size);
+    return is_found;
 }

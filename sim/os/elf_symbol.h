@@ -12,4 +12,7 @@
  * handler. REQUIRES: size >= 1. */
 bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t size);
 
+/* True if the file is a library that defines this dynamic symbol. */
+bool elf_symbol_is_exported(const char *path, const char *name);
+
 #endif

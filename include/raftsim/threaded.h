@@ -1,0 +1,66 @@
+/* threaded.h - runs a node (host.h) or a state machine (machine.h) like a process of its own, with
+ * threads, global variables and the C library's files. It needs glibc on x86-64 or AArch64.
+ *
+ * The library defines `raftsim_host` or `raftsim_machine` as usual, and adds this line to one file:
+ *
+ *     THREADED_LIBRARY;
+ *
+ * It links nothing of raftsim, which supplies the runtime when it loads the library. Each node then
+ * has its own globals, heap, threads and files. Its threads run one at a time, on simulated time, and
+ * switch only at locks, waits and sleeps. A crash drops all of them, and runs no destructor.
+ * Constructors of globals run once, for all nodes, so they must not need files or random numbers.
+ *
+ * These rules replace those of host.h:
+ *
+ * - Each event runs in a new thread, which may block. Any thread may call the host, whose sync() and
+ *   sync_directory() block only that thread, and whose panic() does not return.
+ * - The arguments of an event are valid until its callback returns, and those of start() for ever.
+ * - start() returns before the first event, so it must not wait for a packet. If it sleeps, the
+ *   node's clocks skip that time.
+ * - status() and entry() run while all threads wait, and must not block. Their locks always succeed
+ *   and take nothing; only a try-lock fails if a thread holds the lock.
+ * - stop() is never called. stacks() may be NULL; its text precedes the stacks of the threads.
+ * - HOST_TASKS is implied. Traces show the node's timer n as n + 1, because 0 wakes the threads. */
+#ifndef RAFTSIM_THREADED_H
+#define RAFTSIM_THREADED_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+/* A node that exceeds a limit gets a finding that names it. */
+enum {
+    THREADED_VERSION = 1,
+    THREADED_THREADS_MAX = 1024,   /* Including those of events that have not returned. */
+    THREADED_STACK_SIZE = 1 << 20, /* Of each thread, whatever its attributes ask for. */
+    THREADED_HEAP_SIZE = 1 << 30
+};
+
+/* Between these calls, which may nest, the locks of the calling thread are no preemption points.
+ * Code that runs only with config.is_tracing, such as a logger, must be quiet, or a traced run would
+ * differ from the one that it repeats. */
+__attribute__((visibility("default"))) void threaded_quiet_begin(void);
+__attribute__((visibility("default"))) void threaded_quiet_end(void);
+
+/* Ends the node with a finding that shows the stacks of its threads. `kind` identifies the failure
+ * without line numbers or values. */
+__attribute__((visibility("default"), noreturn)) void threaded_panic(const char *kind,
+                                                                     const char *message);
+
+struct threaded_library {
+    uint32_t version;      /* THREADED_VERSION */
+    void (*runtime)(void); /* threaded_quiet_end, so that the library cannot load without it. */
+};
+extern __attribute__((visibility("default"))) const struct threaded_library raftsim_threaded;
+
+#define THREADED_LIBRARY                                                                           \
+    const struct threaded_library raftsim_threaded = {THREADED_VERSION, threaded_quiet_end}
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif

@@ -1,0 +1,138 @@
+/* threaded_library.c - the runtime --> a file in memory --> dlmopen --> the library beside it. */
+#include "threaded_library.h"
+
+#include <stdio.h>
+
+#include "elf_symbol.h"
+
+static const char marker[] = "raftsim_threaded";
+
+bool threaded_library_is(const char *path) { return elf_symbol_is_exported(path, marker); }
+
+#if !HAS_THREADED_RUNTIME
+
+const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size) {
+    (void)path, (void)symbol;
+    snprintf(error, size, "it uses raftsim/threaded.h, which needs glibc on x86-64 or AArch64");
+    return NULL;
+}
+
+void threaded_library_offer_signal(int number, siginfo_t *info, void *context) {
+    (void)number, (void)info, (void)context;
+}
+
+#else
+
+#include <dlfcn.h>
+#include <errno.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/time.h>
+#include <unistd.h>
+
+#include "function_name.h"
+#include "shortage.h"
+#include "threaded_entry.h"
+
+extern const unsigned char threaded_runtime[];
+extern const size_t threaded_runtime_size;
+
+/* Each takes address space of its own, and some of the dynamic linker's static TLS. */
+enum { RUNTIMES_MAX = 8 };
+static const struct threaded_entry *runtimes[RUNTIMES_MAX];
+static size_t runtime_count;
+static const char *loading; /* The path of the library whose constructors run. */
+
+/* ---- signals ---- */
+
+void threaded_library_offer_signal(int number, siginfo_t *info, void *context) {
+    for (size_t i = 0; i < runtime_count; i++) runtimes[i]->signal(number, info, context);
+}
+
+static bool has_ticks;
+
+static void forget_ticks(void) { has_ticks = false; } /* A child inherits no timer. */
+
+static void start_ticks(void) {
+    const struct timeval period = {.tv_usec = THREADED_TICK_MS * 1000};
+    const struct sigaction action = {.sa_sigaction = threaded_library_offer_signal,
+                                     .sa_flags = SA_SIGINFO | SA_NODEFER | SA_RESTART};
+    if (has_ticks) return;
+    has_ticks = true;
+    sigaction(THREADED_TICK_SIGNAL, &action, NULL);
+    setitimer(ITIMER_PROF, &(struct itimerval){period, period}, NULL);
+}
+
+/* ---- the other services ---- */
+
+/* NOLINTNEXTLINE(bugprone-reserved-identifier): the ABI of thread-local storage defines it. */
+void *__tls_get_addr(const size_t module_and_offset[2]);
+
+static void *thread_storage(size_t module) { return __tls_get_addr((size_t[]){module, 0}); }
+
+/* The dynamic linker cannot be left in the middle of a constructor, except by ending the process. */
+static void refuse(const char *reason) {
+    enum { EXIT_INVALID_INPUT = 2 };
+    fprintf(stderr, "raftsim: cannot load %s: %s\n", loading, reason);
+    _exit(EXIT_INVALID_INPUT);
+}
+
+static const struct threaded_services services = {.function_name = function_name_at,
+                                                  .thread_storage = thread_storage,
+                                                  .start_ticks = start_ticks,
+                                                  .refuse = refuse,
+                                                  .shortage = shortage_exit};
+
+/* ---- loading ---- */
+
+static void unload_all(void) {
+    for (size_t i = 0; i < runtime_count; i++) runtimes[i]->unload();
+}
+
+/* Returns the handle, or NULL and the reason. A debugger opens the path, too, so it has no "self". */
+static void *load_runtime(char *error, size_t size) {
+    static char path[64];
+    if (path[0] == 0) {
+        int file = memfd_create("raftsim-threads", MFD_CLOEXEC);
+        if (file < 0 || write(file, threaded_runtime, threaded_runtime_size) !=
+                            (ssize_t)threaded_runtime_size) {
+            snprintf(error, size, "cannot copy the runtime into memory: %s", strerror(errno));
+            return NULL;
+        }
+        snprintf(path, sizeof path, "/proc/%ld/fd/%d", (long)getpid(), file);
+        pthread_atfork(NULL, NULL, forget_ticks);
+        atexit(unload_all);
+    }
+    void *handle = dlmopen(LM_ID_NEWLM, path, RTLD_NOW);
+    if (handle == NULL) snprintf(error, size, "cannot load the runtime: %s", dlerror());
+    return handle;
+}
+
+const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size) {
+    if (runtime_count == RUNTIMES_MAX) {
+        snprintf(error, size, "%d libraries with threads are loaded already", RUNTIMES_MAX);
+        return NULL;
+    }
+    loading = path;
+    void *runtime = load_runtime(error, size);
+    if (runtime == NULL) return NULL;
+    const struct threaded_entry *entry = dlsym(runtime, "raftsim_runtime");
+    Lmid_t namespace;
+    dlinfo(runtime, RTLD_DI_LMID, &namespace);
+    runtimes[runtime_count++] = entry;
+    entry->prepare(&services);
+    void *library = dlmopen(namespace, path, RTLD_NOW);
+    if (library == NULL) {
+        snprintf(error, size, "%s", dlerror());
+        return NULL;
+    }
+    const struct threaded_exports exports = {dlsym(library, marker), symbol,
+                                             dlsym(library, symbol)};
+    if (exports.symbol != NULL) return entry->adopt(&exports, error, size);
+    snprintf(error, size, "it exports no symbol '%s'", symbol);
+    return NULL;
+}
+
+#endif

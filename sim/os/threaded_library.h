@@ -1,0 +1,24 @@
+/* threaded_library.h - loads a library of raftsim/threaded.h.
+ *
+ * The program contains the runtime of threads/ as the bytes of a shared library. That becomes the
+ * first object of a new namespace of the dynamic linker, so its functions replace those of the C
+ * library for the library under test and all its dependencies, and for nobody else. */
+#ifndef THREADED_LIBRARY_H
+#define THREADED_LIBRARY_H
+
+#include <signal.h>
+#include <stdbool.h>
+#include <stddef.h>
+
+/* True if the file defines `raftsim_threaded`. It is not loaded. */
+bool threaded_library_is(const char *path);
+
+/* Loads the library until the process ends, and returns the implementation that runs its `symbol`
+ * under the runtime. Otherwise returns NULL, and writes the reason. `symbol` is borrowed for ever. */
+const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size);
+
+/* For the handler of a fatal signal, which must have SA_NODEFER. If a simulated thread has caused the
+ * signal, this does not return: its node reports a panic, and the process continues. */
+void threaded_library_offer_signal(int number, siginfo_t *, void *context);
+
+#endif

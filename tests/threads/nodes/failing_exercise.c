@@ -1,0 +1,132 @@
+/* failing_exercise.c - fails in the way that its case names, while a bystander waits. */
+#include <assert.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "exercise.h"
+
+static pthread_mutex_t first = PTHREAD_MUTEX_INITIALIZER, second = PTHREAD_MUTEX_INITIALIZER;
+static int *volatile nowhere;
+static void (*volatile no_function)(void);
+static volatile int zero, is_inside;
+
+static void *bystander(void *unused) {
+    pthread_setname_np(pthread_self(), "bystander");
+    sleep(1000);
+    return unused;
+}
+
+static void start_thread(void *(*function)(void *)) {
+    pthread_t thread;
+    pthread_create(&thread, NULL, function, NULL);
+}
+
+static void *lock_backwards(void *unused) {
+    pthread_mutex_lock(&second);
+    pthread_mutex_lock(&first);
+    pthread_mutex_unlock(&first);
+    pthread_mutex_unlock(&second);
+    return unused;
+}
+
+/* Without a preemption between the two locks, this passes. */
+static void lock_forwards(void) {
+    pthread_t thread;
+    pthread_create(&thread, NULL, lock_backwards, NULL);
+    pthread_mutex_lock(&first);
+    pthread_mutex_lock(&second);
+    pthread_mutex_unlock(&second);
+    pthread_mutex_unlock(&first);
+    pthread_join(thread, NULL);
+}
+
+/* No time passes between these two readings, unless the thread stalls at the lock. */
+static void trust_clock(void) {
+    const uint64_t before_us = exercise_host->now_us;
+    pthread_mutex_lock(&first);
+    pthread_mutex_unlock(&first);
+    REQUIRE(exercise_host->now_us == before_us);
+}
+
+static void relock(void) {
+    pthread_mutex_lock(&first);
+    pthread_mutex_lock(&first);
+}
+
+static int pong(int depth);
+static int ping(int depth) { return zero ? 0 : pong(depth + 1) + 1; }
+static int pong(int depth) { return ping(depth + 1) + 1; }
+static void recurse(void) { ping(0); }
+
+static void poll_under_lock(void) {
+    while (!zero) {
+        pthread_mutex_lock(&first);
+        pthread_mutex_unlock(&first);
+    }
+}
+
+static void spin(void) {
+    while (!zero) continue;
+}
+
+static void write_nowhere(void) { *nowhere = 1; }
+static void call_nowhere(void) { no_function(); }
+static void send_nowhere(void) {
+    exercise_host->send(exercise_host, 2, nowhere, 100, NULL, NULL);
+    exercise_host->send(exercise_host, 1, nowhere, 100, NULL, NULL);
+}
+static void fail_assertion(void) { assert(zero == 1); }
+static void give_up(void) { abort(); }
+static void leave(void) { exit(3); }
+static void panic(void) { exercise_host->panic(exercise_host, "own kind", "own text"); }
+static void unlock_free_mutex(void) { pthread_mutex_unlock(&first); }
+static void cancel(void) { pthread_cancel(pthread_self()); }
+
+static void free_twice(void) {
+    void *volatile block = malloc(10);
+    free(block);
+    free(block);
+}
+
+static void fill_heap(void) {
+    while (malloc(100 << 20) != NULL) continue;
+}
+
+static void start_too_many(void) {
+    for (int i = 0; i < THREADED_THREADS_MAX; i++) start_thread(bystander);
+}
+
+/* Each of these is just within its limit. */
+static void approach_limits(void) {
+    volatile char frame[THREADED_STACK_SIZE - (16 << 10)];
+    frame[0] = 1;
+    if (is_inside++ > 0) return;
+    for (int i = 0; i < THREADED_THREADS_MAX - 20; i++) start_thread(bystander);
+    for (int i = 0; i < 7; i++) REQUIRE(malloc(128 << 20) != NULL);
+}
+
+__attribute__((constructor)) static void construct(void) {
+    if (getenv("CASE") != NULL && strcmp(getenv("CASE"), "constructor-sleeps") == 0) sleep(1);
+}
+
+void exercise(const char *name) {
+#define CASE(function) {#function, function}
+    static const struct {
+        const char *name;
+        void (*function)(void);
+    } cases[] = {CASE(lock_forwards),     CASE(trust_clock),  CASE(relock),
+                 CASE(recurse),           CASE(spin),         CASE(poll_under_lock),
+                 CASE(write_nowhere),     CASE(call_nowhere), CASE(send_nowhere),
+                 CASE(fail_assertion),    CASE(give_up),      CASE(leave),
+                 CASE(unlock_free_mutex), CASE(panic),        CASE(cancel),
+                 CASE(free_twice),        CASE(fill_heap),    CASE(start_too_many),
+                 CASE(approach_limits)};
+    static bool has_bystander;
+    if (!has_bystander) start_thread(bystander);
+    has_bystander = true;
+    sched_yield();
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+        if (strcmp(name, cases[i].name) == 0) cases[i].function();
+}

@@ -1,0 +1,246 @@
+/* host_proxy.c - forwards the calls of host.h. */
+#include "host_proxy.h"
+
+#include <stdlib.h>
+
+#include "simulated_process.h"
+#include "thread_scheduler.h"
+
+static struct host *real, proxy;
+static bool is_starting, node_has_synced;
+static uint64_t lead_us, start_end_us;
+static uint64_t wake_deadline_us = DEADLINE_NEVER;
+
+/* ---- calls that are only forwarded ---- */
+
+#define UNPACK(...) __VA_ARGS__
+
+#define FORWARD(name, parameters, arguments)                                                       \
+    static void forward_##name(struct host *host, UNPACK parameters) {                             \
+        (void)host;                                                                                \
+        scheduler_enter_host();                                                                    \
+        real->name(real, UNPACK arguments);                                                        \
+        scheduler_leave_host();                                                                    \
+    }
+
+#define FORWARD_RESULT(type, name, parameters, arguments)                                          \
+    static type forward_##name(struct host *host, UNPACK parameters) {                             \
+        (void)host;                                                                                \
+        scheduler_enter_host();                                                                    \
+        type result = real->name(real, UNPACK arguments);                                          \
+        scheduler_leave_host();                                                                    \
+        return result;                                                                             \
+    }
+
+/* clang-format off */
+FORWARD(send, (uint32_t to, const void *bytes, size_t size, const char *label,
+               const struct host_promise *promise), (to, bytes, size, label, promise))
+FORWARD(set_timer, (uint64_t timer, uint64_t delay_us), (timer, delay_us))
+FORWARD(cancel_timer, (uint64_t timer), (timer))
+FORWARD(apply, (uint64_t index, const void *command, size_t size, enum host_verdict verdict),
+        (index, command, size, verdict))
+FORWARD_RESULT(const void *, snapshot, (size_t *size), (size))
+FORWARD(restore, (uint64_t index, const void *bytes, size_t size), (index, bytes, size))
+FORWARD(reply, (uint64_t request, enum host_outcome outcome, uint64_t value),
+        (request, outcome, value))
+FORWARD(log, (const char *text), (text))
+FORWARD_RESULT(int, open, (const char *path, uint32_t flags), (path, flags))
+FORWARD_RESULT(int, close, (int file), (file))
+FORWARD_RESULT(int64_t, pread, (int file, void *bytes, size_t size, uint64_t offset),
+               (file, bytes, size, offset))
+FORWARD_RESULT(int64_t, pwrite, (int file, const void *bytes, size_t size, uint64_t offset),
+               (file, bytes, size, offset))
+FORWARD_RESULT(int64_t, size, (int file), (file))
+FORWARD_RESULT(int, truncate, (int file, uint64_t size), (file, size))
+FORWARD_RESULT(int, allocate, (int file, uint64_t size), (file, size))
+FORWARD_RESULT(int, sync, (int file), (file))
+FORWARD_RESULT(int, sync_async, (int file, uint64_t token), (file, token))
+FORWARD_RESULT(int, sync_directory, (const char *path), (path))
+FORWARD_RESULT(int, sync_directory_async, (const char *path, uint64_t token), (path, token))
+FORWARD_RESULT(int, rename, (const char *from, const char *to), (from, to))
+FORWARD_RESULT(int, unlink, (const char *path), (path))
+FORWARD_RESULT(int, mkdir, (const char *path), (path))
+FORWARD_RESULT(int, list, (const char *path, uint32_t nth, char *name, size_t size),
+               (path, nth, name, size))
+FORWARD_RESULT(int, lock, (int file), (file))
+FORWARD_RESULT(int, stat, (const char *path, struct host_stat *out), (path, out))
+FORWARD_RESULT(int, fstat, (int file, struct host_stat *out), (file, out))
+FORWARD_RESULT(int, link, (const char *from, const char *to), (from, to))
+/* clang-format on */
+
+static void exit_node(struct host *host) {
+    (void)host;
+    scheduler_enter_host();
+    real->exit(real);
+    scheduler_leave_host();
+}
+
+static void panic(struct host *host, const char *kind, const char *text) {
+    (void)host;
+    threaded_panic(kind, text);
+}
+
+/* ---- timers ---- */
+
+static uint64_t real_timer(uint64_t timer) {
+    if (timer == UINT64_MAX) runtime_unsupported("timer", "the runtime needs the id UINT64_MAX");
+    return timer + 1;
+}
+
+static void set_timer(struct host *host, uint64_t timer, uint64_t delay_us) {
+    forward_set_timer(host, real_timer(timer), delay_us);
+}
+
+static void cancel_timer(struct host *host, uint64_t timer) {
+    forward_cancel_timer(host, real_timer(timer));
+}
+
+/* ---- syncs ---- */
+
+/* The real host sees only the runtime's tokens, which increase. */
+static uint64_t last_token;
+
+/* The syncs in progress, the oldest first. */
+static struct pending_sync {
+    struct pending_sync *next;
+    uint64_t token, node_token;
+    bool is_awaited; /* It lives on the stack of the thread that waits, and has no node_token. */
+} *pending, **pending_end = &pending;
+
+static void add_pending(struct pending_sync *sync) {
+    *pending_end = sync;
+    pending_end = &sync->next;
+}
+
+static int note_result(int result) {
+    proxy.all_syncs_succeeded = real->all_syncs_succeeded;
+    return result;
+}
+
+/* `result` is that of starting the sync with `last_token`. */
+static int await_sync(int result) {
+    struct pending_sync sync = {.token = last_token, .is_awaited = true};
+    if (note_result(result) != 0) return result;
+    add_pending(&sync);
+    scheduler_wait((struct wait){WAIT_SYNC, &sync, DEADLINE_NEVER, NULL});
+    return 0;
+}
+
+static int track_sync(int result, uint64_t node_token) {
+    if (!node_has_synced) threaded_panic("no synced()", "sync_async() needs the callback synced()");
+    if (note_result(result) != 0) return result;
+    struct pending_sync *sync = malloc(sizeof *sync);
+    *sync = (struct pending_sync){.token = last_token, .node_token = node_token};
+    add_pending(sync);
+    return 0;
+}
+
+static int sync_file(struct host *host, int file) {
+    if (is_starting) return note_result(forward_sync(host, file));
+    return await_sync(forward_sync_async(host, file, ++last_token));
+}
+
+static int sync_directory(struct host *host, const char *path) {
+    if (is_starting) return note_result(forward_sync_directory(host, path));
+    return await_sync(forward_sync_directory_async(host, path, ++last_token));
+}
+
+static int sync_async(struct host *host, int file, uint64_t token) {
+    return track_sync(forward_sync_async(host, file, ++last_token), token);
+}
+
+static int sync_directory_async(struct host *host, const char *path, uint64_t token) {
+    return track_sync(forward_sync_directory_async(host, path, ++last_token), token);
+}
+
+bool proxy_complete_syncs(uint64_t token, uint64_t *node_token) {
+    bool has_node_token = false;
+    while (pending != NULL && pending->token <= token) {
+        struct pending_sync *sync = pending;
+        pending = sync->next;
+        if (sync->is_awaited) {
+            scheduler_wake(sync, 1);
+        } else {
+            has_node_token = true;
+            *node_token = sync->node_token;
+            free(sync);
+        }
+    }
+    if (pending == NULL) pending_end = &pending;
+    return has_node_token;
+}
+
+/* ---- events ---- */
+
+void proxy_start(struct host *host, bool has_synced) {
+    real = host;
+    proxy = (struct host){.send = forward_send,
+                          .set_timer = set_timer,
+                          .cancel_timer = cancel_timer,
+                          .apply = forward_apply,
+                          .snapshot = forward_snapshot,
+                          .restore = forward_restore,
+                          .reply = forward_reply,
+                          .log = forward_log,
+                          .panic = panic,
+                          .exit = exit_node,
+                          .open = forward_open,
+                          .close = forward_close,
+                          .pread = forward_pread,
+                          .pwrite = forward_pwrite,
+                          .size = forward_size,
+                          .truncate = forward_truncate,
+                          .allocate = forward_allocate,
+                          .sync = sync_file,
+                          .sync_async = sync_async,
+                          .sync_directory = sync_directory,
+                          .sync_directory_async = sync_directory_async,
+                          .rename = forward_rename,
+                          .unlink = forward_unlink,
+                          .mkdir = forward_mkdir,
+                          .list = forward_list,
+                          .lock = forward_lock,
+                          .stat = forward_stat,
+                          .fstat = forward_fstat,
+                          .link = forward_link};
+    runtime_host = &proxy;
+    node_has_synced = has_synced;
+    is_starting = true;
+    proxy_begin_event();
+}
+
+void proxy_end_start(void) {
+    is_starting = false;
+    lead_us = proxy.now_us - real->now_us;
+    start_end_us = proxy.now_us;
+}
+
+bool proxy_is_within_start(void) { return real->now_us < start_end_us; }
+
+void proxy_begin_event(void) {
+    proxy.now_us = real->now_us + lead_us;
+    proxy.wall_us = real->wall_us + lead_us;
+    proxy.schedule = real->schedule;
+    proxy.all_syncs_succeeded = real->all_syncs_succeeded;
+}
+
+void proxy_report_failure(void) {
+    const struct process_failure *failure = simulated_process_failure();
+    if (failure != NULL) real->panic(real, failure->kind, failure->text);
+}
+
+void proxy_end_event(void) {
+    if (simulated_process_failure() != NULL) {
+        proxy_report_failure();
+        return;
+    }
+    const uint64_t deadline_us = scheduler_next_deadline();
+    if (deadline_us == wake_deadline_us) return;
+    wake_deadline_us = deadline_us;
+    if (deadline_us == DEADLINE_NEVER) real->cancel_timer(real, PROXY_WAKE_TIMER);
+    else
+        real->set_timer(real, PROXY_WAKE_TIMER,
+                        deadline_us > proxy.now_us ? deadline_us - proxy.now_us : 0);
+}
+
+void proxy_wake_timer_has_fired(void) { wake_deadline_us = DEADLINE_NEVER; }

@@ -1,0 +1,44 @@
+# The runtime for libraries of raftsim/threaded.h. The program contains its bytes, or none where it is not supported.
+# raftsim/threaded.h needs glibc 2.30 or later on one of two processors.
+has_threaded_runtime = (host_machine.cpu_family() in ['x86_64', 'aarch64'] and cc.get_define('__LP64__') != '' and
+  cc.compiles('#include <features.h>\n#if !__GLIBC_PREREQ(2, 30)\n#error\n#endif', name: 'glibc 2.30'))
+
+threaded_runtime = []
+if has_threaded_runtime
+  subdir('libc')
+  # It has a C library of its own, in which no sanitizer or fuzzer is set up. Its variables change whenever another process is
+  # entered, and its functions are those that a compiler takes for the C library's, so the optimizer must not see too much.
+  uninstrumented = cc.get_supported_arguments('-fno-sanitize=all', '-fno-sanitize-coverage=' + counters,
+    '-Wno-unused-command-line-argument')
+  threaded_runtime = shared_library('raftsim_threads', libc_sources,
+    'c11_threads.c',
+    'fiber_context.c',
+    'host_proxy.c',
+    'kernel_call.c',
+    'posix_locks.c',
+    'posix_threads.c',
+    'posix_waits.c',
+    'process_clocks.c',
+    'process_failure.c',
+    'process_heap.c',
+    'process_image.c',
+    'process_memory.c',
+    'process_random.c',
+    'runtime_entry.c',
+    'runtime_objects.c',
+    'simulated_process.c',
+    'thread_scheduler.c',
+    'thread_stacks.c',
+    'thread_storage.c',
+    'thread_system_calls.c',
+    'threaded_node.c',
+    include_directories: [public_include, include_directories('../sim/os')],
+    gnu_symbol_visibility: 'hidden',
+    c_args: [uninstrumented, '-fno-builtin', '-fno-strict-aliasing', '-fexceptions', '-fno-lto', '-U_FORTIFY_SOURCE'],
+    # ./dev build links with -no-pie, which cancels an earlier -shared.
+    link_args: [uninstrumented, '-shared', '-fexceptions', '-Wl,-Bsymbolic-functions', '-Wl,-z,now'],
+    override_options: ['b_sanitize=none', 'b_coverage=false', 'b_lto=false', 'b_pgo=off'])
+endif
+
+threaded_runtime_bytes = custom_target('threaded_runtime.c', output: 'threaded_runtime.c',
+  command: [embed_bytes, '@OUTPUT@', 'threaded_runtime', threaded_runtime])

@@ -1,0 +1,163 @@
+/* process_image.c - copies the chunks of the globals that some process has ever changed.
+ *
+ * A chunk is cold until a swap finds that it differs from its first value, and hot from then on.
+ * Comparing is several times faster than copying out and in, because nothing is written, and because
+ * untouched zeros all share one page. Which chunks are hot affects nothing but the speed. */
+#include "process_image.h"
+
+#include <string.h>
+
+#include "process_memory.h"
+
+enum { CHUNK_SIZE = 256, RANGES_MAX = 4 * RUNTIME_OBJECTS_MAX };
+
+struct span {
+    char *at;
+    size_t size;
+    size_t offset; /* In an image. */
+};
+
+struct spans {
+    struct span *items;
+    size_t count;
+};
+
+struct image {
+    struct image *next;
+    _Alignas(64) char bytes[]; /* Only the hot chunks are valid. */
+};
+
+/* It belongs to no process. */
+static struct layout {
+    struct span ranges[RANGES_MAX];
+    size_t range_count, size;
+    struct spans chunks, hot, cold; /* The last two are merged where they are adjacent. */
+    bool *is_hot;
+    char *first_values;
+    struct image *images;
+} *layout;
+
+/* ---- the ranges ---- */
+
+void image_add(void *begin, size_t size) {
+    if (layout == NULL) layout = memory_shared(0, sizeof *layout);
+    if (layout->range_count == RANGES_MAX)
+        threaded_panic("too many segments", "its libraries have too many writable segments");
+    if (size > 0) layout->ranges[layout->range_count++] = (struct span){.at = begin, .size = size};
+}
+
+void image_exclude(const void *memory, size_t size) {
+    const uintptr_t begin = (uintptr_t)memory, end = begin + size;
+    for (size_t i = 0, count = layout->range_count; i < count; i++) {
+        struct span *range = &layout->ranges[i];
+        const uintptr_t from = (uintptr_t)range->at, to = from + range->size;
+        if (end <= from || to <= begin) continue;
+        range->size = begin > from ? begin - from : 0;
+        if (end < to) image_add((void *)end, to - end);
+    }
+}
+
+/* The addresses of imported functions are constant, because all were bound at once. */
+static void exclude_constants(const struct runtime_object *object) {
+    enum { RESERVED_ENTRIES = 3 };
+    const ElfW(Phdr) *relro = runtime_object_segment(object, PT_GNU_RELRO);
+    if (relro != NULL) image_exclude((void *)(object->base + relro->p_vaddr), relro->p_memsz);
+    const void *table = runtime_object_table(object, DT_PLTGOT);
+    const size_t count = runtime_object_value(object, DT_PLTRELSZ) / sizeof(ElfW(Rela));
+    if (count > 0) image_exclude(table, (RESERVED_ENTRIES + count) * sizeof(void *));
+}
+
+void image_add_libraries(void) {
+    for (size_t i = 0; i < runtime_object_count; i++) {
+        const struct runtime_object *object = &runtime_objects[i];
+        for (size_t s = 0; s < object->segment_count; s++) {
+            const ElfW(Phdr) *segment = &object->segments[s];
+            if (segment->p_type == PT_LOAD && (segment->p_flags & PF_W))
+                image_add((void *)(object->base + segment->p_vaddr), segment->p_memsz);
+        }
+        exclude_constants(object);
+    }
+}
+
+/* ---- the chunks ---- */
+
+/* A chunk has the same alignment in an image as in memory, which makes copies faster. */
+static void cut_into_chunks(const struct span *range) {
+    layout->size += ((uintptr_t)range->at - layout->size) % CHUNK_SIZE;
+    for (char *at = range->at, *end = at + range->size; at < end;) {
+        size_t size = CHUNK_SIZE - (uintptr_t)at % CHUNK_SIZE;
+        if (size > (size_t)(end - at)) size = (size_t)(end - at);
+        layout->chunks.items[layout->chunks.count++] = (struct span){at, size, layout->size};
+        layout->size += size;
+        at += size;
+    }
+}
+
+static void merge_chunks(void) {
+    layout->hot.count = layout->cold.count = 0;
+    for (size_t i = 0; i < layout->chunks.count; i++) {
+        const struct span *chunk = &layout->chunks.items[i];
+        struct spans *spans = layout->is_hot[i] ? &layout->hot : &layout->cold;
+        struct span *last = spans->count > 0 ? &spans->items[spans->count - 1] : NULL;
+        if (last != NULL && last->at + last->size == chunk->at &&
+            last->offset + last->size == chunk->offset)
+            last->size += chunk->size;
+        else spans->items[spans->count++] = *chunk;
+    }
+}
+
+static bool has_changed(const struct span *span) {
+    return memcmp(span->at, layout->first_values + span->offset, span->size) != 0;
+}
+
+void image_freeze(void) {
+    size_t capacity = 0;
+    for (size_t i = 0; i < layout->range_count; i++)
+        capacity += layout->ranges[i].size / CHUNK_SIZE + 2;
+    layout->chunks.items = memory_shared(0, capacity * sizeof(struct span));
+    layout->hot.items = memory_shared(0, capacity * sizeof(struct span));
+    layout->cold.items = memory_shared(0, capacity * sizeof(struct span));
+    layout->is_hot = memory_shared(0, capacity * sizeof(bool));
+    for (size_t i = 0; i < layout->range_count; i++) cut_into_chunks(&layout->ranges[i]);
+    layout->first_values = memory_shared(0, layout->size);
+    for (size_t i = 0; i < layout->chunks.count; i++) {
+        const struct span *chunk = &layout->chunks.items[i];
+        if (has_changed(chunk))
+            memcpy(layout->first_values + chunk->offset, chunk->at, chunk->size);
+    }
+    merge_chunks();
+}
+
+/* ---- swapping ---- */
+
+struct image *image_new(void) {
+    struct image *image = memory_shared(0, sizeof *image + layout->size);
+    image->next = layout->images;
+    layout->images = image;
+    return image;
+}
+
+static void heat_changed_chunks(void) {
+    for (size_t i = 0; i < layout->chunks.count; i++) {
+        const struct span *chunk = &layout->chunks.items[i];
+        if (layout->is_hot[i] || !has_changed(chunk)) continue;
+        layout->is_hot[i] = true;
+        for (struct image *image = layout->images; image != NULL; image = image->next)
+            memcpy(image->bytes + chunk->offset, layout->first_values + chunk->offset, chunk->size);
+    }
+    merge_chunks();
+}
+
+void image_swap(struct image *out, const struct image *in) {
+    const struct layout *l = layout;
+    for (size_t i = 0; i < l->cold.count; i++) {
+        if (!has_changed(&l->cold.items[i])) continue;
+        heat_changed_chunks();
+        break;
+    }
+    const char *values = in != NULL ? in->bytes : l->first_values;
+    for (const struct span *s = l->hot.items; s < l->hot.items + l->hot.count; s++) {
+        if (out != NULL) memcpy(out->bytes + s->offset, s->at, s->size);
+        memcpy(s->at, values + s->offset, s->size);
+    }
+}

@@ -1,0 +1,160 @@
+/* process_memory.c - maps the parts of an address space when they are first used. */
+#include "process_memory.h"
+
+#include <errno.h>
+#include <malloc.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "runtime_services.h"
+
+#define GIB ((uintptr_t)1 << 30)
+
+/* Each runtime has an area of MEMORY_SPACES spaces, after one whose first page marks it as taken. The
+ * areas lie between 32 and 81 TiB, where neither Linux, Go nor AddressSanitizer puts anything. */
+enum { AREAS = 8 };
+static const uintptr_t first_area = 32 * 1024 * GIB, space_size = 32 * GIB;
+static const uintptr_t stacks_offset = 2 * GIB, pages_offset = 16 * GIB;
+static uintptr_t area;
+
+struct memory_space *memory_current;
+
+static long map(uintptr_t at, size_t size, int flags) {
+    return kernel_call(SYS_mmap, (long)at, (long)size, PROT_READ | PROT_WRITE,
+                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | flags, -1, 0);
+}
+
+static void unmap(uintptr_t at, size_t size) {
+    kernel_call(SYS_munmap, (long)at, (long)size, 0, 0, 0, 0);
+}
+
+/* An old kernel, or an emulator, takes the address as a mere hint. */
+static bool try_map_at(uintptr_t at, size_t size) {
+    long result = map(at, size, MAP_FIXED_NOREPLACE);
+    if (result >= 0 && (uintptr_t)result != at) unmap((uintptr_t)result, size);
+    return (uintptr_t)result == at;
+}
+
+static void map_at(const char *at, size_t size) {
+    if (!try_map_at((uintptr_t)at, size)) runtime_services->shortage("map the memory of a node");
+}
+
+void *memory_shared(uintptr_t hint, size_t size) {
+    long result = map(hint, size, 0);
+    if (result < 0 && runtime_services == NULL) __builtin_trap();
+    if (result < 0) runtime_services->shortage("load a library with threads");
+    return (void *)result;
+}
+
+static size_t whole_pages(size_t size) {
+    const size_t page = (size_t)getpagesize();
+    return (size + page - 1) & ~(page - 1);
+}
+
+bool memory_claim(bool is_node) {
+    for (uintptr_t i = 0; i < AREAS; i++) {
+        area = first_area + (is_node ? i : AREAS - 1 - i) * (MEMORY_SPACES + 1) * space_size;
+        if (try_map_at(area, whole_pages(1))) return true;
+    }
+    return false;
+}
+
+void memory_assign(struct memory_space *space, uint32_t number) {
+    space->base = (char *)(area + (number + 1) * space_size);
+}
+
+/* ---- heaps and stacks ---- */
+
+enum { HEAP_STEP = 256 << 10, HEAP_KEPT = 4 << 20 };
+
+char *memory_heap(enum heap_id heap) {
+    return memory_current->base + (size_t)heap * THREADED_HEAP_SIZE;
+}
+
+void memory_grow_heap(enum heap_id heap, size_t size) {
+    size_t *mapped = &memory_current->mapped[heap];
+    if (size <= *mapped) return;
+    size = (size + HEAP_STEP - 1) / HEAP_STEP * HEAP_STEP;
+    map_at(memory_heap(heap) + *mapped, size - *mapped);
+    *mapped = size;
+}
+
+void memory_clear_heap(enum heap_id heap, size_t size) {
+    size_t *mapped = &memory_current->mapped[heap];
+    if (*mapped > HEAP_KEPT) {
+        unmap((uintptr_t)memory_heap(heap) + HEAP_KEPT, *mapped - HEAP_KEPT);
+        *mapped = HEAP_KEPT;
+    }
+    memset(memory_heap(heap), 0, size < *mapped ? size : *mapped);
+}
+
+char *memory_stack(uint32_t index) {
+    char *stack =
+        memory_current->base + stacks_offset + (2 * (size_t)index + 1) * THREADED_STACK_SIZE;
+    if (index == memory_current->stack_count) {
+        map_at(stack, THREADED_STACK_SIZE);
+        memory_current->stack_count++;
+    }
+    return stack;
+}
+
+/* ---- pages ---- */
+
+/* The pages in use, in ascending order. */
+static struct extent {
+    struct extent *next;
+    uintptr_t begin, end;
+} *extents;
+
+static bool insert_extent(struct extent **at, uintptr_t begin, uintptr_t end) {
+    struct extent *extent = malloc(sizeof *extent);
+    if (extent == NULL) return false;
+    *extent = (struct extent){*at, begin, end};
+    *at = extent;
+    return true;
+}
+
+/* What a constructor maps must be swapped like its other memory, so it comes from its heap. */
+static void *take_for_constructor(size_t size) {
+    void *pages = memalign(whole_pages(1), size);
+    return pages != NULL ? memset(pages, 0, size) : NULL;
+}
+
+void *runtime_pages_take(size_t size) {
+    if (size == 0 || size > space_size - pages_offset) return NULL;
+    size = whole_pages(size);
+    if (memory_current == NULL) return take_for_constructor(size);
+    uintptr_t begin = (uintptr_t)memory_current->base + pages_offset;
+    struct extent **at = &extents;
+    for (; *at != NULL && (*at)->begin - begin < size; at = &(*at)->next) begin = (*at)->end;
+    if (begin + size > (uintptr_t)memory_current->base + space_size) return NULL;
+    if (!insert_extent(at, begin, begin + size)) return NULL;
+    map_at((char *)begin, size);
+    return (void *)begin;
+}
+
+void runtime_pages_release(void *pages, size_t size) {
+    const uintptr_t begin = (uintptr_t)pages, end = begin + whole_pages(size);
+    for (struct extent **at = &extents, *e; (e = *at) != NULL && e->begin < end;) {
+        if (e->end > end && insert_extent(&e->next, end, e->end)) e->end = end;
+        if (e->end > begin) {
+            const uintptr_t kept_end = e->begin > begin ? e->begin : begin;
+            unmap(kept_end, e->end - kept_end);
+            e->end = kept_end;
+        }
+        if (e->begin < e->end) {
+            at = &e->next;
+        } else {
+            *at = e->next;
+            free(e);
+        }
+    }
+}
+
+/* The list is not followed, because a process that has crashed may have damaged it. */
+void memory_drop_pages(void) {
+    if (extents != NULL)
+        unmap((uintptr_t)memory_current->base + pages_offset, space_size - pages_offset);
+}

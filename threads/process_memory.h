@@ -1,0 +1,51 @@
+/* process_memory.h - the address space of each process. It is the same in every run, so that tables
+ * that are keyed by pointers keep their order. Only the parts in use are mapped.
+ *
+ *     | heap | side heap | gap, stack 0 | gap, stack 1 | ... | pages for mmap() |
+ */
+#ifndef PROCESS_MEMORY_H
+#define PROCESS_MEMORY_H
+
+#include "runtime.h"
+
+enum {
+    MEMORY_SPACES = 192,                      /* Processes that exist at the same time. */
+    MEMORY_STACKS = THREADED_THREADS_MAX + 1, /* One is for status(). */
+};
+
+/* The side heap serves the code that runs only in some repetitions of a run, such as a logger or
+ * status(), which therefore does not move the other allocations. */
+enum heap_id { HEAP_MAIN, HEAP_SIDE, HEAP_COUNT };
+
+/* Its heaps and stacks stay mapped for the next process. */
+struct memory_space {
+    char *base;
+    size_t mapped[HEAP_COUNT];
+    uint32_t stack_count;
+};
+
+/* That of the current process; NULL while the constructors of the libraries run. */
+extern struct memory_space *memory_current;
+
+/* Zeroed memory that belongs to no process, and is never freed. `hint` may be 0. */
+void *memory_shared(uintptr_t hint, size_t size);
+
+/* Chooses the addresses of this runtime's spaces. Those of a node do not depend on whether a state
+ * machine was loaded first. Returns false if none are free. */
+bool memory_claim(bool is_node);
+void memory_assign(struct memory_space *, uint32_t number);
+
+char *memory_heap(enum heap_id);
+/* Makes the first `size` bytes of the heap usable. */
+void memory_grow_heap(enum heap_id, size_t size);
+/* Zeroes the first `size` bytes, and returns most of a large heap to the kernel. */
+void memory_clear_heap(enum heap_id, size_t size);
+
+/* The lowest address of a stack of THREADED_STACK_SIZE bytes, below which as many are unmapped.
+ * REQUIRES: the stacks below `index` have been used. */
+char *memory_stack(uint32_t index);
+
+/* Unmaps what runtime_pages_take() has returned. */
+void memory_drop_pages(void);
+
+#endif

@@ -1,0 +1,43 @@
+/* runtime_entry.c - what the program calls (sim/os/threaded_entry.h).
+ *
+ *     1. The program loads the runtime, and calls prepare().
+ *     2. It loads the library under test, whose constructors run on the real stack.
+ *     3. adopt() redirects thread-local storage, wraps the library's implementation, and freezes all
+ *        globals as the state in which each process starts. */
+#include <stdio.h>
+#include <string.h>
+
+#include "process_failure.h"
+#include "runtime_services.h"
+#include "simulated_process.h"
+#include "thread_storage.h"
+#include "threaded_node.h"
+
+const struct threaded_services *runtime_services;
+
+static void prepare(const struct threaded_services *services) { runtime_services = services; }
+
+static const void *refuse(const char *reason, char *error, size_t size) {
+    snprintf(error, size, "%s", reason);
+    return NULL;
+}
+
+static const void *adopt(const struct threaded_exports *exports, char *error, size_t size) {
+    const struct threaded_library *declaration = exports->declaration;
+    const bool is_node = strcmp(exports->name, "raftsim_host") == 0;
+    if (declaration->version != THREADED_VERSION)
+        return refuse("it was built for another version of raftsim/threaded.h", error, size);
+    runtime_objects_scan();
+    if (!storage_adopt(error, size)) return NULL;
+    /* stores: threaded_machine_wrap() goes here. */
+    if (!is_node) return refuse("only a node can use raftsim/threaded.h", error, size);
+    const void *impl = threaded_node_wrap(exports->symbol);
+    if (simulated_process_prepare(is_node)) return impl;
+    return refuse("the addresses from 32 TiB, which nodes with threads need, are not available",
+                  error, size);
+}
+
+REPLACES const struct threaded_entry raftsim_runtime = {.prepare = prepare,
+                                                        .adopt = adopt,
+                                                        .signal = failure_on_signal,
+                                                        .unload = simulated_process_unload};

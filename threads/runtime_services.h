@@ -1,0 +1,10 @@
+/* runtime_services.h - the functions of the program that has loaded the runtime. */
+#ifndef RUNTIME_SERVICES_H
+#define RUNTIME_SERVICES_H
+
+#include "threaded_entry.h"
+
+/* NULL only while the constructors of the runtime itself run. */
+extern const struct threaded_services *runtime_services;
+
+#endif

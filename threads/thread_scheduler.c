@@ -1,0 +1,340 @@
+/* thread_scheduler.c - the queues of ready and waiting threads. Each switch passes through the
+ * caller of scheduler_run(), on the real stack. */
+#include "thread_scheduler.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "fiber_context.h"
+#include "process_failure.h"
+#include "process_heap.h"
+#include "process_random.h"
+#include "thread_stacks.h"
+
+enum {
+    OPERATIONS_MAX = 1000 * 1000, /* Switches and preemption points in one event. */
+    TIME_SLICE = 1024,            /* Preemption points after which other threads get their turn. */
+    PREEMPTION_ODDS = 4,          /* With a schedule, a thread yields at one point in so many. */
+    /* A thread that polls this often without waiting sleeps for POLL_SLEEP_US. A reading of the
+     * clock counts as one, and any other poll as POLL_WEIGHT. */
+    POLLS_MAX = 16 * 1024,
+    POLL_WEIGHT = 256,
+    POLL_SLEEP_US = 1000
+};
+
+struct queue {
+    struct thread *first, **end;
+    uint32_t count;
+};
+
+static struct thread outside = {.id = 1, .state = THREAD_RUNNING}, *observer;
+struct thread *scheduler_current = &outside, *scheduler_oldest;
+static struct thread *newest;
+static struct queue ready = {.end = &ready.first}, waiting = {.end = &waiting.first};
+static int last_id = 1;
+static uint32_t thread_count;
+static uint64_t switch_count;
+static volatile bool is_in_host;
+
+/* The stack that was freed last is still in the cache. */
+static uint16_t *free_stacks;
+static uint32_t free_stack_count, stack_count;
+
+static struct {
+    uint64_t random;
+    uint32_t points, operations;
+} event;
+
+static struct {
+    void (*function)(void *);
+    void *argument;
+} visit;
+
+bool scheduler_is_in_thread(void) { return scheduler_current != &outside; }
+bool scheduler_is_observing(void) { return scheduler_current == observer; }
+uint64_t scheduler_switch_count(void) { return switch_count; }
+void scheduler_enter_host(void) { is_in_host = true; }
+void scheduler_leave_host(void) { is_in_host = false; }
+
+void threaded_quiet_begin(void) { scheduler_current->quiet_depth++; }
+
+void threaded_quiet_end(void) {
+    if (scheduler_current->quiet_depth > 0) scheduler_current->quiet_depth--;
+}
+
+/* ---- queues ---- */
+
+static void enqueue(struct queue *queue, struct thread *thread) {
+    thread->next_in_queue = NULL;
+    *queue->end = thread;
+    queue->end = &thread->next_in_queue;
+    queue->count++;
+}
+
+static struct thread *dequeue(struct queue *queue, struct thread **at) {
+    struct thread *thread = *at;
+    *at = thread->next_in_queue;
+    if (*at == NULL) queue->end = at;
+    queue->count--;
+    return thread;
+}
+
+static void make_ready(struct thread *thread) {
+    thread->state = THREAD_READY;
+    enqueue(&ready, thread);
+}
+
+static struct thread *take_ready(void) {
+    struct thread **at = &ready.first;
+    if (runtime_host->schedule.seed != 0)
+        for (uint64_t n = random_step(&event.random) % ready.count; n > 0; n--)
+            at = &(*at)->next_in_queue;
+    return dequeue(&ready, at);
+}
+
+int scheduler_wake(const void *object, int count) {
+    int woken = 0;
+    for (struct thread **at = &waiting.first; *at != NULL && woken < count;) {
+        if ((*at)->wait.object != object) {
+            at = &(*at)->next_in_queue;
+            continue;
+        }
+        make_ready(dequeue(&waiting, at));
+        woken++;
+    }
+    return woken;
+}
+
+uint64_t scheduler_next_deadline(void) {
+    uint64_t next = DEADLINE_NEVER;
+    for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue)
+        if (t->wait.deadline_us < next) next = t->wait.deadline_us;
+    return next;
+}
+
+void scheduler_wake_expired(void) {
+    for (struct thread **at = &waiting.first; *at != NULL;) {
+        if ((*at)->wait.deadline_us > runtime_host->now_us) {
+            at = &(*at)->next_in_queue;
+            continue;
+        }
+        (*at)->has_timed_out = true;
+        make_ready(dequeue(&waiting, at));
+    }
+}
+
+/* ---- the life of a thread ---- */
+
+static struct thread *refuse_thread(const char *kind, const char *message) {
+    failure_report(kind, message);
+    return NULL;
+}
+
+struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t extra_size) {
+    if (thread_count == THREADED_THREADS_MAX)
+        return refuse_thread("too many threads", "the threads exceed raftsim's limit of 1024");
+    struct thread *thread = heap_try_allocate(sizeof *thread + extra_size);
+    if (thread == NULL) return refuse_thread(heap_limit_kind, heap_limit_message);
+    *thread = (struct thread){
+        .id = ++last_id, .function = function, .argument = argument, .older = newest};
+    *(newest != NULL ? &newest->newer : &scheduler_oldest) = thread;
+    newest = thread;
+    thread_count++;
+    make_ready(thread);
+    return thread;
+}
+
+static void suspend(void) {
+    struct thread *self = scheduler_current;
+    fiber_switch(&self->context, outside.context);
+    while (visit.function != NULL) {
+        visit.function(visit.argument);
+        fiber_switch(&self->context, outside.context);
+    }
+}
+
+void scheduler_halt(void) {
+    for (;;) suspend();
+}
+
+void scheduler_exit(void *result) {
+    struct thread *self = scheduler_current;
+    storage_destroy();
+    self->result = result;
+    self->state = THREAD_DONE;
+    if (!self->is_detached) scheduler_wake(self, INT_MAX);
+    scheduler_halt();
+}
+
+static void thread_main(void) {
+    storage_create();
+    scheduler_exit(scheduler_current->function(scheduler_current->argument));
+}
+
+/* Stacks whose tops had the same offset in a page would compete for the same lines of the cache. */
+static void give_stack(struct thread *thread, void (*main_function)(void)) {
+    enum { COLOURS = 32, CACHE_LINE = 64 };
+    thread->stack_index = free_stack_count > 0 ? free_stacks[--free_stack_count] : stack_count++;
+    thread->stack = memory_stack(thread->stack_index);
+    char *top = thread->stack + THREADED_STACK_SIZE - thread->stack_index % COLOURS * CACHE_LINE;
+    thread->context = fiber_make(top, main_function);
+}
+
+static void remove_thread(struct thread *thread) {
+    *(thread->older != NULL ? &thread->older->newer : &scheduler_oldest) = thread->newer;
+    *(thread->newer != NULL ? &thread->newer->older : &newest) = thread->older;
+    thread_count--;
+    free_stacks[free_stack_count++] = (uint16_t)thread->stack_index;
+    if (thread->is_detached) free(thread);
+}
+
+static void resume(struct thread *thread) {
+    switch_count++;
+    scheduler_current = thread;
+    storage_enter(&thread->storage);
+    fiber_switch(&outside.context, thread->context);
+    storage_leave(&thread->storage);
+    scheduler_current = &outside;
+}
+
+void scheduler_run(void) {
+    event.random = runtime_host->schedule.seed;
+    event.points = event.operations = 0;
+    while (ready.first != NULL && !failure_has_occurred()) {
+        struct thread *thread = take_ready();
+        if (thread->context == NULL) give_stack(thread, thread_main);
+        thread->state = THREAD_RUNNING;
+        resume(thread);
+        if (thread->state == THREAD_DONE) remove_thread(thread);
+    }
+}
+
+/* ---- looking at a process ---- */
+
+static void observer_main(void) {
+    storage_create();
+    for (;;) {
+        observer->function(observer->argument);
+        suspend();
+    }
+}
+
+void scheduler_start(void) {
+    free_stacks = malloc(MEMORY_STACKS * sizeof *free_stacks);
+    observer = malloc(sizeof *observer);
+    *observer = (struct thread){.id = outside.id, .state = THREAD_RUNNING, .quiet_depth = 1};
+    strcpy(observer->name, "status");
+    give_stack(observer, observer_main);
+}
+
+void scheduler_observe(void *(*function)(void *), void *argument) {
+    if (failure_has_occurred()) return;
+    observer->function = function;
+    observer->argument = argument;
+    resume(observer);
+}
+
+void scheduler_visit(struct thread *thread, void (*function)(void *), void *argument) {
+    visit.function = function;
+    visit.argument = argument;
+    resume(thread);
+    visit.function = NULL;
+}
+
+void scheduler_abandon_visit(void) {
+    void *abandoned;
+    if (visit.function != NULL) fiber_switch(&abandoned, outside.context);
+}
+
+/* After an overflow, the stack pointer is in the gap below the stack. */
+bool scheduler_is_interrupted(const void *signal_context) {
+    if (!scheduler_is_in_thread() || is_in_host) return false;
+    const uintptr_t gap = (uintptr_t)scheduler_current->stack - THREADED_STACK_SIZE;
+    return fiber_interrupted_stack(signal_context) - gap < 2 * (uintptr_t)THREADED_STACK_SIZE;
+}
+
+/* ---- waiting ---- */
+
+static void count_operation(void) {
+    if (++event.operations > OPERATIONS_MAX)
+        threaded_panic("busy loop", "the threads lock or wait a million times in one event");
+}
+
+static struct thread *owner_of(const struct thread *thread) {
+    if (thread->state != THREAD_WAITING || thread->wait.owner == NULL) return NULL;
+    if (thread->wait.deadline_us != DEADLINE_NEVER) return NULL;
+    for (struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
+        if (t->id == *thread->wait.owner) return t;
+    return NULL;
+}
+
+/* Any older cycle has already ended the process, so a chain of owners ends or returns to `self`. */
+static void check_deadlock(struct thread *self) {
+    struct thread *t = owner_of(self);
+    while (t != NULL && t != self) t = owner_of(t);
+    if (t == NULL) return;
+    do {
+        t->is_in_deadlock = true;
+        t = owner_of(t);
+    } while (t != self);
+    failure_raise(SITE_DEADLOCK, "deadlock",
+                  owner_of(self) == self ? "a thread waits for itself"
+                                         : "threads wait for each other in a cycle");
+}
+
+bool scheduler_wait(struct wait wait) {
+    struct thread *self = scheduler_current;
+    if (self == &outside) threaded_panic("wait", "it waits or sleeps");
+    if (self == observer)
+        threaded_panic("status blocks", "status(), entry() and stacks() must not wait");
+    count_operation();
+    self->wait = wait;
+    self->state = THREAD_WAITING;
+    self->has_timed_out = false;
+    self->polls = 0;
+    check_deadlock(self);
+    enqueue(&waiting, self);
+    suspend();
+    return !self->has_timed_out;
+}
+
+static void yield(void) {
+    if (ready.first == NULL) return;
+    make_ready(scheduler_current);
+    suspend();
+}
+
+void scheduler_preemption_point(void) {
+    if (scheduler_current == &outside || scheduler_is_quiet()) return;
+    const struct host_schedule *schedule = &runtime_host->schedule;
+    count_operation();
+    if (++event.points == schedule->stall_point) {
+        if (runtime_is_tracing) stacks_log_stall(schedule->stall_us);
+        scheduler_wait((struct wait){.reason = WAIT_STALL,
+                                     .deadline_us = runtime_host->now_us + schedule->stall_us});
+    } else if (event.points % TIME_SLICE == 0 ||
+               (schedule->seed != 0 && ready.first != NULL &&
+                random_step(&event.random) % PREEMPTION_ODDS == 0)) {
+        yield();
+    }
+}
+
+/* Returns true if the thread has slept. */
+static bool sleep_if_polling(uint32_t weight) {
+    scheduler_current->polls += weight;
+    if (scheduler_current->polls < POLLS_MAX) return false;
+    scheduler_wait(
+        (struct wait){.reason = WAIT_POLL, .deadline_us = runtime_host->now_us + POLL_SLEEP_US});
+    return true;
+}
+
+void scheduler_poll(void) {
+    if (scheduler_current == &outside || scheduler_current == observer) return;
+    count_operation();
+    if (!sleep_if_polling(POLL_WEIGHT)) yield();
+}
+
+void scheduler_poll_clock(void) {
+    if (scheduler_current != &outside && !scheduler_is_quiet()) sleep_if_polling(1);
+}

@@ -1,0 +1,111 @@
+/* thread_scheduler.h - runs the threads of the current process as fibers, one at a time.
+ *
+ * A thread runs until it waits, ends, or is preempted at a preemption point, such as a lock. What
+ * happens there, and which thread runs next, depends only on runtime_host->schedule. No time passes
+ * while threads run. */
+#ifndef THREAD_SCHEDULER_H
+#define THREAD_SCHEDULER_H
+
+#include "runtime.h"
+#include "thread_storage.h"
+
+#define DEADLINE_NEVER UINT64_MAX
+
+enum wait_reason {
+    WAIT_MUTEX,
+    WAIT_RWLOCK,
+    WAIT_JOIN,
+    WAIT_CONDITION,
+    WAIT_SEMAPHORE,
+    WAIT_BARRIER,
+    WAIT_ONCE,
+    WAIT_FUTEX,
+    WAIT_SLEEP,
+    WAIT_POLL,
+    WAIT_SYNC,
+    WAIT_STALL
+};
+
+struct wait {
+    enum wait_reason reason;
+    const void *object;   /* What scheduler_wake() names; may be NULL. */
+    uint64_t deadline_us; /* On the monotonic clock. */
+    const int *owner;     /* The id of the only thread that can end the wait, or 0; may be NULL. */
+};
+
+enum thread_state { THREAD_READY, THREAD_RUNNING, THREAD_WAITING, THREAD_DONE };
+
+struct thread {
+    void *context;                /* NULL until it first runs. */
+    struct thread *next_in_queue; /* Of the ready threads, or of the waiting ones. */
+    enum thread_state state;
+    struct wait wait;
+    bool has_timed_out, is_detached, is_in_deadlock;
+    int id;
+    uint32_t quiet_depth;
+    uint32_t polls; /* Since it last waited. */
+    struct thread_storage storage;
+    struct thread *older, *newer;
+    char *stack; /* The lowest address. */
+    uint32_t stack_index;
+    void *(*function)(void *);
+    void *argument, *result;
+    char name[16];
+    _Alignas(16) char extra[];
+};
+
+/* Outside the threads, as in a constructor, this is a record that stands for the real thread. */
+extern struct thread *scheduler_current;
+/* The threads that have not ended, linked by `newer`. */
+extern struct thread *scheduler_oldest;
+
+/* ---- for the code that drives a process ---- */
+
+/* Creates a ready thread, with `extra_size` bytes in its `extra`. At a limit the process fails, and
+ * the result is NULL, or within a thread there is none. A detached thread is freed when it ends. */
+struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t extra_size);
+/* Applies the host's schedule anew, and runs the threads until all wait or the process fails. */
+void scheduler_run(void);
+uint64_t scheduler_next_deadline(void);
+void scheduler_wake_expired(void);
+
+/* Creates the thread that scheduler_observe() uses. */
+void scheduler_start(void);
+/* Calls a function that only looks at the process, and must not wait. */
+void scheduler_observe(void *(*function)(void *), void *argument);
+
+/* Lets a suspended thread call `function`, after which it is suspended again. */
+void scheduler_visit(struct thread *, void (*function)(void *), void *argument);
+/* For a signal handler: gives up a visit that has faulted. Returns if there is none. */
+void scheduler_abandon_visit(void);
+/* For a signal handler: true if the code that it has interrupted is that of a thread. */
+bool scheduler_is_interrupted(const void *signal_context);
+/* Increases whenever a thread is resumed. */
+uint64_t scheduler_switch_count(void);
+
+/* ---- for threads ---- */
+
+/* Returns false if the deadline has come. A cycle of owners is a deadlock, which ends the process. */
+bool scheduler_wait(struct wait);
+/* Wakes up to `count` threads, the longest waiting first, and returns their number. */
+int scheduler_wake(const void *object, int count);
+void scheduler_preemption_point(void);
+/* The thread has looked for a change that only another thread, or time, can bring. Lets the others
+ * run, and sleeps if it keeps looking. */
+void scheduler_poll(void);
+/* The same for a reading of the clock, which is rarely part of such a loop. */
+void scheduler_poll_clock(void);
+_Noreturn void scheduler_exit(void *result);
+/* Suspends the thread of a process that has failed. */
+_Noreturn void scheduler_halt(void);
+
+/* Between these calls raftsim's own code runs, which must not be abandoned. */
+void scheduler_enter_host(void);
+void scheduler_leave_host(void);
+
+bool scheduler_is_in_thread(void);
+bool scheduler_is_observing(void);
+/* True for code that does not run in every repetition of a run, and so must not influence it. */
+static inline bool scheduler_is_quiet(void) { return scheduler_current->quiet_depth > 0; }
+
+#endif

@@ -1,0 +1,26 @@
+/* thread_storage.h - the thread-local variables and the keys of each simulated thread. */
+#ifndef THREAD_STORAGE_H
+#define THREAD_STORAGE_H
+
+#include "runtime.h"
+
+struct thread_storage {
+    char *variables; /* Of all libraries; NULL before the thread runs, and after it has ended. */
+    struct key_value *values;
+    uint32_t value_count;
+    struct thread_destructor *destructors;
+    void *cleanups; /* The innermost buffer of pthread_cleanup_push(). */
+};
+
+/* Lays out the variables of the loaded libraries. Returns false, and writes the reason, if one of
+ * them accesses its variables in a way that cannot be redirected. */
+bool storage_adopt(char *error, size_t size);
+
+/* The current thread calls these first and last. The second runs its destructors. */
+void storage_create(void);
+void storage_destroy(void);
+
+void storage_enter(const struct thread_storage *);
+void storage_leave(struct thread_storage *);
+
+#endif

@@ -1,0 +1,234 @@
+/* threaded_node.c - each event enters the node's process, starts a thread, and runs all threads
+ * until they wait. */
+#include "threaded_node.h"
+
+#include <string.h>
+
+#include "host_proxy.h"
+#include "simulated_process.h"
+#include "thread_scheduler.h"
+#include "thread_stacks.h"
+
+/* The same in all processes. */
+static const struct host_impl *inner;
+static struct host_impl outer;
+
+static struct host_config config;
+static void *node;
+
+/* ---- the start ---- */
+
+static void call_start(void *unused) {
+    (void)unused;
+    strcpy(scheduler_current->name, "start");
+    node = inner->start(runtime_host, &config);
+    if (node == NULL) threaded_panic("no node", "start() returns NULL");
+}
+
+static void *start(struct host *host, const struct host_config *given) {
+    struct simulated_process *process =
+        simulated_process_start(given->is_probe ? 0 : given->id, given->seed);
+    config = *given;
+    config.impl = inner;
+    runtime_is_tracing = config.is_tracing;
+    proxy_start(host, inner->synced != NULL);
+    simulated_process_call(call_start, NULL);
+    proxy_end_start();
+    proxy_end_event();
+    return process;
+}
+
+static void stop(void *process) { simulated_process_drop(process); }
+
+/* ---- events ---- */
+
+enum event_type { RECEIVE, TIMER, PROPOSE, SYNCED, COMPACT, READ, OPEN_SESSION, CHANGE, TRANSFER };
+
+struct event {
+    enum event_type type;
+    uint32_t peer;   /* The sender, or the target of a transfer. */
+    uint64_t number; /* The timer, token or request. */
+    bool is_joint;
+    size_t size; /* Of the bytes that follow the event in its thread. */
+};
+
+enum { BYTES_OFFSET = 32 }; /* As aligned as the host's own buffers. */
+_Static_assert(sizeof(struct event) <= BYTES_OFFSET, "the bytes follow the event");
+
+static void *event_main(void *unused) {
+    const struct event *e = (const struct event *)scheduler_current->extra;
+    const void *bytes = scheduler_current->extra + BYTES_OFFSET;
+    (void)unused;
+    switch (e->type) {
+    case RECEIVE: inner->receive(node, e->peer, bytes, e->size); break;
+    case TIMER:
+        if (inner->timer == NULL)
+            threaded_panic("no timer()", "a timer needs the callback timer()");
+        inner->timer(node, e->number);
+        break;
+    case PROPOSE: inner->propose(node, e->number, bytes, e->size); break;
+    case SYNCED: inner->synced(node, e->number); break;
+    case COMPACT: inner->compact(node); break;
+    case READ: inner->read(node, e->number); break;
+    case OPEN_SESSION: inner->open_session(node, e->number); break;
+    case CHANGE: inner->change(node, e->number, bytes, e->is_joint); break;
+    case TRANSFER: inner->transfer(node, e->number, e->peer); break;
+    }
+    return NULL;
+}
+
+static void enter(void *process) {
+    simulated_process_enter(process);
+    proxy_begin_event();
+}
+
+static void spawn_event(struct event event, const void *bytes) {
+    static const char names[][sizeof scheduler_current->name] = {
+        [RECEIVE] = "receive",           [TIMER] = "timer",
+        [PROPOSE] = "propose",           [SYNCED] = "synced",
+        [COMPACT] = "compact",           [READ] = "read",
+        [OPEN_SESSION] = "open_session", [CHANGE] = "change",
+        [TRANSFER] = "transfer"};
+    struct thread *thread = scheduler_spawn(event_main, NULL, BYTES_OFFSET + event.size);
+    if (thread == NULL) return;
+    thread->is_detached = true;
+    memcpy(thread->name, names[event.type], sizeof thread->name);
+    *(struct event *)thread->extra = event;
+    if (event.size > 0) memcpy(thread->extra + BYTES_OFFSET, bytes, event.size);
+}
+
+static void run(void) {
+    scheduler_run();
+    proxy_end_event();
+}
+
+static void handle(void *process, struct event event, const void *bytes) {
+    enter(process);
+    spawn_event(event, bytes);
+    run();
+}
+
+/* A start may sleep to outlast a lease that the node has granted before it crashed. That time has
+ * not passed for the other nodes, so the node must not answer them yet. */
+static void receive(void *process, uint32_t from, const void *bytes, size_t size) {
+    simulated_process_enter(process);
+    if (config.lease_us > 0 && proxy_is_within_start()) return;
+    handle(process, (struct event){.type = RECEIVE, .peer = from, .size = size}, bytes);
+}
+
+static void timer(void *process, uint64_t id) {
+    enter(process);
+    if (id == PROXY_WAKE_TIMER) {
+        proxy_wake_timer_has_fired();
+        scheduler_wake_expired();
+    } else {
+        spawn_event((struct event){.type = TIMER, .number = id - 1}, NULL);
+    }
+    run();
+}
+
+static void synced(void *process, uint64_t token) {
+    struct event event = {.type = SYNCED};
+    enter(process);
+    if (proxy_complete_syncs(token, &event.number)) spawn_event(event, NULL);
+    run();
+}
+
+static void propose(void *process, uint64_t request, const void *command, size_t size) {
+    handle(process, (struct event){.type = PROPOSE, .number = request, .size = size}, command);
+}
+
+static void compact(void *process) { handle(process, (struct event){.type = COMPACT}, NULL); }
+
+static void read_state(void *process, uint64_t request) {
+    handle(process, (struct event){.type = READ, .number = request}, NULL);
+}
+
+static void open_session(void *process, uint64_t request) {
+    handle(process, (struct event){.type = OPEN_SESSION, .number = request}, NULL);
+}
+
+static void change(void *process, uint64_t request, const struct host_members *wanted,
+                   bool is_joint) {
+    const struct event event = {
+        .type = CHANGE, .number = request, .is_joint = is_joint, .size = sizeof *wanted};
+    handle(process, event, wanted);
+}
+
+static void transfer(void *process, uint64_t request, uint32_t target) {
+    handle(process, (struct event){.type = TRANSFER, .number = request, .peer = target}, NULL);
+}
+
+/* ---- reports ---- */
+
+static void observe(void *process, void *(*function)(void *), void *argument) {
+    enter(process);
+    scheduler_observe(function, argument);
+    proxy_report_failure();
+}
+
+static void *call_status(void *out) {
+    inner->status(node, out);
+    return NULL;
+}
+
+static void status(void *process, struct host_status *out) { observe(process, call_status, out); }
+
+struct entry_query {
+    uint64_t index;
+    struct host_entry *out;
+};
+
+static void *call_entry(void *argument) {
+    const struct entry_query *query = argument;
+    inner->entry(node, query->index, query->out);
+    return NULL;
+}
+
+static void entry(void *process, uint64_t index, struct host_entry *out) {
+    observe(process, call_entry, &(struct entry_query){index, out});
+}
+
+static void *call_stacks(void *out) {
+    *(const char **)out = inner->stacks(node);
+    return NULL;
+}
+
+static const char *stacks(void *process) {
+    const char *preface = NULL;
+    enter(process);
+    if (inner->stacks != NULL) scheduler_observe(call_stacks, (void *)&preface);
+    return simulated_process_failure() == NULL ? stacks_describe_waits(preface) : "";
+}
+
+/* ---- the declaration ---- */
+
+/* A library that was built with an older host.h lacks the members that it does not declare. */
+static void copy_declaration(const struct host_impl *impl) {
+    memcpy(&outer, impl, offsetof(struct host_impl, options));
+    if (impl->capabilities & HOST_OPTIONS)
+        memcpy(outer.options, impl->options, sizeof outer.options);
+}
+
+const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
+    if (impl->version != HOST_VERSION) return impl;
+    inner = impl;
+    copy_declaration(impl);
+    outer.variations |= HOST_TASKS;
+    outer.capabilities |= HOST_EXTENDED_FILES;
+    outer.stop = stop;
+    outer.synced = synced;
+    outer.stacks = stacks;
+    outer.timer = timer; /* A node whose threads sleep needs no timers. */
+    if (impl->start != NULL) outer.start = start;
+    if (impl->receive != NULL) outer.receive = receive;
+    if (impl->propose != NULL) outer.propose = propose;
+    if (impl->status != NULL) outer.status = status;
+    if (impl->entry != NULL) outer.entry = entry;
+    if (impl->compact != NULL) outer.compact = compact;
+    if (impl->read != NULL) outer.read = read_state;
+    if (impl->open_session != NULL) outer.open_session = open_session;
+    if (impl->change != NULL) outer.change = change;
+    if (impl->transfer != NULL) outer.transfer = transfer;
+    return &outer;
+}
