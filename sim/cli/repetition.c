@@ -65,10 +65,11 @@ static bool save_run(const struct options *o, const struct finding *finding,
 
 /* ---- repeating ---- */
 
-/* `record` may be NULL. */
-static bool run_traced(struct repetition *r, uint64_t seed, struct choice_list *record,
-                       struct finding *out, bool *has_failed) {
+/* The trace begins at the step `from`. `record` may be NULL. */
+static bool run_traced(struct repetition *r, uint64_t seed, uint64_t from,
+                       struct choice_list *record, struct finding *out, bool *has_failed) {
     const struct campaign *c = &r->options->campaign;
+    r->tracing->trace.from = from;
     struct single_run run = {.impl = c->impl,
                              .enabled = c->enabled,
                              .hang_seconds = c->hang_seconds,
@@ -85,7 +86,7 @@ static bool run_traced(struct repetition *r, uint64_t seed, struct choice_list *
 bool repetition_trace(struct repetition *r, struct run_end *out) {
     struct finding run;
     bool has_failed;
-    if (!run_traced(r, r->options->campaign.first, NULL, &run, &has_failed)) return false;
+    if (!run_traced(r, r->options->campaign.first, 0, NULL, &run, &has_failed)) return false;
     *out = finding_run_end(&run, has_failed);
     return true;
 }
@@ -126,12 +127,21 @@ static bool explain_unrepeated(const struct repetition *r) {
     return interrupt_signal != 0;
 }
 
+/* A finding shows only its last actions, and the text of all others would take most of the time of a
+ * message storm. A crash or a failure of a state machine may recur at any step. */
+static uint64_t first_traced_step(const struct repetition *r) {
+    const struct finding *f = &r->finding;
+    if (r->options->has_trace || !f->result.violation.is_found || is_of_machine(f)) return 0;
+    return f->result.steps > TRACE_LAST_MAX ? f->result.steps - TRACE_LAST_MAX : 0;
+}
+
 /* The run is saved if there is a record. */
 static bool repeat(struct repetition *r, const struct finding_origin *origin,
                    struct choice_list *record) {
     struct finding again, *finding = &r->finding;
     bool has_failed;
-    if (interrupt_signal || !run_traced(r, finding->seed, record, &again, &has_failed)) {
+    if (interrupt_signal ||
+        !run_traced(r, finding->seed, first_traced_step(r), record, &again, &has_failed)) {
         show_worker_run(r, origin);
         return explain_unrepeated(r);
     }

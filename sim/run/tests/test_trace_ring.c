@@ -19,6 +19,42 @@ static char *print(const struct trace_ring *ring) {
     return text;
 }
 
+/* Traces seed 1 from that step on. Returns the last entries, and counts all that were formatted. */
+static char *trace_from(uint64_t from, uint64_t *count) {
+    struct profile_request request = {
+        .nodes_min = 3, .nodes_max = 3, .steps = 300, .log_max = node_raft.log_max};
+    struct simulator s;
+    struct cluster_config config;
+    struct choice_probabilities probabilities;
+    struct choices choices;
+    struct run_result result;
+    struct trace trace;
+    cr_assert(simulator_new(&s, &node_raft, CHECK_ALL));
+    trace_begin(&trace);
+    trace.from = from;
+    trace.ring = calloc(1, trace_ring_size(CAPACITY));
+    trace.ring->capacity = CAPACITY;
+    s.cluster->observer = &trace.observer;
+    profile_draw(&request, 1, &config, &probabilities);
+    choices_random(&choices, 1, &probabilities, NULL);
+    run_execute(&s, &config, &choices, &result);
+    char *text = print(trace.ring);
+    *count = trace.ring->count;
+    free(trace.ring);
+    simulator_free(&s);
+    return text;
+}
+
+/* Goal: a trace that begins late skips the earlier actions, and has the same last entries. */
+Test(trace_ring, a_late_trace_has_the_same_end) {
+    uint64_t whole_count, late_count;
+    char *whole = trace_from(0, &whole_count), *late = trace_from(250, &late_count);
+    cr_assert_str_eq(late, whole);
+    cr_assert_leq(late_count + 200, whole_count);
+    free(whole);
+    free(late);
+}
+
 /* Goal: an entry that was being copied is not printed, and destroys none that is. Method: a second ring
  * gets one more action than the first. Its bytes, with the count of the first, must print the same. */
 Test(trace_ring, a_partial_entry_is_not_printed) {
