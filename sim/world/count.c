@@ -163,7 +163,8 @@ void count_attempt(struct cluster *c, node_id id, const struct node_view *before
         cluster_cover(c, COVERAGE_TRY_SESSION);
     if (event->type == NODE_CHANGE && is_fair_change(c, id, before, event))
         cluster_cover(c, COVERAGE_TRY_CHANGE);
-    if (event->type == NODE_TRANSFER && event->u.target != id &&
+    /* Below level 1, no stage of the liveness phase shows that a transfer has worked. */
+    if (event->type == NODE_TRANSFER && c->level >= LEVEL_ROLE && event->u.target != id &&
         (members_of(c, id).voters >> event->u.target & 1))
         cluster_cover(c, COVERAGE_TRY_TRANSFER);
 }

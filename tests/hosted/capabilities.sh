@@ -26,6 +26,13 @@ rejects "a stalled task may handle a packet" run --node ./tasks.so
 expect 1 contact/election-timer-not-reset run --node hosted:L16 --check contact --seeds 1..3000 --no-shrink
 expect_json 0 'summary.checks_off | any(. == "contact")' run --node hosted:L16 --level 1 --seed 1
 
+# Only roles show whether a leadership transfer has worked, so level 0 gives no warning.
+sample clinging 's/HOST_TIMER_RESETS/HOST_TRANSFERS/' 's/^    \.start = start,/& .transfer = transfer,/' \
+    's/^const struct host_impl raftsim_host/static void transfer(void *node, uint64_t request, uint32_t target) {}\n&/'
+set -- run --node ./clinging.so --seeds 1..120 --steps 400 --set operator=20ms --check all,-progress,-transfer
+expect 0 'leadership transfer never worked' "$@" --level 1
+exits 0 "$@" --level 0 --warnings-as-errors
+
 # ---- texts ----
 
 flags=$(sed -n '/^enum node_support/,/^};/s/^ *\(NODE_[A-Z_]*\) =.*/\1/p' "$root/include/raftsim/node.h" | paste -sd'|' -)
