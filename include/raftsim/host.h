@@ -174,6 +174,9 @@ struct host_status {
      * declaration, and has no room for the field. */
     uint64_t next[HOST_NODE_MAX + 1]; /* HOST_NEXT_INDEXES: a leader's next index for each peer. */
     bool is_recovering;               /* HOST_RECOVERY: it has yet to get lost entries back. */
+    /* HOST_DEFERRED_STATUS: a task is in the middle of a change. raftsim then ignores the other
+     * fields, does not call entry(), and keeps the last status. That of a start cannot be deferred. */
+    bool is_deferred;
 };
 
 /* An entry with neither a command nor voters is a no-op, or anything else that is not applied. */
@@ -233,7 +236,10 @@ enum host_variation {
     HOST_MEMBERS_ON_APPLY = 1, /* A configuration takes effect when applied, not when appended. */
     HOST_FORWARDS = 2, /* Proposals travel between nodes, and may be reordered or duplicated. */
     HOST_RELAYS = 4,   /* Heartbeats travel through followers. */
-    HOST_TASKS = 8     /* The node runs concurrent tasks, and obeys host.schedule. */
+    HOST_TASKS = 8,    /* The node runs concurrent tasks, and obeys host.schedule. */
+    /* Each of these two needs HOST_TASKS. */
+    HOST_DEFERRED_STATUS = 16, /* status() may set is_deferred. */
+    HOST_STALL_POINTS = 32     /* It has `stall_points`. */
 };
 
 struct host_impl {
@@ -269,6 +275,9 @@ struct host_impl {
     const char *(*stacks)(void *node);
 
     struct host_option options[HOST_OPTIONS_MAX]; /* HOST_OPTIONS. Unused elements are all 0. */
+    /* HOST_STALL_POINTS: how many preemption points of one event can be stalled, from 32 to 4096.
+     * Otherwise these are the first 32. */
+    uint32_t stall_points;
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;

@@ -54,7 +54,7 @@ void fake_print_status(const struct host_impl *impl, void *node) {
     FIELD(commit), FIELD(base), FIELD(base_term), FIELD(last);
     FIELD(members.voters), FIELD(members.outgoing), FIELD(members.learners), FIELD(transfer);
     FIELD(match[1]), FIELD(match[HOST_NODE_MAX]), FIELD(next[1]), FIELD(next[HOST_NODE_MAX]);
-    FIELD(is_recovering);
+    FIELD(is_recovering), FIELD(is_deferred);
     putchar('\n');
 }
 

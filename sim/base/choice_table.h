@@ -166,7 +166,7 @@ struct choice_row {
     /* With HOST_TASKS, the seed that orders the tasks in the next event (first in, first out). */ \
     ROW(SHUFFLE, "shuffle", PARAMETER, .percent = 20, .range = {1, {0, 10, 40, 90}},               \
         .is_scripted = true)                                                                       \
-    /* A task of that event stalls at one of its first 2, 4, ... 32 preemption points (none). */   \
+    /* A task of that event stalls at one of its first 2, 4, 8 ... preemption points (none). */    \
     ROW(STALL, "stall", PARAMETER, .percent = 30, .range = {1, {0, 10, 40, 90}},                   \
         .is_scripted = true)                                                                       \
     /* That point (the first). */                                                                  \

@@ -25,6 +25,8 @@ enum config_links {
     LINKS_TCP        /* Packets arrive once and in order, until the connection breaks. */
 };
 
+enum config_schedules { SCHEDULES_ON, SCHEDULES_OFF };
+
 /* The nodes that the operator may add. */
 enum config_ids {
     IDS_AGAIN, /* Any node. */

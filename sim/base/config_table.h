@@ -105,7 +105,9 @@
     ROW("compact-late", compact_late, NODES, 0, \
         "Nodes whose compact-after is at least 128, so that others compact ahead of them") \
     ROW("install-time", install_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
-        "Time for which a node of host.h is blocked when it restores a snapshot that it has received")
+        "Time for which a node of host.h is blocked when it restores a snapshot that it has received") \
+    ROW("schedules", schedules, WORDS(schedules_words), SCHEDULES_ON, \
+        "Shuffle and stall the tasks of a node at random; with off, they run first in, first out")
 /* clang-format on */
 
 #endif

@@ -32,7 +32,10 @@ enum observable {
     SEES_APPLIED_ENTRIES = 1 << 15,
     /* Any other node offers its status between events, and probes of its files (reported.c). Some
      * rules infer from these what the three facts above show directly. */
-    SEES_REPORTS = 1 << 16
+    SEES_REPORTS = 1 << 16,
+
+    /* A status follows each event. Otherwise a whole election or commit may pass unseen. */
+    SEES_EVERY_EVENT = 1 << 17
 };
 
 typedef uint32_t observable_set;

@@ -157,6 +157,8 @@ MESSAGE(CONTRACT, HOST_UNDECLARED_CALL, "host-undeclared-call", 0, \
     "{node} called {field}(), but does not declare HOST_EXTENDED_FILES") \
 MESSAGE(CONTRACT, HOST_NO_NODE, "host-no-node", 0, \
     "start() returned no node for {node}") \
+MESSAGE(CONTRACT, HOST_DEFERRED_START, "host-deferred-start", 0, \
+    HOST_BREACH("the recovered state in the first status after a start")) \
 MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", 0, \
     "no client gets a reply: {node} replied to a request that only {target} had received, but does not declare HOST_FORWARDS") \
 \
@@ -203,7 +205,7 @@ MESSAGE(STATE_MACHINE_SAFETY, APPLY_ORDER, "apply-out-of-order", 0, \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", SEES_APPLIED_ENTRIES, \
     WHEN(other_entry, "{node} applied entry {index} of term {entry_term}, but {other_entry} was committed there" BY_OTHER) \
     "{node} applied entry {index} of term {entry_term}, but no leader has committed beyond index {leader_commit}") \
-MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", SEES_LOG, \
+MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", SEES_LOG | SEES_EVERY_EVENT, \
     "{node} advanced its commit index to {index}, but no leader has committed beyond {leader_commit}") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_WRONG_ENTRY, "commit-wrong-entry", SEES_LOG, \
     WHEN(entry_term, "term {entry_term} has two different entries at index {first}: {other_entry} was committed" BY_OTHER ", but {node} has {entry} there, and treats index {index} as committed") \
@@ -357,7 +359,7 @@ MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", 0, \
 \
 CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
     "an election needs pre-votes from a quorum, and a node grants one only if it would vote") \
-MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", SEES_REPLICATION, \
+MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", SEES_REPLICATION | SEES_EVERY_EVENT, \
     WHEN(rule, "{node} started an election in term {term} although it has no configuration: {rule}" NO_VOTERS) \
     "{node} started an election in term {term} with valid pre-votes from only {count} of {size} {group}[: {reason}]") \
 MESSAGE(PREVOTE, VOTE_REFUSED, "vote-refused", SEES_REPLICATION | SEES_PROMPT_STEPS, \
@@ -387,6 +389,8 @@ MESSAGE(MACHINE_STATE, RETRY_WRITES, "changed-by-retry", 0, \
     "the retry of \"{request}\" at index {index} changed the state of {node} from \"{expected}\" to \"{actual}\" (output of {function}()[ from byte {offset}])") \
 MESSAGE(MACHINE_STATE, RECOVERY_FAILED, "recovery-failed", 0, \
     "open() failed[ on {node}] with \"{reason}\" after {event}") \
+MESSAGE(MACHINE_STATE, MACHINE_PANICKED, "panicked", 0, \
+    "the state machine[ of {node}] panicked with {kind}: {reason}") \
 MESSAGE(MACHINE_STATE, RECOVERY_DIFFERS, "wrong-state-recovered", 0, \
     "{node} recovered \"{actual}\", but index {index} has \"{expected}\" (output of {function}()[ from byte {offset}]), after {event}") \
 MESSAGE(MACHINE_STATE, RECOVERY_BEHIND, "durable-command-lost", 0, \
@@ -467,15 +471,15 @@ MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", SEES_REPORTS | SEES_LOG, \
 \
 CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.scn", \
     "a read without a lease needs a round trip to a quorum that began after the read") \
-MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES, \
+MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES | SEES_EVERY_EVENT, \
     "leader {node} of term {term} served a read of client {client}, but only {count} of {size} {group} have confirmed its leadership since the read began") \
-MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES, \
+MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES | SEES_EVERY_EVENT, \
     WHEN(leader, "{node} served a read of client {client} in term {term} after hearing from leader {leader}, which no quorum had confirmed since the read began") \
     "{node} served a read of client {client} in term {term}, but is not the leader and has heard from no leader that a quorum confirmed since the read began") \
 \
 CHECK(LEADER_LEASE, "leader-lease", "D 6.4.1", INTERNAL, "read/lease.scn", \
     "a lease needs a recent round trip to a quorum, and ends with a leadership transfer") \
-MESSAGE(LEADER_LEASE, LEASE_EXPIRED, "expired", SEES_LOG | SEES_DIRECT_REPLIES, \
+MESSAGE(LEADER_LEASE, LEASE_EXPIRED, "expired", SEES_LOG | SEES_DIRECT_REPLIES | SEES_EVERY_EVENT, \
     "leader {node} of term {term} served a read under its lease, but no quorum has replied to a message that it sent in the last {time_us}") \
 MESSAGE(LEADER_LEASE, LEASE_AFTER_TRANSFER, "used-after-transfer", SEES_REPLICATION | SEES_TIMER, \
     "leader {node} of term {term} served a read under its lease after {target} started an election at its request") \

@@ -71,7 +71,11 @@ static void check_change(struct checks *k, const struct observation *o, uint64_t
     const struct tree_record *before = record_of(k, shadow_at(log, index - 1));
     if (!changes_voters(k, log, index)) return;
     uint64_t pending = last_change_of_voters(k, log, past);
-    bool is_unseen = pending > k->chain.last && pending <= o->cluster->reports.unreported_commit;
+    /* If leaders defer their status, only the one that has appended the entry shows what it knew. */
+    bool is_own = o->after->role == NODE_LEADER && now->term == o->after->term;
+    bool may_be_committed =
+        sees(k, SEES_EVERY_EVENT) ? pending <= o->cluster->reports.unreported_commit : !is_own;
+    bool is_unseen = pending > k->chain.last && may_be_committed;
     if (!is_committed(k, log, pending) && !is_unseen) {
         check_fail(&k->found, MESSAGE_CONCURRENT_CHANGE, .node = id, .index = index,
                    .previous = pending, .members = members_text(&now->members).text,

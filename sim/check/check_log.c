@@ -154,11 +154,27 @@ void check_log_declared(struct checks *k, const struct observation *o) {
 
 /* ---- logs that are reported, not declared ---- */
 
+/* True if the entries that views have shown on the way to `record` are those that the node's snapshot
+ * covers. If nodes defer their status, a leader that nobody has seen may have replaced them, unless
+ * the last one is of the snapshot's term, or is in the log of a sole voter. */
+static bool is_path_certain(const struct checks *k, const struct observation *o, tree_id record) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    while (record_of(k, record)->index > k->chain.last &&
+           record_of(k, record)->body == TREE_UNKNOWN)
+        record = record_of(k, record)->parent;
+    const struct tree_record *seen = record_of(k, record);
+    if (seen->term == o->after->snapshot.term) return true;
+    const struct node_members *members = shadow_acting(k, o->node);
+    return members->voters == node_bit(o->node) && members->outgoing == 0 &&
+           shadow_holds(log, seen->index) && shadow_at(log, seen->index) == record;
+}
+
 /* A node may commit and compact in one event, so that its snapshot covers entries which the chain
  * lacks, and which may never have been in its view. */
 static void commit_compacted(struct checks *k, const struct observation *o) {
     const struct node_snapshot *snapshot = &o->after->snapshot;
-    const struct node_view *leader = o->after->role == NODE_LEADER ? o->after : o->before;
+    bool has_led = o->after->role != NODE_LEADER && sees(k, SEES_EVERY_EVENT);
+    const struct node_view *leader = has_led ? o->before : o->after;
     struct log_shadow *log = &k->nodes[o->node].memory;
     uint64_t term = leader->term, from = k->chain.last;
     if (leader->role != NODE_LEADER && !leaders_may_have_committed(k, o, snapshot->index, &term))
@@ -173,6 +189,10 @@ static void commit_compacted(struct checks *k, const struct observation *o) {
     tree_id record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
     if (record == 0) {
         findings_reach_limit(&k->found, "the entry tree is full");
+        return;
+    }
+    if (!sees(k, SEES_EVERY_EVENT) && !is_path_certain(k, o, record)) {
+        findings_reach_limit(&k->found, "a snapshot of a term whose entries no status has shown");
         return;
     }
     *log = (struct log_shadow){.base = from, .last = snapshot->index, .base_record = first};

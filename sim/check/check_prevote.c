@@ -294,7 +294,7 @@ void check_prevote_step(struct checks *k, const struct observation *o) {
      * The grants still count in a later attempt of the same term. */
     if (!k->nodes[o->node].is_current && o->step->cause.event == NODE_TIMEOUT) note_asker(k, o);
     if (o->is_quiet) return;
-    if (needs_prevotes(k, o)) check_campaign(k, o);
+    if (sees(k, SEES_EVERY_EVENT) && needs_prevotes(k, o)) check_campaign(k, o);
     if (o->after->role == NODE_PRECANDIDATE) note_asker(k, o);
 }
 

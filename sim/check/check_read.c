@@ -162,7 +162,7 @@ static void check_lease(struct checks *k, const struct observation *o,
     if (o->cluster->config.lease_us == 0) {
         check_fail(&k->found, MESSAGE_LEASE_DISABLED, .node = o->node, .term = term);
         cite_read(k, o, read);
-    } else if (sees(k, SEES_DIRECT_REPLIES) && !may_have_lease(o, r)) {
+    } else if (sees(k, SEES_DIRECT_REPLIES | SEES_EVERY_EVENT) && !may_have_lease(o, r)) {
         check_fail(&k->found, MESSAGE_LEASE_EXPIRED, .node = o->node, .term = term,
                    .time_us = o->cluster->config.election_us_min);
         cite_read(k, o, read);
@@ -298,7 +298,7 @@ void check_read_serve(struct checks *k, const struct observation *o) {
     if (o->fact->u.read.is_lease && o->after->role == NODE_LEADER) {
         k->has_lease_read = true;
         check_lease(k, o, read);
-    } else if (sees(k, SEES_DIRECT_REPLIES) &&
+    } else if (sees(k, SEES_DIRECT_REPLIES | SEES_EVERY_EVENT) &&
                k->nodes[o->node].read.confirmed_stamp < read->stamp) {
         if (!is_confirmed_late(k, o, read)) report_unconfirmed(k, o, read);
     }

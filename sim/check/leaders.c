@@ -119,11 +119,19 @@ void leaders_crash(struct checks *k, const struct observation *o) {
  * view of a node can show, and only before any election. And a leader may announce a commit in the
  * middle of an event; the driver bounds that commit by the leader's status. Neither lets a follower
  * commit on its own, and all other nodes must agree with the entries that enter the chain this way.
- * Only commit-quorum misses such a commit. */
+ * Only commit-quorum misses such a commit.
+ *
+ * A leader that defers its status gives no bound, so any node may be the first to show a commit, which
+ * is of its own term or an earlier one. committed-durability still requires that no node without the
+ * entry can be elected. */
 bool leaders_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
                                 uint64_t *term) {
     if (o->is_first_of_run && k->term_max == 0) {
         *term = 0;
+        return true;
+    }
+    if (!sees(k, SEES_EVERY_EVENT)) {
+        *term = o->after->term;
         return true;
     }
     *term = o->cluster->reports.unreported_term;

@@ -20,6 +20,7 @@ observable_set observables_of(const struct node_impl *impl, enum level level) {
     if (set & (SEES_EVERY_STEP | SEES_TIMER)) set |= SEES_PROMPT_READS;
     if (!(node_declarations(impl)->variations & (HOST_FORWARDS | HOST_TASKS)))
         set |= SEES_CLIENT_ORDER;
+    if (!(node_declarations(impl)->variations & HOST_DEFERRED_STATUS)) set |= SEES_EVERY_EVENT;
     return set;
 }
 
@@ -82,6 +83,9 @@ check_set rules_off_checks(const struct rules_off *off) {
 
 const char *rules_off_message_needs(const struct rules_off *off, enum message_id message) {
     if (message_level(message) > off->level) return levels[message_level(message)].name;
+    /* Some rules need this and a declaration of the table. From level 2, that rule needs only this. */
+    if ((message_table[message].needs & SEES_EVERY_EVENT) && off->is_off[MESSAGE_COMMIT_AHEAD])
+        return "no HOST_DEFERRED_STATUS";
     for (size_t i = 0; i < sizeof declarations / sizeof declarations[0]; i++)
         if (declarations[i].facts & message_table[message].needs) return declarations[i].name;
     return "another version of raftsim"; /* The list was read from the result of a shard. */

@@ -11,13 +11,16 @@
 /* Early preemption points and short times are more likely. A stall may last into the liveness phase,
  * so it is at most a quarter of an election timeout, which cannot depose a leader there. */
 static void stall_task(struct cluster *c, node_id id) {
-    enum { POINT_DOUBLINGS = 5, TIME_HALVINGS = 8, CANDIDATE_POINTS = 40, CANDIDATE_HALVINGS = 2 };
-    uint32_t doublings = choice_take(c->choices, CHOICE_STALL, id, 1 + POINT_DOUBLINGS);
+    enum { TIME_HALVINGS = 8, CANDIDATE_POINTS = 40, CANDIDATE_HALVINGS = 2 };
+    uint32_t points_max = node_stall_points(c->impl), doublings_max = 0;
+    while (1u << doublings_max < points_max) doublings_max++;
+    uint32_t doublings = choice_take(c->choices, CHOICE_STALL, id, 1 + doublings_max);
     if (doublings == 0) return;
     /* A candidate that wins starts new tasks, whose races lie far into the event and last until its
      * first commit. */
     bool may_win = cluster_view(c, id)->role == NODE_CANDIDATE;
-    uint32_t points = may_win ? CANDIDATE_POINTS : 1u << doublings;
+    uint32_t points = doublings < doublings_max ? 1u << doublings : points_max;
+    if (may_win && points < CANDIDATE_POINTS) points = CANDIDATE_POINTS;
     uint32_t halvings = may_win ? CANDIDATE_HALVINGS : TIME_HALVINGS;
     uint32_t longest_us = c->config.election_us_min / 4;
     struct action stall = {.type = ACTION_STALL, .node = id};
@@ -28,7 +31,7 @@ static void stall_task(struct cluster *c, node_id id) {
 
 void fault_schedule(struct cluster *c, node_id id) {
     enum { SEEDS = 1000 }; /* A small seed is easy to read in a scenario. */
-    if (!c->processes[id].is_alive) return;
+    if (!c->processes[id].is_alive || c->config.schedules == SCHEDULES_OFF) return;
     struct action shuffle = {.type = ACTION_SHUFFLE, .node = id};
     shuffle.u.count = choice_take(c->choices, CHOICE_SHUFFLE, id, SEEDS);
     if (shuffle.u.count != 0) action_perform(c, &shuffle);

@@ -84,7 +84,7 @@ static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
                                                "equal_options",  "no_power_loss",   "no_crashes",
                                                "equal_pre_vote", "always_pre_vote", NULL};
     static const char *const variations[] = {"members_on_apply", "forwards", "relays", "tasks",
-                                             NULL};
+                                             "deferred_status",  NULL};
     const char *call = pipe_string(o, "call");
     if (call != NULL && strcmp(call, "hello") != 0) pipe_reject(o->reader, "hello must come first");
     if (pipe_number(o, "version") != PROTOCOL_VERSION)
@@ -95,6 +95,8 @@ static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
     impl->capabilities |= HOST_EXTENDED_FILES;
     impl->requirements = pipe_flags(o, "requirements?", requirements);
     impl->variations = pipe_flags(o, "variations?", variations);
+    impl->stall_points = pipe_number32(o, "stall_points?");
+    if (impl->stall_points != 0) impl->variations |= HOST_STALL_POINTS;
     impl->command_max = pipe_number32(o, "command_max?");
     impl->election_min_us = pipe_number(o, "election_min_us?");
     impl->election_max_us = pipe_number(o, "election_max_us?");

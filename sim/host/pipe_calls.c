@@ -304,6 +304,7 @@ static void call_end(struct pipe_object *o, struct pipe_mirror *m) {
     const char *status = pipe_value(o, "status?"), *entry = pipe_first(o, "entries?");
     uint64_t old_base = s->base, index = pipe_number(o, entry != NULL ? "first" : "first?");
     if (status != NULL) read_status(r, status, &m->status);
+    m->status.is_deferred = pipe_bool(o, "is_deferred?");
     if (entry != NULL && index == 0) pipe_reject(r, "'first' must be at least 1");
     uint64_t held = cut_log(&m->entries, old_base, s->base, entry != NULL ? index - 1 : s->last);
     for (; entry != NULL && index <= held + 1; entry = pipe_next(entry), index++) {

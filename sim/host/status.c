@@ -7,6 +7,8 @@ void status_reset(struct status *r, const struct host_config *config) {
     r->view = (struct node_view){0};
     r->members = (struct node_members){.voters = config->voters};
     r->changed_from = r->vote_written = 0;
+    r->has_reported = r->has_written = false;
+    r->deferred_count = 0;
     memset(&r->given, 0, sizeof r->given);
     memset(r->match, 0, sizeof r->match);
     memset(r->next, 0, sizeof r->next);
@@ -51,9 +53,13 @@ bool status_read(struct status *r, const struct host_impl *impl, void *node, str
     if (impl->level == 0) return true;
     memset(s, 0, offsetof(struct host_status, match) + indexes_size(calls));
     memset(s->next, 0, indexes_size(calls));
-    s->is_recovering = false;
+    s->is_recovering = s->is_deferred = false;
     impl->status(node, s);
     if (calls->mode == CALLS_IGNORED) return false;
+    if (!(impl->variations & HOST_DEFERRED_STATUS)) s->is_deferred = false;
+    if (s->is_deferred)
+        return r->has_reported ||
+               breaks(calls, "status.is_deferred", 1, MESSAGE_HOST_DEFERRED_START);
     if (impl->level < 3) s->transfer = 0;
     if (impl->level < 2) s->commit = s->base = s->base_term = s->last = 0;
     if (!(impl->capabilities & HOST_MEMBERSHIP))
@@ -125,7 +131,12 @@ bool status_update(struct status *r, const struct host_impl *impl, void *node, s
     const struct host_status *s = &r->given;
     r->changed_from = 0;
     if (impl->level == 0) return true;
-    if (impl->level >= 2) update_log(r, &(struct reader){impl, node, calls}, has_written);
+    r->has_written = r->has_written || has_written;
+    r->deferred_count = s->is_deferred ? r->deferred_count + 1 : 0;
+    if (s->is_deferred) return true;
+    if (impl->level >= 2) update_log(r, &(struct reader){impl, node, calls}, r->has_written);
+    r->has_reported = true;
+    r->has_written = false;
     if (calls->mode == CALLS_IGNORED) return false;
     if (s->term != r->view.term || s->vote != r->view.vote) r->vote_written = calls->recorded;
     if (impl->level == 3) memcpy(r->match, s->match, indexes_size(calls));

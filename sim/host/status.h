@@ -13,14 +13,17 @@ struct status {
     uint64_t vote_written, written[NODE_LOG_MAX];
     struct node_entry entries[NODE_LOG_MAX]; /* By index modulo NODE_LOG_MAX, as is `written`. */
     struct host_status given; /* As the node gave it, which may be ahead of the rest. */
+    bool has_reported;        /* This incarnation has given a status. */
+    uint32_t deferred_count; /* The events whose status was deferred, since the last full update. */
+    bool has_written;        /* An event since the last full update has changed a file. */
 };
 
 /* Makes the report that of a node which has revealed nothing. */
 void status_reset(struct status *r, const struct host_config *config);
 /* Reads r->given from the node. False: the node has panicked, or has broken a rule of host.h. */
 bool status_read(struct status *r, const struct host_impl *impl, void *node, struct calls *calls);
-/* Updates the rest from that status and from the node's log. `has_written`: the event has changed a
- * file. False: as above, and the view is unchanged. */
+/* Updates the rest from that status and from the node's log, unless it is deferred. `has_written`: the
+ * event has changed a file. False: as above, and the view is unchanged. */
 bool status_update(struct status *r, const struct host_impl *impl, void *node, struct calls *calls,
                    bool has_written);
 

@@ -3,6 +3,7 @@
 
 #include "declared_options.h"
 #include "instance.h"
+#include "node_traits.h"
 
 /* ---- reports ---- */
 
@@ -88,6 +89,8 @@ static const struct flag variations[] = {{HOST_MEMBERS_ON_APPLY, NODE_APPLIES_ME
                                          {HOST_FORWARDS, 0},
                                          {HOST_RELAYS, NODE_RELAYS_HEARTBEATS},
                                          {HOST_TASKS, 0},
+                                         {HOST_DEFERRED_STATUS, 0},
+                                         {HOST_STALL_POINTS, 0},
                                          {0}};
 
 /* False: `set` has an unknown flag. */
@@ -121,6 +124,16 @@ static const char *check_functions(const struct host_impl *h) {
                "crashes";
     if (!h->change) return "it declares membership changes, but has no change";
     return h->level < 2 ? "it declares membership changes, which need level 2" : NULL;
+}
+
+static const char *check_tasks(const struct host_impl *h) {
+    enum { STALL_POINTS_MAX = 4096 };
+    if (!(h->variations & (HOST_DEFERRED_STATUS | HOST_STALL_POINTS))) return NULL;
+    if (!(h->variations & HOST_TASKS))
+        return "it declares a deferred status or stall points, but no tasks";
+    if (!(h->variations & HOST_STALL_POINTS)) return NULL;
+    bool is_valid = h->stall_points >= NODE_STALL_POINTS && h->stall_points <= STALL_POINTS_MAX;
+    return is_valid ? NULL : "its stall_points must be from 32 to 4096";
 }
 
 static const char *check_timeouts(const struct host_impl *h) {
@@ -159,6 +172,7 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
         (host->command_max != 0 && host->command_max < COMMAND_SIZE_MIN))
         return "its command_max must be 0, or from 24 bytes to 1 MiB";
     const char *problem = check_functions(host);
+    if (problem == NULL) problem = check_tasks(host);
     if (problem == NULL) problem = check_timeouts(host);
     if (problem == NULL) problem = check_quorums(host);
     if (problem == NULL) problem = declared_options_problem(host);

@@ -55,6 +55,14 @@ static inline bool node_has_tasks(const struct node_impl *impl) {
     return (node_declarations(impl)->variations & HOST_TASKS) != 0;
 }
 
+enum { NODE_STALL_POINTS = 32 };
+
+/* How many preemption points of one event can be stalled. */
+static inline uint32_t node_stall_points(const struct node_impl *impl) {
+    const struct host_impl *declared = node_declarations(impl);
+    return declared->variations & HOST_STALL_POINTS ? declared->stall_points : NODE_STALL_POINTS;
+}
+
 static inline bool node_replicates_promptly(const struct node_impl *impl) {
     if (impl->host == NULL) return (impl->supports & NODE_IS_PROMPT) != 0;
     return (impl->host->capabilities & HOST_PROMPT_REPLICATION) != 0;

@@ -30,7 +30,7 @@ transcripts() {
         diff -u "$name.txt" actual >&2 || fail "$name.txt differs"
     done
 }
-transcripts calls timing failures options reports shared start start-sleeps
+transcripts calls timing failures options reports deferred shared start start-sleeps
 (export EXCLUDE=1 && transcripts options)
 # These are the defaults of a module for Go 1.22 or earlier.
 GODEBUG=asynctimerchan=1,randseednop=0 transcripts calls timing

@@ -4,7 +4,8 @@
 //! and the other pointers are valid during the call.
 use crate::host::c_text;
 use crate::node::REQUIREMENT_SHIFT;
-use crate::{ffi, panic, Config, Entry, Extension, Host, Members, Node, NodeOption, NODE_MAX};
+use crate::{ffi, panic, Config, Declaration, Entry, Extension, Host, Members, Node};
+use crate::{NodeOption, NODE_MAX};
 use std::ffi::CString;
 use std::os::raw::{c_char, c_void};
 use std::ptr::addr_of_mut;
@@ -75,21 +76,7 @@ const fn options(declared: &[NodeOption]) -> [ffi::DeclaredOption; ffi::OPTIONS_
 /// The value of `raftsim_host`.
 pub const fn implementation<N: Node>() -> ffi::Impl {
     let declared = N::DECLARATION;
-    assert!(declared.level <= 3, "the level is 0, 1, 2 or 3");
-    let implied = if N::OPTIONS.is_empty() { 0 } else { ffi::HAS_OPTIONS };
-    let extensions = bits!(N::EXTENSIONS) | implied;
-    ffi::Impl {
-        version: ffi::VERSION,
-        level: declared.level,
-        capabilities: bits!(declared.capabilities) | extensions & ((1 << REQUIREMENT_SHIFT) - 1),
-        requirements: bits!(declared.requirements) | extensions >> REQUIREMENT_SHIFT,
-        variations: bits!(declared.variations),
-        command_max: declared.command_max,
-        election_min_us: declared.election_min.as_micros() as u64,
-        election_max_us: declared.election_max.as_micros() as u64,
-        heartbeat_us: declared.heartbeat.as_micros() as u64,
-        election_quorum: quorums(declared.election_quorum),
-        commit_quorum: quorums(declared.commit_quorum),
+    let events = ffi::Events {
         start: start::<N>,
         stop: stop::<N>,
         receive: receive::<N>,
@@ -103,8 +90,35 @@ pub const fn implementation<N: Node>() -> ffi::Impl {
         open_session: open_session::<N>,
         change: change::<N>,
         transfer: transfer::<N>,
-        stacks: stacks::<N>,
-        options: options(N::OPTIONS),
+        stacks: Some(stacks::<N>),
+    };
+    declare(declared, N::EXTENSIONS, N::OPTIONS, events)
+}
+
+pub(crate) const fn declare(
+    declared: Declaration,
+    extensions: &[Extension],
+    declared_options: &[NodeOption],
+    events: ffi::Events,
+) -> ffi::Impl {
+    assert!(declared.level <= 3, "the level is 0, 1, 2 or 3");
+    let implied = if declared_options.is_empty() { 0 } else { ffi::HAS_OPTIONS };
+    let extensions = bits!(extensions) | implied;
+    ffi::Impl {
+        version: ffi::VERSION,
+        level: declared.level,
+        capabilities: bits!(declared.capabilities) | extensions & ((1 << REQUIREMENT_SHIFT) - 1),
+        requirements: bits!(declared.requirements) | extensions >> REQUIREMENT_SHIFT,
+        variations: bits!(declared.variations),
+        command_max: declared.command_max,
+        election_min_us: declared.election_min.as_micros() as u64,
+        election_max_us: declared.election_max.as_micros() as u64,
+        heartbeat_us: declared.heartbeat.as_micros() as u64,
+        election_quorum: quorums(declared.election_quorum),
+        commit_quorum: quorums(declared.commit_quorum),
+        events,
+        options: options(declared_options),
+        stall_points: 0,
     }
 }
 
@@ -116,9 +130,13 @@ struct Instance<N> {
     stacks: CString, // The host borrows it.
 }
 
-unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Config) -> *mut c_void {
+/// Returns the configuration, and the value of each option.
+pub(crate) unsafe fn read_config(
+    raw: *const ffi::Config,
+    declared: &[NodeOption],
+) -> (Config, Vec<(&'static str, u64)>) {
     let value = |i: usize| unsafe { (*raw.cast::<ffi::ConfigWithOptions>()).options[i] };
-    let options = N::OPTIONS.iter().enumerate().map(|(i, o)| (o.name, value(i))).collect();
+    let options = declared.iter().enumerate().map(|(i, o)| (o.name, value(i))).collect();
     let raw = unsafe { &*raw };
     let config = Config {
         id: raw.id,
@@ -139,6 +157,11 @@ unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Confi
         is_probe: raw.is_probe,
         file_corruption: raw.file_corruption != 0,
     };
+    (config, options)
+}
+
+unsafe extern "C" fn start<N: Node>(host: *mut ffi::Host, raw: *const ffi::Config) -> *mut c_void {
+    let (config, options) = unsafe { read_config(raw, N::OPTIONS) };
     let host = unsafe { Host::attach(host, &config, options) };
     panic::install_hook();
     let node = panic::catch(&host, || N::start(host.clone(), &config));

@@ -49,6 +49,7 @@ pub struct Status {
     pub common: crate::Status,
     pub next: [u64; NODE_MAX + 1],
     pub is_recovering: bool,
+    pub is_deferred: bool,
 }
 
 #[repr(C)]
@@ -117,6 +118,14 @@ pub struct Impl {
     pub(crate) heartbeat_us: u64,
     pub(crate) election_quorum: [u8; NODE_MAX + 1],
     pub(crate) commit_quorum: [u8; NODE_MAX + 1],
+    pub(crate) events: Events,
+    pub(crate) options: [DeclaredOption; OPTIONS_MAX],
+    pub(crate) stall_points: u32,
+}
+
+/// The functions of `struct host_impl`.
+#[repr(C)]
+pub struct Events {
     pub(crate) start: unsafe extern "C" fn(*mut Host, *const Config) -> *mut c_void,
     pub(crate) stop: unsafe extern "C" fn(*mut c_void),
     pub(crate) receive: unsafe extern "C" fn(*mut c_void, u32, *const u8, usize),
@@ -130,8 +139,7 @@ pub struct Impl {
     pub(crate) open_session: unsafe extern "C" fn(*mut c_void, u64),
     pub(crate) change: unsafe extern "C" fn(*mut c_void, u64, *const Members, bool),
     pub(crate) transfer: unsafe extern "C" fn(*mut c_void, u64, u32),
-    pub(crate) stacks: unsafe extern "C" fn(*mut c_void) -> Text,
-    pub(crate) options: [DeclaredOption; OPTIONS_MAX],
+    pub(crate) stacks: Option<unsafe extern "C" fn(*mut c_void) -> Text>,
 }
 
 /// # Safety

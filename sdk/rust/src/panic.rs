@@ -30,6 +30,18 @@ pub fn install_hook() {
     });
 }
 
+/// With threads, any panic is reported at once, because it may end a thread that nobody joins.
+pub fn install_reporting_hook(host: fn() -> Host) {
+    panic::set_hook(Box::new(move |info| {
+        let site = info.location().map(|at| Site {
+            file: at.file().into(),
+            line: at.line(),
+            backtrace: String::new(), // The runtime adds the stacks of all threads.
+        });
+        report(&host(), info.payload(), site);
+    }));
+}
+
 /// Runs an event. Returns `None` if it has panicked.
 pub fn catch<T>(host: &Host, event: impl FnOnce() -> T) -> Option<T> {
     let result = host.enter(|| panic::catch_unwind(AssertUnwindSafe(event)));

@@ -65,6 +65,14 @@ Test(observables, each_rule_that_is_off_names_the_declaration_at_fault) {
     }
 }
 
+Test(observables, a_deferred_status_is_named_before_other_declarations) {
+    struct rules_off off = off_for(LEVEL_LOG, 0, HOST_TASKS | HOST_DEFERRED_STATUS);
+    cr_assert(off.is_off[MESSAGE_LEADER_UNCONFIRMED]);
+    cr_assert_str_eq(rules_off_message_needs(&off, MESSAGE_LEADER_UNCONFIRMED),
+                     "no HOST_DEFERRED_STATUS");
+    cr_assert_not(off_for(LEVEL_LOG, 0, HOST_TASKS).is_off[MESSAGE_LEADER_UNCONFIRMED]);
+}
+
 Test(observables, tasks_may_reorder_commands) {
     cr_assert_not(off_for(LEVEL_CALLS, 0, 0).is_off[MESSAGE_COMMAND_REORDERED]);
     cr_assert(off_for(LEVEL_CALLS, 0, HOST_TASKS).is_off[MESSAGE_COMMAND_REORDERED]);

@@ -139,7 +139,7 @@ static void end_step(struct cluster *c, node_id id, struct instance *in, bool ha
     p->has_started = p->has_started || !in->is_in_event;
     c->effects.has_more = in->awaited == 0 && instance_is_busy(in);
     c->effects.shut_down = hosted_node(c, id)->wants_exit && !in->is_in_event;
-    p->backlog = in->is_in_event + in->inbox_count;
+    p->backlog = in->is_in_event + in->inbox_count + in->status.deferred_count;
     p->may_stall = in->calls.host.now_us < in->stall_end_us;
     p->has_only_ticked = in->has_only_ticked;
 }

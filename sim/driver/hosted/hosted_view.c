@@ -42,10 +42,20 @@ static void follow_recovery(struct cluster *c, node_id id) {
     else if (!view->is_recovering) disk->is_recovering = probe_durable(c, id)->view.is_recovering;
 }
 
+/* The node may have become a leader, and have begun a transfer to any other one. */
+static void defer(struct cluster *c, node_id id) {
+    c->processes[id].is_behind = true;
+    c->processes[id].unreported_successors = cluster_ids(c);
+}
+
 void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct status *r = &in->status;
     if (!instance_report(in)) return;
+    if (r->given.is_deferred) {
+        defer(c, id);
+        return;
+    }
     c->effects.save_from = r->changed_from;
     c->effects.save_snapshot = r->view.snapshot.index != p->view.snapshot.index;
     if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
@@ -88,6 +98,10 @@ void hosted_view_hold(struct cluster *c, node_id id, struct instance *in) {
         c->reports.unreported_term = p->view.term + (p->view.role != NODE_LEADER);
     }
     if (!instance_read_status(in)) return;
+    if (s->is_deferred) {
+        defer(c, id);
+        return;
+    }
     if (p->view.role == NODE_LEADER && s->term == p->view.term)
         p->unreported_successors =
             s->role == HOST_LEADER ? node_bit((node_id)s->transfer) : cluster_ids(c);

@@ -1,7 +1,7 @@
 /* hosted_view.h - the view of a hosted node describes the end of its event, so it is shown only with
  * the event's last calls, and not at all if a crash comes first. Until then the view is behind, and
  * others may already act on what the node has sent. The checks allow for that: see `is_behind` and
- * `unreported_commit`. */
+ * `unreported_commit`. A deferred status keeps the view behind in the same way, for several events. */
 #ifndef HOSTED_VIEW_H
 #define HOSTED_VIEW_H
 

@@ -30,7 +30,7 @@ namespace raftsim {
 using Bytes = std::string_view; // Borrowed for the call.
 using Duration = std::chrono::microseconds;
 using Config = host_config;
-using Declaration = host_impl; // A node fills in the fields from `level` to `commit_quorum`.
+using Declaration = host_impl; // A node fills in its fields, but not its functions.
 using Entry = host_entry;
 using Members = host_members;
 using Promise = host_promise;
@@ -272,6 +272,9 @@ class RecordLog {
 // function `static Declaration declaration()`. Its destructor is stop().
 class Node {
   public:
+    // An exception that leaves an event is caught, and reported as a panic.
+    static constexpr bool catches_exceptions = true;
+
     virtual ~Node() = default;
     virtual void receive(uint32_t from, Bytes packet) = 0;
     virtual void timer(uint64_t timer) = 0;
@@ -301,22 +304,25 @@ namespace detail {
 
 inline thread_local raftsim_backtrace last_throw;
 
-// Reports the exception that is being handled.
-inline void report_exception(host *h, const char *event) {
+// Returns the type of the exception that is being handled, and that type with its message.
+inline std::pair<std::string, std::string> describe_exception() {
     const std::type_info *type = abi::__cxa_current_exception_type();
     const std::unique_ptr<char, void (*)(void *)> name(
         type ? abi::__cxa_demangle(type->name(), nullptr, nullptr, nullptr) : nullptr, std::free);
-    std::string text = name ? name.get() : "exception";
-    const std::string kind = text + " in " + event;
-    const raftsim_backtrace where = last_throw;
+    const std::string text = name ? name.get() : "exception";
     try {
         throw;
     } catch (const std::exception &e) {
-        text += std::string(": ") + e.what();
+        return {text, text + ": " + e.what()};
     } catch (...) {
-        text += ", which is no std::exception";
+        return {text, text + ", which is no std::exception"};
     }
-    raftsim_panic_at(h, kind.c_str(), text.c_str(), &where);
+}
+
+inline void report_exception(host *h, const char *event) {
+    const raftsim_backtrace where = last_throw;
+    const auto [type, text] = describe_exception();
+    raftsim_panic_at(h, (type + " in " + event).c_str(), text.c_str(), &where);
 }
 
 // An older raftsim has no room for the fields of capabilities that it does not know, and a node may
@@ -328,27 +334,29 @@ inline void report_status(const Node &node, Status *out) {
     if (raftsim_host.capabilities & HOST_NEXT_INDEXES)
         std::memcpy(out->next, status.next, sizeof status.next);
     if (raftsim_host.capabilities & HOST_RECOVERY) out->is_recovering = status.is_recovering;
+    if (raftsim_host.variations & HOST_DEFERRED_STATUS) out->is_deferred = status.is_deferred;
 }
 
 template <class T> struct Instance {
     Instance(host *h, const Config &config) : context(h, config) {}
 
-    template <class Call> static void handle(void *self, const char *event, Call call) noexcept {
-        auto *instance = static_cast<Instance *>(self);
+    template <class Call> static void guard(host *h, const char *event, Call call) {
+        if (!T::catches_exceptions) return call();
         try {
-            if (instance->node) call(*instance->node);
+            call();
         } catch (...) {
-            report_exception(instance->context.raw(), event);
+            report_exception(h, event);
         }
+    }
+
+    template <class Call> static void handle(void *self, const char *event, Call call) {
+        auto *instance = static_cast<Instance *>(self);
+        if (instance->node) guard(instance->context.raw(), event, [&] { call(*instance->node); });
     }
 
     static void *start(host *h, const Config *config) {
         auto instance = std::make_unique<Instance>(h, *config);
-        try {
-            instance->node = std::make_unique<T>(instance->context);
-        } catch (...) {
-            report_exception(h, "start");
-        }
+        guard(h, "start", [&] { instance->node = std::make_unique<T>(instance->context); });
         return instance.release();
     }
 

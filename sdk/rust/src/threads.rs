@@ -1,0 +1,232 @@
+//! Runs a Raft that uses `std::thread`, `std::sync`, `std::time`, `std::fs` and statics, as
+//! `raftsim/threaded.h` describes. Each node is like a process of its own.
+//!
+//! Implement [`Node`], and name the type in [`export_threaded!`](crate::export_threaded). A panic in
+//! any thread is a finding, even if the node would catch it.
+use crate::export::{declare, read_config};
+use crate::{ffi, panic, Config, Declaration, Entry, Extension, Host, Members, NodeId};
+use crate::{NodeOption, Status, NODE_MAX};
+use std::os::raw::c_void;
+use std::ptr;
+use std::sync::Mutex;
+
+/// A Raft node with threads. The methods are those of [`crate::Node`], but each event runs in a new
+/// thread, and may block. A crash drops all threads and the heap, and runs no destructor.
+///
+/// The reports, from `defers_status` to `is_recovering`, run while all threads wait. One of them may
+/// hold a lock then, and a report that waits for it is a finding.
+#[allow(unused_variables, missing_docs)]
+pub trait Node: Sized + Sync + 'static {
+    const DECLARATION: Declaration;
+    const EXTENSIONS: &'static [Extension] = &[];
+    const OPTIONS: &'static [NodeOption] = &[];
+    /// The node implements [`defers_status`](Self::defers_status).
+    const DEFERS_STATUS: bool = false;
+    /// How many preemption points of one event can be stalled, from 32 to 4096.
+    const STALL_POINTS: u32 = 32;
+
+    /// Recovers from the node's files, and starts its threads. `Box::leak` gives such a reference.
+    fn start(config: &Config) -> &'static Self;
+    fn receive(&'static self, from: NodeId, packet: &[u8]);
+    fn propose(&'static self, request: u64, command: &[u8]);
+    fn timer(&'static self, timer: u64) {
+        unimplemented!("set_timer needs Node::timer")
+    }
+    fn synced(&'static self, token: u64) {
+        unimplemented!("sync_async needs Node::synced")
+    }
+    fn compact(&'static self) {}
+    fn read(&'static self, request: u64) {
+        unimplemented!("Capability::Reads needs Node::read")
+    }
+    fn open_session(&'static self, request: u64) {
+        unimplemented!("Capability::Sessions needs Node::open_session")
+    }
+    fn change(&'static self, request: u64, wanted: Members, is_joint: bool) {
+        unimplemented!("Capability::Membership needs Node::change")
+    }
+    fn transfer(&'static self, request: u64, target: NodeId) {
+        unimplemented!("Capability::Transfers needs Node::transfer")
+    }
+
+    /// Returns true if a thread is in the middle of a change, typically `try_lock().is_err()`.
+    /// raftsim then keeps the last status, and calls no other report.
+    fn defers_status(&self) -> bool {
+        unimplemented!("DEFERS_STATUS needs Node::defers_status")
+    }
+    fn status(&self) -> Status {
+        unimplemented!("the declared level needs Node::status")
+    }
+    fn entry(&self, index: u64) -> Entry {
+        unimplemented!("the declared level needs Node::entry")
+    }
+    fn next_indexes(&self) -> [u64; NODE_MAX + 1] {
+        unimplemented!("Extension::NextIndexes needs Node::next_indexes")
+    }
+    fn is_recovering(&self) -> bool {
+        unimplemented!("Extension::Recovery needs Node::is_recovering")
+    }
+}
+
+/// Defines the symbols `raftsim_host` and `raftsim_threaded` for a type that implements
+/// [`threads::Node`](Node).
+#[macro_export]
+macro_rules! export_threaded {
+    ($node:ty) => {
+        const _: () = {
+            #[repr(C)]
+            struct Library(u32, unsafe extern "C" fn());
+            extern "C" {
+                fn threaded_quiet_end();
+            }
+            #[export_name = "raftsim_threaded"]
+            static RAFTSIM_THREADED: Library = Library(1, threaded_quiet_end);
+            #[export_name = "raftsim_host"]
+            static RAFTSIM_HOST: $crate::Impl = $crate::threads::implementation::<$node>();
+        };
+    };
+}
+
+struct Process {
+    host: *mut ffi::Host,
+    config: Config, // Its seed advances with each `Host`, so that their random numbers differ.
+    options: Vec<(&'static str, u64)>,
+}
+
+// SAFETY: any thread may call the host, and it stays valid for ever.
+unsafe impl Send for Process {}
+
+/// No thread waits while it holds this lock, so it is never contended.
+static PROCESS: Mutex<Option<Process>> = Mutex::new(None);
+
+/// Returns the host of this node, for the calling thread. Its [`Host::now`] stands still, so take a
+/// new one after a wait, or use `Instant`.
+pub fn host() -> Host {
+    let mut process = PROCESS.lock().expect("no thread panics with this lock");
+    let process = process.as_mut().expect("the node has started");
+    // SAFETY: the host stays valid for ever.
+    let host = unsafe { Host::attach(process.host, &process.config, process.options.clone()) };
+    process.config.seed = host.random();
+    host.enter(|| ()); // This reads the clock.
+    host
+}
+
+/// Runs code whose waits must be no preemption points, because it runs only in traced runs.
+pub fn quiet<T>(code: impl FnOnce() -> T) -> T {
+    extern "C" {
+        fn threaded_quiet_begin();
+        fn threaded_quiet_end();
+    }
+    // SAFETY: these functions have no requirements, and a panic in between ends the node.
+    unsafe { threaded_quiet_begin() };
+    let result = code();
+    unsafe { threaded_quiet_end() };
+    result
+}
+
+/// The value of `raftsim_host`.
+#[doc(hidden)]
+pub const fn implementation<N: Node>() -> ffi::Impl {
+    const TASKS: u32 = 8;
+    const DEFERRED_STATUS: u32 = 16;
+    const STALL_POINTS: u32 = 32;
+    let events = ffi::Events {
+        start: start::<N>,
+        stop,
+        receive: receive::<N>,
+        timer: timer::<N>,
+        propose: propose::<N>,
+        status: Some(status::<N>),
+        entry: Some(entry::<N>),
+        synced: synced::<N>,
+        compact: compact::<N>,
+        read: read::<N>,
+        open_session: open_session::<N>,
+        change: change::<N>,
+        transfer: transfer::<N>,
+        stacks: None,
+    };
+    let mut declared = declare(N::DECLARATION, N::EXTENSIONS, N::OPTIONS, events);
+    declared.variations |=
+        TASKS | STALL_POINTS | if N::DEFERS_STATUS { DEFERRED_STATUS } else { 0 };
+    declared.stall_points = N::STALL_POINTS;
+    declared
+}
+
+// The safety of these functions rests on threaded.h: `node` is what `start` returned, and the other
+// pointers are valid during the call. The hook of a panic does not return, so nothing unwinds.
+
+unsafe extern "C" fn start<N: Node>(
+    raw: *mut ffi::Host,
+    config: *const ffi::Config,
+) -> *mut c_void {
+    let (config, options) = unsafe { read_config(config, N::OPTIONS) };
+    let process = Process { host: raw, config: config.clone(), options };
+    *PROCESS.lock().expect("no thread panics with this lock") = Some(process);
+    panic::install_reporting_hook(host);
+    N::start(&config) as *const N as *mut c_void
+}
+
+extern "C" fn stop(_: *mut c_void) {}
+
+unsafe fn node_at<N: Node>(node: *mut c_void) -> &'static N {
+    unsafe { &*node.cast::<N>() }
+}
+
+unsafe extern "C" fn receive<N: Node>(node: *mut c_void, from: u32, bytes: *const u8, size: usize) {
+    unsafe { node_at::<N>(node).receive(from, ffi::slice(bytes, size)) }
+}
+
+unsafe extern "C" fn timer<N: Node>(node: *mut c_void, timer: u64) {
+    unsafe { node_at::<N>(node) }.timer(timer)
+}
+
+unsafe extern "C" fn propose<N: Node>(node: *mut c_void, id: u64, bytes: *const u8, size: usize) {
+    unsafe { node_at::<N>(node).propose(id, ffi::slice(bytes, size)) }
+}
+
+unsafe extern "C" fn status<N: Node>(node: *mut c_void, out: *mut ffi::Status) {
+    let (node, out) = unsafe { (node_at::<N>(node), &mut *out) };
+    out.is_deferred = N::DEFERS_STATUS && node.defers_status();
+    if out.is_deferred {
+        return;
+    }
+    out.common = node.status();
+    if N::EXTENSIONS.contains(&Extension::NextIndexes) {
+        out.next = node.next_indexes();
+    }
+    out.is_recovering = N::EXTENSIONS.contains(&Extension::Recovery) && node.is_recovering();
+}
+
+unsafe extern "C" fn entry<N: Node>(node: *mut c_void, index: u64, out: *mut Entry) {
+    unsafe { ptr::write(out, node_at::<N>(node).entry(index)) }
+}
+
+unsafe extern "C" fn synced<N: Node>(node: *mut c_void, token: u64) {
+    unsafe { node_at::<N>(node) }.synced(token)
+}
+
+unsafe extern "C" fn compact<N: Node>(node: *mut c_void) {
+    unsafe { node_at::<N>(node) }.compact()
+}
+
+unsafe extern "C" fn read<N: Node>(node: *mut c_void, request: u64) {
+    unsafe { node_at::<N>(node) }.read(request)
+}
+
+unsafe extern "C" fn open_session<N: Node>(node: *mut c_void, request: u64) {
+    unsafe { node_at::<N>(node) }.open_session(request)
+}
+
+unsafe extern "C" fn change<N: Node>(
+    node: *mut c_void,
+    request: u64,
+    wanted: *const Members,
+    is_joint: bool,
+) {
+    unsafe { node_at::<N>(node).change(request, *wanted, is_joint) }
+}
+
+unsafe extern "C" fn transfer<N: Node>(node: *mut c_void, request: u64, target: u32) {
+    unsafe { node_at::<N>(node) }.transfer(request, target)
+}

@@ -1,0 +1,143 @@
+/* A deferred status hides a change that is half done, and the checks still find what is wrong in the
+ * next full one. An entry that repeats the configuration is no membership change. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "scripted_raft.h"
+
+enum { DEFERS = HOST_TASKS | HOST_DEFERRED_STATUS };
+
+static void begin_with(uint32_t variations) {
+    declare(2)->variations = variations;
+    begin(3);
+}
+
+/* The node handles an event, and defers its status. */
+static void defer(node_id id) {
+    node(id)->status.is_deferred = true;
+    EVENT(id, NOTHING);
+    node(id)->status.is_deferred = false;
+}
+
+static bool finds(const char *prefix) { return strncmp(finding(), prefix, strlen(prefix)) == 0; }
+
+/* n1 has raised its term, but not yet left its role. */
+Test(deferred, a_change_that_is_half_done_is_hidden_only_if_that_is_declared) {
+    for (int is_declared = 0; is_declared <= 1; is_declared++) {
+        begin_with(is_declared ? DEFERS : HOST_TASKS);
+        elect(2);
+        node(1)->status.term = 2;
+        defer(1);
+        cr_assert_eq(finds("election-safety/"), !is_declared, "%s", finding());
+    }
+    cr_assert_eq(cluster_view(cluster, 1)->term, 1);
+    cr_assert_eq(cluster_backlog(cluster, 1), 1);
+    vote(1, 2, 0);
+    store(1);
+    EXPECT("");
+    cr_assert_eq(cluster_view(cluster, 1)->term, 2);
+    cr_assert_eq(cluster_backlog(cluster, 1), 0);
+}
+
+Test(deferred, the_next_status_is_checked) {
+    begin_with(DEFERS);
+    elect(2);
+    node(1)->status.term = 2;
+    defer(1);
+    EXPECT("");
+    EVENT(1, NOTHING);
+    cr_assert(finds("election-safety/"), "%s", finding());
+}
+
+/* Only a comparison of all uncommitted entries finds this change, and the last event writes nothing. */
+Test(deferred, a_write_counts_for_the_next_status) {
+    begin_with(DEFERS);
+    elect(2);
+    replicate(2, 1);
+    replicate(2, 2);
+    node(2)->log[1].command = 3;
+    node(2)->status.is_deferred = true;
+    EVENT(2, SAVE);
+    node(2)->status.is_deferred = false;
+    EXPECT("");
+    EVENT(2, NOTHING);
+    cr_assert(finds("log-matching/"), "%s", finding());
+}
+
+Test(deferred, a_follower_may_show_a_commit_first) {
+    for (int is_declared = 0; is_declared <= 1; is_declared++) {
+        begin_with(is_declared ? DEFERS : HOST_TASKS);
+        elect(2);
+        replicate(2, 1);
+        node(2)->status.commit = 1;
+        EVENT(2, NOTHING);
+        cr_assert_eq(finds("state-machine-safety/commit-ahead"), !is_declared, "%s", finding());
+    }
+    commit(1);
+    EXPECT("");
+}
+
+Test(deferred, such_a_commit_still_needs_a_quorum) {
+    declare(2)->variations = DEFERS;
+    begin(5);
+    elect(3);
+    replicate(2, 1);
+    node(2)->status.commit = 1;
+    EVENT(2, NOTHING);
+    cr_assert(finds("committed-durability/"), "%s", finding());
+}
+
+Test(deferred, a_leader_still_needs_a_quorum) {
+    begin_with(DEFERS);
+    elect(2);
+    replicate(1, 1);
+    defer(1);
+    commit(1);
+    cr_assert(finds("commit-quorum/"), "%s", finding());
+}
+
+/* If the snapshot is of term 1, it covers the entries that n1 has shown. If it is of term 2, other
+ * entries may have replaced them unseen. */
+Test(deferred, a_snapshot_of_an_unseen_term_ends_the_run_undecided) {
+    for (uint64_t term = 1; term <= 2; term++) {
+        begin_with(DEFERS);
+        elect(2);
+        replicate(2, 1);
+        node(1)->status = (struct host_status){
+            .term = term, .vote = 1, .commit = 2, .base = 2, .base_term = term, .last = 2};
+        append(2, 2);
+        store(2);
+        store(1);
+        if (term == 1) EXPECT("");
+        else cr_assert(is_undecided());
+    }
+}
+
+Test(deferred, a_start_shows_its_state) {
+    begin_with(DEFERS);
+    node(1)->status.is_deferred = true;
+    store(1);
+    EXPECT("");
+    crash(1, 0);
+    restart(1);
+    EXPECT("contract/host-deferred-start");
+}
+
+static void append_members(uint64_t voters) {
+    append(1, 0);
+    node(1)->log[node(1)->status.last].members.voters = node(1)->status.members.voters = voters;
+    store(1);
+}
+
+/* Each leader of NuRaft appends its configuration as its no-op. Entry 2 is such an entry here. */
+Test(repeated_configuration, overlaps_with_a_change_but_two_changes_do_not) {
+    for (uint32_t variations = 0; variations <= DEFERS; variations += DEFERS) {
+        begin_change(variations, 0xe, 1);
+        append_members(0xe);
+        append_members(0x6);
+        append_members(0x6);
+        EXPECT("");
+        append_members(0x2);
+        cr_assert(finds("configuration/concurrent-change"), "%s", finding());
+    }
+}
