@@ -147,6 +147,11 @@ void test_files(raftsim::Host &host) {
     host.unlink("d/a");
     expect_error(std::errc::no_such_file_or_directory, [&] { host.open("d/a"); });
     fake_expect(&fake, "sync\nsync_async 4\nrename d/c d/a\nsync_directory d\n");
+
+    host.link("d/b", "d/a");
+    host.sync_directory_async("d", 5);
+    assert(host.stat("d/a").id == host.open("d/b").stat().id && host.stat("d/b").links == 2);
+    fake_expect(&fake, "link d/b d/a\nsync_directory_async d 5\n");
 }
 
 void test_record_log(raftsim::Host &host) {

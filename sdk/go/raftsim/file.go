@@ -67,6 +67,31 @@ func (h *Host) Rename(from, to string) error {
 	return withPath("rename", from, func(from string) int64 { return h.c.rename(from, to) })
 }
 
+// Link gives a file a further name. It syncs nothing, and needs [ExtendedFiles].
+func (h *Host) Link(from, to string) error {
+	if strings.ContainsRune(to, 0) {
+		return pathError("link", to, -int64(syscall.EINVAL))
+	}
+	return withPath("link", from, func(from string) int64 { return h.c.link(from, to) })
+}
+
+// FileStat describes a file or a directory.
+type FileStat struct {
+	ID    uint64 // It is equal for all names of a file, also after restarts, and is reused once the file is gone.
+	Size  int64
+	Links int // The number of its names.
+	IsDir bool
+}
+
+// Stat describes a file or a directory. It needs [ExtendedFiles].
+func (h *Host) Stat(path string) (stat FileStat, err error) {
+	err = withPath("stat", path, func(path string) (result int64) {
+		stat, result = h.c.stat(path)
+		return result
+	})
+	return stat, err
+}
+
 // Remove removes a file or an empty directory.
 func (h *Host) Remove(path string) error { return withPath("remove", path, h.c.unlink) }
 
@@ -75,6 +100,11 @@ func (h *Host) Mkdir(path string) error { return withPath("mkdir", path, h.c.mkd
 
 // SyncDir blocks, like [File.SyncNode], until the names in a directory are durable. "." is the node's own.
 func (h *Host) SyncDir(path string) error { return withPath("sync", path, h.c.syncDirectory) }
+
+// SyncDirAsync is [File.SyncAsync] for the names in a directory. It needs [ExtendedFiles].
+func (h *Host) SyncDirAsync(path string, token uint64) error {
+	return withPath("sync", path, func(path string) int64 { return h.c.syncDirectoryAsync(path, token) })
+}
 
 // AllSyncsSucceeded returns whether no sync of this node has failed, also before its restarts. Otherwise
 // its files may show bytes that no later sync makes durable, so recovery must write them again.
@@ -141,6 +171,15 @@ func (f *File) Size() (int64, error) {
 	return size, nil
 }
 
+// Fstat is [Host.Stat] for an open file.
+func (f *File) Fstat() (FileStat, error) {
+	if f.isOpenDir {
+		return f.host.Stat(f.path)
+	}
+	stat, result := f.c.fstat(f.descriptor)
+	return stat, pathError("stat", f.path, result)
+}
+
 // Truncate sets the size of the file.
 func (f *File) Truncate(size int64) error {
 	return pathError("truncate", f.path, f.c.truncate(f.descriptor, size))
@@ -151,28 +190,34 @@ func (f *File) Allocate(size int64) error {
 	return pathError("allocate", f.path, f.c.allocate(f.descriptor, size))
 }
 
-// Sync makes the file and its name durable. It is [File.SyncNode], except in a node with goroutines,
-// where it blocks only the caller. For a directory it is [Host.SyncDir].
+// Sync makes the file and its name durable, or the names in a directory. It is [File.SyncNode], except in
+// a node with goroutines, where it blocks only the caller.
 func (f *File) Sync() error {
-	if f.isOpenDir {
-		return f.host.SyncDir(f.path)
-	}
-	if f.host.sync != nil {
+	if f.host.sync != nil && (!f.isOpenDir || capabilities&ExtendedFiles != 0) {
 		return f.host.sync(f)
 	}
 	return f.SyncNode()
 }
 
-// InterceptSync replaces [File.Sync] for all files of the node. It is for a scheduler of [Tasks].
+// InterceptSync replaces [File.Sync] for all files of the node, and with [ExtendedFiles] for its
+// directories. It is for a scheduler of [Tasks].
 func (h *Host) InterceptSync(sync func(*File) error) { h.sync = sync }
 
 // SyncNode blocks the whole node in simulated time. It returns at once, but later calls of the host
 // take effect, and events arrive, only when the file and its name are durable.
-func (f *File) SyncNode() error { return pathError("sync", f.path, f.c.sync(f.descriptor)) }
+func (f *File) SyncNode() error {
+	if f.isOpenDir {
+		return f.host.SyncDir(f.path)
+	}
+	return pathError("sync", f.path, f.c.sync(f.descriptor))
+}
 
 // SyncAsync starts a sync that does not block. The node must be a [SyncWaiter], and later gets the
 // token. Syncs complete in the order of the calls.
 func (f *File) SyncAsync(token uint64) error {
+	if f.isOpenDir {
+		return f.host.SyncDirAsync(f.path, token)
+	}
 	return pathError("sync", f.path, f.c.syncAsync(f.descriptor, token))
 }
 

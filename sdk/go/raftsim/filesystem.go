@@ -38,7 +38,7 @@ func (s FS) OpenFile(name string, flags OpenFlag) (*File, error) {
 // Create creates or truncates a file.
 func (s FS) Create(name string) (*File, error) { return s.OpenFile(name, Create|Truncate) }
 
-// Open opens an existing file or a directory. A directory supports only Stat, Sync and Close, and must
+// Open opens an existing file or a directory. A directory supports only Stat, the syncs and Close, and must
 // not be renamed while it is open.
 func (s FS) Open(name string) (*File, error) {
 	f, err := s.OpenFile(name, 0)
@@ -48,7 +48,7 @@ func (s FS) Open(name string) (*File, error) {
 	return f, err
 }
 
-// Stat describes a file or a directory. It opens a file for a moment, because the host has no other way.
+// Stat describes a file or a directory. It opens a file for a moment, so that it needs no [ExtendedFiles].
 func (s FS) Stat(name string) (fs.FileInfo, error) {
 	f, err := s.Open(name)
 	if err != nil {
@@ -63,6 +63,9 @@ func (s FS) List(name string) ([]string, error) { return s.host.ReadDir(relative
 
 // Rename is [Host.Rename].
 func (s FS) Rename(from, to string) error { return s.host.Rename(relative(from), relative(to)) }
+
+// Link is [Host.Link].
+func (s FS) Link(from, to string) error { return s.host.Link(relative(from), relative(to)) }
 
 // Remove removes a file or an empty directory.
 func (s FS) Remove(name string) error { return s.host.Remove(relative(name)) }

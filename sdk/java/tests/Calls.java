@@ -126,6 +126,9 @@ final class Calls implements Node {
             file.sync();
             file.syncAsync(81);
             host.syncDirectory(".");
+            host.syncDirectoryAsync(".", 82);
+            host.link("f", "g");
+            host.log(List.of(host.stat("."), file.stat()));
             host.log(host.list("."));
             file.write(ByteBuffer.allocate(1), 7);
         } else if (timer == 2) {

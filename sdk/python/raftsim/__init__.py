@@ -4,7 +4,7 @@ from .host import Host, current
 from .node import Node
 from .record_log import RecordLog
 from .server import serve
-from .values import Command, Config, Declaration, Entry, Members, Outcome, Promise, Role, Schedule, Status, Verdict
+from .values import Command, Config, Declaration, Entry, Members, Outcome, Promise, Role, Schedule, Stat, Status, Verdict
 
 __all__ = ["Command", "Config", "Declaration", "Entry", "Host", "Members", "Node", "Outcome", "Promise", "RecordLog", "Role", "Schedule",
-           "Status", "Verdict", "current", "open", "serve"]
+           "Stat", "Status", "Verdict", "current", "open", "serve"]

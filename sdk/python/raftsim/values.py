@@ -32,6 +32,13 @@ class Declaration(NamedTuple):
     options: Mapping[str, Sequence[int]] = {}
 
 
+class Stat(NamedTuple):
+    id: int  # It is equal for all names of a file, also after restarts, and is reused once the file is gone.
+    size: int
+    links: int  # The number of its names.
+    is_directory: bool
+
+
 class Config(NamedTuple):
     id: int
     node_count: int  # Ids are 1..node_count.

@@ -38,6 +38,12 @@ def use_files(host: Host) -> None:
     assert host.listdir("dir") == [name[4:]] and host.exists(name)
     host.rename(name, "moved")
     host.sync_directory("dir")
+    host.link("moved", "dir/link")
+    host.sync_directory_async("dir", 77)
+    assert host.stat("dir/link") == host.stat(file) and host.stat(file)[1:] == (260, 2, False)
+    assert host.stat("dir").is_directory and host.stat("dir").id != host.stat(file).id
+    fails(errno.ENOENT, lambda: host.stat(name))
+    host.unlink("dir/link")
     host.unlink("dir")
     assert host.listdir() == ["log", "moved"] and not host.exists(name)
     host.close(file)

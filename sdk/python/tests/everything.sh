@@ -12,6 +12,7 @@ exercise() {
 }
 
 exercise files 0 'synced 18446744073709551615' 'cluster 1' 'run 100ms'
+prints 'synced 77'
 exercise retry 0 "repaired [b'one']" 'cluster 1' 'mode manual' 'disk n1 fail sync' 'timer n1'
 exercise clock 0 waited 'cluster 1' 'run 100ms'
 exercise exit 0 passed 'cluster 1' 'mode manual' 'timer n1' 'expect down n1'

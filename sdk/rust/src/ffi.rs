@@ -102,6 +102,10 @@ pub struct Host {
     pub schedule: Schedule,
     pub wall_us: u64,
     pub all_syncs_succeeded: bool,
+    pub stat: unsafe extern "C" fn(*mut Host, Text, *mut crate::Stat) -> c_int,
+    pub fstat: unsafe extern "C" fn(*mut Host, c_int, *mut crate::Stat) -> c_int,
+    pub link: unsafe extern "C" fn(*mut Host, Text, Text) -> c_int,
+    pub sync_directory_async: unsafe extern "C" fn(*mut Host, Text, u64) -> c_int,
 }
 
 /// The type of the symbol `raftsim_host`.

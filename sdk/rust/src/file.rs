@@ -19,6 +19,20 @@ pub enum Open {
     Append = 8,
 }
 
+/// A description of a file or a directory.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[repr(C)]
+pub struct Stat {
+    /// It is equal for all names of a file, also after restarts, and is reused once the file is gone.
+    pub id: u64,
+    /// The size in bytes, which is 0 for a directory.
+    pub size: u64,
+    /// The number of its names.
+    pub links: u32,
+    /// Whether it is a directory.
+    pub is_directory: bool,
+}
+
 /// An open file, which is closed when it is dropped. Unsynced changes may be lost in a crash, and
 /// [`Write::flush`] does not sync. [`FileExt`] has the calls `pread` and `pwrite`.
 #[derive(Debug)]
@@ -96,7 +110,34 @@ impl Host {
     }
 }
 
+/// These calls need [`Extension::ExtendedFiles`](crate::Extension::ExtendedFiles).
+impl Host {
+    /// Describes a file or a directory.
+    pub fn stat(&self, path: impl AsRef<Path>) -> io::Result<Stat> {
+        let (path, mut stat) = (c_path(path)?, Stat::default());
+        checked(call!(self, stat, path.as_ptr(), &mut stat)).map(|_| stat)
+    }
+
+    /// Gives a file a further name. That does not sync its contents.
+    pub fn link(&self, from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
+        let (from, to) = (c_path(from)?, c_path(to)?);
+        checked(call!(self, link, from.as_ptr(), to.as_ptr())).map(drop)
+    }
+
+    /// Starts a sync of the names in a directory, like [`File::sync_async`].
+    pub fn sync_directory_async(&self, path: impl AsRef<Path>, token: u64) -> io::Result<()> {
+        let path = c_path(path)?;
+        checked(call!(self, sync_directory_async, path.as_ptr(), token)).map(drop)
+    }
+}
+
 impl File {
+    /// Describes the file. It needs [`Extension::ExtendedFiles`](crate::Extension::ExtendedFiles).
+    pub fn stat(&self) -> io::Result<Stat> {
+        let mut stat = Stat::default();
+        checked(call!(self.host, fstat, self.file, &mut stat)).map(|_| stat)
+    }
+
     /// Returns the size in bytes.
     pub fn size(&self) -> io::Result<u64> {
         checked(call!(self.host, size, self.file))

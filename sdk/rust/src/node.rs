@@ -176,6 +176,9 @@ pub enum Extension {
     Recovery = 32768,
     /// With [`Config::check_quorum`], a leader whose syncs do not complete steps down or blocks.
     HungDisks = 65536,
+    /// The node may call [`Host::stat`], [`File::stat`](crate::File::stat), [`Host::link`] and
+    /// [`Host::sync_directory_async`].
+    ExtendedFiles = 262144,
     /// [`Config::pre_vote`] is the same at all nodes. It implies that the node has pre-vote.
     EqualPreVote = 64 << REQUIREMENT_SHIFT,
     /// [`Config::pre_vote`] is always true, because the node cannot disable it.

@@ -107,6 +107,12 @@ class File {
         detail::check(host_->sync_async(host_, file_, token), "sync", path_);
     }
     void lock() { detail::check(host_->lock(host_, file_), "lock", path_); }
+    // It needs HOST_EXTENDED_FILES.
+    host_stat stat() const {
+        host_stat result{};
+        detail::check(host_->fstat(host_, file_, &result), "stat", path_);
+        return result;
+    }
 
   private:
     friend class Host;
@@ -208,6 +214,19 @@ class Host {
     void sync_directory(const std::string &path = ".") {
         detail::check(raw()->sync_directory(raw(), path.c_str()), "sync", path);
     }
+    // These three need HOST_EXTENDED_FILES.
+    void sync_directory_async(const std::string &path, uint64_t token) {
+        detail::check(raw()->sync_directory_async(raw(), path.c_str(), token), "sync", path);
+    }
+    void link(const std::string &from, const std::string &to) {
+        detail::check(raw()->link(raw(), from.c_str(), to.c_str()), "link", from);
+    }
+    host_stat stat(const std::string &path) {
+        host_stat result{};
+        detail::check(raw()->stat(raw(), path.c_str(), &result), "stat", path);
+        return result;
+    }
+
     void rename(const std::string &from, const std::string &to) {
         detail::check(raw()->rename(raw(), from.c_str(), to.c_str()), "rename", from);
     }

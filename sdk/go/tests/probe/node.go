@@ -109,6 +109,9 @@ func (n *node) Synced(token uint64) {
 	must(f.SyncAsync(token + 1))
 	must(n.host.Mkdir("d"))
 	must(n.host.SyncDir("d"))
+	must(n.host.SyncDirAsync("d", token))
+	must(n.host.FS().Link("/f", "/d/g"))
+	n.host.Logf("%+v %+v", raftsim.Get(f.Fstat()), raftsim.Get(n.host.Stat("d")))
 	_, err = n.host.Open("missing", 0)
 	n.host.Logf("%v: %t", err, errors.Is(err, fs.ErrNotExist))
 }

@@ -8,6 +8,7 @@ int main(void) {
     printf(" %d %d %d %d %d", HOST_PROMPT_REPLICATION, HOST_STRICT_NAMES, HOST_GARBAGE,
            HOST_FILE_ERRORS, HOST_FILE_CORRUPTION);
     printf(" %d %d %d %d", HOST_NEXT_INDEXES, HOST_TIMER_RESETS, HOST_RECOVERY, HOST_HUNG_DISKS);
+    printf(" %d", HOST_EXTENDED_FILES);
     printf(" requirements %d %d %d %d %d %d", HOST_ORDERED_LINKS, HOST_FRESH_IDS, HOST_TWO_VOTERS,
            HOST_EQUAL_OPTIONS, HOST_NO_POWER_LOSS, HOST_NO_CRASHES);
     printf(" %d %d", HOST_EQUAL_PRE_VOTE, HOST_ALWAYS_PRE_VOTE);

@@ -34,7 +34,7 @@ impl Node for Calls {
         host.log(constants! {
             "capabilities": Snapshots, Membership, Reads, Transfers, Sessions, PreVote, CheckQuorum,
                 RepeatedReads, PromptReplication, StrictNames, Garbage, FileErrors, FileCorruption,
-                NextIndexes, TimerResets, Recovery, HungDisks;
+                NextIndexes, TimerResets, Recovery, HungDisks, ExtendedFiles;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
                 EqualPreVote as u32 >> 24, AlwaysPreVote as u32 >> 24;
             "variations": MembersOnApply, Forwards, Relays, Tasks;
@@ -181,6 +181,11 @@ fn files(host: &Host) -> io::Result<()> {
     host.log(format_args!("{:?}", host.list("d")?));
     host.unlink("d/a")?;
     host.sync_directory("d")?;
+    host.link("d/b", "d/e")?;
+    host.sync_directory_async("d", 83)?;
+    assert_eq!(host.stat("d/e")?, file.stat()?);
+    host.log(format_args!("{:?}", file.stat()?));
+    assert!(host.stat("d")?.is_directory);
     assert_eq!(host.open("d/a", &[]).unwrap_err().kind(), io::ErrorKind::NotFound);
     assert_eq!(host.open("nul\0", &[]).unwrap_err().kind(), io::ErrorKind::InvalidInput);
     Ok(())

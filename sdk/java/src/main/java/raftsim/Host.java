@@ -198,6 +198,16 @@ public final class Host {
         onFile(from, JsonObject.call("rename").put("from", from).put("to", to));
     }
 
+    /** Gives a file a further name. That does not sync its contents. */
+    public void link(String from, String to) throws IOException {
+        onFile(from, JsonObject.call("link").put("from", from).put("to", to));
+    }
+
+    /** Describes a file or a directory. */
+    public FileStat stat(String path) throws IOException {
+        return FileStat.of(onFile(path, onPath("stat", path)));
+    }
+
     /** Removes a file, or an empty directory. */
     public void unlink(String path) throws IOException {
         onFile(path, onPath("unlink", path));
@@ -217,6 +227,11 @@ public final class Host {
     /** Makes the names in a directory durable. It blocks like {@link HostFile#sync}. */
     public void syncDirectory(String path) throws IOException {
         onFile(path, onPath("sync_directory", path));
+    }
+
+    /** Starts a sync of the names in a directory, like {@link HostFile#syncAsync}. */
+    public void syncDirectoryAsync(String path, long token) throws IOException {
+        onFile(path, onPath("sync_directory_async", path).put("token", token));
     }
 
     /**

@@ -130,6 +130,11 @@ public final class HostFile implements SeekableByteChannel {
         ask(call("sync_async").put("token", token));
     }
 
+    /** Describes the file. */
+    public FileStat stat() throws IOException {
+        return FileStat.of(ask(call("fstat")));
+    }
+
     /** Takes an exclusive lock, which lasts until the file is closed or the node crashes. */
     public void lock() throws IOException {
         ask(call("lock"));
