@@ -228,7 +228,27 @@ struct choice_row {
     /* The follower that restarts while the leader must stay (none). */                            \
     ROW(FINAL_RESTART, "final-restart", PARAMETER, .percent = 50, .is_scripted = true)             \
     /* The number of voters that the operator removes at the end of the liveness phase (none). */  \
-    ROW(FINAL_REMOVALS, "final-removals", PARAMETER, .percent = 6, .is_scripted = true)
+    ROW(FINAL_REMOVALS, "final-removals", PARAMETER, .percent = 6, .is_scripted = true)            \
+    /* The node that is isolated for many election timeouts (none). */                             \
+    ROW(ISOLATION, "isolation", DISTURBANCE, .range = {4, {3, 10, 20, 40}})                        \
+    /* How often its length of two election timeouts is doubled (never). */                        \
+    ROW(ISOLATION_TIME, "isolation-time", PARAMETER, .is_uniform = true)                           \
+    /* The node that compacts its whole log in that time (the leader of the others). */            \
+    ROW(ISOLATION_LOGS, "isolation-logs", PARAMETER, .is_uniform = true)                           \
+    /* 1: the clients pause in that time. */                                                       \
+    ROW(ISOLATION_PAUSE, "isolation-pause", PARAMETER, .is_uniform = true)                         \
+    /* 1: in a joint configuration, the isolation passes to another outgoing voter. */             \
+    ROW(ISOLATION_SHIFT, "isolation-shift", PARAMETER, .is_uniform = true)                         \
+    /* The change of the isolated node's role that the operator asks for (none). */                \
+    ROW(ISOLATION_CHANGE, "isolation-change", PARAMETER, .is_uniform = true)                       \
+    /* 1: a disk hangs as it gets a snapshot, or a leader compacts while a peer's disk hangs. */   \
+    ROW(SLOW_INSTALL, "slow-install", DISTURBANCE, .range = {4, {30, 60, 90, 90}})                 \
+    /* The way in which replies to the leader are held back (they are not). */                     \
+    ROW(HOLD, "hold", DISTURBANCE, .range = {4, {10, 20, 40, 80}})                                 \
+    /* The follower that this is about. */                                                         \
+    ROW(HOLD_NODE, "hold-node", PARAMETER, .is_uniform = true)                                     \
+    /* Microseconds (1). */                                                                        \
+    ROW(HOLD_TIME, "hold-time", PARAMETER, .is_uniform = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

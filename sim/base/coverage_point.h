@@ -98,6 +98,10 @@
     ROW(EXPEDITED, "late packet at a new leader")                                                  \
     ROW(RUSH, "clients rush to a new leader")                                                      \
     ROW(REELECT, "deposed leader times out first")                                                 \
+    ROW(LONG_ISOLATION, "long isolation")                                                          \
+    ROW(ISOLATION_SHIFTED, "isolation of another outgoing voter")                                  \
+    ROW(EARLY_SNAPSHOT, "snapshot offered early")                                                  \
+    ROW(REPLIES_HELD, "replies held back")                                                         \
     ROW(IDLE, "liveness phase without clients")                                                    \
     ROW(PARTIAL_LIVE_QUORUM, "calm with nodes outside the core")                                   \
     ROW(OUTSIDE_LINKED, "calm with a node on one link")                                            \

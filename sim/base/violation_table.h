@@ -169,6 +169,8 @@ MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", SEES_ROLE, \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", SEES_ROLE, \
     WHEN(rule, "{node} became leader in term {term} although it has no configuration: {rule}" NO_VOTERS) \
     "{node} became leader in term {term} with votes from only {count} of {size} {group}[: {voter} had voted for it, but has forgotten that vote in a crash]") \
+MESSAGE(ELECTION_SAFETY, UNELECTED_LEADER, "follows-unelected-node", SEES_ROLE, \
+    "{node} accepted {peer} as the leader of term {term}, which {peer} has not won[; {leader} has]") \
 \
 CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, "paper/figure-3-leader-append-only.scn", \
     "a leader never overwrites or deletes entries in its log") \
@@ -290,6 +292,8 @@ MESSAGE(MONOTONIC, COMMIT_DECREASED, "commit-decreased", SEES_LOG, \
     "{node} lowered its commit index from {previous}[, which it had reached in step {node_step},] to {value}") \
 MESSAGE(MONOTONIC, MATCH_DECREASED, "match-decreased", SEES_REPLICATION, \
     "{node} lowered its match index for {peer} from {previous}[, which it had set in step {node_step},] to {value}") \
+MESSAGE(MONOTONIC, DURABLE_TERM_LOST, "durable-term-lost", SEES_REPORTS | SEES_ROLE, \
+    "{node} restarted in term {term}, although its vote in term {previous} had been durable") \
 MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", SEES_DISK, \
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
 \

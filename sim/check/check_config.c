@@ -191,13 +191,17 @@ static const struct node_members *shadow_stored(const struct checks *k, node_id 
     return shadow_members_at(k, id, log, index > log->base ? index : log->base);
 }
 
-/* Until its log has a configuration, a library may know the first one or none. */
-static bool may_lack_members(const struct checks *k, const struct observation *o) {
-    const struct log_shadow *log = &k->nodes[o->node].memory;
-    tree_id record = shadow_at(log, shadow_acts_at(&k->nodes[o->node]));
-    struct node_members members = observed_members(o);
-    return record_of(k, record)->members_index == 0 &&
-           (members.voters == 0 || same_members(&members, &record_of(k, record)->members));
+/* Until its log has a configuration, a library may know the first one or none. Once it has known the
+ * first one, it must keep it, unless it has lost its whole log: it may store it before index 1. */
+static bool may_lack_members(struct checks *k, const struct observation *o,
+                             const struct node_members *members) {
+    struct node_shadow *n = &k->nodes[o->node];
+    const struct tree_record *r = record_of(k, shadow_at(&n->memory, shadow_acts_at(n)));
+    if (r->members_index != 0) return false;
+    if (n->memory.last == 0) n->has_known_voters = false;
+    if (members->voters == 0) return !n->has_known_voters;
+    n->has_known_voters = true;
+    return same_members(members, &r->members);
 }
 
 /* True if these are the members of a snapshot that the node has restored after it had appended its last
@@ -241,8 +245,8 @@ static void report_members(struct checks *k, const struct observation *o,
 void check_config_compare(struct checks *k, const struct observation *o) {
     if (k->found.undecided != NULL) return;
     struct node_members members = observed_members(o);
+    if (sees(k, SEES_REPORTS) && may_lack_members(k, o, &members)) return;
     if (same_members(&members, shadow_acting(k, o->node))) return;
-    if (sees(k, SEES_REPORTS) && may_lack_members(k, o)) return;
     if (stores_members(o) && (!sees(k, SEES_DISK) || has_more_work(o))) return;
     if (stores_members(o) && same_members(&members, shadow_stored(k, o->node))) return;
     report_members(k, o, &members);

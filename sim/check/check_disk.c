@@ -267,6 +267,7 @@ void check_disk_corrupted(struct checks *k, const struct observation *o) {
 void check_disk_wiped(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     n->is_wiped = true;
+    n->votes.durable_term = 0;
     n->is_recovering = false;
     n->reapplies_to = 0;
     n->term = 0;

@@ -126,6 +126,17 @@ static void check_recovered_vote(struct checks *k, const struct observation *o) 
     history_cite_state(k, v->vote);
 }
 
+/* A restart without a vote that a probe has shown means that a later write has destroyed it. A node may
+ * take a corrupt last record for a torn one, so runs with corruption are left to the rules on votes. */
+static void check_recovered_term(struct checks *k, const struct observation *o) {
+    uint64_t term = k->nodes[o->node].votes.durable_term;
+    if (o->after->term >= term || o->cluster->config.file_corruption != 0) return;
+    check_fail(&k->found, MESSAGE_DURABLE_TERM_LOST, .node = o->node, .term = o->after->term,
+               .previous = term);
+    history_cite(k, o->node, history_term(k, o->node, term));
+    history_cite_restart(k, o->node, 0);
+}
+
 /* ---- views ---- */
 
 /* Some libraries record the leader of their term as their vote. That is no second vote, because the
@@ -154,6 +165,7 @@ static void cite_previous_vote(struct checks *k, const struct observation *o) {
 static bool check_reported_vote(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     note_history(k, o);
+    if (o->is_first_of_incarnation) check_recovered_term(k, o);
     /* A node whose term decreases shows its old vote again. That violates monotonic, not 5.4.1. */
     if (!observed_new_vote(o) || after->term < before->term) return false;
     if (may_be_recovered(o)) check_recovered_vote(k, o);

@@ -85,6 +85,7 @@ static inline __attribute__((always_inline)) void observe_view(struct checks *k,
     if (sees(k, SEES_REPORTS | SEES_LOG) && check_retention_is_due(k, o))
         check_retention_step(k, o);
     if (!o->is_same_election) observe_election(k, o);
+    if (o->after->leader != o->before->leader) check_election_sender(k, o);
     if (o->after->role == NODE_LEADER && sees(k, SEES_REPLICATION)) check_match_step(k, o);
     if (check_goal_is_due(o)) check_goal_step(k, o);
     if (!o->is_quiet && sees(k, SEES_LOG)) observe_log(k, o);

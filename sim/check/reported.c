@@ -70,6 +70,7 @@ void reported_start(struct checks *k, struct observation *o) {
     const struct process *p = &o->cluster->processes[o->node];
     shadow_clear(&n->memory);
     n->acts_at = (o->supports & NODE_APPLIES_MEMBERS) && sees(k, SEES_LOG) ? 0 : INDEX_NONE;
+    n->has_known_voters = false;
     n->growth.term = n->rollback.from = n->synced_index = 0;
     check_apply_state(k, o, p->applied, p->state);
     o->before = &nothing;

@@ -94,6 +94,8 @@ void check_vote_crash(struct checks *k, const struct observation *o);
 void check_election_unique(struct checks *k, const struct observation *o);
 /* It has won an election for that. */
 void check_election_votes(struct checks *k, const struct observation *o);
+/* The step has changed the leader that the node reports. */
+void check_election_sender(struct checks *k, const struct observation *o);
 
 /* ---- check_completeness.c: leader-completeness (5.4) ---- */
 

@@ -104,11 +104,6 @@ static void begin_record(struct cluster *c, node_id id) {
     c->record.received = NULL;
 }
 
-static bool has_operator(const struct cluster *c) {
-    uint32_t features = NODE_HAS_CHANGES | NODE_HAS_TRANSFERS;
-    return c->config.operator_us > 0 && (c->impl->supports & features) != 0;
-}
-
 /* A new leader lets the operator act at once; in the liveness phase a commit may complete a removal,
  * and the removed node is shut down. */
 static void handle_leader(struct cluster *c) {
@@ -117,7 +112,7 @@ static void handle_leader(struct cluster *c) {
     if (c->is_liveness_phase && has_led && after->commit > before->commit) liveness_retire(c);
     if (has_led || after->role != NODE_LEADER) return;
     c->processes[c->record.node].has_led = true;
-    if (!c->is_liveness_phase && c->level >= LEVEL_ROLE && has_operator(c))
+    if (!c->is_liveness_phase && c->level >= LEVEL_ROLE && operator_exists(c))
         schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
@@ -213,6 +208,8 @@ static void clear(struct cluster *c, const struct cluster_config *config, struct
     probes_clear(c);
     c->goal = (struct goal){0};
     c->operator.tries = 0;
+    c->isolation = (struct isolation){0};
+    c->hold = (struct reply_hold){0};
     memset(c->clocks, 0, sizeof c->clocks);
     memset(c->counts, 0, sizeof c->counts);
     c->stamps.read_count = 0;
@@ -266,7 +263,7 @@ const struct step_record *cluster_reset(struct cluster *c, const struct cluster_
     }
     client_begin(c);
     schedule_event(c, 0, EVENT_FAULT, config->fault_us);
-    if (has_operator(c)) schedule_event(c, 0, EVENT_OPERATOR, config->operator_us);
+    if (operator_exists(c)) schedule_event(c, 0, EVENT_OPERATOR, config->operator_us);
     return &c->record;
 }
 

@@ -2,6 +2,7 @@
 #include "fault.h"
 
 #include "perform.h"
+#include "schedule.h"
 #include "sectors.h"
 
 void fault_partition(struct cluster *c, const struct partition *p) {
@@ -59,4 +60,27 @@ void fault_hang(struct cluster *c, node_id id) {
     uint32_t more_us = choice_take(c->choices, CHOICE_HANG_TIME, id, c->config.hang_us_max);
     struct action hang = {.type = ACTION_HANG, .node = id, .u.until_us = c->clock_us + 1 + more_us};
     action_perform(c, &hang);
+}
+
+static bool may_take_snapshot(const struct cluster *c, node_id id) {
+    if (node_traits(c->impl)->has_own_snapshots)
+        return (node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS) != 0;
+    return cluster_may_compact(c, id) &&
+           c->processes[id].applied > cluster_view(c, id)->snapshot.index;
+}
+
+void fault_compact(struct cluster *c, node_id id) {
+    enum { COMPACT_AFTER_MAX = 32 }; /* The highest value in profiles that do not fill logs. */
+    struct process *p = &c->processes[id];
+    if (p->is_compacting || c->config.compact_after > COMPACT_AFTER_MAX) return;
+    if (!may_take_snapshot(c, id)) return;
+    cluster_cover(c, COVERAGE_EARLY_SNAPSHOT);
+    p->is_compacting = true;
+    schedule_event(c, id, EVENT_COMPACT, 0);
+}
+
+bool fault_has_committed_all(const struct cluster *c) {
+    const struct node_view *v = cluster_view(c, c->record.node);
+    return v->role == NODE_LEADER && v->commit == v->last &&
+           (v->commit > c->record.before->commit || c->effects.apply_to != 0);
 }

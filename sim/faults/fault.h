@@ -2,8 +2,8 @@
  *
  * A fault takes its choice, whose row in choice_table.h has its probabilities, counts its coverage
  * point, and performs actions. Traces, replay and shrinking see only those actions, so a fault must not
- * change the cluster in another way, except to plan a crash. Faults of single packets are in
- * transport.c, and faults at critical moments in moment.c. */
+ * change the cluster in another way, except to plan a crash or to move events. Faults of single packets
+ * are in transport.c, faults at critical moments in moment.c, and long isolations in isolation.c. */
 #ifndef FAULT_H
 #define FAULT_H
 
@@ -24,6 +24,10 @@ void fault_pause(struct cluster *c, node_id id);
 void fault_stop(struct cluster *c, node_id id);
 /* The disk hangs for a chosen time. */
 void fault_hang(struct cluster *c, node_id id);
+/* The node is offered a snapshot in its next event, unless `compact-after` is high. */
+void fault_compact(struct cluster *c, node_id id);
+/* True if the last step has made a leader commit or apply, and its whole log is committed. */
+bool fault_has_committed_all(const struct cluster *c);
 
 /* ---- fault_tick.c ---- */
 

@@ -6,6 +6,7 @@
 #include "active_members.h"
 #include "client.h"
 #include "command.h"
+#include "isolation.h"
 #include "node_mixed.h"
 #include "perform.h"
 
@@ -51,6 +52,33 @@ static void partition(struct cluster *c) {
         if (choice_take(c->choices, CHOICE_PARTITION_SIDE, id, 2) != 0) p.side |= node_bit(id);
     fault_partition(c, &p);
     cluster_cover(c, (enum coverage_point)((int)COVERAGE_HALVES + (int)p.shape));
+}
+
+/* A leader gets the replies of one follower late and together, or those of all other followers, so
+ * that one runs ahead. A reply of an earlier term needs a leader that sends entries to one follower
+ * only, loses them, and is elected again; moment.c helps with that. */
+static void hold_replies(struct cluster *c) {
+    enum { NONE, ONE, ALL_BUT_ONE, UNTIL_REELECTED, KIND_COUNT, REELECTION_TIMEOUTS = 8 };
+    if (c->hold.until_us > c->clock_us) return;
+    uint32_t kind = choice_take(c->choices, CHOICE_HOLD, 0, KIND_COUNT);
+    node_id leader = kind != NONE ? cluster_presumed_leader(c, cluster_ids(c)) : 0;
+    if (leader == 0) return;
+    node_set one = node_bit(choose_node(c, CHOICE_HOLD_NODE, leader));
+    node_set others = cluster_ids(c) & ~one & ~node_bit(leader);
+    if (one == node_bit(leader) || (kind != ONE && others == 0)) return;
+    cluster_cover(c, COVERAGE_REPLIES_HELD);
+    c->hold = (struct reply_hold){.leader = leader,
+                                  .sources = kind == ALL_BUT_ONE ? others : one,
+                                  .until_us = c->clock_us,
+                                  .awaits_reelection = kind == UNTIL_REELECTED};
+    if (kind != UNTIL_REELECTED) {
+        c->hold.until_us +=
+            1 + choice_take(c->choices, CHOICE_HOLD_TIME, leader, c->config.election_us_min);
+        return;
+    }
+    c->hold.until_us += (uint64_t)REELECTION_TIMEOUTS * c->config.election_us_max;
+    action_perform(
+        c, &(struct action){.type = ACTION_PARTITION, .u.links = {node_bit(leader), others}});
 }
 
 /* ---- nodes ---- */
@@ -134,6 +162,8 @@ void fault_tick(struct cluster *c) {
     fault_move_wall(c);
     heal(c);
     partition(c);
+    hold_replies(c);
+    isolation_tick(c);
     pause(c);
     hang(c);
     if (node_may_crash(c->impl)) {

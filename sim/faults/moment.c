@@ -5,6 +5,7 @@
 
 #include "client.h"
 #include "fault.h"
+#include "isolation.h"
 #include "perform.h"
 #include "schedule.h"
 
@@ -87,6 +88,15 @@ static void handle_read(struct cluster *c, node_id id) {
 
 /* ---- faults that aim at a re-elected leader ---- */
 
+/* True if the replies to the node are held until it leads again. */
+static bool awaits_reelection(const struct cluster *c, node_id id) {
+    return c->hold.until_us > c->clock_us && c->hold.awaits_reelection && c->hold.leader == id;
+}
+
+static bool helps_reelection(struct cluster *c, node_id id) {
+    return awaits_reelection(c, id) || choice_take(c->choices, CHOICE_REELECT, id, 2) != 0;
+}
+
 /* What a leader knows of its peers is wrong in a later term if its log was truncated in between. That
  * shows only if it leads again before its log has regained its length, which takes two steps:
  *   1. When its successor is elected, the link between the two is healed. The followers that the old
@@ -95,7 +105,7 @@ static void handle_read(struct cluster *c, node_id id) {
  *      node times out until the old leader has had an election timeout and a round trip. */
 static void handle_successor(struct cluster *c, node_id id) {
     node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(id));
-    if (old == 0 || choice_take(c->choices, CHOICE_REELECT, old, 2) == 0) return;
+    if (old == 0 || !helps_reelection(c, old)) return;
     action_perform(c, &(struct action){.type = ACTION_JOIN, .source = id, .node = old});
 }
 
@@ -114,7 +124,7 @@ static void handle_truncation(struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     if (!p->has_led || p->view.last >= c->record.before->last) return;
     node_id successor = cluster_leader(c, cluster_ids(c));
-    if (successor == 0 || choice_take(c->choices, CHOICE_REELECT, id, 2) == 0) return;
+    if (successor == 0 || !helps_reelection(c, id)) return;
     cluster_cover(c, COVERAGE_REELECT);
     action_perform(c, &(struct action){.type = ACTION_HEAL});
     fault_isolate(c, successor);
@@ -135,6 +145,21 @@ static void handle_snapshot(struct cluster *c, node_id id) {
     if (!(c->impl->supports & NODE_SURVIVES_TEARS) || !c->disk_driver->has_records) return;
     struct action tear = {.type = ACTION_TEAR, .node = id, .nth = c->disks[id].pending};
     action_perform(c, &tear);
+}
+
+/* A follower gets a second snapshot while it writes the first only if its disk hangs, and its leader
+ * meanwhile compacts the entries that follow the first. */
+static void handle_slow_install(struct cluster *c, node_id id) {
+    if (c->driver->has_received_snapshot(c, id)) {
+        if (choice_take(c->choices, CHOICE_SLOW_INSTALL, id, 2) != 0) fault_hang(c, id);
+        return;
+    }
+    if (!fault_has_committed_all(c)) return;
+    FOR_EACH_NODE (peer, cluster_ids(c) & ~node_bit(id)) {
+        if (!c->processes[peer].is_alive || c->processes[peer].hung_us <= c->clock_us) continue;
+        if (choice_take(c->choices, CHOICE_SLOW_INSTALL, id, 2) != 0) fault_compact(c, id);
+        return;
+    }
 }
 
 /* ---- moments at which any node may crash, pause or be isolated ---- */
@@ -217,6 +242,10 @@ static void choose_fault(struct cluster *c, enum moment moment, node_id id) {
 
 /* Returns true if the new leader crashes. */
 static bool handle_new_leader(struct cluster *c, node_id id) {
+    if (awaits_reelection(c, id)) {
+        c->hold.until_us = 0;
+        expedite_packets(c, id);
+    }
     /* Its first entry is on its way to the followers, but it cannot commit it. */
     if (choice_take(c->choices, CHOICE_CRASH_NEW_LEADER, id, 2) != 0) {
         inject(c, MOMENT_OFFICE, HIT_CRASH, id);
@@ -249,7 +278,10 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
         if (type == EVENT_TIMER && c->config.lease_us > 0) handle_election(c, id);
         if (c->record.facts[0].type == FACT_READ) handle_read(c, id);
     }
-    if (c->level >= LEVEL_LOG) handle_truncation(c, id);
+    if (c->level >= LEVEL_LOG) {
+        handle_truncation(c, id);
+        handle_slow_install(c, id);
+    }
     if (c->effects.save_snapshot) handle_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);
@@ -259,16 +291,12 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
 /* Many runs have none of these faults, and need not look for moments. The list must name the first
  * choice of every fault in this file. */
 void moment_inject_faults(struct cluster *c, enum event_type type) {
-    static const enum choice_label labels[] = {CHOICE_SUCCESSION,
-                                               CHOICE_RESTART_VOTERS,
-                                               CHOICE_ECHO,
-                                               CHOICE_LATE_AT_READ,
-                                               CHOICE_REELECT,
-                                               CHOICE_SNAPSHOT_FAULT,
-                                               CHOICE_CRASH_NEW_LEADER,
-                                               CHOICE_RUSH,
-                                               CHOICE_LATE,
-                                               CHOICE_MOMENT};
-    if (!choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
+    static const enum choice_label labels[] = {
+        CHOICE_SUCCESSION, CHOICE_RESTART_VOTERS, CHOICE_ECHO,         CHOICE_LATE_AT_READ,
+        CHOICE_REELECT,    CHOICE_SNAPSHOT_FAULT, CHOICE_SLOW_INSTALL, CHOICE_CRASH_NEW_LEADER,
+        CHOICE_RUSH,       CHOICE_LATE,           CHOICE_MOMENT};
+    if (c->isolation.node != 0) isolation_after_step(c);
+    if (awaits_reelection(c, c->hold.leader) ||
+        !choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
         examine_step(c, type);
 }

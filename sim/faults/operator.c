@@ -40,12 +40,13 @@ static node_set choose_set(struct cluster *c) {
 
 static node_set lowest(node_set set) { return set & -set; }
 
+enum { FIRST, SECOND }; /* The subjects of the choices of nodes. */
+
 /* Returns the request that turns the present configuration `m` into the chosen one. */
 static struct action change_of(struct cluster *c, enum change_kind kind,
-                               const struct node_members *m) {
-    enum { FIRST, SECOND }; /* The subjects of the choices. */
+                               const struct node_members *m, node_set node) {
     node_set voters = m->voters, learners = m->learners, all = node_members_all(m);
-    node_set node = choose_node(c, FIRST), leaving = 0, joining = 0;
+    node_set leaving = 0, joining = 0;
     assert(cluster_count(c) <= NODE_MAX);
     switch (kind) {
     case CHANGE_VOTER:
@@ -101,12 +102,30 @@ static void choose_change(struct cluster *c, node_id leader) {
     if (kind == CHANGE_NONE) return;
     struct node_members m;
     c->impl->members(cluster_node(c, leader), &m);
-    struct action change = change_of(c, (enum change_kind)kind, &m);
+    struct action change = change_of(c, (enum change_kind)kind, &m, choose_node(c, FIRST));
     bool is_none = change.u.wanted.voters == m.voters && change.u.wanted.learners == m.learners;
     if (kind == CHANGE_HEAL && is_none) return;
     if (kind == CHANGE_HEAL) cluster_cover(c, COVERAGE_REPLACED);
     c->operator.request = change;
     c->operator.tries = OPERATOR_TRIES;
+}
+
+void operator_plan_change(struct cluster *c, node_id leader, node_id id) {
+    enum { KIND_COUNT = 4 };
+    static const enum change_kind of_voter[KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER,
+                                                          CHANGE_REMOVE, CHANGE_MOVE};
+    static const enum change_kind of_other[KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER, CHANGE_VOTER,
+                                                          CHANGE_VOTER_JOINT};
+    if (!operator_exists(c) || !(c->impl->supports & NODE_HAS_CHANGES)) return;
+    uint32_t chosen = choice_take(c->choices, CHOICE_ISOLATION_CHANGE, id, KIND_COUNT);
+    struct node_members m;
+    c->impl->members(cluster_node(c, leader), &m);
+    enum change_kind kind = (node_set_has(m.voters, id) ? of_voter : of_other)[chosen];
+    if (kind == CHANGE_NONE) return;
+    c->operator.request = change_of(c, kind, &m, node_bit(id));
+    if (kind == CHANGE_MOVE) c->operator.request.u.wanted.voters &= ~node_bit(id);
+    c->operator.tries = OPERATOR_TRIES;
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
 /* A refused change is requested again at the next tick. */
@@ -166,8 +185,19 @@ static void renew(struct cluster *c) {
     }
 }
 
+bool operator_exists(const struct cluster *c) {
+    uint32_t features = NODE_HAS_CHANGES | NODE_HAS_TRANSFERS;
+    return c->config.operator_us > 0 && (c->impl->supports & features) != 0;
+}
+
+/* During a long isolation the operator asks only for the planned change, which others would undo. */
 void operator_tick(struct cluster *c) {
     assert(!c->is_liveness_phase);
+    if (c->isolation.node != 0) {
+        node_id leader = c->operator.tries> 0 ? choose_leader(c) : 0;
+        if (leader != 0) request_change(c, leader);
+        return;
+    }
     if (choice_take(c->choices, CHOICE_RENEW, 0, 2) != 0) {
         renew(c);
         return;

@@ -6,5 +6,9 @@
 
 /* Chooses a leadership transfer, a membership change, the renewal of a machine, or nothing. */
 void operator_tick(struct cluster *c);
+/* Chooses a change of that node's role in the leader's configuration, or none, to request next. */
+void operator_plan_change(struct cluster *c, node_id leader, node_id id);
+/* True if the nodes accept requests of an operator, and the run has one. */
+bool operator_exists(const struct cluster *c);
 
 #endif

@@ -341,9 +341,9 @@ static uint32_t take_events(struct cluster *c, struct event events[CONFIG_CLIENT
     return count;
 }
 
-/* All clients pause: client 0, whose turn it is, does so by `more_us`. Clients that never stop
- * writing keep each node that was cut off from winning later, since its log is behind. */
-static void pause_others(struct cluster *c, uint64_t more_us) {
+/* Clients that never stop writing keep each node that was cut off from winning later, since its log
+ * is behind. */
+void client_pause(struct cluster *c, uint64_t more_us) {
     struct event paused[CONFIG_CLIENTS_MAX + 1];
     uint32_t count = take_events(c, paused);
     for (uint32_t i = 0; i < count; i++) {
@@ -375,7 +375,7 @@ void client_occasion(struct cluster *c, uint32_t number) {
         uint64_t more_us =
             choice_take(c->choices, CHOICE_CLIENT_PAUSE_TIME, 0, c->config.pause_us_max);
         cluster_cover(c, COVERAGE_CLIENTS_PAUSE);
-        pause_others(c, more_us);
+        client_pause(c, more_us);
         schedule(c, 0, more_us);
         return;
     }

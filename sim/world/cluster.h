@@ -15,6 +15,7 @@
 #include "config.h"
 #include "coverage_point.h"
 #include "driver.h"
+#include "fault_state.h"
 #include "goal_state.h"
 #include "network.h"
 #include "node_set.h"
@@ -167,6 +168,10 @@ struct cluster {
         struct action request; /* The membership change that it asks for. */
         uint32_t tries;        /* Remaining attempts to get it accepted; 0: there is no request. */
     } operator;
+
+    /* Faults that last (sim/faults). */
+    struct isolation isolation;
+    struct reply_hold hold;
 
     /* The world, which only actions change (perform.c). Arrays are by node id. */
     node_set gone;          /* Nodes that are down and do not restart. */

@@ -248,6 +248,37 @@ static void load_request(struct cluster *c, struct bytes_reader *r) {
     c->operator.request.u.wanted.is_joint = bytes_get_bool(r);
 }
 
+static void save_faults(const struct cluster *c, struct bytes_writer *w) {
+    const struct isolation *i = &c->isolation;
+    bytes_put(w, i->node);
+    if (i->node != 0) {
+        put_time(c, i->until_us, w);
+        bytes_put(w, i->pauses_clients | (uint32_t)i->compacts << 1 | (uint32_t)i->may_shift << 2);
+    }
+    put_time(c, c->hold.until_us, w);
+    if (c->hold.until_us <= c->clock_us) return;
+    bytes_put(w, c->hold.leader);
+    bytes_put(w, c->hold.sources);
+    bytes_put(w, c->hold.awaits_reelection);
+}
+
+static void load_faults(struct cluster *c, struct bytes_reader *r) {
+    struct isolation *i = &c->isolation;
+    i->node = (node_id)bytes_get(r, cluster_count(c));
+    if (i->node != 0) {
+        i->until_us = get_time(c, r);
+        uint64_t flags = bytes_get(r, 7);
+        i->pauses_clients = flags & 1;
+        i->compacts = flags & 2;
+        i->may_shift = flags & 4;
+    }
+    c->hold.until_us = get_time(c, r);
+    if (c->hold.until_us <= c->clock_us) return;
+    c->hold.leader = (node_id)bytes_get(r, cluster_count(c));
+    c->hold.sources = bytes_get(r, UINT64_MAX);
+    c->hold.awaits_reelection = bytes_get_bool(r);
+}
+
 static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, (uint64_t)g->stage);
     bytes_put(w, g->has_stay | (uint32_t)g->has_transfer << 1 | (uint32_t)g->has_settled << 2 |
@@ -416,6 +447,7 @@ void cluster_save(const struct cluster *c, enum checkpoint_detail detail, struct
     for (uint32_t i = 0; i <= client_last(c); i++) save_client(&c->clients[i], w);
     save_request(c, w);
     if (c->is_liveness_phase) save_goal(&c->goal, w);
+    else save_faults(c, w);
 }
 
 /* Resets the fields that load_all() does not set to their values at the beginning of a run. */
@@ -426,6 +458,8 @@ static void clear_state(struct cluster *c) {
     network_clear(&c->network);
     c->goal = (struct goal){0};
     c->operator.tries = 0;
+    c->isolation = (struct isolation){0};
+    c->hold = (struct reply_hold){0};
     c->record.node = 0;
     c->record.effects = NULL;
     c->record.source = 0;
@@ -447,6 +481,7 @@ static void load_all(struct cluster *c, struct bytes_reader *r) {
     for (uint32_t i = 0; i <= client_last(c); i++) load_client(c, &c->clients[i], r);
     load_request(c, r);
     if (c->is_liveness_phase) load_goal(c, &c->goal, r);
+    else load_faults(c, r);
 }
 
 bool cluster_load(struct cluster *c, const struct cluster_config *config, struct choices *choices,

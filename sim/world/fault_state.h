@@ -1,0 +1,24 @@
+/* fault_state.h - the faults that last for several ticks. They end with the fault phase. */
+#ifndef FAULT_STATE_H
+#define FAULT_STATE_H
+
+#include "node_set.h"
+
+/* The long isolation of one node (isolation.c). */
+struct isolation {
+    node_id node; /* 0: there is none, and the other fields are unused. */
+    uint64_t until_us;
+    bool pauses_clients;
+    bool compacts;  /* The leader of the other nodes compacts its whole log. */
+    bool may_shift; /* It passes to another outgoing voter in a joint configuration. */
+};
+
+/* Packets from `sources` to `leader` arrive no earlier than `until_us` (transport.c). */
+struct reply_hold {
+    node_id leader;
+    node_set sources;
+    uint64_t until_us;
+    bool awaits_reelection; /* It ends early when `leader` wins another election. */
+};
+
+#endif
