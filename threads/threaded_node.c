@@ -208,6 +208,7 @@ static void copy_declaration(const struct host_impl *impl) {
     memcpy(&outer, impl, offsetof(struct host_impl, options));
     if (impl->capabilities & HOST_OPTIONS)
         memcpy(outer.options, impl->options, sizeof outer.options);
+    if (impl->variations & HOST_STALL_POINTS) outer.stall_points = impl->stall_points;
 }
 
 const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {

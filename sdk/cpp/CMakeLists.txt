@@ -14,7 +14,8 @@ target_compile_features(raftsim_sdk INTERFACE cxx_std_17)
 target_link_libraries(raftsim_sdk INTERFACE ${CMAKE_DL_LIBS})
 
 install(FILES "${root}/include/raftsim/host.h" "${root}/sdk/c/include/raftsim/sdk.h" "${root}/sdk/c/include/raftsim/record_log.h"
-  include/raftsim/sdk.hpp DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/raftsim")
+  "${root}/include/raftsim/threaded.h" include/raftsim/sdk.hpp include/raftsim/threads.hpp
+  DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/raftsim")
 install(PROGRAMS "${root}/sdk/c/raftsim-test" DESTINATION "${CMAKE_INSTALL_BINDIR}")
 install(TARGETS raftsim_sdk EXPORT raftsim_sdk)
 install(EXPORT raftsim_sdk NAMESPACE raftsim:: FILE raftsim_sdkConfig.cmake DESTINATION "${CMAKE_INSTALL_DATADIR}/cmake/raftsim_sdk")
