@@ -3,10 +3,10 @@
  * A shared library defines `raftsim_host`. The host calls the node with one event at a time, and
  * the node calls the host for all I/O. A node uses no threads, sockets, real files or real clocks,
  * derives random numbers from config.seed, and keeps no state outside its own object, because one
- * process runs many nodes. Pointers are borrowed for the call, unless a comment says otherwise.
- *
- * A node may crash between any two calls, or within pwrite(). It then gets stop(), and later start()
- * with the files that survived. "D 6.3" is a section of Ongaro's dissertation. */
+ * process runs many nodes. With threaded.h, it may use threads, globals and the C library's files.
+ * Pointers are borrowed for the call, unless a comment says otherwise. A node may crash between any
+ * two calls, or within pwrite(). It then gets stop(), and later start() with the files that
+ * survived. "D 6.3" is a section of Ongaro's dissertation. */
 #ifndef RAFTSIM_HOST_H
 #define RAFTSIM_HOST_H
 

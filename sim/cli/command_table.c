@@ -92,11 +92,12 @@ const struct command_row command_table[] = {
      "  raftsim fmt -w scenarios\n"
      "  raftsim fmt --check scenarios\n"},
 
-    {"new-node", command_new_node, "LANGUAGE DIR", 2, 2, "Test your own code",
+    {"new-node", command_new_node, "LANGUAGE DIR [--threads]", 2, 2, "Test your own code",
      "create a project with a sample Raft and its test",
      "Create the directory DIR with a sample Raft, its test and a copy of the SDK. LANGUAGE is c,\n"
      "cpp, rust, go, python or java. The sample passes all checks; replace it with your own Raft.\n",
-     "  raftsim new-node rust mine\n"},
+     "  raftsim new-node rust mine\n"
+     "  raftsim new-node cpp --threads mine\n"},
     {"lab", command_lab, "DIR [OPTION]...", 1, 1, NULL,
      "build and test a solution of the Raft lab of MIT 6.5840",
      "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"

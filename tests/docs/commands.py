@@ -24,6 +24,7 @@ import excerpt
 from markdown import ROOT, all_pages, code_blocks, page_name, prose, read_lines
 
 TEMPLATES = {str(page.relative_to(ROOT)): page.parts[-3] for page in sorted(ROOT.glob("sdk/*/template/README.md"))}
+TEMPLATES["sdk/cpp/threads/template/README.md"] = "cpp --threads"
 # Any other page with commands belongs to the group "manual".
 GROUPS = {
     "introduction": ["README.md", "docs/tutorial.md", "scenarios/README.md"],

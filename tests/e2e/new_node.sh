@@ -20,6 +20,9 @@ for manifest in "$root"/sdk/*/manifest; do
     diff -r "$language" "installed-$language" || fail "the installed template of $language differs"
     equal "$(files "installed-$language")" "$(files "$language")" "the files and modes of $language"
 done
+command_exits 0 usr/bin/raftsim new-node cpp --threads threads
+has threads/node.cpp RAFTSIM_EXPORT_THREADED
+rejects 'only cpp has a sample with threads' new-node go --threads go-threads
 [ -x java/node.sh ] || fail "the launcher is not executable"
 
 echo mine >rust/Cargo.toml
