@@ -91,7 +91,7 @@
     ROW("observe", observe, WORDS(observe_words), OBSERVE_ALL, \
         "What the checks see of a node: all, or only its calls, role or log (levels 0, 1 and 2)") \
     ROW("command-size", command_size, SIZE(0, CONFIG_BYTES_MAX), 0, \
-        "Size of each command for a node of host.h, at least 24; 0 varies it") \
+        "Size of each command for a node of host.h, raised to 24 if smaller; 0 varies it") \
     ROW("wall-jump", wall_jump_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
         "Maximum size of a random jump of a wall clock, forward or back; 0 disables them") \
     ROW("strict-names", strict_names, WORDS(switch_words), 0, \

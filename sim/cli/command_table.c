@@ -108,7 +108,7 @@ const struct command_row command_table[] = {
      "  raftsim lab src/raft --field commit=lastCommitted --field base=log.offset\n"},
     {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, NULL,
      "run the conformance tests against a Raft implementation",
-     "Run the conformance tests against a node in a shared library. A test is skipped if it\n"
+     "Run the conformance tests against a shared library or a program. A test is skipped if it\n"
      "needs a capability that the node does not declare. Each failure is saved as a scenario.\n"
      "\n"
      "There is no --set, because each test depends on its own settings.\n",
