@@ -68,6 +68,18 @@ func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok
 	return reply, response.Error == nil
 }
 
+// resetConnections tells the other nodes of a restart. Over TCP their calls to the former process would
+// have failed. Here a heartbeat would wait for longer than the new process waits for its leader.
+func (n *node) resetConnections() {
+	for id := raftsim.ID(1); id <= raftsim.ID(n.config.NodeCount); id++ {
+		if id != n.config.ID {
+			n.host.Send(id, nil, "reset")
+		}
+	}
+}
+
+func (n *node) Receive(from raftsim.ID, _ []byte) { n.host.Abort(from) }
+
 func (n *node) Consumer() <-chan raft.RPC                               { return n.rpcs }
 func (n *node) LocalAddr() raft.ServerAddress                           { _, a := name(n.config.ID); return a }
 func (n *node) EncodePeer(_ raft.ServerID, a raft.ServerAddress) []byte { return []byte(a) }
