@@ -28,6 +28,11 @@ void fault_hang(struct cluster *c, node_id id);
 void fault_compact(struct cluster *c, node_id id);
 /* True if the last step has made a leader commit or apply, and its whole log is committed. */
 bool fault_has_committed_all(const struct cluster *c);
+/* True while replies are held until their leader is elected again. Heals, leadership transfers and
+ * commands at its successor would keep it from winning. */
+static inline bool fault_awaits_reelection(const struct cluster *c) {
+    return c->hold.awaits_reelection && c->hold.until_us > c->clock_us;
+}
 
 /* ---- fault_tick.c ---- */
 

@@ -33,6 +33,7 @@ static node_id choose_victim(struct cluster *c, enum choice_label label) {
 /* ---- links ---- */
 
 static void heal(struct cluster *c) {
+    if (fault_awaits_reelection(c)) return;
     if (choice_take(c->choices, CHOICE_HEAL, 0, 2) == 0) return;
     cluster_cover(c, COVERAGE_HEAL);
     action_perform(c, &(struct action){.type = ACTION_HEAL});
@@ -77,8 +78,17 @@ static void hold_replies(struct cluster *c) {
         return;
     }
     c->hold.until_us += (uint64_t)REELECTION_TIMEOUTS * c->config.election_us_max;
+    action_perform(c, &(struct action){.type = ACTION_HEAL});
     action_perform(
         c, &(struct action){.type = ACTION_PARTITION, .u.links = {node_bit(leader), others}});
+}
+
+/* The old leader's log must be longer than its successor's, so only the old one gets commands. */
+static void steer_clients(struct cluster *c) {
+    node_id old = c->hold.leader;
+    if (!fault_awaits_reelection(c) || c->level < LEVEL_LOG) return;
+    if (cluster_leader(c, cluster_ids(c)) == old) client_rush(c, old);
+    else client_pause(c, c->config.fault_us);
 }
 
 /* ---- nodes ---- */
@@ -163,6 +173,7 @@ void fault_tick(struct cluster *c) {
     heal(c);
     partition(c);
     hold_replies(c);
+    steer_clients(c);
     isolation_tick(c);
     pause(c);
     hang(c);

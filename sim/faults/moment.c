@@ -90,7 +90,7 @@ static void handle_read(struct cluster *c, node_id id) {
 
 /* True if the replies to the node are held until it leads again. */
 static bool awaits_reelection(const struct cluster *c, node_id id) {
-    return c->hold.until_us > c->clock_us && c->hold.awaits_reelection && c->hold.leader == id;
+    return fault_awaits_reelection(c) && c->hold.leader == id;
 }
 
 static bool helps_reelection(struct cluster *c, node_id id) {
@@ -107,6 +107,7 @@ static void handle_successor(struct cluster *c, node_id id) {
     node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(id));
     if (old == 0 || !helps_reelection(c, old)) return;
     action_perform(c, &(struct action){.type = ACTION_JOIN, .source = id, .node = old});
+    if (awaits_reelection(c, old)) client_pause(c, c->config.fault_us);
 }
 
 /* Makes the timers of all other nodes late, so that they are due only after `due_us`. */
@@ -253,7 +254,7 @@ static bool handle_new_leader(struct cluster *c, node_id id) {
     }
     /* Until its first commit, a leader does not know what is committed (D 6.4). Clients that search
      * for it seldom arrive that early. */
-    if (choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
+    if (!fault_awaits_reelection(c) && choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
         cluster_cover(c, COVERAGE_RUSH);
         client_rush(c, id);
     }
@@ -296,7 +297,7 @@ void moment_inject_faults(struct cluster *c, enum event_type type) {
         CHOICE_REELECT,    CHOICE_SNAPSHOT_FAULT, CHOICE_SLOW_INSTALL, CHOICE_CRASH_NEW_LEADER,
         CHOICE_RUSH,       CHOICE_LATE,           CHOICE_MOMENT};
     if (c->isolation.node != 0) isolation_after_step(c);
-    if (awaits_reelection(c, c->hold.leader) ||
+    if (fault_awaits_reelection(c) ||
         !choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
         examine_step(c, type);
 }

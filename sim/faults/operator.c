@@ -193,6 +193,7 @@ bool operator_exists(const struct cluster *c) {
 /* During a long isolation the operator asks only for the planned change, which others would undo. */
 void operator_tick(struct cluster *c) {
     assert(!c->is_liveness_phase);
+    if (fault_awaits_reelection(c)) return;
     if (c->isolation.node != 0) {
         node_id leader = c->operator.tries> 0 ? choose_leader(c) : 0;
         if (leader != 0) request_change(c, leader);

@@ -482,13 +482,20 @@ static void draw_snapshots(uint64_t seed, enum profile profile, struct cluster_c
 }
 
 /* The profile `changes` has the operator that a long isolation needs. Other partitions would keep
- * the remaining nodes from committing. The draws have a stream of their own, so that they change no seed without these faults. */
-static void draw_lasting_faults(uint64_t seed, struct choice_probabilities *probabilities) {
+ * the remaining nodes from committing, or a leader whose replies are held from winning again. The
+ * draws have a stream of their own, so that they change no seed without these faults. */
+static void draw_lasting_faults(uint64_t seed, const struct cluster_config *config,
+                                struct choice_probabilities *probabilities) {
+    enum { REELECTION_VOTERS = 5 }; /* A quorum must remain without a leader and one follower. */
     uint64_t random = seed ^ 0x6c617374u;
     random_next(&random);
     probabilities->by_label[CHOICE_HOLD] = draw_range(&random, CHOICE_HOLD);
-    if (between(&random, 0, 2) != 0) return;
-    probabilities->by_label[CHOICE_ISOLATION] = choice_percent(between(&random, 20, 60));
+    uint32_t third = between(&random, 0, 2);
+    if (third == 0)
+        probabilities->by_label[CHOICE_ISOLATION] = choice_percent(between(&random, 20, 60));
+    else if (third == 1 && config->nodes >= REELECTION_VOTERS)
+        probabilities->by_label[CHOICE_HOLD] = choice_percent(between(&random, 40, 80));
+    else return;
     probabilities->by_label[CHOICE_PARTITION] = CHOICE_NEVER;
     probabilities->by_label[CHOICE_MOMENT] = CHOICE_NEVER;
 }
@@ -515,7 +522,7 @@ static void draw_base(const struct profile_request *request, enum profile profil
     if (profile == PROFILE_READS) draw_read_faults(seed, config, probabilities);
     if (profile == PROFILE_CHANGES) draw_changes(&random, config, probabilities);
     if (profile == PROFILE_CHANGES) draw_corruption(&random, probabilities);
-    if (profile == PROFILE_CHANGES) draw_lasting_faults(seed, probabilities);
+    if (profile == PROFILE_CHANGES) draw_lasting_faults(seed, config, probabilities);
     if (profile == PROFILE_LOAD) draw_load(&random, request, config, probabilities);
     if (profile == PROFILE_SWARM)
         draw_swarm_modes(&random, request->log_max, config, probabilities);

@@ -193,3 +193,18 @@ Test(cluster, a_reply_is_held_until_its_leader_is_elected_again) {
     run_for(world->config.latency_us_max);
     cr_assert_not_null(strstr(heard_by(1), "receive:7"));
 }
+
+Test(cluster, nothing_keeps_a_leader_with_held_replies_from_winning_again) {
+    begin(8);
+    hold(UNTIL_REELECTED);
+    cr_assert_eq(pending(EVENT_CLIENT, 0), world->clock_us);
+    forced[CHOICE_HEAL] = forced[CHOICE_TRANSFER] = 1;
+    show(3, NODE_LEADER, 2);
+    uint64_t due_us = pending(EVENT_CLIENT, 0);
+    heard_count = 0;
+    fault_now();
+    happen_now(EVENT_OPERATOR, 0);
+    cr_assert_eq(heard_count, 0);
+    cr_assert_eq(world->network.cut[1], node_bit(4));
+    cr_assert_eq(pending(EVENT_CLIENT, 0) - due_us, world->config.fault_us);
+}
