@@ -34,7 +34,8 @@ if has_threaded_runtime
     'threaded_node.c',
     include_directories: [public_include, include_directories('../sim/os')],
     gnu_symbol_visibility: 'hidden',
-    c_args: [uninstrumented, '-fno-builtin', '-fno-strict-aliasing', '-fexceptions', '-fno-lto', '-U_FORTIFY_SOURCE'],
+    c_args: [uninstrumented, '-fno-builtin', '-fno-strict-aliasing', '-fexceptions', '-fno-lto', '-U_FORTIFY_SOURCE',
+      '-U_FILE_OFFSET_BITS'],
     # ./dev build links with -no-pie, which cancels an earlier -shared.
     link_args: [uninstrumented, '-shared', '-fexceptions', '-Wl,-Bsymbolic-functions', '-Wl,-z,now'],
     override_options: ['b_sanitize=none', 'b_coverage=false', 'b_lto=false', 'b_pgo=off'])

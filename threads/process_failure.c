@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "fiber_context.h"
+#include "libc/libc_inline_calls.h"
 #include "process_memory.h"
 #include "runtime_services.h"
 #include "simulated_process.h"
@@ -131,6 +132,7 @@ static const char *signal_name(int number) {
 void failure_on_signal(int number, const siginfo_t *info, void *context) {
     if (memory_current == NULL) return;
     if (number == THREADED_TICK_SIGNAL) on_tick(context);
+    if (number == SIGSYS && scheduler_is_interrupted(context)) inline_calls_check(info);
     const char *name = signal_name(number);
     if (name == NULL) return;
     scheduler_abandon_visit();

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "libc/libc_imports.h"
 #include "process_failure.h"
 #include "runtime_services.h"
 #include "simulated_process.h"
@@ -27,7 +28,7 @@ static const void *adopt(const struct threaded_exports *exports, char *error, si
     const bool is_node = strcmp(exports->name, "raftsim_host") == 0;
     if (declaration->version != THREADED_VERSION)
         return refuse("it was built for another version of raftsim/threaded.h", error, size);
-    runtime_objects_scan();
+    imports_check(); /* It also lists the libraries. */
     if (!storage_adopt(error, size)) return NULL;
     /* stores: threaded_machine_wrap() goes here. */
     if (!is_node) return refuse("only a node can use raftsim/threaded.h", error, size);

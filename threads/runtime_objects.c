@@ -12,6 +12,15 @@ const ElfW(Phdr) * runtime_object_segment(const struct runtime_object *object, E
     return NULL;
 }
 
+/* A symbol may mark the end of a segment, so that address belongs to it. */
+const struct runtime_object *runtime_object_at(uintptr_t address) {
+    for (const struct runtime_object *o = runtime_objects;
+         o < runtime_objects + runtime_object_count; o++)
+        for (const ElfW(Phdr) *s = o->segments; s < o->segments + o->segment_count; s++)
+            if (s->p_type == PT_LOAD && address - o->base - s->p_vaddr <= s->p_memsz) return o;
+    return NULL;
+}
+
 uintptr_t runtime_object_value(const struct runtime_object *object, ElfW(Sxword) tag) {
     for (const ElfW(Dyn) *entry = object->dynamic; entry->d_tag != DT_NULL; entry++)
         if (entry->d_tag == tag) return entry->d_un.d_val;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "fiber_context.h"
+#include "libc/libc_inline_calls.h"
 #include "process_failure.h"
 #include "process_heap.h"
 #include "process_random.h"
@@ -54,8 +55,16 @@ static struct {
 bool scheduler_is_in_thread(void) { return scheduler_current != &outside; }
 bool scheduler_is_observing(void) { return scheduler_current == observer; }
 uint64_t scheduler_switch_count(void) { return switch_count; }
-void scheduler_enter_host(void) { is_in_host = true; }
-void scheduler_leave_host(void) { is_in_host = false; }
+
+void scheduler_enter_host(void) {
+    is_in_host = true;
+    inline_calls_trap(false);
+}
+
+void scheduler_leave_host(void) {
+    is_in_host = false;
+    inline_calls_trap(scheduler_is_in_thread());
+}
 
 void threaded_quiet_begin(void) { scheduler_current->quiet_depth++; }
 
@@ -193,7 +202,9 @@ static void resume(struct thread *thread) {
     switch_count++;
     scheduler_current = thread;
     storage_enter(&thread->storage);
+    inline_calls_trap(true);
     fiber_switch(&outside.context, thread->context);
+    inline_calls_trap(false);
     storage_leave(&thread->storage);
     scheduler_current = &outside;
 }

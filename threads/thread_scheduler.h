@@ -23,6 +23,7 @@ enum wait_reason {
     WAIT_SLEEP,
     WAIT_POLL,
     WAIT_SYNC,
+    WAIT_FILE_LOCK,
     WAIT_STALL
 };
 

@@ -163,7 +163,8 @@ static void add_state(struct writer *w, const struct thread *thread) {
         [WAIT_MUTEX] = "mutex",         [WAIT_RWLOCK] = "rwlock",       [WAIT_JOIN] = "join",
         [WAIT_CONDITION] = "condition", [WAIT_SEMAPHORE] = "semaphore", [WAIT_BARRIER] = "barrier",
         [WAIT_ONCE] = "once",           [WAIT_FUTEX] = "futex",         [WAIT_SLEEP] = "sleep",
-        [WAIT_POLL] = "polling",        [WAIT_SYNC] = "sync",           [WAIT_STALL] = "stall"};
+        [WAIT_POLL] = "polling",        [WAIT_SYNC] = "sync",           [WAIT_STALL] = "stall",
+        [WAIT_FILE_LOCK] = "file lock"};
     const struct wait *wait = &thread->wait;
     if (thread->state != THREAD_WAITING)
         add(w, "[%s]", thread->state == THREAD_RUNNING ? "running" : "ready");

@@ -17,7 +17,8 @@ struct threaded_services {
     const char *(*function_name)(uintptr_t address);
     /* The real thread's variables of a module with thread-local storage. */
     void *(*thread_storage)(size_t module);
-    void (*start_ticks)(void); /* Does nothing if this process already gets them. */
+    void (*start_ticks)(void);         /* Does nothing if this process already gets them. */
+    volatile char *traps_system_calls; /* system_call_trap.h; start_ticks() installs it. */
     /* These two end the program. */
     void (*refuse)(const char *reason); /* A constructor of the library has failed. */
     void (*shortage)(const char *purpose);

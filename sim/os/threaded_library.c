@@ -34,6 +34,7 @@ void threaded_library_offer_signal(int number, siginfo_t *info, void *context) {
 
 #include "function_name.h"
 #include "shortage.h"
+#include "system_call_trap.h"
 #include "threaded_entry.h"
 
 extern const unsigned char threaded_runtime[];
@@ -61,6 +62,7 @@ static void start_ticks(void) {
                                      .sa_flags = SA_SIGINFO | SA_NODEFER | SA_RESTART};
     if (has_ticks) return;
     has_ticks = true;
+    system_call_trap_install(threaded_library_offer_signal);
     sigaction(THREADED_TICK_SIGNAL, &action, NULL);
     setitimer(ITIMER_PROF, &(struct itimerval){period, period}, NULL);
 }
@@ -82,6 +84,7 @@ static void refuse(const char *reason) {
 static const struct threaded_services services = {.function_name = function_name_at,
                                                   .thread_storage = thread_storage,
                                                   .start_ticks = start_ticks,
+                                                  .traps_system_calls = &system_call_trap_is_on,
                                                   .refuse = refuse,
                                                   .shortage = shortage_exit};
 

@@ -1,1 +1,22 @@
-libc_sources = files()
+# The replacements of the file calls, and the checks that keep a node away from the real system.
+libc_sources = files(
+  'libc_calendar.c',
+  'libc_contents.c',
+  'libc_descriptors.c',
+  'libc_devices.c',
+  'libc_directories.c',
+  'libc_harmless.c',
+  'libc_identity.c',
+  'libc_imports.c',
+  'libc_inline_calls.c',
+  'libc_locale.c',
+  'libc_locks.c',
+  'libc_mappings.c',
+  'libc_metadata.c',
+  'libc_names.c',
+  'libc_open.c',
+  'libc_paths.c',
+  'libc_signals.c',
+  'libc_streams.c',
+  'libc_system_calls.c',
+)

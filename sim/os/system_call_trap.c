@@ -1,0 +1,55 @@
+#include "system_call_trap.h"
+
+#if defined(__linux__) && defined(__x86_64__)
+#include <sys/prctl.h>
+#endif
+
+volatile char system_call_trap_is_on;
+
+#ifdef PR_SET_SYSCALL_USER_DISPATCH
+
+#include <link.h>
+#include <string.h>
+#include <ucontext.h>
+
+static void (*on_trap)(int number, siginfo_t *, void *context);
+
+static void on_signal(int number, siginfo_t *info, void *context) {
+    enum { CODE_USER_DISPATCH = 2, INSTRUCTION_SIZE = 2 };
+    system_call_trap_is_on = 0;
+    if (info->si_code != CODE_USER_DISPATCH) {
+        signal(number, SIG_DFL);
+        raise(number);
+    }
+    on_trap(number, info, context);
+    ((ucontext_t *)context)->uc_mcontext.gregs[REG_RIP] -= INSTRUCTION_SIZE;
+}
+
+static int exempt_libc(struct dl_phdr_info *object, size_t size, void *unused) {
+    (void)size, (void)unused;
+    const char *slash = strrchr(object->dlpi_name, '/');
+    if (slash == NULL || strncmp(slash, "/libc.so.", strlen("/libc.so.")) != 0) return 0;
+    for (size_t i = 0; i < object->dlpi_phnum; i++) {
+        const ElfW(Phdr) *segment = &object->dlpi_phdr[i];
+        if (segment->p_type == PT_LOAD && (segment->p_flags & PF_X))
+            prctl(PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_ON,
+                  object->dlpi_addr + segment->p_vaddr, segment->p_memsz, &system_call_trap_is_on);
+    }
+    return 1;
+}
+
+void system_call_trap_install(void (*handler)(int number, siginfo_t *, void *context)) {
+    const struct sigaction action = {.sa_sigaction = on_signal,
+                                     .sa_flags = SA_SIGINFO | SA_NODEFER};
+    on_trap = handler;
+    sigaction(SIGSYS, &action, NULL);
+    dl_iterate_phdr(exempt_libc, NULL);
+}
+
+#else
+
+void system_call_trap_install(void (*handler)(int number, siginfo_t *, void *context)) {
+    (void)handler;
+}
+
+#endif

@@ -1,0 +1,277 @@
+/* libc_contents.c - reads, writes, resizes and syncs files. */
+#include "libc_descriptors.h"
+#include "libc_devices.h"
+#include "libc_mappings.h"
+#include "libc_result.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/sendfile.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+/* Instead of an offset: that of the description, which then advances. */
+enum { AT_OWN_OFFSET = -1 };
+
+/* ---- reads ---- */
+
+static long read_at(int descriptor, void *bytes, size_t size, off_t offset) {
+    struct description *d = description_of(descriptor);
+    if (d == NULL || !description_is_readable(d)) return -EBADF;
+    if (d->kind == DESCRIPTION_DIRECTORY) return -EISDIR;
+    if (d->kind != DESCRIPTION_FILE) return device_read(d->kind, bytes, size);
+    const int error = mappings_write_back(d);
+    if (error < 0) return error;
+    const uint64_t start = offset == AT_OWN_OFFSET ? d->offset : (uint64_t)offset;
+    const long result = runtime_host->pread(runtime_host, d->file, bytes, size, start);
+    if (result > 0 && offset == AT_OWN_OFFSET) d->offset += (uint64_t)result;
+    return result;
+}
+
+REPLACES ssize_t read(int descriptor, void *bytes, size_t size) {
+    return long_result(read_at(descriptor, bytes, size, AT_OWN_OFFSET));
+}
+
+REPLACES ssize_t pread(int descriptor, void *bytes, size_t size, off_t offset) {
+    return long_result(offset < 0 ? -EINVAL : read_at(descriptor, bytes, size, offset));
+}
+REPLACES_ALSO(pread, pread64);
+
+REPLACES_UNDECLARED(ssize_t, __read_chk, (int descriptor, void *bytes, size_t size, size_t room)) {
+    require_room(size, room, "read() is given a size beyond its buffer");
+    return read(descriptor, bytes, size);
+}
+
+REPLACES_UNDECLARED(ssize_t, __pread_chk,
+                    (int descriptor, void *bytes, size_t size, off_t offset, size_t room)) {
+    require_room(size, room, "pread() is given a size beyond its buffer");
+    return pread(descriptor, bytes, size, offset);
+}
+REPLACES_ALSO(__pread_chk, __pread64_chk);
+
+/* ---- writes ---- */
+
+/* `flags` adds O_APPEND or O_DSYNC to those of the description. As on Linux, O_APPEND overrides the
+ * offset of pwrite(). */
+static long write_at(int descriptor, const void *bytes, size_t size, off_t offset, int flags) {
+    struct description *d = description_of(descriptor);
+    if (d == NULL || !description_is_writable(d)) return -EBADF;
+    if (descriptor == STDERR_FILENO) runtime_note_error_output(bytes, size);
+    if (d->kind != DESCRIPTION_FILE) return device_write(d->kind, bytes, size);
+    flags |= d->flags;
+    uint64_t start = offset == AT_OWN_OFFSET ? d->offset : (uint64_t)offset;
+    if (flags & O_APPEND) start = (uint64_t)runtime_host->size(runtime_host, d->file);
+    const long written = runtime_host->pwrite(runtime_host, d->file, bytes, size, start);
+    if (written <= 0) return written;
+    if (offset == AT_OWN_OFFSET) d->offset = start + (uint64_t)written;
+    mappings_show_write(d, bytes, (size_t)written, start);
+    /* O_SYNC includes the bit of O_DSYNC. */
+    const int error = flags & O_DSYNC ? runtime_host->sync(runtime_host, d->file) : 0;
+    return error < 0 ? error : written;
+}
+
+REPLACES ssize_t write(int descriptor, const void *bytes, size_t size) {
+    return long_result(write_at(descriptor, bytes, size, AT_OWN_OFFSET, 0));
+}
+
+REPLACES ssize_t pwrite(int descriptor, const void *bytes, size_t size, off_t offset) {
+    return long_result(offset < 0 ? -EINVAL : write_at(descriptor, bytes, size, offset, 0));
+}
+REPLACES_ALSO(pwrite, pwrite64);
+
+/* ---- vectors: each is one call of the host, so that a crash cannot come between its parts ---- */
+
+/* Allocates a buffer for all parts, and returns its size. */
+static long allocate_for(const struct iovec *parts, int count, char **out) {
+    if (count < 0 || count > IOV_MAX) return -EINVAL;
+    long size = 0;
+    for (int i = 0; i < count; i++)
+        if (__builtin_add_overflow(size, parts[i].iov_len, &size)) return -EINVAL;
+    *out = malloc((size_t)size + 1);
+    return *out != NULL ? size : -ENOMEM;
+}
+
+REPLACES ssize_t preadv2(int descriptor, const struct iovec *parts, int count, off_t offset,
+                         int flags) {
+    (void)flags; /* A read never waits. */
+    char *buffer;
+    const long size = offset < AT_OWN_OFFSET ? -EINVAL : allocate_for(parts, count, &buffer);
+    if (size < 0) return long_result(size);
+    const long result = read_at(descriptor, buffer, (size_t)size, offset);
+    for (long done = 0; done < result; done += (long)parts++->iov_len) {
+        const size_t rest = (size_t)(result - done);
+        memcpy(parts->iov_base, buffer + done, rest < parts->iov_len ? rest : parts->iov_len);
+    }
+    free(buffer);
+    return long_result(result);
+}
+REPLACES_ALSO(preadv2, preadv64v2);
+
+REPLACES ssize_t preadv(int descriptor, const struct iovec *parts, int count, off_t offset) {
+    return offset < 0 ? long_result(-EINVAL) : preadv2(descriptor, parts, count, offset, 0);
+}
+REPLACES_ALSO(preadv, preadv64);
+
+REPLACES ssize_t readv(int descriptor, const struct iovec *parts, int count) {
+    return preadv2(descriptor, parts, count, AT_OWN_OFFSET, 0);
+}
+
+REPLACES ssize_t pwritev2(int descriptor, const struct iovec *parts, int count, off_t offset,
+                          int flags) {
+    if (flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND)) return long_result(-EOPNOTSUPP);
+    char *buffer;
+    const long size = offset < AT_OWN_OFFSET ? -EINVAL : allocate_for(parts, count, &buffer);
+    if (size < 0) return long_result(size);
+    char *end = buffer;
+    for (int i = 0; i < count; i++) end = mempcpy(end, parts[i].iov_base, parts[i].iov_len);
+    const int open_flags =
+        (flags & (RWF_DSYNC | RWF_SYNC) ? O_DSYNC : 0) | (flags & RWF_APPEND ? O_APPEND : 0);
+    const long result = write_at(descriptor, buffer, (size_t)size, offset, open_flags);
+    free(buffer);
+    return long_result(result);
+}
+REPLACES_ALSO(pwritev2, pwritev64v2);
+
+REPLACES ssize_t pwritev(int descriptor, const struct iovec *parts, int count, off_t offset) {
+    return offset < 0 ? long_result(-EINVAL) : pwritev2(descriptor, parts, count, offset, 0);
+}
+REPLACES_ALSO(pwritev, pwritev64);
+
+REPLACES ssize_t writev(int descriptor, const struct iovec *parts, int count) {
+    return pwritev2(descriptor, parts, count, AT_OWN_OFFSET, 0);
+}
+
+/* ---- offsets ---- */
+
+/* Holes are not reported, which POSIX allows: the only one is at the end of the file. */
+static long seek_target(const struct description *d, off_t offset, int whence) {
+    const long size = d->kind == DESCRIPTION_FILE ? runtime_host->size(runtime_host, d->file) : 0;
+    if (whence == SEEK_DATA || whence == SEEK_HOLE) {
+        if (offset < 0 || offset >= size) return -ENXIO;
+        return whence == SEEK_DATA ? offset : size;
+    }
+    if (whence != SEEK_SET && whence != SEEK_CUR && whence != SEEK_END) return -EINVAL;
+    const long base = whence == SEEK_SET ? 0 : whence == SEEK_CUR ? (long)d->offset : size;
+    long target;
+    return __builtin_add_overflow(base, offset, &target) || target < 0 ? -EINVAL : target;
+}
+
+REPLACES off_t lseek(int descriptor, off_t offset, int whence) {
+    struct description *d = description_of(descriptor);
+    if (d == NULL) return long_result(-EBADF);
+    if (d->kind == DESCRIPTION_LOG) return long_result(-ESPIPE);
+    const long target = seek_target(d, offset, whence);
+    if (target >= 0) d->offset = (uint64_t)target;
+    return long_result(target);
+}
+REPLACES_ALSO(lseek, lseek64);
+
+/* ---- copies ---- */
+
+REPLACES ssize_t copy_file_range(int source, off64_t *source_offset, int target,
+                                 off64_t *target_offset, size_t size, unsigned flags) {
+    enum { COPY_MAX = 1 << 20 }; /* Callers must expect a short count. */
+    const off_t start = source_offset != NULL ? *source_offset : lseek(source, 0, SEEK_CUR);
+    if (start < 0 && source_offset == NULL) return -1;
+    if (flags != 0 || start < 0 || (target_offset != NULL && *target_offset < 0))
+        return long_result(-EINVAL);
+    if (size > COPY_MAX) size = COPY_MAX;
+    char *buffer = malloc(size + 1);
+    long result = buffer != NULL ? read_at(source, buffer, size, start) : -ENOMEM;
+    const off_t offset = target_offset != NULL ? *target_offset : AT_OWN_OFFSET;
+    if (result >= 0) result = write_at(target, buffer, (size_t)result, offset, 0);
+    free(buffer);
+    if (result < 0) return long_result(result);
+    if (source_offset != NULL) *source_offset += result;
+    else lseek(source, start + result, SEEK_SET);
+    if (target_offset != NULL) *target_offset += result;
+    return result;
+}
+
+REPLACES ssize_t sendfile(int target, int source, off_t *offset, size_t size) {
+    return copy_file_range(source, offset, target, NULL, size, 0);
+}
+REPLACES_ALSO(sendfile, sendfile64);
+
+/* ---- sizes ---- */
+
+REPLACES int ftruncate(int descriptor, off_t size) {
+    const struct description *d = description_of(descriptor);
+    if (d == NULL) return int_result(-EBADF);
+    if (size < 0 || d->kind != DESCRIPTION_FILE || !description_is_writable(d))
+        return int_result(-EINVAL);
+    const long old_size = runtime_host->size(runtime_host, d->file);
+    const int error = runtime_host->truncate(runtime_host, d->file, (uint64_t)size);
+    if (error == 0 && size < old_size) mappings_show_truncation(d, (uint64_t)size);
+    return int_result(error);
+}
+REPLACES_ALSO(ftruncate, ftruncate64);
+
+REPLACES int truncate(const char *name, off_t size) {
+    const int descriptor = open(name, O_WRONLY);
+    if (descriptor < 0) return -1;
+    const int result = ftruncate(descriptor, size);
+    close(descriptor);
+    return result;
+}
+REPLACES_ALSO(truncate, truncate64);
+
+/* The simulated disk reserves no space beyond the end of a file. Like many file systems, it refuses
+ * the modes that punch holes or move data. */
+static int allocate(int descriptor, int mode, off_t offset, off_t size) {
+    const struct description *d = description_of(descriptor);
+    if (d != NULL && (offset < 0 || size <= 0)) return -EINVAL;
+    if (d == NULL || !description_is_writable(d)) return -EBADF;
+    if (d->kind != DESCRIPTION_FILE) return -ENODEV;
+    if (mode != 0) return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
+    return runtime_host->allocate(runtime_host, d->file, (uint64_t)offset + (uint64_t)size);
+}
+
+REPLACES int fallocate(int descriptor, int mode, off_t offset, off_t size) {
+    return int_result(allocate(descriptor, mode, offset, size));
+}
+REPLACES_ALSO(fallocate, fallocate64);
+
+REPLACES int posix_fallocate(int descriptor, off_t offset, off_t size) {
+    return -allocate(descriptor, 0, offset, size);
+}
+REPLACES_ALSO(posix_fallocate, posix_fallocate64);
+
+/* ---- syncs ---- */
+
+static int sync_description(const struct description *d) {
+    if (d == NULL || (d->flags & O_PATH)) return -EBADF;
+    if (d->kind == DESCRIPTION_DIRECTORY) {
+        const struct anchor *a = d->anchor;
+        return a->is_removed ? 0 : runtime_host->sync_directory(runtime_host, a->path.text);
+    }
+    if (d->kind != DESCRIPTION_FILE) return -EINVAL;
+    const int error = mappings_write_back(d);
+    return error < 0 ? error : runtime_host->sync(runtime_host, d->file);
+}
+
+/* fdatasync() differs only in the times of a file, which are not simulated. */
+REPLACES int fsync(int descriptor) {
+    return int_result(sync_description(description_of(descriptor)));
+}
+REPLACES_ALSO(fsync, fdatasync);
+
+/* ---- hints ---- */
+
+REPLACES int posix_fadvise(int descriptor, off_t offset, off_t size, int advice) {
+    (void)offset, (void)size, (void)advice;
+    return description_of(descriptor) != NULL ? 0 : EBADF;
+}
+REPLACES_ALSO(posix_fadvise, posix_fadvise64);
+
+REPLACES ssize_t readahead(int descriptor, off64_t offset, size_t size) {
+    return long_result(-posix_fadvise(descriptor, offset, (off_t)size, POSIX_FADV_WILLNEED));
+}
+
+/* It flushes neither metadata nor the cache of the disk, so it makes nothing durable. */
+REPLACES int sync_file_range(int descriptor, off64_t offset, off64_t size, unsigned flags) {
+    (void)offset, (void)size, (void)flags;
+    return int_result(description_of(descriptor) != NULL ? 0 : -EBADF);
+}

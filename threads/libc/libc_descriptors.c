@@ -1,0 +1,221 @@
+/* libc_descriptors.c - the table of descriptors, and the calls that work on any of them. */
+#include "libc_descriptors.h"
+
+#include "libc_locks.h"
+#include "libc_result.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
+#include <sys/select.h>
+#include <time.h>
+#include <unistd.h>
+
+/* The table is a sorted list, because an array among the globals would be copied whenever another
+ * node runs. */
+struct descriptor {
+    int number;
+    bool is_close_on_exec; /* It is only reported. */
+    struct description *description;
+    struct descriptor *next;
+};
+static struct descriptor *descriptors;
+
+/* ---- descriptions ---- */
+
+bool description_is_readable(const struct description *d) {
+    return (d->flags & O_ACCMODE) != O_WRONLY;
+}
+
+bool description_is_writable(const struct description *d) {
+    return (d->flags & O_ACCMODE) != O_RDONLY;
+}
+
+static void close_contents(const struct description *d) {
+    if (d->kind == DESCRIPTION_FILE) runtime_host->close(runtime_host, d->file);
+    if (d->kind == DESCRIPTION_DIRECTORY) anchor_free(d->anchor);
+    free(d->listing);
+}
+
+void description_hold(struct description *d) { d->references++; }
+
+void description_release(struct description *d) {
+    if (--d->references > 0) return;
+    locks_release_description(d);
+    close_contents(d);
+    free(d);
+}
+
+/* ---- the table ---- */
+
+/* The link to the first descriptor that has at least this number. */
+static struct descriptor **search(int number) {
+    struct descriptor **link = &descriptors;
+    while (*link != NULL && (*link)->number < number) link = &(*link)->next;
+    return link;
+}
+
+static struct descriptor *find(int number) {
+    struct descriptor *found = *search(number);
+    return found != NULL && found->number == number ? found : NULL;
+}
+
+struct description *description_of(int descriptor) {
+    const struct descriptor *found = find(descriptor);
+    return found != NULL ? found->description : NULL;
+}
+
+/* Gives the description the first free number from `number` on. */
+static int add(struct description *d, int number, bool is_close_on_exec) {
+    struct descriptor **link = search(number);
+    for (; *link != NULL && (*link)->number == number; number++) link = &(*link)->next;
+    if (number >= DESCRIPTOR_LIMIT) return -EMFILE;
+    struct descriptor *added = malloc(sizeof *added);
+    if (added == NULL) return -ENOMEM;
+    *added = (struct descriptor){number, is_close_on_exec, d, *link};
+    *link = added;
+    description_hold(d);
+    return number;
+}
+
+static int add_new(struct description contents, int first, bool is_close_on_exec) {
+    struct description *d = malloc(sizeof *d);
+    if (d == NULL) {
+        close_contents(&contents);
+        return -ENOMEM;
+    }
+    *d = contents;
+    d->references = 1;
+    const int number = add(d, first, is_close_on_exec);
+    description_release(d);
+    return number;
+}
+
+int descriptor_open(struct description contents, bool is_close_on_exec) {
+    return add_new(contents, DESCRIPTOR_FIRST, is_close_on_exec);
+}
+
+__attribute__((constructor)) static void open_standard_descriptors(void) {
+    const struct description input = {.kind = DESCRIPTION_NULL, .flags = O_RDONLY};
+    const struct description output = {.kind = DESCRIPTION_LOG, .flags = O_WRONLY};
+    add_new(input, STDIN_FILENO, false);
+    add_new(output, STDOUT_FILENO, false);
+    add_new(output, STDERR_FILENO, false);
+}
+
+static int remove_descriptor(int number) {
+    struct descriptor **link = search(number), *removed = *link;
+    if (removed == NULL || removed->number != number) return -EBADF;
+    *link = removed->next;
+    locks_release_process(removed->description);
+    description_release(removed->description);
+    free(removed);
+    return 0;
+}
+
+REPLACES int close(int descriptor) { return int_result(remove_descriptor(descriptor)); }
+
+REPLACES int dup(int descriptor) { return fcntl(descriptor, F_DUPFD, 0); }
+
+REPLACES int dup3(int source, int target, int flags) {
+    struct description *d = description_of(source);
+    if (source == target || (flags & ~O_CLOEXEC) != 0) return int_result(-EINVAL);
+    if (d == NULL || target < 0 || target >= DESCRIPTOR_LIMIT) return int_result(-EBADF);
+    remove_descriptor(target);
+    return int_result(add(d, target, flags != 0));
+}
+
+REPLACES int dup2(int source, int target) {
+    if (source != target) return dup3(source, target, 0);
+    return int_result(find(source) != NULL ? source : -EBADF);
+}
+
+/* ---- control ---- */
+
+static int control(struct descriptor *descriptor, int command, void *argument) {
+    const int changeable = O_APPEND | O_NONBLOCK | O_DIRECT | O_NOATIME;
+    struct description *d = descriptor->description;
+    const int value = (int)(intptr_t)argument;
+    switch (command) {
+    case F_DUPFD:
+    case F_DUPFD_CLOEXEC:
+        if (value < 0 || value >= DESCRIPTOR_LIMIT) return -EINVAL;
+        return add(d, value > DESCRIPTOR_FIRST ? value : DESCRIPTOR_FIRST, command != F_DUPFD);
+    case F_GETFD: return descriptor->is_close_on_exec ? FD_CLOEXEC : 0;
+    case F_SETFD: descriptor->is_close_on_exec = (value & FD_CLOEXEC) != 0; return 0;
+    case F_GETFL: return d->flags;
+    case F_SETFL: d->flags = (d->flags & ~changeable) | (value & changeable); return 0;
+    case F_GETLK:
+    case F_SETLK:
+    case F_SETLKW:
+    case F_OFD_GETLK:
+    case F_OFD_SETLK:
+    case F_OFD_SETLKW: return locks_control(d, command, argument);
+    default: return -EINVAL; /* As on a kernel that is older than the command. */
+    }
+}
+
+REPLACES int fcntl(int descriptor, int command, ...) {
+    va_list arguments;
+    va_start(arguments, command);
+    void *argument = va_arg(arguments, void *);
+    va_end(arguments);
+    struct descriptor *found = find(descriptor);
+    return int_result(found != NULL ? control(found, command, argument) : -EBADF);
+}
+REPLACES_ALSO(fcntl, fcntl64);
+
+/* The file system has no requests of its own, such as FICLONE, and no device is a terminal. */
+REPLACES int ioctl(int descriptor, unsigned long request, ...) {
+    const struct description *d = description_of(descriptor);
+    if (d == NULL) return int_result(-EBADF);
+    if (request == FIOCLEX) return fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+    if (request != FIONREAD || d->kind != DESCRIPTION_FILE) return int_result(-ENOTTY);
+    va_list arguments;
+    va_start(arguments, request);
+    *va_arg(arguments, int *) = (int)(runtime_host->size(runtime_host, d->file) - (long)d->offset);
+    va_end(arguments);
+    return 0;
+}
+
+REPLACES int isatty(int descriptor) {
+    errno = find(descriptor) != NULL ? ENOTTY : EBADF;
+    return 0;
+}
+
+/* ---- readiness: every descriptor is always ready, so a call that finds none only sleeps ---- */
+
+static int sleep_for(const struct timespec *timeout) {
+    return timeout != NULL ? nanosleep(timeout, NULL) : pause();
+}
+
+REPLACES int poll(struct pollfd *items, nfds_t count, int timeout_ms) {
+    int ready = 0;
+    for (struct pollfd *item = items; item < items + count; item++) {
+        if (item->fd < 0) item->revents = 0;
+        else if (find(item->fd) == NULL) item->revents = POLLNVAL;
+        else item->revents = (short)(item->events & (POLLIN | POLLOUT | POLLRDNORM | POLLWRNORM));
+        ready += item->revents != 0;
+    }
+    if (ready > 0 || timeout_ms == 0) return ready;
+    const struct timespec timeout = {timeout_ms / 1000, timeout_ms % 1000 * 1000000L};
+    return sleep_for(timeout_ms > 0 ? &timeout : NULL);
+}
+
+REPLACES_UNDECLARED(int, __poll_chk,
+                    (struct pollfd * items, nfds_t count, int timeout_ms, size_t room)) {
+    require_room(count, room / sizeof *items, "poll() is given a count beyond its array");
+    return poll(items, count, timeout_ms);
+}
+
+REPLACES int select(int count, fd_set *reads, fd_set *writes, fd_set *errors,
+                    struct timeval *timeout) {
+    if (count > 0 && (reads != NULL || writes != NULL || errors != NULL))
+        runtime_unsupported("select", "it can only sleep, without descriptors");
+    if (timeout == NULL) return sleep_for(NULL);
+    const struct timespec duration = {timeout->tv_sec + timeout->tv_usec / 1000000,
+                                      timeout->tv_usec % 1000000 * 1000};
+    *timeout = (struct timeval){0};
+    return sleep_for(&duration);
+}

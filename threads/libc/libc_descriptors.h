@@ -1,0 +1,49 @@
+/* libc_descriptors.h - file descriptors, as in POSIX.
+ *
+ *     descriptor 512 --+
+ *     descriptor 513 --+--> description (flags, offset, locks) --> a file of host.h, a directory
+ *     a mapping -------+                                           or a device
+ */
+#ifndef LIBC_DESCRIPTORS_H
+#define LIBC_DESCRIPTORS_H
+
+#include "libc_paths.h"
+
+enum {
+    /* New descriptors start above those of raftsim. If one reaches the real kernel in spite of all
+     * checks, it gets EBADF there. */
+    DESCRIPTOR_FIRST = 512,
+    DESCRIPTOR_LIMIT = 1024 /* FD_SETSIZE */
+};
+
+enum description_kind {
+    DESCRIPTION_FILE,
+    DESCRIPTION_DIRECTORY,
+    DESCRIPTION_NULL,
+    DESCRIPTION_ZERO,
+    DESCRIPTION_RANDOM,
+    DESCRIPTION_LOG /* Standard output and standard error. */
+};
+
+struct description {
+    enum description_kind kind;
+    int flags; /* Those of open() that F_GETFL reports. */
+    uint32_t references;
+    uint64_t id;             /* host_stat.id; 0 for a device. */
+    uint64_t offset;         /* In a directory, it counts entries. */
+    int file;                /* DESCRIPTION_FILE */
+    struct anchor *anchor;   /* DESCRIPTION_DIRECTORY */
+    struct listing *listing; /* Its entries, once they are read; free() releases them. */
+};
+
+/* Returns the descriptor of a copy of `contents`. After a failure, it closes what that refers to. */
+int descriptor_open(struct description contents, bool is_close_on_exec);
+/* NULL: it is not open. Another thread may close it, so hold it across a call that blocks. */
+struct description *description_of(int descriptor);
+void description_hold(struct description *);
+void description_release(struct description *);
+
+bool description_is_readable(const struct description *);
+bool description_is_writable(const struct description *);
+
+#endif

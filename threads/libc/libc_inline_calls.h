@@ -1,0 +1,20 @@
+/* libc_inline_calls.h - reports system calls that no import reveals: those in the code of the node,
+ * such as rustix makes, and those inside the C library (sim/os/system_call_trap.h). */
+#ifndef LIBC_INLINE_CALLS_H
+#define LIBC_INLINE_CALLS_H
+
+#include "runtime_services.h"
+
+/* The trap is on while a thread runs, except in calls of the host and of kernel_call(). Returns the
+ * previous state. */
+static inline bool inline_calls_trap(bool is_on) {
+    if (runtime_services == NULL) return false;
+    const bool was_on = *runtime_services->traps_system_calls != 0;
+    *runtime_services->traps_system_calls = (char)is_on;
+    return was_on;
+}
+
+/* Handles the SIGSYS of a thread. Returns only if the system call may be carried out. */
+void inline_calls_check(const siginfo_t *);
+
+#endif

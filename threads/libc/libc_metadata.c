@@ -1,0 +1,225 @@
+/* libc_metadata.c - stat() and its relatives. The simulated disk has no owners, permissions or times,
+ * so all files report the same ones, and changes of them have no effect. */
+#include "libc_descriptors.h"
+#include "libc_devices.h"
+#include "libc_identity.h"
+#include "libc_result.h"
+
+#include <fcntl.h>
+#include <linux/magic.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <sys/sysmacros.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+enum { BLOCK = 4096, DISK_BLOCKS = 1 << 24 /* 64 GiB */, NAMES_MAX = 1024 };
+
+/* ---- files ---- */
+
+static struct stat from_host(const struct host_stat *status) {
+    return (struct stat){.st_dev = makedev(8, 0),
+                         .st_ino = status->id,
+                         .st_mode = status->is_directory ? S_IFDIR | 0755 : S_IFREG | 0644,
+                         .st_nlink = status->links,
+                         .st_uid = IDENTITY_USER,
+                         .st_gid = IDENTITY_USER,
+                         .st_size = (off_t)status->size,
+                         .st_blksize = BLOCK,
+                         .st_blocks =
+                             (blkcnt_t)((status->size + BLOCK - 1) / BLOCK * (BLOCK / 512))};
+}
+
+static struct stat of_device(enum description_kind kind) {
+    return (struct stat){
+        .st_ino = (ino_t)kind, .st_mode = S_IFCHR | 0666, .st_nlink = 1, .st_blksize = BLOCK};
+}
+
+static int stat_descriptor(int descriptor, struct stat *out) {
+    const struct description *d = description_of(descriptor);
+    if (d == NULL) return -EBADF;
+    struct host_stat status = {.id = d->id, .is_directory = true};
+    int error = 0;
+    if (d->kind == DESCRIPTION_DIRECTORY) status.links = d->anchor->is_removed ? 0 : 1;
+    if (d->kind == DESCRIPTION_FILE) error = runtime_host->fstat(runtime_host, d->file, &status);
+    if (error == 0) *out = d->id != 0 ? from_host(&status) : of_device(d->kind);
+    return error;
+}
+
+static int stat_name(int directory, const char *name, struct stat *out) {
+    struct path path;
+    int error = path_resolve(directory, name, &path);
+    if (error < 0) return error;
+    enum description_kind device;
+    struct host_stat status;
+    if (device_find(&path, &device)) *out = of_device(device);
+    else if ((error = path_stat(&path, &status)) == 0) *out = from_host(&status);
+    return error;
+}
+
+/* Rust's std asks whether statx() exists by passing NULL, although glibc declares `name` nonnull. */
+static int stat_at(int directory, const char *volatile name, int flags, struct stat *out) {
+    if (!(flags & AT_EMPTY_PATH) || (name != NULL && name[0] != '\0'))
+        return stat_name(directory, name, out);
+    return directory == AT_FDCWD ? stat_name(directory, ".", out) : stat_descriptor(directory, out);
+}
+
+REPLACES int fstatat(int directory, const char *name, struct stat *out, int flags) {
+    return int_result(stat_at(directory, name, flags, out));
+}
+REPLACES_ALSO(fstatat, fstatat64);
+
+REPLACES int stat(const char *name, struct stat *out) { return fstatat(AT_FDCWD, name, out, 0); }
+REPLACES_ALSO(stat, stat64);
+REPLACES_ALSO(stat, lstat);
+REPLACES_ALSO(stat, lstat64);
+
+REPLACES int fstat(int descriptor, struct stat *out) {
+    return int_result(stat_descriptor(descriptor, out));
+}
+REPLACES_ALSO(fstat, fstat64);
+
+REPLACES int statx(int directory, const char *name, int flags, unsigned mask, struct statx *out) {
+    (void)mask;
+    struct stat status;
+    const int error = stat_at(directory, name, flags, &status);
+    if (error < 0) return int_result(error);
+    *out = (struct statx){.stx_mask = STATX_BASIC_STATS,
+                          .stx_blksize = BLOCK,
+                          .stx_nlink = (uint32_t)status.st_nlink,
+                          .stx_uid = status.st_uid,
+                          .stx_gid = status.st_gid,
+                          .stx_mode = (uint16_t)status.st_mode,
+                          .stx_ino = status.st_ino,
+                          .stx_size = (uint64_t)status.st_size,
+                          .stx_blocks = (uint64_t)status.st_blocks,
+                          .stx_dev_major = major(status.st_dev)};
+    return 0;
+}
+
+/* Libraries that were built for glibc before 2.33 call these three. */
+REPLACES_UNDECLARED(int, __fxstatat,
+                    (int version, int directory, const char *name, struct stat *out, int flags)) {
+    (void)version;
+    return fstatat(directory, name, out, flags);
+}
+REPLACES_ALSO(__fxstatat, __fxstatat64);
+
+REPLACES_UNDECLARED(int, __xstat, (int version, const char *name, struct stat *out)) {
+    (void)version;
+    return stat(name, out);
+}
+REPLACES_ALSO(__xstat, __xstat64);
+REPLACES_ALSO(__xstat, __lxstat);
+REPLACES_ALSO(__xstat, __lxstat64);
+
+REPLACES_UNDECLARED(int, __fxstat, (int version, int descriptor, struct stat *out)) {
+    (void)version;
+    return fstat(descriptor, out);
+}
+REPLACES_ALSO(__fxstat, __fxstat64);
+
+REPLACES int faccessat(int directory, const char *name, int mode, int flags) {
+    struct stat status;
+    const int error = stat_at(directory, name, flags, &status);
+    return int_result(error == 0 && (mode & X_OK) && !S_ISDIR(status.st_mode) ? -EACCES : error);
+}
+
+REPLACES int access(const char *name, int mode) { return faccessat(AT_FDCWD, name, mode, 0); }
+REPLACES_ALSO(access, eaccess);
+REPLACES_ALSO(access, euidaccess);
+
+/* ---- calls that only check that their file exists; aliases ignore further arguments ---- */
+
+REPLACES int chmod(const char *name, mode_t mode) {
+    (void)mode;
+    return access(name, F_OK);
+}
+REPLACES_ALSO(chmod, chown);
+REPLACES_ALSO(chmod, lchown);
+REPLACES_ALSO(chmod, utime);
+REPLACES_ALSO(chmod, utimes);
+
+REPLACES int fchmod(int descriptor, mode_t mode) {
+    (void)mode;
+    return int_result(description_of(descriptor) != NULL ? 0 : -EBADF);
+}
+REPLACES_ALSO(fchmod, fchown);
+REPLACES_ALSO(fchmod, futimens);
+REPLACES_ALSO(fchmod, futimes);
+
+REPLACES int fchmodat(int directory, const char *name, mode_t mode, int flags) {
+    (void)mode, (void)flags;
+    return faccessat(directory, name, F_OK, 0);
+}
+REPLACES_ALSO(fchmodat, fchownat);
+REPLACES_ALSO(fchmodat, utimensat);
+
+REPLACES mode_t umask(mode_t mask) {
+    static mode_t current = 022;
+    const mode_t previous = current;
+    current = mask & 0777;
+    return previous;
+}
+
+/* No name is a symbolic link. */
+REPLACES ssize_t readlinkat(int directory, const char *name, char *out, size_t size) {
+    (void)out, (void)size;
+    return faccessat(directory, name, F_OK, 0) < 0 ? -1 : long_result(-EINVAL);
+}
+REPLACES_ALSO(readlinkat, __readlinkat_chk);
+
+REPLACES ssize_t readlink(const char *name, char *out, size_t size) {
+    return readlinkat(AT_FDCWD, name, out, size);
+}
+REPLACES_ALSO(readlink, __readlink_chk);
+
+/* ---- the file system: it claims to be a large, empty ext4, so that no store refuses to start ---- */
+
+static const struct statfs file_system = {.f_type = EXT4_SUPER_MAGIC,
+                                          .f_bsize = BLOCK,
+                                          .f_frsize = BLOCK,
+                                          .f_blocks = DISK_BLOCKS,
+                                          .f_bfree = DISK_BLOCKS,
+                                          .f_bavail = DISK_BLOCKS,
+                                          .f_files = NAMES_MAX,
+                                          .f_ffree = NAMES_MAX,
+                                          .f_namelen = PATH_LENGTH_MAX};
+static const struct statvfs posix_file_system = {.f_bsize = BLOCK,
+                                                 .f_frsize = BLOCK,
+                                                 .f_blocks = DISK_BLOCKS,
+                                                 .f_bfree = DISK_BLOCKS,
+                                                 .f_bavail = DISK_BLOCKS,
+                                                 .f_files = NAMES_MAX,
+                                                 .f_ffree = NAMES_MAX,
+                                                 .f_favail = NAMES_MAX,
+                                                 .f_namemax = PATH_LENGTH_MAX};
+
+REPLACES int statfs(const char *name, struct statfs *out) {
+    *out = file_system;
+    return access(name, F_OK);
+}
+REPLACES_ALSO(statfs, statfs64);
+
+REPLACES int fstatfs(int descriptor, struct statfs *out) {
+    *out = file_system;
+    return faccessat(descriptor, "", F_OK, AT_EMPTY_PATH);
+}
+REPLACES_ALSO(fstatfs, fstatfs64);
+
+REPLACES int statvfs(const char *name, struct statvfs *out) {
+    *out = posix_file_system;
+    return access(name, F_OK);
+}
+REPLACES_ALSO(statvfs, statvfs64);
+
+REPLACES int fstatvfs(int descriptor, struct statvfs *out) {
+    *out = posix_file_system;
+    return faccessat(descriptor, "", F_OK, AT_EMPTY_PATH);
+}
+REPLACES_ALSO(fstatvfs, fstatvfs64);
+
+REPLACES long pathconf(const char *name, int limit) {
+    if (access(name, F_OK) < 0) return -1;
+    return limit == _PC_NAME_MAX || limit == _PC_PATH_MAX ? PATH_LENGTH_MAX : long_result(-EINVAL);
+}
