@@ -7,7 +7,7 @@ reproduces "$node" "$here"/findings/*.scn
 known_bugs 43 C12 D01 S02
 "$raftsim" replay "$here/pre-vote-after-vote.scn" --node "$node" # This legal run must give no finding.
 expect 1 'violation monotonic' replay "$here/heartbeat-restores-vote.scn" --node "$node" --expect pass # No other check may report it first.
-"$raftsim" replay "$here/findings/1.1.0/lease-by-non-voter.scn" --node "$node" --expect pass # It is fixed in the pinned version.
+"$raftsim" replay "$here"/findings/1.1.*/ --node "$node" --expect pass # They are fixed in the pinned version.
 
 # digest OPTION... - prints the digest of a campaign that passes.
 digest() {
