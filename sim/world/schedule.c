@@ -64,14 +64,20 @@ static uint64_t election_us(struct cluster *c, node_id id) {
     return config->election_us_min + offset;
 }
 
+/* A shorter timer is only a tick. The tasks of a node share one timer, so after the timeout of a call
+ * it shows only the rest of the election timeout. */
+static bool may_be_election(const struct cluster *c, node_id id, uint64_t own_us) {
+    bool may_be_rest = node_has_tasks(c->impl) && cluster_view(c, id)->role == NODE_CANDIDATE;
+    return own_us >= c->config.election_us_min / (may_be_rest ? 2 : 1);
+}
+
 void schedule_timer(struct cluster *c, node_id id, enum node_timer timer, uint64_t own_us) {
     assert(timer == NODE_TIMER_ELECTION || timer == NODE_TIMER_HEARTBEAT);
     uint64_t length_us = own_us;
     if (own_us == 0 && timer == NODE_TIMER_HEARTBEAT) length_us = c->config.heartbeat_us;
     else if (own_us == 0) length_us = election_us(c, id);
-    else if (c->is_liveness_phase && timer == NODE_TIMER_ELECTION &&
-             own_us >= c->config.election_us_min)
-        length_us += scatter(c, id, widening_us(c) + 1); /* A shorter timer is only a tick. */
+    else if (c->is_liveness_phase && timer == NODE_TIMER_ELECTION && may_be_election(c, id, own_us))
+        length_us += scatter(c, id, widening_us(c) + 1);
     c->processes[id].timer = timer;
     c->processes[id].timer_us = own_us;
     length_us = length_us * (uint64_t)(PER_MILLE + c->clocks[id].slowness) / PER_MILLE;
