@@ -1,0 +1,19 @@
+#!/bin/sh
+# threads_template.sh RAFTSIM - the project of `new-node cpp --threads` builds, passes, conforms and is deterministic, and its test
+# finds a missing sync. threads_template_full.sh has the campaigns.
+# shellcheck source=tests/threads/lib.sh
+. "$(dirname "$0")/lib.sh"
+require c++ make
+
+exits 0 new-node cpp --threads project
+cd project || exit 1
+export RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..30 CXXFLAGS='-O0 -Wall -Wextra -Werror'
+command_exits 0 make test
+exits 0 check-node ./libnode.so
+exits 0 replay --node ./libnode.so "$root/scenarios/liveness/narrow-timeouts.scn"
+exits 0 run --node ./libnode.so --seeds 1..10 --check-determinism
+
+edit "$root/sdk/cpp/threads/template/journal.hpp" journal.hpp '/fdatasync/d'
+command_exits 2 make test
+prints 'violation '
+finish

@@ -1,0 +1,54 @@
+#!/bin/sh
+# threads_template_full.sh RAFTSIM [SEEDS] - the project of `new-node cpp --threads` passes a long campaign, has the same runs however
+# it is linked, and shows each of three usual mistakes within a minute, as a short scenario.
+# suite: full
+# shellcheck source=tests/threads/lib.sh
+. "$(dirname "$0")/lib.sh"
+require c++ make
+template=$root/sdk/cpp/threads/template
+
+exits 0 new-node cpp --threads project
+cd project || exit 1
+
+# ---- the correct node ----
+
+command_exits 0 make LDFLAGS=
+mv libnode.so shared.so
+command_exits 0 make
+expect_json 0 'summary.runs == 1000' run --node ./libnode.so --seeds 1..1000 --check-determinism -j 2
+same="summary.digest == \"$(query summary.digest)\""
+expect_json 0 "$same" run --node ./shared.so --seeds 1..1000 -j 1
+exits 0 replay --node ./libnode.so "$root/scenarios"
+exits 0 run --node ./libnode.so --seeds "1001..${2:-20000}" --warnings-as-errors
+
+# ---- mistakes ----
+
+# finds FILE CHECKS SCRIPT... - with that edit, the first finding is of one of the checks, and its scenario fails only with the edit.
+finds() {
+    file=$1 checks=$2
+    shift 2
+    edit "$template/$file" "$file" "$@"
+    command_exits 0 make CXXFLAGS=-O1
+    rm -rf raftsim-out
+    began=$(date +%s)
+    expect_json 1 "finding.signature | test(\"^($checks)\")" run --node ./libnode.so --time 60s -j 1
+    [ $(($(date +%s) - began)) -le 60 ] || fail "$checks: takes more than a minute"
+    scenario=$(echo raftsim-out/*.scn)
+    length=$(grep -cvE '^(#|$|title |reference |node |cluster |mode |set |seed |checks )' "$scenario")
+    [ "$length" -le 40 ] || fail "$checks: the scenario has $length statements"
+    echo "$(query finding.signature): $(($(date +%s) - began)) s, $length statements"
+    exits 0 replay --node ./libnode.so "$scenario"
+    exits 1 replay --node ./shared.so "$scenario"
+    cp "$template/$file" .
+}
+
+finds journal.hpp 'election-safety|commit-quorum' '/fdatasync/d'
+
+# A second mutex guards the state machine. compact() takes it before the first one, and commit_to() after it.
+finds node.cpp 'panic/panicked/deadlock' 's/^    mutable std::mutex mutex_/&, machine_mutex_/' \
+    's/^    void compact() override {/& const std::lock_guard machine(machine_mutex_);/' \
+    's/^    void commit_to(uint64_t index) {/& const std::lock_guard machine(machine_mutex_);/'
+
+# propose() checks the role before it takes the mutex.
+finds node.cpp 'log-matching|committed-durability|state-machine-safety' '/^    void propose(/{n;h;d}; /if (role_ != HOST_LEADER) return host/G'
+finish
