@@ -33,4 +33,19 @@ fi
 # shellcheck disable=SC2086 # CC may have several words.
 succeeds ${CC:-cc} -I"$root/include" "$sdk/tests/calls/constants.c" -o constants
 equal "$(grep '^capabilities ' calls)" "$(./constants)" "the constants and sizes"
+
+# ---- threads ----
+
+cp "$sdk/tests/threads/lib.rs" $source
+builds
+set -- replay --node $node "$sdk/tests/threads/restart.scn"
+expect 0 'wrote entry 2' "$@" --trace
+passes_seeds 20 --nodes 1 --steps 300 --check-determinism
+export BUG
+BUG=sync
+expect 1 'violation commit-quorum' "$@"
+BUG=panic
+expect 1 'the writer gives up (src/lib.rs:' "$@"
+BUG=status
+expect 1 'status blocks' "$@"
 finish
