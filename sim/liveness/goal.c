@@ -340,10 +340,14 @@ static void request_read(struct cluster *c) {
     action_perform(c, &read);
 }
 
+/* A task of the leader may still wait for a reply that was lost while the follower was down. A real
+ * network would reset that connection, and this one does not. Such a follower therefore returns only
+ * after the stage, when it may start an election. */
 static void restart_follower(struct cluster *c) {
+    uint32_t down = node_has_tasks(c->impl) ? STAY_ELECTIONS + 1 : DOWN_ELECTIONS;
     c->goal.is_asked = true;
     if (c->goal.unread != 0) schedule_event(c, 0, EVENT_OPERATOR, 0);
-    maintenance_restart(c, elections_us(c, DOWN_ELECTIONS));
+    maintenance_restart(c, elections_us(c, down));
 }
 
 static void remove_voter(struct cluster *c) {

@@ -23,6 +23,14 @@ scenario 'liveness restart n2'
 expect 0 "crash n" replay s.scn --node ./template.so --trace
 expect 1 "after its restart, although" replay s.scn --node ./backoff.so
 prints "received its last packet from"
+# A leader with tasks may be waiting for a reply instead. It must still stay while the follower is down.
+edit backoff.c tasks.c 's/ | HOST_TIMER_RESETS,/, .variations = HOST_TASKS,/'
+library tasks.c tasks.so -I"$root/sdk/c/include"
+exits 0 replay s.scn --node ./tasks.so
+edit tasks.c blocked.c 's/^static void replicate_to_all(.*/&\n    for (int i = 0; i < 64; i++) if (n->ignored[i] > 8) return;/'
+library blocked.c blocked.so -I"$root/sdk/c/include"
+expect_json 1 'records("scenario")[0].outcome == "violation"' replay s.scn --node ./blocked.so
+expect 1 "was a healthy leader" replay s.scn --node ./blocked.so
 # A bare quorum cannot spare a follower.
 scenario 'liveness quorum {n1 n2} restart n2'
 exits 0 replay s.scn --node ./backoff.so
