@@ -42,7 +42,7 @@ finds() {
     cp "$template/$file" .
 }
 
-finds journal.hpp 'election-safety|commit-quorum' '/fdatasync/d'
+finds journal.hpp 'promise-durable|commit-quorum' '/fdatasync/d'
 
 # A second mutex guards the state machine. compact() takes it before the first one, and commit_to() after it.
 finds node.cpp 'panic/panicked/deadlock' 's/^    mutable std::mutex mutex_/&, machine_mutex_/' \

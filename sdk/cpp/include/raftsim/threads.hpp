@@ -270,6 +270,8 @@ template <class T> struct Started final : SetsHost, T {
     explicit Started(Host &own) : SetsHost(own) {}
 };
 
+template <class T> using Instance = raftsim::detail::Instance<Started<T>>;
+
 } // namespace detail
 } // namespace raftsim::threads
 #pragma GCC visibility pop
@@ -277,7 +279,6 @@ template <class T> struct Started final : SetsHost, T {
 // Defines `raftsim_host` and `raftsim_threaded`. Use it once in a library, outside any namespace.
 #define RAFTSIM_EXPORT_THREADED(Type)                                                              \
     THREADED_LIBRARY;                                                                              \
-    const host_impl raftsim_host =                                                                 \
-        raftsim::detail::Instance<raftsim::threads::detail::Started<Type>>::describe()
+    const host_impl raftsim_host = raftsim::threads::detail::Instance<Type>::describe()
 
 #endif
