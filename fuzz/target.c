@@ -17,6 +17,7 @@
 #include "nodes.h"
 #include "process_group.h"
 #include "simulated_libc.h"
+#include "threaded_library.h"
 
 struct target target;
 
@@ -63,6 +64,7 @@ static void start_timer(void) {
     const struct itimerspec second = {.it_interval.tv_sec = 1, .it_value.tv_sec = 1};
     struct sigaction action = {.sa_handler = tick, .sa_flags = SA_RESTART | SA_ONSTACK};
     wrap_alarm();
+    threaded_library_intercept_faults();
     sigaction(SIGVTALRM, &action, NULL);
     if (timer_create(CLOCK_MONOTONIC, &event, &timer) == 0) timer_settime(timer, 0, &second, NULL);
 }

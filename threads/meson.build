@@ -12,6 +12,7 @@ if has_threaded_runtime
     '-Wno-unused-command-line-argument')
   threaded_runtime = shared_library('raftsim_threads', libc_sources,
     'c11_threads.c',
+    'coverage_hooks.c',
     'fiber_context.c',
     'host_proxy.c',
     'kernel_call.c',

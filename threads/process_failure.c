@@ -22,6 +22,7 @@ static struct report {
     struct process_failure failure;
     uint64_t switch_count; /* At the last tick. */
     uint32_t ticks;        /* Without a switch. */
+    bool has_seen_loop;
     /* The last lines on stderr, if the writer has not been suspended since. */
     char error_output[ERROR_OUTPUT_SIZE];
     const struct thread *writer;
@@ -106,15 +107,17 @@ const struct process_failure *simulated_process_failure(void) {
 /* ---- signals ---- */
 
 /* Only CPU time reveals a loop that calls nothing. The kind has no site, because the place at which
- * the loop is interrupted varies. */
+ * the loop is interrupted varies. Shrinking repeats a loop many times, so later ones get less time. */
 static void on_tick(const void *context) {
-    enum { BUSY_MS = 2000 };
+    enum { FIRST_MS = 2000, LATER_MS = 100 };
+    const uint32_t ticks_max = (report->has_seen_loop ? LATER_MS : FIRST_MS) / THREADED_TICK_MS;
     if (report->switch_count != scheduler_switch_count()) report->ticks = 0;
     report->switch_count = scheduler_switch_count();
     if (!scheduler_is_in_thread() || failure.has_occurred) report->ticks = 0;
-    if (++report->ticks <= BUSY_MS / THREADED_TICK_MS || !scheduler_is_interrupted(context)) return;
+    if (++report->ticks <= ticks_max || !scheduler_is_interrupted(context)) return;
     report->ticks = 0;
-    threaded_panic("busy loop", "a thread runs for 2 seconds of CPU time without waiting");
+    report->has_seen_loop = true;
+    threaded_panic("busy loop", "a thread keeps running without waiting for anything");
 }
 
 static const char *signal_name(int number) {

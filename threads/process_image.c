@@ -11,6 +11,14 @@
 
 enum { CHUNK_SIZE = 256, RANGES_MAX = 4 * RUNTIME_OBJECTS_MAX };
 
+struct ranges {
+    struct range {
+        uintptr_t begin;
+        size_t size;
+    } items[RANGES_MAX];
+    size_t count;
+};
+
 struct span {
     char *at;
     size_t size;
@@ -29,8 +37,8 @@ struct image {
 
 /* It belongs to no process. */
 static struct layout {
-    struct span ranges[RANGES_MAX];
-    size_t range_count, size;
+    struct ranges included, excluded;
+    size_t size;
     struct spans chunks, hot, cold; /* The last two are merged where they are adjacent. */
     bool *is_hot;
     char *first_values;
@@ -39,21 +47,34 @@ static struct layout {
 
 /* ---- the ranges ---- */
 
-void image_add(void *begin, size_t size) {
-    if (layout == NULL) layout = memory_shared(0, sizeof *layout);
-    if (layout->range_count == RANGES_MAX)
+static void add_range(struct ranges *ranges, const void *begin, size_t size) {
+    if (ranges->count == RANGES_MAX)
         threaded_panic("too many segments", "its libraries have too many writable segments");
-    if (size > 0) layout->ranges[layout->range_count++] = (struct span){.at = begin, .size = size};
+    if (size > 0) ranges->items[ranges->count++] = (struct range){(uintptr_t)begin, size};
 }
 
-void image_exclude(const void *memory, size_t size) {
-    const uintptr_t begin = (uintptr_t)memory, end = begin + size;
-    for (size_t i = 0, count = layout->range_count; i < count; i++) {
-        struct span *range = &layout->ranges[i];
-        const uintptr_t from = (uintptr_t)range->at, to = from + range->size;
-        if (end <= from || to <= begin) continue;
-        range->size = begin > from ? begin - from : 0;
-        if (end < to) image_add((void *)end, to - end);
+static struct layout *get_layout(void) {
+    if (layout == NULL) layout = memory_shared(0, sizeof *layout);
+    return layout;
+}
+
+void image_add(void *begin, size_t size) { add_range(&get_layout()->included, begin, size); }
+
+/* Each object file of an instrumented library excludes the same counters. */
+void image_exclude(const void *begin, size_t size) {
+    struct ranges *excluded = &get_layout()->excluded;
+    if (excluded->count == 0 || excluded->items[excluded->count - 1].begin != (uintptr_t)begin)
+        add_range(excluded, begin, size);
+}
+
+static void subtract(struct ranges *ranges, struct range hole) {
+    const uintptr_t hole_end = hole.begin + hole.size;
+    for (size_t i = 0, count = ranges->count; i < count; i++) {
+        struct range *range = &ranges->items[i];
+        const uintptr_t end = range->begin + range->size;
+        if (hole_end <= range->begin || end <= hole.begin) continue;
+        range->size = hole.begin > range->begin ? hole.begin - range->begin : 0;
+        if (hole_end < end) add_range(ranges, (void *)hole_end, end - hole_end);
     }
 }
 
@@ -82,9 +103,9 @@ void image_add_libraries(void) {
 /* ---- the chunks ---- */
 
 /* A chunk has the same alignment in an image as in memory, which makes copies faster. */
-static void cut_into_chunks(const struct span *range) {
-    layout->size += ((uintptr_t)range->at - layout->size) % CHUNK_SIZE;
-    for (char *at = range->at, *end = at + range->size; at < end;) {
+static void cut_into_chunks(const struct range *range) {
+    layout->size += (range->begin - layout->size) % CHUNK_SIZE;
+    for (char *at = (char *)range->begin, *end = at + range->size; at < end;) {
         size_t size = CHUNK_SIZE - (uintptr_t)at % CHUNK_SIZE;
         if (size > (size_t)(end - at)) size = (size_t)(end - at);
         layout->chunks.items[layout->chunks.count++] = (struct span){at, size, layout->size};
@@ -111,14 +132,15 @@ static bool has_changed(const struct span *span) {
 }
 
 void image_freeze(void) {
+    struct ranges *ranges = &layout->included;
     size_t capacity = 0;
-    for (size_t i = 0; i < layout->range_count; i++)
-        capacity += layout->ranges[i].size / CHUNK_SIZE + 2;
+    for (size_t i = 0; i < layout->excluded.count; i++) subtract(ranges, layout->excluded.items[i]);
+    for (size_t i = 0; i < ranges->count; i++) capacity += ranges->items[i].size / CHUNK_SIZE + 2;
     layout->chunks.items = memory_shared(0, capacity * sizeof(struct span));
     layout->hot.items = memory_shared(0, capacity * sizeof(struct span));
     layout->cold.items = memory_shared(0, capacity * sizeof(struct span));
     layout->is_hot = memory_shared(0, capacity * sizeof(bool));
-    for (size_t i = 0; i < layout->range_count; i++) cut_into_chunks(&layout->ranges[i]);
+    for (size_t i = 0; i < ranges->count; i++) cut_into_chunks(&ranges->items[i]);
     layout->first_values = memory_shared(0, layout->size);
     for (size_t i = 0; i < layout->chunks.count; i++) {
         const struct span *chunk = &layout->chunks.items[i];

@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 /* The program sends this signal whenever it has used THREADED_TICK_MS of CPU time. */
-enum { THREADED_TICK_SIGNAL = SIGPROF, THREADED_TICK_MS = 250 };
+enum { THREADED_TICK_SIGNAL = SIGPROF, THREADED_TICK_MS = 50 };
 
 struct threaded_services {
     /* The readable name of the function that starts at this address; NULL in a system library. It is
@@ -19,6 +19,9 @@ struct threaded_services {
     void *(*thread_storage)(size_t module);
     void (*start_ticks)(void);         /* Does nothing if this process already gets them. */
     volatile char *traps_system_calls; /* system_call_trap.h; start_ticks() installs it. */
+    /* The program's hooks of LLVM's SanitizerCoverage; NULL if it has none. */
+    void (*add_counters)(char *begin, char *end);
+    void (*add_counted_code)(const uintptr_t *begin, const uintptr_t *end);
     /* These two end the program. */
     void (*refuse)(const char *reason); /* A constructor of the library has failed. */
     void (*shortage)(const char *purpose);

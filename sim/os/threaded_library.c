@@ -21,6 +21,8 @@ void threaded_library_offer_signal(int number, siginfo_t *info, void *context) {
     (void)number, (void)info, (void)context;
 }
 
+void threaded_library_intercept_faults(void) {}
+
 #else
 
 #include <dlfcn.h>
@@ -52,6 +54,26 @@ void threaded_library_offer_signal(int number, siginfo_t *info, void *context) {
     for (size_t i = 0; i < runtime_count; i++) runtimes[i]->signal(number, info, context);
 }
 
+static struct sigaction displaced[NSIG];
+
+/* The instruction faults again, and the signal then reaches the displaced handler. A trap need not. */
+static void intercept_fault(int number, siginfo_t *info, void *context) {
+    threaded_library_offer_signal(number, info, context);
+    sigaction(number, &displaced[number], NULL);
+    if (number == SIGTRAP || info->si_code <= 0) raise(number);
+}
+
+void threaded_library_intercept_faults(void) {
+    static const int faults[] = {SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTRAP};
+    static char stack[1 << 16];
+    const struct sigaction action = {.sa_sigaction = intercept_fault,
+                                     .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
+    if (runtime_count == 0) return;
+    sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, NULL);
+    for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++)
+        sigaction(faults[i], &action, &displaced[faults[i]]);
+}
+
 static bool has_ticks;
 
 static void forget_ticks(void) { has_ticks = false; } /* A child inherits no timer. */
@@ -81,10 +103,18 @@ static void refuse(const char *reason) {
     _exit(EXIT_INVALID_INPUT);
 }
 
+/* NOLINTBEGIN(bugprone-reserved-identifier): LLVM chose the names. */
+void __sanitizer_cov_8bit_counters_init(char *begin, char *end) __attribute__((weak));
+void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end) __attribute__((weak));
+/* NOLINTEND(bugprone-reserved-identifier) */
+
 static const struct threaded_services services = {.function_name = function_name_at,
                                                   .thread_storage = thread_storage,
                                                   .start_ticks = start_ticks,
                                                   .traps_system_calls = &system_call_trap_is_on,
+                                                  .add_counters =
+                                                      __sanitizer_cov_8bit_counters_init,
+                                                  .add_counted_code = __sanitizer_cov_pcs_init,
                                                   .refuse = refuse,
                                                   .shortage = shortage_exit};
 

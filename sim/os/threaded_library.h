@@ -21,4 +21,8 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
  * signal, this does not return: its node reports a panic, and the process continues. */
 void threaded_library_offer_signal(int number, siginfo_t *, void *context);
 
+/* For a process whose handlers of faults are not raftsim's: offers each fault before they get it. Does
+ * nothing if no such library is loaded. Call it once. */
+void threaded_library_intercept_faults(void);
+
 #endif

@@ -68,6 +68,12 @@ sed -n '/^export RUSTFLAGS/,/^cargo/p' "$root/docs/fuzzing.md" >rust/build.sh
 (cd rust && sh -e build.sh 2>log) || fail "the documented Rust build fails: $(cat rust/log)"
 is_guided rust/target/*/debug/libnode.so
 
+# The nodes of a library with threads share its counters, and a crash of one is a finding with its stack.
+CC=clang-19 library "$root/tests/threads/nodes/exercised_node.c" threaded.so -O0 -fsanitize-coverage=inline-8bit-counters,pc-table \
+    -D_GNU_SOURCE -I"$root/sdk/c/include" "$root/tests/threads/nodes/failing_exercise.c"
+is_guided ./threaded.so
+(export CASE=recurse && expect 1 "stack overflow in ping" fuzz --node ./threaded.so --no-shrink)
+
 # A library without counters gets a warning, and its crash is a finding.
 edit "$root/examples/minimal/minimal.c" dying.c 's/^static void commit_to(.*/&\n    if (index > 1) __builtin_trap();/'
 library dying.c dying.so

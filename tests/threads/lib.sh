@@ -5,6 +5,7 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq
 nodes=$root/tests/threads/nodes
+printf '%s\n' 'cluster 1' 'run 1s' >second.scn
 
 # exercised OUTPUT LINKER ARGUMENT... - builds nodes/exercised_node.c with the sources or objects of an exercise.
 exercised() {
@@ -20,10 +21,37 @@ exercised() {
 
 # passes_deterministically NODE SEEDS - the node completes its exercise, passes, and repeats each run. Sets $digest.
 passes_deterministically() {
-    expect 0 "the exercise is done" run --node "$1" --seed 1 --steps 200 --trace
-    expect_json 0 "summary.runs == $2" run --node "$1" --seeds "1..$2" --steps 500 --check-determinism -j 2
+    expect 0 "the exercise is done" run --node "$1" --seed 1 --steps 200 --trace --no-shrink
+    expect_json 0 "summary.runs == $2" run --node "$1" --seeds "1..$2" --steps 500 --check-determinism --no-shrink -j 2
     digest=$(query summary.digest)
 }
 
 # has_same_digest NODE SEEDS - another process, with one worker, has the digest of passes_deterministically.
 has_same_digest() { expect_json 0 "summary.digest == \"$digest\"" run --node "$1" --seeds "1..$2" --steps 500 -j 1; }
+
+# check_failures NODE - the node of nodes/failing_exercise.c reports each case with this kind, message and stack.
+check_failures() {
+    while IFS='|' read -r CASE _kind _message _stack; do
+        export CASE
+        expect 1 "$_message" replay --node "$1" second.scn
+        prints "$_kind" "$_stack"
+        case $CASE in *-*) ;; *) prints "[sleep]: bystander" ;; esac
+    done <<'END'
+write_nowhere|SIGSEGV in write_nowhere|a thread crashes with SIGSEGV|(timer) [running]: write_nowhere
+call_nowhere|SIGSEGV in call_nowhere|a thread crashes with SIGSEGV|[running]: call_nowhere
+recurse|stack overflow in ping|exceeds raftsim's limit of 1 MiB|< pong
+fail_assertion|assert(zero == 1) in fail_assertion|assertion 'zero == 1' failed|[running]: fail_assertion
+give_up|abort in give_up|a thread calls abort()|< exercise
+leave|exit in leave|a thread calls exit(3)|[running]: leave
+panic|own kind|own text|[running]: panic
+relock|deadlock in relock|a thread waits for itself|]: relock
+poll_under_lock|busy loop|a million times in one event|[running]: poll_under_lock
+unlock_free_mutex|invalid unlock|a mutex that it does not hold|[running]: unlock_free_mutex
+free_twice|double free|a block is freed twice|[running]: free_twice
+cancel|unsupported call: pthread_cancel|ask the thread to return|[running]: cancel
+fill_heap|heap limit|exceeds raftsim's limit of 1 GiB|[running]: fill_heap
+start_too_many|too many threads|exceed raftsim's limit of 1024|1022 threads [ready]
+start-blocks|call blocks|does not return within a minute|(start) [sleep]: locked_start
+status-sleeps|status blocks|must not wait|(status) [running]: locked_status
+END
+}

@@ -10,4 +10,25 @@ has_same_digest ./posix.so 4
 
 # Quiet code may lock, allocate and draw random bytes without changing a run.
 (export NOISE=1 && has_same_digest ./posix.so 4)
+
+# TLS descriptors are the default on AArch64.
+if echo | ${CC:-cc} -mtls-dialect=gnu2 -fsyntax-only -x c - 2>/dev/null; then
+    exercised descriptors.so "${CC:-cc}" -O1 -mtls-dialect=gnu2 -Wl,-z,now "$nodes/posix_exercise.c"
+    expect 0 "the exercise is done" run --node ./descriptors.so --seed 1 --steps 200 --trace
+fi
+
+# A start that sleeps takes no time for the cluster, and its probes finish, too.
+(export CASE=start-sleeps && expect 0 "1 passed" replay --node ./posix.so "$root/sdk/c/template/scenarios/restart.scn")
+
+# Each crash reclaims the megabyte that each exercise leaks, and the address space grows only as it is used.
+# shellcheck disable=SC2016 # The inner shell expands these.
+command_exits 0 sh -c 'ulimit -v 1000000 && exec "$@"' sh "$raftsim" run --node ./posix.so --seeds 1..6 --profile crashy --steps 500
+
+# The core has every callback and its own asynchronous syncs. Without rewrites of its log it never waits, so it needs no lock.
+edit "$root/raft/host/core.c" core.c 's/HOST_TIMER_RESETS | //' 's/HOST_FILE_CORRUPTION |//' 's/HOST_RECOVERY | //' 's/REWRITE_SIZE = 4096/REWRITE_SIZE = 1 << 30/'
+printf '%s\n' '#include <raftsim/threaded.h>' 'THREADED_LIBRARY;' >declaration.c
+mkdir raft
+find "$root/raft" -maxdepth 1 -name '*.c' ! -name example.c ! -name 'storage*' -exec cp -t raft {} +
+library declaration.c core.so -O0 -I"$root/raft" -I"$root/raft/host" -I"$root/sdk/c/include" core.c raft/*.c
+expect_json 0 'summary.runs == 40' run --node ./core.so --seeds 1..40 --check-determinism
 finish

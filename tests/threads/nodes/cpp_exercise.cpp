@@ -117,7 +117,7 @@ void check_waits() {
     auto doubled = std::async(std::launch::async, [&] { return 2 * promise.get_future().get(); });
     REQUIRE(doubled.wait_for(1ms) == std::future_status::timeout);
     promise.set_value(21);
-    while (doubled.wait_for(0s) != std::future_status::ready) continue;
+    while (doubled.wait_for(1ns) != std::future_status::ready) continue;
     REQUIRE(doubled.get() == 42);
 
     std::mutex plain;

@@ -43,6 +43,7 @@ static void locked_timer(void *node, uint64_t id) {
         LOCKED(timer(node, id));
         return;
     }
+    if (is_case("keeps-mutex")) LOCKED(pause());
     exercise(case_name);
     exercise_host->log(exercise_host, "the exercise is done");
     exercise_host->set_timer(exercise_host, EXERCISE_TIMER, EXERCISE_PAUSE_US);
@@ -56,15 +57,19 @@ static void locked_compact(void *node) { LOCKED(compact(node)); }
 
 static void locked_status(void *node, struct host_status *out) {
     if (is_case("status-sleeps")) sleep(1);
+    out->is_deferred = pthread_mutex_trylock(&raft_mutex) != 0;
+    if (out->is_deferred) return;
     status(node, out);
+    pthread_mutex_unlock(&raft_mutex);
 }
 
 THREADED_LIBRARY;
 
 __attribute__((visibility("default"))) const struct host_impl raftsim_host = {
     .version = HOST_VERSION,
-    .level = 0,
+    .level = 2,
     .capabilities = HOST_SNAPSHOTS | HOST_STRICT_NAMES,
+    .variations = HOST_DEFERRED_STATUS,
     .command_max = COMMAND_MAX,
     .start = locked_start,
     .receive = locked_receive,

@@ -1,0 +1,50 @@
+#!/bin/sh
+# threads_aarch64.sh RAFTSIM - builds the program for AArch64, and tests its runtime under qemu-user. Without the runtime, as on other
+# processors, the program refuses a node with threads in one line.
+# suite: full
+# shellcheck source=tests/threads/lib.sh
+. "$(dirname "$0")/lib.sh"
+require aarch64-linux-gnu-gcc aarch64-linux-gnu-g++ qemu-aarch64 meson ninja
+export CC=aarch64-linux-gnu-gcc
+
+# Debian's cross toolchain has no zlib. These runs compress nothing, so its functions stay undefined.
+mkdir packages
+cp /usr/include/zlib.h /usr/include/zconf.h /usr/include/xxhash.h packages
+printf '%s\n' 'Name: zlib' 'Description: zlib' 'Version: 1' 'Libs: -Wl,--unresolved-symbols=ignore-all' >packages/zlib.pc
+cat >cross.ini <<END
+[binaries]
+c = '$CC'
+ar = 'aarch64-linux-gnu-ar'
+pkgconfig = 'pkg-config'
+[properties]
+pkg_config_libdir = '$work/packages'
+[built-in options]
+c_args = ['-I$work/packages']
+[host_machine]
+system = 'linux'
+cpu_family = 'aarch64'
+cpu = 'aarch64'
+endian = 'little'
+END
+
+build() {
+    ninja -C build --quiet raftsim || { fail "the program does not build"; exit 1; }
+}
+meson setup build "$root" --cross-file cross.ini --werror -Dtests=false -Dmutants=false -Dengine=disabled -Ddebug=false \
+    -Doptimization=1 >meson.log || { cat meson.log; exit 1; }
+build
+raftsim=$work/raftsim
+printf '%s\n' '#!/bin/sh' "exec qemu-aarch64 -L /usr/aarch64-linux-gnu '$work/build/raftsim' \"\$@\"" >raftsim
+chmod +x raftsim
+
+exercised posix.so $CC -O2 "$nodes/posix_exercise.c"
+passes_deterministically ./posix.so 1
+exercised cpp.so aarch64-linux-gnu-g++ -std=c++20 -O2 "$nodes/cpp_exercise.cpp"
+passes_deterministically ./cpp.so 1
+exercised failing.so $CC -O0 "$nodes/failing_exercise.c"
+check_failures ./failing.so
+
+sed -i 's/HAS_THREADED_RUNTIME=1/HAS_THREADED_RUNTIME=0/' build/build.ninja
+build
+rejects "needs glibc on x86-64 or AArch64" run --node ./posix.so
+finish

@@ -1,0 +1,63 @@
+#!/bin/sh
+# threads_failures.sh RAFTSIM - each way in which a node with threads can fail is a finding with its site and the stacks of its
+# threads. Schedules and stalls find what needs them, and shrink and replay. A library that cannot work is refused in one line.
+# shellcheck source=tests/threads/lib.sh
+. "$(dirname "$0")/lib.sh"
+
+exercised failing.so "${CC:-cc}" -O0 "$nodes/failing_exercise.c"
+check_failures ./failing.so
+
+# A loop that calls nothing takes seconds to detect, so it runs only once.
+export CASE=spin
+expect 1 "a thread keeps running without waiting" replay --node ./failing.so second.scn
+prints "[running]: spin"
+
+export CASE=approach_limits
+expect 0 "the exercise is done" replay --node ./failing.so second.scn --trace
+
+# raftsim's own code cannot be abandoned, so a bad pointer that reaches it ends the worker.
+export CASE=send_nowhere
+expect_json 1 'finding.signature | startswith("aborted/SIGSEGV")' run --node ./failing.so --seed 1 --nodes 3 --no-shrink
+
+# ---- schedules ----
+
+# is_found_by_schedule CASE SIGNATURE - the case fails only under a schedule, and its shrunk scenario is short and replays.
+is_found_by_schedule() {
+    export CASE="$1"
+    expect_json 1 "finding.signature | endswith(\"$2\")" run --node ./failing.so --seeds 1..200 --out "$1"
+    scenario=$(query finding.scenario)
+    [ "$(grep -c '^[a-z]' "$scenario")" -le 15 ] || fail "$scenario is long"
+    matches "$scenario" "^(stall|shuffle) "
+    expect 0 "1 passed" run --node ./failing.so --seed 1 --set schedules=off
+    expect 0 "reproduced the expected violation" replay --node ./failing.so "$scenario" --trace
+}
+is_found_by_schedule lock_forwards deadlock-in-lock_backwards
+prints "threads wait for each other in a cycle" "]: lock_forwards" "]: lock_backwards"
+is_found_by_schedule trust_clock required
+matches out 'thread [0-9]+ \(timer\) stalls for [0-9]+ us in trust_clock < exercise'
+
+# The report of a liveness failure shows who waits for whom.
+export CASE=keeps-mutex
+expect 3 "[mutex of thread" run --node ./failing.so --seed 1 --nodes 1 --no-shrink
+prints "]: locked_timer" "blocked in locked_"
+
+# ---- loading ----
+
+export CASE=constructor-sleeps
+rejects "cannot load ./failing.so: a constructor fails: it waits or sleeps" run --node ./failing.so
+export CASE=
+exercised initial_exec.so "${CC:-cc}" -ftls-model=initial-exec "$nodes/posix_exercise.c"
+rejects "initial_exec.so has initial-exec thread-local variables" run --node ./initial_exec.so
+printf '%s\n' '#include <raftsim/threaded.h>' 'THREADED_LIBRARY;' >empty.c
+library empty.c empty.so
+rejects "it exports no symbol 'raftsim_host'" run --node ./empty.so
+printf '%s\n' '#include <raftsim/host.h>' 'const struct host_impl raftsim_host = {HOST_VERSION};' 'const int raftsim_threaded = 2;' >later.c
+library later.c later.so
+rejects "another version of raftsim/threaded.h" run --node ./later.so
+
+# The build of a run is that of the node's own file.
+exits 0 run --node ./failing.so --seed 1 --format json
+build=$(query summary.build)
+exercised failing.so "${CC:-cc}" -O1 "$nodes/failing_exercise.c"
+expect_json 0 "summary.build != \"$build\"" run --node ./failing.so --seed 1
+finish
