@@ -21,10 +21,10 @@ is_refused() {
 
 for node in ./static.so ./shared.so; do
     ATTEMPT=files
-    simulate 0 $node
+    simulate $node
     equal "$(cat simulated)" "$(printf 'wrote a simulated file of the same name\nfinished')" "the output of $node"
     ATTEMPT=harmless
-    simulate 0 $node
+    simulate $node
     has simulated '3, 1970-01-02 00:00:00 UTC, locale C, socket is absent'
 
     for attempt in socket pointer syscall; do is_refused $attempt socket 'a node has no network'; done

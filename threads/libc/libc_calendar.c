@@ -55,11 +55,13 @@ REPLACES time_t timegm(struct tm *date) {
 REPLACES_ALSO(timegm, mktime);
 REPLACES_ALSO(timegm, timelocal);
 
+/* NOLINTBEGIN(bugprone-unsafe-functions,cert-msc24-c,cert-msc33-c): C defines ctime() so. */
 REPLACES char *ctime_r(const time_t *time, char *out) {
     struct tm date;
     return gmtime_r(time, &date) != NULL ? asctime_r(&date, out) : NULL;
 }
 
 REPLACES char *ctime(const time_t *time) { return asctime(gmtime(time)); }
+/* NOLINTEND(bugprone-unsafe-functions,cert-msc24-c,cert-msc33-c) */
 
 REPLACES void tzset(void) {}

@@ -13,17 +13,18 @@ static const char memory_and_strings[] =
     " memcmpeq memcpy memmem memmove mempcpy memrchr memset rawmemchr stpcpy stpncpy strcasecmp"
     " strcasestr strcat strchr strchrnul strcmp strcoll strcpy strcspn strdup strlcat strlcpy"
     " strlen strncasecmp strncat strncmp strncpy strndup strnlen strpbrk strrchr strsep strspn"
-    " strstr strtok strverscmp strxfrm basename dirname fnmatch regcomp regerror regexec regfree"
-    " bsearch lfind lsearch qsort alphasort versionsort hcreate hdestroy hsearch tdelete tdestroy"
-    " tfind tsearch twalk insque remque obstack_* getopt getopt_long getopt_long_only getsubopt ";
+    " strstr strtok strverscmp strxfrm reallocarray basename dirname fnmatch regcomp regerror"
+    " regexec regfree bsearch lfind lsearch qsort alphasort versionsort hcreate hdestroy hsearch"
+    " tdelete tdestroy tfind tsearch twalk insque remque obstack_* getopt getopt_long"
+    " getopt_long_only getsubopt ";
 
 static const char characters_and_locales[] =
     " ctype_* isalnum isalpha isascii isblank iscntrl isdigit isgraph islower isprint ispunct"
     " isspace isupper isxdigit toascii tolower toupper isw* tow* wcs* wcp* wmem* wcrtomb wctob"
     " wctomb wctrans wctype wcwidth btowc mblen mbr* mbs* mbtowc c8rtomb c16rtomb c32rtomb"
-    " duplocale freelocale uselocale localeconv nl_langinfo gettext dgettext dcgettext ngettext"
-    " dngettext bindtextdomain bind_textdomain_codeset textdomain strerror strerrordesc_np"
-    " strerrorname_np gai_strerror sigabbrev_np sigdescr_np ";
+    " duplocale freelocale localeconv nl_langinfo gettext dgettext dcgettext ngettext dngettext"
+    " bindtextdomain bind_textdomain_codeset textdomain strerror strerrordesc_np strerrorname_np"
+    " gai_strerror sigabbrev_np sigdescr_np ";
 
 static const char numbers[] = " abs labs llabs imaxabs div ldiv lldiv imaxdiv atof atoi atol atoll "
                               "strto* strfrom* ecvt fcvt gcvt"
@@ -46,9 +47,9 @@ static const char streams[] =
 
 static const char threads_and_program[] =
     " pthread_attr_* pthread_barrierattr_* pthread_condattr_* pthread_mutexattr_*"
-    " pthread_rwlockattr_* pthread_equal pthread_mutex_init pthread_rwlock_init thrd_equal"
-    " sched_cpualloc sched_cpucount sched_cpufree sigaddset sigdelset sigemptyset sigfillset"
-    " sigismember libc_current_sigrtmax libc_current_sigrtmin setjmp sigsetjmp longjmp siglongjmp"
+    " pthread_rwlockattr_* pthread_cleanup_routine pthread_equal thrd_equal sched_cpualloc"
+    " sched_cpucount sched_cpufree sigaddset sigdelset sigemptyset sigfillset sigismember"
+    " libc_current_sigrtmax libc_current_sigrtmin setjmp sigsetjmp longjmp siglongjmp"
     " errno_location h_errno_location getenv secure_getenv getauxval getpagesize"
     " gnu_get_libc_release gnu_get_libc_version x86_get_cpuid_feature_leaf dl_find_object"
     " dl_iterate_phdr dladdr dladdr1 dlerror cxa_finalize cyg_profile_func_enter"

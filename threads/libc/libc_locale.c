@@ -18,8 +18,15 @@ REPLACES locale_t newlocale(int categories, const char *name, locale_t base) {
 }
 REPLACES_ALSO(newlocale, __newlocale);
 
-/* glibc would keep the text for an unknown number in this node's heap, and a pointer to it with the
- * real thread, which all nodes share. */
+/* In the following functions, glibc would keep a pointer to this node's heap with the real thread,
+ * which all nodes share. */
+
+REPLACES locale_t uselocale(locale_t locale) {
+    (void)locale;
+    return LC_GLOBAL_LOCALE;
+}
+REPLACES_ALSO(uselocale, __uselocale);
+
 REPLACES char *strerror(int number) {
     static char unknown[32];
     return strerror_r(number, unknown, sizeof unknown);

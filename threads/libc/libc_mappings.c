@@ -295,7 +295,8 @@ REPLACES int mprotect(void *start, size_t size, int protection) {
         if (!is_inside(m, &range)) continue;
         if (is_shared_file(m) && (protection & PROT_WRITE) && !description_is_writable(m->file))
             error = -EACCES;
-        else if ((error = write_back(m)) == 0) m->protection = protection;
+        else error = write_back(m);
+        if (error == 0) m->protection = protection;
         refuse_aliases(m, "mprotect");
     }
     return int_result(error);

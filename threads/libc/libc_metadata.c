@@ -52,8 +52,12 @@ static int stat_name(int directory, const char *name, struct stat *out) {
     if (error < 0) return error;
     enum description_kind device;
     struct host_stat status;
-    if (device_find(&path, &device)) *out = of_device(device);
-    else if ((error = path_stat(&path, &status)) == 0) *out = from_host(&status);
+    if (device_find(&path, &device)) {
+        *out = of_device(device);
+        return 0;
+    }
+    error = path_stat(&path, &status);
+    if (error == 0) *out = from_host(&status);
     return error;
 }
 

@@ -164,7 +164,7 @@ REPLACES char *getcwd(char *out, size_t size) {
     return absolute_text(path, out, size > 0 ? size : path->length + 2);
 }
 
-REPLACES char *get_current_dir_name(void) { return getcwd(NULL, 0); }
+REPLACES char *get_current_dir_name(void) { return realpath(".", NULL); }
 
 REPLACES char *realpath(const char *name, char *out) {
     struct path path;
