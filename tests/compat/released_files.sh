@@ -14,7 +14,7 @@ for file in "$released"/f9b74b4/*.scn; do expect_json 0 '.[0].outcome == "held"'
 
 # Saved runs without actions and inputs of the fuzzer name their build. They may end differently now, which is exit code 3.
 for file in "$released"/*/*.run "$released"/*/input; do
-    case $file in */0.2.0/* | */2ea235f/*) continue ;; esac
+    case $file in */0.2.0/* | */2ea235f/* | */f0943179/*.run) continue ;; esac
     "$raftsim" replay "$file" >out 2>err
     status=$?
     [ $status -eq 1 ] || [ $status -eq 3 ] || fail "replay $file: exit $status"
@@ -24,7 +24,7 @@ expect 3 "does not reproduce the run" report "$released/51d4a56/C01.run" -o page
 expect 3 "nothing to shrink" shrink "$released/51d4a56/C01.run"
 
 # Saved runs with actions end as they did.
-for file in 0.2.0/P03.run 0.2.0/P01.run 2ea235f/P03.run; do
+for file in 0.2.0/P03.run 0.2.0/P01.run 2ea235f/P03.run f0943179/P03.run; do
     expect_json 1 'finding | .kind == "violation" and .check == "promise-durable"' replay "$released/$file"
 done
 expect 0 "expect violation promise-durable" shrink "$released/0.2.0/P03.run"

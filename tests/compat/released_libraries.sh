@@ -19,4 +19,20 @@ old_library include examples/minimal/minimal.c minimal-3.so
 old_library include examples/machine/queue.c queue-3.so
 exits 0 run --node ./minimal-3.so --seeds 1..100
 exits 0 run --machine ./queue-3.so --seeds 1..100
+
+mkdir 0.3.0 && cd 0.3.0 || exit 1
+tar -xzf "$released/f0943179/libraries.tar.gz"
+old_node() { ${CC:-cc} -shared -fPIC -O1 -w -Iinclude -Isdk/c/include examples/adapter/*.c -o "$1" || fail "$1 does not build"; }
+old_node toy.so
+old_library include examples/machine/leases.c leases.so
+old_library include examples/callbacks/callbacks.c callbacks.so
+exits 0 run --node ./toy.so --seeds 1..100
+exits 0 run --node ./callbacks.so --seeds 1..100
+exits 0 run --machine ./leases.so --seeds 1..100
+for file in adapters/*/known.txt; do exits 0 merge "$released"/f0943179/shards/*.json --known "$file"; done
+
+# That release saved a run of this node, which votes for a candidate with an outdated log.
+sed -i 's/ && is_current;/;/' examples/adapter/toy.c
+old_node buggy.so
+expect 1 "violation state-machine-safety" replay "$released/f0943179/toy.run" --node ./buggy.so
 finish

@@ -158,4 +158,6 @@ has out "$(cat "$released/held.digest")"
 merge 3 "shard 1 of 2 is missing" "$released/held-2.json"
 merge 1 "promise-durable in " "$released"/failed-*.json
 is_empty err
+released=$root/tests/compat/released/f0943179/shards
+merge 0 "$(cat "$released/held.digest")" "$released"/held-*.json
 finish
