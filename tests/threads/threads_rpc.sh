@@ -1,6 +1,6 @@
 #!/bin/sh
 # threads_rpc.sh RAFTSIM - the connections and timers of threads.hpp keep their promises under the faults of the network and across
-# restarts, and an exception in any thread is a finding.
+# restarts, and a panic or an exception in any thread is a finding.
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 require c++
@@ -18,6 +18,9 @@ printf '%s\n' 'cluster 3' 'set latency 1ms..2ms' 'faults loss 3% duplicate 20% d
 expect 0 'a connection broke early' replay --node ./rpc.so faults.scn --trace
 exits 0 replay --node ./rpc.so faults.scn --seeds 1..10
 
+export PANIC=1
+expect 1 'own kind: own message' replay --node ./rpc.so calm.scn
+prints 'Caller::run'
 export THROW=1
 expect 1 'std::range_error: out of luck' replay --node ./rpc.so calm.scn
 prints 'Caller::run'

@@ -2,6 +2,7 @@
 
 #include "libc_result.h"
 
+#include <execinfo.h>
 #include <limits.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -92,5 +93,12 @@ REPLACES int getrusage(__rusage_who_t who, struct rusage *out) {
 REPLACES int prctl(int option, ...) {
     if (option != PR_SET_NAME && option != PR_SET_TIMERSLACK)
         runtime_unsupported("prctl", "only PR_SET_NAME and PR_SET_TIMERSLACK are accepted");
+    return 0;
+}
+
+/* The real function loads a library. The panics of the SDKs call it, and get the stacks of all
+ * threads from the runtime instead. */
+REPLACES int backtrace(void **frames, int size) {
+    (void)frames, (void)size;
     return 0;
 }

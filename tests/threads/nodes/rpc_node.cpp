@@ -1,5 +1,5 @@
 // rpc_node.cpp - sends bursts of requests to the next node, and asserts at both ends what threads.hpp
-// promises. It is no Raft. With $THROW, one of its threads throws an exception.
+// promises. It is no Raft. With $THROW or $PANIC, one of its threads fails.
 #include <raftsim/threads.hpp>
 
 #include <cassert>
@@ -93,6 +93,7 @@ class Caller : public raftsim::threads::Node {
   private:
     static void run() {
         if (std::getenv("THROW") != nullptr) throw std::range_error("out of luck");
+        if (std::getenv("PANIC") != nullptr) host().panic("own kind", "own message");
         use_timers();
         for (uint64_t number = 0;; number++)
             use_connection(std::to_string(host().config().seed) + "-" + std::to_string(number));

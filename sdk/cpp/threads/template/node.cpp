@@ -25,7 +25,7 @@ using raftsim::threads::host;
 using Clock = std::chrono::steady_clock;
 using Set = std::bitset<HOST_NODE_MAX + 1>;
 
-constexpr uint64_t log_max = 512; // A leader refuses commands beyond this.
+constexpr uint64_t log_max = 512; // A leader then compacts its log, or refuses commands.
 
 struct Entry {
     uint64_t term;
@@ -120,18 +120,14 @@ class Raft : public raftsim::threads::Node {
     void propose(uint64_t request, Bytes command) override {
         const std::lock_guard lock(mutex_);
         if (role_ != HOST_LEADER) return host().reply(request, HOST_REFUSED, leader_);
+        if (log_.size() >= log_max) take_snapshot();
         if (log_.size() >= log_max) return host().reply(request, HOST_REFUSED, leader_);
         append(command);
     }
 
     void compact() override {
         const std::lock_guard lock(mutex_);
-        if (commit_ == base_) return;
-        snapshot_ = host().snapshot();
-        base_term_ = term_at(commit_);
-        log_.erase(log_.begin(), log_.begin() + static_cast<ptrdiff_t>(commit_ - base_));
-        base_ = commit_;
-        rewrite_journal();
+        take_snapshot();
     }
 
     // All threads wait during this call and the next, but one of them may hold the mutex.
@@ -321,6 +317,15 @@ class Raft : public raftsim::threads::Node {
             if (role_ == HOST_LEADER && e.term == term_)
                 host().reply(raftsim::command_header(e.command).id, HOST_OK);
         }
+    }
+
+    void take_snapshot() {
+        if (commit_ == base_) return;
+        snapshot_ = host().snapshot();
+        base_term_ = term_at(commit_);
+        log_.erase(log_.begin(), log_.begin() + static_cast<ptrdiff_t>(commit_ - base_));
+        base_ = commit_;
+        rewrite_journal();
     }
 
     void restore(uint64_t index, uint64_t term, Bytes snapshot) {
