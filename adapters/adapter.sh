@@ -1,6 +1,6 @@
 #!/bin/sh
 # adapter.sh RAFTSIM NAME [--full] - the adapter builds, check-node finds only known findings, and its own test passes. Exit 77 skips it:
-# a package is missing, or the adapter does not support the installed version.
+# a package or the library is missing, or the adapter does not support the installed version.
 set -eu
 adapters=$(dirname "$(realpath "$0")")
 # shellcheck source=adapters/layout.sh
@@ -13,6 +13,8 @@ cd "$work"
 
 missing=$(missing_needs "$adapters/$name")
 [ -z "$missing" ] || { echo "skipped: $name needs $missing"; exit 77; }
+variable=$(prefix_variable "$adapters/$name")
+[ -z "$variable" ] || [ -n "$(printenv "$variable")" ] || { echo "skipped: $variable does not name an installed library"; exit 77; }
 code=0
 node=$("$adapters/build.sh" "$name") || code=$?
 [ $code -ne 3 ] || { echo "skipped: the installed version of $name is not supported"; exit 77; }

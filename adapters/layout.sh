@@ -16,6 +16,10 @@ is_version() { case $1 in '' | [!0-9A-Za-z]* | *[!0-9A-Za-z.+-]*) return 1 ;; es
 # node_suffix DIRECTORY - prints ".so", unless the adapter's build.sh has the line "# output: program".
 node_suffix() { grep -qx '# output: program' "$1/build.sh" || echo .so; }
 
+# prefix_variable DIRECTORY - prints the NAME of the line "# prefix: NAME" in the adapter's build.sh. The user installs such a library,
+# and names its prefix with --path or in that environment variable.
+prefix_variable() { sed -n 's/^# prefix: //p' "$1/build.sh"; }
+
 # unmet_needs DIRECTORY - prints the lines of `needs` whose command or file is missing.
 unmet_needs() (
     while IFS='=' read -r need package; do

@@ -16,5 +16,7 @@ for name in $(adapter_names "$adapters"); do
     done
     packages=$(missing_packages "$adapters/$name")
     echo "  not built${packages:+; missing: $packages}"
-    if [ -x "$adapters/../dev" ]; then echo "  next: ./dev adapter $name"; else echo "  next: raftsim adapters build $name"; fi
+    words=$name
+    [ -z "$(prefix_variable "$adapters/$name")" ] || words="$name --path PREFIX"
+    if [ -x "$adapters/../dev" ]; then echo "  next: ./dev adapter $words"; else echo "  next: raftsim adapters build $words"; fi
 done

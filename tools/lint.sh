@@ -52,6 +52,14 @@ lint_outside() {
     return $code
 }
 
+# The adapter compiles only with NuRaft's headers. The checks that are off are those of the C++ SDK.
+lint_nuraft() {
+    [ -n "${NURAFT_PREFIX:-}" ] || { echo "adapters/nuraft is not checked: NURAFT_PREFIX is not set (.ci/skips)"; return 0; }
+    checks=-misc-const-correctness,-misc-non-private-member-variables-in-classes,-performance-enum-size,-cert-err58-cpp
+    sources '*.cpp' adapters/nuraft | clang_tidy --header-filter=adapters/nuraft/ "--checks=$checks,-clang-analyzer-*" -- \
+        -std=c++17 -Iinclude -Isdk/c/include -Isdk/cpp/include -isystem "$NURAFT_PREFIX/include"
+}
+
 lint_javascript() { sources '*.js' reports $outside | xargs reports/tests/lint/run.sh; }
 
 lint_shell() {
@@ -89,7 +97,7 @@ lint_sdk() {
 }
 
 failed=
-for language in c outside javascript shell python go rust sdk; do
+for language in c outside nuraft javascript shell python go rust sdk; do
     "lint_$language" || failed="$failed $language"
 done
 [ -z "$failed" ] || { echo "lint failed:$failed"; exit 1; }

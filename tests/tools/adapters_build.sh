@@ -35,6 +35,7 @@ sample exotic "$(printf 'sh=dash\nno-such-compiler=exotic-cc\n/no/such/header.h=
 
 expect 0 "next: raftsim adapters build library" adapters
 prints "  not built; missing: exotic-cc libexotic-dev" "etcd-raft      $(sed -n '1s/^# //p' "$root/adapters/etcd-raft/README.md")"
+prints "next: raftsim adapters build nuraft --path PREFIX"
 expect 0 "built version '' from ''" adapters build library
 equal "$(cat out)" build/adapters/library.so "the standard output"
 expect 0 "built; next: raftsim run --node build/adapters/library.so" adapters
@@ -69,6 +70,12 @@ rejects "--path 'none': not a directory" adapters build library --path none
 rejects "expected 'adapters build NAME'" adapters build
 rejects "expected 'adapters build NAME'" adapters --path .
 rejects "unexpected argument 'library'" adapters library
+if command -v c++ >/dev/null; then
+    export NURAFT_PREFIX=''
+    expect 3 "pass --path PREFIX, or set NURAFT_PREFIX" adapters build nuraft
+    expect 3 "NuRaft is in no registry" adapters build nuraft@3.0.0
+    expect 3 "my checkout: it lacks include/libnuraft/nuraft.hxx" adapters build nuraft --path "my checkout"
+fi
 exits 3 adapters build library@0.1
 equal "$(cat out err)" "library 0.1 is not supported" "the output"
 expect 5 "the build of library@fails failed" adapters build library@fails
