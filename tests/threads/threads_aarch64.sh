@@ -4,13 +4,17 @@
 # suite: full
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
+# shellcheck source=tests/threads/nodes/printing.sh
+. "$nodes/printing.sh"
 require aarch64-linux-gnu-gcc aarch64-linux-gnu-g++ qemu-aarch64 meson ninja
+native_cc=${CC:-cc}
 export CC=aarch64-linux-gnu-gcc
 
-# Debian's cross toolchain has no zlib. These runs compress nothing, so its functions stay undefined.
+# Debian's cross toolchain has no zlib. These runs compress nothing, so its functions are weak, and stay undefined.
 mkdir packages
 cp /usr/include/zlib.h /usr/include/zconf.h /usr/include/xxhash.h packages
-printf '%s\n' 'Name: zlib' 'Description: zlib' 'Version: 1' 'Libs: -Wl,--unresolved-symbols=ignore-all' >packages/zlib.pc
+grep -oE '\<(gz[a-z]|deflate|inflate)[A-Za-z0-9_]*' /usr/include/zlib.h | sort -u | sed 's/^/#pragma weak /' >>packages/zlib.h
+printf '%s\n' 'Name: zlib' 'Description: zlib' 'Version: 1' >packages/zlib.pc
 cat >cross.ini <<END
 [binaries]
 c = '$CC'
@@ -43,6 +47,12 @@ exercised cpp.so aarch64-linux-gnu-g++ -std=c++20 -O2 "$nodes/cpp_exercise.cpp"
 passes_deterministically ./cpp.so 1
 exercised failing.so $CC -O0 "$nodes/failing_exercise.c"
 check_failures ./failing.so
+
+# The program that the node is compared with is native, because qemu maps files differently from the kernel.
+library "$nodes/posix_files.c" files.so "$nodes/printing_node.c"
+$native_cc -w -DAS_PROGRAM "$nodes/posix_files.c" "$nodes/printing_node.c" -pthread -o files
+prints_the_same files
+for script in durable_files real_system; do "$root/tests/threads/$script.sh" "$raftsim" || fail "$script.sh fails"; done
 
 sed -i 's/HAS_THREADED_RUNTIME=1/HAS_THREADED_RUNTIME=0/' build/build.ninja
 build

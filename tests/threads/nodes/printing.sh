@@ -8,16 +8,20 @@ simulate() {
     query '.[].log[]?' >simulated
 }
 
+# prints_the_same NAME - the program NAME, in an empty directory, prints the same as the node NAME.so.
+prints_the_same() {
+    mkdir "$1.d"
+    (cd "$1.d" && TZ=UTC LC_ALL=C "../$1") >real || fail "$1 fails on the real kernel"
+    has real finished
+    simulate "./$1.so"
+    diff real simulated >difference || { fail "$1 prints other results in the simulator"; head -n 20 difference >&2; }
+}
+
 # behaves_as_on_linux NAME COMPILER ARGUMENT... - the arguments define exercise(), which prints the same in a program and in a node.
-# A program for another processor runs under $emulator.
 behaves_as_on_linux() {
     _name=$1
     shift
     ${CC:-cc} -c -fPIC -I"$root/include" "$nodes/printing_node.c" -o node.o && ${CC:-cc} -c -DAS_PROGRAM "$nodes/printing_node.c" -o main.o
     { "$@" -shared node.o -o "$_name.so" && "$@" main.o -o "$_name"; } || fail "$_name does not build"
-    mkdir "$_name.d"
-    (cd "$_name.d" && TZ=UTC LC_ALL=C ${emulator:-} "../$_name") >real || fail "$_name fails on the real kernel"
-    has real finished
-    simulate "./$_name.so"
-    diff real simulated >difference || { fail "$_name prints other results in the simulator"; head -n 20 difference >&2; }
+    prints_the_same "$_name"
 }
