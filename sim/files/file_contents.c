@@ -5,13 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "inodes.h"
+#include "files.h"
+#include "shortage.h"
 
 struct file_page {
     uint32_t references; /* The blocks that have it. Only a sole owner may write to it. */
     struct file_page *next_spare;
     uint8_t bytes[FILES_BLOCK];
 };
+
+static const char purpose[] = "store a simulated file";
 
 static size_t smaller(size_t a, size_t b) { return a < b ? a : b; }
 
@@ -23,7 +26,7 @@ static _Thread_local struct file_page *spare_pages;
 static struct file_page *take_page(void) {
     struct file_page *page = spare_pages;
     if (page != NULL) spare_pages = page->next_spare;
-    else page = files_reallocate(NULL, sizeof *page);
+    else page = shortage_realloc(NULL, sizeof *page, purpose);
     page->references = 1;
     return page;
 }
@@ -64,7 +67,7 @@ static bool has_block(const struct file_contents *c, uint32_t at, uint32_t numbe
 static void reserve_blocks(struct file_contents *c, uint32_t count) {
     if (count <= c->capacity) return;
     c->capacity = 2 * count;
-    c->blocks = files_reallocate(c->blocks, c->capacity * sizeof *c->blocks);
+    c->blocks = shortage_realloc(c->blocks, c->capacity * sizeof *c->blocks, purpose);
 }
 
 /* Returns the block with a page of its own. */
