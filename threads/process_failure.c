@@ -39,6 +39,11 @@ void failure_prepare(void) {
     if (report == NULL) report = memory_shared(0, sizeof *report);
 }
 
+void failure_note_swap(void) {
+    report->ticks = 0;
+    report->writer = NULL;
+}
+
 bool failure_has_occurred(void) { return failure.has_occurred; }
 
 static void record(enum failure_site site, const char *kind, const char *message) {

@@ -18,6 +18,8 @@ enum failure_site {
 };
 
 void failure_prepare(void); /* Before the image is frozen. */
+/* Another process becomes current. It counts its own switches, so they may equal those of the last one. */
+void failure_note_swap(void);
 
 /* Ends the current process from one of its threads, or refuses the library in a constructor. */
 _Noreturn void failure_raise(enum failure_site, const char *kind, const char *message);

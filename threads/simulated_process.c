@@ -40,6 +40,7 @@ bool simulated_process_prepare(bool is_node) {
 static void swap_in(const struct image *image, struct simulated_process *next) {
     image_swap(table->current != NULL ? table->current->image : NULL, image);
     table->current = next;
+    failure_note_swap();
 }
 
 struct simulated_process *simulated_process_start(uint32_t number, uint64_t seed) {
