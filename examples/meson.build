@@ -17,7 +17,7 @@ if want_tests
   if get_option('raft_log_max') == 256
     test('example_minimal', find_program('test.sh'), args: [meson.project_build_root(), 'minimal'], suite: ['sim', 'long'], timeout: 600)
     store_test = find_program('store.sh')
-    foreach path : ['machine/queue', 'machine/leases', 'sqlite/sqlite']
+    foreach path : ['machine/queue', 'machine/leases', 'sqlite/sqlite', 'leveldb/blobs']
       test('example_' + fs.name(path), store_test, args: [meson.project_build_root(), path], suite: ['sim', 'long'], timeout: 600)
     endforeach
     test('example_sqlite_full', store_test, args: [meson.project_build_root(), 'sqlite/sqlite', '--full'], suite: ['sim', 'full'],

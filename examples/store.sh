@@ -4,6 +4,7 @@
 set -eu
 build=$(realpath "$1") name=${2#*/} source=$(dirname "$(realpath "$0")")/$2.c
 [ "$name" != sqlite ] || pkg-config --exists sqlite3 || { echo "skipped: libsqlite3-dev is missing"; exit 77; }
+[ "$name" != blobs ] || echo '#include <leveldb/c.h>' | cc -E - >/dev/null 2>&1 || { echo "skipped: libleveldb-dev is missing"; exit 77; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 meson install -C "$build" --no-rebuild --tags devel,runtime --destdir "$work/root" >"$work/log" 2>&1 ||
@@ -42,6 +43,10 @@ leases)
     raftsim run --machine ./libwrong.so --seeds 1..100 >out # All replicas make the same mistake.
     mistake 'propose .*renew' '/l->end_ms = s->now_ms/d' --model ./libmodel.so
     mistake 'a call of time()' 's/c->time_us . 1000/1000 * time(NULL)/; s/^#include <string.h>/#include <time.h>\n&/'
+    ;;
+blobs)
+    mistake 'store power-loss' 's/set_sync(writing, 1)/set_sync(writing, 0)/'
+    mistake 'n. recovered' 's/sync_directory("db");/NULL; return NULL;/' --profile crashy --seeds 1..300
     ;;
 sqlite)
     cc -Wall -Wextra -Werror test.c sqlite.c -lsqlite3 -o unit

@@ -12,6 +12,7 @@
 #include "runtime_services.h"
 #include "simulated_process.h"
 #include "thread_storage.h"
+#include "threaded_machine.h"
 #include "threaded_node.h"
 
 const struct threaded_services *runtime_services;
@@ -30,9 +31,8 @@ static const void *adopt(const struct threaded_exports *exports, char *error, si
         return refuse("it was built for another version of raftsim/threaded.h", error, size);
     imports_check(); /* It also lists the libraries. */
     if (!storage_adopt(error, size)) return NULL;
-    /* stores: threaded_machine_wrap() goes here. */
-    if (!is_node) return refuse("only a node can use raftsim/threaded.h", error, size);
-    const void *impl = threaded_node_wrap(exports->symbol);
+    const void *impl = is_node ? (const void *)threaded_node_wrap(exports->symbol)
+                               : threaded_machine_wrap(exports->symbol);
     if (simulated_process_prepare(is_node)) return impl;
     return refuse("the addresses from 32 TiB, which nodes with threads need, are not available",
                   error, size);

@@ -25,8 +25,8 @@
  * use earlier replies, such as the id of a lease (machine_earlier).
  *
  * Determinism. All machines of a cluster share one process, which executes many runs, so no state
- * outside the machine's own memory may influence its behaviour. A machine uses no threads. Its
- * results depend only on the commands and their timestamps, never on a clock, random numbers,
+ * outside the machine's own memory may influence it, and it uses no threads, except with threaded.h.
+ * Its results depend only on the commands and their timestamps, never on a clock, random numbers,
  * addresses or the iteration order of a hash table. time(), gettimeofday(), clock_gettime() and
  * getrandom() return simulated values that differ between machines, so such a dependence is found.
  *

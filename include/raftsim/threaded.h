@@ -20,7 +20,14 @@
  * - status() and entry() run while all threads wait, and must not block. Their locks always succeed
  *   and take nothing; only a try-lock fails if a thread holds the lock.
  * - stop() is never called. stacks() may be NULL; its text precedes the stacks of the threads.
- * - HOST_TASKS is implied. Traces show the node's timer n as n + 1, because 0 wakes the threads. */
+ * - HOST_TASKS is implied. Traces show the node's timer n as n + 1, because 0 wakes the threads.
+ *
+ * These replace those of machine.h:
+ *
+ * - Each call runs in a new thread, and ends when that has returned and all others wait. If it sleeps,
+ *   the machine's clocks skip that time. No thread runs between calls.
+ * - A machine has files only if it defines open() and applied(). Its `size` may be 0.
+ * - stop() is never called. draw() sees the globals as the constructors have left them. */
 #ifndef RAFTSIM_THREADED_H
 #define RAFTSIM_THREADED_H
 

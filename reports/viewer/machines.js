@@ -97,6 +97,10 @@ const RECOVERIES = {
 /** @param {Run} run @param {number} row @param {Record<string, any>} fields @param {string} message */
 function machineWhy(run, row, fields, message) {
   const { node, request, event, index, actual, expected, reason } = fields;
+  if (message === 'panicked') {
+    return [card(node ? `Panic on n${node}` : 'Panic of a machine of the checks', reason, 'A replay prints the stacks of its threads on standard error.'),
+      storeCrashesCard(run), statesCard(run)];
+  }
   if (message in RECOVERIES) return [card(node ? `Recovery of n${node}` : 'First start', ...RECOVERIES[message](fields)), storeCrashesCard(run), statesCard(run)];
   const subject = request !== undefined ? `"${request}"${index ? `, entry ${index}` : ''}` : event ? `During ${event}` : `After entry ${index}`;
   const result = reason ?? (actual === undefined ? 'load() failed' : ['Got ', make('code', {}, `"${actual}"`)]);

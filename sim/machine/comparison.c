@@ -1,6 +1,8 @@
 /* comparison.c - checks the results of machines, and describes how they differ. */
 #include "comparison.h"
 
+#include <stdio.h>
+
 #include "excerpt.h"
 #include "hash.h"
 
@@ -13,10 +15,22 @@ void comparison_report(struct replicas *r, enum message_id message,
 
 /* ---- calls ---- */
 
+static void report_panic(void *replica, const char *kind, const char *text) {
+    const struct replica *p = replica;
+    struct replicas *r = p->owner;
+    if (r->violation.is_found) return;
+    char reason[VIOLATION_TEXT_SIZE];
+    snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
+    REPORT(r, MESSAGE_MACHINE_PANICKED, .node = p->node, .kind = kind, .reason = reason);
+}
+
 bool comparison_start(struct replicas *r, uint32_t machine, const char *event) {
     struct replica *p = comparison_machine(r, machine);
     uint32_t node = machine < REPLICAS_MAX ? machine : 0;
-    if (!replica_prepare(p, machine == MODEL ? r->model : r->impl, node)) {
+    p->node = node;
+    p->owner = r;
+    p->failed = report_panic;
+    if (!replica_prepare(p, machine == MODEL ? r->model : r->impl)) {
         r->history.failure = "cannot start a state machine: out of memory";
         return false;
     }

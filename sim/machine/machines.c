@@ -123,6 +123,12 @@ uint64_t machine_hash(const struct machine_impl *impl) {
     return 0;
 }
 
+bool machine_is_threaded(const struct machine_impl *impl) {
+    for (size_t i = 0; i < library_count; i++)
+        if (&libraries[i].impl == impl) return libraries[i].object.is_threaded;
+    return false;
+}
+
 bool machine_is_forkable_library(const struct machine_impl *impl) {
     for (size_t i = 0; i < library_count; i++)
         if (&libraries[i].impl == impl) return libraries[i].object.copy_count == 0;

@@ -22,6 +22,8 @@ const struct machine_impl *machine_open_model(const char *name, struct shared_er
 void machines_renew(void);
 /* True for a library without threads of its own, whose machines stay valid in a forked process. */
 bool machine_is_forkable_library(const struct machine_impl *impl);
+/* True for a library of raftsim/threaded.h. */
+bool machine_is_threaded(const struct machine_impl *impl);
 /* A hash of the library's bytes; 0: the machine is one of this program. */
 uint64_t machine_hash(const struct machine_impl *impl);
 

@@ -5,17 +5,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "machines.h"
+
 enum { ALIGNMENT = 16 };
 
 static size_t memory_size(const struct machine_impl *impl) {
     return (impl->size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
 }
 
-bool replica_prepare(struct replica *p, const struct machine_impl *impl, uint32_t node) {
+bool replica_prepare(struct replica *p, const struct machine_impl *impl) {
     p->impl = impl;
     if (p->memory == NULL) p->memory = aligned_alloc(ALIGNMENT, memory_size(impl));
     if (p->directory == NULL && impl->open != NULL)
-        p->directory = directory_new(node, impl->supports);
+        p->directory = directory_new(p->node, impl->supports);
+    p->environment = machine_is_threaded(impl) ? p->memory : NULL;
     return p->memory != NULL && (p->directory != NULL || impl->open == NULL);
 }
 
@@ -27,6 +30,10 @@ void replica_free(struct replica *p) {
 
 static void *enter(struct replica *p) {
     simulated_libc_current = &p->libc;
+    if (p->environment != NULL) {
+        p->environment->monotonic_us = p->libc.monotonic_us;
+        p->environment->wall_us = p->libc.wall_us;
+    }
     return p->memory;
 }
 
@@ -40,6 +47,9 @@ const char *replica_start(struct replica *p) {
     assert(!p->is_running);
     memset(p->memory, 0, memory_size(p->impl));
     p->libc.called = NULL;
+    if (p->environment != NULL)
+        *p->environment = (struct machine_environment){
+            .node = p->node, .seed = p->libc.random, .context = p, .failed = p->failed};
     if (p->directory == NULL) p->impl->start(enter(p));
     else error = p->impl->open(enter(p), directory_begin_call(p->directory, "open"));
     leave(0);

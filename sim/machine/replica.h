@@ -4,6 +4,7 @@
 #define REPLICA_H
 
 #include "directory.h"
+#include "machine_environment.h"
 #include "request.h"
 #include "simulated_libc.h"
 
@@ -23,10 +24,16 @@ struct replica {
     struct directory *directory; /* NULL: the machine has no files. */
     struct simulated_libc libc;
     bool is_running; /* It was started, and not yet stopped. */
+    /* The start of `memory` if the machine is threaded, and otherwise NULL. */
+    struct machine_environment *environment;
+    /* Its owner sets these. A threaded machine fails without ending raftsim's process. */
+    uint32_t node;
+    void *owner;
+    void (*failed)(void *replica, const char *kind, const char *text);
 };
 
 /* Allocates what the replica lacks. False: there is no memory. */
-bool replica_prepare(struct replica *p, const struct machine_impl *impl, uint32_t node);
+bool replica_prepare(struct replica *p, const struct machine_impl *impl);
 void replica_free(struct replica *p);
 
 /* Calls start() or open(), and returns what open() does. REQUIRES: it is prepared, and not running. */

@@ -1,0 +1,20 @@
+/* machine_environment.h - what the threaded runtime needs for a state machine, beyond machine.h.
+ *
+ * The runtime has a C library of its own, so it cannot read simulated_libc_current. Instead, the memory
+ * of a threaded machine begins with this struct, which replica.c fills before each call. raftsim embeds
+ * the runtime, so both always have the same version of it. */
+#ifndef MACHINE_ENVIRONMENT_H
+#define MACHINE_ENVIRONMENT_H
+
+#include <stdint.h>
+
+struct machine_environment {
+    uint32_t node; /* 0 for the machines of the checks. */
+    uint64_t seed; /* It differs for each start. */
+    uint64_t monotonic_us, wall_us;
+    void *context;
+    /* The machine has ended. `text` is the message, and from its second line the stacks. */
+    void (*failed)(void *context, const char *kind, const char *text);
+};
+
+#endif

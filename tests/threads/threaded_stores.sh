@@ -1,0 +1,42 @@
+#!/bin/sh
+# threaded_stores.sh RAFTSIM - a state machine with threads, globals and the C library's files passes, and each mistake in it is found.
+# shellcheck source=tests/threads/lib.sh
+. "$(dirname "$0")/lib.sh"
+
+library "$nodes/writer_store.c" writer.so
+exits 0 check-machine ./writer.so
+exits 0 run --machine ./writer.so --seeds 1..30 --profile crashy --check-determinism
+exercised node.so "${CC:-cc}" "$nodes/posix_exercise.c"
+exits 0 run --node ./node.so --machine ./writer.so --seeds 1..2 --steps 300
+
+# finds MACRO SIGNATURE - a campaign finds the mistake, and its shrunk scenario shows it again.
+finds() {
+    library "$nodes/writer_store.c" wrong.so "-D$1"
+    rm -rf raftsim-out
+    expect_json 1 "finding.signature | test(\"^$2\")" run --machine ./wrong.so --seeds 1..100 --profile crashy
+    exits 0 replay raftsim-out/*.scn
+}
+finds RETURNS_EARLY machine-state/durable-command-lost
+finds READS_THE_CLOCK machine-reply/wrong-reply
+finds FORGETS_TO_SIGNAL machine-state/panicked/call-blocks
+finds WRITER_ABORTS machine-state/panicked/abort
+prints 'write_changes'
+expect 1 'the state machine panicked with abort' check-machine ./wrong.so
+
+library "$nodes/writer_store.c" wrong.so -DDRAW_ABORTS
+expect_json 1 'finding.kind == "aborted"' run --machine ./wrong.so --no-shrink
+
+# The CPU time of many short processes is no busy loop, although each of them runs one thread without a switch.
+library "$nodes/writer_store.c" slow.so -DDRAW_IS_SLOW
+exits 0 run --machine ./slow.so --seed 1 --steps 2000 --no-shrink
+
+# Machines without files use the other functions of machine.h, and the memory that raftsim reserves.
+for name in leases leases_model; do
+    edit "$root/examples/machine/$name.c" $name.c 's/^const struct machine_impl/THREADED_LIBRARY;\n&/'
+    library $name.c $name.so -include raftsim/threaded.h
+done
+exits 0 run --machine ./leases.so --model ./leases_model.so --seeds 1..5
+edit leases.c opens.c 's/^static size_t apply(.*/&\n    fopen("log", "w");/'
+library opens.c opens.so -include raftsim/threaded.h
+expect 1 'a state machine has files only with open() and applied()' run --machine ./opens.so --no-shrink
+finish

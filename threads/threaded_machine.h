@@ -1,0 +1,10 @@
+/* threaded_machine.h - runs each state machine of a library as a process. */
+#ifndef THREADED_MACHINE_H
+#define THREADED_MACHINE_H
+
+#include <raftsim/machine.h>
+
+/* Returns the implementation that raftsim calls. It lacks the functions that `impl` lacks. */
+const struct machine_impl *threaded_machine_wrap(const struct machine_impl *impl);
+
+#endif
