@@ -7,7 +7,7 @@
 
 enum {
     ENTRIES_PER_CAUSE = 2,   /* A joint membership change needs two. */
-    ENTRIES_IN_ADVANCE = 512 /* Requests may have waited in queues since before the election. */
+    ENTRIES_IN_ADVANCE = 512 /* Earlier entries without a request hide as many waiting ones. */
 };
 
 static bool is_request(enum node_event_type event) {
@@ -19,8 +19,11 @@ void check_growth_step(struct checks *k, const struct observation *o, uint64_t l
     struct log_growth *g = &k->nodes[o->node].growth;
     if (is_request(o->step->event)) k->request_count++;
     if (o->after->role != NODE_LEADER) return;
-    if (g->term != o->after->term)
-        *g = (struct log_growth){o->after->term, o->after->last, k->request_count, 0};
+    if (g->term != o->after->term) {
+        /* Earlier requests that exceed the length of the log may all be waiting in a queue. */
+        uint64_t spent = k->request_count < o->after->last ? k->request_count : o->after->last;
+        *g = (struct log_growth){o->after->term, o->after->last, spent, 0};
+    }
     if (o->step->event == NODE_TIMEOUT) g->timer_count++;
     uint64_t requests = k->request_count - g->request_count;
     if (last <= g->last + ENTRIES_IN_ADVANCE + ENTRIES_PER_CAUSE * (requests + g->timer_count))

@@ -69,6 +69,7 @@ static void call(struct object *o, const struct op *op) {
     case OP_SERVE: h->reply(h, last_read, HOST_OK, 0); return;
     case OP_TIMER: h->set_timer(h, op->a, op->b); return;
     case OP_PANIC: h->panic(h, "Key Error", "no such key\n  at line 7"); return;
+    case OP_HALT: h->panic(h, "sync", strerror(-h->sync(h, o->file))); return;
     case OP_EXIT: h->exit(h); return;
     }
 }

@@ -31,6 +31,7 @@ enum op_type {
     OP_SERVE,
     OP_TIMER,
     OP_PANIC,
+    OP_HALT,
     OP_EXIT
 };
 struct op {
@@ -55,6 +56,7 @@ struct op {
 #define SERVE {OP_SERVE, 0, 0, 0}
 #define TIMER(id, delay_us) {OP_TIMER, id, delay_us, 0}
 #define PANIC {OP_PANIC, 0, 0, 0}
+#define HALT {OP_HALT, 0, 0, 0} /* A sync that must fail, and a panic over its error. */
 #define EXIT {OP_EXIT, 0, 0, 0}
 #define NOTHING {OP_END, 0, 0, 0}
 /* clang-format on */

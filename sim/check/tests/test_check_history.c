@@ -448,23 +448,46 @@ Test(catch_up, a_short_timer_after_a_reply_is_no_heartbeat) {
 
 /* The only voter commits and compacts each entry in the event in which it appends it. */
 Test(growth, a_leader_appends_entries_only_for_requests_and_timers) {
-    enum { NO_CAUSE, TIMERS, READS, VARIANTS };
+    enum { NO_CAUSE, TIMERS, READS, EARLIER_READS, VARIANTS };
     for (int variant = NO_CAUSE; variant < VARIANTS; variant++) {
         declare(2)->requirements = HOST_NO_CRASHES;
         begin(1);
+        struct action read = {.type = ACTION_READ, .node = 1};
+        for (uint64_t number = 1; variant == EARLIER_READS && number <= 600; number++) {
+            read.u.request.command = command_of(0, number);
+            perform_with(read, NULL);
+        }
         elect(1);
         EVENT(1, TIMER(0, HEARTBEAT_US));
         struct host_status *s = &node(1)->status;
         s->base_term = 1;
         for (uint64_t index = 1; index <= 600 && finding()[0] == 0; index++) {
-            struct action read = {.type = ACTION_READ, .node = 1};
             read.u.request.command = command_of(0, index);
             s->base = s->last = s->commit = index;
-            if (variant == NO_CAUSE) EVENT(1, NOTHING);
+            if (variant == NO_CAUSE || variant == EARLIER_READS) EVENT(1, NOTHING);
             if (variant == TIMERS) tick(1);
             if (variant == READS) perform_with(read, NULL);
         }
         EXPECT(variant == NO_CAUSE ? "progress/endless-entries" : "");
+    }
+}
+
+/* n1 stores an entry and a commit index that covers it, and then halts over a failed sync. */
+Test(apply, only_a_sole_voter_may_commit_an_unseen_entry_before_it_halts) {
+    has_resuming_start = true;
+    for (uint32_t voters = 1; voters <= 3; voters += 2) {
+        declare(2)->capabilities |= HOST_FILE_ERRORS;
+        begin(voters);
+        elect(voters);
+        append(1, 0);
+        node(1)->status.role = HOST_FOLLOWER;
+        node(1)->status.commit = 1;
+        ACT(FAIL_SYNC, 1, NOTHING);
+        EVENT(1, SAVE, HALT);
+        EXPECT("");
+        if (cluster->processes[1].is_alive) crash(1, 1);
+        restart(1);
+        EXPECT(voters == 1 ? "" : "state-machine-safety/commit-ahead-of-leader");
     }
 }
 

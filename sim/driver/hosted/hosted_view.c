@@ -56,6 +56,11 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
         defer(c, id);
         return;
     }
+    if (id == c->reports.halted_voter) {
+        c->reports.halted_voter = 0;
+        if (r->view.commit > c->reports.unreported_commit)
+            c->reports.unreported_commit = r->view.commit;
+    }
     c->effects.save_from = r->changed_from;
     c->effects.save_snapshot = r->view.snapshot.index != p->view.snapshot.index;
     if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
@@ -71,12 +76,16 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     if (c->has_changed) note_commit(c, r);
 }
 
+static bool is_sole_voter(const struct instance *in) {
+    return in->status.members.voters == node_bit((node_id)in->config.id);
+}
+
 /* A node that has halted reports no status, so its calls must bound what it may have committed: a
  * leader has announced or stored a commit of at most its last entry, and has committed what it applies. Only a sole voter
  * can win an election and commit in one event. */
 static uint64_t commit_before_halt(const struct process *p, const struct instance *in) {
     bool is_leader = p->view.role == NODE_LEADER;
-    if (!is_leader && in->status.members.voters != node_bit((node_id)in->config.id)) return 0;
+    if (!is_leader && !is_sole_voter(in)) return 0;
     uint64_t commit = 0;
     for (const struct call *call = in->calls.items; call < in->calls.items + in->calls.count;
          call++) {
@@ -96,6 +105,10 @@ void hosted_view_hold(struct cluster *c, node_id id, struct instance *in) {
     if (in->calls.has_halted && commit_before_halt(p, in) > c->reports.unreported_commit) {
         c->reports.unreported_commit = commit_before_halt(p, in);
         c->reports.unreported_term = p->view.term + (p->view.role != NODE_LEADER);
+    }
+    if (in->calls.has_halted && p->view.role == NODE_LEADER && is_sole_voter(in)) {
+        c->reports.halted_voter = id;
+        c->reports.unreported_term = p->view.term;
     }
     if (!instance_read_status(in)) return;
     if (s->is_deferred) {
