@@ -52,8 +52,8 @@ static const char threads_and_program[] =
     " libc_current_sigrtmax libc_current_sigrtmin setjmp sigsetjmp longjmp siglongjmp"
     " errno_location h_errno_location getenv secure_getenv getauxval getpagesize"
     " gnu_get_libc_release gnu_get_libc_version x86_get_cpuid_feature_leaf dl_find_object"
-    " dl_iterate_phdr dladdr dladdr1 dlerror cxa_finalize cyg_profile_func_enter"
-    " cyg_profile_func_exit posix_spawnattr_* posix_spawn_file_actions_* ";
+    " dl_iterate_phdr dladdr dladdr1 backtrace_symbols dlerror cxa_finalize"
+    " cyg_profile_func_enter cyg_profile_func_exit posix_spawnattr_* posix_spawn_file_actions_* ";
 
 static bool list_includes(const char *list, const char *name, size_t length) {
     for (const char *word = list + 1; *word != '\0'; word = strchr(word, ' ') + 1) {
