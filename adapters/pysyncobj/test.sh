@@ -21,10 +21,9 @@ $is_full || exit 0
 
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --profile calm --seeds 1..2 --check-determinism
 campaign_passes 1..500
-# Long delays and short elections let a reply outlive two leaders.
-expect 1 match-not-durable@never-stored run --node "$node" --seeds 1..200 --nodes 5 --profile lossy --check match-truth --no-shrink \
-    --set delay-max=400ms --set election-timeout=40ms..80ms --set client=10ms --set batch-max=8 --set compact-after=128 \
-    --set compaction-entries=5000 --set compaction-seconds=300
+for bug in 'A repeated batch deletes committed entries$' 'A reply of an earlier term raises a match index'; do
+    grep "^known: .*: $bug" out || fail "the campaign has not found: $bug"
+done
 # A forwarded command counts as refused when the leader changes.
 injected_bug_is_found 1..500 adapter.py 's/^REFUSALS = /&FAIL_REASON.LEADER_CHANGED, /' acknowledged/refused-but-executed
 
