@@ -1,8 +1,9 @@
 /* process_image.c - copies the chunks of the globals that some process has ever changed.
  *
  * A chunk is cold until a swap finds that it differs from its first value, and hot from then on.
- * Comparing is several times faster than copying out and in, because nothing is written, and because
- * untouched zeros all share one page. Which chunks are hot affects nothing but the speed. */
+ * Comparing is several times faster than copying out and in, because nothing is written. Most cold
+ * chunks hold only zeros, whose untouched pages even share their lines of the cache. Which
+ * chunks are hot affects nothing but the speed. */
 #include "process_image.h"
 
 #include <string.h>
@@ -30,6 +31,8 @@ struct spans {
     size_t count;
 };
 
+enum chunk_state { CHUNK_COLD, CHUNK_ZERO /* Cold, and of full size. */, CHUNK_HOT, CHUNK_STATES };
+
 struct image {
     struct image *next;
     _Alignas(64) char bytes[]; /* Only the hot chunks are valid. */
@@ -39,8 +42,10 @@ struct image {
 static struct layout {
     struct ranges included, excluded;
     size_t size;
-    struct spans chunks, hot, cold; /* The last two are merged where they are adjacent. */
-    bool *is_hot;
+    struct spans chunks;
+    enum chunk_state *states;
+    struct spans
+        merged[CHUNK_STATES]; /* The chunks of each state, joined where they are adjacent. */
     char *first_values;
     struct image *images;
 } *layout;
@@ -115,10 +120,10 @@ static void cut_into_chunks(const struct range *range) {
 }
 
 static void merge_chunks(void) {
-    layout->hot.count = layout->cold.count = 0;
+    for (size_t state = 0; state < CHUNK_STATES; state++) layout->merged[state].count = 0;
     for (size_t i = 0; i < layout->chunks.count; i++) {
         const struct span *chunk = &layout->chunks.items[i];
-        struct spans *spans = layout->is_hot[i] ? &layout->hot : &layout->cold;
+        struct spans *spans = &layout->merged[layout->states[i]];
         struct span *last = spans->count > 0 ? &spans->items[spans->count - 1] : NULL;
         if (last != NULL && last->at + last->size == chunk->at &&
             last->offset + last->size == chunk->offset)
@@ -137,15 +142,16 @@ void image_freeze(void) {
     for (size_t i = 0; i < layout->excluded.count; i++) subtract(ranges, layout->excluded.items[i]);
     for (size_t i = 0; i < ranges->count; i++) capacity += ranges->items[i].size / CHUNK_SIZE + 2;
     layout->chunks.items = memory_shared(0, capacity * sizeof(struct span));
-    layout->hot.items = memory_shared(0, capacity * sizeof(struct span));
-    layout->cold.items = memory_shared(0, capacity * sizeof(struct span));
-    layout->is_hot = memory_shared(0, capacity * sizeof(bool));
+    layout->states = memory_shared(0, capacity * sizeof *layout->states);
+    for (size_t state = 0; state < CHUNK_STATES; state++)
+        layout->merged[state].items = memory_shared(0, capacity * sizeof(struct span));
     for (size_t i = 0; i < ranges->count; i++) cut_into_chunks(&ranges->items[i]);
     layout->first_values = memory_shared(0, layout->size);
     for (size_t i = 0; i < layout->chunks.count; i++) {
         const struct span *chunk = &layout->chunks.items[i];
         if (has_changed(chunk))
             memcpy(layout->first_values + chunk->offset, chunk->at, chunk->size);
+        else if (chunk->size == CHUNK_SIZE) layout->states[i] = CHUNK_ZERO;
     }
     merge_chunks();
 }
@@ -162,23 +168,42 @@ struct image *image_new(void) {
 static void heat_changed_chunks(void) {
     for (size_t i = 0; i < layout->chunks.count; i++) {
         const struct span *chunk = &layout->chunks.items[i];
-        if (layout->is_hot[i] || !has_changed(chunk)) continue;
-        layout->is_hot[i] = true;
+        if (layout->states[i] == CHUNK_HOT || !has_changed(chunk)) continue;
+        layout->states[i] = CHUNK_HOT;
         for (struct image *image = layout->images; image != NULL; image = image->next)
             memcpy(image->bytes + chunk->offset, layout->first_values + chunk->offset, chunk->size);
     }
     merge_chunks();
 }
 
-void image_swap(struct image *out, const struct image *in) {
-    const struct layout *l = layout;
-    for (size_t i = 0; i < l->cold.count; i++) {
-        if (!has_changed(&l->cold.items[i])) continue;
-        heat_changed_chunks();
-        break;
+/* This loop is the main cost of a swap. Without a branch or a second operand, it is several times
+ * faster than memcmp(). */
+#ifdef __x86_64__
+__attribute__((target_clones("avx2", "default")))
+#endif
+static bool
+are_zero(const struct spans *spans) {
+    typedef uint64_t vector __attribute__((vector_size(CHUNK_SIZE / 8)));
+    vector bits = {0};
+    for (const struct span *s = spans->items; s < spans->items + spans->count; s++) {
+        const vector *v = (const vector *)s->at, *end = (const vector *)(s->at + s->size);
+        for (; v < end; v += 8) bits |= v[0] | v[1] | v[2] | v[3] | v[4] | v[5] | v[6] | v[7];
     }
-    const char *values = in != NULL ? in->bytes : l->first_values;
-    for (const struct span *s = l->hot.items; s < l->hot.items + l->hot.count; s++) {
+    return (bits[0] | bits[1] | bits[2] | bits[3]) == 0;
+}
+
+static bool are_unchanged(const struct spans *spans) {
+    for (size_t i = 0; i < spans->count; i++)
+        if (has_changed(&spans->items[i])) return false;
+    return true;
+}
+
+void image_swap(struct image *out, const struct image *in) {
+    const struct spans *merged = layout->merged, *hot = &merged[CHUNK_HOT];
+    if (!are_zero(&merged[CHUNK_ZERO]) || !are_unchanged(&merged[CHUNK_COLD]))
+        heat_changed_chunks();
+    const char *values = in != NULL ? in->bytes : layout->first_values;
+    for (const struct span *s = hot->items; s < hot->items + hot->count; s++) {
         if (out != NULL) memcpy(out->bytes + s->offset, s->at, s->size);
         memcpy(s->at, values + s->offset, s->size);
     }

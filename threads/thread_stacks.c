@@ -84,6 +84,7 @@ static void capture(struct thread *thread, struct stack *stack) {
     stack->depth = stack->name_count = 0;
     if (thread == scheduler_current) unwind(stack);
     else if (thread->context != NULL) scheduler_visit(thread, unwind, stack);
+    else stack->functions[stack->depth++] = (uintptr_t)thread->function;
     scheduler_enter_host();
     add_names(stack, false);
     if (stack->name_count == 0) add_names(stack, true);

@@ -143,7 +143,22 @@ static void *load_runtime(char *error, size_t size) {
     return handle;
 }
 
+/* The run-time libraries of the sanitizers know neither the heaps nor the stacks of the nodes. */
+static bool is_sanitized(const char *path) {
+    static const char *const signs[] = {"__asan_init", "__msan_init", "__tsan_init",
+                                        "__sancov_lowest_stack"};
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+        if (elf_symbol_is_imported(path, signs[i])) return true;
+    return false;
+}
+
 const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size) {
+    if (is_sanitized(path)) {
+        snprintf(error, size,
+                 "a library with threads cannot use -fsanitize; for fuzzing, build it with "
+                 "-fsanitize-coverage=inline-8bit-counters,pc-table");
+        return NULL;
+    }
     if (runtime_count == RUNTIMES_MAX) {
         snprintf(error, size, "%d libraries with threads are loaded already", RUNTIMES_MAX);
         return NULL;

@@ -49,6 +49,9 @@ export CASE=
 exercised initial_exec.so "${CC:-cc}" -ftls-model=initial-exec "$nodes/posix_exercise.c"
 rejects "initial_exec.so has initial-exec thread-local variables" run --node ./initial_exec.so
 printf '%s\n' '#include <raftsim/threaded.h>' 'THREADED_LIBRARY;' >empty.c
+${CC:-cc} -fsanitize=address -fPIC -I"$root/include" -c empty.c
+library empty.o sanitized.so
+rejects "a library with threads cannot use -fsanitize" run --node ./sanitized.so
 library empty.c empty.so
 rejects "it exports no symbol 'raftsim_host'" run --node ./empty.so
 printf '%s\n' '#include <raftsim/host.h>' 'const struct host_impl raftsim_host = {HOST_VERSION};' 'const int raftsim_threaded = 2;' >later.c

@@ -12,10 +12,12 @@ exercised static.so c++ cpp_exercise.o -static-libstdc++ -static-libgcc
 passes_deterministically ./shared.so 4
 has_same_digest ./shared.so 4
 has_same_digest ./static.so 4
+export CASE=exception
 for node in shared static; do
-    (export CASE=exception && expect 1 "the log is full" run --node ./$node.so --seed 1 --no-shrink)
+    expect 1 "the log is full" run --node ./$node.so --seed 1 --no-shrink
     prints "[running]: store::Log::append"
 done
+unset CASE
 
 rustc --edition 2021 --crate-type staticlib "$nodes/rust_exercise.rs" || exit 1
 exercised rust.so "${CC:-cc}" librust_exercise.a -Wl,--gc-sections -Wl,--strip-debug
