@@ -44,10 +44,10 @@ REPLACES void thrd_exit(int result) { pthread_exit((void *)(intptr_t)result); }
 static pthread_mutex_t *mutex_of(mtx_t *mutex) { return (pthread_mutex_t *)mutex; }
 
 REPLACES int mtx_init(mtx_t *mutex, int type) {
-    static const pthread_mutex_t plain = PTHREAD_MUTEX_INITIALIZER,
-                                 recursive = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
-    *mutex_of(mutex) = type & mtx_recursive ? recursive : plain;
-    return thrd_success;
+    pthread_mutexattr_t attributes;
+    pthread_mutexattr_init(&attributes);
+    if (type & mtx_recursive) pthread_mutexattr_settype(&attributes, PTHREAD_MUTEX_RECURSIVE);
+    return result_of(pthread_mutex_init(mutex_of(mutex), &attributes));
 }
 
 REPLACES void mtx_destroy(mtx_t *mutex) { pthread_mutex_destroy(mutex_of(mutex)); }

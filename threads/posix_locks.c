@@ -26,7 +26,7 @@ static int observe_lock(bool is_free, uint64_t deadline_us) {
 /* ---- mutexes ---- */
 
 REPLACES int pthread_mutex_init(pthread_mutex_t *mutex, const pthread_mutexattr_t *attributes) {
-    memset(mutex, 0, sizeof *mutex);
+    memset(mutex, 0, sizeof(pthread_mutex_t));
     return attributes != NULL ? pthread_mutexattr_gettype(attributes, &mutex->__data.__kind) : 0;
 }
 

@@ -65,6 +65,7 @@ static void record(enum failure_site site, const char *kind, const char *message
 void failure_raise(enum failure_site site, const char *kind, const char *message) {
     record(site, kind, message);
     if (!scheduler_is_in_thread()) __builtin_trap();
+    stacks_keep_own();
     scheduler_halt();
 }
 
@@ -144,6 +145,7 @@ void failure_on_signal(int number, const siginfo_t *info, void *context) {
     const char *name = signal_name(number);
     if (name == NULL) return;
     scheduler_abandon_visit();
+    if (failure.has_occurred && scheduler_is_in_thread()) scheduler_halt(); /* While unwinding. */
     if (!scheduler_is_interrupted(context)) return;
     const uintptr_t address = (uintptr_t)info->si_addr;
     if (number == SIGSEGV &&

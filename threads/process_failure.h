@@ -1,7 +1,7 @@
 /* process_failure.h - turns each way in which a process can die into a finding with stacks.
  *
- * The failing thread only records the cause, and is suspended for good. The report is written on the
- * real stack, because that of the thread may be full. */
+ * The failing thread only records the cause and its frames, and is suspended for good. The report is
+ * written on the real stack, because that of the thread may be full. */
 #ifndef PROCESS_FAILURE_H
 #define PROCESS_FAILURE_H
 

@@ -99,9 +99,9 @@ static void *try_allocate(size_t wanted, bool is_zeroed) {
     const enum heap_id id = scheduler_is_quiet() && memory_current != NULL ? HEAP_SIDE : HEAP_MAIN;
     size_t size = wanted;
     const unsigned size_class = classify(&size);
-    void **block = heaps[id].free_lists[size_class];
+    void *block = heaps[id].free_lists[size_class];
     if (block != NULL) {
-        heaps[id].free_lists[size_class] = *block;
+        heaps[id].free_lists[size_class] = *(void **)block;
         header_of(block)->state = BLOCK_USED;
         return is_zeroed ? memset(block, 0, wanted) : block;
     }

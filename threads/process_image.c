@@ -124,8 +124,8 @@ static void merge_chunks(void) {
     for (size_t i = 0; i < layout->chunks.count; i++) {
         const struct span *chunk = &layout->chunks.items[i];
         struct spans *spans = &layout->merged[layout->states[i]];
-        struct span *last = spans->count > 0 ? &spans->items[spans->count - 1] : NULL;
-        if (last != NULL && last->at + last->size == chunk->at &&
+        struct span *last = &spans->items[spans->count > 0 ? spans->count - 1 : 0];
+        if (spans->count > 0 && last->at + last->size == chunk->at &&
             last->offset + last->size == chunk->offset)
             last->size += chunk->size;
         else spans->items[spans->count++] = *chunk;

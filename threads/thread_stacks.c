@@ -19,6 +19,12 @@ enum {
     LINE_SIZE = 400
 };
 
+struct stack {
+    uintptr_t functions[FRAMES_MAX];
+    const char *names[FRAMES_MAX];
+    size_t depth, name_count;
+};
+
 /* Threads that wait in the same way at the same place. */
 struct group {
     const struct thread *first;
@@ -30,17 +36,13 @@ struct group {
 static struct scratch {
     struct group groups[GROUPS_MAX];
     char waits[8000];
+    struct stack kept;
 } *scratch;
 
+static const struct thread *kept_thread;
 static uintptr_t own_begin, own_end; /* The runtime's code. */
 
 /* ---- frames ---- */
-
-struct stack {
-    uintptr_t functions[FRAMES_MAX];
-    const char *names[FRAMES_MAX];
-    size_t depth, name_count;
-};
 
 static _Unwind_Reason_Code add_frame(struct _Unwind_Context *context, void *argument) {
     struct stack *stack = argument;
@@ -56,6 +58,12 @@ static void unwind(void *stack) {
     threaded_quiet_begin();
     _Unwind_Backtrace(add_frame, stack);
     threaded_quiet_end();
+}
+
+void stacks_keep_own(void) {
+    kept_thread = scheduler_current;
+    scratch->kept.depth = 0;
+    unwind(&scratch->kept);
 }
 
 static bool is_standard_library(const char *name) {
@@ -82,7 +90,8 @@ static void add_names(struct stack *stack, bool with_standard_library) {
  * remains of the program's code. */
 static void capture(struct thread *thread, struct stack *stack) {
     stack->depth = stack->name_count = 0;
-    if (thread == scheduler_current) unwind(stack);
+    if (thread == kept_thread) *stack = scratch->kept;
+    else if (thread == scheduler_current) unwind(stack);
     else if (thread->context != NULL) scheduler_visit(thread, unwind, stack);
     else stack->functions[stack->depth++] = (uintptr_t)thread->function;
     scheduler_enter_host();

@@ -9,6 +9,10 @@ struct thread;
 
 void stacks_prepare(void); /* Before the image is frozen. */
 
+/* Records the stack of the calling thread, which is then never resumed. In a signal handler it could
+ * not be, because the next signal overwrites the handler's stack. */
+void stacks_keep_own(void);
+
 /* Writes the message, the stack of `failed` (which may be NULL), and a line for each other thread. */
 void stacks_describe_failure(char *text, size_t size, const char *message, struct thread *failed);
 /* The text of host_impl.stacks(), after `preface`, which may be NULL. It is valid until the next call. */

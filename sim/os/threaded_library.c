@@ -78,10 +78,11 @@ static bool has_ticks;
 
 static void forget_ticks(void) { has_ticks = false; } /* A child inherits no timer. */
 
+/* A tick may interrupt a node in Go, whose runtime requires SA_ONSTACK. */
 static void start_ticks(void) {
     const struct timeval period = {.tv_usec = THREADED_TICK_MS * 1000};
     const struct sigaction action = {.sa_sigaction = threaded_library_offer_signal,
-                                     .sa_flags = SA_SIGINFO | SA_NODEFER | SA_RESTART};
+                                     .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART};
     if (has_ticks) return;
     has_ticks = true;
     system_call_trap_install(threaded_library_offer_signal);

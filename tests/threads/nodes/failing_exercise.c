@@ -71,6 +71,12 @@ static void spin(void) {
     while (!zero) continue;
 }
 
+/* Its caller cannot be unwound, which must not hide the crash. */
+static void smash_stack(void) {
+    ((void **)__builtin_frame_address(0))[1] = (void *)8;
+    *nowhere = 1;
+}
+
 static void write_nowhere(void) { *nowhere = 1; }
 static void call_nowhere(void) { no_function(); }
 static void send_nowhere(void) {
@@ -122,7 +128,7 @@ void exercise(const char *name) {
                  CASE(fail_assertion),    CASE(give_up),      CASE(leave),
                  CASE(unlock_free_mutex), CASE(panic),        CASE(cancel),
                  CASE(free_twice),        CASE(fill_heap),    CASE(start_too_many),
-                 CASE(approach_limits)};
+                 CASE(approach_limits),   CASE(smash_stack)};
     static bool has_bystander;
     if (!has_bystander) start_thread(bystander);
     has_bystander = true;
