@@ -68,7 +68,7 @@ func (f file) Sync() error {
 	}
 	// An only voter writes an entry and its commit in one record, which a crash may keep.
 	// raftsim sees such a commit before the crash only if the sync blocks the whole node.
-	// The scenarios of the known findings rely on directory syncs that block it, too.
+	// Syncs of directories block it, too, so other goroutines never overlap with them.
 	if n.isLeader() && n.replica.voters.Len() == 1 || raftsim.Get(f.Stat()).IsDir() {
 		return f.SyncNode()
 	}

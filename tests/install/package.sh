@@ -48,8 +48,8 @@ inside user 'apt-get update -qq
     useradd --create-home user
     runuser -u user -- sh -e /opt/fuzz.sh'
 
-# The manual needs the recommended C compiler, and clang for instrumented libraries. Its checker needs Python, and the adapter needs
-# its library.
+# The manual needs the recommended C compiler, and clang for instrumented libraries. Its checker needs Python, and the adapter and
+# the example of a store need their libraries.
 cp -r tests/docs "$work/user/opt/"
 cat >"$work/user/opt/follow.sh" <<'SCRIPT'
 cd
@@ -62,6 +62,6 @@ raftsim check-node "$(raftsim adapters build etcd-raft@debian)"
 SCRIPT
 # shellcheck disable=SC2016
 inside user 'apt-get satisfy -y -qq --no-install-recommends "$(dpkg-query -W -f "\${Recommends}" raftsim)" clang-19 python3 \
-        $(cut -d = -f 2 /usr/share/raftsim/adapters/etcd-raft/needs) golang-etcd-server-dev >/dev/null
+        $(cut -d = -f 2 /usr/share/raftsim/adapters/etcd-raft/needs) golang-etcd-server-dev libleveldb-dev >/dev/null
     runuser -u user -- sh -e /opt/follow.sh'
 echo passed

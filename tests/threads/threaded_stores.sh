@@ -28,7 +28,7 @@ expect_json 1 'finding.kind == "aborted"' run --machine ./wrong.so --no-shrink
 
 # The CPU time of many short processes is no busy loop, although each of them runs one thread without a switch.
 library "$nodes/writer_store.c" slow.so -DDRAW_IS_SLOW
-exits 0 run --machine ./slow.so --seed 1 --steps 2000 --no-shrink
+exits 0 run --machine ./slow.so --seeds 1..4 -j 1 --steps 600 --no-shrink
 
 # Machines without files use the other functions of machine.h, and the memory that raftsim reserves.
 for name in leases leases_model; do
