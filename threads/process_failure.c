@@ -20,8 +20,8 @@ enum { KIND_SIZE = 200, MESSAGE_SIZE = 2000, TEXT_SIZE = 16000, ERROR_OUTPUT_SIZ
 static struct report {
     char kind[KIND_SIZE], message[MESSAGE_SIZE], text[TEXT_SIZE];
     struct process_failure failure;
-    uint64_t switch_count; /* At the last tick. */
-    uint32_t ticks;        /* Without a switch. */
+    uint64_t progress; /* At the last tick. */
+    uint32_t ticks;    /* Without progress. */
     bool has_seen_loop;
     /* The last lines on stderr, if the writer has not been suspended since. */
     char error_output[ERROR_OUTPUT_SIZE];
@@ -117,8 +117,8 @@ const struct process_failure *simulated_process_failure(void) {
 static void on_tick(const void *context) {
     enum { FIRST_MS = 2000, LATER_MS = 100 };
     const uint32_t ticks_max = (report->has_seen_loop ? LATER_MS : FIRST_MS) / THREADED_TICK_MS;
-    if (report->switch_count != scheduler_switch_count()) report->ticks = 0;
-    report->switch_count = scheduler_switch_count();
+    if (report->progress != scheduler_progress()) report->ticks = 0;
+    report->progress = scheduler_progress();
     if (!scheduler_is_in_thread() || failure.has_occurred) report->ticks = 0;
     if (++report->ticks <= ticks_max || !scheduler_is_interrupted(context)) return;
     report->ticks = 0;

@@ -55,6 +55,7 @@ static struct {
 bool scheduler_is_in_thread(void) { return scheduler_current != &outside; }
 bool scheduler_is_observing(void) { return scheduler_current == observer; }
 uint64_t scheduler_switch_count(void) { return switch_count; }
+uint64_t scheduler_progress(void) { return switch_count << 32 | event.operations; }
 
 void scheduler_enter_host(void) {
     is_in_host = true;

@@ -83,6 +83,8 @@ void scheduler_abandon_visit(void);
 bool scheduler_is_interrupted(const void *signal_context);
 /* Increases whenever a thread is resumed. */
 uint64_t scheduler_switch_count(void);
+/* Also changes whenever the running thread locks or polls. */
+uint64_t scheduler_progress(void);
 
 /* ---- for threads ---- */
 

@@ -48,7 +48,7 @@ none "includes that go up" "$(upward "$sim")"
 none "include cycles" "$(cycles "$sim")"
 none "parts of the product that come from examples/" \
     "$(cd "$sim/.." && from_examples sim reports fuzz include raft/*.[ch] raft/host)"
-none "directories with more than 60 source files" "$(cd "$sim/.." && crowded adapters examples fuzz include raft reports sim tests)"
+none "directories with more than 60 source files" "$(cd "$sim/.." && crowded adapters examples fuzz include raft reports sim tests threads)"
 
 # The test can fail: each of these edits of a copy is found.
 cp -r "$sim" "$work/sim"
