@@ -113,6 +113,22 @@ Test(deferred, a_snapshot_of_an_unseen_term_ends_the_run_undecided) {
     }
 }
 
+Test(deferred, a_match_index_may_fall_only_after_a_membership_change) {
+    for (int has_changed = 0; has_changed <= 1; has_changed++) {
+        declare(3)->variations = DEFERS;
+        begin(3);
+        elect(2);
+        replicate(2, 1);
+        node(1)->status.match[2] = 1;
+        EVENT(1, NOTHING);
+        EXPECT("");
+        cluster->has_changed = has_changed;
+        node(1)->status.match[2] = 0;
+        EVENT(1, NOTHING);
+        cr_assert_eq(finds("monotonic/match-decreased"), !has_changed, "%s", finding());
+    }
+}
+
 Test(deferred, a_start_shows_its_state) {
     begin_with(DEFERS);
     node(1)->status.is_deferred = true;
