@@ -28,7 +28,9 @@ expect_json 1 'finding.kind == "aborted"' run --machine ./wrong.so --no-shrink
 
 # The CPU time of many short processes is no busy loop, although each of them runs one thread without a switch.
 library "$nodes/writer_store.c" slow.so -DDRAW_IS_SLOW
-exits 0 run --machine ./slow.so --seeds 1..4 -j 1 --steps 600 --no-shrink
+printf '%s\n' 'cluster 1' 'mode manual' 'timeout n1' settle 'propose n1 "1"' settle >restarts.scn
+for _ in 1 2 3 4 5; do printf 'crash n1\nrestart n1\n'; done >>restarts.scn # Each restart draws eight queries.
+exits 0 replay restarts.scn --node raft --machine ./slow.so
 
 # Machines without files use the other functions of machine.h, and the memory that raftsim reserves.
 for name in leases leases_model; do
