@@ -48,6 +48,7 @@ type node struct {
 	nodeHost *dragonboat.NodeHost
 	replica  *replica // It is nil until the replica has started.
 	store    store
+	machine  machine
 
 	reportedCommit  uint64 // These two are those of the last status.
 	reportedMembers raftsim.Members
@@ -94,7 +95,8 @@ func (n *node) startReplica(a address) {
 			first[id] = string(addressOf(id, voter))
 		}
 	}
-	if m := (&machine{node: n}); n.host.Option("concurrent-machine") != 0 {
+	n.machine.node = n
+	if m := &n.machine; n.host.Option("concurrent-machine") != 0 {
 		raftsim.Must(n.nodeHost.StartConcurrentReplica(first, isJoining, m.concurrent, n.replicaConfig()))
 	} else {
 		raftsim.Must(n.nodeHost.StartReplica(first, isJoining, m.regular, n.replicaConfig()))

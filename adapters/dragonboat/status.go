@@ -111,9 +111,9 @@ func (n *node) Status() raftsim.Status {
 	}
 	s.Commit = min(*r.commit, max(s.Base, n.store.entries.Last())) // An entry is applied only once it is saved.
 	if s.Role == raftsim.Leader && s.Commit < *r.commit {
-		// An only voter commits an entry as it appends it. That commit is reported once it is saved,
+		// An only voter commits an entry as it appends it. That commit is reported once it is saved or applied,
 		// and not after a second voter that the replica has added meanwhile.
-		s.Commit = max(n.reportedCommit, n.store.commit, s.Base)
+		s.Commit = max(n.reportedCommit, n.store.commit, s.Base, n.machine.applied)
 		if s.Members.Voters.Len() > 1 {
 			s.Members = n.reportedMembers
 		}
