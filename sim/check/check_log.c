@@ -156,13 +156,18 @@ void check_log_declared(struct checks *k, const struct observation *o) {
 
 /* True if the entries that views have shown on the way to `record` are those that the node's snapshot
  * covers. If nodes defer their status, a leader that nobody has seen may have replaced them, unless
- * the last one is of the snapshot's term, or is in the log of a sole voter. */
+ * the last one is of the snapshot's term, or is in the log of a sole voter. A membership change
+ * among the unseen entries could be at any index. */
 static bool is_path_certain(const struct checks *k, const struct observation *o, tree_id record) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     while (record_of(k, record)->index > k->chain.last &&
            record_of(k, record)->body == TREE_UNKNOWN)
         record = record_of(k, record)->parent;
     const struct tree_record *seen = record_of(k, record);
+    const struct node_members reported = observed_members(o);
+    bool has_unseen = seen->index < o->after->snapshot.index;
+    if (has_unseen && reported.voters != 0 && !same_members(&reported, &seen->members))
+        return false;
     if (seen->term == o->after->snapshot.term) return true;
     const struct node_members *members = shadow_acting(k, o->node);
     return members->voters == node_bit(o->node) && members->outgoing == 0 &&
@@ -192,7 +197,8 @@ static void commit_compacted(struct checks *k, const struct observation *o) {
         return;
     }
     if (!sees(k, SEES_EVERY_EVENT) && !is_path_certain(k, o, record)) {
-        findings_reach_limit(&k->found, "a snapshot of a term whose entries no status has shown");
+        findings_reach_limit(&k->found,
+                             "a snapshot of a term or a change that no status has shown");
         return;
     }
     *log = (struct log_shadow){.base = from, .last = snapshot->index, .base_record = first};

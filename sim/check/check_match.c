@@ -113,13 +113,10 @@ static bool is_peer(const struct checks *k, const struct observation *o, node_id
     return node_members_all(&acting) >> peer & 1;
 }
 
-/* A leader that has heard of a corruption of the peer's disk forgets what the peer had acknowledged.
- * One that defers its status may remove the peer and add it again unseen, as a new peer. The lower index
- * claims less, and is checked when it rises. */
+/* A leader that has heard of a corruption of the peer's disk forgets what the peer had acknowledged. */
 static void check_lowered(struct checks *k, const struct observation *o, node_id peer,
                           uint64_t match) {
     k->found.reach |= REACH_PROJECTIONS;
-    if (!sees(k, SEES_EVERY_EVENT) && o->cluster->has_changed) return;
     if (k->nodes[peer].corrupted_in < o->after->term) report_lowered(k, o, peer, match);
 }
 

@@ -113,22 +113,6 @@ Test(deferred, a_snapshot_of_an_unseen_term_ends_the_run_undecided) {
     }
 }
 
-Test(deferred, a_match_index_may_fall_only_after_a_membership_change) {
-    for (int has_changed = 0; has_changed <= 1; has_changed++) {
-        declare(3)->variations = DEFERS;
-        begin(3);
-        elect(2);
-        replicate(2, 1);
-        node(1)->status.match[2] = 1;
-        EVENT(1, NOTHING);
-        EXPECT("");
-        cluster->has_changed = has_changed;
-        node(1)->status.match[2] = 0;
-        EVENT(1, NOTHING);
-        cr_assert_eq(finds("monotonic/match-decreased"), !has_changed, "%s", finding());
-    }
-}
-
 Test(deferred, a_start_shows_its_state) {
     begin_with(DEFERS);
     node(1)->status.is_deferred = true;
@@ -137,6 +121,23 @@ Test(deferred, a_start_shows_its_state) {
     crash(1, 0);
     restart(1);
     EXPECT("contract/host-deferred-start");
+}
+
+Test(deferred, a_snapshot_of_an_unseen_change_ends_the_run_undecided) {
+    for (int is_change = 0; is_change <= 1; is_change++) {
+        begin_change(DEFERS, 0xe, 3);
+        for (node_id id = 2; id <= 3; id++) {
+            append(id, 1);
+            node(id)->status.is_deferred = true;
+            EVENT(id, NOTHING);
+        }
+        struct host_status *s = &node(1)->status;
+        s->commit = s->base = s->last = 3;
+        s->base_term = 1;
+        s->members.voters = is_change ? 0x6 : 0xe;
+        store(1);
+        cr_assert_eq(is_undecided(), is_change, "%s", is_change ? "" : finding());
+    }
 }
 
 static void append_members(uint64_t voters) {
