@@ -94,7 +94,7 @@ static void spawn_event(struct event event, const void *bytes) {
     thread->is_detached = true;
     memcpy(thread->name, names[event.type], sizeof thread->name);
     *(struct event *)thread->extra = event;
-    if (event.size > 0) memcpy(thread->extra + BYTES_OFFSET, bytes, event.size);
+    if (bytes != NULL) memcpy(thread->extra + BYTES_OFFSET, bytes, event.size);
 }
 
 static void run(void) {

@@ -191,7 +191,7 @@ static int check_file(const struct mapping *m) {
 }
 
 static int take_place_of(void *start, struct mapping *m) {
-    struct range range;
+    struct range range = {0};
     const int error = isolate(start, m->size, &range);
     const struct mapping *last = find((char *)start + m->size - 1);
     if (error == -EINVAL) return error;
@@ -246,7 +246,7 @@ REPLACES void *mmap(void *start, size_t size, int protection, int flags, int des
 REPLACES_ALSO(mmap, mmap64);
 
 REPLACES int munmap(void *start, size_t size) {
-    struct range range;
+    struct range range = {0};
     const int error = size == 0 ? -EINVAL : isolate(start, size, &range);
     if (error == 0) remove_range(&range, false);
     return int_result(error == -ENOMEM ? 0 : error);
@@ -275,7 +275,7 @@ REPLACES void *mremap(void *start, size_t old_size, size_t new_size, int flags, 
     if (flags & ~MREMAP_MAYMOVE) runtime_unsupported("mremap", "only MREMAP_MAYMOVE is simulated");
     old_size = whole_pages(old_size);
     new_size = whole_pages(new_size);
-    struct range range;
+    struct range range = {0};
     const int error = old_size == 0 || new_size == 0 ? -EINVAL : isolate(start, old_size, &range);
     if (error < 0) return map_failure(error == -ENOMEM ? -EFAULT : error);
     if (new_size > old_size) return flags != 0 ? move(find(start), new_size) : map_failure(-ENOMEM);
@@ -288,7 +288,7 @@ REPLACES void *mremap(void *start, size_t old_size, size_t new_size, int flags, 
 /* Protection is not enforced. It only decides whether a mapping is written back. */
 REPLACES int mprotect(void *start, size_t size, int protection) {
     if (protection & PROT_EXEC) runtime_unsupported("mprotect", "memory cannot be executable");
-    struct range range;
+    struct range range = {0};
     int error = isolate(start, size, &range);
     if (error < 0) return int_result(error == -ENOMEM ? 0 : error); /* It may be from malloc(). */
     for (struct mapping *m = mappings; m != NULL && error == 0; m = m->next) {
