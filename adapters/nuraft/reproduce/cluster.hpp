@@ -220,7 +220,7 @@ class Cluster : raft_server_handler {
             return connected.count(c.request->get_src()) && connected.count(c.request->get_dst());
         });
         if (next == calls.end()) return false;
-        const Call call = *next;
+        const Call call = std::move(*next);
         calls.erase(next);
         guard.unlock();
         ptr<resp_msg> response =
