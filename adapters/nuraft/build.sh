@@ -14,6 +14,10 @@ if [ -f "$prefix/lib/libnuraft.a" ]; then
     set -- "$prefix/lib/libnuraft.a" -static-libstdc++ -static-libgcc -Wl,--gc-sections
 elif [ -f "$prefix/lib/libnuraft.so" ]; then
     set -- "-L$prefix/lib" -Xlinker -rpath -Xlinker "$prefix/lib" -lnuraft
+    # Without asio, the library's launcher still imports asio_service. Nothing calls it, so any address satisfies the loader.
+    for symbol in $(nm -D --undefined-only --format=posix "$prefix/lib/libnuraft.so" | grep -o '^_ZN6nuraft12asio_service[^ ]*'); do
+        set -- "$@" "-Wl,--defsym=$symbol=raftsim_threaded"
+    done
 else
     unsupported "NuRaft is not installed in $prefix: it lacks lib/libnuraft.a and lib/libnuraft.so"
 fi
