@@ -234,6 +234,12 @@ static bool is_removal_next(const struct goal *g) {
     return g->removals_left != 0 && !g->has_stay && !g->has_transfer;
 }
 
+/* A sole voter may have no timer, so that the quiet time has lasted until the limit. */
+static void plan_removal(struct cluster *c) {
+    begin_settle(c);
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
+}
+
 static void advance_settle(struct cluster *c) {
     struct goal *g = &c->goal;
     count_unanswered(c);
@@ -251,7 +257,7 @@ static void advance_settle(struct cluster *c) {
     } else if (has_quiet_time_ended(c)) {
         g->leader = cluster_leader(c, c->live_quorum);
         g->term = cluster_view(c, g->leader)->term;
-        if (is_removal_next(g)) schedule_again(c, 0, EVENT_OPERATOR, 0);
+        if (is_removal_next(g)) plan_removal(c);
         else if (g->has_stay) begin_stay(c);
         else begin_transfer(c);
     }

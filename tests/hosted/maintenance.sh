@@ -69,6 +69,13 @@ scenario 'liveness restart n2 transfer n3 remove 2'
 exits 0 replay s.scn --node hosted:raft
 expect 1 "got a read while it removed n" replay s.scn --node ./forgets.so
 
+# Nothing happens between two removals if a sole voter has no timer, and there are no clients.
+core timerless 's/^    assert(id == TIMER);/&\
+    const struct raft *r = \&((struct node *)node)->raft;\
+    if (r->role == RAFT_LEADER \&\& __builtin_popcountll(r->members.voters) == 1) return;/'
+printf '%s\n' 'cluster 2' 'run 2s' 'liveness remove 2' >s.scn
+exits 0 replay s.scn --node ./timerless.so
+
 expect_json 1 'finding.signature == "read-completion/dropped-by-removal"' \
     run --node ./forgets.so --profile calm --nodes 3 --steps 50 --seeds 1..500 --out removal
 has removal/*.scn "remove "
