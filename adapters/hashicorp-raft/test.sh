@@ -70,7 +70,7 @@ finds() {
 finds 1 leader-completeness/vote-for-stale-log raft.go 's/lastIdx > req.LastLogIndex/false \&\& &/'
 # These two have the signatures of known findings, but not their conditions.
 finds 1 read-quorum/leader-not-confirmed@replies-missing raft.go 's/v.quorumSize = r.quorumSize()/&; if v.quorumSize > 1 { v.quorumSize-- }/'
-finds 3 progress/not-converged/replication@snapshots-repeat replication.go '/StoreUint64(&s.nextIndex, meta.Index+1)/d'
+finds 3 progress/message-storm/replication@snapshots-repeat replication.go '/StoreUint64(&s.nextIndex, meta.Index+1)/d'
 
 code=0
 (cd "$here/reproduce" && go build -o "$work/reproduce" .) && ./reproduce >out || code=$?
