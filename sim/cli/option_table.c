@@ -512,7 +512,7 @@ const struct option_row option_table[] = {
            CUSTOM("NAME", set_profile, "one of 'raftsim list profiles'"), .is_reproduced = true,
            .print = print_profile),
     OPTION(CLUSTER, "node", "run",
-           "test raft (default), mutant:ID, ./libmine.so or a program; n1,n3 filters a trace",
+           "test raft (default), mutant:ID, a library or a program; n1,n3 filters a trace",
            CUSTOM("NAME", set_node_or_trace, a_node), .is_reproduced = true, .print = print_node,
            .loads_code = true),
     OPTION(CLUSTER, "upgrade", "run explore fuzz",

@@ -15,6 +15,13 @@ __attribute__((used)) void __sanitizer_cov_8bit_counters_init(const char *start,
     if (start < stop) counters_register(start);
 }
 
+void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end);
+__attribute__((used, weak)) void __sanitizer_cov_pcs_init(const uintptr_t *begin,
+                                                          const uintptr_t *end) {
+    (void)begin;
+    (void)end;
+}
+
 /* Instrumented functions record the depth of the stack here. A sanitizer's runtime defines it, too. */
 __attribute__((used, weak)) _Thread_local uintptr_t __sancov_lowest_stack;
 
@@ -23,7 +30,6 @@ __attribute__((used, weak)) _Thread_local uintptr_t __sancov_lowest_stack;
     void __sanitizer_cov_##name(void);                                                             \
     __attribute__((used, weak)) void __sanitizer_cov_##name(void) {}
 
-HOOK(pcs_init)
 HOOK(trace_pc_indir)
 HOOK(trace_switch)
 HOOK(trace_gep)

@@ -18,7 +18,7 @@ inert() {
 
 store store.so
 export COMPLAINT="$hostile"
-expect 1 'a\x0a::warning::b\x0d' run --machine ./store.so --seed 1 --github --junit seeds.xml
+expect 1 'a\x0a::warning::b\x0d' run --machine ./store.so --profile calm --seed 1 --github --junit seeds.xml
 inert out err raftsim-out/*.scn
 [ "$(grep -c '^```' summary.md)" -eq $((2 * $(grep -c '^```\+[a-z]' summary.md))) ] || fail "the text closes a code block"
 lacks seeds.xml "$(printf '\357\277\277')"
@@ -26,7 +26,7 @@ lacks seeds.xml '<i>'
 exits 0 replay raftsim-out/*.scn
 expect 1 "violation machine-invariant" replay raftsim-out/*.run
 inert out err
-expect_json 1 'finding != null' run --machine ./store.so --seed 1 --no-shrink
+expect_json 1 'finding != null' run --machine ./store.so --profile calm --seed 1 --no-shrink
 inert out err
 
 # Released versions wrote the text unescaped into shard results.
@@ -47,10 +47,10 @@ name=$(printf 'a\n::warning::b')
 printf 'expect leader n1\n' >"$name.scn"
 expect 1 'FAIL' replay "$name.scn" --github
 inert out err
-expect 1 'violation' run --machine ./store.so --seed 1 --out "$name"
+expect 1 'violation' run --machine ./store.so --profile calm --seed 1 --out "$name"
 inert out err
 
 # A store that does not end its line must not hide the annotation.
-CHATTER='applying ' "$raftsim" run --machine ./store.so --seed 1 --no-shrink --format json --github >/dev/null 2>err
+CHATTER='applying ' "$raftsim" run --machine ./store.so --profile calm --seed 1 --no-shrink --format json --github >/dev/null 2>err
 grep -q '^::error ' err || fail "the annotation does not start a line"
 finish

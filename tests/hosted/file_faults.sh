@@ -105,7 +105,7 @@ expect_json 0 'summary.sometimes | .["write fails"] > 20 and .["disk full"] > 20
 # This log takes a short count for success.
 sample hasty 's/return raftsim_write_all(log->host, \(.*\));/return log->host->pwrite(log->host, \1) < 0 ? -EIO : 0;/'
 library "$data/careful.c" hasty.so -Ihasty -I"$root/sdk/c/template" -I"$root/sdk/c/include"
-finds hasty --set file-errors=on
+finds hasty --set file-errors=on --check all,-progress # A follower that has lost an acknowledged entry can also stall its leader.
 matches shrunk.scn 'disk n[0-9] full.* free [0-9]+'
 
 finds correct --set file-corruption=on --check committed-durability

@@ -19,9 +19,9 @@ prints_the_same() {
 
 # behaves_as_on_linux NAME COMPILER ARGUMENT... - the arguments define exercise(), which prints the same in a program and in a node.
 behaves_as_on_linux() {
-    _name=$1
-    shift
+    _name=$1 _linker=$2
+    shift 2
     ${CC:-cc} -c -fPIC -I"$root/include" "$nodes/printing_node.c" -o node.o && ${CC:-cc} -c -DAS_PROGRAM "$nodes/printing_node.c" -o main.o
-    { "$@" -shared node.o -o "$_name.so" && "$@" main.o -o "$_name"; } || fail "$_name does not build"
+    { $_linker "$@" -shared node.o -o "$_name.so" && $_linker "$@" main.o -o "$_name"; } || fail "$_name does not build"
     prints_the_same "$_name"
 }
