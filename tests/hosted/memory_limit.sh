@@ -31,7 +31,9 @@ greedy() {
 }
 
 printf '%s\n' 'cluster 3' 'run 10ms' >short.scn
-greedy files 'raftsim_check(\&n->sim, h->allocate(h, h->open(h, "big", HOST_CREATE), 64 << 20), "allocate");'
+# Files are sparse, so only written bytes need memory.
+greedy files 'static char bytes[1 << 20]; memset(bytes, 1, sizeof bytes); int file = h->open(h, "big", HOST_CREATE);\
+    for (int i = 0; i < 64; i++) raftsim_check(\&n->sim, h->pwrite(h, file, bytes, sizeof bytes, i << 20), "write");'
 greedy packets 'static char bytes[1 << 20]; for (int i = 0; i < 100; i++) h->send(h, 1 + (n->sim.config.id == 1), bytes, sizeof bytes, 0, 0);'
 for node in files packets; do
     exits 0 replay short.scn --node ./$node.so
