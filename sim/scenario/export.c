@@ -158,6 +158,8 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     client_history_observe(&r->history, c);
     if (!matters(p->action)) return;
     note_liveness(r, c, p->action);
+    if (c->goal.stage == GOAL_SETTLE) r->stage_from = 0;
+    else if (r->stage_from == 0) r->stage_from = r->scenario->statement_count;
     enum action_type type = p->action->type;
     bool may_check = type == ACTION_UPGRADE; /* Check-quorum reads clocks. */
     if (action_table[type].operand == OPERAND_UNTIL || may_check || c->impl->is_strict ||
@@ -285,10 +287,12 @@ static void add_liveness_settings(struct scenario *s, const struct cluster_confi
 }
 
 /* The goals of the liveness phase are checked only in one. Its actions are left out, unless the caller
- * wants them: the phase itself runs again. */
+ * wants them: the phase itself runs again. Those of a stay or a transfer are never kept, so that this
+ * stage begins again with the same leader. */
 static void end_with_liveness(struct recorder *r, const struct cluster *c) {
     struct scenario *s = r->scenario;
     if (!r->keeps_liveness) s->statement_count = r->liveness_from;
+    else if (r->stage_from > r->liveness_from) s->statement_count = r->stage_from;
     FOR_EACH_NODE (id, cluster_ids(c) & ~c->live_quorum) {
         enum outside_place place = r->liveness.places[id];
         if (place == OUTSIDE_LINKED) add_line(s, "outside n%u link n%u", id, r->liveness.links[id]);

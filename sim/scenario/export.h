@@ -15,6 +15,7 @@ struct recorder {
     bool needs_times;     /* A clock matters: for leases and stickiness, for a hung disk, and maybe
                            * for any node from a library, which may read it as it likes. */
     size_t liveness_from; /* The statement with which the liveness phase began; 0: it did not. */
+    size_t stage_from;    /* The first statement after the live quorum last settled; 0: none. */
     bool keeps_liveness;  /* Set by the caller: a run that misses a goal keeps the actions of its
                            * liveness phase, and another liveness phase follows. */
     /* Set by the caller: a final crash that follows a step of its node is moved into that step. */

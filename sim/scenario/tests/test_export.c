@@ -46,12 +46,13 @@ static bool is_violated(enum profile profile, uint64_t seed) {
 }
 
 /* The run of the seed as a scenario. */
-static void record_seed(enum profile profile, uint64_t seed, struct scenario *out,
-                        struct run_result *result) {
+static void record_seed(enum profile profile, uint64_t seed, bool keeps_liveness,
+                        struct scenario *out, struct run_result *result) {
     struct choices choices;
     struct recorder recorder;
     struct cluster_config config = draw(profile, seed, &choices);
     recorder_begin(&recorder, out, "A recorded run", original.cluster->impl->name, &config);
+    recorder.keeps_liveness = keeps_liveness;
     original.cluster->observer = &recorder.observer;
     run_execute(&original, &config, &choices, result);
     original.cluster->observer = NULL;
@@ -91,7 +92,7 @@ Test(export, runs_of_all_profiles_end_in_the_same_state) {
         for (uint64_t seed = 1; seed <= 200; seed++) {
             struct scenario s;
             struct run_result result;
-            record_seed((enum profile)profile, seed, &s, &result);
+            record_seed((enum profile)profile, seed, false, &s, &result);
             reread(&s);
             play_copy(&s, (enum profile)profile, seed);
             for (node_id id = 1; id <= cluster_count(original.cluster); id++) {
@@ -115,7 +116,9 @@ Test(slow, exported_violations_fire_again) {
             struct run_result result;
             if (!is_violated(PROFILE_SWARM, seed)) continue;
             found++;
-            record_seed(PROFILE_SWARM, seed, &s, &result);
+            /* A transfer may fail only for one leader, so the election of that leader is kept. */
+            bool is_transfer = original.cluster->goal.stage == GOAL_TRANSFER;
+            record_seed(PROFILE_SWARM, seed, is_transfer, &s, &result);
             cr_assert(result.outcome == RUN_VIOLATED);
             play_copy(&s, PROFILE_SWARM, seed);
             scenario_free(&s);
