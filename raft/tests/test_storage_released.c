@@ -25,17 +25,22 @@ static const struct shape {
 };
 enum { SHAPES = sizeof shapes / sizeof shapes[0] };
 
+/* Each release has written every shape. */
+enum release { FORMAT_1, FORMAT_2, RELEASES };
+static const char *const commits[RELEASES] = {"2ea235f", "f0943179"};
+
 static struct disk disk;
 static struct node node;
 static struct raft_storage storage;
 
-static void open_disk(const struct shape *shape) {
+static void open_disk(enum release release, const struct shape *shape) {
     static const char *const names[RAFT_STORAGE_FILES] = {"marks", "log.even", "log.odd"};
     struct raft_data files[RAFT_STORAGE_FILES];
     memset(&disk, 0, sizeof disk);
     for (uint32_t i = 0; i < RAFT_STORAGE_FILES; i++) {
         char path[4096];
-        snprintf(path, sizeof path, "%s/2ea235f/%s/%s", RELEASED, shape->name, names[i]);
+        snprintf(path, sizeof path, "%s/%s/%s/%s", RELEASED, commits[release], shape->name,
+                 names[i]);
         FILE *file = fopen(path, "rb");
         cr_assert_not_null(file, "%s", path);
         files[i] = (struct raft_data){disk.files[i], fread(disk.files[i], 1, FILE_SIZE, file)};
@@ -69,8 +74,9 @@ static void assert_shape(const struct shape *shape) {
 }
 
 Test(storage_released, disks_open_and_take_more_writes) {
-    for (const struct shape *shape = shapes; shape < shapes + SHAPES; shape++) {
-        open_disk(shape);
+    for (uint32_t n = 0; n < RELEASES * SHAPES; n++) {
+        const struct shape *shape = &shapes[n % SHAPES];
+        open_disk(n / SHAPES, shape);
         assert_shape(shape);
         start_node();
         save_all(&disk, &storage, &node.raft);
@@ -83,10 +89,11 @@ Test(storage_released, disks_open_and_take_more_writes) {
     }
 }
 
-/* The first start after an upgrade leaves both formats on the disk, wherever a crash tears it. */
+/* A crash may tear any write of the first start after an upgrade, and leave both formats. */
 Test(storage_released, first_start_may_crash) {
-    for (const struct shape *shape = shapes; shape < shapes + SHAPES; shape++) {
-        open_disk(shape);
+    for (uint32_t n = 0; n < RELEASES * SHAPES; n++) {
+        const struct shape *shape = &shapes[n % SHAPES];
+        open_disk(n / SHAPES, shape);
         start_node();
         struct raft_storage_write writes[RAFT_STORAGE_WRITES_MAX];
         for (uint32_t i = 0, count = plan_save(&storage, &node.raft, writes); i < count; i++) {
@@ -104,7 +111,7 @@ Test(storage_released, first_start_may_crash) {
 Test(storage_released, foreign_last_record_is_corruption) {
     enum { CHECKED = offsetof(struct raft_storage_header, segment) };
     const struct shape *shape = &shapes[2];
-    open_disk(shape);
+    open_disk(FORMAT_1, shape);
     uint8_t *record = disk.files[1] + FILE_SIZE - RAFT_SECTOR;
     while (memcmp(record, "raftlog1", 8) != 0) record -= RAFT_SECTOR;
     record[offsetof(struct raft_storage_header, term)] = 3;
