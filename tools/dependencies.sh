@@ -6,6 +6,7 @@ say() { printf '%s\n' "$*" >&2; }
 # ---- probes: each fails if its dependency is missing, and may print a text that contains the version ----
 
 probe_command() { command -v "$1" >/dev/null && { [ "$minimum" = - ] || "$1" --version; }; }
+probe_go() { "$1" version; }
 probe_module() { pkg-config --modversion "$1"; }
 probe_file() { [ -e "$1" ]; }
 probe_deb() { dpkg-query --show --showformat '${Status}' "$1" | grep -q ' installed$'; }
@@ -41,18 +42,24 @@ probe_wasm() { links "$1" 'int main(void) { return 0; }' --target=wasm32-wasi --
 
 # ---- the table ----
 
+# row_for NAME GROUP MINIMUM - prints a row of the table for another group, with another minimum version.
+row_for() { awk -v name="$1" -v group="$2" -v minimum="$3" '$1 == name { $2 = group; $4 = minimum; print }' tools/dependencies.txt; }
+
 # all_rows - prints the table, and rows of the same form for the adapters and for debian/control.
 all_rows() {
     grep '^[^#]' tools/dependencies.txt
     for needs in adapters/*/needs; do
-        adapter=${needs#adapters/}
+        adapter=${needs%/needs}
+        group=adapter-${adapter#adapters/}
         while IFS='=' read -r need package; do
             case $need in
+            go) row_for go "$group" "$(sed -n 's/^go \([0-9]*\.[0-9]*\).*/\1/p' "$adapter/go.mod")" && continue ;;
+            cargo) row_for cargo "$group" "$(sed -n 's/^rust-version = "\(.*\)"/\1/p' "$adapter/Cargo.toml")" && continue ;;
             /usr/include/*) probe=header:${need#/usr/include/} ;;
             /*) probe=file:$need ;;
             *) probe=command:$need ;;
             esac
-            echo "$package long,lint,adapter-${adapter%/needs} $probe - $package - -"
+            echo "$package long,lint,$group $probe - $package - -"
         done <"$needs"
     done
     for package in build-essential $(sed -n '/^Build-Depends:/,/^[A-Z]/p' debian/control |
@@ -94,18 +101,44 @@ apt_install() {
         $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -o DPkg::Lock::Timeout=600 -y -qq --no-install-recommends "$@" >/dev/null
 }
 
-# require GROUP... - installs the missing dependencies of these groups with apt. If that is impossible, exits with status 2.
-require() {
+# pinned NAME VERSION CLIENT ROWS - if a row that matches ROWS is in `missing`, puts that release first on the PATH. The program
+# CLIENT installs it the first time.
+pinned() {
+    echo "$missing" | cut -d ' ' -f 4 | grep -qxE "$4" || return 1
+    toolchain=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/toolchains/$1-$2
+    if [ ! -d "$toolchain" ]; then
+        $may_download && command -v "$3" >/dev/null || return 1
+        say "dev: installing $1 $2 for ./dev only, in $toolchain"
+        tools/toolchain.sh "$1" "$2" "$toolchain" >&2 || { say "dev: the installation failed" && return 1; }
+    fi
+    export PATH="$toolchain/bin:$PATH"
+}
+
+# find_missing GROUP... - sets `missing`, after it has replaced a Go or Rust that is missing or too old. Fails if nothing is missing.
+find_missing() {
     missing=$(missing_rows "$@")
-    [ -n "$missing" ] || return 0
+    if pinned go 1.26.8 go 'go|gofmt'; then unset GOROOT && missing=$(missing_rows "$@"); fi
+    if pinned rust 1.95.0 pip3 'cargo|rustc|rustfmt|clippy'; then missing=$(missing_rows "$@"); fi
+    [ -n "$missing" ]
+}
+
+# select_toolchains - uses the pinned releases where they are necessary and already installed, so that optional tests do not skip.
+select_toolchains() {
+    may_download=false
+    find_missing toolchains || true
+}
+
+# require GROUP... - installs the missing dependencies of these groups. If that is impossible, exits with status 2.
+require() {
+    may_download=true
+    find_missing "$@" || return 0
     sudo=sudo
     [ "$(id -u)" -ne 0 ] || sudo=
     if command -v apt-get >/dev/null && command -v "${sudo:-apt-get}" >/dev/null; then
         say "dev: installing missing dependencies: ${sudo:+sudo }apt-get install$(packages 1)"
         # shellcheck disable=SC2046
         apt_install $(packages 1) || say "dev: the installation failed"
-        missing=$(missing_rows "$@")
-        [ -n "$missing" ] || return 0
+        find_missing "$@" || return 0
     fi
     say "dev: missing dependencies:"
     echo "$missing" | awk '{ $1 = $2 = $3 = ""; $4 = $4 ":"; sub(/^ +/, "  "); print }' >&2

@@ -10,23 +10,26 @@ permissions:
 jobs:
   debian:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'schedule' && 90 || 30 }}
+    timeout-minutes: ${{ github.event_name == 'schedule' && 240 || 60 }}
     strategy:
       fail-fast: false
       matrix:
         release: [12, 13]
     container:
       image: debian:${{ matrix.release }}
-      # The nightly test of the packages mounts /proc in a chroot.
-      options: ${{ github.event_name == 'schedule' && '--privileged' || '--init' }}
+      # Tests wait for orphaned processes to disappear, which needs an init process. Docker's default restrictions keep gdb and the
+      # sanitizers from turning address randomization off, and the nightly tests from mounting /proc in a chroot.
+      options: --init --privileged
     steps:
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
-      # It installs all that it needs, and fails if a test is skipped for lack of it.
+      # The checkout belongs to the runner's user, so git, and Go through git, would refuse it to root.
+      - run: git config --system --add safe.directory '*'
       - if: github.event_name == 'schedule'
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      # It installs all that it needs, including a newer Go and Rust than Debian's, and fails if a test is skipped for lack of it.
       - run: .ci/run ${{ github.event_name == 'schedule' && '--full' || '' }}
       - uses: actions/upload-artifact@v7
         if: failure()

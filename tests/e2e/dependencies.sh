@@ -5,8 +5,9 @@
 . "$(dirname "$0")/lib.sh"
 
 mkdir bin checkout
-(cd "$root" && cp --parents dev tools/dependencies.* adapters/*/needs debian/control "$work/checkout")
-for tool in awk cat dirname env grep head rm sed sort tail tr; do ln -s "$(command -v $tool)" bin/; done
+(cd "$root" && cp --parents dev tools/dependencies.* tools/toolchain.sh adapters/*/needs adapters/*/go.mod adapters/*/Cargo.toml \
+    debian/control "$work/checkout")
+for tool in awk cat chmod cut dirname env find grep head mkdir mktemp mv rm sed sort tail tr; do ln -s "$(command -v $tool)" bin/; done
 
 mock() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; }
 # compiler VERSION - preprocesses as if that version of xxHash were installed.
@@ -59,4 +60,65 @@ mock apt-get :
 mock dpkg-query 'case $4 in build-essential | debhelper | wasi-libc) exit 1 ;; esac; echo install ok installed'
 dev 2 package
 equal "$(head -n 1 err)" "dev: installing missing dependencies: apt-get install build-essential debhelper wasi-libc" "the first line"
+
+# after CODE COMMAND... - calls a function of ./dev, and prints the programs that ./dev would then run.
+after() {
+    code=$1
+    shift
+    command_exits "$code" env -C checkout -u CC PATH="$work/bin" XDG_CACHE_HOME="$work/cache" GOROOT=/old /bin/sh -euc \
+        '. tools/dependencies.sh; "$@"; command -v go; command -v cargo; echo "GOROOT=${GOROOT:-}"' sh "$@"
+}
+# toolchains GO RUST - the system has these versions. Its Go downloads a module, and its Python installs Rust, unless `offline` exists.
+toolchains() {
+    mock go "case \$1 in version) echo go version go$1 linux/amd64; exit ;; env) echo amd64; exit ;; esac
+        mkdir -p \$GOMODCACHE/\$4 && cd \$GOMODCACHE/\$4 && mkdir -p bin src pkg/tool/linux && [ ! -e '$work/offline' ] || exit
+        : >src/_go.mod; : >pkg/tool/linux/compile; printf '#!/bin/sh\\necho %s\\n' \${4##*-go} >bin/go"
+    mock cargo "echo cargo $2"
+    mock python3 'mkdir -p toolchain/bin; printf "#!/bin/sh\necho cargo $2\n" >toolchain/bin/cargo; chmod +x toolchain/bin/cargo'
+    mock pip3 "[ ! -e '$work/offline' ]"
+}
+
+# A toolchain that is new enough for the adapter is left alone.
+toolchains 1.25.0 1.87.0
+for group in adapter-hashicorp-raft adapter-raft-rs; do
+    after 0 require $group
+    prints "$work/bin/go" "$work/bin/cargo" GOROOT=/old
+    is_empty err
+done
+
+# Tests that may skip do not cause a download.
+after 0 select_toolchains
+prints "$work/bin/go" "$work/bin/cargo"
+is_empty err
+
+# A failed download leaves nothing behind.
+: >offline
+after 2 require adapter-etcd-raft
+prints "the installation failed" "go: version 1.25.0 found, but 1.26 or later is required"
+after 2 require adapter-openraft
+prints "the installation failed" "cargo: version 1.87.0 found, but 1.93 or later is required"
+equal "$(ls cache/raftsim/toolchains)" "" "the installed toolchains"
+
+# One that is too old is replaced, without apt. The download happens once.
+rm offline
+after 0 require adapter-etcd-raft
+prints "dev: installing go 1." "$work/cache/raftsim/toolchains/go-1." "$work/bin/cargo"
+lacks err apt-get
+matches out '^GOROOT=$'
+command_exits 0 test -f cache/raftsim/toolchains/go-*/src/go.mod -a -x cache/raftsim/toolchains/go-*/pkg/tool/linux/compile
+after 0 require adapter-openraft
+prints "dev: installing rust 1." "$work/cache/raftsim/toolchains/rust-1." "$work/bin/go"
+: >offline
+after 0 require adapter-openraft
+prints "$work/cache/raftsim/toolchains/rust-1."
+is_empty err
+after 0 select_toolchains
+prints "$work/cache/raftsim/toolchains/go-1." "$work/cache/raftsim/toolchains/rust-1."
+
+# After an upgrade, the system's own is used again.
+toolchains 1.27.1 1.99.0
+for group in adapter-etcd-raft adapter-openraft; do
+    after 0 require $group
+    lacks out toolchains
+done
 finish
