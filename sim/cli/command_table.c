@@ -63,7 +63,7 @@ const struct command_row command_table[] = {
      "result differs, the status is 4 on the same build, and 3 on another build, which replays the\n"
      "actions of the run instead of its random choices.\n",
      "  raftsim replay scenarios -j 2 --junit results.xml\n"
-     "  raftsim replay bug.scn --trace --node n1,n3\n"
+     "  raftsim replay bug.scn --trace-nodes n1,n3\n"
      "  raftsim replay bug.scn --seeds 1..1000\n"
      "  raftsim replay bug.scn --node raft --expect pass\n"
      "  raftsim replay raftsim-out/raft-seed-42-vote-once.run --last 40\n"

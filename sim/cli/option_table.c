@@ -161,24 +161,24 @@ static bool set_node(struct options *o, const char *value) {
 }
 
 /* Parses a list such as "n1,n3". */
-static bool parse_node_set(const char *text, node_set *out) {
-    *out = 0;
+static bool set_trace_nodes(struct options *o, const char *text) {
+    node_set nodes = 0;
     for (;;) {
         uint64_t id;
         if (*text != 'n') return false;
         const char *end = parse_number(text + 1, NODE_MAX, &id);
         if (end == NULL || id == 0 || (*end != 0 && *end != ',')) return false;
-        *out |= node_bit((node_id)id);
-        if (*end == 0) return true;
+        nodes |= node_bit((node_id)id);
+        if (*end == 0) break;
         text = end + 1;
     }
+    o->trace_nodes = nodes;
+    return true;
 }
 
-/* No implementation has a name such as n1, so such a value selects the nodes of the trace. */
+/* --node n1,n3 is the released spelling of --trace-nodes. No implementation has such a name. */
 static bool set_node_or_trace(struct options *o, const char *value) {
-    if (parse_node_set(value, &o->trace_nodes)) return true;
-    o->trace_nodes = 0;
-    return set_node(o, value);
+    return set_trace_nodes(o, value) || set_node(o, value);
 }
 
 /* --node may follow, so command_line.c combines the two builds after the last option. */
@@ -428,7 +428,7 @@ static bool set_play(struct options *o, const char *value) {
 static const char a_duration[] = "a time such as 60s, 5m or 2h";
 static const char a_seed[] = "a number below 2^63";
 static const char a_seed_range[] = "A..B with A <= B, both below 2^63";
-static const char a_node[] = "one of 'raftsim list nodes', or a shared library";
+static const char a_node[] = "one of 'raftsim list nodes', a shared library or a program";
 static const char a_check_list[] =
     "all or names from 'raftsim list checks', separated by commas; -NAME disables a check";
 
@@ -511,8 +511,7 @@ const struct option_row option_table[] = {
            "select the faults, from 'raftsim list profiles' (default mixed)",
            CUSTOM("NAME", set_profile, "one of 'raftsim list profiles'"), .is_reproduced = true,
            .print = print_profile),
-    OPTION(CLUSTER, "node", "run",
-           "test raft (default), mutant:ID, a library or a program; n1,n3 filters a trace",
+    OPTION(CLUSTER, "node", "run", "test raft (default), mutant:ID, a library or a program",
            CUSTOM("NAME", set_node_or_trace, a_node), .is_reproduced = true, .print = print_node,
            .loads_code = true),
     OPTION(CLUSTER, "upgrade", "run explore fuzz",
@@ -573,10 +572,9 @@ const struct option_row option_table[] = {
            .letter = 'v'),
     OPTION(OUTPUT, "sequences", "run", "also count coverage of event sequences (slower)",
            FLAG(campaign.has_sequences)),
-    OPTION(
-        CLUSTER, "node", "replay",
-        "use this implementation (saved runs: only a .so); n1,n3 filters a trace",
-        CUSTOM("NAME", set_node_or_trace, "one of 'raftsim list nodes', or nodes such as n1,n3")),
+    OPTION(CLUSTER, "node", "replay",
+           "use this implementation (saved runs: only a library or a program)",
+           CUSTOM("NAME", set_node_or_trace, a_node)),
     OPTION(CHECKS, "expect", "replay",
            "replace a scenario's expectations: no check fails, or CHECK does",
            CUSTOM("pass, CHECK", set_expect, "pass or one of 'raftsim list checks'")),
@@ -604,6 +602,8 @@ const struct option_row option_table[] = {
            NUMBER("STEP", trace_until, 1, UINT64_MAX)),
     OPTION(DEBUGGING, "last", "run replay", "trace only the last N actions",
            NUMBER("N", trace_last, 1, TRACE_LAST_MAX)),
+    OPTION(DEBUGGING, "trace-nodes", "run replay", "trace only the actions of these nodes",
+           CUSTOM("n1,n3", set_trace_nodes, "nodes such as n1,n3")),
     OPTION(DEBUGGING, "logs", "run replay", "trace each node's Raft log whenever it changes",
            FLAG(trace_logs)),
     OPTION(CLUSTER, "nodes", "explore", "start a new cluster with N voters (default 3)",

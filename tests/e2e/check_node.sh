@@ -29,14 +29,14 @@ breaks() {
     answers "$1" "not supported" naive.json
 }
 
-breaks "ends when a write fails" node_raft.c 's/out->shut_down = RAFT_MARK(failed_write_ends_node);//'
+breaks "exits when a write fails" node_raft.c 's/out->shut_down = RAFT_MARK(failed_write_ends_node);//'
 breaks "starts when a crash has kept a later write" node_raft.c \
     's/^    struct raft_snapshot snapshot = .*/&\n    if (disk->entry_count > 0 \&\& disk->entries[0].term > disk->term) __builtin_trap();/'
 breaks "applies after a crash only" node_raft.c 's/\.applied = disk->applied,//'
 breaks "serves a read that is asked again" read.c \
     '/^void raft_read_begin/,/^}/s/^    out->leader = .*/&\n    for (int i = 0; i < r->read_count; i++) if (r->reads[i].handle == handle) __builtin_trap();/'
 breaks "votes for nobody after it has lost entries" node_raft.c 's/\.is_damaged = disk->is_damaged,//'
-breaks "gets all again from the same leader" recovery.c 's/m->damages > \*damages/false/'
+breaks "catches up from the same leader" recovery.c 's/m->damages > \*damages/false/'
 
 # A campaign cannot see that a node does not free its log.
 naive leaky 's/^    free(n->log);//'

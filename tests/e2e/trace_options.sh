@@ -9,14 +9,14 @@ require jq
 rejects "needs a single seed" run --trace
 rejects "--last '0'" run --seed 1 --last 0
 rejects "--until '0'" run --seed 1 --until 0
-rejects "--node 'n0'" run --seed 1 --node n0
+rejects "--trace-nodes 'n0'" run --seed 1 --trace-nodes n0
 rejects "--node 'n1,'" replay nosuch --node n1,
 
 expect 0 "timeout n" run --seed 1 --steps 50 --trace
 exits 0 run --seed 1 --steps 50 --until 7
 matches out '^ *7  '
 ! grep '^ *8  ' out || fail "--until 7 prints step 8"
-exits 0 run --seed 1 --steps 50 --last 5 --node n2
+exits 0 run --seed 1 --steps 50 --last 5 --trace-nodes n2
 equal "$(grep -cE '^ *[0-9]+ +[0-9.]+  [a-z]' out)" 5 "the actions of --last 5"
 expect_json 0 'records("action") | length > 50 and all(.step >= 0 and .time_us >= 0 and .action != "")' \
     run --seed 1 --steps 50 --trace
@@ -27,7 +27,10 @@ printf 'mode manual\ntimeout n1\nsettle\nexpect leader n1\n' >good.scn
 printf 'cluster 3..5\nrun until leader any within 5s\n' >open.scn
 expect 0 "timeout n1 => becomes candidate" replay good.scn --trace
 expect 0 "timeout n1 => becomes candidate" replay good.scn --until 1
-exits 0 replay good.scn --last 2 --node n1
+for option in --trace-nodes --node; do # The second is the released spelling.
+    expect 0 "sync n2" replay good.scn $option n2
+    lacks out "sync n3"
+done
 expect 2 "a single scenario and a single seed" replay good.scn open.scn --trace
 expect 2 "a single scenario and a single seed" replay open.scn --trace --seeds 1..2
 

@@ -22,7 +22,7 @@ skipped() { record "$1" ".answer == \"not supported\" and (.needs | contains(\"$
 # ---- correct nodes ----
 
 checks 0 "forgets no_sync no_crashes"
-skipped "lets a vote leave" "synced writes"
+skipped "sends a vote only" "synced writes"
 skipped "when a majority holds it durably" "synced writes"
 
 checks 0 "ticks first_sync"
@@ -95,7 +95,7 @@ finds() {
 lowest=level0
 finds "becomes leader again" '/n->match\[peer\] = 0;/d'
 finds "becomes leader again" '/n->next\[peer\] = last(n) + 1;/d'
-finds "the only voter" '/^static void append(/,/^}/{/advance_commit(n);/d}'
+finds "the sole voter" '/^static void append(/,/^}/{/advance_commit(n);/d}'
 finds "has compacted more" 's/^        reply.index = n->base;.*/&\n        reply.accepted = m->type != APPEND;/'
 lowest=level1
 finds "whose log is behind" 's/ && is_up_to_date;/;/'

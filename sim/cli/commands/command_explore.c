@@ -123,7 +123,7 @@ static const char *verdict_of(enum explore_end end) {
     case EXPLORE_TIME: return "incomplete: the search reached its time limit";
     case EXPLORE_MEMORY: return "incomplete: the search reached its memory limit";
     case EXPLORE_INTERRUPTED: return "incomplete: interrupted";
-    case EXPLORE_UNDECIDED: return "inconclusive: a state exceeds the capacity of the checks";
+    case EXPLORE_UNDECIDED: return "undecided: a state exceeds the capacity of the checks";
     case EXPLORE_VIOLATED:
     case EXPLORE_DIED: return "failed: no counterexample has fewer transitions";
     }
