@@ -19,10 +19,10 @@ sources() {
 
 # clang_tidy ARGUMENT... - checks the files that standard input names. Its counts of suppressed warnings would bury the findings.
 clang_tidy() {
-    status=0
+    status=0 errors=$(mktemp -p "$work")
     xargs -r -P "$(nproc)" -I FILE "$tidy" FILE --quiet --extra-arg=-Xclang --extra-arg=-analyzer-config --extra-arg=-Xclang \
-        --extra-arg=mode=$analyzer "$@" 2>"$work/errors" || status=1
-    grep -vE 'warnings? generated' "$work/errors"
+        --extra-arg=mode=$analyzer "$@" 2>"$errors" || status=1
+    grep -vE 'warnings? generated' "$errors"
     return $status
 }
 
@@ -96,8 +96,12 @@ lint_sdk() {
     return $code
 }
 
+# Most linters use one processor or wait for downloads, so they run beside clang-tidy.
+lint_c >"$work/c.log" 2>&1 &
 failed=
-for language in c outside nuraft javascript shell python go rust sdk; do
+for language in outside nuraft javascript shell python go rust sdk; do
     "lint_$language" || failed="$failed $language"
 done
+wait $! || failed="$failed c"
+cat "$work/c.log"
 [ -z "$failed" ] || { echo "lint failed:$failed"; exit 1; }

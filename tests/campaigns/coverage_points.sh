@@ -1,5 +1,6 @@
 #!/bin/sh
 # coverage_points.sh RAFTSIM - the default campaign passes and hits every coverage point.
+# suite: all
 # also: tiny
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

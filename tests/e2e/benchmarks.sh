@@ -1,5 +1,6 @@
 #!/bin/sh
 # benchmarks.sh RAFTSIM - `detect` counts the trials that find a mutant, and `bench` prints its results as JSON.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require jq

@@ -1,7 +1,7 @@
 #!/bin/sh
 # blocking_adapter.sh RAFTSIM - an adapter on blocking.h passes in each legal variation, and the right check finds each typical mistake.
 # The subject is a released adapter for a library with callbacks, which is compiled with the current headers.
-# suite: all
+# suite: full
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 released=$root/tests/compat/released/f9b74b4/node

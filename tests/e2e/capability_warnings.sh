@@ -1,5 +1,6 @@
 #!/bin/sh
 # capability_warnings.sh RAFTSIM - a declared capability that never works is a warning in every format, and a correct node gets none.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require jq

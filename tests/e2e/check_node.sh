@@ -1,6 +1,7 @@
 #!/bin/sh
 # check_node.sh RAFTSIM - check-node tests each declared capability, and finds a leak. The core declares all of these capabilities, the
 # naive node none, and a copy of the core that breaks the rule of one fails its conformance test.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require jq

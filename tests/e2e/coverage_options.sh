@@ -1,5 +1,6 @@
 #!/bin/sh
 # coverage.sh RAFTSIM - --until-covered stops at the same seed with any number of workers, and --sequences changes no run.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require jq

@@ -2,6 +2,7 @@
 # crash_signatures.sh RAFTSIM - two bugs that kill a process in the same way are two findings, and each shrinks to itself.
 # The store below crashes in `use_closed` if it is used before it is opened, and in `use_worn` at the third use. Leaving out the
 # command `open` therefore turns the second crash into the first, and makes the scenario shorter.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require jq

@@ -4,4 +4,5 @@
 #
 # --rewrite updates the shown output, by default in all pages but the groups "templates" and "adapters", which need more tools.
 # Pages are relative to the caller's directory, so this script does not source lib.sh.
+# suite: all
 exec python3 -B "$(dirname "$0")/../docs/commands.py" "$@"

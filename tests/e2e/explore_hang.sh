@@ -1,6 +1,7 @@
 #!/bin/sh
 # explore_hang.sh RAFTSIM - explore reports a node that hangs, with the path, and keeps to --time and signals whatever the node
 # does. The node is the core, with the fault that $FAULT names.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/sh
 # fuzz.sh RAFTSIM - `fuzz` and `detect --method fuzz` drive scripts that behave like libFuzzer targets: they make progress, find bugs
 # in both input formats, or fail.
+# suite: all
 # shellcheck disable=SC2016 # The targets expand what is in single quotes.
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh

@@ -1,5 +1,6 @@
 #!/bin/sh
 # machine_contract.sh RAFTSIM - a state machine that breaks a rule of machine.h is reported, and never causes an internal error.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/sh
 # merge.sh RAFTSIM - `merge` adds up shards to the result of one campaign, and fails if any shard is missing, corrupt or foreign.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

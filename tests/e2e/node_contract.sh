@@ -1,6 +1,7 @@
 #!/bin/sh
 # node_contract.sh RAFTSIM - a node that breaks a rule of node.h violates the check `contract`, which names the rule, in a campaign and
 # in check-node. It never fails an assertion of raftsim.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/sh
 # node_library.sh RAFTSIM - a node in a shared library behaves like the built-in one, findings name the library, and a file that is no
 # node is rejected with its cause.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require jq

@@ -1,6 +1,7 @@
 #!/bin/sh
 # shrinking.sh RAFTSIM - the shrinker sends a store only texts that its draw() generates, and a shrink that is cut short names a
 # command that completes it. The store logs every other text, and can interrupt or delay the shrinker at its 100th start.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 

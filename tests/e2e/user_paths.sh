@@ -1,5 +1,6 @@
 #!/bin/sh
 # user_paths.sh RAFTSIM - a library may have any path: the saved run, the scenario and the printed commands reproduce a finding.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 export COMPLAINT=full

@@ -1,6 +1,7 @@
 #!/bin/sh
 # capabilities.sh RAFTSIM - the capabilities that enable checks are validated when a node is loaded, and no text for the user of
 # host.h names a flag of node.h.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

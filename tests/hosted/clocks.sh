@@ -1,5 +1,6 @@
 #!/bin/sh
 # clocks.sh RAFTSIM - a node gets its simulated clocks from the C library, and a lease that follows the wall clock is found.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

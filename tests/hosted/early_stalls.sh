@@ -1,6 +1,7 @@
 #!/bin/sh
 # early_stalls.sh RAFTSIM - a campaign runs the first stall of each signature to its limit, and ends later ones early, with the
 # same results for any number of workers and shards.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

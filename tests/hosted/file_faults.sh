@@ -1,6 +1,7 @@
 #!/bin/sh
 # file_faults.sh RAFTSIM - the record log of the C SDK survives power losses. With a bug in it, the default campaign fails, and the
 # shrunk scenario shows the cause. Each opt-in fault breaks one node and spares another.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

@@ -1,6 +1,7 @@
 #!/bin/sh
 # finding_logs.sh RAFTSIM - the text of a finding explains it for a node of host.h at every level: it shows the logs, the comments of its
 # scenario name the steps that it cites, and a trace can show each log when it changes.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/sh
 # harmless.sh RAFTSIM - a run continues past a finding that a known entry marks as harmless, and a later bug in it is still reported.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

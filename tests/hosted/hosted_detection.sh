@@ -1,7 +1,7 @@
 #!/bin/sh
 # hosted_detection.sh RAFTSIM - the default campaign finds every mutant through host.h, except those that docs/benchmarks.md lists.
 # This is the first of that page's ten trials. Its seeds are fixed, so the larger budget only allows for a slow machine.
-# suite: all
+# suite: full
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 

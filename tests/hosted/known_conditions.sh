@@ -1,6 +1,7 @@
 #!/bin/sh
 # known_conditions.sh RAFTSIM - an entry accepts only the findings whose runs meet its conditions, and a new finding does not shrink
 # into a known one.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

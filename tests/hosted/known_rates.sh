@@ -1,5 +1,6 @@
 #!/bin/sh
 # known_rates.sh RAFTSIM - --update-rates measures the rates of known findings, and a campaign or a merge fails if one is exceeded.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/sh
 # log_evidence.sh RAFTSIM - the findings of common bugs in the C template name both sides, and each step that they cite is that event
 # in the trace.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

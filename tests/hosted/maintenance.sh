@@ -1,6 +1,7 @@
 #!/bin/sh
 # maintenance.sh RAFTSIM - in the liveness phase, a leader survives the restart of a follower, and ends its reads while it removes
 # voters. A change that leaves the live quorum without a majority is not the node's fault.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

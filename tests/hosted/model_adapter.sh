@@ -1,6 +1,7 @@
 #!/bin/sh
 # model_adapter.sh RAFTSIM - the adapter of examples/adapter, which users copy, passes at level 2 and labels every packet. The default
 # campaign finds classic bugs in its library by the rule that each one breaks.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

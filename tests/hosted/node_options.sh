@@ -1,5 +1,6 @@
 #!/bin/sh
 # node_options.sh RAFTSIM - the options that a node declares are drawn, set, saved, reported and shrunk.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

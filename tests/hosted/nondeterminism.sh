@@ -1,6 +1,7 @@
 #!/bin/sh
 # nondeterminism.sh RAFTSIM - a failure that does not repeat keeps its message and backtrace, gets the right diagnosis, and comes
 # with a command that reproduces it, or with none. tests/e2e/data/flaky.h has the ways in which the node misbehaves.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/sh
 # opt_in_faults.sh RAFTSIM - the output names the opt-in faults that are off, and a node that declares one gets it by default.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

@@ -1,5 +1,6 @@
 #!/bin/sh
 # pre_vote_requirements.sh RAFTSIM - a node may require that pre-vote is equal at all nodes, or that it is always on.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 

@@ -1,6 +1,7 @@
 #!/bin/sh
 # programs.sh RAFTSIM - a node in another program (docs/pipe-protocol.md): how it is recognised and started, and what happens if it
 # misbehaves. The mocks are shell scripts. sdk/python/tests covers the events and calls of a working node.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh disable=SC2016,SC2317
 . "$(dirname "$0")/../e2e/lib.sh"

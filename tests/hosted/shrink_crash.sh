@@ -1,5 +1,6 @@
 #!/bin/sh
 # shrink_crash.sh RAFTSIM - a finding that only a crash directly after its step reveals gets a shrunk scenario.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

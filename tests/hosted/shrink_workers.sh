@@ -1,6 +1,7 @@
 #!/bin/sh
 # shrink_workers.sh RAFTSIM - a finding of a library shrinks to the same scenario with any number of workers, and whatever happens to
 # them. A terminal shows the progress, Ctrl-C keeps the best scenario, and no worker outlives raftsim.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require script

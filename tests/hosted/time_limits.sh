@@ -1,6 +1,7 @@
 #!/bin/sh
 # time_limits.sh RAFTSIM - --time, Ctrl-C and SIGTERM cut off a run in progress, count the finished seeds, keep the findings, and
 # name the slow seed. The slow runs never end, so a limit that does not work makes the test time out.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq xmllint

@@ -1,5 +1,6 @@
 #!/bin/sh
 # traced_steps.sh RAFTSIM - a node's log lines, which only a traced run records, add no step after a slow installation of a snapshot.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

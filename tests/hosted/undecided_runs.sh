@@ -1,5 +1,6 @@
 #!/bin/sh
 # undecided_runs.sh RAFTSIM - runs that end at a limit of raftsim are counted, and fail a campaign only above a share.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq xmllint

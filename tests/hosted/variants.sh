@@ -1,5 +1,6 @@
 #!/bin/sh
 # variants.sh RAFTSIM - bugs with one message have different variants, which patterns, groups, shrinking and merge distinguish.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

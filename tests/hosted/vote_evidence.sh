@@ -1,6 +1,7 @@
 #!/bin/sh
 # vote_evidence.sh RAFTSIM - findings about elections, reads and probes name their cause, and each step that they cite is
 # that event in the trace.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq

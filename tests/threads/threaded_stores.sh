@@ -1,5 +1,6 @@
 #!/bin/sh
 # threaded_stores.sh RAFTSIM - a state machine with threads, globals and the C library's files passes, and each mistake in it is found.
+# suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 

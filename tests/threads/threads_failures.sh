@@ -1,6 +1,7 @@
 #!/bin/sh
 # threads_failures.sh RAFTSIM - each way in which a node with threads can fail is a finding with its site and the stacks of its
 # threads. Schedules and stalls find what needs them, and shrink and replay. A library that cannot work is refused in one line.
+# suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 

@@ -1,6 +1,7 @@
 #!/bin/sh
 # threads_rpc.sh RAFTSIM - the connections and timers of threads.hpp keep their promises under the faults of the network and across
 # restarts, and a panic or an exception in any thread is a finding.
+# suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 require c++

@@ -1,6 +1,7 @@
 #!/bin/sh
 # threads_template.sh RAFTSIM - the project of `new-node cpp --threads` builds, passes, conforms and is deterministic, and its test
 # finds a missing sync. threads_template_full.sh has the campaigns.
+# suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 require c++ make

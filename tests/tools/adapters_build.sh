@@ -1,5 +1,6 @@
 #!/bin/sh
 # adapters_build.sh RAFTSIM - `raftsim adapters build` in an installed copy: versions, checkouts, programs, and each way to fail.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 

@@ -1,5 +1,6 @@
 #!/bin/sh
 # adapters_build_cargo.sh RAFTSIM - the build of an adapter in Rust delivers the code of the given checkout, whatever the shared cache holds.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require cargo rustc flock

@@ -1,5 +1,6 @@
 #!/bin/sh
 # benchmark_shrinking.sh RAFTSIM - the runner of the shrinking benchmark, on edits of the naive node.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require python3 jq

@@ -1,5 +1,6 @@
 #!/bin/sh
 # mutate_library.sh RAFTSIM - the generator of Go mutants, the test of whether one is real, and the verdict on the maintainers' job.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require python3

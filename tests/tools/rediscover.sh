@@ -1,5 +1,6 @@
 #!/bin/sh
 # rediscover.sh RAFTSIM - the runner of the rediscovery benchmark, on a library whose releases are edits of the naive node.
+# suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require python3

@@ -58,7 +58,7 @@ void world_reset(struct world *w, uint32_t node_count, check_set enabled) {
     w->answers[CHOICE_LOSS] = 1; /* The scenarios need packets to leave, not to arrive. */
     w->ignored = 0;
     /* A pending timer can always make a node step. */
-    for (node_id id = 1; id <= NODE_MAX; id++)
+    for (node_id id = 1; id <= node_count + w->spares; id++)
         scripts[id] =
             (struct script){.default_timer = NODE_TIMER_ELECTION, .derives_last_term = true};
     checks_reset(w->checks, enabled, &config);
