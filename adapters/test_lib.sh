@@ -61,7 +61,7 @@ campaign_passes() {
     expect 0 ' passed, 0 failed' run --node "${2:-$node}" --known "${3:-$here/known.txt}" --seeds "$1" --no-shrink
 }
 
-# injected_bug_is_found SEEDS FILE EDIT SIGNATURE - the same campaign fails with the signature, once the sed script EDIT has injected a
+# injected_bug_is_found SEEDS FILE EDIT SIGNATURE - such a campaign fails with the signature, once the sed script EDIT has injected a
 # bug into a copy of the adapter's FILE.
 injected_bug_is_found() {
     rm -rf injected && mkdir -p injected/adapters

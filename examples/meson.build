@@ -14,7 +14,7 @@ endif
 
 # Built by their tests only, as a user builds them.
 if want_tests
-  if get_option('raft_log_max') == 256
+  if is_plain
     test('example_minimal', find_program('test.sh'), args: [meson.project_build_root(), 'minimal'], suite: ['sim', 'long'], timeout: 600)
     store_test = find_program('store.sh')
     foreach path : ['machine/queue', 'machine/leases', 'sqlite/sqlite', 'leveldb/blobs']

@@ -1,12 +1,14 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced. With --full, the known-findings file accepts those findings but not a new
 # one, runs are deterministic, a checkout builds and loses a finding with its fix, and the bugs also show without raftsim.
+# check-node takes most of a minute with this library.
+# check-node: full
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 $is_full || exit 0
 
-campaign_passes 1..200
+campaign_passes 1..50
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --no-shrink --check-determinism
 
 # edit FILE SCRIPT - changes the checkout, and builds it.

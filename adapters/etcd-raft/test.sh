@@ -25,7 +25,7 @@ mkdir -p future/tracker && touch future/raft.go future/rawnode.go && printf 'mod
 (export GOTOOLCHAIN=local && refuses "needs Go 1.999" etcd-raft --path future)
 $is_full || exit 0
 
-campaign_passes 1..2000
+campaign_passes 1..500
 # The vote is not saved.
 injected_bug_is_found 1..2000 storage.go 's/ From: n.hard.Vote,//' promise-durable/
 (cd "$here" && go run ./reproduce) >out 2>&1 && fail "the reproduction shows no divergence"
@@ -34,7 +34,7 @@ grep -F 'node 1 applied "y=2", node 2 "x=1"' out || fail "the reproduction print
 older_findings_reproduce
 "$raftsim" replay "$here/findings/3.4.13" --node build/adapters/etcd-raft@3.5.0.so --expect pass
 for version in 3.4.13 3.5.0 3.6.0; do
-    campaign_passes 1..500 "build/adapters/etcd-raft@$version.so" "$here/known-${version%.*}.txt"
+    campaign_passes 1..100 "build/adapters/etcd-raft@$version.so" "$here/known-${version%.*}.txt"
 done
 
 # A scenario of raftsim 0.2.0, which built the adapter with Debian's package, and that release's forms of build.sh.

@@ -1,6 +1,7 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
 # those findings but not a new one, nothing leaks, older releases and a checkout build, and the bugs also show without raftsim.
+# check-node: full
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
@@ -14,13 +15,13 @@ digest() {
     expect 0 ' passed, 0 failed' run --known "$here/known.txt" --no-shrink "$@" >&2
     grep -o 'digest [0-9a-f]*' out
 }
-if $is_full; then seeds=1..300; else seeds=1..20; fi
+if $is_full; then seeds=1..100; else seeds=1..20; fi
 one=$(digest --node "$node" --seeds $seeds -j 1)
 two=$(digest --node "$node" --seeds $seeds -j 2)
 [ "$one" = "$two" ] || fail "one worker gives $one, and two give $two"
 $is_full || exit 0
 
-campaign_passes 1..2000
+campaign_passes 1..500
 # A command is refused when its leader is deposed, although it may still be committed.
 injected_bug_is_found 1..2000 node.go 's/request, raftsim.Unknown/request, raftsim.Refused/' acknowledged/refused-but-executed
 

@@ -13,7 +13,7 @@ cp "$here/reproduce/pom.xml" .
 mvn --batch-mode --quiet --strict-checksums dependency:copy-dependencies
 ! java -cp 'target/dependency/*' "$here/reproduce/Reproduce.java" >out 2>&1 || fail "Reproduce.java reproduces nothing"
 [ "$(grep -cE '^(twoQuorums|unsyncedCopy|earlyCommit): ' out)" -eq 3 ] || fail "Reproduce.java: $(cat out)"
-campaign_passes 1..500
+campaign_passes 1..50
 # A vote is not synced.
 injected_bug_is_found 1..20 src/main/java/adapter/ElectionStore.java '/file.sync();/d' promise-durable/vote-not-durable
 

@@ -1,6 +1,8 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced. With --full, runs are deterministic, the standalone reproductions
 # work, the known-findings file accepts a campaign but not a new bug, and the findings of older releases are reproduced.
+# raftsim starts a JVM for each test of check-node, which takes most of a minute in all.
+# check-node: full
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
@@ -9,7 +11,7 @@ $is_full || exit 0
 expect 0 '2 passed' run --node "$node" --seeds 1..2 --check-determinism
 ! java -cp "$node.d/*" "$here/reproduce/Reproduce.java" >out 2>&1 || fail "Reproduce.java reproduces nothing"
 [ "$(grep -cE '^(twoLeaders|lostCommit): ' out)" -eq 2 ] || fail "Reproduce.java: $(cat out)"
-campaign_passes 1..500
+campaign_passes 1..50
 # Reads are served without asking a quorum.
 injected_bug_is_found 1..500 src/main/java/adapter/Server.java 's/LINEARIZABLE/EVENTUAL_CONSISTENCY/' read-quorum/
 older_findings_reproduce

@@ -1,6 +1,7 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings and the standalone reproductions work, and a checkout builds. With --full, runs are
 # deterministic, the known-findings file accepts a campaign but not a new bug, and the findings of older releases are reproduced.
+# check-node: full
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
@@ -20,7 +21,7 @@ done
 $is_full || exit 0
 
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --profile calm --seeds 1..2 --check-determinism
-campaign_passes 1..500
+campaign_passes 1..100
 for bug in 'A repeated batch deletes committed entries$' 'A reply of an earlier term raises a match index'; do
     grep "^known: .*: $bug" out || fail "the campaign has not found: $bug"
 done

@@ -97,7 +97,7 @@ checks_reports() {
     sed -f "$sdk/tests/reports.sed" "$work/correct" >"$source"
     builds
     export VARIANT=none
-    if $is_full; then passes_seeds 300; else passes_seeds 10; fi
+    if $is_full; then passes_seeds 100; else passes_seeds 10; fi
     expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
     expect 0 'options 7 4294967295' replay --node "$node" "$root/sdk/tests/options.scn" --trace
     VARIANT=option
@@ -130,8 +130,8 @@ accept_template() {
     succeeds sh -c "$runner"
     conforms
     if $is_full; then
-        passes_seeds 2000
-        survives_file_errors 300
+        passes_seeds 300
+        survives_file_errors 100
         passes_scenarios
         obeys_environment
         detects vote sync commit

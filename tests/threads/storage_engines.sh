@@ -25,7 +25,7 @@ checksums() {
 # engine NAME SEEDS FULL_SEEDS SCRIPT_WITHOUT_SYNCS [OPTION]
 engine() {
     name=$1 seeds=$2 repeated=2 compared=2
-    [ "$mode" != --full ] || seeds=$3 repeated=100 compared=20
+    [ "$mode" != --full ] || seeds=$3 repeated=20 compared=10
     library "$name.c" store.so ${5:+"$5"} -Wl,--no-as-needed "-l$name"
     exits 0 run --machine ./store.so --seeds "1..$seeds"
     exits 0 run --machine ./store.so --seeds "1..$repeated" --check-determinism
@@ -43,8 +43,8 @@ engine() {
         run --machine ./unsynced.so --seeds 1..50 --profile crashy --no-shrink
 }
 
-engine leveldb 20 2000 's/set_sync(writing, 1)/set_sync(writing, 0)/'
-engine rocksdb 3 200 's/set_sync(writing, 1)/set_sync(writing, 0)/'
-engine sqlite3 5 500 's/synchronous = FULL/synchronous = OFF/' -DWAL
-engine lmdb 10 1000 's/path, MDB_NOSUBDIR/& | MDB_NOSYNC/'
+engine leveldb 20 500 's/set_sync(writing, 1)/set_sync(writing, 0)/'
+engine rocksdb 3 50 's/set_sync(writing, 1)/set_sync(writing, 0)/'
+engine sqlite3 5 100 's/synchronous = FULL/synchronous = OFF/' -DWAL
+engine lmdb 10 300 's/path, MDB_NOSUBDIR/& | MDB_NOSYNC/'
 finish

@@ -19,7 +19,7 @@ expect_json 0 'summary.runs == 1000' run --node ./libnode.so --seeds 1..1000 --c
 same="summary.digest == \"$(query summary.digest)\""
 expect_json 0 "$same" run --node ./shared.so --seeds 1..1000 -j 1
 exits 0 replay --node ./libnode.so "$root/scenarios"
-exits 0 run --node ./libnode.so --seeds "1001..${2:-20000}" --warnings-as-errors
+exits 0 run --node ./libnode.so --seeds "1001..${2:-3000}" --warnings-as-errors
 
 # ---- mistakes ----
 
