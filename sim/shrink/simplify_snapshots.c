@@ -36,8 +36,12 @@ static size_t with_snapshots(struct shrinker *k, const void *context, size_t ind
         const struct statement *statement = &s->statements[i];
         node_set compacted = statement->form == FORM_SNAPSHOT ? 0 : k->played[i].compacted;
         if ((size_t)(out - k->candidate) < node_set_count(compacted) + 2) return 0;
-        FOR_EACH_NODE (id, compacted)
-            *--out = (struct statement){.form = FORM_SNAPSHOT, .node = id};
+        /* A compound literal in this loop crashes gcc 14.2, which tries to turn its zeros into one memset. */
+        struct statement snapshot = {.form = FORM_SNAPSHOT};
+        FOR_EACH_NODE (id, compacted) {
+            snapshot.node = id;
+            *--out = snapshot;
+        }
         if (compacted != 0 && index % 2 == 1) *--out = (struct statement){.form = FORM_SETTLE};
         if (compacted != 0) kept = 0;
         has_snapshot = has_snapshot || compacted != 0;
