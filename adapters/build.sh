@@ -30,13 +30,19 @@ missing=$(missing_needs "$adapters/$name")
 
 # The build goes to a directory beside its destination, and the node is renamed last, so it is either complete or absent.
 node=$target$(node_suffix "$adapters/$name")
-stage=
-trap '[ -z "$stage" ] || rm -rf "$stage"' EXIT
+stage='' group=''
+trap '[ -z "$group" ] || kill -TERM "-$group" 2>/dev/null || true; [ -z "$stage" ] || rm -rf "$stage"' EXIT
 trap 'exit 130' HUP INT TERM
 stage=$(mkdir -p build/adapters 2>/dev/null && mktemp -d build/adapters/.partial-XXXXXX 2>/dev/null) ||
     stop 5 "cannot write to build/adapters in $PWD"
-code=0
-"$adapters/$name/build.sh" "$PWD/$stage/$node" "$@" >&2 || code=$?
+
+# A shell runs its traps only between commands, or during `wait`. The build therefore runs in the background, in a process group that
+# this script stops when it exits. After SIGKILL it cannot, so a member of the group watches for that.
+# shellcheck disable=SC2016 # The inner shell expands these.
+setsid sh -c '{ while kill -0 "$0"; do sleep 0.2; done; rm -rf "$1"; kill -TERM 0; } >/dev/null 2>&1 & shift; exec "$@"' \
+    $$ "$stage" "$adapters/$name/build.sh" "$PWD/$stage/$node" "$@" >&2 &
+group=$! code=0
+wait "$group" || code=$?
 [ $code -ne 3 ] || exit 3 # The adapter has printed the reason.
 if [ $code -ne 0 ] || [ ! -s "$stage/$node" ]; then stop 5 "the build of $target failed"; fi
 

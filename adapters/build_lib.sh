@@ -2,7 +2,7 @@
 #
 #   $output    the absolute path of the node. A node with more files keeps them in $output.d, and finds them relative to itself,
 #              because `raftsim adapters build` moves both. The line "# output: program" in build.sh declares a node for the pipe.
-#   $version   the release to build; empty for the pinned one      $path   the absolute path of the library's checkout; or empty
+#   $version   the release, without a v; empty for the pinned one  $path   the absolute path of the library's checkout; or empty
 #   $here      the adapter's directory, which may be read-only     $root   the checkout or installation, with include/ and sdk/
 #   $work      an empty directory that is removed afterwards       $cache  a place for downloads and objects; not created yet
 # shellcheck shell=sh disable=SC2034
@@ -13,7 +13,7 @@ cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}/raftsim/${here##*/}
 version='' path=''
 case $#,${2:-} in
 1,) ;;
-3,--version) version=$3 ;;
+3,--version) case $3 in v[0-9]*) version=${3#v} ;; *) version=$3 ;; esac ;;
 3,--path) path=$(realpath -e -- "$3") || exit 2 ;;
 *) echo "usage: $0 OUTPUT [--version VERSION | --path DIR]" >&2 && exit 2 ;;
 esac
@@ -27,6 +27,14 @@ unsupported() {
     printf '%s\n' "$1" >&2
     exit 3
 }
+
+# require_full_version - refuses a version such as 0.7, for a library whose releases have three numbers.
+require_full_version() {
+    case $version in *.*.*) ;; [0-9]*) unsupported "${here##*/} needs a version with three numbers, not $version" ;; esac
+}
+
+# go_module DIR - prints the path of the module in that directory, or nothing. Go allows quotes, a comment, and CRLF.
+go_module() { sed -n 's|^[[:space:]]*module[[:space:]"]*\([^[:space:]"]*\).*|\1|p' "$1/go.mod" 2>/dev/null || true; }
 
 # copy_files FROM TO PATH... - copies these paths below the directory FROM into the directory TO. The copies are writable, and replace
 # links by their targets. The output of earlier builds is left out. A pipe would hide the failure to read a file.

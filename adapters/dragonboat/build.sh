@@ -5,15 +5,15 @@
 . "$(dirname "$(realpath "$0")")/../build_lib.sh"
 library=github.com/lni/dragonboat/v4
 export GOWORK=off
-case ${version#v} in '' | 4.*) ;; *) unsupported "dragonboat supports versions of 4, which has the log store Tan, not $version" ;; esac
+case $version in '' | 4.*) ;; *) unsupported "dragonboat supports versions of 4, which has the log store Tan, not $version" ;; esac
 copy_project sdk/go/raftsim
 go list -m >/dev/null 2>&1 || unsupported "dragonboat needs Go 1.25 or later, not $(GOTOOLCHAIN=local go env GOVERSION)"
 
 if [ -n "$version" ]; then
-    go mod download "$library@v${version#v}" 2>"$work/error" || unsupported "cannot download dragonboat $version: $(tail -n 1 "$work/error")"
-    go mod edit -replace "$library=$library@v${version#v}"
+    go mod download "$library@v$version" 2>"$work/error" || unsupported "cannot download dragonboat $version: $(tail -n 1 "$work/error")"
+    go mod edit -replace "$library=$library@v$version"
 elif [ -n "$path" ]; then
-    grep -qsx "module $library" "$path/go.mod" || unsupported "$path is not a checkout of $library"
+    [ "$(go_module "$path")" = $library ] || unsupported "$path is not a checkout of $library"
     ln -s "$path" checkout # `go mod edit` would read an @ in the path as a version.
     go mod edit -replace "$library=./checkout"
 fi

@@ -8,6 +8,7 @@ case $#,${2:-} in 2,*@*) module=$2 && set -- "$1" ;; esac
 . "$(dirname "$(realpath "$0")")/../build_lib.sh"
 current=go.etcd.io/raft/v3 debian=/usr/share/gocode tags=''
 export GO111MODULE=on GOWORK=off CGO_ENABLED=1
+require_full_version
 copy_project sdk/go/raftsim
 
 # has_go FILE - the toolchain is recent enough for that go.mod, or switches to a newer one by itself.
@@ -38,15 +39,18 @@ use_module() {
     export GOFLAGS="${GOFLAGS:-$(go env GOFLAGS)} -mod=mod"
 }
 
+# downloaded FIELD - prints that field of the answer of `go mod download`.
+downloaded() { sed -n "s/^\t\"$1\": \"\(.*\)\",\?\$/\1/p" "$work/answer"; }
+
 use_release() {
-    answer=$(cd / && go mod download -json "$1" 2>/dev/null) || true
-    directory=$(echo "$answer" | sed -n 's/^\t"Dir": "\(.*\)",$/\1/p')
-    [ -n "$directory" ] || unsupported "cannot get $1: $(echo "$answer" | sed -n 's/^\t"Error": "\(.*\)",\?$/\1/p' | sed 's/\\[nt]/ /g')"
-    use_module "${1%@*}" "$(echo "$answer" | sed -n 's/^\t"Version": "\(.*\)",$/\1/p')" "$directory"
+    (cd / && go mod download -json "$1") >"$work/answer" 2>"$work/error" || true
+    [ -n "$(downloaded Dir)" ] ||
+        unsupported "cannot get $1: $(downloaded Error | sed 's/\(\\[nt]\)\+/ /g' | grep . || tail -n 1 "$work/error")"
+    use_module "${1%@*}" "$(downloaded Version)" "$(downloaded Dir)"
 }
 
 use_checkout() {
-    module=$(sed -n 's/^module  *//p' "$1/go.mod" 2>/dev/null) || true
+    module=$(go_module "$1")
     case $module in
     "$current" | go.etcd.io/etcd/raft/v3) use_module "$module" v3.0.0 "$1" ;;
     go.etcd.io/etcd) use_module "$module" v0.0.0 "$1" ;;
@@ -75,7 +79,7 @@ use_gopath() {
 }
 
 # The tags of 3.4 are not versions of a Go module, so its releases are named by their commits.
-case ${version#v} in
+case $version in
 '')
     if [ -n "$path" ]; then use_checkout "$path"
     elif [ -n "$module" ]; then use_release "$module"
@@ -89,8 +93,8 @@ case ${version#v} in
 debian) use_gopath $debian ;;
 3.4.3) use_release go.etcd.io/etcd@v0.0.0-20191023171146-3cf2f69b5738 ;;
 3.4.13) use_release go.etcd.io/etcd@v0.5.0-alpha.5.0.20200910180754-dd1b699fc489 ;;
-3.5.*) use_release "go.etcd.io/etcd/raft/v3@v${version#v}" ;;
-3.[6-9].* | 3.[1-9][0-9].*) use_release "$current@v${version#v}" ;;
+3.5.*) use_release "go.etcd.io/etcd/raft/v3@v$version" ;;
+3.[6-9].* | 3.[1-9][0-9].*) use_release "$current@v$version" ;;
 *) unsupported "etcd-raft $version is not supported: expected 3.4.3, 3.4.13, a release from 3.5.0 on, or debian" ;;
 esac
 go build -trimpath -tags "$tags" -buildmode=c-shared -o "$work/node.so" .

@@ -21,7 +21,14 @@ refuses() {
 refuses "etcd-raft 3.3.27 is not supported" etcd-raft@3.3.27
 refuses "is not a checkout of etcd's raft" etcd-raft --path .
 (export GOPROXY=off && refuses "cannot get go.etcd.io/raft/v3@v3.99.0: " etcd-raft@3.99.0)
-mkdir -p future/tracker && touch future/raft.go future/rawnode.go && printf 'module go.etcd.io/raft/v3\ngo 1.999\n' >future/go.mod
+refuses "needs a version with three numbers, not 3.6" etcd-raft@v3.6
+# A proxy's answer has several lines.
+mkdir stub && cat >stub/go <<'END' && chmod +x stub/go
+#!/bin/sh
+printf '{\n\t"Error": "%s"\n}\n' '404 Not Found\n\tserver response: unknown revision' && exit 1
+END
+(PATH=$PWD/stub:$PATH && refuses "404 Not Found server response: unknown revision" etcd-raft@3.5.999)
+mkdir -p future/tracker && touch future/raft.go future/rawnode.go && printf 'module go.etcd.io/raft/v3\r\ngo 1.999\r\n' >future/go.mod
 (export GOTOOLCHAIN=local && refuses "needs Go 1.999" etcd-raft --path future)
 $is_full || exit 0
 

@@ -9,11 +9,11 @@ copy_project sdk/go/raftsim
 go list -m >/dev/null 2>&1 || unsupported "hashicorp-raft needs Go 1.25 or later, not $(GOTOOLCHAIN=local go env GOVERSION)"
 
 if [ -n "$version" ]; then
-    case ${version#v} in 0.* | 1.0.*) unsupported "hashicorp-raft supports releases from 1.1.0 on, not $version" ;; esac
-    go mod download "$library@v${version#v}" 2>"$work/error" || unsupported "cannot download hashicorp/raft $version: $(tail -n 1 "$work/error")"
-    go mod edit -replace "$library=$library@v${version#v}"
+    case $version in 0.* | 1.0.*) unsupported "hashicorp-raft supports releases from 1.1.0 on, not $version" ;; esac
+    go mod download "$library@v$version" 2>"$work/error" || unsupported "cannot download hashicorp/raft $version: $(tail -n 1 "$work/error")"
+    go mod edit -replace "$library=$library@v$version"
 elif [ -n "$path" ]; then
-    grep -qsx "module $library" "$path/go.mod" || unsupported "$path is not a checkout of $library"
+    [ "$(go_module "$path")" = $library ] || unsupported "$path is not a checkout of $library"
     ln -s "$path" checkout # `go mod edit` would read an @ in the path as a version.
     go mod edit -replace "$library=./checkout"
 fi

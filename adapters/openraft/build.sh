@@ -4,6 +4,7 @@
 . "$(dirname "$(realpath "$0")")/../build_lib.sh"
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
+require_full_version
 wanted=$(cargo_version openraft)
 case $wanted in
 '' | 0.9.[1-9][0-9]) ;;

@@ -23,6 +23,8 @@ case $version in
 fails) echo half >"$output" && exit 1 ;;
 empty) exit 0 ;;
 stopped) echo half >"$output" && kill -TERM $PPID && exit 0 ;;
+module) go_module . && exit 1 ;;
+slow) echo half >"$output" && sh -c 'echo "$$ $0" >started && exec sleep 100' "$work" ;;
 esac
 copy_project examples/minimal include
 ${CC:-cc} -shared -fPIC -I../../include ../../examples/minimal/minimal.c -o "$output"
@@ -77,11 +79,32 @@ if command -v c++ >/dev/null; then
     expect 3 "NuRaft is in no registry" adapters build nuraft@3.0.0
     expect 3 "my checkout: it lacks include/libnuraft/nuraft.hxx" adapters build nuraft --path "my checkout"
 fi
-exits 3 adapters build library@0.1
+exits 3 adapters build library@v0.1
 equal "$(cat out err)" "library 0.1 is not supported" "the output"
+expect 3 "PySyncObj 0.3.10 is not supported" adapters build pysyncobj@v0.3.10
+command_exits 3 "$share/adapters/raft-rs/build.sh" node --version v0.7
+prints "raft-rs needs a version with three numbers, not 0.7"
+for line in 'module a.example/b\r' 'module\t"a.example/b" // comment'; do
+    printf '%b\n' '// module other' "$line" >go.mod
+    exits 5 adapters build library@module
+    equal "$(head -n 1 err)" a.example/b "the module of '$line'"
+done
 expect 5 "the build of library@fails failed" adapters build library@fails
 expect 5 "the build of library@empty failed" adapters build library@empty
 exits 130 adapters build library@stopped
+
+# A signal stops the compiler at once, and leaves no files.
+# shellcheck disable=SC2317 # wait_for calls it.
+is_cleaned_up() { ! grep -qs '^State:.[^Z]' "/proc/$compiler/status" && [ ! -e "$scratch" ] && ! ls -d build/adapters/.partial-* 2>/dev/null; }
+for signal in TERM:130 KILL:137; do
+    rm -f started
+    start "$raftsim" adapters build library@slow
+    wait_for test -s started
+    read -r compiler scratch <started
+    kill "-${signal%:*}" "$pid"
+    wait_for is_cleaned_up
+    ends_with "${signal#*:}"
+done
 equal "$(find build/adapters -mindepth 1 -maxdepth 1 -printf '%f\n' | LC_ALL=C sort | xargs)" \
     "library.so library@1.2.0-rc.1.so program program.d" "the nodes"
 
