@@ -65,6 +65,17 @@ survives_file_errors() {
     matches out '^  disk full  *[1-9]'
 }
 
+# survives_no_ops COUNT - the node still takes commands after that many elections without one. The host offers a snapshot only after
+# it has applied commands, so a node with a bounded log must compact by itself.
+survives_no_ops() {
+    {
+        echo 'cluster 1'
+        for _term in $(seq "$1"); do printf '%s\n' 'run until leader n1 within 1s' 'run 50ms' 'crash n1' 'restart n1'; done
+        printf '%s\n' 'run until leader n1 within 1s' 'run 1s' 'propose n1 "x=1"' 'run until acknowledged "x=1" within 1s'
+    } >"$work/no-ops.scn"
+    expect 0 '1 passed' replay --node "$node" "$work/no-ops.scn"
+}
+
 # passes_scenarios - the node passes each scenario of the library that applies to it.
 passes_scenarios() { exits 0 replay --node "$node" "$root/scenarios"; }
 

@@ -9,6 +9,7 @@ link_with_fake_host "${CC:-cc}" test_sdk -I"$sdk/include" "$sdk/tests/test_sdk.c
 succeeds ./test_sdk
 
 accept_template
+survives_no_ops 520
 
 succeeds make -C "$sdk" install PREFIX="$work/installed prefix"
 edit node.c panic.c 's/^static void compact(void \*node) {$/&\n    raftsim_panic(node, "commit is %d", 7);/'
