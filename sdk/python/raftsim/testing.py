@@ -1,6 +1,8 @@
 """Runs raftsim from a test of pytest or unittest."""
 import os
+import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 
@@ -8,7 +10,8 @@ def check(node: "str | os.PathLike[str]", seeds: str = "1..20", *options: str) -
     """Replays the scenarios of a node and runs a range of seeds. Raises AssertionError with raftsim's output if that fails.
 
     `node` is the executable. Its directory may hold `scenarios/` and `known.txt`. The variable RAFTSIM names the program, and
-    RAFTSIM_SEEDS overrides `seeds`. `options` are added to `raftsim run`.
+    RAFTSIM_SEEDS overrides `seeds`. `options` are added to `raftsim run`. The node finds the Python of this test first on its
+    PATH, so a virtual environment need not be activated.
     """
     project, option = Path(node).parent, f"./{Path(node).name}"
     if (project / "scenarios").is_dir():
@@ -19,9 +22,12 @@ def check(node: "str | os.PathLike[str]", seeds: str = "1..20", *options: str) -
 
 def _run(project: Path, *arguments: str) -> None:
     program = os.environ.get("RAFTSIM") or "raftsim"
-    command = [os.path.abspath(program) if os.sep in program else program, *arguments]
+    path = os.pathsep.join(filter(None, [os.path.dirname(sys.executable), *os.get_exec_path()]))
+    found = shutil.which(program) or program  # The directory of this Python must not hide the raftsim that the user has chosen.
+    command = [os.path.abspath(found) if os.sep in found else found, *arguments]
     try:
-        result = subprocess.run(command, cwd=project, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
+        result = subprocess.run(command, cwd=project, env={**os.environ, "PATH": path},
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
     except OSError as error:
         raise AssertionError(f"cannot run {program}: {error.strerror}; put raftsim on the PATH, or set RAFTSIM") from None
     if result.returncode != 0:

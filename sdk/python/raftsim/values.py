@@ -74,18 +74,18 @@ class Members(NamedTuple):
 
 
 class Status(NamedTuple):
-    """A node's state in memory. Fill in the fields up to the declared level; 0 stands for no node."""
+    """A node's state in memory. Fill in the fields up to the declared level; 0 and None stand for no node."""
 
     role: Role = "follower"  # Level 1.
     term: int = 0
-    vote: int = 0
-    leader: int = 0
+    vote: int | None = 0
+    leader: int | None = 0
     commit: int = 0  # Level 2: the log holds the entries base + 1..last.
     base: int = 0
     base_term: int = 0
     last: int = 0
     members: Members | None = None  # Only with the capability "membership".
-    transfer: int = 0  # Level 3.
+    transfer: int | None = 0  # Level 3.
     match: Mapping[int, int] | None = None  # A leader's match index of each peer.
     next: Mapping[int, int] | None = None  # With the capability "next_indexes": a leader's next index for each peer.
     is_recovering: bool = False  # With the capability "recovery": the node has yet to get lost entries back.
@@ -95,7 +95,7 @@ class Entry(NamedTuple):
     """An entry with neither a command nor members is a no-op, or anything else that is not applied."""
 
     term: int
-    command: int = 0  # The id of the command.
+    command: int | None = 0  # The id of the command.
     members: Members | None = None
 
 

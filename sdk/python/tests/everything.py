@@ -180,7 +180,7 @@ class Everything(raftsim.Node):
 
     def status(self) -> Status:
         match = {2: 9} if EXERCISE == "match" and self.is_leader else None
-        return Status("leader" if self.is_leader else "follower", self.term, vote=self.term, leader=int(self.is_leader),
+        return Status("leader" if self.is_leader else "follower", self.term, vote=self.term or None, leader=1 if self.is_leader else None,
                       commit=len(self.log), last=len(self.log), members=self.members, match=match)
 
     def entry(self, index: int) -> Entry:
