@@ -32,4 +32,22 @@ rejects "unknown language 'ruby'" new-node ruby ruby
 [ ! -e ruby ] || fail "an unknown language leaves a directory"
 command_exits 0 env PATH=/nonexistent "$raftsim" new-node rust other
 prints 'missing: cargo (Debian: apt install cargo)'
+
+# The printed commands work as they are, in a directory that already exists.
+mkdir "my node's é" && mv usr "my usr's"
+command_exits 0 "my usr's/bin/raftsim" new-node python "my node's é"
+# shellcheck disable=SC2016 # The inner shell expands it.
+{ grep -E '^  (cd|export) ' out && grep -m 1 ' check-node ' out | sed 's/$/ --help/' && echo '[ -x "$RAFTSIM" ] && [ -f node.py ]'; } >commands
+command_exits 0 sh -e commands
+
+# A failure leaves things as they were. The limit lets only the smaller files be written.
+mkdir empty && ln -s empty link
+for directory in absent empty link; do
+    # shellcheck disable=SC2016 # The inner shell expands it.
+    command_exits 2 sh -c 'ulimit -f 32 && exec "$@"' sh "$raftsim" new-node go $directory
+    prints 'File too large'
+    [ ! -e absent ] || fail "a partial project remains"
+    equal "$(ls -A link/ 2>&1)" '' "the files of the empty directory"
+done
+exits 0 new-node go link
 finish

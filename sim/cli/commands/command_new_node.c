@@ -6,11 +6,13 @@
  *
  *   copy SOURCE TARGET        a file or directory, from the root of the checkout to the project
  *   ignore PATTERN            a line of the project's .gitignore
- *   require PROGRAM PACKAGE   a tool that the project needs, and its Debian package */
+ *   require PROGRAM PACKAGE   a tool that the project needs, and its Debian package
+ *   below FILE COMMAND        a first command for a project that has this file in a directory above it */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
+#include <ftw.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,6 +24,7 @@
 #include "commands.h"
 #include "path.h"
 #include "store.h"
+#include "text.h"
 
 static const char *const languages[] = {"c", "cpp", "rust", "go", "python", "java"};
 enum { LANGUAGE_COUNT = sizeof languages / sizeof languages[0] };
@@ -95,12 +98,26 @@ static bool ignore(const char *project, const char *pattern) {
            output_fail("cannot write %s: %s", path, strerror(errno));
 }
 
-static bool follow_line(const char *line, const char *project) {
+static bool is_below(const char *project, const char *file) {
+    char directory[PATH_MAX], path[PATH_MAX];
+    if (realpath(project, directory) == NULL) return false;
+    for (char *slash; (slash = strrchr(directory, '/')) != NULL;) {
+        *slash = 0;
+        if (join(path, directory, file) && access(path, F_OK) == 0) return true;
+    }
+    return false;
+}
+
+static bool follow_line(const char *line, const char *project, struct text *commands) {
     char first[256], second[256];
     if (line[0] == '#' || line[0] == '\n') return true;
     if (sscanf(line, "copy %255s %255s", first, second) == 2)
         return copy_installed(first, project, second);
     if (sscanf(line, "ignore %255s", first) == 1) return ignore(project, first);
+    if (sscanf(line, "below %255s %255[^\n]", first, second) == 2) {
+        if (is_below(project, first)) text_add(commands, "  %s\n", second);
+        return true;
+    }
     if (sscanf(line, "require %255s %255s", first, second) != 2)
         return output_fail("invalid line in the manifest: %.*s", (int)strcspn(line, "\n"), line);
     if (!command_is_installed(first))
@@ -108,7 +125,7 @@ static bool follow_line(const char *line, const char *project) {
     return true;
 }
 
-static bool create_project(const char *language, const char *project) {
+static bool fill_project(const char *language, const char *project, struct text *commands) {
     char path[PATH_MAX], line[1024];
     const char *sdks = installed_directory("sdk");
     if (sdks == NULL) return output_fail("cannot find the directory sdk: it is not installed");
@@ -116,31 +133,62 @@ static bool create_project(const char *language, const char *project) {
     FILE *manifest = fopen(path, "re");
     if (manifest == NULL) return output_fail("cannot read %s: %s", path, strerror(errno));
     snprintf(path, sizeof path, "sdk/%s/template", language);
-    bool is_done = (mkdir(project, 0777) == 0 ||
-                    output_fail("cannot create %s: %s", project, strerror(errno))) &&
-                   copy_installed(path, project, ".") && ignore(project, "raftsim-out/");
+    bool is_done = copy_installed(path, project, ".") && ignore(project, "raftsim-out/");
     while (is_done && fgets(line, sizeof line, manifest) != NULL)
-        is_done = follow_line(line, project);
+        is_done = follow_line(line, project, commands);
     fclose(manifest);
     return is_done;
+}
+
+/* ---- the project's directory ---- */
+
+static bool is_empty(const char *path) {
+    uint32_t count = 0;
+    DIR *directory = opendir(path);
+    if (directory == NULL) return false;
+    while (readdir(directory) != NULL) count++;
+    closedir(directory);
+    return count == 2; /* "." and ".." */
+}
+
+static int remove_content(const char *path, const struct stat *status, int type, struct FTW *at) {
+    (void)status, (void)type;
+    return at->level > 0 ? remove(path) : 0;
+}
+
+/* After a failure the directory is absent or empty, as it was before, so the command can be repeated. */
+static bool create_project(const char *language, const char *project, struct text *commands) {
+    enum { DESCRIPTORS_MAX = 8 };
+    char inside[PATH_MAX]; /* The project may be named by a link, which nftw() does not follow. */
+    if (!join(inside, project, ".")) return false;
+    bool is_new = mkdir(project, 0777) == 0;
+    int error = errno;
+    if (!is_new && !is_empty(project))
+        return output_fail("cannot create %s: %s", project, strerror(error));
+    if (fill_project(language, project, commands)) return true;
+    nftw(inside, remove_content, DESCRIPTORS_MAX, FTW_DEPTH | FTW_PHYS);
+    if (is_new) rmdir(project);
+    return false;
 }
 
 /* ---- the next steps ---- */
 
 /* Prints the commands of the README, as they are typed in the new directory. A project's test finds
  * a program that is not on the PATH through the variable RAFTSIM. */
-static void print_commands(const char *project, const char *program) {
+static void print_commands(const char *project, const char *program, const char *first_commands) {
     static const char own[] = "$ raftsim ";
-    char line[PATH_MAX], path[PATH_MAX];
-    printf("next:\n  cd %s\n", project);
-    if (strchr(program, '/') != NULL && realpath(program, path) != NULL) {
-        program = path;
-        printf("  export RAFTSIM=%s\n", program);
-    }
+    char line[PATH_MAX], path[PATH_MAX], word[4 * PATH_MAX];
+    struct text quoted = text_begin(word, sizeof word);
+    text_add_quoted(&quoted, project);
+    printf("next:\n  cd %s%s\n%s", project[0] == '-' ? "./" : "", word, first_commands);
+    bool has_path = strchr(program, '/') != NULL && realpath(program, path) != NULL;
+    quoted = text_begin(word, sizeof word);
+    text_add_quoted(&quoted, has_path ? path : program);
+    if (has_path) printf("  export RAFTSIM=%s\n", word);
     snprintf(line, sizeof line, "%s/README.md", project);
     FILE *file = fopen(line, "re");
     while (file != NULL && fgets(line, sizeof line, file) != NULL) {
-        if (strncmp(line, own, strlen(own)) == 0) printf("  %s %s", program, line + strlen(own));
+        if (strncmp(line, own, strlen(own)) == 0) printf("  %s %s", word, line + strlen(own));
         else if (line[0] == '$') printf("  %s", line + 2);
     }
     if (file != NULL) fclose(file);
@@ -153,9 +201,11 @@ enum exit_code command_new_node(const struct options *o) {
             output_remark("--threads: only cpp has a sample with threads");
             return EXIT_USAGE;
         }
-        if (!create_project(o->has_threads ? "cpp/threads" : languages[i], o->files[1]))
+        char first_commands[1024];
+        struct text commands = text_begin(first_commands, sizeof first_commands);
+        if (!create_project(o->has_threads ? "cpp/threads" : languages[i], o->files[1], &commands))
             return EXIT_USAGE;
-        print_commands(o->files[1], o->program);
+        print_commands(o->files[1], o->program, first_commands);
         return EXIT_PASSED;
     }
     output_remark("unknown language '%s': expected c, cpp, rust, go, python or java", o->files[0]);
