@@ -46,6 +46,11 @@ bool shared_is_meant(const char *name) {
 
 bool shared_exists(const char *name) { return shared_is_meant(name); }
 
+const char *shared_name_advice(const char *name) {
+    (void)name;
+    return "";
+}
+
 bool shared_open(const char *path, const char *symbol, const char *alternative,
                  struct shared_object *out, struct shared_error *error) {
     (void)path, (void)symbol, (void)alternative, (void)out, (void)error;

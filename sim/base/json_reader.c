@@ -41,8 +41,10 @@ static const char *word_end(const char *at) {
     return NULL;
 }
 
+enum { DEPTH_MAX = 64 };
+
 /* `depth`: so many arrays and objects may be inside each other. */
-static const char *value_end(const char *at, int depth) {
+static const char *value_end(const char *at, int depth, const char **malformed_member) {
     if (*at == '"') return string_end(at);
     if (*at != '{' && *at != '[') return word_end(at);
     bool is_object = *at == '{';
@@ -50,13 +52,15 @@ static const char *value_end(const char *at, int depth) {
     at = skip_blanks(at + 1);
     if (*at == last) return at + 1;
     while (depth > 0) {
+        const char *name = is_object ? at : NULL;
         if (is_object) {
             const char *name_end = *at == '"' ? string_end(at) : NULL;
             at = name_end != NULL ? skip_blanks(name_end) : "";
             if (*at != ':') return NULL;
             at = skip_blanks(at + 1);
         }
-        at = value_end(at, depth - 1);
+        at = value_end(at, depth - 1, malformed_member);
+        if (at == NULL && *malformed_member == NULL) *malformed_member = name;
         if (at == NULL) return NULL;
         at = skip_blanks(at);
         if (*at == last) return at + 1;
@@ -67,8 +71,14 @@ static const char *value_end(const char *at, int depth) {
 }
 
 const char *json_end(const char *value) {
-    enum { DEPTH_MAX = 64 };
-    return value_end(value, DEPTH_MAX);
+    const char *name = NULL;
+    return value_end(value, DEPTH_MAX, &name);
+}
+
+const char *json_malformed_member(const char *value) {
+    const char *name = NULL;
+    value_end(value, DEPTH_MAX, &name);
+    return name;
 }
 
 const char *json_first_name(const char *object) {

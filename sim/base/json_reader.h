@@ -11,6 +11,8 @@
 
 /* Returns the end of the value, or NULL if the text is malformed or truncated. */
 const char *json_end(const char *value);
+/* Returns the name of the innermost member whose value is malformed, or NULL. It takes any text. */
+const char *json_malformed_member(const char *value);
 /* Returns the member with that name, or NULL if there is none or the value is not an object. */
 const char *json_member(const char *object, const char *name);
 /* Return the first name of an object, and the name after one of its values; NULL at the end. */

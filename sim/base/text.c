@@ -60,6 +60,11 @@ void text_add_seconds(struct text *t, unsigned long long time_us) {
     text_add(t, "%llu%s%.*llu s", time_us / SECOND_US, digits > 0 ? "." : "", digits, fraction);
 }
 
+size_t text_byte_order_mark(const char *text, size_t size) {
+    static const char mark[] = "\xef\xbb\xbf";
+    return size >= 3 && memcmp(text, mark, 3) == 0 ? 3 : 0;
+}
+
 size_t text_utf8_length(const char *at) {
     const unsigned char *bytes = (const unsigned char *)at;
     unsigned char first = bytes[0], second_min = 0x80, second_max = 0xbf;

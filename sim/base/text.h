@@ -26,6 +26,9 @@ void text_add_seconds(struct text *t, unsigned long long time_us);
 /* The length of the UTF-8 sequence that starts at `at`, or 0 if it is invalid. */
 size_t text_utf8_length(const char *at);
 
+/* The length of the byte order mark of UTF-8 at the start of the text, or 0 if it has none. */
+size_t text_byte_order_mark(const char *text, size_t size);
+
 /* True if the byte `at` of a user's text must be escaped wherever the text is printed. A control
  * character could start a new line or drive a terminal. A byte that is no part of a valid UTF-8
  * sequence makes programs reject the whole output. GitHub Actions runs a command at "##[" anywhere in

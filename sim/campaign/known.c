@@ -115,16 +115,16 @@ static bool add_entry(struct known_list *list, const struct known_entry *parsed,
 }
 
 static bool add_line(struct known_list *list, char *line, unsigned number, struct text *error) {
-    static const char byte_order_mark[] = "\xef\xbb\xbf";
-    if (strncmp(line, byte_order_mark, strlen(byte_order_mark)) == 0)
-        line += strlen(byte_order_mark);
-    line = trim(line);
+    line = trim(line + text_byte_order_mark(line, strlen(line)));
     if (line[0] == 0 || line[0] == '#') return true;
     struct known_entry e = {.line = number};
     e.pattern = trim(strsep(&line, "|"));
     e.reason = trim(strsep(&line, "|"));
     e.scenario = trim(strsep(&line, "|"));
     const char *problem = pattern_problem(e.pattern);
+    /* A valid pattern may have spaces too, in the site of a crash. */
+    if (problem != NULL && strpbrk(e.pattern, " \t") != NULL)
+        text_add(error, "the pattern has a space or a tab, but only '|' separates fields: ");
     if (problem != NULL) return fail(error, problem);
     if (e.reason == NULL || e.reason[0] == 0 || strcmp(e.reason, placeholder) == 0)
         return fail(error, "the entry needs a reason after '|', such as a link to the bug report");
@@ -138,6 +138,8 @@ static const char *read_line(FILE *in, char line[KNOWN_LINE_MAX + 1]) {
     size_t length = 0;
     for (int byte; (byte = getc(in)) != EOF && byte != '\n'; line[length++] = (char)byte) {
         if (byte == 0) return "the file has a zero byte; save it as UTF-8 text";
+        if (length > 1 && line[length - 1] == '\r' && !isspace(byte))
+            return "a line ends with CR alone; save the file with LF or CRLF line ends";
         if (length == KNOWN_LINE_MAX) return "the line has more than 4096 bytes";
     }
     line[length] = 0;

@@ -14,6 +14,7 @@
 #include "pipe_calls.h"
 #include "pipe_child.h"
 #include "shortage.h"
+#include "text.h"
 
 enum { PROTOCOL_VERSION = 1 };
 
@@ -119,8 +120,9 @@ static bool start_program(struct program *p) {
     uint64_t hash = XXH3_64bits(line, length);
     if (is_first) {
         struct pipe_object hello;
-        pipe_line_open(&p->reader, line, length, &hello);
-        if (!read_hello(&hello, &p->impl)) return fail_malformed(p, line);
+        size_t mark = text_byte_order_mark(line, length); /* Some streams start with one. */
+        pipe_line_open(&p->reader, line + mark, length - mark, &hello);
+        if (!read_hello(&hello, &p->impl)) return fail_malformed(p, line + mark);
         p->hello_hash = hash;
     }
     if (hash != p->hello_hash)

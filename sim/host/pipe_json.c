@@ -48,6 +48,10 @@ void pipe_line_open(struct pipe_reader *r, const char *line, size_t length,
     r->decoded.size = 0;
     /* Decoding only shortens, so the buffer does not move while the line is read. */
     pipe_reserve(&r->decoded, length);
+    const char *name = end == NULL ? json_malformed_member(first) : NULL;
+    if (name != NULL)
+        pipe_reject(r, "the value of '%.*s' is not valid JSON", (int)strcspn(name + 1, "\""),
+                    name + 1);
     if (end == NULL || skip_blanks(end) != line + length) pipe_reject(r, "it is not a JSON object");
     pipe_object_open(r, "line", first, out);
 }

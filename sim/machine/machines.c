@@ -105,7 +105,8 @@ static const struct machine_impl *open_name(const char *name, bool is_model,
     }
     for (size_t i = 0; i < MACHINE_COUNT; i++)
         if (strcmp(machine_table[i].name, name) == 0) return machine_table[i].impl;
-    shared_fail(error, "expected kv, bank, objects, or a shared library");
+    shared_fail(error, "expected kv, bank, objects, or a shared library%s",
+                shared_name_advice(name));
     return NULL;
 }
 

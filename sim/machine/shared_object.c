@@ -18,6 +18,7 @@
 #include "address_space.h"
 #include "gcov.h"
 #include "hash.h"
+#include "path.h"
 #include "shortage.h"
 #include "threaded_library.h"
 
@@ -37,6 +38,11 @@ bool shared_is_meant(const char *name) {
 }
 
 bool shared_exists(const char *name) { return shared_is_meant(name) && access(name, F_OK) == 0; }
+
+const char *shared_name_advice(const char *name) {
+    bool is_file = !shared_is_meant(name) && access(name, F_OK) == 0 && !path_is_directory(name);
+    return is_file ? "; to use the file of that name, put ./ before it" : "";
+}
 
 static bool hash_file(const char *path, uint64_t *out, struct shared_error *error) {
     int fd = open(path, O_RDONLY | O_CLOEXEC);

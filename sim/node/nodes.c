@@ -55,10 +55,11 @@ static const struct node_impl *open_single(const char *name, bool is_on_command_
         return program_open(name, is_on_command_line, problem);
     const struct node_impl *impl = is_library ? library_open(name, &error) : node_find(name);
     if (impl == NULL)
-        snprintf(problem->text, sizeof problem->text, "%s",
+        snprintf(problem->text, sizeof problem->text, "%s%s",
                  is_library ? error.text
                             : "expected one of 'raftsim list nodes', or the path of a shared "
-                              "library or program");
+                              "library or program",
+                 shared_name_advice(name));
     return impl;
 }
 

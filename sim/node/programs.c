@@ -1,13 +1,16 @@
 /* programs.c - path --> hello (pipe.h) --> struct host_impl --> a node_impl, named after the path */
 #include "programs.h"
 
+#include <elf.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "build_id.h"
 #include "node_hosted.h"
+#include "path.h"
 #include "pipe.h"
 #include "process_group.h"
 
@@ -21,7 +24,16 @@ static struct program {
 } programs[PROGRAMS_MAX];
 static size_t program_count;
 
-bool program_is_meant(const char *path) { return process_group_can_run(path); }
+/* The kernel reads this much of a script's first line. */
+enum { FIRST_LINE_MAX = 256 };
+
+/* Any file that cannot be a library counts, so that a faulty script gets the advice for a script. */
+bool program_is_meant(const char *path) {
+    char magic[SELFMAG];
+    return process_group_can_run(path) ||
+           (!path_has_suffix(path, ".so") && path_peek(path, magic, SELFMAG) == SELFMAG &&
+            memcmp(magic, ELFMAG, SELFMAG) != 0);
+}
 
 static const struct node_impl *fail(struct node_problem *problem, const char *reason) {
     struct text t = text_begin(problem->text, sizeof problem->text);
@@ -41,16 +53,42 @@ static const struct node_impl *fail_with_output(struct node_problem *problem, ch
     return fail(problem, first);
 }
 
+/* The system reports both of these faults as if the script itself were missing. */
+static void explain_first_line(const char *first_line, struct node_problem *problem) {
+    char interpreter[FIRST_LINE_MAX + 1], cause[sizeof problem->text];
+    if (sscanf(first_line, "#!%256s", interpreter) != 1) return;
+    snprintf(cause, sizeof cause, "%s", problem->text);
+    struct text t = text_begin(problem->text, sizeof problem->text);
+    if (first_line[strcspn(first_line, "\r\n")] == '\r') {
+        text_add(&t, "its #! line ends with CR, so save it with LF line ends: ");
+    } else if (access(interpreter, F_OK) != 0) {
+        text_add(&t, "its interpreter '");
+        text_add_printable(&t, interpreter);
+        text_add(&t, "' is missing: ");
+    }
+    text_add(&t, "%s", cause);
+}
+
 static const struct node_impl *load(struct program *p, const char *path,
                                     struct node_problem *problem) {
-    char reason[PIPE_PROBLEM_SIZE];
+    char reason[PIPE_PROBLEM_SIZE], first_line[FIRST_LINE_MAX + 1] = "";
     uint64_t hash;
     struct node_name parts = {0};
     snprintf(parts.node, sizeof parts.node, "%s", path);
     if (strlen(path) >= sizeof parts.node || !node_name_format(&parts, p->name))
         return fail(problem, "the path is too long");
+    size_t size = path_peek(path, first_line, FIRST_LINE_MAX);
+    if (text_byte_order_mark(first_line, size) > 0)
+        return fail(problem, "it starts with a byte order mark instead of #!; save it without one");
+    if (!process_group_can_run(path))
+        return fail(problem,
+                    "it is neither a shared library nor a program; a script must start with #!");
     p->host = pipe_open(path, &hash, reason);
-    if (p->host == NULL) return fail_with_output(problem, reason);
+    if (p->host == NULL) {
+        fail_with_output(problem, reason);
+        explain_first_line(first_line, problem);
+        return NULL;
+    }
     const char *declared = node_hosted_make(p->host, &p->impl);
     if (declared != NULL) return fail(problem, declared);
     p->impl.name = p->name;

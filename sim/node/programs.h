@@ -8,7 +8,7 @@
 #include "node_pair.h"
 #include "text.h"
 
-/* True if the file is a script or a binary, and not a shared library. */
+/* True if the file is a script or a binary, or at least cannot be a shared library. */
 bool program_is_meant(const char *path);
 /* Returns the implementation, whose name is the path. Unless `is_on_command_line`, it must already be
  * open. NULL: `problem` has the reason, and the program's output has gone to stderr. */

@@ -38,7 +38,7 @@ static char *read_file(const char *path, size_t *size) {
 
 /* The line of that number, without its end. */
 static const char *find_line(const char *text, size_t size, uint32_t line, size_t *length) {
-    const char *end = text + size, *next = text + scenario_mark_length(text, size);
+    const char *end = text + size, *next = text + text_byte_order_mark(text, size);
     do {
         text = next;
         *length = scenario_line_length(text, end, &next);

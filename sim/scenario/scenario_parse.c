@@ -421,11 +421,6 @@ static void parse_line(struct parser *p, const char *line, uint32_t number,
     else add_error(errors, number, &p->reader);
 }
 
-size_t scenario_mark_length(const char *text, size_t size) {
-    static const char mark[] = "\xef\xbb\xbf";
-    return size >= 3 && memcmp(text, mark, 3) == 0 ? 3 : 0;
-}
-
 size_t scenario_line_length(const char *text, const char *end, const char **next) {
     const char *at = text;
     while (at < end && *at != '\n' && *at != '\r') at++;
@@ -462,7 +457,7 @@ static void parse_lines(struct parser *p, const char *text, size_t size,
                         struct scenario_errors *errors) {
     char line[SCENARIO_LINE_MAX + 1];
     const char *end = text + size, *next;
-    text += scenario_mark_length(text, size);
+    text += text_byte_order_mark(text, size);
     for (uint32_t number = 1; text < end && errors->count < SCENARIO_ERRORS_MAX; number++) {
         size_t length = scenario_line_length(text, end, &next);
         if (number > SCENARIO_LINES_MAX) {

@@ -17,8 +17,6 @@ struct scenario_errors {
 bool scenario_parse(const char *text, size_t size, struct scenario *out,
                     struct scenario_errors *errors);
 
-/* The bytes of the byte-order mark that some editors put before the text; 0: there is none. */
-size_t scenario_mark_length(const char *text, size_t size);
 /* The length of the line that begins at `text`, and where the next one begins. Lines end as on
  * Unix, as on Windows or as on old Macs; the last one may end with the text. */
 size_t scenario_line_length(const char *text, const char *end, const char **next);

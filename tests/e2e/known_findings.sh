@@ -110,6 +110,9 @@ nondeterminism | flaky;nondeterminism cannot be accepted
 vote-once | whole;the pattern is incomplete
 vote-once/typo | reason;no such message
 vote-once/*;needs a reason
+vote-once/*\treason;only '|' separates fields
+hung # reason;only '|' separates fields
+# comment\rhung | reason\r;bad:1: a line ends with CR alone
 vote-once/*typo | reason;no such message
 panic/typo*crc | reason;no such message
 hung | a | b | c;each field is 'when CONDITIONS'

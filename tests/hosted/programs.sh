@@ -45,7 +45,24 @@ chmod +x broken
 expect 2 'the program exited with status 3' run --node ./broken
 prints '| no module named \x1braft'
 printf '#!/no/such/interpreter\n' >broken
-expect 2 'No such file or directory' run --node ./broken
+expect 2 "its interpreter '/no/such/interpreter' is missing" run --node ./broken
+rejects 'put ./ before it' run --node broken
+rejects 'put ./ before it' run --machine broken
+rejects 'expected one of' run --node absent
+lacks err ./
+for interpreter in /bin/sh '/usr/bin/env sh'; do
+    printf '#!%s\r\nexit 3\r\n' "$interpreter" >broken
+    expect 2 'its #! line ends with CR' run --node ./broken
+done
+printf '\357\273\277#!/bin/sh\n' >broken
+rejects 'it starts with a byte order mark' run --node ./broken
+printf 'import raftsim\n' >broken
+rejects 'a script must start with #!' run --node ./broken
+mock marked :
+sed -i "s/^say '{/printf '\\\\357\\\\273\\\\277' >\&4; &/" marked
+has marked '\357'
+echo 'cluster 1' >start.scn
+expect 0 '1 passed' replay start.scn --node ./marked
 printf '#!/bin/sh\necho %s >&4\nread -r line <&3\n' "'"'{"call":"hello","version":2}'"'" >broken
 expect 2 'this raftsim has version 1 of the protocol' run --node ./broken
 mock typo : ',"capabilities":["snapshot"]'
@@ -89,6 +106,7 @@ while IFS='|' read -r LINE problem; do
 done <<'EOF2'
 hello|it is not a JSON object: hello
 {"call":"exit"} x|it is not a JSON object
+{"call":"end","status":{"role":"leader","match":[0,None]}}|the value of 'match' is not valid JSON
 {"call":"sned"}|'call' has the unknown value "sned"
 {"call":"send","to":2}|the member 'bytes' is missing
 {"call":"send","to":2,"bytes":"","lable":""}|the member 'lable' is unknown
