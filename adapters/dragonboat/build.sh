@@ -3,11 +3,13 @@
 # module v4, or for a checkout.
 # shellcheck source=adapters/build_lib.sh
 . "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=sdk/go/select_go.sh
+. "$root/sdk/go/select_go.sh"
 library=github.com/lni/dragonboat/v4
 export GOWORK=off
 case $version in '' | 4.*) ;; *) unsupported "dragonboat supports versions of 4, which has the log store Tan, not $version" ;; esac
 copy_project sdk/go/raftsim
-go list -m >/dev/null 2>&1 || unsupported "dragonboat needs Go 1.25 or later, not $(GOTOOLCHAIN=local go env GOVERSION)"
+select_go "$work" "$work/buildnode"
 
 if [ -n "$version" ]; then
     go mod download "$library@v$version" 2>"$work/error" || unsupported "cannot download dragonboat $version: $(tail -n 1 "$work/error")"
@@ -19,5 +21,4 @@ elif [ -n "$path" ]; then
 fi
 [ -z "$version$path" ] || export GOFLAGS="${GOFLAGS:-} -mod=mod"
 
-go build -o "$work/buildnode" raftsim/cmd/buildnode
 "$work/buildnode" -o "$output" .

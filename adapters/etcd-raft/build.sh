@@ -6,20 +6,27 @@ module=
 case $#,${2:-} in 2,*@*) module=$2 && set -- "$1" ;; esac
 # shellcheck source=adapters/build_lib.sh
 . "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=sdk/go/select_go.sh
+. "$root/sdk/go/select_go.sh"
 current=go.etcd.io/raft/v3 debian=/usr/share/gocode tags=''
 export GO111MODULE=on GOWORK=off CGO_ENABLED=1
 require_full_version
 copy_project sdk/go/raftsim
 
-# has_go FILE - the toolchain is recent enough for that go.mod, or switches to a newer one by itself.
+is_recent() { printf '%s\n' "go$needed" "$1" | sort -C -V; }
+
+# has_go FILE - a Go that is recent enough for that go.mod is installed, or can be downloaded. The adapter uses no goroutines, so
+# any such Go will do, and the callers report a failure in their own words.
 has_go() {
     needed=$(sed -n 's/^go \([0-9]*\.[0-9]*\).*/\1/p' "$1")
+    if ! is_recent "$(cd / && go env GOVERSION)" && select_go "$work" "$work/buildnode" 2>"$work/notice"; then cat "$work/notice" >&2; fi
     found=$(cd "$(dirname "$1")" && go env GOVERSION 2>/dev/null) || found=$(cd / && go env GOVERSION)
-    printf '%s\n' "go$needed" "$found" | sort -C -V
+    is_recent "$found"
 }
 
 require_go() {
-    has_go "$1" || unsupported "this version of etcd's raft needs Go $needed, but this is $found; etcd-raft@debian builds with Debian's Go"
+    has_go "$1" || unsupported "this version of etcd's raft needs Go $needed, but this is $found; install it from https://go.dev/dl/, \
+let Go 1.21 or later download it with GOTOOLCHAIN=auto, or build etcd-raft@debian"
 }
 
 # use_library PACKAGE DIRECTORY - adapts the imports and the build tags to the library's sources.

@@ -3,10 +3,12 @@
 # or for a checkout.
 # shellcheck source=adapters/build_lib.sh
 . "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=sdk/go/select_go.sh
+. "$root/sdk/go/select_go.sh"
 library=github.com/hashicorp/raft
 export GOWORK=off
 copy_project sdk/go/raftsim
-go list -m >/dev/null 2>&1 || unsupported "hashicorp-raft needs Go 1.25 or later, not $(GOTOOLCHAIN=local go env GOVERSION)"
+select_go "$work" "$work/buildnode"
 
 if [ -n "$version" ]; then
     case $version in 0.* | 1.0.*) unsupported "hashicorp-raft supports releases from 1.1.0 on, not $version" ;; esac
@@ -19,7 +21,6 @@ elif [ -n "$path" ]; then
 fi
 [ -z "$version$path" ] || export GOFLAGS="${GOFLAGS:-} -mod=mod"
 
-go build -o "$work/buildnode" raftsim/cmd/buildnode
 tags=''
 grep -qs RequestPreVoteRequest "$(go list -f '{{.Dir}}' "$library")/commands.go" || tags=noprevote
 "$work/buildnode" -o "$output" . -- -tags "$tags"

@@ -10,19 +10,18 @@ fail() {
     exit 2
 }
 
-command -v go >/dev/null || fail "lab needs Go 1.25 or later, and 'go' is not on the PATH; see https://go.dev/dl/"
+command -v go >/dev/null || fail "lab needs Go 1.21 or later, and 'go' is not on the PATH; see https://go.dev/dl/"
 export GOWORK=off GO111MODULE=on GOFLAGS=
-version=$(cd / && go version | cut -d ' ' -f 3)
-case $version in
-go1.[0-9] | go1.[0-9][!0-9]* | go1.1[0-9]* | go1.2[0-4]*) fail "lab needs Go 1.25 or later, but this is $version; see https://go.dev/dl/" ;;
-esac
 compiler=$(cd / && go env CC)
 command -v "${compiler%% *}" >/dev/null || fail "lab needs a C compiler, and '$compiler' is not on the PATH (Debian: apt install gcc)"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' HUP INT TERM
-(cd "$lab" && go build -trimpath -buildvcs=false -o "$work/" ./builder raftsim/cmd/buildnode) || exit 5
+# shellcheck source=sdk/go/select_go.sh
+. "$lab/../go/select_go.sh"
+select_go "$lab/../.." "$work/buildnode" || exit $(($? == 3 ? 2 : 5))
+(cd "$lab" && go build -trimpath -buildvcs=false -o "$work/" ./builder) || exit 5
 node_options=$("$work/builder" "$lab" "$work" "$raftsim" "$directory" "$@")
 rm -rf "$work"
 

@@ -5,8 +5,8 @@
 . "$(dirname "$0")/../../tests/lib.sh"
 require go cc jq
 case $(go env GOVERSION) in
-go1.2[56].*) ;;
-*) skip "the goroutine mode needs Go 1.25 or 1.26" ;;
+go1.2[5-7].*) ;;
+*) skip "this test needs Go 1.25 to 1.27" ;;
 esac
 
 # solution NAME EDITION [SCRIPT]... - see assemble.sh.
@@ -79,12 +79,9 @@ solution broken 2025 's/rf.queued.Signal()/rf.queued.Sginal()/'
 expect 2 "raftsim: cannot build $work/broken/src/raft1" lab broken
 matches err "broken/src/raft1/raft.go:$(grep -n Sginal broken/src/raft1/raft.go | cut -d : -f 1):[0-9]+: .*Sginal"
 
-mkdir tools && ln -s "$(command -v dirname)" "$(command -v cut)" tools
+mkdir tools && ln -s "$(command -v dirname)" tools
 command_exits 2 env PATH="$work/tools" "$raftsim" lab "my lab"
 prints "'go' is not on the PATH"
-printf '#!/bin/sh\necho go version go1.22.5 linux/amd64\n' >tools/go && chmod +x tools/go
-command_exits 2 env PATH="$work/tools" "$raftsim" lab "my lab"
-prints "needs Go 1.25 or later, but this is go1.22.5"
 command_exits 2 env CC=no-such-compiler "$raftsim" lab "my lab"
 prints "needs a C compiler"
 $is_full || finish

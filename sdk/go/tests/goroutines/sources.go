@@ -20,6 +20,7 @@ var sources = map[string]func() any{
 	"seeded-rand-read":     func() any { b := make([]byte, 5); rand.Read(b); return b }, //lint:ignore SA1019 Likewise.
 	"seeded-rand-v2":       func() any { return rand2.Uint64() },
 	"seeded-crypto":        func() any { return crand.Text() },
+	"seeded-uuid":          newUUID,
 	"seeded-maphash":       func() any { return maphash.MakeSeed() },
 	"seeded-shared":        func() any { return shared.Int63() },
 	"seeded-shared-v2":     func() any { return shared2.Uint64() },

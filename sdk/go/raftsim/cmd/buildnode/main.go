@@ -3,20 +3,21 @@
 //	go run raftsim/cmd/buildnode [-o FILE] [PACKAGE] [-- FLAGS OF go build]
 //
 // Such a node needs changes to the Go runtime and the standard library. Buildnode generates them from the
-// installed Go, as an overlay for go build, and changes no file of the installation. It exits with 1
-// if the build fails, with 2 for invalid arguments, and with 3 if it does not support this Go.
+// sources of a Go toolchain, as an overlay for go build, and changes no file of that toolchain. If it does
+// not support the installed Go, it selects one that it does through GOTOOLCHAIN.
+//
+// With the single argument -toolchain, it builds nothing, and prints the value of GOTOOLCHAIN with which
+// other go commands use a supported Go.
+//
+// It exits with 1 if the build fails, with 2 for invalid arguments, and with 3 if no supported Go is available.
 package main
 
 import (
-	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"sort"
 	"strings"
 )
 
@@ -28,14 +29,23 @@ const (
 	exitUnsupported = 3
 )
 
-func exit(code int, format string, args ...any) {
+func say(format string, args ...any) {
 	fmt.Fprintf(os.Stderr, "raftsim/cmd/buildnode: "+format+"\n", args...)
+}
+
+func exit(code int, format string, args ...any) {
+	say(format, args...)
 	os.Exit(code)
 }
 
 func main() {
+	if len(os.Args) == 2 && os.Args[1] == "-toolchain" {
+		tools, _ := selectToolchain()
+		fmt.Println(tools.GOTOOLCHAIN)
+		return
+	}
 	output, pkg, flags := parse(os.Args[1:])
-	tools := inspect()
+	tools, files := selectToolchain()
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		exit(exitFailed, "cannot find a cache directory: %v", err)
@@ -44,12 +54,7 @@ func main() {
 	if err := tools.leaveModuleCache(cache); err != nil {
 		exit(exitFailed, "cannot link to the Go toolchain: %v", err)
 	}
-	source := filepath.Join(tools.GOROOT, "src")
-	files, err := generate(source, tools.release())
-	if err != nil {
-		exit(exitUnsupported, "cannot adapt %s: %v", tools.GOVERSION, err)
-	}
-	index, err := files.store(source, cache)
+	index, err := files.store(tools.source(), cache)
 	if err != nil {
 		exit(exitFailed, "cannot write the overlay: %v", err)
 	}
@@ -106,50 +111,4 @@ func withTag(flags []string, goflags string) []string {
 	}
 	list := append(strings.Fields(strings.ReplaceAll(tags, ",", " ")), "raftsim_overlay")
 	return append(flags, "-tags="+strings.Join(list, ","))
-}
-
-// toolchain holds variables of go env.
-type toolchain struct{ GOVERSION, GOROOT, GOMODCACHE, GOFLAGS string }
-
-func inspect() (t toolchain) {
-	command := exec.Command("go", "env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS")
-	command.Stderr = os.Stderr
-	text, err := command.Output()
-	if err == nil {
-		err = json.Unmarshal(text, &t)
-	}
-	if err != nil {
-		exit(exitFailed, "cannot run go env: %v", err)
-	}
-	if _, isSupported := versions[t.release()]; !isSupported {
-		var names []string
-		for name := range versions {
-			names = append(names, strings.TrimPrefix(name, "go"))
-		}
-		sort.Strings(names)
-		exit(exitUnsupported, "a node with goroutines needs Go %s, but this is %s", strings.Join(names, " or "), t.GOVERSION)
-	}
-	return t
-}
-
-// release turns "go1.26.3" into "go1.26".
-func (t toolchain) release() string {
-	return regexp.MustCompile(`^go[0-9]+\.[0-9]+`).FindString(t.GOVERSION)
-}
-
-// leaveModuleCache gives a downloaded toolchain another path, because go build accepts no overlay for
-// files in the module cache.
-func (t *toolchain) leaveModuleCache(cache string) error {
-	if t.GOMODCACHE == "" || !strings.HasPrefix(t.GOROOT, filepath.Clean(t.GOMODCACHE)+"/") {
-		return nil
-	}
-	if err := os.MkdirAll(cache, 0o777); err != nil {
-		return err
-	}
-	link := filepath.Join(cache, fmt.Sprintf("goroot-%.8x", sha256.Sum256([]byte(t.GOROOT))))
-	if err := os.Symlink(t.GOROOT, link); err != nil && !errors.Is(err, os.ErrExist) {
-		return err
-	}
-	t.GOROOT = link
-	return nil
 }

@@ -17,9 +17,9 @@ var sources embed.FS
 // overlay maps paths below GOROOT/src to their new contents.
 type overlay map[string]string
 
-func generate(source, release string) (overlay, error) {
+func generate(source string, r release) (overlay, error) {
 	o := overlay{}
-	for _, e := range allEdits() {
+	for _, e := range allEdits(r) {
 		if _, isRead := o[e.file]; !isRead {
 			text, err := os.ReadFile(filepath.Join(source, e.file))
 			if err != nil {
@@ -41,7 +41,7 @@ func generate(source, release string) (overlay, error) {
 		o[path] = string(text)
 	}
 	roots, err := standardRoots(source)
-	o["runtime/sim_release.go"] = fmt.Sprintf("package runtime\n\n%s\n\nconst SimStandardRoots = %q\n", versions[release], roots)
+	o["runtime/sim_release.go"] = fmt.Sprintf("package runtime\n\n%s\n\nconst SimStandardRoots = %q\n", declarations(r), roots)
 	return o, err
 }
 

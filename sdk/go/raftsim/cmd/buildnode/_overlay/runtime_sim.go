@@ -32,6 +32,7 @@ type Sim struct {
 
 	pid      int
 	hostname string
+	lastUUID [2]uint64
 
 	first, last guintptr // All goroutines, oldest first.
 	count       int

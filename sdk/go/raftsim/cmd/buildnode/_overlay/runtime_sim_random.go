@@ -111,3 +111,13 @@ func SimHostname() string {
 	}
 	return simInitHost
 }
+
+var simInitLastUUID [2]uint64
+
+// SimLastUUID returns the place where uuid.NewV7 keeps the time of its last result.
+func SimLastUUID() *[2]uint64 {
+	if s := simCurrent(); s != nil {
+		return &s.lastUUID
+	}
+	return &simInitLastUUID
+}
