@@ -85,7 +85,7 @@
     ROW("voters-min", voters_min, NUMBER(0, CONFIG_NODES_MAX), 0, \
         "Minimum number of voters that random membership changes leave") \
     ROW("disk", disk, DISK(disk_words), DISK_RECORDS, \
-        "Disk model; files and sectors run real storage code; manual syncs only on `sync`, in manual mode") \
+        "Disk model; files and sectors run real storage code; in manual mode, auto syncs at once and manual waits for `sync`") \
     ROW("liveness-load", liveness_load, WORDS(switch_words), 0, \
         "Keep writing in the liveness phase until every member advances") \
     ROW("observe", observe, WORDS(observe_words), OBSERVE_ALL, \
@@ -107,7 +107,7 @@
     ROW("install-time", install_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
         "Time for which a node of host.h is blocked when it restores a snapshot that it has received") \
     ROW("schedules", schedules, WORDS(schedules_words), SCHEDULES_ON, \
-        "Shuffle and stall the tasks of a node at random; with off, they run first in, first out")
+        "Shuffle and delay the tasks of a node at random; with off, they run first in, first out")
 /* clang-format on */
 
 #endif
