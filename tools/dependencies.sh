@@ -140,6 +140,11 @@ require() {
         apt_install $(packages 1) || say "dev: the installation failed"
         find_missing "$@" || return 0
     fi
+    report_missing
+}
+
+# report_missing - names the dependencies in `missing` and their packages, and exits with status 2.
+report_missing() {
     say "dev: missing dependencies:"
     echo "$missing" | awk '{ $1 = $2 = $3 = ""; $4 = $4 ":"; sub(/^ +/, "  "); print }' >&2
     say "Install them with one of these commands (apt-get and dnf need root):"

@@ -1,20 +1,21 @@
 #!/usr/bin/env python3
-"""install_data.py DIRECTORY - installs the manual, scenarios, examples, SDKs and adapters; `meson install` runs it.
+"""install_data.py [--relocatable] DIRECTORY - installs the manual, scenarios, examples, SDKs and adapters; `meson install` runs it.
 
 DIRECTORY gets the layout of the checkout, and every file that a page links to or uses in a command, so relative links work
 unchanged. The pages show commands for the root of a built checkout. They are rewritten for the installed program, so that they
-work in any writable directory.
+work in any writable directory. With --relocatable they name DIRECTORY by a variable, and each page says how to set it.
 """
 
 import os
 import re
+import shlex
 import shutil
 import sys
 from pathlib import Path
 from urllib.parse import unquote
 
 ROOT = Path(__file__).resolve().parents[1]
-CONTENTS = ["README.md", "docs", "scenarios", "examples", "adapters", "sdk", "include", "raft"]
+CONTENTS = ["README.md", "LICENSE", "docs", "scenarios", "examples", "adapters", "sdk", "include", "raft"]
 OMITTED = re.compile(r"\..*|meson\.build|tests|target|build|__pycache__|raftsim-out|.*\.(o|so|egg-info)|"
                      r"(test|test_lib|store|embedding|adapter|findings|listed|version)\.sh")
 # The commands of these pages need a checkout, or run in a project that `raftsim new-node` has created.
@@ -26,10 +27,13 @@ CODE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$|`([^`]+)`", re.MULTILINE |
 PATH = re.compile(r"(?:(?<=-I)|(?<![\w./-]))(?:\.\./)?((?:adapters|examples|fuzz|include|raft|scenarios|sdk|sim)/[\w./*\[\]-]+)")
 # Without a slash, these words name a directory only in these positions.
 BARE_PATH = re.compile(r"(?:(?<=-I)(?:\.\./)?|(?<=raftsim replay )|(?<=raftsim report ))(include|scenarios)/?(?![\w./-])")
+VARIABLE = '"$share"'
+VARIABLE_NOTE = """For the commands of this page, first run `share=$(raftsim list paths | sed -n 's,^manual *\\(.*\\)/docs$,\\1,p')`."""
 
 
 class Installer:
-    def __init__(self, directory: Path, staging: Path) -> None:
+    def __init__(self, directory: str, staging: Path) -> None:
+        """`directory` is a word of the shell."""
         self.directory, self.staging = directory, staging
         self.done: set[Path] = set()
 
@@ -48,12 +52,16 @@ class Installer:
                     self.install(child)
         elif source.suffix == ".md":
             text = source.read_text(encoding="utf-8")
-            target.write_text(text if VERBATIM.fullmatch(str(name)) else CODE.sub(self.rewrite_code, text), encoding="utf-8")
+            target.write_text(text if VERBATIM.fullmatch(str(name)) else self.rewrite_page(text), encoding="utf-8")
             for link in LINK.findall(text):
                 self.install(source.parent / unquote(link))
         else:
             shutil.copyfile(source, target)
             target.chmod(0o755 if os.access(source, os.X_OK) else 0o644)
+
+    def rewrite_page(self, text: str) -> str:
+        text = CODE.sub(self.rewrite_code, text)
+        return text.replace("\n", f"\n\n{VARIABLE_NOTE}\n", 1) if VARIABLE in text else text
 
     def rewrite_path(self, match: re.Match[str]) -> str:
         sources = list(ROOT.glob(match[1]))
@@ -65,7 +73,7 @@ class Installer:
         text = re.sub(r"(\.\./)?\bbuild/raftsim\b", "raftsim", text)
         text = re.sub(r"\./dev run *(#.*)?$", 'raftsim run --seeds 1..20000 --nodes 3..7 -j "$(nproc)"', text, flags=re.MULTILINE)
         text = text.replace("./dev run", "raftsim run").replace("./dev play", "raftsim report --play")
-        text = text.replace("./dev adapter", "raftsim adapters build")
+        text = text.replace("./dev adapter", "raftsim adapters build").replace("pip install ./sdk/", "pip install sdk/")
         return PATH.sub(self.rewrite_path, BARE_PATH.sub(self.rewrite_path, text))
 
     def rewrite_code(self, match: re.Match[str]) -> str:
@@ -86,9 +94,10 @@ class Installer:
 
 
 def main() -> None:
-    directory = Path(sys.argv[1])
+    directory = Path(sys.argv[-1])
     os.umask(0o022)
-    installer = Installer(directory, Path(os.environ.get("DESTDIR", "") + str(directory)))
+    word = VARIABLE if sys.argv[1] == "--relocatable" else shlex.quote(str(directory))
+    installer = Installer(word, Path(os.environ.get("DESTDIR", "") + str(directory)))
     for name in CONTENTS:
         installer.install(ROOT / name)
 

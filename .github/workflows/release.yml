@@ -1,0 +1,39 @@
+# A tag vVERSION builds the release files, tests them in fresh Debian roots, and attaches them to a draft release.
+name: release
+on:
+  push:
+    tags: ['v*']
+permissions:
+  contents: read
+jobs:
+  build:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    container:
+      image: debian:12
+      options: --privileged # The test mounts /proc in its chroots.
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates debootstrap git
+      - uses: actions/checkout@v7
+      - name: Compare the tag with the version
+        run: |
+          grep -Fx "  version: '${GITHUB_REF_NAME#v}'," meson.build
+      - run: ./dev release
+      - run: tests/install/release.sh
+      - uses: actions/upload-artifact@v7
+        with:
+          name: release
+          path: build-release/dist
+  publish:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: release
+      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." ./*
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}

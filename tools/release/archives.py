@@ -1,0 +1,78 @@
+"""Writes an installed prefix as a tarball and as a wheel. Equal files give equal archives."""
+
+import base64
+import csv
+import gzip
+import hashlib
+import io
+import stat
+import tarfile
+import zipfile
+from pathlib import Path
+
+from staging import ROOT, project_version
+
+TIME = 315532800  # The start of 1980, which is the earliest time in a zip file, and the default of zipfile.
+
+
+def files_below(directory: Path) -> list[Path]:
+    return sorted(path for path in directory.rglob("*") if path.is_file())
+
+
+def mode_of(path: Path) -> int:
+    return 0o755 if path.stat().st_mode & stat.S_IXUSR else 0o644
+
+
+def write_tarball(prefix: Path, architecture: str, directory: Path) -> Path:
+    """The archive has no entries for directories, so unpacking it into an existing prefix leaves their modes unchanged."""
+    name = f"raftsim-{project_version()}"
+    output = directory / f"{name}-linux-{architecture}.tar.gz"
+    stream = io.BytesIO()
+    with tarfile.open(fileobj=stream, mode="w") as archive:
+        for path in files_below(prefix):
+            entry = tarfile.TarInfo(f"{name}/{path.relative_to(prefix)}")
+            entry.size, entry.mode, entry.mtime = path.stat().st_size, mode_of(path), TIME
+            archive.addfile(entry, io.BytesIO(path.read_bytes()))
+    output.write_bytes(gzip.compress(stream.getvalue(), mtime=0))
+    return output
+
+
+def wheel_contents(prefix: Path, name: str, tag: str) -> dict[str, tuple[bytes, int]]:
+    """Returns the bytes and the mode of each file. An installer puts `scripts` into PREFIX/bin, and `data` into PREFIX."""
+    contents = {}
+    for path in files_below(prefix):
+        place = f"scripts/{path.name}" if path.parent == prefix / "bin" else f"data/{path.relative_to(prefix)}"
+        contents[f"{name}.data/{place}"] = path.read_bytes(), mode_of(path)
+    sdk = prefix / "share/raftsim/sdk/python"
+    for path in files_below(sdk / "raftsim"):
+        contents[str(path.relative_to(sdk))] = path.read_bytes(), mode_of(path)
+    metadata = (f"Metadata-Version: 2.1\nName: raftsim\nVersion: {project_version()}\n"
+                "Summary: Deterministic simulation testing and fuzzing for Raft\nLicense: MIT\nRequires-Python: >=3.10\n")
+    wheel = f"Wheel-Version: 1.0\nGenerator: raftsim\nRoot-Is-Purelib: false\nTag: {tag}\n"
+    for file, text in {"LICENSE": (ROOT / "LICENSE").read_text(encoding="utf-8"), "METADATA": metadata, "WHEEL": wheel}.items():
+        contents[f"{name}.dist-info/{file}"] = text.encode(), 0o644
+    return contents
+
+
+def wheel_record(contents: dict[str, tuple[bytes, int]], own_name: str) -> bytes:
+    text = io.StringIO()
+    rows = csv.writer(text, lineterminator="\n")
+    for file, (data, _) in contents.items():
+        digest = base64.urlsafe_b64encode(hashlib.sha256(data).digest()).rstrip(b"=").decode()
+        rows.writerow([file, f"sha256={digest}", len(data)])
+    rows.writerow([own_name, "", ""])
+    return text.getvalue().encode()
+
+
+def write_wheel(prefix: Path, platform: str, directory: Path) -> Path:
+    name, tag = f"raftsim-{project_version()}", f"py3-none-{platform}"
+    contents = wheel_contents(prefix, name, tag)
+    record = f"{name}.dist-info/RECORD"
+    contents[record] = wheel_record(contents, record), 0o644
+    output = directory / f"{name}-{tag}.whl"
+    with zipfile.ZipFile(output, "w") as archive:
+        for file, (data, mode) in contents.items():
+            entry = zipfile.ZipInfo(file)
+            entry.external_attr = (stat.S_IFREG | mode) << 16
+            archive.writestr(entry, data, zipfile.ZIP_DEFLATED)
+    return output

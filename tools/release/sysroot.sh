@@ -1,0 +1,27 @@
+#!/bin/sh
+# sysroot.sh ARCHITECTURE DIRECTORY - unpacks the libraries of Debian 12 for amd64 or arm64, against which the release is linked.
+# The files then need the same glibc, whichever system builds them. It needs no root, and leaves the state of apt unchanged.
+set -eu
+architecture=$1 sysroot=$2
+work=$(mktemp -d "$sysroot.XXXXXX")
+trap 'rm -rf "$work"' EXIT
+cd "$work"
+mkdir -p lists/partial cache root
+touch status
+echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian bookworm main" >sources.list
+
+apt_get() {
+    apt-get -qq -o "APT::Architecture=$architecture" -o "APT::Architectures=$architecture" -o Acquire::Languages=none \
+        -o "APT::Sandbox::User=$(id -un)" -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=- \
+        -o "Dir::State::Lists=$PWD/lists" -o "Dir::State::Status=$PWD/status" -o "Dir::Cache=$PWD/cache" "$@"
+}
+
+apt_get update --error-on=any
+apt_get download libc6 libc6-dev linux-libc-dev libgcc-s1 libgcc-12-dev libstdc++-12-dev libclang-common-19-dev libclang-rt-19-dev \
+    libxxhash-dev zlib1g-dev
+for package in *.deb; do dpkg-deb --extract "$package" root; done
+
+# Without these links, the linker takes the static libraries. An absolute link would lead to the libraries of this system.
+rm root/usr/lib/*/libz.so root/usr/lib/gcc/*/12/libstdc++.so
+find root -lname '/*' | while read -r link; do ln -sfnr "root$(readlink "$link")" "$link"; done
+mv root "$sysroot"
