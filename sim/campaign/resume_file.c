@@ -62,6 +62,12 @@ static bool read_next_seed(struct resume_file *f, const char *path, uint64_t *ne
     return fail(f, path, "expected one line with a seed number");
 }
 
+void resume_at(struct campaign *c, uint64_t first) {
+    uint64_t more = c->last - c->first;
+    c->first = first;
+    c->last = more < seed_max - first ? first + more : seed_max;
+}
+
 bool resume_file_begin(struct resume_file *f, const char *path, struct campaign *c) {
     struct store_error error;
     struct text running = text_begin(f->running, sizeof f->running);
@@ -77,9 +83,7 @@ bool resume_file_begin(struct resume_file *f, const char *path, struct campaign 
         release_lock(f);
         return false;
     }
-    uint64_t more = c->last - c->first;
-    c->first = next;
-    c->last = more < seed_max - next ? next + more : seed_max;
+    resume_at(c, next);
     return true;
 }
 

@@ -20,8 +20,10 @@ struct resume_file {
     char error[2 * PATH_MAX]; /* "PATH: cause", after a function has returned false. */
 };
 
-/* Shifts the seeds of the campaign so that they follow those of the previous run; their number stays
- * the same. */
+/* Shifts the seeds of the campaign; their number stays the same. */
+void resume_at(struct campaign *c, uint64_t first);
+
+/* Shifts them so that they follow those of the previous run. */
 bool resume_file_begin(struct resume_file *f, const char *path, struct campaign *c);
 /* Saves the first seed that has no result, and releases the lock. */
 bool resume_file_end(struct resume_file *f, const struct campaign_result *result);

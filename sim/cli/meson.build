@@ -25,6 +25,7 @@ module_sources = files(
   'node_choice.c',
   'option_table.c',
   'option_value.c',
+  'recheck.c',
   'repetition.c',
   'repro_command.c',
   'run_file.c',

@@ -74,6 +74,7 @@ struct options {
     bool has_coverage;          /* run, merge: print the coverage table. */
     bool is_verbose;            /* A finding includes its last actions and the node states. */
     uint32_t shrink_workers;    /* The value of --jobs; 0: it was not given. */
+    bool rechecks;              /* run */
     bool has_threads;           /* new-node */
     bool no_shrink;             /* run, report */
     bool has_seeds, has_checks; /* run: --seed or --seeds, and --check, were given. */

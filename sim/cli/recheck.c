@@ -1,0 +1,196 @@
+/* recheck.c - keeps the list of --recheck, and replays its scenarios. */
+#include "recheck.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "check_list.h"
+#include "finding_output.h"
+#include "hash.h"
+#include "interrupt.h"
+#include "known.h"
+#include "option_table.h"
+#include "os_error.h"
+#include "parse.h"
+#include "repro_command.h"
+#include "resume_file.h"
+#include "scenario_file.h"
+#include "scenario_report.h"
+#include "setup.h"
+#include "store.h"
+
+static const uint64_t seed_max = UINT64_MAX / 2;
+
+/* ---- the list ---- */
+
+static void name_file(struct recheck *r, const struct options *o) {
+    char options[OUTPUT_COMMAND_MAX];
+    struct text words = text_begin(options, sizeof options);
+    struct text path = text_begin(r->path, sizeof r->path);
+    option_print_repro(&o->campaign, &words);
+    text_add(&path, "%s/", o->out_dir);
+    repro_node_name(o->campaign.impl, &path);
+    text_add(&path, "-%08" PRIx32 ".failures", (uint32_t)XXH3_64bits(options, strlen(options)));
+}
+
+static void add_scenario(struct recheck *r, uint64_t seed, const char *name) {
+    for (size_t i = 0; i < r->count; i++)
+        if (strcmp(r->scenarios[i].name, name) == 0) return;
+    if (r->count == RECHECK_SCENARIOS_MAX)
+        memmove(r->scenarios, r->scenarios + 1, --r->count * sizeof r->scenarios[0]);
+    struct rechecked *added = &r->scenarios[r->count++];
+    added->seed = seed;
+    snprintf(added->name, sizeof added->name, "%s", name);
+}
+
+/* A name has no slash, so the list can refer only to files in its own directory. */
+static bool read_line(struct recheck *r, char *line) {
+    uint64_t seed;
+    char *end = strchr(line, '\n');
+    if (end == NULL) return false;
+    *end = 0;
+    const char *rest = parse_number(line, seed_max, &seed);
+    if (rest == NULL) return false;
+    if (!r->has_failed) {
+        r->has_failed = true;
+        r->seed = seed;
+        return rest[0] == 0;
+    }
+    if (rest[0] != ' ' || rest[1] == 0 || strchr(rest, '/') != NULL) return false;
+    add_scenario(r, seed, rest + 1);
+    return true;
+}
+
+/* Returns NULL, or why the list cannot be used. Only a regular file is opened, because a pipe blocks. */
+static const char *read_list(struct recheck *r) {
+    char line[32 + NAME_MAX];
+    struct stat status;
+    if (stat(r->path, &status) != 0) return errno == ENOENT ? NULL : strerror(errno);
+    if (!S_ISREG(status.st_mode)) return "not a regular file";
+    FILE *in = fopen(r->path, "r");
+    if (in == NULL) return strerror(errno);
+    bool is_valid = true;
+    while (is_valid && fgets(line, sizeof line, in) != NULL) is_valid = read_line(r, line);
+    fclose(in);
+    return is_valid && r->has_failed ? NULL : "not a list of failures";
+}
+
+void recheck_add(struct recheck *r, uint64_t seed, const char *scenario) {
+    if (r->path[0] == 0) return;
+    if (!r->has_failed || seed > r->seed) r->seed = seed;
+    r->has_failed = r->is_changed = true;
+    if (scenario != NULL) add_scenario(r, seed, strrchr(scenario, '/') + 1);
+}
+
+void recheck_end(const struct recheck *r, struct verdict *v) {
+    struct store store;
+    struct store_error error;
+    char path[PATH_MAX];
+    if (!r->is_changed) return;
+    snprintf(path, sizeof path, "%s", r->path);
+    store_make_directories(path); /* If that fails, so does the next call. */
+    FILE *out = store_open(&store, r->path, &error);
+    if (out != NULL) {
+        fprintf(out, "%" PRIu64 "\n", r->seed);
+        for (size_t i = 0; i < r->count; i++)
+            fprintf(out, "%" PRIu64 " %s\n", r->scenarios[i].seed, r->scenarios[i].name);
+        if (store_close(&store, out, true, &error)) return;
+    }
+    verdict_add(v, EXIT_PASSED, "saved-failure", "the next campaign cannot recheck this one: %s",
+                error.text);
+}
+
+/* ---- replays ---- */
+
+enum replay_outcome { SKIPPED, PASSED, FAILED };
+
+/* The node that the scenario names is ignored, because a data file must not load a library. */
+static enum replay_outcome play(const struct campaign *c, struct scenario *scenario,
+                                struct finding *out) {
+    static struct scenario_job_result result;
+    const struct scenario_job job = {.scenario = scenario,
+                                     .impl = c->impl,
+                                     .first = setup_seed(scenario),
+                                     .last = setup_seed(scenario),
+                                     .verdict = JOB_PASSED,
+                                     .enabled = c->enabled,
+                                     .hang_seconds = c->hang_seconds,
+                                     .is_quiet = true};
+    do {
+        if (!scenario_job_run(&job, &result)) {
+            if (!interrupt_signal) os_error_print("replay a saved failure");
+            return SKIPPED;
+        }
+        if (result.play.broken != 0) return SKIPPED; /* The node now rules out one of its faults. */
+        if (!scenario_finding(&result, out)) return PASSED;
+    } while (known_find_harmless(c->known, out) != NULL &&
+             check_list_ignore(scenario, &out->result.violation));
+    return known_find(c->known, out) != NULL ? SKIPPED : FAILED;
+}
+
+static void report_failure(const struct options *o, const char *path, const struct finding *finding,
+                           struct verdict *v) {
+    char signature[FINDING_SIGNATURE_MAX], command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    finding_signature(finding, signature);
+    text_add_quoted(&t, o->program);
+    text_add(&t, " replay ");
+    text_add_quoted(&t, path);
+    option_print_node(&o->campaign, &t);
+    verdict_add(v, exit_code_of(finding->kind), "saved-failure",
+                "%s still fails, with %s: %s; reproduce: %s --expect pass", path, signature,
+                finding_describe(finding).message, command);
+}
+
+/* Deleting a scenario is the way to forget it, so only a malformed one is reported. */
+static enum replay_outcome replay(const struct options *o, const char *name, struct verdict *v) {
+    char path[PATH_MAX + NAME_MAX + 1];
+    struct stat status;
+    struct scenario scenario;
+    struct finding finding;
+    snprintf(path, sizeof path, "%s/%s", o->out_dir, name);
+    if (stat(path, &status) != 0) return SKIPPED;
+    if (!S_ISREG(status.st_mode) || !scenario_load(path, &scenario, stderr)) {
+        verdict_add(v, EXIT_PASSED, "saved-failure", "%s is not a scenario, and was not replayed",
+                    path);
+        return SKIPPED;
+    }
+    enum replay_outcome outcome = play(&o->campaign, &scenario, &finding);
+    scenario_free(&scenario);
+    if (outcome == FAILED) report_failure(o, path, &finding, v);
+    return outcome;
+}
+
+void recheck_begin(struct recheck *r, struct options *o, struct verdict *v) {
+    struct campaign *c = &o->campaign;
+    if (!o->rechecks) return;
+    name_file(r, o);
+    const char *problem = read_list(r);
+    if (problem != NULL) {
+        verdict_add(v, EXIT_PASSED, "saved-failure", "earlier failures were not replayed: %s: %s",
+                    r->path, problem);
+        r->has_failed = false;
+        r->count = 0;
+    }
+    if (!r->has_failed) return;
+    size_t counts[FAILED + 1] = {0};
+    for (size_t i = r->count; i-- > 0 && !interrupt_signal;) {
+        enum replay_outcome outcome = replay(o, r->scenarios[i].name, v);
+        counts[outcome]++;
+        if (outcome != FAILED || c->keep_going) continue;
+        /* New seeds must wait for the fix. This one gives a full report for the current code. */
+        c->first = c->last = r->scenarios[i].seed;
+        c->until_covered = 0;
+        if (!o->is_quiet)
+            fprintf(stderr, "a saved failure still fails; running only its seed, %" PRIu64 "\n",
+                    c->first);
+        return;
+    }
+    resume_at(c, r->seed);
+    if (o->is_quiet || interrupt_signal) return;
+    fprintf(stderr, "saved failures: %zu fixed, %zu still failing, %zu skipped; ", counts[PASSED],
+            counts[FAILED], counts[SKIPPED]);
+    fprintf(stderr, "continuing at seed %" PRIu64 ", the last one that failed\n", c->first);
+}
