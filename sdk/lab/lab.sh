@@ -25,9 +25,13 @@ select_go "$lab/../.." "$work/buildnode" || exit $(($? == 3 ? 2 : 5))
 node_options=$("$work/builder" "$lab" "$work" "$raftsim" "$directory" "$@")
 rm -rf "$work"
 
+recheck=--recheck
 for option; do
     shift
+    case $option in
+    --seed=* | --seeds=* | --continue=* | --shard=* | --update-rates) recheck= ;;
+    esac
     case $option in --part=* | --field=*) ;; *) set -- "$@" "$option" ;; esac
 done
 # shellcheck disable=SC2086 # The builder prints words without spaces or wildcards.
-exec "$raftsim" run $node_options "$@"
+exec "$raftsim" run $node_options $recheck "$@"

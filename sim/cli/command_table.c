@@ -101,8 +101,9 @@ const struct command_row command_table[] = {
     {"lab", command_lab, "DIR [OPTION]...", 1, 1, NULL,
      "build and test a solution of the Raft lab of MIT 6.5840",
      "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"
-     "package of an edition from 2023 to 2026, or a directory above it, and is only read. The\n"
-     "build needs Go and a C compiler. The other options, and the exit status, are those of 'run'.\n",
+     "package of an edition from 2021 to 2026, or a directory above it, and is only read. The\n"
+     "build needs Go and a C compiler. The other options, and the exit status, are those of 'run'.\n"
+     "--recheck is the default, unless an option selects the seeds.\n",
      "  raftsim lab src/raft1\n"
      "  raftsim lab src/raft1 --part C --time 5m -j 4\n"
      "  raftsim lab src/raft --field commit=lastCommitted --field base=log.offset\n"},

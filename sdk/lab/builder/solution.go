@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"raftsimlab/profile"
 )
 
 // solution is a student's Raft package, in the course's module.
@@ -20,6 +22,7 @@ type solution struct {
 	module    string
 	goVersion string // Of the module's go.mod. It decides the meaning of loop variables and timers.
 	edition   string
+	rules     profile.Rules
 	isModular bool // From 2025: the persister and ApplyMsg have packages of their own.
 }
 
@@ -68,31 +71,20 @@ func readOptional(path ...string) []byte {
 	return data
 }
 
-// examine detects the edition. The two editions of each layout differ only in what the driver does not
-// use, so a solution that comes without the course's files can belong to either.
+func contains(text []byte, part string) bool { return bytes.Contains(text, []byte(part)) }
+
 func examine(directory string) (*solution, error) {
 	text := readSources(directory)
-	contains := func(text []byte, part string) bool { return bytes.Contains(text, []byte(part)) }
 	match := labrpcImport.FindSubmatch(text)
 	if match == nil {
 		return nil, fmt.Errorf("%s: this is not a solution of the lab, because it does not import labrpc", directory)
 	}
-	s := &solution{directory: directory, module: string(match[1]), goVersion: "1.15", edition: "2023 or 2024"}
+	s := &solution{directory: directory, module: string(match[1]), goVersion: "1.15"}
 	s.isModular = contains(text, `"`+s.module+`/tester1"`)
-	persister := readOptional(directory, "../tester1/persister.go")
-	switch {
-	case s.isModular && contains(persister, ") Checkpoint("):
-		s.edition = "2026"
-	case s.isModular && contains(persister, ") Copy("):
-		s.edition = "2025"
-	case s.isModular:
-		s.edition = "2025 or 2026"
-	case strings.HasPrefix(s.module, ".") || contains(text, ") SaveStateAndSnapshot(") && !contains(text, "Persister) Save("):
-		return nil, fmt.Errorf("%s: this is the lab of 2022 or earlier; the editions of 2023 to 2026 are supported", directory)
-	case contains(text, "func TestInitialElection2A("):
-		s.edition = "2023"
-	case contains(text, "func TestInitialElection3A("):
-		s.edition = "2024"
+	s.detectEdition(text)
+	// Relative imports, and an ApplyMsg without a snapshot, ended with 2020.
+	if strings.HasPrefix(s.module, ".") || s.rules.AsksToInstall && !contains(text, "SnapshotValid") {
+		return nil, fmt.Errorf("%s: this is the lab of 2020 or earlier; the editions of 2021 to 2026 are supported", directory)
 	}
 	if match := goDirective.FindSubmatch(readOptional(directory, "../go.mod")); match != nil {
 		s.goVersion = string(match[1])
@@ -102,26 +94,37 @@ func examine(directory string) (*solution, error) {
 	return s, nil
 }
 
+// detectEdition relies on the course's files. Without them, two editions remain, and the rules of the
+// more lenient tester apply.
+func (s *solution) detectEdition(text []byte) {
+	persister, harness := readOptional(s.directory, "../tester1/persister.go"), readOptional(s.directory, "config.go")
+	hasHarness := contains(harness, ") applierSnap(")
+	hasOldPersister := (contains(text, "SaveRaftState(") || contains(text, "SaveStateAndSnapshot(")) &&
+		!contains(text, "Persister) Save(") && !contains(text, ".Save(")
+	rulesOf2021 := profile.Rules{AsksToInstall: true, IgnoresOldCommands: true, AllowsWrappedSnapshots: true}
+	switch {
+	case s.isModular && contains(persister, ") Checkpoint("):
+		s.edition = "2026"
+	case s.isModular && contains(persister, ") Copy("):
+		s.edition = "2025"
+	case s.isModular:
+		s.edition = "2025 or 2026"
+	case contains(text, "func TestInitialElection3A("):
+		s.edition = "2024"
+	case contains(harness, ".CondInstallSnapshot(") && contains(harness, ") ingestSnap("):
+		s.edition, s.rules = "2022", profile.Rules{AsksToInstall: true}
+	case contains(harness, ".CondInstallSnapshot("):
+		s.edition, s.rules = "2021", rulesOf2021
+	case hasOldPersister && !hasHarness:
+		s.edition, s.rules = "2021 or 2022", rulesOf2021
+	case contains(text, "func TestInitialElection2A("):
+		s.edition = "2023"
+	default:
+		s.edition = "2023 or 2024"
+	}
+}
+
 func (s *solution) importPath() string { return s.module + "/" + filepath.Base(s.directory) }
-
-// isCourseFile is true for the course's test harness and persister in the Raft package.
-func (s *solution) isCourseFile(name string) bool {
-	if s.isModular {
-		return slices.Contains([]string{"test.go", "server.go", "proxy.go"}, name)
-	}
-	return name == "config.go" || name == "persister.go"
-}
-
-// replacement returns the driver's package for one of the course, or "".
-func (s *solution) replacement(path string) string {
-	switch name, _ := strings.CutPrefix(path, s.module+"/"); {
-	case name == "labrpc", name == "labgob", name == "raftapi" && len(readSources(filepath.Join(s.directory, "../raftapi"))) == 0:
-		return "raftsimlab/course/" + name
-	case name == "tester1":
-		return "raftsimlab/course/tester"
-	}
-	return ""
-}
 
 // ---- copying ----
 

@@ -161,9 +161,10 @@ func (id *identifier) candidates(name string, leaders map[int]bool) (paths []str
 // logShape is the only form of a log that reflection can read.
 const logShape = "one slice of structs, each with an integer term and a command of type interface{}"
 
-// meanings says what an integer field must hold.
+// meanings says what a field must hold.
 var meanings = map[string]string{
 	"vote":      "the number of the peer that got the vote, from 0",
+	"log":       "the entries",
 	"commit":    "the commit index",
 	"base":      "the last index that the snapshot covers",
 	"base-term": "the term of the last entry that the snapshot covers",
@@ -208,7 +209,7 @@ func (id *identifier) choose(name string, candidates []string) (path, doubt stri
 	if len(candidates) == 0 {
 		return "", fmt.Sprintf("no field behaves like '%s'; %s", name, id.advice(name))
 	}
-	return "", fmt.Sprintf("'%[1]s' may be %[2]s; name it with --field %[1]s=FIELD", name, strings.Join(candidates, " or "))
+	return "", fmt.Sprintf("'%[1]s' may be %[2]s; if that holds %[3]s, name it with --field %[1]s=FIELD", name, strings.Join(candidates, " or "), meanings[name])
 }
 
 // check returns an error message if the user has named a field that cannot have its role.

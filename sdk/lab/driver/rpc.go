@@ -94,6 +94,13 @@ func (p *peer) handler(method string) reflect.Value {
 	return m.Func
 }
 
+// hasResult is true for a handler in the style of net/rpc, which only an edited labrpc accepts.
+func (p *peer) hasResult(method string) bool {
+	_, name, _ := strings.Cut(method, ".")
+	m, ok := p.value.Type().MethodByName(name)
+	return ok && m.Type.NumOut() > 0
+}
+
 // ---- labels ----
 
 // packetType returns the word by which scenarios select the requests of an RPC.

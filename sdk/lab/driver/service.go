@@ -1,12 +1,15 @@
 package driver
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"raftsim"
 	"raftsim/goroutines"
+	"raftsimlab/profile"
 )
 
 // commandSize leaves room only for the header of a command. Without sessions that is just its id, which
@@ -17,7 +20,8 @@ const commandSize = 24
 // reads applyCh and calls Snapshot.
 type service struct {
 	*peer
-	host *goroutines.Host
+	host  *goroutines.Host
+	rules profile.Rules
 
 	requests []uint64      // They wait for Start, which must get them in order.
 	proposed chan struct{} // There are new requests.
@@ -29,15 +33,15 @@ type service struct {
 	isSnapshotDue     bool // After the next command.
 }
 
-func newService(host *goroutines.Host) *service {
-	return &service{host: host, proposed: make(chan struct{}, 1), pending: map[uint64]int{}, compact: make(chan struct{}, 1)}
+func newService(host *goroutines.Host, rules profile.Rules) *service {
+	return &service{host: host, rules: rules, proposed: make(chan struct{}, 1), pending: map[uint64]int{}, compact: make(chan struct{}, 1)}
 }
 
 // start gets the snapshot that the persister had before Make.
 func (s *service) start(snapshot []byte) {
-	if index, state, ok := decodeSnapshot(snapshot); ok {
+	if index, state, ok := decodeSnapshot(s.rules, snapshot); ok {
 		s.restore(index, state)
-	} else if len(snapshot) > 0 {
+	} else if len(snapshot) > 0 && !s.rules.AllowsWrappedSnapshots {
 		panic("the persister holds a snapshot that the service did not create")
 	}
 	go s.startCommands()
@@ -85,11 +89,26 @@ func (s *service) readApplyCh() {
 		if chosen == 1 {
 			s.takeSnapshot()
 			s.isSnapshotDue = true
-		} else if m := readApplyMsg(value); m.isCommand {
+			continue
+		}
+		switch m := readApplyMsg(value); {
+		case !s.takes(m, s.rules, s.applied):
+			if m.isSnapshot {
+				s.host.Logf("CondInstallSnapshot refuses the snapshot of index %d", m.index)
+			}
+		case m.isCommand:
 			s.apply(m)
-		} else if m.isSnapshot {
+		default:
 			s.install(m)
 		}
+	}
+}
+
+// discardApplyCh stands in for the service in a probe, where the goroutine that answers GetState may first
+// deliver what it has recovered.
+func (s *service) discardApplyCh() {
+	for ok := true; ok; {
+		_, ok = s.applyCh.Recv()
 	}
 }
 
@@ -127,12 +146,12 @@ func (s *service) takeSnapshot() {
 	if s.applied > s.snapshot {
 		s.snapshot = s.applied
 		s.host.Logf("the service calls Snapshot(%d)", s.applied)
-		s.Snapshot(s.applied, encodeSnapshot(s.applied, s.host.Snapshot()))
+		s.Snapshot(s.applied, encodeSnapshot(s.rules, s.applied, s.host.Snapshot()))
 	}
 }
 
 func (s *service) install(m applyMsg) {
-	index, state, ok := decodeSnapshot(m.snapshot)
+	index, state, ok := decodeSnapshot(s.rules, m.snapshot)
 	if !ok {
 		panic("applyCh delivered a snapshot that the service did not create")
 	}
@@ -148,13 +167,26 @@ func (s *service) restore(index int, state []byte) {
 	s.host.Restore(uint64(index), state)
 }
 
+// If a solution may wrap a snapshot, these marks enclose it, so that the service finds it again.
+const snapshotStart, snapshotEnd = "<snapshot>", "</snapshot>"
+
 // A snapshot starts with its index, because the persister does not return that.
-func encodeSnapshot(index int, state []byte) []byte {
-	return append(binary.LittleEndian.AppendUint64(nil, uint64(index)), state...)
+func encodeSnapshot(rules profile.Rules, index int, state []byte) []byte {
+	snapshot := append(binary.LittleEndian.AppendUint64(nil, uint64(index)), state...)
+	if rules.AllowsWrappedSnapshots {
+		return slices.Concat([]byte(snapshotStart), snapshot, []byte(snapshotEnd))
+	}
+	return snapshot
 }
 
-func decodeSnapshot(snapshot []byte) (index int, state []byte, ok bool) {
+func decodeSnapshot(rules profile.Rules, snapshot []byte) (index int, state []byte, ok bool) {
 	const indexSize = 8
+	if rules.AllowsWrappedSnapshots {
+		_, rest, _ := bytes.Cut(snapshot, []byte(snapshotStart))
+		if snapshot, _, ok = bytes.Cut(rest, []byte(snapshotEnd)); !ok {
+			return 0, nil, false
+		}
+	}
 	if len(snapshot) < indexSize {
 		return 0, nil, false
 	}

@@ -11,6 +11,7 @@ import (
 
 	"raftsimlab/course/labrpc"
 	"raftsimlab/course/tester"
+	"raftsimlab/profile"
 )
 
 // raft is the part of a solution's interface that all editions share.
@@ -48,7 +49,7 @@ func newPeer(makeRaft any, me, count int, persister *tester.Persister, call func
 // applyMsg is a message of applyCh. At most one of isCommand and isSnapshot is set.
 type applyMsg struct {
 	isCommand, isSnapshot bool
-	index                 int
+	index, term           int
 	command               uint64
 	snapshot              []byte
 }
@@ -56,11 +57,25 @@ type applyMsg struct {
 func readApplyMsg(m reflect.Value) applyMsg {
 	switch {
 	case m.FieldByName("SnapshotValid").Bool():
-		return applyMsg{isSnapshot: true, index: int(m.FieldByName("SnapshotIndex").Int()), snapshot: m.FieldByName("Snapshot").Bytes()}
+		return applyMsg{isSnapshot: true, index: int(m.FieldByName("SnapshotIndex").Int()),
+			term: int(m.FieldByName("SnapshotTerm").Int()), snapshot: m.FieldByName("Snapshot").Bytes()}
 	case m.FieldByName("CommandValid").Bool():
 		return applyMsg{isCommand: true, index: int(m.FieldByName("CommandIndex").Int()), command: commandID(m.FieldByName("Command"))}
 	}
 	return applyMsg{}
+}
+
+// takes reports whether the service of an edition acts on the message, after it has applied that index.
+func (p *peer) takes(m applyMsg, rules profile.Rules, applied int) bool {
+	if m.isCommand {
+		return m.index > applied || !rules.IgnoresOldCommands
+	}
+	// Later solutions may still have this method, which their tester never calls.
+	installer, ok := p.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool })
+	if m.isSnapshot && ok && rules.AsksToInstall {
+		return installer.CondInstallSnapshot(m.term, m.index, m.snapshot)
+	}
+	return m.isSnapshot
 }
 
 // commandID returns the command in an interface value. The driver's commands are positive ints, so

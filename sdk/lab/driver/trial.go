@@ -21,7 +21,7 @@ func RegisterTrial(makeRaft any, module, choices string) {
 	goroutines.Register(raftsim.Declaration{}, options, func(*goroutines.Host, raftsim.Config) *trial {
 		t := &trial{network: network{makeRaft: makeRaft}, leaders: map[int]bool{}, entries: map[int]entry{}}
 		must(json.Unmarshal([]byte(choices), &t.choices))
-		t.onStorm = t.endByStorm
+		t.rules, t.fail = t.choices.Rules, t.endWith
 		go t.run()
 		return t
 	})
@@ -51,7 +51,7 @@ type trial struct {
 func (t *trial) Propose(uint64, raftsim.Command) {}
 
 func (t *trial) run() {
-	t.result = profile.Profile{Part: profile.Replication, ElectionMin: 300 * time.Millisecond, ElectionMax: time.Second, Heartbeat: 100 * time.Millisecond}
+	t.result = profile.Profile{Rules: t.rules, Part: profile.Replication, ElectionMin: 300 * time.Millisecond, ElectionMax: time.Second, Heartbeat: 100 * time.Millisecond}
 	t.write("elect a leader")
 	t.startCluster()
 	if t.result.Error = t.id.check(t.choices.Fields); t.result.Error != "" {
@@ -60,15 +60,17 @@ func (t *trial) run() {
 	t.awaitFirstLeader()
 	t.notePersistence()
 	t.write(reelect)
-	isGetStateBlocking := t.getStateBlocks()
+	t.result.GetStateWaits = t.getStateWaits()
 	if !t.measureTimeouts() {
 		t.result.Failure = reelect
 	}
 
 	t.startCluster()
 	identify := func(needed []string) {
-		if t.result.Doubt = "GetState waits for another goroutine"; !isGetStateBlocking {
-			t.id.identify(&t.result, needed, t.choices.Fields, t.leaders)
+		t.id.identify(&t.result, needed, t.choices.Fields, t.leaders)
+		// The status of such a peer could be deferred after every event.
+		if t.result.GetStateWaits && t.isGetStateSlow {
+			t.result.Level, t.result.Doubt = 0, "GetState waits for a goroutine that sleeps or makes a call before it answers"
 		}
 	}
 	identify(profile.FieldNames[:1])
@@ -126,8 +128,8 @@ func (t *trial) finish() {
 	os.Exit(0)
 }
 
-func (t *trial) endByStorm() {
-	t.result.Symptom = fmt.Sprintf("its peers sent more than %d RPCs in a second", trialStorm)
+func (t *trial) endWith(symptom string) {
+	t.result.Symptom = symptom
 	t.write(t.step)
 	require(false)
 }
@@ -185,9 +187,9 @@ func (t *trial) awaitFirstLeader() {
 	require(false)
 }
 
-// getStateBlocks detects a solution that answers GetState over a channel, which a status report cannot
-// wait for. Another goroutine runs only if this one blocks.
-func (t *trial) getStateBlocks() bool {
+// getStateWaits detects a solution that answers GetState over a channel. Another goroutine runs only if
+// this one blocks.
+func (t *trial) getStateWaits() bool {
 	runtime.Gosched()
 	hasBlocked := false
 	go func() { hasBlocked = true }()
@@ -292,7 +294,7 @@ func (t *trial) replicate() int {
 
 func (t *trial) snapshot(index int) {
 	for _, m := range t.connected() {
-		m.Snapshot(index, encodeSnapshot(index, nil))
+		m.Snapshot(index, encodeSnapshot(t.rules, index, nil))
 	}
 	time.Sleep(restTime)
 	for _, m := range t.connected() {

@@ -1,10 +1,12 @@
 package driver
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
 	"raftsimlab/course/tester"
+	"raftsimlab/profile"
 )
 
 const (
@@ -31,14 +33,16 @@ type member struct {
 
 // network connects the peers of the trial run, all of which live in one simulated node.
 type network struct {
-	makeRaft  any
-	members   [trialPeers]*member
-	id        *identifier
-	hasCalled bool // A peer has sent a request.
+	makeRaft       any
+	rules          profile.Rules
+	members        [trialPeers]*member
+	id             *identifier
+	hasCalled      bool                 // A peer has sent a request.
+	isGetStateSlow bool                 // Time has passed during a call of GetState.
+	fail           func(symptom string) // It ends the trial run.
 
 	second    time.Time // The start of the current second of virtual time.
 	delivered int       // The requests that have arrived in it.
-	onStorm   func()    // It does not return.
 }
 
 // startCluster replaces all peers by new ones without any state.
@@ -71,18 +75,19 @@ func (n *network) start(me int) {
 	if n.id == nil {
 		n.id = newIdentifier(m.value.Type())
 	}
-	go m.readApplyCh()
+	go m.readApplyCh(n.rules)
 }
 
-func (m *member) readApplyCh() {
+func (m *member) readApplyCh(rules profile.Rules) {
 	for value, ok := m.applyCh.Recv(); ok; value, ok = m.applyCh.Recv() {
 		message := readApplyMsg(value)
+		if !m.takes(message, rules, m.applied) {
+			continue
+		}
 		if message.isSnapshot {
 			m.base = message.index
 		}
-		if message.isSnapshot || message.isCommand {
-			m.applied = message.index
-		}
+		m.applied = message.index
 	}
 }
 
@@ -102,6 +107,9 @@ func (n *network) call(from *member, to int, method string, args, reply any) boo
 		return false
 	}
 	n.countDelivery()
+	if target.hasResult(method) {
+		n.fail(method + " returns a result, which labrpc does not allow; raftsim replaces the course's labrpc, and ignores edits to it")
+	}
 	if !target.heard.IsZero() {
 		target.gaps = append(target.gaps, time.Since(target.heard))
 	}
@@ -119,7 +127,7 @@ func (n *network) countDelivery() {
 		n.second, n.delivered = time.Now(), 0
 	}
 	if n.delivered++; n.delivered > trialStorm {
-		n.onStorm()
+		n.fail(fmt.Sprintf("its peers sent more than %d RPCs in a second", trialStorm))
 	}
 }
 
@@ -129,6 +137,7 @@ func (n *network) connected() []*member {
 
 // leader returns the only leader of the connected peers, if all of them are in its term.
 func (n *network) leader() (leader *member) {
+	defer func(began time.Time) { n.isGetStateSlow = n.isGetStateSlow || time.Since(began) > 0 }(time.Now())
 	members := n.connected()
 	first, _ := members[0].GetState()
 	for _, m := range members {

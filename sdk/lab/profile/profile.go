@@ -5,6 +5,8 @@ import "time"
 
 // Profile is the result of the trial run.
 type Profile struct {
+	Rules
+	GetStateWaits                       bool // It needs an answer from another goroutine.
 	Part                                Part // The last part of the lab that is tested.
 	ElectionMin, ElectionMax, Heartbeat time.Duration
 	Level                               int
@@ -14,6 +16,16 @@ type Profile struct {
 	Failure                             string // What the solution failed to do in the trial run, if anything.
 	Symptom                             string // What it did instead, if that is known.
 	Error                               string // Why an option cannot be obeyed.
+}
+
+// Rules are the differences between the testers of the editions.
+type Rules struct {
+	// Until 2022, the service installs a snapshot of applyCh only if CondInstallSnapshot agrees.
+	AsksToInstall bool
+	// In 2021, the service ignores a command at or below the last index that it has applied or installed.
+	IgnoresOldCommands bool
+	// In 2021, the tester never reads the persister's snapshot, so a solution may save it in a format of its own.
+	AllowsWrappedSnapshots bool
 }
 
 // Part is a part of the lab, which includes the earlier ones.
@@ -38,8 +50,9 @@ type LogLayout struct {
 	Placeholders [2]int
 }
 
-// Choices are the user's options, which replace the results of the trial run.
+// Choices are the user's options, which replace the results of the trial run, and the rules of the edition.
 type Choices struct {
+	Rules
 	Part   Part              // May be empty.
 	Fields map[string]string // A path, or "none".
 }

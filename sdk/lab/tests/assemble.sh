@@ -8,7 +8,7 @@ tests=$(dirname "$(realpath "$0")")
 src=$1/src edition=$2
 shift 2
 case $edition in
-2023 | 2024) package=$src/raft go=1.15 ;;
+202[1-4]) package=$src/raft go=1.15 ;;
 *) package=$src/raft1 go=1.22 ;;
 esac
 
@@ -24,8 +24,8 @@ sed -i 's/^\t\tn.commit++$/&\n\t\tif len(n.log[n.commit-n.base].command) == 0 {\
 
 echo 'not Go' >"$src/labrpc/labrpc.go"
 case $edition in
-2023 | 2024)
-    echo "func TestInitialElection$((edition - 2021))A(" >"$package/test_test.go"
+202[1-4])
+    echo "func TestInitialElection$((edition < 2024 ? 2 : 3))A(" >"$package/test_test.go"
     echo 'not Go' | tee "$package/config.go" >"$package/persister.go"
     sed -i '/6.5840\/raftapi/d; /6.5840\/tester1/d; s/raftapi\.Raft/*Raft/; s/raftapi\.//g; s/tester\.//g' "$package/raft.go"
     sed -n '/^type ApplyMsg/,$ { s/ any$/ interface{}/; p; }' "$tests/../course/raftapi/raftapi.go" >>"$package/raft.go"
@@ -43,6 +43,12 @@ case $edition in
     sed -i 's/CommandValid: true,/& CommandTerm: int(rf.node().termAt(index)),/' "$package/raft.go"
     ;;
 esac
+
+if [ "$edition" -le 2022 ]; then
+    echo 'func (*config) applierSnap() { rf.CondInstallSnapshot(' >"$package/config.go"
+    [ "$edition" = 2021 ] || echo 'func (*config) ingestSnap(' >>"$package/config.go"
+    sed -i 's/6\.5840/6.824/; s/persister.Save(/persister.SaveStateAndSnapshot(/' "$src/go.mod" "$package"/*.go
+fi
 
 for script; do
     before=$(cat "$package/raft.go" "$package/node.go")

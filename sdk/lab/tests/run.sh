@@ -17,7 +17,7 @@ solution() { succeeds "$sdk/tests/assemble.sh" "$@"; }
 finds() {
     rm -rf buggy raftsim-out
     solution buggy "$2" "$3"
-    expect 1 "--known file: $1" lab buggy/src --seeds 1..200
+    expect 1 "--known file: $1" lab buggy/src --seeds 1..200 --recheck
     prints "(edition $2)"
     cp out report
     scenario=$(sed -n 's/^  scenario: *//p' report)
@@ -31,7 +31,7 @@ finds() {
 
 # ---- a correct solution, with an installed raftsim ----
 
-(cd "$sdk" && go test -trimpath ./driver) >out 2>err || { fail "the unit tests fail"; cat out err >&2; }
+(cd "$sdk" && go test -trimpath ./builder ./driver) >out 2>err || { fail "the unit tests fail"; cat out err >&2; }
 
 succeeds "$root/tools/install_data.py" "$work/usr local/share/raftsim"
 mkdir "usr local/bin" && cp "$raftsim" "usr local/bin"
@@ -53,10 +53,22 @@ holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
 lacks err warning
 expect 0 "3 passed" replay "$sdk/tests/scenarios" --node build/lab/idioms.so
 
-# ---- a bug ----
+solution loop 2021 event-loop refused-snapshots old-commands wrapped-snapshots
+exits 0 lab loop --seeds 1..20 --no-shrink --format json
+holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
+prints "building 6.824/raft (edition 2021)" "testing parts A to D"
+lacks err warning
+
+# ---- a bug, and its fix ----
 
 finds panic/panicked/deadlock 2023 lock
 has report "$work/buggy/src/raft/raft.go:"
+rm -r buggy && solution buggy 2023
+start "$raftsim" lab buggy/src
+wait_for grep -q 'saved failure' background.err
+kill -TERM "$pid"
+ends_with 130
+prints "1 fixed, 0 still failing, 0 skipped; continuing at seed $(sed -n 's/.* run --seed \([0-9]*\) .*/\1/p' report),"
 
 # ---- errors ----
 
@@ -71,13 +83,16 @@ prints "is only read"
 
 mkdir old other
 printf 'package raft\nimport "6.824/labrpc"\nfunc Make() {}\nfunc (*Persister) SaveStateAndSnapshot() {}\n' >old/raft.go
-rejects "2022 or earlier" lab old
+rejects "2020 or earlier" lab old
 printf 'package raft\nfunc Make() {}\n' >other/raft.go
 rejects "does not import labrpc" lab other
 
-solution broken 2025 's/rf.queued.Signal()/rf.queued.Sginal()/'
+solution broken 2025 's/rf.queued.Signal()/rf.queued.Sginal()/' 's/rf.persister.Save(/rf.persister.Store(/'
+printf 'package tester\nfunc (*Persister) Store(state, snapshot []byte) {}\n' >broken/src/tester1/persister.go
 expect 2 "raftsim: cannot build $work/broken/src/raft1" lab broken
 matches err "broken/src/raft1/raft.go:$(grep -n Sginal broken/src/raft1/raft.go | cut -d : -f 1):[0-9]+: .*Sginal"
+equal "$(grep declares err)" \
+    "raftsim: $work/broken/src/tester1/persister.go declares Persister.Store, but raftsim replaces or leaves out this file of the course" "the note"
 
 mkdir tools && ln -s "$(command -v dirname)" tools
 command_exits 2 env PATH="$work/tools" "$raftsim" lab "my lab"
@@ -90,10 +105,14 @@ $is_full || finish
 
 exits 0 run --node build/lab/my_lab.so --nodes 3..5 --seeds 1..1000 --no-shrink
 exits 0 run --node build/lab/idioms.so --nodes 3..5 --seeds 1..1000 --no-shrink
+exits 0 run --node build/lab/loop.so --nodes 3..5 --seeds 1..300 --no-shrink --check-determinism
+solution early 2025 early-own-vote
+exits 0 lab early --seeds 1..100 --no-shrink
 finds promise-durable/ 2024 persist
 finds election-safety/too-few-votes 2025 stale
 rm -r buggy && solution buggy 2025
-exits 0 lab buggy/src --seed 1
+expect 0 "seed 1," lab buggy/src --seed 1
+lacks err "saved failure"
 exits 0 replay "$scenario" --expect pass
 
 # Only a run without clients shows this bug. It is a stall or a disrupted leader, whichever comes first.
@@ -101,6 +120,21 @@ rm -r buggy && solution buggy 2025 no-snapshots heartbeats
 "$raftsim" lab buggy/src --seeds 1..300 >out 2>err && fail "a leader without heartbeats passes"
 matches out '^(violation stability|stalled progress)'
 expect 0 "reproduced the expected violation" replay "$(sed -n 's/^  scenario: *//p' out)"
+
+# fails TEXT EDITION SCRIPT... - a campaign has a finding with this text.
+fails() {
+    _expected=$1
+    shift
+    rm -rf part && solution part "$@"
+    expect 1 "$_expected" lab part --seeds 1..200 --no-shrink
+}
+fails "only 2 of 4 voters" 2022 event-loop refused-snapshots 's/return 2\*count > /return 2*count >= /'
+fails vote-once/vote-changed 2025 early-own-vote \
+    's/^\tn.term, n.vote = n.term+1, n.config.ID$/\tif n.vote == 0 || n.vote == n.config.ID {\n\t\tn.term++\n\t}\n\tn.vote = n.config.ID/'
+# Later testers are stricter.
+fails state-machine-safety/ 2022 old-commands
+fails "applyCh delivered a snapshot that the service did not create" 2023 refused-snapshots
+rm -r part
 
 # passes TEXT OPTION... - the solution in `part` passes, and the driver reports the text.
 passes() {
@@ -127,16 +161,15 @@ passes "level 1 of 2, because 'commit' may be safe"
 passes "commit=safe" --field commit=safe
 lacks err warning
 expect 2 "--field commit=sure: expected one of: me, " lab part --field commit=sure
-solution part 2023 's/^func (rf \*Raft) GetState.*/&\n\tdone := make(chan bool)\n\tgo close(done)\n\t<-done/'
+solution part 2023 's/^func (rf \*Raft) GetState.*/&\n\ttime.Sleep(time.Millisecond)/'
 passes "level 0 of 2, because GetState waits"
 
 # ---- a solution that fails in the trial run, or breaks a rule of the interface ----
 
 # breaks TEXT SCRIPT - a campaign finds that the edited solution breaks this rule.
-breaks() {
-    solution part 2023 "$2"
-    expect 1 "$1" lab part --seeds 1..200 --no-shrink
-}
+breaks() { fails "$1" 2023 "$2"; }
+breaks "no RPC handler Raft.RequestVote" 's/^\(func (rf \*Raft) RequestVote(.*)\) *{ \(.*\) }$/\1 error { \2; return nil }/'
+prints "returns a result, which labrpc does not allow; raftsim replaces the course's labrpc"
 breaks "no RPC handler Raft.Vote" 's/"Raft.RequestVote"/"Raft.Vote"/'
 prints "failed to elect a leader in a trial run" "level 0 of 2"
 solution part 2023 's/^func (rf \*Raft) send(.*/&\n\treturn/'

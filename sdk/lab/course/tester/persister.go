@@ -25,6 +25,12 @@ func (p *Persister) Save(state, snapshot []byte) {
 	p.store(p.state, p.snapshot)
 }
 
+// SaveRaftState replaces only the state. It exists until 2022.
+func (p *Persister) SaveRaftState(state []byte) { p.Save(state, p.snapshot) }
+
+// SaveStateAndSnapshot is the name of Save until 2022.
+func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) { p.Save(state, snapshot) }
+
 // ReadRaftState returns a copy of the state. As in the course, it is never nil.
 func (p *Persister) ReadRaftState() []byte { return append([]byte{}, p.state...) }
 
