@@ -24,8 +24,15 @@ class Machine : public nuraft::state_machine {
     const raftsim::Members &members() const { return members_; }
     const ptr<nuraft::snapshot> &received() const { return received_; }
 
+    // NuRaft also counts replies after it has stepped down, and the checks cannot continue past such
+    // a commit. An application can prevent it, so that the run reaches other bugs.
+    void commit_only_if(std::function<bool()> may_commit) { may_commit_ = std::move(may_commit); }
+
     // ---- entries ----
 
+    uint64_t adjust_commit_index(const adjust_commit_index_params &params) override {
+        return may_commit_() ? params.expected_commit_index_ : params.current_commit_index_;
+    }
     ptr<nuraft::buffer> commit(const uint64_t index, nuraft::buffer &command) override {
         if (delay_.count() != 0) std::this_thread::sleep_for(delay_);
         host().apply(index, bytes_of(command));
@@ -106,6 +113,7 @@ class Machine : public nuraft::state_machine {
     const int64_t batch_size_hint_ = option("batch-size-hint");
     const std::chrono::milliseconds delay_{option("apply-delay-ms")};
     ptr<Store> store_;
+    std::function<bool()> may_commit_ = [] { return true; };
     uint64_t applied_ = 0;
     raftsim::Members members_{};
     ptr<nuraft::snapshot> last_, received_;

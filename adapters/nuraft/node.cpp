@@ -4,6 +4,8 @@
 
 #include <libnuraft/event_awaiter.hxx>
 
+#include <random>
+
 namespace adapter {
 namespace {
 
@@ -63,14 +65,12 @@ class Node : public raftsim::threads::Node {
         Server::init_options init;
         init.start_server_in_constructor_ = false;
         init.raft_callback_ = [this](nuraft::cb_func::Type type, nuraft::cb_func::Param *param) {
-            if (type == nuraft::cb_func::GotAppendEntryReqFromLeader) {
-                const auto &request = *static_cast<const nuraft::req_msg *>(param->ctx);
-                followed_ = {request.get_term(), request.get_src()};
-            }
+            on_callback(type, *param);
             return nuraft::cb_func::Ok;
         };
         server_ = cs_new<Server>(context, init);
         if (host().config().is_probe) return;
+        if (option("late-commits") == 0) machine_->commit_only_if([this] { return leads(); });
         if (params.parallel_log_appending_)
             store_->append_in_parallel([this] { server_->notify_log_append_completion(true); });
         // A new node must not elect itself while it waits to be added.
@@ -81,6 +81,9 @@ class Node : public raftsim::threads::Node {
 
     std::optional<Message> serve(uint32_t /*from*/, Bytes bytes) override {
         const ptr<nuraft::req_msg> request = decode_request(bytes);
+        // A leader that transfers its leadership gives up its lease, and does not want it back.
+        if (request->get_type() == nuraft::custom_notification_request) predecessor_ = 0;
+        wait_for_worker(*request);
         const ptr<nuraft::resp_msg> response = server_->process_req(*request, {});
         if (!response) return std::nullopt;
         return encode_response(*response, request->get_type());
@@ -89,7 +92,7 @@ class Node : public raftsim::threads::Node {
     // Like a server with a pool of workers, the node refuses a command while all of them are busy.
     void propose(uint64_t request, Bytes command) override {
         constexpr int worker_count = 16;
-        if (busy_workers_ == worker_count) return refuse(request);
+        if (busy_workers_ == worker_count || !is_ready()) return refuse(request);
         busy_workers_++;
         const ptr<Result> result = server_->append_entries({buffer_of(command)});
         if (result->get_accepted()) host().reply(request, wait_for(*result));
@@ -124,10 +127,7 @@ class Node : public raftsim::threads::Node {
     }
 
     void transfer(uint64_t request, uint32_t target) override {
-        const bool is_voter = (members_of(*server_->get_config()).voters >> target & 1) != 0;
-        if (!server_->is_leader() || !is_voter || target == host().config().id)
-            return refuse(request);
-        server_->yield_leadership(/*immediate_yield=*/false, static_cast<int>(target));
+        if (!yield_to(target)) refuse(request);
     }
 
     // ---- the status ----
@@ -136,11 +136,9 @@ class Node : public raftsim::threads::Node {
         out.term = server_->state_->get_term();
         out.vote = std::max(0, server_->state_->get_voted_for());
         // NuRaft keeps the id of its leader when it enters a later term.
-        if (server_->role_ == nuraft::srv_role::leader ||
-            followed_ == std::pair(out.term, leader()))
-            out.leader = leader();
+        if (leads() || followed_ == std::pair(out.term, leader())) out.leader = leader();
         // NuRaft's candidate starts with a pre-vote.
-        if (server_->role_ == nuraft::srv_role::leader) out.role = HOST_LEADER;
+        if (leads()) out.role = HOST_LEADER;
         else if (server_->role_ == nuraft::srv_role::candidate)
             out.role = out.vote == host().config().id ? HOST_CANDIDATE : HOST_PRE_CANDIDATE;
         out.base = store_->base();
@@ -162,6 +160,50 @@ class Node : public raftsim::threads::Node {
 
   private:
     using Result = nuraft::cmd_result<ptr<nuraft::buffer>>;
+    using Clock = std::chrono::steady_clock;
+
+    // With `leader-lease-ms`, the predecessor of an elected leader may still hold a lease. Until that
+    // ends, the leader takes no commands, and returns the leadership if the predecessor comes back.
+    void on_callback(nuraft::cb_func::Type type, const nuraft::cb_func::Param &param) {
+        if (type == nuraft::cb_func::GotAppendEntryReqFromLeader) {
+            const auto &request = *static_cast<const nuraft::req_msg *>(param.ctx);
+            followed_ = {request.get_term(), request.get_src()};
+            predecessor_ = request.get_src();
+        } else if (type == nuraft::cb_func::BecomeLeader && predecessor_ != 0) {
+            elected_ = Clock::now();
+            lease_end_ = elected_ + std::chrono::milliseconds(option("leader-lease-ms"));
+        } else if (type == nuraft::cb_func::GotAppendEntryRespFromPeer && leads() &&
+                   param.peerId == predecessor_) {
+            // A predecessor that answers at once has not been away, and may have resigned.
+            const auto now = Clock::now();
+            if (now > elected_ + raftsim::Duration(host().config().heartbeat_us) &&
+                now < lease_end_)
+                std::thread([this, id = predecessor_] { yield_to(id); }).detach();
+            predecessor_ = 0;
+        }
+    }
+
+    // Entries wait for a worker, so the followers store them at different times. A stream has
+    // many requests in flight, whose waits would add up to more than a timeout.
+    void wait_for_worker(nuraft::req_msg &request) {
+        const int limit_us = option("worker-wait-ms") * 1000;
+        if (limit_us == 0 || option("max-log-gap-in-stream") != 0) return;
+        if (request.get_type() == nuraft::append_entries_request && !request.log_entries().empty())
+            std::this_thread::sleep_for(raftsim::Duration(random_() % limit_us));
+    }
+
+    // is_leader() is false while a new leader waits for its state machine.
+    bool is_ready() const {
+        return Clock::now() >= lease_end_ &&
+               (option("lagging-state-machine") != 3 || server_->is_leader());
+    }
+
+    bool yield_to(uint32_t target) {
+        const bool is_voter = (members_of(*server_->get_config()).voters >> target & 1) != 0;
+        if (!server_->is_leader() || !is_voter || target == host().config().id) return false;
+        server_->yield_leadership(/*immediate_yield=*/false, static_cast<int>(target));
+        return true;
+    }
 
     // Unlike the other calls, this one appends and replicates without taking the server's lock.
     bool set_learner(int id, bool is_learner) {
@@ -179,6 +221,7 @@ class Node : public raftsim::threads::Node {
         return result.get_result_code() == nuraft::OK ? HOST_OK : HOST_UNKNOWN;
     }
 
+    bool leads() const { return server_->role_ == nuraft::srv_role::leader; }
     uint32_t leader() const { return std::max(0, server_->leader_.load()); }
     void refuse(uint64_t request) const { host().reply(request, HOST_REFUSED, leader()); }
 
@@ -213,6 +256,9 @@ class Node : public raftsim::threads::Node {
     ptr<Machine> machine_ = cs_new<Machine>(store_);
     ptr<Server> server_;
     std::pair<uint64_t, uint32_t> followed_; // The term and sender of the last accepted append.
+    int predecessor_ = 0;                    // The last leader that this node has followed.
+    Clock::time_point elected_, lease_end_;
+    std::minstd_rand random_{host().config().seed};
     int busy_workers_ = 0;
 };
 

@@ -25,13 +25,16 @@ inline void declare_options(raftsim::Declaration &d) {
     raftsim::add_option(d, "async-handler", {0, 1});
     raftsim::add_option(d, "new-joiner", {0, 1});
     raftsim::add_option(d, "parallel-log-appending", {0, 1});
-    raftsim::add_option(d, "lagging-state-machine", {0, 1, 2});
+    raftsim::add_option(d, "lagging-state-machine", {0, 1, 2, 3});
     raftsim::add_option(d, "full-consensus", {0, 1});
     raftsim::add_option(d, "track-peers-sm-commit", {0, 1});
     // These belong to the application.
     raftsim::add_option(d, "snapshot-objects", {2, 1, 4});
     raftsim::add_option(d, "batch-size-hint", {0, 100});
     raftsim::add_option(d, "apply-delay-ms", {0, 1, 5});
+    raftsim::add_option(d, "leader-lease-ms", {0, 1500, 4000});
+    raftsim::add_option(d, "worker-wait-ms", {0, 15, 30});
+    raftsim::add_option(d, "late-commits", {0, 1});
 }
 
 inline int option(const char *name) { return static_cast<int>(host().option(name)); }
@@ -58,8 +61,8 @@ inline nuraft::raft_params draw_params() {
     if (option("async-handler") != 0) p.return_method_ = nuraft::raft_params::async_handler;
     p.use_new_joiner_type_ = option("new-joiner") != 0;
     p.parallel_log_appending_ = option("parallel-log-appending") != 0;
-    p.wait_for_sm_catchup_on_becoming_leader_ = option("lagging-state-machine") == 1;
-    if (option("lagging-state-machine") == 2)
+    p.wait_for_sm_catchup_on_becoming_leader_ = option("lagging-state-machine") >= 2;
+    if (option("lagging-state-machine") == 1)
         p.grace_period_of_lagging_state_machine_ = p.election_timeout_upper_bound_;
     p.use_full_consensus_among_healthy_members_ = option("full-consensus") != 0;
     p.track_peers_sm_commit_idx_ = option("track-peers-sm-commit") != 0;
