@@ -10,7 +10,10 @@ released=$root/tests/compat/released
 cp "$released/2ea235f/continue" .
 expect_json 0 'summary | [.seed_first, .seed_last] == [21, 40]' run --seeds 1..20 --continue continue
 
-for file in "$released"/f9b74b4/*.scn; do expect_json 0 '.[0].outcome == "held"' replay "$file"; done
+for name in P01 T03; do expect_json 0 '.[0].outcome == "held"' replay "$released/f9b74b4/$name.scn"; done
+# This one expects a false positive: both of its nodes have acknowledged the entry of an earlier term, so the commit is safe.
+expect_json 1 '.[0] | .statement == "expect violation commit-quorum" and .steps == 60 and (.text | endswith("every check held"))' \
+    replay "$released/f9b74b4/C01.scn"
 
 # Saved runs without actions and inputs of the fuzzer name their build. They may end differently now, which is exit code 3.
 for file in "$released"/*/*.run "$released"/*/input; do

@@ -68,4 +68,9 @@ matches out '^reproduced +Of two logs the longer one'
 toy figure8 's/ && t->log\[i\].term == t->state.term; i--/; i--/'
 finds figure8 commit-quorum/old-term-entry
 
+# That is safe if the entry is stored on every server (5.4.2).
+toy everywhere 's/ && t->log\[i\].term == t->state.term; i--/; i--/' \
+    's/if (2 \* copies > t->count)/if (t->log[i].term == t->state.term ? 2 * copies > t->count : copies == t->count)/'
+exits 0 run --node ./everywhere.so --seeds 1..300
+
 finish

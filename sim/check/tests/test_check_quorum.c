@@ -25,6 +25,22 @@ static void run_figure_8(struct world *w, uint32_t variant) {
 /* An entry of an old term is not committed by counting replicas (5.4.2, figure 8). */
 Test(commit_quorum, figure_8) { expect_variants(CHECK_COMMIT_QUORUM, 3, run_figure_8, FORGED); }
 
+static void run_old_entry_everywhere(struct world *w, uint32_t variant) {
+    elects(w, 1, 1, nodes(1, 2));
+    replicates(w, nodes(1, 2), 1, 1);
+    elects(w, 2, 2, nodes(1, 2));
+    follows(w, 3, 2);
+    if (variant != FORGED) replicates(w, node_bit(3), 1, 1);
+    learns(w, 2, 1, 1);
+    if (variant == LEGAL) learns(w, 2, 3, 1);
+    commits(w, 2, 1);
+}
+
+/* It is safe once the leader knows that every voter has it (5.4.2). */
+Test(commit_quorum, old_entry_everywhere) {
+    expect_variants(CHECK_COMMIT_QUORUM, 3, run_old_entry_everywhere, FORGED_2);
+}
+
 static void run_unsynced(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     follows(w, 3, 1);
