@@ -116,6 +116,7 @@ static void add_example(struct text *line, const struct option_row *row) {
                                               {"check", "all,-progress"},
                                               {"set", "clients=3"},
                                               {"format", "json"},
+                                              {"trace-nodes", "n1,n3"},
                                               {"ignore", "pre-vote/too-few-pre-votes@on-timer"}};
     text_add(line, " --%s", row->name);
     if (row->argument == NULL) return;
