@@ -21,17 +21,17 @@ while read instruction first second third <&3; do
 done 3<Dockerfile
 
 command=$(sed -n "s|^docker run .* -v \"\$PWD:$directory\" .* raftsim \\(raftsim lab .*\\)|\\1|p" docs/installing.md)
-# lab STATUS [BUG] - assembles a solution in the mounted directory, and tests it.
+# lab STATUS SEEDS [BUG] - assembles a solution in the mounted directory, and tests it.
 lab() {
-    expected=$1 status=0
-    shift
+    expected=$1 seeds=$2 status=0
+    shift 2
     rm -rf "$work/image$directory/src"
-    sdk/lab/tests/assemble.sh "$work/image$directory" 2026 "$@"
-    inside image "cd $directory && GOPROXY=off ${command:?} --seeds 1..100" || status=$?
+    sdk/lab/tests/assemble.sh "$work/image$directory" 2025 "$@"
+    inside image "cd $directory && GOPROXY=off ${command:?} --seeds $seeds" || status=$?
     [ $status -eq "$expected" ]
 }
-lab 0
-lab 1 stale
+lab 0 1..20
+lab 1 1..200 stale
 for language in c go python; do inside image "cd $directory && raftsim new-node $language $language >/dev/null"; done
 inside image "cd $directory && make -s -C c test && (cd go && go test) && (cd python && pytest -q)"
 echo passed

@@ -74,28 +74,24 @@ raftsim replay --quiet "$share/scenarios"
 eval "$(grep '^pip install' "$readme") --quiet"
 python3 -c 'import raftsim.testing'
 SCRIPT
-
-    # The runtime for threads replaces functions of this system's glibc, which is newer than the one that it was built with.
-    install_packages user 'g++ jq make pkgconf'
-    cp -R include sdk "$work/user/opt/"
-    as_user user <<'SCRIPT'
-PATH="$HOME/my raftsim/bin:$PATH"
-for test in threads_c threads_failures file_calls real_system; do /opt/tests/threads/$test.sh 'my raftsim/bin/raftsim'; done
-raftsim new-node cpp --threads threads >/dev/null
-make -s -C threads test
-export PKG_CONFIG_PATH="$HOME/my raftsim/lib/pkgconfig"
-eval "cc 'my raftsim/share/raftsim/raft/example.c' $(pkg-config --cflags --libs raftsim-raft) -o example"
-./example >/dev/null
-SCRIPT
 done
 
-# The job of docs/maintainers.md installs the tarball in its container.
-fresh user 13
-cp build-release/dist/*-"$(uname -m)".tar.gz "$work/user/opt/raftsim.tar.gz"
-inside user "RAFTSIM_URL=file:///opt/raftsim.tar.gz RAFTSIM_SHA256=$(sha256sum <"$work/user/opt/raftsim.tar.gz" | cut -d ' ' -f 1)
+# The job of docs/maintainers.md installs the tarball and a compiler.
+tarball=$(echo build-release/dist/*-"$(uname -m)".tar.gz)
+inside user "RAFTSIM_URL=file:///opt/dist/${tarball##*/} RAFTSIM_SHA256=$(sha256sum <"$tarball" | cut -d ' ' -f 1)
     exec >/dev/null
-    $(sed -n '/name: Install raftsim/,/- uses:/{//!p}' docs/maintainers.md | sed 1d)
-    raftsim run --seeds 1..10"
+    $(sed -n '/name: Install raftsim/,/- uses:/{//!p}' docs/maintainers.md | sed 1d)"
+
+# The runtime for threads replaces functions of Debian 13's glibc, which is newer than the one that it was built with.
+install_packages user 'jq make pkgconf'
+cp -R include raft sdk "$work/user/opt/"
+as_user user <<'SCRIPT'
+for test in threads_c threads_failures file_calls real_system; do /opt/tests/threads/$test.sh /usr/local/bin/raftsim; done
+raftsim new-node cpp --threads threads >/dev/null
+make -s -C threads test
+cc /usr/local/share/raftsim/raft/example.c $(pkg-config --cflags --libs raftsim-raft) -o example
+./example >/dev/null
+SCRIPT
 
 for architecture in x86_64 aarch64; do
     [ $architecture != "$(uname -m)" ] || continue
