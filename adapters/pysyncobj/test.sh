@@ -21,7 +21,7 @@ done
 $is_full || exit 0
 
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --profile calm --seeds 1..2 --check-determinism
-campaign_passes 1..100
+campaign_passes 1..500
 for bug in 'A repeated batch deletes committed entries$' 'A reply of an earlier term raises a match index'; do
     grep "^known: .*: $bug" out || fail "the campaign has not found: $bug"
 done
