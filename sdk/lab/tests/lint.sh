@@ -8,7 +8,7 @@ succeeds gofmt -l "$sdk"
 is_empty out
 case $(go env GOVERSION) in
 go1.2[56].*) ;;
-*) echo "skipped: the lab driver and staticcheck 0.7.0 need Go 1.25 or 1.26" && finish ;;
+*) echo "skipped: staticcheck 0.7.0 needs Go 1.25 or 1.26" && finish ;;
 esac
 
 succeeds go -C "$sdk" vet ./...
