@@ -69,6 +69,7 @@ class Node : public raftsim::threads::Node {
             return nuraft::cb_func::Ok;
         };
         server_ = cs_new<Server>(context, init);
+        follower_term_ = server_->state_->get_term();
         if (host().config().is_probe) return;
         if (option("late-commits") == 0) machine_->commit_only_if([this] { return leads(); });
         if (params.parallel_log_appending_)
@@ -137,10 +138,11 @@ class Node : public raftsim::threads::Node {
         out.vote = std::max(0, server_->state_->get_voted_for());
         // NuRaft keeps the id of its leader when it enters a later term.
         if (leads() || followed_ == std::pair(out.term, leader())) out.leader = leader();
-        // NuRaft's candidate starts with a pre-vote.
+        // NuRaft's candidate starts with a pre-vote, also in a term whose election it has lost.
+        const bool has_stood = out.vote == host().config().id && out.term > follower_term_;
         if (leads()) out.role = HOST_LEADER;
         else if (server_->role_ == nuraft::srv_role::candidate)
-            out.role = out.vote == host().config().id ? HOST_CANDIDATE : HOST_PRE_CANDIDATE;
+            out.role = has_stood ? HOST_CANDIDATE : HOST_PRE_CANDIDATE;
         out.base = store_->base();
         out.base_term = store_->base_term();
         out.last = store_->last();
@@ -169,6 +171,8 @@ class Node : public raftsim::threads::Node {
             const auto &request = *static_cast<const nuraft::req_msg *>(param.ctx);
             followed_ = {request.get_term(), request.get_src()};
             predecessor_ = request.get_src();
+        } else if (type == nuraft::cb_func::BecomeFollower) {
+            follower_term_ = server_->state_->get_term();
         } else if (type == nuraft::cb_func::BecomeLeader && predecessor_ != 0) {
             elected_ = Clock::now();
             lease_end_ = elected_ + std::chrono::milliseconds(option("leader-lease-ms"));
@@ -198,9 +202,11 @@ class Node : public raftsim::threads::Node {
                (option("lagging-state-machine") != 3 || server_->is_leader());
     }
 
+    // yield_leadership() reads the peers before it takes the lock, and crashes if one is removed.
     bool yield_to(uint32_t target) {
+        const std::lock_guard<std::recursive_mutex> guard(server_->lock_);
         const bool is_voter = (members_of(*server_->get_config()).voters >> target & 1) != 0;
-        if (!server_->is_leader() || !is_voter || target == host().config().id) return false;
+        if (!leads() || !is_voter || target == host().config().id) return false;
         server_->yield_leadership(/*immediate_yield=*/false, static_cast<int>(target));
         return true;
     }
@@ -241,10 +247,14 @@ class Node : public raftsim::threads::Node {
         if (index == 0 && !StateManager::is_founder()) return;
         if (index > out.commit && !is_in_log(*config)) {
             out.members = applied;
+            // A second invitation to join has replaced the configuration that was reported.
+            if (inferred_.first > out.commit) std::tie(out.commit, out.members) = inferred_;
             return;
         }
-        out.commit = std::max(out.commit, index); // Only committed configurations are saved.
         out.members = members_of(*config);
+        if (index <= out.commit) return;
+        out.commit = index; // Only committed configurations are saved.
+        inferred_ = {index, out.members};
     }
     bool is_in_log(const nuraft::cluster_config &config) const {
         const Record *record = store_->find(config.get_log_idx());
@@ -256,7 +266,9 @@ class Node : public raftsim::threads::Node {
     ptr<Machine> machine_ = cs_new<Machine>(store_);
     ptr<Server> server_;
     std::pair<uint64_t, uint32_t> followed_; // The term and sender of the last accepted append.
-    int predecessor_ = 0;                    // The last leader that this node has followed.
+    mutable std::pair<uint64_t, raftsim::Members> inferred_{}; // See report_members().
+    uint64_t follower_term_ = 0; // The last term in which this node became a follower.
+    int predecessor_ = 0;        // The last leader that this node has followed.
     Clock::time_point elected_, lease_end_;
     std::minstd_rand random_{host().config().seed};
     int busy_workers_ = 0;

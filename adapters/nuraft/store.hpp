@@ -135,7 +135,10 @@ class Store : public nuraft::log_store {
             const Guard guard(lock_);
             for (Reader in{bytes_of(pack)}; !in.rest.empty(); index++) {
                 Record record = in.record();
-                if (index > base_) put(index, std::move(record));
+                // A joining node that has restarted gets its entries again, and keeps the later ones.
+                const Record *own = find(index);
+                if (index > base_ && (own == nullptr || own->term != record.term))
+                    put(index, std::move(record));
             }
         }
         flush();
