@@ -71,7 +71,7 @@ class Installer:
 
     def rewrite_commands(self, text: str) -> str:
         text = re.sub(r"(\.\./)?\bbuild/raftsim\b", "raftsim", text)
-        text = re.sub(r"\./dev run *(#.*)?$", 'raftsim run --seeds 1..20000 --nodes 3..7 -j "$(nproc)"', text, flags=re.MULTILINE)
+        text = re.sub(r"\./dev run *(#.*)?$", 'raftsim run --seeds 1..20000 --nodes 1..7 -j "$(nproc)"', text, flags=re.MULTILINE)
         text = text.replace("./dev run", "raftsim run").replace("./dev play", "raftsim report --play")
         text = text.replace("./dev adapter", "raftsim adapters build").replace("pip install ./sdk/", "pip install sdk/")
         return PATH.sub(self.rewrite_path, BARE_PATH.sub(self.rewrite_path, text))
