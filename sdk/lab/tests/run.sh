@@ -109,7 +109,7 @@ exits 0 run --node build/lab/loop.so --nodes 3..5 --seeds 1..300 --no-shrink --c
 solution early 2025 early-own-vote
 exits 0 lab early --seeds 1..100 --no-shrink
 finds promise-durable/ 2024 persist
-finds election-safety/too-few-votes 2025 stale
+finds election-safety/too-few-votes 2025 stale-vote
 rm -r buggy && solution buggy 2025
 expect 0 "seed 1," lab buggy/src --seed 1
 lacks err "saved failure"
