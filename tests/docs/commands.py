@@ -39,6 +39,8 @@ SETUP = {
 }
 SOURCES = ["adapters", "examples", "fuzz", "include", "raft", "scenarios", "sdk", "sim"]
 STAND_INS = Path(__file__).resolve().parent / "stand-ins"
+# A campaign prints such a line every 30 seconds, so their number depends on the speed of the machine.
+PROGRESS = re.compile(r"[0-9]+( of [0-9]+)? seeds, [0-9]+/s(, [0-9]+ failed)?(, [0-9]+ s left)?")
 
 
 @dataclass
@@ -107,7 +109,7 @@ def execute(commands: list[Command], raftsim: Path, setup: str, installed: bool)
             if not (results / f"{index}.status").exists():
                 raise PageError(command.line, f"the shell exited before it finished: {command.text}")
             text = (results / str(index)).read_text(encoding="utf-8", errors="replace").strip("\n")
-            lines = [line.rstrip() for line in text.split("\n")] if text else []
+            lines = [line.rstrip() for line in text.split("\n") if not PROGRESS.fullmatch(line)] if text else []
             outcomes.append((int((results / f"{index}.status").read_text()), lines))
         return outcomes
 

@@ -26,6 +26,7 @@ fails() {
 
 passes '$ true' '$ false' '[exit status 1]' '$ echo error >&2' 'error' '$ seq 5' '1' '...' '4' '...' '$ seq 2 |' '  tail -n 1' '2' \
     '$ mkdir a && cd a' '$ basename "$PWD"' 'a' '$ echo "done in 1.5 s"' 'done in 20.1 s' '$ printf "a\nb\na\nc\n"' '...' 'a' 'c'
+passes '$ echo "9487 of 20000 seeds, 315/s, 33 s left" >&2; echo done' 'done'
 
 fails "page.md:3: false: exit status 1" '$ false'
 fails "exit status 127" '$ no-such-command' '...'
