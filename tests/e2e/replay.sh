@@ -80,5 +80,8 @@ ln -s . tree/circle
 expect_json 0 "$both_pass" replay tree
 
 # Without a file, the scenarios of the checkout or of the installation are played.
-expect_json 0 'summary.files > 0' replay
+# The test `scenarios` checks their results, which depend on the size of the log.
+named=0
+"$raftsim" replay "$root/scenarios" >out || named=$?
+expect_json $named "summary.files == $(find "$root/scenarios" -name '*.scn' | wc -l)" replay
 finish
