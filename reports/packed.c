@@ -38,11 +38,12 @@ static void drain(struct packed *p, int flush) {
 }
 
 bool packed_begin(struct packed *p, FILE *out) {
-    enum { GZIP = 16, MEMORY_DEFAULT = 8 };
+    /* Level 8 takes twice as long as level 7, and saves less than one percent. */
+    enum { LEVEL = 7, GZIP = 16, MEMORY_DEFAULT = 8 };
     *p = (struct packed){.out = out};
     /* Columns of small numbers gain more from Huffman codes than from short matches. */
-    return deflateInit2(&p->stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, MAX_WBITS + GZIP,
-                        MEMORY_DEFAULT, Z_FILTERED) == Z_OK;
+    return deflateInit2(&p->stream, LEVEL, Z_DEFLATED, MAX_WBITS + GZIP, MEMORY_DEFAULT,
+                        Z_FILTERED) == Z_OK;
 }
 
 void packed_add(struct packed *p, const void *bytes, size_t size) {
