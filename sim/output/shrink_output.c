@@ -58,6 +58,9 @@ static void print_problem(const struct shrink_result *r) {
         output_remark("the shrinker crashed: %s", assertion[0] != 0 ? assertion : "unknown cause");
     else if (r->text == NULL && r->is_late)
         output_remark("cannot shrink the run: its replay exceeded the time limit");
+    else if (r->text == NULL && r->state->is_too_long)
+        output_remark("cannot write the run as a scenario: it would have more than %d MiB",
+                      SHRINK_TEXT_MAX >> 20);
     else if (r->text == NULL && r->state->has_failure && !r->is_cut_short)
         output_remark(
             "cannot shrink the run: its actions do not reproduce the failure as a scenario");

@@ -53,6 +53,7 @@ static void publish(struct shrink_state *state, const struct scenario *s,
     bool is_written = fflush(out) == 0;
     long size = ftell(out);
     fclose(out);
+    if (!is_written) state->is_too_long = true;
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
     state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
