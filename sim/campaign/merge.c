@@ -77,7 +77,8 @@ static int compare_findings(const void *a, const void *b) {
 /* Scripts expect the file merged-CHECK.scn, so the first signature of each check has no hash. */
 static void shorten_stems(struct merge *m) {
     const char *first[CHECK_COUNT] = {0};
-    for (struct merged_finding *f = m->findings; f < m->findings + m->finding_count; f++) {
+    for (size_t i = 0; i < m->finding_count; i++) {
+        struct merged_finding *f = &m->findings[i];
         const struct violation *v = &f->finding.result.violation;
         if (!v->is_found) continue;
         if (first[v->check] == NULL) first[v->check] = f->signature;
