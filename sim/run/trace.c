@@ -180,8 +180,10 @@ static void add_line(const struct trace *t, const struct cluster *c, const struc
     char logs[PERFORMED_LOGS_MAX];
     struct text logged = text_begin(logs, sizeof logs);
     performed_text_logs(p, &logged);
-    for (const char *at = logs; *at != 0; at = strchr(at, '\n') + 1)
-        text_add(line, "\n%*s| %.*s", LINE_INDENT + 2, "", (int)strcspn(at, "\n"), at);
+    for (size_t at = 0, length; at < logged.length; at += length + 1) {
+        length = strcspn(&logs[at], "\n");
+        text_add(line, "\n%*s| %.*s", LINE_INDENT + 2, "", (int)length, &logs[at]);
+    }
 }
 
 /* `log` is NULL unless it is shown. */
