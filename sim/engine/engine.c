@@ -121,7 +121,7 @@ static void excuse_event(struct cluster *c, enum event_type type) {
     /* Replicating, syncing, committing and compacting one entry takes fewer events for each node. */
     enum { REQUEST_EVENTS = 16 };
     if (type != EVENT_CLIENT && type != EVENT_OPERATOR) return;
-    bool is_accepted = c->record.effects != NULL && !c->effects.refused;
+    bool is_accepted = c->record.effects != NULL && !record_is_refusal(&c->record);
     c->excused_events += 1 + (is_accepted ? REQUEST_EVENTS * cluster_count(c) : 0);
 }
 

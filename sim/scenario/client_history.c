@@ -264,8 +264,7 @@ static void note_proposal(struct client_history *l, const struct cluster *c, con
 
 void client_history_note_request(struct client_history *l, const struct cluster *c,
                                  const struct action *a) {
-    const struct node_effects *effects = c->record.effects;
-    bool is_refused = effects != NULL && effects->refused;
+    bool is_refused = record_is_refusal(&c->record);
     if (a->type == ACTION_PROPOSE) note_proposal(l, c, a, is_refused);
     if (a->type == ACTION_RECONFIGURE) l->is_change_refused = is_refused;
     if (a->type == ACTION_TRANSFER) l->is_transfer_refused = is_refused;

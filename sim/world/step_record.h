@@ -93,4 +93,11 @@ struct step_record {
     struct fact facts[RECORD_FACTS_MAX];
 };
 
+/* Whether the node has refused a request in this step. `refused` is undefined for other events. */
+static inline bool record_is_refusal(const struct step_record *r) {
+    return r->effects != NULL &&
+           (r->event == NODE_PROPOSE || r->event == NODE_CHANGE || r->event == NODE_TRANSFER) &&
+           r->effects->refused;
+}
+
 #endif
