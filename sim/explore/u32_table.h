@@ -63,7 +63,7 @@ struct u32_list {
 void u32_list_grow(struct u32_list *l, size_t count);
 static inline void u32_list_add(struct u32_list *l, const void *words, size_t count) {
     if (l->capacity - l->count < count) u32_list_grow(l, count);
-    if (l->has_failed) return;
+    if (l->has_failed || count == 0) return; /* An empty list has no array yet. */
     memcpy(&l->items[l->count], words, count * sizeof l->items[0]);
     l->count += count;
 }

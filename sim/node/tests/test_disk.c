@@ -72,6 +72,7 @@ static void fill_slot(const struct disk_write *w) {
     slot->has_vote = w->has_vote;
     slot->has_snapshot = w->has_snapshot;
     slot->has_words = w->has_words;
+    slot->is_recovering = w->is_recovering;
     slot->from = w->from;
     slot->entry_count = w->entry_count;
     if (w->has_vote) slot->term = w->term;
