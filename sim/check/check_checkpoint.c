@@ -202,7 +202,7 @@ static void save_node(const struct checks *k, const struct cluster *c, node_id i
     save_prevote(&n->prevote, w);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
-    bytes_put(w, n->reapplies_to);
+    bytes_put(w, n->applies_to);
     save_disk(k, n, w);
     if (!n->is_alive) return;
     bytes_put(w, n->applied);
@@ -225,7 +225,7 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
     load_prevote(&n->prevote, r);
     n->promised_term = bytes_get(r, NODE_BYTES_MAX);
     n->promised_candidate = (node_id)bytes_get(r, NODE_MAX);
-    n->reapplies_to = bytes_get(r, NODE_BYTES_MAX);
+    n->applies_to = bytes_get(r, NODE_BYTES_MAX);
     load_disk(k, n, c->processes[id].durable + 1, r);
     n->heard_leader = 0;
     n->answered = 0;
@@ -247,7 +247,7 @@ void checks_save_projection(const struct checks *k, const struct cluster *c, nod
     bytes_put(w, n->is_alive | (uint32_t)n->is_wiped << 1 | (uint32_t)n->is_recovering << 2 |
                      (uint32_t)n->prevote.is_weaker << 3);
     bytes_put(w, n->corrupted_in);
-    bytes_put(w, n->reapplies_to);
+    bytes_put(w, n->applies_to);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
     bytes_put(w, n->prevote.campaign);

@@ -269,7 +269,7 @@ void check_disk_wiped(struct checks *k, const struct observation *o) {
     n->is_wiped = true;
     n->votes.durable_term = 0;
     n->is_recovering = false;
-    n->reapplies_to = 0;
+    n->applies_to = 0;
     n->term = 0;
     n->vote = 0;
     n->snapshot = (struct node_snapshot){0};

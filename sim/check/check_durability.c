@@ -47,11 +47,11 @@ static bool is_electable(struct checks *k, const struct node_members *members, s
     return !is_below(key, k->electable);
 }
 
-/* The last configuration of that log which the node is known to have applied. It stores its commit
- * index: after a start it applies again what it had applied. */
+/* The last configuration of that log which the node applies before it starts an election. It stores
+ * its commit index: after a start it applies again what it had applied. */
 static const struct node_members *applied_members(const struct checks *k, node_id id,
                                                   const struct log_shadow *log) {
-    uint64_t index = k->nodes[id].reapplies_to;
+    uint64_t index = k->nodes[id].applies_to;
     if (index > log->last) index = log->last;
     return shadow_members_at(k, id, log, index > log->base ? index : log->base);
 }

@@ -19,7 +19,7 @@ static void follow_applied(struct node_shadow *n, struct observation *o) {
     o->acted_at = n->applied;
     if (e->apply_snapshot) n->acts_at = o->after->snapshot.index;
     if (e->apply_to != 0) n->acts_at = e->apply_to;
-    if (n->reapplies_to < n->acts_at) n->reapplies_to = n->acts_at;
+    if (n->applies_to < n->acts_at) n->applies_to = n->acts_at;
 }
 
 void declared_step(struct checks *k, struct observation *o) {

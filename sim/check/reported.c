@@ -34,7 +34,8 @@ static void follow_applied(struct checks *k, struct observation *o) {
         find_applied_members(k, o, &members);
         o->is_quiet = false;
     }
-    n->reapplies_to = n->acts_at;
+    /* After a restart it may report an old configuration, until it has applied its log again. */
+    n->applies_to = n->acts_at > o->after->commit ? n->acts_at : o->after->commit;
 }
 
 static inline __attribute__((always_inline)) void follow_status(struct checks *k,

@@ -400,6 +400,42 @@ Test(late_commit, a_configuration_is_committed_by_the_one_before_it) {
     }
 }
 
+/* n1 forgets that it has added n2 again, and commits alone. n2 still reports the first configuration,
+ * in which n3 would elect it. It can use that one only if it does not know of the later commits. */
+Test(late_commit, a_candidate_applies_the_configurations_that_it_knows_to_be_committed) {
+    for (int knows_commit = 0; knows_commit <= 1; knows_commit++) {
+        begin_with_third_voter_removed();
+        append_voters(2, 0x2);
+        apply_voters(0x2);
+        append_voters(2, 0x6);
+        apply_voters(0x6);
+        append(1, 0);
+        node(1)->log[5].members.voters = 0x4;
+        EVENT(1, NOTHING);
+        append(2, 0);
+        node(2)->log[5].members.voters = 0x4;
+        node(2)->status.commit = knows_commit ? 4 : 0;
+        store(2);
+
+        node(1)->status.last = 4;             /* It will start without that entry, */
+        node(1)->status.members.voters = 0xe; /* and with the first configuration. */
+        EVENT(1, SAVE, SYNC);
+        crash(1, 1);
+        restart(1);
+        node(1)->status.commit = 3;
+        node(1)->status.members.voters = 0x2;
+        vote(1, 2, 1);
+        store(1);
+        lead(1);
+        append(1, 0);
+        node(1)->log[5].term = 2;
+        store(1);
+        EXPECT("");
+        commit(5);
+        EXPECT(knows_commit ? "" : "committed-durability/electable-without-entry@never-stored");
+    }
+}
+
 /* ---- catching up ---- */
 
 Test(catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
