@@ -36,6 +36,6 @@ find $manual/ -name '*.md' -exec python3 -B /opt/docs/links.py {} +
 python3 -B /opt/docs/commands.py --installed /usr/bin/raftsim $manual/README.md $manual/docs/tutorial.md \
     $manual/docs/campaigns.md $manual/docs/your-own-raft.md $manual/docs/your-state-machine.md $manual/docs/fuzzing.md
 raftsim new-node c mine
-raftsim check-node "$(raftsim adapters build etcd-raft@debian)"
+raftsim check-node "$(raftsim adapters build etcd-raft@debian)" --known /usr/share/raftsim/adapters/etcd-raft/known-3.5.txt
 SCRIPT
 echo passed
