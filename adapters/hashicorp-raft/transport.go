@@ -26,7 +26,7 @@ func (n *node) message(to raft.ServerAddress, kind string, request any, data []b
 func (n *node) call(to raft.ServerAddress, kind string, request, reply any, data ...byte) error {
 	limit := callTimeout
 	if kind == "snapshot" {
-		limit <<= min(n.failedSnapshots, 3) // raftsim lets an installation take up to 2 s.
+		limit <<= min(n.failedSnapshots, 4) // With these timeouts, raftsim lets an installation take up to 4 s.
 	}
 	body, err := n.host.Call(ownerOf(to), n.message(to, kind, request, data, position{}), limit)
 	if err == nil {
