@@ -3,7 +3,9 @@
 #include "goal.h"
 
 #include <assert.h>
+#include <string.h>
 
+#include "active_members.h"
 #include "command.h"
 #include "fault.h"
 #include "liveness.h"
@@ -99,6 +101,19 @@ void goal_begin(struct cluster *c) {
     begin_settle(c);
 }
 
+/* A node that acts only on applied configurations may not know yet that it votes, or may refuse to
+ * start an election while a change waits for its state machine. */
+static node_set find_unapplied(const struct cluster *c, node_set nodes) {
+    node_set unapplied = 0;
+    if ((c->impl->supports & NODE_APPLIES_MEMBERS) == 0) return 0;
+    FOR_EACH_NODE (id, nodes) {
+        struct node_members acting, latest = active_members_latest(c, id);
+        c->impl->members(cluster_node(c, id), &acting);
+        if (memcmp(&acting, &latest, sizeof acting) != 0) unapplied |= node_bit(id);
+    }
+    return unapplied;
+}
+
 /* Only a voter of the live quorum can win, so another one replaces an unsuitable target. A node with
  * a full log cannot append the no-op of its term, so the logs must be at most half full. Returns 0 if
  * no transfer can be required. */
@@ -108,6 +123,7 @@ static node_id find_target(const struct cluster *c) {
     struct node_members m;
     c->impl->members(cluster_node(c, g->leader), &m);
     node_set eligible = m.voters & c->live_quorum & cluster_electors(c) & ~node_bit(g->leader);
+    eligible &= ~find_unapplied(c, eligible);
     if (eligible == 0 || v->last - v->snapshot.index >= c->log_max[g->leader] / 2) return 0;
     return node_set_has(eligible, g->target) ? g->target : node_set_first(eligible);
 }

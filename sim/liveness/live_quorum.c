@@ -44,14 +44,22 @@ static void choose_live_quorum(struct cluster *c) {
     if (c->live_quorum != members) cluster_cover(c, COVERAGE_PARTIAL_LIVE_QUORUM);
 }
 
+static bool is_live_quorum_of(const struct cluster *c, struct node_members m) {
+    return cluster_is_quorum(c, QUORUM_ELECTION, &m, c->live_quorum) &&
+           cluster_is_quorum(c, QUORUM_COMMIT, &m, c->live_quorum);
+}
+
 /* The live quorum is chosen for the configurations that the logs show, and for the last request. A
- * node may hold several requests, or combine them into a configuration that nobody has named. */
+ * node may hold several requests, or combine them into a configuration that nobody has named. A node
+ * that was down showed no log. If it acts only on applied configurations, and has lost its commit
+ * index, it returns with an earlier configuration than the others have. */
 bool liveness_lacks_quorum(const struct cluster *c) {
     node_id newest = liveness_newest_log(c);
     if (!c->has_changed || !node_traits(c->impl)->has_long_events || newest == 0) return false;
-    struct node_members m = active_members_latest(c, newest);
-    return !cluster_is_quorum(c, QUORUM_ELECTION, &m, c->live_quorum) ||
-           !cluster_is_quorum(c, QUORUM_COMMIT, &m, c->live_quorum);
+    if (!is_live_quorum_of(c, active_members_latest(c, newest))) return true;
+    return (c->impl->supports & NODE_APPLIES_MEMBERS) != 0 &&
+           cluster_leader(c, c->live_quorum) == 0 &&
+           !is_live_quorum_of(c, active_members_committed(c, newest));
 }
 
 /* ---- the nodes outside ---- */

@@ -22,8 +22,8 @@ enum outside_place {
 /* Ends the faults, chooses the live quorum, and places the other nodes. Every later choice has the
  * answer 0. REQUIRES: goal_begin() has chosen the stages. */
 void liveness_begin(struct cluster *c);
-/* True if the newest log has since got a configuration of which the live quorum is no quorum. A correct
- * Raft may then make no progress. */
+/* True if the node with the newest log has since shown a configuration of which the live quorum is no
+ * quorum. A correct Raft may then make no progress. */
 bool liveness_lacks_quorum(const struct cluster *c);
 
 /* ---- convergence.c ---- */

@@ -48,6 +48,10 @@ struct node_members active_members_latest(const struct cluster *c, node_id id) {
     return members_at(c, id, last_of(c, id));
 }
 
+struct node_members active_members_committed(const struct cluster *c, node_id id) {
+    return members_at(c, id, commit_of(c, id));
+}
+
 /* ---- all nodes ---- */
 
 static bool can_act(const struct cluster *c, const struct node_members *m, node_set set) {
@@ -79,7 +83,7 @@ static void include_unreported(const struct cluster *c, struct active_members *s
 static void include_acting(const struct cluster *c, uint64_t commit, struct active_members *s) {
     for (node_id id = 1; id <= cluster_count(c); id++) {
         if (last_of(c, id) < commit) continue;
-        struct node_members acting = members_at(c, id, commit_of(c, id));
+        struct node_members acting = active_members_committed(c, id);
         include_members(c, s, &acting);
     }
 }

@@ -18,5 +18,7 @@ struct active_members {
 struct active_members active_members_find(const struct cluster *c, node_set set);
 /* The last configuration in the node's log, whether or not the node acts on it yet. */
 struct node_members active_members_latest(const struct cluster *c, node_id id);
+/* The last configuration that the node knows to be committed. */
+struct node_members active_members_committed(const struct cluster *c, node_id id);
 
 #endif
