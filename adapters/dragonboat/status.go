@@ -113,9 +113,13 @@ func (n *node) Status() raftsim.Status {
 	if s.Role == raftsim.Leader && s.Commit < *r.commit {
 		// An only voter commits an entry as it appends it. That commit is reported once it is saved or applied,
 		// and not after a second voter that the replica has added meanwhile.
+		saved := n.store.entries.Get(s.Commit)
 		s.Commit = max(n.reportedCommit, n.store.commit, s.Base, n.machine.applied)
 		if s.Members.Voters.Len() > 1 {
 			s.Members = n.reportedMembers
+		} else if saved != nil && saved.Term == s.Term {
+			// In one event a leader may commit saved entries with its last peer, remove that peer, and commit the rest alone.
+			s.Commit = max(s.Commit, saved.Index)
 		}
 	}
 	if s.Commit <= n.firstEntries() {
