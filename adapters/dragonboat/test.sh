@@ -32,4 +32,4 @@ code=0
 (cd "$here" && go build -o "$work/reproduce" ./reproduce) && ./reproduce >out || code=$?
 cat out
 [ $code -eq 1 ] || fail "the standalone reproductions exit with $code"
-[ "$(grep -c ': reproduced$' out)" -eq 4 ] || fail "a standalone reproduction no longer shows its bug"
+[ "$(grep -c ': reproduced$' out)" -eq 5 ] || fail "a standalone reproduction no longer shows its bug"

@@ -1,4 +1,4 @@
-// This program reproduces three bugs of dragonboat, one of them in two ways, without raftsim,
+// This program reproduces four bugs of dragonboat, one of them in two ways, without raftsim,
 // through its public API and in real time. The disks are the library's strict in-memory file systems,
 // which can lose all that is not synced.
 // It exits with 1 if it reproduces a bug, and with 2 if it cannot set one up.
@@ -13,8 +13,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lni/dragonboat/v4/config"
 	"github.com/lni/dragonboat/v4/logger"
 	"github.com/lni/dragonboat/v4/plugin/tan"
+	"github.com/lni/dragonboat/v4/raftio"
+	pb "github.com/lni/dragonboat/v4/raftpb"
+	"github.com/lni/vfs"
 )
 
 func main() {
@@ -23,7 +27,10 @@ func main() {
 	for _, bug := range []struct {
 		name string
 		run  func() bool
-	}{{"commit-before-sync", commitBeforeSync}, {"unsynced-log", unsyncedLog}, {"forgotten-vote", forgottenVote}, {"torn-record", tornRecord}} {
+	}{
+		{"commit-before-sync", commitBeforeSync}, {"unsynced-log", unsyncedLog}, {"forgotten-vote", forgottenVote},
+		{"torn-record", tornRecord}, {"entries-after-snapshot", entriesAfterSnapshot},
+	} {
 		if bug.run() {
 			fmt.Printf("%s: reproduced\n", bug.name)
 			code = 1
@@ -107,6 +114,26 @@ func tornRecord() bool {
 	})
 	s.crashDuring(command)
 	return failsToStart(s)
+}
+
+// entriesAfterSnapshot calls only the log store, as a follower does that installs a snapshot and restarts.
+// The snapshot conflicts with the log, so no entry may remain (Raft, figure 13).
+func entriesAfterSnapshot() bool {
+	c := config.NodeHostConfig{Expert: config.ExpertConfig{FS: vfs.NewStrictMem(), LogDB: config.GetTinyMemLogDBConfig()}}
+	open := func() raftio.ILogDB {
+		store, err := tan.Factory.Create(c, nil, []string{"/data"}, nil)
+		must(err)
+		return store
+	}
+	store, snapshot := open(), pb.Snapshot{Index: 2, Term: 3}
+	must(store.SaveRaftState([]pb.Update{{ShardID: shard, ReplicaID: 1, State: pb.State{Term: 2},
+		EntriesToSave: []pb.Entry{{Index: 1, Term: 2}, {Index: 2, Term: 2}, {Index: 3, Term: 2}}}}, 1))
+	must(store.SaveRaftState([]pb.Update{{ShardID: shard, ReplicaID: 1, State: pb.State{Term: 3, Commit: 2}, Snapshot: snapshot}}, 1))
+	must(store.Close())
+	state, err := open().ReadRaftState(shard, 1, snapshot.Index)
+	must(err)
+	fmt.Printf("  entries of term 2 after the snapshot of term 3: %d\n", state.EntryCount)
+	return state.EntryCount > 0
 }
 
 func failsToStart(s *server) bool {
