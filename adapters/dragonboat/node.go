@@ -50,8 +50,7 @@ type node struct {
 	store    store
 	machine  machine
 
-	reportedCommit  uint64 // These two are those of the last status.
-	reportedMembers raftsim.Members
+	reported raftsim.Status // The last one.
 
 	hasRemoved bool // A removal of a file is not durable yet.
 

@@ -110,13 +110,20 @@ func (n *node) Status() raftsim.Status {
 		_, s.Last = r.log.GetRange()
 	}
 	s.Commit = min(*r.commit, max(s.Base, n.store.entries.Last())) // An entry is applied only once it is saved.
+	last := &n.reported
+	// If an only voter steps down before it has saved a commit, it is reported as the leader that made it until then.
+	isFormerLeader := last.Role == raftsim.Leader && s.Role != raftsim.Leader &&
+		s.Commit < *r.commit && n.entry(*r.commit).Term == last.Term
+	if isFormerLeader {
+		s.Role, s.Term, s.Vote, s.Leader, s.Match = last.Role, last.Term, last.Vote, last.Leader, last.Match
+	}
 	if s.Role == raftsim.Leader && s.Commit < *r.commit {
 		// An only voter commits an entry as it appends it. That commit is reported once it is saved or applied,
 		// and not after a second voter that the replica has added meanwhile.
 		saved := n.store.entries.Get(s.Commit)
-		s.Commit = max(n.reportedCommit, n.store.commit, s.Base, n.machine.applied)
+		s.Commit = max(last.Commit, n.store.commit, s.Base, n.machine.applied)
 		if s.Members.Voters.Len() > 1 {
-			s.Members = n.reportedMembers
+			s.Members = last.Members
 		} else if saved != nil && saved.Term == s.Term {
 			// In one event a leader may commit saved entries with its last peer, remove that peer, and commit the rest alone.
 			s.Commit = max(s.Commit, saved.Index)
@@ -125,14 +132,14 @@ func (n *node) Status() raftsim.Status {
 	if s.Commit <= n.firstEntries() {
 		s.Commit = 0
 	}
-	n.reportedCommit, n.reportedMembers = s.Commit, s.Members
-	if s.Role == raftsim.Leader {
+	if r.role() == raftsim.Leader {
 		for _, peers := range []reflect.Value{r.voters, r.nonVotings} {
 			for i := peers.MapRange(); i.Next(); {
 				s.Match[i.Key().Uint()] = i.Value().Elem().FieldByName("match").Uint()
 			}
 		}
 	}
+	n.reported = s
 	return s
 }
 

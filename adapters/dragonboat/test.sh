@@ -6,7 +6,7 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-"$raftsim" replay "$here/last-peer.scn" --node "$node"
+"$raftsim" replay "$here/last-peer.scn" "$here/deposed-voter.scn" --node "$node"
 $is_full || exit 0
 
 campaign_passes 1..50
