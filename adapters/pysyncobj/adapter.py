@@ -23,6 +23,7 @@ CAPABILITIES: list[Capability] = ["snapshots", "next_indexes", "timer_resets"]
 REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
 # Two to four usual commands fill this batch, and the largest ones exceed it. The default of 64 KiB seldom splits a run's entries.
 SMALL_BATCH_BYTES = 256
+DEFAULT_BATCH_BYTES: int = SyncObjConf().appendEntriesBatchSizeBytes
 COMMAND_MAX = 4096  # A new journal has 1 KiB, and grows by doubling.
 # The queues of a cluster that has waited for a leader must fit into the simulator's log, so they are shorter than the default.
 OPTIONS = {"use-batch": (1, 0), "wait-for-leader": (1, 0), "queue-size": (100, 2), "fork": (1, 0), "compaction-entries": (5000, 16),
@@ -139,11 +140,12 @@ class Network(Transport):
         self.host.send(node.id, pickle.dumps((self.event, position, message)), label, self.promise(node.id, message))
         return True
 
-    def receive(self, sender: int, packet: bytes) -> None:
+    def receive(self, sender: int, packet: bytes) -> dict[str, Any]:
         event, position, message = pickle.loads(packet)
         if position == 0 or self.expected.get(sender) == (event, position):
             self.expected[sender] = event, position + 1
             self._onMessageReceived(Node(sender), message)
+        return dict(message)
 
 
 def describe(message: dict[str, Any]) -> str:
@@ -154,6 +156,10 @@ def describe(message: dict[str, Any]) -> str:
     if message.get("serialized"):
         words.append(f"bytes {len(message['serialized'][0])}")
     return " ".join(words)
+
+
+def is_full_default_batch(message: dict[str, Any]) -> bool:
+    return sum(len(data) for data, _, _ in message.get("entries", ())) >= DEFAULT_BATCH_BYTES
 
 
 class Machine(SyncObjConsumer):
@@ -183,7 +189,7 @@ def configuration(host: Host, config: Config) -> SyncObjConf:
         raftMinTimeout=config.election_min_us / 1e6, raftMaxTimeout=election_max, connectionTimeout=election_max,
         appendEntriesPeriod=min(config.heartbeat_us, config.election_min_us // 4) / 1e6,
         leaderFallbackTimeout=host.option("fallback-elections") * election_max or defaults.leaderFallbackTimeout,
-        appendEntriesBatchSizeBytes=SMALL_BATCH_BYTES if config.batch_max == 1 else defaults.appendEntriesBatchSizeBytes,
+        appendEntriesBatchSizeBytes=SMALL_BATCH_BYTES if config.batch_max == 1 else DEFAULT_BATCH_BYTES,
         appendEntriesUseBatch=host.option("use-batch") == 1,
         commandsWaitLeader=host.option("wait-for-leader") == 1, commandsQueueSize=host.option("queue-size"),
         useFork=host.option("fork") == 1, logCompactionBatchSize=host.option("snapshot-chunk-bytes"),
@@ -208,6 +214,9 @@ class Server(raftsim.Node):
 
     def private(self, name: str) -> Any:
         return getattr(self.raft, "_SyncObj__" + name)
+
+    def last_index(self) -> int:
+        return int(self.private("raftLog")[-1][1])
 
     def tick(self) -> None:
         """The library's own loop ticks after each packet, and periodically. Of the periodic ticks, only those at a deadline are needed."""
@@ -236,7 +245,13 @@ class Server(raftsim.Node):
         self.tick()
 
     def receive(self, sender: int, packet: bytes) -> None:
-        self.network.receive(sender, packet)
+        _, last, last_term = self.private("raftLog")[-1]
+        message = self.network.receive(sender, packet)
+        # A known bug: entries of the leader's own term cannot conflict with its request. With small batches the checks report the
+        # consequences. Those of a full default batch would need known findings without any condition, so the cause is reported.
+        if is_full_default_batch(message) and last_term == message["term"] and message["entries"][-1][1] == self.last_index() < last:
+            self.host.panic("full-batch-deletes-later-entries", f"a full batch has deleted the entries {self.last_index() + 1}..{last}")
+            return
         self.tick_soon()
 
     def promise(self, to: int, message: dict[str, Any]) -> Promise | None:
