@@ -6,6 +6,7 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+expect 0 '1 passed' replay "$here/crash-during-install.scn" --node "$node"
 $is_full || exit 0
 
 expect 0 '2 passed' run --node "$node" --seeds 1..2 --check-determinism

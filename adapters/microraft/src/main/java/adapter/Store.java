@@ -34,6 +34,13 @@ final class Store implements RaftStore {
         for (byte[] record : opened.records()) {
             ((List<?>) Codec.decode(record)).forEach(this::apply);
         }
+        // The library starts a transfer anew. With leftover chunks, the store would complete the
+        // snapshot before the library does, which may still delete it.
+        SnapshotEntry snapshot = snapshot();
+        long complete = snapshot == null ? 0 : snapshot.getIndex();
+        for (long index : List.copyOf(chunks.tailMap(complete, false).keySet())) {
+            write(List.of(-index));
+        }
     }
 
     /** Returns null before the first term, when the node has promised nothing and starts anew. */
@@ -64,14 +71,27 @@ final class Store implements RaftStore {
         } else if (change instanceof RaftTermPersistentState value) {
             term = value;
         } else if (change instanceof SnapshotChunk chunk) {
-            chunks.computeIfAbsent(chunk.getIndex(), index -> new TreeMap<>())
-                    .put(chunk.getSnapshotChunkIndex(), chunk);
+            add(chunk);
         } else if (change instanceof LogEntry entry) {
             entries.put(entry.getIndex(), entry);
         } else if ((Long) change > 0) {
             entries.tailMap((Long) change).clear();
         } else {
             chunks.remove(-(Long) change);
+        }
+    }
+
+    /**
+     * The library flushes a received snapshot before it truncates a conflicting log, and accepts
+     * both after a crash in between. So the last chunk deletes that log, as in its SQLite store.
+     */
+    private void add(SnapshotChunk chunk) {
+        var parts = chunks.computeIfAbsent(chunk.getIndex(), index -> new TreeMap<>());
+        parts.put(chunk.getSnapshotChunkIndex(), chunk);
+        LogEntry last = entries.get(chunk.getIndex());
+        boolean isComplete = parts.size() == chunk.getSnapshotChunkCount();
+        if (isComplete && last != null && last.getTerm() != chunk.getTerm()) {
+            entries.tailMap(chunk.getIndex()).clear();
         }
     }
 
