@@ -116,6 +116,10 @@ VARIANT(PREVOTES, LATE_TRANSFER, "late-timeout-now", "a packet of an earlier lea
 VARIANT(PREVOTES, OTHER_PACKET, "on-other-packet", "a packet that is no pre-vote has started it") \
 VARIANT(PREVOTES, TOO_FEW, "pre-votes-missing", "none of these") \
 \
+USES(RESTART_DISRUPTED, RESTARTED) \
+VARIANT(RESTARTED, LATER, "later-term", "the node has entered a later term than the leader's") \
+VARIANT(RESTARTED, OLD, "old-term", "it is a candidate of a term whose election is over") \
+\
 USES(TRANSFER_REFUSED, REFUSAL) \
 VARIANT(REFUSAL, UNBLOCKED, "not-blocked", "no task of the leader is known to be blocked") \
 \

@@ -39,6 +39,7 @@ static void check_restarted(struct checks *k, const struct observation *o) {
     if (v->term <= g->term && v->role < NODE_CANDIDATE) return;
     check_fail(&k->found, MESSAGE_RESTART_DISRUPTED, .node = o->node, .term = v->term,
                .leader = g->leader, .leader_term = g->term);
+    check_variant(&k->found, v->term > g->term ? VARIANT_RESTARTED_LATER : VARIANT_RESTARTED_OLD);
     history_cite_restart(k, o->node, 0);
     cite_disruption(k, o);
 }

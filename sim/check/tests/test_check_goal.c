@@ -56,6 +56,25 @@ Test(goal, live_quorum_is_quiet) {
         }
 }
 
+static void run_restarted(struct world *w, uint32_t variant) {
+    reach(w, false);
+    w->cluster->goal.restarted = subject;
+    disturb(w, variant);
+}
+
+/* Goal: a follower that has restarted may only ask for pre-votes, and the variant distinguishes a
+ * new election from an old one. Method: it asks for pre-votes, for votes in the next term, or for
+ * votes in the leader's term. */
+Test(goal, restarted_follower_starts_no_election) {
+    stage = GOAL_STAY;
+    subject = 2;
+    silent_with(check_bit(CHECK_STABILITY), 5, run_restarted, FORGED);
+    fires_alone(CHECK_STABILITY, 5, run_restarted, FORGED_2);
+    cr_assert_eq(checks_violation(world.checks)->variant, VARIANT_RESTARTED_LATER);
+    fires_alone(CHECK_STABILITY, 5, run_restarted, FORGED_5);
+    cr_assert_eq(checks_violation(world.checks)->variant, VARIANT_RESTARTED_OLD);
+}
+
 /* Goal: before the live quorum has settled, and when all goals are reached, any node may campaign.
  * Method: as before, in the other stages. */
 Test(goal, other_stages_are_not_quiet) {
