@@ -536,6 +536,22 @@ Test(log, only_the_committed_command_is_applied) {
     EXPECT("state-machine-safety/applied-uncommitted-command");
 }
 
+/* The status that would show the commit of entry 2 is never read. Entry 1 is known to be another. */
+Test(log, a_node_may_commit_and_apply_in_the_event_in_which_it_panics) {
+    for (int is_right = 0; is_right <= 1; is_right++) {
+        begin_at(2);
+        elect(2);
+        replicate(2, 1);
+        replicate(2, 2);
+        commit(1);
+        node(1)->status.commit = 2;
+        if (is_right) EVENT(1, APPLY(1, 1), APPLY(2, 2), PANIC);
+        else EVENT(1, APPLY(1, 2), PANIC);
+        EXPECT(is_right ? "panic/panicked/Key-Error"
+                        : "state-machine-safety/applied-uncommitted-command");
+    }
+}
+
 Test(log, a_follower_may_commit_before_the_view_of_its_blocked_leader) {
     for (int is_committed = 0; is_committed <= 1; is_committed++) {
         begin_at(2);

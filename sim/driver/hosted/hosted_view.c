@@ -51,7 +51,10 @@ static void defer(struct cluster *c, node_id id) {
 void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct status *r = &in->status;
-    if (!instance_report(in)) return;
+    if (!instance_report(in)) {
+        p->is_behind = true; /* The calls before the failure may rest on what the view lacks. */
+        return;
+    }
     if (r->given.is_deferred) {
         defer(c, id);
         return;
