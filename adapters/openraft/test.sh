@@ -21,7 +21,7 @@ $is_full || exit 0
 campaign_passes 1..500
 # The library does not wait until its vote is durable.
 injected_bug_is_found 1..200 src/store.rs 's/self.save(Record::Vote(\*vote)).await/Ok(drop(self.save(Record::Vote(*vote))))/' promise-durable/
-for example in early_purge snapshot_with_gap spliced_log; do example_reproduces $example; done
+for example in early_purge skipped_entry snapshot_with_gap spliced_log; do example_reproduces $example; done
 older_findings_reproduce
 
 # A yanked release builds, and one that does not exist is refused.

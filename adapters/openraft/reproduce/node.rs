@@ -14,6 +14,7 @@ pub struct Disk {
     pub log: Vec<Entry<Types>>,
     pub purged: Option<LogId<u64>>,
     pub snapshot: Vec<u8>,
+    pub applied: Vec<LogId<u64>>,
     /// The write of a snapshot does not end.
     pub is_slow: bool,
     pub read_delay: Duration,
@@ -67,8 +68,8 @@ impl RaftStateMachine<Types> for Store {
     async fn get_current_snapshot(&mut self) -> Stored<Option<Snapshot<Types>>> {
         Ok(None)
     }
-    async fn apply<I>(&mut self, _: I) -> Stored<Vec<()>> {
-        Ok(vec![()])
+    async fn apply<I: IntoIterator<Item = Entry<Types>>>(&mut self, entries: I) -> Stored<Vec<()>> {
+        Ok(entries.into_iter().map(|entry| self.0.borrow_mut().applied.push(entry.log_id)).collect())
     }
     async fn get_snapshot_builder(&mut self) -> Self {
         self.clone()
@@ -77,7 +78,8 @@ impl RaftStateMachine<Types> for Store {
 
 impl RaftSnapshotBuilder<Types> for Store {
     async fn build_snapshot(&mut self) -> Stored<Snapshot<Types>> {
-        unreachable!()
+        let meta = SnapshotMeta { last_log_id: self.0.borrow().applied.last().copied(), ..Default::default() };
+        Ok(Snapshot { meta, snapshot: Data::default() })
     }
 }
 
