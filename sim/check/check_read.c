@@ -235,14 +235,16 @@ static void cite_replies(struct checks *k, node_id leader, const struct read_rec
     FOR_EACH_NODE (peer, peers_of(k, leader)) cite_reply(k, leader, peer, read);
 }
 
-/* A packet that has arrived since the read began is all that the leader can have counted. */
+/* A packet that has arrived since the read began is all that the leader can have counted. A node
+ * outside the configuration may send other packets, such as the reset of a connection. */
 static enum variant_id classify_replies(const struct checks *k, node_id leader,
                                         const struct read_record *read) {
     const struct node_members *m = shadow_acting(k, leader);
     node_set heard = node_bit(leader);
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct history_packet *p = history_packet(k, leader, id);
-        if (p != NULL && p->step >= read->step) heard |= node_bit(id);
+        if (p == NULL || p->step < read->step) continue;
+        if (p->echo_step != 0 || node_set_has(node_members_all(m), id)) heard |= node_bit(id);
     }
     if (cluster_is_quorum(k->cluster, QUORUM_COMMIT, m, heard)) return VARIANT_READ_OLD_REPLIES;
     return shadow_is_majority_with_others(m, heard) ? VARIANT_READ_NON_VOTERS
