@@ -154,15 +154,30 @@ void check_log_declared(struct checks *k, const struct observation *o) {
 
 /* ---- logs that are reported, not declared ---- */
 
+/* Returns the last entry on the way to `record` that is committed, or that a view has shown. */
+static tree_id find_last_seen(const struct checks *k, tree_id record) {
+    while (record_of(k, record)->index > k->chain.last &&
+           record_of(k, record)->body == TREE_UNKNOWN)
+        record = record_of(k, record)->parent;
+    return record;
+}
+
+/* A node that starts may have lost uncommitted entries, and have replaced them as the leader of a later
+ * term, in an event that a crash has cut short. Entries of the snapshot's own term are not in doubt. */
+static bool may_have_replaced_unseen(const struct checks *k, const struct observation *o,
+                                     tree_id record) {
+    const struct tree_record *seen = record_of(k, find_last_seen(k, record));
+    return o->is_first_of_incarnation && seen->index > k->chain.last &&
+           seen->term < o->after->snapshot.term && seen->term < k->nodes[o->node].votes.stood_term;
+}
+
 /* True if the entries that views have shown on the way to `record` are those that the node's snapshot
  * covers. If nodes defer their status, a leader that nobody has seen may have replaced them, unless
  * the last one is of the snapshot's term, or is in the log of a sole voter. A membership change
  * among the unseen entries could be at any index. */
 static bool is_path_certain(const struct checks *k, const struct observation *o, tree_id record) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
-    while (record_of(k, record)->index > k->chain.last &&
-           record_of(k, record)->body == TREE_UNKNOWN)
-        record = record_of(k, record)->parent;
+    record = find_last_seen(k, record);
     const struct tree_record *seen = record_of(k, record);
     const struct node_members reported = observed_members(o);
     bool has_unseen = seen->index < o->after->snapshot.index;
@@ -196,7 +211,9 @@ static void commit_compacted(struct checks *k, const struct observation *o) {
         findings_reach_limit(&k->found, "the entry tree is full");
         return;
     }
-    if (!sees(k, SEES_EVERY_EVENT) && !is_path_certain(k, o, record)) {
+    bool is_certain = sees(k, SEES_EVERY_EVENT) ? !may_have_replaced_unseen(k, o, record)
+                                                : is_path_certain(k, o, record);
+    if (!is_certain) {
         findings_reach_limit(&k->found,
                              "a snapshot of a term or a change that no status has shown");
         return;

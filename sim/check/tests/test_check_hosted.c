@@ -587,6 +587,36 @@ Test(log, an_only_voter_may_append_commit_and_compact_in_one_event) {
     EXPECT("");
 }
 
+/* The snapshot of term 3 lacks the command that n1 has shown as entry 1. If a crash has hidden a part
+ * of its history, n1 may have lost that entry, and have led term 2. Otherwise it has skipped it. */
+Test(log, an_only_voter_may_replace_an_entry_unseen_before_it_compacts_as_it_starts) {
+    has_resuming_start = true;
+    for (int has_crashed = 0; has_crashed <= 1; has_crashed++) {
+        declare(2);
+        begin(1);
+        elect(1);
+        append(1, 1);
+        EVENT(1, NOTHING);
+        struct host_status *s = &node(1)->status;
+        s->term = s->base_term = 3;
+        s->base = s->last = s->commit = 2;
+        EVENT(1, SAVE, SYNC);
+        if (has_crashed) {
+            crash(1, 1);
+            restart(1);
+            cr_assert(is_undecided());
+            continue;
+        }
+        complete(1);
+        append(1, 2);
+        node(1)->log[3].term = s->term;
+        s->commit = 3;
+        EVENT(1, SAVE, SYNC, APPLY(3, 2));
+        complete(1);
+        EXPECT("state-machine-safety/committed-command-not-applied");
+    }
+}
+
 /* The last entry is unchanged, so a scan from the end would miss the difference. */
 Test(log, an_entry_is_not_replaced_below_one_that_stays) {
     begin_at(2);
