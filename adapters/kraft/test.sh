@@ -9,10 +9,13 @@ reproduces "$node" "$here"/findings/*.scn
 $is_full || exit 0
 
 expect 0 '2 passed' run --node "$node" --seeds 2..3 --check-determinism
+# The second run would show buffers that the first one has left.
+expect 0 '10 passed' run --node "$node" --seeds 1..10 --check-determinism --profile load --nodes 3 --steps 400 \
+    --set apply-mode=1 --set append-linger-ms=0
 cp "$here/reproduce/pom.xml" .
 mvn --batch-mode --quiet --strict-checksums dependency:copy-dependencies
 ! java -cp 'target/dependency/*' "$here/reproduce/Reproduce.java" >out 2>&1 || fail "Reproduce.java reproduces nothing"
-[ "$(grep -cE '^(twoQuorums|unsyncedCopy|earlyCommit): ' out)" -eq 3 ] || fail "Reproduce.java: $(cat out)"
+[ "$(grep -cE '^(twoQuorums|twoLeaders|unsyncedCopy|earlyCommit): ' out)" -eq 4 ] || fail "Reproduce.java: $(cat out)"
 campaign_passes 1..50
 # A vote is not synced.
 injected_bug_is_found 1..20 src/main/java/adapter/ElectionStore.java '/file.sync();/d' promise-durable/vote-not-durable

@@ -18,10 +18,6 @@ public final class Internals {
     /** The library's constant for the time for which a leader holds a fetch. */
     public static final int FETCH_WAIT_MS = 500;
 
-    /** All nodes share the buffers, because each has 8 MiB. They carry no state. */
-    private static final MemoryPool BUFFERS =
-            new BatchMemoryPool(5, KafkaRaftClient.MAX_BATCH_SIZE_BYTES);
-
     /** The library's own loggers format a message even if its level is off. */
     private static final LogContext LOGGERS = new LogContext() {
         @Override
@@ -37,8 +33,11 @@ public final class Internals {
             KafkaRaftClient<T> newClient(ReplicaKey key, Endpoints listeners,
             String cluster, List<InetSocketAddress> bootstrapServers, NetworkChannel channel,
             RaftLog log, RecordSerde<T> serde, L loop, Random random, QuorumConfig config) {
+        // Nodes must not share buffers. A leader reads a batch after it has released its buffer,
+        // and what it finds there decides when the listener gets the batch (KAFKA-20913).
+        MemoryPool buffers = new BatchMemoryPool(5, KafkaRaftClient.MAX_BATCH_SIZE_BYTES);
         return new KafkaRaftClient<>(OptionalInt.of(key.id()), key.directoryId().orElseThrow(),
-                serde, channel, loop, log, BUFFERS, loop, loop, FETCH_WAIT_MS,
+                serde, channel, loop, log, buffers, loop, loop, FETCH_WAIT_MS,
                 true, cluster, bootstrapServers, listeners,
                 Feature.KRAFT_VERSION.supportedVersionRange(), LOGGERS, random, config);
     }
