@@ -26,6 +26,7 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.VoteRequestData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -60,9 +61,9 @@ import org.apache.kafka.snapshot.SnapshotReader;
 import org.apache.kafka.snapshot.Snapshots;
 
 /**
- * Reproduces three bugs of KRaft 4.4.0 with only the library: its default configuration, and its
+ * Reproduces four bugs of KRaft 4.4.0 with only the library: its default configuration, and its
  * own log and quorum state in a temporary directory. The network and the time are virtual. The
- * first ends in conflicting commits. The other two show a commit before a sync, but no loss.
+ * first two end in conflicting commits. The others show a commit before a sync, but no loss.
  *
  * <p>Run {@code mvn dependency:copy-dependencies}, and then {@code java -cp 'target/dependency/*'
  * Reproduce.java}. It prints a line for each bug that occurs, and then exits with 1.
@@ -80,6 +81,7 @@ final class Reproduce implements Time, ExpirationService {
     private final List<Task> tasks = new ArrayList<>();
     private final Map<Long, Set<String>> committed = new TreeMap<>(); // At any node.
     private BiPredicate<Integer, Integer> isLinked = (a, b) -> true;
+    private BiPredicate<Integer, ApiMessage> isLost = (sender, request) -> false;
     private long now = 1_000_000;
 
     public static void main(String[] arguments) throws IOException {
@@ -88,8 +90,9 @@ final class Reproduce implements Time, ExpirationService {
         List<String> bugs = new ArrayList<>();
         try {
             new Reproduce(root.resolve("a"), 3, 5).twoQuorums().ifPresent(bugs::add);
-            new Reproduce(root.resolve("b"), 2, 2).unsyncedCopy().ifPresent(bugs::add);
-            new Reproduce(root.resolve("c"), 1, 1).earlyCommit().ifPresent(bugs::add);
+            new Reproduce(root.resolve("b"), 3, 3).twoLeaders().ifPresent(bugs::add);
+            new Reproduce(root.resolve("c"), 2, 2).unsyncedCopy().ifPresent(bugs::add);
+            new Reproduce(root.resolve("d"), 1, 1).earlyCommit().ifPresent(bugs::add);
         } finally {
             Utils.delete(root.toFile());
         }
@@ -121,9 +124,13 @@ final class Reproduce implements Time, ExpirationService {
         others.remove(leader.id);
         split(Set.of(old.id, others.iterator().next()));
         run(20_000);
+        return conflict().map(conflict -> "twoQuorums: " + conflict);
+    }
+
+    private Optional<String> conflict() {
         return committed.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> "twoQuorums: offset " + entry.getKey() + " was committed as "
-                        + entry.getValue()).findFirst();
+                .map(entry -> "offset " + entry.getKey() + " was committed as " + entry.getValue())
+                .findFirst();
     }
 
     /** Like Kafka's controller, each leader writes a record every 500 ms. */
@@ -131,6 +138,47 @@ final class Reproduce implements Time, ExpirationService {
         nodes.values().stream().filter(Node::leads)
                 .forEach(leader -> leader.append("no-op of n" + leader.id));
         tasks.add(new Task(now + 500, this::writeNoOps));
+    }
+
+    /** A node that has lost an election restarts as a candidate of that epoch. */
+    private Optional<String> twoLeaders() {
+        // n3 votes for itself in epoch 1, and n1 wins that epoch.
+        isLost = (sender, request) -> request instanceof VoteRequestData vote
+                && (sender != 3 || !vote.topics().get(0).partitions().get(0).preVote());
+        runUntil(() -> nodes.get(3).epoch() == 1);
+        split(Set.of(3));
+        isLost = (sender, request) -> sender == 2 && request instanceof VoteRequestData;
+        Node first = elect(Set.of(1));
+        split(Set.of());
+        run(5000);
+
+        // n3 becomes the only voter. The leader accepts records until its removal commits.
+        first.call(RaftUtil.removeVoterRequest("cluster", key(2)));
+        run(1000);
+        long end = first.client.logEndOffset();
+        isLost = (sender, request) -> sender == 3 && nodes.get(3).client.logEndOffset() > end;
+        first.call(RaftUtil.removeVoterRequest("cluster", key(1)));
+        run(200);
+        first.append("record of n1");
+        first.append("record of n1");
+        run(200);
+
+        Node second = restart(3);
+        run(200);
+        if (!second.leads() || second.epoch() != first.epoch()) {
+            return Optional.empty();
+        }
+        int epoch = second.epoch();
+        second.append("record of n3");
+        run(200);
+
+        // In the next epoch, n1 keeps its records, because they have the leader's epoch.
+        isLost = (sender, request) -> false;
+        restart(1);
+        restart(3);
+        run(10_000);
+        return conflict().map(
+                conflict -> "twoLeaders: n1 and n3 led epoch " + epoch + ", and " + conflict);
     }
 
     /** A restarted follower fetches from the end of a log that it has not synced. */
@@ -196,6 +244,15 @@ final class Reproduce implements Time, ExpirationService {
 
     private void split(Set<Integer> side) {
         isLinked = (a, b) -> side.contains(a) == side.contains(b);
+    }
+
+    private Node restart(int id) {
+        try {
+            nodes.put(id, new Node(id, null));
+        } catch (IOException error) {
+            throw new IllegalStateException(error);
+        }
+        return nodes.get(id);
     }
 
     private Node elect(Set<Integer> candidates) {
@@ -288,12 +345,12 @@ final class Reproduce implements Time, ExpirationService {
                     client.poll();
                 }
             } catch (Crash crash) {
-                try {
-                    nodes.put(id, new Node(id, null));
-                } catch (IOException error) {
-                    throw new IllegalStateException(error);
-                }
+                restart(id);
             }
+        }
+
+        int epoch() {
+            return client.leaderAndEpoch().epoch();
         }
 
         /** A leader that has resigned still names itself, but refuses this call. */
@@ -307,7 +364,7 @@ final class Reproduce implements Time, ExpirationService {
         }
 
         long append(String record) {
-            long offset = client.prepareAppend(client.leaderAndEpoch().epoch(), List.of(record));
+            long offset = client.prepareAppend(epoch(), List.of(record));
             client.schedulePreparedAppend();
             return offset;
         }
@@ -341,7 +398,8 @@ final class Reproduce implements Time, ExpirationService {
         public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
             CompletableFuture<RaftResponse.Inbound> future = new CompletableFuture<>();
             int to = request.destination().port();
-            if (nodes.containsKey(to) && isLinked.test(id, to)) {
+            if (nodes.containsKey(to) && isLinked.test(id, to)
+                    && !isLost.test(id, request.data())) {
                 CompletionStage<ApiMessage> response = nodes.get(to).call(request.data());
                 response.thenAccept(data -> tasks.add(new Task(now, () -> {
                     if (isLinked.test(to, id)) {
