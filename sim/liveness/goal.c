@@ -219,6 +219,12 @@ static bool has_unretired_node(const struct cluster *c) {
     return c->clock_us >= c->goal.quiet_us && (c->live_quorum & ~liveness_members(c)) != 0;
 }
 
+/* A change that the leader has yet to apply may remove a follower, or the leader itself. */
+static bool has_unapplied_change(const struct cluster *c) {
+    return c->has_changed && c->clock_us >= c->goal.quiet_us &&
+           find_unapplied(c, node_bit(cluster_leader(c, c->live_quorum))) != 0;
+}
+
 /* A pre-vote changes no term, so a node whose timer has expired in the quiet time still counts as
  * converged. It gets one more timeout to follow its leader again; after that, `stability` reports it. */
 static bool has_quiet_time_ended(const struct cluster *c) {
@@ -268,7 +274,7 @@ static void advance_settle(struct cluster *c) {
     if (awaits_load(c) || awaits_read(c) || !liveness_has_converged(c)) return;
     if (!g->has_stay && !g->has_transfer && g->removals_left == 0) {
         g->stage = GOAL_REACHED;
-    } else if (!g->has_settled || has_unretired_node(c)) {
+    } else if (!g->has_settled || has_unretired_node(c) || has_unapplied_change(c)) {
         begin_quiet_time(c);
     } else if (has_quiet_time_ended(c)) {
         g->leader = cluster_leader(c, c->live_quorum);
