@@ -591,13 +591,19 @@ Test(log, an_only_voter_may_append_commit_and_compact_in_one_event) {
  * of its history, n1 may have lost that entry, and have led term 2. Otherwise it has skipped it. */
 Test(log, an_only_voter_may_replace_an_entry_unseen_before_it_compacts_as_it_starts) {
     has_resuming_start = true;
-    for (int has_crashed = 0; has_crashed <= 1; has_crashed++) {
+    for (int row = 0; row < 4; row++) {
+        bool has_crashed = row & 1, shows_election = row & 2;
         declare(2);
         begin(1);
         elect(1);
         append(1, 1);
         EVENT(1, NOTHING);
+        if (shows_election) { /* A later election alone is no reason for doubt. */
+            vote(1, 2, 1);
+            store(1);
+        }
         struct host_status *s = &node(1)->status;
+        s->role = HOST_LEADER;
         s->term = s->base_term = 3;
         s->base = s->last = s->commit = 2;
         EVENT(1, SAVE, SYNC);
