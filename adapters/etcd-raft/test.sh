@@ -5,8 +5,7 @@
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 known_bugs 41
-"$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" "$here/late-change.scn" --node "$node"
-"$raftsim" replay "$here/unapplied-removal.scn" --node "$node"
+"$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" "$here/unapplied-removal.scn" --node "$node"
 # The target of a transfer is replaced if it has not applied the configuration.
 expect 0 'transfers leadership to n1' replay "$here/unapplied-target.scn" --node "$node" --trace
 expect 0 'transfers leadership to n4' replay "$here/late-change.scn" --node "$node" --trace
