@@ -279,10 +279,20 @@ void cluster_begin_liveness(struct cluster *c) {
 
 const struct step_record *cluster_reset_manual(struct cluster *c,
                                                const struct cluster_config *config) {
+    return cluster_reset_skewed(c, config, &(struct wall_skews){0});
+}
+
+const struct step_record *cluster_reset_skewed(struct cluster *c,
+                                               const struct cluster_config *config,
+                                               const struct wall_skews *skews) {
     static struct choices none = CHOICES_NONE;
     c->is_manual = true;
     clear(c, config, &none);
-    for (node_id id = 1; id <= cluster_count(c); id++) boot(c, id);
+    for (node_id id = 1; id <= cluster_count(c); id++) {
+        c->clocks[id].wall_ahead_us = skews->ahead_us[id];
+        boot(c, id);
+        c->clocks[id].wall_ahead_us = 0;
+    }
     return &c->record;
 }
 

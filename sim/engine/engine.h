@@ -32,6 +32,14 @@ void cluster_begin_liveness(struct cluster *c);
 /* Begins a run that is driven by actions alone: there is no queue, no choice and no client. */
 const struct step_record *cluster_reset_manual(struct cluster *c,
                                                const struct cluster_config *config);
+/* The same, but each node starts with its wall clock ahead by so much, as in a random run. The skew
+ * ends with the start: the script has the action that sets it for the rest of the run. */
+struct wall_skews {
+    int64_t ahead_us[NODE_MAX + 1];
+};
+const struct step_record *cluster_reset_skewed(struct cluster *c,
+                                               const struct cluster_config *config,
+                                               const struct wall_skews *skews);
 /* Fills the disk of a node with that term, vote and log, and starts the node from there. REQUIRES:
  * the node has not taken a step; the terms of the entries never fall, and none is above `term`. */
 const struct step_record *cluster_fill(struct cluster *c, node_id id, uint64_t term, node_id vote,

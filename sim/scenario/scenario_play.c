@@ -225,6 +225,29 @@ static bool expects_death(const struct player *p) {
     return scenario_find(p->scenario, FORM_DEATH) != NULL;
 }
 
+static bool is_head(const struct statement *s) {
+    return grammar_table[s->form].kind == KIND_HEAD ||
+           (s->form == FORM_NONE && s->clause == CLAUSE_PLAIN);
+}
+
+/* A random run sets each node's clocks before it starts the node, so its scenario begins with those
+ * actions, at time 0. */
+static struct wall_skews first_skews(const struct player *p) {
+    struct wall_skews skews = {0};
+    for (size_t i = 0; i < p->scenario->statement_count; i++) {
+        const struct statement *s = &p->scenario->statements[i];
+        if (is_head(s)) continue;
+        if (s->clause != CLAUSE_AT || s->clause_us != 0) break;
+        if (s->form == FORM_CLOCK_SLOW) continue;
+        if (s->form != FORM_WALL_FORWARD && s->form != FORM_WALL_BACK) break;
+        if (s->node == SCENARIO_LEADER) break;
+        uint64_t size_us = player_us(p, s->time_us);
+        if (size_us > WALL_AHEAD_US_MAX || skews.ahead_us[s->node] != 0) break;
+        skews.ahead_us[s->node] = s->form == FORM_WALL_BACK ? -(int64_t)size_us : (int64_t)size_us;
+    }
+    return skews;
+}
+
 static void begin(struct player *p) {
     struct simulator *sim = p->simulator;
     struct cluster_config *config = &p->setup.settings.config;
@@ -242,17 +265,13 @@ static void begin(struct player *p) {
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
     choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, NULL);
     sim->cluster->is_scripted = true;
-    if (p->setup.is_manual) cluster_reset_manual(sim->cluster, config);
+    const struct wall_skews skews = first_skews(p);
+    if (p->setup.is_manual) cluster_reset_skewed(sim->cluster, config, &skews);
     else cluster_reset(sim->cluster, config, &p->choices);
     p->result->in_force = guarantees_in_force(sim->cluster);
     p->result->broken = guarantees_broken_by_config(sim->cluster);
     player_observe(p);
     player_finish_events(p);
-}
-
-static bool is_head(const struct statement *s) {
-    return grammar_table[s->form].kind == KIND_HEAD ||
-           (s->form == FORM_NONE && s->clause == CLAUSE_PLAIN);
 }
 
 /* ---- the end ---- */

@@ -62,6 +62,9 @@ enum {
     CLUSTER_PLACE_MACHINE /* The state machine of the node is called. */
 };
 
+/* A wall clock is at most 50 years ahead or behind, which keeps it after 1970. */
+#define WALL_AHEAD_US_MAX (INT64_C(50) * 365 * 24 * 3600 * 1000 * 1000)
+
 /* The clocks of a node, relative to the cluster's. They outlast its crashes. */
 struct node_clocks {
     int32_t slowness;      /* Of its clock and timers, in per mille; negative: they are fast. */

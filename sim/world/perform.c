@@ -191,11 +191,9 @@ static enum action_status resume(struct cluster *c, node_id id) {
     return ACTION_OK;
 }
 
-/* The limit keeps the clock after 1970. */
 static enum action_status jump_wall(struct cluster *c, const struct action *a) {
-    const int64_t limit_us = INT64_C(50) * 365 * 24 * 3600 * 1000 * 1000;
     int64_t ahead_us = c->clocks[a->node].wall_ahead_us + a->u.wall_us;
-    if (ahead_us < -limit_us || ahead_us > limit_us) return ACTION_WALL_RANGE;
+    if (ahead_us < -WALL_AHEAD_US_MAX || ahead_us > WALL_AHEAD_US_MAX) return ACTION_WALL_RANGE;
     c->clocks[a->node].wall_ahead_us = ahead_us;
     return ACTION_OK;
 }

@@ -3,7 +3,11 @@
 
 #include <criterion/criterion.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "engine.h"
+#include "node_hosted.h"
+#include "node_set.h"
 #include "nodes.h"
 #include "profile.h"
 #include "same_state.h"
@@ -103,6 +107,74 @@ Test(export, runs_of_all_profiles_end_in_the_same_state) {
             scenario_free(&s);
         }
     close_both();
+}
+
+/* The core on host.h, which notes the wall clock of each node's first start. */
+static const struct host_impl *core;
+static int64_t first_wall_us[NODE_MAX + 1];
+
+static void *start_and_note_wall(struct host *host, const struct host_config *config) {
+    if (first_wall_us[config->id] == 0) first_wall_us[config->id] = (int64_t)host->wall_us;
+    return core->start(host, config);
+}
+
+static void open_both_with_wall_notes(void) {
+    static struct host_impl host;
+    static struct node_impl impl;
+    core = node_find("hosted:raft")->host;
+    host = *core;
+    host.start = start_and_note_wall;
+    cr_assert_null(node_hosted_make(&host, &impl));
+    impl.name = "noting";
+    open_both(&impl);
+}
+
+/* Goal: a node that reads its wall clock when it starts gets the same time in the scenario. */
+Test(export, nodes_start_with_the_same_wall_clocks, .fini = close_both) {
+    open_both_with_wall_notes();
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        struct scenario s;
+        struct choices choices;
+        struct recorder recorder;
+        int64_t recorded_us[NODE_MAX + 1];
+        struct cluster_config config = draw(PROFILE_SWARM, seed, &choices);
+        config.wall_jump_us = 2000000;
+        memset(first_wall_us, 0, sizeof first_wall_us);
+        recorder_begin(&recorder, &s, "A start", "noting", &config);
+        original.cluster->observer = &recorder.observer;
+        cluster_reset(original.cluster, &config, &choices);
+        original.cluster->observer = NULL;
+        recorder_end(&recorder, original.cluster, -1);
+        memcpy(recorded_us, first_wall_us, sizeof recorded_us);
+        cr_assert(config.nodes == 1 || recorded_us[1] != recorded_us[2]);
+
+        memset(first_wall_us, 0, sizeof first_wall_us);
+        reread(&s);
+        play_copy(&s, PROFILE_SWARM, seed);
+        cr_expect_arr_eq(first_wall_us, recorded_us, sizeof recorded_us, "seed %d", (int)seed);
+        FOR_EACH_NODE (id, cluster_ids(copy.cluster))
+            cr_expect_eq(cluster_wall_offset_us(copy.cluster, id),
+                         cluster_wall_offset_us(original.cluster, id));
+        scenario_free(&s);
+    }
+}
+
+/* Goal: a jump without a time, or after another action, comes after the start. */
+Test(export, later_jumps_do_not_change_the_start, .fini = close_both) {
+    static const char *const texts[] = {
+        "cluster 2\nmode manual\nclock n1 wall forward 1s\n",
+        "cluster 2\nmode manual\nat 1us clock n1 wall forward 1s\n",
+        "cluster 2\nmode manual\nat 0us isolate n2\nat 0us clock n1 wall forward 1s\n"};
+    open_both_with_wall_notes();
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        struct scenario s;
+        struct scenario_errors errors;
+        cr_assert(scenario_parse(texts[i], strlen(texts[i]), &s, &errors));
+        memset(first_wall_us, 0, sizeof first_wall_us);
+        play_copy(&s, PROFILE_SWARM, i);
+        cr_expect(first_wall_us[1] != 0 && first_wall_us[1] == first_wall_us[2], "%s", texts[i]);
+        scenario_free(&s);
+    }
 }
 
 /* Goal: an exported failure fails in the same way. Method: the first violations of each mutant: the
