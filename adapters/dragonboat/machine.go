@@ -14,11 +14,14 @@ type machine struct {
 	applied uint64 // The index of the last command.
 }
 
+// backlogMax keeps a slow state machine from falling so far behind that every request times out.
+const backlogMax = 32
+
 // apply is slow for one command in eight, so that committed entries queue up.
 func (m *machine) apply(e sm.Entry) {
-	host := m.node.host
+	host, replica := m.node.host, m.node.replica
 	delay := time.Duration(host.Option("apply-delay-ms")) * time.Millisecond
-	if delay > 0 && !m.node.isOverloaded() && host.Rand().Intn(8) == 0 {
+	if delay > 0 && (replica == nil || *replica.commit < e.Index+backlogMax) && host.Rand().Intn(8) == 0 {
 		time.Sleep(delay)
 	}
 	m.applied = e.Index
