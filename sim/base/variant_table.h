@@ -16,7 +16,7 @@
 /* clang-format off */
 #define VARIANT_TABLE(VARIANT, USES) \
 USES(NO_LEADER, STALL) USES(STARVED, STALL) USES(NOT_CONVERGED, STALL) USES(STORM, STALL) \
-USES(NOT_APPLIED, STALL) \
+USES(NOT_APPLIED, STALL) USES(MATCH_UNKNOWN, STALL) \
 VARIANT(STALL, ADVANCING, "still-advancing", "the cluster made progress until shortly before the limit") \
 VARIANT(STALL, DEPOSED, "leaders-deposed", "leaders keep being elected and deposed") \
 VARIANT(STALL, NO_CANDIDATE, "no-candidate", "no node asks for votes") \

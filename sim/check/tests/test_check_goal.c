@@ -218,3 +218,15 @@ Test(goal, late_transfer) {
         cr_assert(late->check == CHECK_PROGRESS && strstr(late->text, "has not converged"));
     }
 }
+
+/* Goal: a target that does not catch up for a transfer gets the variant of any other lagging node. */
+Test(goal, late_target_has_a_variant) {
+    world_reset(&world, 5, CHECK_ALL);
+    stage = GOAL_TRANSFER;
+    reach(&world, false);
+    checks_stalled(world.checks, world.cluster,
+                   &(struct stall_report){.lagging = 2, .middle_step = UINT64_MAX});
+    const struct violation *violation = checks_violation(world.checks);
+    cr_assert(violation != NULL && violation->message == MESSAGE_MATCH_UNKNOWN);
+    cr_expect_eq(violation->variant, VARIANT_STALL_NO_PACKETS, "%d", violation->variant);
+}
