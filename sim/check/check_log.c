@@ -163,12 +163,17 @@ static tree_id find_last_seen(const struct checks *k, tree_id record) {
 }
 
 /* A node that starts may have lost uncommitted entries, and have replaced them as the leader of a later
- * term, in an event that a crash has cut short. Entries of the snapshot's own term are not in doubt. */
+ * term, in an event that a crash has cut short. A leader may have replaced them in this event, if its
+ * log lacked them before. Entries of the snapshot's own term are not in doubt. */
 static bool may_have_replaced_unseen(const struct checks *k, const struct observation *o,
-                                     tree_id record) {
-    const struct tree_record *seen = record_of(k, find_last_seen(k, record));
-    return o->is_first_of_incarnation && seen->index > k->chain.last &&
-           seen->term < o->after->snapshot.term && seen->term < k->nodes[o->node].votes.stood_term;
+                                     tree_id record, bool is_leader) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    record = find_last_seen(k, record);
+    const struct tree_record *seen = record_of(k, record);
+    if (seen->index <= k->chain.last || seen->term >= o->after->snapshot.term) return false;
+    if (o->is_first_of_incarnation) return seen->term < n->votes.stood_term;
+    return is_leader &&
+           (!shadow_holds(&n->memory, seen->index) || shadow_at(&n->memory, seen->index) != record);
 }
 
 /* True if the entries that views have shown on the way to `record` are those that the node's snapshot
@@ -211,8 +216,9 @@ static void commit_compacted(struct checks *k, const struct observation *o) {
         findings_reach_limit(&k->found, "the entry tree is full");
         return;
     }
-    bool is_certain = sees(k, SEES_EVERY_EVENT) ? !may_have_replaced_unseen(k, o, record)
-                                                : is_path_certain(k, o, record);
+    bool is_certain = sees(k, SEES_EVERY_EVENT)
+                          ? !may_have_replaced_unseen(k, o, record, leader->role == NODE_LEADER)
+                          : is_path_certain(k, o, record);
     if (!is_certain) {
         findings_reach_limit(&k->found,
                              "a snapshot of a term or a change that no status has shown");

@@ -623,6 +623,26 @@ Test(log, an_only_voter_may_replace_an_entry_unseen_before_it_compacts_as_it_sta
     }
 }
 
+/* n1 loses the entry 1 that it has shown. It then wins term 2, commits and compacts in one event. */
+Test(log, an_only_voter_may_replace_a_lost_entry_in_the_event_that_compacts_it) {
+    declare(2);
+    begin(1);
+    elect(1);
+    append(1, 1);
+    EVENT(1, NOTHING);
+    crash(1, 0);
+    restart(1);
+    struct host_status *s = &node(1)->status;
+    cr_assert_eq(s->last, 0);
+    s->role = HOST_LEADER;
+    s->vote = s->leader = 1;
+    s->term = s->base_term = 2;
+    s->base = s->last = s->commit = 2;
+    EVENT(1, SAVE, SYNC, APPLY(2, 2));
+    complete(1);
+    cr_assert(is_undecided(), "%s", finding());
+}
+
 /* The last entry is unchanged, so a scan from the end would miss the difference. */
 Test(log, an_entry_is_not_replaced_below_one_that_stays) {
     begin_at(2);
