@@ -28,6 +28,7 @@ void provenance_reset(struct node_shadow *n) {
     forget_incarnation(p);
     p->log = extent_of(&n->memory);
     p->loss_count = 0;
+    p->older_loss.before.last = 0;
     p->restore.to = p->compaction.index = p->acknowledged.term = 0;
     p->matched = p->synced_step = 0;
     for (uint64_t i = n->memory.base + 1; i <= n->memory.last; i++)
@@ -58,12 +59,21 @@ void provenance_append(struct checks *k, const struct observation *o, uint64_t i
     origin->is_start = is_start(o);
 }
 
+static bool has_entry(const struct checks *k, struct log_extent log, uint64_t index,
+                      tree_id record) {
+    return index > k->tree.base && index <= log.last &&
+           tree_ancestor(&k->tree, log.record, index) == record;
+}
+
 void provenance_follow_log(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     struct provenance *p = &n->provenance;
     const struct log_shadow *log = &n->memory;
     if (p->log.last > 0 && chain_record_in(&k->chain, log, p->log.last) != p->log.record) {
         struct log_loss *loss = &p->losses[p->loss_count++ % PROVENANCE_LOSSES_MAX];
+        if (p->loss_count > PROVENANCE_LOSSES_MAX && loss->before.last > k->tree.base &&
+            !has_entry(k, p->older_loss.before, loss->before.last, loss->before.record))
+            p->older_loss = *loss;
         const struct history_event *crash = history_last_crash(k, o->node);
         *loss =
             (struct log_loss){origin_now(k, o), p->log, log->base, crash != NULL ? crash->step : 0};
@@ -95,12 +105,6 @@ void provenance_promise(struct checks *k, const struct observation *o) {
     *last = (struct acknowledgement){k->found.step, promise->term, promise->index};
 }
 
-static bool has_entry(const struct checks *k, struct log_extent log, uint64_t index,
-                      tree_id record) {
-    return index > k->tree.base && index <= log.last &&
-           tree_ancestor(&k->tree, log.record, index) == record;
-}
-
 const struct log_loss *provenance_loss(const struct checks *k, node_id id, uint64_t index,
                                        tree_id record) {
     const struct provenance *p = &k->nodes[id].provenance;
@@ -108,7 +112,7 @@ const struct log_loss *provenance_loss(const struct checks *k, node_id id, uint6
         const struct log_loss *loss = &p->losses[(p->loss_count - age) % PROVENANCE_LOSSES_MAX];
         if (has_entry(k, loss->before, index, record)) return loss;
     }
-    return NULL;
+    return has_entry(k, p->older_loss.before, index, record) ? &p->older_loss : NULL;
 }
 
 uint64_t provenance_fork(const struct checks *k, tree_id one, tree_id other) {

@@ -134,6 +134,27 @@ Test(log, two_of_four_commit_if_the_node_declares_it) {
     }
 }
 
+/* A follower that deletes the entries after each repeated request shortens its log many times. */
+Test(log, a_deleted_copy_is_remembered_after_many_deletions_before_it) {
+    for (int had_entry = 0; had_entry <= 1; had_entry++) {
+        declare(2);
+        begin(3);
+        elect(3);
+        replicate(2, 1);
+        replicate(2, 2);
+        replicate(had_entry ? 2 : 1, 3);
+        for (int i = 0; i < 20; i++) {
+            node(2)->status.last = 1;
+            store(2);
+            append(2, 2);
+            store(2);
+        }
+        commit(3);
+        EXPECT(had_entry ? "commit-quorum/too-few-copies@deleted"
+                         : "commit-quorum/too-few-copies@never-stored");
+    }
+}
+
 Test(log, tasks_may_count_by_the_previous_configuration_up_to_the_newest) {
     const uint64_t without_n2 = 0xa;
     begin_change(HOST_TASKS, without_n2, 2);
