@@ -66,3 +66,9 @@ cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" early-reads
 sed -i '/case pb.MsgReadIndex:/,/^\tcase /s/!r.committedEntryInCurrentTerm()/false/' early-reads/raft.go
 checkout=$("$here/../build.sh" etcd-raft --path early-reads)
 expect 1 linearizable-reads/stale-read@new-leader run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
+
+# A heartbeat reply does not resume a probe.
+cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" paused-probe && chmod -R u+w paused-probe
+sed -i '/case pb.MsgHeartbeatResp:/,/^$/{/pr.MsgAppFlowPaused = false/d}' paused-probe/raft.go
+checkout=$("$here/../build.sh" etcd-raft --path paused-probe)
+expect 3 '--known file: progress/' run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
