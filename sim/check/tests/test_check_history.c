@@ -389,6 +389,25 @@ Test(late_commit, a_restarted_leader_has_counted_by_the_configuration_before_the
     }
 }
 
+/* The restarted n1 shows that it has committed a command alone, but has yet to apply its log again.
+ * That is a quorum only if the removal of n2 was committed before. */
+Test(late_commit, a_restarted_leader_has_counted_by_the_last_committed_configuration) {
+    for (int was_alone = 0; was_alone <= 1; was_alone++) {
+        begin_with_third_voter_removed();
+        append_voters(was_alone ? 2 : 1, 0x2);
+        if (was_alone) apply_voters(0x2);
+        append(1, 1);
+        node(1)->status.members.voters = 0xe; /* It will start with the first configuration. */
+        EVENT(1, SAVE, SYNC);
+        crash(1, 1);
+        restart(1);
+        store(1);
+        EXPECT("");
+        commit(4);
+        EXPECT(was_alone ? "" : "commit-quorum/too-few-copies@never-stored");
+    }
+}
+
 /* One event commits and applies the entry that leaves n1 as the only voter. */
 Test(late_commit, a_configuration_is_committed_by_the_one_before_it) {
     for (node_id copies = 1; copies <= 2; copies++) {
