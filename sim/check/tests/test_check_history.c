@@ -369,6 +369,16 @@ static void begin_with_third_voter_removed(void) {
     apply_voters(0x6);
 }
 
+/* n1 crashes in the event that stores its log, and restarts without having applied any of it. */
+static void restart_with_first_configuration(void) {
+    node(1)->status.members.voters = 0xe;
+    EVENT(1, SAVE, SYNC);
+    crash(1, 1);
+    restart(1);
+    store(1);
+    EXPECT("");
+}
+
 /* Only n1 has the last configuration, which is a quorum if n1 was the only voter before it. */
 Test(late_commit, a_restarted_leader_has_counted_by_the_configuration_before_the_entry) {
     for (int was_alone = 0; was_alone <= 1; was_alone++) {
@@ -378,12 +388,7 @@ Test(late_commit, a_restarted_leader_has_counted_by_the_configuration_before_the
         const uint64_t voters = was_alone ? 0x6 : 0xe;
         append(1, 0);
         node(1)->log[node(1)->status.last].members.voters = voters;
-        node(1)->status.members.voters = 0xe; /* It will start with the first configuration. */
-        EVENT(1, SAVE, SYNC);
-        crash(1, 1);
-        restart(1);
-        store(1);
-        EXPECT("");
+        restart_with_first_configuration();
         apply_voters(voters);
         EXPECT(was_alone ? "" : "commit-quorum/too-few-copies@never-stored");
     }
@@ -397,12 +402,7 @@ Test(late_commit, a_restarted_leader_has_counted_by_the_last_committed_configura
         append_voters(was_alone ? 2 : 1, 0x2);
         if (was_alone) apply_voters(0x2);
         append(1, 1);
-        node(1)->status.members.voters = 0xe; /* It will start with the first configuration. */
-        EVENT(1, SAVE, SYNC);
-        crash(1, 1);
-        restart(1);
-        store(1);
-        EXPECT("");
+        restart_with_first_configuration();
         commit(4);
         EXPECT(was_alone ? "" : "commit-quorum/too-few-copies@never-stored");
     }

@@ -135,7 +135,7 @@ Test(log, two_of_four_commit_if_the_node_declares_it) {
 }
 
 /* A follower that deletes the entries after each repeated request shortens its log many times. */
-Test(log, a_deleted_copy_is_remembered_after_many_deletions_before_it) {
+Test(log, a_deleted_copy_is_remembered_after_many_deletions_of_earlier_entries) {
     for (int had_entry = 0; had_entry <= 1; had_entry++) {
         declare(2);
         begin(3);
