@@ -472,6 +472,8 @@ MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", SEES_REPORTS |
     "leader {node} of term {term} declares prompt replication, but {target} has waited for {count} heartbeats on an idle link, and still lacks entry {index}") \
 MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", SEES_REPORTS | SEES_LOG, \
     "leader {node} has appended {count} entries in term {term}, for only {value} requests and {events} timers") \
+MESSAGE(PROGRESS, REMOVAL_NOT_MADE, "voter-not-removed", SEES_LOG, \
+    "leader {node} of term {term} was asked {count} times to remove {target}, but has not done so at {time_us}[: {reason}]") \
 \
 CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.scn", \
     "a read without a lease needs a round trip to a quorum that began after the read") \
