@@ -301,6 +301,12 @@ static inline void *cluster_node(const struct cluster *c, node_id id) {
 static inline const struct node_view *cluster_view(const struct cluster *c, node_id id) {
     return &c->processes[id].view;
 }
+/* The configuration that the node acts on. */
+static inline struct node_members cluster_members(const struct cluster *c, node_id id) {
+    struct node_members m;
+    c->impl->members(cluster_node(c, id), &m);
+    return m;
+}
 /* False: the state machine was durable by itself, and the node does not know yet that all of it is
  * committed: it cannot take a snapshot. */
 static inline bool cluster_may_compact(const struct cluster *c, node_id id) {
@@ -326,6 +332,11 @@ bool cluster_may_drop_command(const struct cluster *c, uint64_t command);
 /* True if the checks cannot see the writes of the nodes, and have only their reports and probes. */
 static inline bool cluster_is_reported(const struct cluster *c) { return c->level < LEVEL_NODE_H; }
 
+/* The nodes that vote in the configuration: in a joint one, those of either half. */
+static inline node_set members_voting(const struct node_members *m) {
+    return m->voters | m->outgoing;
+}
+
 enum quorum { QUORUM_ELECTION, QUORUM_COMMIT };
 /* A majority of these voters, unless a hosted node declares another size. */
 static inline uint32_t cluster_quorum_size(const struct cluster *c, enum quorum kind,
@@ -342,6 +353,12 @@ static inline bool cluster_is_quorum(const struct cluster *c, enum quorum kind,
     uint32_t outgoing = node_set_count(m->outgoing & set);
     return voters >= cluster_quorum_size(c, kind, m->voters) &&
            (m->outgoing == 0 || outgoing >= cluster_quorum_size(c, kind, m->outgoing));
+}
+/* True if the set can both elect a leader and commit entries. */
+static inline bool cluster_is_working_quorum(const struct cluster *c, const struct node_members *m,
+                                             node_set set) {
+    return cluster_is_quorum(c, QUORUM_ELECTION, m, set) &&
+           cluster_is_quorum(c, QUORUM_COMMIT, m, set);
 }
 
 /* The voters of the first configuration. */
