@@ -95,8 +95,7 @@ static void add_until(struct text *t, const char *what, uint64_t until_us) {
 static void add_alive(struct text *t, const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     const struct node_view *v = cluster_view(c, id);
-    struct node_members members;
-    c->impl->members(cluster_node(c, id), &members);
+    struct node_members members = cluster_members(c, id);
     enum level level = node_level(c->impl);
     if (level >= LEVEL_ROLE) add_role(t, v);
     else text_add(t, "is up");
@@ -358,7 +357,7 @@ static struct wait_context step_of(const struct cluster *c) {
     struct wait_context s = {.c = c, .leader = cluster_leader(c, c->live_quorum)};
     if (s.leader == 0) return s;
     s.view = cluster_view(c, s.leader);
-    c->impl->members(cluster_node(c, s.leader), &s.members);
+    s.members = cluster_members(c, s.leader);
     return s;
 }
 

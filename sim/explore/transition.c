@@ -120,8 +120,7 @@ static void add_proposal(struct list *l, node_id id) {
 /* One change at a time: a leader refuses others. */
 static void add_changes(struct list *l, node_id leader) {
     const struct cluster *c = l->cluster;
-    struct node_members m;
-    c->impl->members(cluster_node(c, leader), &m);
+    struct node_members m = cluster_members(c, leader);
     for (node_id id = 1; id <= cluster_count(c) && m.outgoing == 0; id++) {
         struct action change = {.type = ACTION_RECONFIGURE, .node = leader};
         change.u.wanted.voters = m.voters ^ node_bit(id);

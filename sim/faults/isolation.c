@@ -53,8 +53,7 @@ void isolation_tick(struct cluster *c) {
  * returns to leave the joint configuration, and can send it only a snapshot of that configuration. */
 static void shift(struct cluster *c, node_id leader) {
     struct isolation *i = &c->isolation;
-    struct node_members m;
-    c->impl->members(cluster_node(c, leader), &m);
+    struct node_members m = cluster_members(c, leader);
     node_set leaving = m.outgoing & ~m.voters & ~node_bit(leader);
     node_set others = leaving & ~node_bit(i->node);
     if (!node_set_has(leaving, i->node) || others == 0) return;

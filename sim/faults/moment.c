@@ -181,8 +181,7 @@ static_assert((int)COVERAGE_MOMENT_SYNCED - (int)COVERAGE_MOMENT_OFFICE == (int)
 
 /* Returns a node that is in the leader's configuration, but not in the one before it; 0: none. */
 static node_id newcomer(struct cluster *c, node_id id) {
-    struct node_members m;
-    c->impl->members(cluster_node(c, id), &m);
+    struct node_members m = cluster_members(c, id);
     node_set added = node_members_all(&m) & ~c->processes[id].members_before;
     return added != 0 ? node_set_first(added) : 0;
 }

@@ -90,18 +90,15 @@ static node_id choose_leader(struct cluster *c) {
  * guarantee. */
 static bool is_allowed(const struct cluster *c, const struct action *request) {
     struct node_members wanted = {.voters = request->u.wanted.voters};
-    if (!cluster_is_quorum(c, QUORUM_ELECTION, &wanted, cluster_electors(c)) ||
-        !cluster_is_quorum(c, QUORUM_COMMIT, &wanted, cluster_electors(c)))
-        return false;
-    return guarantees_broken_by(c, request) == 0;
+    return cluster_is_working_quorum(c, &wanted, cluster_electors(c)) &&
+           guarantees_broken_by(c, request) == 0;
 }
 
 static void choose_change(struct cluster *c, node_id leader) {
     if (!(c->impl->supports & NODE_HAS_CHANGES)) return;
     uint32_t kind = choice_take(c->choices, CHOICE_CHANGE, 0, CHANGE_KIND_COUNT);
     if (kind == CHANGE_NONE) return;
-    struct node_members m;
-    c->impl->members(cluster_node(c, leader), &m);
+    struct node_members m = cluster_members(c, leader);
     struct action change = change_of(c, (enum change_kind)kind, &m, choose_node(c, FIRST));
     bool is_none = change.u.wanted.voters == m.voters && change.u.wanted.learners == m.learners;
     if (kind == CHANGE_HEAL && is_none) return;
@@ -118,8 +115,7 @@ void operator_plan_change(struct cluster *c, node_id leader, node_id id) {
                                                           CHANGE_VOTER_JOINT};
     if (!operator_exists(c) || !(c->impl->supports & NODE_HAS_CHANGES)) return;
     uint32_t chosen = choice_take(c->choices, CHOICE_ISOLATION_CHANGE, id, KIND_COUNT);
-    struct node_members m;
-    c->impl->members(cluster_node(c, leader), &m);
+    struct node_members m = cluster_members(c, leader);
     enum change_kind kind = (node_set_has(m.voters, id) ? of_voter : of_other)[chosen];
     if (kind == CHANGE_NONE) return;
     c->operator.request = change_of(c, kind, &m, node_bit(id));

@@ -107,8 +107,7 @@ static node_set find_unapplied(const struct cluster *c, node_set nodes) {
     node_set unapplied = 0;
     if ((c->impl->supports & NODE_APPLIES_MEMBERS) == 0) return 0;
     FOR_EACH_NODE (id, nodes) {
-        struct node_members acting, latest = active_members_latest(c, id);
-        c->impl->members(cluster_node(c, id), &acting);
+        struct node_members acting = cluster_members(c, id), latest = active_members_latest(c, id);
         if (memcmp(&acting, &latest, sizeof acting) != 0) unapplied |= node_bit(id);
     }
     return unapplied;
@@ -120,8 +119,7 @@ static node_set find_unapplied(const struct cluster *c, node_set nodes) {
 static node_id find_target(const struct cluster *c) {
     const struct goal *g = &c->goal;
     const struct node_view *v = cluster_view(c, g->leader);
-    struct node_members m;
-    c->impl->members(cluster_node(c, g->leader), &m);
+    struct node_members m = cluster_members(c, g->leader);
     node_set eligible = m.voters & c->live_quorum & cluster_electors(c) & ~node_bit(g->leader);
     eligible &= ~find_unapplied(c, eligible);
     if (eligible == 0 || v->last - v->snapshot.index >= c->log_max[g->leader] / 2) return 0;
@@ -160,8 +158,7 @@ static void begin_stay(struct cluster *c) {
     schedule_again(c, 0, EVENT_FAULT, 0);
     if (g->restarted != 0) schedule_again(c, 0, EVENT_OPERATOR, 0);
     if (!has_reads(c)) return;
-    struct node_members m;
-    c->impl->members(cluster_node(c, g->leader), &m);
+    struct node_members m = cluster_members(c, g->leader);
     g->unread = c->live_quorum & node_members_all(&m) & ~node_bit(g->restarted);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }

@@ -7,12 +7,6 @@
 #include "fault.h"
 #include "node_options.h"
 
-static struct node_members members_of(const struct cluster *c, node_id id) {
-    struct node_members m;
-    c->impl->members(cluster_node(c, id), &m);
-    return m;
-}
-
 /* ---- removed nodes ---- */
 
 /* No leader writes to a removed node, so it may never learn of its removal, and start elections for
@@ -34,7 +28,7 @@ void liveness_retire(struct cluster *c) {
  * One that the leader has yet to apply will take effect, so its nodes stay. */
 void liveness_retire_others(struct cluster *c) {
     node_id leader = cluster_leader(c, c->live_quorum);
-    struct node_members acting = members_of(c, leader), latest = acting;
+    struct node_members acting = cluster_members(c, leader), latest = acting;
     if (c->impl->supports & NODE_APPLIES_MEMBERS) latest = active_members_latest(c, leader);
     retire(c, c->live_quorum & ~node_members_all(&acting) & ~node_members_all(&latest));
 }
@@ -60,7 +54,7 @@ static node_id find_blocking_leader(const struct cluster *c) {
     FOR_EACH_NODE (id, c->live_quorum) {
         if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) continue;
         if (has_check_quorum(c, id) || !has_sticky_follower(c, id)) continue;
-        struct node_members m = members_of(c, id);
+        struct node_members m = cluster_members(c, id);
         if (!node_is_quorum(&m, c->live_quorum)) return id;
     }
     return 0;
@@ -86,7 +80,7 @@ static node_set find_disruptors(const struct cluster *c) {
     if (!c->has_changed || c->config.snapshot <= c->config.chunk) return 0;
     node_id newest = liveness_newest_log(c);
     if (newest == 0) return 0;
-    struct node_members m = members_of(c, newest);
+    struct node_members m = cluster_members(c, newest);
     node_set kept = c->live_quorum & (node_members_all(&m) | node_bit(newest));
     if (!may_need_snapshot(c, kept) || !node_is_quorum(&m, kept & cluster_electors(c))) return 0;
     return c->live_quorum & ~kept;

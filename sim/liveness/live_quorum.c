@@ -45,8 +45,7 @@ static void choose_live_quorum(struct cluster *c) {
 }
 
 static bool is_live_quorum_of(const struct cluster *c, struct node_members m) {
-    return cluster_is_quorum(c, QUORUM_ELECTION, &m, c->live_quorum) &&
-           cluster_is_quorum(c, QUORUM_COMMIT, &m, c->live_quorum);
+    return cluster_is_working_quorum(c, &m, c->live_quorum);
 }
 
 /* The live quorum is chosen for the configurations that the logs show, and for the last request. A

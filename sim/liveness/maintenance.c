@@ -18,16 +18,8 @@ void maintenance_choose(struct cluster *c) {
         choice_take(c->choices, CHOICE_FINAL_REMOVALS, 0, cluster_count(c) + 1);
 }
 
-static struct node_members leader_members(const struct cluster *c) {
-    struct node_members m;
-    c->impl->members(cluster_node(c, c->goal.leader), &m);
-    return m;
-}
-
 static bool is_quorum(const struct cluster *c, const struct node_members *m, node_set nodes) {
-    nodes &= cluster_electors(c);
-    return cluster_is_quorum(c, QUORUM_ELECTION, m, nodes) &&
-           cluster_is_quorum(c, QUORUM_COMMIT, m, nodes);
+    return cluster_is_working_quorum(c, m, nodes & cluster_electors(c));
 }
 
 /* ---- a restart ---- */
@@ -42,7 +34,7 @@ static bool hears_outside_node(const struct cluster *c, node_id id) {
 
 node_id maintenance_find_follower(const struct cluster *c) {
     const struct goal *g = &c->goal;
-    struct node_members m = leader_members(c);
+    struct node_members m = cluster_members(c, g->leader);
     node_set spare = 0;
     FOR_EACH_NODE (id, c->live_quorum & node_members_all(&m) & ~node_bit(g->leader))
         if (is_quorum(c, &m, c->live_quorum & ~node_bit(id)) && !hears_outside_node(c, id))
@@ -75,15 +67,15 @@ static node_id find_leaving(const struct cluster *c, const struct node_members *
 bool maintenance_is_removing(const struct cluster *c) {
     const struct goal *g = &c->goal;
     if (g->removed == 0 || !c->processes[g->leader].is_alive) return false;
-    struct node_members m = leader_members(c);
-    return node_set_has(m.voters | m.outgoing, g->removed) ||
+    struct node_members m = cluster_members(c, g->leader);
+    return node_set_has(members_voting(&m), g->removed) ||
            cluster_view(c, g->leader)->commit < cluster_view(c, g->leader)->last;
 }
 
 /* A leader may refuse or ignore a change, and is then asked for no more. */
 bool maintenance_remove(struct cluster *c) {
     struct goal *g = &c->goal;
-    struct node_members m = leader_members(c);
+    struct node_members m = cluster_members(c, g->leader);
     node_id leaving = node_set_has(m.voters, g->removed) ? 0 : find_leaving(c, &m);
     struct action change = {.type = ACTION_RECONFIGURE, .node = g->leader};
     change.u.wanted.voters = m.voters & ~node_bit(leaving);

@@ -27,8 +27,7 @@ static bool is_committed(const struct cluster *c, uint64_t index, uint64_t term)
 
 /* The nodes of the set are a quorum for that node. */
 static bool has_quorum(const struct cluster *c, node_id id, node_set set) {
-    struct node_members m;
-    c->impl->members(cluster_node(c, id), &m);
+    struct node_members m = cluster_members(c, id);
     return node_is_quorum(&m, set);
 }
 

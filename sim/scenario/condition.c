@@ -214,8 +214,7 @@ static bool has_writes(const struct query *q) {
 static bool is_progress(const struct query *q) {
     node_id peer = player_node(q->player, q->statement->source);
     const void *node = cluster_node(q->cluster, q->node);
-    struct node_members m;
-    q->cluster->impl->members(node, &m);
+    struct node_members m = cluster_members(q->cluster, q->node);
     node_set peers = node_members_all(&m) & ~node_bit(q->node);
     if (view_of(q)->role != NODE_LEADER || !node_set_has(peers, peer)) {
         SAY(q, "n%u %s", q->node,
@@ -353,8 +352,7 @@ static void say_set(const struct query *q, node_set set) {
 
 static bool is_config(const struct query *q) {
     const struct statement *s = q->statement;
-    struct node_members m;
-    q->cluster->impl->members(cluster_node(q->cluster, q->node), &m);
+    struct node_members m = cluster_members(q->cluster, q->node);
     SAY(q, "n%u has ", q->node);
     if (m.outgoing != 0) say_set(q, m.outgoing);
     if (m.outgoing != 0) SAY(q, " + ");
@@ -447,8 +445,7 @@ static bool has_converged(const struct query *q) {
         SAY(q, "no live node leads");
         return false;
     }
-    struct node_members m;
-    c->impl->members(cluster_node(c, leader), &m);
+    struct node_members m = cluster_members(c, leader);
     FOR_EACH_NODE (id, node_members_all(&m) & ~node_bit(leader))
         if (c->processes[id].is_alive && !agrees_with_leader(q, id, leader)) return false;
     const struct node_view *v = cluster_view(c, leader);

@@ -222,8 +222,7 @@ static void add_changes(struct list *l, node_id leader, const struct node_member
 
 static void add_leader_requests(struct list *l, node_id id) {
     const struct node_impl *impl = l->cluster->impl;
-    struct node_members members;
-    impl->members(cluster_node(l->cluster, id), &members);
+    struct node_members members = cluster_members(l->cluster, id);
     add_proposals(l, id);
     if (impl->supports & NODE_HAS_SESSIONS)
         add_one(l, (struct statement){.form = FORM_OPEN, .node = id, .value = new_name(l, "s%u")});

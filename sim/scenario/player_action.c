@@ -270,8 +270,7 @@ static const char *do_member(struct player *p, const struct statement *s) {
     node_id id = player_node(p, s->node);
     if (a.node == 0 || id == 0) return no_leader;
     if (!c->processes[a.node].is_alive) return player_status_texts[ACTION_NODE_DOWN];
-    struct node_members m;
-    c->impl->members(cluster_node(c, a.node), &m);
+    struct node_members m = cluster_members(c, a.node);
     node_set one = node_bit(id);
     bool is_voter = s->form == FORM_ADD || s->form == FORM_PROMOTE;
     a.u.wanted.voters = is_voter ? m.voters | one : m.voters & ~one;

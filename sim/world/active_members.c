@@ -62,8 +62,7 @@ static bool can_act(const struct cluster *c, const struct node_members *m, node_
 static void include_members(const struct cluster *c, struct active_members *s,
                             const struct node_members *m) {
     s->named |= node_members_all(m);
-    s->is_quorum = s->is_quorum && cluster_is_quorum(c, QUORUM_ELECTION, m, s->set) &&
-                   cluster_is_quorum(c, QUORUM_COMMIT, m, s->set);
+    s->is_quorum = s->is_quorum && cluster_is_working_quorum(c, m, s->set);
     struct node_members next = *m; /* The leader may leave a joint configuration at any time. */
     next.outgoing = 0;
     s->is_any_quorum = s->is_any_quorum || can_act(c, &next, s->set);

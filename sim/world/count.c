@@ -13,7 +13,7 @@ void count_members(struct cluster *c, node_id id, const struct node_members *bef
         cluster_meet_members(c, m, m->outgoing != 0);
     if (m->outgoing != 0) cluster_cover(c, COVERAGE_CHANGE_JOINT);
     else if (before->outgoing != 0) cluster_cover(c, COVERAGE_JOINT_LEFT);
-    if (!((m->voters | m->outgoing) >> id & 1)) cluster_cover(c, COVERAGE_LEADER_REMOVED);
+    if (!node_set_has(members_voting(m), id)) cluster_cover(c, COVERAGE_LEADER_REMOVED);
 }
 
 /* ---- steps ---- */
@@ -28,9 +28,8 @@ static bool other_leads(const struct cluster *c, node_id id) {
 
 /* True if the node has no vote in the configuration that it acts on. */
 static bool is_outsider(struct cluster *c, node_id id) {
-    struct node_members m;
-    c->impl->members(cluster_node(c, id), &m);
-    return !((m.voters | m.outgoing) >> id & 1);
+    struct node_members m = cluster_members(c, id);
+    return !node_set_has(members_voting(&m), id);
 }
 
 /* True if the last entries of the node each have another term, and no node knows of their commit. */
@@ -120,18 +119,12 @@ void count_step(struct cluster *c, node_id id, const struct node_view *before) {
 
 /* ---- attempts ---- */
 
-static struct node_members members_of(struct cluster *c, node_id id) {
-    struct node_members m;
-    c->impl->members(cluster_node(c, id), &m);
-    return m;
-}
-
 /* A leader may refuse a change that alters nothing, and any change while one is uncommitted. */
 static bool is_fair_change(struct cluster *c, node_id id, const struct node_view *before,
                            const struct node_event *event) {
     if (before->commit != before->last || before->last_term != before->term) return false;
     if (!c->effects.refused) return true;
-    struct node_members m = members_of(c, id);
+    struct node_members m = cluster_members(c, id);
     return m.outgoing == 0 && m.voters != event->u.change.voters;
 }
 
@@ -145,7 +138,7 @@ void count_timeout(struct cluster *c, node_id id, const struct node_view *before
     bool starts_election = before->role == NODE_FOLLOWER && c->processes[id].has_pre_vote &&
                            (role == NODE_PRECANDIDATE || role == NODE_CANDIDATE);
     if (!is_cut_off && !starts_election) return;
-    if ((members_of(c, id).voters & ~node_bit(id)) == 0) return;
+    if ((cluster_members(c, id).voters & ~node_bit(id)) == 0) return;
     cluster_cover(c, is_cut_off ? COVERAGE_TRY_CHECK_QUORUM : COVERAGE_TRY_PRE_VOTE);
 }
 
@@ -165,6 +158,6 @@ void count_attempt(struct cluster *c, node_id id, const struct node_view *before
         cluster_cover(c, COVERAGE_TRY_CHANGE);
     /* Below level 1, no stage of the liveness phase shows that a transfer has worked. */
     if (event->type == NODE_TRANSFER && c->level >= LEVEL_ROLE && event->u.target != id &&
-        (members_of(c, id).voters >> event->u.target & 1))
+        (cluster_members(c, id).voters >> event->u.target & 1))
         cluster_cover(c, COVERAGE_TRY_TRANSFER);
 }

@@ -58,8 +58,7 @@ static node_set staying_members(const struct cluster *c, node_id id) {
     const void *node = cluster_node(c, id);
     const struct node_view *v = cluster_view(c, id);
     uint64_t newest = c->processes[id].members_index;
-    struct node_members m;
-    c->impl->members(node, &m);
+    struct node_members m = cluster_members(c, id);
     node_set staying = incoming(&m);
     if (newest > v->snapshot.index && newest <= v->last) {
         const struct node_entry entry = c->impl->entry(node, newest);
