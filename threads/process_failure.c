@@ -49,8 +49,8 @@ bool failure_has_occurred(void) { return failure.has_occurred; }
 static void record(enum failure_site site, const char *kind, const char *message) {
     if (memory_current == NULL) {
         char reason[400];
-        snprintf(reason, sizeof reason, "a constructor fails: %.*s", (int)strcspn(message, "\n"),
-                 message);
+        snprintf(reason, sizeof reason, "a constructor or destructor fails: %.*s",
+                 (int)strcspn(message, "\n"), message);
         if (runtime_services != NULL) runtime_services->refuse(reason);
         __builtin_trap();
     }
@@ -139,9 +139,9 @@ static const char *signal_name(int number) {
 }
 
 void failure_on_signal(int number, const siginfo_t *info, void *context) {
+    if (number == SIGSYS) inline_calls_check(info);
     if (memory_current == NULL) return;
     if (number == THREADED_TICK_SIGNAL) on_tick(context);
-    if (number == SIGSYS && scheduler_is_interrupted(context)) inline_calls_check(info);
     const char *name = signal_name(number);
     if (name == NULL) return;
     scheduler_abandon_visit();

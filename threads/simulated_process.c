@@ -63,6 +63,7 @@ struct simulated_process *simulated_process_start(uint32_t number, uint64_t seed
 }
 
 void simulated_process_enter(struct simulated_process *process) {
+    runtime_services->start_ticks(); /* The program may have forked since the process started. */
     if (table->current != process) swap_in(process->image, process);
 }
 

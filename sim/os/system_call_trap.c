@@ -8,21 +8,32 @@ volatile char system_call_trap_is_on;
 
 #ifdef PR_SET_SYSCALL_USER_DISPATCH
 
+#include <errno.h>
 #include <link.h>
 #include <string.h>
 #include <ucontext.h>
+#include <unistd.h>
 
 static void (*on_trap)(int number, siginfo_t *, void *context);
 
+/* The program's C library is exempt, so it can make the call while the trap stays on. A change of the
+ * signal mask ends with this handler, which keeps a node from blocking SIGSYS. */
+static void execute(int call, greg_t *registers) {
+    const int saved_errno = errno;
+    const long result = syscall(call, registers[REG_RDI], registers[REG_RSI], registers[REG_RDX],
+                                registers[REG_R10], registers[REG_R8], registers[REG_R9]);
+    registers[REG_RAX] = result == -1 ? -errno : result;
+    errno = saved_errno;
+}
+
 static void on_signal(int number, siginfo_t *info, void *context) {
-    enum { CODE_USER_DISPATCH = 2, INSTRUCTION_SIZE = 2 };
-    system_call_trap_is_on = 0;
+    enum { CODE_USER_DISPATCH = 2 };
     if (info->si_code != CODE_USER_DISPATCH) {
         signal(number, SIG_DFL);
         raise(number);
     }
     on_trap(number, info, context);
-    ((ucontext_t *)context)->uc_mcontext.gregs[REG_RIP] -= INSTRUCTION_SIZE;
+    execute(info->si_syscall, ((ucontext_t *)context)->uc_mcontext.gregs);
 }
 
 static int exempt_libc(struct dl_phdr_info *object, size_t size, void *unused) {

@@ -18,12 +18,12 @@ struct threaded_services {
     /* The real thread's variables of a module with thread-local storage. */
     void *(*thread_storage)(size_t module);
     void (*start_ticks)(void);         /* Does nothing if this process already gets them. */
-    volatile char *traps_system_calls; /* system_call_trap.h; start_ticks() installs it. */
+    volatile char *traps_system_calls; /* system_call_trap.h; start_ticks() renews it in a child. */
     /* The program's hooks of LLVM's SanitizerCoverage; NULL if it has none. */
     void (*add_counters)(char *begin, char *end);
     void (*add_counted_code)(const uintptr_t *begin, const uintptr_t *end);
     /* These two end the program. */
-    void (*refuse)(const char *reason); /* A constructor of the library has failed. */
+    void (*refuse)(const char *reason); /* A constructor or a destructor has failed. */
     void (*shortage)(const char *purpose);
 };
 

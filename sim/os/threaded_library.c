@@ -27,6 +27,7 @@ void threaded_library_intercept_faults(void) {}
 
 #include <dlfcn.h>
 #include <errno.h>
+#include <limits.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,7 +47,7 @@ extern const size_t threaded_runtime_size;
 enum { RUNTIMES_MAX = 8 };
 static const struct threaded_entry *runtimes[RUNTIMES_MAX];
 static size_t runtime_count;
-static const char *loading; /* The path of the library whose constructors run. */
+static char operation[PATH_MAX]; /* The loading or unloading that is in progress, for refuse(). */
 
 /* ---- signals ---- */
 
@@ -100,7 +101,7 @@ static void *thread_storage(size_t module) { return __tls_get_addr((size_t[]){mo
 /* The dynamic linker cannot be left in the middle of a constructor, except by ending the process. */
 static void refuse(const char *reason) {
     enum { EXIT_INVALID_INPUT = 2 };
-    fprintf(stderr, "raftsim: cannot load %s: %s\n", loading, reason);
+    fprintf(stderr, "raftsim: cannot %s: %s\n", operation, reason);
     _exit(EXIT_INVALID_INPUT);
 }
 
@@ -121,9 +122,15 @@ static const struct threaded_services services = {.function_name = function_name
 
 /* ---- loading ---- */
 
+/* The destructors of the libraries follow, and those of the program come last. */
 static void unload_all(void) {
     for (size_t i = 0; i < runtime_count; i++) runtimes[i]->unload();
+    snprintf(operation, sizeof operation, "unload a library with threads");
+    system_call_trap_install(threaded_library_offer_signal);
+    system_call_trap_is_on = 1;
 }
+
+__attribute__((destructor)) static void end_trap(void) { system_call_trap_is_on = 0; }
 
 /* Returns the handle, or NULL and the reason. A debugger opens the path, too, so it has no "self". */
 static void *load_runtime(char *error, size_t size) {
@@ -164,7 +171,7 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
         snprintf(error, size, "%d libraries with threads are loaded already", RUNTIMES_MAX);
         return NULL;
     }
-    loading = path;
+    snprintf(operation, sizeof operation, "load %s", path);
     void *runtime = load_runtime(error, size);
     if (runtime == NULL) return NULL;
     const struct threaded_entry *entry = dlsym(runtime, "raftsim_runtime");
@@ -172,7 +179,10 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
     dlinfo(runtime, RTLD_DI_LMID, &namespace);
     runtimes[runtime_count++] = entry;
     entry->prepare(&services);
+    /* The runtime turns the trap on before the first constructor. */
+    system_call_trap_install(threaded_library_offer_signal);
     void *library = dlmopen(namespace, path, RTLD_NOW);
+    system_call_trap_is_on = 0;
     if (library == NULL) {
         snprintf(error, size, "%s", dlerror());
         return NULL;

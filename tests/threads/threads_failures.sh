@@ -45,7 +45,7 @@ prints "]: locked_timer" "blocked in locked_"
 # ---- loading ----
 
 export CASE=constructor-sleeps
-rejects "cannot load ./failing.so: a constructor fails: it waits or sleeps" run --node ./failing.so
+rejects "cannot load ./failing.so: a constructor or destructor fails: it waits or sleeps" run --node ./failing.so
 export CASE=
 exercised initial_exec.so "${CC:-cc}" -ftls-model=initial-exec "$nodes/posix_exercise.c"
 rejects "initial_exec.so has initial-exec thread-local variables" run --node ./initial_exec.so

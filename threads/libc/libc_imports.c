@@ -1,6 +1,7 @@
 #include "libc_imports.h"
 
 #include "libc_harmless.h"
+#include "libc_inline_calls.h"
 #include "libc_result.h"
 #include "process_memory.h"
 
@@ -153,5 +154,7 @@ __attribute__((constructor)) static void reserve_names(void) {
  * library's constructors. All libraries are bound by then, so constructors are checked, too. The first
  * calls precede the runtime's own constructors. */
 REPLACES_UNDECLARED(void, __gmon_start__, (void)) {
-    if (stub_names != NULL) imports_check();
+    if (stub_names == NULL) return;
+    imports_check();
+    inline_calls_trap(true);
 }

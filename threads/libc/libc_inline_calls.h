@@ -5,8 +5,8 @@
 
 #include "runtime_services.h"
 
-/* The trap is on while a thread runs, except in calls of the host and of kernel_call(). Returns the
- * previous state. */
+/* The trap is on while a thread, a constructor or a destructor runs, except in calls of the host and
+ * of kernel_call(). Returns the previous state. */
 static inline bool inline_calls_trap(bool is_on) {
     if (runtime_services == NULL) return false;
     const bool was_on = *runtime_services->traps_system_calls != 0;
@@ -14,7 +14,7 @@ static inline bool inline_calls_trap(bool is_on) {
     return was_on;
 }
 
-/* Handles the SIGSYS of a thread. Returns only if the system call may be carried out. */
+/* Handles a SIGSYS. Returns only if the system call may be executed. */
 void inline_calls_check(const siginfo_t *);
 
 #endif
