@@ -10,7 +10,7 @@
  * A prompt leader would have sent that entry in reply to the follower's last packet. */
 #include "rules.h"
 
-#include "history_cite.h"
+#include "replication_report.h"
 
 /* Packets that were lost before the liveness phase may fill the leader's window, and it may take
  * this many heartbeats to send them again. */
@@ -47,45 +47,6 @@ static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, ui
            chain_record_in(&k->chain, &k->nodes[leader].memory, index);
 }
 
-static void cite_log(struct checks *k, node_id id) {
-    const struct node_view *v = cluster_view(k->cluster, id);
-    check_cite(&k->found, 0, id,
-               "the log of n%u begins after index %" PRIu64 " and ends with entry %" PRIu64
-               " of term %" PRIu64 "; its commit index is %" PRIu64,
-               id, v->snapshot.index, v->last, v->last_term, v->commit);
-}
-
-static void cite_progress(struct checks *k, const struct observation *o, node_id peer) {
-    if (!sees(k, SEES_REPLICATION)) return;
-    struct node_progress p = o->cluster->impl->progress(observed_node(o), peer);
-    if (sees(k, SEES_NEXT))
-        check_cite(&k->found, 0, o->node,
-                   "n%u has match index %" PRIu64 " and next index %" PRIu64 " for n%u", o->node,
-                   p.match, p.next, peer);
-    else
-        check_cite(&k->found, 0, o->node, "n%u has match index %" PRIu64 " for n%u", o->node,
-                   p.match, peer);
-}
-
-/* Files of known findings name the rule by another signature for nodes of node.h. */
-static void report(struct checks *k, const struct observation *o, node_id peer, uint64_t index) {
-    if (sees(k, SEES_EVERY_STEP))
-        check_fail(&k->found, MESSAGE_REPLICATION_IDLE, .node = o->node, .term = o->after->term,
-                   .last = index, .target = peer, .match = k->nodes[o->node].match[peer]);
-    else
-        check_fail(&k->found, MESSAGE_SLOW_CATCH_UP, .node = o->node, .term = o->after->term,
-                   .target = peer, .index = index,
-                   .count = k->nodes[o->node].catch_up.late_heartbeats[peer]);
-    check_cite(&k->found, k->nodes[o->node].catch_up.late_step[peer], o->node,
-               "n%u sent a heartbeat on an idle link, while n%u already lacked entries", o->node,
-               peer);
-    history_cite_contact(k, peer, o->node);
-    history_cite_contact(k, o->node, peer);
-    cite_log(k, o->node);
-    cite_log(k, peer);
-    cite_progress(k, o, peer);
-}
-
 static void check_heartbeat(struct checks *k, const struct observation *o, node_id peer) {
     const struct cluster *c = o->cluster;
     struct catch_up *u = &k->nodes[o->node].catch_up;
@@ -98,7 +59,7 @@ static void check_heartbeat(struct checks *k, const struct observation *o, node_
     if (!is_at_rest(c, o->node) || !is_at_rest(c, peer) || has_traffic(&c->network, o->node, peer))
         return;
     if (u->late_heartbeats[peer] == 0) u->late_step[peer] = k->found.step;
-    if (++u->late_heartbeats[peer] > LATE_HEARTBEATS_MAX) report(k, o, peer, due);
+    if (++u->late_heartbeats[peer] > LATE_HEARTBEATS_MAX) replication_report_slow(k, o, peer, due);
 }
 
 /* A leader may have several timers, and one that is only a tick sends nothing. A timer counts only

@@ -1,8 +1,7 @@
 /* check_config.c - configurations in logs, and the leaders that act on them. */
 #include "rules.h"
 
-#include "history_cite.h"
-#include "provenance.h"
+#include "config_report.h"
 
 /* The least number of common members in a majority of `set`. */
 static uint32_t least_common(node_set set, node_set common) {
@@ -50,17 +49,6 @@ static uint64_t last_change_of_voters(const struct checks *k, const struct log_s
     return past;
 }
 
-static struct node_text members_at(const struct checks *k, node_id id, uint64_t index) {
-    const struct log_shadow *log = &k->nodes[id].memory;
-    return members_text(shadow_members_at(k, id, log, index > log->base ? index : log->base));
-}
-
-/* A snapshot holds no entry that could be cited. */
-static void cite_configuration(struct checks *k, node_id id, uint64_t index) {
-    const struct log_shadow *log = &k->nodes[id].memory;
-    if (index > log->base) cite_appended(k, id, index, shadow_at(log, index));
-}
-
 /* The node has appended the configuration at `index`; the one before it is at `past`. A hosted leader
  * may commit one and append the next in a single event, and crash before its view shows either. */
 static void check_change(struct checks *k, const struct observation *o, uint64_t index,
@@ -77,18 +65,10 @@ static void check_change(struct checks *k, const struct observation *o, uint64_t
         sees(k, SEES_EVERY_EVENT) ? pending <= o->cluster->reports.unreported_commit : !is_own;
     bool is_unseen = pending > k->chain.last && may_be_committed;
     if (!is_committed(k, log, pending) && !is_unseen) {
-        check_fail(&k->found, MESSAGE_CONCURRENT_CHANGE, .node = id, .index = index,
-                   .previous = pending, .members = members_text(&now->members).text,
-                   .other_members = members_at(k, id, pending).text, .commit = o->after->commit);
-        cite_configuration(k, id, pending);
-        cite_configuration(k, id, index);
+        config_report_concurrent(k, o, index, pending);
     }
     if (!quorums_meet(&before->members, &now->members)) {
-        check_fail(&k->found, MESSAGE_DISJOINT_QUORUMS, .node = id, .previous = past,
-                   .index = index, .members = members_text(&now->members).text,
-                   .other_members = members_text(&before->members).text);
-        cite_configuration(k, id, past);
-        cite_configuration(k, id, index);
+        config_report_disjoint(k, o, index, past);
     }
 }
 
@@ -115,12 +95,7 @@ static void check_right_to_change(struct checks *k, const struct observation *o,
     if (record_of(k, shadow_at(log, index))->term != view->term) return;
     if (!shadow_holds(log, view->commit)) return;
     if (record_of(k, shadow_at(log, view->commit))->term == view->term) return;
-    check_fail(&k->found, MESSAGE_EARLY_CHANGE, .node = o->node, .index = index, .term = view->term,
-               .members = members_text(now).text, .other_members = members_text(before).text,
-               .commit = view->commit,
-               .commit_term = record_of(k, shadow_at(log, view->commit))->term);
-    history_cite_victory(k, o->node, view->term);
-    cite_configuration(k, o->node, index);
+    config_report_early(k, o, index);
 }
 
 /* The entries from save_from on are new. Those that hold configurations are visited from the last one
@@ -155,18 +130,11 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     uint64_t index = record_of(k, shadow_at(log, acts_at))->members_index;
     if (o->fact->type == FACT_STEP && o->step->effects->shut_down)
         return; /* That ends its leadership, too. */
-    if ((members->voters | members->outgoing) >> o->node & 1) return;
+    if (members_voting(members) >> o->node & 1) return;
     if (!shadow_holds(log, view->commit) || cluster_may_stall(o->cluster, o->node)) return;
     bool is_ready = record_of(k, shadow_at(log, view->commit))->term == view->term;
     if (members->voters != 0 && (view->commit < index || !is_ready)) return;
-    check_fail(&k->found, MESSAGE_LEADER_NOT_VOTER, .node = o->node, .term = view->term,
-               .commit = view->commit, .index = index, .members = members_text(members).text,
-               .rule = history_missing_members(k, o->node));
-    bool is_learner = node_set_has(members->learners, o->node);
-    check_variant(&k->found, is_learner ? VARIANT_OUTSIDER_LEARNER : VARIANT_OUTSIDER_REMOVED);
-    history_cite_victory(k, o->node, view->term);
-    cite_configuration(k, o->node, index);
-    cite_committed(k, index);
+    config_report_outsider(k, o, index);
 }
 
 /* A follower whose library waits for its disk before it acts on a new configuration. */
@@ -204,52 +172,14 @@ static bool may_lack_members(struct checks *k, const struct observation *o,
     return same_members(members, &r->members);
 }
 
-/* True if these are the members of a snapshot that the node has restored after it had appended its last
- * configuration. A task may adopt them some events later. */
-static bool is_of_restored(const struct checks *k, node_id id, const struct node_members *used) {
-    const struct node_shadow *n = &k->nodes[id];
-    const struct restore *restore = &n->provenance.restore;
-    uint64_t latest = record_of(k, shadow_at(&n->memory, n->memory.last))->members_index;
-    return restore->to != 0 && shadow_holds(&n->memory, restore->to) && latest > restore->to &&
-           restore->origin.step > n->provenance.appended[latest % NODE_LOG_MAX].step &&
-           same_members(used, shadow_members_at(k, id, &n->memory, restore->to));
-}
-
-static void report_members(struct checks *k, const struct observation *o,
-                           const struct node_members *used) {
-    const struct node_shadow *n = &k->nodes[o->node];
-    const struct log_shadow *log = &n->memory;
-    struct node_text actual = members_text(used), due = members_text(shadow_acting(k, o->node));
-    if (shadow_acts_on_apply(n))
-        check_fail(&k->found, MESSAGE_MEMBERS_NOT_APPLIED, .node = o->node,
-                   .index = shadow_acts_at(n), .members = actual.text, .other_members = due.text);
-    else
-        check_fail(&k->found, MESSAGE_MEMBERS_NOT_OF_LOG, .node = o->node, .first = log->base + 1,
-                   .last = log->last, .members = actual.text, .other_members = due.text,
-                   .index = record_of(k, shadow_at(log, log->last))->members_index);
-    check_variant(&k->found,
-                  is_of_restored(k, o->node, used) ? VARIANT_UNDO_SNAPSHOT : step_variant(k, o));
-    cite_configuration(k, o->node, record_of(k, shadow_at(log, shadow_acts_at(n)))->members_index);
-    bool is_step = o->fact != NULL && o->fact->type == FACT_STEP && !o->is_first_of_incarnation;
-    if (is_step && o->after->snapshot.index > o->before->commit && o->step->cause.source != 0)
-        check_cite(&k->found, k->found.step, o->node, "n%u got a snapshot at index %" PRIu64,
-                   o->node, o->after->snapshot.index);
-    else if (is_step && o->changed_from != 0 && o->changed_from <= o->before->last)
-        check_cite(&k->found, k->found.step, o->node,
-                   "n%u removed its entries from index %" PRIu64 " on", o->node, o->changed_from);
-    if (o->is_first_of_incarnation || (o->fact != NULL && o->fact->type == FACT_START))
-        history_cite_restart(k, o->node, 0);
-    else history_cite_cause(k, o);
-}
-
 void check_config_compare(struct checks *k, const struct observation *o) {
     if (k->found.undecided != NULL) return;
-    struct node_members members = observed_members(o);
+    struct node_members members = cluster_members(o->cluster, o->node);
     if (sees(k, SEES_REPORTS) && may_lack_members(k, o, &members)) return;
     if (same_members(&members, shadow_acting(k, o->node))) return;
     if (stores_members(o) && (!sees(k, SEES_DISK) || has_more_work(o))) return;
     if (stores_members(o) && same_members(&members, shadow_stored(k, o->node))) return;
-    report_members(k, o, &members);
+    config_report_members(k, o, &members);
 }
 
 /* True if the configuration in force may have changed. Votes are counted by it, so it is also compared

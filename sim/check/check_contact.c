@@ -15,7 +15,8 @@
  * show the reset. */
 #include "rules.h"
 
-#include "history_cite.h"
+#include "contact_report.h"
+#include "read_report.h"
 
 void check_contact_start(struct checks *k, const struct observation *o) {
     k->nodes[o->node].heard_leader = 0;
@@ -38,15 +39,7 @@ static void check_follower(struct checks *k, const struct observation *o) {
     node_id leader = k->nodes[o->node].heard_leader;
     if (leader == 0 || o->after->role == NODE_FOLLOWER) return;
     if (!is_recent(k, o, earliest_election_us(&o->cluster->config))) return;
-    check_fail(&k->found, MESSAGE_TIMER_NOT_RESET, .node = o->node, .term = o->before->term,
-               .leader = leader, .time_us = o->step->cause.now_us - k->nodes[o->node].contact_us);
-    check_cite(&k->found, k->nodes[o->node].contact_step, o->node,
-               "n%u received a packet from leader n%u%s, and replied to it", o->node, leader,
-               history_label(k, k->nodes[o->node].contact_step).text);
-    check_cite(&k->found, k->found.step, o->node, "a timer made n%u a %s in term %" PRIu64, o->node,
-               role_text(o->after->role), o->after->term);
-    check_cite(&k->found, 0, 0, "the shortest election timeout is %s",
-               seconds_text(o->cluster->config.election_us_min).text);
+    contact_report_timeout(k, o, leader);
 }
 
 /* A leader may also step down because it was removed, or because its disk hangs. For all it knows, the
@@ -63,14 +56,8 @@ static void check_leader(struct checks *k, const struct observation *o) {
     node_set heard = k->nodes[o->node].answered;
     if (heard != 0 && !is_recent(k, o, c->config.election_us_min)) return;
     heard |= node_bit(o->node);
-    if (!cluster_is_quorum(c, QUORUM_COMMIT, m, heard) ||
-        !cluster_is_quorum(c, QUORUM_ELECTION, m, heard))
-        return;
-    check_fail(&k->found, MESSAGE_NEEDLESS_STEP_DOWN, .node = o->node, .term = o->after->term,
-               .voters = nodes_text(heard).text);
-    history_cite_victory(k, o->node, o->after->term);
-    history_cite_members(k, o->node);
-    FOR_EACH_NODE (id, heard & ~node_bit(o->node)) history_cite_contact(k, o->node, id);
+    if (!cluster_is_working_quorum(c, m, heard)) return;
+    contact_report_step_down(k, o, heard);
 }
 
 /* ---- packets ---- */
@@ -114,14 +101,5 @@ void check_contact_serve(struct checks *k, const struct observation *o) {
     const struct leader_record *newest = leader_of(k, k->term_max);
     if (!o->fact->u.read.is_lease || view->role != NODE_LEADER || newest == NULL) return;
     if (newest->term <= view->term) return;
-    check_fail(&k->found, MESSAGE_STALE_LEASE, .node = o->node, .term = view->term,
-               .leader = newest->leader, .new_term = newest->term);
-    history_cite_victory(k, o->node, view->term);
-    history_cite_victory(k, newest->leader, newest->term);
-    for (node_id id = 1; id <= k->node_count; id++) {
-        const struct history_event *vote = history_vote(k, id, newest->term, newest->leader);
-        if (vote == NULL) continue;
-        history_cite(k, id, vote);
-        history_cite_contact(k, o->node, id);
-    }
+    read_report_stale_lease(k, o, newest);
 }

@@ -3,7 +3,7 @@
  * lets the cluster converge, and would otherwise end the run undecided, at a limit of the simulator. */
 #include "rules.h"
 
-#include "history_cite.h"
+#include "replication_report.h"
 
 enum {
     ENTRIES_PER_CAUSE = 2,   /* A joint membership change needs two. */
@@ -28,10 +28,5 @@ void check_growth_step(struct checks *k, const struct observation *o, uint64_t l
     uint64_t requests = k->request_count - g->request_count;
     if (last <= g->last + ENTRIES_IN_ADVANCE + ENTRIES_PER_CAUSE * (requests + g->timer_count))
         return;
-    check_fail(&k->found, MESSAGE_ENDLESS_ENTRIES, .node = o->node, .term = g->term,
-               .count = last - g->last, .value = requests, .events = g->timer_count);
-    history_cite_victory(k, o->node, g->term);
-    history_cite_cause(k, o);
-    check_cite(&k->found, 0, o->node, "the log of n%u has grown from index %" PRIu64 " to %" PRIu64,
-               o->node, g->last, last);
+    replication_report_endless(k, o, last);
 }

@@ -2,11 +2,9 @@
 #include "rules.h"
 
 #include "command.h"
-#include "history_cite.h"
-#include "provenance.h"
-#include "replicas.h"
+#include "machine_report.h"
 
-typedef unsigned long long ull; /* For printf. */
+#include "replicas.h"
 
 void check_machine_reset(struct checks *k, const struct cluster_config *config) {
     check_set checks = CHECK_OF_MACHINES | check_bit(CHECK_CONTRACT);
@@ -75,29 +73,11 @@ static void note_place(const struct observation *o) {
     place->is_probe = false;
 }
 
-/* A machine that has agreed with the reference so far differs from it only by its crashes and snapshots,
- * so these are the evidence. The reference executes each command when the first node does. */
-REPORTER void cite_machine(struct checks *k, const struct observation *o) {
-    const struct fact *fact = o->fact;
-    uint64_t applied = k->nodes[o->node].applied;
-    struct origin first = chain_at(&k->chain, applied)->applied;
-    bool is_known = applied != 0 && applied <= k->chain.applied;
-    if (fact->type == FACT_APPLY && is_known && first.step != k->found.step)
-        cite_origin(k, first, "was the first to apply index %llu, and agreed with the reference",
-                    (ull)applied);
-    history_cite_crash(k, o->node, 0);
-    cite_restore(k, o->node, 1, INDEX_NONE);
-    cite_machine_move(k, o->node, applied);
-    if (fact->type == FACT_SERVE)
-        cite_origin(k, origin_now(k, o), "served the read %s",
-                    operation_text(k, fact->u.read.handle).text);
-}
-
 /* The machines keep their violation, so a deferred one comes again with each later fact. */
 static void report_finding(struct checks *k, const struct observation *o, bool was_found) {
     const struct violation *violation = replicas_violation(k->replicas);
     if (violation != NULL) findings_add(&k->found, violation);
-    if (violation != NULL && !was_found) cite_machine(k, o);
+    if (violation != NULL && !was_found) machine_report_history(k, o);
     if (replicas_undecided(k->replicas) != NULL)
         k->found.undecided = replicas_undecided(k->replicas);
 }

@@ -2,66 +2,8 @@
 #include "rules.h"
 
 #include "durable.h"
+#include "match_report.h"
 #include "provenance.h"
-
-typedef unsigned long long ull; /* For printf. */
-
-/* ---- reports ---- */
-
-/* The step in which the leader raised its match index to the one that the shadow has; 0: unknown. */
-static uint64_t match_step(const struct checks *k, node_id id, node_id peer) {
-    const struct provenance *p = &k->nodes[id].provenance;
-    return node_set_has(p->matched, peer) && k->nodes[id].match[peer] != 0 ? p->matches[peer].step
-                                                                           : 0;
-}
-
-static void cite_match(struct checks *k, node_id id, node_id peer) {
-    if (match_step(k, id, peer) != 0)
-        cite_origin(k, k->nodes[id].provenance.matches[peer], "set its match index for n%u to %llu",
-                    peer, (ull)k->nodes[id].match[peer]);
-}
-
-/* The peer's acknowledgements show whether it has promised too much, or the leader has assumed it. */
-REPORTER void report_untrue_match(struct checks *k, node_id id, node_id peer) {
-    const struct acknowledgement *ack = &k->nodes[peer].provenance.acknowledged;
-    uint64_t match = k->nodes[id].match[peer], term = cluster_view(k->cluster, id)->term;
-    tree_id record = chain_record_in(&k->chain, &k->nodes[id].memory, match);
-    uint64_t set_step = match_step(k, id, peer);
-    check_fail(
-        &k->found, MESSAGE_MATCH_NOT_DURABLE, .node = id, .term = term, .peer = peer,
-        .index = match, .node_step = set_step != k->found.step ? set_step : 0,
-        .last = k->nodes[id].memory.last, .entry = record != 0 ? record_text(k, record).text : NULL,
-        .reason = record != 0 ? missing_copies_text(k, node_bit(peer), match, record).text : NULL);
-    check_variant(&k->found, missing_copy_variant(k, peer, match, record));
-    cite_created(k, record);
-    if (record != 0) cite_missing_copy(k, peer, match, record);
-    if (ack->term != 0)
-        check_cite(&k->found, ack->step, peer,
-                   "n%u sent its highest acknowledgement so far: index %llu, in term %llu", peer,
-                   (ull)ack->index, (ull)ack->term);
-    cite_match(k, id, peer);
-}
-
-REPORTER void report_lowered(struct checks *k, const struct observation *o, node_id peer,
-                             uint64_t match) {
-    check_fail(&k->found, MESSAGE_MATCH_DECREASED, .node = o->node, .peer = peer,
-               .previous = k->nodes[o->node].match[peer], .node_step = match_step(k, o->node, peer),
-               .value = match);
-    cite_match(k, o->node, peer);
-    cite_origin(k, origin_now(k, o), "lowered its match index for n%u to %llu", peer, (ull)match);
-}
-
-REPORTER void report_next(struct checks *k, const struct observation *o, node_id peer,
-                          struct node_progress p) {
-    bool is_old_match = p.match == k->nodes[o->node].match[peer];
-    check_fail(&k->found, MESSAGE_NEXT_TOO_LOW, .node = o->node, .next = p.next, .peer = peer,
-               .match = p.match, .node_step = is_old_match ? match_step(k, o->node, peer) : 0);
-    if (is_old_match) cite_match(k, o->node, peer);
-    cite_origin(k, origin_now(k, o), "has next index %llu and match index %llu for n%u",
-                (ull)p.next, (ull)p.match, peer);
-}
-
-/* ---- rules ---- */
 
 static bool is_probed_match(struct checks *k, const struct cluster *c, node_id id, node_id peer,
                             uint64_t match) {
@@ -85,7 +27,7 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
     if (match <= n->disk.last && match <= k->tree.base) return; /* All have compacted it. */
     tree_id record = chain_record_in(&k->chain, &n->disk, match);
     if (record != 0 && record == chain_record_in(&k->chain, &leader->memory, match)) return;
-    report_untrue_match(k, id, peer);
+    match_report_untrue(k, id, peer);
 }
 
 void check_match_rewritten(struct checks *k, const struct observation *o) {
@@ -108,8 +50,7 @@ void check_match_reset(struct checks *k, const struct observation *o) {
 static bool is_peer(const struct checks *k, const struct observation *o, node_id peer) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     if (!(node_members_all(shadow_members(k, o->node, log)) >> peer & 1)) return false;
-    struct node_members acting;
-    o->cluster->impl->members(observed_node(o), &acting);
+    struct node_members acting = cluster_members(o->cluster, o->node);
     return node_members_all(&acting) >> peer & 1;
 }
 
@@ -117,7 +58,7 @@ static bool is_peer(const struct checks *k, const struct observation *o, node_id
 static void check_lowered(struct checks *k, const struct observation *o, node_id peer,
                           uint64_t match) {
     k->found.reach |= REACH_PROJECTIONS;
-    if (k->nodes[peer].corrupted_in < o->after->term) report_lowered(k, o, peer, match);
+    if (k->nodes[peer].corrupted_in < o->after->term) match_report_lowered(k, o, peer, match);
 }
 
 static bool is_next_too_low(const struct checks *k, struct node_progress p) {
@@ -130,7 +71,7 @@ static void check_peer(struct checks *k, const struct observation *o, node_id pe
     struct node_progress p = impl->progress(observed_node(o), peer);
     struct node_shadow *n = &k->nodes[id];
     uint64_t previous = n->match[peer];
-    if (is_next_too_low(k, p)) report_next(k, o, peer, p);
+    if (is_next_too_low(k, p)) match_report_next(k, o, peer, p);
     if (p.match == previous) return;
     if (p.match < previous) check_lowered(k, o, peer, p.match);
     n->match[peer] = p.match;

@@ -9,7 +9,7 @@
  * pending, because the node has acknowledged none of those. */
 #include "rules.h"
 
-#include "provenance.h"
+#include "durability_report.h"
 
 /* True if the path to `id` has all committed entries, and they were committed by `term`. An entry that
  * is applied but not in the chain shows that the view of some leader is behind its commit index. */
@@ -20,17 +20,6 @@ static bool has_all_committed(const struct checks *k, tree_id id, uint64_t term)
            tree_ancestor(&k->tree, id, chain->last) == last->record;
 }
 
-REPORTER void report_deletion(struct checks *k, const struct observation *o, uint64_t index) {
-    const struct chain_entry *e = chain_at(&k->chain, index);
-    check_fail(&k->found, MESSAGE_COMMITTED_DROPPED, .node = o->node, .index = index,
-               .entry = record_text(k, e->record).text, .commit_term = e->term,
-               .other = e->committed.node, .other_step = e->committed.step,
-               .last = k->nodes[o->node].memory.last);
-    check_variant(&k->found, step_variant(k, o));
-    cite_committed(k, index);
-    cite_copy(k, o->node, index, e->record);
-}
-
 void check_retention_step(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     const struct log_shadow *log = &n->memory;
@@ -39,7 +28,7 @@ void check_retention_step(struct checks *k, const struct observation *o) {
         uint64_t index = k->chain.last;
         if (n->synced_index >= index && !chain_is_held(&k->chain, log, index) &&
             has_all_committed(k, n->synced_record, o->before->term))
-            report_deletion(k, o, index);
+            durability_report_deletion(k, o, index);
         n->synced_index = 0;
     }
     if (o->cluster->disks[o->node].pending > 0) return;

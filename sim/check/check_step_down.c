@@ -6,7 +6,7 @@
  * allows three of the longest. */
 #include "rules.h"
 
-#include "history_cite.h"
+#include "contact_report.h"
 #include "node_options.h"
 
 enum { TIMEOUTS_MAX = 3 };
@@ -48,11 +48,5 @@ void check_step_down(struct checks *k, const struct observation *o) {
         cluster_is_quorum(c, QUORUM_ELECTION, &contact->members, heard) ||
         !node_options(c, o->node).check_quorum)
         return;
-    struct minority m = shadow_minority(&contact->members, heard);
-    check_fail(&k->found, MESSAGE_LEADS_WITHOUT_QUORUM, .node = o->node, .term = o->after->term,
-               .count = m.count, .size = m.size, .group = m.kind, .time_us = limit_us(&c->config));
-    history_cite_victory(k, o->node, o->after->term);
-    history_cite_members(k, o->node);
-    FOR_EACH_NODE (id, node_members_all(&contact->members) & ~node_bit(o->node))
-        history_cite_contact(k, o->node, id);
+    contact_report_no_quorum(k, o, heard, limit_us(&c->config));
 }

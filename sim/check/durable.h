@@ -7,7 +7,6 @@
 #ifndef DURABLE_H
 #define DURABLE_H
 
-#include "node_text.h"
 #include "shadow.h"
 
 enum proof { PROOF_ANY, PROOF_PROBE };
@@ -26,34 +25,15 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
                        uint64_t term, enum proof proof);
 /* The view with which a node that reports would restart, until the next probe; NULL: unknown. */
 const struct node_view *durable_view(const struct cluster *c, node_id id);
+/* The log by which the node would vote; NULL: it does not vote, or its log is unknown. The disk of a
+ * node that reports is unknown, but it votes by the log of a current view. */
+static inline const struct log_shadow *durable_log_of_voter(const struct checks *k, node_id id) {
+    const struct node_shadow *n = &k->nodes[id];
+    if (n->is_recovering) return NULL;
+    if (sees(k, SEES_DISK)) return &n->disk;
+    return n->is_current ? &n->memory : NULL;
+}
 /* The durable term, for a message. */
 uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id);
-
-/* ---- why something is not durable ----
- *
- * A second probe, on all that the node has written, distinguishes a missing sync from the other causes.
- * Whether the data is missing from the files or is dropped by the node's start cannot be seen, unless the
- * node has written nothing at all. */
-
-enum durable_gap {
-    GAP_UNKNOWN,
-    GAP_ABSENT,       /* The node is not known to have had it, even in memory. */
-    GAP_UNWRITTEN,    /* It has written nothing that could hold it. */
-    GAP_UNSYNCED,     /* It would keep it if all its writes survived. */
-    GAP_NOT_RESTORED, /* It would lose it even then. */
-    GAP_FORGOTTEN     /* It had it before a crash. */
-};
-
-/* Each of these may start a probe. REQUIRES: the data is not durable. */
-enum durable_gap durable_term_gap(struct checks *k, node_id id, uint64_t term);
-enum durable_gap durable_vote_gap(struct checks *k, node_id id, uint64_t term, node_id candidate);
-enum durable_gap durable_entry_gap(struct checks *k, node_id id, uint64_t index, uint64_t term);
-
-/* What follows the node's name in a message: "has written WHAT, but not synced it". */
-struct node_text durable_gap_text(enum durable_gap gap, const char *what);
-
-/* Each adds one item of evidence: what the node would restart with, and what a power loss would lose. */
-void durable_cite_vote(struct checks *k, node_id id, enum durable_gap gap);
-void durable_cite_entry(struct checks *k, node_id id, uint64_t index, uint64_t term);
 
 #endif

@@ -35,6 +35,9 @@ struct findings {
     struct violation_fields arguments;
 };
 
+/* Marks a function that only reports a violation. Its texts must not enlarge the stack frame of its rule. */
+#define REPORTER __attribute__((cold, noinline))
+
 /* Records a violation, unless its check is disabled, or a violation of the same check or of an
  * earlier one in the table is already recorded. */
 __attribute__((cold)) void findings_add(struct findings *f, const struct violation *violation);

@@ -38,12 +38,6 @@ static inline const void *observed_node(const struct observation *o) {
 static inline struct node_entry observed_entry(const struct observation *o, uint64_t index) {
     return o->cluster->impl->entry(observed_node(o), index);
 }
-/* The configuration that the node says is in force. */
-static inline struct node_members observed_members(const struct observation *o) {
-    struct node_members members;
-    o->cluster->impl->members(observed_node(o), &members);
-    return members;
-}
 /* True if the node is a follower, and has replied to a packet of the leader of its term. */
 static inline bool observed_reply_to_leader(const struct observation *o) {
     const struct cause *cause = &o->step->cause;

@@ -34,18 +34,6 @@ void history_record_vote(struct checks *k, const struct observation *o);
 /* FACT_PREVOTE */
 void history_record_prevote(struct checks *k, const struct observation *o);
 
-/* ---- check_log.c: leader-append-only and log-matching (5.3), snapshots, shadow ---- */
-
-/* A step that is not quiet: carries its declared changes over to the shadow of the log in memory. */
-void check_log_declared(struct checks *k, const struct observation *o);
-/* The same for a node that reports its log. o->changed_from is a hint, which this corrects. */
-void check_log_reported(struct checks *k, struct observation *o);
-/* The shadow of the log in memory becomes a copy of the durable one. */
-void check_log_start(struct checks *k, const struct observation *o);
-/* FACT_FILL */
-void check_log_fill(struct checks *k, const struct observation *o);
-void check_log_compare(struct checks *k, const struct observation *o);
-
 /* ---- check_retention.c: log-retention (5.3) ---- */
 
 void check_retention_step(struct checks *k, const struct observation *o);

@@ -60,7 +60,7 @@ static inline bool shadow_is_quorum(const struct checks *k, const struct observa
 
 /* True if the set would have a majority of each half of the configuration if its non-voters counted. */
 static inline bool shadow_is_majority_with_others(const struct node_members *m, node_set set) {
-    uint32_t others = node_set_count(set & ~(m->voters | m->outgoing));
+    uint32_t others = node_set_count(set & ~members_voting(m));
     return 2 * (node_set_count(set & m->voters) + others) > node_set_count(m->voters) &&
            (m->outgoing == 0 ||
             2 * (node_set_count(set & m->outgoing) + others) > node_set_count(m->outgoing));

@@ -58,3 +58,9 @@ uint64_t chain_committed_before(const struct chain *chain, uint64_t base, uint64
     while (index > base && chain_at(chain, index)->term >= term) index--;
     return index;
 }
+
+uint64_t chain_find_execution(const struct chain *chain, uint64_t command, uint64_t end) {
+    for (uint64_t i = end - 1; i > 0 && end - i < TREE_INDEXES_MAX / 2; i--)
+        if (chain_at(chain, i)->command == command) return i;
+    return 0;
+}

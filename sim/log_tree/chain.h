@@ -64,6 +64,8 @@ void chain_apply(struct chain *chain, const struct node_entry *entry, enum node_
                  struct origin origin);
 /* A node executes nothing up to `index`, if that is above `applied`. */
 void chain_skip(struct chain *chain, uint64_t index, struct origin origin);
+/* Returns the last index below `end` at which the command was executed, or 0 if none is known. */
+uint64_t chain_find_execution(const struct chain *chain, uint64_t command, uint64_t end);
 /* The highest index, down to `base`, that was committed in a term below `term`. */
 uint64_t chain_committed_before(const struct chain *chain, uint64_t base, uint64_t term);
 

@@ -9,6 +9,13 @@ folder=$1
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
+# flatten - copies the sources into one directory, because the layers of a module span its subdirectories.
+flatten() {
+    rm -rf "$work/copy"
+    mkdir "$work/copy"
+    find "$folder" -name tests -prune -o '(' -name layers -o -name '*.[ch]' ')' -exec cp -t "$work/copy" {} +
+}
+
 # Prints the faults of the files in the folder $1, one a line. A single awk reads all files, headers
 # first: the test starts few processes.
 judge() {
@@ -59,14 +66,13 @@ judge() {
         }' layers *.h *.c)
 }
 
-found=$(judge "$folder")
+flatten
+found=$(judge "$work/copy")
 [ -z "$found" ] || { echo "FAILED:"; echo "$found"; exit 1; }
 
 # The test can fail: each of these edits of a copy is found.
 breaks() { # FILE LINE EXPECTED
-    rm -rf "$work/copy"
-    mkdir "$work/copy"
-    cp "$folder"/layers "$folder"/*.[ch] "$work/copy"
+    flatten
     echo "$2" >>"$work/copy/$1"
     judge "$work/copy" | grep -q "$3" || { echo "FAILED: not found: $3"; exit 1; }
 }
@@ -79,7 +85,7 @@ breaks "$left.h" 'void nowhere(void);' "$left.h: declares nowhere"
 breaks "$left.c" 'extern void elsewhere(void);' "$left.c: declares a function"
 caller=$(sed -n 's/^[a-z_]*: \([a-z_]*\) .*/\1/p' "$folder/layers") callee=$(sed -n 's/^[a-z_]*: .* //p' "$folder/layers")
 if [ -n "$caller" ]; then
-    name=$(sed -n 's/^void \([a-z_]*\)(.*/\1/p' "$folder/$callee.c" | head -1)
+    name=$(sed -n 's/^void \([a-z_]*\)(.*/\1/p' "$work/copy/$callee.c" | head -1)
     breaks "$caller.c" "    $name(k, o);" "$caller.c: calls $name"
 fi
 breaks a_new_file.c '' 'a_new_file.c: in no layer'

@@ -73,7 +73,7 @@ finds crowded /os
 # Prints each line in the tree $1 that reads a coverage counter where clusters decide or are judged. Only
 # cluster_cover() in cluster.h touches a counter there; a reset clears them all.
 counter_reads() {
-    (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] driver/*/*.[ch] faults/*.[ch] liveness/*.[ch] engine/*.[ch] check/*.[ch] |
+    (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] driver/*/*.[ch] faults/*.[ch] liveness/*.[ch] engine/*.[ch] check/*.[ch] check/declared/*.[ch] check/evidence/*.[ch] |
         grep -vE '^world/cluster\.h:[0-9]+: *c->counts\[event\]\+\+;$|: *memset\(c->counts, 0, ') || true
 }
 
@@ -84,7 +84,7 @@ counter_reads "$work/sim" | grep -q '^liveness/goal.c:[0-9]*:static bool is_late
     { echo "FAILED: a counter that is read is not found"; exit 1; }
 
 # A rule asks for the facts that it needs, so that the list of the checks that are off stays true.
-none "rules that compare levels" "$(cd "$sim/check" && grep -nE 'LEVEL_[A-Z]|cluster_is_reported' ./*.[ch] | grep -v '^./observables\.c:')"
+none "rules that compare levels" "$(cd "$sim/check" && grep -nE 'LEVEL_[A-Z]|cluster_is_reported' ./*.[ch] declared/* evidence/* | grep -v '^./observables\.c:')"
 
 # Each name of a file is unique, so that it is found by its name.
 twice=$(find "$sim" "$sim/../raft" -name '*.[ch]' ! -path '*/tests/*' | sed 's,.*/,,' | sort | uniq -d)

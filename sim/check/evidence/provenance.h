@@ -10,9 +10,6 @@
 #include "leaders.h"
 #include "node_text.h"
 
-/* A function that only reports a violation. Its texts must not enlarge the stack frame of its check. */
-#define REPORTER __attribute__((cold, noinline)) static
-
 /* ---- records ---- */
 
 static inline uint32_t origin_number(uint64_t value) {

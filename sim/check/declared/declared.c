@@ -2,6 +2,7 @@
  * the truth is verified at its start, and by a comparison from time to time. */
 #include "declared.h"
 
+#include "declared_log.h"
 #include "rules.h"
 
 void declared_start(struct checks *k, const struct observation *o) {
@@ -9,7 +10,7 @@ void declared_start(struct checks *k, const struct observation *o) {
     n->is_alive = n->is_current = true;
     n->acts_at = o->supports & NODE_APPLIES_MEMBERS ? o->after->snapshot.index : INDEX_NONE;
     n->applied = o->cluster->processes[o->node].applied;
-    check_log_start(k, o);
+    declared_log_start(k, o);
     check_config_compare(k, o);
 }
 
@@ -27,14 +28,14 @@ void declared_step(struct checks *k, struct observation *o) {
     o->changed_from = e->save_from;
     observation_compare_views(o);
     if (e->save_snapshot) o->is_quiet = false;
-    if (!o->is_quiet) check_log_declared(k, o);
+    if (!o->is_quiet) declared_log_step(k, o);
     /* A step that commits an entry which it has appended has decided after the append. */
     o->acted_at = o->after->commit <= o->before->last ? o->before->last : INDEX_NONE;
     if (o->supports & NODE_APPLIES_MEMBERS) follow_applied(&k->nodes[o->node], o);
 }
 
 void declared_compare(struct checks *k, const struct observation *o) {
-    check_log_compare(k, o);
+    declared_log_compare(k, o);
     check_disk_compare(k, o);
     check_config_compare(k, o);
 }

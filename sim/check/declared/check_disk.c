@@ -217,8 +217,8 @@ static tree_id add_difference(const struct checks *k, const struct observation *
     return written;
 }
 
-REPORTER void report_difference(struct checks *k, const struct observation *o,
-                                enum message_id message) {
+REPORTER static void report_difference(struct checks *k, const struct observation *o,
+                                       enum message_id message) {
     const struct disk *d = &o->cluster->disks[o->node];
     char reason[VIOLATION_TEXT_SIZE];
     struct text t = text_begin(reason, sizeof reason);

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "command.h"
-#include "durable.h"
+#include "durable_gap.h"
 #include "history_cite.h"
 #include "text.h"
 
