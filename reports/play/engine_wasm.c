@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node_dialect.h"
 #include "play.h"
 #include "programs.h"
 #include "shared_object.h"
@@ -37,6 +38,13 @@ EXPORT(void, engine_lines, void) { play_lines(&play); }
 EXPORT(void, engine_enabled, void) { play_enabled(&play); }
 EXPORT(void, engine_state, void) { play_state(&play); }
 EXPORT(void, engine_text, void) { play_text(&play); }
+
+/* A page runs no node of host.h. */
+const struct node_impl *node_with_dialects(const struct host_impl *core, const char *name,
+                                           struct node_problem *problem) {
+    (void)core, (void)name, (void)problem;
+    return NULL;
+}
 
 /* A page has no shared libraries. */
 bool shared_is_meant(const char *name) {

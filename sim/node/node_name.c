@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "machines.h"
 #include "text.h"
 
 /* ---- parsing ---- */
@@ -23,6 +24,19 @@ static const char *read_quoted(const char *at, struct text *out) {
 
 enum part { PART_NODE, PART_MACHINE, PART_MODEL };
 
+/* Any plain word other than a built-in state machine counts, so that a misspelled dialect gets the list
+ * of dialects. */
+static bool starts_with_dialect(const char *text) {
+    size_t length = strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-");
+    if (length > 0 && strncmp(text + length - 1, "->", 2) == 0) length--;
+    else if (text[length] != 0 && text[length] != '+') return false;
+    for (size_t i = 0; i < MACHINE_COUNT; i++)
+        if (strlen(machine_table[i].name) == length &&
+            strncmp(text, machine_table[i].name, length) == 0)
+            return false;
+    return length > 0;
+}
+
 /* A '+' ends a part only after a built-in name or ".so", because paths such as "./c++/libraft.so"
  * contain one. */
 static bool ends_part(const char *begin, const char *at, enum part kind) {
@@ -30,6 +44,8 @@ static bool ends_part(const char *begin, const char *at, enum part kind) {
     if (kind == PART_MODEL) return false;
     if (kind == PART_NODE && strncmp(at, "->", 2) == 0) return true;
     if (*at != '+' || length == 0) return false;
+    bool is_hosted = kind == PART_NODE && strncmp(begin, HOSTED_PREFIX, strlen(HOSTED_PREFIX)) == 0;
+    if (is_hosted && starts_with_dialect(at + 1)) return false;
     return memchr(begin, '/', length) == NULL || (length > 3 && strncmp(at - 3, ".so", 3) == 0);
 }
 

@@ -2,12 +2,15 @@
  *
  *     NODE[->UPGRADE][+MACHINE[+MODEL]]    raft+kv    ./old.so->./new.so    raft+"./my store.so"
  *
+ * A NODE that starts with "hosted:" includes its dialects, as in hosted:raft+tasks+forwards+kv.
  * A name is one word of a scenario. Paths are quoted if they would not be read back otherwise, and
  * within quotes \xNN stands for a byte. */
 #ifndef NODE_NAME_H
 #define NODE_NAME_H
 
 #include "shared_object.h"
+
+#define HOSTED_PREFIX "hosted:"
 
 enum { NODE_NAME_SIZE = 3 * SHARED_PATH_SIZE };
 

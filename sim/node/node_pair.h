@@ -8,7 +8,7 @@
 #include "raftsim/node.h"
 
 struct node_problem {
-    char text[400]; /* Does not name the node. */
+    char text[1600]; /* Does not name the node. It has room for the names of all dialects. */
 };
 /* The same node with that state machine and model, and with no others. `model` may be "". NULL:
  * `problem` has the reason. */

@@ -8,6 +8,7 @@
 #include "build_id.h"
 #include "hash.h"
 #include "library.h"
+#include "node_dialect.h"
 #include "node_hosted.h"
 #include "node_mixed.h"
 #include "programs.h"
@@ -21,15 +22,18 @@ const struct node_impl *mutant_hosted(const struct mutant *mutant) {
     if (impls[row].name != NULL) return &impls[row];
     const char *problem = node_hosted_make(mutant->host, &impls[row]);
     assert(problem == NULL);
-    snprintf(names[row], sizeof names[row], "hosted:%s", mutant->id);
+    snprintf(names[row], sizeof names[row], HOSTED_PREFIX "%s", mutant->id);
     impls[row].name = names[row];
     return &impls[row];
 }
 
+/* Dialects may follow the id. */
 static bool is_hosted_name(const char *name, const struct mutant *mutant) {
-    static const char prefix[] = "hosted:";
-    return mutant->host != NULL && strncmp(name, prefix, strlen(prefix)) == 0 &&
-           strcmp(name + strlen(prefix), mutant->id) == 0;
+    if (mutant->host == NULL || strncmp(name, HOSTED_PREFIX, strlen(HOSTED_PREFIX)) != 0)
+        return false;
+    const char *id = name + strlen(HOSTED_PREFIX);
+    return strcspn(id, "+") == strlen(mutant->id) &&
+           strncmp(id, mutant->id, strlen(mutant->id)) == 0;
 }
 
 const struct mutant *mutant_find(const char *name) {
@@ -38,28 +42,38 @@ const struct mutant *mutant_find(const char *name) {
     return NULL;
 }
 
-const struct node_impl *node_find(const char *name) {
+/* Leaves `problem` as it is if there is no such node. */
+static const struct node_impl *find_built_in(const char *name, struct node_problem *problem) {
     if (strcmp(name, node_raft.name) == 0) return &node_raft;
     if (strcmp(name, node_naive.name) == 0) return &node_naive;
-    for (const struct mutant *m = mutant_table; m <= mutant_table + mutant_count; m++)
-        if (is_hosted_name(name, m)) return mutant_hosted(m);
+    for (const struct mutant *m = mutant_table; m <= mutant_table + mutant_count; m++) {
+        if (!is_hosted_name(name, m)) continue;
+        if (strchr(name, '+') == NULL) return mutant_hosted(m);
+        return node_with_dialects(m->host, name, problem);
+    }
     const struct mutant *mutant = mutant_find(name);
     return mutant != NULL ? mutant->impl : NULL;
 }
 
+const struct node_impl *node_find(const char *name) {
+    struct node_problem problem;
+    return find_built_in(name, &problem);
+}
+
 static const struct node_impl *open_single(const char *name, bool is_on_command_line,
                                            struct node_problem *problem) {
-    struct shared_error error;
-    bool is_library = shared_is_meant(name);
-    if (is_library && program_is_meant(name))
-        return program_open(name, is_on_command_line, problem);
-    const struct node_impl *impl = is_library ? library_open(name, &error) : node_find(name);
-    if (impl == NULL)
-        snprintf(problem->text, sizeof problem->text, "%s%s",
-                 is_library ? error.text
-                            : "expected one of 'raftsim list nodes', or the path of a shared "
-                              "library or program",
+    if (!shared_is_meant(name)) {
+        snprintf(problem->text, sizeof problem->text,
+                 "expected one of 'raftsim list nodes', or the path of a shared library or "
+                 "program%s",
                  shared_name_advice(name));
+        return find_built_in(name, problem);
+    }
+    if (program_is_meant(name)) return program_open(name, is_on_command_line, problem);
+    struct shared_error error;
+    const struct node_impl *impl = library_open(name, &error);
+    if (impl == NULL)
+        snprintf(problem->text, sizeof problem->text, "%s%s", error.text, shared_name_advice(name));
     return impl;
 }
 

@@ -25,10 +25,11 @@ extern const struct node_impl node_naive; /* node_naive.c */
 
 /* Returns the row of mutant_table as a node of host.h, or NULL if its bug needs node.h. */
 const struct node_impl *mutant_hosted(const struct mutant *mutant);
-/* Returns the mutant that is called "mutant:ID" or "hosted:ID", or NULL. */
+/* Returns the mutant that is called "mutant:ID" or "hosted:ID", in any dialects, or NULL. */
 const struct mutant *mutant_find(const char *name);
 
-/* "raft", "naive", "mutant:ID", "hosted:raft" or "hosted:ID"; NULL: none of these. */
+/* "raft", "naive", "mutant:ID", "hosted:raft" or "hosted:ID", of which the last two may be followed by
+ * "+DIALECT"s; NULL: none of these. */
 const struct node_impl *node_find(const char *name);
 
 /* Opens one of these, the shared library at that path (see shared_is_meant), or a combination as

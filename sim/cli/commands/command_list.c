@@ -8,6 +8,7 @@
 #include "completion.h"
 #include "grammar.h"
 #include "manual.h"
+#include "node_dialect.h"
 #include "nodes.h"
 #include "observables.h"
 #include "path.h"
@@ -85,6 +86,8 @@ static void list_mutants(void) {
         printf("%-11s %s - %s\n", mutant_table[i].impl->name, mutant_table[i].checks,
                mutant_table[i].title);
 }
+
+static void list_dialects(void) { dialects_print(stdout); }
 
 static void list_profiles(void) {
     for (int i = 0; i < PROFILE_COUNT; i++)
@@ -217,11 +220,12 @@ static const struct topic topics[] = {
 };
 enum { TOPIC_COUNT = sizeof topics / sizeof topics[0] };
 
-/* The help omits these: the keys of the JSON summary, and the files that sim/manual/meson.build generates. */
+/* The help omits these: the keys of the JSON summary, the files that sim/manual/meson.build generates,
+ * and the dialects, which test raftsim itself. */
 static const struct topic unlisted[] = {
     {"sometimes", list_coverage_keys}, {"manual", list_manual},
     {"completions-bash", list_bash},   {"completions-zsh", list_zsh},
-    {"completions-fish", list_fish},
+    {"completions-fish", list_fish},   {"dialects", list_dialects},
 };
 enum { UNLISTED_COUNT = sizeof unlisted / sizeof unlisted[0] };
 

@@ -1,0 +1,74 @@
+/* clients.c - dialects that apply commands and reply to clients in other ways. */
+#include "hooks.h"
+
+static bool changes_machine(const struct item *item) {
+    return item->type == CALL_APPLY || item->type == CALL_RESTORE;
+}
+
+/* Both see the state machine, which must therefore have caught up. */
+static void catch_up_for(struct layer *l, const struct item *item) {
+    if (item->type == CALL_SNAPSHOT || is_served_read(item)) layer_release(l, UINT64_MAX);
+}
+
+/* ---- applying ---- */
+
+static bool delay_apply(struct layer *l, struct item *item) {
+    catch_up_for(l, item);
+    bool is_result = item->type == CALL_REPLY && !item->is_read && item->outcome != HOST_REFUSED;
+    return (changes_machine(item) || is_result) && layer_delay(l, item, layer_short_us(l));
+}
+const struct hooks late_apply = {.take = delay_apply};
+
+static bool reply_before_apply(struct layer *l, struct item *item) {
+    catch_up_for(l, item);
+    return changes_machine(item) && layer_delay(l, item, layer_short_us(l));
+}
+const struct hooks replies_at_commit = {.take = reply_before_apply};
+
+static bool drop_unexecuted(struct layer *l, struct item *item) {
+    (void)l;
+    return item->type == CALL_APPLY && item->value != HOST_EXECUTED;
+}
+const struct hooks drops_retries = {.take = drop_unexecuted};
+
+/* ---- replying ---- */
+
+static bool delay_reply(struct layer *l, struct item *item) {
+    return item->type == CALL_REPLY && item->outcome != HOST_BY_LEASE &&
+           layer_delay(l, item, layer_short_us(l));
+}
+const struct hooks late_replies = {.take = delay_reply};
+
+static bool delay_lease_reply(struct layer *l, struct item *item) {
+    return item->type == CALL_REPLY && item->outcome == HOST_BY_LEASE &&
+           layer_delay(l, item, layer_short_us(l));
+}
+const struct hooks late_lease_replies = {.take = delay_lease_reply};
+
+static bool reply_as_follower(struct layer *l, struct item *item) {
+    if (item->type != CALL_APPLY || item->value != HOST_EXECUTED) return false;
+    if (l->wrapper->core == NULL || raft_of(l)->role == RAFT_LEADER) return false;
+    layer_pass(l, item);
+    layer_pass(l, &(struct item){CALL_REPLY, .id = raftsim_command_header(item->bytes).id});
+    return true;
+}
+const struct hooks replies_everywhere = {.take = reply_as_follower};
+
+/* `flag` is set while the node handles a proposal. */
+static bool hide_refusal(struct layer *l, struct item *item) {
+    if (item->type < CALL_SEND) l->flag = item->type == EVENT_PROPOSE;
+    if (item->type != CALL_REPLY || item->outcome != HOST_REFUSED) return false;
+    if (!l->flag || item->is_read || !layer_one_in(l, 2)) return false;
+    item->outcome = HOST_UNKNOWN;
+    item->value = 0;
+    return false;
+}
+const struct hooks unknown_outcomes = {.take = hide_refusal};
+
+static bool refuse_read(struct layer *l, struct item *item) {
+    if (item->type != EVENT_READ || raft_of(l)->role == RAFT_LEADER) return false;
+    layer_pass(l, &(struct item){CALL_REPLY, .id = item->id, .value = raft_of(l)->leader,
+                                 .outcome = HOST_REFUSED, .is_read = true});
+    return true;
+}
+const struct hooks leader_reads = {.take = refuse_read};

@@ -1,0 +1,38 @@
+/* hooks.h - the hooks of the table, by their files. */
+#ifndef HOOKS_H
+#define HOOKS_H
+
+#include "dialect.h"
+
+/* clients.c */
+extern const struct hooks late_apply, replies_at_commit, drops_retries, late_replies,
+    late_lease_replies, replies_everywhere, unknown_outcomes, leader_reads;
+
+/* elections.c */
+extern const struct hooks quiet_start, eager_start, sole_voter_start, vote_for_winner,
+    leader_as_vote, asks_few, late_vote_requests, early_vote_requests, early_sole_leader,
+    flexible_quorums, no_leases, joint_only, exits_when_removed;
+
+/* network.c */
+extern const struct hooks forwards, forwards_reads, relays, duplicates, replicates_at_heartbeats,
+    no_promises, no_labels;
+
+/* reports.c */
+extern const struct hooks old_leader_hint, vote_as_hint, no_leader_hint, clears_own_vote,
+    no_pre_candidate, late_commit, knows_first_members, late_matches, stale_matches;
+
+/* restarts.c */
+extern const struct hooks bootstrap_entry, durable_commit, two_writes, resumes_term;
+
+/* snapshots.c */
+extern const struct hooks compacts_at_once, restores_again, no_snapshots;
+
+/* storage.c */
+extern const struct hooks sync_first, sync_before_read_reply, blocking_syncs, syncs_last,
+    never_syncs, no_storage, durable_appends, exits_on_file_error;
+
+/* timing.c */
+extern const struct hooks tasks, deferred_status, late_packets, batches_packets, late_sends,
+    batches_proposals, polls, ticks, fixed_timeouts;
+
+#endif

@@ -1,0 +1,150 @@
+/* restarts.c - dialects that start with more than the core stores. */
+#include "hooks.h"
+
+/* ---- appends that no leader has sent ---- */
+
+/* No leader counts its rounds this far. The reply repeats the tag. */
+static const uint64_t INJECTED_TAG = (uint64_t)1 << 62;
+
+/* The core takes the entries and the commit index, and then forgets the sender. */
+static void inject_append(struct layer *l, struct raft_message m) {
+    struct raft *r = raft_of(l);
+    bool has_live_leader = r->has_live_leader;
+    uint64_t loyal_until_us = r->loyal_until_us;
+    m.type = RAFT_APPEND;
+    m.source = any_peer(r);
+    m.tag = INJECTED_TAG;
+    layer_inject(l, m);
+    r->leader = 0;
+    r->has_live_leader = has_live_leader;
+    r->loyal_until_us = loyal_until_us;
+}
+
+static bool drop_reply_to_injection(struct layer *l, struct item *item) {
+    (void)l;
+    const struct raft_message *m = message_of(item, CALL_SEND, RAFT_APPEND_REPLY);
+    return m != NULL && m->tag == INJECTED_TAG;
+}
+
+/* Each first voter begins with this entry, also after a crash that has taken it. */
+static void append_first_members(struct layer *l, const struct item *event) {
+    const struct raft *r = raft_of(l);
+    if (event->type != EVENT_START || r->term != 0 || r->members.voters == 0) return;
+    struct raft_entry entry = {.term = 1, .type = RAFT_MEMBERS, .members = r->members};
+    inject_append(
+        l, (struct raft_message){.entry_count = 1, .term = 1, .commit = 1, .entries = {entry}});
+}
+const struct hooks bootstrap_entry = {.take = drop_reply_to_injection,
+                                      .after = append_first_members};
+
+/* ---- the commit index ---- */
+
+struct commit_note {
+    uint64_t index, term;
+};
+
+/* The entry may not have been durable when it was committed, so the log may have another one there. */
+static void load_commit(struct layer *l) {
+    const struct raft *r = raft_of(l);
+    struct commit_note note;
+    if (!layer_load_note(l, "commit", &note, sizeof note) || r->recovering != 0) return;
+    if (note.index <= r->commit || note.index > r->last || term_at(r, note.index) != note.term)
+        return;
+    inject_append(l, (struct raft_message){.term = r->term,
+                                           .index = note.index,
+                                           .index_term = note.term,
+                                           .commit = note.index});
+}
+
+/* Any note that was ever written is true, and a torn one is ignored, so it is overwritten in place. The
+ * occasional sync bounds the unsynced writes. */
+static void keep_commit(struct layer *l, const struct item *event) {
+    enum { WRITES_PER_SYNC = 8 };
+    const struct raft *r = raft_of(l);
+    if (event->type == EVENT_START) load_commit(l);
+    if (event->type != EVENT_START && r->commit > l->index) {
+        const struct commit_note note = {r->commit, term_at(r, r->commit)};
+        int result =
+            record_log_write(&l->note, l->note.file, 0, &(struct record){&note, sizeof note}, 1);
+        if (result == 0 && ++l->count % WRITES_PER_SYNC == 0) result = record_log_sync(&l->note);
+        raftsim_check(&l->wrapper->sim, result, "write the commit index");
+    }
+    l->index = r->commit;
+}
+const struct hooks durable_commit = {.take = drop_reply_to_injection, .after = keep_commit};
+
+/* ---- the term ----
+ *
+ * A corrupt note could lose a term or bring back an old one, so these two dialects behave like the core
+ * in runs with file corruption. */
+
+/* The record that follows has the vote, and the term once more. */
+static bool store_term_first(struct layer *l, struct item *item) {
+    if (item->type != CALL_WRITE || !l->flag || raft_of(l)->term <= l->term) return false;
+    l->term = raft_of(l)->term;
+    layer_store_note(l, &l->term, sizeof l->term);
+    return false;
+}
+
+/* The vote stays, although it is of an earlier term. */
+static void load_term(struct layer *l, const struct item *event) {
+    if (event->type != EVENT_START || config_of(l)->file_corruption) return;
+    l->flag = true;
+    layer_load_note(l, "term", &l->term, sizeof l->term);
+    if (l->term > raft_of(l)->term) raft_of(l)->term = l->wrapper->core->saved.term = l->term;
+}
+const struct hooks two_writes = {.take = store_term_first, .after = load_term};
+
+struct office_note {
+    uint64_t term, resumptions;
+};
+
+/* A reply to an earlier incarnation must not answer a round of this one, and that incarnation may have
+ * begun a transfer, which ends the leases of the term. */
+static void resume(struct layer *l) {
+    enum { ROUND_BITS = 32 };
+    struct raft *r = raft_of(l);
+    struct office_note note;
+    if (!layer_load_note(l, "office", &note, sizeof note) || config_of(l)->is_probe) return;
+    if (note.term != r->term || r->role != RAFT_FOLLOWER) return;
+    if (!(r->members.voters & bit_of(r->config.self))) return;
+    if (r->last - r->snapshot.index >= RAFT_LOG_MAX / 2) return;
+    note.resumptions++;
+    layer_store_note(l, &note, sizeof note);
+    l->term = r->term;
+    l->index = r->last;
+    layer_take_office(l);
+    r->round = note.resumptions << ROUND_BITS;
+    r->answered = bit_of(r->config.self);
+    r->is_lease_lost = true;
+}
+
+static void keep_office(struct layer *l, const struct item *event) {
+    const struct raft *r = raft_of(l);
+    if (config_of(l)->file_corruption) return;
+    if (event->type == EVENT_START) resume(l);
+    if (r->role != RAFT_LEADER || r->term == l->term || r->vote_write > r->durable) return;
+    l->term = r->term;
+    l->index = 0;
+    layer_store_note(l, &(struct office_note){r->term, 0}, sizeof(struct office_note));
+}
+
+/* The earlier incarnation may have committed all entries up to `index`. The core takes any committed
+ * entry of its term as proof that it knows the commit index, which reads and changes need. */
+static bool refuse_until_caught_up(struct layer *l, struct item *item) {
+    bool needs_commit = item->type == EVENT_READ || item->type == EVENT_CHANGE;
+    const struct raft_message *m = message_of(item, EVENT_PACKET, RAFT_READ_REQUEST);
+    if (!needs_commit && m == NULL) return false;
+    const struct raft *r = raft_of(l);
+    if (r->role != RAFT_LEADER || r->term != l->term || r->commit >= l->index) return false;
+    if (m != NULL)
+        layer_send(l,
+                   (struct raft_message){RAFT_READ_REPLY, .target = m->source, .term = r->term,
+                                         .tag = m->tag},
+                   NULL, 0);
+    else
+        layer_pass(l, &(struct item){CALL_REPLY, .id = item->id, .outcome = HOST_REFUSED,
+                                     .is_read = item->type == EVENT_READ});
+    return true;
+}
+const struct hooks resumes_term = {.take = refuse_until_caught_up, .after = keep_office};

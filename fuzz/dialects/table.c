@@ -1,0 +1,223 @@
+/* table.c - all dialects, from the innermost layer to the outermost.
+ *
+ * Layers that complete syncs come first, so that each event of an outer layer is complete when it
+ * returns. Those that read the core's state with each call come before those that delay calls, and
+ * those that send packets of their own come before those that delay packets. */
+#include <assert.h>
+
+#include "hooks.h"
+
+enum { FILE_FAULTS = HOST_FILE_ERRORS | HOST_FILE_CORRUPTION | HOST_RECOVERY | HOST_HUNG_DISKS };
+
+const struct dialect dialect_table[] = {
+    {"flexible-quorums",
+     "Half of an even number of voters commits, which every majority of an election intersects.",
+     .removes = HOST_MEMBERSHIP, .hooks = &flexible_quorums},
+
+    /* ---- storage ---- */
+    {"exits-on-file-error",
+     "It calls exit() instead of panic() at a file error, and does nothing else until its restart.",
+     .hooks = &exits_on_file_error},
+    {"two-writes",
+     "It stores a new term before the vote, so a crash may leave it with the vote of an earlier "
+     "term; it still compares logs when that candidate asks.",
+     .hooks = &two_writes},
+    {"durable-appends",
+     "A leader sends entries only once its own copy is durable, as in figure 2 of the paper.",
+     .hooks = &durable_appends},
+    {"early-vote-requests",
+     "It asks for votes, and may win, while its own vote is being written; as a leader it sends "
+     "nothing before that is durable.",
+     .conflicts = "blocking-syncs syncs-last never-syncs no-storage",
+     .hooks = &early_vote_requests},
+    {"early-sole-leader",
+     "A sole voter leads before its vote is durable, but commits and sends nothing until then.",
+     .hooks = &early_sole_leader},
+    {"blocking-syncs", "Each sync blocks right after its write, which only delays what follows.",
+     .conflicts = "syncs-last never-syncs no-storage", .hooks = &blocking_syncs},
+    {"syncs-last",
+     "It blocks in one sync at the end of an event, and then sends the packets that needed it.",
+     .conflicts = "never-syncs no-storage", .hooks = &syncs_last},
+    {"never-syncs", "It never syncs its log, and rules out the loss of power.",
+     .conflicts = "no-storage", .removes = FILE_FAULTS, .requirements = HOST_NO_POWER_LOSS,
+     .hooks = &never_syncs},
+    {"no-storage", "It stores nothing, and rules out crashes.",
+     .conflicts = "two-writes durable-commit resumes-term",
+     .removes = FILE_FAULTS | HOST_MEMBERSHIP, .requirements = HOST_NO_CRASHES,
+     .hooks = &no_storage},
+
+    /* ---- snapshots ---- */
+    {"no-snapshots", "It keeps its whole log, and catches up by applying each command.",
+     .conflicts = "compacts-at-once restores-again", .removes = HOST_SNAPSHOTS,
+     .hooks = &no_snapshots},
+    {"compacts-at-once",
+     "It often takes a snapshot in the event that commits, which covers only applied entries.",
+     .hooks = &compacts_at_once},
+
+    /* ---- starts ---- */
+    {"bootstrap-entry",
+     "Each first voter starts with the same committed entry of term 1, which holds the first "
+     "configuration.",
+     .hooks = &bootstrap_entry},
+    {"durable-commit",
+     "Its commit index survives a restart, if its log still has the entry that was committed "
+     "there.",
+     .hooks = &durable_commit},
+    {"resumes-term",
+     "A leader resumes its term after a restart; nobody has an entry that it has lost, and it "
+     "serves no read until it has committed its log again.",
+     .includes = "durable-appends", .hooks = &resumes_term},
+    {"sole-voter-start", "A sole voter starts its election at its start, and needs nobody's vote.",
+     .hooks = &sole_voter_start},
+    {"eager-start",
+     "It starts an election at its start unless it may have a leader; timeouts never affect "
+     "safety.",
+     .hooks = &eager_start},
+    {"quiet-start",
+     "It ignores requests for votes for an election timeout after its start, as if they were lost.",
+     .repairs = "RD10", .hooks = &quiet_start},
+
+    /* ---- elections and membership ---- */
+    {"vote-for-winner",
+     "It grants the request of the winner of its term, whatever its vote was; that elects nobody.",
+     .hooks = &vote_for_winner},
+    {"leader-as-vote", "It stores the leader of its term as its vote; that election is decided.",
+     .repairs = "E03", .hooks = &leader_as_vote},
+    {"late-vote-requests",
+     "In the event in which it wins, it asks the learners and the other remaining members for "
+     "votes that it no longer needs.",
+     .hooks = &late_vote_requests},
+    {"asks-few", "It asks only the quorum that has granted its pre-votes for votes.",
+     .includes = "always-pre-vote", .hooks = &asks_few},
+    {"no-leases", "It ignores the lease of its configuration, and confirms each read by a quorum.",
+     .repairs = "RD05 RD08 RD10 RD13 RD14 PV2", .hooks = &no_leases},
+    {"joint-only", "Each membership change passes through a joint configuration (section 6).",
+     .conflicts = "no-membership", .repairs = "M01", .hooks = &joint_only},
+    {"exits-when-removed",
+     "A leader that has committed its own removal exits instead of stepping down, like a crash.",
+     .hooks = &exits_when_removed},
+
+    /* ---- clients ---- */
+    {"sync-before-read-reply",
+     "It blocks in a sync before it replies to a read, whose result is still from within the read.",
+     .hooks = &sync_before_read_reply},
+    {"leader-reads", "Only the leader serves reads, and the other nodes refuse them.",
+     .conflicts = "no-reads", .repairs = "RD15", .hooks = &leader_reads},
+    {"unknown-outcomes", "It replies HOST_UNKNOWN to half of the commands that it refuses.",
+     .hooks = &unknown_outcomes},
+    {"forwards",
+     "A follower forwards proposals to its leader, which never refuses one for good, because a "
+     "copy may follow.",
+     .variations = HOST_FORWARDS, .hooks = &forwards},
+    {"forwards-reads",
+     "A follower forwards half of its reads to its leader, which confirms and serves them itself.",
+     .includes = "forwards", .conflicts = "no-reads", .hooks = &forwards_reads},
+    {"batches-proposals",
+     "A leader collects proposals for a moment, and appends them in order before any other event.",
+     .conflicts = "forwards", .hooks = &batches_proposals},
+    {"replies-everywhere", "Each node replies to a command when it executes it.",
+     .hooks = &replies_everywhere},
+    {"drops-retries",
+     "It does not pass a repeated or expired command to the state machine, which would ignore it.",
+     .conflicts = "no-sessions", .hooks = &drops_retries},
+    {"late-replies", "It replies from a timer, when its state machine is at least as new.",
+     .hooks = &late_replies},
+    {"late-lease-replies",
+     "It replies from a timer to a read that its lease has confirmed; the lease held within the "
+     "read.",
+     .conflicts = "no-reads no-leases", .hooks = &late_lease_replies},
+    {"restores-again",
+     "It sometimes restores its own snapshot, and applies the later commands again before anybody "
+     "reads them.",
+     .hooks = &restores_again},
+    {"late-apply",
+     "It applies commands and replies to them from a timer, or when a read needs them.",
+     .hooks = &late_apply},
+    {"replies-at-commit",
+     "It acknowledges a command once it is committed, and applies it before any later read.",
+     .conflicts = "late-apply", .level_min = 2, .hooks = &replies_at_commit},
+
+    /* ---- packets ---- */
+    {"replicates-at-heartbeats", "A leader sends entries only with its heartbeats.",
+     .removes = HOST_PROMPT_REPLICATION, .hooks = &replicates_at_heartbeats},
+    {"relays",
+     "The heartbeats that confirm a read travel through a follower, which only delays them.",
+     .conflicts = "no-reads", .removes = HOST_TIMER_RESETS, .variations = HOST_RELAYS,
+     .hooks = &relays},
+    {"duplicates", "It sends some of its packets twice, as the network may.",
+     .conflicts = "forwards", .hooks = &duplicates},
+    {"no-promises", "It marks no packet as a promise, which host.h leaves optional.",
+     .hooks = &no_promises},
+    {"no-labels", "Its packets have no labels, which host.h leaves optional.", .hooks = &no_labels},
+
+    /* ---- time ---- */
+    {"sync-first",
+     "It blocks in a sync of another file before it handles a quarter of its packets.",
+     .hooks = &sync_first},
+    {"batches-packets",
+     "It handles all packets that have arrived in one later event, in their order.",
+     .removes = HOST_TIMER_RESETS, .hooks = &batches_packets},
+    {"late-packets", "It handles each packet from a timer, as if the network were slower.",
+     .removes = HOST_TIMER_RESETS, .hooks = &late_packets},
+    {"late-sends", "It sends each packet from a timer, as if the network were slower.",
+     .removes = HOST_TIMER_RESETS, .hooks = &late_sends},
+    {"polls", "It looks at its deadline three times per heartbeat interval, and so is never early.",
+     .conflicts = "ticks", .hooks = &polls},
+    {"ticks",
+     "It counts its timeouts in heartbeat intervals, of which the first may be short unless it "
+     "promises leases.",
+     .includes = "fixed-timeouts", .hooks = &ticks},
+    {"fixed-timeouts", "It declares timeouts of its own, and ignores those of its configuration.",
+     .hooks = &fixed_timeouts},
+    {"tasks",
+     "A task handles each packet and request, and may stall, which only delays that event.",
+     .removes = HOST_TIMER_RESETS, .variations = HOST_TASKS, .hooks = &tasks},
+
+    /* ---- reports ---- */
+    {"vote-as-hint", "Until it knows the leader, it names the candidate that has its vote.",
+     .hooks = &vote_as_hint},
+    {"old-leader-hint", "Until it knows the leader, it names the last one that it has followed.",
+     .hooks = &old_leader_hint},
+    {"no-leader-hint", "A follower never names its leader, so clients must search for it.",
+     .conflicts = "vote-as-hint old-leader-hint", .hooks = &no_leader_hint},
+    {"clears-own-vote",
+     "A candidate that has lost reports no vote, since its vote for itself can elect nobody.",
+     .hooks = &clears_own_vote},
+    {"no-pre-candidate", "It reports the role of a follower while it asks for pre-votes.",
+     .conflicts = "no-pre-vote", .hooks = &no_pre_candidate},
+    {"late-commit", "A follower reports its commit index from a timer, and so never too early.",
+     .hooks = &late_commit},
+    {"knows-first-members",
+     "A node that waits to be added reports the first configuration, in which it has no vote.",
+     .conflicts = "no-membership", .hooks = &knows_first_members},
+    {"late-matches", "A leader reports each match index one event late, and so never too high.",
+     .hooks = &late_matches},
+    {"stale-matches",
+     "It also reports match indexes for itself, for former peers and as a follower, and uses none "
+     "of these.",
+     .hooks = &stale_matches},
+    {"deferred-status", "It defers its status for short times, which may span several events.",
+     .includes = "tasks", .variations = HOST_DEFERRED_STATUS, .hooks = &deferred_status},
+
+    /* ---- declarations ---- */
+    {"always-pre-vote", "It cannot disable pre-votes.", .conflicts = "no-pre-vote",
+     .requirements = HOST_ALWAYS_PRE_VOTE},
+    {"equal-options", "It needs check-quorum at all nodes, and pre-votes at all or none.",
+     .conflicts = "no-pre-vote no-check-quorum",
+     .requirements = HOST_EQUAL_OPTIONS | HOST_EQUAL_PRE_VOTE},
+    {"ordered-links", "It needs links that neither reorder nor duplicate packets.",
+     .requirements = HOST_ORDERED_LINKS},
+    {"fresh-ids", "A removed node never rejoins under its id.", .requirements = HOST_FRESH_IDS},
+    {"two-voters", "It needs at least two voters.", .requirements = HOST_TWO_VOTERS},
+    {"no-next-indexes", "It does not report its next indexes.", .removes = HOST_NEXT_INDEXES},
+    {"no-sessions", "It has no client sessions.", .removes = HOST_SESSIONS},
+    {"no-reads", "It serves no reads.", .removes = HOST_READS | HOST_REPEATED_READS},
+    {"no-transfers", "It has no leadership transfers.", .removes = HOST_TRANSFERS},
+    {"no-membership", "It has no membership changes.", .removes = HOST_MEMBERSHIP},
+    {"no-pre-vote", "It has no pre-votes.", .removes = HOST_PRE_VOTE},
+    {"no-check-quorum", "It has no check-quorum, and so no leases.",
+     .removes = HOST_CHECK_QUORUM | HOST_HUNG_DISKS},
+};
+const size_t dialect_count = sizeof dialect_table / sizeof dialect_table[0];
+
+static_assert(sizeof dialect_table / sizeof dialect_table[0] <= DIALECTS_MAX, "a set has room");

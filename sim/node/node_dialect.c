@@ -1,0 +1,31 @@
+/* node_dialect.c - keeps the nodes with dialects that have been opened, so that a name has one node. */
+#include "node_dialect.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "node_hosted.h"
+
+enum { NODES_MAX = 64 };
+static struct {
+    char name[SHARED_PATH_SIZE];
+    struct node_impl impl;
+} nodes[NODES_MAX];
+static size_t node_count;
+
+const struct node_impl *node_with_dialects(const struct host_impl *core, const char *name,
+                                           struct node_problem *problem) {
+    for (size_t i = 0; i < node_count; i++)
+        if (strcmp(nodes[i].name, name) == 0) return &nodes[i].impl;
+    if (node_count == NODES_MAX || strlen(name) >= sizeof nodes[0].name) {
+        snprintf(problem->text, sizeof problem->text, "there are too many dialects");
+        return NULL;
+    }
+    const struct host_impl *host = dialects_wrap(core, strchr(name, '+') + 1, problem);
+    if (host == NULL) return NULL;
+    struct node_impl *impl = &nodes[node_count].impl;
+    const char *flaw = node_hosted_make(host, impl);
+    assert(flaw == NULL); /* The table rules out all combinations that host.h forbids. */
+    impl->name = memcpy(nodes[node_count++].name, name, strlen(name) + 1);
+    return impl;
+}
