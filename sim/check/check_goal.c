@@ -5,6 +5,7 @@
 
 #include "client.h"
 #include "describe.h"
+#include "goal.h"
 #include "history_cite.h"
 #include "liveness.h"
 #include "stall_report.h"
@@ -49,52 +50,55 @@ static void check_stability(struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
     node_id id = o->node;
     if (!node_set_has(o->cluster->live_quorum, id) || is_undisturbed(g, v, id)) return;
-    if (g->stage == GOAL_STAY && id == g->restarted) {
+    if (g->stage == GOAL_STAY && id == g->stay.restarted) {
         check_restarted(k, o);
         return;
     }
     check_fail(&k->found, MESSAGE_LEADER_DISRUPTED, .node = id, .role = role_text(v->role),
                .term = v->term, .leader = g->leader, .leader_term = g->term);
-    if (g->stage == GOAL_STAY && g->restarted != 0) history_cite_restart(k, g->restarted, 0);
+    if (g->stage == GOAL_STAY && g->stay.restarted != 0)
+        history_cite_restart(k, g->stay.restarted, 0);
     cite_disruption(k, o);
 }
 
 /* Only the target may start an election, and only in the next term. */
 static bool is_transfer(const struct goal *g, const struct node_view *v, node_id id) {
     if (v->role == NODE_FOLLOWER) return v->term <= g->term + 1;
-    if (id == g->target) return v->term == g->term + 1;
+    if (id == g->transfer.target) return v->term == g->term + 1;
     return v->role == NODE_LEADER && id == g->leader && v->term == g->term;
 }
 
 /* Cites how far the transfer of the liveness phase has come. */
 static void cite_transfer(struct checks *k, const struct goal *g) {
     history_cite_transfer(k, g->leader);
-    history_cite_contact(k, g->target, g->leader);
+    history_cite_contact(k, g->transfer.target, g->leader);
     history_cite_state(k, g->leader);
-    history_cite_state(k, g->target);
-    history_cite(k, g->target, history_role(k, g->target, g->term + 1, NODE_CANDIDATE));
-    history_cite_voters(k, g->target, g->term + 1);
-    if (cluster_view(k->cluster, g->target)->term <= g->term) return;
-    FOR_EACH_NODE (id, k->cluster->live_quorum & ~node_bit(g->leader) & ~node_bit(g->target))
-        if (history_vote(k, id, g->term + 1, g->target) == NULL) history_cite_state(k, id);
+    history_cite_state(k, g->transfer.target);
+    history_cite(k, g->transfer.target,
+                 history_role(k, g->transfer.target, g->term + 1, NODE_CANDIDATE));
+    history_cite_voters(k, g->transfer.target, g->term + 1);
+    if (cluster_view(k->cluster, g->transfer.target)->term <= g->term) return;
+    FOR_EACH_NODE (id,
+                   k->cluster->live_quorum & ~node_bit(g->leader) & ~node_bit(g->transfer.target))
+        if (history_vote(k, id, g->term + 1, g->transfer.target) == NULL) history_cite_state(k, id);
 }
 
 static void check_final_transfer(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     node_id id = o->node;
-    if (g->is_refused) {
+    if (g->transfer.is_refused) {
         check_fail(&k->found, MESSAGE_TRANSFER_REFUSED, .node = g->leader, .term = g->term,
-                   .target = g->target);
+                   .target = g->transfer.target);
         check_variant(&k->found, VARIANT_REFUSAL_UNBLOCKED);
         stall_variant_add_blocked_call(k, g->leader);
         cite_transfer(k, g);
     }
     if (!node_set_has(o->cluster->live_quorum, id) || is_transfer(g, v, id)) return;
     check_fail(&k->found, MESSAGE_TRANSFER_DISRUPTED, .node = g->leader, .term = g->term,
-               .target = g->target, .candidate = id, .new_term = v->term,
+               .target = g->transfer.target, .candidate = id, .new_term = v->term,
                .role = role_text(v->role));
-    bool has_stood = history_role(k, g->target, g->term + 1, NODE_CANDIDATE) != NULL;
+    bool has_stood = history_role(k, g->transfer.target, g->term + 1, NODE_CANDIDATE) != NULL;
     check_variant(&k->found, has_stood ? VARIANT_DISRUPTION_LOST : VARIANT_DISRUPTION_EARLY);
     history_cite_cause(k, o);
     cite_transfer(k, g);
@@ -111,7 +115,7 @@ static void check_transfer(struct checks *k, const struct observation *o) {
     }
     if (target == o->before->transfer) return;
     const struct node_members *m = shadow_acting(k, o->node);
-    if ((m->voters | m->outgoing) >> target & 1) return;
+    if (node_set_has(members_voting(m), target)) return;
     check_fail(&k->found, MESSAGE_TRANSFER_TO_NON_VOTER, .node = o->node, .term = o->after->term,
                .target = target, .members = members_text(m).text);
     history_cite_transfer(k, o->node);
@@ -120,29 +124,22 @@ static void check_transfer(struct checks *k, const struct observation *o) {
 void check_goal_step(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     if (o->after->transfer != 0 && sees(k, SEES_REPLICATION)) check_transfer(k, o);
-    switch (g->stage) {
-    case GOAL_STAY: check_stability(k, o); return;
-    case GOAL_TRANSFER:
-        if (g->is_asked) check_final_transfer(k, o);
-        else check_stability(k, o);
-        return;
-    case GOAL_SETTLE:
-    case GOAL_REACHED: return;
-    }
+    if (g->stage == GOAL_STAY || g->stage == GOAL_MATCH) check_stability(k, o);
+    if (g->stage == GOAL_TRANSFER) check_final_transfer(k, o);
 }
 
 /* ---- progress ---- */
 
 static void check_late(struct checks *k, const struct cluster *c) {
     const struct goal *g = &c->goal;
-    if (!g->is_asked) {
+    if (goal_overdue_message(c) == MESSAGE_MATCH_UNKNOWN) {
         check_fail(&k->found, MESSAGE_MATCH_UNKNOWN, .node = g->leader, .term = g->term,
-                   .target = g->target, .time_us = c->clock_us,
+                   .target = g->transfer.target, .time_us = c->clock_us,
                    .waiting_for = describe_waiting_for(c));
         return;
     }
     check_fail(&k->found, MESSAGE_TRANSFER_TIMED_OUT, .node = g->leader, .term = g->term,
-               .target = g->target, .time_us = c->clock_us);
+               .target = g->transfer.target, .time_us = c->clock_us);
     cite_transfer(k, g);
 }
 
@@ -224,7 +221,7 @@ static void report_misdirected(struct checks *k, const struct misdirected_reply 
 
 void check_goal_stalled(struct checks *k, const struct cluster *c,
                         const struct stall_report *stall) {
-    bool is_transfer = c->goal.stage == GOAL_TRANSFER;
+    bool is_transfer = goal_is_transferring(&c->goal);
     const char *limit = is_transfer ? NULL : full_log(c);
     if (!is_transfer && !stall->is_storm && liveness_lacks_quorum(c))
         limit = "a membership change that no log showed when the faults ended needs a node outside "
@@ -237,7 +234,7 @@ void check_goal_stalled(struct checks *k, const struct cluster *c,
         findings_reach_limit(&k->found, limit);
         return;
     }
-    if (stall->is_storm && !(is_transfer && c->goal.is_asked))
+    if (stall->is_storm && c->goal.stage != GOAL_TRANSFER)
         check_fail(&k->found, MESSAGE_STORM, .events = stall->node_events, STALL_FIELDS(c, stall));
     else if (is_transfer) check_late(k, c);
     else check_converged(k, c, stall);

@@ -253,7 +253,7 @@ static void check_completion(struct checks *k, const struct observation *o) {
         if (e->reads[i].handle == r->awaited) r->awaited = 0;
     bool is_at_leader = r->awaited == c->goal.read && o->after->role == NODE_LEADER;
     if (r->awaited == 0 || (c->goal.stage != GOAL_STAY && !is_at_leader)) return;
-    if (c->goal.removed != 0 && o->after->term != c->goal.term) return;
+    if (c->goal.removal.voter != 0 && o->after->term != c->goal.term) return;
     uint64_t since_us = c->clock_us - r->awaited_us;
     if (since_us <= (uint64_t)ELECTIONS_MAX * c->config.election_us_max) return;
     read_report_pending(k, o, is_at_leader);

@@ -326,12 +326,16 @@ static void wait_for_nodes(struct wait_context *s, struct text *t) {
     if (cluster_is_reported(s->c) && s->waits == before) wait_for_states(s, t);
 }
 
-/* Adds what the stages after settling wait for. */
+/* Adds what the stage waits for, apart from convergence. */
 static void wait_for_stage(struct wait_context *s, struct text *t) {
     const struct goal *g = &s->c->goal;
+    if (t->length > 0) return;
     switch (g->stage) {
+    case GOAL_LOAD: text_add(t, "all members commit index %llu\n", (ull)g->load_index); return;
     case GOAL_SETTLE:
-        if (t->length > 0) return;
+        text_add(t, "the leader sends a heartbeat that a fault has delayed\n");
+        return;
+    case GOAL_QUIET:
         text_add(t, "the live quorum stays converged until ");
         text_add_seconds(t, g->quiet_us);
         text_add(t, "\n");
@@ -341,19 +345,21 @@ static void wait_for_stage(struct wait_context *s, struct text *t) {
         text_add_seconds(t, g->due_us);
         text_add(t, "\n");
         return;
-    case GOAL_TRANSFER:
-        if (!g->is_asked)
-            text_add(t, "n%u learns that n%u has all its entries\n", g->leader, g->target);
-        else
-            text_add(t, "n%u completes the requested leadership transfer to n%u\n", g->leader,
-                     g->target);
+    case GOAL_MATCH:
+        text_add(t, "n%u learns that n%u has all its entries\n", g->leader, g->transfer.target);
         return;
+    case GOAL_TRANSFER:
+        text_add(t, "n%u completes the requested leadership transfer to n%u\n", g->leader,
+                 g->transfer.target);
+        return;
+    case GOAL_NEW_LEADER: text_add(t, "n%u ends its first read\n", g->transfer.target); return;
+    case GOAL_REMOVAL: text_add(t, "n%u removes a voter\n", g->leader); return;
     case GOAL_REACHED: return;
     }
     assert(false);
 }
 
-static struct wait_context step_of(const struct cluster *c) {
+static struct wait_context context_of(const struct cluster *c) {
     struct wait_context s = {.c = c, .leader = cluster_leader(c, c->live_quorum)};
     if (s.leader == 0) return s;
     s.view = cluster_view(c, s.leader);
@@ -377,9 +383,9 @@ enum { WAIT_COUNT = sizeof waits / sizeof waits[0] };
 enum waiting_for describe_waiting(const struct cluster *c) {
     char unused[1];
     struct text t = text_begin(unused, sizeof unused);
-    struct wait_context s = step_of(c);
-    if (c->goal.stage == GOAL_TRANSFER) return WAITING_TRANSFER;
-    for (size_t i = 0; i < WAIT_COUNT && c->goal.stage == GOAL_SETTLE; i++) {
+    struct wait_context s = context_of(c);
+    if (goal_is_transferring(&c->goal)) return WAITING_TRANSFER;
+    for (size_t i = 0; i < WAIT_COUNT && goal_is_settling(&c->goal); i++) {
         if (waits[i].kind == WAITING_COUNT) continue;
         waits[i].add(&s, &t);
         if (s.waits != 0) return waits[i].kind;
@@ -404,15 +410,15 @@ const char *describe_waiting_for(const struct cluster *c) {
 uint32_t describe_waits(const struct cluster *c) {
     char unused[1];
     struct text t = text_begin(unused, sizeof unused);
-    struct wait_context s = step_of(c);
-    for (size_t i = 0; i < WAIT_COUNT && c->goal.stage == GOAL_SETTLE; i++) waits[i].add(&s, &t);
+    struct wait_context s = context_of(c);
+    for (size_t i = 0; i < WAIT_COUNT && goal_is_settling(&c->goal); i++) waits[i].add(&s, &t);
     return s.waits & ~(1u << WAIT_CLIENT);
 }
 
 void describe_goal(const struct cluster *c, char *text, size_t size) {
     struct text t = text_begin(text, size);
-    struct wait_context s = step_of(c);
-    if (c->goal.stage == GOAL_SETTLE)
+    struct wait_context s = context_of(c);
+    if (goal_is_settling(&c->goal))
         for (size_t i = 0; i < WAIT_COUNT; i++) waits[i].add(&s, &t);
     wait_for_stage(&s, &t);
     end_lines(&t);

@@ -1,10 +1,13 @@
-/* goal.h - the stages of the liveness phase, each of which has a goal and a time limit. The checks
- * report a goal that is missed (check_goal.c).
+/* goal.h - the stages of the liveness phase, each of which has a goal and a deadline (goal_state.h).
+ * The checks report a broken invariant, and a goal that is missed.
  *
- *     settle --> stay --> transfer leadership --> remove voters --> reached
+ *     load --> settle --> quiet --> stay --> match --> transfer --> new leader
+ *                           ^  \                                        |
+ *                           |   `--> removal                            |
+ *                           `-----------'-------------------------------'
  *
- * Each seed chooses which of the three stages it has. The live quorum settles again after a transfer,
- * after each removal, and after a stay in which a follower has restarted (maintenance.h). */
+ * Each seed chooses whether it has the load, the stay, the transfer and removals, and the goal is
+ * reached when none is left. A stay in which a follower has restarted leads back to `settle`. */
 #ifndef GOAL_H
 #define GOAL_H
 
@@ -17,10 +20,16 @@ uint64_t goal_clients_us(const struct cluster *c);
 
 /* Chooses the stages, and begins the first one. REQUIRES: choices are still taken. */
 void goal_begin(struct cluster *c);
+/* Adds the restart and the removals to the plan. REQUIRES: the live quorum is chosen, and choices are
+ * still taken. */
+void goal_plan_maintenance(struct cluster *c);
 /* Begins the next stage if the goal of this one is reached. It is called after each step. */
 void goal_advance(struct cluster *c);
 /* These handle EVENT_OPERATOR and EVENT_FAULT in the liveness phase. */
 void goal_operator_tick(struct cluster *c);
 void goal_fault_tick(struct cluster *c);
+/* The message for this stage if its deadline passes. A report may replace MESSAGE_NOT_CONVERGED by one
+ * that names the obstacle. */
+enum message_id goal_overdue_message(const struct cluster *c);
 
 #endif

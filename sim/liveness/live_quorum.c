@@ -3,7 +3,7 @@
 
 #include "active_members.h"
 #include "fault.h"
-#include "maintenance.h"
+#include "goal.h"
 #include "perform.h"
 #include "schedule.h"
 
@@ -138,7 +138,7 @@ void liveness_begin(struct cluster *c) {
         recover(c, id);
         if (!node_set_has(c->live_quorum, id)) place_outside(c, id);
     }
-    maintenance_choose(c);
+    goal_plan_maintenance(c);
     c->is_liveness_phase = true;
     choice_end_faults(c->choices);
     queue_remove(&c->queue, event_key(EVENT_FAULT, 0));

@@ -126,8 +126,8 @@ static bool matters(const struct action *a) {
 static void note_liveness(struct recorder *r, const struct cluster *c, const struct action *a) {
     if (a->type == ACTION_END_FAULTS) {
         r->liveness_from = r->scenario->statement_count;
-        r->liveness.is_steady = c->goal.has_stay;
-        r->liveness.target = c->goal.target;
+        r->liveness.is_steady = c->goal.plan.has_stay;
+        r->liveness.target = c->goal.plan.target;
     }
     if (r->liveness_from == 0) return;
     if (a->type == ACTION_JOIN) {
@@ -158,7 +158,7 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     client_history_observe(&r->history, c);
     if (!matters(p->action)) return;
     note_liveness(r, c, p->action);
-    if (c->goal.stage == GOAL_SETTLE) r->stage_from = 0;
+    if (goal_is_settling(&c->goal)) r->stage_from = 0;
     else if (r->stage_from == 0) r->stage_from = r->scenario->statement_count;
     enum action_type type = p->action->type;
     bool may_check = type == ACTION_UPGRADE; /* Check-quorum reads clocks. */
@@ -301,8 +301,8 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
     add_line(s, r->liveness.is_steady ? "liveness steady" : "liveness");
     struct statement *liveness = &s->statements[s->statement_count - 1];
     liveness->node = r->liveness.target;
-    liveness->source = c->goal.to_restart;
-    liveness->count = c->goal.removals;
+    liveness->source = c->goal.plan.follower;
+    liveness->count = c->goal.plan.removals;
     if (c->goal.is_idle) r->config.client_us = 0;
     add_liveness_settings(s, &r->config);
 }
@@ -310,7 +310,7 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
 /* The checks `contract` and `transfer` also apply apart from the goals of that phase. */
 static bool is_goal(const struct cluster *c, int check) {
     if (check == CHECK_CONTRACT) return client_waits_for_misdirected_reply(c);
-    if (check == CHECK_TRANSFER) return c->goal.stage == GOAL_TRANSFER;
+    if (check == CHECK_TRANSFER) return goal_is_transferring(&c->goal);
     return check == CHECK_STABILITY || check == CHECK_PROGRESS || check == CHECK_READ_COMPLETION;
 }
 

@@ -320,7 +320,7 @@ static bool needs_proposal(const struct cluster *c) {
 static void write_again_if_unsettled(struct cluster *c) {
     enum { PATIENCES = 3 };
     struct client *client = &c->clients[0];
-    if (c->goal.stage != GOAL_SETTLE || c->goal.has_settled || !client->has_written) return;
+    if (!goal_is_settling(&c->goal) || c->goal.stage == GOAL_QUIET || !client->has_written) return;
     if (c->clock_us > client->retry_us + PATIENCES * patience_us(c)) client->has_written = false;
 }
 

@@ -1,55 +1,103 @@
-/* goal_state.h - what the cluster must do next in the liveness phase. sim/liveness/goal.c writes it,
- * and clients, drivers and checks read it. */
+/* goal_state.h - what the cluster must do next in the liveness phase. sim/liveness writes it, and
+ * clients, drivers and checks read it. goal.h shows the order of the stages. */
 #ifndef GOAL_STATE_H
 #define GOAL_STATE_H
 
 #include "raftsim/node.h"
 
-/* The goals of the liveness phase, which are reached one after the other. */
+/* Each stage has a goal, and some have an invariant that holds until the goal is reached. */
 enum goal_stage {
-    GOAL_SETTLE,   /* The live quorum settles: liveness_has_converged(). */
-    GOAL_STAY,     /* The leader stays, and nobody campaigns, until `due_us`. */
-    GOAL_TRANSFER, /* The leader transfers leadership to `target` by `due_us`, once it was asked. */
+    /* Goal: the live quorum converges (liveness.h). This is also the value in the fault phase. */
+    GOAL_SETTLE,
+    /* Goal: every member commits `load_index`. Invariant: client 0 keeps writing. */
+    GOAL_LOAD,
+    /* Goal: the live quorum is still converged at `quiet_us`, and no removed node runs. */
+    GOAL_QUIET,
+    /* Invariant: `leader` leads `term`, and nobody starts an election. It ends at `due_us`. */
+    GOAL_STAY,
+    /* Goal: `leader` knows that the target has all its entries. Invariant: as in GOAL_STAY. */
+    GOAL_MATCH,
+    /* Goal: the target leads. Invariant: only it starts an election, and only in the next term. */
+    GOAL_TRANSFER,
+    /* Goal: the target ends its first read, and the live quorum converges. */
+    GOAL_NEW_LEADER,
+    /* Goal: the leader ends its reads while it removes a voter, and the live quorum converges. */
+    GOAL_REMOVAL,
     GOAL_REACHED
 };
 
+/* What a run has chosen to do once the live quorum has converged. It does not change. */
+struct goal_plan {
+    bool has_stay;
+    node_id follower;  /* It restarts in GOAL_STAY, if the leader can spare it; 0: none does. */
+    node_id target;    /* It gets the leadership, if it can win; 0: there is no transfer. */
+    uint32_t removals; /* The number of voters to remove. */
+};
+
+/* The commands of client 0 that were applied since its last reply. They only describe a stall, and are
+ * not in checkpoints. */
+struct unanswered {
+    uint64_t number; /* Commands up to this number are counted, or belong to the fault phase. */
+    uint64_t count;
+    /* Whenever the count doubles, the index of that command becomes `newer_index`, and the one before
+     * becomes `older_index`. At least a quarter of the commands thus lie up to `older_index`, and at
+     * least half after it. */
+    uint64_t older_index, newer_index;
+};
+
+/* What the operator does at its next tick in GOAL_REMOVAL. */
+enum removal_step { REMOVAL_FIRST_READ, REMOVAL_REQUEST, REMOVAL_WAIT };
+
 struct goal {
     enum goal_stage stage;
-    bool has_stay, has_transfer; /* These stages come after settling; chosen once for a run. */
+    uint64_t due_us; /* The deadline of the stage. */
     bool is_idle;    /* Clients propose only to a leader without an entry of its term. */
-    uint64_t due_us; /* The deadline of the stage; for GOAL_STAY, its end. */
-    node_id leader, target;
 
-    /* GOAL_SETTLE */
-    bool has_settled;  /* The live quorum has converged, and a quiet time runs. */
-    uint64_t quiet_us; /* When that time ends. */
-    /* A client keeps writing until every member in the live quorum has committed this index, which no
-     * node had committed when the faults ended; 0: there is no such load, or no longer. */
+    struct goal_plan plan;
+    bool has_stay, has_transfer; /* These parts of the plan have yet to begin. */
+    uint32_t removals_left;
+
+    /* The leader with which the last quiet time has ended, and its term. */
+    node_id leader;
+    uint64_t term;
+
+    /* The reads of the operator (stage_read.c). */
+    node_set unread;      /* The members that have yet to be asked. */
+    uint64_t read;        /* The pending read that the stage waits for; 0: none. */
+    uint64_t read_due_us; /* The end of that wait. */
+
+    struct unanswered unanswered;
+
+    /* GOAL_LOAD: an index that no node had committed when the faults ended; 0 in other stages. */
     uint64_t load_index;
-    node_set unread; /* The members that have yet to be asked for a read. */
-    uint64_t read;   /* The pending read after a transfer, or during a removal; 0: none. */
-    /* The commands of client 0 that were applied since it had a reply. They only describe a stall, and
-     * are not in checkpoints. */
-    struct unanswered {
-        uint64_t
-            number; /* That of the last one; before it, of the last command of the fault phase. */
-        uint64_t count;
-        /* The indexes of those that took the count to its last two powers of 2. */
-        uint64_t older_index, newer_index;
-    } unanswered;
-
-    /* GOAL_STAY and GOAL_TRANSFER */
-    uint64_t term;             /* That of the leader with which the live quorum has converged. */
-    bool is_asked, is_refused; /* The leader was asked for the transfer; it has refused. */
-    uint32_t proposals_left;   /* The commands that the old leader has yet to get. */
-
-    /* Maintenance */
-    node_id to_restart; /* The follower that was chosen for a restart in GOAL_STAY; 0: none. */
-    node_id restarted;  /* The one that GOAL_STAY restarts. */
-    uint32_t removals, removals_left; /* The number of voters to remove, after the other stages. */
-    bool is_removal_due;              /* The operator asks for the next one at its next tick. */
-    node_id removed;     /* The last voter that `leader` was asked to remove in `term`. */
-    uint32_t reads_left; /* The reads that it may still get during that removal. */
+    /* GOAL_QUIET: the end of the quiet time. */
+    uint64_t quiet_us;
+    struct {
+        node_id restarted; /* The follower that restarts; 0: none. */
+        bool has_crashed;
+    } stay;
+    struct {
+        node_id target; /* It is set from GOAL_MATCH on. */
+        bool is_refused;
+        uint32_t proposals_left; /* The commands that the old leader has yet to get. */
+    } transfer;
+    struct {
+        enum removal_step step;
+        node_id voter;       /* The last one that a leader was asked to remove; 0: none. */
+        uint32_t reads_left; /* The reads that the leader may still get meanwhile. */
+    } removal;
 };
+
+static inline bool goal_is_transferring(const struct goal *g) {
+    return g->stage == GOAL_MATCH || g->stage == GOAL_TRANSFER;
+}
+/* True if the stage waits for the live quorum, in which any node may start elections meanwhile. */
+static inline bool goal_is_settling(const struct goal *g) {
+    return g->stage != GOAL_STAY && !goal_is_transferring(g) && g->stage != GOAL_REACHED;
+}
+/* True if the live quorum has yet to recover from faults, or from the restart of a follower. */
+static inline bool goal_is_recovering(const struct goal *g) {
+    return g->stage == GOAL_LOAD || g->stage == GOAL_SETTLE;
+}
 
 #endif

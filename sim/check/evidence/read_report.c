@@ -196,9 +196,9 @@ void read_report_pending(struct checks *k, const struct observation *o, bool is_
     const struct read_shadow *r = &k->nodes[o->node].read;
     const struct cluster *c = o->cluster;
     uint64_t since_us = c->clock_us - r->awaited_us;
-    if (c->goal.removed != 0)
+    if (c->goal.removal.voter != 0)
         check_fail(&k->found, MESSAGE_REMOVAL_READ_PENDING, .node = o->node, .time_us = since_us,
-                   .term = o->after->term, .target = c->goal.removed);
+                   .term = o->after->term, .target = c->goal.removal.voter);
     else if (is_at_leader)
         check_fail(&k->found, MESSAGE_EARLY_READ_PENDING, .node = o->node, .time_us = since_us,
                    .term = o->after->term);

@@ -57,8 +57,7 @@ static struct log_key log_of(const struct checks *k, node_id id) {
 }
 
 static node_set voters_of(const struct checks *k, node_id id) {
-    const struct node_members *m = shadow_acting(k, id);
-    return m->voters | m->outgoing;
+    return members_voting(shadow_acting(k, id));
 }
 
 static node_id best_candidate(const struct checks *k, node_set candidates) {

@@ -14,12 +14,11 @@ static node_id subject;
 
 /* n1 leads term 1, the others follow it, and the liveness phase has reached that stage: n1 shall
  * stay, or transfer leadership to n2. */
-static void reach(struct world *w, bool is_asked) {
+static void reach(struct world *w) {
     elects(w, 1, 1, three(1, 2, 3));
     follows(w, 4, 1);
     follows(w, 5, 1);
-    w->cluster->goal =
-        (struct goal){.stage = stage, .is_asked = is_asked, .leader = 1, .target = 2, .term = 1};
+    w->cluster->goal = (struct goal){.stage = stage, .leader = 1, .transfer.target = 2, .term = 1};
 }
 
 /* ---- stability ---- */
@@ -38,7 +37,7 @@ static void disturb(struct world *w, uint32_t variant) {
 }
 
 static void run_disturbance(struct world *w, uint32_t variant) {
-    reach(w, false);
+    reach(w);
     for (node_id id = 1; id <= 5; id++) steps(w, id);
     disturb(w, variant);
 }
@@ -48,7 +47,7 @@ static void run_disturbance(struct world *w, uint32_t variant) {
  * its role in the same term; while the leader is watched and until it is asked to transfer
  * leadership. */
 Test(goal, live_quorum_is_quiet) {
-    const enum goal_stage stages[] = {GOAL_STAY, GOAL_TRANSFER};
+    const enum goal_stage stages[] = {GOAL_STAY, GOAL_MATCH};
     for (uint32_t i = 0; i < 2; i++)
         for (subject = 1; subject <= 5; subject++) {
             stage = stages[i];
@@ -57,8 +56,8 @@ Test(goal, live_quorum_is_quiet) {
 }
 
 static void run_restarted(struct world *w, uint32_t variant) {
-    reach(w, false);
-    w->cluster->goal.restarted = subject;
+    reach(w);
+    w->cluster->goal.stay.restarted = subject;
     disturb(w, variant);
 }
 
@@ -78,8 +77,9 @@ Test(goal, restarted_follower_starts_no_election) {
 /* Goal: before the live quorum has settled, and when all goals are reached, any node may campaign.
  * Method: as before, in the other stages. */
 Test(goal, other_stages_are_not_quiet) {
-    const enum goal_stage stages[] = {GOAL_SETTLE, GOAL_REACHED};
-    for (uint32_t i = 0; i < 2; i++)
+    const enum goal_stage stages[] = {GOAL_LOAD,       GOAL_SETTLE,  GOAL_QUIET,
+                                      GOAL_NEW_LEADER, GOAL_REMOVAL, GOAL_REACHED};
+    for (size_t i = 0; i < sizeof stages / sizeof stages[0]; i++)
         for (uint32_t variant = FORGED; variant <= FORGED_5; variant++) {
             stage = stages[i];
             subject = 2;
@@ -88,7 +88,7 @@ Test(goal, other_stages_are_not_quiet) {
 }
 
 static void run_outsider(struct world *w, uint32_t variant) {
-    reach(w, stage == GOAL_TRANSFER);
+    reach(w);
     w->cluster->live_quorum &= ~node_bit(5);
     disturb(w, variant);
 }
@@ -113,7 +113,7 @@ Test(goal, outsiders_do_as_they_like) {
 /* ---- transfer ---- */
 
 static void run_deposed_transfer(struct world *w, uint32_t variant) {
-    reach(w, false);
+    reach(w);
     scripts[1].view.transfer = 2;
     steps(w, 1);
     if (variant != LEGAL) scripts[subject].view.transfer = 2;
@@ -129,6 +129,7 @@ Test(goal, only_leaders_hand_over) {
     for (subject = 2; subject <= 3; subject++)
         for (int i = GOAL_SETTLE; i <= GOAL_REACHED; i++) {
             stage = (enum goal_stage)i;
+            if (stage == GOAL_TRANSFER) continue; /* Its own rule forbids these roles, too. */
             expect_variants(CHECK_TRANSFER, 5, run_deposed_transfer, FORGED_3);
         }
 }
@@ -145,9 +146,9 @@ Test(goal, successor_has_a_vote) { expect_variants(CHECK_TRANSFER, 3, run_target
 /* The target wins an election in the next term, and all others follow it. */
 static void run_transfer(struct world *w, uint32_t variant) {
     stage = GOAL_TRANSFER;
-    reach(w, true);
+    reach(w);
     steps(w, 1);
-    w->cluster->goal.is_refused = variant == FORGED_6;
+    w->cluster->goal.transfer.is_refused = variant == FORGED_6;
     node_id id = variant == FORGED ? 3 : variant == FORGED_3 ? 1 : 2;
     uint64_t term = variant == FORGED_2 ? 3 : 2;
     if (variant == FORGED_4) becomes_follower(w, 3, 3);
@@ -176,7 +177,7 @@ Test(goal, final_transfer) { expect_variants(CHECK_TRANSFER, 5, run_transfer, FO
 
 static void run_old_leader(struct world *w, uint32_t variant) {
     stage = GOAL_TRANSFER;
-    reach(w, true);
+    reach(w);
     steps(w, 1);
     node_id id = variant == FORGED_3 ? 3 : 1;
     if (variant == FORGED) saves_vote(w, 1, 2, 1); /* The old leader leads the next term itself. */
@@ -194,10 +195,10 @@ Test(goal, old_leader_leads_its_own_term) {
 
 /* ---- too late ---- */
 
-static const struct violation *stall(enum goal_stage at, bool is_asked) {
+static const struct violation *stall(enum goal_stage at) {
     world_reset(&world, 5, CHECK_ALL);
     stage = at;
-    reach(&world, is_asked);
+    reach(&world);
     cr_assert_null(checks_violation(world.checks));
     checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
     const struct violation *violation = checks_violation(world.checks);
@@ -209,12 +210,12 @@ static const struct violation *stall(enum goal_stage at, bool is_asked) {
  * was asked, before it could be asked, and while the live quorum settles, before the transfer and after
  * it. */
 Test(goal, late_transfer) {
-    const struct violation *asked = stall(GOAL_TRANSFER, true);
+    const struct violation *asked = stall(GOAL_TRANSFER);
     cr_assert(asked->message == MESSAGE_TRANSFER_TIMED_OUT && strstr(asked->text, "to n2"));
-    const struct violation *unasked = stall(GOAL_TRANSFER, false);
+    const struct violation *unasked = stall(GOAL_MATCH);
     cr_assert(unasked->message == MESSAGE_MATCH_UNKNOWN && strstr(unasked->text, "log of n2"));
-    for (int is_asked = 0; is_asked < 2; is_asked++) {
-        const struct violation *late = stall(GOAL_SETTLE, is_asked != 0);
+    for (int is_after = 0; is_after < 2; is_after++) {
+        const struct violation *late = stall(is_after ? GOAL_NEW_LEADER : GOAL_SETTLE);
         cr_assert(late->check == CHECK_PROGRESS && strstr(late->text, "has not converged"));
     }
 }
@@ -222,8 +223,8 @@ Test(goal, late_transfer) {
 /* Goal: a target that does not catch up for a transfer gets the variant of any other lagging node. */
 Test(goal, late_target_has_a_variant) {
     world_reset(&world, 5, CHECK_ALL);
-    stage = GOAL_TRANSFER;
-    reach(&world, false);
+    stage = GOAL_MATCH;
+    reach(&world);
     checks_stalled(world.checks, world.cluster,
                    &(struct stall_report){.lagging = 2, .middle_step = UINT64_MAX});
     const struct violation *violation = checks_violation(world.checks);

@@ -52,7 +52,7 @@ static bool may_block(struct cluster *c, struct hosted_node *h, uint64_t index) 
     enum { SNAPSHOTS_MAX = 4 };
     if (c->is_liveness_phase && index != h->install_index) h->install_count++;
     h->install_index = index;
-    return !c->is_manual && !c->goal.has_settled && h->install_count <= SNAPSHOTS_MAX;
+    return !c->is_manual && goal_is_recovering(&c->goal) && h->install_count <= SNAPSHOTS_MAX;
 }
 
 /* A leader may send a snapshot with each heartbeat or command until one is acknowledged. If each took

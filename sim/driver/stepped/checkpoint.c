@@ -281,51 +281,56 @@ static void load_faults(struct cluster *c, struct bytes_reader *r) {
 
 static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, (uint64_t)g->stage);
-    bytes_put(w, g->has_stay | (uint32_t)g->has_transfer << 1 | (uint32_t)g->has_settled << 2 |
-                     (uint32_t)g->is_asked << 3 | (uint32_t)g->is_refused << 4 |
-                     (uint32_t)g->is_idle << 5 | (uint32_t)g->is_removal_due << 6);
-    bytes_put(w, g->quiet_us);
+    bytes_put(w, g->is_idle | (uint32_t)g->plan.has_stay << 1 | (uint32_t)g->has_stay << 2 |
+                     (uint32_t)g->has_transfer << 3 | (uint32_t)g->stay.has_crashed << 4 |
+                     (uint32_t)g->transfer.is_refused << 5);
     bytes_put(w, g->due_us);
+    bytes_put(w, g->plan.follower);
+    bytes_put(w, g->plan.target);
+    bytes_put(w, g->plan.removals);
+    bytes_put(w, g->removals_left);
+    bytes_put(w, g->leader);
     bytes_put(w, g->term);
-    bytes_put(w, g->load_index);
     bytes_put(w, g->unread);
     bytes_put(w, g->read);
-    bytes_put(w, g->proposals_left);
-    bytes_put(w, g->leader);
-    bytes_put(w, g->target);
-    bytes_put(w, g->to_restart);
-    bytes_put(w, g->restarted);
-    bytes_put(w, g->removals);
-    bytes_put(w, g->removals_left);
-    bytes_put(w, g->removed);
-    bytes_put(w, g->reads_left);
+    bytes_put(w, g->read_due_us);
+    bytes_put(w, g->load_index);
+    bytes_put(w, g->quiet_us);
+    bytes_put(w, g->stay.restarted);
+    bytes_put(w, g->transfer.target);
+    bytes_put(w, g->transfer.proposals_left);
+    bytes_put(w, (uint64_t)g->removal.step);
+    bytes_put(w, g->removal.voter);
+    bytes_put(w, g->removal.reads_left);
 }
 
 static void load_goal(const struct cluster *c, struct goal *g, struct bytes_reader *r) {
     g->stage = (enum goal_stage)bytes_get(r, GOAL_REACHED);
-    uint64_t flags = bytes_get(r, 127);
-    g->has_stay = flags & 1;
-    g->has_transfer = flags & 2;
-    g->has_settled = flags & 4;
-    g->is_asked = flags & 8;
-    g->is_refused = flags & 16;
-    g->is_idle = flags & 32;
-    g->is_removal_due = flags & 64;
-    g->quiet_us = bytes_get(r, UINT64_MAX);
+    uint64_t flags = bytes_get(r, 63);
+    g->is_idle = flags & 1;
+    g->plan.has_stay = flags & 2;
+    g->has_stay = flags & 4;
+    g->has_transfer = flags & 8;
+    g->stay.has_crashed = flags & 16;
+    g->transfer.is_refused = flags & 32;
     g->due_us = bytes_get(r, UINT64_MAX);
+    g->plan.follower = (node_id)bytes_get(r, cluster_count(c));
+    g->plan.target = (node_id)bytes_get(r, cluster_count(c));
+    g->plan.removals = (uint32_t)bytes_get(r, NODE_MAX);
+    g->removals_left = (uint32_t)bytes_get(r, NODE_MAX);
+    g->leader = (node_id)bytes_get(r, cluster_count(c));
     g->term = bytes_get(r, NODE_BYTES_MAX);
-    g->load_index = bytes_get(r, NODE_BYTES_MAX);
     g->unread = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     g->read = bytes_get(r, UINT64_MAX);
-    g->proposals_left = (uint32_t)bytes_get(r, UINT32_MAX);
-    g->leader = (node_id)bytes_get(r, cluster_count(c));
-    g->target = (node_id)bytes_get(r, cluster_count(c));
-    g->to_restart = (node_id)bytes_get(r, cluster_count(c));
-    g->restarted = (node_id)bytes_get(r, cluster_count(c));
-    g->removals = (uint32_t)bytes_get(r, NODE_MAX);
-    g->removals_left = (uint32_t)bytes_get(r, NODE_MAX);
-    g->removed = (node_id)bytes_get(r, cluster_count(c));
-    g->reads_left = (uint32_t)bytes_get(r, UINT32_MAX);
+    g->read_due_us = bytes_get(r, UINT64_MAX);
+    g->load_index = bytes_get(r, NODE_BYTES_MAX);
+    g->quiet_us = bytes_get(r, UINT64_MAX);
+    g->stay.restarted = (node_id)bytes_get(r, cluster_count(c));
+    g->transfer.target = (node_id)bytes_get(r, cluster_count(c));
+    g->transfer.proposals_left = (uint32_t)bytes_get(r, UINT32_MAX);
+    g->removal.step = (enum removal_step)bytes_get(r, REMOVAL_WAIT);
+    g->removal.voter = (node_id)bytes_get(r, cluster_count(c));
+    g->removal.reads_left = (uint32_t)bytes_get(r, UINT32_MAX);
 }
 
 /* ---- the queue ---- */

@@ -189,7 +189,7 @@ Test(slow, exported_violations_fire_again) {
             if (!is_violated(PROFILE_SWARM, seed)) continue;
             found++;
             /* A transfer may fail only for one leader, so the election of that leader is kept. */
-            bool is_transfer = original.cluster->goal.stage == GOAL_TRANSFER;
+            bool is_transfer = goal_is_transferring(&original.cluster->goal);
             record_seed(PROFILE_SWARM, seed, is_transfer, &s, &result);
             cr_assert(result.outcome == RUN_VIOLATED);
             play_copy(&s, PROFILE_SWARM, seed);

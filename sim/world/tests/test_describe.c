@@ -53,13 +53,13 @@ static const char *goal(void) {
 Test(cluster, settled_core_waits_for_its_stage) {
     begin_settled();
     cr_assert(liveness_has_converged(world));
-    world->goal.quiet_us = 77;
+    world->goal = (struct goal){.stage = GOAL_QUIET, .quiet_us = 77};
     cr_assert_str_eq(goal(), "the live quorum stays converged until 0.000077 s\n");
     world->goal = (struct goal){.stage = GOAL_STAY, .leader = 1, .term = 5, .due_us = 88};
     cr_assert_str_eq(goal(), "n1 stays the leader of term 5 until 0.000088 s\n");
-    world->goal = (struct goal){.stage = GOAL_TRANSFER, .leader = 1, .target = 3};
+    world->goal = (struct goal){.stage = GOAL_MATCH, .leader = 1, .transfer.target = 3};
     cr_assert_str_eq(goal(), "n1 learns that n3 has all its entries\n");
-    world->goal.is_asked = true;
+    world->goal.stage = GOAL_TRANSFER;
     cr_assert_str_eq(goal(), "n1 completes the requested leadership transfer to n3\n");
     world->goal.stage = GOAL_REACHED;
     cr_assert_str_eq(goal(), "");
@@ -161,6 +161,7 @@ Test(cluster, unsettled_core_waits_for_something) {
     for (uint32_t i = 0; i < 20000; i++) {
         world->impl = whole;
         begin_settled();
+        world->goal.stage = GOAL_QUIET;
         if (i % 2 != 0) world->config.client_us = 0;
         if (i % 4 == 3) world->impl = &impl;
         for (uint32_t k = random_next(&random) % 3; k > 0; k--) {

@@ -1,0 +1,77 @@
+/* stage.h - the functions of the stages, for the table in goal.c. Only this module includes it. */
+#ifndef STAGE_H
+#define STAGE_H
+
+#include "cluster.h"
+
+/* Missing heartbeats show after one election timeout, and a faulty check-quorum after two. A read has
+ * half of this time to complete (the check `read-completion`). */
+enum { STAY_ELECTIONS = 8 };
+
+/* ---- goal.c ---- */
+
+/* That many of the longest election timeouts, on the slowest clock. */
+uint64_t stage_elections_us(const struct cluster *c, uint32_t count);
+/* Begins the stage, and sets its deadline. */
+void stage_enter(struct cluster *c, enum goal_stage stage);
+/* Gives the present stage its full time again. */
+void stage_extend(struct cluster *c);
+/* True if the plan has a part that has yet to begin. */
+bool stage_has_more(const struct goal *g);
+
+/* ---- stage_read.c ---- */
+
+bool stage_has_reads(const struct cluster *c);
+/* Sends a read to the first node of goal.unread. */
+void stage_send_read(struct cluster *c);
+/* Lets the stage wait for a read until the check `read-completion` has had its time. */
+void stage_allow_read(struct cluster *c);
+void stage_observe_read(struct cluster *c);
+bool stage_awaits_read(const struct cluster *c);
+
+/* ---- stage_settle.c ---- */
+
+bool load_is_done(const struct cluster *c);
+
+void settle_observe(struct cluster *c);
+void settle_tick(struct cluster *c);
+bool settle_is_done(const struct cluster *c);
+
+void quiet_begin(struct cluster *c);
+void quiet_observe(struct cluster *c);
+void quiet_tick(struct cluster *c);
+bool quiet_is_done(const struct cluster *c);
+
+/* Those of the nodes whose last configuration is not in force yet, because they have not applied it. */
+node_set stage_find_unapplied(const struct cluster *c, node_set nodes);
+/* True if the leader's log is at most half full, so that the nodes can append what the stage needs. */
+bool stage_has_log_space(const struct cluster *c);
+
+/* ---- stage_stay.c ---- */
+
+void stay_begin(struct cluster *c);
+void stay_tick(struct cluster *c);
+bool stay_is_done(const struct cluster *c);
+
+/* ---- stage_transfer.c ---- */
+
+/* Returns the planned target, or another one if that cannot win; 0: no transfer can be required. */
+node_id transfer_find_target(const struct cluster *c);
+
+void match_begin(struct cluster *c);
+void match_tick(struct cluster *c);
+
+void transfer_begin(struct cluster *c);
+void transfer_tick(struct cluster *c);
+bool transfer_is_done(const struct cluster *c);
+
+void new_leader_begin(struct cluster *c);
+
+/* ---- stage_removal.c ---- */
+
+void removal_begin(struct cluster *c);
+void removal_observe(struct cluster *c);
+void removal_tick(struct cluster *c);
+bool removal_is_done(const struct cluster *c);
+
+#endif

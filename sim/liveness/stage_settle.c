@@ -1,0 +1,132 @@
+/* stage_settle.c - the stages in which the live quorum recovers: the load, settling, and the quiet
+ * time. */
+#include "stage.h"
+
+#include <string.h>
+
+#include "active_members.h"
+#include "command.h"
+#include "liveness.h"
+#include "schedule.h"
+
+/* ---- the load ---- */
+
+/* Some nodes only catch up once the writes stop, for example because each new snapshot restarts
+ * their transfer. The load therefore ends only when all have advanced. */
+bool load_is_done(const struct cluster *c) {
+    node_set members = liveness_members(c);
+    return members != 0 && liveness_behind_load(c, members) == 0;
+}
+
+/* ---- settling ---- */
+
+static void count_unanswered(struct cluster *c) {
+    struct unanswered *u = &c->goal.unanswered;
+    if (c->clients[0].has_written) {
+        *u = (struct unanswered){.number = c->clients[0].number};
+        return;
+    }
+    for (const struct fact *f = c->record.facts; f < c->record.facts + c->record.fact_count; f++) {
+        if (f->type != FACT_APPLY || f->u.applied.entry.type != NODE_COMMAND) continue;
+        uint64_t command = f->u.applied.entry.command;
+        if (client_of(command) != 0 || number_of(command) <= u->number) continue;
+        u->number = number_of(command);
+        if (__builtin_popcountll(++u->count) != 1) continue;
+        u->older_index = u->newer_index;
+        u->newer_index = f->u.applied.index;
+    }
+}
+
+/* The operator intervenes only at the deadline, so that it cannot hide a stall that the nodes should
+ * have ended by themselves in that time. */
+void settle_observe(struct cluster *c) {
+    count_unanswered(c);
+    stage_observe_read(c);
+    if (c->clock_us <= c->goal.due_us || !liveness_is_blocked(c)) return;
+    stage_extend(c);
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
+}
+
+void settle_tick(struct cluster *c) {
+    if (c->goal.unread != 0) {
+        stage_send_read(c);
+        return;
+    }
+    liveness_unblock(c);
+    if (liveness_has_converged(c)) liveness_retire_others(c);
+}
+
+/* Followers time out until a heartbeat that a fault has delayed is sent, so no quiet time can begin. */
+static bool has_late_heartbeat(const struct cluster *c) {
+    const struct process *leader = &c->processes[cluster_leader(c, c->live_quorum)];
+    return leader->is_timer_late && leader->timer != NODE_TIMER_KEEP;
+}
+
+bool settle_is_done(const struct cluster *c) {
+    if (stage_awaits_read(c) || !liveness_has_converged(c)) return false;
+    return !stage_has_more(&c->goal) || !has_late_heartbeat(c);
+}
+
+/* ---- the quiet time ---- */
+
+/* The later stages forbid any unexpected election. Before them, the operator shuts down removed
+ * nodes, and the live quorum must remain converged for one timeout, in which every timer that was
+ * set before it converged expires. */
+void quiet_begin(struct cluster *c) {
+    c->goal.read = 0;
+    c->goal.quiet_us = c->clock_us + stage_elections_us(c, 1);
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
+}
+
+/* The operator cannot know which nodes are removed unless the live quorum is converged. If it is not,
+ * it settles again, within the same deadline. */
+void quiet_tick(struct cluster *c) {
+    liveness_unblock(c);
+    if (liveness_has_converged(c)) liveness_retire_others(c);
+    else c->goal.stage = GOAL_SETTLE;
+}
+
+/* A node may carry out a membership change in several steps, between which the cluster converges. So a
+ * node may have been removed since the operator's tick, or will be once the leader applies a change. */
+static bool has_late_change(const struct cluster *c) {
+    if ((c->live_quorum & ~liveness_members(c)) != 0) return true;
+    node_id leader = cluster_leader(c, c->live_quorum);
+    return c->has_changed && stage_find_unapplied(c, node_bit(leader)) != 0;
+}
+
+static bool is_converged_after_quiet_time(const struct cluster *c) {
+    return c->clock_us >= c->goal.quiet_us && liveness_has_converged(c);
+}
+
+void quiet_observe(struct cluster *c) {
+    settle_observe(c);
+    if (is_converged_after_quiet_time(c) && has_late_change(c) && !has_late_heartbeat(c))
+        quiet_begin(c);
+}
+
+/* A pre-vote changes no term, so a node whose timer has expired in the quiet time still counts as
+ * converged. It gets one more timeout to follow its leader again; after that, `stability` reports it. */
+bool quiet_is_done(const struct cluster *c) {
+    if (!is_converged_after_quiet_time(c) || has_late_change(c)) return false;
+    FOR_EACH_NODE (id, c->live_quorum)
+        if (cluster_view(c, id)->role == NODE_PRECANDIDATE)
+            return c->clock_us >= c->goal.quiet_us + stage_elections_us(c, 1);
+    return true;
+}
+
+/* ---- what the later stages need to know ---- */
+
+node_set stage_find_unapplied(const struct cluster *c, node_set nodes) {
+    node_set unapplied = 0;
+    if ((c->impl->supports & NODE_APPLIES_MEMBERS) == 0) return 0;
+    FOR_EACH_NODE (id, nodes) {
+        struct node_members acting = cluster_members(c, id), latest = active_members_latest(c, id);
+        if (memcmp(&acting, &latest, sizeof acting) != 0) unapplied |= node_bit(id);
+    }
+    return unapplied;
+}
+
+bool stage_has_log_space(const struct cluster *c) {
+    const struct node_view *v = cluster_view(c, c->goal.leader);
+    return v->last - v->snapshot.index < c->log_max[c->goal.leader] / 2;
+}
