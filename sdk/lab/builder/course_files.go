@@ -47,18 +47,60 @@ func (s *solution) unusedFiles() (paths []string) {
 	return paths
 }
 
+// persisterPath returns the course's file, which may be missing.
+func (s *solution) persisterPath() string {
+	if s.isModular {
+		return filepath.Join(s.directory, "../tester1/persister.go")
+	}
+	return filepath.Join(s.directory, "persister.go")
+}
+
+// persisterWarning detects an edit on which a solution may rely although it builds. In the course's file,
+// the methods that save and read have no conditions, and each one that saves assigns all its arguments.
+func (s *solution) persisterWarning() string {
+	file, _ := parser.ParseFile(token.NewFileSet(), s.persisterPath(), nil, parser.SkipObjectResolution)
+	if file == nil {
+		return ""
+	}
+	replaced := []string{"Save", "SaveRaftState", "SaveStateAndSnapshot", "ReadRaftState", "ReadSnapshot"}
+	for _, declaration := range file.Decls {
+		method, ok := declaration.(*ast.FuncDecl)
+		if !ok || method.Body == nil || !slices.Contains(replaced, method.Name.Name) {
+			continue
+		}
+		isEdited, assignments := false, 0
+		for _, statement := range method.Body.List {
+			switch statement := statement.(type) {
+			case *ast.IfStmt, *ast.SwitchStmt:
+				isEdited = true
+			case *ast.AssignStmt:
+				assignments += len(statement.Lhs)
+			}
+		}
+		if isEdited || assignments < method.Type.Params.NumFields() {
+			return fmt.Sprintf("%s in %s differs from the course's, but raftsim replaces this file; a solution that relies on the edit will fail",
+				method.Name.Name, s.persisterPath())
+		}
+	}
+	return ""
+}
+
 // blamedName matches what an error of the compiler calls missing or wrongly used. It captures the last part
-// of a selector such as rf.persister.Save, or else a type and its missing member.
+// of a selector such as rf.persister.Save, or else a type and its missing member, or else a private field.
 var blamedName = regexp.MustCompile(`(?:undefined: |in call to |in argument to |variables? but )(?:\w+\.)*(\w+)|` +
-	`\(type \*?(?:\S+\.)?(\w+) has no field or method (\w+)`)
+	`\(type \*?(?:\S+\.)?(\w+) has no field or method (\w+)|cannot refer to unexported field (?:or method )?(\w+)`)
 
 // explain returns a sentence for each unused file that declares something which the compiler's errors blame.
 func (s *solution) explain(errors string) (notes []string) {
 	var blamed []string
 	for _, match := range blamedName.FindAllStringSubmatch(errors, -1) {
-		if match[1] != "" {
+		switch {
+		case match[1] != "":
 			blamed = append(blamed, match[1])
-		} else {
+		case match[4] != "":
+			// Only the persister was in the solution's package, where its private fields were visible.
+			blamed = append(blamed, "Persister."+match[4])
+		default:
 			blamed = append(blamed, match[2]+"."+match[3])
 		}
 	}
@@ -66,6 +108,9 @@ func (s *solution) explain(errors string) (notes []string) {
 		names := slices.DeleteFunc(declaredNames(path), func(name string) bool { return !slices.Contains(blamed, name) })
 		if len(names) > 0 {
 			notes = append(notes, fmt.Sprintf("%s declares %s, but raftsim replaces or leaves out this file of the course", path, strings.Join(names, ", ")))
+		}
+		if slices.Contains(names, "Persister.raftstate") || slices.Contains(names, "Persister.snapshot") {
+			notes = append(notes, "use ReadRaftState and ReadSnapshot instead of the persister's private fields")
 		}
 	}
 	return notes

@@ -55,7 +55,7 @@ func TestOnlyTheFilesThatAnErrorNeedsAreNamed(t *testing.T) {
 	s, err := examined(t, map[string]string{
 		"raft/raft.go":      `package raft; import "6.5840/labrpc"; func own() {}`,
 		"raft/config.go":    "package raft; type config struct{ mu int }; func (*config) applier() { var local int }",
-		"raft/persister.go": "package raft; type Persister struct{ state []byte }; func (*Persister) Save([]byte) {}",
+		"raft/persister.go": "package raft; type Persister struct{ state, saved []byte }; func (*Persister) Save([]byte) {}",
 		"raft/test_test.go": "package raft; const Timeout = 1",
 		"labrpc/labrpc.go":  "package labrpc; type Extra int",
 		"labgob/labgob.go":  "package labgob; func (*LabEncoder) Flush() {}",
@@ -70,6 +70,7 @@ func TestOnlyTheFilesThatAnErrorNeedsAreNamed(t *testing.T) {
 		"undefined: labrpc.Extra":                           "labrpc/labrpc.go declares Extra,",
 		"not enough arguments in call to rf.persister.Save": "raft/persister.go declares Save,",
 		"p.state undefined (type *Persister has no field or method state)":         "raft/persister.go declares Persister.state,",
+		"p.saved undefined (cannot refer to unexported field saved)":               "raft/persister.go declares Persister.saved,",
 		"e.Flush undefined (type *labgob.LabEncoder has no field or method Flush)": "labgob/labgob.go declares LabEncoder.Flush,",
 		"rf.mu undefined (type *Raft has no field or method mu)":                   "",
 		"undefined: applier\nundefined: local\nundefined: own":                     "",
@@ -77,6 +78,23 @@ func TestOnlyTheFilesThatAnErrorNeedsAreNamed(t *testing.T) {
 		notes := s.explain(message)
 		if len(notes) != min(len(want), 1) || slices.ContainsFunc(notes, func(note string) bool { return !strings.Contains(note, want) }) {
 			t.Errorf("%s: %q", message, notes)
+		}
+	}
+}
+
+func TestAnEditedPersisterIsNamed(t *testing.T) {
+	for body, isEdited := range map[string]bool{
+		"p.lock(); p.a = a; p.b = b":       false,
+		"p.a, p.b = a, b":                  false,
+		"p.a = a; if b != nil { p.b = b }": true,
+		"p.a = a":                          true,
+	} {
+		s, err := examined(t, map[string]string{
+			"raft/raft.go":      `package raft; import "6.5840/labrpc"`,
+			"raft/persister.go": "package raft; func (p *Persister) Save(a, b []byte) {" + body + "}",
+		})
+		if err != nil || strings.Contains(s.persisterWarning(), "raft/persister.go") != isEdited {
+			t.Errorf("%s: %v", body, err)
 		}
 	}
 }

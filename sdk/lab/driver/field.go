@@ -116,6 +116,7 @@ type logView struct {
 	profile.LogLayout
 	slice reflect.Value
 	base  int
+	end   int // The value of the field End, if the layout has one.
 }
 
 func (l logView) placeholders() int { return l.Placeholders[min(l.base, 1)] }
@@ -124,7 +125,13 @@ func (l logView) last() int {
 	if !l.slice.IsValid() {
 		return l.base
 	}
-	return l.base + max(l.slice.Len()-l.placeholders(), 0)
+	count := l.slice.Len() - l.placeholders()
+	if l.EndIsPosition {
+		count = min(count, l.end-l.EndOffset+1-l.placeholders())
+	} else if l.End != "" {
+		count = min(count, l.end-l.EndOffset-l.base)
+	}
+	return l.base + max(count, 0)
 }
 
 // entry requires an index in base+1..last.

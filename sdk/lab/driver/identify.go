@@ -3,7 +3,6 @@ package driver
 import (
 	"fmt"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,12 +11,12 @@ import (
 
 // identifier finds the fields that hold a peer's state. A wrong field would cause false positives, so
 // a field must have a plausible name, and have held the right value at every observation of the trial
-// run. If several do, it is used only if its name is the most specific one.
+// run. This file makes the observations, and choose.go compares the names.
 type identifier struct {
 	fields  []field
-	numbers map[string][]field // The remaining candidates for commit, base and base-term.
+	numbers map[string][]*numberCandidate // For commit, base and base-term.
 	votes   []*voteCandidate
-	logs    []logCandidate
+	logs    []*logCandidate // Those that remain.
 }
 
 // truth is what a peer's state must be, judging by the calls and messages of its interface.
@@ -31,6 +30,12 @@ type entry struct {
 	command uint64
 }
 
+type numberCandidate struct {
+	field
+	offset int    // What the field adds to the value.
+	flaw   string // The first wrong observation, if there was one.
+}
+
 type voteCandidate struct {
 	field
 	self     map[int]bool // The peers that have held their own number while sending a request.
@@ -40,33 +45,44 @@ type voteCandidate struct {
 
 type logCandidate struct {
 	field
-	layout profile.LogLayout
-}
-
-// names has the patterns for the path of each field, in lower case, from the most specific one.
-var names = map[string][]string{
-	"vote":      {`voted?_?(for|to)$`, `voted?_?(for|to)|(^|\.)voted?$`},
-	"log":       {`(^|\.)(logs?|(log)?entries)$`, `log|entr`},
-	"commit":    {`(^|\.)commit_?index$`, `commit`},
-	"base":      {`^[^.]*lastinclude[^.]*$`, `^[^[]*(includ|snap|base|offset|first|start|compact)[^[]*$`, `\[0\]\.\w*(index|idx)$`},
-	"base-term": {`^[^.]*lastinclude[^.]*term$`, `^[^[]*(includ|snap|base|offset|first|start|compact)[^[]*term$`, `\[0\]\.\w*term$`},
+	end        field // That of layout.End.
+	layout     profile.LogLayout
+	hasMatched bool
+	isTooLong  bool // It has had further entries after the right ones.
 }
 
 func newIdentifier(root reflect.Type) *identifier {
-	id := &identifier{fields: listFields(root), numbers: map[string][]field{}}
+	id := &identifier{fields: listFields(root), numbers: map[string][]*numberCandidate{}}
 	for _, f := range id.fields {
 		if f.typ.Kind() == reflect.Slice {
 			for _, layout := range layouts(pointee(f.typ.Elem())) {
-				id.logs = append(id.logs, logCandidate{f, layout})
+				id.addLog(f, layout)
 			}
 			continue
 		}
 		id.votes = append(id.votes, &voteCandidate{field: f, self: map[int]bool{}, none: map[int]bool{}})
 		for _, name := range []string{"commit", "base", "base-term"} {
-			id.numbers[name] = append(id.numbers[name], f)
+			id.numbers[name] = append(id.numbers[name], &numberCandidate{field: f})
 		}
+		id.numbers["base"] = append(id.numbers["base"], &numberCandidate{field: f, offset: 1})
 	}
 	return id
+}
+
+// addLog adds the whole slice, and each way in which a field could say where the log ends in it.
+func (id *identifier) addLog(slice field, layout profile.LogLayout) {
+	id.logs = append(id.logs, &logCandidate{field: slice, layout: layout})
+	for _, end := range id.fields {
+		if end.typ.Kind() == reflect.Slice || len(bestNamed("end", []string{end.path})) == 0 {
+			continue
+		}
+		for _, isPosition := range []bool{false, true} {
+			for offset := range 2 {
+				layout.End, layout.EndIsPosition, layout.EndOffset = end.path, isPosition, offset
+				id.logs = append(id.logs, &logCandidate{field: slice, end: end, layout: layout})
+			}
+		}
+	}
 }
 
 // layouts returns every way in which a slice of this struct could be a log.
@@ -104,21 +120,45 @@ func (id *identifier) observeVote(root reflect.Value, me int, isSending bool) {
 	}
 }
 
-// observe is called when the peer is at rest.
-func (id *identifier) observe(root reflect.Value, t truth) {
-	keep := func(name string, value int) {
-		id.numbers[name] = slices.DeleteFunc(id.numbers[name], func(f field) bool { return f.index(root) != value })
+// flaw says why the field is not the vote, or is empty. `leaders` are the peers that have led.
+func (c *voteCandidate) flaw(leaders map[int]bool) string {
+	for leader := range leaders {
+		if !c.self[leader] {
+			return "did not hold a candidate's own number"
+		}
 	}
-	keep("commit", t.commit)
-	keep("base", t.base)
-	if t.base > 0 {
-		keep("base-term", t.entries[t.base].term)
+	switch {
+	case len(leaders) < 2:
+		return "was seen with only one leader"
+	case !c.hasOther:
+		return "never held the number of another peer"
+	case len(c.none) > 1 || c.none[trialPeers]: // A field that counts peers from 1 reaches their number.
+		return "held other values than the numbers of the peers, from 0, and one value for none"
 	}
-	id.logs = slices.DeleteFunc(id.logs, func(c logCandidate) bool { return !t.matches(logView{c.layout, c.value(root), t.base}) })
+	return ""
 }
 
-func (t truth) matches(log logView) bool {
-	if log.last() != t.last || !log.slice.IsValid() || log.slice.Len() < log.placeholders() {
+// observe is called when the peer is at rest.
+func (id *identifier) observe(root reflect.Value, t truth) {
+	compare := func(name string, value int) {
+		for _, c := range id.numbers[name] {
+			if held := c.number(root); c.flaw == "" && max(held-c.offset, 0) != value {
+				c.flaw = fmt.Sprintf("held %d instead of %d", held, value)
+			}
+		}
+	}
+	compare("commit", t.commit)
+	compare("base", t.base)
+	if t.base > 0 {
+		compare("base-term", t.entries[t.base].term)
+	}
+	id.logs = slices.DeleteFunc(id.logs, func(c *logCandidate) bool { return !c.observe(root, t) })
+}
+
+// observe returns false if the candidate is not the log.
+func (c *logCandidate) observe(root reflect.Value, t truth) bool {
+	log := logView{c.layout, c.value(root), t.base, c.end.number(root)}
+	if log.last() < t.last || !log.slice.IsValid() || log.slice.Len() < log.placeholders() {
 		return false
 	}
 	for index := t.base + 1; index <= t.last; index++ {
@@ -127,139 +167,10 @@ func (t truth) matches(log logView) bool {
 			return false
 		}
 	}
+	if log.last() > t.last {
+		c.isTooLong = true
+		return c.hasMatched && c.layout.End == ""
+	}
+	c.hasMatched = true
 	return true
-}
-
-// ---- the result ----
-
-// candidates returns the paths whose values were right. `leaders` are the peers that have led.
-func (id *identifier) candidates(name string, leaders map[int]bool) (paths []string) {
-	switch name {
-	case "vote":
-		for _, c := range id.votes {
-			// A field that counts peers from 1 reaches their number.
-			isRight := len(leaders) > 1 && c.hasOther && len(c.none) <= 1 && !c.none[trialPeers]
-			for leader := range leaders {
-				isRight = isRight && c.self[leader]
-			}
-			if isRight {
-				paths = append(paths, c.path)
-			}
-		}
-	case "log":
-		for _, c := range id.logs {
-			paths = append(paths, c.path)
-		}
-	default:
-		for _, f := range id.numbers[name] {
-			paths = append(paths, f.path)
-		}
-	}
-	return slices.Compact(paths)
-}
-
-// logShape is the only form of a log that reflection can read.
-const logShape = "one slice of structs, each with an integer term and a command of type interface{}"
-
-// meanings says what a field must hold.
-var meanings = map[string]string{
-	"vote":      "the number of the peer that got the vote, from 0",
-	"log":       "the entries",
-	"commit":    "the commit index",
-	"base":      "the last index that the snapshot covers",
-	"base-term": "the term of the last entry that the snapshot covers",
-}
-
-// logPaths returns the fields that have the shape of a log.
-func (id *identifier) logPaths() (paths []string) {
-	for _, f := range id.fields {
-		if f.typ.Kind() == reflect.Slice && len(layouts(pointee(f.typ.Elem()))) > 0 {
-			paths = append(paths, f.path)
-		}
-	}
-	return paths
-}
-
-// advice is for a name without a candidate. --field cannot help with the log then, because identify
-// accepts only a log that the trial run has confirmed.
-func (id *identifier) advice(name string) string {
-	switch paths := id.logPaths(); {
-	case name != "log":
-		return fmt.Sprintf("if an integer field holds %s, name it with --field %s=FIELD", meanings[name], name)
-	case len(paths) == 0:
-		return "raftsim can read only " + logShape
-	default:
-		return "in the trial run, the entries were not at their indexes in " + strings.Join(paths, " or ")
-	}
-}
-
-// choose returns the path of a field, or else the reason why there is none.
-func (id *identifier) choose(name string, candidates []string) (path, doubt string) {
-	for _, pattern := range names[name] {
-		pattern := regexp.MustCompile(pattern)
-		matching := slices.DeleteFunc(slices.Clone(candidates), func(path string) bool { return !pattern.MatchString(strings.ToLower(path)) })
-		if len(matching) == 1 {
-			return matching[0], ""
-		}
-		if len(matching) > 1 {
-			candidates = matching
-			break
-		}
-	}
-	if len(candidates) == 0 {
-		return "", fmt.Sprintf("no field behaves like '%s'; %s", name, id.advice(name))
-	}
-	return "", fmt.Sprintf("'%[1]s' may be %[2]s; if that holds %[3]s, name it with --field %[1]s=FIELD", name, strings.Join(candidates, " or "), meanings[name])
-}
-
-// check returns an error message if the user has named a field that cannot have its role.
-func (id *identifier) check(chosen map[string]string) string {
-	for _, name := range profile.FieldNames {
-		path := chosen[name]
-		if f, ok := findField(id.fields, path); path == "" || path == "none" || ok && (f.typ.Kind() == reflect.Slice) == (name == "log") {
-			continue
-		}
-		var paths []string
-		for _, f := range id.fields {
-			if (f.typ.Kind() == reflect.Slice) == (name == "log") {
-				paths = append(paths, f.path)
-			}
-		}
-		if name == "log" && len(paths) == 0 {
-			return fmt.Sprintf("--field log=%s: raftsim can read only %s, and no field is one", path, logShape)
-		}
-		return fmt.Sprintf("--field %s=%s: expected one of: %s", name, path, strings.Join(append(paths, "none"), ", "))
-	}
-	return ""
-}
-
-// identify sets the fields and the level of the profile. The user's choice of an integer is trusted,
-// because its value may be wrong by the very bug that a campaign should find. That of the log must have
-// been confirmed, because its layout is unknown otherwise.
-func (id *identifier) identify(p *profile.Profile, needed []string, chosen map[string]string, leaders map[int]bool) {
-	p.Fields, p.Level, p.Doubt = map[string]string{}, 0, ""
-	for _, name := range needed {
-		candidates := id.candidates(name, leaders)
-		path, doubt := id.choose(name, candidates)
-		switch given := chosen[name]; {
-		case given == "none":
-			path, doubt = "", fmt.Sprintf("--field %s=none was given", name)
-		case given != "" && name == "log" && !slices.Contains(candidates, given):
-			path, doubt = "", fmt.Sprintf("%s does not hold the entries at their indexes", given)
-		case given != "":
-			path = given
-		}
-		if path == "" {
-			p.Doubt = doubt
-			for _, unused := range profile.FieldNames[1:] {
-				delete(p.Fields, unused)
-			}
-			return
-		}
-		p.Fields[name], p.Level = path, 1
-	}
-	if i := slices.IndexFunc(id.logs, func(c logCandidate) bool { return c.path == p.Fields["log"] }); i >= 0 {
-		p.Log = id.logs[i].layout
-	}
-	p.Level = 2
 }

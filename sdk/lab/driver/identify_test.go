@@ -74,7 +74,8 @@ func edited(edit func(f *flat)) func(vote, base int) any {
 	}
 }
 
-func identified(build func(vote, base int) any, chosen map[string]string) (p profile.Profile) {
+func identified(build func(vote, base int) any, chosen map[string]string, leaderRPCs ...string) (p profile.Profile) {
+	p.LeaderRPCs = leaderRPCs
 	id := newIdentifier(reflect.TypeOf(build(0, 0)))
 	for me := range trialPeers {
 		id.observeVote(reflect.ValueOf(build(me, 0)), me, true)
@@ -129,9 +130,9 @@ func TestDoubtLowersTheLevel(t *testing.T) {
 		level int
 		doubt string
 	}{
-		"peers from 1":         {edited(func(f *flat) { f.votedFor++ }), 0, "'vote' may be votes"},
-		"commit is a position": {edited(func(f *flat) { f.commitIndex-- }), 1, "'commit' may be lastApplied"},
-		"base is the first":    {edited(func(f *flat) { f.lastIncludedIndex++ }), 1, "no field behaves like 'base'"},
+		"peers from 1":         {edited(func(f *flat) { f.votedFor++ }), 0, "votedFor did not hold a candidate's own number"},
+		"commit is a position": {edited(func(f *flat) { f.commitIndex-- }), 1, "commitIndex held 2 instead of 3"},
+		"base is too high":     {edited(func(f *flat) { f.lastIncludedIndex += 2 }), 1, "lastIncludedIndex held 2 instead of 0"},
 		"log is not trimmed":   {edited(func(f *flat) { f.log = entriesAfter(0) }), 1, "no field behaves like 'log'"},
 		"two equal fields": {func(vote, base int) any {
 			return &twins{*newFlat(vote, base), struct{ commitIndex int }{3}}
@@ -179,7 +180,73 @@ func TestAdviceIsGivenOnlyWhereItWorks(t *testing.T) {
 	if p := identified(newParallel, map[string]string{"log": "log"}); !strings.Contains(p.Error, "can read only one slice of structs") {
 		t.Errorf("the error does not say what a log must be: %+v", p)
 	}
-	if p := identified(edited(func(f *flat) { f.lastIncludedIndex++ }), nil); !strings.Contains(p.Doubt, "the snapshot covers, name it with --field base=") {
+	if p := identified(edited(func(f *flat) { f.lastIncludedIndex += 2 }), nil); !strings.Contains(p.Doubt, "the snapshot covers, name it with --field base=") {
 		t.Errorf("an integer can be named: %+v", p)
+	}
+}
+
+func TestAnImplausibleFieldIsNeverSuggested(t *testing.T) {
+	p := identified(func(vote, _ int) any { return &struct{ leaderID int }{vote} }, nil)
+	if p.Level != 0 || !strings.Contains(p.Doubt, "no field is named like 'vote'") || strings.Contains(p.Doubt, "leaderID") {
+		t.Errorf("%+v", p)
+	}
+}
+
+func TestTheLeastNestedFieldIsPreferred(t *testing.T) {
+	type saved struct{ VoteFor int }
+	type copied struct {
+		before   saved
+		votedFor int
+	}
+	if p := identified(func(vote, _ int) any { return &copied{saved{vote}, vote} }, nil); p.Fields["vote"] != "votedFor" {
+		t.Errorf("%+v", p)
+	}
+}
+
+func TestTheRPCsReplaceADoubtfulVote(t *testing.T) {
+	p := identified(edited(func(f *flat) { f.votedFor++ }), nil, "Raft.AppendEntries")
+	if p.Level != 2 || p.Fields["vote"] != "" || !strings.HasPrefix(p.VoteDoubt, "votedFor did not hold") {
+		t.Errorf("%+v", p)
+	}
+}
+
+func TestTheBaseMayBeStoredAsTheFirstIndex(t *testing.T) {
+	if p := identified(edited(func(f *flat) { f.lastIncludedIndex++ }), nil); p.Level != 2 || p.BaseOffset != 1 {
+		t.Errorf("%+v", p)
+	}
+}
+
+// sized keeps a deleted entry in its slice once it has a snapshot.
+type sized struct {
+	*flat
+	size int
+}
+
+func TestAFieldMayEndTheLog(t *testing.T) {
+	build := func(size func(base int) int) func(vote, base int) any {
+		return func(vote, base int) any {
+			s := &sized{newFlat(vote, base), size(base)}
+			if base > 0 {
+				s.log = append(s.log, plainEntry{5, 99})
+			}
+			return s
+		}
+	}
+	for name, size := range map[string]func(base int) int{
+		"last index":    func(int) int { return 4 },
+		"next index":    func(int) int { return 5 },
+		"length":        func(base int) int { return 4 - base },
+		"last position": func(base int) int { return 3 - base },
+	} {
+		if p := identified(build(size), nil); p.Level != 2 || p.Log.End != "size" {
+			t.Errorf("%s: %+v", name, p)
+		}
+	}
+	unmarked := build(func(int) int { return 0 })
+	if p := identified(unmarked, nil); p.Level != 1 || !strings.Contains(p.Doubt, "kept the entries after a conflict") {
+		t.Errorf("deleted entries are taken for the log: %+v", p)
+	}
+	if p := identified(unmarked, map[string]string{"log": "flat.log"}); p.Level != 2 || p.Log.End != "" {
+		t.Errorf("the advice does not work: %+v", p)
 	}
 }

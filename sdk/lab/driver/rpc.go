@@ -67,15 +67,21 @@ func encodeRequest(method string, args any) []byte { return encode([]byte(method
 
 // ---- handlers ----
 
-// serve runs the handler of a request, and returns its name and its reply.
-func (p *peer) serve(request []byte) (method string, reply any) {
+// decodeRequest returns the name of the handler, and its first argument.
+func (p *peer) decodeRequest(request []byte) (method string, args reflect.Value) {
 	name, data, _ := bytes.Cut(request, []byte("\n"))
 	method = string(name)
-	handler := p.handler(method)
-	args, result := reflect.New(handler.Type().In(1)), reflect.New(handler.Type().In(2).Elem())
+	args = reflect.New(p.handler(method).Type().In(1))
 	decode(data, args.Interface())
-	handler.Call([]reflect.Value{p.value, args.Elem(), result})
-	return method, result.Interface()
+	return method, args.Elem()
+}
+
+// serve runs a handler, and returns its reply.
+func (p *peer) serve(method string, args reflect.Value) (reply any) {
+	handler := p.handler(method)
+	result := reflect.New(handler.Type().In(2).Elem())
+	handler.Call([]reflect.Value{p.value, args, result})
+	return result.Interface()
 }
 
 var handlers = map[string]reflect.Value{}

@@ -20,8 +20,9 @@ const commandSize = 24
 // reads applyCh and calls Snapshot.
 type service struct {
 	*peer
-	host  *goroutines.Host
-	rules profile.Rules
+	host          *goroutines.Host
+	rules         profile.Rules
+	persisterPath string
 
 	requests []uint64      // They wait for Start, which must get them in order.
 	proposed chan struct{} // There are new requests.
@@ -33,8 +34,9 @@ type service struct {
 	isSnapshotDue     bool // After the next command.
 }
 
-func newService(host *goroutines.Host, rules profile.Rules) *service {
-	return &service{host: host, rules: rules, proposed: make(chan struct{}, 1), pending: map[uint64]int{}, compact: make(chan struct{}, 1)}
+func newService(host *goroutines.Host, p *profile.Profile) *service {
+	return &service{host: host, rules: p.Rules, persisterPath: p.Persister,
+		proposed: make(chan struct{}, 1), pending: map[uint64]int{}, compact: make(chan struct{}, 1)}
 }
 
 // start gets the snapshot that the persister had before Make.
@@ -42,7 +44,8 @@ func (s *service) start(snapshot []byte) {
 	if index, state, ok := decodeSnapshot(s.rules, snapshot); ok {
 		s.restore(index, state)
 	} else if len(snapshot) > 0 && !s.rules.AllowsWrappedSnapshots {
-		panic("the persister holds a snapshot that the service did not create")
+		s.rejectSnapshot("service.start", "the persister holds")
+		return
 	}
 	go s.startCommands()
 	go s.readApplyCh()
@@ -153,13 +156,22 @@ func (s *service) takeSnapshot() {
 func (s *service) install(m applyMsg) {
 	index, state, ok := decodeSnapshot(s.rules, m.snapshot)
 	if !ok {
-		panic("applyCh delivered a snapshot that the service did not create")
+		s.rejectSnapshot("service.install", "applyCh delivered")
+		return
 	}
 	if index != m.index {
 		panic(fmt.Sprintf("applyCh delivered the snapshot of index %d with SnapshotIndex %d", index, m.index))
 	}
 	s.host.Logf("applyCh delivers the snapshot of index %d after index %d", index, s.applied)
 	s.restore(index, state)
+}
+
+// rejectSnapshot names the replaced persister, because a common edit makes its Save keep the old snapshot.
+// The kind has the form of a Go panic's, and omits the path, so that it is the same on every machine.
+func (s *service) rejectSnapshot(function, source string) {
+	message := source + " a snapshot that the service did not create"
+	s.host.Panic(function+": "+message, message+"\nraftsim replaces "+s.persisterPath+
+		" and ignores edits to it; saving a nil snapshot deletes the old one")
 }
 
 func (s *service) restore(index int, state []byte) {

@@ -18,13 +18,7 @@ func openPersister(host *raftsim.Host) *tester.Persister {
 	var files [2]*raftsim.File
 	var last save
 	for i := range files {
-		file, err := host.Open(fmt.Sprint("persister-", i), raftsim.Create)
-		must(err)
-		size, err := file.Size()
-		must(err)
-		data := make([]byte, size)
-		_, err = file.ReadAt(data, 0)
-		must(err)
+		file, data := openFile(host, fmt.Sprint("persister-", i))
 		if found := decodeSave(data); found.number > last.number {
 			last = found
 		}
@@ -35,6 +29,18 @@ func openPersister(host *raftsim.Host) *tester.Persister {
 		_, err := files[last.number%2].WriteAt(last.encode(), 0)
 		must(err)
 	})
+}
+
+// openFile creates the file if it is missing, and returns it with its content.
+func openFile(host *raftsim.Host, name string) (*raftsim.File, []byte) {
+	file, err := host.Open(name, raftsim.Create)
+	must(err)
+	size, err := file.Size()
+	must(err)
+	data := make([]byte, size)
+	_, err = file.ReadAt(data, 0)
+	must(err)
+	return file, data
 }
 
 // save holds the arguments of a call of Save. The calls are numbered from 1.

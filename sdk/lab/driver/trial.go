@@ -20,6 +20,7 @@ func RegisterTrial(makeRaft any, module, choices string) {
 	options := goroutines.Options{Subject: []string{module}, LockTimeout: patience}
 	goroutines.Register(raftsim.Declaration{}, options, func(*goroutines.Host, raftsim.Config) *trial {
 		t := &trial{network: network{makeRaft: makeRaft}, leaders: map[int]bool{}, entries: map[int]entry{}}
+		t.elections = electionCheck{ofWinners: map[string]bool{}, ofFollowers: map[string]bool{}}
 		must(json.Unmarshal([]byte(choices), &t.choices))
 		t.rules, t.fail = t.choices.Rules, t.endWith
 		go t.run()
@@ -67,6 +68,7 @@ func (t *trial) run() {
 
 	t.startCluster()
 	identify := func(needed []string) {
+		t.result.LeaderRPCs = t.elections.leaderRPCs()
 		t.id.identify(&t.result, needed, t.choices.Fields, t.leaders)
 		// The status of such a peer could be deferred after every event.
 		if t.result.GetStateWaits && t.isGetStateSlow {
@@ -275,12 +277,16 @@ func (t *trial) observe() {
 }
 
 // replicate commits commands in two terms, and returns an index of the first. In between, an isolated
-// leader has an entry that is never committed, which distinguishes its commit index from its last index.
+// leader has entries that are never committed, which distinguish its commit index from its last index. Fewer
+// entries replace them, so its log gets shorter.
 func (t *trial) replicate() int {
+	const uncommitted = 10 // More than the 4 commands that follow, and the no-ops of several leaders.
 	t.commit(3)
 	leader, committed, entries := t.awaitLeader(), t.lastIndex, maps.Clone(t.entries)
 	leader.isIsolated = true
-	t.propose(leader)
+	for range uncommitted {
+		t.propose(leader)
+	}
 	time.Sleep(t.result.Heartbeat)
 	t.id.observe(leader.value, truth{committed, 0, t.lastIndex, t.entries})
 	t.entries = entries

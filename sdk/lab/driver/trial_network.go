@@ -24,6 +24,7 @@ type member struct {
 	me         int
 	persister  *tester.Persister
 	isIsolated bool
+	election   electionState
 
 	applied, base int
 	heard         time.Time       // When it last got a request.
@@ -37,6 +38,7 @@ type network struct {
 	rules          profile.Rules
 	members        [trialPeers]*member
 	id             *identifier
+	elections      electionCheck
 	hasCalled      bool                 // A peer has sent a request.
 	isGetStateSlow bool                 // Time has passed during a call of GetState.
 	fail           func(symptom string) // It ends the trial run.
@@ -60,7 +62,7 @@ func (n *network) startCluster() {
 // start starts a peer. Its earlier instance keeps running in isolation, because not every edition has
 // a method that stops it.
 func (n *network) start(me int) {
-	m := &member{me: me}
+	m := &member{me: me, election: electionState{got: tally{}, given: map[int]int{}}}
 	var state, snapshot []byte
 	if old := n.members[me]; old != nil {
 		old.isIsolated = true
@@ -93,7 +95,8 @@ func (m *member) readApplyCh(rules profile.Rules) {
 
 func (n *network) call(from *member, to int, method string, args, reply any) bool {
 	n.hasCalled = true
-	request := encodeRequest(method, args)
+	request, term := encodeRequest(method, args), requestTerm(args)
+	n.elections.observeRequest(&from.election, method, term)
 	if from.peer != nil {
 		n.id.observeVote(from.value, from.me, true)
 	}
@@ -114,7 +117,8 @@ func (n *network) call(from *member, to int, method string, args, reply any) boo
 		target.gaps = append(target.gaps, time.Since(target.heard))
 	}
 	target.heard, target.silence = time.Now(), 0
-	_, result := target.serve(request)
+	result := target.serve(target.decodeRequest(request))
+	n.elections.observeReply(from, target, method, term, result)
 	n.id.observeVote(target.value, to, false)
 	data := encode(nil, result)
 	time.Sleep(trialLatency)
@@ -141,7 +145,11 @@ func (n *network) leader() (leader *member) {
 	members := n.connected()
 	first, _ := members[0].GetState()
 	for _, m := range members {
+		requested := m.election.requestTerm
 		term, isLeader := m.GetState()
+		if term < requested { // That was a pre-vote.
+			n.elections.isRefuted = true
+		}
 		if term != first || isLeader && leader != nil {
 			return nil
 		}

@@ -12,10 +12,14 @@ type Profile struct {
 	Level                               int
 	Fields                              map[string]string // The path of each of FieldNames that was identified.
 	Log                                 LogLayout
-	Doubt                               string // Why the level is below 2.
-	Failure                             string // What the solution failed to do in the trial run, if anything.
-	Symptom                             string // What it did instead, if that is known.
-	Error                               string // Why an option cannot be obeyed.
+	BaseOffset                          int      // It is 1 if the field for the base holds the first index after it.
+	LeaderRPCs                          []string // The methods that only a leader calls. It is empty if the RPCs do not show votes.
+	VoteDoubt                           string   // Why the votes are read from the RPCs instead of a field, if they are.
+	Persister                           string   // The path of the course's file that the build replaces.
+	Doubt                               string   // Why the level is below 2.
+	Failure                             string   // What the solution failed to do in the trial run, if anything.
+	Symptom                             string   // What it did instead, if that is known.
+	Error                               string   // Why an option cannot be obeyed.
 }
 
 // Rules are the differences between the testers of the editions.
@@ -48,6 +52,11 @@ type LogLayout struct {
 	Term, Command int // The positions of these fields in an entry.
 	// The number of placeholders, 0 or 1, before the entry base+1: without a snapshot, and with one.
 	Placeholders [2]int
+	// If the slice keeps deleted entries, End is the path of the field that says where the log ends. It
+	// holds the last index, or the last position in the slice, plus EndOffset.
+	End           string
+	EndIsPosition bool
+	EndOffset     int
 }
 
 // Choices are the user's options, which replace the results of the trial run, and the rules of the edition.

@@ -43,13 +43,14 @@ prints "building 6.5840/raft1 (edition 2026) as build/lab/my_lab.so" "testing pa
     "vote=votedFor, log=log, commit=commitIndex, base=lastIncludedIndex, base-term=lastIncludedTerm"
 equal "$(find "my lab" "usr local" -printf '%p %T@\n')" "$before" "the files of the solution and of the installation"
 printf 'cluster 3\nmode manual\ntimeout n1\ndeliver n1 -> n2 vote\ndeliver n2 -> n1 vote-reply\nexpect leader n1\n' >vote.scn
-expect 0 "n1 -> n2 vote RequestVote{From:0 Term:1 Data:[8]}" replay vote.scn --node build/lab/my_lab.so --trace
+expect 0 "n1 -> n2 vote RequestVote{From:0 Term:1 OK:false Data:[8]}" replay vote.scn --node build/lab/my_lab.so --trace
 
 # ---- idioms of correct solutions ----
 
-solution idioms 2025 late-vote-args two-saves vote-for-leader sleep-in-make load-in-goroutine
+solution idioms 2025 late-vote-args two-saves vote-for-leader sleep-in-make load-in-goroutine length-field first-index
 exits 0 lab idioms --seeds 1..30 --no-shrink --format json
 holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
+prints "base=firstIndex" "the log ends at lastIndex"
 lacks err warning
 expect 0 "3 passed" replay "$sdk/tests/scenarios" --node build/lab/idioms.so
 
@@ -59,7 +60,15 @@ holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
 prints "building 6.824/raft (edition 2021)" "testing parts A to D"
 lacks err warning
 
-# ---- a bug, and its fix ----
+solution hidden 2025 hidden-own-vote late-requests vote-for-leader
+exits 0 lab hidden --seeds 1..30 --no-shrink --format json
+holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
+prints "reading the votes from the RPCs" "votedFor did not hold a candidate's own number"
+
+# ---- bugs, and a fix ----
+
+finds panic/panicked/unelected-leader 2025 late-term
+has report "$work/buggy/src/raft1/raft.go:$(grep -n '\.Call(' buggy/src/raft1/raft.go | cut -d : -f 1))"
 
 finds panic/panicked/deadlock 2023 lock
 has report "$work/buggy/src/raft/raft.go:"
@@ -94,6 +103,12 @@ matches err "broken/src/raft1/raft.go:$(grep -n Sginal broken/src/raft1/raft.go 
 equal "$(grep declares err)" \
     "raftsim: $work/broken/src/tester1/persister.go declares Persister.Store, but raftsim replaces or leaves out this file of the course" "the note"
 
+solution private 2024 's/persister.ReadRaftState()/append(persister.raftstate, persister.snapshot...)/'
+printf '%s\n' 'package raft' 'type Persister struct{ raftstate, snapshot []byte }' \
+    'func (p *Persister) Save(a, b []byte) { p.raftstate = a; if b != nil { p.snapshot = b } }' >private/src/raft/persister.go
+expect 2 "$work/private/src/raft/persister.go declares Persister.raftstate, Persister.snapshot, but raftsim replaces" lab private
+prints "use ReadRaftState and ReadSnapshot" "Save in $work/private/src/raft/persister.go differs from the course's"
+
 mkdir tools && ln -s "$(command -v dirname)" tools
 command_exits 2 env PATH="$work/tools" "$raftsim" lab "my lab"
 prints "'go' is not on the PATH"
@@ -106,6 +121,7 @@ $is_full || finish
 exits 0 run --node build/lab/my_lab.so --nodes 3..5 --seeds 1..1000 --no-shrink
 exits 0 run --node build/lab/idioms.so --nodes 3..5 --seeds 1..1000 --no-shrink
 exits 0 run --node build/lab/loop.so --nodes 3..5 --seeds 1..300 --no-shrink --check-determinism
+exits 0 run --node build/lab/hidden.so --nodes 3..5 --seeds 1..1000 --no-shrink
 solution early 2025 early-own-vote
 exits 0 lab early --seeds 1..100 --no-shrink
 finds promise-durable/ 2024 persist
@@ -131,6 +147,9 @@ fails() {
 fails "only 2 of 4 voters" 2022 event-loop refused-snapshots 's/return 2\*count > /return 2*count >= /'
 fails vote-once/vote-changed 2025 early-own-vote \
     's/^\tn.term, n.vote = n.term+1, n.config.ID$/\tif n.vote == 0 || n.vote == n.config.ID {\n\t\tn.term++\n\t}\n\tn.vote = n.config.ID/'
+# Without a field for the vote, the RPCs show these bugs.
+fails election-safety/ 2025 hidden-own-vote stale-vote
+fails vote-once/vote-changed 2025 hidden-own-vote 's/isUpToDate && (n.vote == 0 || n.vote == from)/isUpToDate \&\& n.vote != n.config.ID/'
 # Later testers are stricter.
 fails state-machine-safety/ 2022 old-commands
 fails "applyCh delivered a snapshot that the service did not create" 2023 refused-snapshots
@@ -152,15 +171,19 @@ solution part 2023 no-snapshots no-persistence load-in-goroutine sleep-in-make
 expect 1 promise-durable lab part --part C --no-shrink
 solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/'
 passes "part A,"
-expect 2 "cannot test elections" lab part --field vote=none
+passes "reading the votes from the RPCs" --field vote=none
+solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/' 's/^\tOK  /\tFlag/'
+expect 2 "cannot test elections, because the RPCs do not show the votes" lab part --field vote=none
 
 # ---- fields that cannot be identified ----
 
 solution part 2023 's/commitIndex/safe/g'
-passes "level 1 of 2, because 'commit' may be safe"
+passes "level 1 of 2, because no field is named like 'commit'"
 passes "commit=safe" --field commit=safe
 lacks err warning
 expect 2 "--field commit=sure: expected one of: me, " lab part --field commit=sure
+solution part 2023 length-field 's/lastIndex/horizon/'
+passes "level 1 of 2, because log kept the entries after a conflict"
 solution part 2023 's/^func (rf \*Raft) GetState.*/&\n\ttime.Sleep(time.Millisecond)/'
 passes "level 0 of 2, because GetState waits"
 
@@ -177,11 +200,12 @@ expect 3 "failed to elect a leader in a trial run: no peer sent an RPC in 30s" l
 # Each request is repeated forever. The campaign's seed either stalls or is cut off, and both exit with 3.
 solution part 2023 's/^\t\tvar reply Packet$/&\n\t\tfor rf.peers[to-1].Call(method, \&packet, \&Packet{}) {\n\t\t}/'
 expect 3 "in a trial run: its peers sent more than 10000 RPCs in a second" lab part --seed 1 --profile calm --time 1s --no-shrink
-breaks "cannot encode" 's/^\tFrom, Term int/&\n\tExtra interface{}/; s/term), data}/term), struct{ A int }{1}, data}/'
+breaks "cannot encode" 's/^\tOK  *bool/&\n\tExtra interface{}/; s/ok, data}/ok, struct{ A int }{1}, data}/'
 breaks "start blocks" 's/^\tgo rf.deliver()$/&\n\trf.applyCh <- ApplyMsg{}/'
 breaks "Start returned index" 's/isLeader = int(n.last())/& - 1/'
 breaks "but indexes start at 1" 's/CommandIndex: int(index)/& * 0/'
 breaks "with SnapshotIndex" 's/SnapshotIndex: int(index)/& + 1/'
 breaks "applyCh delivered a snapshot that the service did not create" 's/, Snapshot: snapshot})/})/'
+prints "raftsim replaces $work/part/src/raft/persister.go" panic/panicked/service.install:-applyCh-delivered
 breaks "the persister holds a snapshot that" 's/state.Bytes(), rf.node().snapshot/state.Bytes(), []byte{1}/'
 finish

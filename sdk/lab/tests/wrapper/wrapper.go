@@ -44,6 +44,7 @@ type LogEntry struct {
 // Packet is the argument and the reply of all RPCs.
 type Packet struct {
 	From, Term int
+	OK         bool
 	Data       []byte
 }
 
@@ -189,7 +190,7 @@ func (rf *Raft) receive(packet, reply *Packet) {
 var methods = map[uint64]string{vote: "Raft.RequestVote", appendEntries: "Raft.AppendEntries", installSnapshot: "Raft.InstallSnapshot"}
 
 func (rf *Raft) send(to raftsim.ID, data []byte, _ string, m interface{}) {
-	packet := Packet{rf.me, int(m.(message).term), data}
+	packet := Packet{rf.me, int(m.(message).term), m.(message).ok, data}
 	method, isRequest := methods[m.(message).kind]
 	if !isRequest {
 		*rf.reply = packet
