@@ -49,13 +49,14 @@ static bool has_sticky_follower(const struct cluster *c, node_id leader) {
  *   1. A, which lacks check-quorum, leads A to E. It appends the removal of C, which nobody gets.
  *   2. B is elected by C and D, and commits an entry on them. Then B and D become unreachable.
  *   3. A, C and E are a quorum, in which only C can win. But A keeps sending heartbeats to E, which
- *      has check-quorum, and so refuses C's pre-votes. A never writes to C, and learns no new term. */
+ *      has check-quorum, and so refuses C's pre-votes. A never writes to C, and learns no new term.
+ * A leader that reaches a commit quorum would learn of any later leader, so it blocks nobody. */
 static node_id find_blocking_leader(const struct cluster *c) {
     FOR_EACH_NODE (id, c->live_quorum) {
         if (!c->processes[id].is_alive || cluster_view(c, id)->role != NODE_LEADER) continue;
         if (has_check_quorum(c, id) || !has_sticky_follower(c, id)) continue;
         struct node_members m = cluster_members(c, id);
-        if (!node_is_quorum(&m, c->live_quorum)) return id;
+        if (!cluster_is_quorum(c, QUORUM_COMMIT, &m, c->live_quorum)) return id;
     }
     return 0;
 }
@@ -75,15 +76,15 @@ static bool may_need_snapshot(const struct cluster *c, node_set nodes) {
 /* A node whose removal is not committed yet may depose every leader, since none writes to it (D 4.2.3).
  * Entries still spread from term to term. But a snapshot of many chunks may never arrive, because the
  * next leader starts again with its own. Returns such nodes if a snapshot is needed, and if the node
- * with the newest log can be elected without them. */
+ * with the newest log can be elected, and commit, without them. */
 static node_set find_disruptors(const struct cluster *c) {
     if (!c->has_changed || c->config.snapshot <= c->config.chunk) return 0;
     node_id newest = liveness_newest_log(c);
     if (newest == 0) return 0;
     struct node_members m = cluster_members(c, newest);
     node_set kept = c->live_quorum & (node_members_all(&m) | node_bit(newest));
-    if (!may_need_snapshot(c, kept) || !node_is_quorum(&m, kept & cluster_electors(c))) return 0;
-    return c->live_quorum & ~kept;
+    bool is_enough = cluster_is_working_quorum(c, &m, kept & cluster_electors(c));
+    return is_enough && may_need_snapshot(c, kept) ? c->live_quorum & ~kept : 0;
 }
 
 bool liveness_is_blocked(const struct cluster *c) {
