@@ -31,6 +31,14 @@ void describe_lines(const char *text, struct text *out) {
 
 /* ---- a node ---- */
 
+bool describe_is_learner(const struct cluster *c, node_id id) {
+    if (node_level(c->impl) < LEVEL_LOG) return false;
+    node_id leader = cluster_leader(c, c->live_quorum), source = leader != 0 ? leader : id;
+    if (id == leader || !c->processes[source].is_alive) return false;
+    struct node_members m = cluster_members(c, source);
+    return node_set_has(m.learners & ~members_voting(&m), id);
+}
+
 /* "{n1 n2 n5..n9}" */
 static void add_set(struct text *t, node_set set) {
     text_add(t, "{");
@@ -146,7 +154,7 @@ static void add_node(struct text *t, const struct cluster *c, node_id id) {
     const char *place = !c->is_liveness_phase              ? ""
                         : node_set_has(c->live_quorum, id) ? " (live quorum)"
                                                            : " (outside)";
-    text_add(t, "n%u%s ", id, place);
+    text_add(t, "n%u%s%s ", id, place, describe_is_learner(c, id) ? ", a learner," : "");
     if (c->processes[id].is_alive) add_alive(t, c, id);
     else add_down(t, c, id);
     add_links(t, c, id);
@@ -257,7 +265,10 @@ static void wait_for_proposal(struct wait_context *s, struct text *t) {
 static void wait_for_node(struct wait_context *s, node_id id, struct text *t) {
     const struct node_view *v = cluster_view(s->c, id), *leader = s->view;
     ull last = (ull)leader->last, commit = (ull)liveness_final_commit(s->c, leader);
-    switch (liveness_lag(s->c, id, leader)) {
+    enum lag lag = liveness_lag(s->c, id, leader);
+    if (lag != LAG_NONE && lag != LAG_CONFLICT && describe_is_learner(s->c, id))
+        text_add(t, "learner ");
+    switch (lag) {
     case LAG_NONE: return;
     case LAG_DOWN: ADD_WAIT(s, t, WAIT_RESTART, "n%u is down\n", id); return;
     case LAG_TERM:

@@ -47,4 +47,8 @@ const char *describe_waiting_for(const struct cluster *c);
 /* Returns the kinds of all of these lines as a set, so that stalls can be compared in more detail. */
 uint32_t describe_waits(const struct cluster *c);
 
+/* True if the node is a learner in its leader's configuration or, if no node leads, in its own. A
+ * learner that has never been served does not know that it is one. */
+bool describe_is_learner(const struct cluster *c, node_id id);
+
 #endif

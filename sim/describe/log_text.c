@@ -6,6 +6,7 @@
 
 #include "action_text.h"
 #include "command.h"
+#include "describe.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -92,15 +93,23 @@ static void add_command(const struct operation_names *names, uint64_t command, s
     else text_add(out, "c%u.%llu", client_of(command), (ull)number_of(command));
 }
 
+/* A joint configuration reads "{n1 n2}+{n2 n3}". */
+static void add_sets(node_set outgoing, node_set set, struct text *out) {
+    char sets[ACTION_TEXT_MAX];
+    struct text t = text_begin(sets, sizeof sets);
+    if (outgoing != 0) action_text_set(outgoing, &t);
+    if (outgoing != 0) text_add(&t, "+");
+    action_text_set(set, &t);
+    add_abridged(sets, out);
+}
+
 void log_text_content(const struct operation_names *names, const struct node_entry *e,
                       struct text *out) {
     if (e->type == NODE_MEMBERS) {
-        char members[ACTION_TEXT_MAX];
-        struct text t = text_begin(members, sizeof members);
-        if (e->members.outgoing != 0) action_text_set(e->members.outgoing, &t);
-        if (e->members.outgoing != 0) text_add(&t, "+");
-        action_text_set(e->members.voters, &t);
-        add_abridged(members, out);
+        add_sets(e->members.outgoing, e->members.voters, out);
+        if (e->members.learners == 0) return;
+        text_add(out, " learners ");
+        add_sets(0, e->members.learners, out);
     } else if (e->type == NODE_COMMAND) {
         add_command(names, e->command, out);
     } else {
@@ -264,8 +273,10 @@ static void add_state(const struct cluster *c, node_id id, struct text *out) {
         text_add(out, has_logs(c) ? "down, as on its disk" : "down");
         return;
     }
+    bool is_learner = p->view.role == NODE_FOLLOWER && describe_is_learner(c, id);
+    const char *role = is_learner ? "learner" : performed_role_names[p->view.role];
     if (node_level(c->impl) >= LEVEL_ROLE)
-        text_add(out, "%s in term %llu, ", performed_role_names[p->view.role], (ull)p->view.term);
+        text_add(out, "%s in term %llu, ", role, (ull)p->view.term);
     if (has_logs(c)) text_add(out, "commit %llu, ", (ull)p->view.commit);
     text_add(out, "applied %llu", (ull)p->applied);
     if (has_logs(c) && p->is_behind) text_add(out, "; the log is from before its current event");

@@ -75,7 +75,9 @@ static node_id find_lagging(const struct stall *s) {
 }
 
 static void add_name(struct text *t, const struct stall *s, node_id id) {
-    text_add(t, "%sn%u", id == s->leader ? "leader " : "", id);
+    if (id == s->leader) text_add(t, "leader ");
+    else if (describe_is_learner(s->c, id)) text_add(t, "learner ");
+    text_add(t, "n%u", id);
 }
 
 static void add_mark(struct text *t, const char *name, const struct stall_mark *mark) {

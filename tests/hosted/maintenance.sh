@@ -82,6 +82,17 @@ expect_json 1 'finding.signature == "read-completion/dropped-by-removal"' \
 has removal/*.scn "remove "
 expect 0 "reproduced the expected violation of read-completion" replay removal/*.scn
 
+# ---- learners ----
+
+# This leader never writes to the learner n3, which therefore does not know that it is one.
+core neglects 's/^    char label\[PACKET_LABEL_SIZE\] = "";/    if (n->raft.members.learners >> m->target \& 1 \&\& m->target == 3) return;\n&/'
+printf '%s\n' 'cluster 1' 'spare n2 n3' 'run 1s' 'reconfigure {n1} learners {n2} via n1' 'run 1s' \
+    'reconfigure {n1} learners {n2 n3} via n1' liveness >s.scn
+expect 1 "learner n3 is in term" replay s.scn --node ./neglects.so
+prints "n3 (live quorum), a learner, follows nobody"
+prints "| learner in term"
+prints "{n1} learners {n2 n3}"
+
 # ---- a change that no log shows ----
 
 # This leader accepts a change, and appends it a little later.
