@@ -200,6 +200,6 @@ void operator_tick(struct cluster *c) {
         return;
     }
     node_id leader = choose_leader(c);
-    if (leader == 0) return;
+    if (leader == 0 || cluster_reserves_log(c, leader)) return;
     if (!request_transfer(c, leader)) request_change(c, leader);
 }

@@ -50,16 +50,14 @@ static void follow(struct cluster *c, struct client *client, node_id named) {
     client->leader = client->is_named ? named : after(c, client->turn);
 }
 
-/* A log without limit would outgrow the simulator's if clients went on while nothing is committed.
- * A node that never compacts must keep room for the load of the liveness phase. Clients also wait for
- * a hosted node that is slower than they are, because its heartbeats queue up behind their requests.
- * A leader without an entry of its term always gets one, since it can commit nothing else (5.4.2). */
+/* A log without limit would outgrow the simulator's if clients continued while nothing is committed.
+ * Clients also wait for a hosted node that is slower than they are, because its heartbeats queue up
+ * behind their requests. A leader without an entry of its term gets one in spite of uncommitted
+ * entries, since it can commit nothing else (5.4.2). */
 static bool has_room(const struct cluster *c, node_id id) {
     enum { BACKLOG_MAX = 4 };
-    if (cluster_backlog(c, id) > BACKLOG_MAX) return false;
+    if (cluster_backlog(c, id) > BACKLOG_MAX || cluster_reserves_log(c, id)) return false;
     const struct node_view *v = cluster_view(c, id);
-    bool is_before_load = c->config.liveness_load != 0 && !c->is_liveness_phase;
-    if (is_before_load && v->snapshot.index == 0 && v->last >= c->log_max[id] / 4 * 3) return false;
     return !supports(c, NODE_LOGS_WITHOUT_LIMIT) || v->role != NODE_LEADER ||
            v->last - v->commit <= c->log_max[id] / 4 || v->last_term != v->term;
 }

@@ -43,6 +43,13 @@ node_id cluster_presumed_leader(const struct cluster *c, node_set among) {
     return (among >> c->answerer & 1) && c->processes[c->answerer].is_alive ? c->answerer : 0;
 }
 
+bool cluster_reserves_log(const struct cluster *c, node_id id) {
+    const struct node_view *v = cluster_view(c, id);
+    if (c->is_liveness_phase || v->snapshot.index != 0 || v->last < c->log_max[id] / 4 * 3)
+        return false;
+    return c->config.liveness_load != 0 || (c->impl->supports & NODE_LOGS_WITHOUT_LIMIT) != 0;
+}
+
 bool cluster_may_drop_command(const struct cluster *c, uint64_t command) {
     return (c->impl->supports & NODE_HAS_SESSIONS) != 0 && client_of(command) != 0;
 }

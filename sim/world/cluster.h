@@ -223,6 +223,11 @@ static inline bool cluster_may_stall(const struct cluster *c, node_id id) {
     return c->processes[id].may_stall;
 }
 
+/* True if the fault phase must add no more entries through this node, because it has never compacted
+ * its log and may be unable to. The last quarter is kept for the liveness phase. A node with a limit of
+ * its own refuses what does not fit, so it needs that room only for a load. */
+bool cluster_reserves_log(const struct cluster *c, node_id id);
+
 /* Counts an event that should happen in some runs. No decision and no check may read a counter. */
 static inline void cluster_cover(struct cluster *c, enum coverage_point event) {
     c->counts[event]++;

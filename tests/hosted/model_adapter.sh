@@ -22,6 +22,11 @@ expect 0 "level 2:" check-node ./correct.so
 expect 0 " 0 reproduced" check-node --known-bugs ./correct.so
 expect_json 0 'summary | .level == 2 and .runs == 300' run --node ./correct.so --seeds 1..300 --nodes 1..7
 
+# A node that stores nothing and never compacts is fast enough to fill the simulator's log, unless clients stop in time.
+edit "$example/adapter.c" memory.c '/record_log_sync/d' 's/^    \.level = 2,/&\n    .requirements = HOST_NO_CRASHES,/'
+library memory.c memory.so -I"$example" -I"$root/sdk/c/include" "$example/toy.c"
+expect_json 0 'summary | .runs == 300' run --node ./memory.so --seeds 1..300 --max-undecided 0
+
 cat >labels.scn <<'SCENARIO'
 cluster 3
 mode manual
