@@ -248,7 +248,9 @@ struct choice_row {
     /* The follower that this is about. */                                                         \
     ROW(HOLD_NODE, "hold-node", PARAMETER, .is_uniform = true)                                     \
     /* Microseconds (1). */                                                                        \
-    ROW(HOLD_TIME, "hold-time", PARAMETER, .is_uniform = true)
+    ROW(HOLD_TIME, "hold-time", PARAMETER, .is_uniform = true)                                     \
+    /* 1: a node that was deposed during a change leads again at the end, and removes a voter. */  \
+    ROW(FINAL_RETURN, "final-return", PARAMETER, .percent = 50, .is_scripted = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

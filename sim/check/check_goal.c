@@ -212,6 +212,25 @@ static void check_converged(struct checks *k, const struct cluster *c,
                .commit = v->commit, .last = v->last, STALL_FIELDS(c, stall));
 }
 
+static void report_removal(struct checks *k, const struct cluster *c) {
+    const struct goal *g = &c->goal;
+    const char *reason = g->removal.is_refused ? "it has refused the last request" : NULL;
+    check_fail(&k->found, MESSAGE_REMOVAL_NOT_MADE, .node = g->leader, .term = g->term,
+               .count = g->removal.requests, .target = g->removal.voter, .time_us = c->clock_us,
+               .reason = reason);
+    history_cite_victory(k, g->leader, g->term);
+    history_cite_members(k, g->leader);
+    uint64_t change_term = c->processes[g->leader].change_term;
+    if (change_term != 0 && change_term < g->term)
+        check_cite(&k->found, 0, g->leader,
+                   "n%u accepted a membership change in term %llu, and was deposed before it "
+                   "committed it",
+                   g->leader, (unsigned long long)change_term);
+    if (node_set_count(cluster_members(c, g->leader).voters) == 2)
+        check_cite(&k->found, 0, 0,
+                   "a node that never allows a single voter must declare HOST_TWO_VOTERS");
+}
+
 static void report_misdirected(struct checks *k, const struct misdirected_reply *reply) {
     check_fail(&k->found, MESSAGE_HOST_REPLY_ELSEWHERE, .node = reply->node,
                .target = reply->asked);
@@ -232,6 +251,10 @@ void check_goal_stalled(struct checks *k, const struct cluster *c,
     }
     if (limit != NULL) {
         findings_reach_limit(&k->found, limit);
+        return;
+    }
+    if (!stall->is_storm && goal_overdue_message(c) == MESSAGE_REMOVAL_NOT_MADE) {
+        report_removal(k, c);
         return;
     }
     if (stall->is_storm && c->goal.stage != GOAL_TRANSFER)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "client.h"
+#include "goal.h"
 #include "liveness.h"
 #include "probe.h"
 #include "text.h"
@@ -181,6 +182,7 @@ enum wait {
     WAIT_COMMIT,
     WAIT_APPLY,
     WAIT_RECOVERY,
+    WAIT_REMOVAL,
     WAIT_CLIENT
 };
 
@@ -337,6 +339,11 @@ static void wait_for_nodes(struct wait_context *s, struct text *t) {
     if (cluster_is_reported(s->c) && s->waits == before) wait_for_states(s, t);
 }
 
+static void wait_for_removal(struct wait_context *s, struct text *t) {
+    if (!goal_awaits_only_removal(s->c)) return;
+    ADD_WAIT(s, t, WAIT_REMOVAL, "n%u has not removed n%u\n", s->leader, s->c->goal.removal.voter);
+}
+
 /* Adds what the stage waits for, apart from convergence. */
 static void wait_for_stage(struct wait_context *s, struct text *t) {
     const struct goal *g = &s->c->goal;
@@ -364,7 +371,7 @@ static void wait_for_stage(struct wait_context *s, struct text *t) {
                  g->transfer.target);
         return;
     case GOAL_NEW_LEADER: text_add(t, "n%u ends its first read\n", g->transfer.target); return;
-    case GOAL_REMOVAL: text_add(t, "n%u removes a voter\n", g->leader); return;
+    case GOAL_REMOVAL: text_add(t, "n%u ends its reads\n", g->leader); return;
     case GOAL_REACHED: return;
     }
     assert(false);
@@ -387,7 +394,7 @@ static const struct {
     {wait_for_leader, WAITING_ELECTION},           {wait_for_transfer, WAITING_TRANSFER},
     {wait_for_members, WAITING_MEMBERSHIP_CHANGE}, {wait_for_proposal, WAITING_COUNT},
     {wait_for_replies, WAITING_REPLIES},           {wait_for_nodes, WAITING_REPLICATION},
-    {wait_for_clients, WAITING_CLIENTS},
+    {wait_for_clients, WAITING_CLIENTS},           {wait_for_removal, WAITING_MEMBERSHIP_CHANGE},
 };
 enum { WAIT_COUNT = sizeof waits / sizeof waits[0] };
 

@@ -135,6 +135,7 @@ static void request_change(struct cluster *c, node_id leader) {
         c->operator.tries--;
     } else {
         c->operator.tries = 0;
+        c->processes[leader].change_term = cluster_view(c, leader)->term;
         schedule_again(c, 0, EVENT_FAULT, 0); /* Faults during a change find bugs. */
     }
 }
@@ -179,6 +180,11 @@ static void renew(struct cluster *c) {
         fault_stop(c, removed);
         action_perform(c, &(struct action){.type = ACTION_RESTART, .node = unused});
     }
+}
+
+void operator_note_commit(struct cluster *c, node_id leader) {
+    struct process *p = &c->processes[leader];
+    if (p->view.term == p->change_term && p->view.commit >= p->members_index) p->change_term = 0;
 }
 
 bool operator_exists(const struct cluster *c) {

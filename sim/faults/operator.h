@@ -10,5 +10,7 @@ void operator_tick(struct cluster *c);
 void operator_plan_change(struct cluster *c, node_id leader, node_id id);
 /* True if the nodes accept requests of an operator, and the run has one. */
 bool operator_exists(const struct cluster *c);
+/* The leader has advanced its commit index, which may complete the change that it has accepted. */
+void operator_note_commit(struct cluster *c, node_id leader);
 
 #endif

@@ -44,6 +44,22 @@ void goal_begin(struct cluster *c) {
     stage_enter(c, c->goal.load_index != 0 ? GOAL_LOAD : GOAL_SETTLE);
 }
 
+/* A leader that is deposed during a membership change must forget that change. Whether it has shows only
+ * if it leads again, and is asked for another one. */
+static void plan_return(struct cluster *c) {
+    struct goal *g = &c->goal;
+    node_id leader = cluster_leader(c, c->live_quorum);
+    FOR_EACH_NODE (id, c->live_quorum) {
+        const struct process *p = &c->processes[id];
+        if (!p->is_alive || p->change_term == 0 || p->change_term == p->view.term) continue;
+        if (choice_take(c->choices, CHOICE_FINAL_RETURN, id, 2) == 0) continue;
+        g->has_transfer = id != leader && (c->impl->supports & NODE_HAS_TRANSFERS) != 0;
+        g->plan.target = g->has_transfer ? id : 0;
+        if (g->plan.removals == 0) g->plan.removals = 1;
+        return;
+    }
+}
+
 void goal_plan_maintenance(struct cluster *c) {
     struct goal *g = &c->goal;
     /* A follower that relays heartbeats is needed by other followers. */
@@ -51,6 +67,7 @@ void goal_plan_maintenance(struct cluster *c) {
     if (g->has_stay && may_restart) g->plan.follower = choose_node(c, CHOICE_FINAL_RESTART);
     if ((c->impl->supports & NODE_HAS_CHANGES) == 0 || c->level < LEVEL_LOG) return;
     g->plan.removals = choice_take(c->choices, CHOICE_FINAL_REMOVALS, 0, cluster_count(c) + 1);
+    plan_return(c);
     g->removals_left = g->plan.removals;
 }
 
@@ -186,7 +203,7 @@ static const struct stage {
     [GOAL_NEW_LEADER] = {new_leader_begin, settle_observe,  settle_tick,   settle_is_done,
                          end_settling,     settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_REMOVAL]    = {removal_begin,    removal_observe, removal_tick,  removal_is_done,
-                         end_settling,     settle_us,       MESSAGE_NOT_CONVERGED},
+                         end_settling,     settle_us,       MESSAGE_REMOVAL_NOT_MADE},
     /* clang-format on */
 };
 
@@ -222,4 +239,11 @@ void goal_fault_tick(struct cluster *c) {
     schedule_event(c, 0, EVENT_FAULT, c->config.heartbeat_us);
 }
 
-enum message_id goal_overdue_message(const struct cluster *c) { return stage_of(c)->overdue; }
+enum message_id goal_overdue_message(const struct cluster *c) {
+    bool is_settling = c->goal.stage == GOAL_REMOVAL && !goal_awaits_only_removal(c);
+    return is_settling ? MESSAGE_NOT_CONVERGED : stage_of(c)->overdue;
+}
+
+bool goal_awaits_only_removal(const struct cluster *c) {
+    return c->goal.stage == GOAL_REMOVAL && removal_is_outstanding(c) && liveness_has_converged(c);
+}

@@ -20,7 +20,7 @@ uint64_t goal_clients_us(const struct cluster *c);
 
 /* Chooses the stages, and begins the first one. REQUIRES: choices are still taken. */
 void goal_begin(struct cluster *c);
-/* Adds the restart and the removals to the plan. REQUIRES: the live quorum is chosen, and choices are
+/* Adds the restart and the removals to the plan, and may change its transfer. REQUIRES: the live quorum is chosen, and choices are
  * still taken. */
 void goal_plan_maintenance(struct cluster *c);
 /* Begins the next stage if the goal of this one is reached. It is called after each step. */
@@ -31,5 +31,7 @@ void goal_fault_tick(struct cluster *c);
 /* The message for this stage if its deadline passes. A report may replace MESSAGE_NOT_CONVERGED by one
  * that names the obstacle. */
 enum message_id goal_overdue_message(const struct cluster *c);
+/* True if the live quorum has converged, but its leader has not removed the voter that it should. */
+bool goal_awaits_only_removal(const struct cluster *c);
 
 #endif

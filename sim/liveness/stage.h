@@ -72,6 +72,8 @@ void new_leader_begin(struct cluster *c);
 void removal_begin(struct cluster *c);
 void removal_observe(struct cluster *c);
 void removal_tick(struct cluster *c);
+/* True if the voter is still in the configuration of the live quorum's leader. */
+bool removal_is_outstanding(const struct cluster *c);
 bool removal_is_done(const struct cluster *c);
 
 #endif

@@ -1,4 +1,13 @@
-/* stage_removal.c - the leader removes one voter, and gets reads meanwhile. */
+/* stage_removal.c - the leader must remove one voter, and gets reads meanwhile.
+ *
+ *     first read --> request --> wait
+ *         ^                       |     the voter is still there
+ *         `-----------------------'
+ *
+ * A correct leader may refuse or drop a change for a while: it may wait until it has applied the last
+ * one, until a node that never catches up has timed out (D 4.2.1), or until it has given up on telling
+ * an unreachable voter of its removal. It need not reply. Only its configuration therefore counts, and
+ * the operator asks again for as long as the live quorum may take to settle. */
 #include "stage.h"
 
 #include "guarantee.h"
@@ -7,9 +16,8 @@
 #include "schedule.h"
 
 void removal_begin(struct cluster *c) {
-    c->goal.removal.step = REMOVAL_FIRST_READ;
-    c->goal.removal.reads_left = 0;
-    c->goal.read_due_us = c->goal.quiet_us;
+    c->goal.removal = (struct removal){.step = REMOVAL_FIRST_READ};
+    c->goal.read_due_us = 0; /* No read is awaited unless a request follows it. */
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
@@ -17,93 +25,119 @@ void removal_begin(struct cluster *c) {
 
 /* The first read comes just before the request, because most leaders act on a change at once. */
 static void send_first_read(struct cluster *c) {
-    if (!liveness_has_converged(c)) {
-        c->goal.stage = GOAL_SETTLE;
-        return;
-    }
-    c->goal.removal.step = REMOVAL_REQUEST;
+    struct goal *g = &c->goal;
+    g->leader = cluster_leader(c, c->live_quorum);
+    if (cluster_view(c, g->leader)->term != g->term) g->removal.requests = 0;
+    g->term = cluster_view(c, g->leader)->term;
+    g->removal.step = REMOVAL_REQUEST;
     schedule_again(c, 0, EVENT_OPERATOR, 0);
     if (!stage_has_reads(c)) return;
-    c->goal.unread = node_bit(c->goal.leader);
+    g->unread = node_bit(g->leader);
     stage_send_read(c);
 }
 
-/* Voters outside the live quorum leave first, so that it stays a quorum. Returns 0 if none may leave. */
-static node_id find_leaving(const struct cluster *c, const struct node_members *m) {
-    if (node_set_count(m->voters) == 1 || !stage_has_log_space(c)) return 0;
-    node_set outside = m->voters & ~c->live_quorum;
-    node_id id = node_set_first(outside != 0 ? outside : m->voters & ~node_bit(c->goal.leader));
-    struct node_members wanted = {.voters = m->voters & ~node_bit(id)};
-    return cluster_is_working_quorum(c, &wanted, c->live_quorum & cluster_electors(c)) ? id : 0;
+/* Voters outside the live quorum leave first, so that it stays a quorum. A sole voter finds itself. */
+static node_id find_leaving(const struct cluster *c, node_set voters) {
+    node_set outside = voters & ~c->live_quorum, others = voters & ~node_bit(c->goal.leader);
+    return others == 0 ? c->goal.leader : node_set_first(outside != 0 ? outside : others);
 }
 
-/* A leader may refuse or ignore a change, and is then asked for no more. */
-static bool ask_leader(struct cluster *c) {
+/* Some libraries never let a leader remove itself. A leader without an entry of its term must not
+ * begin a change (D 4.1, as corrected in 2015); if it will get none, it is asked only once. */
+static bool can_require(const struct cluster *c, const struct action *change, node_id leaving) {
+    const struct goal *g = &c->goal;
+    const struct node_members wanted = {.voters = change->u.wanted.voters};
+    if (leaving == g->leader || !stage_has_log_space(c)) return false;
+    if (g->removal.voter != 0 && !liveness_has_new_entry(c, cluster_view(c, g->leader)))
+        return false;
+    return cluster_is_working_quorum(c, &wanted, c->live_quorum & cluster_electors(c)) &&
+           guarantees_broken_by(c, change) == 0;
+}
+
+/* The pauses double up to 32 election timeouts, because a library may append an entry for each
+ * refusal, or begin again at each request. */
+static void note_request(struct cluster *c, node_id leaving) {
+    enum { DOUBLINGS_MAX = 5 };
+    enum { READS = 8 }; /* A removal takes one or two round trips, and so does a read. */
+    struct removal *r = &c->goal.removal;
+    if (r->voter == 0) {
+        c->goal.removals_left--;
+        stage_extend(c);
+    }
+    r->voter = leaving;
+    r->requests++;
+    r->is_refused = c->effects.refused;
+    uint32_t doublings = r->requests < DOUBLINGS_MAX ? r->requests : DOUBLINGS_MAX;
+    r->retry_us = c->clock_us + stage_elections_us(c, 1u << doublings);
+    r->reads_left = stage_has_reads(c) && !r->is_refused ? READS : 0;
+    if (!r->is_refused) cluster_cover(c, COVERAGE_FINAL_REMOVAL);
+    stage_allow_read(c);
+}
+
+/* A library may support only direct changes, or only joint ones, so the requests alternate. */
+static void request(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (!c->processes[g->leader].is_alive) return false;
+    struct removal *r = &g->removal;
+    r->step = c->processes[g->leader].is_alive ? REMOVAL_WAIT : REMOVAL_FIRST_READ;
+    if (r->step != REMOVAL_WAIT) return;
     struct node_members m = cluster_members(c, g->leader);
-    node_id leaving = node_set_has(m.voters, g->removal.voter) ? 0 : find_leaving(c, &m);
+    node_id leaving = r->voter != 0 ? r->voter : find_leaving(c, m.voters);
+    if (r->voter != 0 && !node_set_has(m.voters, leaving)) return; /* It has just been removed. */
     struct action change = {.type = ACTION_RECONFIGURE, .node = g->leader};
     change.u.wanted.voters = m.voters & ~node_bit(leaving);
     change.u.wanted.learners = m.learners;
-    if (leaving == 0 || guarantees_broken_by(c, &change) != 0) return false;
-    if (action_perform(c, &change) != ACTION_OK || c->effects.refused) return false;
-    cluster_cover(c, COVERAGE_FINAL_REMOVAL);
-    g->removal.voter = leaving;
-    return true;
-}
-
-static void request(struct cluster *c) {
-    enum { READS = 8 }; /* A removal takes one or two round trips, and so does a read. */
-    struct goal *g = &c->goal;
-    g->removal.step = REMOVAL_WAIT;
-    if (!ask_leader(c)) {
+    change.u.wanted.is_joint = r->requests % 2 != 0;
+    if (can_require(c, &change, leaving)) {
+        action_perform(c, &change);
+        note_request(c, leaving);
+    } else {
+        *r = (struct removal){.step = REMOVAL_WAIT};
         g->removals_left = 0;
-        return;
     }
-    g->removals_left--;
-    g->removal.reads_left = stage_has_reads(c) ? READS : 0;
-    stage_allow_read(c);
-    stage_extend(c);
 }
 
 void removal_tick(struct cluster *c) {
-    switch (c->goal.removal.step) {
-    case REMOVAL_FIRST_READ: send_first_read(c); return;
-    case REMOVAL_REQUEST: request(c); return;
-    case REMOVAL_WAIT: settle_tick(c); return;
-    }
-    assert(false);
+    enum removal_step step = c->goal.removal.step;
+    if (step == REMOVAL_REQUEST) request(c);
+    else if (step == REMOVAL_FIRST_READ && liveness_has_converged(c)) send_first_read(c);
+    else settle_tick(c);
 }
 
 /* ---- the wait ---- */
 
-static bool is_in_progress(const struct cluster *c) {
-    const struct goal *g = &c->goal;
-    if (!c->processes[g->leader].is_alive) return false;
-    struct node_members m = cluster_members(c, g->leader);
-    return node_set_has(members_voting(&m), g->removal.voter) ||
-           cluster_view(c, g->leader)->commit < cluster_view(c, g->leader)->last;
+static bool has_voter(const struct cluster *c, node_id id) {
+    struct node_members m = cluster_members(c, id);
+    return node_set_has(members_voting(&m), c->goal.removal.voter);
+}
+
+bool removal_is_outstanding(const struct cluster *c) {
+    node_id leader = cluster_leader(c, c->live_quorum);
+    return leader != 0 && has_voter(c, leader);
 }
 
 /* The leader gets one read after the other, so that one is pending when the quorum changes. */
 static void read_again(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (g->unread != 0 || g->read != 0 || g->removal.reads_left == 0 || !is_in_progress(c)) return;
+    const struct node_view *v = cluster_view(c, g->leader);
+    if (g->unread != 0 || g->read != 0 || g->removal.reads_left == 0) return;
+    if (!c->processes[g->leader].is_alive || (!has_voter(c, g->leader) && v->commit >= v->last))
+        return;
     g->removal.reads_left--;
     g->unread = node_bit(g->leader);
     stage_allow_read(c);
     schedule_again(c, 0, EVENT_OPERATOR, c->config.latency_us_min / 2);
 }
 
-/* The operator acts after all that the nodes do at the same instant. */
+/* The operator asks only a converged cluster, and after all that the nodes do at the same instant. */
 void removal_observe(struct cluster *c) {
+    struct removal *r = &c->goal.removal;
     settle_observe(c);
-    if (c->goal.removal.step == REMOVAL_WAIT) read_again(c);
-    else if (!stage_awaits_read(c) && liveness_has_converged(c))
-        schedule_again(c, 0, EVENT_OPERATOR, 0);
+    if (r->step == REMOVAL_WAIT) read_again(c);
+    if (stage_awaits_read(c) || c->clock_us < r->retry_us || !liveness_has_converged(c)) return;
+    if (r->step == REMOVAL_WAIT && removal_is_outstanding(c)) r->step = REMOVAL_FIRST_READ;
+    if (r->step != REMOVAL_WAIT) schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
 bool removal_is_done(const struct cluster *c) {
-    return c->goal.removal.step == REMOVAL_WAIT && settle_is_done(c);
+    return c->goal.removal.step == REMOVAL_WAIT && settle_is_done(c) && !removal_is_outstanding(c);
 }

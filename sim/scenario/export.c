@@ -123,12 +123,8 @@ static bool matters(const struct action *a) {
 
 /* The actions at the beginning of the liveness phase show which nodes are outside the live quorum:
  * each of them is cut off, and then some get a link back, or all links and a disk that hangs. */
-static void note_liveness(struct recorder *r, const struct cluster *c, const struct action *a) {
-    if (a->type == ACTION_END_FAULTS) {
-        r->liveness_from = r->scenario->statement_count;
-        r->liveness.is_steady = c->goal.plan.has_stay;
-        r->liveness.target = c->goal.plan.target;
-    }
+static void note_liveness(struct recorder *r, const struct action *a) {
+    if (a->type == ACTION_END_FAULTS) r->liveness_from = r->scenario->statement_count;
     if (r->liveness_from == 0) return;
     if (a->type == ACTION_JOIN) {
         r->liveness.places[a->source] = OUTSIDE_LINKED;
@@ -157,7 +153,7 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     struct scenario_error error;
     client_history_observe(&r->history, c);
     if (!matters(p->action)) return;
-    note_liveness(r, c, p->action);
+    note_liveness(r, p->action);
     if (goal_is_settling(&c->goal)) r->stage_from = 0;
     else if (r->stage_from == 0) r->stage_from = r->scenario->statement_count;
     enum action_type type = p->action->type;
@@ -298,9 +294,9 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
         if (place == OUTSIDE_LINKED) add_line(s, "outside n%u link n%u", id, r->liveness.links[id]);
         else add_line(s, place == OUTSIDE_HUNG ? "outside n%u hung" : "outside n%u", id);
     }
-    add_line(s, r->liveness.is_steady ? "liveness steady" : "liveness");
+    add_line(s, c->goal.plan.has_stay ? "liveness steady" : "liveness");
     struct statement *liveness = &s->statements[s->statement_count - 1];
-    liveness->node = r->liveness.target;
+    liveness->node = c->goal.plan.target;
     liveness->source = c->goal.plan.follower;
     liveness->count = c->goal.plan.removals;
     if (c->goal.is_idle) r->config.client_us = 0;

@@ -21,7 +21,7 @@ enum goal_stage {
     GOAL_TRANSFER,
     /* Goal: the target ends its first read, and the live quorum converges. */
     GOAL_NEW_LEADER,
-    /* Goal: the leader ends its reads while it removes a voter, and the live quorum converges. */
+    /* Goal: the leader removes a voter and ends its reads, and the live quorum converges. */
     GOAL_REMOVAL,
     GOAL_REACHED
 };
@@ -57,7 +57,7 @@ struct goal {
     bool has_stay, has_transfer; /* These parts of the plan have yet to begin. */
     uint32_t removals_left;
 
-    /* The leader with which the last quiet time has ended, and its term. */
+    /* The leader with which the live quorum has converged last, and its term. */
     node_id leader;
     uint64_t term;
 
@@ -81,9 +81,12 @@ struct goal {
         bool is_refused;
         uint32_t proposals_left; /* The commands that the old leader has yet to get. */
     } transfer;
-    struct {
+    struct removal {
         enum removal_step step;
-        node_id voter;       /* The last one that a leader was asked to remove; 0: none. */
+        node_id voter;       /* The one that a leader was asked to remove; 0: none. */
+        uint32_t requests;   /* Those that `leader` has got for it in `term`. */
+        bool is_refused;     /* It has refused the last one at once. */
+        uint64_t retry_us;   /* From then on, the request may be repeated. */
         uint32_t reads_left; /* The reads that the leader may still get meanwhile. */
     } removal;
 };

@@ -17,6 +17,9 @@ struct process {
     bool has_pre_vote;  /* The option with which this incarnation has started. */
     bool has_led;       /* This incarnation has been a leader. */
     uint64_t resume_us; /* Paused until then; UINT64_MAX: for ever. */
+    /* The term in which it has accepted a membership change of the operator, unless it has committed
+     * that change in the same term; 0: none (operator.c). */
+    uint64_t change_term;
 
     /* What its driver reports after each step. */
     struct node_view view;

@@ -1,6 +1,6 @@
 #!/bin/sh
-# maintenance.sh RAFTSIM - in the liveness phase, a leader survives the restart of a follower, and ends its reads while it removes
-# voters. A change that leaves the live quorum without a majority is not the node's fault.
+# maintenance.sh RAFTSIM - in the liveness phase, a leader survives the restart of a follower, and removes voters and ends
+# its reads meanwhile. A change that leaves the live quorum without a majority is not the node's fault.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
@@ -81,6 +81,40 @@ expect_json 1 'finding.signature == "read-completion/dropped-by-removal"' \
     run --node ./forgets.so --profile calm --nodes 3 --steps 50 --seeds 1..500 --out removal
 has removal/*.scn "remove "
 expect 0 "reproduced the expected violation of read-completion" replay removal/*.scn
+
+# ---- a removal that is refused or ignored ----
+
+# This leader notes that a change is in progress until it commits it, and forgets to clear the note if it is deposed first.
+core stuck 's/^struct node {/&\n    uint64_t change_index, change_term;/' \
+    's/^static void change(.*/&\n    struct node *n = node;\
+    if (n->change_term != 0) return n->sim.host->reply(n->sim.host, id, HOST_REFUSED, n->raft.leader);/' \
+    '/^static void change(/,/^}/s/^    request(.*/&\
+    if (n->effects.refusal == RAFT_ACCEPTED \&\& n->raft.commit < n->raft.last) n->change_index = n->raft.last, n->change_term = n->raft.term;/' \
+    's/^    keep_commands(n, attached, is_chunk ? 0 : size);/&\
+    if (n->raft.term == n->change_term \&\& n->raft.commit >= n->change_index) n->change_term = 0;/'
+printf '%s\n' 'cluster 3' 'spare n4' 'mode manual' 'timeout n1' settle 'add n4' 'drop all' 'timeout n2' settle 'timeout n1' settle \
+    'expect leader n1' 'liveness remove 2' >s.scn
+exits 0 replay s.scn --node hosted:raft
+expect 1 "it has refused the last request" replay s.scn --node ./stuck.so
+expect_json 1 'finding.signature == "progress/voter-not-removed"' run --node ./stuck.so --seeds 1..300 --out stuck
+expect 0 "reproduced the expected violation of progress" replay stuck/*.scn
+
+# ignores NAME CONDITION - builds a leader that drops a change without a reply if the condition holds.
+ignores() {
+    core "$1" 's/^struct node {/&\n    unsigned asked;/' "s/^static void change(.*/&\\n    struct node *n = node;\\n    if (++n->asked, $2) return;/"
+}
+scenario 'liveness remove 2'
+ignores always true
+expect 1 "times to remove n" replay s.scn --node ./always.so
+ignores pair '__builtin_popcountll(wanted->voters) == 1'
+expect 1 "must declare HOST_TWO_VOTERS" replay s.scn --node ./pair.so
+exits 0 replay s.scn --node ./pair.so --set voters-min=2
+# A leader may be busy for long, and may support only joint changes.
+ignores busy 'n->asked <= 6'
+exits 0 replay s.scn --node ./busy.so --trace
+equal "$(grep -c ' reconfigure ' out)" 8 "the requests to a leader that ignores six"
+ignores joint '!is_joint'
+exits 0 replay s.scn --node ./joint.so
 
 # ---- learners ----
 

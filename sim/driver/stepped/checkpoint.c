@@ -100,6 +100,7 @@ static void save_alive(const struct cluster *c, node_id id, struct bytes_writer 
     uint64_t base = p->view.snapshot.index;
     bytes_put(w, p->is_syncing | (uint32_t)p->is_compacting << 1 | (uint32_t)p->has_more << 2 |
                      (uint32_t)p->has_led << 3 | (uint32_t)p->is_timer_late << 4);
+    bytes_put(w, p->change_term);
     bytes_put(w, p->taken.index);
     if (p->taken.index != 0) bytes_put_word(w, p->taken.state);
     bytes_put(w, (uint64_t)p->timer);
@@ -135,6 +136,7 @@ static void load_alive(struct cluster *c, node_id id, struct bytes_reader *r) {
     p->has_more = flags & 4;
     p->has_led = flags & 8;
     p->is_timer_late = flags & 16;
+    p->change_term = bytes_get(r, NODE_BYTES_MAX);
     p->taken.index = bytes_get(r, NODE_BYTES_MAX);
     if (p->taken.index != 0) p->taken.state = bytes_get_word(r);
     p->timer = (enum node_timer)bytes_get(r, NODE_TIMER_HEARTBEAT);
@@ -283,7 +285,7 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, (uint64_t)g->stage);
     bytes_put(w, g->is_idle | (uint32_t)g->plan.has_stay << 1 | (uint32_t)g->has_stay << 2 |
                      (uint32_t)g->has_transfer << 3 | (uint32_t)g->stay.has_crashed << 4 |
-                     (uint32_t)g->transfer.is_refused << 5);
+                     (uint32_t)g->transfer.is_refused << 5 | (uint32_t)g->removal.is_refused << 6);
     bytes_put(w, g->due_us);
     bytes_put(w, g->plan.follower);
     bytes_put(w, g->plan.target);
@@ -301,18 +303,21 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, g->transfer.proposals_left);
     bytes_put(w, (uint64_t)g->removal.step);
     bytes_put(w, g->removal.voter);
+    bytes_put(w, g->removal.requests);
+    bytes_put(w, g->removal.retry_us);
     bytes_put(w, g->removal.reads_left);
 }
 
 static void load_goal(const struct cluster *c, struct goal *g, struct bytes_reader *r) {
     g->stage = (enum goal_stage)bytes_get(r, GOAL_REACHED);
-    uint64_t flags = bytes_get(r, 63);
+    uint64_t flags = bytes_get(r, 127);
     g->is_idle = flags & 1;
     g->plan.has_stay = flags & 2;
     g->has_stay = flags & 4;
     g->has_transfer = flags & 8;
     g->stay.has_crashed = flags & 16;
     g->transfer.is_refused = flags & 32;
+    g->removal.is_refused = flags & 64;
     g->due_us = bytes_get(r, UINT64_MAX);
     g->plan.follower = (node_id)bytes_get(r, cluster_count(c));
     g->plan.target = (node_id)bytes_get(r, cluster_count(c));
@@ -330,6 +335,8 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->transfer.proposals_left = (uint32_t)bytes_get(r, UINT32_MAX);
     g->removal.step = (enum removal_step)bytes_get(r, REMOVAL_WAIT);
     g->removal.voter = (node_id)bytes_get(r, cluster_count(c));
+    g->removal.requests = (uint32_t)bytes_get(r, UINT32_MAX);
+    g->removal.retry_us = bytes_get(r, UINT64_MAX);
     g->removal.reads_left = (uint32_t)bytes_get(r, UINT32_MAX);
 }
 
