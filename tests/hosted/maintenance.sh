@@ -95,8 +95,8 @@ core stuck 's/^struct node {/&\n    uint64_t change_index, change_term;/' \
 printf '%s\n' 'cluster 3' 'spare n4' 'mode manual' 'timeout n1' settle 'add n4' 'drop all' 'timeout n2' settle 'timeout n1' settle \
     'expect leader n1' 'liveness remove 2' >s.scn
 exits 0 replay s.scn --node hosted:raft
-expect 1 "it has refused the last request" replay s.scn --node ./stuck.so
-expect_json 1 'finding.signature == "progress/voter-not-removed"' run --node ./stuck.so --seeds 1..300 --out stuck
+expect 3 "it has refused the last request" replay s.scn --node ./stuck.so
+expect_json 3 'finding.signature == "progress/voter-not-removed"' run --node ./stuck.so --seeds 1..300 --out stuck
 expect 0 "reproduced the expected violation of progress" replay stuck/*.scn
 
 # ignores NAME CONDITION - builds a leader that drops a change without a reply if the condition holds.
@@ -105,10 +105,11 @@ ignores() {
 }
 scenario 'liveness remove 2'
 ignores always true
-expect 1 "times to remove n" replay s.scn --node ./always.so
+expect 3 "times to remove n" replay s.scn --node ./always.so
 ignores pair '__builtin_popcountll(wanted->voters) == 1'
-expect 1 "must declare HOST_TWO_VOTERS" replay s.scn --node ./pair.so
-exits 0 replay s.scn --node ./pair.so --set voters-min=2
+expect 3 "times to remove n" replay s.scn --node ./pair.so
+edit s.scn two.scn 's/^cluster 3/&\nset voters-min 2/'
+exits 0 replay two.scn --node ./pair.so
 # A leader may be busy for long, and may support only joint changes.
 ignores busy 'n->asked <= 6'
 exits 0 replay s.scn --node ./busy.so --trace
@@ -122,8 +123,7 @@ exits 0 replay s.scn --node ./joint.so
 core neglects 's/^    char label\[PACKET_LABEL_SIZE\] = "";/    if (n->raft.members.learners >> m->target \& 1 \&\& m->target == 3) return;\n&/'
 printf '%s\n' 'cluster 1' 'spare n2 n3' 'run 1s' 'reconfigure {n1} learners {n2} via n1' 'run 1s' \
     'reconfigure {n1} learners {n2 n3} via n1' liveness >s.scn
-expect 1 "learner n3 is in term" replay s.scn --node ./neglects.so
-prints "n3 (live quorum), a learner, follows nobody"
+expect 3 "learner n3 is in term" replay s.scn --node ./neglects.so
 prints "| learner in term"
 prints "{n1} learners {n2 n3}"
 

@@ -162,9 +162,6 @@ static void report_removal(struct checks *k, const struct cluster *c) {
                    "n%u accepted a membership change in term %llu, and was deposed before it "
                    "committed it",
                    g->leader, (unsigned long long)change_term);
-    if (node_set_count(cluster_members(c, g->leader).voters) == 2)
-        check_cite(&k->found, 0, 0,
-                   "a node that never allows a single voter must declare HOST_TWO_VOTERS");
 }
 
 void goal_report_stall(struct checks *k, const struct cluster *c,
