@@ -75,6 +75,8 @@ bool transfer_is_done(const struct cluster *c) {
 /* As soon as the target has won, it gets a read, before it has committed an entry of its term. It must
  * keep that read or refuse it (D 6.4). */
 void new_leader_begin(struct cluster *c) {
+    /* Without logs, client 0 writes again if convergence takes long. That time counts from now. */
+    if (c->level < LEVEL_LOG) c->clients[0].retry_us = c->clock_us;
     if (!stage_has_reads(c)) return;
     c->goal.unread = node_bit(c->goal.transfer.target);
     stage_allow_read(c);
