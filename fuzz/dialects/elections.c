@@ -182,7 +182,19 @@ static bool commit_with_half(struct layer *l, struct item *item) {
 }
 const struct hooks flexible_quorums = {.take = commit_with_half, .declare = declare_halves};
 
-/* ---- leases and membership changes ---- */
+/* ---- options and membership changes ---- */
+
+static bool ignore_pre_vote(struct layer *l, struct item *item) {
+    if (item->type == EVENT_START) config_of(l)->pre_vote = false;
+    return false;
+}
+const struct hooks no_pre_vote = {.take = ignore_pre_vote};
+
+static bool ignore_check_quorum(struct layer *l, struct item *item) {
+    if (item->type == EVENT_START) config_of(l)->check_quorum = false;
+    return false;
+}
+const struct hooks no_check_quorum = {.take = ignore_check_quorum};
 
 static bool ignore_lease(struct layer *l, struct item *item) {
     if (item->type == EVENT_START) config_of(l)->lease_us = 0;

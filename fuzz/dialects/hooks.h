@@ -11,7 +11,7 @@ extern const struct hooks late_apply, replies_at_commit, drops_retries, late_rep
 /* elections.c */
 extern const struct hooks quiet_start, eager_start, sole_voter_start, vote_for_winner,
     leader_as_vote, asks_few, late_vote_requests, early_vote_requests, early_sole_leader,
-    flexible_quorums, no_leases, joint_only, exits_when_removed;
+    flexible_quorums, no_pre_vote, no_check_quorum, no_leases, joint_only, exits_when_removed;
 
 /* network.c */
 extern const struct hooks forwards, forwards_reads, relays, duplicates, replicates_at_heartbeats,

@@ -49,24 +49,29 @@ const struct hooks no_pre_candidate = {.status = report_follower};
 
 /* ---- the log ---- */
 
-/* `flag`: the node has been the leader in this event, and so has announced its commit index. */
-static bool note_office(struct layer *l, struct item *item) {
-    (void)item;
-    l->flag |= l->wrapper->core != NULL && raft_of(l)->role == RAFT_LEADER;
-    return false;
-}
-
 /* `index` is the commit index to report, and `count` is 1 while the alarm is set. */
 static void publish_commit(struct layer *l) {
     l->index = raft_of(l)->commit;
     l->count = 0;
+    layer_release(l, 0);
+}
+
+/* `flag`: the node has been the leader in this event, and so has announced its commit index. */
+static bool hold_apply(struct layer *l, struct item *item) {
+    if (l->wrapper->core == NULL) return false;
+    l->flag |= raft_of(l)->role == RAFT_LEADER;
+    if (item->type == CALL_APPLY && !l->flag) return layer_hold(l, item, 0);
+    if (item->type == CALL_APPLY || item->type == CALL_SNAPSHOT || item->type == CALL_RESTORE ||
+        item->type == CALL_REPLY)
+        publish_commit(l);
+    return false;
 }
 
 static void schedule_commit(struct layer *l, const struct item *event) {
     const struct raft *r = raft_of(l);
-    if (l->flag || r->role == RAFT_LEADER || event->type == EVENT_START) l->index = r->commit;
+    if (l->flag || r->role == RAFT_LEADER || event->type == EVENT_START) publish_commit(l);
     l->flag = r->role == RAFT_LEADER;
-    if (r->commit <= l->index || l->count != 0) return;
+    if ((r->commit <= l->index && l->first == NULL) || l->count != 0) return;
     l->count = 1;
     layer_set_alarm(l, layer_short_us(l));
 }
@@ -74,7 +79,7 @@ static void schedule_commit(struct layer *l, const struct item *event) {
 static void report_late_commit(const struct layer *l, struct host_status *out) {
     if (l->index < out->commit && !l->wrapper->has_exited) out->commit = l->index;
 }
-const struct hooks late_commit = {.take = note_office,
+const struct hooks late_commit = {.take = hold_apply,
                                   .after = schedule_commit,
                                   .alarm = publish_commit,
                                   .status = report_late_commit};

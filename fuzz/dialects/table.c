@@ -185,7 +185,7 @@ const struct dialect dialect_table[] = {
      .hooks = &clears_own_vote},
     {"no-pre-candidate", "It reports the role of a follower while it asks for pre-votes.",
      .conflicts = "no-pre-vote", .hooks = &no_pre_candidate},
-    {"late-commit", "A follower reports its commit index from a timer, and so never too early.",
+    {"late-commit", "A follower reports its commit index, and applies up to it, from a timer.",
      .hooks = &late_commit},
     {"knows-first-members",
      "A node that waits to be added reports the first configuration, in which it has no vote.",
@@ -214,9 +214,9 @@ const struct dialect dialect_table[] = {
     {"no-reads", "It serves no reads.", .removes = HOST_READS | HOST_REPEATED_READS},
     {"no-transfers", "It has no leadership transfers.", .removes = HOST_TRANSFERS},
     {"no-membership", "It has no membership changes.", .removes = HOST_MEMBERSHIP},
-    {"no-pre-vote", "It has no pre-votes.", .removes = HOST_PRE_VOTE},
-    {"no-check-quorum", "It has no check-quorum, and so no leases.",
-     .removes = HOST_CHECK_QUORUM | HOST_HUNG_DISKS},
+    {"no-pre-vote", "It has no pre-votes.", .removes = HOST_PRE_VOTE, .hooks = &no_pre_vote},
+    {"no-check-quorum", "It has no check-quorum, and so no leases.", .includes = "no-leases",
+     .removes = HOST_CHECK_QUORUM | HOST_HUNG_DISKS, .hooks = &no_check_quorum},
 };
 const size_t dialect_count = sizeof dialect_table / sizeof dialect_table[0];
 

@@ -1,0 +1,44 @@
+#!/bin/sh
+# dialect_effects.sh RAFTSIM - no dialect is a stub: each one changes a run, the checks that are off, or a reported value.
+# suite: all
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+
+# fingerprint NODE - prints what distinguishes the campaigns of two nodes. A finding would end a run early, so few checks are on.
+fingerprint() {
+    "$raftsim" run --node "$1" --seeds 1..12 --check contract --format json |
+        jq -c 'select(.type == "summary") | [.digest, .checks_off, .signatures_off]'
+}
+
+# differs DIALECT STATEMENT... - the last statement is an expectation that holds in the dialect, and not in the core.
+differs() {
+    dialect=$1
+    shift
+    printf '%s\n' 'cluster 3' 'mode manual' "$@" >"$dialect.scn"
+    expect_json 0 '.[0].outcome == "held"' replay "$dialect.scn" --node "hosted:raft+$dialect"
+    expect_json 1 ".[0].outcome == \"unmet\" and .[0].line == $(($# + 2))" replay "$dialect.scn" --node hosted:raft
+}
+
+# Digests do not cover these reports, and few seeds remove a leader.
+differs late-matches 'timeout n1' settle 'propose n1 "x"' 'deliver n1 -> n2' 'sync n2' 'deliver n2 -> n1' 'expect match n1 -> n2 1'
+differs stale-matches 'timeout n1' settle 'expect match n1 -> n1 1'
+differs knows-first-members 'spares 1' 'expect config n4 {n1 n2 n3}'
+differs exits-when-removed 'timeout n1' settle 'change n1 {n2 n3}' settle 'expect down n1'
+exits 0 run --node hosted:raft+no-labels --seed 3 --trace
+! grep -q 'append.* entries' out || fail "no-labels has labels"
+expect 0 " entries commit " run --node hosted:raft --seed 3 --trace
+
+core=$(fingerprint hosted:raft)
+[ "$(fingerprint hosted:raft+no-labels)" = "$core" ] || fail "the wrapper itself changes the runs"
+
+exits 0 list dialects
+awk '/^[a-z]/ { printf "%s%s", separator, $1; separator = "\n" } /^  includes: / { printf " %s", $2 } END { print "" }' out >dialects
+[ "$(wc -l <dialects)" -ge 30 ] || fail "the list has fewer than 30 dialects"
+while read -r dialect included; do
+    if [ -e "$dialect.scn" ] || [ "$dialect" = no-labels ]; then continue; fi
+    base=$core
+    [ -z "$included" ] || base=$(fingerprint "hosted:raft+$included")
+    own=$(fingerprint "hosted:raft+$dialect")
+    if [ -z "$own" ] || [ "$own" = "$base" ]; then fail "$dialect changes nothing"; fi
+done <dialects
+finish
