@@ -114,6 +114,7 @@ static void add_lacks(struct text *t, const struct dialect *d) {
         if (implies(d, &dialect_table[i])) declare(&impl, &dialect_table[i]);
     for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
         if (!(impl.capabilities & flags[i].flag)) text_add(t, " %s", flags[i].name);
+    if (impl.requirements & HOST_ORDERED_LINKS) text_add(t, " unordered-links");
     if (impl.requirements & HOST_NO_CRASHES) text_add(t, " crashes");
     if (impl.requirements & (HOST_NO_CRASHES | HOST_NO_POWER_LOSS)) text_add(t, " power-loss");
 }

@@ -127,6 +127,7 @@ struct wrapper {
     struct raftsim_context sim; /* The real host. take() may edit the config at EVENT_START. */
     const struct combination *combination;
     struct node *core;
+    bool has_failed; /* The core has called panic() or exit(). */
     bool has_exited; /* No further event or call has an effect. */
     struct layer layers[];
 };

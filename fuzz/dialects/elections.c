@@ -209,6 +209,13 @@ static bool make_joint(struct layer *l, struct item *item) {
 }
 const struct hooks joint_only = {.take = make_joint};
 
+/* `peer` is the node to which the leader has transferred its leadership in this event. */
+static bool note_successor(struct layer *l, struct item *item) {
+    if (item->type < CALL_SEND) l->peer = 0;
+    if (message_of(item, CALL_SEND, RAFT_TIMEOUT_NOW) != NULL) l->peer = item->peer;
+    return false;
+}
+
 /* `term` is the one that the node led before this event, or 0. It stops in office, as a library does that shuts down
  * instead of stepping down. */
 static void exit_if_removed(struct layer *l, const struct item *event) {
@@ -221,7 +228,8 @@ static void exit_if_removed(struct layer *l, const struct item *event) {
     if (r->members_index > r->commit) return;
     r->role = RAFT_LEADER;
     r->leader = r->config.self;
+    r->transfer = (raft_id)l->peer;
     host_of(l)->exit(host_of(l));
     l->wrapper->has_exited = true;
 }
-const struct hooks exits_when_removed = {.after = exit_if_removed};
+const struct hooks exits_when_removed = {.take = note_successor, .after = exit_if_removed};

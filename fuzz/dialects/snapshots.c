@@ -35,11 +35,18 @@ static bool catch_up_first(struct layer *l, struct item *item) {
     return false;
 }
 
+/* Restoring may take long, so it needs a cause that ends with the faults. */
+static bool is_outdated(const struct raft *r, const struct item *event) {
+    const struct raft_message *chunk = message_of(event, EVENT_PACKET, RAFT_CHUNK);
+    const struct raft_message *append = message_of(event, EVENT_PACKET, RAFT_APPEND);
+    return chunk != NULL ? chunk->index < r->commit : append != NULL && append->term < r->term;
+}
+
 static void roll_back(struct layer *l, const struct item *event) {
     const struct node *core = l->wrapper->core;
     const struct raft *r = &core->raft;
-    if (event->type != EVENT_PACKET || l->first != NULL || r->snapshot.index == 0) return;
-    if (core->applied <= r->snapshot.index || !layer_one_in(l, 32)) return;
+    if (!is_outdated(r, event) || l->first != NULL || r->snapshot.index == 0) return;
+    if (core->applied <= r->snapshot.index || r->role != RAFT_FOLLOWER) return;
     layer_pass(l, &(struct item){CALL_RESTORE, .id = r->snapshot.index,
                                  .bytes = core->snapshot.bytes, .size = core->snapshot.size});
     for (raft_index i = r->snapshot.index + 1; i <= core->applied; i++) {

@@ -25,8 +25,10 @@ static void begin_change(struct layer *l, const struct item *event) {
 
 static void end_change(struct layer *l) { l->flag = false; }
 
+/* The host must ignore the other fields, so they get values that would fail any check. */
 static void defer(const struct layer *l, struct host_status *out) {
     out->is_deferred = l->flag && !l->wrapper->has_exited;
+    if (out->is_deferred) out->vote = out->leader = UINT32_MAX;
 }
 const struct hooks deferred_status = {.after = begin_change, .alarm = end_change, .status = defer};
 

@@ -22,7 +22,10 @@ void wrapper_deliver(struct wrapper *w, struct item *i) {
     const struct host_impl *core = w->combination->core;
     struct host *host = w->sim.host;
     switch (i->type) {
-    case EVENT_START: w->core = core->start(&w->inner, &w->sim.config); return;
+    case EVENT_START:
+        w->core = core->start(&w->inner, &w->sim.config);
+        w->has_exited = w->has_failed; /* Its files may not be open. */
+        return;
     case EVENT_ALARM: break;
     case EVENT_PACKET: core->receive(w->core, i->peer, i->bytes, i->size); return;
     case EVENT_TIMER: core->timer(w->core, 0); return;
@@ -94,11 +97,13 @@ static void inner_reply(struct host *h, uint64_t request, enum host_outcome outc
 }
 
 static void inner_panic(struct host *h, const char *kind, const char *text) {
+    wrapper_of(h)->has_failed = true;
     call(h, (struct item){CALL_PANIC, .bytes = text, .kind = kind});
 }
 
 static void inner_exit(struct host *h) {
     struct host *real = wrapper_of(h)->sim.host;
+    wrapper_of(h)->has_failed = true;
     real->exit(real);
 }
 

@@ -20,13 +20,19 @@ differs() {
 }
 
 # Digests do not cover these reports, and few seeds remove a leader.
-differs late-matches 'timeout n1' settle 'propose n1 "x"' 'deliver n1 -> n2' 'sync n2' 'deliver n2 -> n1' 'expect match n1 -> n2 1'
-differs stale-matches 'timeout n1' settle 'expect match n1 -> n1 1'
-differs knows-first-members 'spares 1' 'expect config n4 {n1 n2 n3}'
-differs exits-when-removed 'timeout n1' settle 'change n1 {n2 n3}' settle 'expect down n1'
+differs late-matches 'timeout n1' settle 'propose n1 "x"' 'deliver n1 -> n2 all' 'deliver n2 -> n1 all' 'expect match n1 -> n2 1'
+differs knows-first-members 'spare n4' 'expect config n4 {n1 n2 n3}'
+differs exits-when-removed 'timeout n1' settle 'remove n1' settle 'expect down n1'
 exits 0 run --node hosted:raft+no-labels --seed 3 --trace
 ! grep -q 'append.* entries' out || fail "no-labels has labels"
 expect 0 " entries commit " run --node hosted:raft --seed 3 --trace
+
+# panics NODE - counts the panics at file errors, which the host notes in a trace.
+panics() {
+    for seed in 1 2 3 4 5 6 7 8; do "$raftsim" run --node "$1" --seed $seed --set file-errors=on --trace; done |
+        grep -c "exits over a file error"
+}
+[ "$(panics hosted:raft+exits-on-file-error)" -lt "$(panics hosted:raft)" ] || fail "exits-on-file-error panics as often as the core"
 
 core=$(fingerprint hosted:raft)
 [ "$(fingerprint hosted:raft+no-labels)" = "$core" ] || fail "the wrapper itself changes the runs"
@@ -35,7 +41,9 @@ exits 0 list dialects
 awk '/^[a-z]/ { printf "%s%s", separator, $1; separator = "\n" } /^  includes: / { printf " %s", $2 } END { print "" }' out >dialects
 [ "$(wc -l <dialects)" -ge 30 ] || fail "the list has fewer than 30 dialects"
 while read -r dialect included; do
-    if [ -e "$dialect.scn" ] || [ "$dialect" = no-labels ]; then continue; fi
+    # No command shows the reports of stale-matches, so the unit test `dialects` reads them.
+    case $dialect in no-labels | exits-on-file-error | stale-matches) continue ;; esac
+    [ ! -e "$dialect.scn" ] || continue
     base=$core
     [ -z "$included" ] || base=$(fingerprint "hosted:raft+$included")
     own=$(fingerprint "hosted:raft+$dialect")

@@ -5,7 +5,7 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq
 
-library "$data/deferring.c" node.so -ldl
+library "$data/scheduled.c" node.so -ldl
 tasks=8 deferred=16 points=32 seeds=1..${2:-100}
 export INNER="${raftsim%/*}/examples/libcore.so" VARIATIONS STALL_POINTS POINT_LIMIT=40
 set -- run --node ./node.so --no-shrink
@@ -14,9 +14,7 @@ set -- run --node ./node.so --no-shrink
 
 VARIATIONS=$deferred
 rejects 'a deferred status or stall points, but no tasks' "$@"
-VARIATIONS=$((tasks + deferred))
-# This node defers for so long that about 2 % of its runs elect, commit and compact unseen, which leaves them undecided.
-for level in 1 2 3; do exits 0 "$@" --level $level --seeds "$seeds" --max-undecided 10; done
+for level in 1 2 3; do exits 0 run --node hosted:raft+deferred-status --level $level --seeds "$seeds" --max-undecided 10; done
 matches out 'commit-ahead-of-leader[^;]* \(need no HOST_DEFERRED_STATUS\)'
 
 # ---- stalls ----

@@ -1,6 +1,5 @@
-/* deferring.c - wraps the node in $INNER as one with tasks. It defers its status in a third of all
- * periods of 20 ms, and panics at a stall point above $POINT_LIMIT, or at any schedule if that is 0.
- * $VARIATIONS and $STALL_POINTS are its declarations. */
+/* scheduled.c - wraps the node in $INNER as one with tasks, which panics at a stall point above
+ * $POINT_LIMIT, or at any schedule if that is 0. $VARIATIONS and $STALL_POINTS are its declarations. */
 #define raftsim_host declared_host
 #include <raftsim/host.h>
 #undef raftsim_host
@@ -16,15 +15,13 @@ static uint32_t point_limit;
 static struct incarnation {
     void *node;
     struct host *host;
-    uint64_t started_us, seed;
 } incarnations[HOST_NODE_MAX + 1];
 
 static void *start(struct host *host, const struct host_config *config) {
     void *node = inner->start(host, config);
     for (int i = 0; i <= HOST_NODE_MAX; i++)
         if (incarnations[i].node == node) incarnations[i].node = NULL;
-    incarnations[config->is_probe ? 0 : config->id] =
-        (struct incarnation){node, host, host->now_us, config->seed};
+    incarnations[config->is_probe ? 0 : config->id] = (struct incarnation){node, host};
     return node;
 }
 
@@ -41,16 +38,6 @@ static void receive(void *node, uint32_t from, const void *bytes, size_t size) {
     else inner->receive(node, from, bytes, size);
 }
 
-/* A deferred status has values that would fail any check. */
-static void status(void *node, struct host_status *out) {
-    const struct incarnation *n = find(node);
-    const uint64_t period = (n->host->now_us - n->started_us) / 20000;
-    const uint64_t hash = (n->seed + period) * 0x9e3779b97f4a7c15 >> 32;
-    out->is_deferred = period > 0 && hash % 3 == 0;
-    if (out->is_deferred) out->vote = out->leader = UINT32_MAX;
-    else inner->status(node, out);
-}
-
 static uint32_t number(const char *name) {
     const char *value = getenv(name);
     return value != NULL ? (uint32_t)strtoul(value, NULL, 10) : 0;
@@ -65,5 +52,4 @@ __attribute__((constructor)) static void declare(void) {
     raftsim_host.stall_points = number("STALL_POINTS");
     raftsim_host.start = start;
     raftsim_host.receive = receive;
-    if (raftsim_host.variations & HOST_DEFERRED_STATUS) raftsim_host.status = status;
 }
