@@ -29,7 +29,7 @@ expect 0 " entries commit " run --node hosted:raft --seed 3 --trace
 
 # panics NODE - counts the panics at file errors, which the host notes in a trace.
 panics() {
-    for seed in 1 2 3 4 5 6 7 8; do "$raftsim" run --node "$1" --seed $seed --set file-errors=on --trace; done |
+    for seed in $(seq 20); do "$raftsim" run --node "$1" --seed "$seed" --profile crashy --set file-errors=on --trace; done |
         grep -c "exits over a file error"
 }
 [ "$(panics hosted:raft+exits-on-file-error)" -lt "$(panics hosted:raft)" ] || fail "exits-on-file-error panics as often as the core"
