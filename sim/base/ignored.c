@@ -8,30 +8,14 @@
 
 static_assert(MESSAGE_COUNT <= UINT8_MAX && VARIANT_COUNT <= UINT8_MAX, "each fits a byte");
 
-/* These rules forbid a step that is risky, or judge one reply. They leave what the checks know of logs,
- * terms, configurations and the committed entries true, so a later violation is as real as any. After
- * any other message that knowledge contradicts a node, or the liveness phase cannot reach its goal. */
+/* The other messages leave knowledge that contradicts a node, or a liveness phase that cannot reach
+ * its goal. */
 bool ignored_allows(unsigned message) {
-    switch (message_table[message].check) {
-    case CHECK_COMMIT_QUORUM:
-    case CHECK_COMMITTED_DURABILITY:
-    case CHECK_PROMISE_DURABLE:
-    case CHECK_NEXT_ABOVE_MATCH:
-    case CHECK_MATCH_TRUTH:
-    case CHECK_LINEARIZABLE_READS:
-    case CHECK_PREVOTE:
-    case CHECK_CONTACT:
-    case CHECK_READ_QUORUM:
-    case CHECK_LEADER_LEASE:
-    case CHECK_LEASE_PROMISE:
-    case CHECK_READ_COMPLETION:
-    case CHECK_CHECK_QUORUM:
-    case CHECK_LOG_RETENTION: return true;
-    default:
-        return message == MESSAGE_TOO_FEW_VOTES || message == MESSAGE_VOTE_NEVER_CAST ||
-               message == MESSAGE_MATCH_DECREASED || message == MESSAGE_CONCURRENT_CHANGE ||
-               message == MESSAGE_EARLY_CHANGE || message == MESSAGE_LEADER_NOT_VOTER;
-    }
+    if (check_table[message_table[message].check].traits & IS_IGNORABLE) return true;
+    return message_is_minor(message) || message == MESSAGE_TOO_FEW_VOTES ||
+           message == MESSAGE_VOTE_NEVER_CAST || message == MESSAGE_MATCH_DECREASED ||
+           message == MESSAGE_CONCURRENT_CHANGE || message == MESSAGE_EARLY_CHANGE ||
+           message == MESSAGE_LEADER_NOT_VOTER;
 }
 
 static bool covers(const struct ignored *list, unsigned message, unsigned variant) {

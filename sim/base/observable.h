@@ -20,8 +20,9 @@ enum observable {
     SEES_CHECK_QUORUM = 1 << 8,   /* It has check-quorum. */
     /* A pre-vote shows in the step that grants it, and implies that the node could still vote. */
     SEES_PREVOTE_GROUNDS = 1 << 9,
-    SEES_EFFECTS = 1 << 10,      /* Its effects and its storage code are checked against node.h. */
-    SEES_PROMPT_READS = 1 << 11, /* It serves a read in the event in which it decides to. */
+    SEES_EFFECTS = 1 << 10, /* Its effects and its storage code are checked against node.h. */
+    /* A packet of its leader that it acknowledges at once has reset its election timer. */
+    SEES_CONTACT = 1 << 11,
     SEES_CLIENT_ORDER = 1 << 12, /* It appends commands in the order in which it gets them. */
 
     /* A node that declares its effects offers the next three facts (declared.c). */
@@ -35,7 +36,15 @@ enum observable {
     SEES_REPORTS = 1 << 16,
 
     /* A status follows each event. Otherwise a whole election or commit may pass unseen. */
-    SEES_EVERY_EVENT = 1 << 17
+    SEES_EVERY_EVENT = 1 << 17,
+    SEES_WHOLE_EVENTS =
+        1 << 18, /* It has no tasks, which could finish their work in a later event. */
+    SEES_LOCAL_PROPOSALS = 1 << 19, /* It forwards no proposals. */
+    /* A command that is executed twice can be distinguished from one that was forwarded twice. */
+    SEES_REPETITIONS = 1 << 20,
+    SEES_PREVOTE_OPTION = 1 << 21,   /* It obeys the setting `pre-vote`. */
+    SEES_VOLATILE_MACHINE = 1 << 22, /* Its state machine is never ahead of its commit index. */
+    SEES_PROMPT_MEMBERS = 1 << 23 /* As follower, it uses a configuration before it is durable. */
 };
 
 typedef uint32_t observable_set;

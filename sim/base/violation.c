@@ -11,8 +11,8 @@
 
 /* ---- the tables ---- */
 
-#define X(id, name, section, group, example, property)                                             \
-    {name, section, CHECK_GROUP_##group, example, property},
+#define X(id, name, section, group, example, traits, property)                                     \
+    {name, section, CHECK_GROUP_##group, example, traits, property},
 const struct check check_table[CHECK_COUNT] = {VIOLATION_TABLE(X, VIOLATION_SKIP)};
 #undef X
 
@@ -31,6 +31,14 @@ static const struct field {
     size_t offset;
 } field_table[] = {VIOLATION_FIELDS(NODE, NUMBER, TEXT)};
 enum { FIELD_COUNT = sizeof field_table / sizeof field_table[0] };
+
+struct message_signature message_signature(enum message_id message) {
+    const struct violation_message *m = &message_table[message];
+    struct message_signature out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    text_add(&t, "%s/%s", check_table[m->check].name, m->id);
+    return out;
+}
 
 bool check_find(const char *name, enum check_id *out) {
     for (int i = 0; i < CHECK_COUNT; i++) {

@@ -47,10 +47,21 @@ enum check_group {
 /* How much a node reveals: the levels 0 to 3 of host.h, and the structured disk and timer of node.h. */
 enum level { LEVEL_CALLS, LEVEL_ROLE, LEVEL_LOG, LEVEL_REPLICATION, LEVEL_NODE_H };
 
+enum check_trait {
+    /* Its rules forbid a step that is risky, or check one reply. They leave what the checks know of
+     * logs, terms and commits true, so a run can continue past a violation (ignored.h). */
+    IS_IGNORABLE = 1,
+    SHOWS_LOGS = 2,          /* A finding prints the logs of its nodes. */
+    SHOWS_LOGS_AT_INDEX = 4, /* It does so if its message names an index. */
+    /* With late heartbeats a correct cluster may fail it, so the run ends undecided instead. */
+    NEEDS_TIMING = 8
+};
+
 struct check {
     const char *name, *section;
     enum check_group group;
     const char *example;
+    uint32_t traits;   /* enum check_trait */
     const char *holds; /* The property, as one sentence. */
 };
 extern const struct check check_table[CHECK_COUNT];
@@ -78,6 +89,18 @@ struct violation_message {
     const char *id, *template;
 };
 extern const struct violation_message message_table[MESSAGE_COUNT];
+
+/* CHECK/MESSAGE */
+struct message_signature {
+    char text[64];
+};
+struct message_signature message_signature(enum message_id message);
+
+/* A minor rule is about speed. Its violation may be the first symptom of a stall or of lost data, so
+ * the run continues, and reports it only if it then reaches its goal without another one. */
+static inline bool message_is_minor(enum message_id message) {
+    return message == MESSAGE_SLOW_CATCH_UP || message == MESSAGE_REPLICATION_IDLE;
+}
 
 /* The arguments of a message. Only the fields that its template names are read. */
 struct violation_fields {

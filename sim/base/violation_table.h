@@ -1,9 +1,10 @@
 /* violation_table.h - every check, the messages that it can report, and the fields of the messages.
  *
- * CHECK(ID, name, section, group, example, property)
+ * CHECK(ID, name, section, group, example, traits, property)
  *   section   of the Raft paper; "D 4.1" is a section of the dissertation, "node.h" a header
  *   group     an enum check_group, without its prefix
  *   example   a file below scenarios/ that shows correct behaviour in the HTML report, or NULL
+ *   traits    a set of enum check_trait
  *
  * MESSAGE(CHECK, ID, id, needs, template)
  *   id        CHECK-NAME/id is the signature of a finding. Users store signatures, so an id is never
@@ -55,7 +56,7 @@
 
 #define VIOLATION_TABLE(CHECK, MESSAGE) \
 CHECK(CONTRACT, "contract", "node.h", INTERNAL, NULL, \
-    "nodes and state machines do only what node.h, host.h and machine.h allow") \
+    0, "nodes and state machines do only what node.h, host.h and machine.h allow") \
 MESSAGE(CONTRACT, INVALID_ROLE, "invalid-role", 0, BREACH("an enum node_role")) \
 MESSAGE(CONTRACT, INVALID_VOTE, "invalid-vote", 0, BREACH("a node id or 0")) \
 MESSAGE(CONTRACT, INVALID_LEADER, "invalid-leader", 0, BREACH("a node id or 0")) \
@@ -163,7 +164,7 @@ MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", 0, \
     "no client gets a reply: {node} replied to a request that only {target} had received, but does not declare HOST_FORWARDS") \
 \
 CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
-    "each term has at most one leader, which a quorum elected") \
+    0, "each term has at most one leader, which a quorum elected") \
 MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", SEES_ROLE, \
     "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; no quorum has voted for {candidate}][: {rule}]") \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", SEES_ROLE, \
@@ -173,6 +174,7 @@ MESSAGE(ELECTION_SAFETY, UNELECTED_LEADER, "follows-unelected-node", SEES_ROLE, 
     "{node} accepted {peer} as the leader of term {term}, which {peer} has not won[; {leader} has]") \
 \
 CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, "paper/figure-3-leader-append-only.scn", \
+    SHOWS_LOGS, \
     "a leader never overwrites or deletes entries in its log") \
 MESSAGE(LEADER_APPEND_ONLY, LOG_TRUNCATED, "log-truncated", SEES_LOG, \
     "leader {node} of term {term} truncated its log from index {index} to {last}[, and so deleted {entry}][, which it had held since step {node_step}]") \
@@ -180,6 +182,7 @@ MESSAGE(LEADER_APPEND_ONLY, ENTRY_OVERWRITTEN, "entry-overwritten", SEES_LOG, \
     "leader {node} of term {term} overwrote its entry {index} with {entry}; it had held {other_entry} there[ since step {node_step}]") \
 \
 CHECK(LOG_MATCHING, "log-matching", "5.3", INTERNAL, "paper/figure-3-log-matching.scn", \
+    SHOWS_LOGS, \
     "logs with an entry of the same index and term are identical up to that entry") \
 MESSAGE(LOG_MATCHING, LOGS_DIFFER, "logs-differ", SEES_LOG, \
     WHEN(snapshot, "{node} kept entry {index} of term {entry_term} after installing a snapshot at index {snapshot}[ in step {node_step}], although its log conflicts with that snapshot: at index {first} it had {entry}, but {other_entry} was committed there" BY_OTHER) \
@@ -188,6 +191,7 @@ MESSAGE(LOG_MATCHING, LOGS_DIFFER, "logs-differ", SEES_LOG, \
     "{node} has entry {index} of term {entry_term}, as an earlier log had[ in step {other_step}], but the logs differ at index {first}: {node} has {entry} there, and that log had {other_entry}") \
 \
 CHECK(LEADER_COMPLETENESS, "leader-completeness", "5.4", INTERNAL, "paper/figure-3-leader-completeness.scn", \
+    SHOWS_LOGS, \
     "a leader's log contains every entry that was committed in an earlier term") \
 MESSAGE(LEADER_COMPLETENESS, LEADER_LACKS_ENTRY, "elected-without-entry", SEES_LOG, \
     "{node} became leader in term {term} without entry {index} ({entry}), which was committed in term {commit_term}" BY_OTHER "[; of its voters, {reason}]") \
@@ -197,6 +201,7 @@ MESSAGE(LEADER_COMPLETENESS, VOTE_FOR_STALE_LOG, "vote-for-stale-log", SEES_LOG,
     "in term {term}, {node} voted for {candidate}, whose log (last entry {last} of term {last_term}) is less up-to-date than its own (last entry {index} of term {entry_term})") \
 \
 CHECK(STATE_MACHINE_SAFETY, "state-machine-safety", "5.4.3", CLIENT, "paper/figure-3-state-machine-safety.scn", \
+    SHOWS_LOGS, \
     "all nodes commit and apply the same entries, in order and without gaps") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_RESULT, "apply-result-differs", 0, \
     WHEN(other, "{other} applied entry {index} as {expected}[ in step {other_step}], but {node} applied it ({entry}) as {actual}") \
@@ -242,6 +247,7 @@ MESSAGE(STATE_MACHINE_SAFETY, COMMAND_NOT_APPLIED, "committed-command-not-applie
     "{node} passed index {index}[ in step {node_step}] without applying {entry}, which was committed there" BY_OTHER) \
 \
 CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, "commit/old-term-waits.scn", \
+    IS_IGNORABLE | SHOWS_LOGS, \
     "a leader commits an entry only if it is of the current term and durable on a quorum") \
 MESSAGE(COMMIT_QUORUM, OLD_TERM_ENTRY, "old-term-entry", SEES_LOG, \
     "leader {node} of term {term} committed up to entry {index}, which is from term {entry_term}") \
@@ -249,12 +255,13 @@ MESSAGE(COMMIT_QUORUM, TOO_FEW_COPIES, "too-few-copies", SEES_LOG, \
     "leader {node} of term {term} committed entry {index} ({entry})[ on a packet from {peer}], but it is durable on only {count} of {size} {group}: {reason}") \
 \
 CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, "paper/figure-8-safe.scn", \
+    IS_IGNORABLE | SHOWS_LOGS, \
     "a node that lacks a committed entry cannot win an election") \
 MESSAGE(COMMITTED_DURABILITY, ELECTABLE, "electable-without-entry", SEES_LOG, \
     "entry {index} ({entry}) was committed" BY_OTHER ", but {node} could win an election without it, with last entry {last} of term {last_term}: {reason}") \
 \
 CHECK(VOTE_ONCE, "vote-once", "5.2", INTERNAL, "election/double-vote.scn", \
-    "a node votes for at most one candidate per term, and remembers its vote") \
+    0, "a node votes for at most one candidate per term, and remembers its vote") \
 MESSAGE(VOTE_ONCE, VOTE_OVERWRITTEN, "vote-overwritten", SEES_DISK, \
     "{node} voted for {previous_vote} in term {term}, then overwrote that vote on disk with {vote}") \
 MESSAGE(VOTE_ONCE, SECOND_VOTE_SENT, "second-vote-sent", SEES_REPLICATION, \
@@ -267,6 +274,7 @@ MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", SEES_REPORTS | SEES_ROLE,
     "{node} restarted with a vote for {vote} in term {term} that it had never cast: {reason}") \
 \
 CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, "storage/vote-is-durable.scn", \
+    IS_IGNORABLE | SHOWS_LOGS_AT_INDEX, \
     "a node sends a vote or acknowledges a leader's entry only after it is durable") \
 MESSAGE(PROMISE_DURABLE, VOTE_NOT_DURABLE, "vote-not-durable", SEES_REPLICATION, \
     "{node} sent a vote for {candidate} in term {term}, but could forget it in a crash: {node} {reason}") \
@@ -283,6 +291,7 @@ MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", SEE
     "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}: {node} {reason}, and so could lead that term again after a crash") \
 \
 CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, "paper/figure-3-state-machine-safety.scn", \
+    SHOWS_LOGS_AT_INDEX, \
     "terms, commit indexes and match indexes never decrease") \
 MESSAGE(MONOTONIC, TERM_DECREASED, "term-decreased", SEES_ROLE, \
     "the term of {node} decreased from {previous} to {value}") \
@@ -298,17 +307,20 @@ MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", SEES_DISK, \
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
 \
 CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, "replication/inaccurate-ack.scn", \
+    IS_IGNORABLE, \
     "a leader's next index for a peer exceeds its match index") \
 MESSAGE(NEXT_ABOVE_MATCH, NEXT_TOO_LOW, "next-too-low", SEES_REPLICATION | SEES_NEXT, \
     "{node} has next index {next} for {peer}, which does not exceed match index {match}[ of step {node_step}]") \
 \
 CHECK(MATCH_TRUTH, "match-truth", "5.3", INTERNAL, "replication/late-acknowledgement.scn", \
+    IS_IGNORABLE | SHOWS_LOGS, \
     "a peer's durable log matches the leader's log up to the match index") \
 MESSAGE(MATCH_TRUTH, MATCH_NOT_DURABLE, "match-not-durable", SEES_REPLICATION, \
     WHEN(entry, "leader {node} of term {term} has match index {index} for {peer}[ since step {node_step}], but that entry ({entry}) is not durable there: {reason}") \
     "leader {node} of term {term} has match index {index} for {peer}, but its own log ends at index {last}") \
 \
 CHECK(CONFIGURATION, "configuration", "D 4.1", INTERNAL, "membership/one-at-a-time.scn", \
+    SHOWS_LOGS_AT_INDEX, \
     "membership changes happen one at a time, keep quorums overlapping, and follow the log") \
 MESSAGE(CONFIGURATION, CONCURRENT_CHANGE, "concurrent-change", SEES_LOG, \
     "{node} appended a configuration at index {index} before the one at index {previous} was committed: {members} follows {other_members}, but its commit index is {commit}") \
@@ -324,7 +336,7 @@ MESSAGE(CONFIGURATION, MEMBERS_NOT_APPLIED, "differs-from-applied", SEES_LOG, \
     "{node} uses the configuration {members}, but the latest one that it applied up to index {index} is {other_members}") \
 \
 CHECK(RECOVERY, "recovery", "5.1", INTERNAL, "storage/vote-survives.scn", \
-    "a restart recovers all synced writes and a prefix of the pending ones") \
+    0, "a restart recovers all synced writes and a prefix of the pending ones") \
 MESSAGE(RECOVERY, RECOVERED_WRONG, "wrong-state-recovered", SEES_DISK, \
     "{node} recovered term {term}, vote {vote} and a log up to index {last}, which is not what it wrote: {reason}") \
 MESSAGE(RECOVERY, FILES_UNUSABLE, "files-unusable", SEES_EFFECTS, \
@@ -333,6 +345,7 @@ MESSAGE(RECOVERY, DISK_DIFFERS, "disk-differs", SEES_DISK, \
     "the disk of {node} differs from its synced writes: {reason}") \
 \
 CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, "replication/majority.scn", \
+    SHOWS_LOGS, \
     "a command is committed before it is acknowledged to its client") \
 MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", SEES_APPLIED_ENTRIES, \
     WHEN(other_entry, "{node} acknowledged {entry} at index {index} of its log, but {other_entry} was committed there" BY_OTHER) \
@@ -345,39 +358,43 @@ MESSAGE(ACKNOWLEDGED, REFUSED_EXECUTED, "refused-but-executed", 0, \
     "{node} refused {entry}[ in step {node_step}], but it was executed at index {index}" BY_OTHER) \
 \
 CHECK(CLIENT_ORDER, "client-order", "D 6.3", CLIENT, "session/overtaken.scn", \
+    SHOWS_LOGS, \
     "a client's commands are executed in the order in which it sent them") \
 MESSAGE(CLIENT_ORDER, COMMAND_REORDERED, "out-of-order", SEES_CLIENT_ORDER, \
     "{node} executed command {command} of client {client} ({entry}) at index {index}, after its command {previous} ({other_entry})[, which was executed at index {first}]" BY_OTHER) \
 \
 CHECK(EXACTLY_ONCE, "exactly-once", "D 6.3", CLIENT, "session/retry.scn", \
+    SHOWS_LOGS, \
     "no command is executed twice, and only an executed command counts as a duplicate") \
-MESSAGE(EXACTLY_ONCE, EXECUTED_TWICE, "executed-twice", 0, \
+MESSAGE(EXACTLY_ONCE, EXECUTED_TWICE, "executed-twice", SEES_REPETITIONS, \
     "{node} executed command {command} of client {client} ({entry}) a second time at index {index}[; it was first executed at index {first}]" BY_OTHER) \
 MESSAGE(EXACTLY_ONCE, FALSE_DUPLICATE, "false-duplicate", 0, \
     "{node} skipped command {command} of client {client} ({entry}) at index {index} as a duplicate, but it was never executed[; the highest executed one of that client is command {previous}]") \
 \
 CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-index-partition.scn", \
+    IS_IGNORABLE, \
     "a read reflects every write that a client observed before the read began") \
 MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", 0, \
     "{node} served client {client} a stale read ({request}) at index {index}: a client had been shown index {observed}" BY_OTHER ", before the read began[ in step {node_step}]") \
 \
 CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
+    IS_IGNORABLE, \
     "an election needs pre-votes from a quorum, and a node grants one only if it would vote") \
-MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", SEES_REPLICATION | SEES_EVERY_EVENT, \
+MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", SEES_REPLICATION, \
     WHEN(rule, "{node} started an election in term {term} although it has no configuration: {rule}" NO_VOTERS) \
     "{node} started an election in term {term} with valid pre-votes from only {count} of {size} {group}[: {reason}]") \
 MESSAGE(PREVOTE, VOTE_REFUSED, "vote-refused", SEES_REPLICATION | SEES_PROMPT_STEPS, \
     "{node} refused {candidate} its vote in term {term} directly after granting the pre-vote") \
 \
 CHECK(SHADOW, "shadow", "5.3", INTERNAL, "replication/divergence.scn", \
-    "a node's log changes only as its effects declare") \
+    0, "a node's log changes only as its effects declare") \
 MESSAGE(SHADOW, UNDECLARED_RANGE, "log-range-differs", SEES_DISK, \
     "{node} has log {first}..{last}, but its effects declared {declared_first}..{declared_last}") \
 MESSAGE(SHADOW, UNDECLARED_CONTENT, "log-content-differs", SEES_DISK, \
     "the log of {node} differs from the log that its effects declared ({first}..{last}): {reason}") \
 \
 CHECK(MACHINE_REPLY, "machine-reply", "machine.h", MACHINE, "machines/retry.scn", \
-    "a command gets the same reply as from a reference state machine that never crashes") \
+    0, "a command gets the same reply as from a reference state machine that never crashes") \
 MESSAGE(MACHINE_REPLY, WRONG_REPLY, "wrong-reply", 0, \
     "{node}[ called {call}() and] answered \"{request}\" at index {index} with \"{actual}\", but the reference with \"{expected}\"") \
 MESSAGE(MACHINE_REPLY, WRONG_RETRY_REPLY, "wrong-reply-to-retry", 0, \
@@ -386,7 +403,7 @@ MESSAGE(MACHINE_REPLY, MODEL_REPLY, "differs-from-model", 0, \
     "the state machine answered \"{request}\" at index {index} with \"{actual}\", but the model with \"{expected}\"") \
 \
 CHECK(MACHINE_STATE, "machine-state", "machine.h", MACHINE, "machines/upload.scn", \
-    "state machines that executed the same commands save the same bytes") \
+    0, "state machines that executed the same commands save the same bytes") \
 MESSAGE(MACHINE_STATE, STATE_DIVERGED, "diverged", 0, \
     "after \"{request}\" at index {index}[ and a call of {call}()], {node} has state \"{actual}\", but the reference has \"{expected}\" (output of {function}()[ from byte {offset}])") \
 MESSAGE(MACHINE_STATE, RETRY_WRITES, "changed-by-retry", 0, \
@@ -403,35 +420,36 @@ MESSAGE(MACHINE_STATE, RECOVERY_AHEAD, "unknown-index-recovered", 0, \
     "{node} recovered index {index}, although no machine has got more than index {last}, after {event}") \
 \
 CHECK(MACHINE_SNAPSHOT, "machine-snapshot", "machine.h", MACHINE, "machines/snapshot.scn", \
-    "loading a snapshot restores the state that was saved") \
+    0, "loading a snapshot restores the state that was saved") \
 MESSAGE(MACHINE_SNAPSHOT, LOAD_FAILED, "load-failed", 0, \
     "load() failed for the state at index {index} during {event}[ on {node}]") \
 MESSAGE(MACHINE_SNAPSHOT, LOAD_DIFFERS, "wrong-state-loaded", 0, \
     "during {event}[ on {node}], load()[ called {call}() and] restored \"{actual}\" instead of \"{expected}\", the state at index {index} (output of {function}()[ from byte {offset}])") \
 \
 CHECK(MACHINE_QUERY, "machine-query", "machine.h", MACHINE, "machines/upload.scn", \
-    "a query gets the same reply as from the reference state machine in the same state") \
+    0, "a query gets the same reply as from the reference state machine in the same state") \
 MESSAGE(MACHINE_QUERY, WRONG_QUERY_REPLY, "wrong-reply", 0, \
     "{node}[ called {call}() and] answered query \"{request}\" with \"{actual}\", but the reference with \"{expected}\"") \
 MESSAGE(MACHINE_QUERY, MODEL_QUERY_REPLY, "differs-from-model", 0, \
     "after index {index}, the state machine answered query \"{request}\" with \"{actual}\", but the model with \"{expected}\"") \
 \
 CHECK(MACHINE_INVARIANT, "machine-invariant", "machine.h", MACHINE, "machines/upload.scn", \
-    "a state machine's own invariant holds after every command") \
+    0, "a state machine's own invariant holds after every command") \
 MESSAGE(MACHINE_INVARIANT, INVARIANT_FAILED, "failed", 0, \
     "the state machine invariant failed on {node} after entry {index}: {reason}") \
 \
 CHECK(CONTACT, "contact", "5.2", INTERNAL, NULL, \
+    IS_IGNORABLE, \
     "messages from a leader and replies to it reset timeouts, and no lease outlasts an election") \
 MESSAGE(CONTACT, TIMER_NOT_RESET, "election-timer-not-reset", SEES_LOG | SEES_TIMER, \
     "{node} timed out in term {term}, although a message from leader {leader} should have reset its election timer {time_us} earlier") \
 MESSAGE(CONTACT, NEEDLESS_STEP_DOWN, "step-down-despite-quorum", SEES_LOG | SEES_TIMER, \
     "leader {node} stepped down in term {term}, although a quorum ({voters}) had replied since its last heartbeat") \
-MESSAGE(CONTACT, STALE_LEASE, "stale-lease", SEES_LOG | SEES_PROMPT_READS, \
+MESSAGE(CONTACT, STALE_LEASE, "stale-lease", SEES_LOG | SEES_CONTACT, \
     "{node} served a read under its lease from term {term} after {leader} became leader in term {new_term}") \
 \
 CHECK(TRANSFER, "transfer", "D 3.10", INTERNAL, "transfer/ok.scn", \
-    "only a leader transfers leadership, and without faults the target wins the next term") \
+    0, "only a leader transfers leadership, and without faults the target wins the next term") \
 MESSAGE(TRANSFER, TRANSFER_REFUSED, "refused", SEES_ROLE, \
     "leader {node} of term {term} refused to transfer leadership to {target}, whose log is up to date") \
 MESSAGE(TRANSFER, TRANSFER_DISRUPTED, "unexpected-election", SEES_ROLE, \
@@ -444,13 +462,15 @@ MESSAGE(TRANSFER, TRANSFER_TIMED_OUT, "timed-out", SEES_ROLE, \
     "leader {node} of term {term} was asked to transfer leadership to {target}, whose log is up to date, but {target} is not leader at {time_us}") \
 \
 CHECK(STABILITY, "stability", "5.2", INTERNAL, "election/heartbeats.scn", \
+    NEEDS_TIMING, \
     "without faults, a converged cluster keeps its leader") \
 MESSAGE(STABILITY, LEADER_DISRUPTED, "leader-disrupted", SEES_ROLE, \
     "{node} became {role} in term {term}, although {leader} was a healthy leader in term {leader_term}") \
-MESSAGE(STABILITY, RESTART_DISRUPTED, "election-after-restart", SEES_ROLE, \
+MESSAGE(STABILITY, RESTART_DISRUPTED, "election-after-restart", SEES_ROLE | SEES_WHOLE_EVENTS, \
     "{node} started an election in term {term} after its restart, although {leader} was a healthy leader in term {leader_term}") \
 \
 CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \
+    NEEDS_TIMING, \
     "liveness: once faults stop, the cluster elects a leader, commits and converges") \
 MESSAGE(PROGRESS, REPLICATION_IDLE, "replication-waits-for-heartbeat", SEES_EVERY_STEP | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} has entries up to {last}, but waits for a heartbeat to send them to {target}, which has acknowledged {match}") \
@@ -476,16 +496,18 @@ MESSAGE(PROGRESS, REMOVAL_NOT_MADE, "voter-not-removed", SEES_LOG, \
     "leader {node} of term {term} was asked {count} times to remove {target}, but has not done so at {time_us}[: {reason}]") \
 \
 CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.scn", \
+    IS_IGNORABLE, \
     "a read without a lease needs a round trip to a quorum that began after the read") \
-MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES | SEES_EVERY_EVENT, \
+MESSAGE(READ_QUORUM, LEADER_UNCONFIRMED, "leader-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES, \
     "leader {node} of term {term} served a read of client {client}, but only {count} of {size} {group} have confirmed its leadership since the read began") \
-MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES | SEES_EVERY_EVENT, \
+MESSAGE(READ_QUORUM, FOLLOWER_UNCONFIRMED, "follower-not-confirmed", SEES_LOG | SEES_DIRECT_REPLIES, \
     WHEN(leader, "{node} served a read of client {client} in term {term} after hearing from leader {leader}, which no quorum had confirmed since the read began") \
     "{node} served a read of client {client} in term {term}, but is not the leader and has heard from no leader that a quorum confirmed since the read began") \
 \
 CHECK(LEADER_LEASE, "leader-lease", "D 6.4.1", INTERNAL, "read/lease.scn", \
+    IS_IGNORABLE, \
     "a lease needs a recent round trip to a quorum, and ends with a leadership transfer") \
-MESSAGE(LEADER_LEASE, LEASE_EXPIRED, "expired", SEES_LOG | SEES_DIRECT_REPLIES | SEES_EVERY_EVENT, \
+MESSAGE(LEADER_LEASE, LEASE_EXPIRED, "expired", SEES_LOG | SEES_DIRECT_REPLIES, \
     "leader {node} of term {term} served a read under its lease, but no quorum has replied to a message that it sent in the last {time_us}") \
 MESSAGE(LEADER_LEASE, LEASE_AFTER_TRANSFER, "used-after-transfer", SEES_REPLICATION | SEES_TIMER, \
     "leader {node} of term {term} served a read under its lease after {target} started an election at its request") \
@@ -493,13 +515,15 @@ MESSAGE(LEADER_LEASE, LEASE_DISABLED, "leases-disabled", SEES_LOG, \
     "leader {node} of term {term} served a read under a lease, but node_config.lease_us is 0") \
 \
 CHECK(LEASE_PROMISE, "lease-promise", "D 6.4.1", INTERNAL, "read/lease-restart.scn", \
+    IS_IGNORABLE, \
     "a node supports no other candidate while its leader's lease may last, even after a restart") \
-MESSAGE(LEASE_PROMISE, VOTE_WITHIN_LEASE, "vote-within-lease", SEES_REPLICATION | SEES_TIMER, \
+MESSAGE(LEASE_PROMISE, VOTE_WITHIN_LEASE, "vote-within-lease", SEES_REPLICATION | SEES_CONTACT, \
     "{node} voted for {candidate} in term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \
-MESSAGE(LEASE_PROMISE, PREVOTE_WITHIN_LEASE, "pre-vote-within-lease", SEES_REPLICATION | SEES_TIMER, \
+MESSAGE(LEASE_PROMISE, PREVOTE_WITHIN_LEASE, "pre-vote-within-lease", SEES_REPLICATION | SEES_CONTACT, \
     "{node} granted {candidate} a pre-vote for term {term} only {time_us} after replying to leader {leader} of term {leader_term}, whose lease may still be valid") \
 \
 CHECK(READ_COMPLETION, "read-completion", "D 6.4", INTERNAL, "read/follower-read.scn", \
+    IS_IGNORABLE | NEEDS_TIMING, \
     "liveness: without faults, every member serves or refuses a read") \
 MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", SEES_ROLE, \
     "{node} has neither served nor refused a read after {time_us}, although {leader} is a healthy leader in term {term}") \
@@ -509,7 +533,7 @@ MESSAGE(READ_COMPLETION, REMOVAL_READ_PENDING, "dropped-by-removal", SEES_ROLE, 
     "leader {node} of term {term} got a read while it removed {target}, and has neither served nor refused it after {time_us}") \
 \
 CHECK(PANIC, "panic", "host.h", CLIENT, NULL, \
-    "a node raises no exception and fails no assertion") \
+    0, "a node raises no exception and fails no assertion") \
 MESSAGE(PANIC, PANICKED, "panicked", 0, \
     WHEN(repeats_kind, "{node} panicked~{kind}: {reason}") \
     "{node} panicked with {kind}: {reason}") \
@@ -518,11 +542,13 @@ MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", SEES_REPORTS | SEES_ROLE, \
     "{node} would panic after a power loss, with {kind}: {reason}") \
 \
 CHECK(CHECK_QUORUM, "check-quorum", "D 6.2", INTERNAL, NULL, \
+    IS_IGNORABLE, \
     "a leader with check-quorum steps down if it hears from no quorum") \
 MESSAGE(CHECK_QUORUM, LEADS_WITHOUT_QUORUM, "leads-without-quorum", SEES_ROLE | SEES_CHECK_QUORUM | SEES_DIRECT_REPLIES, \
     "{node} still leads term {term} with check-quorum, although it has had contact with only {count} of {size} {group} for more than {time_us}") \
 \
 CHECK(LOG_RETENTION, "log-retention", "5.3", INTERNAL, "replication/divergence.scn", \
+    IS_IGNORABLE | SHOWS_LOGS, \
     "a node never deletes an entry that was committed in its term or an earlier one") \
 MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", SEES_REPORTS | SEES_LOG, \
     "{node} deleted entry {index} ({entry}), which was committed in term {commit_term}" BY_OTHER "; its log now ends at index {last}")

@@ -207,6 +207,16 @@ static void add_capabilities(struct merge *m, const char *line) {
     }
 }
 
+/* Released versions have neither object, and both omit what is 0. */
+static void add_exemptions(const char *line, struct exemption_counts *counts) {
+    const char *uses = json_member(line, "exemptions"), *cases = json_member(line, "rule_cases");
+    if (uses == NULL || cases == NULL) return;
+    for (int i = 0; i < EXEMPTION_COUNT; i++)
+        counts->uses[i] += number_member(uses, exemption_table[i].name);
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
+        counts->cases[i] += number_member(cases, message_signature(i).text);
+}
+
 /* Returns false for a name that is unknown here. Earlier versions have fewer counters. */
 static bool add_counts(const char *line, struct tally *t) {
     const char *counts = json_member(line, "sometimes"),
@@ -228,6 +238,7 @@ static bool add_counts(const char *line, struct tally *t) {
         t->completions[i] += number_member(sequence, "told");
         if (most > t->most[i]) t->most[i] = most;
     }
+    add_exemptions(line, &t->exemptions);
     return names == known;
 }
 

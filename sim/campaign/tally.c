@@ -9,6 +9,7 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     tally->digest += is_suspected ? result->suspicion_digest : result->digest;
     tally->early_stalls += result->is_early;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] += result->counts[i];
+    exemption_counts_add(&tally->exemptions, &result->exemptions);
     /* A run that failed may have ended before an attempt could succeed. */
     for (int i = 0; i < CAPABILITY_COUNT && !has_failed; i++)
         tally->attempted[i] += result->counts[capability_table[i].attempt] > 0;
@@ -35,5 +36,6 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     sum->steps_to_failure += tally->steps_to_failure;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) sum->counts[i] += tally->counts[i];
     for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
+    exemption_counts_add(&sum->exemptions, &tally->exemptions);
     tally_add_sequences(sum, tally->completions, tally->most);
 }

@@ -14,6 +14,7 @@ struct tally {
     uint64_t digest;
     uint64_t early_stalls; /* Runs that ended at a suspicion whose signature was confirmed. */
     uint64_t counts[COVERAGE_POINT_COUNT];
+    struct exemption_counts exemptions;
     uint64_t attempted[CAPABILITY_COUNT]; /* Passing runs that attempted each capability. */
     uint64_t completions[SEQUENCE_COUNT]; /* Completions of each sequence. */
     uint64_t most[SEQUENCE_COUNT];        /* The longest prefix of each sequence in one run. */

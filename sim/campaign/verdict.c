@@ -60,6 +60,19 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
     }
 }
 
+/* A correct node may need an exemption in every case, so this is never an error. */
+void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts) {
+    enum { CASES_MIN = 100, PERCENT_MIN = 95 };
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+        uint64_t cases = counts->cases[m], uses = exemption_uses_for(counts, m);
+        if (cases < CASES_MIN || uses < cases / 100 * PERCENT_MIN) continue;
+        verdict_add(v, EXIT_PASSED, "exemption",
+                    "%s was exempted in nearly all of its %" PRIu64
+                    " cases, most often by %s; see 'raftsim list exemptions'",
+                    message_signature(m).text, cases, exemption_most_used_for(counts, m)->name);
+    }
+}
+
 void verdict_free(struct verdict *v) {
     for (size_t i = 0; i < v->notice_count; i++) free(v->notices[i].text);
     free(v->notices);

@@ -10,6 +10,7 @@
 #define CHECK_H
 
 #include "cluster.h"
+#include "exemption.h"
 #include "findings.h"
 
 struct checks;
@@ -50,9 +51,11 @@ void checks_stop_machines(struct checks *k);
 /* Judges a step of the cluster. The cost is proportional to what the step changed; every 1,024
  * steps all logs are compared with their shadows, which follow the declared changes. */
 void checks_observe(struct checks *k, const struct cluster *c, const struct step_record *record);
-/* The comparison of all logs, as at the end of a run. */
+/* The comparison of all logs. */
 void checks_compare(struct checks *k, const struct cluster *c);
 void checks_compare_node(struct checks *k, const struct cluster *c, node_id id);
+/* The liveness phase has reached its goal. A minor violation becomes the result only now. */
+void checks_conclude(struct checks *k, const struct cluster *c);
 /* The liveness phase did not reach its goal. */
 void checks_stalled(struct checks *k, const struct cluster *c, const struct stall_report *stall);
 /* Returns the message and the variant that checks_stalled() would report now, and records nothing.
@@ -71,5 +74,7 @@ check_set checks_deferred_set(const struct checks *k);
 const char *checks_undecided(const struct checks *k);
 /* True if that is a limit of raftsim, which a correct node can reach too. */
 bool checks_are_at_limit(const struct checks *k);
+/* The cases and the exemptions of the run so far. */
+const struct exemption_counts *checks_exemptions(const struct checks *k);
 
 #endif

@@ -7,7 +7,9 @@
  *
  * A heartbeat is late if the follower still lacks an entry that the leader had at the heartbeat before,
  * although nothing is left to do: no packet travels between the two, and neither waits for its disk.
- * A prompt leader would have sent that entry in reply to the follower's last packet. */
+ * A prompt leader would have sent that entry in reply to the follower's last packet.
+ *
+ * A follower that will never catch up looks the same at first, so these messages are minor. */
 #include "rules.h"
 
 #include "replication_report.h"
@@ -17,7 +19,6 @@
 enum { LATE_HEARTBEATS_MAX = 3 };
 
 void check_catch_up_start(struct checks *k, node_id id) {
-    k->nodes[id].catch_up.term = 0;
     for (node_id leader = 1; leader <= k->node_count; leader++)
         k->nodes[leader].catch_up.replied &= ~node_bit(id);
 }
@@ -38,13 +39,14 @@ static bool has_traffic(const struct network *n, node_id a, node_id b) {
     return false;
 }
 
-/* A bounded log that is nearly full may have to wait for a snapshot before it accepts entries. */
 static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, uint64_t index) {
     const struct log_shadow *log = &k->nodes[peer].memory;
-    uint32_t log_max = k->cluster->log_max[peer];
-    if (index <= log->base || log->last - log->base > log_max / 4 * 3) return false;
-    return chain_record_in(&k->chain, log, index) !=
-           chain_record_in(&k->chain, &k->nodes[leader].memory, index);
+    count_case(k, MESSAGE_SLOW_CATCH_UP);
+    if (index <= log->base || chain_record_in(&k->chain, log, index) ==
+                                  chain_record_in(&k->chain, &k->nodes[leader].memory, index))
+        return false;
+    return !is_exempt(k, EXEMPTION_FULL_LOG,
+                      log->last - log->base > k->cluster->log_max[peer] / 4 * 3);
 }
 
 static void check_heartbeat(struct checks *k, const struct observation *o, node_id peer) {

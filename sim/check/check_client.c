@@ -29,6 +29,24 @@ static void note_executed(struct client_shadow *s, uint64_t number) {
     if (back < WINDOW) s->executed |= (uint64_t)1 << back;
 }
 
+static struct proposal *proposal_of(struct checks *k, uint64_t command) {
+    return &k->proposals[client_of(command)][number_of(command) % CHECK_PROPOSALS_MAX];
+}
+
+void check_client_proposal(struct checks *k, const struct observation *o) {
+    uint64_t command = o->step->command;
+    if (client_of(command) > CONFIG_CLIENTS_MAX || o->before->role != NODE_LEADER) return;
+    *proposal_of(k, command) = (struct proposal){command, o->before->term, o->node};
+}
+
+/* A node that has led one term since before it got the command has had nobody to forward it to. */
+static bool may_be_forwarded_twice(struct checks *k, const struct node_entry *entry) {
+    const struct proposal *p = proposal_of(k, entry->command);
+    if (sees(k, SEES_LOCAL_PROPOSALS) || (entry->session != 0 && sees(k, SEES_REPETITIONS)))
+        return false;
+    return p->command != entry->command || !unseen_still_leads(k, p->leader, p->term);
+}
+
 /* Every log has the commands of a client in the order of their numbers, even if the client does not
  * wait for answers or has given a command up. The client proposes in the order of its numbers, and
  * proposes copies of a command only before the next one. When a leader appends an entry, all
@@ -40,13 +58,15 @@ static void check_executed(struct checks *k, const struct observation *o) {
     struct client_shadow *s = &k->clients[client_of(command)];
     bool is_old = number <= s->number, is_again = may_be_executed(s, number);
     bool is_far = is_old && s->number - number >= WINDOW;
-    /* Where commands may be reordered, one before the window may be late instead of repeated. */
-    if (is_far && !sees(k, SEES_CLIENT_ORDER)) is_again = false;
-    /* The network duplicates forwarded proposals, and only a session can detect that. */
-    if ((k->variations & HOST_FORWARDS) && fact->u.applied.entry.session == 0) is_again = false;
+    count_case(k, MESSAGE_EXECUTED_TWICE);
     if (sees(k, SEES_CLIENT_ORDER) && is_old && (is_far || !is_again))
         client_report_command(k, o, MESSAGE_COMMAND_REORDERED, s->number);
-    if (is_again) client_report_command(k, o, MESSAGE_EXECUTED_TWICE, number);
+    /* Where commands may be reordered, one before the window may be late instead of repeated. */
+    if (is_far && !sees(k, SEES_CLIENT_ORDER))
+        is_again = chain_find_execution(&k->chain, command, fact->u.applied.index) != 0;
+    if (is_again &&
+        !is_exempt(k, EXEMPTION_FORWARDED_TWICE, may_be_forwarded_twice(k, &fact->u.applied.entry)))
+        client_report_command(k, o, MESSAGE_EXECUTED_TWICE, number);
     note_executed(s, number);
 }
 

@@ -3,30 +3,42 @@
 #include "rules.h"
 
 #include "completeness_report.h"
-#include "voters.h"
 
-/* A candidate that reports may build a request long after it has started its election, in a task of
- * its own, and its log may have grown by then. A voter that compares with that log obeys 5.4.1, so its
- * vote is wrong only if the best of these logs is stale. This hides no vote that elects anybody: the
- * candidate's log changes only once this term or a later one has a leader. */
-static struct log_key offered_log(const struct checks *k, node_id candidate) {
-    const struct node_shadow *n = &k->nodes[candidate];
-    return sees(k, SEES_EVERY_STEP) ? n->prevote.entry : n->votes.offered;
+void check_completeness_candidacy(struct checks *k, const struct observation *o) {
+    const struct prevote_shadow *asked = &k->nodes[o->node].prevote;
+    struct log_key log = {o->after->last_term, o->after->last};
+    if (o->after->role != NODE_CANDIDATE || o->after->term <= o->before->term) return;
+    bool is_weaker = asked->term >= o->after->term || is_below(log, asked->best);
+    k->nodes[o->node].candidacy = (struct candidacy){o->after->term, log, log, is_weaker};
+}
+
+void check_completeness_log(struct checks *k, const struct observation *o) {
+    struct log_key *best = &k->nodes[o->node].candidacy.best,
+                   log = {o->after->last_term, o->after->last};
+    if (is_below(*best, log)) *best = log;
+}
+
+static bool is_behind_view(struct log_key log, const struct node_view *v) {
+    return is_below(log, (struct log_key){v->last_term, v->last});
 }
 
 /* "The voter denies its vote if its own log is more up-to-date than that of the candidate" (5.4.1).
  * Only the log of a candidate's latest election is known. A vote in an earlier one is skipped, since
- * the candidate has left that term and cannot win it. A step may also change the voter's log, before
- * the vote or after it, so the candidate must be behind both logs. */
+ * the candidate has left that term and cannot win it. */
 void check_completeness_vote(struct checks *k, const struct observation *o) {
-    const struct node_view *before = o->before, *after = o->after;
-    node_id candidate = after->vote;
+    node_id candidate = o->after->vote;
+    const struct candidacy *c = &k->nodes[candidate].candidacy;
+    struct log_key log = c->first;
     k->found.reach |= REACH_PROJECTIONS;
-    if (k->nodes[candidate].prevote.campaign != after->term) return;
-    if (voters_may_have_acted_unseen(k, candidate, after->term)) return;
-    struct log_key log = offered_log(k, candidate);
-    if (!is_below(log, (struct log_key){before->last_term, before->last})) return;
-    if (!is_below(log, (struct log_key){after->last_term, after->last})) return;
+    if (c->term != o->after->term || o->is_first_of_incarnation) return;
+    count_case(k, MESSAGE_VOTE_FOR_STALE_LOG);
+    if (!is_behind_view(log, o->after)) return;
+    if (is_exempt(k, EXEMPTION_VOTE_BEFORE_APPEND, !is_behind_view(log, o->before))) return;
+    if (!sees(k, SEES_EVERY_STEP)) log = c->best;
+    bool has_caught_up = !is_behind_view(log, o->after) || !is_behind_view(log, o->before);
+    if (is_exempt(k, EXEMPTION_LATE_VOTE_REQUEST, has_caught_up)) return;
+    if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, unseen_may_have_acted(k, candidate, c->term)))
+        return;
     completeness_report_vote(k, o, log);
 }
 

@@ -16,90 +16,94 @@
 #include "rules.h"
 
 #include "contact_report.h"
-#include "read_report.h"
-
-void check_contact_start(struct checks *k, const struct observation *o) {
-    k->nodes[o->node].heard_leader = 0;
-    k->nodes[o->node].answered = 0;
-}
 
 /* ---- timers ---- */
 
-static bool is_recent(const struct checks *k, const struct observation *o, uint64_t limit_us) {
-    return o->step->cause.now_us - k->nodes[o->node].contact_us < limit_us;
-}
-
-/* A node may count its timeout in ticks of a heartbeat interval, of which the first can come at once. */
-static uint64_t earliest_election_us(const struct cluster_config *config) {
-    uint64_t ticks = config->election_us_min / config->heartbeat_us;
-    return ticks > 0 ? (ticks - 1) * config->heartbeat_us : 0;
-}
-
 static void check_follower(struct checks *k, const struct observation *o) {
-    node_id leader = k->nodes[o->node].heard_leader;
-    if (leader == 0 || o->after->role == NODE_FOLLOWER) return;
-    if (!is_recent(k, o, earliest_election_us(&o->cluster->config))) return;
-    contact_report_timeout(k, o, leader);
+    const struct last_contact *last = &k->nodes[o->node].last_contact;
+    const struct cluster_config *config = &o->cluster->config;
+    if (last->leader == 0 || o->after->role == NODE_FOLLOWER) return;
+    count_case(k, MESSAGE_TIMER_NOT_RESET);
+    uint64_t since_us = o->step->cause.now_us - last->at_us;
+    uint64_t ticks = config->election_us_min / config->heartbeat_us;
+    if (since_us >= config->election_us_min) return;
+    if (is_exempt(k, EXEMPTION_TIMEOUT_IN_TICKS, since_us / config->heartbeat_us + 1 >= ticks))
+        return;
+    if (is_exempt(k, EXEMPTION_REQUEST_OF_SOLE_VOTER, last->is_request)) return;
+    if (is_exempt(k, EXEMPTION_DELAYED_TASK, last->is_delayed)) return;
+    contact_report_timeout(k, o, last->leader);
 }
 
-/* A leader may also step down because it was removed, or because its disk hangs. For all it knows, the
- * disk hangs while the end of a sync waits in its inbox. If the node has stopped in this step, its
- * pending writes are gone, and the reason is unknown. */
+/* The end of a sync may wait in the node's inbox. If the node has stopped in this step, its pending
+ * writes are gone. */
+static bool may_wait_for_disk(const struct cluster *c, node_id id) {
+    return c->disks[id].pending > 0 || cluster_backlog(c, id) > 0 || !c->processes[id].is_alive;
+}
+
+/* A leader also steps down because it was removed. */
 static void check_leader(struct checks *k, const struct observation *o) {
+    const struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cluster *c = o->cluster;
     bool has_left = o->before->role == NODE_LEADER && o->after->role != NODE_LEADER;
     if (!has_left || o->after->term != o->before->term) return;
-    if (!c->processes[o->node].is_alive) return;
     const struct node_members *m = shadow_acting(k, o->node);
-    if (!node_set_has(m->voters, o->node)) return;
-    if (c->disks[o->node].pending > 0 || cluster_backlog(c, o->node) > 0) return;
-    node_set heard = k->nodes[o->node].answered;
-    if (heard != 0 && !is_recent(k, o, c->config.election_us_min)) return;
-    heard |= node_bit(o->node);
-    if (!cluster_is_working_quorum(c, m, heard)) return;
+    node_set heard = last->answered | node_bit(o->node);
+    count_case(k, MESSAGE_NEEDLESS_STEP_DOWN);
+    if (last->answered != 0 && o->step->cause.now_us - last->at_us >= c->config.election_us_min)
+        return;
+    if (!node_set_has(m->voters, o->node) || !cluster_is_working_quorum(c, m, heard)) return;
+    if (is_exempt(k, EXEMPTION_HUNG_DISK, may_wait_for_disk(c, o->node))) return;
+    if (is_exempt(k, EXEMPTION_DELAYED_TASK, last->is_delayed)) return;
     contact_report_step_down(k, o, heard);
 }
 
 /* ---- packets ---- */
 
-/* The reply of a node that is no member yet does not count when it becomes one, and that of a node
- * that has lost entries may be older than the loss. */
+/* The reply of a node that is no member yet does not count when it becomes one. */
 static void note_reply(struct checks *k, const struct observation *o) {
-    struct node_shadow *n = &k->nodes[o->node];
+    struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cause *cause = &o->step->cause;
-    if (cause->answered_term != o->after->term || node_set_has(n->answered, cause->source)) return;
-    if (k->nodes[cause->source].corrupted_in != 0) return;
-    if (n->answered == 0) n->contact_us = cause->now_us;
-    n->answered |= node_bit(cause->source) & node_members_all(shadow_acting(k, o->node));
+    if (cause->answered_term != o->after->term || node_set_has(last->answered, cause->source))
+        return;
+    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, k->nodes[cause->source].corrupted_in != 0)) return;
+    if (last->answered == 0) last->at_us = cause->now_us;
+    last->answered |= node_bit(cause->source) & node_members_all(shadow_acting(k, o->node));
+}
+
+static bool may_be_vote_request(const struct checks *k, const struct cause *cause) {
+    if (!sees(k, SEES_REPORTS)) return false;
+    const struct leader_record *r = leader_of(k, cause->led_term);
+    return cause->has_promise || (r != NULL && r->is_sole_voter && cause->sent_step <= r->step);
+}
+
+/* A deferred status may also hide the event that has ended a role. */
+static bool has_delayed_task(const struct checks *k, const struct observation *o) {
+    const struct cluster *c = o->cluster;
+    if (sees(k, SEES_WHOLE_EVENTS)) return false;
+    return cluster_may_stall(c, o->node) || c->disks[o->node].pending > 0 ||
+           unseen_spans_events(k, o->node);
 }
 
 void check_contact_step(struct checks *k, const struct observation *o) {
-    struct node_shadow *n = &k->nodes[o->node];
+    struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cause *cause = &o->step->cause;
-    if (cause->event == NODE_TIMEOUT) {
+    bool is_delayed = has_delayed_task(k, o), is_timer = cause->event == NODE_TIMEOUT;
+    last->is_delayed = last->is_delayed || is_delayed;
+    if (is_timer) {
         check_follower(k, o);
         check_leader(k, o);
     }
-    if (cause->event == NODE_TIMEOUT || o->after->role != NODE_LEADER) n->answered = 0;
-    else if (cause->source != 0) note_reply(k, o);
-
-    if (o->after->role != NODE_FOLLOWER || o->step->effects->timer != NODE_TIMER_KEEP) {
-        n->heard_leader = 0;
-    } else if (observed_reply_to_leader(o)) {
-        n->heard_leader = cause->source;
-        n->contact_step = cause->step;
-        n->contact_us = cause->now_us;
+    if (o->after->role == NODE_LEADER) {
+        if (is_timer || !observed_same_leader(o))
+            *last = (struct last_contact){.is_delayed = is_delayed};
+        if (cause->source != 0) note_reply(k, o);
+    } else if (o->after->role != NODE_FOLLOWER || o->step->effects->timer != NODE_TIMER_KEEP) {
+        last->leader = 0;
+    } else if (unseen_is_reply_to_leader(k, o)) {
+        *last = (struct last_contact){.leader = cause->source,
+                                      .at_us = cause->now_us,
+                                      .step = cause->step,
+                                      .is_request = may_be_vote_request(k, cause),
+                                      .is_delayed = is_delayed};
     }
-}
-
-/* ---- leases ---- */
-
-/* While the replies of a quorum give a leader its lease, nobody else is elected (D 6.4.1). A read
- * that it serves by its lease after that may miss what the new leader commits. */
-void check_contact_serve(struct checks *k, const struct observation *o) {
-    const struct node_view *view = o->after;
-    const struct leader_record *newest = leader_of(k, k->term_max);
-    if (!o->fact->u.read.is_lease || view->role != NODE_LEADER || newest == NULL) return;
-    if (newest->term <= view->term) return;
-    read_report_stale_lease(k, o, newest);
 }

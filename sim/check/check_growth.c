@@ -6,8 +6,10 @@
 #include "replication_report.h"
 
 enum {
-    ENTRIES_PER_CAUSE = 2,   /* A joint membership change needs two. */
-    ENTRIES_IN_ADVANCE = 512 /* Earlier entries without a request hide as many waiting ones. */
+    ENTRIES_PER_CAUSE = 2, /* A joint membership change needs two. */
+    /* Requests from before the election may still wait in a queue. Their number is estimated as all
+     * requests less all entries, which is too low by the entries that had no request. */
+    ENTRIES_IN_ADVANCE = 512
 };
 
 static bool is_request(enum node_event_type event) {

@@ -43,6 +43,7 @@ static tree_id add_record(struct checks *k, const struct observation *o, tree_id
     tree_id record = parent == 0 ? 0 : tree_add(&k->tree, parent, entry, &rival);
     bool is_new = k->tree.used != used || k->tree.free_first != free_first;
     if (is_new) {
+        count_case(k, MESSAGE_LOGS_DIFFER);
         k->tree.records[record].origin = origin_now(k, o);
         k->tree.records[record].origin.is_start = o->is_first_of_incarnation;
     }
@@ -50,7 +51,8 @@ static tree_id add_record(struct checks *k, const struct observation *o, tree_id
         k->found.reach |=
             REACH_PARTS; /* A checkpoint names the records of other logs by their order. */
     if (record == 0) findings_reach_limit(&k->found, "the entry tree is full");
-    else if (rival != 0 && !replaces_lost_entry(k, record, rival))
+    else if (rival != 0 &&
+             !is_exempt(k, EXEMPTION_REPLACED_LOST_ENTRY, replaces_lost_entry(k, record, rival)))
         log_report_mismatch(k, o, record, rival);
     return record;
 }

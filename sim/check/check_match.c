@@ -5,28 +5,28 @@
 #include "match_report.h"
 #include "provenance.h"
 
-static bool is_probed_match(struct checks *k, const struct cluster *c, node_id id, node_id peer,
-                            uint64_t match) {
-    if (node_set_has(c->unrecoverable, peer) || match <= k->tree.base) return true;
+static bool is_durable_match(struct checks *k, node_id id, node_id peer, uint64_t match) {
+    const struct log_shadow *disk = &k->nodes[peer].disk;
+    if (match <= k->tree.base) return !sees(k, SEES_DISK) || match <= disk->last;
     tree_id record = chain_record_in(&k->chain, &k->nodes[id].memory, match);
-    if (record != 0 && durable_has_entry(k, c, peer, match, record_of(k, record)->term, PROOF_ANY))
-        return true;
-    return durable_has_term(k, c, peer, cluster_view(c, id)->term + 1);
+    if (record == 0) return false;
+    if (sees(k, SEES_DISK)) return record == chain_record_in(&k->chain, disk, match);
+    return durable_has_entry(k, k->cluster, peer, match, record_of(k, record)->term, PROOF_ANY);
 }
 
-/* The match index of a peer never exceeds the durable prefix that the peer's log shares with the
- * leader's. A peer that has reached a later term is not checked: it may have replaced what it
- * acknowledged to the old leader. Nor is a peer that has lost what it acknowledged in this term. */
+/* The match index of a peer never exceeds the durable prefix that its log shares with the leader's. */
 static void check_match(struct checks *k, const struct cluster *c, node_id id, node_id peer) {
-    const struct node_shadow *leader = &k->nodes[id], *n = &k->nodes[peer];
-    uint64_t match = leader->match[peer];
+    const struct node_shadow *n = &k->nodes[peer];
+    uint64_t term = cluster_view(c, id)->term;
     k->found.reach |= REACH_PROJECTIONS;
-    if (peer > k->node_count || n->term > cluster_view(c, id)->term) return;
-    if (!sees(k, SEES_DISK) && is_probed_match(k, c, id, peer, match)) return;
-    if (n->is_recovering && n->corrupted_in == cluster_view(c, id)->term) return;
-    if (match <= n->disk.last && match <= k->tree.base) return; /* All have compacted it. */
-    tree_id record = chain_record_in(&k->chain, &n->disk, match);
-    if (record != 0 && record == chain_record_in(&k->chain, &leader->memory, match)) return;
+    if (peer > k->node_count) return;
+    count_case(k, MESSAGE_MATCH_NOT_DURABLE);
+    bool is_gone = !sees(k, SEES_DISK) && node_set_has(c->unrecoverable, peer);
+    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER,
+                  is_gone || (n->is_recovering && n->corrupted_in == term)))
+        return;
+    if (is_durable_match(k, id, peer, k->nodes[id].match[peer])) return;
+    if (is_exempt(k, EXEMPTION_PEER_IN_LATER_TERM, durable_has_term(k, c, peer, term + 1))) return;
     match_report_untrue(k, id, peer);
 }
 
@@ -54,11 +54,12 @@ static bool is_peer(const struct checks *k, const struct observation *o, node_id
     return node_members_all(&acting) >> peer & 1;
 }
 
-/* A leader that has heard of a corruption of the peer's disk forgets what the peer had acknowledged. */
 static void check_lowered(struct checks *k, const struct observation *o, node_id peer,
                           uint64_t match) {
     k->found.reach |= REACH_PROJECTIONS;
-    if (k->nodes[peer].corrupted_in < o->after->term) match_report_lowered(k, o, peer, match);
+    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, k->nodes[peer].corrupted_in >= o->after->term))
+        return;
+    match_report_lowered(k, o, peer, match);
 }
 
 static bool is_next_too_low(const struct checks *k, struct node_progress p) {
@@ -73,6 +74,7 @@ static void check_peer(struct checks *k, const struct observation *o, node_id pe
     uint64_t previous = n->match[peer];
     if (is_next_too_low(k, p)) match_report_next(k, o, peer, p);
     if (p.match == previous) return;
+    count_case(k, MESSAGE_MATCH_DECREASED);
     if (p.match < previous) check_lowered(k, o, peer, p.match);
     n->match[peer] = p.match;
     n->provenance.matched |= node_bit(peer);

@@ -1,44 +1,71 @@
-/* check_prevote.c - pre-vote (D 9.6).
+/* check_prevote.c - pre-vote (D 9.6): "A candidate only increments its term if it first learns from a
+ * majority of the cluster that they would be willing to grant the candidate their votes."
  *
- * "A candidate only increments its term if it first learns from a majority of the cluster that they
- * would be willing to grant the candidate their votes." A grant counts if it was created for the
- * present term of the asker by a voter that would have voted then: neither the voter's term nor its
- * log is better than the asker's. Packets arrive late and twice, so a grant for an earlier request
- * of the same term counts, too; each request was sent with a log no better than the asker's best
- * one in that term.
+ *     asker in term T --request--> voter --grant for T--> asker --> candidate in term T + 1
  *
- * A grant also binds the voter, but only as long as nothing changes: packets and restarts may
- * bring it another leader, term or log.
- *
- * A step on a packet may be about another packet, which has waited, unless the checks have
- * SEES_PROMPT_STEPS. Packets that have arrived then only say what the node may know. */
+ * A grant counts if the voter would have voted, and once it has arrived. Packets arrive late and twice,
+ * so a grant for an earlier request of the same term counts, too; each request was sent with a log no
+ * better than the asker's best one in that term. */
 #include "rules.h"
 
 #include "prevote_report.h"
 
-/* ---- the asker ---- */
+/* ---- the asker asks ---- */
 
-static struct log_key memory_key(const struct checks *k, node_id id) {
-    return shadow_key(&k->tree, &k->nodes[id].memory);
-}
+static const struct log_key unknown_log = {UINT64_MAX, UINT64_MAX};
 
-/* A term below the highest one follows a crash that lost the term: grants in it are not known. */
-static void note_asker(struct checks *k, const struct observation *o) {
-    struct prevote_shadow *p = &k->nodes[o->node].prevote;
-    struct log_key key = memory_key(k, o->node);
-    uint64_t term = o->after->term;
+/* A term below the highest one follows a crash that has lost the term. */
+static void note_request(struct prevote_shadow *p, uint64_t term, struct log_key log) {
     if (term < p->term) return;
-    if (term > p->term || is_below(p->best, key)) p->best = key;
+    if (term > p->term || is_below(p->best, log)) p->best = log;
     if (term > p->term) p->granted = p->received = 0;
     p->term = term;
 }
 
-void check_prevote_note_campaign(struct checks *k, const struct observation *o) {
-    if (o->after->role != NODE_CANDIDATE || o->after->term <= o->before->term) return;
+/* A node that reports may ask with any of its views, because its status need not show a pre-candidate.
+ * Between deferred views, it may even have asked with a log that neither shows. */
+static void note_view(struct checks *k, const struct observation *o) {
     struct prevote_shadow *p = &k->nodes[o->node].prevote;
-    p->campaign = o->after->term;
-    p->entry = memory_key(k, o->node);
-    p->is_weaker = p->term >= p->campaign || is_below(p->entry, p->best);
+    const struct node_view *before = o->before, *after = o->after;
+    if (after->role != NODE_PRECANDIDATE && !sees(k, SEES_REPORTS)) return;
+    if (after->term > p->term && sees(k, SEES_EVERY_EVENT) && !o->is_first_of_incarnation)
+        p->first_step = o->step->cause.step;
+    note_request(p, after->term, (struct log_key){after->last_term, after->last});
+    if (unseen_spans_events(k, o->node) && after->term != before->term && o->changed_from != 0)
+        note_request(p, after->term, unknown_log);
+}
+
+/* ---- a voter grants ---- */
+
+/* The voter would have voted for the candidate in the next term, even if it is in that term already. A
+ * step that handles several packets may change the voter after the grant, so the state before the step
+ * counts. D 9.6 does not name an earlier vote in that term as a reason to refuse; only node.h does. */
+static bool is_willing(const struct checks *k, const struct observation *o, const struct promise *p,
+                       struct log_key log) {
+    const struct node_view *voter = o->before;
+    struct log_key own = {voter->last_term, voter->last};
+    if (is_below(log, own) || voter->term > p->term + 1) return false;
+    if (voter->term <= p->term || !sees(k, SEES_PREVOTE_GROUNDS)) return true;
+    return voter->vote == 0 || voter->vote == p->candidate;
+}
+
+static bool has_unseen_grounds(const struct checks *k, const struct observation *o, node_id asker) {
+    if (sees(k, SEES_PREVOTE_GROUNDS)) return false;
+    bool is_deferred = !sees(k, SEES_EVERY_EVENT) && !unseen_has_view(k, asker);
+    return o->step->source == 0 || is_deferred || unseen_spans_events(k, o->node);
+}
+
+void check_prevote_grant(struct checks *k, const struct observation *o) {
+    const struct promise *p = &o->fact->u.promise;
+    struct prevote_shadow *asker = &k->nodes[p->candidate].prevote;
+    k->found.reach |= REACH_PARTS;
+    k->has_prevote = true;
+    if (p->term > asker->term && unseen_is_behind(k, p->candidate))
+        note_request(asker, p->term, unknown_log);
+    if (p->term != asker->term) return;
+    if (is_willing(k, o, p, asker->best) ||
+        is_exempt(k, EXEMPTION_EARLIER_PREVOTE, has_unseen_grounds(k, o, p->candidate)))
+        asker->granted |= node_bit(o->node);
 }
 
 static void note_received(struct checks *k, const struct observation *o) {
@@ -50,121 +77,67 @@ static void note_received(struct checks *k, const struct observation *o) {
         k->nodes[o->node].history.late_prevote_term = p->term;
 }
 
-/* A leader that steps down in its own term, since it was removed, may transfer leadership to any
- * node in that step. */
+void check_prevote_start(struct checks *k, node_id id) { k->nodes[id].prevote.received = 0; }
+
+/* ---- a leader transfers leadership, which needs no pre-votes (D 3.10) ---- */
+
+/* A leader that steps down in its own term, since it was removed, may ask any node in that step. */
 static void note_transfer(struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
     if (o->before->role != NODE_LEADER || o->before->term != v->term) return;
     node_set targets = v->role == NODE_LEADER ? node_bit(v->transfer) : cluster_ids(o->cluster);
-    targets |= o->cluster->processes[o->node].unreported_successors;
-    if ((targets & cluster_ids(o->cluster)) == 0) return;
-    k->found.reach |= REACH_PARTS;
-    for (node_id id = 1; id <= k->node_count; id++) {
-        uint64_t *transfer_term = &k->nodes[id].prevote.transfer_term;
-        /* A deposed leader may still be transferring to the same node. */
-        if (node_set_has(targets, id) && *transfer_term < v->term) *transfer_term = v->term;
+    FOR_EACH_NODE (id, (targets | unseen_successors(k, o->node)) & cluster_ids(o->cluster)) {
+        uint64_t *term = &k->nodes[id].prevote.requested_term;
+        k->found.reach |= REACH_PARTS;
+        if (*term <= v->term) *term = v->term + 1;
     }
 }
 
-/* A TimeoutNow (D 3.10), which makes pre-votes needless, comes from the leader of the node's term;
- * a TimeoutNow of an older term is stale (5.1). It may have waited, if that leader did transfer
- * leadership.
- */
+/* A TimeoutNow comes from the leader of the node's term; one of an older term is stale (5.1). */
 static bool may_be_transfer(const struct checks *k, const struct observation *o) {
-    const struct leader_record *r = leader_of(k, o->before->term);
-    if (!sees(k, SEES_PROMPT_STEPS) && k->nodes[o->node].prevote.transfer_term >= o->before->term)
-        return true;
-    return o->step->source != 0 && o->step->received == NULL && r != NULL &&
-           r->leader == o->step->source;
+    uint64_t term = o->before->term;
+    if (o->step->received == NULL && leaders_has(k, term, o->step->source)) return true;
+    return is_exempt(k, EXEMPTION_DELAYED_TRANSFER,
+                     k->nodes[o->node].prevote.requested_term > term) ||
+           is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, term));
 }
 
-static bool has_option(const struct observation *o) {
-    return (o->supports & NODE_HAS_PRE_VOTE) && o->cluster->processes[o->node].has_pre_vote;
-}
+/* ---- the asker starts an election ---- */
 
 static bool needs_prevotes(const struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     if (after->role < NODE_CANDIDATE || after->term != before->term + 1) return false;
-    if (before->role != NODE_PRECANDIDATE && !has_option(o)) return false;
-    return k->nodes[o->node].prevote.term <= before->term && !may_be_transfer(k, o);
+    bool has_option = sees(k, SEES_PREVOTE_OPTION) && o->cluster->processes[o->node].has_pre_vote;
+    return before->role == NODE_PRECANDIDATE || (has_option && !o->is_first_of_incarnation);
 }
 
-static void check_campaign(struct checks *k, const struct observation *o) {
+/* If pre-votes are not marked, any packet that is new enough may be one. */
+static bool may_have_unmarked_quorum(const struct checks *k, const struct observation *o) {
+    if (k->has_prevote || !sees(k, SEES_REPORTS)) return false;
+    if (k->has_promise && sees(k, SEES_EVERY_EVENT)) return false;
+    node_set heard = node_bit(o->node);
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (o->cluster->stamps.newest_step[o->node][id] > k->nodes[o->node].prevote.first_step)
+            heard |= node_bit(id);
+    return shadow_is_quorum(k, o, QUORUM_ELECTION, heard);
+}
+
+static void check_election(struct checks *k, const struct observation *o) {
     const struct prevote_shadow *p = &k->nodes[o->node].prevote;
-    node_set set = p->term == o->before->term ? p->granted & p->received : 0;
-    set |= node_bit(o->node);
-    if (!shadow_is_quorum(k, o, QUORUM_ELECTION, set)) prevote_report_election(k, o, set);
-}
-
-/* ---- the voter ---- */
-
-/* The candidate's log is good enough for the voter: it is at least as up-to-date as the voter's, or
- * no pre-vote was granted for a better log. */
-static bool is_due(const struct checks *k, const struct observation *o) {
-    const struct promise *request = o->step->received;
-    const struct prevote_shadow *p = &k->nodes[request->candidate].prevote;
-    if (p->campaign != request->term) return false; /* The candidate has gone on. */
-    return !p->is_weaker || !is_below(p->entry, memory_key(k, o->node));
-}
-
-/* The first packet after a granted pre-vote is the asker's request for the vote, and the step is
- * about it. */
-static void check_vote(struct checks *k, const struct observation *o) {
-    const struct prevote_shadow *p = &k->nodes[o->node].prevote;
-    const struct promise *request = o->step->received;
-    if (!sees(k, SEES_PROMPT_STEPS) || !p->is_bound || o->step->source != p->asker ||
-        request->candidate != p->asker)
-        return;
-    k->found.reach |= REACH_PROJECTIONS;
-    if (request->term != p->asked + 1 || !is_due(k, o)) return;
-    if (o->after->term == request->term && o->after->vote == p->asker) return;
-    prevote_report_refusal(k, o);
-}
-
-/* The voter would have voted for the candidate in the next term, even if it is in that term
- * already. A step that handles several packets may change the voter after the grant, so the state
- * before the step counts. D 9.6 does not name an earlier vote in that term as a reason to refuse,
- * and some libraries ignore it. */
-static bool is_willing(const struct checks *k, const struct observation *o, const struct promise *p,
-                       struct log_key log) {
-    const struct node_view *voter = o->before;
-    struct log_key own = {voter->last_term, voter->last};
-    if (is_below(log, own) || voter->term > p->term + 1) return false;
-    if (voter->term <= p->term || !sees(k, SEES_PREVOTE_GROUNDS)) return true;
-    return voter->vote == 0 || voter->vote == p->candidate;
-}
-
-void check_prevote_grant(struct checks *k, const struct observation *o) {
-    const struct promise *promise = &o->fact->u.promise;
-    struct prevote_shadow *voter = &k->nodes[o->node].prevote;
-    struct prevote_shadow *asker = &k->nodes[promise->candidate].prevote;
-    k->found.reach |= REACH_PARTS;
-    voter->is_bound = o->after->term <= promise->term;
-    voter->asker = promise->candidate;
-    voter->asked = promise->term;
-    /* A hosted node holds its own packets until a sync completes, and may have changed since it
-     * created the grant. */
-    bool may_be_old = !sees(k, SEES_PREVOTE_GROUNDS) && o->step->source == 0;
-    if (promise->term == asker->term && (may_be_old || is_willing(k, o, promise, asker->best)))
-        asker->granted |= node_bit(o->node);
+    node_set valid =
+        node_bit(o->node) | (p->term == o->before->term ? p->granted & p->received : 0);
+    count_case(k, MESSAGE_TOO_FEW_PREVOTES);
+    if (shadow_is_quorum(k, o, QUORUM_ELECTION, valid) || may_be_transfer(k, o)) return;
+    if (is_exempt(k, EXEMPTION_FORGOTTEN_PREVOTES, p->term > o->before->term)) return;
+    if (is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, may_have_unmarked_quorum(k, o))) return;
+    prevote_report_election(k, o, valid);
 }
 
 void check_prevote_step(struct checks *k, const struct observation *o) {
     const struct promise *received = o->step->received;
     if (received != NULL && received->type == PROMISE_PREVOTE) note_received(k, o);
-    if (received != NULL && received->type == PROMISE_VOTE) check_vote(k, o);
-    if (o->step->source != 0 || !o->is_quiet) k->nodes[o->node].prevote.is_bound = false;
     if (!sees(k, SEES_PROMPT_STEPS)) note_transfer(k, o);
-    /* The requests may leave before the view shows a pre-candidate, and a crash may prevent that view.
-     * The grants still count in a later attempt of the same term. */
-    if (!k->nodes[o->node].is_current && o->step->cause.event == NODE_TIMEOUT) note_asker(k, o);
     if (o->is_quiet) return;
-    if (sees(k, SEES_EVERY_EVENT) && needs_prevotes(k, o)) check_campaign(k, o);
-    if (o->after->role == NODE_PRECANDIDATE) note_asker(k, o);
-}
-
-/* The memory of the incarnation before is gone. */
-void check_prevote_start(struct checks *k, const struct observation *o) {
-    k->nodes[o->node].prevote.received = 0;
-    k->nodes[o->node].prevote.is_bound = false;
+    if (needs_prevotes(k, o)) check_election(k, o);
+    note_view(k, o);
 }

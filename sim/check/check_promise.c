@@ -1,30 +1,64 @@
-/* check_promise.c - a packet that promises a vote or an entry leaves when the disk holds it. */
+/* check_promise.c - a packet that promises a vote or an entry leaves when the disk holds it
+ * (promise-durable), and the packets of a term promise one vote (vote-once, 5.2). */
 #include "rules.h"
 
 #include "durable.h"
 #include "promise_report.h"
 
-/* "Each server will vote for at most one candidate in a given term" (5.2). The votes that have left
- * are compared here, whether they are durable or not. */
-static void check_only_vote(struct checks *k, node_id id, const struct promise *p) {
-    struct node_shadow *n = &k->nodes[id];
+/* ---- votes ---- */
+
+/* A node without a view may have given up in the event that it is handling. */
+static bool may_have_withdrawn(const struct checks *k, const struct observation *o, uint64_t term) {
+    const struct node_view *v = o->after;
+    if (!sees(k, SEES_REPORTS) || leaders_has(k, term, o->node)) return false;
+    if (!unseen_has_view(k, o->node) || v->term > term) return true;
+    return v->term == term && v->role < NODE_CANDIDATE && v->vote != o->node;
+}
+
+static bool is_for_winner(const struct checks *k, const struct observation *o,
+                          const struct promise *p) {
+    return is_exempt(k, EXEMPTION_VOTE_FOR_WINNER,
+                     sees(k, SEES_REPORTS) && p->candidate != o->node &&
+                         unseen_may_have_won_without(k, p->candidate, p->term, o->node));
+}
+
+/* "Each server will vote for at most one candidate in a given term" (5.2). A request for votes promises
+ * one for its sender, and may leave after the sender has withdrawn. */
+static void check_only_vote(struct checks *k, const struct observation *o,
+                            const struct promise *p) {
+    struct node_shadow *n = &k->nodes[o->node];
     if (p->term == n->promised_term && p->candidate != n->promised_candidate) {
-        promise_report_second_vote(k, id, p);
+        bool is_own = p->candidate == o->node || n->promised_candidate == o->node;
+        if (is_for_winner(k, o, p)) return;
+        if (!is_exempt(k, EXEMPTION_WITHDRAWN_CANDIDACY,
+                       is_own && may_have_withdrawn(k, o, p->term)))
+            promise_report_second_vote(k, o->node, p);
+        else if (p->candidate != o->node) n->promised_candidate = p->candidate;
     }
     if (p->term <= n->promised_term) return;
     n->promised_term = p->term;
     n->promised_candidate = p->candidate;
 }
 
-/* A node that handles several messages, saves once, and then answers may have replaced the entry
- * by one of a later leader. The disk holds that term, too, so that the node helps the earlier
- * leader no more, and its votes were given by a log that had the entry. */
-static bool is_overtaken(struct checks *k, const struct observation *o, const struct promise *p) {
-    return !sees(k, SEES_PROMPT_STEPS) && durable_has_term(k, o->cluster, o->node, p->term + 1);
+/* A request whose sender has withdrawn has waited for a write that a later one has replaced, so the
+ * term at least must be durable. */
+static void check_durable_vote(struct checks *k, const struct observation *o,
+                               const struct promise *p) {
+    if (durable_has_vote(k, o->cluster, o->node, p->term, p->candidate, PROOF_ANY)) return;
+    if (durable_has_term(k, o->cluster, o->node, p->term)) {
+        bool is_request = p->candidate == o->node;
+        if (is_for_winner(k, o, p)) return;
+        if (is_exempt(k, EXEMPTION_WITHDRAWN_CANDIDACY,
+                      is_request && may_have_withdrawn(k, o, p->term)))
+            return;
+    }
+    promise_report_vote(k, o, p);
 }
 
+/* ---- entries ---- */
+
 /* An acknowledgement is about the log of the leader: what it had when it was elected, and the
- * entries of its term. A follower may hold other entries behind what the leader has sent. */
+ * entries of its term. A follower may hold other entries after those that the leader has sent. */
 static bool is_of_leader(const struct checks *k, const struct observation *o,
                          const struct promise *p) {
     const struct node_shadow *n = &k->nodes[o->node];
@@ -37,44 +71,44 @@ static bool is_of_leader(const struct checks *k, const struct observation *o,
     return of_leader == chain_record_in(&k->chain, &n->disk, p->index);
 }
 
-static void check_append(struct checks *k, const struct observation *o, const struct promise *p) {
+static bool has_entry(struct checks *k, const struct observation *o, const struct promise *p) {
     const struct cluster *c = o->cluster;
-    if (!durable_has_term(k, c, o->node, p->term)) {
-        promise_report_term(k, o, p);
-    } else if (!durable_has_entry(k, c, o->node, p->index, p->index_term, PROOF_ANY) &&
-               !is_overtaken(k, o, p)) {
-        promise_report_entry(k, o, p);
-    } else if (!is_of_leader(k, o, p)) {
-        promise_report_foreign_entry(k, o, p);
-    }
+    count_case(k, MESSAGE_ENTRY_NOT_DURABLE);
+    if (durable_has_entry(k, c, o->node, p->index, p->index_term, PROOF_ANY)) return true;
+    return is_exempt(k, EXEMPTION_OVERTAKEN_ACKNOWLEDGEMENT,
+                     !sees(k, SEES_PROMPT_STEPS) && durable_has_term(k, c, o->node, p->term + 1));
+}
+
+static void check_append(struct checks *k, const struct observation *o, const struct promise *p) {
+    if (!durable_has_term(k, o->cluster, o->node, p->term)) promise_report_term(k, o, p);
+    else if (!has_entry(k, o, p)) promise_report_entry(k, o, p);
+    else if (!is_of_leader(k, o, p)) promise_report_foreign_entry(k, o, p);
 }
 
 void check_promise_leave(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
+    k->has_promise = true;
     if (p->type == PROMISE_APPEND) {
         check_append(k, o, p);
         return;
     }
-    check_only_vote(k, o->node, p);
-    if (!durable_has_vote(k, o->cluster, o->node, p->term, p->candidate, PROOF_ANY))
-        promise_report_vote(k, o, p);
+    check_only_vote(k, o, p);
+    check_durable_vote(k, o, p);
 }
 
 /* A leader that forgets its term can win it again, because voters repeat their votes, and then append
  * other entries under the same indexes and term. A node that declares its writes promises its own vote
- * with each request, but one that reports may ask for votes while its own is being written.
- *
- * A leader that has crashed since it sent the entry is skipped, because corruption may have taken a term
- * that was durable. The bug is to send before the sync, which needs no crash and shows in other runs. A
- * follower that restarts is skipped too: it got the entry in an earlier incarnation. */
+ * with each request, but one that reports may ask for votes while its own is being written. The rule
+ * applies when a follower gets its first entry of that term. */
 void check_promise_replicated(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     uint64_t term = o->after->last_term;
-    if (term == o->before->last_term || o->before->term == 0) return;
+    if (term == o->before->last_term || o->is_first_of_incarnation) return;
     const struct leader_record *r = leader_of(k, term);
     if (r == NULL || r->leader == o->node) return;
-    if (!k->nodes[r->leader].is_alive || cluster_view(c, r->leader)->term < term) return;
-    if (node_set_has(c->unrecoverable, r->leader)) return; /* It may crash later in this step. */
-    if (durable_has_term(k, c, r->leader, term)) return;
-    promise_report_leader_term(k, o, r);
+    count_case(k, MESSAGE_LEADER_TERM_NOT_DURABLE);
+    bool has_crashed = !k->nodes[r->leader].is_alive || cluster_view(c, r->leader)->term < term ||
+                       node_set_has(c->unrecoverable, r->leader);
+    if (is_exempt(k, EXEMPTION_CRASHED_SENDER, has_crashed)) return;
+    if (!durable_has_term(k, c, r->leader, term)) promise_report_leader_term(k, o, r);
 }

@@ -17,16 +17,17 @@ static uint64_t limit_us(const struct cluster_config *config) {
     return (uint64_t)TIMEOUTS_MAX * longest_us;
 }
 
-/* A leader may give a new voter a full timeout to reply, and may time a leadership transfer with the
- * same timer (D 3.10). The wait therefore begins again with each configuration and each transfer. */
 static void restart_if_changed(struct checks *k, const struct observation *o) {
     struct quorum_contact *contact = &k->nodes[o->node].contact;
-    bool is_same_wait = contact->term == o->after->term && o->step->event != NODE_TRANSFER;
-    if (is_same_wait && o->is_quiet && !shadow_acts_on_apply(&k->nodes[o->node])) return;
+    bool is_same_term = contact->term == o->after->term,
+         is_transfer = o->step->event == NODE_TRANSFER;
+    if (is_same_term && !is_transfer && o->is_quiet && !shadow_acts_on_apply(&k->nodes[o->node]))
+        return;
     const struct node_members *members = shadow_acting(k, o->node);
-    if (is_same_wait && same_members(&contact->members, members)) return;
+    bool has_changed = is_transfer || !same_members(&contact->members, members);
     contact->term = o->after->term;
     contact->members = *members;
+    if (is_same_term && !is_exempt(k, EXEMPTION_RESTARTED_WAIT, has_changed)) return;
     contact->idle = (struct idle_time){0};
     for (node_id id = 1; id <= k->node_count; id++) contact->heard_us[id] = 0;
 }
@@ -34,13 +35,13 @@ static void restart_if_changed(struct checks *k, const struct observation *o) {
 void check_step_down(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     struct quorum_contact *contact = &k->nodes[o->node].contact;
-    if (!shadow_knows_voters(k)) return;
     restart_if_changed(k, o);
     idle_time_step(&contact->idle, c, o->node);
     uint64_t now_us = contact->idle.total_us;
     contact->heard_us[o->step->source] = now_us;
-    if (o->step->event != NODE_TIMEOUT || c->processes[o->node].is_behind) return;
+    if (o->step->event != NODE_TIMEOUT || unseen_is_behind(k, o->node)) return;
 
+    count_case(k, MESSAGE_LEADS_WITHOUT_QUORUM);
     node_set heard = node_bit(o->node);
     for (node_id id = 1; id <= k->node_count; id++)
         if (now_us - contact->heard_us[id] <= limit_us(&c->config)) heard |= node_bit(id);
@@ -48,5 +49,6 @@ void check_step_down(struct checks *k, const struct observation *o) {
         cluster_is_quorum(c, QUORUM_ELECTION, &contact->members, heard) ||
         !node_options(c, o->node).check_quorum)
         return;
+    if (is_exempt(k, EXEMPTION_UNKNOWN_VOTERS, !shadow_knows_voters(k))) return;
     contact_report_no_quorum(k, o, heard, limit_us(&c->config));
 }

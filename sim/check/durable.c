@@ -4,11 +4,14 @@
 #include "failure_report.h"
 #include "probe.h"
 
+/* The shadow of a disk follows a recovery exactly. Otherwise only the world knows when its end is
+ * durable. */
 node_set durable_excused(const struct checks *k, const struct cluster *c) {
-    node_set set = c->unrecoverable;
+    node_set set = sees(k, SEES_DISK) ? 0 : c->unrecoverable;
     for (node_id id = 1; id <= k->node_count; id++)
-        if (k->nodes[id].is_recovering || c->disks[id].is_recovering) set |= node_bit(id);
-    return set;
+        if (k->nodes[id].is_recovering || (!sees(k, SEES_DISK) && c->disks[id].is_recovering))
+            set |= node_bit(id);
+    return is_exempt(k, EXEMPTION_CORRUPTED_COPY, set != 0) ? set : 0;
 }
 
 node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index) {
@@ -28,7 +31,7 @@ struct answer {
 static struct answer ask_probe(struct checks *k, const struct cluster *c, node_id id) {
     static const struct node_view everything = {.term = UINT64_MAX, .snapshot.index = UINT64_MAX};
     if (!node_may_crash(c->impl))
-        return (struct answer){k->nodes[id].is_current ? cluster_view(c, id) : &everything, NULL};
+        return (struct answer){unseen_has_view(k, id) ? cluster_view(c, id) : &everything, NULL};
     const struct probe *p = probe_durable(c, id);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
     if (p->is_too_long) {
@@ -85,11 +88,23 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
     if (sees(k, SEES_DISK)) return log_has_entry(k, &n->disk, index, term);
     if (index == 0) return true;
     if (!node_may_crash(c->impl))
-        return !n->is_current || log_has_entry(k, &n->memory, index, term);
+        return !unseen_has_view(k, id) || log_has_entry(k, &n->memory, index, term);
     if (proof == PROOF_ANY && log_has_entry(k, &n->memory, index, term) &&
         probe_is_synced(c, id, index))
         return true;
     struct answer a = ask_probe(k, c, id);
     uint64_t base = a.view->snapshot.index;
     return index <= base || (index <= a.view->last && a.entries[index - base - 1].term == term);
+}
+
+node_set durable_copies(struct checks *k, node_set nodes, tree_id record) {
+    const struct tree_record *r = record_of(k, record);
+    node_set set = nodes & durable_excused(k, k->cluster);
+    FOR_EACH_NODE (id, nodes & ~set & cluster_ids(k->cluster)) {
+        bool has_entry = sees(k, SEES_DISK)
+                             ? chain_record_in(&k->chain, &k->nodes[id].disk, r->index) == record
+                             : durable_has_entry(k, k->cluster, id, r->index, r->term, PROOF_ANY);
+        if (has_entry) set |= node_bit(id);
+    }
+    return set;
 }

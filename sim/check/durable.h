@@ -7,7 +7,7 @@
 #ifndef DURABLE_H
 #define DURABLE_H
 
-#include "shadow.h"
+#include "unseen.h"
 
 enum proof { PROOF_ANY, PROOF_PROBE };
 
@@ -23,6 +23,8 @@ bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uin
 /* True if it has an entry of `term` at `index`, or a snapshot that covers such an entry. */
 bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
                        uint64_t term, enum proof proof);
+/* Those of the nodes that have the entry, or are excused. */
+node_set durable_copies(struct checks *k, node_set nodes, tree_id record);
 /* The view with which a node that reports would restart, until the next probe; NULL: unknown. */
 const struct node_view *durable_view(const struct cluster *c, node_id id);
 /* The log by which the node would vote; NULL: it does not vote, or its log is unknown. The disk of a
@@ -31,7 +33,7 @@ static inline const struct log_shadow *durable_log_of_voter(const struct checks 
     const struct node_shadow *n = &k->nodes[id];
     if (n->is_recovering) return NULL;
     if (sees(k, SEES_DISK)) return &n->disk;
-    return n->is_current ? &n->memory : NULL;
+    return unseen_has_view(k, id) ? &n->memory : NULL;
 }
 /* The durable term, for a message. */
 uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id);

@@ -26,6 +26,7 @@ struct findings {
     struct ignored ignored;
     struct violation violation;
     struct violation deferred; /* The first violation of a deferring check. */
+    struct violation minor;    /* The first minor one (violation.h), which ends no run. */
     /* Whether a violation is ignored depends on its variant, which follows check_fail(). Until then it
      * waits here, so that it cannot displace another one of the same step. */
     struct violation pending;
@@ -45,6 +46,9 @@ __attribute__((cold)) void findings_report(struct findings *f, enum message_id m
 
 /* Records the pending violation, unless it is ignored. It is called before the result of a step is read. */
 __attribute__((cold)) void findings_settle(struct findings *f);
+
+/* The run has met no other violation, so the minor one counts. */
+__attribute__((cold)) void findings_report_minor(struct findings *f);
 
 /* Ends the run undecided, because it has outgrown the simulator. */
 static inline void findings_reach_limit(struct findings *f, const char *reason) {

@@ -1,4 +1,4 @@
-/* leaders.h - the leader of each term, and what leaders may have done that no view has shown. */
+/* leaders.h - the leader of each term. */
 #ifndef LEADERS_H
 #define LEADERS_H
 
@@ -16,20 +16,11 @@ static inline bool leaders_has(const struct checks *k, uint64_t term, node_id id
 
 /* The step has made the node a leader. The first leader of a term keeps its record. */
 void leaders_add(struct checks *k, const struct observation *o);
-/* A step of a node with a tentative leadership may have sent packets. */
-void leaders_note_packets(struct checks *k, const struct observation *o);
-/* A crash may undo a tentative leadership. */
-void leaders_crash(struct checks *k, const struct observation *o);
 
 /* No rule asks for the leader of a lower term than this one, because no node can be elected or commit
  * in such a term any more. */
 uint64_t leaders_oldest_term(const struct checks *k);
 /* The node's share of that: it acts in no lower term. UINT64_MAX: the node does not count. */
 uint64_t leaders_oldest_term_of(const struct checks *k, node_id id);
-
-/* True if `index` may be committed although no leader's view has shown that. `term` is then the term
- * of that commit. */
-bool leaders_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
-                                uint64_t *term);
 
 #endif

@@ -3,25 +3,45 @@
 
 #include "node_traits.h"
 
-observable_set observables_of(const struct node_impl *impl, enum level level) {
+static observable_set of_level(enum level level) {
     observable_set set = 0;
-    if (level >= LEVEL_ROLE) set |= SEES_ROLE;
+    if (level >= LEVEL_ROLE) set |= SEES_ROLE | SEES_REPETITIONS;
     if (level >= LEVEL_LOG) set |= SEES_LOG;
     if (level >= LEVEL_REPLICATION) set |= SEES_REPLICATION;
-    if (level == LEVEL_NODE_H) set |= SEES_DISK | SEES_EVERY_STEP | SEES_APPLIED_ENTRIES;
-    else set |= SEES_REPORTS;
-    if (level >= LEVEL_REPLICATION && (impl->supports & NODE_HAS_NEXT)) set |= SEES_NEXT;
+    if (level == LEVEL_NODE_H) return set | SEES_DISK | SEES_EVERY_STEP | SEES_APPLIED_ENTRIES;
+    return set | SEES_REPORTS;
+}
+
+static observable_set of_capabilities(const struct node_impl *impl) {
+    observable_set set = 0;
     if (impl->supports & NODE_IS_PROMPT) set |= SEES_PROMPT_STEPS;
-    if (node_resets_timer(impl)) set |= SEES_TIMER;
-    if (node_replicates_promptly(impl)) set |= SEES_PROMPT_REPLICATION;
-    if (!(impl->supports & NODE_RELAYS_HEARTBEATS)) set |= SEES_DIRECT_REPLIES;
     if (impl->supports & NODE_HAS_CHECK_QUORUM) set |= SEES_CHECK_QUORUM;
-    if (node_level(impl) == LEVEL_NODE_H) set |= SEES_PREVOTE_GROUNDS | SEES_EFFECTS;
-    if (set & (SEES_EVERY_STEP | SEES_TIMER)) set |= SEES_PROMPT_READS;
-    if (!(node_declarations(impl)->variations & (HOST_FORWARDS | HOST_TASKS)))
-        set |= SEES_CLIENT_ORDER;
-    if (!(node_declarations(impl)->variations & HOST_DEFERRED_STATUS)) set |= SEES_EVERY_EVENT;
+    if (impl->supports & NODE_HAS_PRE_VOTE) set |= SEES_PREVOTE_OPTION;
+    if (impl->supports & NODE_HAS_SESSIONS) set |= SEES_REPETITIONS;
+    if (node_resets_timer(impl)) set |= SEES_TIMER | SEES_CONTACT;
+    if (node_replicates_promptly(impl)) set |= SEES_PROMPT_REPLICATION;
+    if (node_level(impl) == LEVEL_NODE_H) return set | SEES_PREVOTE_GROUNDS | SEES_EFFECTS;
+    return set | SEES_CONTACT;
+}
+
+/* A variation widens what is legal, and so takes a fact away. */
+static observable_set of_variations(const struct node_impl *impl) {
+    uint32_t variations = node_declarations(impl)->variations;
+    observable_set set = 0;
+    if (!(impl->supports & NODE_RELAYS_HEARTBEATS)) set |= SEES_DIRECT_REPLIES;
+    if (!(impl->supports & NODE_HAS_STORE)) set |= SEES_VOLATILE_MACHINE;
+    if (!(impl->supports & NODE_STORES_MEMBERS)) set |= SEES_PROMPT_MEMBERS;
+    if (!(variations & HOST_FORWARDS)) set |= SEES_LOCAL_PROPOSALS | SEES_REPETITIONS;
+    if (!(variations & HOST_TASKS)) set |= SEES_WHOLE_EVENTS;
+    if (!(variations & (HOST_FORWARDS | HOST_TASKS))) set |= SEES_CLIENT_ORDER;
+    if (!(variations & HOST_DEFERRED_STATUS)) set |= SEES_EVERY_EVENT;
     return set;
+}
+
+observable_set observables_of(const struct node_impl *impl, enum level level) {
+    bool has_next = level >= LEVEL_REPLICATION && (impl->supports & NODE_HAS_NEXT);
+    return of_level(level) | of_capabilities(impl) | of_variations(impl) |
+           (has_next ? SEES_NEXT : 0);
 }
 
 /* ---- how a node of host.h comes to offer a fact ---- */
@@ -42,11 +62,14 @@ static const struct source levels[] = {[LEVEL_ROLE] = {SEES_ROLE, "level 1"},
 /* The first row that a message needs names all the declarations for it. */
 static const struct source declarations[] = {
     {SEES_NEXT, "HOST_NEXT_INDEXES"},
-    {SEES_TIMER | SEES_PROMPT_READS, "HOST_TIMER_RESETS"},
+    {SEES_TIMER, "HOST_TIMER_RESETS"},
     {SEES_PROMPT_REPLICATION, "HOST_PROMPT_REPLICATION"},
     {SEES_CHECK_QUORUM, "HOST_CHECK_QUORUM, and no HOST_RELAYS"},
     {SEES_DIRECT_REPLIES, "no HOST_RELAYS"},
-    {SEES_CLIENT_ORDER, "no HOST_FORWARDS or HOST_TASKS"}};
+    {SEES_CLIENT_ORDER, "no HOST_FORWARDS or HOST_TASKS"},
+    {SEES_REPETITIONS, "level 1, HOST_SESSIONS or no HOST_FORWARDS"},
+    {SEES_WHOLE_EVENTS, "no HOST_TASKS"},
+    {SEES_EVERY_EVENT, "no HOST_DEFERRED_STATUS"}};
 
 enum level message_level(enum message_id message) {
     enum level level = LEVEL_NODE_H;
@@ -83,9 +106,6 @@ check_set rules_off_checks(const struct rules_off *off) {
 
 const char *rules_off_message_needs(const struct rules_off *off, enum message_id message) {
     if (message_level(message) > off->level) return levels[message_level(message)].name;
-    /* Some rules need this and a declaration of the table. From level 2, that rule needs only this. */
-    if ((message_table[message].needs & SEES_EVERY_EVENT) && off->is_off[MESSAGE_COMMIT_AHEAD])
-        return "no HOST_DEFERRED_STATUS";
     for (size_t i = 0; i < sizeof declarations / sizeof declarations[0]; i++)
         if (declarations[i].facts & message_table[message].needs) return declarations[i].name;
     return "another version of raftsim"; /* The list was read from the result of a shard. */

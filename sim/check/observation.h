@@ -15,15 +15,14 @@ struct observation {
     const struct step_record *step; /* The step record; NULL in a comparison of all logs. */
     const struct fact *fact;        /* NULL in a comparison of all logs. */
     const struct node_view *after;  /* The node as it is now. */
-    uint32_t supports;              /* The declarations of the implementation: enum node_support. */
     node_id node;                   /* 0: the fact is about no node. */
 
     /* The rest describes a step. */
     const struct node_view *before;
     uint64_t changed_from; /* The first entry that has changed; 0: none. */
-    /* The node may have decided by the configuration at this index, before the step put another one
-     * in force; INDEX_NONE: it has not. */
-    uint64_t acted_at;
+    /* The oldest configuration by which the node may have decided in this step is the one at this
+     * index; INDEX_NONE: it has used only the one that is in force now. */
+    uint64_t previous_config_index;
     /* Nothing that rules look at has changed, except perhaps what a leader knows of a peer. Most steps
      * are quiet. */
     bool is_quiet;
@@ -37,12 +36,6 @@ static inline const void *observed_node(const struct observation *o) {
 }
 static inline struct node_entry observed_entry(const struct observation *o, uint64_t index) {
     return o->cluster->impl->entry(observed_node(o), index);
-}
-/* True if the node is a follower, and has replied to a packet of the leader of its term. */
-static inline bool observed_reply_to_leader(const struct observation *o) {
-    const struct cause *cause = &o->step->cause;
-    return cause->has_reply && o->after->role == NODE_FOLLOWER && o->after->term > 0 &&
-           cause->led_term == o->after->term;
 }
 /* Sets is_same_election and is_quiet, from the views and `changed_from`. */
 static inline void observation_compare_views(struct observation *o) {

@@ -4,10 +4,10 @@
 #ifndef RULES_H
 #define RULES_H
 
-#include "leaders.h"
 #include "shadow_members.h"
+#include "unseen.h"
 
-/* ---- history_record.c: the events that violations cite (node_history.h) ---- */
+/* ---- evidence/history_record.c: the events that violations cite (node_history.h) ---- */
 
 /* Any step. */
 static inline void history_record_step(struct checks *k, const struct observation *o) {
@@ -45,48 +45,57 @@ static inline bool check_retention_is_due(const struct checks *k, const struct o
 
 /* ---- check_prevote.c: pre-vote (D 9.6) ---- */
 
-void check_prevote_start(struct checks *k, const struct observation *o);
+void check_prevote_start(struct checks *k, node_id id);
 /* Any step, even if its view is behind. */
 void check_prevote_step(struct checks *k, const struct observation *o);
 /* True if check_prevote_step() would do nothing, as in most steps. */
 static inline bool check_prevote_is_routine(const struct checks *k, const struct observation *o) {
     const struct promise *received = o->step->received;
-    if (received != NULL && received->type != PROMISE_APPEND) return false;
-    if (!o->is_same_election || k->nodes[o->node].prevote.is_bound) return false;
-    if (!k->nodes[o->node].is_current) return false;
-    if (o->after->role == NODE_FOLLOWER) return true;
-    if (o->after->role != NODE_LEADER) return o->is_quiet;
-    return o->after->transfer == 0 && o->cluster->processes[o->node].unreported_successors == 0;
+    if (received != NULL && received->type == PROMISE_PREVOTE) return false;
+    if (!o->is_same_election || !unseen_has_view(k, o->node)) return false;
+    if (o->after->role == NODE_LEADER) return o->after->transfer == 0;
+    return o->is_quiet || (o->after->role == NODE_FOLLOWER && !sees(k, SEES_REPORTS));
 }
-/* Records the log of a new candidate, which the rules about votes need too. */
-void check_prevote_note_campaign(struct checks *k, const struct observation *o);
 /* FACT_PREVOTE */
 void check_prevote_grant(struct checks *k, const struct observation *o);
+
+/* ---- declared/check_grant.c: a granted pre-vote is followed by the vote (D 9.6) ---- */
+
+/* FACT_PREVOTE */
+void check_grant_note(struct checks *k, const struct observation *o);
+/* Any step of a node that has a grant. */
+void check_grant_step(struct checks *k, const struct observation *o);
 
 /* ---- check_vote.c: terms and votes in views (vote-once, monotonic) ---- */
 
 /* The term, the vote or the role has changed. Returns true if the node has cast a vote. */
 bool check_vote_step(struct checks *k, const struct observation *o);
-/* A step that is not quiet, of a node that reports its log. */
-void check_vote_note_log(struct checks *k, const struct observation *o);
-/* FACT_LEAVE of such a node. */
-void check_vote_grant(struct checks *k, const struct observation *o);
-/* Such a node has won an election. */
-void check_vote_victory(struct checks *k, const struct observation *o);
-/* FACT_CRASH */
-void check_vote_crash(struct checks *k, const struct observation *o);
+
+/* ---- check_recovered_vote.c: the same after the restart of a node that reports ---- */
+
+/* The term, the vote or the role has changed. */
+void check_recovered_vote_step(struct checks *k, const struct observation *o);
+/* FACT_LEAVE */
+void check_recovered_vote_grant(struct checks *k, const struct observation *o);
+/* The node has won an election. */
+void check_recovered_vote_victory(struct checks *k, const struct observation *o);
 
 /* ---- check_election.c: election-safety (5.2) ---- */
 
 /* The step has made the node a leader. */
 void check_election_unique(struct checks *k, const struct observation *o);
 /* It has won an election for that. */
-void check_election_votes(struct checks *k, const struct observation *o);
+void check_election_sent_votes(struct checks *k, const struct observation *o);
+void check_election_durable_votes(struct checks *k, const struct observation *o);
 /* The step has changed the leader that the node reports. */
 void check_election_sender(struct checks *k, const struct observation *o);
 
 /* ---- check_completeness.c: leader-completeness (5.4) ---- */
 
+/* These two record the logs with which the node may ask for votes: when the term, the vote or the role
+ * has changed, and after any step that is not quiet. */
+void check_completeness_candidacy(struct checks *k, const struct observation *o);
+void check_completeness_log(struct checks *k, const struct observation *o);
 /* The node has cast a vote for another one. */
 void check_completeness_vote(struct checks *k, const struct observation *o);
 /* The step has made the node a leader. */
@@ -120,15 +129,17 @@ void check_durability_disk(struct checks *k, const struct observation *o, struct
 /* The chain has grown, or a node has lost entries. */
 void check_durability_all(struct checks *k);
 
-/* ---- check_config.c: configuration (6, D 4) ---- */
+/* ---- check_change.c, check_config.c: configuration (6, D 4) ---- */
 
-/* After the commit of the step: a leader that commits and appends a configuration in one step does so
- * in that order. */
+/* The step has changed the log. Call this after its commit: a leader that commits and appends a
+ * configuration in one step does so in that order. */
+void check_change_step(struct checks *k, const struct observation *o);
+/* A step that is not quiet. */
 void check_config_step(struct checks *k, const struct observation *o);
 /* The node acts on the configuration that its log says. */
 void check_config_compare(struct checks *k, const struct observation *o);
 
-/* ---- check_disk.c: writes and what becomes durable (vote-once, monotonic, recovery) ---- */
+/* ---- declared/check_disk.c: writes and what becomes durable (vote-once, monotonic, recovery) ---- */
 
 /* How a write has changed the durable log. */
 struct disk_change {
@@ -148,11 +159,7 @@ bool check_disk_lags(const struct checks *k, const struct observation *o);
 void check_disk_recovered(struct checks *k, const struct observation *o);
 /* FACT_CORRUPTION. REQUIRES: no write is pending. */
 void check_disk_corrupted(struct checks *k, const struct observation *o);
-/* FACT_WIPE */
-void check_disk_wiped(struct checks *k, const struct observation *o);
 void check_disk_compare(struct checks *k, const struct observation *o);
-/* Lets the entry tree forget what all nodes have compacted long ago. */
-void check_disk_forget_compacted(struct checks *k);
 
 /* ---- check_promise.c: promise-durable, and one vote in the packets of a term (5.2) ---- */
 
@@ -161,24 +168,31 @@ void check_promise_leave(struct checks *k, const struct observation *o);
 /* The log of a node that reports has changed. */
 void check_promise_replicated(struct checks *k, const struct observation *o);
 
-/* ---- check_apply.c: state-machine-safety (5.4.3) and acknowledged (8) ---- */
+/* ---- check_apply.c, declared/check_entry.c: state-machine-safety (5.4.3), acknowledged (8) ---- */
 
-/* FACT_APPLY: true if no state machine has applied the entry before. */
-bool check_apply_entry(struct checks *k, const struct observation *o);
-/* FACT_RESTORE */
-void check_apply_snapshot(struct checks *k, const struct observation *o);
-/* FACT_ANSWER. Returns the index that the answer shows to its client; 0: none. */
+/* FACT_APPLY. Each returns true if no state machine has applied the entry before. */
+bool check_apply_command(struct checks *k, const struct observation *o);
+bool check_entry_apply(struct checks *k, const struct observation *o);
+/* FACT_ANSWER. Each returns the index that the answer shows to its client; 0: none. */
 uint64_t check_apply_answer(struct checks *k, const struct observation *o);
+uint64_t check_entry_answer(struct checks *k, const struct observation *o);
 /* The state machine of a node that reports has become `state`, which should be that of `index`. */
 void check_apply_state(struct checks *k, const struct observation *o, uint64_t index,
                        uint64_t state);
 /* Compares what nodes that report have applied or skipped with what is committed at those indexes. */
 void check_apply_committed(struct checks *k);
+
+/* ---- check_rollback.c: snapshots that move a state machine back (state-machine-safety) ---- */
+
+/* FACT_RESTORE, before the applied index of the shadow changes. */
+void check_rollback_restore(struct checks *k, const struct observation *o);
 /* Any step of a node that has a rollback. */
-void check_apply_rollback(struct checks *k, const struct observation *o);
+void check_rollback_step(struct checks *k, const struct observation *o);
 
 /* ---- check_client.c: client-order, exactly-once (D 6.3), linearizable-reads (8, D 6.4) ---- */
 
+/* The step has delivered a proposal to a node that may forward it. */
+void check_client_proposal(struct checks *k, const struct observation *o);
 /* FACT_APPLY, where no state machine has applied the entry before. */
 void check_client_apply(struct checks *k, const struct observation *o);
 /* FACT_ANSWER or FACT_SERVE: a client has learned that the log is applied up to `index`. */
@@ -190,24 +204,37 @@ void check_client_read(struct checks *k, const struct observation *o);
 /* FACT_SERVE */
 void check_client_serve(struct checks *k, const struct observation *o);
 
-/* ---- check_read.c: the grounds of a read, and the promise behind a lease (D 6.4) ---- */
+/* ---- check_read.c: the grounds of a read (read-quorum, leader-lease; D 6.4) ---- */
 
-void check_read_reset(struct checks *k);
+/* FACT_READ */
 void check_read_begin(struct checks *k, const struct observation *o);
-/* Any step. REQUIRES: the cluster stamps its packets. */
-void check_read_step(struct checks *k, const struct observation *o);
+/* FACT_SERVE */
 void check_read_serve(struct checks *k, const struct observation *o);
-void check_read_prevote(struct checks *k, const struct observation *o);
-/* A step that ends an event, in a cluster with leases. */
-void check_read_promise(struct checks *k, const struct observation *o);
+
+/* ---- check_lease.c: lease-promise (D 6.4.1), in a cluster with leases ---- */
+
+/* FACT_PREVOTE */
+void check_lease_prevote(struct checks *k, const struct observation *o);
+/* FACT_LEAVE of a node of host.h. */
+void check_lease_promise(struct checks *k, const struct observation *o);
+/* A step that ends an event. */
+void check_lease_step(struct checks *k, const struct observation *o);
+
+/* ---- check_completion.c: read-completion (D 6.4) ---- */
+
+/* FACT_READ */
+void check_completion_begin(struct checks *k, const struct observation *o);
+/* Any step. */
+void check_completion_step(struct checks *k, const struct observation *o);
+/* False if check_completion_step() would do nothing, as in most steps. */
+static inline bool check_completion_is_due(const struct checks *k, const struct observation *o) {
+    return k->nodes[o->node].read.awaited != 0 || o->step->effects->read_count != 0;
+}
 
 /* ---- check_contact.c: signs of life between a leader and its followers (5.2, D 6.2) ---- */
 
-void check_contact_start(struct checks *k, const struct observation *o);
 /* A step that ends an event. */
 void check_contact_step(struct checks *k, const struct observation *o);
-/* The node has served a read. */
-void check_contact_serve(struct checks *k, const struct observation *o);
 
 /* ---- check_step_down.c: check-quorum (D 6.2) ---- */
 

@@ -15,7 +15,7 @@ static inline const struct node_members *shadow_members_at(const struct checks *
                                                            uint64_t index) {
     static const struct node_members none = {0};
     const struct tree_record *r = record_of(k, shadow_at(log, index));
-    bool knows_first = id <= k->first_count && !k->nodes[id].is_wiped;
+    bool knows_first = id <= k->first_count && !k->nodes[id].has_lost_first_members;
     bool is_unknown = !knows_first && log->base == 0 && r->members_index == 0;
     return is_unknown ? &none : &r->members;
 }
@@ -28,34 +28,59 @@ static inline const struct node_members *shadow_members(const struct checks *k, 
 static inline bool shadow_knows_voters(const struct checks *k) {
     return sees(k, SEES_LOG) || !k->cluster->has_changed;
 }
+static inline bool shadow_is_sole_voter(const struct node_members *m, node_id id) {
+    return m->voters == node_bit(id) && m->outgoing == 0;
+}
 /* True if the node uses a configuration only once it has applied it. */
 static inline bool shadow_acts_on_apply(const struct node_shadow *n) {
-    return n->acts_at != INDEX_NONE;
+    return n->config_index != INDEX_NONE;
 }
 /* The index up to which configurations are in force on the node. */
-static inline uint64_t shadow_acts_at(const struct node_shadow *n) {
-    return n->acts_at < n->memory.last ? n->acts_at : n->memory.last;
+static inline uint64_t shadow_config_index(const struct node_shadow *n) {
+    return n->config_index < n->memory.last ? n->config_index : n->memory.last;
 }
 /* The configuration that the node acts on. */
 static inline const struct node_members *shadow_acting(const struct checks *k, node_id id) {
-    return shadow_members_at(k, id, &k->nodes[id].memory, shadow_acts_at(&k->nodes[id]));
+    return shadow_members_at(k, id, &k->nodes[id].memory, shadow_config_index(&k->nodes[id]));
 }
 
-/* True if the set is a quorum of the configuration at that index of the observed node's log. */
-static inline bool shadow_is_quorum_at(const struct checks *k, const struct observation *o,
-                                       uint64_t index, enum quorum kind, node_set set) {
-    const struct log_shadow *log = &k->nodes[o->node].memory;
-    return shadow_holds(log, index) &&
-           cluster_is_quorum(o->cluster, kind, shadow_members_at(k, o->node, log, index), set);
+/* True if the set is a quorum of the configuration at `newest` in the node's log, or of an earlier one,
+ * back to that at `oldest`. */
+static inline bool shadow_is_quorum_between(const struct checks *k, node_id id, uint64_t oldest,
+                                            uint64_t newest, enum quorum kind, node_set set) {
+    const struct log_shadow *log = &k->nodes[id].memory;
+    while (!cluster_is_quorum(k->cluster, kind, shadow_members_at(k, id, log, newest), set)) {
+        uint64_t changed_at = record_of(k, shadow_at(log, newest))->members_index;
+        if (changed_at <= oldest || changed_at <= log->base) return false;
+        newest = changed_at - 1;
+    }
+    return true;
 }
-/* True if the set is a quorum of a configuration that was in force during the step. If the step has
- * changed the configuration, the node may have decided before that or after it. Either order is
- * legal, except for the commit of a configuration that takes effect when it is applied, which
- * check_commit.c therefore counts again. */
+/* The same, from the newest configuration that the node can have used. If it acts on applied ones, that
+ * is the last committed one, even if it has to apply it again after a restart. */
+static inline bool shadow_is_quorum_since(const struct checks *k, node_id id, uint64_t oldest,
+                                          enum quorum kind, node_set set) {
+    const struct node_shadow *n = &k->nodes[id];
+    uint64_t newest = shadow_config_index(n);
+    if (shadow_acts_on_apply(n)) {
+        uint64_t commit = cluster_view(k->cluster, id)->commit;
+        if (commit > k->chain.last) commit = k->chain.last;
+        if (newest < commit && commit <= n->memory.last) newest = commit;
+        if (newest < oldest && oldest <= n->memory.last) newest = oldest;
+    }
+    return shadow_is_quorum_between(k, id, oldest, newest, kind, set);
+}
+/* True if the set is a quorum of the configuration in force, or of one since `oldest`. */
+static inline bool shadow_has_decided_by(const struct checks *k, node_id id, uint64_t oldest,
+                                         enum quorum kind, node_set set) {
+    return cluster_is_quorum(k->cluster, kind, shadow_acting(k, id), set) ||
+           is_exempt(k, EXEMPTION_EARLIER_CONFIGURATION,
+                     shadow_is_quorum_since(k, id, oldest, kind, set));
+}
+/* True if the set is a quorum of a configuration that was in force during the step. */
 static inline bool shadow_is_quorum(const struct checks *k, const struct observation *o,
                                     enum quorum kind, node_set set) {
-    return cluster_is_quorum(o->cluster, kind, shadow_acting(k, o->node), set) ||
-           shadow_is_quorum_at(k, o, o->acted_at, kind, set);
+    return shadow_has_decided_by(k, o->node, o->previous_config_index, kind, set);
 }
 
 /* True if the set would have a majority of each half of the configuration if its non-voters counted. */

@@ -140,7 +140,7 @@ const struct command_row command_table[] = {
      "\n"
      "For scenarios: statements, settings (with their defaults), choices.\n"
      "\n"
-     "For results: checks, signatures, variants, ignorable, coverage, formats.\n"
+     "For results: checks, signatures, variants, ignorable, exemptions, coverage, formats.\n"
      "\n"
      "For this installation: paths (the manual, scenarios, examples, adapters and headers).\n",
      "  raftsim list checks\n"

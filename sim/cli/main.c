@@ -4,12 +4,15 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "build_id.h"
 #include "command_line.h"
+#include "exemption.h"
 #include "interrupt.h"
+#include "output.h"
 
 static enum exit_code run_command(const struct options *o) {
     if (o->is_help) command_line_help(stdout, o->command);
@@ -39,10 +42,25 @@ static void end_by_signal(int signal_number) {
     raise(signal_number);
 }
 
+/* The tests of the exemptions use this. It is no setting, because saved runs must not depend on the rows
+ * of that table. */
+static bool disable_exemption(void) {
+    const char *name = getenv("RAFTSIM_WITHOUT_EXEMPTION");
+    if (name == NULL || name[0] == 0) return true;
+    if (exemption_disable(name)) {
+        output_line(stderr, "raftsim: warning: RAFTSIM_WITHOUT_EXEMPTION disables ", name);
+        return true;
+    }
+    output_line(
+        stderr,
+        "raftsim: RAFTSIM_WITHOUT_EXEMPTION names none of 'raftsim list exemptions': ", name);
+    return false;
+}
+
 int main(int argc, char **argv) {
     struct options options;
     keep_streams();
-    if (!command_line_parse(&options, argc, argv)) return EXIT_USAGE;
+    if (!command_line_parse(&options, argc, argv) || !disable_exemption()) return EXIT_USAGE;
     signal(SIGXFSZ, SIG_IGN); /* Writing to a file that may not grow then fails with an error. */
     enum exit_code code = run_command(&options);
     if (fflush(stdout) != 0 || ferror(stdout)) {

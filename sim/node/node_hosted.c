@@ -111,8 +111,6 @@ static const char *check_functions(const struct host_impl *h) {
         return "it declares next indexes, which need level 3";
     if ((h->capabilities & HOST_RECOVERY) && h->level < 2)
         return "it declares recovery, which needs level 2";
-    if ((h->capabilities & HOST_TIMER_RESETS) && (h->variations & HOST_TASKS))
-        return "it declares timer resets, but a stalled task may handle a packet in a later event";
     if ((h->capabilities & HOST_READS) && !h->read) return "it declares reads, but has no read";
     if ((h->capabilities & HOST_SESSIONS) && !h->open_session)
         return "it declares sessions, but has no open_session";

@@ -38,6 +38,13 @@ static void print_coverage(FILE *out, const struct tally *t) {
     }
 }
 
+static void print_exemptions(FILE *out, const struct exemption_counts *counts) {
+    fprintf(out, "\nexemptions that were used\n");
+    for (int i = 0; i < EXEMPTION_COUNT; i++)
+        if (counts->uses[i] > 0)
+            fprintf(out, "  %-36s%14" PRIu64 "\n", exemption_table[i].name, counts->uses[i]);
+}
+
 /* For a sequence that never completed, the table shows the first step that was not reached. */
 static void print_sequences(FILE *out, const struct tally *t) {
     fprintf(out, "\nsequences\n");
@@ -308,6 +315,7 @@ void summary_print(const struct summary *s, const struct verdict *v,
         if (has_totals) summary_print_json(s); /* It must be the last line. */
     } else {
         if (has_totals && s->has_counts) print_coverage(stdout, &s->result->tally);
+        if (has_totals && s->has_counts) print_exemptions(stdout, &s->result->tally.exemptions);
         if (has_totals && s->campaign->has_sequences) print_sequences(stdout, &s->result->tally);
         if (has_totals) print_totals(stdout, s);
         print_notices(v, o);

@@ -37,6 +37,17 @@ static void put_coverage(struct json_writer *w, const struct campaign *c, const 
     json_close(w);
 }
 
+static void put_exemptions(struct json_writer *w, const struct exemption_counts *counts) {
+    json_begin_object(w, "exemptions");
+    for (int i = 0; i < EXEMPTION_COUNT; i++)
+        if (counts->uses[i] > 0) json_put_uint(w, exemption_table[i].name, counts->uses[i]);
+    json_close(w);
+    json_begin_object(w, "rule_cases");
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
+        if (counts->cases[i] > 0) json_put_uint(w, message_signature(i).text, counts->cases[i]);
+    json_close(w);
+}
+
 static void put_entry(struct json_writer *w, const struct known_entry *e) {
     json_begin_object(w, e->name);
     json_put_string(w, "reason", e->reason);
@@ -72,13 +83,9 @@ static void put_level(struct json_writer *w, const struct campaign *c) {
         if (checks & check_bit(i)) json_put_string(w, NULL, check_table[i].name);
     json_close(w);
     json_begin_array(w, "signatures_off");
-    for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
-        const struct violation_message *m = &message_table[i];
-        if (!off.is_off[i] || (checks & check_bit(m->check))) continue;
-        char signature[VIOLATION_TEXT_SIZE];
-        snprintf(signature, sizeof signature, "%s/%s", check_table[m->check].name, m->id);
-        json_put_string(w, NULL, signature);
-    }
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
+        if (off.is_off[i] && !(checks & check_bit(message_table[i].check)))
+            json_put_string(w, NULL, message_signature(i).text);
     json_close(w);
 }
 
@@ -150,5 +157,6 @@ void summary_print_json(const struct summary *s) {
     put_level(&w, c);
     put_faults(&w, c);
     put_coverage(&w, c, t);
+    put_exemptions(&w, &t->exemptions);
     json_end_line(&w);
 }

@@ -28,6 +28,7 @@ struct run_result {
     uint64_t steps, events, digest;
     uint64_t liveness_us; /* The length of the liveness phase, in virtual time. */
     uint64_t counts[COVERAGE_POINT_COUNT];
+    struct exemption_counts exemptions;
     struct circumstances circumstances;
 };
 

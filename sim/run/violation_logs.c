@@ -30,25 +30,10 @@ static bool do_nodes_differ(const struct cluster *c) {
 }
 
 static bool is_about_logs(const struct cluster *c, const struct violation *v) {
-    switch (v->check) {
-    case CHECK_LEADER_APPEND_ONLY:
-    case CHECK_LOG_MATCHING:
-    case CHECK_LEADER_COMPLETENESS:
-    case CHECK_STATE_MACHINE_SAFETY:
-    case CHECK_COMMIT_QUORUM:
-    case CHECK_COMMITTED_DURABILITY:
-    case CHECK_MATCH_TRUTH:
-    case CHECK_ACKNOWLEDGED:
-    case CHECK_CLIENT_ORDER:
-    case CHECK_EXACTLY_ONCE:
-    case CHECK_LOG_RETENTION: return true;
-    /* These also have messages about terms, votes and roles. */
-    case CHECK_PROMISE_DURABLE:
-    case CHECK_MONOTONIC:
-    case CHECK_CONFIGURATION: return find_field(v, POSITION_index) != 0;
-    case CHECK_PROGRESS: return do_nodes_differ(c);
-    default: return false;
-    }
+    uint32_t traits = check_table[v->check].traits;
+    if (v->check == CHECK_PROGRESS) return do_nodes_differ(c);
+    if (traits & SHOWS_LOGS_AT_INDEX) return find_field(v, POSITION_index) != 0;
+    return (traits & SHOWS_LOGS) != 0;
 }
 
 /* One log says little by itself, and a quorum consists of nodes that no message names. */

@@ -92,10 +92,6 @@ enum { CLUSTER_DELIVERIES_MAX = 256 }; /* More steps than most shrunk scenarios 
 /* What the hosted driver has gathered from the reports and calls of all nodes, because no single view
  * shows it. */
 struct gathered_reports {
-    /* The highest commit index in the event of a leader whose view was behind, and its term. */
-    uint64_t unreported_commit, unreported_term;
-    /* A sole voter that has halted, and may have stored a commit of entries that no view has shown. */
-    node_id halted_voter;
     uint64_t commit_max;                   /* The highest commit index of any view. */
     struct node_members committed_members; /* The configuration at that index. */
     /* The last membership change that was not refused at once, as a joint configuration. */

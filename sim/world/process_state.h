@@ -5,6 +5,19 @@
 
 #include "action.h"
 
+/* What is known of the end of an event whose view is not shown yet. */
+struct held_status {
+    bool
+        is_known; /* The node has reported these. Otherwise it has deferred its status, or failed. */
+    enum node_role role;
+    node_id transfer;
+    uint64_t term, commit;
+    bool has_halted; /* The node stops in the event. Its calls and its last status show the rest. */
+    bool is_sole_voter;
+    bool has_output;  /* It has sent a packet or changed a file. */
+    uint64_t applied; /* The highest index that it has applied. */
+};
+
 struct process {
     /* Its life (process.c). The first four fields outlast an incarnation. */
     bool has_memory;      /* The memory of an incarnation is given back when the next one starts. */
@@ -30,9 +43,8 @@ struct process {
     bool may_stall;       /* One of its tasks may have been stalled at the end of its last event. */
     bool has_only_ticked; /* Its timers have fired for a statement, and it has not acted. */
     uint32_t backlog;     /* The events that it has not finished, including one that blocks it. */
-    /* While the view of a leader is behind: the nodes that it may have asked to succeed it. */
-    node_set unreported_successors;
-    uint64_t transfer_term; /* The last term in which a leadership transfer made it a candidate. */
+    struct held_status held; /* Valid while the view is behind. */
+    uint64_t transfer_term;  /* The last term in which a leadership transfer made it a candidate. */
 
     /* Its timer (schedule.c). */
     enum node_timer timer; /* The timer that was set last. */

@@ -208,7 +208,8 @@ enum host_capability {
     HOST_NEXT_INDEXES = 8192,
     /* The node handles each packet in the event that delivers it. A follower that sends to its
      * leader in such an event, even a rejection, has reset its election timer, and the leader
-     * counts that packet as contact (5.2, D 6.2). Needs level 2, and excludes HOST_TASKS. */
+     * counts that packet as contact (5.2, D 6.2). Needs level 2. With HOST_TASKS, this is required
+     * only while none of its tasks is stalled or waits for a sync. */
     HOST_TIMER_RESETS = 16384,
     /* After file corruption, the node may start with its term and vote, but without some entries.
      * It then reports is_recovering, also after restarts, and takes no part in elections until it

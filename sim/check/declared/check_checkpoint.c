@@ -129,33 +129,30 @@ static void load_disk(const struct checks *k, struct node_shadow *n, uint64_t se
 
 /* ---- nodes ---- */
 
-static void save_prevote(const struct prevote_shadow *p, struct bytes_writer *w) {
-    bytes_put(w, p->is_weaker | (uint32_t)p->is_bound << 1);
-    bytes_put(w, p->term);
-    save_key(p->best, w);
-    bytes_put(w, p->granted);
-    bytes_put(w, p->received);
-    bytes_put(w, p->campaign);
-    bytes_put(w, p->transfer_term);
-    save_key(p->entry, w);
-    if (!p->is_bound) return;
-    bytes_put(w, p->asker);
-    bytes_put(w, p->asked);
+static void save_elections(const struct node_shadow *n, struct bytes_writer *w) {
+    bytes_put(w, n->prevote.term);
+    save_key(n->prevote.best, w);
+    bytes_put(w, n->prevote.granted);
+    bytes_put(w, n->prevote.received);
+    bytes_put(w, n->prevote.requested_term);
+    bytes_put(w, n->candidacy.term);
+    save_key(n->candidacy.first, w);
+    bytes_put(w, n->candidacy.is_weaker | (uint32_t)n->grant.asker << 1);
+    if (n->grant.asker != 0) bytes_put(w, n->grant.term);
 }
 
-static void load_prevote(struct prevote_shadow *p, struct bytes_reader *r) {
-    uint64_t flags = bytes_get(r, 3);
-    *p = (struct prevote_shadow){.is_weaker = flags & 1, .is_bound = flags & 2};
-    p->term = bytes_get(r, NODE_BYTES_MAX);
-    p->best = load_key(r);
-    p->granted = bytes_get(r, UINT64_MAX);
-    p->received = bytes_get(r, UINT64_MAX);
-    p->campaign = bytes_get(r, NODE_BYTES_MAX);
-    p->transfer_term = bytes_get(r, NODE_BYTES_MAX);
-    p->entry = load_key(r);
-    if (!p->is_bound) return;
-    p->asker = (node_id)bytes_get(r, NODE_MAX);
-    p->asked = bytes_get(r, NODE_BYTES_MAX);
+static void load_elections(struct node_shadow *n, struct bytes_reader *r) {
+    n->prevote.term = bytes_get(r, NODE_BYTES_MAX);
+    n->prevote.best = load_key(r);
+    n->prevote.granted = bytes_get(r, UINT64_MAX);
+    n->prevote.received = bytes_get(r, UINT64_MAX);
+    n->prevote.requested_term = bytes_get(r, NODE_BYTES_MAX);
+    n->candidacy.term = bytes_get(r, NODE_BYTES_MAX);
+    n->candidacy.first = load_key(r);
+    uint64_t flags = bytes_get(r, NODE_MAX << 1 | 1);
+    n->candidacy.is_weaker = flags & 1;
+    n->grant.asker = (node_id)(flags >> 1);
+    if (n->grant.asker != 0) n->grant.term = bytes_get(r, NODE_BYTES_MAX);
 }
 
 /* The match indexes of a node matter only while it leads. */
@@ -196,17 +193,17 @@ static void load_tentative(struct node_shadow *n, struct bytes_reader *r) {
 static void save_node(const struct checks *k, const struct cluster *c, node_id id,
                       struct bytes_writer *w) {
     const struct node_shadow *n = &k->nodes[id];
-    bytes_put(w, n->is_alive | (uint32_t)n->is_wiped << 1 | (uint32_t)n->is_recovering << 2 |
-                     (uint32_t)(n->corrupted_in != 0) << 3);
+    bytes_put(w, n->is_alive | (uint32_t)n->has_lost_first_members << 1 |
+                     (uint32_t)n->is_recovering << 2 | (uint32_t)(n->corrupted_in != 0) << 3);
     if (n->corrupted_in != 0) bytes_put(w, n->corrupted_in);
-    save_prevote(&n->prevote, w);
+    save_elections(n, w);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
-    bytes_put(w, n->applies_to);
+    bytes_put(w, n->election_config_index);
     save_disk(k, n, w);
     if (!n->is_alive) return;
     bytes_put(w, n->applied);
-    bytes_put(w, n->acts_at + 1); /* INDEX_NONE becomes 0. */
+    bytes_put(w, n->config_index + 1); /* INDEX_NONE becomes 0. */
     save_tentative(n, &c->processes[id], w);
     save_log(k, &n->memory, w);
     if (!is_leading(k, c, id)) return;
@@ -217,23 +214,22 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
                       struct bytes_reader *r) {
     struct node_shadow *n = &k->nodes[id];
     uint64_t flags = bytes_get(r, 15);
-    n->is_alive = n->is_current = flags & 1;
-    n->is_wiped = flags & 2;
+    n->is_alive = n->unseen.is_current = flags & 1;
+    n->has_lost_first_members = flags & 2;
     n->is_recovering = flags & 4;
     n->corrupted_in = flags & 8 ? bytes_get(r, NODE_BYTES_MAX) : 0;
     n->contact.term = 0;
-    load_prevote(&n->prevote, r);
+    load_elections(n, r);
     n->promised_term = bytes_get(r, NODE_BYTES_MAX);
     n->promised_candidate = (node_id)bytes_get(r, NODE_MAX);
-    n->applies_to = bytes_get(r, NODE_BYTES_MAX);
+    n->election_config_index = bytes_get(r, NODE_BYTES_MAX);
     load_disk(k, n, c->processes[id].durable + 1, r);
-    n->heard_leader = 0;
-    n->answered = 0;
+    n->last_contact = (struct last_contact){0};
     n->applied = 0;
     shadow_clear(&n->memory);
     if (!n->is_alive) return;
     n->applied = bytes_get(r, NODE_BYTES_MAX);
-    n->acts_at = bytes_get(r, NODE_BYTES_MAX) - 1;
+    n->config_index = bytes_get(r, NODE_BYTES_MAX) - 1;
     load_tentative(n, r);
     load_log(k, &n->memory, r);
     if (!is_leading(k, c, id)) return;
@@ -244,18 +240,18 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
 void checks_save_projection(const struct checks *k, const struct cluster *c, node_id id,
                             struct bytes_writer *w) {
     const struct node_shadow *n = &k->nodes[id];
-    bytes_put(w, n->is_alive | (uint32_t)n->is_wiped << 1 | (uint32_t)n->is_recovering << 2 |
-                     (uint32_t)n->prevote.is_weaker << 3);
+    bytes_put(w, n->is_alive | (uint32_t)n->has_lost_first_members << 1 |
+                     (uint32_t)n->is_recovering << 2 | (uint32_t)n->candidacy.is_weaker << 3);
     bytes_put(w, n->corrupted_in);
-    bytes_put(w, n->applies_to);
+    bytes_put(w, n->election_config_index);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
-    bytes_put(w, n->prevote.campaign);
-    save_key(n->prevote.entry, w);
+    bytes_put(w, n->candidacy.term);
+    save_key(n->candidacy.first, w);
     bytes_put(w, n->term);
     save_log(k, &n->disk, w);
     if (!n->is_alive) return;
-    bytes_put(w, n->acts_at + 1);
+    bytes_put(w, n->config_index + 1);
     save_log(k, &n->memory, w);
     if (!is_leading(k, c, id)) return;
     bytes_put(w, cluster_view(c, id)->term);

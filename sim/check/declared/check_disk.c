@@ -76,27 +76,6 @@ void check_disk_write(struct checks *k, const struct observation *o) {
     if (w->has_vote) check_vote(k, o->node, w);
 }
 
-static bool is_empty(const struct checks *k, const struct node_shadow *n) {
-    if (!sees(k, SEES_DISK)) return n->memory.last == 0;
-    return n->disk.last == 0 && n->pending == 0 && (!n->is_alive || n->memory.last == 0);
-}
-
-/* The entry tree keeps what the logs of all nodes hold, and recent entries: a node that is empty, or
- * will lose its log, gets a snapshot that has been under way for a while. If older entries do reach
- * it, the run ends undecided. */
-void check_disk_forget_compacted(struct checks *k) {
-    enum { RECENT = TREE_INDEXES_MAX / 2 };
-    if (k->tree.top <= RECENT) return;
-    uint64_t base = k->tree.top - RECENT;
-    k->found.reach |= REACH_PARTS;
-    for (node_id id = 1; id <= k->node_count; id++) {
-        const struct node_shadow *n = &k->nodes[id];
-        uint64_t its_base = sees(k, SEES_DISK) ? n->disk.base : n->memory.base;
-        if (!is_empty(k, n) && its_base < base) base = its_base;
-    }
-    if (base > k->tree.base) tree_forget(&k->tree, base);
-}
-
 /* A log is read up to its first gap: entries behind it are not there (disk.h). */
 static void write_log(struct log_shadow *log, const struct pending_write *w) {
     if (w->from > log->last + 1) return;
@@ -122,7 +101,7 @@ static void store_write(struct checks *k, const struct observation *o,
     }
     if (w->has_snapshot) write_snapshot(n, w);
     if (w->from != 0) write_log(&n->disk, w);
-    if (w->has_snapshot) check_disk_forget_compacted(k);
+    if (w->has_snapshot) shadow_forget_compacted(k);
 }
 
 struct disk_change check_disk_durable(struct checks *k, const struct observation *o) {
@@ -259,21 +238,6 @@ void check_disk_corrupted(struct checks *k, const struct observation *o) {
         return;
     }
     n->snapshot = (struct node_snapshot){0};
-    shadow_clear(&n->disk);
-}
-
-/* The node has no configuration until a leader sends it one, as a node that joins. The votes that
- * have left before still count. */
-void check_disk_wiped(struct checks *k, const struct observation *o) {
-    struct node_shadow *n = &k->nodes[o->node];
-    n->is_wiped = true;
-    n->votes.durable_term = 0;
-    n->is_recovering = false;
-    n->applies_to = 0;
-    n->term = 0;
-    n->vote = 0;
-    n->snapshot = (struct node_snapshot){0};
-    n->pending = 0;
     shadow_clear(&n->disk);
 }
 

@@ -7,8 +7,9 @@
 
 void declared_start(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
-    n->is_alive = n->is_current = true;
-    n->acts_at = o->supports & NODE_APPLIES_MEMBERS ? o->after->snapshot.index : INDEX_NONE;
+    n->is_alive = n->unseen.is_current = true;
+    n->config_index =
+        o->cluster->impl->supports & NODE_APPLIES_MEMBERS ? o->after->snapshot.index : INDEX_NONE;
     n->applied = o->cluster->processes[o->node].applied;
     declared_log_start(k, o);
     check_config_compare(k, o);
@@ -17,10 +18,10 @@ void declared_start(struct checks *k, const struct observation *o) {
 /* The configuration that the step applies is in force after it. */
 static void follow_applied(struct node_shadow *n, struct observation *o) {
     const struct node_effects *e = o->step->effects;
-    o->acted_at = n->applied;
-    if (e->apply_snapshot) n->acts_at = o->after->snapshot.index;
-    if (e->apply_to != 0) n->acts_at = e->apply_to;
-    if (n->applies_to < n->acts_at) n->applies_to = n->acts_at;
+    o->previous_config_index = n->applied;
+    if (e->apply_snapshot) n->config_index = o->after->snapshot.index;
+    if (e->apply_to != 0) n->config_index = e->apply_to;
+    if (n->election_config_index < n->config_index) n->election_config_index = n->config_index;
 }
 
 void declared_step(struct checks *k, struct observation *o) {
@@ -30,8 +31,8 @@ void declared_step(struct checks *k, struct observation *o) {
     if (e->save_snapshot) o->is_quiet = false;
     if (!o->is_quiet) declared_log_step(k, o);
     /* A step that commits an entry which it has appended has decided after the append. */
-    o->acted_at = o->after->commit <= o->before->last ? o->before->last : INDEX_NONE;
-    if (o->supports & NODE_APPLIES_MEMBERS) follow_applied(&k->nodes[o->node], o);
+    o->previous_config_index = o->after->commit <= o->before->last ? o->before->last : INDEX_NONE;
+    if (o->cluster->impl->supports & NODE_APPLIES_MEMBERS) follow_applied(&k->nodes[o->node], o);
 }
 
 void declared_compare(struct checks *k, const struct observation *o) {

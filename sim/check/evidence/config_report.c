@@ -84,14 +84,16 @@ void config_report_members(struct checks *k, const struct observation *o,
     struct node_text actual = members_text(used), due = members_text(shadow_acting(k, o->node));
     if (shadow_acts_on_apply(n))
         check_fail(&k->found, MESSAGE_MEMBERS_NOT_APPLIED, .node = o->node,
-                   .index = shadow_acts_at(n), .members = actual.text, .other_members = due.text);
+                   .index = shadow_config_index(n), .members = actual.text,
+                   .other_members = due.text);
     else
         check_fail(&k->found, MESSAGE_MEMBERS_NOT_OF_LOG, .node = o->node, .first = log->base + 1,
                    .last = log->last, .members = actual.text, .other_members = due.text,
                    .index = record_of(k, shadow_at(log, log->last))->members_index);
     check_variant(&k->found,
                   is_of_restored(k, o->node, used) ? VARIANT_UNDO_SNAPSHOT : step_variant(k, o));
-    cite_configuration(k, o->node, record_of(k, shadow_at(log, shadow_acts_at(n)))->members_index);
+    cite_configuration(k, o->node,
+                       record_of(k, shadow_at(log, shadow_config_index(n)))->members_index);
     bool is_step = o->fact != NULL && o->fact->type == FACT_STEP && !o->is_first_of_incarnation;
     if (is_step && o->after->snapshot.index > o->before->commit && o->step->cause.source != 0)
         check_cite(&k->found, k->found.step, o->node, "n%u got a snapshot at index %" PRIu64,

@@ -5,6 +5,7 @@
 #include "history_cite.h"
 #include "probe.h"
 #include "text.h"
+#include "unseen.h"
 
 /* The node after a crash that loses no write. NULL: it would fail, or never crashes, or its
  * writes are effects, which reach no file before they are durable. */
@@ -40,7 +41,7 @@ enum durable_gap durable_term_gap(struct checks *k, node_id id, uint64_t term) {
         if (p == NULL) return GAP_UNKNOWN;
         if (p->view.term >= term) return GAP_UNSYNCED;
     }
-    if (cluster_view(k->cluster, id)->term < term && !shadow_is_behind(k, id)) return GAP_ABSENT;
+    if (cluster_view(k->cluster, id)->term < term && !unseen_is_behind(k, id)) return GAP_ABSENT;
     const struct history_event *entered = history_term(k, id, term);
     bool has_entered_again = history_crash_after(k, id, entered) != NULL;
     return gap_since(k, id, has_entered_again ? NULL : entered);
@@ -101,7 +102,7 @@ enum durable_gap durable_entry_gap(struct checks *k, node_id id, uint64_t index,
     if (p != NULL && (index <= p->view.snapshot.index || term_in_probe(p, index) == term))
         return GAP_UNSYNCED;
     /* A view that is behind may lack an entry that the node has, or have one that it has replaced. */
-    if (shadow_is_behind(k, id)) return GAP_UNKNOWN;
+    if (unseen_is_behind(k, id)) return GAP_UNKNOWN;
     if (!is_in_memory) return GAP_ABSENT;
     return p != NULL ? gap_since(k, id, NULL) : GAP_UNKNOWN;
 }

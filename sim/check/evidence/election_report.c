@@ -6,7 +6,7 @@
 #include "history_cite.h"
 #include "leaders.h"
 #include "shadow_members.h"
-#include "voters.h"
+#include "unseen.h"
 
 /* Returns a step before which the node has sent no vote for the new leader. */
 static uint64_t earliest_vote_step(const struct checks *k, const struct observation *o,
@@ -15,13 +15,13 @@ static uint64_t earliest_vote_step(const struct checks *k, const struct observat
     const struct history_event *vote = history_vote(k, id, term, o->node);
     if (vote != NULL) return vote->cause_step;
     const struct history_event *start = history_role(k, o->node, term, NODE_CANDIDATE);
-    if (start == NULL || k->nodes[o->node].votes.interrupted_term >= term) return 0;
+    if (start == NULL || k->nodes[o->node].unseen.interrupted_term >= term) return 0;
     /* If no view and no crash of the node can hide a vote, it can be voting only in its present event. */
     const struct node_view *v = cluster_view(o->cluster, id);
     const struct history_event *crash = history_last_crash(k, id);
     bool lacks_vote = v->term < term || (v->term == term && v->vote == 0);
     bool has_crashed = crash != NULL && crash->step >= start->cause_step;
-    if (!lacks_vote || has_crashed || !shadow_is_behind(k, id)) return start->cause_step;
+    if (!lacks_vote || has_crashed || !unseen_is_behind(k, id)) return start->cause_step;
     /* That event may have waited for earlier ones, whose packets hold no vote of this term. */
     const struct history_event *shown = history_term(k, id, v->term);
     uint64_t input_step = k->nodes[id].history.input.step;
@@ -217,9 +217,9 @@ static void cite_both_elections(struct checks *k, const struct observation *o, n
 /* True if the new leader cannot have had a quorum, even with all votes that crashes may have hidden. */
 static bool lacks_votes(const struct checks *k, const struct observation *o) {
     uint64_t term = o->after->term;
-    node_set votes = voters_possible(k, o->node, term);
+    node_set votes = unseen_may_have_voted(k, o->node, term);
     for (node_id id = 1; id <= k->node_count; id++)
-        if (history_vote(k, id, term, o->node) != NULL || voters_may_have_acted_unseen(k, id, term))
+        if (history_vote(k, id, term, o->node) != NULL || unseen_may_have_acted(k, id, term))
             votes |= node_bit(id);
     return k->has_history && shadow_knows_voters(k) &&
            !shadow_is_quorum(k, o, QUORUM_ELECTION, votes);

@@ -123,7 +123,7 @@ struct node_text history_label(const struct checks *k, uint64_t step) {
 
 const char *history_missing_members(const struct checks *k, node_id id) {
     if (shadow_acting(k, id)->voters != 0) return NULL;
-    if (k->nodes[id].is_wiped)
+    if (k->nodes[id].has_lost_first_members)
         return "a node that has lost its disk must wait until a leader sends it a configuration";
     return "a node outside the first configuration (config.voters) must wait until an entry of its "
            "log adds it";

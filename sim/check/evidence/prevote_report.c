@@ -131,7 +131,7 @@ void prevote_report_election(struct checks *k, const struct observation *o, node
 }
 
 void prevote_report_refusal(struct checks *k, const struct observation *o) {
-    const struct prevote_shadow *p = &k->nodes[o->node].prevote;
+    const struct grant *p = &k->nodes[o->node].grant;
     const struct promise *request = o->step->received;
     check_fail(&k->found, MESSAGE_VOTE_REFUSED, .node = o->node, .candidate = p->asker,
                .term = request->term);
@@ -139,7 +139,7 @@ void prevote_report_refusal(struct checks *k, const struct observation *o) {
     if (grant != NULL)
         check_cite(&k->found, grant->step, o->node, "n%u granted n%u a pre-vote", o->node,
                    p->asker);
-    history_cite_candidacy(k, p->asker, request->term, k->nodes[p->asker].prevote.entry);
+    history_cite_candidacy(k, p->asker, request->term, k->nodes[p->asker].candidacy.first);
     history_cite_cause(k, o);
     history_cite_state(k, o->node);
 }

@@ -86,6 +86,14 @@ void provenance_follow_log(struct checks *k, const struct observation *o) {
     p->log = extent_of(log);
 }
 
+void provenance_apply(struct checks *k, const struct observation *o) {
+    struct node_shadow *n = &k->nodes[o->node];
+    const struct node_entry *entry = &o->fact->u.applied.entry;
+    n->provenance.moved = origin_now(k, o);
+    n->provenance.moved_by = entry->type == NODE_COMMAND ? entry->command : 0;
+    n->provenance.has_restored_last = false;
+}
+
 void provenance_restore(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     struct provenance *p = &n->provenance;
@@ -190,7 +198,7 @@ static enum copy missing_copy(const struct checks *k, node_id id, uint64_t index
         return k->nodes[id].is_alive ? COPY_IN_MEMORY : COPY_CRASHED;
     const struct log_loss *loss = provenance_loss(k, id, index, record);
     if (loss != NULL) return loss->origin.is_start ? COPY_CRASHED : COPY_DELETED;
-    return shadow_is_behind(k, id) && k->cluster->disks[id].pending > 0 ? COPY_SYNCING : COPY_NONE;
+    return unseen_is_behind(k, id) && k->cluster->disks[id].pending > 0 ? COPY_SYNCING : COPY_NONE;
 }
 
 struct node_text missing_copies_text(const struct checks *k, node_set nodes, uint64_t index,
@@ -325,7 +333,7 @@ void cite_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {
     else if (held != 0) cite_appended(k, id, index, held);
     else if (loss == NULL)
         check_cite(&k->found, 0, id, "n%u has no entry %llu: %s log ends at index %llu", id,
-                   (ull)index, n->is_current ? "its" : "its last reported", (ull)log->last);
+                   (ull)index, n->unseen.is_current ? "its" : "its last reported", (ull)log->last);
 }
 
 void cite_missing_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {

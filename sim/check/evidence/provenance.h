@@ -7,8 +7,8 @@
 #ifndef PROVENANCE_H
 #define PROVENANCE_H
 
-#include "leaders.h"
 #include "node_text.h"
+#include "unseen.h"
 
 /* ---- records ---- */
 
@@ -21,7 +21,7 @@ static inline struct origin origin_now(const struct checks *k, const struct obse
     struct origin origin = {.node = o->node};
     if (!k->has_history) return origin;
     origin.step = origin_number(k->found.step);
-    if (sees(k, SEES_ROLE) && !shadow_is_behind(k, o->node)) {
+    if (sees(k, SEES_ROLE) && !unseen_is_behind(k, o->node)) {
         origin.term = origin_number(o->after->term);
         origin.role = (uint8_t)o->after->role;
     }
@@ -47,6 +47,8 @@ void provenance_append(struct checks *k, const struct observation *o, uint64_t i
                        tree_id record);
 /* The shadow of the log in memory has followed a step that is not quiet, or a start. */
 void provenance_follow_log(struct checks *k, const struct observation *o);
+/* FACT_APPLY */
+void provenance_apply(struct checks *k, const struct observation *o);
 /* FACT_RESTORE, before the applied index of the shadow changes. */
 void provenance_restore(struct checks *k, const struct observation *o);
 /* FACT_LEAVE */

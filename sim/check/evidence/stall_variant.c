@@ -202,7 +202,7 @@ void stall_variant_add(struct checks *k, const struct stall_report *stall) {
 void stall_variant_add_blocked_call(struct checks *k, node_id id) {
     static const char mark[] = "blocked in ";
     const struct cluster *c = k->cluster;
-    if (k->found.latest == NULL || id == 0 || !(k->variations & HOST_TASKS)) return;
+    if (k->found.latest == NULL || id == 0 || sees(k, SEES_WHOLE_EVENTS)) return;
     const char *line = c->processes[id].is_alive ? c->driver->stacks(c, id) : NULL;
     while (line != NULL && strncmp(line, mark, strlen(mark)) != 0) {
         line = strchr(line, '\n');

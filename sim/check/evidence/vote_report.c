@@ -11,7 +11,7 @@ static void cite_recovered_vote(struct checks *k, node_id voter, node_id candida
 }
 
 void vote_report_stale_grant(struct checks *k, node_id voter, node_id candidate, uint64_t term) {
-    const struct log_key offered = k->nodes[candidate].votes.offered;
+    const struct log_key offered = k->nodes[candidate].candidacy.best;
     check_fail(&k->found, MESSAGE_VOTE_NEVER_CAST, .node = voter, .vote = candidate, .term = term,
                .reason = "it has granted that vote to a log that is less up-to-date");
     cite_recovered_vote(k, voter, candidate, term);

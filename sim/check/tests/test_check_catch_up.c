@@ -50,6 +50,7 @@ static void run_heartbeats(struct world *w, uint32_t variant) {
             reconfigures(w, 1, 3, 1, voters(nodes(1, 3)));
         beat(w);
     }
+    checks_conclude(w->checks, w->cluster);
 }
 
 /* Goal: in the liveness phase a leader does not wait for its next heartbeat (5.3). Method: n2 has

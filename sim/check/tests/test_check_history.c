@@ -474,6 +474,8 @@ Test(catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
             ACT(TIMER, 1, SEND(2), TIMER(0, HEARTBEAT_US));
             if (variant != IN_FLIGHT) deliver(1, 2);
         }
+        EXPECT(""); /* The follower may never catch up, which would be worse. */
+        checks_conclude(scripted_checks(), cluster);
         EXPECT(variant == WAITS ? "progress/catch-up-waits-for-heartbeats" : "");
     }
 }
@@ -495,6 +497,7 @@ Test(catch_up, a_short_timer_after_a_reply_is_no_heartbeat) {
             cluster->clock_us += HEARTBEAT_US - wait_us;
             deliver(1, 2);
         }
+        checks_conclude(scripted_checks(), cluster);
         EXPECT(is_short ? "" : "progress/catch-up-waits-for-heartbeats");
     }
 }

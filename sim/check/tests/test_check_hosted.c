@@ -235,7 +235,7 @@ Test(role, a_vote_changes_only_to_the_elected_leader) {
     EXPECT("vote-once/vote-changed@without-restart");
 }
 
-/* n3 has voted for itself, and then records n1 as its vote. That is sound if n1 may have been elected
+/* n3 has voted for n2, and then records n1 as its vote. That is sound if n1 may have been elected
  * in an event that it has not finished. */
 Test(role, a_vote_changes_to_an_unseen_leader_only_if_that_has_a_quorum) {
     enum { CANDIDATE, BLOCKED, CRASHED, RESTARTED, VARIANTS };
@@ -243,7 +243,7 @@ Test(role, a_vote_changes_to_an_unseen_leader_only_if_that_has_a_quorum) {
         for (int has_quorum = 0; has_quorum <= 1; has_quorum++) {
             begin_at(1);
             for (node_id id = 1; id <= 3; id++) {
-                vote(id, 1, id == 2 && has_quorum ? 1 : id);
+                vote(id, 1, id == 1 || (id == 2 && has_quorum) ? 1 : 2);
                 store(id);
             }
             if (variant >= BLOCKED) EVENT(1, SEND(3), SAVE, SYNC);

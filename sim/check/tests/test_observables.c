@@ -65,12 +65,20 @@ Test(observables, each_rule_that_is_off_names_the_declaration_at_fault) {
     }
 }
 
-Test(observables, a_deferred_status_is_named_before_other_declarations) {
-    struct rules_off off = off_for(LEVEL_LOG, 0, HOST_TASKS | HOST_DEFERRED_STATUS);
-    cr_assert(off.is_off[MESSAGE_LEADER_UNCONFIRMED]);
-    cr_assert_str_eq(rules_off_message_needs(&off, MESSAGE_LEADER_UNCONFIRMED),
-                     "no HOST_DEFERRED_STATUS");
-    cr_assert_not(off_for(LEVEL_LOG, 0, HOST_TASKS).is_off[MESSAGE_LEADER_UNCONFIRMED]);
+static void expect_off(struct rules_off off, enum message_id message, const char *need) {
+    cr_assert(off.is_off[message], "%s", message_table[message].id);
+    cr_assert_str_eq(rules_off_message_needs(&off, message), need);
+}
+
+Test(observables, each_rule_that_a_variation_disables_is_named) {
+    struct rules_off off = off_for(LEVEL_REPLICATION, 0, HOST_TASKS | HOST_DEFERRED_STATUS);
+    expect_off(off, MESSAGE_COMMIT_AHEAD, "no HOST_DEFERRED_STATUS");
+    expect_off(off, MESSAGE_RESTART_DISRUPTED, "no HOST_TASKS");
+    cr_assert_not(off.is_off[MESSAGE_LEADER_UNCONFIRMED] || off.is_off[MESSAGE_TOO_FEW_PREVOTES] ||
+                  off.is_off[MESSAGE_VOTE_WITHIN_LEASE] || off.is_off[MESSAGE_STALE_LEASE]);
+    expect_off(off_for(LEVEL_CALLS, 0, HOST_FORWARDS), MESSAGE_EXECUTED_TWICE,
+               "level 1, HOST_SESSIONS or no HOST_FORWARDS");
+    cr_assert_not(off_for(LEVEL_ROLE, 0, HOST_FORWARDS).is_off[MESSAGE_EXECUTED_TWICE]);
 }
 
 Test(observables, tasks_may_reorder_commands) {

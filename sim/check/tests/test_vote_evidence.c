@@ -137,6 +137,10 @@ static void vote_changes(void) {
 static void vote_is_cleared_on_stepping_down(void) {
     begin_at(1);
     stand();
+    vote(2, 1, 1);
+    store(2);
+    lead(1);
+    mark('e');
     vote(1, 1, 0);
     EVENT(1, NOTHING);
 }
@@ -438,6 +442,7 @@ static const struct evidence_case cases[] = {
      "vote-once/vote-forgotten\n"
      "n1 forgot its vote for n1 in term 1 when it became follower\n"
      "step $s: n1 started an election in term 1\n"
+     "step $e: n1 became leader in term 1\n"
      "step $z: n1 was handling a request for a snapshot\n"},
     {term_decreases, "monotonic/term-decreased\n"
                      "the term of n2 decreased from 3 to 1\n"

@@ -6,6 +6,7 @@
 #include "argument.h"
 #include "commands.h"
 #include "completion.h"
+#include "exemption.h"
 #include "grammar.h"
 #include "manual.h"
 #include "node_dialect.h"
@@ -37,7 +38,7 @@ static void list_family(enum variant_id first) {
     bool may_be_blocked = false;
     for (unsigned i = 0; i < MESSAGE_COUNT; i++) {
         if (!variant_is_of(first, i)) continue;
-        printf("%s/%s\n", check_table[message_table[i].check].name, message_table[i].id);
+        puts(message_signature(i).text);
         may_be_blocked = variant_may_be_blocked(i);
     }
     if (may_be_blocked)
@@ -59,8 +60,16 @@ static void list_variants(void) {
 
 static void list_ignorable(void) {
     for (unsigned i = 0; i < MESSAGE_COUNT; i++)
-        if (ignored_allows(i))
-            printf("%s/%s\n", check_table[message_table[i].check].name, message_table[i].id);
+        if (ignored_allows(i)) puts(message_signature(i).text);
+}
+
+static void list_exemptions(void) {
+    for (const struct exemption *e = exemption_table; e < exemption_table + EXEMPTION_COUNT; e++) {
+        printf("%s: %s\n  needed by: %s\n  signatures:", e->name, e->argument, e->node);
+        for (uint32_t i = 0; i < e->message_count; i++)
+            printf(" %s", message_signature(e->messages[i]).text);
+        putchar('\n');
+    }
 }
 
 static void list_nodes(void) {
@@ -216,7 +225,8 @@ static const struct topic topics[] = {
     {"profiles", list_profiles}, {"choices", list_choices},       {"config", list_config},
     {"coverage", list_coverage}, {"statements", list_statements}, {"settings", list_settings},
     {"formats", list_formats},   {"machines", list_machines},     {"signatures", list_signatures},
-    {"variants", list_variants}, {"ignorable", list_ignorable},   {"paths", list_paths},
+    {"variants", list_variants}, {"ignorable", list_ignorable},   {"exemptions", list_exemptions},
+    {"paths", list_paths},
 };
 enum { TOPIC_COUNT = sizeof topics / sizeof topics[0] };
 

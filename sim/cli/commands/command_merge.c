@@ -129,6 +129,7 @@ enum exit_code command_merge(const struct options *o) {
     if (has_totals)
         verdict_check_capabilities(&m.verdict, m.node.supports, &m.result.tally,
                                    o->warnings_are_errors);
+    if (has_totals) verdict_check_exemptions(&m.verdict, &m.result.tally.exemptions);
     if (has_totals) verdict_check_known(&m.verdict, &m.result);
     if (has_totals) known_option_check_undecided(o, &m.campaign, &m.result, &m.verdict);
     if (has_totals)

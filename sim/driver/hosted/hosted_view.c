@@ -42,27 +42,14 @@ static void follow_recovery(struct cluster *c, node_id id) {
     else if (!view->is_recovering) disk->is_recovering = probe_durable(c, id)->view.is_recovering;
 }
 
-/* The node may have become a leader, and have begun a transfer to any other one. */
-static void defer(struct cluster *c, node_id id) {
-    c->processes[id].is_behind = true;
-    c->processes[id].unreported_successors = cluster_ids(c);
-}
-
 void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct status *r = &in->status;
-    if (!instance_report(in)) {
-        p->is_behind = true; /* The calls before the failure may rest on what the view lacks. */
+    /* The calls before a failure may rest on what the view lacks. */
+    if (!instance_report(in) || r->given.is_deferred) {
+        p->is_behind = true;
+        p->held = (struct held_status){0};
         return;
-    }
-    if (r->given.is_deferred) {
-        defer(c, id);
-        return;
-    }
-    if (id == c->reports.halted_voter) {
-        c->reports.halted_voter = 0;
-        if (r->view.commit > c->reports.unreported_commit)
-            c->reports.unreported_commit = r->view.commit;
     }
     c->effects.save_from = r->changed_from;
     c->effects.save_snapshot = r->view.snapshot.index != p->view.snapshot.index;
@@ -70,7 +57,6 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     p->view = r->view;
     follow_recovery(c, id);
     p->is_behind = false;
-    p->unreported_successors = 0;
     if (r->view.term > c->term_max) c->term_max = r->view.term;
     c->disks[id].term = r->view.term; /* The operator asks whether a node has taken part. */
     if (r->changed_from != 0) log_members_update(c, id, r->changed_from);
@@ -79,52 +65,30 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     if (c->has_changed) note_commit(c, r);
 }
 
-static bool is_sole_voter(const struct instance *in) {
-    return in->status.members.voters == node_bit((node_id)in->config.id);
-}
-
-/* A node that has halted reports no status, so its calls must bound what it may have committed: a
- * leader has announced or stored a commit of at most its last entry, and has committed what it applies. Only a sole voter
- * can win an election and commit in one event. */
-static uint64_t commit_before_halt(const struct process *p, const struct instance *in) {
-    bool is_leader = p->view.role == NODE_LEADER;
-    if (!is_leader && !is_sole_voter(in)) return 0;
-    uint64_t commit = 0;
+static struct held_status of_halted(const struct instance *in) {
+    struct held_status held = {.has_halted = true,
+                               .is_sole_voter =
+                                   in->status.members.voters == node_bit((node_id)in->config.id)};
     for (const struct call *call = in->calls.items; call < in->calls.items + in->calls.count;
          call++) {
-        bool may_show_commit = call->type == CALL_SEND || call->type == CALL_FILE;
-        if (may_show_commit && is_leader && commit < p->view.last) commit = p->view.last;
-        if (call->type == CALL_APPLY && commit < call->u.apply.index) commit = call->u.apply.index;
+        if (call->type == CALL_SEND || call->type == CALL_FILE) held.has_output = true;
+        if (call->type == CALL_APPLY && held.applied < call->u.apply.index)
+            held.applied = call->u.apply.index;
     }
-    return commit;
+    return held;
 }
 
-/* The packets of a leader may announce a commit or a leadership transfer before its view does. */
 void hosted_view_hold(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct host_status *s = &in->status.given;
     p->is_behind = true;
+    p->held = (struct held_status){0};
     if (c->level < LEVEL_LOG) return;
-    if (in->calls.has_halted && commit_before_halt(p, in) > c->reports.unreported_commit) {
-        c->reports.unreported_commit = commit_before_halt(p, in);
-        c->reports.unreported_term = p->view.term + (p->view.role != NODE_LEADER);
-    }
-    if (in->calls.has_halted && p->view.role == NODE_LEADER && is_sole_voter(in)) {
-        c->reports.halted_voter = id;
-        c->reports.unreported_term = p->view.term;
-    }
-    if (!instance_read_status(in)) return;
-    if (s->is_deferred) {
-        defer(c, id);
-        return;
-    }
-    if (p->view.role == NODE_LEADER && s->term == p->view.term)
-        p->unreported_successors =
-            s->role == HOST_LEADER ? node_bit((node_id)s->transfer) : cluster_ids(c);
-    uint64_t commit = s->commit > s->base ? s->commit : s->base;
-    if (commit <= c->reports.unreported_commit ||
-        (s->role != HOST_LEADER && p->view.role != NODE_LEADER))
-        return;
-    c->reports.unreported_commit = commit;
-    c->reports.unreported_term = s->role == HOST_LEADER ? s->term : p->view.term;
+    if (in->calls.has_halted) p->held = of_halted(in);
+    if (!instance_read_status(in) || s->is_deferred) return;
+    p->held.is_known = true;
+    p->held.role = (enum node_role)s->role;
+    p->held.term = s->term;
+    p->held.commit = s->commit > s->base ? s->commit : s->base;
+    p->held.transfer = (node_id)s->transfer;
 }

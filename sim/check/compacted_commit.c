@@ -1,0 +1,92 @@
+/* compacted_commit.c - finds the entries that a snapshot covers, and adds them to the chain. */
+#include "compacted_commit.h"
+
+#include <assert.h>
+
+#include "provenance.h"
+#include "shadow_members.h"
+
+/* Returns the last entry on the way to `record` that is committed, or that a view has shown. */
+static tree_id find_last_seen(const struct checks *k, tree_id record) {
+    while (record_of(k, record)->index > k->chain.last &&
+           record_of(k, record)->body == TREE_UNKNOWN)
+        record = record_of(k, record)->parent;
+    return record;
+}
+
+/* A node that starts may have lost uncommitted entries, and have replaced them as the leader of a later
+ * term, in an event that a crash has cut short. A leader may have replaced them in this event, if its
+ * log lacked them before. Entries of the snapshot's own term are not in doubt. */
+static bool may_have_replaced_unseen(const struct checks *k, const struct observation *o,
+                                     tree_id record, bool is_leader) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    record = find_last_seen(k, record);
+    const struct tree_record *seen = record_of(k, record);
+    if (seen->index <= k->chain.last || seen->term >= o->after->snapshot.term) return false;
+    if (o->is_first_of_incarnation) return unseen_may_have_stood(k, o->node, seen->term + 1);
+    return is_leader &&
+           (!shadow_holds(&n->memory, seen->index) || shadow_at(&n->memory, seen->index) != record);
+}
+
+/* True if the entries that views have shown on the way to `record` are those that the node's snapshot
+ * covers. If nodes defer their status, a leader that nobody has seen may have replaced them, unless
+ * the last one is of the snapshot's term, or is in the log of a sole voter. A membership change
+ * among the unseen entries could be at any index. */
+static bool is_path_certain(const struct checks *k, const struct observation *o, tree_id record) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    record = find_last_seen(k, record);
+    const struct tree_record *seen = record_of(k, record);
+    const struct node_members reported = cluster_members(o->cluster, o->node);
+    bool has_unseen = seen->index < o->after->snapshot.index;
+    if (has_unseen && reported.voters != 0 && !same_members(&reported, &seen->members))
+        return false;
+    if (seen->term == o->after->snapshot.term) return true;
+    return shadow_is_sole_voter(shadow_acting(k, o->node), o->node) &&
+           shadow_holds(log, seen->index) && shadow_at(log, seen->index) == record;
+}
+
+/* Returns the record of the snapshot's last entry, or 0 if the run has reached a limit. */
+static tree_id find_last_entry(struct checks *k, const struct observation *o, bool is_leader) {
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    if (snapshot->index - k->chain.last > NODE_LOG_MAX) {
+        findings_reach_limit(&k->found,
+                             "a snapshot of more unseen entries than the checks can hold");
+        return 0;
+    }
+    struct node_members members = cluster_members(o->cluster, o->node);
+    tree_id first = chain_at(&k->chain, k->chain.last)->record;
+    tree_id record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
+    if (record == 0) {
+        findings_reach_limit(&k->found, "the entry tree is full");
+        return 0;
+    }
+    bool is_certain = sees(k, SEES_EVERY_EVENT) ? !may_have_replaced_unseen(k, o, record, is_leader)
+                                                : is_path_certain(k, o, record);
+    if (is_certain) return record;
+    findings_reach_limit(&k->found, "a snapshot of a term or a change that no status has shown");
+    return 0;
+}
+
+static void extend_chain(struct checks *k, tree_id last, uint64_t term, struct origin origin) {
+    struct log_shadow path = {.base = k->chain.last,
+                              .base_record = chain_at(&k->chain, k->chain.last)->record,
+                              .last = record_of(k, last)->index};
+    for (uint64_t i = path.last; i > path.base; i--, last = record_of(k, last)->parent)
+        path.records[i % NODE_LOG_MAX] = last;
+    chain_extend(&k->chain, &path, path.last, term, origin);
+}
+
+/* A leader may have stepped down in the event in which it has committed. If it defers its status, it
+ * may also have got the snapshot from its successor since. */
+void compacted_commit_follow(struct checks *k, const struct observation *o) {
+    assert(o->after->snapshot.index > k->chain.last);
+    bool may_have_left = o->after->role != NODE_LEADER && sees(k, SEES_EVERY_EVENT);
+    const struct node_view *committer = may_have_left ? o->before : o->after;
+    bool is_leader = committer->role == NODE_LEADER;
+    uint64_t term = committer->term;
+    count_case(k, MESSAGE_TOO_FEW_COPIES);
+    if (!is_leader && !unseen_may_have_committed(k, o, o->after->snapshot.index, &term)) return;
+    tree_id last = find_last_entry(k, o, is_leader);
+    if (last != 0)
+        extend_chain(k, last, term, is_leader ? origin_now(k, o) : origin_of_leader(k, term));
+}

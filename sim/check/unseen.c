@@ -1,0 +1,182 @@
+/* unseen.c - bounds what nodes may have done, by their views and by the status of a blocked node. */
+#include "unseen.h"
+
+#include <assert.h>
+
+static void raise_to(uint64_t *value, uint64_t least) {
+    if (*value < least) *value = least;
+}
+
+/* ---- a step whose view is behind ---- */
+
+static void note_commit(struct unseen_cluster *u, uint64_t commit, uint64_t term) {
+    if (commit <= u->commit) return;
+    u->commit = commit;
+    u->commit_term = term;
+}
+
+/* A node that has halted reports no status, so its calls are the only bound. A leader has announced or
+ * stored a commit of at most its last entry, and has committed what it has applied. A sole voter can
+ * also win and append in that event, and only its next start shows how far it has come. */
+static void note_halt(struct checks *k, const struct observation *o,
+                      const struct held_status *held) {
+    const struct node_view *v = o->after;
+    bool is_leader = v->role == NODE_LEADER;
+    if (!is_leader && !held->is_sole_voter) return;
+    if (is_leader && held->has_output) note_commit(&k->unseen, v->last, v->term);
+    note_commit(&k->unseen, held->applied, v->term + !is_leader);
+    if (!is_leader || !held->is_sole_voter) return;
+    k->unseen.halted_voter = o->node;
+    k->unseen.commit_term = v->term;
+}
+
+static void note_held(struct checks *k, const struct observation *o) {
+    const struct held_status *held = &o->cluster->processes[o->node].held;
+    if (held->has_halted) note_halt(k, o, held);
+    if (!held->is_known) return;
+    if (held->role == NODE_LEADER) note_commit(&k->unseen, held->commit, held->term);
+    else if (o->after->role == NODE_LEADER) note_commit(&k->unseen, held->commit, o->after->term);
+}
+
+/* ---- a view after deferred ones ---- */
+
+/* A node that has entered just one term cannot have led it if it is still a candidate, or has voted
+ * for another node. */
+static bool may_have_left_office(const struct observation *o) {
+    const struct node_view *before = o->before, *after = o->after;
+    if (before->term == after->term)
+        return before->role >= NODE_CANDIDATE && after->role < NODE_CANDIDATE;
+    if (before->role >= NODE_CANDIDATE || after->term != before->term + 1) return true;
+    return after->role < NODE_CANDIDATE && (after->vote == 0 || after->vote == o->node);
+}
+
+/* A leader that is still in office may have given up a transfer, but only one that it was asked for. */
+static void note_deferred_events(struct checks *k, const struct observation *o) {
+    bool may_have_given_up = o->after->role == NODE_LEADER && k->unseen.has_transfer_request;
+    if (may_have_given_up || may_have_left_office(o))
+        raise_to(&k->unseen.transfer_term, o->after->term);
+}
+
+void unseen_follow_step(struct checks *k, const struct observation *o) {
+    struct unseen_node *n = &k->nodes[o->node].unseen;
+    bool is_behind = o->cluster->processes[o->node].is_behind;
+    n->is_split = is_behind || !n->is_current;
+    n->is_current = !is_behind;
+    if (o->fact->type == FACT_STEP && o->step->event == NODE_TRANSFER)
+        k->unseen.has_transfer_request = true;
+    if (!n->is_split) return;
+    if (is_behind) {
+        note_held(k, o);
+        return;
+    }
+    if (k->unseen.halted_voter == o->node) {
+        k->unseen.halted_voter = 0;
+        raise_to(&k->unseen.commit, o->after->commit);
+    }
+    if (!sees(k, SEES_EVERY_EVENT) && k->nodes[o->node].is_alive) note_deferred_events(k, o);
+}
+
+void unseen_follow_election(struct checks *k, const struct observation *o) {
+    if (o->after->role >= NODE_CANDIDATE || o->after->vote == o->node)
+        raise_to(&k->nodes[o->node].unseen.stood_term, o->after->term);
+}
+
+/* The interrupted event may have sent requests of the node's last election, whose term its disk may
+ * lack. It may also have started an election, in a term at most 1 above that of any node. */
+void unseen_follow_crash(struct checks *k, const struct observation *o) {
+    struct unseen_node *n = &k->nodes[o->node].unseen;
+    n->is_current = false;
+    if (!o->cluster->processes[o->node].is_behind) return;
+    raise_to(&n->interrupted_term, o->after->term);
+    raise_to(&n->interrupted_term, k->nodes[o->node].candidacy.term);
+    raise_to(&n->stood_term, o->cluster->term_max + 1);
+    if (!sees(k, SEES_EVERY_EVENT)) raise_to(&k->unseen.transfer_term, n->stood_term);
+}
+
+bool unseen_has_hidden_view(const struct checks *k) {
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (unseen_may_have_acted(k, id, 1)) return true;
+    return false;
+}
+
+/* ---- elections ---- */
+
+node_set unseen_may_have_voted(const struct checks *k, node_id candidate, uint64_t term) {
+    node_set set = node_bit(candidate);
+    for (node_id id = 1; id <= k->node_count; id++) {
+        const struct node_view *v = cluster_view(k->cluster, id);
+        bool has_voted = v->term == term && v->vote == candidate;
+        if (has_voted || v->term > term || !unseen_has_view(k, id)) set |= node_bit(id);
+    }
+    return set;
+}
+
+/* One view may cover both a victory and the end of that leadership. The node has then stood in the
+ * term, or has left it. */
+bool unseen_may_have_led(const struct checks *k, node_id id, uint64_t term) {
+    if (leader_of(k, term) != NULL) return leaders_has(k, term, id);
+    return unseen_may_have_acted(k, id, term) || unseen_may_have_stood(k, id, term) ||
+           cluster_view(k->cluster, id)->term > term;
+}
+
+/* After a membership change, the voters of a node without a view are unknown. */
+bool unseen_may_have_won_without(const struct checks *k, node_id id, uint64_t term, node_id voter) {
+    assert(id != 0 && voter != 0);
+    if (leader_of(k, term) != NULL) return leaders_has(k, term, id);
+    if (!unseen_may_have_acted(k, id, term)) return false;
+    if (k->cluster->has_changed) return true;
+    struct node_members first = {.voters = cluster_voters(k->cluster)};
+    return cluster_is_quorum(k->cluster, QUORUM_ELECTION, &first,
+                             unseen_may_have_voted(k, id, term) & ~node_bit(voter));
+}
+
+/* ---- leaders ---- */
+
+bool unseen_still_leads(const struct checks *k, node_id id, uint64_t term) {
+    const struct process *p = &k->cluster->processes[id];
+    if (unseen_has_view(k, id)) return p->view.role == NODE_LEADER && p->view.term == term;
+    return unseen_is_behind(k, id) && p->held.is_known && p->held.role == NODE_LEADER &&
+           p->held.term == term;
+}
+
+/* A leader that steps down in its own term may transfer leadership to any node. */
+node_set unseen_successors(const struct checks *k, node_id id) {
+    const struct process *p = &k->cluster->processes[id];
+    if (!p->is_behind || !p->held.is_known || p->held.term != p->view.term) return 0;
+    return p->held.role == NODE_LEADER ? node_bit(p->held.transfer) : cluster_ids(k->cluster);
+}
+
+bool unseen_may_have_transferred(const struct checks *k, uint64_t term) {
+    if (sees(k, SEES_EVERY_EVENT)) return false;
+    if (term != 0 && k->unseen.transfer_term >= term) return true;
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (term != 0 && unseen_is_behind(k, id) && unseen_may_have_led(k, id, term)) return true;
+    return false;
+}
+
+/* ---- commits ---- */
+
+/* Only the first view of a node, before any election, can show the entries with which the cluster was
+ * created. The status of a blocked leader bounds its commit. A leader that defers its status gives no
+ * bound, so any node may be the first to show a commit, which is of its own term or an earlier one. */
+bool unseen_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
+                               uint64_t *term) {
+    *term = 0;
+    if (is_exempt(k, EXEMPTION_FIRST_ENTRIES, o->is_first_of_run && k->term_max == 0)) return true;
+    bool is_bounded = sees(k, SEES_EVERY_EVENT);
+    *term = is_bounded ? k->unseen.commit_term : o->after->term;
+    return is_exempt(k, EXEMPTION_UNSEEN_COMMIT, !is_bounded || index <= k->unseen.commit);
+}
+
+/* One view may show an election and its first commit. A leader that has stepped down may show its
+ * commit only when its disk has done the work. But if leaders defer their status, only an entry of the
+ * node's own term as leader shows that it has not learned of the commit from another one. */
+bool unseen_is_own_commit(const struct checks *k, const struct observation *o) {
+    const struct node_view *v = o->after;
+    assert(v->commit > k->chain.last);
+    if (!sees(k, SEES_EVERY_EVENT))
+        return v->role == NODE_LEADER &&
+               record_of(k, shadow_at(&k->nodes[o->node].memory, v->commit))->term == v->term;
+    if (v->role == NODE_LEADER) return !sees(k, SEES_EVERY_STEP);
+    return leaders_has(k, o->before->term, o->node);
+}

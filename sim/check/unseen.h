@@ -1,0 +1,97 @@
+/* unseen.h - what a node may have done that no view shows.
+ *
+ * The view of a node that reports describes the end of an event. It is behind while the node is blocked
+ * in that event or defers its status, and it is never shown if the node crashes first. Meanwhile the
+ * node's packets leave, and others act on them. The answers here favour the nodes. A node that declares
+ * its effects does nothing unseen. */
+#ifndef UNSEEN_H
+#define UNSEEN_H
+
+#include "leaders.h"
+
+/* ---- the front end and crashes ---- */
+
+/* A step or a start of a node that reports, before anything else follows it. */
+void unseen_follow_step(struct checks *k, const struct observation *o);
+/* The view shows another term, vote or role. */
+void unseen_follow_election(struct checks *k, const struct observation *o);
+/* FACT_CRASH */
+void unseen_follow_crash(struct checks *k, const struct observation *o);
+
+/* ---- views ---- */
+
+/* True if the node is up, and its view and its shadow are those of the end of its last step. */
+static inline bool unseen_has_view(const struct checks *k, node_id id) {
+    return k->nodes[id].unseen.is_current;
+}
+/* True if the node is up, and its packets may be ahead of its view. */
+static inline bool unseen_is_behind(const struct checks *k, node_id id) {
+    const struct process *p = &k->cluster->processes[id];
+    return p->is_alive && p->is_behind;
+}
+/* True if the node defers its status, and has done so before its last step or after it. The difference
+ * between the two views of that step may then stem from any number of events. */
+static inline bool unseen_spans_events(const struct checks *k, node_id id) {
+    return !sees(k, SEES_EVERY_EVENT) && k->nodes[id].unseen.is_split;
+}
+
+/* True if the view of some node is behind, or was lost in a crash. */
+bool unseen_has_hidden_view(const struct checks *k);
+
+/* ---- elections ---- */
+
+/* True if the node may have sent packets of that term from a state that no view shows. */
+static inline bool unseen_may_have_acted(const struct checks *k, node_id id, uint64_t term) {
+    return unseen_is_behind(k, id) || k->nodes[id].unseen.interrupted_term >= term;
+}
+/* True if the node has started an election in that term or a later one, or may have before a crash. */
+static inline bool unseen_may_have_stood(const struct checks *k, node_id id, uint64_t term) {
+    return k->nodes[id].unseen.stood_term >= term;
+}
+/* The nodes that have voted for the candidate, or may have. */
+node_set unseen_may_have_voted(const struct checks *k, node_id candidate, uint64_t term);
+/* True if the node has won that term, or may have. */
+bool unseen_may_have_led(const struct checks *k, node_id id, uint64_t term);
+/* The same, only if it can have won without the vote of `voter`. */
+bool unseen_may_have_won_without(const struct checks *k, node_id id, uint64_t term, node_id voter);
+
+/* ---- leaders ---- */
+
+/* True if the node is a leader at this moment, or may be one. */
+static inline bool unseen_may_lead(const struct checks *k, node_id id) {
+    const struct process *p = &k->cluster->processes[id];
+    if (p->view.role == NODE_LEADER) return true;
+    return p->is_behind && (!p->held.is_known || p->held.role == NODE_LEADER);
+}
+/* True if the node is up, and is known to lead that term at this moment. */
+bool unseen_still_leads(const struct checks *k, node_id id, uint64_t term);
+/* The nodes that a blocked leader may have asked to succeed it. */
+node_set unseen_successors(const struct checks *k, node_id id);
+/* True if a leader of that term may have transferred leadership while it deferred its status. */
+bool unseen_may_have_transferred(const struct checks *k, uint64_t term);
+/* True if the node may be a leader, and may act on a configuration that its view lacks. */
+static inline bool unseen_may_have_reconfigured(const struct checks *k, node_id id) {
+    return k->cluster->has_changed && k->cluster->processes[id].is_behind && unseen_may_lead(k, id);
+}
+
+/* True if the node is a follower, and has replied to a packet of the leader of its term. A leader that
+ * defers its status may have sent that packet after stepping down. */
+static inline bool unseen_is_reply_to_leader(const struct checks *k, const struct observation *o) {
+    const struct cause *cause = &o->step->cause;
+    const struct node_view *v = o->after;
+    if (!cause->has_reply || v->role != NODE_FOLLOWER || v->term == 0 || cause->led_term != v->term)
+        return false;
+    return sees(k, SEES_EVERY_EVENT) || unseen_still_leads(k, cause->source, v->term);
+}
+
+/* ---- commits ---- */
+
+/* True if `index` may be committed although no leader's view has shown that. `term` is then the term
+ * of that commit. */
+bool unseen_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
+                               uint64_t *term);
+/* The view shows a commit that is new to the cluster, and the one before shows no leader of this term.
+ * Returns true if the node cannot have learned of that commit, and so has decided it. */
+bool unseen_is_own_commit(const struct checks *k, const struct observation *o);
+
+#endif
