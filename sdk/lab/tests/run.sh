@@ -60,6 +60,10 @@ holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
 prints "building 6.824/raft (edition 2021)" "testing parts A to D"
 lacks err warning
 
+solution loser 2025 drops-own-vote
+exits 0 lab loser --seeds 1..30 --no-shrink --format json
+holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
+
 solution hidden 2025 hidden-own-vote late-requests vote-for-leader
 exits 0 lab hidden --seeds 1..30 --no-shrink --format json
 holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
