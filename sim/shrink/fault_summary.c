@@ -8,12 +8,14 @@ static_assert((int)FAULT_KIND_COUNT <= 32, "a set of kinds is one word");
 #define FAULT_KIND_NAME(kind, name) [FAULT_##kind] = (name),
 static const char *const names[FAULT_KIND_COUNT] = {FAULT_KINDS(FAULT_KIND_NAME)};
 
-/* The liveness phase stops removed nodes, which does not count as a crash. An interrupted start has no
- * facts. */
+/* The liveness phase stops removed nodes, which does not count as a crash. Neither does an exit that
+ * loses no write. An interrupted start has no facts. */
 static bool has_crash(const struct cluster *c, const struct performed *p) {
     if (p->action->type == ACTION_INTERRUPT && !c->processes[p->action->node].is_alive) return true;
-    for (uint32_t i = 0; i < p->fact_count; i++)
-        if (p->facts[i].type == FACT_CRASH && !c->is_liveness_phase) return true;
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count && !c->is_liveness_phase;
+         f++)
+        if (f->type == FACT_CRASH && (f->u.write != 0 || !record_is_exit(&c->record, f->node)))
+            return true;
     return false;
 }
 

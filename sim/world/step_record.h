@@ -94,6 +94,11 @@ struct step_record {
     struct fact facts[RECORD_FACTS_MAX];
 };
 
+/* Whether a crash of the node in this step is its own exit. */
+static inline bool record_is_exit(const struct step_record *r, node_id id) {
+    return r->effects != NULL && r->node == id && r->effects->shut_down;
+}
+
 /* Whether the node has refused a request in this step. `refused` is undefined for other events. */
 static inline bool record_is_refusal(const struct step_record *r) {
     return r->effects != NULL &&

@@ -158,13 +158,14 @@ static const char *lost_files(const struct checks *k, node_id id, const struct h
 }
 
 static void cite_crash(struct checks *k, node_id id, const struct history_event *e) {
-    const char *lost = lost_files(k, id, e);
+    const char *lost = lost_files(k, id, e), *verb = e->is_exit ? "exited" : "crashed";
     if (e->lost_count == 0)
-        check_cite(&k->found, e->step, id, "n%u crashed, and lost no write", id);
-    else if (lost[0] != 0) check_cite(&k->found, e->step, id, "n%u crashed, and lost %s", id, lost);
+        check_cite(&k->found, e->step, id, "n%u %s, and lost no write", id, verb);
+    else if (lost[0] != 0)
+        check_cite(&k->found, e->step, id, "n%u %s, and lost %s", id, verb, lost);
     else
-        check_cite(&k->found, e->step, id, "n%u crashed, and lost %" PRIu64 " unsynced write%s", id,
-                   e->lost_count, e->lost_count == 1 ? "" : "s");
+        check_cite(&k->found, e->step, id, "n%u %s, and lost %" PRIu64 " unsynced write%s", id,
+                   verb, e->lost_count, e->lost_count == 1 ? "" : "s");
 }
 
 void history_cite(struct checks *k, node_id id, const struct history_event *e) {

@@ -36,7 +36,9 @@ void history_record_loss(struct checks *k, const struct observation *o) {
         append(k, o->node, (struct history_event){.type = HISTORY_WIPE});
     else
         append(k, o->node,
-               (struct history_event){.type = HISTORY_CRASH, .lost_count = o->fact->u.write});
+               (struct history_event){.type = HISTORY_CRASH,
+                                      .is_exit = record_is_exit(o->step, o->node),
+                                      .lost_count = o->fact->u.write});
 }
 
 void history_record_vote(struct checks *k, const struct observation *o) {

@@ -22,6 +22,7 @@ struct history_event {
     node_id vote;
     /* HISTORY_CHANGE. A node that only records its leader as its vote has not cast one. */
     bool is_new_term, is_new_role, has_cast_vote;
+    bool is_exit; /* HISTORY_CRASH: the node has ended its process itself. */
     uint64_t step, term;
     uint64_t cause_step; /* HISTORY_CHANGE: the step that delivered its input; 0: unknown. */
     uint64_t lost_count; /* HISTORY_CRASH: the writes that it has lost. */

@@ -65,6 +65,10 @@ static bool has_entry(const struct checks *k, struct log_extent log, uint64_t in
            tree_ancestor(&k->tree, log.record, index) == record;
 }
 
+static bool is_clean_exit(const struct history_event *crash) {
+    return crash != NULL && crash->is_exit && crash->lost_count == 0;
+}
+
 void provenance_follow_log(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     struct provenance *p = &n->provenance;
@@ -75,8 +79,8 @@ void provenance_follow_log(struct checks *k, const struct observation *o) {
             !has_entry(k, p->older_loss.before, loss->before.last, loss->before.record))
             p->older_loss = *loss;
         const struct history_event *crash = history_last_crash(k, o->node);
-        *loss =
-            (struct log_loss){origin_now(k, o), p->log, log->base, crash != NULL ? crash->step : 0};
+        *loss = (struct log_loss){origin_now(k, o), p->log, log->base,
+                                  crash != NULL ? crash->step : 0, is_clean_exit(crash)};
         loss->origin.is_start = is_start(o);
     }
     if (log->base > p->log.base && !is_start(o) && !o->step->effects->apply_snapshot &&
@@ -181,7 +185,15 @@ struct node_text record_text(const struct checks *k, tree_id record) {
     return entry_text(k, &entry);
 }
 
-enum copy { COPY_IN_MEMORY, COPY_CRASHED, COPY_DELETED, COPY_SYNCING, COPY_NONE, COPY_COUNT };
+enum copy {
+    COPY_IN_MEMORY,
+    COPY_CRASHED,
+    COPY_EXITED,
+    COPY_DELETED,
+    COPY_SYNCING,
+    COPY_NONE,
+    COPY_COUNT
+};
 
 /* The entry in the last log that the node has shown; 0: none. The shadow is empty while it restarts. */
 static tree_id held_by(const struct checks *k, node_id id, uint64_t index) {
@@ -194,10 +206,13 @@ static tree_id held_by(const struct checks *k, node_id id, uint64_t index) {
 /* What has become of a copy that is not durable. A node that is down last showed its log before the
  * crash, and the view of a node that is blocked may be behind its log. */
 static enum copy missing_copy(const struct checks *k, node_id id, uint64_t index, tree_id record) {
-    if (held_by(k, id, index) == record)
-        return k->nodes[id].is_alive ? COPY_IN_MEMORY : COPY_CRASHED;
+    if (held_by(k, id, index) == record) {
+        if (k->nodes[id].is_alive) return COPY_IN_MEMORY;
+        return is_clean_exit(history_last_crash(k, id)) ? COPY_EXITED : COPY_CRASHED;
+    }
     const struct log_loss *loss = provenance_loss(k, id, index, record);
-    if (loss != NULL) return loss->origin.is_start ? COPY_CRASHED : COPY_DELETED;
+    if (loss != NULL && !loss->origin.is_start) return COPY_DELETED;
+    if (loss != NULL) return loss->follows_exit ? COPY_EXITED : COPY_CRASHED;
     return unseen_is_behind(k, id) && k->cluster->disks[id].pending > 0 ? COPY_SYNCING : COPY_NONE;
 }
 
@@ -206,6 +221,9 @@ struct node_text missing_copies_text(const struct checks *k, node_set nodes, uin
     static const char *const words[COPY_COUNT][2] = {
         [COPY_IN_MEMORY] = {"would lose it in a power loss", "would lose it in a power loss"},
         [COPY_CRASHED] = {"lost it in a crash", "lost it in crashes"},
+        [COPY_EXITED] =
+            {"exited, and had itself removed it from its files or never written it",
+             "exited, and had themselves removed it from their files or never written it"},
         [COPY_DELETED] = {"has deleted it", "have deleted it"},
         [COPY_SYNCING] = {"is still waiting for a sync", "are still waiting for syncs"},
         [COPY_NONE] = {"lacks it", "lack it"}};
@@ -225,11 +243,10 @@ struct node_text missing_copies_text(const struct checks *k, node_set nodes, uin
 
 enum variant_id missing_copy_variant(const struct checks *k, node_id id, uint64_t index,
                                      tree_id record) {
-    static const enum variant_id variants[COPY_COUNT] = {[COPY_IN_MEMORY] = VARIANT_COPIES_UNSYNCED,
-                                                         [COPY_CRASHED] = VARIANT_COPIES_CRASHED,
-                                                         [COPY_DELETED] = VARIANT_COPIES_DELETED,
-                                                         [COPY_SYNCING] = VARIANT_COPIES_UNSYNCED,
-                                                         [COPY_NONE] = VARIANT_COPIES_ABSENT};
+    static const enum variant_id variants[COPY_COUNT] = {
+        [COPY_IN_MEMORY] = VARIANT_COPIES_UNSYNCED, [COPY_CRASHED] = VARIANT_COPIES_CRASHED,
+        [COPY_EXITED] = VARIANT_COPIES_CRASHED,     [COPY_DELETED] = VARIANT_COPIES_DELETED,
+        [COPY_SYNCING] = VARIANT_COPIES_UNSYNCED,   [COPY_NONE] = VARIANT_COPIES_ABSENT};
     bool is_known = id <= k->node_count && record != 0;
     return variants[is_known ? missing_copy(k, id, index, record) : COPY_NONE];
 }
@@ -307,7 +324,8 @@ static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss,
         const struct history_event *crash = history_last_crash(k, id);
         if (crash != NULL && crash->step == loss->crash_step) history_cite(k, id, crash);
         else if (loss->crash_step != 0)
-            check_cite(&k->found, loss->crash_step, id, "n%u crashed", id);
+            check_cite(&k->found, loss->crash_step, id, "n%u %s", id,
+                       loss->follows_exit ? "exited" : "crashed");
         cite_origin(k, loss->origin, "restarted without entry %llu", (ull)index);
     } else if (loss->base > loss->before.base) {
         cite_origin(k, loss->origin, "discarded entry %llu for a snapshot at index %llu",
