@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "host_flags.h"
 #include "node_traits.h"
 #include "observables.h"
 
@@ -30,21 +31,19 @@ static check_set checks_off(const struct node_impl *impl, enum level level) {
     return rules_off_checks(&off);
 }
 
+/* The summary names the faults that are off, because a setting can also turn them on. */
 static void print_undeclared(FILE *out, const struct node_impl *impl) {
-    /* In the order of the bits of enum host_capability. */
-    static const char *const names[] = {
-        "HOST_SNAPSHOTS",          "HOST_MEMBERSHIP",   "HOST_READS",        "HOST_TRANSFERS",
-        "HOST_SESSIONS",           "HOST_PRE_VOTE",     "HOST_CHECK_QUORUM", "HOST_REPEATED_READS",
-        "HOST_PROMPT_REPLICATION", "HOST_STRICT_NAMES", "HOST_GARBAGE",      "HOST_FILE_ERRORS",
-        "HOST_FILE_CORRUPTION",    "HOST_NEXT_INDEXES", "HOST_TIMER_RESETS", "HOST_RECOVERY",
-        "HOST_HUNG_DISKS"};
-    /* The summary names the faults that are off, because a setting can also turn them on. */
-    uint32_t faults = HOST_STRICT_NAMES | HOST_GARBAGE | HOST_FILE_ERRORS | HOST_FILE_CORRUPTION;
-    uint32_t all = ((1u << sizeof names / sizeof names[0]) - 1) & ~faults;
-    /* A requirement on pre-vote implies the capability. */
-    uint32_t implied = impl->supports & NODE_HAS_PRE_VOTE ? HOST_PRE_VOTE : 0;
-    print_list(out, "not declared, so not tested:", names,
-               all & ~(node_declarations(impl)->capabilities | implied));
+    const char *names[32];
+    uint32_t count = 0;
+    for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) {
+        bool is_feature =
+            flag->kind == FLAG_CAPABILITY && !flag->is_fault && flag->mixing != MIXING_OWN;
+        /* A requirement on pre-vote implies the capability. */
+        bool is_implied = flag->supports & impl->supports;
+        if (is_feature && !is_implied && !host_flag_is_declared(flag, node_declarations(impl)))
+            names[count++] = flag->name;
+    }
+    print_list(out, "not declared, so not tested:", names, (UINT64_C(1) << count) - 1);
 }
 
 void guide_print(FILE *out, const struct node_impl *impl, enum level level) {

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "hash.h"
+#include "host_flags.h"
 #include "pipe_calls.h"
 #include "pipe_child.h"
 #include "shortage.h"
@@ -72,30 +73,32 @@ static void read_options(struct pipe_object *o, struct host_impl *impl) {
     if (at != NULL) pipe_reject(o->reader, "a node has at most %d options", HOST_OPTIONS_MAX);
 }
 
-/* The words are in the order of their bits in host.h. */
+static uint32_t read_flags(struct pipe_object *o, const char *name, enum host_flag_kind kind) {
+    enum { BITS = 32 };
+    const char *words[BITS + 1] = {0};
+    uint32_t bits[BITS], count = 0, set = 0;
+    for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) {
+        if (flag->kind != kind || flag->json == NULL) continue;
+        words[count] = flag->json;
+        bits[count++] = flag->bit;
+    }
+    uint32_t given = pipe_flags(o, name, words);
+    for (uint32_t i = 0; i < count; i++)
+        if (given >> i & 1) set |= bits[i];
+    return set;
+}
+
 static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
-    static const char *const capabilities[] = {
-        "snapshots",       "membership",     "reads",
-        "transfers",       "sessions",       "pre_vote",
-        "check_quorum",    "repeated_reads", "prompt_replication",
-        "strict_names",    "garbage",        "file_errors",
-        "file_corruption", "next_indexes",   "timer_resets",
-        "recovery",        "hung_disks",     NULL};
-    static const char *const requirements[] = {"ordered_links",  "fresh_ids",       "two_voters",
-                                               "equal_options",  "no_power_loss",   "no_crashes",
-                                               "equal_pre_vote", "always_pre_vote", NULL};
-    static const char *const variations[] = {"members_on_apply", "forwards", "relays", "tasks",
-                                             "deferred_status",  NULL};
     const char *call = pipe_string(o, "call");
     if (call != NULL && strcmp(call, "hello") != 0) pipe_reject(o->reader, "hello must come first");
     if (pipe_number(o, "version") != PROTOCOL_VERSION)
         pipe_reject(o->reader, "this raftsim has version %d of the protocol", PROTOCOL_VERSION);
     impl->level = pipe_number32(o, "level?");
-    impl->capabilities = pipe_flags(o, "capabilities?", capabilities);
+    impl->capabilities = read_flags(o, "capabilities?", FLAG_CAPABILITY);
     /* A program need not declare these calls, because an older raftsim rejects each by its name. */
     impl->capabilities |= HOST_EXTENDED_FILES;
-    impl->requirements = pipe_flags(o, "requirements?", requirements);
-    impl->variations = pipe_flags(o, "variations?", variations);
+    impl->requirements = read_flags(o, "requirements?", FLAG_REQUIREMENT);
+    impl->variations = read_flags(o, "variations?", FLAG_VARIATION);
     impl->stall_points = pipe_number32(o, "stall_points?");
     if (impl->stall_points != 0) impl->variations |= HOST_STALL_POINTS;
     impl->command_max = pipe_number32(o, "command_max?");

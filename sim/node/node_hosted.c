@@ -2,6 +2,7 @@
 #include "node_hosted.h"
 
 #include "declared_options.h"
+#include "host_flags.h"
 #include "instance.h"
 #include "node_traits.h"
 
@@ -52,54 +53,23 @@ size_t node_hosted_command_size(const struct node_impl *impl, const struct clust
 
 /* ---- declarations ---- */
 
-struct flag {
-    uint32_t host, node;
-};
+static bool has_unknown_flag(const struct host_impl *h) {
+    return (h->capabilities & ~host_flags_all(FLAG_CAPABILITY)) ||
+           (h->requirements & ~host_flags_all(FLAG_REQUIREMENT)) ||
+           (h->variations & ~host_flags_all(FLAG_VARIATION));
+}
 
-static const struct flag capabilities[] = {{HOST_SNAPSHOTS, 0},
-                                           {HOST_MEMBERSHIP, NODE_HAS_CHANGES},
-                                           {HOST_READS, NODE_HAS_READS},
-                                           {HOST_TRANSFERS, NODE_HAS_TRANSFERS},
-                                           {HOST_SESSIONS, NODE_HAS_SESSIONS},
-                                           {HOST_PRE_VOTE, NODE_HAS_PRE_VOTE},
-                                           {HOST_CHECK_QUORUM, NODE_HAS_CHECK_QUORUM},
-                                           {HOST_REPEATED_READS, NODE_REPEATS_READS},
-                                           {HOST_PROMPT_REPLICATION, 0},
-                                           {HOST_STRICT_NAMES, 0},
-                                           {HOST_GARBAGE, 0},
-                                           {HOST_FILE_ERRORS, 0},
-                                           {HOST_FILE_CORRUPTION, 0},
-                                           {HOST_NEXT_INDEXES, NODE_HAS_NEXT},
-                                           {HOST_TIMER_RESETS, 0},
-                                           {HOST_RECOVERY, 0},
-                                           {HOST_HUNG_DISKS, NODE_HAS_PENDING_WRITES},
-                                           {HOST_OPTIONS, 0},
-                                           {HOST_EXTENDED_FILES, 0},
-                                           {0}};
-static const struct flag requirements[] = {{HOST_ORDERED_LINKS, NODE_NEEDS_TCP},
-                                           {HOST_FRESH_IDS, NODE_NEEDS_NEW_IDS},
-                                           {HOST_TWO_VOTERS, NODE_NEEDS_TWO_VOTERS},
-                                           {HOST_EQUAL_OPTIONS, NODE_NEEDS_EQUAL_OPTIONS},
-                                           {HOST_NO_POWER_LOSS, 0},
-                                           {HOST_NO_CRASHES, 0},
-                                           {HOST_EQUAL_PRE_VOTE, NODE_HAS_PRE_VOTE},
-                                           {HOST_ALWAYS_PRE_VOTE, NODE_HAS_PRE_VOTE},
-                                           {0}};
-static const struct flag variations[] = {{HOST_MEMBERS_ON_APPLY, NODE_APPLIES_MEMBERS},
-                                         {HOST_FORWARDS, 0},
-                                         {HOST_RELAYS, NODE_RELAYS_HEARTBEATS},
-                                         {HOST_TASKS, 0},
-                                         {HOST_DEFERRED_STATUS, 0},
-                                         {HOST_STALL_POINTS, 0},
-                                         {0}};
+static uint32_t supports_of(const struct host_impl *h) {
+    uint32_t supports = NODE_LOGS_WITHOUT_LIMIT;
+    for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++)
+        if (host_flag_is_declared(flag, h)) supports |= flag->supports;
+    return supports;
+}
 
-/* False: `set` has an unknown flag. */
-static bool translate(const struct flag *flags, uint32_t set, uint32_t *supports) {
-    for (const struct flag *flag = flags; flag->host != 0; flag++) {
-        if (set & flag->host) *supports |= flag->node;
-        set &= ~flag->host;
-    }
-    return set == 0;
+static const char *check_levels(const struct host_impl *h) {
+    for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++)
+        if (host_flag_is_declared(flag, h) && h->level < flag->level) return flag->below_level;
+    return NULL;
 }
 
 static const char *check_functions(const struct host_impl *h) {
@@ -107,10 +77,6 @@ static const char *check_functions(const struct host_impl *h) {
         return "it lacks one of start, stop, receive, timer and propose";
     if (h->level >= 1 && !h->status) return "it declares level 1 or higher, but has no status";
     if (h->level >= 2 && !h->entry) return "it declares level 2 or higher, but has no entry";
-    if ((h->capabilities & HOST_NEXT_INDEXES) && h->level < 3)
-        return "it declares next indexes, which need level 3";
-    if ((h->capabilities & HOST_RECOVERY) && h->level < 2)
-        return "it declares recovery, which needs level 2";
     if ((h->capabilities & HOST_READS) && !h->read) return "it declares reads, but has no read";
     if ((h->capabilities & HOST_SESSIONS) && !h->open_session)
         return "it declares sessions, but has no open_session";
@@ -120,8 +86,7 @@ static const char *check_functions(const struct host_impl *h) {
     if (h->requirements & HOST_NO_CRASHES)
         return "it declares membership changes, which stop and restart nodes, but rules out "
                "crashes";
-    if (!h->change) return "it declares membership changes, but has no change";
-    return h->level < 2 ? "it declares membership changes, which need level 2" : NULL;
+    return h->change ? NULL : "it declares membership changes, but has no change";
 }
 
 static const char *check_tasks(const struct host_impl *h) {
@@ -161,15 +126,13 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
     if (host->version != HOST_VERSION)
         return "it was built for another version of raftsim/host.h; this raftsim has version 1";
     if (host->level > 3) return "it declares a level above 3";
-    uint32_t supports = NODE_LOGS_WITHOUT_LIMIT;
-    if (!translate(capabilities, host->capabilities, &supports) ||
-        !translate(requirements, host->requirements, &supports) ||
-        !translate(variations, host->variations, &supports))
+    if (has_unknown_flag(host))
         return "it declares an unknown capability, requirement or variation";
     if (host->command_max > HOST_BYTES_MAX ||
         (host->command_max != 0 && host->command_max < COMMAND_SIZE_MIN))
         return "its command_max must be 0, or from 24 bytes to 1 MiB";
     const char *problem = check_functions(host);
+    if (problem == NULL) problem = check_levels(host);
     if (problem == NULL) problem = check_tasks(host);
     if (problem == NULL) problem = check_timeouts(host);
     if (problem == NULL) problem = check_quorums(host);
@@ -177,7 +140,7 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
     *out = (struct node_impl){.version = NODE_VERSION,
                               .size = sizeof(struct instance *),
                               .log_max = NODE_LOG_MAX,
-                              .supports = supports,
+                              .supports = supports_of(host),
                               .entry = entry,
                               .members = members,
                               .image = image,

@@ -1,0 +1,39 @@
+/* host_flags.h - the capabilities, requirements and variations of host.h, one row for each. */
+#ifndef HOST_FLAGS_H
+#define HOST_FLAGS_H
+
+#include "raftsim/host.h"
+
+enum host_flag_kind { FLAG_CAPABILITY, FLAG_REQUIREMENT, FLAG_VARIATION };
+
+/* How the two builds of an upgrade, or the nodes of a mixed cluster, may differ in a flag. The world
+ * reads the declarations of the first one. */
+enum host_flag_mixing {
+    MIXING_EQUAL,
+    MIXING_OPTIONAL, /* The second may add it: it only allows more faults or checks. */
+    MIXING_OWN       /* Each has its own: it matters only between that node and its host. */
+};
+
+struct host_flag {
+    enum host_flag_kind kind;
+    uint32_t bit;
+    const char *name; /* In host.h. */
+    /* In the pipe protocol. NULL: a program has no word for it, because other fields imply it. */
+    const char *json;
+    uint32_t level;          /* The lowest level at which a node may declare it. */
+    const char *below_level; /* Why a node of a lower level is refused. */
+    uint32_t supports;       /* The flag of node.h that it implies, or 0. */
+    enum host_flag_mixing mixing;
+    bool is_fault; /* It turns on an opt-in fault, as a setting also can. */
+};
+
+/* Ends with a row whose `bit` is 0. */
+extern const struct host_flag host_flags[];
+
+bool host_flag_is_declared(const struct host_flag *flag, const struct host_impl *impl);
+/* Returns all flags of that kind. */
+uint32_t host_flags_all(enum host_flag_kind kind);
+/* Returns the capabilities that mix in this way. */
+uint32_t host_flags_mixing(enum host_flag_mixing mixing);
+
+#endif
