@@ -46,5 +46,6 @@ echo "main_repo: 'file://$PWD'" >>"$work/raftsim/project.yaml"
 printf '[safe]\n directory = *\n' >"$work/settings"
 sed -n '/^RUN cd/,/^WORKDIR/{/^WORKDIR/d; s/^RUN //; p}' .clusterfuzzlite/Dockerfile >"$work/run"
 SRC=$work GIT_CONFIG_GLOBAL=$work/settings sh -e "$work/run"
-[ -x "$work/build.sh" ] && [ -e "$work/raftsim/meson.build" ]
+[ -x "$work/build.sh" ]
+[ -e "$work/raftsim/meson.build" ]
 echo "6 targets with their seeds"
