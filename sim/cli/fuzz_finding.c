@@ -7,62 +7,50 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "check_list.h"
 #include "failure_files.h"
 #include "known.h"
-#include "option_table.h"
-#include "programs.h"
 #include "repro_command.h"
 #include "run_record.h"
 #include "scenario_file.h"
-#include "scenario_report.h"
 #include "setup.h"
 #include "shared_memory.h"
 #include "store.h"
+#include "stored_finding.h"
 
 /* ---- replaying ---- */
 
 static bool replay_plan(struct fuzz_finding *f, bool *has_finding) {
-    struct single_run run = shrink_input_run(&f->file.run);
-    if (f->record == NULL) f->record = run_record_new(run.config.nodes, run.config.steps);
-    if (f->record == NULL) return false;
-    run_file_draw_input(&f->file, f->record, &run.config, &run.choices);
-    run.config.ignored = f->file.run.config.ignored;
-    run.description = &f->description;
-    run.trace = &f->tracing.trace;
-    return single_run_execute(&run, &f->finding, has_finding);
-}
-
-/* Impossible actions are skipped, as in the target. */
-static bool replay_actions(struct fuzz_finding *f, bool *has_finding) {
-    static struct scenario_job_result result;
-    const struct shrink_input *run = &f->file.run;
-    struct scenario_job job = {.scenario = run->scenario,
-                               .impl = run->impl,
-                               .first = run->seed,
-                               .last = run->seed,
-                               .verdict = JOB_PASSED,
-                               .enabled = run->enabled,
-                               .hang_seconds = CAMPAIGN_HANG_SECONDS,
-                               .is_quiet = true,
-                               .trace = &f->tracing.trace};
-    if (!scenario_job_run(&job, &result)) return false;
-    *has_finding = scenario_finding(&result, &f->finding);
-    f->finding.nodes = setup_read(run->scenario, run->seed).settings.config.nodes;
-    if (!result.has_died) f->finding.result.steps = result.play.steps;
-    if (!result.has_died) f->finding.result.digest = result.play.digest;
-    f->description = result.description;
+    struct ignored *ignored = &f->file.run.config.ignored;
+    do {
+        struct single_run run = shrink_input_run(&f->file.run);
+        if (f->record == NULL) f->record = run_record_new(run.config.nodes, run.config.steps);
+        if (f->record == NULL) return false;
+        run_file_draw_input(&f->file, f->record, &run.config, &run.choices);
+        run.config.ignored = *ignored;
+        run.description = &f->description;
+        run.trace = &f->tracing.trace;
+        if (f->tracing.ring != NULL) f->tracing.ring->count = 0;
+        if (!single_run_execute(&run, &f->finding, has_finding)) return false;
+    } while (*has_finding && known_find_harmless(f->file.run.known, &f->finding) != NULL &&
+             ignored_add(ignored, &f->finding.result.violation));
     return true;
 }
 
-/* Returns true if the finding is harmless, so that the input must run again without it. */
-static bool ignore_if_harmless(struct fuzz_finding *f, bool is_plan) {
-    const struct violation *v = &f->finding.result.violation;
-    if (known_find_harmless(f->file.run.known, &f->finding) == NULL ||
-        !ignored_add(&f->file.run.config.ignored, v))
-        return false;
-    if (f->tracing.ring != NULL) f->tracing.ring->count = 0;
-    return is_plan || check_list_ignore(&f->file.scenario, v);
+static bool replay_actions(struct fuzz_finding *f, const struct options *o, bool *has_finding) {
+    struct shrink_input *run = &f->file.run;
+    struct stored_finding stored = {.scenario = &f->file.scenario,
+                                    .impl = run->impl,
+                                    .known = run->known,
+                                    .ignored = &run->config.ignored,
+                                    .tracing = &f->tracing};
+    if (!stored_finding_replay(&stored, o)) return false;
+    *has_finding = stored.has_failed;
+    f->finding = stored.finding;
+    f->finding.nodes = setup_read(run->scenario, run->seed).settings.config.nodes;
+    if (!stored.result->has_died) f->finding.result.steps = stored.result->play.steps;
+    if (!stored.result->has_died) f->finding.result.digest = stored.result->play.digest;
+    f->description = stored.result->description;
+    return true;
 }
 
 enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct options *o,
@@ -80,10 +68,8 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct option
                              run_file_use_scenario(&named, path, &f->file.scenario, &f->file.run);
     if (!is_open) return FUZZ_REPLAY_FAILED;
     f->file.run.known = known;
-    while (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, &has_finding)) {
-        if (!has_finding) return FUZZ_NOT_REPRODUCED;
-        if (!ignore_if_harmless(f, is_plan)) return FUZZ_REPRODUCED;
-    }
+    if (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, o, &has_finding))
+        return has_finding ? FUZZ_REPRODUCED : FUZZ_NOT_REPRODUCED;
     os_error_print("replay %s", path);
     return FUZZ_REPLAY_FAILED;
 }
@@ -197,16 +183,6 @@ static bool save_actions(const struct fuzz_finding *f, const char *path) {
 
 /* ---- printing ---- */
 
-/* Only --expect makes `replay` skip impossible actions and exit with the status of the failure. */
-static void add_replay_command(const struct options *o, const char *scenario, struct text *out) {
-    text_add_quoted(out, o->program);
-    text_add(out, " replay ");
-    text_add_quoted(out, scenario);
-    program_add_option(out);
-    text_add(out, " --expect pass");
-    option_print_checks(&o->campaign, out);
-}
-
 bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o,
                          const struct known_list *known) {
     bool is_plan = f->record != NULL;
@@ -226,7 +202,7 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o,
     if (is_plan) {
         about.saved_run = is_saved ? path : f->path;
     } else if (is_saved) {
-        add_replay_command(o, path, &again);
+        stored_finding_add_command(o, path, NULL, &again);
         about.scenario = path;
         about.again = again.is_cut ? NULL : command;
     }

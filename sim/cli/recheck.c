@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "check_list.h"
 #include "finding_output.h"
 #include "hash.h"
 #include "interrupt.h"
@@ -17,9 +16,8 @@
 #include "repro_command.h"
 #include "resume_file.h"
 #include "scenario_file.h"
-#include "scenario_report.h"
-#include "setup.h"
 #include "store.h"
+#include "stored_finding.h"
 
 static const uint64_t seed_max = UINT64_MAX / 2;
 
@@ -106,41 +104,14 @@ void recheck_end(const struct recheck *r, struct verdict *v) {
 
 enum replay_outcome { SKIPPED, PASSED, FAILED };
 
-/* The node that the scenario names is ignored, because a data file must not load a library. */
-static enum replay_outcome play(const struct campaign *c, struct scenario *scenario,
-                                struct finding *out) {
-    static struct scenario_job_result result;
-    const struct scenario_job job = {.scenario = scenario,
-                                     .impl = c->impl,
-                                     .first = setup_seed(scenario),
-                                     .last = setup_seed(scenario),
-                                     .verdict = JOB_PASSED,
-                                     .enabled = c->enabled,
-                                     .hang_seconds = c->hang_seconds,
-                                     .is_quiet = true};
-    do {
-        if (!scenario_job_run(&job, &result)) {
-            if (!interrupt_signal) os_error_print("replay a saved failure");
-            return SKIPPED;
-        }
-        if (result.play.broken != 0) return SKIPPED; /* The node now rules out one of its faults. */
-        if (!scenario_finding(&result, out)) return PASSED;
-    } while (known_find_harmless(c->known, out) != NULL &&
-             check_list_ignore(scenario, &out->result.violation));
-    return known_find(c->known, out) != NULL ? SKIPPED : FAILED;
-}
-
 static void report_failure(const struct options *o, const char *path, const struct finding *finding,
                            struct verdict *v) {
     char signature[FINDING_SIGNATURE_MAX], command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     finding_signature(finding, signature);
-    text_add_quoted(&t, o->program);
-    text_add(&t, " replay ");
-    text_add_quoted(&t, path);
-    option_print_node(&o->campaign, &t);
+    stored_finding_add_command(o, path, o->campaign.impl, &t);
     verdict_add(v, exit_code_of(finding->kind), "saved-failure",
-                "%s still fails, with %s: %s; reproduce: %s --expect pass", path, signature,
+                "%s still fails, with %s: %s; reproduce: %s", path, signature,
                 finding_describe(finding).message, command);
 }
 
@@ -149,7 +120,8 @@ static enum replay_outcome replay(const struct options *o, const char *name, str
     char path[PATH_MAX + NAME_MAX + 1];
     struct stat status;
     struct scenario scenario;
-    struct finding finding;
+    struct stored_finding stored = {
+        .scenario = &scenario, .impl = o->campaign.impl, .known = o->campaign.known};
     snprintf(path, sizeof path, "%s/%s", o->out_dir, name);
     if (stat(path, &status) != 0) return SKIPPED;
     if (!S_ISREG(status.st_mode) || !scenario_load(path, &scenario, stderr)) {
@@ -157,10 +129,14 @@ static enum replay_outcome replay(const struct options *o, const char *name, str
                     path);
         return SKIPPED;
     }
-    enum replay_outcome outcome = play(&o->campaign, &scenario, &finding);
+    bool is_done = stored_finding_replay(&stored, o);
     scenario_free(&scenario);
-    if (outcome == FAILED) report_failure(o, path, &finding, v);
-    return outcome;
+    if (!is_done && !interrupt_signal) os_error_print("replay a saved failure");
+    if (!is_done || stored.is_ruled_out) return SKIPPED;
+    if (!stored.has_failed) return PASSED;
+    if (known_find(stored.known, &stored.finding) != NULL) return SKIPPED;
+    report_failure(o, path, &stored.finding, v);
+    return FAILED;
 }
 
 void recheck_begin(struct recheck *r, struct options *o, struct verdict *v) {

@@ -1,0 +1,54 @@
+/* stored_finding.c - repeats a scenario until it passes, or ends at a finding that is not harmless. */
+#include "stored_finding.h"
+
+#include "check_list.h"
+#include "option_table.h"
+#include "programs.h"
+#include "scenario_report.h"
+#include "setup.h"
+
+/* Returns true if the finding is harmless, and the scenario now ignores it. */
+static bool ignore_if_harmless(struct stored_finding *f) {
+    const struct violation *v = &f->finding.result.violation;
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(&f->finding, signature);
+    if (f->entry != NULL && known_accepts(f->entry, signature, &f->finding.result.circumstances))
+        return false;
+    return known_find_harmless(f->known, &f->finding) != NULL &&
+           (f->ignored == NULL || ignored_add(f->ignored, v)) && check_list_ignore(f->scenario, v);
+}
+
+bool stored_finding_replay(struct stored_finding *f, const struct options *o) {
+    static struct scenario_job_result result;
+    uint32_t hang_seconds = o->campaign.hang_seconds; /* 0: the command has no --hang-after. */
+    const struct scenario_job job = {.scenario = f->scenario,
+                                     .impl = f->impl,
+                                     .first = setup_seed(f->scenario),
+                                     .last = setup_seed(f->scenario),
+                                     .verdict = JOB_PASSED,
+                                     .enabled = o->campaign.enabled,
+                                     .hang_seconds =
+                                         hang_seconds != 0 ? hang_seconds : CAMPAIGN_HANG_SECONDS,
+                                     .is_quiet = true,
+                                     .trace = f->tracing != NULL ? &f->tracing->trace : NULL};
+    f->result = &result;
+    do {
+        if (f->tracing != NULL && f->tracing->ring != NULL) f->tracing->ring->count = 0;
+        if (!scenario_job_run(&job, &result)) return false;
+        f->is_ruled_out = result.play.broken != 0;
+        f->has_failed = scenario_finding(&result, &f->finding);
+    } while (f->has_failed && ignore_if_harmless(f));
+    return true;
+}
+
+/* Only --expect makes `replay` skip impossible actions and exit with the status of the failure. */
+void stored_finding_add_command(const struct options *o, const char *path,
+                                const struct node_impl *impl, struct text *out) {
+    text_add_quoted(out, o->program);
+    text_add(out, " replay ");
+    text_add_quoted(out, path);
+    if (impl != NULL) option_print_node(&(struct campaign){.impl = impl}, out);
+    else program_add_option(out);
+    text_add(out, " --expect pass");
+    option_print_checks(&o->campaign, out);
+}
