@@ -2,18 +2,33 @@
 #include "activity.h"
 
 #include "node_set.h"
+#include "shared_memory.h"
+
+static void note_apply(struct activity *a, const struct cluster *c, const struct fact *fact) {
+    uint64_t command = fact->u.applied.entry.command;
+    if (!a->has_applied) a->first_command = command;
+    bool has_gap = !node_set_has(a->filled, fact->node) && command != a->first_command;
+    a->has_applied = true;
+    a->filled |= node_bit(fact->node);
+    if (!has_gap) return;
+    bool has_restarted = c->processes[fact->node].start_count > 1;
+    a->has_forgotten |= has_restarted && c->counts[COVERAGE_SNAPSHOT_TAKEN] == 0;
+    a->has_skipped_load |= node_set_has(a->restarting, fact->node);
+    a->has_skipped_install |= !has_restarted && a->compacted != 0;
+}
 
 static void note_fact(struct activity *a, const struct cluster *c, const struct fact *fact) {
     node_set node = node_bit(fact->node);
     switch (fact->type) {
-    case FACT_APPLY: a->has_applied = true; return;
+    case FACT_APPLY: note_apply(a, c, fact); return;
     case FACT_ANSWER: a->has_replied = true; return;
     case FACT_RESTORE:
         a->has_loaded = a->has_loaded || (a->restarting & node);
         a->restarting &= ~node;
+        a->filled |= node;
         return;
     case FACT_START:
-        a->has_restarted = a->has_restarted || c->processes[fact->node].start_count > 1;
+        a->filled &= ~node;
         if (node_traits(c->impl)->has_own_snapshots) a->restarting |= a->compacted & node;
         else if (a->compacted & node) /* The world loads the snapshot on the disk. */
             a->has_loaded = a->has_loaded || c->disks[fact->node].snapshot.index > 0;
@@ -49,7 +64,6 @@ static void note_node(struct activity *a, const struct cluster *c, node_id id) {
     a->has_commit = a->has_commit || p->view.commit > 0;
     a->has_committed_command = a->has_committed_command || commits_command(c, id);
     if (node_set_has(a->asked, id) && has_compacted(c, id)) a->compacted |= node_bit(id);
-    a->has_skipped_load = a->has_skipped_load || node_set_has(a->restarting, id);
 }
 
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
@@ -57,9 +71,22 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     if (p->action->type == ACTION_SNAPSHOT) a->asked |= node_bit(p->action->node);
     for (uint32_t i = 0; i < p->fact_count; i++) note_fact(a, c, &p->facts[i]);
     for (node_id id = 1; id <= cluster_count(c); id++) note_node(a, c, id);
-    a->has_sent = a->has_sent || c->driver->sent(c) > 0;
+    if (!a->has_sent && c->driver->sent(c) > 0) {
+        a->has_sent = true;
+        a->has_sent_late = c->clock_us > 4 * (uint64_t)c->config.election_us_max;
+    }
     a->has_installed = c->counts[COVERAGE_SNAPSHOT_INSTALLED] > 0;
     a->has_snapshot = a->compacted != 0;
 }
 
-void activity_begin(struct activity *a) { *a = (struct activity){.observer.observe = observe}; }
+bool activity_of_job(struct scenario_job job, struct scenario_job_result *result,
+                     struct activity *out) {
+    struct activity *shared = shared_memory_new(sizeof *shared);
+    if (shared == NULL) return false;
+    *shared = (struct activity){.observer.observe = observe};
+    job.observer = &shared->observer;
+    bool is_done = scenario_job_run(&job, result);
+    *out = *shared;
+    shared_memory_free(shared, sizeof *shared);
+    return is_done;
+}

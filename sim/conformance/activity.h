@@ -4,24 +4,31 @@
 #define ACTIVITY_H
 
 #include "cluster.h"
+#include "scenario_job.h"
 
 /* Each flag is about any node, at any time of one run. */
 struct activity {
     struct observer observer; /* First, so that its function finds the rest. */
     bool has_timer, has_sent, has_applied, has_replied;
-    bool has_written, has_synced;                     /* After its start. */
+    bool has_sent_late;           /* No node sent within the first four election timeouts. */
+    bool has_written, has_synced; /* After its start. */
     bool has_term, has_leader, has_entry, has_commit; /* In its status. */
     bool has_committed_command;
     bool has_snapshot; /* Of a state machine that has applied something. */
     bool has_installed,
         has_loaded; /* It restored a snapshot of a peer; its own one at a restart. */
-    bool has_restarted;
-    bool has_skipped_load; /* It restarted after a snapshot of its own, and restored none. */
+    /* An empty state machine has applied another command than the first one of the run: */
+    bool has_forgotten;       /* after a restart, although no node has a snapshot; */
+    bool has_skipped_load;    /* after a restart, although the node has a snapshot of its own; */
+    bool has_skipped_install; /* without a restart, although only its peers have snapshots. */
+    uint64_t first_command;
     /* The nodes that were asked for a snapshot, have taken one, and have yet to load it. */
     node_set asked, compacted, restarting;
+    node_set filled; /* Those that have applied or restored something since their start. */
 };
 
-/* `a` must be in shared memory if the run is in a child process. */
-void activity_begin(struct activity *a);
+/* Runs the job with this observer. Returns false after Ctrl-C, or with os_error set. */
+bool activity_of_job(struct scenario_job job, struct scenario_job_result *result,
+                     struct activity *out);
 
 #endif

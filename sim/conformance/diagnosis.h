@@ -1,19 +1,16 @@
-/* diagnosis.h - suggests which mistake of an adapter has failed a conformance test.
+/* diagnosis.h - names the mistake of an adapter that has failed a conformance test.
  *
  * Most failures of a new adapter have a simple cause: it never makes one of the calls of host.h, or
- * never fills in a field. */
+ * never fills in a field. A failed test cannot show that, because it may have ended before the call was
+ * due. So the node also gets a trial run: a minute with clients and without faults, and then a restart
+ * of all nodes. A hint states only what one of the two runs has shown. */
 #ifndef DIAGNOSIS_H
 #define DIAGNOSIS_H
 
-#include "activity.h"
+#include "node_suite.h"
 
-/* Returns the likely mistake of a node that has sent nothing in a test, as a literal sentence. `idle`
- * is the activity of a cluster that was left alone for many election timeouts. */
-const char *diagnosis_of_silence(const struct activity *idle);
-
-/* Returns the likely mistake as a literal sentence, or NULL. It assumes that the run has failed, with
- * that violation or without one, and that all earlier tests have passed. */
-const char *diagnosis_find(const struct activity *a, const struct host_impl *impl,
-                           const struct violation *v);
+/* Sets the hint of a failed test, if there is evidence for one. Returns false after Ctrl-C, or with
+ * os_error set. */
+bool diagnosis_add_hint(struct node_test *test);
 
 #endif

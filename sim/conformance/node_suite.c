@@ -7,11 +7,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "diagnosis.h"
 #include "os_error.h"
 #include "programs.h"
 #include "scenario_parse.h"
-#include "shared_memory.h"
 #include "store.h"
 
 static const char title_prefix[] = "A node that ";
@@ -36,19 +34,6 @@ static bool parse_test(const struct embedded_text *source, const char *node,
     return true;
 }
 
-/* Runs the job with an observer. Returns false after Ctrl-C, or with os_error set. */
-static bool run_observed(struct scenario_job job, struct scenario_job_result *result,
-                         struct activity *out) {
-    struct activity *shared = shared_memory_new(sizeof *shared);
-    if (shared == NULL) return false;
-    activity_begin(shared);
-    job.observer = &shared->observer;
-    bool is_done = scenario_job_run(&job, result);
-    *out = *shared;
-    shared_memory_free(shared, sizeof *shared);
-    return is_done;
-}
-
 static bool is_test(const struct node_test *test, const char *name) {
     return strcmp(test->name, name) == 0;
 }
@@ -69,57 +54,17 @@ static const char *missing_subject(const struct node_test *test, const struct ac
     return NULL;
 }
 
-/* Raft does not say to which peers a node sends first. The first test shows that it sends at all. */
-static const char *missing_packet(const struct node_test *test, const struct activity *a) {
-    const struct play_result *play = &test->result.play;
-    bool is_delivery = test->scenario.statements[play->statement].form == FORM_DELIVER;
-    return play->outcome == PLAY_IMPOSSIBLE && is_delivery && a->has_sent
-               ? "a candidate that asks all peers at once"
-               : NULL;
-}
-
-static const char *reason_to_skip(const struct node_test *test, const struct subject *node,
-                                  const struct activity *a) {
+static const char *reason_to_skip(const struct node_test *test, const struct subject *node) {
     if (test->result.has_died) return NULL;
-    if (!scenario_job_has_failed(&test->result)) return missing_subject(test, a);
-    const char *unmet = requirement_unmet(&test->scenario, node, &test->result.play);
-    return unmet != NULL ? unmet : missing_packet(test, a);
+    if (!scenario_job_has_failed(&test->result)) return missing_subject(test, &test->activity);
+    return requirement_unmet(&test->scenario, node, &test->result.play);
 }
 
-/* ---- hints ---- */
-
-/* A test gives a timer only twice the election timeout, so a longer run must show whether the node is
- * mute or only slow. */
-static bool diagnose_silence(struct node_test *test) {
-    static const char text[] = "cluster 3\nrun 60s\n";
-    static struct scenario_job_result result;
-    struct scenario idle;
-    struct scenario_errors errors;
-    struct activity activity;
-    if (!scenario_parse(text, strlen(text), &idle, &errors)) return os_fail_allocation();
-    struct scenario_job job = test->job;
-    job.scenario = &idle;
-    job.is_quiet = true;
-    bool is_done = run_observed(job, &result, &activity);
-    if (is_done && (activity.has_sent || !scenario_job_has_failed(&result)))
-        test->hint = diagnosis_of_silence(&activity);
-    scenario_free(&idle);
-    return is_done;
-}
-
-/* A crash, a panic and a breach of the interface explain themselves, and end the run before the node
- * has shown what it does. Random faults show no single cause. */
-static bool diagnose(struct node_test *test, const struct activity *a) {
-    const struct host_impl *host = node_declarations(test->job.impl);
-    const struct violation *v = &test->result.play.violation;
-    if (!node_traits(test->job.impl)->has_declarations || test->result.has_died ||
-        scenario_find(&test->scenario, FORM_FAULTS) != NULL)
-        return true;
-    if (v->is_found && (v->check == CHECK_PANIC || v->check == CHECK_CONTRACT)) return true;
-    bool has_peers = scenario_find(&test->scenario, FORM_CLUSTER)->count > 1;
-    if (!a->has_sent && has_peers) return v->is_found || diagnose_silence(test);
-    test->hint = diagnosis_find(a, host, v);
-    return true;
+static enum node_test_setup outcome_of_setup(const struct node_test *test) {
+    if (scenario_find(&test->scenario, FORM_SETUP) == NULL) return NODE_SETUP_NONE;
+    bool has_failed =
+        !test->result.has_died && requirement_of_setup(&test->scenario, &test->result.play) != NULL;
+    return has_failed ? NODE_SETUP_FAILED : NODE_SETUP_PASSED;
 }
 
 /* ---- determinism ---- */
@@ -153,9 +98,9 @@ static bool compare_runs(struct node_test *test) {
 
 bool node_test_run(const struct embedded_text *source, const struct subject *node,
                    struct node_test *out) {
-    struct activity activity;
     out->name = source->name;
     out->verdict = NODE_TEST_UNSUPPORTED;
+    out->setup = NODE_SETUP_NONE;
     out->hint = out->difference = NULL;
     if (!parse_test(source, node->impl->name, out)) return false;
     out->missing = requirement_missing(&out->scenario, node);
@@ -170,14 +115,15 @@ bool node_test_run(const struct embedded_text *source, const struct subject *nod
                                      .finds_leaks = is_test(out, "memory"),
                                      .is_repeated = is_test(out, "determinism"),
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS};
-    if (!run_observed(out->job, &out->result, &activity)) return false;
+    if (!activity_of_job(out->job, &out->result, &out->activity)) return false;
     if (out->job.is_repeated && !compare_runs(out)) return false;
-    out->missing = reason_to_skip(out, node, &activity);
+    out->setup = outcome_of_setup(out);
+    out->missing = reason_to_skip(out, node);
     if (out->missing != NULL) return true;
     bool has_failed = scenario_job_has_failed(&out->result);
     bool is_good = !has_failed && out->result.leaked_bytes == 0 && out->difference == NULL;
     out->verdict = is_good ? NODE_TEST_PASSED : NODE_TEST_FAILED;
-    return !has_failed || diagnose(out, &activity);
+    return true;
 }
 
 bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size) {

@@ -1,15 +1,21 @@
 /* node_suite.h - the conformance tests of `raftsim check-node`.
  *
- * Each test is an ordinary scenario in scenarios/conformance, which the build embeds. It must hold
- * for every correct Raft, so it names no packet types, and allows for optional pre-votes, leader
- * stickiness and extra heartbeats. A test that awaits a result runs in mode timed, because some nodes
- * work only on their ticks. It avoids `leader` if it can, which a node of level 0 does not reveal.
- * Its first line is a title of the form "A node that ...". A node
- * that lacks a capability which the statements need (requirement.h) is not tested, and a test whose
- * subject has not happened does not count as passed. */
+ * Each test is an ordinary scenario in scenarios/conformance, which the build embeds. Its first line is
+ * a title of the form "A node that ...". It must hold for every correct Raft:
+ *
+ *   - It names no packet types, and allows for pre-votes, leader stickiness and extra heartbeats.
+ *   - It gets its leader from `elect`. A node may ignore candidates after each start, or start an
+ *     election at once, so no request is pending when a node restarts.
+ *   - It awaits results in timed mode, because some nodes work only on their ticks.
+ *   - It avoids `leader` if it can, which a node of level 0 does not reveal.
+ *   - What it needs, but Raft does not require, lies between `setup` and `end setup`.
+ *
+ * A test is skipped if the node lacks a capability (requirement.h), does not get through the set-up,
+ * or does not do what the test is about. A violation or a crash fails it even in the set-up. */
 #ifndef NODE_SUITE_H
 #define NODE_SUITE_H
 
+#include "activity.h"
 #include "embedded_text.h"
 #include "nodes.h"
 #include "requirement.h"
@@ -25,6 +31,12 @@ enum node_test_verdict {
     NODE_TEST_VERDICT_COUNT
 };
 
+enum node_test_setup {
+    NODE_SETUP_NONE, /* The test has none, or has not run. */
+    NODE_SETUP_PASSED,
+    NODE_SETUP_FAILED /* This is why the test is skipped. */
+};
+
 /* C compilers need not accept a string literal of more than 4095 bytes. */
 enum { NODE_TEST_TEXT_MAX = 4096 + NODE_NAME_SIZE + sizeof "node \n" };
 
@@ -35,10 +47,12 @@ struct node_test {
     struct scenario scenario;
     struct scenario_job job;
     struct scenario_job_result result;
+    struct activity activity;
     enum node_test_verdict verdict;
-    const char
-        *missing;     /* NODE_TEST_UNSUPPORTED: what the test needs; borrowed like `description`. */
-    const char *hint; /* NODE_TEST_FAILED: the likely mistake (diagnosis.h), or NULL. */
+    enum node_test_setup setup;
+    /* NODE_TEST_UNSUPPORTED: what the test needs; borrowed like `description`. */
+    const char *missing;
+    const char *hint; /* The causes of `difference`, or the mistake of diagnosis.h, or NULL. */
     const char *difference; /* NODE_TEST_FAILED: which runs of one seed differ; NULL: none do. */
 };
 

@@ -63,6 +63,8 @@ enum form_kind {
                                                                                                    \
     FORM(TIMEOUT, DOES(TIMEOUT), "timeout NODE", "timeout n1", "fire the election timer")          \
     FORM(HEARTBEAT, DOES(HEARTBEAT), "heartbeat NODE", "heartbeat n1", "fire the heartbeat timer") \
+    FORM(ELECT, ACTION, "elect NODE", "elect n1",                                                  \
+         "make the node the leader, however the nodes start, in as many terms as it takes")        \
     FORM(TIMER, DOES(TIMER), "timer NODE", "timer n1",                                             \
          "fire the next timer, even if it does nothing")                                           \
     FORM(SHUFFLE, DOES(SHUFFLE), "shuffle NODE COUNT", "shuffle n1 42",                            \
@@ -229,6 +231,9 @@ enum form_kind {
     FORM(END_FAULTS, DOES(END_FAULTS), "end faults", "end faults",                                 \
          "restore links and disks, resume paused nodes, cancel planned crashes")                   \
     FORM(RUN, ACTION, "run TIME", "run 2s", "run the cluster for this time")                       \
+    FORM(SETUP, ACTION, "setup QUOTED", "setup \"n1 as the leader\"",                              \
+         "begin lines that only prepare the test; a node that does not get through them skips it") \
+    FORM(SETUP_END, ACTION, "end setup", "end setup", "end those lines")                           \
     FORM(OUTSIDE_LINKED, ACTION, "outside NODE link SOURCE", "outside n1 link n2",                 \
          "in the liveness phase, the node keeps only this link")                                   \
     FORM(OUTSIDE_HUNG, ACTION, "outside NODE hung", "outside n1 hung",                             \

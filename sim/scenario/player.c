@@ -129,11 +129,14 @@ static bool finish_step(struct player *p, node_id id) {
     return process->is_alive && perform(p, &a) == ACTION_OK;
 }
 
+void player_finish_event(struct player *p, node_id id) {
+    while (!p->has_ended && finish_step(p, id)) continue;
+}
+
 void player_finish_events(struct player *p) {
     const struct cluster *c = p->simulator->cluster;
     if (!c->is_manual || p->setup.settings.is_disk_manual) return;
-    for (node_id id = 1; id <= cluster_count(c); id++)
-        while (!p->has_ended && finish_step(p, id)) continue;
+    for (node_id id = 1; id <= cluster_count(c); id++) player_finish_event(p, id);
 }
 
 /* Completes the node's syncs. Returns true if it then sends, or changes its role or term. */

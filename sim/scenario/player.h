@@ -1,8 +1,9 @@
 /* player.h - the state of a running scenario, and the primitive operations on it.
  *
- * The player has four layers, and calls only go down:
+ * The player has five layers, and calls only go down:
  *
  *     scenario_play   the loop over the statements, and the verdict
+ *     player_elect    the statement `elect`
  *     player_action   the actions of one statement
  *     condition       the conditions of `expect` and `run until`
  *     player          one action or one event, followed by the checks */
@@ -100,8 +101,9 @@ struct operation_names player_operation_names(const struct player *p);
 void player_observe(struct player *p);
 /* Performs the action now, unless the result says why it is not enabled. */
 enum action_status player_act(struct player *p, struct action *a);
-/* In manual mode without a manual disk, makes all writes durable, and lets hosted nodes finish their
- * events. player_act() does this after each action. */
+/* Makes the node's writes durable, unless its disk hangs, and lets a hosted node finish its event. */
+void player_finish_event(struct player *p, node_id id);
+/* The same for all nodes, in manual mode without a manual disk. player_act() ends with it. */
 void player_finish_events(struct player *p);
 /* Mode timed: runs one event. Returns false if the run has ended, or if no event is due by
  * `until_us`, in which case the clock advances to that time. */

@@ -158,8 +158,7 @@ static const char *do_action(struct player *p, const struct statement *s) {
 
 /* ---- several packets ---- */
 
-/* Gives each packet of that name that is in flight now to `type`. */
-static void do_packets(struct player *p, enum action_type type, const struct packet_name *name) {
+void player_do_packets(struct player *p, enum action_type type, const struct packet_name *name) {
     const struct cluster *c = p->simulator->cluster;
     uint64_t newest = network_newest(&c->network);
     uint32_t slot;
@@ -178,7 +177,7 @@ static const char *do_all(struct player *p, const struct statement *s) {
     struct packet_name name = {player_node(p, s->source), player_node(p, s->node), s->word, 1};
     if (packet_find(p->simulator->cluster, &name) == 0)
         return player_status_texts[ACTION_NO_PACKET];
-    do_packets(p, grammar_table[s->form].action, &name);
+    player_do_packets(p, grammar_table[s->form].action, &name);
     return NULL;
 }
 

@@ -2,6 +2,7 @@
 #ifndef PLAYER_ACTION_H
 #define PLAYER_ACTION_H
 
+#include "packet_type.h"
 #include "player.h"
 
 /* The message for each status; NULL for ACTION_OK. */
@@ -10,6 +11,9 @@ extern const char *const player_status_texts[ACTION_STATUS_COUNT];
 /* Does what the statement says, which is neither a time nor a condition. NULL, or why the state
  * does not allow it: a literal. */
 const char *player_do(struct player *p, const struct statement *s);
+
+/* Performs an action of that type on each packet of that name that is in flight now. */
+void player_do_packets(struct player *p, enum action_type type, const struct packet_name *name);
 
 /* Packets to these nodes arrive and their writes become durable, until nothing waits or, if `until`
  * is not NULL, until that condition holds. NULL, or why it never ends. */

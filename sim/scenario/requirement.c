@@ -212,15 +212,30 @@ static bool has_other_quorums(const struct scenario *s, const struct host_impl *
     return false;
 }
 
+static bool is_unmet(const struct play_result *result) {
+    return result->outcome == PLAY_UNMET || result->outcome == PLAY_IMPOSSIBLE;
+}
+
+const char *requirement_of_setup(const struct scenario *s, const struct play_result *result) {
+    if (!is_unmet(result)) return NULL;
+    for (size_t i = result->statement + 1; i-- > 0;) {
+        const struct statement *mark = &s->statements[i];
+        if (statement_marks_setup(mark))
+            return mark->form == FORM_SETUP ? scenario_text(s, mark->name) : NULL;
+    }
+    return NULL;
+}
+
 /* A scenario that was not written for this node presumes that its quorums are majorities. */
 const char *requirement_unmet(const struct scenario *s, const struct subject *node,
                               const struct play_result *result) {
     const struct statement *assumes = scenario_find(s, FORM_ASSUMES);
-    if (result->outcome != PLAY_UNMET && result->outcome != PLAY_IMPOSSIBLE) return NULL;
-    if (assumes != NULL) return scenario_text(s, assumes->name);
+    const char *setup = requirement_of_setup(s, result);
+    if (!is_unmet(result)) return NULL;
     const struct host_impl *host = node_declarations(node->impl);
     bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
-    return is_generic && has_other_quorums(s, host) ? "majority quorums" : NULL;
+    if (assumes != NULL && setup == NULL) return scenario_text(s, assumes->name);
+    return is_generic && has_other_quorums(s, host) ? "majority quorums" : setup;
 }
 
 const char *requirement_broken(const struct scenario *s, const struct subject *node,

@@ -22,6 +22,9 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
 const char *requirement_unmet(const struct scenario *s, const struct subject *node,
                               const struct play_result *result);
 
+/* The same if that statement lies between `setup` and `end setup`, and otherwise NULL. */
+const char *requirement_of_setup(const struct scenario *s, const struct play_result *result);
+
 /* After a run that has failed in any way: returns what it did against a requirement of the node, in
  * the same form, or NULL. Such a failure says nothing about the node, unless the scenario was written
  * for it. */

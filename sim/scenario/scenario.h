@@ -111,6 +111,9 @@ static inline const struct scenario_item *scenario_items(const struct scenario *
 }
 /* The first statement of that form; NULL: there is none. */
 const struct statement *scenario_find(const struct scenario *s, enum form form);
+static inline bool statement_marks_setup(const struct statement *s) {
+    return s->form == FORM_SETUP || s->form == FORM_SETUP_END;
+}
 /* True if it ends with `expect violation` or `expect death`. */
 bool scenario_expects_failure(const struct scenario *s);
 /* True if it has no conditions, or expects a failure, like a fuzz input or a shrunk scenario. Such a

@@ -13,6 +13,7 @@
 #include "node_pair.h"
 #include "performed_text.h"
 #include "player_action.h"
+#include "player_elect.h"
 #include "scenario_print.h"
 
 /* ---- time ---- */
@@ -152,13 +153,13 @@ static void play(struct player *p, const struct statement *s) {
         fail(p, PLAY_IMPOSSIBLE, "that time has already passed");
         return;
     }
-    if (p->has_ended || s->form == FORM_NONE) return;
+    if (p->has_ended || s->form == FORM_NONE || statement_marks_setup(s)) return;
     if (s->form == FORM_RUN) {
         player_run(p, after(p, s->time_us));
     } else if (s->form == FORM_LIVENESS) {
         run_liveness(p, s);
     } else {
-        const char *problem = player_do(p, s);
+        const char *problem = s->form == FORM_ELECT ? player_elect(p, s) : player_do(p, s);
         if (problem == NULL) return;
         /* A line that is passed over takes no time, either: the rest is the same without it. */
         if (c->is_manual) c->clock_us = before_us;

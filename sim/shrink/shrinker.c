@@ -272,7 +272,7 @@ bool shrink_is_setting(const struct shrinker *k, const struct statement *s, cons
 
 /* ---- setup ---- */
 
-/* Removes comments, blank lines, titles and expectations, which cannot affect the failure. */
+/* Removes comments, blank lines, titles, marks and expectations, which cannot affect the failure. */
 static void drop_annotations(struct scenario *s) {
     size_t kept = 0;
     for (size_t i = 0; i < s->statement_count; i++) {
@@ -285,7 +285,8 @@ static void drop_annotations(struct scenario *s) {
         statement.line = 0;
         statement.has_comment = false;
         statement.comment = 0;
-        if (is_line && !is_expectation && !is_title) s->statements[kept++] = statement;
+        if (is_line && !is_expectation && !is_title && !statement_marks_setup(&statement))
+            s->statements[kept++] = statement;
     }
     s->statement_count = kept;
 }

@@ -65,7 +65,7 @@ record "wins an election" '.hint | contains("start() must set a timer")'
 checks 1 mute
 record "wins an election" '.hint | contains("although its timers fire")'
 checks 1 "ticks undeclared"
-record "wins an election" '.hint | contains("not within twice the election timeout")'
+record "wins an election" '.hint | contains("not within four election timeouts")'
 checks 1 bad_vote
 record "wins an election" '.hint == null and (.reason | contains("4294967295"))'
 

@@ -54,7 +54,7 @@ hints() {
 hints "level0 mute" "the node never calls send()"
 hints "level0 no_reply" "the node never calls reply()"
 hints "level0 no_sync" "the node never syncs its writes"
-hints "level0 forgets" "only restarts fail"
+hints "level0 forgets" "a restart of all nodes loses committed commands"
 hints "forgets" "a copy of the node, started on its synced files"
 hints "constant" "status() always reports term 0"
 hints "level0 no_restore" "snapshots are taken, but never restored"

@@ -5,6 +5,7 @@
 
 #include "clock.h"
 #include "commands.h"
+#include "diagnosis.h"
 #include "file_list.h"
 #include "finding_output.h"
 #include "guide.h"
@@ -46,10 +47,23 @@ static void print_known_line(const struct options *o, const struct scenario_job_
     finding_print_known("      ", &known);
 }
 
+/* A result without failures must mean that something was tested. */
+static enum exit_code report_untested(const struct options *o, struct last_line *line,
+                                      const char *text) {
+    struct verdict v = {0};
+    verdict_add(&v, EXIT_UNREACHED, "untested", "%s", text);
+    fflush(stdout);
+    summary_print(NULL, &v, &(struct summary_options){.format = o->format, .is_quiet = true});
+    verdict_free(&v);
+    line->errors++;
+    return EXIT_UNREACHED;
+}
+
 /* ---- conformance tests ---- */
 
 struct test_totals {
     struct last_line line;
+    uint32_t setups, failed_setups;
     char last_reason[TEXT_MAX];
 };
 
@@ -92,22 +106,22 @@ static void explain_failure(const struct options *o, const struct node_test *tes
 /* Several tests often fail for the same reason, which is printed once. */
 static void print_failure(const struct options *o, const struct node_test *test,
                           const struct test_failure *f, struct test_totals *totals) {
-    if (strcmp(f->reason, totals->last_reason) == 0) {
+    bool is_first = totals->line.failed == 1 && test->verdict == NODE_TEST_FAILED;
+    if (!is_first && strcmp(f->reason, totals->last_reason) == 0) {
         printf("      as above\n");
         return;
     }
-    bool is_first = totals->last_reason[0] == 0;
     memcpy(totals->last_reason, f->reason, sizeof f->reason);
     if (f->place[0] != 0) printf("      %s\n", f->place);
     printf("      %s\n", f->reason);
     if (is_first) finding_print_backtrace(test->result.description.backtrace, false);
-    if ((is_first || test->difference != NULL) && test->hint != NULL)
-        printf("      hint: %s\n", test->hint);
+    if (test->hint != NULL) printf("      hint: %s\n", test->hint);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
     if (test->difference == NULL) print_known_line(o, &test->result);
 }
 
-static void report_test(const struct options *o, const struct node_test *test,
+/* Returns false after Ctrl-C, or with os_error set. */
+static bool report_test(const struct options *o, struct node_test *test,
                         struct test_totals *totals) {
     static const struct {
         const char *label, *json;
@@ -123,30 +137,35 @@ static void report_test(const struct options *o, const struct node_test *test,
     totals->line.failed += has_failed && known == NULL;
     totals->line.known += known != NULL;
     totals->line.skipped += test->verdict == NODE_TEST_UNSUPPORTED;
-    if (has_failed) explain_failure(o, test, &f);
+    totals->setups += test->setup != NODE_SETUP_NONE;
+    totals->failed_setups += test->setup == NODE_SETUP_FAILED;
+    bool is_first = has_failed && known == NULL && totals->line.failed == 1;
+    if (is_first && !diagnosis_add_hint(test)) return false;
+    bool has_reason = has_failed || test->setup == NODE_SETUP_FAILED;
+    if (has_reason) explain_failure(o, test, &f);
     if (o->format == OUTPUT_JSON) {
-        bool has_hint = totals->line.failed == 1 || test->difference != NULL;
         struct json_writer w = json_begin_line(stdout, "situation");
         json_put_string(&w, "shows", test->description);
         json_put_string(&w, "answer", verdicts[test->verdict].json);
-        json_put_string(&w, "reason", has_failed ? f.reason : NULL);
+        json_put_string(&w, "reason", has_reason ? f.reason : NULL);
         json_put_string(&w, "needs", test->missing);
-        json_put_string(&w, "hint", has_hint ? test->hint : NULL);
+        json_put_string(&w, "hint", test->hint);
         scenario_put_signature(&w, has_signature ? &test->result : NULL);
         json_put_string(&w, "known", known != NULL ? known->reason : NULL);
-        json_put_string(&w, "again", has_failed && f.command[0] != 0 ? f.command : NULL);
+        json_put_string(&w, "again", has_reason && f.command[0] != 0 ? f.command : NULL);
         json_end_line(&w);
-        return;
+        return true;
     }
     if (known != NULL) {
         printf("known %s\n", test->description);
-        return;
+        return true;
     }
     printf("%s%-4s%s  %s", output_style(stdout, verdicts[test->verdict].style),
            verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
     if (test->missing != NULL) printf(": needs %s", test->missing);
     putchar('\n');
-    if (has_failed) print_failure(o, test, &f, totals);
+    if (has_reason) print_failure(o, test, &f, totals);
+    return true;
 }
 
 static void print_totals(const struct options *o, const struct node_impl *impl,
@@ -161,9 +180,18 @@ static void print_totals(const struct options *o, const struct node_impl *impl,
     summary_print_known(o->campaign.known);
     guide_print(stdout, impl, needs_level(impl, &(struct cluster_config){.observe = o->observe}));
     summary_print_faults(stdout, &(struct campaign){.impl = impl});
-    if (totals->line.failed == 0) printf("next: %s\n", line);
-    else puts("The first failure often explains the others.");
-    last_line_print(&totals->line);
+    if (totals->line.failed > 0) puts("The first failure often explains the others.");
+    else printf("next: %s\n", line);
+}
+
+static enum exit_code conclude_tests(const struct options *o, struct test_totals *totals) {
+    char text[TEXT_MAX];
+    if (totals->line.failed > 0) return EXIT_VIOLATED;
+    if (2 * totals->failed_setups <= totals->setups) return EXIT_PASSED;
+    snprintf(text, sizeof text,
+             "%u of %u tests could not be set up, so the node is mostly untested",
+             totals->failed_setups, totals->setups);
+    return report_untested(o, &totals->line, text);
 }
 
 static enum exit_code check_conformance(const struct options *o, const struct node_impl *impl) {
@@ -172,16 +200,17 @@ static enum exit_code check_conformance(const struct options *o, const struct no
     struct test_totals totals = {0};
     double start = clock_seconds();
     for (const struct embedded_text *source = node_suite; source->name != NULL; source++) {
-        bool is_done = node_test_run(source, &node, &test);
-        if (is_done) report_test(o, &test, &totals);
-        else os_error_print("run the conformance test");
+        bool is_done = node_test_run(source, &node, &test) && report_test(o, &test, &totals);
+        if (!is_done) os_error_print("run the conformance test");
         fflush(stdout);
         scenario_free(&test.scenario);
         if (!is_done) return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
     }
     totals.line.seconds = clock_seconds() - start;
     if (o->format == OUTPUT_TEXT) print_totals(o, impl, &totals);
-    return totals.line.failed == 0 ? EXIT_PASSED : EXIT_VIOLATED;
+    enum exit_code code = conclude_tests(o, &totals);
+    if (o->format == OUTPUT_TEXT) last_line_print(&totals.line);
+    return code;
 }
 
 /* ---- known bugs ---- */
@@ -292,6 +321,7 @@ static enum exit_code check_bugs(const struct options *o, const struct node_impl
     static struct known_bug bug;
     uint32_t counts[BUG_VERDICT_COUNT] = {0};
     struct last_line line = {0};
+    bool has_run = false;
     double start = clock_seconds();
     for (size_t i = 0; i < files->count; i++) {
         bug.path = files->paths[i];
@@ -301,19 +331,24 @@ static enum exit_code check_bugs(const struct options *o, const struct node_impl
         if (interrupt_signal) return EXIT_INTERRUPTED;
         if (!is_done) return EXIT_INTERNAL;
         counts[bug.result.verdict]++;
+        has_run = has_run || bug.result.missing == NULL;
         if (bug.known != NULL) line.known++;
         else if (fails(&bug)) line.failed++;
         else if (bug.result.verdict == BUG_INCONCLUSIVE) line.skipped++;
         else line.passed++;
     }
     line.seconds = clock_seconds() - start;
+    enum exit_code code = line.failed > 0 ? EXIT_VIOLATED : EXIT_PASSED;
+    if (has_run && line.skipped == files->count)
+        code = report_untested(
+            o, &line, "no scenario reached the precondition of its bug, so the node is untested");
     if (o->format == OUTPUT_TEXT) {
         printf("\n%zu known bugs: %u reproduced, %u not reproduced, %u inconclusive\n",
                files->count, counts[BUG_REPRODUCED], counts[BUG_NOT_REPRODUCED],
                counts[BUG_INCONCLUSIVE]);
         last_line_print(&line);
     }
-    return line.failed > 0 ? EXIT_VIOLATED : EXIT_PASSED;
+    return code;
 }
 
 static enum exit_code check_known_bugs(const struct options *o, const struct node_impl *impl) {
