@@ -34,15 +34,15 @@ expect 1 "FAIL  votes for one candidate" check-node ./twice.so
 # ---- a correct node that cannot be set up: n1 starts no election while it has peers ----
 
 variant passive 's/^    else start_election(n);/    else if (n->sim.config.id > 1 || n->sim.config.node_count == 1) start_election(n);/'
-expect 3 "14 of 14 tests could not be set up" check-node ./passive.so
+expect 3 "15 of 15 tests could not be set up" check-node ./passive.so
 prints "commits and applies it (5.3): needs n1 as the leader" "elect n1" "the node wins none of its elections" "5 passed, 0 failed"
 lacks out hint:
 expect_json 3 '(records("error") | map(.kind)) == ["untested"] and (records("situation") | all(.answer != "failed")) and
     any(.needs == "n1 as the leader" and .answer == "not supported" and .reason != null and .again != null)' check-node ./passive.so
 command_exits 0 env VARIANT=level0 "$raftsim" replay "$root/scenarios/conformance" --node ./passive.so
 prints "needs n1 as the leader"
-export VARIANT=mute
-expect_json 3 'records("known-bug") | all(.answer == "cannot be told")' check-node --known-bugs ./passive.so --level 2
+export VARIANT=no_timer
+expect_json 3 'records("known-bug") | all(.answer == "cannot be told")' check-node --known-bugs ./passive.so
 export VARIANT=
 
 # ---- only an unmet expectation or an impossible action in a set-up is a skip, and never for the core ----
