@@ -24,15 +24,14 @@ differs late-matches 'timeout n1' settle 'propose n1 "x"' 'deliver n1 -> n2 all'
 differs knows-first-members 'spare n4' 'expect config n4 {n1 n2 n3}'
 differs exits-when-removed 'timeout n1' settle 'remove n1' settle 'expect down n1'
 exits 0 run --node hosted:raft+no-labels --seed 3 --trace
-! grep -q 'append.* entries' out || fail "no-labels has labels"
+lacks out " entries commit "
 expect 0 " entries commit " run --node hosted:raft --seed 3 --trace
 
-# panics NODE - counts the panics at file errors, which the host notes in a trace.
-panics() {
-    for seed in $(seq 20); do "$raftsim" run --node "$1" --seed "$seed" --profile crashy --set file-errors=on --trace; done |
-        grep -c "exits over a file error"
-}
-[ "$(panics hosted:raft+exits-on-file-error)" -lt "$(panics hosted:raft)" ] || fail "exits-on-file-error panics as often as the core"
+# The host notes in the trace that it has turned a panic into an exit.
+printf '%s\n' 'mode manual' 'set file-errors on' 'timeout n1' settle 'disk n1 fail write' 'propose n1 "x"' settle 'expect down n1' >error.scn
+expect 0 "exits over a file error" replay error.scn --node hosted:raft --trace
+exits 0 replay error.scn --node hosted:raft+exits-on-file-error --trace
+lacks out "exits over a file error"
 
 core=$(fingerprint hosted:raft)
 [ "$(fingerprint hosted:raft+no-labels)" = "$core" ] || fail "the wrapper itself changes the runs"
