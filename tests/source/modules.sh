@@ -85,6 +85,8 @@ counter_reads "$work/sim" | grep -q '^liveness/goal.c:[0-9]*:static bool is_late
 
 # A rule asks for the facts that it needs, so that the list of the checks that are off stays true.
 none "rules that compare levels" "$(cd "$sim/check" && grep -nE 'LEVEL_[A-Z]|cluster_is_reported' ./*.[ch] declared/* evidence/* | grep -v '^./observables\.c:')"
+none "rules that read declarations" "$(cd "$sim/check" && grep -nE '[.>]supports|variations|node_declarations|HOST_[A-Z_]+\)' check_*.c)"
+none "rules that guess what is unseen" "$(cd "$sim/check" && grep -nE '[.>](unseen|held|is_behind)\>' check_*.c)"
 
 # Each name of a file is unique, so that it is found by its name.
 twice=$(find "$sim" "$sim/../raft" -name '*.[ch]' ! -path '*/tests/*' | sed 's,.*/,,' | sort | uniq -d)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "describe.h"
 #include "leaders.h"
 #include "performed_text.h"
 #include "shadow_members.h"
@@ -312,6 +313,8 @@ void history_cite_members(struct checks *k, node_id id) {
 
 void history_cite_state(struct checks *k, node_id id) {
     const struct node_view *v = cluster_view(k->cluster, id);
+    bool is_learner =
+        v->role == NODE_FOLLOWER && sees(k, SEES_LOG) && describe_is_learner(k->cluster, id);
     if (!k->cluster->processes[id].is_alive) check_cite(&k->found, 0, id, "n%u is down", id);
     else if (!sees(k, SEES_LOG))
         check_cite(&k->found, 0, id, "n%u is %s in term %" PRIu64 ", with %s", id,
@@ -320,5 +323,6 @@ void history_cite_state(struct checks *k, node_id id) {
         check_cite(&k->found, 0, id,
                    "n%u is %s in term %" PRIu64 ", with %s and last entry %" PRIu64
                    " of term %" PRIu64,
-                   id, role_text(v->role), v->term, vote_text(v->vote).text, v->last, v->last_term);
+                   id, is_learner ? "learner" : role_text(v->role), v->term,
+                   vote_text(v->vote).text, v->last, v->last_term);
 }

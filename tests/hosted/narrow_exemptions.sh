@@ -1,0 +1,63 @@
+#!/bin/sh
+# narrow_exemptions.sh RAFTSIM - a declaration, a harmless habit or an accepted finding about speed hides no bug in silence.
+# suite: all
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require jq
+
+# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
+template() {
+    name=$1
+    shift
+    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
+    library "$name.c" "$name.so" -I"$root/sdk/c/include"
+}
+
+# finds NODE CHECK OPTION... - a campaign with only that check fails.
+finds() {
+    node=$1 check=$2
+    shift 2
+    expect_json 1 "finding.signature | startswith(\"$check/\")" run --node "$node" --check "$check" --seeds 1..3000 --no-shrink "$@"
+}
+
+# ---- syncs, tasks and deferred statuses ----
+
+finds hosted:RD01+sync-before-read-reply read-quorum
+finds hosted:RD01+deferred-status read-quorum
+finds hosted:PV1+deferred-status pre-vote
+finds hosted:PV3+deferred-status pre-vote
+finds hosted:RD13+deferred-status lease-promise --profile reads
+expect 0 "stability/election-after-restart (need no HOST_TASKS)" run --node hosted:raft+tasks --seeds 1
+
+# ---- forwarded proposals ----
+
+template twice 's/^    append(n, &e);$/&\n    if (size > 0 \&\& last(n) - n->base < LOG_MAX \&\& n->role == HOST_LEADER) append(n, \&e);/' \
+    's/^    \.start = start,/& .variations = HOST_FORWARDS,/'
+finds ./twice.so exactly-once
+finds ./twice.so exactly-once --level 1 --nodes 1
+expect_json 0 'summary.signatures_off | any(. == "exactly-once/executed-twice")' run --node ./twice.so --level 0 --seeds 1..5
+
+# ---- slow catch-up ----
+
+# A follower of S10 never catches up, and one of R14 only at each heartbeat.
+slow=progress/catch-up-waits-for-heartbeats
+echo "$slow | The leader waits for its heartbeats" >known.txt
+expect_json 3 "finding.signature == \"$slow\"" run --node hosted:R14 --seeds 1..500
+expect 0 "reproduced the expected violation of progress" replay "$(query finding.scenario)" --node hosted:R14
+expect_json 3 "finding.signature | startswith(\"progress/\") and . != \"$slow\"" run --node hosted:S10 --seeds 1..500 --no-shrink
+cp out stall.json
+expect_json 3 "finding.seed == $(query finding.seed stall.json)" run --node hosted:S10 --seeds 1..500 --no-shrink --known known.txt
+
+# ---- empty disks ----
+
+template plain
+printf '%s\n' 'cluster 3' 'mode manual' 'crash n1' 'wipe n1' 'restart n1' 'timeout n1' 'settle' 'expect leader n1' >wiped.scn
+exits 0 replay wiped.scn --node ./plain.so
+
+# A follower that is asked for a snapshot removes its log instead, and exits.
+template quits 's/^static void compact(void \*node) {/&\n    struct host *h = ((struct node *)node)->sim.host;\
+    if (((struct node *)node)->role != HOST_LEADER) { h->unlink(h, "wal"); h->sync_directory(h, "."); h->exit(h); return; }/'
+expect 1 "removed it from" run --node ./quits.so --check committed-durability --profile calm --set compact-after=8 --seeds 1..200
+prints "exited, and had" "exited, and lost no write"
+if grep -E 'Faults needed: [^.]*crashes' out; then fail "an exit counts as a crash"; fi
+finish
