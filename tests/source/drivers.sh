@@ -17,10 +17,10 @@ node_level\([^()]*\) *(>|<=) *LEVEL_REPLICATION
 #include "(instance|calls|status|hosted(_[a-z]*)?|replies|stepped_[a-z]*|applier|[a-z]*_disk)\.h"'
 
 # branches TREE - prints each such line. A state machine has a field `host` of its own, and observables.c derives from the kind what
-# the checks can see.
+# the checks can see. The dialects are nodes, and have a host.
 branches() {
     (cd "$1" && grep -rnE --include='*.[ch]' --exclude-dir=tests -e "$ways" sim reports fuzz |
-        grep -vE '^sim/(driver|host|node)/|^sim/machine/directory\.c:|^sim/check/observables\.c:|:#include "check_disk\.h"') || true
+        grep -vE '^sim/(driver|host|node)/|^fuzz/dialects/|^sim/machine/directory\.c:|^sim/check/observables\.c:|:#include "check_disk\.h"') || true
 }
 
 found=$(branches "$root")
