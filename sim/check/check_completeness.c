@@ -35,7 +35,8 @@ void check_completeness_vote(struct checks *k, const struct observation *o) {
     if (!is_behind_view(log, o->after)) return;
     if (is_exempt(k, EXEMPTION_VOTE_BEFORE_APPEND, !is_behind_view(log, o->before))) return;
     if (!sees(k, SEES_EVERY_STEP)) log = c->best;
-    bool has_caught_up = !is_behind_view(log, o->after) || !is_behind_view(log, o->before);
+    bool has_caught_up = is_below(c->first, log) &&
+                         (!is_behind_view(log, o->after) || !is_behind_view(log, o->before));
     if (is_exempt(k, EXEMPTION_LATE_VOTE_REQUEST, has_caught_up)) return;
     if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, unseen_may_have_acted(k, candidate, c->term)))
         return;
