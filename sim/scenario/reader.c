@@ -134,6 +134,8 @@ static uint32_t distance(const char *a, size_t length, const char *b, size_t oth
 /* The place of the word that is closest to what stands there; `count`: none is close. */
 static uint32_t closest(const struct reader *r, size_t length) {
     uint32_t best = r->meant.count;
+    /* A misplaced `expect` is no misspelling of `elect`. */
+    if (length == strlen("expect") && memcmp(r->furthest, "expect", length) == 0) return best;
     uint32_t least = length < 4 ? 2 : 3; /* Less than this many letters may differ. */
     for (uint32_t i = 0; i < r->meant.count; i++) {
         uint32_t d =
@@ -148,7 +150,6 @@ static uint32_t closest(const struct reader *r, size_t length) {
 /* Words of other projects, and ours for the same. */
 static const char *const foreign[][2] = {
     {"campaign", "timeout"},
-    {"elect", "timeout"},
     {"election", "timeout"},
     {"tick-election", "timeout"},
     {"tick-heartbeat", "heartbeat"},

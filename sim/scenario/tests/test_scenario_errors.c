@@ -16,7 +16,7 @@ static const struct {
 } wrong[] = {
     {"timout n1", "1:1: 'timout' is not valid here; did you mean 'timeout'?"},
     {"campaign n1", "1:1: 'campaign' is not valid here; did you mean 'timeout'?"},
-    {"at 5ms elect n1", "1:8: 'elect' is not valid here; did you mean 'timeout'?"},
+    {"at 5ms campaign n1", "1:8: 'campaign' is not valid here; did you mean 'timeout'?"},
     {"stabilize", "1:1: 'stabilize' is not valid here; did you mean 'settle'?"},
     {"replicate n1 -> n2", "1:1: 'replicate' is not valid here; did you mean 'deliver'?"},
     {"transfer-leadership n1 -> n2",
