@@ -64,10 +64,11 @@ static uint64_t election_us(struct cluster *c, node_id id) {
     return config->election_us_min + offset;
 }
 
-/* A shorter timer is only a tick. The tasks of a node share one timer, so after the timeout of a call
- * it shows only the rest of the election timeout. */
+/* A shorter timer is only a tick. The queue holds only the earliest timer of a hosted node, so after a
+ * short one it shows only the rest of the election timeout. */
 static bool may_be_election(const struct cluster *c, node_id id, uint64_t own_us) {
-    bool may_be_rest = node_has_tasks(c->impl) && cluster_view(c, id)->role == NODE_CANDIDATE;
+    bool may_be_rest =
+        node_traits(c->impl)->has_long_events && cluster_view(c, id)->role == NODE_CANDIDATE;
     return own_us >= c->config.election_us_min / (may_be_rest ? 2 : 1);
 }
 
