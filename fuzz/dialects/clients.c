@@ -72,3 +72,61 @@ static bool refuse_read(struct layer *l, struct item *item) {
     return true;
 }
 const struct hooks leader_reads = {.take = refuse_read};
+
+/* ---- reads that outlive a leadership ----
+ *
+ * `term` and `index` identify the last round of a leader, for which its first `peer` reads wait. It needs
+ * `count` more replies from the voters in `set`. `buffer` has the reads that the core has given up. */
+
+static void note_round(struct layer *l) {
+    const struct raft *r = raft_of(l);
+    if (r->role != RAFT_LEADER || r->members.outgoing != 0 || r->reads_sent == 0) return;
+    int quorum = __builtin_popcountll(r->members.voters) / 2 + 1;
+    int answers = __builtin_popcountll(r->members.voters & r->answered);
+    l->term = r->term;
+    l->index = r->round;
+    l->peer = r->reads_sent;
+    l->count = answers < quorum ? (uint64_t)(quorum - answers) : 1;
+    l->set = r->members.voters & ~r->answered;
+}
+
+/* A core that has stepped down has not erased its reads. */
+static bool waits_for_round(const struct layer *l, uint64_t handle) {
+    const struct raft *r = raft_of(l);
+    if (r->role == RAFT_LEADER || r->round != l->index || r->round_done == r->round) return false;
+    for (uint32_t i = 0; i < l->peer; i++)
+        if (r->reads[i].handle == handle && r->reads[i].source == r->config.self) return true;
+    return false;
+}
+
+static void end_reads(struct layer *l, enum host_outcome outcome) {
+    for (size_t at = 0; at < l->buffer.size; at += sizeof(uint64_t)) {
+        struct item reply = {CALL_REPLY, .outcome = outcome, .is_read = true};
+        memcpy(&reply.id, l->buffer.bytes + at, sizeof reply.id);
+        layer_pass(l, &reply);
+    }
+    l->buffer.size = 0;
+}
+
+static void refuse_reads(struct layer *l) { end_reads(l, HOST_REFUSED); }
+
+static bool keep_reads(struct layer *l, struct item *item) {
+    if (item->type == CALL_REPLY && item->is_read && item->outcome == HOST_REFUSED &&
+        waits_for_round(l, item->id)) {
+        raftsim_buffer_add(&l->buffer, &item->id, sizeof item->id);
+        layer_set_alarm(l, config_of(l)->heartbeat_us);
+        return true;
+    }
+    if (item->type == EVENT_START || item->type >= CALL_SEND) return false;
+    const struct raft_message *m = message_of(item, EVENT_PACKET, RAFT_APPEND_REPLY);
+    l->peer = 0;
+    if (l->buffer.size == 0) {
+        note_round(l);
+    } else if (m != NULL && m->term == l->term && m->tag == l->index &&
+               l->set & bit_of(m->source)) {
+        l->set &= ~bit_of(m->source);
+        if (--l->count == 0) end_reads(l, HOST_OK);
+    }
+    return false;
+}
+const struct hooks finishes_reads = {.take = keep_reads, .alarm = refuse_reads};

@@ -114,6 +114,7 @@ struct layer {
     uint32_t position;
     struct held_item *first, *last;
     struct record_log note;
+    bool keeps_timer; /* An injected append must not restart the timer of a leader. */
     /* The hooks use the other fields as they like. All are 0 at a start. */
     bool flag;
     uint32_t peer;
@@ -159,6 +160,14 @@ void layer_set_alarm(struct layer *l, uint64_t delay_us);
 
 /* Makes the core the leader of its term, as if all voters had granted their votes. */
 void layer_take_office(struct layer *l);
+/* Lets a leader act on a state that the layer has changed. */
+void layer_wake_leader(struct layer *l);
+
+/* Gives the core the entries and the commit index of an append, in any role. The layer's take() must
+ * ask layer_drops_injected(), which returns true for the calls that would reveal that append. */
+void layer_inject_append(struct layer *l, struct raft_message message);
+void layer_commit(struct layer *l, raft_index index);
+bool layer_drops_injected(struct layer *l, struct item *item);
 
 /* A note is one record in a file of that name. Loading returns false if there is none of that size.
  * Storing needs an earlier load, and blocks until the note is durable. Both panic at a file error. */

@@ -110,6 +110,24 @@ static void ask_the_rest(struct layer *l, const struct item *event) {
 }
 const struct hooks late_vote_requests = {.after = ask_the_rest};
 
+/* `term` is that of a candidacy whose requests have not been repeated. The node is a follower, so it
+ * counts no reply. */
+static void repeat_requests(struct layer *l, const struct item *event) {
+    (void)event;
+    const struct raft *r = raft_of(l);
+    if (r->role == RAFT_CANDIDATE) l->term = r->term;
+    if (r->role != RAFT_FOLLOWER || r->leader == 0 || l->term != r->term) return;
+    if (r->vote != r->config.self || !is_vote_durable(r) || term_at(r, r->last) != r->term) return;
+    l->term = 0;
+    for (raft_id id = 1; id <= config_of(l)->node_count; id++)
+        if (id != r->config.self && id != r->leader && (r->members.voters & bit_of(id)))
+            layer_send(l,
+                       (struct raft_message){RAFT_VOTE, .target = id, .term = r->term,
+                                             .index = r->last, .index_term = r->term},
+                       NULL, 0);
+}
+const struct hooks repeats_vote_requests = {.after = repeat_requests};
+
 /* ---- leaders whose own vote is not durable yet ---- */
 
 /* A crash may undo such a leadership, so nobody must hear of it. */
@@ -181,6 +199,19 @@ static bool commit_with_half(struct layer *l, struct item *item) {
     return true;
 }
 const struct hooks flexible_quorums = {.take = commit_with_half, .declare = declare_halves};
+
+/* The core itself commits the entries of its own term. */
+static void commit_old_entries(struct layer *l, const struct item *event) {
+    (void)event;
+    const struct raft *r = raft_of(l);
+    if (r->role != RAFT_LEADER) return;
+    raft_index index = r->saved;
+    for (uint32_t id = 1; id <= config_of(l)->node_count; id++)
+        if (id != r->config.self && (r->members.voters & bit_of(id)) && r->peers[id].match < index)
+            index = r->peers[id].match;
+    if (index > r->commit && term_at(r, index) < r->term) layer_commit(l, index);
+}
+const struct hooks commits_everywhere = {.take = layer_drops_injected, .after = commit_old_entries};
 
 /* ---- options and membership changes ---- */
 

@@ -6,12 +6,16 @@
 
 /* clients.c */
 extern const struct hooks late_apply, replies_at_commit, drops_retries, late_replies,
-    late_lease_replies, replies_everywhere, unknown_outcomes, leader_reads;
+    late_lease_replies, replies_everywhere, unknown_outcomes, leader_reads, finishes_reads;
 
 /* elections.c */
 extern const struct hooks quiet_start, eager_start, sole_voter_start, vote_for_winner,
-    leader_as_vote, asks_few, late_vote_requests, early_vote_requests, early_sole_leader,
-    flexible_quorums, no_pre_vote, no_check_quorum, no_leases, joint_only, exits_when_removed;
+    leader_as_vote, asks_few, late_vote_requests, repeats_vote_requests, early_vote_requests,
+    early_sole_leader, flexible_quorums, commits_everywhere, no_pre_vote, no_check_quorum,
+    no_leases, joint_only, exits_when_removed;
+
+/* members.c */
+extern const struct hooks overlapping_learners, applied_members;
 
 /* network.c */
 extern const struct hooks forwards, forwards_reads, relays, duplicates, replicates_at_heartbeats,
@@ -32,7 +36,7 @@ extern const struct hooks sync_first, sync_before_read_reply, blocking_syncs, sy
     never_syncs, no_storage, durable_appends, exits_on_file_error;
 
 /* timing.c */
-extern const struct hooks tasks, deferred_status, late_packets, batches_packets, late_sends,
-    batches_proposals, polls, ticks, fixed_timeouts;
+extern const struct hooks tasks, tasks_with_timer_resets, deferred_status, late_packets,
+    batches_packets, late_sends, batches_proposals, polls, ticks, fixed_timeouts;
 
 #endif

@@ -51,6 +51,51 @@ void layer_take_office(struct layer *l) {
         l, (struct raft_message){RAFT_VOTE_REPLY, any_peer(r), .accepted = true, .term = r->term});
 }
 
+/* ---- appends that no leader has sent ---- */
+
+/* No leader counts its rounds this far. The reply repeats the tag. */
+static const uint64_t INJECTED_TAG = (uint64_t)1 << 62;
+
+/* The core takes the append as a follower, and then forgets the sender. */
+void layer_inject_append(struct layer *l, struct raft_message m) {
+    struct raft *r = raft_of(l);
+    enum raft_role role = r->role;
+    raft_id leader = r->leader;
+    bool has_live_leader = r->has_live_leader;
+    uint64_t loyal_until_us = r->loyal_until_us;
+    m.type = RAFT_APPEND;
+    m.source = any_peer(r);
+    m.tag = INJECTED_TAG;
+    l->keeps_timer = role == RAFT_LEADER;
+    r->role = RAFT_FOLLOWER;
+    layer_inject(l, m);
+    l->keeps_timer = false;
+    r->role = role;
+    r->leader = leader;
+    r->has_live_leader = has_live_leader;
+    r->loyal_until_us = loyal_until_us;
+}
+
+void layer_commit(struct layer *l, raft_index index) {
+    const struct raft *r = raft_of(l);
+    layer_inject_append(
+        l, (struct raft_message){
+               .term = r->term, .index = index, .index_term = term_at(r, index), .commit = index});
+}
+
+bool layer_drops_injected(struct layer *l, struct item *item) {
+    const struct raft_message *m = message_of(item, CALL_SEND, RAFT_APPEND_REPLY);
+    return m != NULL ? m->tag == INJECTED_TAG : item->type == CALL_SET_TIMER && l->keeps_timer;
+}
+
+/* The core ignores the packet, but a leader ends each step by committing and sending what it can. */
+void layer_wake_leader(struct layer *l) {
+    struct raft *r = raft_of(l);
+    r->is_news = true;
+    r->open = ~(raft_set)0;
+    layer_inject(l, (struct raft_message){RAFT_READ_REPLY, any_peer(r), .term = r->term});
+}
+
 /* ---- holding ---- */
 
 struct held_item {

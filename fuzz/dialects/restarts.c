@@ -1,41 +1,17 @@
 /* restarts.c - dialects that start with more than the core stores. */
 #include "hooks.h"
 
-/* ---- appends that no leader has sent ---- */
-
-/* No leader counts its rounds this far. The reply repeats the tag. */
-static const uint64_t INJECTED_TAG = (uint64_t)1 << 62;
-
-/* The core takes the entries and the commit index, and then forgets the sender. */
-static void inject_append(struct layer *l, struct raft_message m) {
-    struct raft *r = raft_of(l);
-    bool has_live_leader = r->has_live_leader;
-    uint64_t loyal_until_us = r->loyal_until_us;
-    m.type = RAFT_APPEND;
-    m.source = any_peer(r);
-    m.tag = INJECTED_TAG;
-    layer_inject(l, m);
-    r->leader = 0;
-    r->has_live_leader = has_live_leader;
-    r->loyal_until_us = loyal_until_us;
-}
-
-static bool drop_reply_to_injection(struct layer *l, struct item *item) {
-    (void)l;
-    const struct raft_message *m = message_of(item, CALL_SEND, RAFT_APPEND_REPLY);
-    return m != NULL && m->tag == INJECTED_TAG;
-}
+/* ---- the first entry ---- */
 
 /* Each first voter begins with this entry, also after a crash that has taken it. */
 static void append_first_members(struct layer *l, const struct item *event) {
     const struct raft *r = raft_of(l);
     if (event->type != EVENT_START || r->term != 0 || r->members.voters == 0) return;
     struct raft_entry entry = {.term = 1, .type = RAFT_MEMBERS, .members = r->members};
-    inject_append(
+    layer_inject_append(
         l, (struct raft_message){.entry_count = 1, .term = 1, .commit = 1, .entries = {entry}});
 }
-const struct hooks bootstrap_entry = {.take = drop_reply_to_injection,
-                                      .after = append_first_members};
+const struct hooks bootstrap_entry = {.take = layer_drops_injected, .after = append_first_members};
 
 /* ---- the commit index ---- */
 
@@ -50,10 +26,7 @@ static void load_commit(struct layer *l) {
     if (!layer_load_note(l, "commit", &note, sizeof note) || r->recovering != 0) return;
     if (note.index <= r->commit || note.index > r->last || term_at(r, note.index) != note.term)
         return;
-    inject_append(l, (struct raft_message){.term = r->term,
-                                           .index = note.index,
-                                           .index_term = note.term,
-                                           .commit = note.index});
+    layer_commit(l, note.index);
 }
 
 /* Any note that was ever written is true, and a torn one is ignored, so it is overwritten in place. The
@@ -71,7 +44,7 @@ static void keep_commit(struct layer *l, const struct item *event) {
     }
     l->index = r->commit;
 }
-const struct hooks durable_commit = {.take = drop_reply_to_injection, .after = keep_commit};
+const struct hooks durable_commit = {.take = layer_drops_injected, .after = keep_commit};
 
 /* ---- the term ----
  *

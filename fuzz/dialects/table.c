@@ -13,6 +13,17 @@ const struct dialect dialect_table[] = {
     {"flexible-quorums",
      "Half of an even number of voters commits, which every majority of an election intersects.",
      .removes = HOST_MEMBERSHIP, .hooks = &flexible_quorums},
+    {"commits-everywhere",
+     "A leader commits an entry of an earlier term once every node stores it (5.4.2).",
+     .removes = HOST_MEMBERSHIP, .hooks = &commits_everywhere},
+    {"applied-members",
+     "A configuration counts once it is applied, and a leader appends the next one only then, but "
+     "even before its first commit.",
+     .conflicts = "no-membership overlapping-learners late-commit", .repairs = "M01 M06",
+     .variations = HOST_MEMBERS_ON_APPLY, .hooks = &applied_members},
+    {"overlapping-learners",
+     "A leader changes the learners while another change is uncommitted, which alters no quorum.",
+     .conflicts = "no-membership joint-only", .hooks = &overlapping_learners},
 
     /* ---- storage ---- */
     {"exits-on-file-error",
@@ -88,6 +99,11 @@ const struct dialect dialect_table[] = {
      "In the event in which it wins, it asks the learners and the other remaining members for "
      "votes that it no longer needs.",
      .hooks = &late_vote_requests},
+    {"repeats-vote-requests",
+     "A candidate that has lost asks once more, with the log that the winner has sent; it counts "
+     "no "
+     "reply.",
+     .hooks = &repeats_vote_requests},
     {"asks-few", "It asks only the quorum that has granted its pre-votes for votes.",
      .includes = "always-pre-vote", .hooks = &asks_few},
     {"no-leases", "It ignores the lease of its configuration, and confirms each read by a quorum.",
@@ -99,6 +115,10 @@ const struct dialect dialect_table[] = {
      .hooks = &exits_when_removed},
 
     /* ---- clients ---- */
+    {"finishes-reads",
+     "A deposed leader still serves a read if a quorum answers the round of its term that began "
+     "after that read.",
+     .conflicts = "no-reads", .hooks = &finishes_reads},
     {"sync-before-read-reply",
      "It blocks in a sync before it replies to a read, whose result is still from within the read.",
      .hooks = &sync_before_read_reply},
@@ -173,6 +193,10 @@ const struct dialect dialect_table[] = {
     {"tasks",
      "A task handles each packet and request, and may stall, which only delays that event.",
      .removes = HOST_TIMER_RESETS, .variations = HOST_TASKS, .hooks = &tasks},
+    {"tasks-with-timer-resets",
+     "It declares that it resets its timers unless a task stalls, as that of a timer may, too.",
+     .includes = "tasks", .conflicts = "relays batches-packets late-packets late-sends polls ticks",
+     .hooks = &tasks_with_timer_resets},
 
     /* ---- reports ---- */
     {"vote-as-hint", "Until it knows the leader, it names the candidate that has its vote.",

@@ -12,6 +12,21 @@ static bool stall_task(struct layer *l, struct item *item) {
 }
 const struct hooks tasks = {.take = stall_task};
 
+/* A timeout that contact has outdated only starts a needless election, unless the node has promised a
+ * lease with that contact. Its task then looks at the timer again. */
+static bool stall_timer_task(struct layer *l, struct item *item) {
+    struct host_schedule schedule = host_of(l)->schedule;
+    if (item->type == CALL_SET_TIMER && config_of(l)->lease_us != 0) layer_discard(l);
+    return item->type == EVENT_TIMER && schedule.stall_point != 0 &&
+           layer_delay(l, item, schedule.stall_us);
+}
+
+static void declare_timer_resets(struct host_impl *impl) {
+    impl->capabilities |= HOST_TIMER_RESETS;
+}
+const struct hooks tasks_with_timer_resets = {.take = stall_timer_task,
+                                              .declare = declare_timer_resets};
+
 /* A task that is in the middle of a change sleeps until the alarm, and `flag` is set meanwhile. That
  * does not happen under the schedule 0, which is free of disturbances. */
 static void begin_change(struct layer *l, const struct item *event) {
