@@ -1,0 +1,54 @@
+#!/bin/sh
+# exemptions.sh RAFTSIM - each exemption of the checks has a correct node that fails without it, and campaigns count its uses.
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require jq
+unset RAFTSIM_WITHOUT_EXEMPTION
+scenarios=$root/tests/dialects/exemptions
+
+# ---- each row has a scenario ----
+
+exits 0 list exemptions
+awk '/^[a-z]/ { name = substr($1, 1, length($1) - 1) } /^  needed by:/ { node = $3 }
+    /^  signatures:/ { $1 = ""; print name, node $0 }' out >rows
+[ "$(wc -l <rows)" -ge 30 ] || fail "the list has fewer than 30 exemptions"
+
+grep -rhow --exclude-dir=tests 'EXEMPTION_[A-Z_]*' "$root/sim/check" >used
+sed -n 's/^EXEMPTION(\([A-Z_]*\),.*/EXEMPTION_\1/p' "$root/sim/base/exemption_table.h" >ids
+equal "$(wc -l <ids)" "$(wc -l <rows)" "the number of ids"
+equal "$(grep -vxFf used ids)" "" "the exemptions that no rule uses"
+
+while read -r name node signatures; do
+    grep -qx "node $node" "$scenarios/$name.scn" || fail "$name.scn does not run the node $node"
+    signature=$(RAFTSIM_WITHOUT_EXEMPTION=$name "$raftsim" replay "$scenarios/$name.scn" --format json 2>err </dev/null |
+        sed -n 's/.*"outcome":"violation".*"signature":"\([^"]*\)".*/\1/p')
+    case " $signatures " in *" ${signature:-nothing} "*) ;; *) fail "without $name, its scenario fails with ${signature:-nothing}" ;; esac
+done <rows
+
+count=0
+for file in "$scenarios"/*.scn; do
+    grep -q "^$(basename "$file" .scn) " rows || fail "$file belongs to no exemption"
+    count=$((count + 1))
+done
+expect 0 "$count passed, 0 failed (" replay "$scenarios"
+exits 0 fmt --check "$scenarios"/*.scn
+
+command_exits 2 env RAFTSIM_WITHOUT_EXEMPTION=nothing "$raftsim" run --seed 1
+prints RAFTSIM_WITHOUT_EXEMPTION nothing
+
+# ---- counts and warnings ----
+
+warnings='records("warning") | map(select(.kind == "exemption"))'
+expect_json 0 "($warnings) == []" run --node hosted:raft --seeds 1..100
+
+# Each election of a sole voter is exempt.
+set -- run --node hosted:raft --nodes 1 --set spares=0 --profile crashy --steps 300 --seeds 1..80
+warns="$warnings | any(.text | contains(\"most often by sole-voter\"))"
+expect_json 0 "$warns" "$@" --warnings-as-errors
+holds 'summary | .exemptions["sole-voter"] >= 100 and .exemptions["sole-voter"] == .rule_cases["promise-durable/elected-by-volatile-votes"]'
+counts=$(query 'summary | [.exemptions, .rule_cases]')
+
+for shard in 1 2; do "$raftsim" "$@" --shard "$shard/2" --format json >"part-$shard.json" 2>err; done
+expect_json 0 "$warns" merge part-1.json part-2.json
+equal "$(query 'summary | [.exemptions, .rule_cases]')" "$counts" "the merged counts"
+finish
