@@ -15,11 +15,11 @@ const struct dialect dialect_table[] = {
      .removes = HOST_MEMBERSHIP, .hooks = &flexible_quorums},
     {"commits-everywhere",
      "A leader commits an entry of an earlier term once every node stores it (5.4.2).",
-     .removes = HOST_MEMBERSHIP, .hooks = &commits_everywhere},
+     .conflicts = "late-matches", .removes = HOST_MEMBERSHIP, .hooks = &commits_everywhere},
     {"applied-members",
      "A configuration counts once it is applied, and a leader appends the next one only then, but "
      "even before its first commit.",
-     .conflicts = "no-membership overlapping-learners late-commit", .repairs = "M01 M06",
+     .conflicts = "no-membership overlapping-learners late-commit", .repairs = "M01 M06 M09 S06",
      .variations = HOST_MEMBERS_ON_APPLY, .hooks = &applied_members},
     {"overlapping-learners",
      "A leader changes the learners while another change is uncommitted, which alters no quorum.",
