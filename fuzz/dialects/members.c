@@ -149,4 +149,11 @@ static void apply_members(struct layer *l, const struct item *event) {
     }
     step_down_if_removed(r);
 }
-const struct hooks applied_members = {.take = begin_change, .after = apply_members};
+
+/* A node may exit within an event, before apply_members(). */
+static void report_applied(const struct layer *l, struct host_status *out) {
+    const struct raft_members applied = members_at(raft_of(l), raft_of(l)->commit);
+    out->members = (struct host_members){applied.voters, applied.outgoing, applied.learners};
+}
+const struct hooks applied_members = {
+    .take = begin_change, .after = apply_members, .status = report_applied};

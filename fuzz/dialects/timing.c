@@ -17,7 +17,10 @@ const struct hooks tasks = {.take = stall_task};
  * counts as stalled, so it runs before any other event. */
 static bool stall_timer_task(struct layer *l, struct item *item) {
     struct host_schedule schedule = host_of(l)->schedule;
-    if (item->type < CALL_SEND) layer_release(l, host_of(l)->now_us);
+    if (item->type < CALL_SEND) {
+        layer_release(l, host_of(l)->now_us);
+        layer_release(l - 1, host_of(l)->now_us); /* The layer of `tasks`. */
+    }
     if (item->type == CALL_SET_TIMER && config_of(l)->lease_us != 0) layer_discard(l);
     return item->type == EVENT_TIMER && schedule.stall_point != 0 &&
            layer_delay(l, item, schedule.stall_us);
