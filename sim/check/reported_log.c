@@ -5,11 +5,14 @@
 #include "compacted_commit.h"
 #include "log_report.h"
 #include "provenance.h"
+#include "shadow_members.h"
 
 /* Entries that stay behind a snapshot of another log get new records, which shows the mismatch. */
 static void follow_base(struct checks *k, const struct observation *o) {
     const struct node_snapshot *snapshot = &o->after->snapshot;
     struct log_shadow *log = &k->nodes[o->node].memory;
+    if (!o->is_first_of_incarnation)
+        k->nodes[o->node].compacted_members = *shadow_acting(k, o->node);
     if (snapshot->index > k->chain.last) compacted_commit_follow(k, o);
     if (snapshot->index != 0 && snapshot->index < k->tree.base)
         findings_reach_limit(&k->found, "a snapshot that is older than the entry tree");

@@ -45,13 +45,15 @@ static inline const struct node_members *shadow_acting(const struct checks *k, n
 }
 
 /* True if the set is a quorum of the configuration at `newest` in the node's log, or of an earlier one,
- * back to that at `oldest`. */
+ * back to that at `oldest`. Of those that a snapshot has replaced, only one is known. */
 static inline bool shadow_is_quorum_between(const struct checks *k, node_id id, uint64_t oldest,
                                             uint64_t newest, enum quorum kind, node_set set) {
     const struct log_shadow *log = &k->nodes[id].memory;
     while (!cluster_is_quorum(k->cluster, kind, shadow_members_at(k, id, log, newest), set)) {
         uint64_t changed_at = record_of(k, shadow_at(log, newest))->members_index;
-        if (changed_at <= oldest || changed_at <= log->base) return false;
+        if (changed_at <= oldest) return false;
+        if (changed_at <= log->base)
+            return cluster_is_quorum(k->cluster, kind, &k->nodes[id].compacted_members, set);
         newest = changed_at - 1;
     }
     return true;

@@ -48,6 +48,21 @@ expect_json 3 "finding.signature | startswith(\"progress/\") and . != \"$slow\""
 cp out stall.json
 expect_json 3 "finding.seed == $(query finding.seed stall.json)" run --node hosted:S10 --seeds 1..500 --no-shrink --known known.txt
 
+# ---- configurations that a snapshot replaces ----
+
+# A sole voter commits a new configuration by the old one, applies it and compacts it, all in one event.
+cat >compacted.scn <<'END'
+cluster 3
+node hosted:raft+applied-members+repeats-vote-requests+sync-before-read-reply+fixed-timeouts+quiet-start+compacts-at-once
+mode manual
+at 7418573us timeout n2
+settle
+reconfigure {n2} via n2
+settle
+reconfigure {n2 n3} via n2
+END
+expect 0 "compacts up to 4, commits 4" replay compacted.scn --node hosted:raft+applied-members+compacts-at-once --trace
+
 # ---- empty disks ----
 
 template plain

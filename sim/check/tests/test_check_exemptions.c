@@ -210,6 +210,33 @@ Test(members, quorums_overlap_by_their_declared_sizes) {
     }
 }
 
+/* n1 lowers its match index for n3 in a status that shows two new configurations. */
+Test(members, a_peer_that_is_added_again_between_two_views_is_new) {
+    for (int is_removed = 0; is_removed <= 1; is_removed++) {
+        struct host_impl *impl = declare(3);
+        impl->capabilities |= HOST_MEMBERSHIP;
+        impl->change = refuse_change;
+        begin(3);
+        for (node_id id = 1; id <= 3; id++) node(id)->status.members.voters = 0xe;
+        elect(3);
+        replicate(3, 0);
+        node(1)->status.match[2] = node(1)->status.match[3] = 1;
+        commit(1);
+        append(2, 0);
+        node(2)->log[2].members = node(2)->status.members =
+            (struct host_members){.voters = 0x6, .learners = is_removed ? 0 : 0x8};
+        store(2);
+        append(1, 0);
+        append(1, 0);
+        node(1)->log[2] = node(2)->log[2];
+        node(1)->log[3].members = node(1)->status.members =
+            (struct host_members){.voters = 0x6, .learners = 0x8};
+        node(1)->status.match[3] = 0;
+        store(1);
+        EXPECT(is_removed ? "" : "monotonic/match-decreased");
+    }
+}
+
 Test(members, a_wiped_node_has_the_first_configuration_of_its_host) {
     for (node_id voters = 1; voters <= 2; voters++) {
         begin_at(2);
