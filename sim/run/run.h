@@ -19,7 +19,7 @@ enum run_outcome {
 struct run_result {
     enum run_outcome outcome;
     struct violation violation; /* RUN_VIOLATED, RUN_STALLED */
-    char reason[80];            /* RUN_UNDECIDED, RUN_DIVERGED */
+    char reason[128];           /* RUN_UNDECIDED, RUN_DIVERGED */
     bool is_at_limit;           /* RUN_UNDECIDED: the reason is a limit of raftsim. */
     bool is_early;              /* The violation is a stall that has not reached its limit. */
     bool is_confirmation;       /* It is one that was rightly suspected, and has reached it. */
