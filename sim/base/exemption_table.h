@@ -157,8 +157,8 @@ EXEMPTION(RELEASED_LEASE, "released-lease", "hosted:raft", \
 EXEMPTION(TIMEOUT_IN_TICKS, "timeout-in-ticks", "hosted:raft+ticks", \
     "A node may count its timeout in ticks of a heartbeat interval, of which the first can come at once.", \
     MESSAGE_TIMER_NOT_RESET) \
-EXEMPTION(REQUEST_OF_SOLE_VOTER, "request-of-sole-voter", "hosted:raft+late-vote-requests", \
-    "A sole voter may ask its learners for votes in the event in which it wins. Such a request is no heartbeat.", \
+EXEMPTION(REQUEST_OF_WINNER, "request-of-winner", "hosted:raft+late-vote-requests", \
+    "A request for votes may leave when its sender has already won, as that of a sole voter to its learners does. It is no heartbeat.", \
     MESSAGE_TIMER_NOT_RESET) \
 EXEMPTION(DELAYED_TASK, "delayed-task", "hosted:raft+tasks-with-timer-resets", \
     "A task that is stalled or waits for a sync may act on a timeout that later contact has outdated. Nodes at rest are checked.", \

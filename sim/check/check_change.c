@@ -113,12 +113,14 @@ static void forget_peers(struct checks *k, struct node_shadow *n,
         if (is_exempt(k, EXEMPTION_READDED_PEER, n->match[peer] != 0)) n->match[peer] = 0;
 }
 
-/* The new entries that hold configurations are visited from the last one back. */
+/* The new entries that hold configurations are visited from the last one back. A snapshot may already
+ * cover the one that has removed a peer. */
 void check_change_step(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     const struct log_shadow *log = &n->memory;
     uint64_t index = record_of(k, shadow_at(log, log->last))->members_index;
-    while (index >= o->changed_from) {
+    if (index <= log->base) forget_peers(k, n, shadow_members(k, o->node, log));
+    while (o->changed_from != 0 && index >= o->changed_from) {
         uint64_t past = record_of(k, shadow_at(log, index - 1))->members_index;
         check_one_at_a_time(k, o, index, past);
         check_overlap(k, o, index, past);

@@ -29,7 +29,7 @@ static void check_follower(struct checks *k, const struct observation *o) {
     if (since_us >= config->election_us_min) return;
     if (is_exempt(k, EXEMPTION_TIMEOUT_IN_TICKS, since_us / config->heartbeat_us + 1 >= ticks))
         return;
-    if (is_exempt(k, EXEMPTION_REQUEST_OF_SOLE_VOTER, last->is_request)) return;
+    if (is_exempt(k, EXEMPTION_REQUEST_OF_WINNER, last->is_request)) return;
     if (is_exempt(k, EXEMPTION_DELAYED_TASK, last->is_delayed)) return;
     contact_report_timeout(k, o, last->leader);
 }
@@ -76,10 +76,14 @@ static bool may_be_vote_request(const struct checks *k, const struct cause *caus
     return cause->has_promise || (r != NULL && r->is_sole_voter && cause->sent_step <= r->step);
 }
 
-/* A deferred status may also hide the event that has ended a role. */
+/* A task may sleep until a timer that is overdue. A deferred status may also hide the event that has
+ * ended a role. */
 static bool has_delayed_task(const struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
+    const struct process *p = &c->processes[o->node];
     if (sees(k, SEES_WHOLE_EVENTS)) return false;
+    if (p->timer != NODE_TIMER_KEEP && (p->is_timer_late || p->timer_at_us <= c->clock_us))
+        return true;
     return cluster_may_stall(c, o->node) || c->disks[o->node].pending > 0 ||
            unseen_spans_events(k, o->node);
 }

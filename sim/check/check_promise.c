@@ -40,8 +40,16 @@ static void check_only_vote(struct checks *k, const struct observation *o,
     n->promised_candidate = p->candidate;
 }
 
-/* A request whose sender has withdrawn has waited for a write that a later one has replaced, so the
- * term at least must be durable. */
+/* True if the node's durable vote is for a node that may have won the term without it. */
+static bool has_stored_winner(struct checks *k, const struct observation *o, uint64_t term) {
+    const struct node_view *durable =
+        sees(k, SEES_REPORTS) ? durable_view(o->cluster, o->node) : NULL;
+    return durable != NULL && durable->term == term && durable->vote != 0 &&
+           durable->vote != o->node && unseen_may_have_won_without(k, durable->vote, term, o->node);
+}
+
+/* A packet may wait for a write that a later one replaces, once the election is decided or the node has
+ * withdrawn. The term at least must be durable. */
 static void check_durable_vote(struct checks *k, const struct observation *o,
                                const struct promise *p) {
     if (durable_has_vote(k, o->cluster, o->node, p->term, p->candidate, PROOF_ANY)) return;
@@ -51,6 +59,7 @@ static void check_durable_vote(struct checks *k, const struct observation *o,
         if (is_exempt(k, EXEMPTION_WITHDRAWN_CANDIDACY,
                       is_request && may_have_withdrawn(k, o, p->term)))
             return;
+        if (is_exempt(k, EXEMPTION_VOTE_FOR_WINNER, has_stored_winner(k, o, p->term))) return;
     }
     promise_report_vote(k, o, p);
 }

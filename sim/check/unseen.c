@@ -62,6 +62,7 @@ void unseen_follow_step(struct checks *k, const struct observation *o) {
     bool is_behind = o->cluster->processes[o->node].is_behind;
     n->is_split = is_behind || !n->is_current;
     n->is_current = !is_behind;
+    n->is_down = false;
     if (o->fact->type == FACT_STEP && o->step->event == NODE_TRANSFER)
         k->unseen.has_transfer_request = true;
     if (!n->is_split) return;
@@ -86,6 +87,7 @@ void unseen_follow_election(struct checks *k, const struct observation *o) {
 void unseen_follow_crash(struct checks *k, const struct observation *o) {
     struct unseen_node *n = &k->nodes[o->node].unseen;
     n->is_current = false;
+    n->is_down = true;
     if (!o->cluster->processes[o->node].is_behind) return;
     raise_to(&n->interrupted_term, o->after->term);
     raise_to(&n->interrupted_term, k->nodes[o->node].candidacy.term);

@@ -24,10 +24,10 @@ void unseen_follow_crash(struct checks *k, const struct observation *o);
 static inline bool unseen_has_view(const struct checks *k, node_id id) {
     return k->nodes[id].unseen.is_current;
 }
-/* True if the node is up, and its packets may be ahead of its view. */
+/* True if the node is up, and its packets may be ahead of its view. A crash later in the same step does
+ * not count yet. */
 static inline bool unseen_is_behind(const struct checks *k, node_id id) {
-    const struct process *p = &k->cluster->processes[id];
-    return p->is_alive && p->is_behind;
+    return k->cluster->processes[id].is_behind && !k->nodes[id].unseen.is_down;
 }
 /* True if the node defers its status, and has done so before its last step or after it. The difference
  * between the two views of that step may then stem from any number of events. */

@@ -87,12 +87,22 @@ static node_set find_disruptors(const struct cluster *c) {
     return is_enough && may_need_snapshot(c, kept) ? c->live_quorum & ~kept : 0;
 }
 
+/* ---- a request that never takes effect ---- */
+
+/* A removed node is not retired while a request that would add it again may still wait in a task. But
+ * the request may have been refused or dropped, and the node then deposes every leader. */
+static node_set find_only_requested(const struct cluster *c) {
+    if (!c->has_changed || !node_has_tasks(c->impl)) return 0;
+    struct active_members active = active_members_find(c, 0);
+    return c->live_quorum & active.named & ~active.logged;
+}
+
 bool liveness_is_blocked(const struct cluster *c) {
-    return find_blocking_leader(c) != 0 || find_disruptors(c) != 0;
+    return find_blocking_leader(c) != 0 || find_disruptors(c) != 0 || find_only_requested(c) != 0;
 }
 
 void liveness_unblock(struct cluster *c) {
     node_id leader = find_blocking_leader(c);
     if (leader != 0) fault_crash(c, leader);
-    else retire(c, find_disruptors(c));
+    else retire(c, find_disruptors(c) | find_only_requested(c));
 }

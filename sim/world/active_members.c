@@ -72,6 +72,7 @@ static void include_members(const struct cluster *c, struct active_members *s,
  * tasks may be busy at any time. */
 static void include_unreported(const struct cluster *c, struct active_members *s) {
     include_members(c, s, &c->reports.committed_members);
+    s->logged = s->named;
     if (node_has_tasks(c->impl)) include_members(c, s, &c->reports.requested_members);
     for (node_id id = 1; id <= cluster_count(c); id++)
         if (cluster_backlog(c, id) > 0) include_members(c, s, &c->reports.requested_members);
@@ -102,5 +103,6 @@ struct active_members active_members_find(const struct cluster *c, node_set set)
         }
     if ((c->impl->supports & NODE_APPLIES_MEMBERS) != 0) include_acting(c, commit, &s);
     if (node_traits(c->impl)->has_long_events) include_unreported(c, &s);
+    else s.logged = s.named;
     return s;
 }

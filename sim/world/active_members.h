@@ -12,6 +12,7 @@ struct active_members {
     bool is_quorum;     /* `set` holds a quorum of each of these configurations. */
     bool is_any_quorum; /* `set` holds a quorum of at least one of them, or of one that a joint
                            configuration leads to. */
+    node_set logged;    /* The nodes that are in one that a log or a view has shown. */
     node_set named;     /* The nodes that are in any of them. */
 };
 

@@ -63,6 +63,10 @@ reconfigure {n2 n3} via n2
 END
 expect 0 "compacts up to 4, commits 4" replay compacted.scn --node hosted:raft+applied-members+compacts-at-once --trace
 
+# A leader removes its peer, commits that alone and compacts it, all in one event. It then adds the peer again.
+printf '%s\n' 'cluster 2' 'mode manual' 'timeout n1' 'settle' 'reconfigure {n1} via n1' 'reconfigure {n1 n2} via n1' >readded.scn
+exits 0 replay readded.scn --node hosted:raft+finishes-reads+leader-reads+overlapping-learners+syncs-last+compacts-at-once+early-sole-leader
+
 # ---- empty disks ----
 
 template plain

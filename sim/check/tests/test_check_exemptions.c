@@ -53,6 +53,21 @@ Test(votes, a_second_vote_may_go_only_to_the_winner) {
     }
 }
 
+/* n4 has voted for n5, but has stored n1 instead by the time that its reply leaves. */
+Test(votes, a_reply_may_wait_until_the_winner_has_replaced_its_vote) {
+    for (int has_won = 0; has_won <= 1; has_won++) {
+        declare(3);
+        begin(5);
+        for (node_id id = 1; id <= 5; id++) {
+            vote(id, 1, id <= 4 ? 1 : 5);
+            store(id);
+        }
+        if (has_won) lead(1);
+        EVENT(4, GRANT(5));
+        cr_assert_eq(finding()[0] == 0, has_won, "%s", finding());
+    }
+}
+
 /* n1 has led term 1, and n2 leads term 2. n3 then names n1 as its leader, on a packet of n1. */
 Test(votes, an_old_leader_is_a_hint_only_when_the_term_or_the_role_changes) {
     for (int has_moved = 0; has_moved <= 1; has_moved++) {
@@ -186,6 +201,22 @@ Test(commands, one_that_the_leader_got_itself_was_not_forwarded_twice) {
         cr_assert(perform_with(propose, OPS(NOTHING)));
         EVENT(1, APPLY(1, command), APPLY(2, command));
         EXPECT(asked == 1 ? "exactly-once/executed-twice" : "");
+    }
+}
+
+/* The crash hides the commit, unless the leader's status has none either. */
+Test(commands, a_leader_may_acknowledge_a_commit_and_crash_before_its_view) {
+    for (int has_committed = 0; has_committed <= 1; has_committed++) {
+        begin_at(2);
+        elect(3);
+        replicate(3, 1);
+        node(1)->status.commit = has_committed;
+        struct action plan = {
+            .type = ACTION_CRASH_BEFORE, .node = 1, .nth = 1, .u.crash.point = CRASH_SEND};
+        cr_assert(perform_with(plan, NULL));
+        EVENT(1, REPLY(1, HOST_OK), SEND(2));
+        cr_assert_not(cluster->processes[1].is_alive);
+        EXPECT(has_committed ? "" : "acknowledged/acknowledged-unexecuted");
     }
 }
 
