@@ -86,6 +86,22 @@ Test(votes, an_old_leader_is_a_hint_only_when_the_term_or_the_role_changes) {
     }
 }
 
+/* The candidate n3 becomes a follower of n1, which has sent its packet as the leader of term 1, or later. */
+Test(votes, a_candidate_does_not_yield_to_a_deposed_leader) {
+    for (int still_leads = 0; still_leads <= 1; still_leads++) {
+        begin_at(1);
+        elect(3);
+        if (!still_leads) vote(1, 2, 0);
+        EVENT(1, SEND(3));
+        vote(3, 2, 3);
+        store(3);
+        node(3)->status.role = HOST_FOLLOWER;
+        node(3)->status.leader = 1;
+        deliver(1, 3);
+        EXPECT(still_leads ? "election-safety/follows-unelected-node" : "");
+    }
+}
+
 /* ---- pre-votes ---- */
 
 /* n1 enters term 1 as a candidate, and all that comes before may be deferred. */
