@@ -85,7 +85,7 @@ struct dialect {
     const char *sentence;  /* What it does, and why that is safe. */
     const char *includes;  /* Dialects that it needs, which themselves include none. */
     const char *conflicts; /* It is enough for one of the two rows to name the other. */
-    const char *repairs;   /* Mutants that are correct in this dialect. */
+    const char *repairs;   /* Mutants that cannot misbehave in this dialect. */
     uint32_t level_min;    /* host.h allows it only from this level. */
     uint32_t removes;      /* Capabilities. */
     uint32_t requirements, variations;

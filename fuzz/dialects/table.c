@@ -35,7 +35,7 @@ const struct dialect dialect_table[] = {
      .hooks = &two_writes},
     {"durable-appends",
      "A leader sends entries only once its own copy is durable, as in figure 2 of the paper.",
-     .hooks = &durable_appends},
+     .repairs = "D01", .hooks = &durable_appends},
     {"early-vote-requests",
      "It asks for votes, and may win, while its own vote is being written; as a leader it sends "
      "nothing before that is durable.",
@@ -45,18 +45,19 @@ const struct dialect dialect_table[] = {
      "A sole voter leads before its vote is durable, but commits and sends nothing until then.",
      .hooks = &early_sole_leader},
     {"blocking-syncs", "Each sync blocks right after its write, which only delays what follows.",
-     .conflicts = "syncs-last never-syncs no-storage", .repairs = "C15 P03",
+     .conflicts = "syncs-last never-syncs no-storage", .repairs = "C15 D01 P03",
      .hooks = &blocking_syncs},
     {"syncs-last",
      "It blocks in one sync at the end of an event, and then sends the packets that needed it.",
-     .conflicts = "never-syncs no-storage", .repairs = "C15 D02", .hooks = &syncs_last},
+     .conflicts = "never-syncs no-storage", .repairs = "C15 D01 D02", .hooks = &syncs_last},
     {"never-syncs", "It never syncs its log, and rules out the loss of power.",
      .conflicts = "no-storage", .removes = FILE_FAULTS, .requirements = HOST_NO_POWER_LOSS,
      .hooks = &never_syncs},
     {"no-storage", "It stores nothing, and rules out crashes.",
      .conflicts = "two-writes durable-commit resumes-term",
      .removes = FILE_FAULTS | HOST_MEMBERSHIP, .requirements = HOST_NO_CRASHES,
-     .hooks = &no_storage},
+     /* Without removals and hung disks, no leader steps down while its lease is valid. */
+     .repairs = "RD14", .hooks = &no_storage},
 
     /* ---- snapshots ---- */
     {"no-snapshots", "It keeps its whole log, and catches up by applying each command.",
@@ -64,7 +65,8 @@ const struct dialect dialect_table[] = {
      .hooks = &no_snapshots},
     {"compacts-at-once",
      "It often takes a snapshot in the event that commits, which covers only applied entries.",
-     .hooks = &compacts_at_once},
+     /* A follower that compacts this often never has a full log of applied entries. */
+     .repairs = "S10", .hooks = &compacts_at_once},
 
     /* ---- starts ---- */
     {"bootstrap-entry",
