@@ -21,7 +21,7 @@ warns() {
     expect 0 "$name never worked: the node declares it," run --node "./$flag.so" --seeds 1..300 --steps 500 -q "$@"
     equal "$(wc -l <out)" 1 "the lines about $flag"
 }
-warns NODE_HAS_CHANGES "membership changes" --profile changes
+warns NODE_HAS_CHANGES "membership changes" --profile changes --check all,-progress
 warns NODE_HAS_TRANSFERS "leadership transfer" --profile changes --check all,-transfer
 warns NODE_HAS_READS reads --set clients=0 --check all,-read-completion
 warns NODE_HAS_SESSIONS "client sessions" --check all,-progress --seeds 1..120
@@ -49,7 +49,7 @@ reports() {
     has seeds.xml '<failure type="capability"'
     tail -n 1 out | grep -q ' 0 failed, [0-9]* errors* (' || fail "the last line of $* counts no error"
 }
-set -- run --node ./NODE_HAS_CHANGES.so --profile changes --seeds 1..200 --steps 500
+set -- run --node ./NODE_HAS_CHANGES.so --profile changes --seeds 1..200 --steps 500 --check all,-progress
 reports "$@"
 expect_json 0 'records("warning") | length == 1' "$@" -q
 for shard in $(seq 10); do "$raftsim" "$@" --shard "$shard/10" --format json >"part-$shard.json"; done

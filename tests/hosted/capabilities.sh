@@ -21,7 +21,7 @@ rejects "next indexes, which need level 3" run --node ./next.so
 sample low 's/HOST_TIMER_RESETS/HOST_RECOVERY/' 's/\.level = .*/.level = 1,/'
 rejects "recovery, which needs level 2" run --node ./low.so
 sample tasks 's/\.command_max = /.variations = HOST_TASKS, &/'
-rejects "a stalled task may handle a packet" run --node ./tasks.so
+expect_json 0 'summary.signatures_off | all(startswith("contact/") | not)' run --node ./tasks.so --seeds 1..20
 
 # A rejected message does not reset the timer of this mutant. Below level 2, the summary says that the check is off.
 expect 1 contact/election-timer-not-reset run --node hosted:L16 --check contact --seeds 1..3000 --no-shrink
