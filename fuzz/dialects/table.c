@@ -76,7 +76,7 @@ const struct dialect dialect_table[] = {
     {"durable-commit",
      "Its commit index survives a restart, if its log still has the entry that was committed "
      "there.",
-     .hooks = &durable_commit},
+     .repairs = "D01", .hooks = &durable_commit},
     {"resumes-term",
      "A leader resumes its term after a restart; nobody has an entry that it has lost, and it "
      "serves no read until it has committed its log again.",
@@ -125,7 +125,7 @@ const struct dialect dialect_table[] = {
      "It blocks in a sync before it replies to a read, whose result is still from within the read.",
      .hooks = &sync_before_read_reply},
     {"leader-reads", "Only the leader serves reads, and the other nodes refuse them.",
-     .conflicts = "no-reads", .repairs = "RD15", .hooks = &leader_reads},
+     .conflicts = "no-reads", .repairs = "RD14 RD15", .hooks = &leader_reads},
     {"unknown-outcomes", "It replies HOST_UNKNOWN to half of the commands that it refuses.",
      .hooks = &unknown_outcomes},
     {"forwards",
@@ -176,7 +176,7 @@ const struct dialect dialect_table[] = {
     /* ---- time ---- */
     {"sync-first",
      "It blocks in a sync of another file before it handles a quarter of its packets.",
-     .hooks = &sync_first},
+     .repairs = "D01", .hooks = &sync_first},
     {"batches-packets",
      "It handles all packets that have arrived in one later event, in their order.",
      .removes = HOST_TIMER_RESETS, .hooks = &batches_packets},
