@@ -24,7 +24,7 @@ static bool is_of_chain(const struct checks *k, const struct node_snapshot *snap
     return record_of(k, e->record)->term == snapshot->term && e->state == snapshot->state;
 }
 
-/* The log goes on from the new snapshot: either the snapshot has replaced the whole log, or the log
+/* The log continues from the new snapshot: either the snapshot has replaced the whole log, or the log
  * had the snapshot's last entry, so that the suffix that stays has the same past. */
 static bool is_continued(const struct log_shadow *log, const struct node_snapshot *snapshot,
                          const struct node_effects *effects, tree_id record) {
