@@ -20,7 +20,7 @@ OMITTED = re.compile(r"\..*|meson\.build|tests|target|build|__pycache__|raftsim-
                      r"(test|test_lib|store|embedding|adapter|findings|listed|version)\.sh")
 # The commands of these pages need a checkout, or run in a project that `raftsim new-node` has created.
 VERBATIM = re.compile(r"ARCHITECTURE\.md|CHANGELOG\.md|CONTRIBUTING\.md|"
-                      r"docs/(installing|rediscovery|maintainers|recipes|fuzzing|benchmarks)\.md|sdk/[\w/]+/template/README\.md")
+                      r"docs/(guide/1-install|evidence/\w+|maintainers|contributing/recipes|topics/fuzzing)\.md|sdk/[\w/]+/template/README\.md")
 
 LINK = re.compile(r"""(?:\]\(<?|^ *\[[^\]^]+\]: +<?|\b(?:href|src)=")([^)>"\s#]+)""", re.MULTILINE)
 CODE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$|`([^`]+)`", re.MULTILINE | re.DOTALL)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the rediscovery benchmark (docs/rediscovery.md), and prints its table.
+"""Runs the rediscovery benchmark (docs/evidence/rediscovery.md), and prints its table.
 
 For each published bug, a campaign on the affected release looks for the bug's signature, and one on the fixed release must not find
 it. Rows that share a release share its campaign. The exit status is 0 even for misses, 1 if a release does not build or a scenario

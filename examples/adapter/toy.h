@@ -1,5 +1,5 @@
 /* toy.h - a small Raft library that knows nothing of raftsim. It stands for your own library in
- * docs/your-own-raft.md. It implements figure 2 of the paper, with a no-op for each new leader. */
+ * docs/guide/3-connect.md. It implements figure 2 of the paper, with a no-op for each new leader. */
 #ifndef TOY_H
 #define TOY_H
 

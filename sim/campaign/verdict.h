@@ -8,7 +8,7 @@
 #include "exit_code.h"
 
 struct notice {
-    const char *kind;    /* A literal from the table in docs/output.md. */
+    const char *kind;    /* A literal from the table in docs/reference/output.md. */
     enum exit_code code; /* EXIT_PASSED: the notice is a warning. */
     char *text;          /* Owned. */
 };

@@ -1,5 +1,5 @@
 /* node_dialect.h - the hosted core or a mutant in dialects: correct ways to implement Raft that differ
- * from the core (docs/dialects.md). */
+ * from the core (docs/contributing/dialects.md). */
 #ifndef NODE_DIALECT_H
 #define NODE_DIALECT_H
 

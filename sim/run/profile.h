@@ -19,7 +19,7 @@ enum profile {
     PROFILE_INDEPENDENT,
     PROFILE_MIXED, /* The last one: its runs are those of the others. */
     PROFILE_COUNT,
-    PROFILE_DEFAULT = PROFILE_MIXED /* It finds all mutants: docs/benchmarks.md. */
+    PROFILE_DEFAULT = PROFILE_MIXED /* It finds all mutants: docs/evidence/benchmarks.md. */
 };
 
 struct profile_info {
@@ -43,7 +43,7 @@ struct profile_request {
     uint32_t log_max;              /* The limit of the implementation's log; at least 8. */
     /* The node draws random numbers itself, or has a state machine of the user. Without it one of
      * three seeds has a node seed, and with it the machine kv: it costs 9 % of a step
-     * (docs/benchmarks.md). */
+     * (docs/evidence/benchmarks.md). */
     bool has_node_seed;
     bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
     bool may_lack_clients;  /* The node is one of host.h that reports its role. */

@@ -1,6 +1,6 @@
 #!/bin/sh
 # released_scenarios.sh RAFTSIM - the scenarios of each release pass unedited. The exceptions are exactly those that
-# docs/compatibility.md lists, and they pass after the edits that the page gives.
+# docs/reference/compatibility.md lists, and they pass after the edits that the page gives.
 #
 # released/COMMIT/scenarios.tar.gz is `git archive COMMIT` of the *.scn files that need no library. Never edit or regenerate it.
 # also: sanitizers
@@ -10,7 +10,7 @@ require jq
 
 # The rows "| `FILE` | LINE | `OLD` | `NEW`<br>... |" of the page, with the cells separated by "|".
 # shellcheck disable=SC2016 # The backquotes are Markdown.
-sed -n '/^| `[^`]*\.scn` |/{s/`//g; s/^| //; s/ |$//; s/ | /|/g; p;}' "$root/docs/compatibility.md" >edits
+sed -n '/^| `[^`]*\.scn` |/{s/`//g; s/^| //; s/ |$//; s/ | /|/g; p;}' "$root/docs/reference/compatibility.md" >edits
 
 # release COMMIT COUNT - replays the COUNT scenarios of the release, and adds those that do not pass to the file `failed`.
 release() {
@@ -28,7 +28,7 @@ release f0943179 348
 
 sed 's/|.*//; s,^,f9b74b4/,' edits | sort -u >listed
 for file in $(sort failed | comm -13 listed -); do fail "$file no longer passes: $("$raftsim" replay "$file" | head -n 3)"; done
-for file in $(sort failed | comm -23 listed -); do fail "$file passes, but docs/compatibility.md lists it"; done
+for file in $(sort failed | comm -23 listed -); do fail "$file passes, but docs/reference/compatibility.md lists it"; done
 
 # Each file is edited from its end, so that the line numbers stay valid.
 grep -v '(record it again)$' edits | sort -t '|' -k 2,2nr >ordered

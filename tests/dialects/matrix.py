@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests the rules against the dialects (docs/dialects.md).
+"""Tests the rules against the dialects (docs/contributing/dialects.md).
 
 rows     The correct core passes in each dialect, and in seeded combinations of them.
 columns  Each mutant is still found in each dialect, unless there is a stated reason why it cannot be.

@@ -27,9 +27,9 @@ TEMPLATES = {str(page.relative_to(ROOT)): page.parts[-3] for page in sorted(ROOT
 TEMPLATES["sdk/cpp/threads/template/README.md"] = "cpp --threads"
 # Any other page with commands belongs to the group "manual".
 GROUPS = {
-    "introduction": ["README.md", "docs/tutorial.md", "scenarios/README.md"],
+    "introduction": ["README.md", "docs/guide/2-tutorial.md", "scenarios/README.md"],
     "templates": list(TEMPLATES),
-    "fuzzing": ["docs/fuzzing.md"],
+    "fuzzing": ["docs/topics/fuzzing.md"],
     "adapters": ["adapters/etcd-raft/README.md", "adapters/libraft/README.md"],
 }
 # These pages are not read in the root of the checkout.

@@ -1,10 +1,10 @@
 #!/bin/sh
-# fault_table.sh RAFTSIM - docs/fault-model.md lists the program's faults and profiles, and each fault's statement is valid.
+# fault_table.sh RAFTSIM - docs/reference/fault-model.md lists the program's faults and profiles, and each fault's statement is valid.
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 
 # cells HEADING N - prints column N of the table in that section, without its backquotes.
-cells() { sed -n "/^## $1/,/^## /p" "$root/docs/fault-model.md" | grep '^| `' | cut -d '|' -f "$(($2 + 1))" | tr -d '`'; }
+cells() { sed -n "/^## $1/,/^## /p" "$root/docs/reference/fault-model.md" | grep '^| `' | cut -d '|' -f "$(($2 + 1))" | tr -d '`'; }
 
 exits 0 list statements
 equal "$(cells 'Injected faults' 1 | xargs)" "$(tail -n 1 out | xargs)" "the faults"

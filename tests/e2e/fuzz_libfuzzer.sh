@@ -1,5 +1,5 @@
 #!/bin/sh
-# fuzz_libfuzzer.sh RAFTSIM - `fuzz` with the real libFuzzer: its options, instrumented libraries, old corpora, and docs/fuzzing.md.
+# fuzz_libfuzzer.sh RAFTSIM - `fuzz` with the real libFuzzer: its options, instrumented libraries, old corpora, and docs/topics/fuzzing.md.
 # RAFTSIM is in a build directory. If its targets lack libFuzzer, the test links their objects with it.
 # suite: full
 # shellcheck source=tests/e2e/lib.sh
@@ -64,7 +64,7 @@ is_guided() {
 CC=clang-19 library "$root/examples/minimal/minimal.c" usual.so -fsanitize=fuzzer-no-link
 is_guided ./usual.so
 exits 0 new-node rust rust
-sed -n '/^export RUSTFLAGS/,/^cargo/p' "$root/docs/fuzzing.md" >rust/build.sh
+sed -n '/^export RUSTFLAGS/,/^cargo/p' "$root/docs/topics/fuzzing.md" >rust/build.sh
 (cd rust && sh -e build.sh 2>log) || fail "the documented Rust build fails: $(cat rust/log)"
 is_guided rust/target/*/debug/libnode.so
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# json_fields.sh RAFTSIM - docs/output.md documents every field of the JSON output, and no other.
+# json_fields.sh RAFTSIM - docs/reference/output.md documents every field of the JSON output, and no other.
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require jq
@@ -7,7 +7,7 @@ require jq
 # documented TYPE - prints the names in the first column of the table of a type.
 documented() {
     # shellcheck disable=SC2016 # The backquotes are Markdown.
-    sed -n "/^<!-- fields: $1 -->\$/,/^<!-- .*fields/p" "$root/docs/output.md" | sed -n 's/^| \(`[^|]*\) |.*/\1/p' |
+    sed -n "/^<!-- fields: $1 -->\$/,/^<!-- .*fields/p" "$root/docs/reference/output.md" | sed -n 's/^| \(`[^|]*\) |.*/\1/p' |
         sed 's/, /\n/g' | tr -d '`' | sort -u
 }
 

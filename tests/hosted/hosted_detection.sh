@@ -1,5 +1,5 @@
 #!/bin/sh
-# hosted_detection.sh RAFTSIM - the default campaign finds every mutant through host.h, except those that docs/benchmarks.md lists.
+# hosted_detection.sh RAFTSIM - the default campaign finds every mutant through host.h, except those that docs/evidence/benchmarks.md lists.
 # This is the first of that page's ten trials. Its seeds are fixed, so the larger budget only allows for a slow machine.
 # suite: full
 # shellcheck source=tests/e2e/lib.sh
@@ -8,7 +8,7 @@
 exits 0 list nodes
 sed -n 's/^mutant:\([^ ]*\) .*/\1/p' out | sort >mutants
 sed -n 's/^hosted:\([^ ]*\) .*/\1/p' out | sort | comm -12 - mutants >hosted
-sed -n '/^### Mutants that run only through node.h$/,/^### Detection/s/^| \([A-Z][^|]*\) |.*/\1/p' "$root/docs/benchmarks.md" |
+sed -n '/^### Mutants that run only through node.h$/,/^### Detection/s/^| \([A-Z][^|]*\) |.*/\1/p' "$root/docs/evidence/benchmarks.md" |
     tr -s ', ' '\n' | sort >listed
 comm -23 mutants hosted | diff listed - || fail "the mutants without hosted:ID: < is documented, > is built"
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# programs.sh RAFTSIM - a node in another program (docs/pipe-protocol.md): how it is recognised and started, and what happens if it
+# programs.sh RAFTSIM - a node in another program (docs/reference/pipe-protocol.md): how it is recognised and started, and what happens if it
 # misbehaves. The mocks are shell scripts. sdk/python/tests covers the events and calls of a working node.
 # suite: all
 # also: sanitizers

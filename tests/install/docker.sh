@@ -1,6 +1,6 @@
 #!/bin/sh
 # docker.sh [DIR] - carries out the Dockerfile for the last commit in chroots, without a container engine. In the result, the command of
-# docs/installing.md passes a correct solution of the lab and fails a wrong one, without downloading anything.
+# docs/guide/1-install.md passes a correct solution of the lab and fails a wrong one, without downloading anything.
 set -eu
 # shellcheck source=tests/install/debian_root.sh
 . "$(dirname "$0")/debian_root.sh"
@@ -20,7 +20,7 @@ while read instruction first second third <&3; do
     esac
 done 3<Dockerfile
 
-command=$(sed -n "s|^docker run .* -v \"\$PWD:$directory\" .* raftsim \\(raftsim lab .*\\)|\\1|p" docs/installing.md)
+command=$(sed -n "s|^docker run .* -v \"\$PWD:$directory\" .* raftsim \\(raftsim lab .*\\)|\\1|p" docs/guide/1-install.md)
 # lab STATUS SEEDS [BUG] - assembles a solution in the mounted directory, and tests it.
 lab() {
     expected=$1 seeds=$2 status=0

@@ -1,12 +1,12 @@
 #!/bin/sh
-# architecture.sh ROOT - each hop in docs/one-packet.md and each table in ARCHITECTURE.md name files that exist and functions that are
+# architecture.sh ROOT - each hop in docs/contributing/one-packet.md and each table in ARCHITECTURE.md name files that exist and functions that are
 # defined in them.
 # shellcheck disable=SC2016 # backquotes are Markdown
 set -eu
 root=$1
 # The hops are lines "12. `FILE` `FUNCTION` what happens".
-hops=$(sed -n 's/^[0-9][0-9]*\. `\([^`]*\)` `\([^`]*\)` .*/\1 \2/p' "$root/docs/one-packet.md")
-[ "$(echo "$hops" | wc -l)" -gt 20 ] || { echo "FAILED: the hops of docs/one-packet.md are not found"; exit 1; }
+hops=$(sed -n 's/^[0-9][0-9]*\. `\([^`]*\)` `\([^`]*\)` .*/\1 \2/p' "$root/docs/contributing/one-packet.md")
+[ "$(echo "$hops" | wc -l)" -gt 20 ] || { echo "FAILED: the hops of docs/contributing/one-packet.md are not found"; exit 1; }
 # In a table, each function follows its file: | question | `FILE` `FUNCTION`, and `FUNCTION` |
 rows=$(awk -F'`' '/^\| .*\.c`/ {
     for (i = 2; i <= NF; i += 2) {
@@ -28,7 +28,7 @@ found=$(printf '%s\n' "$hops" "$rows" | stale)
 
 # The test can fail.
 [ -n "$(echo 'raft/raft.c no_such_function' | stale)" ] || { echo "FAILED: any function is found"; exit 1; }
-for file in $(grep -ho '`[a-z]*/[^`]*\.[a-z]*`' "$root/ARCHITECTURE.md" "$root/docs/one-packet.md" | tr -d '`'); do
+for file in $(grep -ho '`[a-z]*/[^`]*\.[a-z]*`' "$root/ARCHITECTURE.md" "$root/docs/contributing/one-packet.md" | tr -d '`'); do
     [ -e "$root/$file" ] || { echo "FAILED: the pages name $file, which is not there"; exit 1; }
 done
 echo "each hop and each place is there"

@@ -25,7 +25,7 @@ def shell(script: str) -> subprocess.CompletedProcess[str]:
 
 def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: str | None = None) -> str:
     if sys.platform != "linux":
-        sys.exit("raftsim runs only on Linux; see 'Docker and WSL' in docs/installing.md")
+        sys.exit("raftsim runs only on Linux; see 'Docker and WSL' in docs/guide/1-install.md")
     # Unlike ./dev, pip must not change the system, so the missing packages are only named.
     if shell('missing=$(missing_rows build); [ -z "$missing" ] || report_missing').returncode != 0:
         sys.exit(2)

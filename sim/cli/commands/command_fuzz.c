@@ -97,7 +97,7 @@ static void warn_without_counters(const struct node_impl *impl) {
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
         if (shared_is_meant(paths[i]) && !counters_are_in(paths[i]))
             output_remark("warning: %s has no coverage counters, so its code does not guide the "
-                          "fuzzer; docs/fuzzing.md lists the compiler flags",
+                          "fuzzer; docs/topics/fuzzing.md lists the compiler flags",
                           paths[i]);
 }
 
