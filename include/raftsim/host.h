@@ -198,7 +198,7 @@ enum host_capability {
     /* A leader answers a rejection or an acknowledgement by sending the next entries that the
      * follower lacks at once, not at its next heartbeat. */
     HOST_PROMPT_REPLICATION = 256,
-    /* The node handles an opt-in fault (docs/reference/files.md), so campaigns inject it by default. */
+    /* The node handles an opt-in fault (docs/reference/files.md), so campaigns inject it. */
     HOST_STRICT_NAMES = 512,     /* Only sync_directory() makes a name durable. */
     HOST_GARBAGE = 1024,         /* A power loss leaves arbitrary bytes in unsynced writes. */
     HOST_FILE_ERRORS = 2048,     /* File calls fail, and the disk fills up. */
