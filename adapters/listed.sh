@@ -1,22 +1,44 @@
 #!/bin/sh
-# listed.sh - README.md or the table of the rediscovery benchmark links to every scenario of a finding, and the numbers of bugs
-# in the text agree with the tables.
+# listed.sh - the tables of findings name every scenario of a finding and only files that exist, and the pages state their counts.
 set -eu
 cd "$(dirname "$(realpath "$0")")"
 code=0
+fail() { echo "FAILED: $1" && code=1; }
+
+# rows TABLE - prints its rows without the comments and the header.
+rows() { grep -v '^#' "$1" | sed 1d; }
+
+# ---- the tables ----
+
+bad=$(rows bugs.tsv | awk -F '\t' 'NF != 9 || $3 !~ /^(yes|no)$/ || $6 !~ /^(unreported|known|not counted)$/')
+bad=$bad$(rows other-findings.tsv | awk -F '\t' 'NF != 7')
+[ -z "$bad" ] || fail "malformed rows: $bad"
+
+named=$({ rows bugs.tsv | cut -f 7,8 && rows other-findings.tsv | cut -f 6; } | tr -s ', \t' '\n' | grep -vx -)
+for file in $named; do
+    [ -f "$file" ] || fail "a table names adapters/$file, which does not exist"
+done
 for scenario in */findings/*.scn */findings/*/*.scn; do
-    grep -qsF -e "]($scenario)" -e "](../adapters/$scenario)" README.md ../docs/evidence/rediscovery.md && continue
-    echo "FAILED: adapters/README.md lacks: [scenario]($scenario)"
-    code=1
+    echo "$named" | grep -qxF "$scenario" || fail "adapters/bugs.tsv and other-findings.tsv lack $scenario"
 done
 
-rows=$(sed -n '/^### Bugs in/,/^### Accepted/p' README.md | grep '^| [0-9]')
-bugs=$(echo "$rows" | wc -l)
-unreported=$(echo "$rows" | grep -iE 'not reported|no report found' | grep -vc 'not counted')
+# ---- the pages ----
+
+# count [LIBRARY [RELEASE [COUNTED [REPRODUCTION]]]] - counts the bugs whose columns match; an empty pattern matches all.
+count() {
+    rows bugs.tsv | awk -F '\t' -v library="${1-}" -v release="${2-}" -v counted="${3-}" -v reproduction="${4-}" \
+        '$1 ~ library && $3 ~ release && $6 ~ counted && $7 ~ reproduction { n++ } END { print n + 0 }'
+}
 
 # states FILE TEXT
-states() { tr '\n' ' ' <"$1" | grep -qF "$2" || { echo "FAILED: adapters/$1 lacks: $2" && code=1; }; }
-states README.md "list $bugs bugs, of which $unreported count as unreported"
-states ../README.md "[$bugs bugs]"
-states ../README.md "count $unreported of them as unreported"
+states() { tr '\n' ' ' <"$1" | grep -qF "$2" || fail "adapters/$1 lacks: $2"; }
+
+states README.md "reproduces $(count '' '' unreported /) unreported bugs"
+states README.md "lists $(count) bugs, of which $(count '' '' unreported) count as unreported"
+states README.md "The $(count '' no) bugs of NuRaft and dragonboat"
+states README.md "includes $(count '' '' 'not counted') bugs"
+for name in $(rows bugs.tsv | cut -f 1 | sort -u); do
+    cells="| $(count "^$name$" '' unreported /) | $(count "^$name$" '' unreported) | $(count "^$name$") |"
+    grep -F "| [$name](" README.md | grep -qF "$cells" || fail "the row of $name in adapters/README.md lacks: $cells"
+done
 exit $code
