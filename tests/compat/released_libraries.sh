@@ -35,4 +35,26 @@ for file in adapters/*/known.txt; do exits 0 merge "$released"/f0943179/shards/*
 sed -i 's/ && is_current;/;/' examples/adapter/toy.c
 old_node buggy.so
 expect 1 "violation state-machine-safety" replay "$released/f0943179/toy.run" --node ./buggy.so
+
+mkdir ../0.4.0 && cd ../0.4.0 || exit 1
+tar -xzf "$released/ab5d47ce/libraries.tar.gz"
+for file in adapters/*/known.txt; do exits 0 merge "$released"/ab5d47ce/shards/*.json --known "$file"; done
+
+# sdk_library OUTPUT SOURCE... - optimizing would take longer than the runs.
+sdk_library() { ${CC:-cc} -shared -fPIC -w -D_GNU_SOURCE -Iinclude -Isdk/c/include -o "$@" || fail "$1 does not build"; }
+
+# That release saved a run and a scenario of this node, which declares two options and panics with one value.
+edit sdk/c/template/node.c options.c 's/\.capabilities = /&HOST_OPTIONS | /' \
+    's/^    \.command_max = /    .options = {{"noise", 2, {0, 1}}, {"mode", 2, {10, 30}}},\n&/' \
+    's/^static void propose(void \*node, .*/&\n    if (raftsim_option(node, "mode") == 30) raftsim_panic(node, "a high mode");/'
+sdk_library options.so options.c
+exits 0 run --node ./options.so --seeds 1..20 --set mode=10
+expect 1 "a high mode" replay "$released/ab5d47ce/options.run" --node ./options.so
+exits 0 replay "$released/ab5d47ce/options.scn" --node ./options.so
+
+# A node and a state machine of threaded.h.
+sdk_library threads.so tests/threads/nodes/exercised_node.c tests/threads/nodes/posix_exercise.c
+sdk_library writer.so tests/threads/nodes/writer_store.c
+expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --trace
+exits 0 run --machine ./writer.so --seeds 1..5 --profile crashy
 finish

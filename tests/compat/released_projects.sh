@@ -1,12 +1,12 @@
 #!/bin/sh
-# released_projects.sh RAFTSIM - the projects that `new-node` of 0.3.0 has created still pass, with their own SDK and with the current one.
+# released_projects.sh RAFTSIM - the projects that `new-node` of each release has created still pass, with their own SDK and with the
+# current one.
 # suite: full
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require make c++ go cargo python3 javac java
 unset CARGO_TARGET_DIR
 export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
-tar -xzf "$root/tests/compat/released/f0943179/projects.tar.gz"
 
 builds_and_passes() {
     command_exits 0 sh -c "$build"
@@ -14,20 +14,25 @@ builds_and_passes() {
     exits 0 run --node "$node" --seeds 1..20 -j 1 --no-shrink
 }
 
-# project LANGUAGE SDK NODE BUILD - SDK is the directory of the project's copy.
+# project NAME SDK NODE BUILD - SDK is the directory of the project's copy.
 project() {
     node=$3 build=$4
-    cd "$work/$1" || exit 1
+    cd "$work/$release/$1" || exit 1
     builds_and_passes
-    exits 0 new-node "$1" "../new-$1"
+    if [ "$1" = threads ]; then exits 0 new-node cpp ../new-threads --threads; else exits 0 new-node "$1" "../new-$1"; fi
     rm -r "$2" && cp -R "../new-$1/$2" "$2"
     builds_and_passes
 }
 
-project c include ./libnode.so 'make -B'
-project cpp include ./libnode.so 'make -B'
-project go raftsim ./libnode.so 'go build -buildmode=c-shared -o libnode.so'
-project rust raftsim target/debug/libnode.so 'cargo build'
-project python raftsim ./node.py true
-project java src/main/java/raftsim ./node.sh 'rm -rf target && javac -d target/classes src/main/java/*/*.java'
+for release in f0943179 ab5d47ce; do
+    mkdir "$work/$release"
+    tar -xzf "$root/tests/compat/released/$release/projects.tar.gz" -C "$work/$release"
+    project c include ./libnode.so 'make -B'
+    project cpp include ./libnode.so 'make -B'
+    project go raftsim ./libnode.so 'go build -buildmode=c-shared -o libnode.so'
+    project rust raftsim target/debug/libnode.so 'cargo build'
+    project python raftsim ./node.py true
+    project java src/main/java/raftsim ./node.sh 'rm -rf target && javac -d target/classes src/main/java/*/*.java'
+done
+project threads include ./libnode.so 'make -B'
 finish

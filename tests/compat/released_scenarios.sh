@@ -1,34 +1,35 @@
 #!/bin/sh
 # released_scenarios.sh RAFTSIM - the scenarios of each release pass unedited. The exceptions are exactly those that
-# docs/reference/compatibility.md lists, and they pass after the edits that the page gives.
+# scenario_edits.txt lists, and they pass after the edits that it gives.
 #
-# released/COMMIT/scenarios.tar.gz is `git archive COMMIT` of the *.scn files that need no library. Never edit or regenerate it.
+# released/COMMIT/scenarios.tar.gz is `git archive COMMIT` of the *.scn files that need no library. From ab5d47ce on, it has only
+# those that differ from the previous release. Never edit or regenerate it.
 # also: sanitizers
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq
 
-# The rows "| `FILE` | LINE | `OLD` | `NEW`<br>... |" of the page, with the cells separated by "|".
-# shellcheck disable=SC2016 # The backquotes are Markdown.
-sed -n '/^| `[^`]*\.scn` |/{s/`//g; s/^| //; s/ |$//; s/ | /|/g; p;}' "$root/docs/reference/compatibility.md" >edits
+grep '^[^#]' "$root/tests/compat/scenario_edits.txt" >edits
 
 # release COMMIT COUNT - replays the COUNT scenarios of the release, and adds those that do not pass to the file `failed`.
 release() {
     mkdir "$1"
     tar -xzf "$root/tests/compat/released/$1/scenarios.tar.gz" -C "$1"
-    "$raftsim" replay "$1/scenarios" "$1/fuzz/mutants" "$1/sim" --format json >out
+    # Inputs of the fuzzer contain impossible actions, which --expect skips.
+    [ ! -d "$1/fuzz/corpus" ] || exits 0 replay "$1/fuzz/corpus" --expect held
+    rm -rf "$1/fuzz/corpus"
+    "$raftsim" replay "$1" --format json >out
     holds "summary | .files == $2 and .runs == $2"
     query 'records("scenario")[] | select(.outcome != "held").file' >>failed
-    # Inputs of the fuzzer contain impossible actions, which --expect skips.
-    exits 0 replay "$1/fuzz/corpus" --expect held
 }
 release f9b74b4 172
 release 2ea235f 295
 release f0943179 348
+release ab5d47ce 75
 
 sed 's/|.*//; s,^,f9b74b4/,' edits | sort -u >listed
 for file in $(sort failed | comm -13 listed -); do fail "$file no longer passes: $("$raftsim" replay "$file" | head -n 3)"; done
-for file in $(sort failed | comm -23 listed -); do fail "$file passes, but docs/reference/compatibility.md lists it"; done
+for file in $(sort failed | comm -23 listed -); do fail "$file passes, but scenario_edits.txt lists it"; done
 
 # Each file is edited from its end, so that the line numbers stay valid.
 grep -v '(record it again)$' edits | sort -t '|' -k 2,2nr >ordered
@@ -36,7 +37,7 @@ while IFS='|' read -r file line old new; do
     equal "$(sed -n "${line}p" "f9b74b4/$file")" "$old" "line $line of $file"
     awk -v line="$line" -v new="$new" '
         NR != line { print; next }
-        new != "(delete it)" { gsub(/<br>/, "\n", new); print new }' "f9b74b4/$file" >edited
+        new != "(delete it)" { print new }' "f9b74b4/$file" >edited
     mv edited "f9b74b4/$file"
 done <ordered
 # shellcheck disable=SC2046 # The paths contain no blanks.
