@@ -17,7 +17,7 @@ import (
 // commandMax lets a record of the log store span three sectors.
 const commandMax = 1024
 
-// The first value of each option is the default. The README describes them.
+// The first value of each option is the default.
 var options = []raftsim.Option{
 	{Name: "compaction-overhead", Values: []uint64{0, 5, 1, 5000}},
 	{Name: "ordered-config-change", Values: []uint64{0, 1}},
@@ -29,8 +29,11 @@ var options = []raftsim.Option{
 	{Name: "max-receive-queue-size", Values: []uint64{0, 2048}},
 	{Name: "max-apply-entry-size", Values: []uint64{64 << 20, 512, 1}},
 	{Name: "max-sessions", Values: []uint64{4096, 8}},
+	// The state machine is an IConcurrentStateMachine instead of an IStateMachine.
 	{Name: "concurrent-machine", Values: []uint64{0, 1}},
+	// The state machine takes this long for one command in eight.
 	{Name: "apply-delay-ms", Values: []uint64{0, 20, 300}},
+	// Before a restart, the adapter syncs Tan's logs, all files or nothing. The library has no such setting.
 	{Name: "sync-at-start", Values: []uint64{syncLogs, syncAll, syncNothing}},
 }
 

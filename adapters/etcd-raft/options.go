@@ -7,7 +7,7 @@ import (
 	"raftsim"
 )
 
-// README.md explains the options. Every version declares all of them, so that a scenario runs on each.
+// Every version declares all options, so that a scenario runs on each.
 var options = []raftsim.Option{
 	// Fields of raft.Config.
 	{Name: "async-storage-writes", Values: []uint64{0, 1}},
@@ -20,16 +20,27 @@ var options = []raftsim.Option{
 	{Name: "step-down-on-removal", Values: []uint64{0, 1}},
 
 	// The application around the library.
+	// While a Ready is synced, the node takes ticks, packets and requests, as with raft.Node.
 	{Name: "background-sync", Values: []uint64{0, 1}},
+	// A leader sends its entries in parallel with its own sync (section 10.2.1 of the dissertation).
 	{Name: "send-before-sync", Values: []uint64{0, 1}},
+	// Storage shows a write only once it is durable.
 	{Name: "storage-after-sync", Values: []uint64{0, 1}},
+	// Each node applies in batches, after its own delay below this limit.
 	{Name: "apply-delay-ms", Values: []uint64{0, 10, 100, 1000}},
+	// The log keeps this many entries before a snapshot, also across a restart.
 	{Name: "trailing-entries", Values: []uint64{0, 5000, 16, 2}},
+	// A follower gets the stored snapshot instead of the leader's present state.
 	{Name: "stored-snapshots", Values: []uint64{0, 1}},
+	// The first request for a snapshot gets ErrSnapshotTemporarilyUnavailable.
 	{Name: "deferred-snapshots", Values: []uint64{0, 1}},
+	// ReportSnapshot comes this late, and then reports a failure half of the time.
 	{Name: "snapshot-report-ms", Values: []uint64{0, 20, 150}},
+	// Three silent ticks cause ReportUnreachable at a leader, and ForgetLeader at a follower.
 	{Name: "failure-detector", Values: []uint64{0, 1}},
+	// A single change is a ConfChange instead of a ConfChangeV2.
 	{Name: "conf-change-v1", Values: []uint64{0, 1}},
+	// The application leaves a joint configuration, instead of the library.
 	{Name: "explicit-leave", Values: []uint64{0, 1}},
 }
 

@@ -10,30 +10,41 @@ import (
 	"raftsim"
 )
 
-// README.md explains the options. Every version declares all of them, so that a scenario runs on each.
+// Every version declares all options, so that a scenario runs on each.
 var options = []raftsim.Option{
 	// Fields of raft.Config.
 	{Name: "trailing-logs", Values: []uint64{0, 10240}}, // With the default, 10240, no run sends a snapshot.
+	// The value 0 stands for the setting batch-max.
 	{Name: "max-append-entries", Values: []uint64{0, 64}},
 	{Name: "shutdown-on-remove", Values: []uint64{1, 0}},
 	{Name: "batch-apply-ch", Values: []uint64{0, 1}},
 	{Name: "no-snapshot-restore-on-start", Values: []uint64{0, 1}},
+	// RestoreCommittedLogs restores this many entries after the snapshot; see GetCommitIndex.
 	{Name: "restore-committed-logs", Values: []uint64{0, 128, 16, 2, restoreAll}},
 	{Name: "snapshot-interval-ms", Values: []uint64{120000, 200}},
 	{Name: "election-timeout-ms", Values: []uint64{200, 300}},
 	{Name: "commit-timeout-ms", Values: []uint64{100, 25}},
 
 	// The application around the library.
+	// Above 1, the transport has pipelines.
 	{Name: "rpcs-in-flight", Values: []uint64{1, 2, 128}},
+	// Heartbeats are handled beside the main loop, as in the library's TCP transport.
 	{Name: "heartbeat-fast-path", Values: []uint64{1, 0}},
+	// The store refuses gaps, so the library deletes the whole log when it installs a snapshot.
 	{Name: "monotonic-log-store", Values: []uint64{0, 1}},
+	// A LogCache of this capacity stands before the store.
 	{Name: "log-cache", Values: []uint64{0, 512, 4}},
 	{Name: "retained-snapshots", Values: []uint64{2, 1}},
 	{Name: "fsm", Values: []uint64{0, batchingFSM, configurationFSM}},
+	// Each state machine applies in bursts, after its own delay below this limit.
 	{Name: "apply-delay-ms", Values: []uint64{0, 5, 50, 250}},
+	// A read uses VerifyLeader after one Barrier in each term, instead of a Barrier of its own.
 	{Name: "verify-leader", Values: []uint64{0, 1}},
+	// If the target is the only other voter, the library chooses it.
 	{Name: "transfer-without-target", Values: []uint64{0, 1}},
+	// A server gets a new address when it is added or promoted.
 	{Name: "new-addresses", Values: []uint64{0, 1}},
+	// In the runs with file-errors, a write that has stored nothing returns its error to the library.
 	{Name: "store-errors", Values: []uint64{0, 1}},
 }
 

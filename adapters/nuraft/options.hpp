@@ -12,10 +12,12 @@ constexpr int long_log = 300;
 
 inline void declare_options(raftsim::Declaration &d) {
     raftsim::add_option(d, "reserved-log-items", {long_log, 16, 2, 0});
+    // From 1, the snapshot distance is the setting compact-after; 2 also randomizes it.
     raftsim::add_option(d, "automatic-snapshots", {0, 1, 2});
     raftsim::add_option(d, "max-append-size", {100, 0});
     raftsim::add_option(d, "log-sync-stop-gap", {99999, 4, 1});
     raftsim::add_option(d, "log-sync-batch-size", {1000, 2});
+    // A leadership expires after 20 heartbeats, never, or after one second.
     raftsim::add_option(d, "leadership-expiry", {0, 1, 2});
     raftsim::add_option(d, "max-log-gap-in-stream", {0, 64, 4});
     raftsim::add_option(d, "max-bytes-in-stream", {0, 256});
@@ -25,15 +27,21 @@ inline void declare_options(raftsim::Declaration &d) {
     raftsim::add_option(d, "async-handler", {0, 1});
     raftsim::add_option(d, "new-joiner", {0, 1});
     raftsim::add_option(d, "parallel-log-appending", {0, 1});
+    // 1 is a grace period of 500 ms. With 2, a new leader waits for its state machine, and with 3
+    // the application also refuses commands meanwhile.
     raftsim::add_option(d, "lagging-state-machine", {0, 1, 2, 3});
     raftsim::add_option(d, "full-consensus", {0, 1});
     raftsim::add_option(d, "track-peers-sm-commit", {0, 1});
     // These belong to the application.
     raftsim::add_option(d, "snapshot-objects", {2, 1, 4});
+    // The state machine asks for this many bytes in one request.
     raftsim::add_option(d, "batch-size-hint", {0, 100});
     raftsim::add_option(d, "apply-delay-ms", {0, 1, 5});
+    // For this time after an election, the winner respects its predecessor's lease.
     raftsim::add_option(d, "leader-lease-ms", {0, 1500, 4000});
+    // A request with entries waits up to this long for a worker thread.
     raftsim::add_option(d, "worker-wait-ms", {0, 15, 30});
+    // With 1, a former leader may commit on a late reply, as in NuRaft's examples.
     raftsim::add_option(d, "late-commits", {0, 1});
 }
 

@@ -26,6 +26,7 @@ SMALL_BATCH_BYTES = 256
 DEFAULT_BATCH_BYTES: int = SyncObjConf().appendEntriesBatchSizeBytes
 COMMAND_MAX = 4096  # A new journal has 1 KiB, and grows by doubling.
 # The queues of a cluster that has waited for a leader must fit into the simulator's log, so they are shorter than the default.
+# Except for that and tick-delay-ms, which delays doTick(), each option starts with the default of its field of SyncObjConf.
 OPTIONS = {"use-batch": (1, 0), "wait-for-leader": (1, 0), "queue-size": (100, 2), "fork": (1, 0), "compaction-entries": (5000, 16),
            "compaction-seconds": (300, 1), "snapshot-chunk-bytes": (65536, 512), "fallback-elections": (0, 2), "tick-delay-ms": (0, 5)}
 DEADLINE, LATE_TICK, CHILD = range(3)  # The timers.

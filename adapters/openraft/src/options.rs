@@ -1,4 +1,4 @@
-//! The ways in which servers configure and drive the library. README.md describes each option.
+//! The ways in which servers configure and drive the library.
 use raftsim::{Host, NodeOption};
 use std::{sync::LazyLock, time::Duration};
 
@@ -9,20 +9,35 @@ pub const DECLARED: &[NodeOption] = &[
     NodeOption { name: "trailing-entries", values: &[1000, 0, 3] },
     NodeOption { name: "purge-batch-size", values: &[1, 4] },
     NodeOption { name: "install-snapshot-timeout-ms", values: &[200, 2000] },
+    // The server calls `purge_log` with each request for a snapshot.
     NodeOption { name: "purge-on-request", values: &[0, 1] },
+    // The first voters call `Raft::initialize`, instead of starting with its entry.
     NodeOption { name: "initialize", values: &[0, 1] },
+    // Changes use `AddVoters` and `RemoveVoters` where they suffice, not `ReplaceAllVoters`.
     NodeOption { name: "add-voters", values: &[0, 1] },
+    // One of 16 nodes gets a membership change before it is initialized.
     NodeOption { name: "early-change", values: &[0, 1] },
+    // One of 8 nodes triggers an election once a second while it is a leader or a candidate.
     NodeOption { name: "trigger-elections", values: &[0, 1] },
+    // The state machine stores what it applies, instead of only snapshots.
     NodeOption { name: "durable-machine", values: &[0, 1] },
+    // The commit index is not stored.
     NodeOption { name: "unsaved-commit", values: &[0, 1] },
+    // `append` returns at once, and a task calls back after the sync.
     NodeOption { name: "async-append", values: &[0, 1] },
+    // A purge is written only after the snapshot that covers it, which avoids a known bug.
     NodeOption { name: "late-purge", values: &[0, 1] },
+    // The state machine waits this long, and then handles all calls that have queued up.
     NodeOption { name: "apply-delay-ms", values: &[0, 5, 60] },
+    // A replication task waits this long for entries, while the log may change.
     NodeOption { name: "read-delay-ms", values: &[0, 5] },
+    // Building a snapshot takes this long, while the state machine continues.
     NodeOption { name: "build-delay-ms", values: &[0, 60] },
+    // A larger request with several entries fails with `PayloadTooLarge`; 0 is no limit.
     NodeOption { name: "append-bytes-max", values: &[0, 300] },
+    // The network sends half of the entries, and returns `PartialSuccess`.
     NodeOption { name: "partial-appends", values: &[0, 1] },
+    // The values are those of `RpcError`.
     NodeOption { name: "rpc-error", values: &[0, 1, 2] },
 ];
 

@@ -1,4 +1,4 @@
-//! The ways in which servers configure and drive the library. README.md describes each option.
+//! The ways in which servers configure and drive the library.
 use raft::{Config, ReadOnlyOption, NO_LIMIT};
 use raftsim::{Host, NodeOption};
 use std::time::Duration;
@@ -13,20 +13,33 @@ pub const DECLARED: &[NodeOption] = &[
     NodeOption { name: "skip-bcast-commit", values: &[0, 1] },
     NodeOption { name: "batch-append", values: &[0, 1] },
     NodeOption { name: "lease-reads", values: &[0, 1] },
+    // The priority of a node is its id modulo 3.
     NodeOption { name: "priorities", values: &[0, 1] },
+    // At each tick, a leader turns group commit on or off. Odd and even ids form the groups.
     NodeOption { name: "group-commit", values: &[0, 1] },
+    // At each tick, a leader changes the capacity of each window and frees unused buffers.
     NodeOption { name: "resize-inflights", values: &[0, 1] },
+    // At a quarter of the ticks, a leader closes a peer's window until that peer's next packet.
     NodeOption { name: "close-inflights", values: &[0, 1] },
+    // The server keeps running during a sync, and then calls `on_persist_ready`.
     NodeOption { name: "async-writes", values: &[0, 1] },
+    // The server takes a `Ready` this late, so that one holds the results of several events.
     NodeOption { name: "ready-delay-ms", values: &[0, 1, 15] },
+    // The server applies committed entries this late, in a batch.
     NodeOption { name: "apply-delay-ms", values: &[0, 5, 80] },
+    // Older entries are temporarily unavailable, and `on_entries_fetched` comes this late.
     NodeOption { name: "fetch-delay-ms", values: &[0, 10] },
     NodeOption { name: "trailing-entries", values: &[0, 3, 64] },
+    // A follower gets the stored snapshot instead of the present state.
     NodeOption { name: "stored-snapshots", values: &[0, 1] },
+    // The values are those of `SnapshotReport`.
     NodeOption { name: "snapshot-report", values: &[0, 1, 2] },
+    // A follower sometimes calls `request_snapshot` instead of compacting its log.
     NodeOption { name: "request-snapshots", values: &[0, 1] },
+    // A leader reports each peer that was silent for a tick.
     NodeOption { name: "report-unreachable", values: &[0, 1] },
     NodeOption { name: "conf-change-v1", values: &[0, 1] },
+    // The server leaves a joint configuration itself, at a tick.
     NodeOption { name: "explicit-joint", values: &[0, 1] },
 ];
 

@@ -77,6 +77,7 @@ final class Server implements Node {
                 .timeouts(Duration.ofSeconds(1), Duration.ofSeconds(3),
                         Duration.ofMillis(Internals.FETCH_WAIT_MS))
                 .commandMax(256)
+                // These are settings of controller.quorum, whose first values are Kafka's.
                 .option("election-timeout-ms", 1000, 1500)
                 .option("fetch-timeout-ms", 2000, 3000)
                 .option("election-backoff-max-ms", 1000, 100)
@@ -84,10 +85,15 @@ final class Server implements Node {
                 .option("request-timeout-ms", 2000, 5000, 1000)
                 .option("retry-backoff-ms", 20, 200)
                 .option("fetch-max-bytes", 1 << 20, 1024, 1)
+                // With 1, the operator's first requests upgrade the cluster to kraft.version 1.
                 .option("static-voters", 0, 1)
+                // The log begins at the oldest of this many snapshots.
                 .option("kept-snapshots", 1, 3, 64)
+                // In the next two, 1 is the behaviour of Kafka's server. It is a known finding, so
+                // the default avoids it.
                 .option("wall-clock", 0, 1)
                 .option("unsynced-recovery", 0, 1)
+                // The listener works after each poll, 100 ms later, or within the callback.
                 .option("apply-mode", 0, 1, 2), Server::new);
     }
 

@@ -67,7 +67,9 @@ final class Server implements Node, RaftNodeExecutor {
                 .option("commits-per-snapshot", 50000, 256, 32)
                 .option("max-pending-entries", 5000, 256, 8)
                 .option("snapshots-from-followers", 1, 0)
+                // The state machine splits a snapshot into this many chunks.
                 .option("snapshot-chunks", 2, 1, 5)
+                // For this time, other events may overtake a flush of the log.
                 .option("flush-delay-ms", 0, 30)
                 .timeouts(ELECTION, SILENCE.plus(PERIOD), PERIOD), Server::new);
     }
