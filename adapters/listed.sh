@@ -41,4 +41,11 @@ for name in $(rows bugs.tsv | cut -f 1 | sort -u); do
     cells="| $(count "^$name$" '' unreported /) | $(count "^$name$" '' unreported) | $(count "^$name$") |"
     grep -F "| [$name](" README.md | grep -qF "$cells" || fail "the row of $name in adapters/README.md lacks: $cells"
 done
+
+# found TABLE COLUMN - prints "N of M".
+found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | wc -l)"; }
+
+states ../docs/evidence/rediscovery.md "finds $(found blind.tsv 5) "
+states ../docs/evidence/rediscovery.md "finds $(found blind.tsv 7) "
+states ../docs/evidence/rediscovery.md "seconds: $(found rediscovered.tsv 4) "
 exit $code

@@ -26,7 +26,9 @@ SECONDS = 60.0
 # The fixed release gets this multiple of the seeds that the affected one needed, but at least the minimum.
 SEEDS_FACTOR, SEEDS_MIN = 5, 100
 BEGIN, END = "<!-- rediscovery -->", "<!-- end of rediscovery -->"
-HEAD = ["| library | bug | affected | campaign | CPU s | fixed | with the fix |", "|---|---|---|---|---:|---|---|"]
+RESULTS = "rediscovered.tsv"  # It is beside the data file.
+RESULTS_COMMENT = "# The results for the bugs of published.tsv, which has the reasons of the misses. `./dev rediscover` writes this file.\n"
+HEAD = ["library", "bug", "affected", "campaign", "CPU s", "fixed", "with the fix"]
 FOUND, GONE = "found at seed", "gone"
 
 
@@ -192,13 +194,12 @@ def search(library: Library, version: str, rows: list[Row]) -> None:
         if not library.shows(version, row.bug):
             row.campaign = row.fail(Failure(f"the scenario does not show the bug on {version}"))
         elif row.bug.pattern == "-":
-            row.campaign = f"**missed**: no check reports it. {row.bug.reason}"
+            row.campaign = "missed: no check reports it"
         elif hit and row.bug.reason == "-":
             row.seed, row.campaign, row.seconds = hit[0], f"{FOUND} {hit[0]}", f"{hit[1]:.1f}"
         else:
             # Nobody has seen that a finding of a known miss shows this bug, and not another with its signature.
-            row.campaign = f"**missed** (seed {hit[0]} has the signature)" if hit else f"**missed** in {campaign.runs:,} seeds"
-            row.campaign += f". {row.bug.reason}" if row.bug.reason != "-" else ""
+            row.campaign = f"missed (seed {hit[0]} has the signature)" if hit else f"missed in {campaign.runs:,} seeds"
 
 
 def confirm(library: Library, version: str, rows: list[Row]) -> None:
@@ -207,11 +208,11 @@ def confirm(library: Library, version: str, rows: list[Row]) -> None:
     campaign = library.campaign(version, [row.bug for row in found], seeds) if found else Campaign()
     for row in rows:
         if library.shows(version, row.bug):
-            row.fix = "**the scenario still fails**"
+            row.fix = "the scenario still fails"
         elif not row.seed:
             row.fix = "the scenario passes"
         elif row.bug in campaign.hits:
-            row.fix = f"the scenario passes, but **seed {campaign.hits[row.bug][0]} has the signature**"
+            row.fix = f"the scenario passes, but seed {campaign.hits[row.bug][0]} has the signature"
         else:
             row.fix = f"{GONE} in {campaign.runs:,} seeds"
 
@@ -239,43 +240,50 @@ def measure(library: Library, bugs: list[Bug]) -> list[Row]:
 # ---- the table ----
 
 
-def format_row(row: Row, directory: str) -> str:
+def cells_of(row: Row) -> list[str]:
     bug = row.bug
-    label = "sources" if bug.url.endswith("-sources.jar") else "report"
-    links = f"[{label}]({bug.url}), [scenario]({directory}/{bug.scenario})"
-    cells = [bug.adapter, f"{bug.description.rstrip('.')} ({links})", bug.affected, row.campaign, row.seconds, bug.fixed, row.fix]
-    return "| " + " | ".join(cell.replace("|", "&#124;") for cell in cells) + " |"
+    return [bug.adapter, bug.description.rstrip("."), bug.affected, row.campaign, row.seconds or "-", bug.fixed, row.fix or "-"]
 
 
-def cells_of(line: str) -> list[str]:
-    return [cell.strip() for cell in line.split("|")[1:-1]]
+def format_table(table: list[list[str]]) -> str:
+    return "".join("\t".join(cells) + "\n" for cells in [HEAD, *table])
 
 
-def format_table(lines: list[str], seconds: float) -> str:
-    """The totals come from the text of the rows, because a page keeps the rows of the libraries that were not run."""
-    found = [cells for cells in map(cells_of, lines) if cells[3].startswith(FOUND)]
+def format_totals(table: list[list[str]], seconds: float) -> str:
+    """The totals come from the text of the rows, because the results keep the rows of the libraries that were not run."""
+    found = [cells for cells in table if cells[3].startswith(FOUND)]
     fixed = [cells for cells in found if cells[5] != "open"]
     gone = [cells for cells in fixed if cells[6].startswith(GONE)]
-    totals = (f"Found within {seconds:g} CPU seconds: {len(found)} of {len(lines)} ({100 * len(found) // len(lines)} %). "
-              f"Of those that a release has fixed, gone with the fix: {len(gone)} of {len(fixed)}.")
-    return "\n".join([totals, "", *HEAD, *lines])
+    return (f"Found within {seconds:g} CPU seconds: {len(found)} of {len(table)} ({100 * len(found) // len(table)} %). "
+            f"Of those that a release has fixed, gone with the fix: {len(gone)} of {len(fixed)}.")
 
 
-def split_page(page: Path) -> tuple[str, str, str]:
+def read_results(path: Path, adapters: set[str]) -> list[list[str]]:
+    """Returns the stored rows of these adapters."""
     try:
-        parts = re.fullmatch(f"(.*?{BEGIN}\n)(.*)({END}.*)", page.read_text(encoding="utf-8"), re.DOTALL)
+        lines = path.read_text(encoding="utf-8").splitlines() if path.exists() else []
+    except (OSError, UnicodeError) as error:
+        reject(f"cannot read {path}: {error}")
+    table = [cells for cells in (line.split("\t") for line in lines) if cells[0] in adapters]
+    if any(len(cells) != len(HEAD) for cells in table):
+        reject(f"{path}: expected {len(HEAD)} columns that are separated by tabs")
+    return table
+
+
+def split_page(page: Path) -> tuple[str, str]:
+    try:
+        parts = re.fullmatch(f"(.*?{BEGIN}\n).*({END}.*)", page.read_text(encoding="utf-8"), re.DOTALL)
     except (OSError, UnicodeError) as error:
         reject(f"cannot read {page}: {error}")
     if parts is None:
         reject(f"{page} lacks the lines '{BEGIN}' and '{END}'")
-    return parts[1], parts[2], parts[3]
+    return parts[1], parts[2]
 
 
-def rewrite(page: Path, lines: list[str], kept: set[str]) -> None:
-    before, table, after = split_page(page)
-    old = [line for line in table.splitlines() if line.startswith("| ") and cells_of(line)[0] in kept]
-    merged = sorted(old + lines, key=lambda line: cells_of(line)[0])
-    page.write_text(f"{before}\n{format_table(merged, SECONDS)}\n\n{after}", encoding="utf-8")
+def store(page: Path, results: Path, table: list[list[str]]) -> None:
+    results.write_text(RESULTS_COMMENT + format_table(sorted(table, key=lambda cells: cells[0])), encoding="utf-8")
+    before, after = split_page(page)
+    page.write_text(f"{before}\n{format_totals(table, SECONDS)}\n\n{after}", encoding="utf-8")
 
 
 def main() -> int:
@@ -285,7 +293,8 @@ def main() -> int:
     parser.add_argument("--seconds", type=float, default=SECONDS, help="limit each campaign to this CPU time (default 60)")
     parser.add_argument("--raftsim", type=Path, default=root / "build/raftsim", metavar="PROGRAM", help="use this build")
     parser.add_argument("--data", type=Path, default=root / "adapters/published.tsv", metavar="FILE", help="read the bugs from FILE")
-    parser.add_argument("--page", type=Path, metavar="FILE", help="rewrite the table in FILE, unless --seconds changes the limit")
+    parser.add_argument("--page", type=Path, metavar="FILE",
+                        help=f"write the totals to FILE and the rows to {RESULTS}, unless --seconds changes the limit")
     arguments = parser.parse_intermixed_args()
     if not arguments.seconds > 0:
         reject("--seconds: expected a positive number")
@@ -298,16 +307,17 @@ def main() -> int:
         reject(f"{arguments.data} has no rows" + "".join(f" of '{name}'" for name in names if name not in listed))
     if arguments.page:
         split_page(arguments.page)
+    kept = read_results(directory / RESULTS, set(listed) - set(names))
 
     adopt_orphans()
     rows: list[Row] = []
     for name in names:
         library = Library(arguments.raftsim.resolve(), directory, name, arguments.seconds)
         rows += measure(library, [bug for bug in bugs if bug.adapter == name])
-    lines = [format_row(row, os.path.relpath(directory, arguments.page.parent if arguments.page else ".")) for row in rows]
-    print(format_table(lines, arguments.seconds))
+    table = [cells_of(row) for row in rows]
+    print(f"{format_table(table)}\n{format_totals(table, arguments.seconds)}")
     if arguments.page and arguments.seconds == SECONDS:
-        rewrite(arguments.page, lines, set(listed) - set(names))
+        store(arguments.page, directory / RESULTS, kept + table)
     return 1 if any(row.has_failed for row in rows) else 0
 
 

@@ -23,40 +23,50 @@ grep -v death "my adapters/toy/dies.scn" >"my adapters/toy/survives.scn"
 
 # rows ROW... - writes the data file, with commas for tabs.
 rows() { printf '%s\n' "# A comment." "" "$@" | tr , '\t' >"my adapters/bugs.tsv"; }
-# rediscover CODE ARGUMENT...
+# rediscover CODE ARGUMENT... - also writes the output to the file `table`, with commas for tabs.
 rediscover() {
     code=$1
     shift
     command_exits "$code" "$root/tools/rediscover.py" --raftsim "$raftsim" --data "my adapters/bugs.tsv" "$@"
+    tr '\t' , <out >table
 }
 url=https://example.org dies='aborted/SIGABRT/*'
 
 # ---- hits ----
 
-printf 'before\n<!-- rediscovery -->\n| removed | a | 1 | found at seed 1 | 1 | 2 | gone |\n<!-- end of rediscovery -->\nafter\n' >page.md
-rows "toy,1,3,$url/a,$dies,Fixed | bug.,toy/dies.scn,-" "toy,1,2,$url/b,$dies,Bad fix,toy/dies.scn,-" \
+results="my adapters/rediscovered.tsv"
+printf 'before\n<!-- rediscovery -->\nold totals\n<!-- end of rediscovery -->\nafter\n' >page.md
+printf 'removed\ta\t1\tfound at seed 1\t1\t2\tgone\n' >"$results"
+rows "toy,1,3,$url/a,$dies,Fixed bug.,toy/dies.scn,-" "toy,1,2,$url/b,$dies,Bad fix,toy/dies.scn,-" \
     "toy,1,open,$url/c,$dies,Unread,toy/dies.scn,Another cause." "other,2,open,$url/d,$dies,Open,toy/dies.scn,-"
 rediscover 0 --page page.md
-prints "3 of 4 (75 %)" "gone with the fix: 1 of 2" "[report]($url/a), [scenario](my adapters/toy/dies.scn)"
-matches out '^\| toy \| Fixed &#124; bug \(.*\| 1 \| found at seed 1 \| [0-9]+\.[0-9] \| 3 \| gone in 100 seeds \|$'
-matches out '^\| toy \| Bad fix .*\| 2 \| \*\*the scenario still fails\*\* \|$'
-matches out '^\| toy \| Unread .*\*\*missed\*\* \(seed 1 has the signature\)\. Another cause\. \|  \| open \|  \|$'
+prints "3 of 4 (75 %)" "gone with the fix: 1 of 2"
+matches table '^toy,Fixed bug,1,found at seed 1,[0-9]+\.[0-9],3,gone in 100 seeds$'
+matches table '^toy,Bad fix,.*,2,the scenario still fails$'
+matches table '^toy,Unread,1,missed \(seed 1 has the signature\),-,open,-$'
 equal "$(grep -c 'campaign on toy 1$' err)" 1 "the campaigns on a shared release"
-equal "$(cat page.md)" "$(printf 'before\n<!-- rediscovery -->\n\n%s\n\n<!-- end of rediscovery -->\nafter' "$(cat out)")" "the page"
+equal "$(cat page.md)" "$(printf 'before\n<!-- rediscovery -->\n\n%s\n\n<!-- end of rediscovery -->\nafter' "$(tail -n 1 out)")" "the page"
+equal "$(sed 1d "$results")" "$(sed '$d' out)" "the results"
 
-# The page keeps the rows of other libraries.
+# The results keep the rows of other libraries.
 rediscover 0 --page page.md other
 prints "1 of 1 (100 %)"
 has page.md "3 of 4 (75 %)"
-has page.md "Bad fix"
+has "$results" "Bad fix"
 
-# ---- misses; another limit leaves the page alone ----
+cp "$results" before.tsv
+echo toy >>"$results"
+rediscover 2 --page page.md other
+prints "rediscovered.tsv: expected 7 columns"
+cp before.tsv "$results"
+
+# ---- misses; another limit leaves the page and the results alone ----
 
 cp page.md before.md
 rows "toy,1,3,$url/a,-,Unseen,toy/survives.scn,It is harmless." "toy,3,1,$url/b,-,Reversed,toy/survives.scn,It is harmless."
 rediscover 1
-matches out '^\| toy \| Unseen .*\*\*missed\*\*: no check reports it\. It is harmless\. \|  \| 3 \| the scenario passes \|$'
-matches out '^\| toy \| Reversed .*error: the scenario does not show the bug on 3 '
+matches table '^toy,Unseen,1,missed: no check reports it,-,3,the scenario passes$'
+matches table '^toy,Reversed,3,error: the scenario does not show the bug on 3,'
 lacks err "campaign on"
 
 rows "toy,1,open,$url/a,$dies,Absent,toy/dies.scn,It needs luck."
@@ -67,16 +77,17 @@ echo '--set client=0' >"my adapters/toy/rediscovery-options"
 rediscover 0 --page page.md --seconds 0.2
 rm "my adapters/toy/rediscovery-options"
 prints "Found within 0.2 CPU seconds: 0 of 1 (0 %)"
-matches out '\*\*missed\*\* in [0-9,]+ seeds\. It needs luck\.'
+matches table '^toy,Absent,1,missed in [0-9,]+ seeds,'
 cmp page.md before.md || fail "the page was rewritten"
+cmp "$results" before.tsv || fail "the results were rewritten"
 
 # ---- errors do not stop the other rows ----
 
 rows "toy,9,3,$url/a,$dies,A,toy/dies.scn,-" "toy,1,9,$url/b,$dies,B,toy/dies.scn,-" "toy,1,3,$url/c,$dies,C,toy/harmless.scn,-"
 rediscover 1
-matches out '^\| toy \| A .*\| 9 \| error: 9 does not build \|'
-matches out '^\| toy \| B .*found at seed 1 .*\| 9 \| error: 9 does not build \|$'
-matches out '^\| toy \| C .*error: the scenario does not show the bug on 1 '
+matches table '^toy,A,9,error: 9 does not build,'
+matches table '^toy,B,1,found at seed 1,.*,9,error: 9 does not build$'
+matches table '^toy,C,1,error: the scenario does not show the bug on 1,'
 
 # ---- invalid input ----
 
