@@ -1,6 +1,7 @@
 /* blobs.c - a replicated key-value store on the system's LevelDB, for the simulator raftsim.
  *
- *     cc -shared -fPIC $(pkg-config --cflags raftsim) blobs.c -lleveldb -o libblobs.so
+ *     raftsim list paths     # prints the directory HEADERS
+ *     cc -shared -fPIC -I HEADERS blobs.c -lleveldb -o libblobs.so
  *     raftsim check-machine ./libblobs.so
  *     raftsim run --machine ./libblobs.so --seeds 1..100
  *

@@ -1,7 +1,8 @@
 /* leases.c - a lease service with JSON commands, which uses timestamps and earlier replies.
  *
- *     cc -shared -fPIC $(pkg-config --cflags raftsim) leases.c -o libleases.so
- *     cc -shared -fPIC $(pkg-config --cflags raftsim) leases_model.c -o libmodel.so
+ *     raftsim list paths     # prints the directory HEADERS
+ *     cc -shared -fPIC -I HEADERS leases.c -o libleases.so
+ *     cc -shared -fPIC -I HEADERS leases_model.c -o libmodel.so
  *     raftsim run --machine ./libleases.so --model ./libmodel.so
  *
  *     {"grant":200}  ->  {"lease":7}     a lease for 200 ms; its id is the command's log index

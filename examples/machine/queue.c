@@ -1,6 +1,7 @@
 /* queue.c - a job queue, to use as a template for a state machine in raftsim.
  *
- *     cc -shared -fPIC $(pkg-config --cflags raftsim) queue.c -o libqueue.so
+ *     raftsim list paths     # prints the directory HEADERS
+ *     cc -shared -fPIC -I HEADERS queue.c -o libqueue.so
  *     raftsim check-machine ./libqueue.so
  *     raftsim run --machine ./libqueue.so
  *

@@ -1,6 +1,7 @@
 /* minimal.c - a sample Raft in one file, to use as a template for raftsim.
  *
- *     cc -shared -fPIC $(pkg-config --cflags raftsim) minimal.c -o libminimal.so
+ *     raftsim list paths     # prints the directory HEADERS
+ *     cc -shared -fPIC -I HEADERS minimal.c -o libminimal.so
  *     raftsim check-node ./libminimal.so
  *     raftsim run --node ./libminimal.so
  *

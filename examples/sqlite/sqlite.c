@@ -1,6 +1,7 @@
 /* sqlite.c - SQLite as a state machine for the simulator raftsim: a replicated database.
  *
- *     cc -shared -fPIC $(pkg-config --cflags raftsim) sqlite.c -lsqlite3 -o libsqlite.so
+ *     raftsim list paths     # prints the directory HEADERS
+ *     cc -shared -fPIC -I HEADERS sqlite.c -lsqlite3 -o libsqlite.so
  *     raftsim check-machine ./libsqlite.so
  *     raftsim run --machine ./libsqlite.so --seeds 1..100
  *
