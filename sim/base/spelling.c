@@ -1,4 +1,4 @@
-/* spelling.c - the table of renamed words. */
+/* spelling.c - the table of renamed words, and the distance between two words. */
 #include "spelling.h"
 
 #include <string.h>
@@ -19,3 +19,21 @@ static const char *translate(const char *name, int from, int to) {
 const char *spelling_current(const char *name) { return translate(name, RELEASED, CURRENT); }
 
 const char *spelling_released(const char *name) { return translate(name, CURRENT, RELEASED); }
+
+uint32_t spelling_distance(const char *a, size_t length, const char *b, size_t other) {
+    enum { LENGTH_MAX = 64 };
+    uint32_t row[LENGTH_MAX + 1];
+    if (length > LENGTH_MAX || other > LENGTH_MAX) return LENGTH_MAX;
+    for (uint32_t j = 0; j <= other; j++) row[j] = j;
+    for (uint32_t i = 1; i <= length; i++) {
+        uint32_t diagonal = row[0];
+        row[0] = i;
+        for (uint32_t j = 1; j <= other; j++) {
+            uint32_t replaced = diagonal + (a[i - 1] != b[j - 1]);
+            diagonal = row[j];
+            uint32_t added = 1 + (row[j] < row[j - 1] ? row[j] : row[j - 1]);
+            row[j] = replaced < added ? replaced : added;
+        }
+    }
+    return row[other];
+}

@@ -9,6 +9,8 @@
 #define VARIANT_SEPARATOR "@"
 /* A blocked call takes the place of the variant's name: "blocked-in-Raft.leadershipTransfer". */
 #define VARIANT_BLOCKED "blocked-in-"
+#define VARIANT_BLOCKED_MEANING                                                                    \
+    "the node that should act has nothing to do, and one of its tasks is blocked in that call"
 
 #define X(family, id, ...) VARIANT_##family##_##id,
 #define SKIP(...)

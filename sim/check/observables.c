@@ -77,6 +77,12 @@ enum level message_level(enum message_id message) {
     return level;
 }
 
+const char *message_declarations(enum message_id message) {
+    for (size_t i = 0; i < sizeof declarations / sizeof declarations[0]; i++)
+        if (declarations[i].facts & message_table[message].needs) return declarations[i].name;
+    return NULL;
+}
+
 static enum message_id lowest_message(enum check_id check) {
     enum message_id lowest = MESSAGE_COUNT;
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
@@ -106,8 +112,7 @@ check_set rules_off_checks(const struct rules_off *off) {
 
 const char *rules_off_message_needs(const struct rules_off *off, enum message_id message) {
     if (message_level(message) > off->level) return levels[message_level(message)].name;
-    for (size_t i = 0; i < sizeof declarations / sizeof declarations[0]; i++)
-        if (declarations[i].facts & message_table[message].needs) return declarations[i].name;
+    if (message_declarations(message) != NULL) return message_declarations(message);
     return "another version of raftsim"; /* The list was read from the result of a shard. */
 }
 

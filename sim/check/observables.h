@@ -12,6 +12,8 @@ observable_set observables_of(const struct node_impl *impl, enum level level);
 /* The lowest level at which a node of host.h can get the message, or some message of the check. */
 enum level message_level(enum message_id message);
 enum level check_level(enum check_id check);
+/* What a node must declare, or must not, to get the message; NULL: nothing. */
+const char *message_declarations(enum message_id message);
 
 /* The messages that no run of a node can report. */
 struct rules_off {

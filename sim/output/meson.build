@@ -1,5 +1,8 @@
 module_sources = files(
   'detect_table.c',
+  'explanation.c',
+  'explanation_table.c',
+  'explanation_text.c',
   'failure_files.c',
   'finding_json.c',
   'finding_text.c',

@@ -33,6 +33,25 @@ void output_lines(FILE *out, const char *heading, const char *lines) {
     }
 }
 
+void output_wrapped(FILE *out, const char *label, const char *text) {
+    enum { WIDTH = 100 };
+    size_t indent = strlen(label), column = indent;
+    fputs(label, out);
+    for (const char *word = text; *word != 0; word += strspn(word, " ")) {
+        size_t length = strcspn(word, " ");
+        if (word != text && column + 1 + length > WIDTH) {
+            fprintf(out, "\n%*s", (int)indent, "");
+            column = indent;
+        } else if (word != text) {
+            fputc(' ', out);
+            column++;
+        }
+        column += fwrite(word, 1, length, out);
+        word += length;
+    }
+    fputc('\n', out);
+}
+
 void output_remark(const char *format, ...) {
     char message[OUTPUT_COMMAND_MAX];
     va_list args;

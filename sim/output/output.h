@@ -20,6 +20,8 @@ void output_printable(FILE *out, const char *text);
 void output_line(FILE *out, const char *label, const char *text);
 /* Prints a heading and the indented lines of a user's text, or nothing if that is NULL or empty. */
 void output_lines(FILE *out, const char *heading, const char *lines);
+/* Prints the label and a text of raftsim in lines of at most 100 columns, which begin below each other. */
+void output_wrapped(FILE *out, const char *label, const char *text);
 
 /* Prints "raftsim: " and the message on stderr, as one escaped line. */
 __attribute__((format(printf, 1, 2))) void output_remark(const char *format, ...);

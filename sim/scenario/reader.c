@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "spelling.h"
+
 void reader_begin(struct reader *r, struct scenario *scenario, const char *line) {
     r->line = r->at = r->furthest = line;
     r->scenario = scenario;
@@ -112,25 +114,6 @@ bool reader_complain(struct reader *r, const char *at, const char *format, ...) 
     return false;
 }
 
-/* The number of letters that must be added, left out or replaced to make `a` of `b`. */
-static uint32_t distance(const char *a, size_t length, const char *b, size_t other) {
-    enum { LENGTH_MAX = 32 };
-    uint32_t row[LENGTH_MAX + 1];
-    if (length > LENGTH_MAX || other > LENGTH_MAX) return LENGTH_MAX;
-    for (uint32_t j = 0; j <= other; j++) row[j] = j;
-    for (uint32_t i = 1; i <= length; i++) {
-        uint32_t diagonal = row[0];
-        row[0] = i;
-        for (uint32_t j = 1; j <= other; j++) {
-            uint32_t replaced = diagonal + (a[i - 1] != b[j - 1]);
-            diagonal = row[j];
-            uint32_t added = 1 + (row[j] < row[j - 1] ? row[j] : row[j - 1]);
-            row[j] = replaced < added ? replaced : added;
-        }
-    }
-    return row[other];
-}
-
 /* The place of the word that is closest to what stands there; `count`: none is close. */
 static uint32_t closest(const struct reader *r, size_t length) {
     uint32_t best = r->meant.count;
@@ -138,8 +121,8 @@ static uint32_t closest(const struct reader *r, size_t length) {
     if (length == strlen("expect") && memcmp(r->furthest, "expect", length) == 0) return best;
     uint32_t least = length < 4 ? 2 : 3; /* Less than this many letters may differ. */
     for (uint32_t i = 0; i < r->meant.count; i++) {
-        uint32_t d =
-            distance(r->furthest, length, r->meant.words[i].text, r->meant.words[i].length);
+        uint32_t d = spelling_distance(r->furthest, length, r->meant.words[i].text,
+                                       r->meant.words[i].length);
         if (d >= least || d >= length) continue;
         least = d;
         best = i;

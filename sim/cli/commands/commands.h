@@ -14,6 +14,7 @@ enum exit_code command_fmt(const struct options *o);
 enum exit_code command_report(const struct options *o);
 enum exit_code command_bench(const struct options *o);
 enum exit_code command_detect(const struct options *o);
+enum exit_code command_explain(const struct options *o);
 enum exit_code command_explore(const struct options *o);
 enum exit_code command_fuzz(const struct options *o);
 enum exit_code command_check_node(const struct options *o);

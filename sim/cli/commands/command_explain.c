@@ -1,0 +1,17 @@
+/* command_explain.c - raftsim explain: the rule behind a finding, and its usual causes. */
+#include "commands.h"
+#include "explanation_text.h"
+
+enum exit_code command_explain(const struct options *o) {
+    if (explanation_print(o->file)) return EXIT_PASSED;
+    char meant[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(meant, sizeof meant);
+    explanation_suggest(o->file, &t);
+    if (t.length > 0)
+        output_remark("unknown check or signature '%.200s'; did you mean '%s'?", o->file, meant);
+    else
+        output_remark("unknown check or signature '%.200s'; see 'raftsim list checks' and "
+                      "'raftsim list signatures'",
+                      o->file);
+    return EXIT_USAGE;
+}
