@@ -19,7 +19,7 @@ if has_wasm
     foreach source : sim_sources[module]
       if not fs.name(source).startswith('pipe') and fs.name(source) not in [
           'programs.c', 'store.c', 'shared_object.c', 'saved_run.c', 'file_list.c', 'scenario_file.c', 'saved_run_source.c',
-          'node_cost.c', 'node_dialect.c', 'node_language.c']
+          'node_cost.c', 'node_dialect.c', 'node_language.c', 'wording.c']
         sources += source
       endif
     endforeach

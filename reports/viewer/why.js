@@ -30,16 +30,6 @@ function sinceText(run, from, to) {
   return run.hasTime ? `, ${((run.time[to] - run.time[from]) / 1000).toFixed(1)} ms before` : '';
 }
 
-// A commit of an entry from an earlier term breaks the rule even if it does no harm, and the reader should not search for any.
-function harmlessCard(run) {
-  const { message, fields: { node, index, entry_term: term } } = run.about.violation;
-  if (message !== 'old-term-entry') return null;
-  const commits = run.nodes.map(id => ({ id, row: run.cells[id].rows.find((row, at) => run.stateAt(id, at).commit >= index) ?? Infinity }));
-  const first = commits.sort((a, b) => a.row - b.row)[0];
-  return run.step[first.row] < run.step[run.lastRow] && run.log(first.id, first.row).get(index)?.term === term && wideCard('No harm in this run',
-    [`Here the entry is safe, because n${first.id} had already committed it at `, stepLink(run, first.row), `. n${node} broke the rule all the same.`]);
-}
-
 // The last crashes that have taken unsynced changes of files, or have left some to a later one. Shrinking has kept only crashes that
 // matter, but a long run has many, so there only those of the nodes involved are listed.
 function lostWritesCard(run) {
@@ -60,6 +50,6 @@ function showWhy(run, citations) {
     make('pre', { class: 'logged', tabindex: 0 }, backtrace));
   const cards = check.startsWith('machine-') ? [evidenceCard(run, citations), ...machineWhy(run, run.lastRow, violation.fields, violation.message), stack]
     : [waits && wideCard('What the cluster waits for', ...waits.trim().split('\n')), evidenceCard(run, citations), !isStall(run) && stack,
-      comparisonCard(run, citations), harmlessCard(run), lostWritesCard(run), isStall(run) && stack];
+      comparisonCard(run, citations), lostWritesCard(run), isStall(run) && stack];
   byId('why').replaceChildren(...cards.filter(Boolean));
 }

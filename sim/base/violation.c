@@ -173,9 +173,9 @@ static bool is_later(uint64_t step, uint64_t other) {
     return other != 0 && (step == 0 || step > other);
 }
 
-void violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, const char *format,
-                            ...) {
-    if (v->evidence_count == EVIDENCE_MAX) return;
+struct evidence *violation_add_evidence(struct violation *v, uint64_t step, uint32_t node,
+                                        const char *format, ...) {
+    if (v->evidence_count == EVIDENCE_MAX) return NULL;
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
     va_list arguments;
@@ -187,11 +187,21 @@ void violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, c
     *e = (struct evidence){.step = step, .node = node};
     t = text_begin(e->text, sizeof e->text);
     text_add_printable(&t, line);
+    return e;
 }
 
 void evidence_add_line(struct text *t, const struct evidence *e) {
     if (e->step != 0) text_add(t, "step %" PRIu64 ": ", e->step);
     text_add(t, "%s", e->text);
+}
+
+void evidence_add_packet(struct text *t, const struct evidence *e) {
+    const struct evidence_packet *p = &e->packet;
+    if (p->source == 0) return;
+    text_add(t, "%spacket from n%" PRIu32, p->is_duplicate ? "duplicate " : "", p->source);
+    if (p->sent_step != 0) text_add(t, ", sent in step %" PRIu64, p->sent_step);
+    if (p->delivered_step != e->step) text_add(t, ", received in step %" PRIu64, p->delivered_step);
+    text_add(t, ": %s", p->label);
 }
 
 /* ---- signature and JSON ---- */
@@ -298,6 +308,7 @@ void violation_put_evidence(struct json_writer *w, const char *key, const struct
         put_unless_zero(w, "step", e->step);
         put_unless_zero(w, "node", e->node);
         json_put_string(w, "text", e->text);
+        if (e->packet.source != 0) json_put_string(w, "packet", e->packet.label);
         json_close(w);
     }
     json_close(w);

@@ -115,13 +115,23 @@ struct violation_fields {
 
 enum { VIOLATION_FIELDS_MAX = 12, VIOLATION_TEXT_SIZE = 400 };
 enum { VIOLATION_CALL_SIZE = 64 };
-enum { EVIDENCE_MAX = 12, EVIDENCE_TEXT_SIZE = 160 };
+enum { EVIDENCE_MAX = 12, EVIDENCE_TEXT_SIZE = 256, EVIDENCE_LABEL_SIZE = 200 };
+
+/* The packet that a cited step has handled. Only an observed run has it (packet_history.h). */
+struct evidence_packet {
+    uint32_t source; /* 0: there is none. */
+    bool is_duplicate;
+    uint64_t sent_step, delivered_step; /* The first is 0 if it is unknown. */
+    char label[EVIDENCE_LABEL_SIZE];    /* One printable line. */
+};
 
 /* An event that is part of the contradiction. If its step handles a packet, that packet is too. */
 struct evidence {
     uint64_t step;                 /* 0: it is a fact of the state, or its step is unknown. */
     uint32_t node;                 /* 0: it is about no single node. */
     char text[EVIDENCE_TEXT_SIZE]; /* One printable line, without the step. */
+    bool is_fault; /* A crash or a start, which has the number of the step before it. */
+    struct evidence_packet packet;
 };
 
 struct violation {
@@ -147,11 +157,14 @@ struct violation violation_make(enum message_id message, uint64_t step,
                                 const struct violation_fields *fields);
 
 /* Adds evidence after any other of the same step. A violation keeps only the first EVIDENCE_MAX that
- * are added, so the most important must come first. A long text is truncated. */
-__attribute__((format(printf, 4, 5))) void
+ * are added, so the most important must come first. A long text is truncated. Returns the item,
+ * which is valid until the next call, or NULL if it was not kept. */
+__attribute__((format(printf, 4, 5))) struct evidence *
 violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, const char *format, ...);
 /* Adds "step N: TEXT", or only the text. */
 void evidence_add_line(struct text *t, const struct evidence *e);
+/* Adds "packet from n2, sent in step N: LABEL", or nothing if the item has no packet. */
+void evidence_add_packet(struct text *t, const struct evidence *e);
 
 /* Returns what a stalled cluster is waiting for, or NULL if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
@@ -173,7 +186,8 @@ size_t signature_base_length(const char *signature);
 void violation_put_fields(struct json_writer *w, const char *key, const struct violation *v);
 /* Writes the nodes among the fields as an array. */
 void violation_put_nodes(struct json_writer *w, const char *key, const struct violation *v);
-/* Writes the evidence as an array of objects. An unknown step or node is null. */
+/* Writes the evidence as an array of objects. An unknown step or node is null. An item
+ * with a packet has its label. */
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v);
 
 #endif

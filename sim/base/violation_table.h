@@ -489,7 +489,7 @@ MESSAGE(PROGRESS, STORM, "message-storm", 0, \
 MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", 0, \
     "at {time_us}, long after the last fault, the cluster is still waiting for {waiting_for}[; {stuck}][; {cycle}]") \
 MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", SEES_REPORTS | SEES_LOG | SEES_PROMPT_REPLICATION, \
-    "leader {node} of term {term} declares prompt replication, but {target} has waited for {count} heartbeats on an idle link, and still lacks entry {index}") \
+    "leader {node} of term {term} does not bring {target} up to date: after {count} heartbeats on an idle link it still lacks entry {index}, although the node declares that a leader sends missing entries at once") \
 MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", SEES_REPORTS | SEES_LOG, \
     "leader {node} has appended {count} entries in term {term}, for only {value} requests and {events} timers") \
 MESSAGE(PROGRESS, REMOVAL_NOT_MADE, "voter-not-removed", SEES_LOG, \

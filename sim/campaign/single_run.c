@@ -16,7 +16,7 @@ static void execute(const struct single_run *run, struct simulator *s, struct ru
     }
     run_execute(s, &run->config, &choices, out);
     if (run->trace != NULL && s->description != NULL)
-        trace_describe_logs(&trace, s->cluster, &out->violation, s->description);
+        trace_explain(&trace, s->cluster, &out->violation, s->description);
     if (run->machines != NULL) checks_describe_machines(s->checks, run->machines);
     simulator_free(s);
 }

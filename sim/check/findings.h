@@ -66,6 +66,6 @@ __attribute__((cold)) void check_variant(struct findings *f, enum variant_id var
 /* Adds evidence to the violation of the preceding check_fail(), if that was recorded:
  * check_cite(&k->found, step, voter, "n%u voted for n%u", voter, candidate) */
 #define check_cite(f, ...)                                                                         \
-    ((f)->latest != NULL ? violation_add_evidence((f)->latest, __VA_ARGS__) : (void)0)
+    ((f)->latest != NULL ? violation_add_evidence((f)->latest, __VA_ARGS__) : NULL)
 
 #endif

@@ -16,13 +16,10 @@ static void add_option(struct text *out, const char *name, const char *value) {
     text_add_quoted(out, value);
 }
 
-static void add_command(const void *context, const char *program, const struct seed_list *after,
-                        struct text *out) {
-    const struct failed_scenario *failed = context;
+/* Adds the file, and the options that `replay` and `report` have in common. */
+static void add_scenario(const struct failed_scenario *failed, struct text *out) {
     const struct options *o = failed->options;
     const struct scenario_job *job = failed->report->job;
-    text_add_quoted(out, program);
-    text_add(out, " replay ");
     text_add_quoted(out, failed->report->path);
     if (o->has_node) {
         add_option(out, "node", job->impl->name);
@@ -31,12 +28,36 @@ static void add_command(const void *context, const char *program, const struct s
         add_option(out, "model", o->model);
     }
     if (o->has_seeds) text_add(out, " --seed %" PRIu64, failed->report->result->failure->seed);
+}
+
+static void add_command(const void *context, const char *program, const struct seed_list *after,
+                        struct text *out) {
+    const struct failed_scenario *failed = context;
+    const struct options *o = failed->options;
+    const struct scenario_job *job = failed->report->job;
+    text_add_quoted(out, program);
+    text_add(out, " replay ");
+    add_scenario(failed, out);
     if (after->range_count > 0) text_add(out, " --after ");
     seed_list_print(after, out);
     option_print_checks(&o->campaign, out);
     option_print_level(o, out);
     if (job->verdict == JOB_PASSED) text_add(out, " --expect pass");
     if (job->verdict == JOB_VIOLATED) text_add(out, " --expect %s", check_table[job->check].name);
+}
+
+/* Returns NULL if the run depends on an option that `report` does not have. */
+static const char *report_command(const struct failed_scenario *failed) {
+    static char command[OUTPUT_COMMAND_MAX];
+    const struct options *o = failed->options;
+    struct text t = text_begin(command, sizeof command);
+    option_print_level(o, &t);
+    if (t.length > 0 || o->campaign.after.range_count > 0) return NULL;
+    text_add_quoted(&t, o->program);
+    text_add(&t, " report ");
+    add_scenario(failed, &t);
+    option_print_checks(&o->campaign, &t);
+    return t.is_cut ? NULL : command;
 }
 
 /* A failure without a violation or a crash has no signature, so its statement stands for it. */
@@ -101,6 +122,7 @@ void scenario_repetition_run(const struct options *o, struct tracing *tracing,
     struct text t = text_begin(command, sizeof command);
     add_command(&failed, o->program, &o->campaign.after, &t);
     report->again = command;
+    report->report_command = report_command(&failed);
     report->logs = failure->description.logs;
     if (o->has_trace || tracing->ring == NULL) return;
 
@@ -112,10 +134,12 @@ void scenario_repetition_run(const struct options *o, struct tracing *tracing,
     if (!(o->no_fork ? scenario_job_run_unforked : scenario_job_run)(&one, &again)) return;
     if (is_same(&one, failure, &again)) {
         report->logs = again.description.logs;
+        report->traced = &again.play.violation;
         report->trace = tracing->ring;
         return;
     }
     report->nondeterminism = diagnose(&failed, &again);
+    report->report_command = NULL;
     report->again = nondeterminism_again(report->nondeterminism);
 }
 

@@ -6,6 +6,7 @@
 #include "host_flags.h"
 #include "node_traits.h"
 #include "observables.h"
+#include "wording.h"
 
 enum { WIDTH = 100 };
 
@@ -33,15 +34,20 @@ static check_set checks_off(const struct node_impl *impl, enum level level) {
 
 /* The summary names the faults that are off, because a setting can also turn them on. */
 static void print_undeclared(FILE *out, const struct node_impl *impl) {
+    char spelled[32][64];
     const char *names[32];
+    enum wording wording = wording_of(impl->name);
     uint32_t count = 0;
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) {
         bool is_feature =
             flag->kind == FLAG_CAPABILITY && !flag->is_fault && flag->mixing != MIXING_OWN;
         /* A requirement on pre-vote implies the capability. */
         bool is_implied = flag->supports & impl->supports;
-        if (is_feature && !is_implied && !host_flag_is_declared(flag, node_declarations(impl)))
-            names[count++] = flag->name;
+        if (!is_feature || is_implied || host_flag_is_declared(flag, node_declarations(impl)))
+            continue;
+        struct text t = text_begin(spelled[count], sizeof spelled[count]);
+        wording_add(&t, wording, flag->name);
+        names[count++] = t.out;
     }
     print_list(out, "not declared, so not tested:", names, (UINT64_C(1) << count) - 1);
 }

@@ -13,7 +13,7 @@ struct description {
     char state[16384];    /* A line for each node. */
     char waits_for[4096]; /* A line for each thing that keeps the liveness phase from its goal. */
     char backtrace[8192]; /* The text of a panic after its first line, or the stacks of tasks. */
-    /* The logs that explain a violation. Only a traced run has them (trace_describe_logs). */
+    /* The logs that explain a violation. Only a traced run has them (trace_explain). */
     char logs[DESCRIPTION_LOGS_SIZE];
 };
 

@@ -7,6 +7,7 @@
 #define EXCHANGE_H
 
 #include "cluster.h"
+#include "violation.h"
 
 enum exchange_type {
     EXCHANGE_PACKET,
@@ -14,7 +15,7 @@ enum exchange_type {
     EXCHANGE_REFUSED, /* It refuses a request, or gives up one that it had taken. */
 };
 
-enum { EXCHANGE_KINDS_MAX = 256, EXCHANGE_LABEL_SIZE = 120 };
+enum { EXCHANGE_KINDS_MAX = 256, EXCHANGE_LABEL_SIZE = EVIDENCE_LABEL_SIZE };
 
 struct exchange_kind {
     enum exchange_type type;

@@ -1,1 +1,3 @@
-module_sources = files('action_text.c', 'apply_history.c', 'describe.c', 'log_text.c', 'node_text.c', 'exchange.c', 'performed_text.c', 'stall_report.c')
+module_sources = files('action_text.c', 'apply_history.c', 'describe.c', 'log_text.c', 'node_text.c', 'exchange.c', 'packet_history.c',
+                       'performed_text.c', 'stall_report.c', 'triggers.c')
+

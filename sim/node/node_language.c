@@ -32,17 +32,35 @@ static enum node_language language_of_bytes(const char *bytes, size_t size) {
     return LANGUAGE_UNKNOWN;
 }
 
-static enum node_language language_of_file(const char *path) {
+/* Returns NULL unless the file can be read and is not empty. The caller unmaps it. */
+static void *map_file(const char *path, size_t *size) {
     struct stat status;
     int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    if (file < 0) return LANGUAGE_UNKNOWN;
-    size_t size = fstat(file, &status) == 0 ? (size_t)status.st_size : 0;
-    void *bytes = size > 0 ? mmap(NULL, size, PROT_READ, MAP_PRIVATE, file, 0) : MAP_FAILED;
+    if (file < 0) return NULL;
+    *size = fstat(file, &status) == 0 ? (size_t)status.st_size : 0;
+    void *bytes = *size > 0 ? mmap(NULL, *size, PROT_READ, MAP_PRIVATE, file, 0) : MAP_FAILED;
     close(file);
-    if (bytes == MAP_FAILED) return LANGUAGE_UNKNOWN;
+    return bytes != MAP_FAILED ? bytes : NULL;
+}
+
+enum node_language node_language_of_file(const char *path) {
+    size_t size;
+    void *bytes = map_file(path, &size);
+    if (bytes == NULL) return LANGUAGE_UNKNOWN;
     enum node_language language = language_of_bytes(bytes, size);
     munmap(bytes, size);
     return language;
+}
+
+/* Go keeps the names of all functions for its backtraces, even in a stripped library. */
+bool node_file_is_lab(const char *path) {
+    static const char mark[] = "raftsimlab/driver.";
+    size_t size;
+    void *bytes = map_file(path, &size);
+    if (bytes == NULL) return false;
+    bool is_lab = memmem(bytes, size, mark, strlen(mark)) != NULL;
+    munmap(bytes, size);
+    return is_lab;
 }
 
 enum node_language node_language_of(const struct node_impl *impl) {
@@ -52,7 +70,7 @@ enum node_language node_language_of(const struct node_impl *impl) {
     enum node_language common = LANGUAGE_UNKNOWN;
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         if (!shared_is_meant(paths[i])) continue; /* The part is absent or built in. */
-        enum node_language language = language_of_file(paths[i]);
+        enum node_language language = node_language_of_file(paths[i]);
         if (language == LANGUAGE_UNKNOWN || (common != LANGUAGE_UNKNOWN && language != common))
             return LANGUAGE_UNKNOWN;
         common = language;

@@ -37,9 +37,7 @@ char *finding_abridge(const char *scenario);
 void finding_print_scenario(const char *scenario);
 /* The section of the paper, or the header, that a text cites for the violation; NULL: none. */
 const char *finding_section(const struct violation *v);
-/* Prints the evidence of a violation on stdout, as indented lines below its message. */
-void finding_print_evidence(const struct violation *v);
-/* Adds each piece of evidence after a line break. */
+/* Adds each piece of evidence, and each packet, after a line break. */
 void finding_add_evidence(struct text *t, const struct violation *v);
 
 /* How a new finding relates to a file of known findings. Each text may be empty. */
@@ -53,6 +51,8 @@ void finding_relate(const struct known_list *list, const char *signature,
                     struct finding_known *out);
 void finding_relate_in(const struct finding *finding, const struct finding_context *context,
                        struct finding_known *out);
+/* True if the user has given a file of known findings. Others are not advised to accept a bug. */
+bool finding_has_known_file(const struct known_list *list);
 /* Prints both on stdout, after `indent`. */
 void finding_print_known(const char *indent, const struct finding_known *known);
 

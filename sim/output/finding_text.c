@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "exit_code.h"
+#include "finding_advice.h"
 #include "finding_output.h"
 #include "known.h"
 #include "last_line.h"
@@ -87,19 +88,12 @@ const char *finding_section(const struct violation *v) {
     return v->is_found && v->check != CHECK_CONTRACT ? check_table[v->check].section : NULL;
 }
 
-void finding_print_evidence(const struct violation *v) {
-    for (uint32_t i = 0; i < v->evidence_count; i++) {
-        char line[OUTPUT_TEXT_MAX];
-        struct text t = text_begin(line, sizeof line);
-        evidence_add_line(&t, &v->evidence[i]);
-        output_line(stdout, "    ", line);
-    }
-}
-
 void finding_add_evidence(struct text *t, const struct violation *v) {
     for (uint32_t i = 0; i < v->evidence_count; i++) {
         text_add(t, "\n  ");
         evidence_add_line(t, &v->evidence[i]);
+        if (v->evidence[i].packet.source != 0) text_add(t, "\n    ");
+        evidence_add_packet(t, &v->evidence[i]);
     }
 }
 
@@ -118,6 +112,10 @@ void finding_relate_in(const struct finding *finding, const struct finding_conte
     finding_signature(finding, signature);
     finding_relate(context->known, signature, &finding->result.circumstances,
                    context->scenario_failure, out);
+}
+
+bool finding_has_known_file(const struct known_list *list) {
+    return list != NULL && list->path != NULL;
 }
 
 void finding_print_known(const char *indent, const struct finding_known *known) {
@@ -213,25 +211,54 @@ static void print_node_options(FILE *out, const struct option_values *options) {
     fprintf(out, "    options:%s\n", line);
 }
 
-static void print_text(FILE *out, const struct finding *f, const struct finding_context *context) {
-    struct finding_text text = finding_describe(f);
-    struct finding_known known;
-    fprintf(out, "\n%s%s%s", output_style(out, STYLE_BAD), text.outcome,
+/* A hang and a run that differs each time have no actions that could be kept. */
+static void print_keep(const struct finding *f, const struct finding_context *context) {
+    const char *path = context->scenario != NULL ? context->scenario : context->saved_run;
+    if (path == NULL || (!finding_violation(f)->is_found && f->kind != FINDING_ABORTED)) return;
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    text_add_quoted(&t, context->program);
+    text_add(&t, " keep ");
+    text_add_quoted(&t, path);
+    program_add_option(&t);
+    if (!t.is_cut) printf("  keep:      %s\n", command);
+}
+
+static void print_heading(FILE *out, const struct finding *f, enum wording wording, bool has_step) {
+    fprintf(out, "\n%s%s%s", output_style(out, STYLE_BAD), finding_describe(f).outcome,
             output_style(out, STYLE_PLAIN));
     const char *section = finding_section(&f->result.violation);
-    if (section != NULL) {
-        bool is_of_paper = strstr(section, ".h") == NULL;
-        fprintf(out, " (%s%s)", is_of_paper ? "Raft " : "", section);
-    }
-    /* Shrinking changes node numbers and indexes, so each run comes with its own message. */
+    bool is_of_paper = section != NULL && strstr(section, ".h") == NULL;
+    if (is_of_paper) fprintf(out, " (Raft %s)", section);
+    else if (section != NULL && wording != WORDING_LAB) fprintf(out, " (%s)", section);
+    if (has_step && f->result.steps > 0) fprintf(out, " at step %" PRIu64, f->result.steps);
+    fputc('\n', out);
+}
+
+/* Shrinking changes node numbers and indexes, so each run comes with its own message. */
+static void print_failure(const struct finding *f, const struct finding_context *context,
+                          enum wording wording, const char *signature) {
     const struct signature *shrunk = context->scenario_failure;
-    bool is_shrunk = shrunk != NULL;
-    if (f->result.steps > 0 && !is_shrunk) fprintf(out, " at step %" PRIu64, f->result.steps);
-    output_line(out, "\n  ", is_shrunk ? shrunk->sentence : text.message);
-    finding_print_evidence(is_shrunk ? &shrunk->violation : &f->result.violation);
-    if (is_shrunk) print_actions(context->scenario_text);
-    if (is_shrunk) output_lines(out, "logs", shrunk->logs);
-    else if (context->description != NULL) output_lines(out, "logs", context->description->logs);
+    print_heading(stdout, f, wording, shrunk == NULL);
+    if (shrunk != NULL) {
+        advice_print_line(wording, "  ", shrunk->sentence);
+        advice_print_evidence(wording, &shrunk->violation);
+        advice_print_rule(wording, signature, &shrunk->violation, shrunk->nodes);
+        advice_print_peer_names(wording);
+        print_actions(context->scenario_text);
+        advice_print_logs(wording, shrunk->logs);
+        return;
+    }
+    advice_print_line(wording, "  ", finding_describe(f).message);
+    advice_print_evidence(wording, &f->result.violation);
+    advice_print_rule(wording, signature, &f->result.violation, f->nodes);
+    advice_print_peer_names(wording);
+    if (context->description != NULL) advice_print_logs(wording, context->description->logs);
+}
+
+static void print_run(FILE *out, const struct finding *f, const struct finding_context *context,
+                      enum wording wording) {
+    bool is_shrunk = context->scenario_failure != NULL;
     fprintf(out, "  %s%s, %u node%s, node %s, build %s\n",
             is_shrunk ? "before shrinking (other node numbers): " : "", context->origin, f->nodes,
             plural(f->nodes), context->node, context->build);
@@ -239,7 +266,7 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     if (is_shrunk) {
         fputs("    ", out);
         if (f->result.steps > 0) fprintf(out, "step %" PRIu64 ": ", f->result.steps);
-        output_line(out, "", text.message);
+        advice_print_line(wording, "", finding_describe(f).message);
     }
     const struct mutant *mutant = mutant_find(context->node);
     if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
@@ -250,18 +277,32 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
         trace_ring_print(context->trace, out);
     }
     if (context->description != NULL) {
-        output_lines(out, "waits for", context->description->waits_for);
-        if (context->is_verbose) output_lines(out, "state", context->description->state);
+        advice_print_lines(wording, "waits for", context->description->waits_for);
+        if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
     }
     if (!is_shrunk && context->scenario_text != NULL) print_actions(context->scenario_text);
+}
+
+/* The last lines are those that a reader of a long log sees first, so they lead towards a fix. */
+static void print_text(FILE *out, const struct finding *f, const struct finding_context *context) {
+    enum wording wording = wording_of(context->node);
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(f, signature);
+    print_failure(f, context, wording, signature);
+    print_run(out, f, context, wording);
+    if (finding_has_known_file(context->known) || (context->is_verbose && wording != WORDING_LAB)) {
+        struct finding_known known;
+        finding_relate_in(f, context, &known);
+        finding_print_known("  ", &known);
+    }
     output_line(out, "  shrinking was cut short; continue with: ", context->shrink_again);
     output_line(out, "  scenario:  ", context->scenario);
     output_line(out, "  report:    ", context->report);
     output_line(out, "  saved run: ", context->saved_run);
     if (context->nondeterminism != NULL) nondeterminism_print(context->nondeterminism);
     print_reproduction(out, context);
-    finding_relate_in(f, context, &known);
-    finding_print_known("  ", &known);
+    advice_print_explain(context->program, signature);
+    print_keep(f, context);
 }
 
 void finding_print(enum output_format format, const struct finding *finding,

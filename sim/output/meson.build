@@ -4,6 +4,7 @@ module_sources = files(
   'explanation_table.c',
   'explanation_text.c',
   'failure_files.c',
+  'finding_advice.c',
   'finding_json.c',
   'finding_text.c',
   'gallery_guide.c',

@@ -3,10 +3,12 @@
 
 #include <inttypes.h>
 
+#include "finding_advice.h"
 #include "finding_output.h"
 #include "json_writer.h"
 #include "last_line.h"
 #include "scenario_print.h"
+#include "setup.h"
 
 enum { STATEMENT_MAX = 8300 };
 
@@ -116,28 +118,55 @@ static void print_line(const struct scenario_report *report) {
     printf(" of virtual time, %.3f s\n", r->seconds);
 }
 
+/* A failure without a violation or a crash is explained by its outcome. */
+static void write_topic(const struct scenario_job_result *r, char topic[FINDING_SIGNATURE_MAX]) {
+    struct finding finding;
+    if ((r->has_died || r->play.outcome == PLAY_VIOLATED) && scenario_finding(r, &finding))
+        finding_signature(&finding, topic);
+    else snprintf(topic, FINDING_SIGNATURE_MAX, "%s", scenario_outcome(r));
+}
+
+static void print_commands(const struct scenario_report *report, const char *topic) {
+    if (report->again != NULL) {
+        printf("  reproduce: %s\n", report->again);
+        puts("             add --trace to see every step, and --logs for the logs of the nodes");
+    }
+    if (report->report_command != NULL) printf("  draw it:   %s\n", report->report_command);
+    advice_print_explain(report->program, topic);
+}
+
 static void print_failure(const struct scenario_report *report) {
     const struct scenario_job_result *r = report->result->failure;
-    char line[STATEMENT_MAX];
+    const struct violation *v = report->traced != NULL ? report->traced : &r->play.violation;
+    enum wording wording = wording_of(report->job->impl->name);
+    char line[STATEMENT_MAX], topic[FINDING_SIGNATURE_MAX];
+    write_topic(r, topic);
     struct text t = text_begin(line, sizeof line);
     scenario_place(report, &t);
     output_line(stdout, "", line);
     t = text_begin(line, sizeof line);
     scenario_explain(report, &t);
-    output_line(stdout, "  ", line);
-    if (r->play.outcome == PLAY_VIOLATED) finding_print_evidence(&r->play.violation);
-    output_lines(stdout, "logs", report->logs);
+    advice_print_line(wording, "  ", line);
+    if (r->play.outcome == PLAY_VIOLATED) advice_print_evidence(wording, v);
+    if (r->has_died || r->play.outcome == PLAY_VIOLATED)
+        advice_print_rule(wording, topic, v,
+                          setup_read(report->job->scenario, r->seed).settings.config.nodes);
+    advice_print_peer_names(wording);
+    advice_print_logs(wording, report->logs);
     finding_print_backtrace(r->description.backtrace, report->is_verbose);
     printf("  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", r->seed, report->job->impl->name,
            r->play.steps);
     if (report->nondeterminism != NULL) nondeterminism_print(report->nondeterminism);
-    if (report->again != NULL) printf("  reproduce: %s\n", report->again);
     if (report->is_verbose && report->trace != NULL && report->trace->count > 0) {
         printf("  last actions (--trace prints all of them):\n");
         trace_ring_print(report->trace, stdout);
     }
-    if (scenario_job_has_stalled(r)) output_lines(stdout, "waits for", r->description.waits_for);
-    if (report->is_verbose) output_lines(stdout, "nodes", r->table);
+    if (scenario_job_has_stalled(r))
+        advice_print_lines(wording, "waits for", r->description.waits_for);
+    /* An unmet expectation has no evidence, so the states of the nodes must show what went wrong. */
+    if (report->is_verbose || r->play.outcome == PLAY_UNMET)
+        output_lines(stdout, "nodes", r->table);
+    print_commands(report, topic);
 }
 
 bool scenario_finding(const struct scenario_job_result *r, struct finding *out) {

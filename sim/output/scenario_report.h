@@ -15,8 +15,12 @@ struct scenario_report {
     const char *again; /* The command that reproduces a failure; NULL: none does. */
     const struct nondeterminism *nondeterminism; /* The repetition differed; NULL: it did not. */
     const struct trace_ring *trace; /* The last actions before the failure; NULL: none. */
-    const char *logs;               /* The logs that explain its violation; NULL: none. */
-    bool is_verbose;                /* The text includes the last actions and the node states. */
+    const char *program;            /* The name of the program, as it was typed. */
+    const char *report_command;     /* The command that writes its HTML report; NULL: none does. */
+    /* The violation of a traced run, whose evidence has its packets; NULL: that of the result. */
+    const struct violation *traced;
+    const char *logs; /* The logs that explain its violation; NULL: none. */
+    bool is_verbose;  /* The text includes the last actions and the node states. */
 };
 
 /* Returns "held", "unmet", "impossible", "violation", "undecided", "aborted" or "hung". */

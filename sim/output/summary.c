@@ -11,6 +11,7 @@
 #include "node_traits.h"
 #include "setting.h"
 #include "text.h"
+#include "wording.h"
 
 void summary_print_groups(struct finding_table *t) {
     int width = 24; /* Every name of a check fits. */
@@ -77,12 +78,26 @@ static void print_unobserved(FILE *out, const struct campaign *c, const struct t
     if (before[0] == ',') fputc('\n', out);
 }
 
+static void print_worded(FILE *out, enum wording wording, const char *text) {
+    char words[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(words, sizeof words);
+    wording_add(&t, wording, text);
+    fputs(words, out);
+}
+
 /* A check or a signature that is off. Those with the same need are printed together. */
 struct item_off {
     const char *check, *message, *needs;
 };
 
-static void print_items_off(FILE *out, struct item_off *items, size_t count) {
+struct items_off {
+    struct item_off items[MESSAGE_COUNT];
+    size_t count;
+};
+
+static void print_items_off(FILE *out, enum wording wording, struct items_off *list) {
+    struct item_off *items = list->items;
+    const size_t count = list->count;
     for (size_t first = 0; first < count; first++) {
         const char *needs = items[first].needs, *before = first == 0 ? " " : "; ";
         if (needs == NULL) continue;
@@ -93,37 +108,31 @@ static void print_items_off(FILE *out, struct item_off *items, size_t count) {
             item->needs = NULL;
             before = ", ";
         }
-        fprintf(out, " (need %s)", needs);
+        fputs(" (need ", out);
+        print_worded(out, wording, needs);
+        fputc(')', out);
     }
     fputc('\n', out);
 }
 
 /* Of a check that is on, only the rules are named that a declaration would add. The level explains the
  * others. */
-void summary_print_level(FILE *out, const struct campaign *c) {
-    const struct rules_off off = campaign_rules_off(c);
-    check_set checks = rules_off_checks(&off);
-    struct item_off items[MESSAGE_COUNT];
-    size_t count = 0;
-    if (off.level == LEVEL_NODE_H) return;
+static void list_off(const struct rules_off *off, struct items_off *checks,
+                     struct items_off *rules) {
+    check_set set = rules_off_checks(off);
+    checks->count = rules->count = 0;
+    if (off->level == LEVEL_NODE_H) return;
     for (enum check_id i = 0; i < CHECK_COUNT; i++)
-        if (checks & check_bit(i))
-            items[count++] =
-                (struct item_off){check_table[i].name, NULL, rules_off_check_needs(&off, i)};
-    fprintf(out, "level %d; checks that are off:", off.level);
-    print_items_off(out, items, count);
-
-    count = 0;
+        if (set & check_bit(i))
+            checks->items[checks->count++] =
+                (struct item_off){check_table[i].name, NULL, rules_off_check_needs(off, i)};
     for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
         const struct violation_message *m = &message_table[i];
-        if (!off.is_off[i] || (checks & check_bit(m->check)) || message_level(i) > off.level)
+        if (!off->is_off[i] || (set & check_bit(m->check)) || message_level(i) > off->level)
             continue;
-        items[count++] =
-            (struct item_off){check_table[m->check].name, m->id, rules_off_message_needs(&off, i)};
+        rules->items[rules->count++] =
+            (struct item_off){check_table[m->check].name, m->id, rules_off_message_needs(off, i)};
     }
-    if (count == 0) return;
-    fputs("rules that are off:", out);
-    print_items_off(out, items, count);
 }
 
 static bool is_set(const struct campaign *c, const char *field) {
@@ -145,10 +154,51 @@ void summary_print_faults(FILE *out, const struct campaign *c) {
     before = ", or declare ";
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
         if (!campaign_omits_fault(c, fault) || is_set(c, fault->field)) continue;
-        fprintf(out, "%s%s", before, fault->capability_name);
+        fputs(before, out);
+        print_worded(out, wording_of(c->impl->name), fault->capability_name);
         before = ", ";
     }
     fputs(")\n", out);
+}
+
+static void print_counts_off(FILE *out, const struct campaign *c, enum level level, size_t checks,
+                             size_t rules) {
+    size_t faults = 0;
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+        faults += campaign_omits_fault(c, fault);
+    if (checks + rules + faults == 0) return;
+    if (level != LEVEL_NODE_H) fprintf(out, "level %d; ", level);
+    fputs("off:", out);
+    if (checks > 0) fprintf(out, " %zu check%s", checks, plural(checks));
+    if (rules > 0) fprintf(out, "%s %zu rule%s", checks > 0 ? "," : "", rules, plural(rules));
+    if (faults > 0)
+        fprintf(out, "%s %zu disk fault%s", checks + rules > 0 ? "," : "", faults, plural(faults));
+    fputs(" (-v lists them)\n", out);
+}
+
+/* A solution of the lab reaches at most level 2, and its student can declare nothing. */
+static void print_off_in_lab(FILE *out, enum level level) {
+    if (level >= LEVEL_LOG) return;
+    fprintf(out, "level %d: the checks do not see the %s of the peers, and so find fewer bugs\n",
+            level, level == LEVEL_CALLS ? "votes and logs" : "logs");
+}
+
+void summary_print_off(FILE *out, const struct campaign *c, bool is_verbose) {
+    const struct rules_off off = campaign_rules_off(c);
+    enum wording wording = wording_of(c->impl->name);
+    struct items_off checks, rules;
+    list_off(&off, &checks, &rules);
+    if (wording == WORDING_LAB) {
+        print_off_in_lab(out, off.level);
+    } else if (!is_verbose) {
+        print_counts_off(out, c, off.level, checks.count, rules.count);
+    } else {
+        if (checks.count > 0) fprintf(out, "level %d; checks that are off:", off.level);
+        if (checks.count > 0) print_items_off(out, wording, &checks);
+        if (rules.count > 0) fputs("rules that are off:", out);
+        if (rules.count > 0) print_items_off(out, wording, &rules);
+        summary_print_faults(out, c);
+    }
 }
 
 void summary_print_disabled(FILE *out, check_set enabled) {
@@ -236,8 +286,7 @@ static void print_totals(FILE *out, const struct summary *s) {
     if (needs_equal_pre_vote(c->impl))
         fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
-    summary_print_level(out, c);
-    summary_print_faults(out, c);
+    summary_print_off(out, c, s->is_verbose);
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
     print_unchecked(out, c, r);

@@ -14,6 +14,7 @@ struct summary {
     const char *options; /* The options that reproduce any of its seeds; NULL: too long. */
     double seconds;
     bool has_counts; /* The text lists the coverage counters. */
+    bool is_verbose; /* It names all that is off. */
 };
 
 struct summary_options {
@@ -25,8 +26,9 @@ struct summary_options {
 /* Sorts the table, and prints it on stdout after an empty line. */
 void summary_print_groups(struct finding_table *table);
 
-/* Names the level and the checks that it leaves off, unless the node reveals everything. */
-void summary_print_level(FILE *out, const struct campaign *c);
+/* Counts the checks, rules and opt-in faults that are off in one line, or names each of them and what
+ * it needs. It prints nothing if none is off. */
+void summary_print_off(FILE *out, const struct campaign *c, bool is_verbose);
 
 /* Names the opt-in faults that the campaign does not inject, and how to enable them. */
 void summary_print_faults(FILE *out, const struct campaign *campaign);

@@ -141,8 +141,9 @@ static void write_logs(const struct trace *t, node_set nodes, char text[TRACE_LI
         if (t->logs[id][0] != 0) text_add(&lines, "\n%*s%s", LINE_INDENT, "", t->logs[id]);
 }
 
-void trace_describe_logs(const struct trace *t, const struct cluster *c, const struct violation *v,
-                         struct description *out) {
+void trace_explain(const struct trace *t, const struct cluster *c, struct violation *v,
+                   struct description *out) {
+    packet_history_cite(&t->packets, v);
     violation_logs_write(&(struct log_source){c, &t->history, &t->names}, v, out->logs,
                          sizeof out->logs);
 }
@@ -280,6 +281,7 @@ static void add_to_ring(struct trace_ring *ring, const struct trace_entry *entry
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct trace *t = (struct trace *)self;
     apply_history_add(&t->history, c, p);
+    packet_history_add(&t->packets, c, p);
     if (c->steps < t->from || (t->until != 0 && c->steps > t->until)) return;
     if (!is_about(t, c, p->action)) return;
     bool is_first = !t->has_begun;

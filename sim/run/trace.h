@@ -18,6 +18,7 @@
 #include "engine.h"
 #include "json_writer.h"
 #include "log_text.h"
+#include "packet_history.h"
 
 enum { TRACE_LINE_MAX = 8192, TRACE_LAST_MAX = 1000 };
 
@@ -68,12 +69,14 @@ struct trace {
     } cells[NODE_MAX + 1];
     char logs[NODE_MAX + 1][LOG_TEXT_LINE_SIZE]; /* With `has_logs`; "": not yet read. */
     struct apply_history history;
+    struct packet_history packets;
 };
 
 /* Initialises a trace. The caller then sets the fields from `format` to `names`. */
 void trace_begin(struct trace *t);
-/* After the run: writes the logs that explain its violation, as violation_logs_write() does. */
-void trace_describe_logs(const struct trace *t, const struct cluster *c, const struct violation *v,
-                         struct description *out);
+/* After the run: adds the packets to the evidence of its violation, and writes the logs that explain
+ * it, as violation_logs_write() does. */
+void trace_explain(const struct trace *t, const struct cluster *c, struct violation *v,
+                   struct description *out);
 
 #endif

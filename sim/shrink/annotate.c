@@ -8,6 +8,7 @@
 #include "commenter.h"
 #include "fault_summary.h"
 #include "node_set.h"
+#include "packet_history.h"
 #include "simplify_commands.h"
 #include "violation_logs.h"
 
@@ -287,33 +288,37 @@ static size_t head_length(const struct scenario *s) {
     return i;
 }
 
-/* ---- the logs at the end ---- */
+/* ---- the packets and the logs that explain the failure ---- */
 
-struct apply_observer {
+struct history_observer {
     struct observer observer; /* First: the observer is this. */
-    struct apply_history history;
+    struct apply_history applies;
+    struct packet_history packets;
 };
 
-static void observe_applies(struct observer *self, const struct cluster *c,
+static void observe_history(struct observer *self, const struct cluster *c,
                             const struct performed *p) {
-    apply_history_add(&((struct apply_observer *)self)->history, c, p);
+    struct history_observer *history = (struct history_observer *)self;
+    apply_history_add(&history->applies, c, p);
+    packet_history_add(&history->packets, c, p);
 }
 
-static void add_logs(struct shrinker *k, const struct apply_history *history) {
+static void explain_failure(struct shrinker *k, const struct history_observer *history) {
     const struct operation_names names = player_operation_names(&k->player);
-    violation_logs_write(&(struct log_source){k->simulator->cluster, history, &names},
+    packet_history_cite(&history->packets, &k->final.violation);
+    violation_logs_write(&(struct log_source){k->simulator->cluster, &history->applies, &names},
                          &k->final.violation, k->final.logs, sizeof k->final.logs);
 }
 
 bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     struct commenter commenter;
     struct fault_summary faults;
-    struct apply_observer applies = {.observer.observe = observe_applies};
+    struct history_observer history = {.observer.observe = observe_history};
     struct scenario *s = &k->scenario;
     commenter_begin(&commenter, s, &k->player);
     fault_summary_begin(&faults);
     commenter.observer.next = &faults.observer;
-    faults.observer.next = &applies.observer;
+    faults.observer.next = &history.observer;
     k->simulator->cluster->observer = &commenter.observer;
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
@@ -322,7 +327,7 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
     k->final = failure;
-    add_logs(k, &applies.history);
+    explain_failure(k, &history);
     if ((broken & ~k->broken) != 0) return false;
     if (!failure.is_found) return true; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,

@@ -82,13 +82,6 @@ struct stamps {
     uint64_t newest_step[NODE_MAX + 1][NODE_MAX + 1];
 };
 
-/* A packet that a step has delivered. Evidence quotes its label (transport_delivered). */
-struct delivery {
-    uint64_t step;
-    struct kept_packet kept;
-};
-enum { CLUSTER_DELIVERIES_MAX = 256 }; /* More steps than most shrunk scenarios have. */
-
 /* What the hosted driver has gathered from the reports and calls of all nodes, because no single view
  * shows it. */
 struct gathered_reports {
@@ -192,7 +185,6 @@ struct cluster {
     struct node_effects effects;
     struct step_record record;
     struct action_record action;
-    struct delivery deliveries[CLUSTER_DELIVERIES_MAX]; /* By step, as a ring (transport.c). */
     /* Coverage counters. They decide nothing (tests/source/modules.sh). */
     uint64_t counts[COVERAGE_POINT_COUNT];
     struct circumstances circumstances; /* They decide nothing either (cluster.c). */

@@ -23,9 +23,6 @@ uint32_t transport_next(struct cluster *c, uint32_t slot);
  * the slot. False: it is dropped, because the target is down or the link is cut. The caller frees
  * the slot in both cases. */
 bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out);
-/* The packet that the step has delivered. NULL: the run is not traced, or the step is too long ago.
- * REQUIRES: that step of this run has delivered one. */
-const struct packet *transport_delivered(const struct cluster *c, uint64_t step);
 
 /* With links=tcp: the node starts, and its connections are new ones. */
 void transport_connect(struct cluster *c, node_id id);

@@ -39,7 +39,7 @@ exits 0 fuzz --node mutant:R01 --time 1s --known known
 matches out '^[1-9][0-9]* passed, 0 failed, [1-9][0-9]+ known'
 exits 1 fuzz --node mutant:R01 --time 2s --keep-going --no-shrink
 matches out '^[0-9]+ passed, [1-9][0-9]+ failed'
-equal "$(grep -c 'to accept' out)" "$(grep -c '^failed: ' out)" "the reported findings"
+equal "$(grep -c '^  explain: ' out)" "$(grep -c '^failed: ' out)" "the reported findings"
 [ "$(grep -c '^failed: ' out)" -gt 1 ] || fail "--keep-going found only one signature"
 
 # The unedited corpus of each release runs, and grows by plans.

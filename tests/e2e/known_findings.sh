@@ -14,7 +14,7 @@ seeds=$(query 'findings | map(select(.signature == "commit-quorum/old-term-entry
 [ "$old" -gt 1 ] || fail "the campaign has only $old findings"
 
 # The printed line accepts the finding, once it has a reason.
-expect 1 "to accept it, add this line to a --known file: commit-quorum/old-term-entry | REASON" run "$@"
+expect 1 "to accept it, add this line to a --known file: commit-quorum/old-term-entry | REASON" run "$@" -v
 sed -n 's/.*--known file: //p' out >known
 rejects "known:1: the entry needs a reason" run "$@" --known known
 printf '\357\273\277# Saved on Windows.\r\n\r\ncommit-quorum/* | issue <7>\r\nundecided | a full log\r\nhung | never\r\n' >known
@@ -35,7 +35,7 @@ expect_json 1 'finding.signature == "commit-quorum/old-term-entry" and summary.k
 
 # A crash can be known, and the campaign continues after it.
 naive dies 's/^static void receive_proposal.*/&\n    assert((n->last | 1) < 0);/'
-expect 1 "to accept" run --node ./dies.so --no-shrink
+expect 1 "to accept" run --node ./dies.so --no-shrink -v
 sed -n 's/.*--known file: \(.*\)REASON/\1a crash/p' out >crash
 expect_json 0 'summary | .runs == 9 and .known > 1' run --node ./dies.so --seeds 1..9 --known crash
 exits 1 check-node ./dies.so

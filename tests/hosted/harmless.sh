@@ -71,7 +71,7 @@ edit known fatal 's/ | harmless//'
 expect 1 "lost.scn now fails with commit-quorum/" "$@" --seed "$seed" --known fatal
 
 # Only the variant of the entry is passed.
-expect 1 "$early | REASON" "$@" --seed "$seed" --no-shrink --ignore commit-quorum/too-few-copies@deleted
+expect 1 " explain $early" "$@" --seed "$seed" --no-shrink --ignore commit-quorum/too-few-copies@deleted
 
 # ---- messages that the checks cannot follow ----
 

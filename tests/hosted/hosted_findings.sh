@@ -13,7 +13,7 @@ export VARIANT="panics ticks"
 signature=panic/panicked/IndexError-in-apply
 set -- run --node ./node.so --nodes 3 --steps 300 --profile calm
 expect 1 "lines omitted; -v prints them" "$@" --seed 1 --junit panic.xml
-prints "at frame1 <main>" "at frame30 <main>" "$signature | REASON"
+prints "at frame1 <main>" "at frame30 <main>" " explain $signature"
 lacks out frame15
 has panic.xml "IndexError in apply"
 shrunk=$(echo raftsim-out/*-panic.scn)

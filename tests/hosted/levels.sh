@@ -6,12 +6,12 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 
 for level in 0 1 2; do
-    exits 0 run --level "$level" --seeds 1..200 --nodes 1..7
+    exits 0 run --level "$level" --seeds 1..200 --nodes 1..7 -v
     prints "level $level; checks that are off: " "(need level 3)"
     # These runs have snapshots that replace a state machine which is ahead of its commit index.
     exits 0 run --level "$level" --seeds 1..120 --profile load
 done
-exits 0 run --level 3 --seeds 1..5
+exits 0 run --level 3 --seeds 1..5 -v
 lacks out "checks that are off"
 exits 2 run --level 4
 

@@ -19,11 +19,12 @@ sample undeclared "$undeclare"
 # ---- the faults that are off ----
 
 all='faults that are off: strict-names, garbage, file-errors, file-corruption (enable with run --set NAME=on, or declare'
-expect 0 "$all HOST_STRICT_NAMES, HOST_GARBAGE, HOST_FILE_ERRORS, HOST_FILE_CORRUPTION)" run --node ./undeclared.so --seed 1
+expect 0 "$all HOST_STRICT_NAMES, HOST_GARBAGE, HOST_FILE_ERRORS, HOST_FILE_CORRUPTION)" run --node ./undeclared.so --seed 1 -v
+expect 0 ", 4 disk faults (-v lists them)" run --node ./undeclared.so --seed 1
 expect 0 "$all" check-node ./undeclared.so
 expect 0 'faults that are off: file-corruption (' check-node ./declared.so
 expect 0 'off: garbage, file-corruption (enable with run --set NAME=on, or declare HOST_FILE_CORRUPTION)' \
-    run --node ./declared.so --seed 1 --set garbage=off
+    run --node ./declared.so --seed 1 --set garbage=off -v
 expect_json 0 'summary.faults_off == ["strict-names", "file-errors", "file-corruption"]' run --node ./undeclared.so --seed 1 --set garbage=on
 expect_json 0 'summary | has("faults_off") | not' run --seed 1 --level 2
 mv out built-in.json
@@ -64,7 +65,7 @@ exits 0 run --node ./reusing.so --seeds 1..300 --set file-errors=off
 
 # The record log takes a corrupt record for a torn tail.
 sample corruptible 's/HOST_FILE_ERRORS/& | HOST_FILE_CORRUPTION/'
-exits 1 run --node ./corruptible.so --seeds 1..3000 --out corruptible
+exits 1 run --node ./corruptible.so --seeds 1..3000 --out corruptible -v
 lacks out 'faults that are off'
 cat corruptible/*.scn >shrunk.scn
 matches shrunk.scn 'corrupt n[0-9] sector'

@@ -27,7 +27,7 @@ END
 
 # fails NAME SIGNATURE TEXT - the mock's first seed has that finding.
 fails() {
-    expect 1 "$3" run --node "./$1" --seed 1 --no-shrink
+    expect 1 "$3" run --node "./$1" --seed 1 --no-shrink -v
     prints ": $2 | REASON"
     wait_for are_gone "$1"
 }

@@ -9,7 +9,7 @@ require jq
 finds() {
     mutant=$1 check=$2 signature=$3
     shift 3
-    expect 1 "--known file: $check/$signature | REASON" run --node "hosted:$mutant" --check "$check" --seeds 1..3000 --no-shrink "$@"
+    expect 1 "--known file: $check/$signature | REASON" run -v --node "hosted:$mutant" --check "$check" --seeds 1..3000 --no-shrink "$@"
 }
 finds RD01 read-quorum leader-not-confirmed@replies-missing
 finds RD09 linearizable-reads stale-read@only-voter --nodes 1

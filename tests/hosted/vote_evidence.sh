@@ -72,7 +72,7 @@ verdicts='records("action") as $trace | def at($step): $trace[] | select(.step =
     def node($id): .nodes[$id - 1];
     def delivers($from; $to): .action | test("^deliver n\($from) -> n\($to)( |$)");
     def sends($step; $from; $to): any(at($step); (.action | test("n\($from)")) and (.caused // "" | test("(sends|holds) .*(n\($to)|to all)")));
-    finding.evidence[] | select(.step != null) | . as {$step, $node} | .text
+    finding.evidence[] | select(.step != null) | . as {$step, $node, $packet} | .text
     | (capture("voted for n(?<vote>\\d+) in term (?<term>\\d+)") as $c
         | ["vote", any(at($step) | node($node); "\(.vote) \(.term)" == "\($c.vote) \($c.term)")]),
       (select(test("started an election")) | ["election", any(at($step); .caused // "" | test("becomes candidate"))]),
@@ -82,7 +82,7 @@ verdicts='records("action") as $trace | def at($step): $trace[] | select(.step =
       (capture("last reply from n(?<from>\\d+).*, to a packet of step (?<sent>\\d+)") as $c
         | ["reply", any(at($step); delivers($c.from; $node)) and sends($c.sent; $node; $c.from)]),
       (capture("(last|a) packet from (leader )?n(?<from>\\d+)[, ]") as $c | ["contact", any(at($step); delivers($c.from; $node))]),
-      (capture("had sent in step \\d+ \\((?<words>[^).]*)") as $c | ["label", any(at($step); .packet // "" | startswith($c.words))]),
+      (select(test("had sent in step") and $packet != null) | ["label", any(at($step); .packet == $packet)]),
       (select(test("the read began at")) | ["read", any(at($step); .action | startswith("read n\($node)"))]),
       (select(test("crashed")) | ["crash", any(at($step); .action | startswith("crash n\($node)"))]),
       (select(test("asked to transfer")) | ["transfer", any(at($step); .action | startswith("transfer n\($node)"))])

@@ -57,7 +57,7 @@ lazy='/if (n->next\[from\] != next \&\& /d'
 wrong one_batch_per_heartbeat progress/catch-up "$lazy"
 shrinks progress
 template undeclared "$lazy" 's/HOST_PROMPT_REPLICATION/0/'
-expect 0 "progress/catch-up-waits-for-heartbeats (need HOST_PROMPT_REPLICATION)" run --node ./undeclared.so --seeds 1..300
+expect 0 "progress/catch-up-waits-for-heartbeats (need HOST_PROMPT_REPLICATION)" run --node ./undeclared.so --seeds 1..300 -v
 wrong one_step_back progress/catch-up \
     's/^    const uint64_t next = n->next\[from\];/&\n    if (!m->accepted) return (void)(n->next[from] -= next > n->match[from] + 1);/'
 wrong rejects_compacted progress/ 's/reply.index = n->base;/& reply.accepted = m->type != APPEND;/'

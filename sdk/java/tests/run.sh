@@ -33,7 +33,7 @@ for class in Calls Storage Retry; do
 done
 
 expect 1 'IllegalStateException: all storage tests have passed' run --node ./Storage.sh --seeds 1..1 --no-shrink
-matches out '--known file: panic/.*Storage.main \|'
+matches out ' explain panic/.*Storage.main$'
 
 printf '%s\n' 'cluster 1' 'mode manual' 'disk n1 fail sync' 'propose n1 "x"' settle >retry.scn
 expect 0 '2 failures, 1 kept' replay retry.scn --node ./Retry.sh --trace

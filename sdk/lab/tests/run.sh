@@ -17,8 +17,8 @@ solution() { succeeds "$sdk/tests/assemble.sh" "$@"; }
 finds() {
     rm -rf buggy raftsim-out
     solution buggy "$2" "$3"
-    expect 1 "--known file: $1" lab buggy/src --seeds 1..200 --recheck
-    prints "(edition $2)"
+    expect 1 " explain $1" lab buggy/src --seeds 1..200 --recheck
+    prints "(edition $2)" "usual cause: " "n1 is peer 0"
     cp out report
     scenario=$(sed -n 's/^  scenario: *//p' report)
     # The campaign limits the time for shrinking, which a busy machine may need.

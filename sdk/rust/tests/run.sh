@@ -14,7 +14,7 @@ if $is_full; then
     edit "$sdk/template/$source" $source 's/^    fn start_election(.*/& let _ = 1 - self.term;/'
     builds
     expect 1 'attempt to subtract with overflow (src/lib.rs:' run --node $node --seeds 1..20 --no-shrink
-    matches out '--known file: panic/[^0-9]*subtract[^0-9]* \|'
+    matches out ' explain panic/[^0-9]*subtract[^0-9]*$'
 fi
 
 cp "$sdk/tests/calls/lib.rs" $source

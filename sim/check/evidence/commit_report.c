@@ -12,6 +12,18 @@ static void cite_commit(struct checks *k, const struct observation *o) {
                 (ull)o->before->commit, (ull)o->after->commit);
 }
 
+/* The commit breaks the rule even if it is harmless, and a reader should not search for lost data. */
+static void cite_earlier_commit(struct checks *k, node_id leader, tree_id record) {
+    uint64_t index = record_of(k, record)->index;
+    if (index <= k->tree.base || index > k->chain.last) return;
+    const struct chain_entry *e = chain_at(&k->chain, index);
+    if (e->record != record || e->committed.step == 0 || e->committed.step >= k->found.step) return;
+    check_cite(&k->found, 0, e->committed.node,
+               "no harm in this run: the entry is safe, because n%u had already committed it in "
+               "step %llu; n%u broke the rule all the same",
+               e->committed.node, (ull)e->committed.step, leader);
+}
+
 void commit_report_old_term(struct checks *k, const struct observation *o, tree_id record) {
     const struct tree_record *r = record_of(k, record);
     check_fail(&k->found, MESSAGE_OLD_TERM_ENTRY, .node = o->node, .term = observed_commit_term(o),
@@ -19,6 +31,7 @@ void commit_report_old_term(struct checks *k, const struct observation *o, tree_
     cite_created(k, record);
     history_cite_victory(k, o->node, observed_commit_term(o));
     cite_commit(k, o);
+    cite_earlier_commit(k, o->node, record);
 }
 
 /* A packet from before the entry was created cannot have acknowledged it. */

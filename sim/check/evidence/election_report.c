@@ -61,8 +61,8 @@ static void cite_other_packet(struct checks *k, const struct observation *o, nod
     const struct history_packet *p = history_packet(k, o->node, id);
     if (p == NULL || p->step < since_step || p->step == history_input(k, o)->step) return;
     check_cite(&k->found, p->step, o->node,
-               "n%u received a packet that n%u had sent in step %" PRIu64 "%s", o->node, id,
-               p->sent_step, history_label(k, p->step).text);
+               "n%u received a packet that n%u had sent in step %" PRIu64, o->node, id,
+               p->sent_step);
 }
 
 /* Says what a node has done in the election of the new leader. */

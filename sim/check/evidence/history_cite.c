@@ -1,14 +1,10 @@
 /* history_cite.c - puts the events of a node's history into words. */
 #include "history_cite.h"
 
-#include <string.h>
-
 #include "describe.h"
 #include "leaders.h"
-#include "performed_text.h"
 #include "shadow_members.h"
 #include "text.h"
-#include "transport.h"
 
 /* ---- lookups ---- */
 
@@ -110,18 +106,6 @@ const struct cause *history_input(const struct checks *k, const struct observati
     return o->step->cause.event == NODE_SAVED && input->step != 0 ? input : &o->step->cause;
 }
 
-struct node_text history_label(const struct checks *k, uint64_t step) {
-    enum { LABEL_MAX = 52 }; /* The longest item of evidence has room for this. */
-    struct node_text out = {""};
-    const struct packet *packet = k->has_history ? transport_delivered(k->cluster, step) : NULL;
-    if (packet == NULL) return out;
-    char label[sizeof out.text];
-    performed_text_packet(k->cluster, packet, label, sizeof label);
-    struct text t = text_begin(out.text, sizeof out.text);
-    text_add(&t, " (%.*s%s)", LABEL_MAX, label, strlen(label) > LABEL_MAX ? "..." : "");
-    return out;
-}
-
 const char *history_missing_members(const struct checks *k, node_id id) {
     if (shadow_acting(k, id)->voters != 0) return NULL;
     if (k->nodes[id].has_lost_first_members)
@@ -161,12 +145,15 @@ static const char *lost_files(const struct checks *k, node_id id, const struct h
 static void cite_crash(struct checks *k, node_id id, const struct history_event *e) {
     const char *lost = lost_files(k, id, e), *verb = e->is_exit ? "exited" : "crashed";
     if (e->lost_count == 0)
-        check_cite(&k->found, e->step, id, "n%u %s, and lost no write", id, verb);
+        history_mark_fault(
+            check_cite(&k->found, e->step, id, "n%u %s, and lost no write", id, verb));
     else if (lost[0] != 0)
-        check_cite(&k->found, e->step, id, "n%u %s, and lost %s", id, verb, lost);
+        history_mark_fault(
+            check_cite(&k->found, e->step, id, "n%u %s, and lost %s", id, verb, lost));
     else
-        check_cite(&k->found, e->step, id, "n%u %s, and lost %" PRIu64 " unsynced write%s", id,
-                   verb, e->lost_count, e->lost_count == 1 ? "" : "s");
+        history_mark_fault(check_cite(&k->found, e->step, id,
+                                      "n%u %s, and lost %" PRIu64 " unsynced write%s", id, verb,
+                                      e->lost_count, e->lost_count == 1 ? "" : "s"));
 }
 
 void history_cite(struct checks *k, node_id id, const struct history_event *e) {
@@ -181,10 +168,13 @@ void history_cite(struct checks *k, node_id id, const struct history_event *e) {
                        e->vote, e->term);
         return;
     case HISTORY_CRASH: cite_crash(k, id, e); return;
-    case HISTORY_WIPE: check_cite(&k->found, e->step, id, "n%u lost its whole disk", id); return;
+    case HISTORY_WIPE:
+        history_mark_fault(check_cite(&k->found, e->step, id, "n%u lost its whole disk", id));
+        return;
     case HISTORY_START:
-        check_cite(&k->found, e->step, id, "n%u started in term %" PRIu64 " with %s", id, e->term,
-                   vote_text(e->vote).text);
+        history_mark_fault(check_cite(&k->found, e->step, id,
+                                      "n%u started in term %" PRIu64 " with %s", id, e->term,
+                                      vote_text(e->vote).text));
         return;
     }
     assert(false);
@@ -271,9 +261,8 @@ void history_cite_packet(struct checks *k, const struct observation *o) {
     if (input->source == 0) return;
     char what[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(what, sizeof what);
-    text_add(&t, "%sa packet that n%u had sent in step %" PRIu64 "%s",
-             input->is_duplicate ? "a duplicate of " : "", input->source, input->sent_step,
-             history_label(k, input->step).text);
+    text_add(&t, "%sa packet that n%u had sent in step %" PRIu64,
+             input->is_duplicate ? "a duplicate of " : "", input->source, input->sent_step);
     cite_input(k, o, what);
 }
 
@@ -287,8 +276,7 @@ void history_cite_contact(struct checks *k, node_id id, node_id peer) {
     const struct history_packet *p = history_packet(k, id, peer);
     if (p != NULL)
         check_cite(&k->found, p->step, id,
-                   "n%u received its last packet from n%u%s, %s before the violation", id, peer,
-                   history_label(k, p->step).text,
+                   "n%u received its last packet from n%u, %s before the violation", id, peer,
                    seconds_text(k->cluster->clock_us - p->at_us).text);
     else if (k->has_history)
         check_cite(&k->found, 0, id, "n%u has received no packet from n%u", id, peer);

@@ -36,8 +36,10 @@ const struct history_packet *history_packet(const struct checks *k, node_id id, 
 /* The event that the observed node is handling. If that is the end of a sync, it is its last other event.
  * Never NULL; an unknown event has the step 0. */
 const struct cause *history_input(const struct checks *k, const struct observation *o);
-/* " (LABEL)" for the packet that the step has delivered, or "" if the run has no labels. */
-struct node_text history_label(const struct checks *k, uint64_t step);
+/* Marks the result of check_cite(), which may be NULL, as a crash or a start. */
+static inline void history_mark_fault(struct evidence *e) {
+    if (e != NULL) e->is_fault = true;
+}
 /* If the node has no configuration, the rule that keeps it out of elections; else NULL. */
 const char *history_missing_members(const struct checks *k, node_id id);
 /* The variant of a second vote, which the voter has cast after that one. */

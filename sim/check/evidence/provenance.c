@@ -298,8 +298,9 @@ void cite_origin(struct checks *k, struct origin origin, const char *format, ...
     text_add_list(&t, format, arguments);
     va_end(arguments);
     add_circumstances(&t, origin);
-    if (!is_cited(k->found.latest, origin.step, line))
-        check_cite(&k->found, origin.step, origin.node, "%s", line);
+    if (is_cited(k->found.latest, origin.step, line)) return;
+    struct evidence *e = check_cite(&k->found, origin.step, origin.node, "%s", line);
+    if (origin.is_start) history_mark_fault(e);
 }
 
 static void cite_entry(struct checks *k, struct origin origin, tree_id record) {
@@ -324,8 +325,8 @@ static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss,
         const struct history_event *crash = history_last_crash(k, id);
         if (crash != NULL && crash->step == loss->crash_step) history_cite(k, id, crash);
         else if (loss->crash_step != 0)
-            check_cite(&k->found, loss->crash_step, id, "n%u %s", id,
-                       loss->follows_exit ? "exited" : "crashed");
+            history_mark_fault(check_cite(&k->found, loss->crash_step, id, "n%u %s", id,
+                                          loss->follows_exit ? "exited" : "crashed"));
         cite_origin(k, loss->origin, "restarted without entry %llu", (ull)index);
     } else if (loss->base > loss->before.base) {
         cite_origin(k, loss->origin, "discarded entry %llu for a snapshot at index %llu",

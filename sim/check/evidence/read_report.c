@@ -97,13 +97,12 @@ static void cite_reply(struct checks *k, node_id leader, node_id peer,
                    peer, verdict);
     else if (p->echo_step == 0)
         check_cite(f, p->step, leader,
-                   "n%u received its last packet from n%u%s, which is no reply: not counted",
-                   leader, peer, history_label(k, p->step).text);
+                   "n%u received its last packet from n%u, which is no reply: not counted", leader,
+                   peer);
     else
         check_cite(f, p->step, leader,
-                   "n%u received its last reply from n%u%s, to a packet of step %" PRIu64 "%s%s",
-                   leader, peer, history_label(k, p->step).text, p->echo_step,
-                   is_fresh ? "" : " or earlier", verdict);
+                   "n%u received its last reply from n%u, to a packet of step %" PRIu64 "%s%s",
+                   leader, peer, p->echo_step, is_fresh ? "" : " or earlier", verdict);
 }
 
 static void cite_replies(struct checks *k, node_id leader, const struct read_record *read) {
@@ -154,8 +153,8 @@ static void report_follower(struct checks *k, const struct observation *o,
                   counter != 0 ? classify_replies(k, counter, read) : VARIANT_READ_NO_LEADER);
     if (p != NULL)
         check_cite(&k->found, p->step, o->node,
-                   "n%u received its last packet from leader n%u%s, sent in step %" PRIu64, o->node,
-                   leader, history_label(k, p->step).text, p->sent_step);
+                   "n%u received its last packet from leader n%u, sent in step %" PRIu64, o->node,
+                   leader, p->sent_step);
     else history_cite(k, o->node, history_role(k, o->node, o->after->term, o->after->role));
     if (counter != 0) cite_replies(k, counter, read);
     cite_read(k, o, read);
@@ -185,9 +184,8 @@ void read_report_support(struct checks *k, const struct observation *o, enum mes
     check_fail(&k->found, message, .node = o->node, .candidate = candidate, .term = term,
                .time_us = since_us, .leader = l->leader, .leader_term = l->term);
     check_cite(&k->found, r->replied_step, o->node,
-               "n%u received a packet from leader n%u%s, and its reply granted a lease of %s",
-               o->node, l->leader, history_label(k, r->replied_step).text,
-               seconds_text(o->cluster->config.lease_us).text);
+               "n%u received a packet from leader n%u, and its reply granted a lease of %s",
+               o->node, l->leader, seconds_text(o->cluster->config.lease_us).text);
     history_cite_restart(k, o->node, r->replied_step);
     history_cite_cause(k, o);
 }

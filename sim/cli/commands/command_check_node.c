@@ -7,6 +7,7 @@
 #include "commands.h"
 #include "diagnosis.h"
 #include "file_list.h"
+#include "finding_advice.h"
 #include "finding_output.h"
 #include "guide.h"
 #include "interrupt.h"
@@ -42,7 +43,7 @@ static const struct known_entry *accept_known(const struct options *o,
 static void print_known_line(const struct options *o, const struct scenario_job_result *r) {
     struct finding finding;
     struct finding_known known;
-    if (!scenario_finding(r, &finding)) return;
+    if (!finding_has_known_file(o->campaign.known) || !scenario_finding(r, &finding)) return;
     finding_relate_in(&finding, &(struct finding_context){.known = o->campaign.known}, &known);
     finding_print_known("      ", &known);
 }
@@ -113,9 +114,10 @@ static void print_failure(const struct options *o, const struct node_test *test,
     }
     memcpy(totals->last_reason, f->reason, sizeof f->reason);
     if (f->place[0] != 0) printf("      %s\n", f->place);
-    printf("      %s\n", f->reason);
+    enum wording wording = wording_of(test->job.impl->name);
+    advice_print_line(wording, "      ", f->reason);
     if (is_first) finding_print_backtrace(test->result.description.backtrace, false);
-    if (test->hint != NULL) printf("      hint: %s\n", test->hint);
+    if (test->hint != NULL) advice_print_line(wording, "      hint: ", test->hint);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
     if (test->difference == NULL) print_known_line(o, &test->result);
 }

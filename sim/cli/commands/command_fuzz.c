@@ -357,8 +357,7 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
         printf(", %s=%u", c->option_overrides.items[i].name, c->option_overrides.items[i].value);
     printf(", %" PRIu64 " input%s", inputs, plural(inputs));
     output_line(stdout, " in ", f->corpus);
-    summary_print_level(stdout, c);
-    summary_print_faults(stdout, c);
+    summary_print_off(stdout, c, f->options->is_verbose);
     summary_print_disabled(stdout, c->enabled);
     summary_print_known(&f->known);
     last_line_print(&(struct last_line){.passed = totals.passed,

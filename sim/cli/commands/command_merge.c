@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "commands.h"
+#include "finding_advice.h"
 #include "github.h"
 #include "junit.h"
 #include "known_option.h"
@@ -53,7 +54,8 @@ static void show_group(const struct options *o, struct merge *m, const struct me
         output_line(stdout, "  report:    ", f->report);
         struct finding_known known;
         relate(m, f, &known);
-        finding_print_known("  ", &known);
+        if (finding_has_known_file(m->input->known)) finding_print_known("  ", &known);
+        advice_print_explain(o->program, f->signature);
     }
     if (f->scenario == NULL) return;
     if (!path_in(o, f->stem, ".scn", path, &error) ||
@@ -143,7 +145,8 @@ enum exit_code command_merge(const struct options *o) {
                               .build = m.build,
                               .options = has_totals ? repro_options(&m.campaign) : NULL,
                               .seconds = m.seconds,
-                              .has_counts = o->has_coverage};
+                              .has_counts = o->has_coverage,
+                              .is_verbose = true};
     summary_print(
         has_totals ? &summary : NULL, &m.verdict,
         &(struct summary_options){o->format, o->is_quiet, github_is_wanted(o->is_github)});

@@ -153,6 +153,7 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
     struct scenario_report report = {.path = s->files.paths[job],
                                      .job = &s->jobs[job],
                                      .result = result,
+                                     .program = o->program,
                                      .is_verbose = o->is_verbose};
     const char *assumption = unmet_assumption(o, report.job, result->failure);
     if (assumption != NULL) {

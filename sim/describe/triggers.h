@@ -7,7 +7,7 @@
 #ifndef TRIGGERS_H
 #define TRIGGERS_H
 
-#include "event.h"
+#include "cluster.h"
 
 /* If a node has more pending writes, the completion of an old one counts as its own trigger. */
 enum { TRIGGERS_KEPT = 64 };

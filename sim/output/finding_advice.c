@@ -1,0 +1,92 @@
+/* finding_advice.c - prints what the tables of checks and explanations say about a finding. */
+#include "finding_advice.h"
+
+#include <string.h>
+
+#include "explanation.h"
+#include "output.h"
+
+void advice_print_line(enum wording wording, const char *label, const char *text) {
+    char line[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(line, sizeof line);
+    wording_add(&t, wording, text);
+    output_line(stdout, label, line);
+}
+
+void advice_print_lines(enum wording wording, const char *heading, const char *lines) {
+    char reworded[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(reworded, sizeof reworded);
+    wording_add(&t, wording, lines);
+    output_lines(stdout, heading, reworded);
+}
+
+void advice_print_evidence(enum wording wording, const struct violation *v) {
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
+        char line[OUTPUT_TEXT_MAX];
+        struct text t = text_begin(line, sizeof line);
+        evidence_add_line(&t, e);
+        advice_print_line(wording, "    ", line);
+        t = text_begin(line, sizeof line);
+        evidence_add_packet(&t, e);
+        if (t.length > 0) advice_print_line(wording, "      ", line);
+    }
+}
+
+static void print_lab_causes(const char *signature) {
+    const char *causes = explanation_lab_causes(signature);
+    for (const char *at = causes; at != NULL && *at != 0; at = strchr(at, '\n') + 1) {
+        char cause[OUTPUT_TEXT_MAX];
+        snprintf(cause, sizeof cause, "%.*s", (int)strcspn(at, "\n"), at);
+        output_wrapped(stdout, at == causes ? "  usual cause: " : "  other cause: ", cause);
+    }
+}
+
+void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
+                       uint32_t nodes) {
+    const struct explanation *kind = explanation_of_kind(signature);
+    if (kind != NULL) printf("  rule: %s\n", kind->rule);
+    else if (v->is_found) printf("  rule: %s\n", check_table[v->check].holds);
+    if (kind == NULL && v->is_found && check_explanations[v->check]->precedes_harm)
+        puts("  note: " EXPLANATION_NO_HARM);
+    if (wording != WORDING_LAB) return;
+    if (nodes == 4)
+        output_wrapped(
+            stdout, "  note: ",
+            "this cluster has four peers, which never occurs in the course's Raft tests; "
+            "a majority of four is three");
+    print_lab_causes(signature);
+}
+
+/* "peer 0" is four columns wider than "n1", so the rows that begin otherwise need as much room. */
+void advice_print_logs(enum wording wording, const char *logs) {
+    if (wording != WORDING_LAB || logs == NULL) {
+        output_lines(stdout, "logs", logs);
+        return;
+    }
+    char table[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(table, sizeof table);
+    for (const char *row = logs; *row != 0;) {
+        int length = (int)strcspn(row, "\n"), first = (int)strcspn(row, " \n");
+        bool is_of_node = row[0] == 'n' && row[1] >= '1' && row[1] <= '9';
+        text_add(&t, "%.*s%s%.*s\n", first, row, is_of_node ? "" : "    ", length - first,
+                 row + first);
+        row += length + (row[length] != 0);
+    }
+    advice_print_lines(wording, "logs", table);
+}
+
+void advice_print_peer_names(enum wording wording) {
+    if (wording == WORDING_LAB)
+        puts("  in scenarios, traces and reports, n1 is peer 0, n2 is peer 1, and so on");
+}
+
+/* The place of a crash and the line of a scenario add nothing to the explanation of their kind. */
+void advice_print_explain(const char *program, const char *signature) {
+    const struct explanation *kind = explanation_of_kind(signature);
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    text_add_quoted(&t, program);
+    text_add(&t, " explain ");
+    text_add_quoted(&t, kind != NULL ? kind->name : signature);
+    printf("  explain:   %s\n", command);
+}

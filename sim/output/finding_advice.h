@@ -1,0 +1,26 @@
+/* finding_advice.h - the part of a finding that explains it, which campaigns and scenarios share: the
+ * message, its evidence, the rule, the logs, and the commands that lead further. It goes to stdout. */
+#ifndef FINDING_ADVICE_H
+#define FINDING_ADVICE_H
+
+#include "violation.h"
+#include "wording.h"
+
+/* These two are output_line() and output_lines() in that wording. */
+void advice_print_line(enum wording wording, const char *label, const char *text);
+void advice_print_lines(enum wording wording, const char *heading, const char *lines);
+
+/* Prints the evidence with its packets, as indented lines below the message. */
+void advice_print_evidence(enum wording wording, const struct violation *v);
+/* Prints the rule that the finding has broken, and a note if that need not have done any harm. A
+ * student also gets the usual causes. `v` may be empty, and `nodes` is the size of the cluster. */
+void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
+                       uint32_t nodes);
+/* Prints the table of violation_logs_write(), which may be NULL or empty. */
+void advice_print_logs(enum wording wording, const char *logs);
+/* Tells a student how the names in scenarios, traces and reports relate to the peers. */
+void advice_print_peer_names(enum wording wording);
+/* Prints the command that explains the signature. */
+void advice_print_explain(const char *program, const char *signature);
+
+#endif
