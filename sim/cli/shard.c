@@ -7,7 +7,7 @@
 #include "parse.h"
 
 /* Kubernetes does not export the number of jobs, and GitHub exports nothing, so their job
- * descriptions must set the variables (docs/many-machines.md). */
+ * descriptions must set the variables (docs/guide/5-campaigns.md). */
 static const struct job_system {
     const char *name, *index, *count;
     uint64_t first;                      /* The index of the first job. */

@@ -76,14 +76,18 @@ python3 -c 'import raftsim.testing'
 SCRIPT
 done
 
-# The job of docs/maintainers.md installs the tarball and a compiler.
-tarball=$(echo build-release/dist/*-"$(uname -m)".tar.gz)
-inside user "RAFTSIM_URL=file:///opt/dist/${tarball##*/} RAFTSIM_SHA256=$(sha256sum <"$tarball" | cut -d ' ' -f 1)
-    exec >/dev/null
-    $(sed -n '/name: Install raftsim/,/- uses:/{//!p}' docs/maintainers.md | sed 1d)"
+# The workflow of the guide installs a wheel that the user has committed.
+as_user user <<SCRIPT
+mkdir .raftsim
+cp /opt/dist/*_$(uname -m).whl .raftsim
+$(sed -n '/name: Install raftsim/{n;s/^ *run: //p}' docs/guide/5-campaigns.md) >/dev/null 2>&1
+.local/bin/raftsim --version
+pipx uninstall raftsim >/dev/null 2>&1
+SCRIPT
 
 # The runtime for threads replaces functions of Debian 13's glibc, which is newer than the one that it was built with.
-install_packages user 'jq make pkgconf'
+inside user "tar -xzf /opt/dist/*-$(uname -m).tar.gz -C /usr/local --strip-components=1"
+install_packages user 'g++ jq make pkgconf'
 cp -R include raft sdk "$work/user/opt/"
 as_user user <<'SCRIPT'
 for test in threads_c threads_failures file_calls real_system; do /opt/tests/threads/$test.sh /usr/local/bin/raftsim; done
