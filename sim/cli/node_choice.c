@@ -28,6 +28,11 @@ static const struct node_impl *add_machine(const struct options *o, const char *
 const struct node_impl *node_of_scenario(const struct options *o, const char *path,
                                          const struct scenario *s) {
     struct scenario_impl_error error = {0};
+    /* The default node never had the bug, so the test would always pass. */
+    if (!o->has_node && scenario_is_regression_test(s) && scenario_find(s, FORM_NODE) == NULL) {
+        output_remark("%s: this regression test names no node; add --node", path);
+        return NULL;
+    }
     const struct node_impl *impl = o->has_node ? o->campaign.impl : scenario_impl(s, &error);
     if (impl == NULL) return fail(path, error.name, &error.problem);
     return add_machine(o, path, setup_node(s), impl);

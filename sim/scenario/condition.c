@@ -505,6 +505,7 @@ static bool answer(const struct query *q) {
     case FORM_DOWN: return is_alive(q);
     case FORM_LOST_DISK: return has_lost_disk(q);
     case FORM_CONVERGED: return has_converged(q);
+    case FORM_NO_VIOLATION: SAY(q, "every check held"); return true;
     case FORM_DEATH: SAY(q, "no node has died"); return false;
     default: break; /* A violation ends the run, and the others are no conditions. */
     }

@@ -316,7 +316,10 @@ enum form_kind {
     FORM(VIOLATION, CONDITION, "violation CHECK", "expect violation election-safety",              \
          "as the last line: the run ends with a violation of this check")                          \
     FORM(DEATH, CONDITION, "death", "expect death",                                                \
-         "as the last line: a node kills the process with an assertion or a signal")
+         "as the last line: a node kills the process with an assertion or a signal")               \
+    FORM(NO_VIOLATION, CONDITION, "no violation", "expect no violation",                           \
+         "as the last line of a regression test: no check fails, and impossible actions are "      \
+         "skipped")
 
 #define GRAMMAR_ID(name, ...) FORM_##name,
 enum form { GRAMMAR_FORMS(GRAMMAR_ID) FORM_COUNT };

@@ -27,6 +27,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     bool is_foreign = scenario_find(scenario, FORM_ASSUMES) != NULL;
     p->enforced = options->enforced | (is_foreign ? guarantee_bit(GUARANTEE_ORDERED_LINKS) : 0);
     p->is_reproducer = scenario_is_reproducer(scenario);
+    p->is_regression_test = scenario_is_regression_test(scenario);
     p->has_ended = false;
     p->stopped = p->doomed = 0;
     memset(p->held, 0, sizeof p->held);

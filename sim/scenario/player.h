@@ -70,7 +70,7 @@ struct player {
     size_t deferred_at; /* The last statement that began without a deferred violation. */
     size_t next;        /* The statement that comes next. */
     guarantee_set enforced;
-    bool is_reproducer;
+    bool is_reproducer, is_regression_test;
     bool has_ended;   /* By a check, or by the number of events. */
     node_set stopped; /* By `stop`: the liveness phase leaves them down. */
     node_set doomed;  /* They crash in the first step that gets there, and stay down. */

@@ -177,14 +177,14 @@ static bool has_mixed_pre_vote(const struct scenario *s) {
 }
 
 /* The recording of a run names its node. It may hold whatever a campaign does to every node, such as
- * options that the node ignores. */
+ * options that the node ignores. A regression test is such a recording without the name. */
 const char *requirement_missing(const struct scenario *s, const struct subject *node) {
     static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
                                          [LEVEL_LOG] = "level 2",
                                          [LEVEL_REPLICATION] = "level 3",
                                          [LEVEL_NODE_H] = "state that no level reveals"};
     const struct node_impl *impl = node->impl;
-    bool is_named = is_written_for(s, node);
+    bool is_named = is_written_for(s, node) || scenario_is_regression_test(s);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
     bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != NULL;
     if (declares(impl, HOST_RECOVERY)) supports |= NODE_HAS_RECOVERY;

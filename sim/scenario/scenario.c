@@ -70,8 +70,12 @@ bool scenario_expects_failure(const struct scenario *s) {
     return scenario_find(s, FORM_VIOLATION) != NULL || scenario_find(s, FORM_DEATH) != NULL;
 }
 
+bool scenario_is_regression_test(const struct scenario *s) {
+    return scenario_find(s, FORM_NO_VIOLATION) != NULL;
+}
+
 bool scenario_is_reproducer(const struct scenario *s) {
-    if (scenario_expects_failure(s)) return true;
+    if (scenario_expects_failure(s) || scenario_is_regression_test(s)) return true;
     for (size_t i = 0; i < s->statement_count; i++)
         if (grammar_table[s->statements[i].form].kind == KIND_CONDITION) return false;
     return true;

@@ -116,8 +116,11 @@ static inline bool statement_marks_setup(const struct statement *s) {
 }
 /* True if it ends with `expect violation` or `expect death`. */
 bool scenario_expects_failure(const struct scenario *s);
-/* True if it has no conditions, or expects a failure, like a fuzz input or a shrunk scenario. Such a
- * file reproduces one run, and does not describe what a correct node does. */
+/* True if it ends with `expect no violation`, like the files of `raftsim keep`. Its actions were
+ * recorded from a node with a bug, so the fixed node may make some of them impossible. */
+bool scenario_is_regression_test(const struct scenario *s);
+/* True if it has no conditions, or ends in one of those two ways, like a fuzz input or a shrunk
+ * scenario. Such a file reproduces one run, and does not describe what a correct node does. */
 bool scenario_is_reproducer(const struct scenario *s);
 
 #endif

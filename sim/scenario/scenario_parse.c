@@ -153,7 +153,7 @@ struct parser {
     struct settings settings; /* Those so far. */
     node_set started;         /* Nodes with a line `start`. */
     bool has_cluster, has_action, has_liveness;
-    enum form end; /* `expect violation` or `expect death`, which ends the scenario. */
+    enum form end; /* The expectation that ends the scenario. */
 };
 
 static bool is_named(const struct parser *p, enum form form, text_id name, bool is_value) {
@@ -387,7 +387,8 @@ static bool check_line(struct parser *p, const struct statement *s) {
     bool is_head = grammar_table[s->form].kind == KIND_HEAD;
     if (p->end != FORM_NONE)
         return reader_complain(r, r->line, "nothing follows 'expect %s'",
-                               p->end == FORM_DEATH ? "death" : "violation");
+                               p->end == FORM_VIOLATION ? "violation"
+                                                        : grammar_table[p->end].pattern);
     if (p->has_liveness && s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_REFUTE)
         return reader_complain(r, r->line, "only expectations may follow 'liveness'");
     if (is_head && p->has_action)
@@ -397,7 +398,8 @@ static bool check_line(struct parser *p, const struct statement *s) {
     if (!r->is_manual && (s->form == FORM_HOLD || s->ticked != 0))
         return reader_complain(r, r->line, "this statement needs 'mode manual'");
     p->has_action = p->has_action || !is_head;
-    if (s->form == FORM_VIOLATION || s->form == FORM_DEATH) p->end = s->form;
+    if (s->form == FORM_VIOLATION || s->form == FORM_DEATH || s->form == FORM_NO_VIOLATION)
+        p->end = s->form;
     p->has_liveness = p->has_liveness || s->form == FORM_LIVENESS;
     return is_head ? check_head(p, s) : check_names(p, s);
 }

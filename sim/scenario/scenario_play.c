@@ -104,7 +104,7 @@ static void run_liveness(struct player *p, const struct statement *s) {
 /* ---- statements ---- */
 
 static void fail(struct player *p, enum play_outcome outcome, const char *why) {
-    if (p->options->is_lenient) {
+    if (p->options->is_lenient || (p->is_regression_test && outcome == PLAY_IMPOSSIBLE)) {
         p->result->skipped++;
         if (p->options->played != NULL) p->options->played[p->result->statement].is_skipped = true;
         return;

@@ -328,13 +328,14 @@ static uint64_t random_state;
 static size_t below(size_t bound) { return (size_t)(random_next(&random_state) % bound); }
 
 /* All examples of the grammar that go together, in an order that a file may have: without those of
- * mode manual, and with `expect violation` as the last line instead of `expect death`. */
+ * mode manual, and with `expect violation` as the last line instead of the other two endings. */
 static size_t write_good(char *text, size_t size) {
     struct text t = text_begin(text, size);
     text_add(&t, "cluster 7\n");
     for (int form = 0; form < FORM_COUNT; form++) {
         bool is_elsewhere = form == FORM_NONE || form == FORM_CLUSTER || form == FORM_PROPOSE;
-        if (!is_elsewhere && form != FORM_MANUAL && form != FORM_HOLD && form != FORM_DEATH)
+        bool is_other_end = form == FORM_DEATH || form == FORM_NO_VIOLATION;
+        if (!is_elsewhere && !is_other_end && form != FORM_MANUAL && form != FORM_HOLD)
             text_add(&t, "%s\n", grammar_table[form].example);
         if (form == FORM_OPEN)
             text_add(&t, "%s\npropose n1 \"y=2\"\n", grammar_table[FORM_PROPOSE].example);

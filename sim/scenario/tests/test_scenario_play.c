@@ -133,8 +133,9 @@ Test(scenario_play, conditions_hold_or_not) {
         check_condition(prelude, "expect not", conditions[i].fails, PLAY_PASSED);
         is_there[conditions[i].form] = true;
     }
-    is_there[FORM_VIOLATION] = true; /* It ends the play: see below. */
-    is_there[FORM_DEATH] = true;     /* It ends the process: see test_batch.c. */
+    is_there[FORM_VIOLATION] = true;    /* It ends the play: see below. */
+    is_there[FORM_NO_VIOLATION] = true; /* Likewise. */
+    is_there[FORM_DEATH] = true;        /* It ends the process: see test_batch.c. */
     for (int form = 0; form < FORM_COUNT; form++)
         if (grammar_table[form].kind == KIND_CONDITION)
             cr_expect(is_there[form], "no test has '%s'", grammar_table[form].pattern);
@@ -179,6 +180,9 @@ static const struct {
     {"run 1s\nexpect violation log-matching\n", {.seed = 1}, PLAY_UNMET, "every check held"},
     {"run 1s\nexpect violation log-matching\n", {.seed = 1, .is_lenient = true}, PLAY_PASSED, ""},
     {"run 1s\nexpect death\n", {.seed = 1}, PLAY_UNMET, "no node has died"},
+    {DIVERGED "expect no violation\n", {.seed = 1}, PLAY_VIOLATED, ""},
+    {"mode manual\ndeliver n1 -> n2\nexpect no violation\n", {.seed = 1}, PLAY_PASSED, ""},
+    {"mode manual\nexpect leader n1\nexpect no violation\n", {.seed = 1}, PLAY_UNMET, ""},
     {"mode manual\ndeliver n1 -> n2\n", {.seed = 1}, PLAY_IMPOSSIBLE, "no such packet"},
     {"mode manual\ndeliver n1 -> n2\n", {.seed = 1, .is_lenient = true}, PLAY_PASSED, ""},
     {"set ids once\n" REJOINS,
