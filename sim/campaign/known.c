@@ -6,7 +6,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "path.h"
 #include "pattern.h"
 
 static const char placeholder[] = "REASON";
@@ -70,22 +72,75 @@ static char *after(char *clause, const char *keyword) {
     return strncmp(clause, keyword, strlen(keyword)) == 0 ? trim(clause + strlen(keyword)) : NULL;
 }
 
-static bool parse_clause(char *clause, struct known_entry *e, struct text *error) {
+/* A scenario may have any name, even one that begins with a keyword. */
+static bool names_scenario(const char *file, const char *field) {
+    char *path = resolve(file, field);
+    bool exists = access(path, F_OK) == 0 && !path_is_directory(path);
+    free(path);
+    return exists || path_has_suffix(field, ".scn");
+}
+
+static bool has_keyword(char *field) {
+    return after(field, "when ") != NULL || after(field, "rate ") != NULL ||
+           strcmp(field, "harmless") == 0;
+}
+
+/* REQUIRES: the clause has a keyword. It is the field with that index in its line. */
+static bool parse_clause(char *clause, unsigned index, struct known_entry *e, struct text *error) {
     static const char twice[] = "the entry has two clauses of the same kind";
     char *conditions = after(clause, "when "), *rate = after(clause, "rate ");
     if (conditions != NULL)
         return e->conditions.count > 0 ? fail(error, twice)
                                        : conditions_parse(conditions, &e->conditions, error);
-    if (rate != NULL)
+    if (rate != NULL) {
+        e->rate_field = index;
         return e->rate.seeds > 0 ? fail(error, twice) : parse_rate(rate, &e->rate, error);
-    if (strcmp(clause, "harmless") != 0)
-        return fail(error, "after PATTERN | REASON | SCENARIO, each field is 'when CONDITIONS', "
-                           "'rate RUNS/SEEDS' or 'harmless'");
+    }
     if (e->is_harmless) return fail(error, twice);
     if (!pattern_is_ignorable(e->pattern))
         return fail(error, "'harmless' needs a pattern that matches only messages of 'raftsim list "
                            "ignorable', because the checks cannot follow a run past any other");
     e->is_harmless = true;
+    return true;
+}
+
+/* The field after the pattern is usually the reason, which is prose and may begin with a keyword. It is
+ * a clause only if it is a valid one, of a kind that no later field has. */
+static bool parse_first_clause(char *field, struct known_entry *e) {
+    char unused[1];
+    struct text error = text_begin(unused, sizeof unused);
+    struct known_entry parsed = *e;
+    bool is_clause = has_keyword(field) && parse_clause(field, 1, &parsed, &error);
+    if (is_clause) *e = parsed;
+    e->has_doubtful_reason = after(field, "when ") != NULL && e->conditions.count == 0;
+    return is_clause;
+}
+
+/* Parses what follows the pattern. The fields that are no clauses are the reason and the scenario, in
+ * that order. A first field that is a clause also serves as the reason if there is no other. */
+static bool parse_fields(const char *file, char *line, struct known_entry *e, struct text *error) {
+    static const char too_many[] = "besides a reason and a scenario, each field is 'when "
+                                   "CONDITIONS', 'rate RUNS/SEEDS' or 'harmless'";
+    char *texts[2] = {NULL, NULL};
+    size_t count = 0;
+    e->reason = trim(strsep(&line, "|"));
+    for (unsigned index = 2; line != NULL; index++) {
+        char *field = trim(strsep(&line, "|"));
+        if (has_keyword(field) && !(index == 2 && names_scenario(file, field))) {
+            if (!parse_clause(field, index, e, error)) return false;
+        } else if (field[0] != 0) {
+            if (count == 2) return fail(error, too_many);
+            texts[count++] = field;
+        }
+    }
+    bool is_clause = e->reason != NULL && parse_first_clause(e->reason, e);
+    bool has_later_reason =
+        is_clause && (count == 2 || (count == 1 && !names_scenario(file, texts[0])));
+    if (count == 2 && !has_later_reason) return fail(error, too_many);
+    if (has_later_reason) e->reason = texts[0];
+    e->scenario = texts[has_later_reason];
+    if (e->reason == NULL || e->reason[0] == 0 || strcmp(e->reason, placeholder) == 0)
+        return fail(error, "the entry needs a reason after '|', such as a link to the bug report");
     return true;
 }
 
@@ -106,11 +161,12 @@ static bool add_entry(struct known_list *list, const struct known_entry *parsed,
     entry->pattern = exit_if_null(strdup(parsed->pattern));
     entry->conditions = parsed->conditions;
     entry->is_harmless = parsed->is_harmless;
+    entry->has_doubtful_reason = parsed->has_doubtful_reason;
     entry->line = parsed->line;
+    entry->rate_field = parsed->rate_field;
     entry->rate = parsed->rate;
     if (parsed->rate.seeds > 0) entry->rate.options = exit_if_null(strdup(parsed->rate.options));
-    if (parsed->scenario != NULL && parsed->scenario[0] != 0)
-        entry->scenario = resolve(list->path, parsed->scenario);
+    if (parsed->scenario != NULL) entry->scenario = resolve(list->path, parsed->scenario);
     return true;
 }
 
@@ -119,18 +175,12 @@ static bool add_line(struct known_list *list, char *line, unsigned number, struc
     if (line[0] == 0 || line[0] == '#') return true;
     struct known_entry e = {.line = number};
     e.pattern = trim(strsep(&line, "|"));
-    e.reason = trim(strsep(&line, "|"));
-    e.scenario = trim(strsep(&line, "|"));
     const char *problem = pattern_problem(e.pattern);
     /* A valid pattern may have spaces too, in the site of a crash. */
     if (problem != NULL && strpbrk(e.pattern, " \t") != NULL)
         text_add(error, "the pattern has a space or a tab, but only '|' separates fields: ");
     if (problem != NULL) return fail(error, problem);
-    if (e.reason == NULL || e.reason[0] == 0 || strcmp(e.reason, placeholder) == 0)
-        return fail(error, "the entry needs a reason after '|', such as a link to the bug report");
-    while (line != NULL)
-        if (!parse_clause(trim(strsep(&line, "|")), &e, error)) return false;
-    return add_entry(list, &e, error);
+    return parse_fields(list->path, line, &e, error) && add_entry(list, &e, error);
 }
 
 /* Reads up to the next newline. Returns the problem with those bytes, or NULL. */
@@ -256,6 +306,6 @@ bool known_suggest(const char *signature, const struct circumstances *original,
     }
     text_add(out, " | %s", placeholder);
     if (shrunk != NULL) conditions_propose(original, shrunk, &proposed);
-    if (proposed.length > 0) text_add(out, " | | when %s", conditions);
+    if (proposed.length > 0) text_add(out, " | when %s", conditions);
     return true;
 }

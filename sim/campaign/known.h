@@ -1,5 +1,6 @@
 /* known.h - known findings: bugs that a user accepts, so that a campaign fails only for new ones. A
- * file has one entry per line, in which everything after the reason is optional:
+ * file has one entry per line, in which everything after the reason is optional, and the three clauses
+ * may stand in any field:
  *
  *     PATTERN | REASON | SCENARIO | when CONDITIONS | rate RUNS/SEEDS | harmless
  *
@@ -28,8 +29,11 @@ struct known_entry {
     struct conditions conditions;
     struct known_rate rate;
     bool is_harmless; /* Its findings do not end their runs (ignored.h). */
-    unsigned line;    /* In the file; 0: the entry comes from the result of a shard. */
-    uint64_t count;   /* The runs in which it has accepted a finding. */
+    /* It has no conditions, but its reason begins with "when", like conditions with a typing error. */
+    bool has_doubtful_reason;
+    unsigned rate_field; /* The place of its rate in the line, where the pattern has 0; 0: none. */
+    unsigned line;       /* In the file; 0: the entry comes from the result of a shard. */
+    uint64_t count;      /* The runs in which it has accepted a finding. */
     uint32_t seed_count;
     uint64_t seeds[KNOWN_SEEDS_MAX]; /* The lowest of their seeds, in order. */
 };

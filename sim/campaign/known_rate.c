@@ -106,29 +106,28 @@ static size_t trimmed_length(const char *text, size_t length) {
 }
 
 /* The rate replaces the former one in its place, or else comes last. */
-static void add_rated_line(const char *line, const char *rate, struct text *out) {
-    enum { FIXED_FIELDS = 3 };
-    const char *end = line + trimmed_length(line, strlen(line));
-    uint32_t fields = 1;
+static void add_rated_line(const char *line, unsigned rate_field, const char *rate,
+                           struct text *out) {
+    unsigned index = 0;
     for (const char *bar = strchr(line, '|'); bar != NULL; bar = strchr(bar + 1, '|')) {
+        if (++index != rate_field) continue;
         const char *field = bar + 1 + strspn(bar + 1, " \t");
-        if (++fields <= FIXED_FIELDS || strncmp(field, "rate ", strlen("rate ")) != 0) continue;
         text_add(out, "%.*s%s%s", (int)(field - line), line, rate,
                  field + trimmed_length(field, strcspn(field, "|")));
         return;
     }
-    text_add(out, "%.*s |%s %s%s", (int)(end - line), line, fields < FIXED_FIELDS ? " |" : "", rate,
-             end);
+    const char *end = line + trimmed_length(line, strlen(line));
+    text_add(out, "%.*s | %s%s", (int)(end - line), line, rate, end);
 }
 
 /* Returns false, with errno set, if the line becomes too long. */
-static bool write_entry(const char *line, const struct known_list *list,
+static bool write_entry(const char *line, unsigned rate_field, const struct known_list *list,
                         const struct known_entry *entry, uint64_t seeds, FILE *out) {
     char rate[KNOWN_LINE_MAX], rated[KNOWN_LINE_MAX + 1];
     struct text t = text_begin(rated, sizeof rated);
     snprintf(rate, sizeof rate, "rate %" PRIu64 "/%" PRIu64 "%s%s", entry->count, seeds,
              list->options[0] != 0 ? " " : "", list->options);
-    add_rated_line(line, rate, &t);
+    add_rated_line(line, rate_field, rate, &t);
     fputs(rated, out);
     errno = EOVERFLOW;
     return !t.is_cut;
@@ -142,8 +141,13 @@ static bool copy_file(const struct known_list *list, const struct known_list *no
     FILE *in = fopen(list->path, "r");
     bool is_good = in != NULL;
     for (unsigned number = 1; is_good && fgets(line, sizeof line, in) != NULL; number++) {
-        if (next == now->count || now->entries[next].line != number) fputs(line, out);
-        else is_good = write_entry(line, list, &list->entries[next++], seeds, out);
+        if (next == now->count || now->entries[next].line != number) {
+            fputs(line, out);
+            continue;
+        }
+        is_good = write_entry(line, now->entries[next].rate_field, list, &list->entries[next],
+                              seeds, out);
+        next++;
     }
     is_good = is_good && !ferror(in);
     const int cause = errno;

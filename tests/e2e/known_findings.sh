@@ -92,13 +92,23 @@ expect 1 "old-term-entry, but without 'voters=1' (the run had " run "$@" --known
 echo "vote-once/* | wrong | $root/fuzz/mutants/scenarios/C10.scn" >list/known
 expect 3 "now fails with progress/" run --node mutant:C10 --seeds 1..1 --no-shrink --known list/known
 
-# The first three fields mean what they always did, whatever their text.
+# A reason may begin like a clause, and so may the name of a scenario that exists.
 cp list/bug.scn list/harmless
 cp list/bug.scn 'list/when a, b=1'
 printf 'commit-quorum/old-* | rate 1/2 | harmless\ncommit-quorum/* | when #1, "a" = b | when a, b=1\npanic/*crc-mismatch* | wildcards |\nundecided | full\n' >list/known
 expect 0 "known: $old x commit-quorum/old-*: rate 1/2" run "$@" --known list/known
 echo "vote-once/* | wrong | gone.scn" >list/known
-expect 2 "list/gone.scn" run --known list/known
+expect 2 "list/known:1: cannot read the scenario list/gone.scn" run --known list/known
+
+# A clause may stand in any field. No run has 9 voters, so these entries accept nothing.
+for fields in 'when voters=9' 'a bug | when voters=9' 'when voters=9 | a bug' 'a bug | | when voters=9'; do
+    echo "commit-quorum/* | $fields" >clauses
+    expect 1 "clauses:1 needs 'voters=9'" run "$@" --known clauses
+done
+printf 'commit-quorum/* | when voters=3 | a bug\nundecided | full\n' >clauses
+expect 0 "x commit-quorum/* when voters=3: a bug" run "$@" --known clauses
+printf 'commit-quorum/* | when a leader is slow\nundecided | harmless\n' >clauses
+expect 0 "warning: clauses:1: 'when a leader is slow' is no list of conditions" run "$@" --known clauses
 
 while IFS=';' read -r line error; do
     printf '%b\n' "$line" >bad
@@ -115,6 +125,10 @@ hung # reason;only '|' separates fields
 # comment\rhung | reason\r;bad:1: a line ends with CR alone
 vote-once/*typo | reason;no such message
 panic/typo*crc | reason;no such message
+hung | a | when crsh;bad:1: invalid condition 'crsh'
+hung | a | rate high;bad:1: invalid rate
+hung | a | harmless;bad:1: 'harmless' needs a pattern
+hung | REASON | when crash;needs a reason
 hung | a | b | c;each field is 'when CONDITIONS'
 pre-vote/* | a | | harmless | harmless;two clauses of the same kind
 hung | a\nhung | b;bad:2: an earlier entry has the same pattern

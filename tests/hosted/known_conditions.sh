@@ -57,9 +57,9 @@ expect 1 "the circumstances of the run were not recorded" merge old.json --known
 # The printed line has the conditions of the shrunk scenario. It accepts the finding and that scenario, but not the same signature from a
 # node that needs no snapshot to forget its vote.
 set -- --seeds 1..100 --check vote-once
-expect 1 "vote-once/vote-forgotten | REASON | | when " run --node hosted:P07 "$@" --out p07 -v
+expect 1 "vote-once/vote-forgotten | REASON | when " run --node hosted:P07 "$@" --out p07 -v
 scenario=$(echo p07/*.scn)
-sed -n "s,.*--known file: \(.*\)REASON | |,\1a bug | $scenario |,p" out >known
+sed -n "s,.*--known file: \(.*\)REASON |,\1a bug | $scenario |,p" out >known
 matches known 'when.* install'
 seed=$(sed -n 's/.* run --seed \([0-9]*\) .*/\1/p' out)
 expect 0 "1 known" run --node hosted:P07 --seed "$seed" --check vote-once --known known
@@ -71,7 +71,7 @@ set -- --node hosted:P03 --seed 1 --nodes 5
 exits 1 run "$@" --out free
 matches free/*.scn '^cluster [123]$'
 echo "promise-durable/* | a bug | | when voters<=3" >known
-expect 1 "REASON | | when voters>=4" run "$@" --known known --out kept
+expect 1 "REASON | when voters>=4" run "$@" --known known --out kept
 matches kept/*.scn '^cluster 4$'
 exits 0 shrink kept/*.scn --known known
 matches out '^cluster 4$'
@@ -83,7 +83,7 @@ edit "$root/sdk/c/template/node.c" dies.c 's/\.capabilities = /.options = {{"fra
     '1i #include <stdlib.h>' 's/^static void \*start(.*{$/&\n    if (config->id == 1 \&\& config->options[0] != 7) abort();/'
 library dies.c dies.so -I"$root/sdk/c/include"
 set -- --node ./dies.so --seeds 1..20 --steps 50
-expect 1 "REASON | | when fragile!=7" run "$@" -v
+expect 1 "REASON | when fragile!=7" run "$@" -v
 pattern=$(sed -n 's/.*--known file: \(.*\) | REASON.*/\1/p' out)
 echo "$pattern | a crash | | when fragile!=7" >known
 expect_json 0 'summary.known > 1' run "$@" --known known

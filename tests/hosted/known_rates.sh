@@ -9,12 +9,12 @@ require xmllint
 # Only the rates change: not the comments, the line breaks, the other clauses or the permissions.
 set -- --node hosted:C15 --check commit-quorum --steps 300
 options="--steps 300 --check commit-quorum"
-write() { printf '\357\273\277# rate 1/2 | kept\r\n\r\ncommit-quorum/* | rate 3/4%s \r\n  hung | b |  | %s  | when crash\nundecided | c |%s' "$@"; }
+write() { printf '\357\273\277# rate 1/2 | kept\r\n\r\ncommit-quorum/* | rate of 3/4%s \r\n  hung | b |  | %s  | when crash\nundecided | c |%s' "$@"; }
 write '' 'rate 5/6' '' >known
 chmod 640 known
 exits 0 run "$@" --seeds 1..100 --known known --update-rates --format json
 runs=$(query summary.known)
-write " | | rate $runs/100 $options" "rate 0/100 $options" " | rate 0/100 $options" >expected
+write " | rate $runs/100 $options" "rate 0/100 $options" " | rate 0/100 $options" >expected
 cmp known expected || fail "the rewritten file differs: $(cat known)"
 equal "$(stat -c %a known)" 640 "the permissions"
 expect_json 0 'records("warning") == [] and summary.known > 0' run "$@" --seeds 101..200 --known known
