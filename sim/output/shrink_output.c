@@ -56,6 +56,8 @@ static void print_problem(const struct shrink_result *r) {
     const char *assertion = r->state->progress.crash.assertion;
     if (r->has_died) /* The best text so far remains valid. */
         output_remark("the shrinker crashed: %s", assertion[0] != 0 ? assertion : "unknown cause");
+    else if (r->text == NULL && r->is_interrupted)
+        output_remark("shrinking was interrupted before it had a scenario");
     else if (r->text == NULL && r->is_late)
         output_remark("cannot shrink the run: its replay exceeded the time limit");
     else if (r->text == NULL && r->state->is_too_long)

@@ -8,4 +8,11 @@ naive hanging '/^static void receive_timeout/,/^}/s/^    send_all(n);/    while 
 exits 1 run --node ./hanging.so --hang-after 1 --no-shrink
 command_exits 3 timeout -k 1 20 "$raftsim" shrink --time 1s raftsim-out/*-hung.run
 has err "replay exceeded the time limit"
+
+# Ctrl-C is not reported as that limit.
+start "$raftsim" shrink raftsim-out/*-hung.run
+wait_for children "$pid" >/dev/null
+kill -INT "$pid"
+ends_with 130
+has err "shrinking was interrupted"
 finish
