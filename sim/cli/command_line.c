@@ -170,6 +170,16 @@ static bool check_node_options(const struct options *o) {
            check_node_option(o->campaign.impl, o->malformed_option, UINT64_MAX);
 }
 
+/* A bare number selects one seed, as in all releases, but users often mean a count. `lab` leaves the
+ * note to the `run` that it starts. */
+static void note_single_seed(const struct options *o) {
+    const uint64_t seed = o->campaign.first;
+    if (!o->has_bare_seeds || seed < 2 || strcmp(o->command->name, "lab") == 0) return;
+    output_remark("note: --seeds %" PRIu64 " runs only that seed; for %" PRIu64
+                  " seeds, write --seeds 1..%" PRIu64,
+                  seed, seed, seed);
+}
+
 /* Completes and checks what depends on several options. */
 static bool complete(struct options *o) {
     struct campaign *c = &o->campaign;
@@ -190,6 +200,7 @@ static bool complete(struct options *o) {
     campaign_set_node(c, c->impl);
     if (c->enabled == 0) return fail("--check: all checks are disabled");
     if (!check_node_options(o) || !check_settings(c) || !check_requirements(c)) return false;
+    note_single_seed(o);
     if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0 || o->trace_logs)
         o->has_trace = true;
     if (c->last - c->first >= c->shard - 1) return true;

@@ -81,6 +81,16 @@ const struct command_row command_table[] = {
      "it. After Ctrl-C or --time, the result is the shortest one found so far.\n",
      "  raftsim shrink raftsim-out/C01-seed-4-commit-quorum.run -o figure-8.scn\n"
      "  raftsim replay figure-8.scn --trace\n"},
+    {"keep", command_keep, "FILE [OPTION]...", 1, 1, NULL,
+     "save a finding as a regression test",
+     "Save a finding in the directory 'scenarios', as a test that fails while the bug exists and\n"
+     "passes after the fix. FILE is the finding's scenario, or its saved run, which is shrunk\n"
+     "first. No file is overwritten. The test of a 'new-node' project replays that directory.\n"
+     "\n"
+     "The test ends with 'expect no violation', so it skips the actions that the fix makes\n"
+     "impossible. It names no library or program; replay it with --node.\n",
+     "  raftsim keep raftsim-out/libnode.so-seed-85-vote-once.scn\n"
+     "  raftsim keep bug.run --node ./node.py -o scenarios/lost-vote.scn\n"},
     {"report", command_report, "FILE [OPTION]...", 1, 1, NULL,
      "write an HTML report or a trace file of a run",
      "Replay a saved run, a fuzz input or a scenario, and write a report. The HTML report of a\n"
@@ -107,9 +117,11 @@ const struct command_row command_table[] = {
     {"lab", command_lab, "DIR [OPTION]...", 1, 1, NULL,
      "build and test a solution of the Raft lab of MIT 6.5840",
      "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"
-     "package of an edition from 2021 to 2026, or a directory above it, and is only read. The\n"
-     "build needs Go and a C compiler. The other options, and the exit status, are those of 'run'.\n"
-     "--recheck is the default, unless an option selects the seeds.\n",
+     "package of an edition from 2021 to 2026, or a directory above it; the default is the current\n"
+     "directory. The solution's files are only read. The build needs Go and a C compiler.\n"
+     "\n"
+     "The other options, and the exit status, are those of 'run'. All cores are used unless -j is\n"
+     "given, and --recheck is the default unless an option selects the seeds.\n",
      "  raftsim lab src/raft1\n"
      "  raftsim lab src/raft1 --part C --time 5m -j 4\n"
      "  raftsim lab src/raft --field commit=lastCommitted --field base=log.offset\n"},
@@ -138,7 +150,7 @@ const struct command_row command_table[] = {
      "  raftsim adapters build etcd-raft@3.6.0\n"
      "  raftsim adapters build etcd-raft --path ~/src/raft\n"},
 
-    {"list", command_list, "[TOPIC]", 0, 1, "Inspect and measure raftsim",
+    {"list", command_list, "[TOPIC] [--node NAME]", 0, 1, "Inspect and measure raftsim",
      "list checks, settings, mutants and other names",
      "List the names that options and scenarios accept. Without TOPIC, print every list.\n"
      "\n"
@@ -146,11 +158,22 @@ const struct command_row command_table[] = {
      "\n"
      "For scenarios: statements, settings (with their defaults), choices.\n"
      "\n"
-     "For results: checks, signatures, variants, ignorable, exemptions, coverage, formats.\n"
+     "For results: checks, signatures, variants, ignorable, exemptions, coverage, formats, json\n"
+     "(the records and fields of --format json).\n"
+     "\n"
+     "For your node: flags (what it can declare), options (those that --node declares).\n"
      "\n"
      "For this installation: paths (the manual, scenarios, examples, adapters and headers).\n",
      "  raftsim list checks\n"
-     "  raftsim list statements\n"},
+     "  raftsim list statements\n"
+     "  raftsim list options --node ./libmine.so\n"},
+    {"completions", command_completions, "SHELL", 0, 1, NULL,
+     "print the completion script for bash, zsh or fish",
+     "Print the script with which SHELL completes commands, options and their values. SHELL is\n"
+     "bash, zsh or fish. Each example enables it, in the start-up file of that shell.\n",
+     "  source <(raftsim completions bash)\n"
+     "  source <(raftsim completions zsh)\n"
+     "  raftsim completions fish | source\n"},
     {"bench", command_bench, "[OPTION]...", 0, 0, NULL,
      "measure the cost of a simulation step",
      "Measure the time of a checked step for 3 to 31 nodes, and the size of a cluster and its\n"

@@ -29,11 +29,14 @@ static bool copy_name(const char *text, const char *ends, char name[NAME_SIZE]) 
 
 static bool set_seeds(struct options *o, const char *value) {
     o->has_seeds = true;
+    o->has_bare_seeds = strstr(value, "..") == NULL;
     return parse_range(value, UINT64_MAX / 2, &o->campaign.first, &o->campaign.last);
 }
 
 static bool set_seed(struct options *o, const char *value) {
-    return set_seeds(o, value) && o->campaign.first == o->campaign.last;
+    bool is_valid = set_seeds(o, value) && o->campaign.first == o->campaign.last;
+    o->has_bare_seeds = false;
+    return is_valid;
 }
 
 static bool set_after(struct options *o, const char *value) {
@@ -472,6 +475,12 @@ const struct option_row option_table[] = {
     OPTION(OUTPUT, "output", "shrink report",
            "write to FILE (default: shrink to stdout, report next to its input)", PATH(output),
            .letter = 'o'),
+    OPTION(OUTPUT, "output", "keep", "write to this file or directory (default scenarios/)",
+           PATH(output), .letter = 'o'),
+    OPTION(CLUSTER, "node", "keep", "run the finding with this implementation; a program needs it",
+           CUSTOM("NAME", set_node, a_node)),
+    OPTION(CLUSTER, "node", "list", "list the options of this implementation",
+           CUSTOM("NAME", set_node, a_node)),
     OPTION(RUNNING, "time", "shrink", "stop after this time (default: when no reduction succeeds)",
            DURATION("60s", campaign.seconds)),
     OPTION(OUTPUT, "format", "report", "write a format from 'raftsim list formats' (default html)",

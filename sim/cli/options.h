@@ -78,6 +78,7 @@ struct options {
     bool has_threads;           /* new-node */
     bool no_shrink;             /* run, report */
     bool has_seeds, has_checks; /* run: --seed or --seeds, and --check, were given. */
+    bool has_bare_seeds;        /* The value of --seeds is a number, and not a range. */
     /* lab: the options to pass on, in their order. The count includes those that did not fit. */
     struct given_option given[OPTIONS_GIVEN_MAX];
     size_t given_count;

@@ -4,8 +4,12 @@
 . "$(dirname "$0")/lib.sh"
 
 PATH=$(dirname "$raftsim"):$PATH
-exits 0 list completions-bash
+rejects 'bash, zsh or fish' completions
+rejects 'bash, zsh or fish' completions csh
+exits 0 completions bash
 mv out completions
+exits 0 list completions-bash
+cmp -s out completions || fail "the released command prints another script"
 # shellcheck disable=SC1091 # The program has just written it.
 . ./completions || fail "bash cannot read the completions"
 
@@ -26,4 +30,8 @@ completes json run --format j
 completes mermaid report --format m
 : >some.scn
 completes some.scn replay some
+completes 'c cpp' new-node c
+completes --threads new-node --t
+completes build adapters ''
+completes etcd-raft adapters build e
 finish

@@ -5,7 +5,7 @@
 . "$(dirname "$0")/lib.sh"
 require fish
 PATH=$(dirname "$raftsim"):$PATH
-exits 0 list completions-fish
+exits 0 completions fish
 mv out raftsim.fish
 
 # completes EXPECTED WORDS
@@ -17,4 +17,6 @@ completes 'replay report' re
 completes --profile 'run --pro'
 completes crashy 'run --profile cr'
 completes mermaid 'report --format m'
+completes 'c cpp' 'new-node c'
+completes etcd-raft 'adapters build et'
 finish

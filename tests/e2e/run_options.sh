@@ -37,4 +37,11 @@ for jobs in 1 3; do
     query 'map(del(.seconds))' >$jobs.json
 done
 cmp 1.json 3.json || fail "-j changes the result"
+# A bare number selects one seed, which users often take for a count.
+expect 0 "note: --seeds 50 runs only that seed; for 50 seeds, write --seeds 1..50" run --seeds 50
+prints "1 passed"
+for option in --seed=50 --seeds=50..50; do
+    exits 0 run $option
+    is_empty err
+done
 finish

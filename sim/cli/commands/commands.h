@@ -10,6 +10,7 @@ enum exit_code command_replay(const struct options *o);
 /* The part of `replay` for scenarios. */
 enum exit_code command_scenario(const struct options *o);
 enum exit_code command_shrink(const struct options *o);
+enum exit_code command_keep(const struct options *o);
 enum exit_code command_fmt(const struct options *o);
 enum exit_code command_report(const struct options *o);
 enum exit_code command_bench(const struct options *o);
@@ -21,6 +22,7 @@ enum exit_code command_check_node(const struct options *o);
 enum exit_code command_check_machine(const struct options *o);
 enum exit_code command_adapters(const struct options *o);
 enum exit_code command_lab(const struct options *o);
+enum exit_code command_completions(const struct options *o);
 enum exit_code command_new_node(const struct options *o);
 enum exit_code command_list(const struct options *o);
 
