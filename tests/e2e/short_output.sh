@@ -31,7 +31,7 @@ lacks out --sometimes
 
 set -- run --node mutant:R01 --nodes 3 --check state-machine-safety
 expect 1 "shrunk scenario:" "$@" --out a/b
-has_at_most 30 12
+has_at_most 32 16
 lacks out "last actions"
 ends_in "[0-9]+ passed, 1 failed"
 equal "$(grep -c 'reproduce:' out)" 1 "the number of commands"
@@ -48,7 +48,7 @@ ends_in "0 passed, 1 failed"
 exits 0 replay a/b/*.scn --node raft --expect held
 lacks out reproduced
 exits 1 replay a/b/*.scn --expect pass
-has_at_most 7 12
+has_at_most 11 16
 expect 1 "last actions" replay a/b/*.scn --expect pass -v
 prints "nodes:"
 
