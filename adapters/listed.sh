@@ -37,6 +37,8 @@ states README.md "reproduces $(count '' '' unreported /) unreported bugs"
 states README.md "lists $(count) bugs, of which $(count '' '' unreported) count as unreported"
 states README.md "The $(count '' no) bugs of NuRaft and dragonboat"
 states README.md "includes $(count '' '' 'not counted') bugs"
+states ../README.md "[$(count) bugs]"
+states ../README.md "count $(count '' '' unreported) of them as unreported"
 for name in $(rows bugs.tsv | cut -f 1 | sort -u); do
     cells="| $(count "^$name$" '' unreported /) | $(count "^$name$" '' unreported) | $(count "^$name$") |"
     grep -F "| [$name](" README.md | grep -qF "$cells" || fail "the row of $name in adapters/README.md lacks: $cells"
