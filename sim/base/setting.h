@@ -46,4 +46,7 @@ void setting_print_valid(const struct config_field *field, struct text *out);
 bool setting_misses_nodes(const struct config_field *field, uint32_t value, uint32_t node_count,
                           struct text *warning);
 
+/* Whole lines on the syntax of values and the rules between settings, for `raftsim list values`. */
+extern const char setting_help[];
+
 #endif

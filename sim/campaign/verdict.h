@@ -8,7 +8,7 @@
 #include "exit_code.h"
 
 struct notice {
-    const char *kind;    /* A literal from the table in docs/reference/output.md. */
+    const char *kind;    /* A literal from the kinds in json_fields.c. */
     enum exit_code code; /* EXIT_PASSED: the notice is a warning. */
     char *text;          /* Owned. */
 };

@@ -13,44 +13,109 @@
 #define OPTIONAL .mixing = MIXING_OPTIONAL
 
 const struct host_flag host_flags[] = {
-    CAPABILITY(SNAPSHOTS, "snapshots"),
+    CAPABILITY(SNAPSHOTS, "snapshots",
+               .meaning = "The node compacts its log, by itself or in compact(), and calls "
+                          "snapshot() and restore()."),
     CAPABILITY(MEMBERSHIP, "membership", .supports = NODE_HAS_CHANGES,
-               LEVEL(2, "membership changes, which need")),
-    CAPABILITY(READS, "reads", .supports = NODE_HAS_READS),
-    CAPABILITY(TRANSFERS, "transfers", .supports = NODE_HAS_TRANSFERS),
-    CAPABILITY(SESSIONS, "sessions", .supports = NODE_HAS_SESSIONS),
-    CAPABILITY(PRE_VOTE, "pre_vote", .supports = NODE_HAS_PRE_VOTE),
-    CAPABILITY(CHECK_QUORUM, "check_quorum", .supports = NODE_HAS_CHECK_QUORUM),
-    CAPABILITY(REPEATED_READS, "repeated_reads", .supports = NODE_REPEATS_READS),
-    CAPABILITY(PROMPT_REPLICATION, "prompt_replication", OPTIONAL),
-    CAPABILITY(STRICT_NAMES, "strict_names", OPTIONAL, .is_fault = true),
-    CAPABILITY(GARBAGE, "garbage", OPTIONAL, .is_fault = true),
-    CAPABILITY(FILE_ERRORS, "file_errors", OPTIONAL, .is_fault = true),
-    CAPABILITY(FILE_CORRUPTION, "file_corruption", OPTIONAL, .is_fault = true),
+               LEVEL(2, "membership changes, which need"),
+               .meaning = "An operator adds and removes nodes with change(). status() and entry() "
+                          "report the members. Needs level 2."),
+    CAPABILITY(READS, "reads", .supports = NODE_HAS_READS,
+               .meaning = "Clients read without a log entry, with read()."),
+    CAPABILITY(TRANSFERS, "transfers", .supports = NODE_HAS_TRANSFERS,
+               .meaning = "An operator transfers leadership with transfer()."),
+    CAPABILITY(SESSIONS, "sessions", .supports = NODE_HAS_SESSIONS,
+               .meaning = "Clients call open_session() and retry commands, which must be executed "
+                          "once. apply() reports duplicates."),
+    CAPABILITY(PRE_VOTE, "pre_vote", .supports = NODE_HAS_PRE_VOTE,
+               .meaning = "The node obeys config.pre_vote."),
+    CAPABILITY(CHECK_QUORUM, "check_quorum", .supports = NODE_HAS_CHECK_QUORUM,
+               .meaning = "The node obeys config.check_quorum."),
+    CAPABILITY(REPEATED_READS, "repeated_reads", .supports = NODE_REPEATS_READS,
+               .meaning = "A client may retry a pending read, at any node."),
+    CAPABILITY(PROMPT_REPLICATION, "prompt_replication", OPTIONAL,
+               .meaning =
+                   "A leader answers a rejection or an acknowledgement with the next entries that "
+                   "the follower lacks, at once and not at its next heartbeat."),
+    CAPABILITY(STRICT_NAMES, "strict_names", OPTIONAL, .is_fault = true,
+               .meaning = "The node syncs a directory to make a name in it durable. Campaigns then "
+                          "lose unsynced names."),
+    CAPABILITY(GARBAGE, "garbage", OPTIONAL, .is_fault = true,
+               .meaning = "The node survives arbitrary bytes in unsynced writes. Campaigns then "
+                          "leave them after a power loss."),
+    CAPABILITY(FILE_ERRORS, "file_errors", OPTIONAL, .is_fault = true,
+               .meaning = "The node handles failed file calls and a full disk, if only by a panic "
+                          "that names the error. Campaigns then inject them."),
+    CAPABILITY(FILE_CORRUPTION, "file_corruption", OPTIONAL, .is_fault = true,
+               .meaning = "The node repairs corrupt sectors, or refuses to start. Campaigns then "
+                          "change synced sectors while it is down."),
     CAPABILITY(NEXT_INDEXES, "next_indexes", OPTIONAL, .supports = NODE_HAS_NEXT,
-               LEVEL(3, "next indexes, which need")),
+               LEVEL(3, "next indexes, which need"),
+               .meaning = "A leader's next index for a peer is always above its match index, and "
+                          "status() reports it. Needs level 3."),
     /* Below level 2 it has no effect, but released nodes declare it there. */
-    CAPABILITY(TIMER_RESETS, "timer_resets", OPTIONAL),
-    CAPABILITY(RECOVERY, "recovery", OPTIONAL, LEVEL(2, "recovery, which needs")),
-    CAPABILITY(HUNG_DISKS, "hung_disks", OPTIONAL, .supports = NODE_HAS_PENDING_WRITES),
-    CAPABILITY(OPTIONS, NULL, .mixing = MIXING_OWN),
-    CAPABILITY(EXTENDED_FILES, NULL, .mixing = MIXING_OWN),
+    CAPABILITY(
+        TIMER_RESETS, "timer_resets", OPTIONAL,
+        .meaning =
+            "The node handles each packet in the event that delivers it. Any reply to the leader "
+            "in that event, even a rejection, means that it has reset its election timer, and "
+            "counts for the leader's check-quorum. With tasks, that is required only while none is "
+            "stalled or waits for a sync. From level 2, this enables the check `contact`."),
+    CAPABILITY(
+        RECOVERY, "recovery", OPTIONAL, LEVEL(2, "recovery, which needs"),
+        .meaning =
+            "After corruption, the node may start without some entries. It reports is_recovering, "
+            "and takes no part in elections, until it has them again. Needs level 2."),
+    CAPABILITY(HUNG_DISKS, "hung_disks", OPTIONAL, .supports = NODE_HAS_PENDING_WRITES,
+               .meaning = "With check-quorum, a leader whose syncs do not complete steps down or "
+                          "blocks. A disk may then hang throughout the liveness phase."),
+    CAPABILITY(OPTIONS, NULL, .mixing = MIXING_OWN,
+               .meaning = "The node declares options of its own, which campaigns vary. Outside C, "
+                          "declaring an option implies this flag."),
+    CAPABILITY(EXTENDED_FILES, NULL, .mixing = MIXING_OWN,
+               .meaning = "The node calls stat(), fstat(), link() or sync_directory_async(). "
+                          "Python, Java and the pipe protocol need no flag for that."),
 
-    REQUIREMENT(ORDERED_LINKS, "ordered_links", .supports = NODE_NEEDS_TCP),
-    REQUIREMENT(FRESH_IDS, "fresh_ids", .supports = NODE_NEEDS_NEW_IDS),
-    REQUIREMENT(TWO_VOTERS, "two_voters", .supports = NODE_NEEDS_TWO_VOTERS),
-    REQUIREMENT(EQUAL_OPTIONS, "equal_options", .supports = NODE_NEEDS_EQUAL_OPTIONS),
-    REQUIREMENT(NO_POWER_LOSS, "no_power_loss"),
-    REQUIREMENT(NO_CRASHES, "no_crashes"),
-    REQUIREMENT(EQUAL_PRE_VOTE, "equal_pre_vote", .supports = NODE_HAS_PRE_VOTE),
-    REQUIREMENT(ALWAYS_PRE_VOTE, "always_pre_vote", .supports = NODE_HAS_PRE_VOTE),
+    REQUIREMENT(ORDERED_LINKS, "ordered_links", .supports = NODE_NEEDS_TCP,
+                .meaning = "Packets are neither reordered nor duplicated, as with TCP."),
+    REQUIREMENT(FRESH_IDS, "fresh_ids", .supports = NODE_NEEDS_NEW_IDS,
+                .meaning = "A removed node never rejoins under its id."),
+    REQUIREMENT(TWO_VOTERS, "two_voters", .supports = NODE_NEEDS_TWO_VOTERS,
+                .meaning = "The cluster never has a single voter."),
+    REQUIREMENT(EQUAL_OPTIONS, "equal_options", .supports = NODE_NEEDS_EQUAL_OPTIONS,
+                .meaning = "Check-quorum is on at every node."),
+    REQUIREMENT(NO_POWER_LOSS, "no_power_loss",
+                .meaning = "Only processes crash, so unsynced writes survive."),
+    REQUIREMENT(NO_CRASHES, "no_crashes",
+                .meaning = "Nodes never crash or restart, so they need not store anything. It "
+                           "excludes HOST_MEMBERSHIP."),
+    REQUIREMENT(
+        EQUAL_PRE_VOTE, "equal_pre_vote", .supports = NODE_HAS_PRE_VOTE,
+        .meaning =
+            "Pre-vote is on at all nodes or at none, throughout a run. It implies HOST_PRE_VOTE."),
+    REQUIREMENT(ALWAYS_PRE_VOTE, "always_pre_vote", .supports = NODE_HAS_PRE_VOTE,
+                .meaning = "Pre-vote is on at every node, even if a scenario or --set turns it "
+                           "off. It implies HOST_PRE_VOTE."),
 
-    VARIATION(MEMBERS_ON_APPLY, "members_on_apply", .supports = NODE_APPLIES_MEMBERS),
-    VARIATION(FORWARDS, "forwards"),
-    VARIATION(RELAYS, "relays", .supports = NODE_RELAYS_HEARTBEATS),
-    VARIATION(TASKS, "tasks"),
-    VARIATION(DEFERRED_STATUS, "deferred_status"),
-    VARIATION(STALL_POINTS, NULL),
+    VARIATION(MEMBERS_ON_APPLY, "members_on_apply", .supports = NODE_APPLIES_MEMBERS,
+              .meaning =
+                  "A configuration takes effect when it is applied, not when it is appended."),
+    VARIATION(FORWARDS, "forwards",
+              .meaning = "Proposals travel between nodes, and may be reordered or duplicated."),
+    VARIATION(RELAYS, "relays", .supports = NODE_RELAYS_HEARTBEATS,
+              .meaning = "Heartbeats travel through followers."),
+    VARIATION(TASKS, "tasks",
+              .meaning = "The node runs concurrent tasks, such as threads or goroutines, in the "
+                         "order that host.schedule selects."),
+    VARIATION(
+        DEFERRED_STATUS, "deferred_status",
+        .meaning =
+            "While a task is in the middle of a change, status() may set is_deferred. Needs "
+            "HOST_TASKS. Rust has DEFERS_STATUS instead, and the Python and Java SDKs lack it."),
+    VARIATION(STALL_POINTS, NULL,
+              .meaning = "An event takes more than 32 locks, so delays should reach the first "
+                         "stall_points of them, at most 4,096. Needs HOST_TASKS. In Go, Rust and "
+                         "the pipe protocol, that number implies this flag."),
     {0}};
 
 bool host_flag_is_declared(const struct host_flag *flag, const struct host_impl *impl) {

@@ -24,7 +24,8 @@ struct host_flag {
     const char *below_level; /* Why a node of a lower level is refused. */
     uint32_t supports;       /* The flag of node.h that it implies, or 0. */
     enum host_flag_mixing mixing;
-    bool is_fault; /* It turns on an opt-in fault, as a setting also can. */
+    bool is_fault;       /* It turns on an opt-in fault, as a setting also can. */
+    const char *meaning; /* For `raftsim list flags`. */
 };
 
 /* Ends with a row whose `bit` is 0. */

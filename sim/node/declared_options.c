@@ -79,7 +79,7 @@ uint32_t declared_option_value(const struct host_option *option, const struct op
     return is_set ? value : (uint32_t)option->values[0];
 }
 
-static void print_values(const struct host_option *option, struct text *out) {
+void declared_option_print_values(const struct host_option *option, struct text *out) {
     for (uint32_t i = 0; i < option->count; i++)
         text_add(out, "%s%" PRIu64, i > 0 ? "|" : "", option->values[i]);
 }
@@ -88,7 +88,7 @@ void declared_options_print(const struct node_impl *impl, struct text *out) {
     const struct host_impl *host = node_declarations(impl);
     for (uint32_t i = 0, count = declared_options_count(host); i < count; i++) {
         text_add(out, "%s%s=", i > 0 ? ", " : "", host->options[i].name);
-        print_values(&host->options[i], out);
+        declared_option_print_values(&host->options[i], out);
     }
 }
 
@@ -100,7 +100,7 @@ bool declared_options_accept(const struct node_impl *impl, const char *name, uin
         text_add(problem, "the node has no option '%s'", name);
     } else {
         text_add(problem, "invalid value for the option %s; expected ", name);
-        print_values(option, problem);
+        declared_option_print_values(option, problem);
     }
     if (declared_options_count(node_declarations(impl)) > 0)
         text_add(problem, "; its options are ");

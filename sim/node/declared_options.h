@@ -24,6 +24,8 @@ uint32_t declared_option_position(const struct host_option *option, uint64_t val
  * default instead of a value that only another one declares. */
 uint32_t declared_option_value(const struct host_option *option, const struct option_values *list);
 
+/* Appends its values, as in "64|1". */
+void declared_option_print_values(const struct host_option *option, struct text *out);
 /* Appends all options with their values, as in "batch=64|1, lease-reads=0|1". */
 void declared_options_print(const struct node_impl *impl, struct text *out);
 /* Returns false, and appends the reason and the node's options, unless it declares that value. */

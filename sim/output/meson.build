@@ -9,6 +9,7 @@ module_sources = files(
   'finding_text.c',
   'gallery_guide.c',
   'github.c',
+  'json_fields.c',
   'junit.c',
   'last_line.c',
   'merge_page.c',

@@ -8,14 +8,25 @@ const struct profile_info profile_table[PROFILE_COUNT] = {
     [PROFILE_CALM] = {"calm", "no faults; latencies and timeouts vary"},
     [PROFILE_LOSSY] = {"lossy", "packets are lost, duplicated and delayed"},
     [PROFILE_SPLIT] = {"split", "partitions of all shapes form and heal"},
-    [PROFILE_CRASHY] = {"crashy", "nodes crash between effects, restart and pause"},
-    [PROFILE_SWARM] = {"swarm", "each seed picks its own faults, probabilities and settings"},
-    [PROFILE_READS] = {"reads", "leaders are cut off from the other nodes, but not from clients"},
-    [PROFILE_CHANGES] = {"changes", "membership changes with frequent leader changes"},
-    [PROFILE_LOAD] = {"load", "long runs with fast clients, full logs and large snapshots"},
-    [PROFILE_INDEPENDENT] = {"independent", "all settings and fault rates vary independently"},
-    [PROFILE_MIXED] = {"mixed",
-                       "4/16 swarm, 4/16 reads, 3/16 changes, 3/16 independent, 2/16 load"},
+    [PROFILE_CRASHY] = {"crashy",
+                        "nodes crash, pause and stop, and disks hang, fail and are corrupted"},
+    [PROFILE_SWARM] = {"swarm", "each seed picks its own faults, probabilities and settings; some "
+                                "have no clients, because commands can hide missing heartbeats"},
+    [PROFILE_READS] = {"reads", "leaders are cut off from the other nodes while clients read; a "
+                                "quarter of the seeds each add membership changes, restarts of "
+                                "voters, or late and duplicated packets without leases"},
+    [PROFILE_CHANGES] = {"changes", "membership changes overlap with frequent leader changes and "
+                                    "snapshots, long isolations or held replies"},
+    [PROFILE_LOAD] = {"load",
+                      "fast clients fill logs, in runs four times as long, while nodes crash or "
+                      "hang as they write snapshots; in a quarter of the seeds, a snapshot of 100 "
+                      "to 400 chunks takes longer to send than the interval between compactions"},
+    [PROFILE_INDEPENDENT] =
+        {"independent",
+         "all settings and fault rates vary independently, so that every fault meets every "
+         "feature; one seed in 32 uses all 63 ids, unless --set spares=3 prevents that"},
+    [PROFILE_MIXED] =
+        {"mixed", "the default: 4/16 swarm, 4/16 reads, 3/16 changes, 3/16 independent, 2/16 load"},
 };
 
 bool profile_find(const char *name, enum profile *out) {

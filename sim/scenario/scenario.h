@@ -11,7 +11,7 @@
 #include "grammar.h"
 #include "raftsim/node.h"
 
-/* The guide (scenarios/README.md) names these limits. */
+/* `raftsim list statements` prints these limits. */
 enum {
     SCENARIO_ERRORS_MAX = 20,
     SCENARIO_LINE_MAX = 8000, /* Bytes. */

@@ -1,14 +1,16 @@
 #!/bin/sh
-# json_fields.sh RAFTSIM - docs/reference/output.md documents every field of the JSON output, and no other.
+# json_fields.sh RAFTSIM - `raftsim list json` documents every field of the JSON output, and no other.
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 require jq
 
-# documented TYPE - prints the names in the first column of the table of a type.
+exits 0 list json
+mv out listed
+
+# documented WORD - prints the names in the first column of the sections whose heading starts with that word.
 documented() {
-    # shellcheck disable=SC2016 # The backquotes are Markdown.
-    sed -n "/^<!-- fields: $1 -->\$/,/^<!-- .*fields/p" "$root/docs/reference/output.md" | sed -n 's/^| \(`[^|]*\) |.*/\1/p' |
-        sed 's/, /\n/g' | tr -d '`' | sort -u
+    awk -F '  +' -v word="$1" '/^[^ ]/ { is_wanted = $0 ~ "^" word "[, ].*:$" } /^ / && is_wanted { print $2 }' listed |
+        sed 's/, /\n/g' | sort -u
 }
 
 # collect CODE ARGUMENT...
@@ -21,15 +23,16 @@ collect 3 run --seed 1 --until-covered 1 --sequences
 collect 0 run --seed 1 --trace --last 1
 collect 0 replay raftsim-out/*.scn
 grep -v '^expect violation' raftsim-out/*.scn >fails.scn
-collect 1 replay fails.scn
+collect 1 replay fails.scn raftsim-out/*.scn
+collect 0 replay raftsim-out/*.run --check election-safety
 collect 0 check-node naive
 collect 0 check-node naive --known-bugs
 collect 0 check-machine kv
 collect 0 explore --timeouts 1 --proposals 0
 collect 0 detect --mutants P01 --tries 1 --budget 1s --method swarm
 
-for type in finding action error summary scenario situation machine-test known-bug exploration detection; do
-    documented $type >expected
+for type in finding action error summary scenario held situation machine-test known-bug exploration detection; do
+    documented "$(echo $type | sed s/error/warning/)" >expected
     {
         query "records(\"$type\")[] | keys[] | select(. != \"type\")" all.json
         # Only the finding of a process that dies has these fields.
@@ -50,4 +53,8 @@ for type in finding action error summary scenario situation machine-test known-b
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"
 done
+
+# Each kind of warning and error in the sources is listed.
+kinds=$(find "$root/sim" -name '*.c' ! -path '*/tests/*' -exec cat {} + | tr -d '\n' | grep -oE 'verdict_add\([^";]*"[a-z-]+"' | cut -d '"' -f 2 | sort -u)
+equal "$(documented 'The kinds' | xargs)" "$(echo "$kinds" | xargs)" "the kinds of warnings and errors"
 finish

@@ -1,19 +1,27 @@
 /* command_list.c - raftsim list: the names that other commands take. */
+#include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "argument.h"
+#include "client_history.h"
 #include "commands.h"
 #include "completion.h"
+#include "declared_options.h"
 #include "exemption.h"
+#include "fault_table.h"
 #include "grammar.h"
+#include "host_flags.h"
+#include "json_fields.h"
 #include "manual.h"
 #include "node_dialect.h"
+#include "node_traits.h"
 #include "nodes.h"
 #include "observables.h"
 #include "path.h"
 #include "report_formats.h"
+#include "scenario_file.h"
 #include "setting.h"
 
 static void list_checks(void) {
@@ -107,20 +115,72 @@ static void list_choices(void) {
     for (int i = 0; i < CHOICE_LABEL_COUNT; i++) puts(choice_label_name((enum choice_label)i));
 }
 
-/* Prints each setting with its valid values, or with its default in scenarios. */
+static void list_faults(void) {
+    for (int i = 0; i < CHOICE_LABEL_COUNT; i++) {
+        const struct fault_row *f = &fault_table[i];
+        if (choice_table[i].kind != CHOICE_KIND_FAULT) continue;
+        printf("%-9s  %-22s  %-18s  %s\n", choice_table[i].name, f->statement, f->chance,
+               f->effect);
+    }
+}
+
+/* Programs read the second column, which is the default in scenarios or else the valid values. */
 static void list_setting_rows(bool has_defaults) {
     struct settings defaults = setting_defaults();
     for (const struct config_field *field = config_fields; field->name != NULL; field++) {
-        char values[64];
-        struct text t = text_begin(values, sizeof values);
-        if (has_defaults) setting_print(field, &defaults.config, &t);
-        else setting_print_valid(field, &t);
-        printf("%-17s %-*s %s\n", field->name, has_defaults ? 13 : 18, values, field->help);
+        char initial[64], values[64];
+        struct text t = text_begin(initial, sizeof initial);
+        setting_print(field, &defaults.config, &t);
+        t = text_begin(values, sizeof values);
+        setting_print_valid(field, &t);
+        printf("%-17s ", field->name);
+        if (has_defaults) printf("%-13s ", initial);
+        printf("%-18s %s\n", values, field->help);
     }
 }
 
 static void list_config(void) { list_setting_rows(false); }
 static void list_settings(void) { list_setting_rows(true); }
+static void list_values(void) { fputs(setting_help, stdout); }
+
+static void list_flags(void) {
+    static const char *const headings[] = {
+        [FLAG_CAPABILITY] = "Capabilities, which raftsim uses only if the node declares them",
+        [FLAG_REQUIREMENT] = "Requirements, which remove faults that the node is not designed for",
+        [FLAG_VARIATION] = "Variations, which are correct deviations from the paper"};
+    puts("C and C++ spell a flag as below. The others drop HOST_ and follow their own convention:\n"
+         "HOST_PRE_VOTE is PreVote in Go and Rust, PRE_VOTE in Java, and \"pre_vote\" in Python "
+         "and the pipe\n"
+         "protocol. Go writes FreshIDs. Rust has the later flags in its enum Extension.");
+    for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) {
+        if (flag == host_flags || flag->kind != flag[-1].kind)
+            printf("\n%s:\n", headings[flag->kind]);
+        printf("  %-23s  %s\n", flag->name, flag->meaning);
+    }
+}
+
+static void list_json(void) { json_fields_print(stdout); }
+
+/* Prints the name, the default and the values, like the first columns of the settings. */
+static enum exit_code list_options(const struct options *o) {
+    if (!o->has_node) {
+        fputs("raftsim: list options needs --node NODE; for the options of a command, see "
+              "'raftsim COMMAND --help'\n",
+              stderr);
+        return EXIT_USAGE;
+    }
+    const struct host_impl *host = node_declarations(o->campaign.impl);
+    const uint32_t count = declared_options_count(host);
+    if (count == 0) fputs("raftsim: the node declares no options\n", stderr);
+    for (const struct host_option *option = host->options; option < host->options + count;
+         option++) {
+        char values[HOST_OPTION_VALUES_MAX * sizeof "4294967295|"];
+        struct text t = text_begin(values, sizeof values);
+        declared_option_print_values(option, &t);
+        printf("%-31s %-10" PRIu64 " %s\n", option->name, option->values[0], values);
+    }
+    return EXIT_PASSED;
+}
 
 static void list_coverage(void) {
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++)
@@ -181,6 +241,27 @@ static void list_arguments(void) {
     putchar('\n');
 }
 
+static void list_limits(void) {
+    static const struct {
+        const char *what;
+        unsigned most;
+    } limits[] = {{"bytes of a file", SCENARIO_FILE_MAX},
+                  {"lines", SCENARIO_LINES_MAX},
+                  {"bytes of a line", SCENARIO_LINE_MAX},
+                  {"nodes, with the spare ones", CONFIG_NODES_MAX},
+                  {"named commands", CLIENT_HISTORY_COMMANDS_MAX},
+                  {"named sessions", CLIENT_HISTORY_SESSIONS_MAX},
+                  {"named reads", CLIENT_HISTORY_READS_MAX},
+                  {"bytes of the name of a session or a read", SCENARIO_NAME_MAX},
+                  {"entries in a log at the start", SCENARIO_START_MAX},
+                  {"clients of the workload", CONFIG_CLIENTS_MAX},
+                  {"errors reported at once", SCENARIO_ERRORS_MAX}};
+    puts("limits");
+    for (size_t i = 0; i < sizeof limits / sizeof limits[0]; i++)
+        printf("  %-9u %s\n", limits[i].most, limits[i].what);
+    putchar('\n');
+}
+
 static void list_statements(void) {
     list_forms(KIND_HEAD, "header statements, which come first");
     list_forms(KIND_ACTION, "actions; `at TIME` or `after TIME` may precede them");
@@ -188,6 +269,7 @@ static void list_statements(void) {
         KIND_CONDITION,
         "conditions, after `expect`, `expect not`, `run until` or, in manual mode, `tick NODE "
         "until`; `within TIME` may follow in timed mode, where `run until` requires it");
+    list_limits();
     list_arguments();
 }
 
@@ -221,12 +303,16 @@ struct topic {
 };
 
 static const struct topic topics[] = {
-    {"checks", list_checks},     {"nodes", list_nodes},           {"mutants", list_mutants},
-    {"profiles", list_profiles}, {"choices", list_choices},       {"config", list_config},
-    {"coverage", list_coverage}, {"statements", list_statements}, {"settings", list_settings},
-    {"formats", list_formats},   {"machines", list_machines},     {"signatures", list_signatures},
-    {"variants", list_variants}, {"ignorable", list_ignorable},   {"exemptions", list_exemptions},
-    {"paths", list_paths},
+    {"checks", list_checks},         {"nodes", list_nodes},
+    {"mutants", list_mutants},       {"profiles", list_profiles},
+    {"choices", list_choices},       {"config", list_config},
+    {"coverage", list_coverage},     {"statements", list_statements},
+    {"settings", list_settings},     {"formats", list_formats},
+    {"machines", list_machines},     {"signatures", list_signatures},
+    {"variants", list_variants},     {"ignorable", list_ignorable},
+    {"exemptions", list_exemptions}, {"paths", list_paths},
+    {"values", list_values},         {"faults", list_faults},
+    {"flags", list_flags},           {"json", list_json},
 };
 enum { TOPIC_COUNT = sizeof topics / sizeof topics[0] };
 
@@ -249,6 +335,11 @@ static bool list_topic(const struct topic *table, size_t count, const char *name
 }
 
 enum exit_code command_list(const struct options *o) {
+    if (o->file != NULL && strcmp(o->file, "options") == 0) return list_options(o);
+    if (o->has_node) {
+        fputs("raftsim: --node applies only to 'raftsim list options'\n", stderr);
+        return EXIT_USAGE;
+    }
     for (size_t i = 0; o->file == NULL && i < TOPIC_COUNT; i++) {
         printf("%s%s:\n", i > 0 ? "\n" : "", topics[i].name);
         topics[i].list();

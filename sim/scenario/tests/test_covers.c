@@ -10,7 +10,6 @@
 #include "scenario_file.h"
 #include "scenario_parse.h"
 #include "scenario_play.h"
-#include "text.h"
 
 /* A scenario that covers rules, and how it is played. */
 struct covering {
@@ -111,34 +110,4 @@ Test(covers, fail_without_the_rule) {
         m->is_broken = false;
         cr_expect((count == 0) == is_uncovered(m->name), "%zu scenarios cover %s", count, m->name);
     }
-}
-
-/* Goal: people can rely on the limits that the guide names. Method: each row of its table is made
- * anew from the code. */
-Test(covers, guide_names_the_limits) {
-    static const struct {
-        const char *what;
-        unsigned most;
-    } limits[] = {{"bytes of a file", SCENARIO_FILE_MAX},
-                  {"lines", SCENARIO_LINES_MAX},
-                  {"bytes of a line", SCENARIO_LINE_MAX},
-                  {"nodes, with the spare ones", CONFIG_NODES_MAX},
-                  {"named commands", CLIENT_HISTORY_COMMANDS_MAX},
-                  {"named sessions", CLIENT_HISTORY_SESSIONS_MAX},
-                  {"named reads", CLIENT_HISTORY_READS_MAX},
-                  {"bytes of the name of a session or a read", SCENARIO_NAME_MAX},
-                  {"entries in a log at the start", SCENARIO_START_MAX},
-                  {"clients of the workload", CONFIG_CLIENTS_MAX},
-                  {"errors reported at once", SCENARIO_ERRORS_MAX}};
-    static char guide[100000];
-    char table[2000];
-    struct text t = text_begin(table, sizeof table);
-    text_add(&t, "| limit | at most |\n|---|---|\n");
-    FILE *file = fopen(SCENARIOS "/README.md", "rb");
-    cr_assert(file != NULL && fread(guide, 1, sizeof guide - 1, file) > 0);
-    fclose(file);
-    for (size_t i = 0; i < sizeof limits / sizeof limits[0]; i++)
-        text_add(&t, "| %s | %u |\n", limits[i].what, limits[i].most);
-    text_add(&t, "\n");
-    cr_expect(strstr(guide, table) != NULL, "the guide does not have this table:\n%s", table);
 }

@@ -1,0 +1,273 @@
+/* json_fields.c - the meaning of every field. tests/e2e/json_fields.sh compares this table with real
+ * output, and finds a record by the first word of its heading. */
+#include "json_fields.h"
+
+struct field {
+    const char *names; /* Fields that are described together are separated by commas. */
+    const char *meaning;
+};
+
+static const struct field finding_rows[] = {
+    {"kind", "`violation`, `stalled`, `undecided`, `aborted`, `hung` or `nondeterminism`"},
+    {"check, section", "the check that fired, and its section"},
+    {"signature", "the signature without its variant"},
+    {"variant", "its variant, or `null`. Findings are grouped by both"},
+    {"fields", "the named values of the message, such as `{\"node\":2,\"term\":5}`; empty if no "
+               "check failed. A node is a number (0 is none), and commands, replies and states are "
+               "excerpts of about 40 characters"},
+    {"evidence", "the events of the contradiction, as objects with `step`, `node` and `text`; an "
+                 "unknown step or node is `null`"},
+    {"text", "the message, whose wording may change"},
+    {"seed, nodes, step, digest", "the run, and where it ended"},
+    {"early", "whether it is a stall that was decided early"},
+    {"waits_for, state",
+     "the unmet conditions of a stall, and the state of each node, as lists of sentences"},
+    {"backtrace", "the lines of a panic's backtrace, if it has one"},
+    {"logs", "the lines of the table of logs, if it has one"},
+    {"trace", "the last actions, each with the fields of `action`"},
+    {"node, build", "the implementation, and its build"},
+    {"node_options",
+     "the options of the node that are not at their default, by name; only if there are any"},
+    {"artefact, scenario, report",
+     "the paths of the saved run, the shrunk scenario and the HTML report"},
+    {"again", "the command that reproduces the run; `null` if no command does so reliably"},
+    {"original", "for the kind `nondeterminism`, if a run failed: the `kind`, `check`, "
+                 "`signature`, `variant`, `fields`, `evidence` and `text` of that failure, and the "
+                 "fields of a crash. `step` and `backtrace` are also those of that run"},
+    {"nondeterminism", "for that kind, the two runs and their diagnosis, with the members below"},
+    {"circumstances",
+     "what the conditions of a known finding test: the `involved` nodes, the numbers of `voters`, "
+     "the nodes that met each of the `events`, the `settings` as numbers, and the node's "
+     "`options`; those of the shrunk scenario for a run beyond a rate"},
+    {"unmet_conditions, known_line", "a sentence for each known entry that has the signature, but "
+                                     "does not accept the finding; the entry that would"},
+    {"scenario_text", "the whole shrunk scenario"},
+    {"shrink_again", "the command that continues a shrink that was cut short"},
+    {"signal, exit, at_node, at_event, assertion",
+     "the cause of a crash, and the call of a node in which it happened"},
+    {0},
+};
+
+static const struct field diagnosis_rows[] = {
+    {"runs", "the two runs in their order, each with its last `step` and its `signature`, which is "
+             "`null` if it passed"},
+    {"differs_from",
+     "the first step in which two runs were seen to differ; absent if it is unknown"},
+    {"cause", "`process`, `earlier-runs`, `tracing` or `unknown`"},
+    {"diagnosis, advice, language",
+     "the diagnosis and the usual causes in words, and the language, or `null`"},
+    {"fresh_runs, fresh_reproductions",
+     "the trials of the seed alone, and those that failed with the same signature"},
+    {"command, after", "the best command, and the value of its `--after`, or `null`"},
+    {"trials, reproductions",
+     "how often that command was tried, and how often it reproduced the finding"},
+    {0},
+};
+
+static const struct field action_rows[] = {
+    {"step, time_us", "the step, and the virtual time in microseconds"},
+    {"action, packet, caused", "the text of the action, its packet and its effects"},
+    {"log", "the lines that the node logged, if any"},
+    {"nodes", "for each node `node`, `role`, `term`, `vote`, `commit`, `last_term`, `last`; below "
+              "level 2, `applied` replaces what is not reported; with `--logs`, `entries` is the "
+              "line of a log that has changed"},
+    {0},
+};
+
+static const struct field error_rows[] = {
+    {"kind, exit", "one of the kinds below, and its exit code"},
+    {"text", "the message"},
+    {0},
+};
+
+static const struct field kinds_rows[] = {
+    {"capability", "exit 0, or 3 with --warnings-as-errors: a declared capability never worked"},
+    {"exemption", "exit 0: a rule was exempted in nearly all of its cases"},
+    {"known",
+     "exit 0: every run ended in a known finding, or the rates were measured with other options"},
+    {"known-scenario", "the scenario of a known finding fails in another way (exit 1 or 3), passes "
+                       "(2), or has a fault that the node rules out (0)"},
+    {"saved-failure",
+     "a scenario of --recheck still fails (exit 1 or 3), or one of its files is unusable (0)"},
+    {"untested",
+     "exit 3: in check-node, most set-ups have failed, or every known bug is inconclusive"},
+    {"undecided", "exit 3: too many runs ended at a limit of raftsim"},
+    {"rate", "a known finding exceeds its rate (exit 1 or 3), or --update-rates had no fair sample "
+             "(3) or could not write the file (5)"},
+    {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
+                  "with its command"},
+    {"time", "exit 3: no seed finished within --time"},
+    {"coverage", "exit 3: the seeds ran out before --until-covered was satisfied"},
+    {"setting", "exit 2: --set makes the configuration of a seed invalid"},
+    {"worker, output", "exit 5: a worker could not run, or a file could not be written"},
+    {"interrupted", "exit 130: Ctrl-C or SIGTERM; in JSON, only the summary reports this"},
+    {"missing-shard, incomplete-shard", "exit 3: merge lacks a shard, or a shard stopped early"},
+    {"missing-findings",
+     "exit 1: a summary counts more failed runs than merge has finding records"},
+    {"conflicting-digests",
+     "exit 4: a shard ran twice with different digests, so the node is nondeterministic"},
+    {"input", "exit 2: merge cannot use one of its files"},
+    {0},
+};
+
+static const struct field summary_rows[] = {
+    {"runs, seed_first, seed_last", "the number of runs, and the range of their seeds"},
+    {"unfinished, slow_seeds", "the number of seeds in that range that did not finish; the seeds "
+                               "of the `slow-seed` warnings"},
+    {"steps, events", "the totals of all runs"},
+    {"findings, failures, steps_per_failure", "findings that were reported; runs that failed"},
+    {"known, known_entries", "runs that ended in a known finding, which are not failures; for each "
+                             "pattern and its conditions, the `reason`, the `runs`, their first "
+                             "`seeds`, and any `rate` with its `runs`, `seeds` and `options`"},
+    {"continued", "runs that continued past a harmless finding; `known_entries` counts them too"},
+    {"undecided, first_undecided", "runs that ended at a limit of raftsim, and are no failures; "
+                                   "the `seed` and `reason` of the first, or `null`"},
+    {"rate_options", "the options of this campaign on which a rate depends"},
+    {"early_stalls", "runs whose stall was decided early, known or not"},
+    {"digest", "the digest of all runs, which equals the sum of the shards' digests"},
+    {"interrupted, seconds, killed", "whether a signal stopped the campaign; its duration; the "
+                                     "number of workers that were killed externally"},
+    {"profile, node, set", "the options that change the runs"},
+    {"covered", "whether `--until-covered` was satisfied"},
+    {"ended", "`seeds`, `time`, `finding`, `covered`, `setting` (`--set` conflicts with a seed), "
+              "`interrupted` or `failed`"},
+    {"build, options", "the build, and the options that determine the run of a seed"},
+    {"shard, shards, seed_end", "the shard, the number of shards, and the last requested seed"},
+    {"out_of_seeds", "with `--time`: whether the seeds ran out before the time limit"},
+    {"sometimes", "the hits of each coverage point; `raftsim list sometimes` prints the keys, in "
+                  "the order of `list coverage`"},
+    {"exemptions, rule_cases",
+     "the uses of each exemption, and the cases of the rules that have one; both omit what is 0"},
+    {"level, checks_off", "the level of the checks, and those that it leaves off; absent if a node "
+                          "of `node.h` reveals everything"},
+    {"signatures_off",
+     "with `level`: the signatures of the other checks that no run of this node can report"},
+    {"faults_off",
+     "for a node that has files and may crash: the opt-in faults that the campaign does not "
+     "inject, by the names of their settings; without those that the node's requirements exclude"},
+    {"capabilities", "for each declared capability that is tracked, the number of passing runs "
+                     "that attempted to use it"},
+    {"sequences", "with `--sequences`: for each sequence, the times that it completed (`told`), "
+                  "the most events that occurred (`reached`), and its length (`of`)"},
+    {0},
+};
+
+static const struct field scenario_rows[] = {
+    {"file, outcome", "the scenario, and `held` (passed), `unmet`, `impossible`, `violation`, "
+                      "`undecided`, `aborted`, `hung` or `skipped`; after a skip, `needs` names "
+                      "the missing capability or the unmet assumption"},
+    {"seeds, seed", "the number of seeds that were run, and the last one"},
+    {"steps, time_us, seconds, node",
+     "the steps, virtual time and duration, and the implementation"},
+    {"line, column, statement, text, again, state, waits_for, backtrace, logs, trace",
+     "after a failure: where and why it failed, as for a finding"},
+    {"nondeterminism", "after a failure whose repetition differed: as for a finding"},
+    {"check, signature, variant, fields, evidence",
+     "after a failure: as for a finding; `null` if it is only an unmet expectation"},
+    {0},
+};
+
+static const struct field totals_rows[] = {
+    {"files, failures", "the scenarios that ran, and those that failed"},
+    {"skipped, unreadable", "the scenarios that did not run"},
+    {"runs, steps, seconds", "the totals of all runs"},
+    {"interrupted", "whether a signal stopped the command"},
+    {0},
+};
+
+static const struct field held_rows[] = {
+    {"step, digest", "the length and the digest of the run"},
+    {0},
+};
+
+static const struct field situation_rows[] = {
+    {"shows", "the behaviour that the test requires"},
+    {"answer", "`held` (passed), `failed` or `not supported` (skipped)"},
+    {"reason, again",
+     "the cause of a failure or of a failed set-up, and the command that reproduces it"},
+    {"needs, hint",
+     "the reason of a skip; for the first failure, the likely mistake of the adapter"},
+    {"known", "the reason of the entry of `--known` that accepts the failure"},
+    {"signature, variant, fields, evidence",
+     "as for a finding; `null` without a violation, crash or hang"},
+    {0},
+};
+
+static const struct field machine_test_rows[] = {
+    {"shows, answer, needs, reason", "as for `situation`"},
+    {"cause", "the signature of the violation, or `crash`, `hang`, `leak` or `one-command`; `null` "
+              "without a failure"},
+    {"same_as", "the `shows` of the first earlier test with the same `cause`, or `null`"},
+    {0},
+};
+
+static const struct field known_bug_rows[] = {
+    {"bug, section", "the bug, and the section of the paper that it violates"},
+    {"answer",
+     "`HERE` (reproduced), `not here` (not reproduced) or `cannot be told` (inconclusive)"},
+    {"reason", "the violation, or why the result is inconclusive"},
+    {"known", "the reason of the entry of `--known` that accepts the failure"},
+    {"signature, variant, fields, evidence",
+     "as for a finding; `null` without a violation, crash or hang"},
+    {"found", "the reports of the bug, each with `system`, `year` and `address`"},
+    {"scenario, again, node", "the scenario, the command that runs it, and the implementation"},
+    {0},
+};
+
+static const struct field exploration_rows[] = {
+    {"complete, end", "whether every state was visited, and why the search ended"},
+    {"nodes, timeouts, heartbeats, proposals, reads, changes, transfers, snapshots, crashes, "
+     "duplicates, damaged entries",
+     "the bounds"},
+    {"depth, states, scenes, moves, performed",
+     "the depth reached; the states; the states that differ in more than their packets in flight; "
+     "the transitions; those of them that were computed, not cached"},
+    {"memory, seconds, node", "the memory in bytes, the duration and the implementation"},
+    {0},
+};
+
+static const struct field detection_rows[] = {
+    {"node, method, seen_by",
+     "the mutant, the search method, and the group of checks that counted"},
+    {"interface, run_as", "`host.h` or `node.h`, and the node for `run --node` that repeats a "
+                          "trial's `seed`, such as `hosted:C01`"},
+    {"found, of", "the trials that detected it, and all trials"},
+    {"steps_median, steps_p90, cpu_seconds_median, cpu_seconds_p90", "the cost until detection"},
+    {"statements_median", "the length of the shrunk scenarios, with `--shrink`"},
+    {"tries", "for each trial, `seed`, `runs`, `steps`, `cpu_seconds`, `check`"},
+    {0},
+};
+
+static const struct section {
+    const char *heading;
+    const struct field *rows;
+} sections[] = {
+    {"finding, of run, explore and replay", finding_rows},
+    {"The members of nondeterminism", diagnosis_rows},
+    {"action, of --trace", action_rows},
+    {"warning and error, of run and merge, before the summary", error_rows},
+    {"The kinds of warning and error", kinds_rows},
+    {"summary, the last line of run", summary_rows},
+    {"scenario, of replay", scenario_rows},
+    {"summary, the last line of replay with several scenarios", totals_rows},
+    {"held, of replay with a saved run that passes", held_rows},
+    {"situation, a conformance test of check-node", situation_rows},
+    {"machine-test, a conformance test of check-machine", machine_test_rows},
+    {"known-bug, of check-node --known-bugs", known_bug_rows},
+    {"exploration, the last line of explore", exploration_rows},
+    {"detection, of detect", detection_rows},
+};
+
+void json_fields_print(FILE *out) {
+    fputs("With --format json, each line is an object, whose `type` is one of the records below. "
+          "Later\n"
+          "versions may add fields, but keep these. Numbers are decimal, digests are hexadecimal "
+          "strings,\n"
+          "and a value that does not exist is `null`.\n",
+          out);
+    for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
+        fprintf(out, "\n%s:\n", sections[i].heading);
+        for (const struct field *f = sections[i].rows; f->names != NULL; f++)
+            fprintf(out, "  %-28s  %s\n", f->names, f->meaning);
+    }
+}
