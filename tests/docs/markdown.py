@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-NOT_SOURCE = re.compile(r"\.git|build(-.*)?|node_modules|raftsim-out|released|target")
+NOT_SOURCE = re.compile(r"\.git|\.pytest_cache|build(-.*)?|node_modules|raftsim-out|released|target")
 
 
 @dataclass
@@ -19,11 +19,11 @@ class Block:
     end: int
 
 
-def all_pages() -> list[Path]:
+def all_pages(root: Path = ROOT) -> list[Path]:
     pages: list[Path] = []
-    for directory, children, files in os.walk(ROOT):
+    for directory, children, files in os.walk(root):
         # Below debian/ are the staging directories of the packages.
-        is_staging = Path(directory) == ROOT / "debian"
+        is_staging = Path(directory) == root / "debian"
         children[:] = [name for name in children if not is_staging and not NOT_SOURCE.fullmatch(name)]
         pages += [Path(directory, name) for name in files if name.endswith(".md")]
     return sorted(pages)
