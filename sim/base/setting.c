@@ -205,16 +205,13 @@ bool setting_misses_nodes(const struct config_field *field, uint32_t value, uint
     return true;
 }
 
-/* config_problem() and config_liveness_problem() enforce the rules of this text. */
+/* config_problem() enforces the constraints of this text. */
 const char setting_help[] =
-    "`raftsim run --set NAME=VALUE` and the scenario statement `set NAME VALUE` accept the names "
-    "and\n"
-    "values of `raftsim list settings`. A scenario starts from the defaults in that list, and "
-    "`explore`\n"
-    "takes the settings of its scenario. A campaign derives them from each seed. --set overrides "
-    "one for\n"
-    "all seeds, and raftsim adjusts the others to fit: a high latency lengthens the election "
-    "timeout.\n"
+    "`raftsim run --set NAME=VALUE` and the scenario statement `set NAME VALUE` accept the\n"
+    "names and values of `raftsim list settings`. A scenario starts from the defaults in that\n"
+    "list, and `explore` takes the settings of its scenario. A campaign derives them from each\n"
+    "seed. --set overrides one for all seeds, and raftsim adjusts the others to fit: a high\n"
+    "latency lengthens the election timeout.\n"
     "\n"
     "Kinds of values:\n"
     "  time            100us, 20ms or 1.5s; a plain number means microseconds\n"
@@ -224,22 +221,7 @@ const char setting_help[] =
     "  nodes           on, off or n1,n3; in a plain number, bit i selects the ids that equal i "
     "modulo 8\n"
     "\n"
-    "Settings constrain each other. A minimum must not exceed its maximum, and `election-min` must "
-    "be\n"
-    "below `election-max`. `nodes` and `spares` add up to at most 63, and `reserve` is at most "
-    "`spares`.\n"
-    "A `lease` needs `check-quorum` on all nodes, and must be a tenth shorter than "
-    "`election-min`.\n"
-    "\n"
-    "Raft is safe with any timing, but live only if the network and the disks are fast compared "
-    "with the\n"
-    "election timeout. raftsim checks safety with the settings below. If the cluster then fails a\n"
-    "liveness check, the run is undecided (exit code 3), and the message names the cause.\n"
-    "\n"
-    "Settings that rule out progress:\n"
-    "  late heartbeats          `heartbeat` plus a tenth reaches `election-min`, and so does "
-    "`heartbeat` plus the drift and the variation of the latency\n"
-    "  slow round trips         `election-min` is below the sum of `latency-min`, `latency-max`, "
-    "`sync-min` and `sync-max`, or below 12 times the sum of the two minima\n"
-    "  long snapshot transfers  a snapshot has more than 2,000 chunks, or the slowest round trip "
-    "for each chunk adds up to more than 100 times `election-max`\n";
+    "Settings constrain each other. A minimum must not exceed its maximum, and `election-min`\n"
+    "must be below `election-max`. `nodes` and `spares` add up to at most 63, and `reserve` is\n"
+    "at most `spares`. A `lease` needs `check-quorum` on all nodes, and must be a tenth shorter\n"
+    "than `election-min`.\n";

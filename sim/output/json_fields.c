@@ -259,11 +259,9 @@ static const struct section {
 };
 
 void json_fields_print(FILE *out) {
-    fputs("With --format json, each line is an object, whose `type` is one of the records below. "
-          "Later\n"
-          "versions may add fields, but keep these. Numbers are decimal, digests are hexadecimal "
-          "strings,\n"
-          "and a value that does not exist is `null`.\n",
+    fputs("With --format json, each line is an object, whose `type` is one of the records below.\n"
+          "Later versions may add fields, but keep these. Numbers are decimal, digests are\n"
+          "hexadecimal strings, and a value that does not exist is `null`.\n",
           out);
     for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
         fprintf(out, "\n%s:\n", sections[i].heading);

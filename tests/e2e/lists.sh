@@ -16,7 +16,7 @@ exits 0 fmt timed.scn manual.scn
 
 exits 0 list settings
 matches out '^heartbeat +50ms +100us\.\.60s +Interval'
-expect 0 "late heartbeats" list values
+expect 0 "per mille" list values
 
 # Every flag of host.h has a meaning.
 exits 0 list flags

@@ -148,10 +148,10 @@ static void list_flags(void) {
         [FLAG_CAPABILITY] = "Capabilities, which raftsim uses only if the node declares them",
         [FLAG_REQUIREMENT] = "Requirements, which remove faults that the node is not designed for",
         [FLAG_VARIATION] = "Variations, which are correct deviations from the paper"};
-    puts("C and C++ spell a flag as below. The others drop HOST_ and follow their own convention:\n"
-         "HOST_PRE_VOTE is PreVote in Go and Rust, PRE_VOTE in Java, and \"pre_vote\" in Python "
-         "and the pipe\n"
-         "protocol. Go writes FreshIDs. Rust has the later flags in its enum Extension.");
+    puts("C and C++ spell a flag as below. The others drop HOST_ and follow their own\n"
+         "convention: HOST_PRE_VOTE is PreVote in Go and Rust, PRE_VOTE in Java, and\n"
+         "\"pre_vote\" in Python and the pipe protocol. Go writes FreshIDs. Rust has the later\n"
+         "flags in its enum Extension.");
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) {
         if (flag == host_flags || flag->kind != flag[-1].kind)
             printf("\n%s:\n", headings[flag->kind]);
