@@ -5,8 +5,8 @@ below it are its output, standard error included, in which "..." stands for omit
 a status other than 0. A block "scn NAME" is a scenario file, which must pass and be formatted unless its name starts with
 "wrong-".
 
-The commands of a page run in one shell, in a new directory that looks like a built checkout. The scripts in stand-ins/ replace
-the few programs that a test cannot run. With --installed, the directory is empty.
+The commands of a page run in one shell, in an empty directory, because users have only the installed program. For the pages of
+IN_CHECKOUT, the directory looks like a built checkout. The scripts in stand-ins/ replace the few programs that a test cannot run.
 """
 
 import argparse
@@ -32,7 +32,8 @@ GROUPS = {
     "fuzzing": ["docs/topics/fuzzing.md"],
     "adapters": ["adapters/etcd-raft/README.md", "adapters/libraft/README.md"],
 }
-# These pages are not read in the root of the checkout.
+IN_CHECKOUT = re.compile(r"[A-Z]+\.md|docs/(contributing|evidence)/.*|examples/README\.md")
+# These pages begin in a subdirectory.
 SETUP = {
     "examples/README.md": "mkdir mine && cd mine",
     **{page: f"raftsim new-node {language} mine && cd mine" for page, language in TEMPLATES.items()},
@@ -86,12 +87,14 @@ def parse(lines: list[str]) -> list[Command]:
     return commands
 
 
-def execute(commands: list[Command], raftsim: Path, setup: str, installed: bool) -> list[tuple[int, list[str]]]:
+def execute(commands: list[Command], raftsim: Path, setup: str, in_checkout: bool) -> list[tuple[int, list[str]]]:
     """Returns the exit status and the output of each command."""
     with tempfile.TemporaryDirectory() as name:
         results, checkout = Path(name), Path(name, "raftsim")
         checkout.mkdir()
-        if not installed:
+        (results / "bin").mkdir()
+        (results / "bin/raftsim").symlink_to(raftsim)
+        if in_checkout:
             (checkout / "build").mkdir()
             (checkout / "build/raftsim").symlink_to(raftsim)
             (checkout / "dev").symlink_to(STAND_INS / "dev")
@@ -101,7 +104,7 @@ def execute(commands: list[Command], raftsim: Path, setup: str, installed: bool)
         for index, command in enumerate(commands):
             output = shlex.quote(f"{results}/{index}")
             script.append(f"eval {shlex.quote(command.text)} >{output} 2>&1; echo $? >{output}.status")
-        path = os.pathsep.join([str(STAND_INS), str(raftsim.parent if installed else checkout / "build"), os.environ["PATH"]])
+        path = os.pathsep.join([str(STAND_INS), str(results / "bin"), os.environ["PATH"]])
         subprocess.run(["bash", "-c", "\n".join(script)], cwd=checkout, env=os.environ | {"PATH": path},
                        stdin=subprocess.DEVNULL, check=False)
         outcomes = []
@@ -114,14 +117,15 @@ def execute(commands: list[Command], raftsim: Path, setup: str, installed: bool)
         return outcomes
 
 
-def check(page: Path, raftsim: Path, rewrite: bool, installed: bool) -> bool:
+def check(page: Path, raftsim: Path, rewrite: bool) -> bool:
     name, lines = page_name(page), read_lines(page)
     commands = parse(lines)
     if not commands:
         raise PageError(1, "the page has no commands")
     passed = True
     edits: list[tuple[Command, list[str]]] = []
-    for command, (status, output) in zip(commands, execute(commands, raftsim, SETUP.get(name, ":"), installed)):
+    outcomes = execute(commands, raftsim, SETUP.get(name, ":"), in_checkout=bool(IN_CHECKOUT.fullmatch(name)))
+    for command, (status, output) in zip(commands, outcomes):
         place = f"{name}:{command.line}: {command.text}"
         if status != command.status:
             passed = False
@@ -157,13 +161,12 @@ def main() -> int:
     parser.add_argument("raftsim", type=Path)
     parser.add_argument("pages", nargs="*", metavar="page", help=f"a file, or a group: {', '.join(GROUPS)}, manual")
     parser.add_argument("--rewrite", action="store_true", help="update the shown output, but never an exit status")
-    parser.add_argument("--installed", action="store_true", help="the program and the pages are installed: run without a checkout")
     arguments = parser.parse_intermixed_args()
     names = arguments.pages or (["introduction", "manual"] if arguments.rewrite else ["introduction"])
     passed = True
     for page in [page for name in names for page in select(name)]:
         try:
-            passed &= check(page, arguments.raftsim.resolve(), arguments.rewrite, arguments.installed)
+            passed &= check(page, arguments.raftsim.resolve(), arguments.rewrite)
         except PageError as error:
             passed = False
             print(f"{page_name(page)}:{error.args[0]}: {error.args[1]}")
