@@ -1,0 +1,31 @@
+#!/bin/sh
+# docs_site.sh RAFTSIM - the site has every page and the generated reference, its links resolve, and it needs no network.
+# suite: all
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require mkdocs jq
+
+links() { command_exits "$1" python3 -B "$root/tests/docs/site_links.py" "$2"; }
+
+command_exits 0 "$root/tools/site.py" "$raftsim" site
+links 0 site
+cat out
+
+sed -n 's/^ *[0-9][0-9]* //p' "$root/tests/docs/budgets.txt" | sed 's/README\.md$/index.md/; s/md$/html/' | while read -r page; do
+    [ "$page" = index.html ] || has site/index.html "href=\"$page\""
+done
+has site/source/include/raftsim/host.h.html "HOST_VERSION"
+has site/adapters/bugs.html "reproduce/stale_commit.go.html"
+for text in --keep-going election-timeout HOST_FRESH_IDS scenario_text too-few-copies "Usual causes in an adapter"; do
+    jq -e --arg text "$text" 'any(.docs[]; (.location | startswith("docs/generated/")) and (.title + .text | contains($text)))' \
+        site/search/search_index.json >/dev/null || fail "the search does not find '$text' in the generated reference"
+done
+
+# MkDocs would delete the files of another directory.
+mkdir other
+echo '<a href="none.html">[a](b)</a> <a href="#none"></a> <script src="https://example.org/a.js"></script>' >other/index.html
+command_exits 1 "$root/tools/site.py" "$raftsim" other
+prints "other is neither empty nor an earlier site"
+links 1 other
+prints "none.html: no such file" "#none: no such heading" "a.js: needs a network" "unrendered Markdown: ](b)"
+finish
