@@ -5,6 +5,7 @@ import (
 	"encoding/gob"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 )
 
@@ -131,7 +132,7 @@ func label(method, suffix string, value any) string {
 	return packetType(method) + suffix + " " + name + describe(reflect.ValueOf(value))
 }
 
-// describe shows the fields that gob transmits. Of a slice or a map it shows the length.
+// describe shows the fields that gob transmits.
 func describe(v reflect.Value) string {
 	switch v.Kind() {
 	case reflect.Invalid:
@@ -139,15 +140,9 @@ func describe(v reflect.Value) string {
 	case reflect.Pointer, reflect.Interface:
 		return describe(v.Elem())
 	case reflect.Slice, reflect.Array, reflect.Map:
-		return fmt.Sprintf("[%d]", v.Len())
+		return fmt.Sprintf("(len %d)", v.Len())
 	case reflect.Struct:
-		var fields []string
-		for i := range v.NumField() {
-			if field := v.Type().Field(i); field.IsExported() {
-				fields = append(fields, field.Name+":"+describe(v.Field(i)))
-			}
-		}
-		return "{" + strings.Join(fields, " ") + "}"
+		return "{" + strings.Join(describeFields(v), " ") + "}"
 	}
 	// A String method is the solution's code, which must not run only in traced runs.
 	if number, ok := integer(v); ok {
@@ -157,4 +152,29 @@ func describe(v reflect.Value) string {
 		return v.String()
 	}
 	return fmt.Sprint(v)
+}
+
+// describeFields puts the fields by which a receiver decides first, because a long label is cut at its end.
+func describeFields(v reflect.Value) []string {
+	var decisive, others []string
+	for i := range v.NumField() {
+		field := v.Type().Field(i)
+		if !field.IsExported() {
+			continue
+		}
+		text := field.Name + ":" + describe(v.Field(i))
+		if isDecisive(field) {
+			decisive = append(decisive, text)
+		} else {
+			others = append(others, text)
+		}
+	}
+	return append(decisive, others...)
+}
+
+// isDecisive is true for the fields of figures 2 and 13, except the sender's number and a snapshot's bytes.
+func isDecisive(field reflect.StructField) bool {
+	name := strings.ToLower(field.Name)
+	return field.Type.Kind() == reflect.Bool || slices.ContainsFunc([]string{"term", "index", "idx", "commit", "entries", "log"},
+		func(part string) bool { return strings.Contains(name, part) })
 }

@@ -41,7 +41,17 @@ func TestPacketsHaveThePitfallsOfTheCourse(t *testing.T) {
 
 func TestLabels(t *testing.T) {
 	got := label("Raft.AppendEntries", "-reply", &appendArgs{3, make([]plainEntry, 2), true, 1})
-	if want := "append-reply AppendEntries{Term:3 Entries:[2] Success:true}"; got != want {
+	if want := "append-reply AppendEntries{Term:3 Entries:(len 2) Success:true}"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestLabelsStartWithTheDecisiveFields(t *testing.T) {
+	got := describe(reflect.ValueOf(struct {
+		TraceID                                    string
+		Term, LeaderID, PrevLogIndex, LeaderCommit int
+	}{"a-long-identifier", 3, 2, 10, 9}))
+	if want := "{Term:3 PrevLogIndex:10 LeaderCommit:9 TraceID:a-long-identifier LeaderID:2}"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
