@@ -32,7 +32,7 @@ missing=$(missing_needs "$adapters/$name")
 node=$target$(node_suffix "$adapters/$name")
 stage='' group=''
 trap '[ -z "$group" ] || kill -TERM "-$group" 2>/dev/null || true; [ -z "$stage" ] || rm -rf "$stage"' EXIT
-trap 'exit 130' HUP INT TERM
+trap 'exit 130' HUP INT PIPE TERM # An interrupted raftsim no longer reads the messages.
 stage=$(mkdir -p build/adapters 2>/dev/null && mktemp -d build/adapters/.partial-XXXXXX 2>/dev/null) ||
     stop 5 "cannot write to build/adapters in $PWD"
 

@@ -20,7 +20,7 @@ esac
 output=$(realpath -s -- "$1")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-trap 'exit 130' HUP INT TERM
+trap 'exit 130' HUP INT PIPE TERM # An interrupted raftsim no longer reads the messages.
 
 # unsupported LINE - refuses a version, a checkout or a toolchain.
 unsupported() {

@@ -301,8 +301,6 @@ static bool parse_command(struct options *o, int argc, char **argv) {
     if (is_missing && strcmp(command->name, "new-node") == 0)
         return fail("new-node needs a language (c, cpp, rust, go, python or java) and a new "
                     "directory");
-    if (is_missing && strcmp(command->name, "lab") == 0)
-        return fail("lab needs the directory of a solution; see 'raftsim lab --help'");
     if (is_missing)
         return fail("%s needs a file; see 'raftsim %s --help'", command->name, command->name);
     if (arguments > 0) {

@@ -114,7 +114,7 @@ const struct command_row command_table[] = {
      "cpp, rust, go, python or java. The sample passes all checks; replace it with your own Raft.\n",
      "  raftsim new-node rust mine\n"
      "  raftsim new-node cpp --threads mine\n"},
-    {"lab", command_lab, "DIR [OPTION]...", 1, 1, NULL,
+    {"lab", command_lab, "[DIR] [OPTION]...", 0, 1, NULL,
      "build and test a solution of the Raft lab of MIT 6.5840",
      "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"
      "package of an edition from 2021 to 2026, or a directory above it; the default is the current\n"

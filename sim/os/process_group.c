@@ -58,20 +58,24 @@ bool process_group_can_run(const char *path) {
 /* ---- starting and stopping ---- */
 
 enum { READER, WRITER };
+enum { SPARE_FIRST = 10 }; /* A shell script may use the descriptors up to 9. */
 
 struct setup {
     int requests[2], replies[2], lifeline[2];
     const char *const *defaults;
 };
 
+void process_group_attach_lifeline(int reader, int signal_number) {
+    int lifeline = fcntl(reader, F_DUPFD, SPARE_FIRST);
+    fcntl(lifeline, F_SETOWN, -getpid());
+    fcntl(lifeline, F_SETSIG, signal_number);
+    fcntl(lifeline, F_SETFL, O_ASYNC);
+}
+
 static void prepare_child(void *context) {
-    enum { SPARE_FIRST = 10 }; /* A shell script may use the descriptors up to 9. */
     const struct setup *s = context;
     setpgid(0, 0);
-    int lifeline = fcntl(s->lifeline[READER], F_DUPFD, SPARE_FIRST);
-    fcntl(lifeline, F_SETOWN, -getpid());
-    fcntl(lifeline, F_SETSIG, SIGKILL);
-    fcntl(lifeline, F_SETFL, O_ASYNC);
+    process_group_attach_lifeline(s->lifeline[READER], SIGKILL);
     /* The pipes are moved twice, because either may occupy the other's place. */
     int requests = fcntl(s->requests[READER], F_DUPFD_CLOEXEC, SPARE_FIRST);
     int replies = fcntl(s->replies[WRITER], F_DUPFD_CLOEXEC, SPARE_FIRST);

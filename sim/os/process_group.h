@@ -29,6 +29,8 @@ bool process_group_can_run(const char *path);
  * `defaults`, which are names and values up to a NULL, unless they are set. On failure, returns false
  * and sets os_error. `g` is borrowed until process_group_stop(). */
 bool process_group_start(struct process_group *g, const char *path, const char *const *defaults);
+/* For a new child that leads a group: the group gets this signal when the pipe's last writer closes. */
+void process_group_attach_lifeline(int reader, int signal_number);
 /* Kills the group, if it is running, and closes the pipes. */
 void process_group_stop(struct process_group *g);
 /* For a forked process: lets go of the groups of its parent, which keep running. */

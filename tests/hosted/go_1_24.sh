@@ -5,7 +5,7 @@
 . "$(dirname "$0")/../../sdk/go/tests/version_lib.sh"
 expected=$(hashicorp_digest)
 put_first go1.24.4
-rejects 'export GOTOOLCHAIN=auto' lab solution
+rejects 'export GOTOOLCHAIN=auto' lab solution --quiet
 
 GOTOOLCHAIN=auto
 lab_passes go1.26.8

@@ -87,7 +87,7 @@ continues() {
     matches commands '^go1.26.8\+auto '
     rm commands
 }
-continues 2 lab missing
+continues 2 lab installed
 export GOPROXY=off
 for adapter in hashicorp-raft@1.99.0 dragonboat@4.99.0; do continues 3 adapters build $adapter; done
 mkdir -p future/tracker && touch future/raft.go future/rawnode.go && printf 'module go.etcd.io/raft/v3\ngo 1.999\n' >future/go.mod
@@ -95,7 +95,7 @@ expect 3 "using go1.26.8, because go1.24.4" adapters build etcd-raft --path futu
 prints "needs Go 1.999, but this is $REAL_VERSION"
 
 GOTOOLCHAIN=local
-rejects 'export GOTOOLCHAIN=auto' lab missing
+rejects 'export GOTOOLCHAIN=auto' lab installed --quiet
 for adapter in hashicorp-raft dragonboat; do expect 3 'export GOTOOLCHAIN=auto' adapters build $adapter; done
 expect 3 'needs Go 1.999, but this is go1.24.4; install it from https://go.dev/dl/' adapters build etcd-raft --path future
 finish

@@ -21,7 +21,7 @@ is_built_by() { equal "$(go version "$2")" "$2: $1" "the compiler of the node"; 
 
 # lab_passes TOOLCHAIN - `raftsim lab` builds the solution with that toolchain, and its runs are deterministic.
 lab_passes() {
-    expect_json 0 'summary | .level == 2 and .runs == 10' lab solution --seeds 1..10 --check-determinism
+    expect_json 0 'summary | .level == 2 and .runs == 10' lab solution -j 1 --seeds 1..10 --check-determinism
     is_built_by "$1" build/lab/solution.so
 }
 

@@ -34,7 +34,8 @@ var (
 
 // findSolution accepts the Raft package, the course's directory src, and the directory above that.
 func findSolution(given string) (*solution, error) {
-	if _, err := os.ReadDir(given); err != nil {
+	given, err := realPath(given)
+	if err != nil {
 		return nil, err
 	}
 	for _, below := range []string{".", "raft1", "src/raft1", "raft", "src/raft"} {
@@ -43,7 +44,7 @@ func findSolution(given string) (*solution, error) {
 			return examine(directory)
 		}
 	}
-	return nil, fmt.Errorf("%s: no Go file declares the function Make, here or in raft1, raft, src/raft1 or src/raft", given)
+	return nil, fmt.Errorf("found no solution in %s: no Go file declares the function Make, there or in raft1, raft, src/raft1 or src/raft", given)
 }
 
 func realPath(path string) (string, error) {

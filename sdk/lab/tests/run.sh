@@ -17,7 +17,7 @@ solution() { succeeds "$sdk/tests/assemble.sh" "$@"; }
 finds() {
     rm -rf buggy raftsim-out
     solution buggy "$2" "$3"
-    expect 1 " explain $1" lab buggy/src --seeds 1..200 --recheck
+    expect 1 " explain $1" lab buggy/src -j 1 --seeds 1..200 --recheck
     prints "(edition $2)" "usual cause: " "n1 is peer 0"
     cp out report
     scenario=$(sed -n 's/^  scenario: *//p' report)
@@ -37,68 +37,79 @@ succeeds "$root/tools/install_data.py" "$work/usr local/share/raftsim"
 mkdir "usr local/bin" && cp "$raftsim" "usr local/bin"
 solution "my lab" 2026
 before=$(find "my lab" "usr local" -printf '%p %T@\n')
-command_exits 0 "usr local/bin/raftsim" lab "my lab" --seeds 1..30 --check-determinism --format json
+command_exits 0 "usr local/bin/raftsim" lab "my lab" -j 1 --seeds 1..30 --check-determinism --format json
 holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
 prints "building 6.5840/raft1 (edition 2026) as build/lab/my_lab.so" "testing parts A to D" "heartbeat 100ms" \
     "vote=votedFor, log=log, commit=commitIndex, base=lastIncludedIndex, base-term=lastIncludedTerm"
 equal "$(find "my lab" "usr local" -printf '%p %T@\n')" "$before" "the files of the solution and of the installation"
 printf 'cluster 3\nmode manual\ntimeout n1\ndeliver n1 -> n2 vote\ndeliver n2 -> n1 vote-reply\nexpect leader n1\n' >vote.scn
-expect 0 "n1 -> n2 vote RequestVote{From:0 Term:1 OK:false Data:[8]}" replay vote.scn --node build/lab/my_lab.so --trace
+expect 0 "n1 -> n2 vote RequestVote{Term:1 OK:false From:0 Data:(len 8)}" replay vote.scn --node build/lab/my_lab.so --trace
 
 # ---- idioms of correct solutions ----
 
 solution idioms 2025 late-vote-args two-saves vote-for-leader sleep-in-make load-in-goroutine length-field first-index
-exits 0 lab idioms --seeds 1..30 --no-shrink --format json
+exits 0 lab idioms -j 1 --seeds 1..30 --no-shrink --format json
 holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
 prints "base=firstIndex" "the log ends at lastIndex"
 lacks err warning
 expect 0 "3 passed" replay "$sdk/tests/scenarios" --node build/lab/idioms.so
 
 solution loop 2021 event-loop refused-snapshots old-commands wrapped-snapshots
-exits 0 lab loop --seeds 1..20 --no-shrink --format json
+exits 0 lab loop -j 1 --seeds 1..20 --no-shrink --format json
 holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
 prints "building 6.824/raft (edition 2021)" "testing parts A to D"
 lacks err warning
 
 solution loser 2025 drops-own-vote
-exits 0 lab loser --seeds 1..30 --no-shrink --format json
+exits 0 lab loser -j 1 --seeds 1..30 --no-shrink --format json
 holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
 
 solution hidden 2025 hidden-own-vote late-requests vote-for-leader
-exits 0 lab hidden --seeds 1..30 --no-shrink --format json
+exits 0 lab hidden -j 1 --seeds 1..30 --no-shrink --format json
 holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
 prints "reading the votes from the RPCs" "votedFor did not hold a candidate's own number"
 
 # ---- bugs, and a fix ----
 
 finds panic/panicked/unelected-leader 2025 late-term
+matches report 'it sent [A-Za-z]+ to peer [0-4] in term'
 has report "$work/buggy/src/raft1/raft.go:$(grep -n '\.Call(' buggy/src/raft1/raft.go | cut -d : -f 1))"
 
 finds panic/panicked/deadlock 2023 lock
 has report "$work/buggy/src/raft/raft.go:"
 rm -r buggy && solution buggy 2023
-start "$raftsim" lab buggy/src
+start "$raftsim" lab buggy/src -j 1
 wait_for grep -q 'saved failure' background.err
 kill -TERM "$pid"
 ends_with 130
 prints "1 fixed, 0 still failing, 0 skipped; continuing at seed $(sed -n 's/.* run --seed \([0-9]*\) .*/\1/p' report),"
 
+# ---- inside the solution's directory ----
+
+# The course's files of the sample do not compile, so the list of packages and their files stands in for `go vet` and `go test`.
+solution inside 2025 late-term
+cd inside/src/raft1 || exit 1
+packages() { go list -e -f '{{.ImportPath}} {{.GoFiles}} {{.CFiles}} {{.HFiles}} {{.SysoFiles}}' ../...; }
+before=$(packages)
+expect 1 "as build/lab/raft1.so" lab -j 1
+has build/lab/.gitignore '*'
+equal "$(packages)" "$before" "the packages of the solution"
+expect 1 "a saved failure still fails" lab -j 1 --no-shrink
+cd "$work" || exit 1
+
 # ---- errors ----
 
-rejects "needs the directory" lab
-rejects "no such file or directory" lab missing
-rejects "no Go file declares the function Make" lab build
+rejects "cannot read the directory 'missing': No such file" lab missing
+rejects "found no solution in $work: no Go file declares the function Make" lab --quiet
 rejects "--part 'E'" lab "my lab" --part E
 rejects "--field 'term=x'" lab "my lab" --field term=x
 rejects "unknown option '--upgrade'" lab "my lab" --upgrade raft
-(cd "my lab/src" && "$raftsim" lab .. 2>"$work/err" >"$work/out")
-prints "is only read"
 
 mkdir old other
 printf 'package raft\nimport "6.824/labrpc"\nfunc Make() {}\nfunc (*Persister) SaveStateAndSnapshot() {}\n' >old/raft.go
-rejects "2020 or earlier" lab old
+rejects "2020 or earlier" lab old --quiet
 printf 'package raft\nfunc Make() {}\n' >other/raft.go
-rejects "does not import labrpc" lab other
+rejects "does not import labrpc" lab other --quiet
 
 solution broken 2025 's/rf.queued.Signal()/rf.queued.Sginal()/' 's/rf.persister.Save(/rf.persister.Store(/'
 printf 'package tester\nfunc (*Persister) Store(state, snapshot []byte) {}\n' >broken/src/tester1/persister.go
@@ -127,7 +138,7 @@ exits 0 run --node build/lab/idioms.so --nodes 3..5 --seeds 1..1000 --no-shrink
 exits 0 run --node build/lab/loop.so --nodes 3..5 --seeds 1..300 --no-shrink --check-determinism
 exits 0 run --node build/lab/hidden.so --nodes 3..5 --seeds 1..1000 --no-shrink
 solution early 2025 early-own-vote
-exits 0 lab early --seeds 1..100 --no-shrink
+exits 0 lab early -j 1 --seeds 1..100 --no-shrink
 finds promise-durable/ 2024 persist
 finds election-safety/too-few-votes 2025 stale-vote
 rm -r buggy && solution buggy 2025
@@ -137,7 +148,7 @@ exits 0 replay "$scenario" --expect pass
 
 # Only a run without clients shows this bug. It is a stall or a disrupted leader, whichever comes first.
 rm -r buggy && solution buggy 2025 no-snapshots heartbeats
-"$raftsim" lab buggy/src --seeds 1..300 >out 2>err && fail "a leader without heartbeats passes"
+"$raftsim" lab buggy/src -j 1 --seeds 1..300 >out 2>err && fail "a leader without heartbeats passes"
 matches out '^(violation stability|stalled progress)'
 expect 0 "reproduced the expected violation" replay "$(sed -n 's/^  scenario: *//p' out)"
 
@@ -146,7 +157,7 @@ fails() {
     _expected=$1
     shift
     rm -rf part && solution part "$@"
-    expect 1 "$_expected" lab part --seeds 1..200 --no-shrink
+    expect 1 "$_expected" lab part -j 1 --seeds 1..200 --no-shrink
 }
 fails "only 2 of 4 voters" 2022 event-loop refused-snapshots 's/return 2\*count > /return 2*count >= /'
 fails vote-once/vote-changed 2025 early-own-vote \
@@ -163,16 +174,16 @@ rm -r part
 passes() {
     _text=$1
     shift
-    expect 0 "$_text" lab part --seeds 1..100 --no-shrink "$@"
+    expect 0 "$_text" lab part -j 1 --seeds 1..100 --no-shrink "$@"
 }
 solution part 2023 no-snapshots
 passes "parts A to C"
 exits 0 run --node build/lab/part.so --nodes 3..5 --profile load --seeds 1..8 --no-shrink
 solution part 2023 no-snapshots no-persistence
 passes "parts A and B"
-expect 1 promise-durable lab part --part C --no-shrink
+expect 1 promise-durable lab part -j 1 --part C --no-shrink
 solution part 2023 no-snapshots no-persistence load-in-goroutine sleep-in-make
-expect 1 promise-durable lab part --part C --no-shrink
+expect 1 promise-durable lab part -j 1 --part C --no-shrink
 solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/'
 passes "part A,"
 passes "reading the votes from the RPCs" --field vote=none

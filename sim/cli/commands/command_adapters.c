@@ -1,16 +1,24 @@
 /* command_adapters.c - raftsim adapters: lists the adapters for Raft libraries, or builds one.
  *
- * Only the scripts of the directory `adapters` know its layout. One of them replaces this process,
- * so that it gets the terminal and the signals. */
+ * Only the scripts of the directory `adapters` know its layout. */
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "build_script.h"
 #include "commands.h"
 #include "executable.h"
 #include "path.h"
+
+static enum exit_code build(const struct options *o, const char *script) {
+    const char *words[] = {script, o->files[1], o->checkout ? "--path" : NULL, o->checkout, NULL};
+    char node_path[BUILD_OUTPUT_SIZE];
+    enum exit_code code = build_script_run(words, o->files[1], node_path);
+    fputs(node_path, stdout);
+    return code;
+}
 
 enum exit_code command_adapters(const struct options *o) {
     if (o->file_count > 0 && strcmp(o->files[0], "build") != 0) {
@@ -29,9 +37,8 @@ enum exit_code command_adapters(const struct options *o) {
         return EXIT_INTERNAL;
     }
     snprintf(script, sizeof script, "%s/%s.sh", directory, o->file_count == 0 ? "list" : "build");
-    if (o->file_count == 0) execl(script, script, built, (char *)NULL);
-    else if (o->checkout == NULL) execl(script, script, o->files[1], (char *)NULL);
-    else execl(script, script, o->files[1], "--path", o->checkout, (char *)NULL);
+    if (o->file_count > 0) return build(o, script);
+    execl(script, script, built, (char *)NULL);
     output_remark("cannot execute %s: %s", script, strerror(errno));
     return EXIT_INTERNAL;
 }

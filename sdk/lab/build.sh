@@ -1,9 +1,8 @@
 #!/bin/sh
-# lab.sh RAFTSIM DIR [--NAME[=VALUE]]... - builds the solution in DIR, and runs a campaign on it. `raftsim lab` calls it.
+# build.sh RAFTSIM DIR [--NAME[=VALUE]]... - builds the solution in DIR, and prints the options with which `raftsim run` tests it.
+# `raftsim lab` calls it, and shows the lines "step: TEXT" as its progress (sim/cli/build_script.h).
 set -eu
 lab=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
-raftsim=$1 directory=$2
-shift 2
 
 fail() {
     echo "raftsim: $1" >&2
@@ -15,23 +14,13 @@ export GOWORK=off GO111MODULE=on GOFLAGS=
 compiler=$(cd / && go env CC)
 command -v "${compiler%% *}" >/dev/null || fail "lab needs a C compiler, and '$compiler' is not on the PATH (Debian: apt install gcc)"
 
-work=$(mktemp -d)
+work=$(mktemp -d) || exit 5
 trap 'rm -rf "$work"' EXIT
-trap 'exit 130' HUP INT TERM
+trap 'exit 130' HUP INT PIPE TERM
+export TMPDIR="$work" # A compiler that is stopped leaves its files behind.
+echo 'step: compiling the build tools (1 of 4)'
 # shellcheck source=sdk/go/select_go.sh
 . "$lab/../go/select_go.sh"
 select_go "$lab/../.." "$work/buildnode" || exit $(($? == 3 ? 2 : 5))
 (cd "$lab" && go build -trimpath -buildvcs=false -o "$work/" ./builder) || exit 5
-node_options=$("$work/builder" "$lab" "$work" "$raftsim" "$directory" "$@")
-rm -rf "$work"
-
-recheck=--recheck
-for option; do
-    shift
-    case $option in
-    --seed=* | --seeds=* | --continue=* | --shard=* | --update-rates) recheck= ;;
-    esac
-    case $option in --part=* | --field=*) ;; *) set -- "$@" "$option" ;; esac
-done
-# shellcheck disable=SC2086 # The builder prints words without spaces or wildcards.
-exec "$raftsim" run $node_options $recheck "$@"
+"$work/builder" "$lab" "$work" "$@"
