@@ -1,8 +1,8 @@
 /* check_completion.c - read-completion (D 6.4): a read of the liveness phase is served or refused.
  *
- * While the leader stays, a read takes two round trips and perhaps the wait for two heartbeats. The
- * target of a transfer has as long for the read that it gets as it takes office, and so has a leader for
- * a read during a removal. */
+ * While the leader stays, a read takes two round trips and perhaps the wait for two heartbeats. A new
+ * leader has as long for the read that it gets as it takes office, and so has a leader for a read during
+ * a removal. */
 #include "rules.h"
 
 #include "read_report.h"
@@ -34,7 +34,7 @@ void check_completion_step(struct checks *k, const struct observation *o) {
     note_replies(k, o);
     bool is_at_leader = r->awaited == c->goal.read && o->after->role == NODE_LEADER;
     if (r->awaited == 0 || (c->goal.stage != GOAL_STAY && !is_at_leader)) return;
-    if (c->goal.removal.voter != 0 && o->after->term != c->goal.term) return;
+    if (c->goal.stage != GOAL_STAY && o->after->term != c->goal.term) return;
     if (c->clock_us - r->awaited_us > (uint64_t)ELECTIONS_MAX * c->config.election_us_max)
         read_report_pending(k, o, is_at_leader);
 }

@@ -370,7 +370,8 @@ static void wait_for_stage(struct wait_context *s, struct text *t) {
         text_add(t, "n%u completes the requested leadership transfer to n%u\n", g->leader,
                  g->transfer.target);
         return;
-    case GOAL_NEW_LEADER: text_add(t, "n%u ends its first read\n", g->transfer.target); return;
+    case GOAL_FAILOVER: text_add(t, "a node leads after the restart of n%u\n", g->leader); return;
+    case GOAL_NEW_LEADER: text_add(t, "n%u ends its first read\n", g->leader); return;
     case GOAL_REMOVAL: text_add(t, "n%u ends its reads\n", g->leader); return;
     case GOAL_REACHED: return;
     }

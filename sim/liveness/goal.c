@@ -65,6 +65,8 @@ void goal_plan_maintenance(struct cluster *c) {
     /* A follower that relays heartbeats is needed by other followers. */
     bool may_restart = node_may_crash(c->impl) && !(c->impl->supports & NODE_RELAYS_HEARTBEATS);
     if (g->has_stay && may_restart) g->plan.follower = choose_node(c, CHOICE_FINAL_RESTART);
+    g->has_failover =
+        g->plan.follower != 0 && stage_has_reads(c) && !(c->impl->supports & NODE_HAS_TRANSFERS);
     if ((c->impl->supports & NODE_HAS_CHANGES) == 0 || c->level < LEVEL_LOG) return;
     g->plan.removals = choice_take(c->choices, CHOICE_FINAL_REMOVALS, 0, cluster_count(c) + 1);
     plan_return(c);
@@ -72,7 +74,7 @@ void goal_plan_maintenance(struct cluster *c) {
 }
 
 bool stage_has_more(const struct goal *g) {
-    return g->has_stay || g->has_transfer || g->removals_left != 0;
+    return g->has_stay || g->has_transfer || g->has_failover || g->removals_left != 0;
 }
 
 /* ---- time limits ---- */
@@ -140,14 +142,17 @@ static void end_settling(struct cluster *c) {
     if (c->goal.stage == GOAL_QUIET) quiet_begin(c);
 }
 
-/* Without a transfer the leader is the same as before, so removals need no new quiet time. They wait
+/* Without a change the leader is the same as before, so removals need no new quiet time. They wait
  * at the end of the last one until the live quorum is converged. */
-static void begin_transfer_if_possible(struct cluster *c) {
+static void change_leader_if_possible(struct cluster *c) {
     struct goal *g = &c->goal;
     g->transfer.target = g->has_transfer ? transfer_find_target(c) : 0;
     g->has_transfer = false;
+    g->has_failover = g->has_failover && failover_is_possible(c);
     if (g->transfer.target != 0) {
         stage_enter(c, GOAL_MATCH);
+    } else if (g->has_failover) {
+        stage_enter(c, GOAL_FAILOVER);
     } else if (g->removals_left != 0) {
         g->stage = GOAL_QUIET;
         stage_extend(c);
@@ -156,23 +161,33 @@ static void begin_transfer_if_possible(struct cluster *c) {
     }
 }
 
+static void note_leader(struct cluster *c, node_id leader) {
+    c->goal.leader = leader;
+    c->goal.term = cluster_view(c, leader)->term;
+}
+
 static void end_quiet(struct cluster *c) {
     struct goal *g = &c->goal;
-    g->leader = cluster_leader(c, c->live_quorum);
-    g->term = cluster_view(c, g->leader)->term;
+    note_leader(c, cluster_leader(c, c->live_quorum));
     if (g->has_stay) stage_enter(c, GOAL_STAY);
-    else if (g->has_transfer) begin_transfer_if_possible(c);
+    else if (g->has_transfer || g->has_failover) change_leader_if_possible(c);
     else stage_enter(c, GOAL_REMOVAL);
 }
 
 static void end_stay(struct cluster *c) {
     cluster_cover(c, COVERAGE_STAY);
     if (c->goal.stay.restarted != 0) stage_enter(c, GOAL_SETTLE);
-    else begin_transfer_if_possible(c);
+    else change_leader_if_possible(c);
 }
 
 static void end_transfer(struct cluster *c) {
     cluster_cover(c, COVERAGE_FINAL_TRANSFER);
+    note_leader(c, c->goal.transfer.target);
+    stage_enter(c, GOAL_NEW_LEADER);
+}
+
+static void end_failover(struct cluster *c) {
+    note_leader(c, cluster_leader(c, c->live_quorum));
     stage_enter(c, GOAL_NEW_LEADER);
 }
 
@@ -200,6 +215,8 @@ static const struct stage {
                          NULL,             transfer_us,     MESSAGE_MATCH_UNKNOWN},
     [GOAL_TRANSFER]   = {transfer_begin,   NULL,            transfer_tick, transfer_is_done,
                          end_transfer,     transfer_us,     MESSAGE_TRANSFER_TIMED_OUT},
+    [GOAL_FAILOVER]   = {failover_begin,   settle_observe,  failover_tick, failover_is_done,
+                         end_failover,     settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_NEW_LEADER] = {new_leader_begin, settle_observe,  settle_tick,   settle_is_done,
                          end_settling,     settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_REMOVAL]    = {removal_begin,    removal_observe, removal_tick,  removal_is_done,

@@ -7,7 +7,9 @@
  *                           `-----------'-------------------------------'
  *
  * Each seed chooses whether it has the load, the stay, the transfer and removals, and the goal is
- * reached when none is left. A stay in which a follower has restarted leads back to `settle`. */
+ * reached when none is left. A stay in which a follower has restarted leads back to `settle`. If its
+ * nodes have reads but no transfers, the stage `failover` then takes the place of `match` and
+ * `transfer`. */
 #ifndef GOAL_H
 #define GOAL_H
 

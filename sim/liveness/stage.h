@@ -67,6 +67,13 @@ bool transfer_is_done(const struct cluster *c);
 
 void new_leader_begin(struct cluster *c);
 
+/* ---- stage_failover.c ---- */
+
+bool failover_is_possible(const struct cluster *c);
+void failover_begin(struct cluster *c);
+void failover_tick(struct cluster *c);
+bool failover_is_done(const struct cluster *c);
+
 /* ---- stage_removal.c ---- */
 
 void removal_begin(struct cluster *c);

@@ -72,13 +72,13 @@ bool transfer_is_done(const struct cluster *c) {
 
 /* ---- the new leader ---- */
 
-/* As soon as the target has won, it gets a read, before it has committed an entry of its term. It must
+/* As soon as a node has won, it gets a read, before it has committed an entry of its term. It must
  * keep that read or refuse it (D 6.4). */
 void new_leader_begin(struct cluster *c) {
     /* Without logs, client 0 writes again if convergence takes long. That time counts from now. */
     if (c->level < LEVEL_LOG) c->clients[0].retry_us = c->clock_us;
     if (!stage_has_reads(c)) return;
-    c->goal.unread = node_bit(c->goal.transfer.target);
+    c->goal.unread = node_bit(c->goal.leader);
     stage_allow_read(c);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }

@@ -19,7 +19,9 @@ enum goal_stage {
     GOAL_MATCH,
     /* Goal: the target leads. Invariant: only it starts an election, and only in the next term. */
     GOAL_TRANSFER,
-    /* Goal: the target ends its first read, and the live quorum converges. */
+    /* Goal: after a restart of `leader`, some node of the live quorum leads. */
+    GOAL_FAILOVER,
+    /* Goal: the new `leader` ends its first read, and the live quorum converges. */
     GOAL_NEW_LEADER,
     /* Goal: the leader removes a voter and ends its reads, and the live quorum converges. */
     GOAL_REMOVAL,
@@ -54,10 +56,10 @@ struct goal {
     bool is_idle;    /* Clients propose only to a leader without an entry of its term. */
 
     struct goal_plan plan;
-    bool has_stay, has_transfer; /* These parts of the plan have yet to begin. */
+    bool has_stay, has_transfer, has_failover; /* These parts of the plan have yet to begin. */
     uint32_t removals_left;
 
-    /* The leader with which the live quorum has converged last, and its term. */
+    /* The leader with which the live quorum has converged last, or the new one, and its term. */
     node_id leader;
     uint64_t term;
 
@@ -98,9 +100,9 @@ static inline bool goal_is_transferring(const struct goal *g) {
 static inline bool goal_is_settling(const struct goal *g) {
     return g->stage != GOAL_STAY && !goal_is_transferring(g) && g->stage != GOAL_REACHED;
 }
-/* True if the live quorum has yet to recover from faults, or from the restart of a follower. */
+/* True if the live quorum has yet to recover from faults, or from the restart of a node. */
 static inline bool goal_is_recovering(const struct goal *g) {
-    return g->stage == GOAL_LOAD || g->stage == GOAL_SETTLE;
+    return g->stage == GOAL_LOAD || g->stage == GOAL_SETTLE || g->stage == GOAL_FAILOVER;
 }
 
 #endif

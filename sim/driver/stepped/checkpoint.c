@@ -285,7 +285,8 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, (uint64_t)g->stage);
     bytes_put(w, g->is_idle | (uint32_t)g->plan.has_stay << 1 | (uint32_t)g->has_stay << 2 |
                      (uint32_t)g->has_transfer << 3 | (uint32_t)g->stay.has_crashed << 4 |
-                     (uint32_t)g->transfer.is_refused << 5 | (uint32_t)g->removal.is_refused << 6);
+                     (uint32_t)g->transfer.is_refused << 5 | (uint32_t)g->removal.is_refused << 6 |
+                     (uint32_t)g->has_failover << 7);
     bytes_put(w, g->due_us);
     bytes_put(w, g->plan.follower);
     bytes_put(w, g->plan.target);
@@ -310,7 +311,7 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
 
 static void load_goal(const struct cluster *c, struct goal *g, struct bytes_reader *r) {
     g->stage = (enum goal_stage)bytes_get(r, GOAL_REACHED);
-    uint64_t flags = bytes_get(r, 127);
+    uint64_t flags = bytes_get(r, 255);
     g->is_idle = flags & 1;
     g->plan.has_stay = flags & 2;
     g->has_stay = flags & 4;
@@ -318,6 +319,7 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->stay.has_crashed = flags & 16;
     g->transfer.is_refused = flags & 32;
     g->removal.is_refused = flags & 64;
+    g->has_failover = flags & 128;
     g->due_us = bytes_get(r, UINT64_MAX);
     g->plan.follower = (node_id)bytes_get(r, cluster_count(c));
     g->plan.target = (node_id)bytes_get(r, cluster_count(c));
