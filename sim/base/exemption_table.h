@@ -150,6 +150,9 @@ EXEMPTION(LATE_LEASE_REPLY, "late-lease-reply", "hosted:raft+late-lease-replies"
 EXEMPTION(UNUSED_LEASE, "unused-lease", "hosted:raft+no-leases", \
     "A node may ignore the lease in its configuration. It then promises nothing, so the rule begins with the first read under a lease.", \
     MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \
+EXEMPTION(LATE_REPLY, "late-reply", "hosted:raft+late-sends", \
+    "An acknowledgement or a pre-vote that leaves in a later event than its cause has an unknown age. A broken promise then shows as a read under a stale lease.", \
+    MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \
 EXEMPTION(RELEASED_LEASE, "released-lease", "hosted:raft", \
     "A leader that has stepped down or begun a transfer relies on no promise. Its reads under the lease are checked instead.", \
     MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \

@@ -4,11 +4,22 @@
 
 #include "read_report.h"
 
-static void note_reply(struct checks *k, const struct observation *o, uint64_t term) {
+/* A late reply does not replace a prompt one whose lease still lasts. */
+static void note_reply(struct checks *k, const struct observation *o, uint64_t term,
+                       bool is_prompt) {
     struct read_shadow *r = &k->nodes[o->node].read;
+    bool lasts = o->step->cause.now_us - r->replied_us < o->cluster->config.lease_us;
+    if (!is_prompt && r->replied_term >= term && r->is_prompt && lasts) return;
+    r->is_prompt = is_prompt;
     r->replied_term = term;
     r->replied_us = o->step->cause.now_us;
     r->replied_step = o->step->cause.step;
+}
+
+/* True if the packet leaves in the event of a packet from `source`, and not from a stalled task. */
+static bool is_prompt_reply(const struct observation *o, node_id source) {
+    return o->step->effects != NULL && o->step->node == o->node &&
+           o->step->cause.source == source && !cluster_may_stall(o->cluster, o->node);
 }
 
 static bool is_released(const struct checks *k, const struct leader_record *l, node_id candidate,
@@ -34,21 +45,17 @@ static void check_support(struct checks *k, const struct observation *o, enum me
                   sees(k, SEES_REPORTS) && leaders_has(k, term, candidate)))
         return;
     if (is_exempt(k, EXEMPTION_UNUSED_LEASE, !k->has_lease_read)) return;
+    bool is_late = !r->is_prompt ||
+                   (message == MESSAGE_PREVOTE_WITHIN_LEASE && !is_prompt_reply(o, candidate));
+    if (is_exempt(k, EXEMPTION_LATE_REPLY, is_late)) return;
     read_report_support(k, o, message, candidate, term);
 }
 
 /* ---- what packets show ---- */
 
-/* A packet that leaves in a later event than its cause, or from a stalled task, may be older than the
- * promise. */
-static bool is_prompt_reply(const struct observation *o, node_id source) {
-    return o->step->effects != NULL && o->step->node == o->node &&
-           o->step->cause.source == source && !cluster_may_stall(o->cluster, o->node);
-}
-
 void check_lease_prevote(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
-    if (is_prompt_reply(o, p->candidate))
+    if (o->step->effects != NULL && o->step->node == o->node)
         check_support(k, o, MESSAGE_PREVOTE_WITHIN_LEASE, p->candidate, p->term + 1);
 }
 
@@ -56,10 +63,11 @@ void check_lease_prevote(struct checks *k, const struct observation *o) {
 void check_lease_promise(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
     const struct leader_record *l = leader_of(k, p->term);
-    if (p->type == PROMISE_VOTE && o->step->effects != NULL && o->step->cause.step != 0)
+    if (o->step->effects == NULL || o->step->cause.step == 0) return;
+    if (p->type == PROMISE_VOTE)
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, p->candidate, p->term);
-    else if (p->type == PROMISE_APPEND && l != NULL && is_prompt_reply(o, l->leader))
-        note_reply(k, o, p->term);
+    else if (p->type == PROMISE_APPEND && l != NULL)
+        note_reply(k, o, p->term, is_prompt_reply(o, l->leader));
 }
 
 /* ---- what views show, with SEES_TIMER ---- */
@@ -86,6 +94,6 @@ void check_lease_step(struct checks *k, const struct observation *o) {
     if (o->after->term != o->before->term && o->after->role >= NODE_CANDIDATE) note_election(k, o);
     if (observed_new_vote(o))
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, o->after->vote, o->after->term);
-    if (unseen_is_reply_to_leader(k, o) && !cluster_may_stall(o->cluster, o->node))
-        note_reply(k, o, o->after->term);
+    if (unseen_is_reply_to_leader(k, o))
+        note_reply(k, o, o->after->term, !cluster_may_stall(o->cluster, o->node));
 }

@@ -41,6 +41,19 @@ static void handle_election(struct cluster *c, node_id id) {
     }
 }
 
+/* True if lease-promise may not see the replies of these nodes, so that only a stale read shows a
+ * broken promise. */
+static bool needs_stale_reads(const struct cluster *c) {
+    return c->config.lease_us > 0 && !node_resets_timer(c->impl);
+}
+
+/* A voter that has broken its promise lets a successor win while the old leader still has its lease. That
+ * leader is deposed by the reply to its next heartbeat, and clients seldom read before then. */
+static void rush_to_old_leader(struct cluster *c, node_id successor) {
+    node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(successor));
+    if (old != 0) client_rush(c, old);
+}
+
 /* Lets packets arrive soon that would stay in flight for long. They may be replies from an earlier
  * term in which the node led, too. Such a reply is dangerous when the node has just become leader
  * again, or when its log has grown to the length that it had in that term. */
@@ -256,6 +269,8 @@ static bool handle_new_leader(struct cluster *c, node_id id) {
     if (!fault_awaits_reelection(c) && choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
         cluster_cover(c, COVERAGE_RUSH);
         client_rush(c, id);
+    } else if (needs_stale_reads(c)) {
+        rush_to_old_leader(c, id);
     }
     if (c->level >= LEVEL_LOG) handle_successor(c, id);
     return false;
@@ -296,7 +311,7 @@ void moment_inject_faults(struct cluster *c, enum event_type type) {
         CHOICE_REELECT,    CHOICE_SNAPSHOT_FAULT, CHOICE_SLOW_INSTALL, CHOICE_CRASH_NEW_LEADER,
         CHOICE_RUSH,       CHOICE_LATE,           CHOICE_MOMENT};
     if (c->isolation.node != 0) isolation_after_step(c);
-    if (fault_awaits_reelection(c) ||
+    if (fault_awaits_reelection(c) || needs_stale_reads(c) ||
         !choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
         examine_step(c, type);
 }

@@ -42,8 +42,7 @@ struct profile_request {
     uint32_t steps, steps_min;     /* steps_min: a range, as for nodes; 0: it is always `steps`. */
     uint32_t log_max;              /* The limit of the implementation's log; at least 8. */
     /* The node draws random numbers itself, or has a state machine of the user. Without it one of
-     * three seeds has a node seed, and with it the machine kv: it costs 9 % of a step
-     * (docs/evidence/benchmarks.md). */
+     * three seeds has a node seed, and with it the machine kv: it costs 9 % of a step. */
     bool has_node_seed;
     bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
     bool may_lack_clients;  /* The node is one of host.h that reports its role. */

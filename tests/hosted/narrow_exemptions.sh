@@ -27,6 +27,8 @@ finds hosted:RD01+deferred-status read-quorum
 finds hosted:PV1+deferred-status pre-vote
 finds hosted:PV3+deferred-status pre-vote
 finds hosted:RD13+deferred-status lease-promise --profile reads
+finds hosted:RD13+late-packets contact --profile reads
+finds hosted:RD16+no-transfers read-completion
 expect 0 "stability/election-after-restart (need no HOST_TASKS)" run --node hosted:raft+tasks --seeds 1 -v
 
 # ---- forwarded proposals ----
