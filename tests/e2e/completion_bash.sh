@@ -32,6 +32,7 @@ completes mermaid report --format m
 completes some.scn replay some
 completes 'c cpp' new-node c
 completes --threads new-node --t
+completes vote-once/vote-forgotten explain vote-once/vote-f
 completes build adapters ''
 completes etcd-raft adapters build e
 finish

@@ -184,6 +184,8 @@ static void print_outcome(const struct scenario *s, const struct node_impl *impl
     const struct subject node = {.impl = impl, .observe = OBSERVE_ALL};
     const char *need = requirement_missing(s, &node);
     if (need == NULL) need = requirement_broken(s, &node, &result->play);
+    if (need == NULL && !result->has_died && shared_is_meant(impl->name))
+        need = requirement_unmet(s, &node, &result->play);
     if (need != NULL) {
         output_remark("warning: the test will be skipped, because it needs %s", need);
     } else if (!scenario_job_has_failed(result)) {
