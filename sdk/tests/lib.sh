@@ -97,6 +97,20 @@ detects() {
     cat "$work/correct" >"$source"
 }
 
+# keeps_finding BUG - the kept finding of that bug fails the project's test, until the bug is fixed.
+keeps_finding() {
+    cp "$source" "$work/correct"
+    sed -f "$sdk/tests/$1.sed" "$work/correct" >"$source"
+    builds
+    exits 1 run --node "$node" --out "$work/found"
+    exits 0 keep "$work"/found/*.scn -o scenarios/kept.scn
+    if RAFTSIM_SEEDS=1..1 sh -c "$runner" >out 2>err </dev/null; then fail "$runner: passes with the kept finding of $1.sed"; fi
+    prints 'FAIL  scenarios/kept.scn'
+    cat "$work/correct" >"$source"
+    succeeds env RAFTSIM_SEEDS=1..1 sh -c "$runner"
+    rm scenarios/kept.scn
+}
+
 # checks_reports - with reports.sed, the template reports all that a node can, and passes. The variable VARIANT changes it:
 #
 #   next         an acknowledgement sets the next index to the match index
@@ -122,9 +136,12 @@ checks_reports() {
     cat "$work/correct" >"$source"
 }
 
-# obeys_environment - the project's test uses RAFTSIM, RAFTSIM_SEEDS and known.txt.
+# obeys_environment - the project's test uses RAFTSIM, RAFTSIM_SEEDS and known.txt, and refuses a bare number of seeds. If a command fails,
+# the test fails with its output, and still runs the other one.
 obeys_environment() {
-    printf '#!/bin/sh\necho "$*" >>"%s"\n' "$work/calls" >"$work/recorder"
+    # shellcheck disable=SC2016 # The recorder expands them.
+    printf '#!/bin/sh\necho "$*" >>"%s"\ncase ${FAILING:-} in *"$1"*) echo "the $1 has failed" && exit 1 ;; esac\n' "$work/calls" \
+        >"$work/recorder"
     chmod +x "$work/recorder"
     : >known.txt
     succeeds env RAFTSIM="$work/recorder" RAFTSIM_SEEDS=71..73 sh -c "$runner"
@@ -132,6 +149,16 @@ obeys_environment() {
     matches "$work/calls" '^run .*--seeds[ =]71\.\.73'
     matches "$work/calls" '^run .*--known[ =].*known\.txt'
     rm known.txt
+    fails_with RAFTSIM_SEEDS=5000 'write 1..5000'
+    fails_with FAILING=replay 'the replay has failed'
+    fails_with FAILING=replay,run 'the replay has failed' 'the run has failed'
+}
+
+# fails_with NAME=VALUE TEXT... - with that variable and the recorder, the project's test fails and prints each text.
+fails_with() {
+    if env RAFTSIM="$work/recorder" "$1" sh -c "$runner" >out 2>err </dev/null; then fail "$runner: passes with $1"; fi
+    shift
+    prints "$@"
 }
 
 # accept_template - generates the project, runs the acceptance test, and stays in the project, whose node is correct and built.
@@ -140,12 +167,13 @@ accept_template() {
     builds
     succeeds sh -c "$runner"
     conforms
+    obeys_environment
     if $is_full; then
         passes_seeds 300
         survives_file_errors 100
         passes_scenarios
-        obeys_environment
         detects vote sync commit
+        keeps_finding sync
         check_pages "$sdk/template/README.md"
     else
         survives_file_errors 30

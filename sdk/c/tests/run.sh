@@ -10,6 +10,7 @@ succeeds ./test_sdk
 
 accept_template
 survives_no_ops 520
+keeps_finding commit
 
 succeeds make -C "$sdk" install PREFIX="$work/installed prefix"
 edit node.c panic.c 's/^static void compact(void \*node) {$/&\n    raftsim_panic(node, "commit is %d", 7);/'

@@ -5,22 +5,32 @@ import subprocess
 import sys
 from pathlib import Path
 
+# pytest and unittest leave the frames of this module out of a failure, so that it starts with raftsim's output.
+__tracebackhide__ = True
+__unittest = True
+
 
 def check(node: "str | os.PathLike[str]", seeds: str = "1..20", *options: str) -> None:
-    """Replays the scenarios of a node and runs a range of seeds. Raises AssertionError with raftsim's output if that fails.
+    """Replays the scenarios of a node and runs a range of seeds. Raises AssertionError with raftsim's output if either fails.
 
     `node` is the executable. Its directory may hold `scenarios/` and `known.txt`. The variable RAFTSIM names the program, and
     RAFTSIM_SEEDS overrides `seeds`. `options` are added to `raftsim run`. The node finds the Python of this test first on its
     PATH, so a virtual environment need not be activated.
     """
     project, option = Path(node).parent, f"./{Path(node).name}"
-    if (project / "scenarios").is_dir():
-        _run(project, "replay", "--node", option, "scenarios")
+    seeds = os.environ.get("RAFTSIM_SEEDS") or seeds
+    if str(seeds).isdigit():
+        raise AssertionError(f"the seeds must be a range: write 1..{seeds}, or {seeds}..{seeds} for that one seed")
     known = ["--known", "known.txt"] if (project / "known.txt").exists() else []
-    _run(project, "run", "--node", option, "--seeds", os.environ.get("RAFTSIM_SEEDS") or seeds, *known, *options)
+    failures = _run(project, "replay", "--node", option, "scenarios") if (project / "scenarios").is_dir() else ""
+    # The campaign also runs after a scenario has failed, because only its findings are shrunk and have a report.
+    failures += _run(project, "run", "--node", option, "--seeds", seeds, *known, *options)
+    if failures:
+        raise AssertionError(failures.rstrip())
 
 
-def _run(project: Path, *arguments: str) -> None:
+def _run(project: Path, *arguments: str) -> str:
+    """Returns the command and its output if it fails, and otherwise an empty string."""
     program = os.environ.get("RAFTSIM") or "raftsim"
     path = os.pathsep.join(filter(None, [os.path.dirname(sys.executable), *os.get_exec_path()]))
     found = shutil.which(program) or program  # The directory of this Python must not hide the raftsim that the user has chosen.
@@ -30,5 +40,4 @@ def _run(project: Path, *arguments: str) -> None:
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
     except OSError as error:
         raise AssertionError(f"cannot run {program}: {error.strerror}; put raftsim on the PATH, or set RAFTSIM") from None
-    if result.returncode != 0:
-        raise AssertionError(f"raftsim {' '.join(arguments)}: exit code {result.returncode}\n{result.stdout}")
+    return f"raftsim {' '.join(arguments)}: exit code {result.returncode}\n{result.stdout}\n" if result.returncode != 0 else ""

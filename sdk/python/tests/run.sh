@@ -6,6 +6,10 @@ require python3 pytest jq
 node=./node.py source=node.py build='' runner='pytest -q'
 accept_template
 
+# A failure shows raftsim's output without the source of the SDK.
+command_exits 1 env RAFTSIM=false pytest -q
+lacks out 'def check('
+
 command_exits 1 ./node.py
 prints 'raftsim run --node ./node.py'
 
@@ -22,5 +26,8 @@ if $is_full; then
     cp -r "$sdk" "$work/source"
     succeeds python3 -m pip install --no-deps --target "$work/installed" "$work/source"
     [ -f "$work/installed/raftsim/py.typed" ] || fail "the installed package lacks py.typed"
+    # Under the name raftsim, pip would uninstall the program's wheel.
+    command_exits 0 ls "$work/installed"
+    matches out '^raftsim_sdk-.*dist-info$'
 fi
 finish

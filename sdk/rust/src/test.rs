@@ -10,7 +10,7 @@ use std::process::Command;
 /// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Test<'a> {
-    /// The argument of `--seeds`, unless the variable `RAFTSIM_SEEDS` is set.
+    /// A range such as `1..200`, unless the variable `RAFTSIM_SEEDS` is set.
     pub seeds: &'a str,
     /// More arguments for `raftsim run`.
     pub options: &'a [&'a str],
@@ -30,24 +30,34 @@ impl Test<'_> {
     /// `raftsim` on the `PATH`.
     ///
     /// # Panics
-    /// If a command fails; the message has its output.
+    /// If the seeds are a bare number, or a command fails; the message has its output.
     #[track_caller]
     pub fn run(&self) {
+        let seeds = variable("RAFTSIM_SEEDS", self.seeds);
+        assert!(
+            seeds.parse::<u128>().is_err(),
+            "the seeds must be a range: write 1..{seeds}, or {seeds}..{seeds} for that one seed"
+        );
         let library = self.build();
         let raftsim = |command| {
             let mut raftsim = Command::new(variable("RAFTSIM", "raftsim"));
             raftsim.args([command, "--node", &library]);
             raftsim
         };
+        let mut results = Vec::new();
         if Path::new("scenarios").is_dir() {
-            print!("{}", output_of(raftsim("replay").arg("scenarios")));
+            results.push(output_of(raftsim("replay").arg("scenarios")));
         }
+        // The seeds also run after a failure, because only their findings are shrunk and reported.
         let mut run = raftsim("run");
-        run.args(["--seeds", &variable("RAFTSIM_SEEDS", self.seeds)]).args(self.options);
+        run.args(["--seeds", &seeds]).args(self.options);
         if Path::new("known.txt").exists() {
             run.args(["--known", "known.txt"]);
         }
-        print!("{}", output_of(&mut run));
+        results.push(output_of(&mut run));
+        results.iter().flatten().for_each(|output| print!("{output}"));
+        let failures: Vec<_> = results.into_iter().filter_map(Result::err).collect();
+        assert!(failures.is_empty(), "{}", failures.join("\n"));
     }
 
     /// `cargo test` does not build a `cdylib`, because no test can link to it. Returns its path.
@@ -58,7 +68,10 @@ impl Test<'_> {
         if !cfg!(debug_assertions) {
             cargo.arg("--release");
         }
-        let messages = output_of(cargo.args(self.build_options));
+        let messages = match output_of(cargo.args(self.build_options)) {
+            Ok(messages) => messages,
+            Err(failure) => panic!("{failure}"),
+        };
         // The package is built after its dependencies.
         let library = messages.lines().rev().find_map(library_of);
         library.expect("the package needs crate-type = [\"cdylib\"] in the [lib] of its Cargo.toml")
@@ -77,14 +90,18 @@ fn variable(name: &str, default: &str) -> String {
     env::var(name).ok().filter(|value| !value.is_empty()).unwrap_or_else(|| default.into())
 }
 
+/// Returns the standard output or, if the command fails, the command with all its output.
 #[track_caller]
-fn output_of(command: &mut Command) -> String {
+fn output_of(command: &mut Command) -> Result<String, String> {
     let output = match command.output() {
         Ok(output) => output,
         Err(error) => panic!("cannot run {command:?}: {error}; set RAFTSIM or the PATH"),
     };
     let (out, err) =
         (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-    assert!(output.status.success(), "{command:?}: {}\n{err}{out}", output.status);
-    out.into()
+    if output.status.success() {
+        Ok(out.into())
+    } else {
+        Err(format!("{command:?}: {}\n{err}{out}", output.status))
+    }
 }

@@ -12,7 +12,8 @@ import (
 const library = "./libnode.so"
 
 // Run builds the main package in the current directory as libnode.so, replays the directory
-// scenarios, and runs a range of seeds such as "1..100". It fails with raftsim's output.
+// scenarios, and runs a range of seeds such as "1..100". It fails with raftsim's output. The seeds
+// also run after a scenario has failed, because only their findings are shrunk and have a report.
 //
 // The variable RAFTSIM_SEEDS overrides the seeds, and RAFTSIM names the program if it is not on the
 // PATH. The file known.txt, if it exists, lists accepted findings. The options are added to
@@ -23,20 +24,26 @@ func Run(t testing.TB, seeds string, options ...string) {
 	if _, err := exec.LookPath(raftsim); err != nil {
 		t.Fatalf("cannot run raftsim: %v; add it to the PATH, or set RAFTSIM", err)
 	}
+	seeds = variable("RAFTSIM_SEEDS", seeds)
+	if seeds != "" && strings.Trim(seeds, "0123456789") == "" {
+		t.Fatalf("the seeds must be a range: write 1..%[1]s, or %[1]s..%[1]s for that one seed", seeds)
+	}
+	build := []string{"build", "-buildmode=c-shared"}
 	if usesGoroutines() {
-		execute(t, "go", "run", "raftsim/cmd/buildnode", "-o", library, ".")
-	} else {
-		execute(t, "go", "build", "-buildmode=c-shared", "-o", library, ".")
+		build = []string{"run", "raftsim/cmd/buildnode"}
+	}
+	if !execute(t, "go", append(build, "-o", library, ".")...) {
+		t.FailNow()
 	}
 	defer preventCaching(t)
-	if exists("scenarios") {
-		execute(t, raftsim, "replay", "--node", library, "scenarios")
-	}
-	run := []string{"run", "--node", library, "--seeds", variable("RAFTSIM_SEEDS", seeds)}
+	replayed := !exists("scenarios") || execute(t, raftsim, "replay", "--node", library, "scenarios")
+	run := []string{"run", "--node", library, "--seeds", seeds}
 	if exists("known.txt") {
 		run = append(run, "--known", "known.txt")
 	}
-	execute(t, raftsim, append(run, options...)...)
+	if !execute(t, raftsim, append(run, options...)...) || !replayed {
+		t.FailNow()
+	}
 }
 
 // usesGoroutines ignores errors, because the build then reports them.
@@ -60,14 +67,17 @@ func preventCaching(t testing.TB) {
 	}
 }
 
-func execute(t testing.TB, program string, arguments ...string) {
+// execute returns false, and marks the test as failed, if the command fails.
+func execute(t testing.TB, program string, arguments ...string) bool {
 	t.Helper()
 	command := program + " " + strings.Join(arguments, " ")
 	output, err := exec.Command(program, arguments...).CombinedOutput()
 	if err != nil {
-		t.Fatalf("%s: %v\n%s", command, err, output)
+		t.Errorf("%s: %v\n%s", command, err, output)
+		return false
 	}
 	t.Logf("%s\n%s", command, output)
+	return true
 }
 
 func variable(name, fallback string) string {

@@ -17,23 +17,33 @@ public final class Simulation {
      * raftsim} on the {@code PATH}.
      *
      * @param node the launcher of the node, which the build tool has compiled before the test
-     * @param seeds the argument of {@code --seeds}, unless {@code RAFTSIM_SEEDS} is set
+     * @param seeds a range such as {@code 1..50}, unless {@code RAFTSIM_SEEDS} is set
      * @param options more arguments for {@code raftsim run}
-     * @throws AssertionError with raftsim's output, if it fails
+     * @throws AssertionError with raftsim's output if either fails, or if the seeds are no range
      */
     public static void run(String node, String seeds, String... options)
             throws IOException, InterruptedException {
         String raftsim = variable("RAFTSIM", "raftsim");
-        if (Files.isDirectory(Path.of("scenarios"))) {
-            execute(List.of(raftsim, "replay", "--node", node, "scenarios"));
+        String range = variable("RAFTSIM_SEEDS", seeds);
+        if (range.matches("[0-9]+")) {
+            String advice = "write 1..%1$s, or %1$s..%1$s for that one seed".formatted(range);
+            throw new AssertionError("the seeds must be a range: " + advice);
         }
+        String failures = "";
+        if (Files.isDirectory(Path.of("scenarios"))) {
+            failures = execute(List.of(raftsim, "replay", "--node", node, "scenarios"));
+        }
+        // The seeds also run after a failure, because only their findings are shrunk and reported.
         List<String> run = new ArrayList<>(List.of(raftsim, "run", "--node", node));
-        run.addAll(List.of("--seeds", variable("RAFTSIM_SEEDS", seeds)));
+        run.addAll(List.of("--seeds", range));
         run.addAll(List.of(options));
         if (Files.exists(Path.of("known.txt"))) {
             run.addAll(List.of("--known", "known.txt"));
         }
-        execute(run);
+        failures += execute(run);
+        if (!failures.isEmpty()) {
+            throw new AssertionError(failures);
+        }
     }
 
     private static String variable(String name, String fallback) {
@@ -41,7 +51,8 @@ public final class Simulation {
         return value == null || value.isEmpty() ? fallback : value;
     }
 
-    private static void execute(List<String> command) throws IOException, InterruptedException {
+    /** Returns the command and its output if it fails, and otherwise an empty string. */
+    private static String execute(List<String> command) throws IOException, InterruptedException {
         Process process;
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -51,9 +62,9 @@ public final class Simulation {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int status = process.waitFor();
         if (status != 0) {
-            throw new AssertionError(
-                    String.join(" ", command) + ": exit status " + status + "\n" + output);
+            return String.join(" ", command) + ": exit status " + status + "\n" + output;
         }
         System.out.print(output);
+        return "";
     }
 }
