@@ -98,8 +98,7 @@ type unelectedRequest struct {
 // describe lists the frames of the solution's module.
 func (r *unelectedRequest) describe(module string) string {
 	_, name, _ := strings.Cut(r.method, ".")
-	text := fmt.Sprintf("it sent %s to peer %d in term %d, which it has not won (Raft 5.2); test the role and read the term in one critical section",
-		name, r.to, r.term)
+	text := fmt.Sprintf("it sent %s to peer %d in term %d, which it has not won (Raft 5.2)", name, r.to, r.term)
 	for frames, hasMore := runtime.CallersFrames(r.callers), true; hasMore; {
 		var frame runtime.Frame
 		if frame, hasMore = frames.Next(); strings.HasPrefix(frame.Function, module+"/") {
