@@ -10,7 +10,6 @@ import json
 import os
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -128,7 +127,8 @@ def label(page: str, text: str) -> str:
     """Returns the entry of a page in the menu. The titles of the templates are all alike."""
     if template := re.fullmatch(r"sdk/(.*)/template/README\.md", page):
         return "new-node " + template[1].replace("/", " --")
-    return "Introduction" if page == "README.md" else text.partition("\n")[0].lstrip("# ").replace("`", "")
+    title = "Introduction" if page == "README.md" else text.partition("\n")[0].lstrip("# ").replace("`", "")
+    return f"{number[1]}. {title}" if (number := re.match(r"docs/guide/([0-9]+)-", page)) else title
 
 
 def render(raftsim: Path, destination: Path) -> None:
@@ -140,13 +140,11 @@ def render(raftsim: Path, destination: Path) -> None:
         site = Site(pages, Path(work, "pages"))
         for page in pages:
             site.add_page(page)
-        shutil.copy(ROOT / "tools/site.css", site.directory)
         configuration = {
             "site_name": "raftsim",
             "docs_dir": "pages",
             "use_directory_urls": False,
-            "theme": {"name": "readthedocs", "highlightjs": False, "navigation_depth": 2},  # highlight.js would come from a CDN.
-            "extra_css": ["site.css"],
+            "theme": {"name": None, "custom_dir": str(ROOT / "tools/site_theme"), "static_templates": ["search.html"]},
             "nav": [{part: [{label(page, pages[page]): page} for page in names]} for part, names in parts.items()],
         }
         Path(work, "mkdocs.yml").write_text(json.dumps(configuration), encoding="utf-8")  # JSON is valid YAML.

@@ -7,7 +7,7 @@ from pathlib import Path
 DIRECTORY = "docs/generated"
 # The lists with one row per line: their title, the heads of their columns, and a pattern with one group for each column.
 TABLES = {
-    "settings": ("Settings", "setting|default in scenarios|values|meaning", r"(\S+) +(\S+) +(\S+(?: \S+\|\S+)?) +(.*)"),
+    "settings": ("Settings", "setting|default in scenarios|values|meaning", r"(\S+) +(\S+) +(\S+) +(.*)"),
     "faults": ("Faults", "fault|statement|random injection|effect", r"(\S+)  +(.+?)  +(.+?)  +(.*)"),
     "profiles": ("Profiles", "profile|runs", r"(\S+) +(.*)"),
     "checks": ("Checks", "check|section|needs|rule", r"(\S+) +((?:D )?\S+) +((?:level )?\S+) +(.*)"),
@@ -42,19 +42,23 @@ def columns(text: str, heads: str, pattern: str) -> str:
     for line in text.splitlines():
         if not (row := re.fullmatch(pattern, line)):
             raise ValueError(f"the line does not have the columns {heads}: {line}")
-        rows.append([f"`{row[1]}`", *map(escape, row.groups()[1:])])
+        # A long list of alternatives may break at its bars.
+        rows.append([f"`{row[1]}`", *(escape(cell).replace("\\|", "\\|<wbr>") for cell in row.groups()[1:])])
     return table(heads.split("|"), rows)
 
 
-def sections(text: str, level: str) -> str:
-    """A paragraph that starts with "HEADING:" has indented items, or rows of a name and its meaning."""
+def sections(text: str, is_page: bool) -> str:
+    """A paragraph that starts with "HEADING:" has indented items, or rows of a name and its meaning.
+
+    Unless the text is a whole page, its headings are only bold, so that the search names the section that contains it.
+    """
     blocks = []
     for block in text.strip("\n").split("\n\n"):
         first, _, rest = block.partition("\n")
         if not first.endswith(":") or not rest.startswith("  "):
-            blocks.append(re.sub(r"\n +", " ", escape(block)).replace("\n", "<br>\n" if level != "##" else "\n"))
+            blocks.append(re.sub(r"\n(?=\w+: )", "<br>\n", escape(block)))
             continue
-        blocks.append(f"{level} {escape(first[:-1])}")
+        blocks.append(f"## {escape(first[:-1])}" if is_page else f"**{escape(first[:-1])}**")
         rows = [re.fullmatch(r"  (\S.*?)  +(.*)", line) for line in rest.split("\n")]
         if rest.startswith("  - "):
             blocks.append(re.sub(r"(?m)^  - ", "- ", re.sub(r"\n {3,}", " ", escape(rest))))
@@ -82,14 +86,14 @@ def program_pages(raftsim: Path) -> dict[str, str]:
         if topic in TABLES:
             title, body = TABLES[topic][0], columns(text, *TABLES[topic][1:])
         elif topic in TEXTS:
-            title, body = TEXTS[topic], sections(text, "##")
+            title, body = TEXTS[topic], sections(text, is_page=True)
         else:
             title, body = VERBATIM[topic], code(text)
         if topic == "checks":
             body = re.sub(r"(?m)^\| `(\S+)`", r"| [`\1`](explain.md#\1)", body)
         pages[topic] = page(title, f"list {topic}", body)
     checks = [line.split()[0] for line in output("list", "checks").splitlines()]
-    explanations = [f"## {check}\n\n{sections(output('explain', check), '####')}" for check in checks]
+    explanations = [f"## {check}\n\n{sections(output('explain', check).removeprefix(check), is_page=False)}" for check in checks]
     pages["explain"] = page("Rules and usual causes", "explain CHECK", "\n".join(explanations))
     return {f"{DIRECTORY}/{name}.md": text for name, text in pages.items()}
 
@@ -117,6 +121,6 @@ def findings_page(title: str, source: Path) -> str:
                 value = ", ".join(f"[{Path(path).name}]({path})" for path in value.split(", "))
             parts.append(f"<small>**{head}:** {value}</small>")
         libraries.setdefault(library, []).append([version, "<br>".join(parts).replace("|", "\\|")])
-    notes = "\n".join(line.removeprefix("# ") for line in lines if line.startswith("#"))
+    notes = "\n\n".join(line.removeprefix("# ") for line in lines if line.startswith("#"))
     tables = [f"## {library}\n\n{table(['version', subject], rows)}" for library, rows in libraries.items()]
     return "\n".join([f"# {title}\n\n{notes}\n", *tables])

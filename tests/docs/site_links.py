@@ -30,8 +30,7 @@ class Page(HTMLParser):
 
 def main() -> int:
     root = Path(sys.argv[1]).resolve()
-    # The page for a missing address can be served at any depth, so its links are absolute.
-    pages = {path: Page(path) for path in root.rglob("*.html") if path != root / "404.html"}
+    pages = {path: Page(path) for path in root.rglob("*.html")}
     problems = []
     for path, page in pages.items():
         name = path.relative_to(root)

@@ -20,6 +20,12 @@ sample node '{"noise", 2, {0, 1}}, {"mode", 4, {10, 20, 30, 40}}' \
     's/^    raftsim_init(&n->sim, .*/&\n    if (config->is_probe \&\& config->options[1] == 20) raftsim_panic(\&n->sim, "a probe has it");/'
 listed='its options are noise=0|1, mode=10|20|30|40'
 
+exits 0 list options --node ./node.so
+equal "$(tr -s ' ' <out | xargs)" "noise 0 0|1 mode 10 10|20|30|40" "the names, defaults and values"
+expect 0 "the node declares no options" list options --node naive
+is_empty out
+rejects "--node applies only to 'raftsim list options'" list checks --node ./node.so
+
 # ---- campaigns ----
 
 expect_json 0 'summary.set == {"mode": 10}' run --set mode=10 --node ./node.so --seeds 1..20
