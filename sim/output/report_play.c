@@ -52,8 +52,9 @@ const char *report_play_refusal(const struct report_run *run) {
 
 bool report_play(struct report_run *run, const char *path) {
     if (play_engine_size == 0)
-        return output_fail("cannot write %s: this build lacks the WebAssembly simulator; use "
-                           "'./dev play FILE', or configure with -Dengine=enabled",
+        return output_fail("cannot write %s: this build lacks the WebAssembly simulator; install "
+                           "clang, lld, wasi-libc and compiler-rt for wasm32, and then raftsim "
+                           "again (in a checkout: './dev play FILE'), or omit --play",
                            path);
     /* The text does not say what options have changed. */
     bool is_text = run->run.scenario != NULL && !run->has_seed && !run->has_node;

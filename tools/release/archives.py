@@ -37,6 +37,18 @@ def write_tarball(prefix: Path, architecture: str, directory: Path) -> Path:
     return output
 
 
+def metadata_files(tag: str) -> dict[str, bytes]:
+    """Returns the files of a wheel's directory `dist-info`, without its record."""
+    metadata = (f"Metadata-Version: 2.1\nName: raftsim\nVersion: {project_version()}\n"
+                "Summary: Deterministic simulation testing and fuzzing for Raft\nLicense: MIT\nRequires-Python: >=3.10\n")
+    wheel = f"Wheel-Version: 1.0\nGenerator: raftsim\nRoot-Is-Purelib: false\nTag: {tag}\n"
+    return {"LICENSE": (ROOT / "LICENSE").read_bytes(), "METADATA": metadata.encode(), "WHEEL": wheel.encode()}
+
+
+def wheel_tag(platform: str) -> str:
+    return f"py3-none-{platform}"
+
+
 def wheel_contents(prefix: Path, name: str, tag: str) -> dict[str, tuple[bytes, int]]:
     """Returns the bytes and the mode of each file. An installer puts `scripts` into PREFIX/bin, and `data` into PREFIX."""
     contents = {}
@@ -46,11 +58,8 @@ def wheel_contents(prefix: Path, name: str, tag: str) -> dict[str, tuple[bytes, 
     sdk = prefix / "share/raftsim/sdk/python"
     for path in files_below(sdk / "raftsim"):
         contents[str(path.relative_to(sdk))] = path.read_bytes(), mode_of(path)
-    metadata = (f"Metadata-Version: 2.1\nName: raftsim\nVersion: {project_version()}\n"
-                "Summary: Deterministic simulation testing and fuzzing for Raft\nLicense: MIT\nRequires-Python: >=3.10\n")
-    wheel = f"Wheel-Version: 1.0\nGenerator: raftsim\nRoot-Is-Purelib: false\nTag: {tag}\n"
-    for file, text in {"LICENSE": (ROOT / "LICENSE").read_text(encoding="utf-8"), "METADATA": metadata, "WHEEL": wheel}.items():
-        contents[f"{name}.dist-info/{file}"] = text.encode(), 0o644
+    for file, data in metadata_files(tag).items():
+        contents[f"{name}.dist-info/{file}"] = data, 0o644
     return contents
 
 
@@ -65,7 +74,7 @@ def wheel_record(contents: dict[str, tuple[bytes, int]], own_name: str) -> bytes
 
 
 def write_wheel(prefix: Path, platform: str, directory: Path) -> Path:
-    name, tag = f"raftsim-{project_version()}", f"py3-none-{platform}"
+    name, tag = f"raftsim-{project_version()}", wheel_tag(platform)
     contents = wheel_contents(prefix, name, tag)
     record = f"{name}.dist-info/RECORD"
     contents[record] = wheel_record(contents, record), 0o644

@@ -1,13 +1,17 @@
 """The build backend (PEP 517) of `pip install .`: compiles raftsim for this system, and returns a wheel like that of a release."""
 
+import os
 import platform
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
-from archives import write_wheel
-from staging import ROOT, install_fuzzer, install_program
+import wheel_cache
+from archives import metadata_files, wheel_tag, write_wheel
+from staging import FLAGS, ROOT, install_fuzzer, install_program, project_version
+
+PLATFORM = f"linux_{platform.machine()}"
 
 
 class UnsupportedOperation(Exception):
@@ -18,9 +22,29 @@ def build_sdist(sdist_directory: str, config_settings: object = None) -> str:
     raise UnsupportedOperation("raftsim has no source distribution for Python; 'meson dist' creates its source tarball")
 
 
+def prepare_metadata_for_build_wheel(metadata_directory: str, config_settings: object = None) -> str:
+    """Without this hook, pip would compile raftsim to learn its name and version."""
+    directory = Path(metadata_directory, f"raftsim-{project_version()}.dist-info")
+    directory.mkdir()
+    for name, data in metadata_files(wheel_tag(PLATFORM)).items():
+        (directory / name).write_bytes(data)
+    return directory.name
+
+
 def shell(script: str) -> subprocess.CompletedProcess[str]:
     """Runs a script that may call the functions with which ./dev finds its dependencies."""
     return subprocess.run(["sh", "-c", f". tools/dependencies.sh; {script}"], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
+
+
+def compile_wheel(directory: Path, is_gcc: bool, clang: str) -> Path:
+    with tempfile.TemporaryDirectory() as work:
+        prefix = Path(work, "prefix")
+        install_program(Path(work, "program"), [f"-Db_lto={str(is_gcc).lower()}"], prefix)
+        if clang:
+            install_fuzzer(Path(work, "fuzzer"), [], prefix, clang)
+        else:
+            print("The fuzzer is left out, because no clang with libFuzzer is installed.")
+        return write_wheel(prefix, PLATFORM, directory)
 
 
 def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: str | None = None) -> str:
@@ -29,13 +53,12 @@ def build_wheel(wheel_directory: str, config_settings: object = None, metadata_d
     # Unlike ./dev, pip must not change the system, so the missing packages are only named.
     if shell('missing=$(missing_rows build); [ -z "$missing" ] || report_missing').returncode != 0:
         sys.exit(2)
-    is_gcc = "Free Software Foundation" in shell("${CC:-cc} --version").stdout
+    compiler = shell("${CC:-cc} --version").stdout
     clang = shell('probe_fuzzer clang && echo "$tool"').stdout.strip()
-    with tempfile.TemporaryDirectory() as work:
-        prefix = Path(work, "prefix")
-        install_program(Path(work, "program"), [f"-Db_lto={str(is_gcc).lower()}"], prefix)
-        if clang:
-            install_fuzzer(Path(work, "fuzzer"), [], prefix, clang)
-        else:
-            print("The fuzzer is left out, because no clang with libFuzzer is installed.")
-        return write_wheel(prefix, f"linux_{platform.machine()}", Path(wheel_directory)).name
+    has_wasm = shell("probe_wasm clang").returncode == 0
+    key = wheel_cache.cache_key(ROOT, repr([PLATFORM, platform.libc_ver(), os.environ.get("CC"), compiler, FLAGS, clang, has_wasm]))
+    wheel = wheel_cache.restore(key, Path(wheel_directory))
+    if wheel is None:
+        wheel = compile_wheel(Path(wheel_directory), "Free Software Foundation" in compiler, clang)
+        wheel_cache.store(key, wheel)
+    return wheel.name
