@@ -18,7 +18,8 @@ step_sources = []
 step_args = []
 step_link_args = []
 lto_args = ['-flto', '-O3', '-Wl,-plugin-opt=-inline-threshold=1000']
-if fuzzing_engine == 'libfuzzer' and cc.links('int main(void) { return 0; }', args: lto_args, name: 'link-time optimization')
+if (fuzzing_engine == 'libfuzzer' and not is_quick and
+    cc.links('int main(void) { return 0; }', args: lto_args, name: 'link-time optimization'))
   foreach module : ['base', 'world', 'describe', 'check', 'run']
     step_sources += sim_sources[module]
   endforeach

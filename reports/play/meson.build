@@ -27,8 +27,10 @@ if has_wasm
   compile_args = ['-std=c17', '-Wall', '-Wextra', '-D_GNU_SOURCE', '-DRAFT_LOG_MAX=@0@'.format(get_option('raft_log_max')),
                   sector_args,
                   includes]
+  # Nobody waits for a step of an unoptimized engine, but its page is larger.
   compile = generator(clang, output: '@PLAINNAME@.o', depfile: '@PLAINNAME@.d',
-    arguments: [wasm[1], wasm[2], compile_args, '-O2', '-MD', '-MF', '@DEPFILE@', '-c', '@INPUT@', '-o', '@OUTPUT@', '@EXTRA_ARGS@'])
+    arguments: [wasm[1], wasm[2], compile_args, is_quick ? '-O0' : '-O2', '-MD', '-MF', '@DEPFILE@',
+                '-c', '@INPUT@', '-o', '@OUTPUT@', '@EXTRA_ARGS@'])
   machine_objects = []
   foreach machine : machines
     machine_objects += compile.process(meson.project_source_root() / 'sim' / 'machine' / machine + '.c',
@@ -36,24 +38,26 @@ if has_wasm
   endforeach
 
   # The mutants, as in fuzz/mutants/meson.build.
-  compile_mutant = [wasm, compile_args, '-Os', '-include', mutant_symbols, '-MD', '-MF', '@DEPFILE@', '-c', '@INPUT@', '-o', '@OUTPUT@']
+  compile_mutant = [wasm, compile_args, '-include', mutant_symbols, '-MD', '-MF', '@DEPFILE@', '-c', '@INPUT@', '-o', '@OUTPUT@']
   unchanged = {}
   foreach path, source : core_files
     name = fs.name(path)
-    unchanged += {path: custom_target(input: source, output: name + '.o', depfile: name + '.d', command: compile_mutant)}
+    unchanged += {path: custom_target(input: source, output: name + '.o', depfile: name + '.d', command: compile_mutant + '-Os')}
   endforeach
+  linker = run_command(wasm, '-print-prog-name=wasm-ld', check: true).stdout().strip() # It starts sooner without clang.
   mutant_engine_objects = []
   foreach id, mutant : mutants
     objects = []
     foreach source : mutant['sources']
       name = fs.name(source.full_path())
-      objects += custom_target(input: source, output: name + '.o', depfile: name + '.d', command: compile_mutant)
+      objects += custom_target(input: source, output: name + '.o', depfile: name + '.d',
+        command: compile_mutant + (is_quick ? '-O0' : '-Os'))
     endforeach
     foreach path : mutant['unchanged']
       objects += unchanged[path]
     endforeach
     mutant_engine_objects += custom_target('engine_mutant_' + id, input: objects, output: id + '.o',
-      command: [link_mutant, '@OUTPUT@', mutant['suffix'], wasm, '-nostdlib', '-Wl,-r', '@INPUT@'])
+      command: [link_mutant, '@OUTPUT@', mutant['suffix'], linker, '-r', '@INPUT@'])
   endforeach
 
   # Traces and reports need more than the usual stack of 64 KiB.

@@ -38,10 +38,10 @@ def shell(script: str) -> subprocess.CompletedProcess[str]:
 
 def compile_wheel(directory: Path, is_gcc: bool, clang: str) -> Path:
     with tempfile.TemporaryDirectory() as work:
-        prefix = Path(work, "prefix")
-        install_program(Path(work, "program"), [f"-Db_lto={str(is_gcc).lower()}"], prefix)
+        prefix, program = Path(work, "prefix"), Path(work, "program")
+        install_program(program, ["-Dquick=true", f"-Db_lto={str(is_gcc).lower()}"], prefix)
         if clang:
-            install_fuzzer(Path(work, "fuzzer"), [], prefix, clang)
+            install_fuzzer(Path(work, "fuzzer"), ["-Dquick=true", f"-Dprogram_build={program}", "-Dmutants=false"], prefix, clang)
         else:
             print("The fuzzer is left out, because no clang with libFuzzer is installed.")
         return write_wheel(prefix, PLATFORM, directory)
