@@ -1,22 +1,22 @@
 #!/bin/sh
 # explain.sh RAFTSIM - `raftsim explain` knows every check, signature, variant and kind of finding, and suggests a name for a wrong one.
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 
 for name in $("$raftsim" list checks | cut -d ' ' -f 1) aborted/SIGSEGV/node.c:12 hung nondeterminism undecided stalled unmet impossible; do
     exits 0 explain "$name"
     prints "Rule: " "Usual causes in an implementation:" "Usual causes in an adapter:"
     if grep -q '.\{101\}' out; then fail "a line about $name is too long"; fi
 done
-"$raftsim" list signatures | cut -d ' ' -f 1 >signatures
-"$raftsim" list variants | awk '!/^ / { signature = $1; next } { print signature $1 }' | cat signatures - >names
+"$raftsim" list signatures | cut -d ' ' -f 1 >signatures.txt
+"$raftsim" list variants | awk '!/^ / { signature = $1; next } { print signature $1 }' | cat signatures.txt - >names
 xargs -n 1 "$raftsim" explain <names >all || fail "a signature or a variant has no explanation"
 equal "$(grep -c '^Message: [^][{}~|]*$' all)" "$(wc -l <names)" "the number of messages"
 
 # The text of a signature is shown only while that signature exists.
 sed -n 's,^ *\.name = "\([^/"]*/[^/"]*\).*,\1,p' "$root/sim/output/explanation_table.c" >explained
 [ -s explained ] || fail "no signature has a text of its own"
-equal "$(grep -vxFf signatures explained)" "" "texts without a signature"
+equal "$(grep -vxFf signatures.txt explained)" "" "texts without a signature"
 
 expect 0 "Source: the Raft paper, section 5.4.2" explain commit-quorum/too-few-copies@not-synced
 prints "Message: leader NODE of term TERM committed" "Needs: level 2" "Variant: a node has a copy that is not durable yet" "first-entries: "
