@@ -91,6 +91,17 @@ static bool fails_on_reference(struct shrinker *k, const struct scenario *s) {
     return f.is_found;
 }
 
+/* The setting file-corruption tells a node to expect corrupt sectors. Without it they fail a correct
+ * node too, which the reference cannot show, because its files differ. */
+static bool hides_corruption(const struct scenario *s, const struct setup *setup,
+                             const struct scenario *best) {
+    if (setup->settings.config.file_corruption != 0) return false;
+    bool corrupts = scenario_find(s, FORM_CORRUPT_SECTOR) != NULL ||
+                    scenario_find(s, FORM_CORRUPT_PLACE) != NULL ||
+                    scenario_find(s, FORM_CORRUPT_FOREIGN) != NULL;
+    return corrupts && setup_read(best, setup_seed(best)).settings.config.file_corruption != 0;
+}
+
 /* The head must precede the actions, or the printed scenario would not parse. */
 static bool is_ordered(const struct statement *statements, size_t count) {
     bool has_action = false;
@@ -174,6 +185,7 @@ static uint64_t prepare_candidate(void *context, size_t index, struct trial *tri
     const struct setup setup = setup_read(s, setup_seed(s));
     if (config_problem(&setup.settings.config) != NULL)
         return 0; /* Settings depend on each other. */
+    if (hides_corruption(s, &setup, best)) return 0;
     c->line_last = number_lines(s, k->line_last);
     c->attempt.player = &k->player;
     c->attempt.scenario = s;

@@ -4,7 +4,7 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 
-# The fixed node sends other packets, so this scenario has an action that it makes impossible.
+# The test fails on the mutant and passes on the core, even if the core makes one of its actions impossible.
 exits 1 run --node hosted:E03 --out found
 set -- found/*.scn
 finding=$1
@@ -19,6 +19,13 @@ exits 0 fmt --check scenarios
 printf '%s\n' 'mode manual' 'deliver n1 -> n2' 'expect violation vote-once' >impossible.scn
 expect 0 'warning: the test passes on raft' keep impossible.scn -o other/
 expect 0 '1 passed' replay other/impossible.scn
+
+# A scenario with a corrupt sector keeps the setting without which a correct node would fail it.
+exits 1 run --node hosted:RC02 --out corrupt
+exits 0 keep corrupt/*.scn -o corrupt.scn
+has corrupt.scn 'set file-corruption'
+exits 1 replay corrupt.scn
+exits 0 replay corrupt.scn --node hosted:raft
 
 # No file is overwritten, and none gets a name that a replay of its directory would miss.
 exits 0 keep "$finding"
