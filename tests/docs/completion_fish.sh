@@ -2,7 +2,7 @@
 # completion_fish.sh RAFTSIM - fish completes commands, options and values.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require fish
 PATH=$(dirname "$raftsim"):$PATH
 exits 0 completions fish

@@ -2,7 +2,7 @@
 # completion_zsh.sh RAFTSIM - the completions for zsh are valid syntax, and can be sourced.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../e2e/lib.sh"
 require zsh
 
 expect 0 '#compdef raftsim' completions zsh
