@@ -10,7 +10,8 @@
  * An adapter connects the state machine to this interface. It is compiled to a shared library that
  * defines `raftsim_machine` (at the end of this file), and needs only this header:
  *
- *     cc -shared -fPIC $(pkg-config --cflags raftsim) store.c -o libstore.so
+ *     raftsim list paths     # prints the directory HEADERS
+ *     cc -shared -fPIC -I HEADERS store.c -o libstore.so
  *     raftsim run --machine ./libstore.so
  *
  * WRITING AN ADAPTER

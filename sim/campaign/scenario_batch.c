@@ -81,6 +81,7 @@ static bool merge_chunk(void *context, const void *state) {
     s->sum.failure = scenario_job_has_failed(r) ? r : NULL;
     s->sum.broken = r->play.broken;
     s->sum.broken_at = r->play.broken_at;
+    s->sum.skipped = r->play.skipped;
     if (s->sum.failure == NULL && chunk->job.last != s->batch->jobs[chunk->number].last)
         return true;
     s->batch->finished(s->batch->context, s->finished++, &s->sum);

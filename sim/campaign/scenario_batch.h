@@ -14,6 +14,7 @@ struct batch_result {
     const struct scenario_job_result *failure; /* NULL: every seed passed. */
     guarantee_set broken;                      /* As in the play_result of the last seed. */
     size_t broken_at;
+    uint32_t skipped; /* The impossible actions of a regression test in the last seed. */
 };
 
 struct scenario_batch {

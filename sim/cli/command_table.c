@@ -156,7 +156,7 @@ const struct command_row command_table[] = {
      "\n"
      "For campaigns: nodes, machines, mutants, profiles, config (settings and their values).\n"
      "\n"
-     "For scenarios: statements, settings (with their defaults), choices.\n"
+     "For scenarios: statements, settings (with their defaults), values, faults, choices.\n"
      "\n"
      "For results: checks, signatures, variants, ignorable, exemptions, coverage, formats, json\n"
      "(the records and fields of --format json).\n"

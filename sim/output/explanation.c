@@ -16,6 +16,13 @@ const struct explanation *explanation_of_kind(const char *signature) {
     return NULL;
 }
 
+const char *explanation_rule(const char *signature) {
+    for (const struct explanation *e = signature_explanations; e->name != NULL; e++)
+        if (e->rule != NULL && explanation_is_within(signature, e->name)) return e->rule;
+    const struct explanation *kind = explanation_of_kind(signature);
+    return kind != NULL ? kind->rule : NULL;
+}
+
 const char *explanation_lab_causes(const char *signature) {
     for (const struct explanation *e = signature_explanations; e->name != NULL; e++)
         if (e->lab != NULL && explanation_is_within(signature, e->name)) return e->lab;

@@ -7,7 +7,7 @@
 /* Each text is a list of items that end with a newline, or NULL. */
 struct explanation {
     const char *name;    /* A kind of finding, or the start of a signature. Not of a check. */
-    const char *rule;    /* Of a kind of finding, as `holds` is that of a check. */
+    const char *rule;    /* Like `holds` of a check, which that of a signature replaces. */
     const char *details; /* What exactly is required, and what is allowed. */
     const char *implementation; /* The usual causes in the Raft implementation. */
     const char *adapter;        /* The usual causes in the code that connects it to raftsim. */
@@ -30,6 +30,8 @@ extern const struct explanation signature_explanations[];
 bool explanation_is_within(const char *signature, const char *name);
 /* Returns the kind of the signature, or NULL if it is that of a violation. */
 const struct explanation *explanation_of_kind(const char *signature);
+/* Returns the rule of the signature or of its kind, or NULL if that of its check applies. */
+const char *explanation_rule(const char *signature);
 /* Returns the most specific causes for a student of the lab, or NULL if the signature is unknown. */
 const char *explanation_lab_causes(const char *signature);
 

@@ -496,8 +496,8 @@ static const struct explanation of_LEASE_PROMISE = {
     .details =
         "For the duration of the setting lease after it replied to its leader, a node grants no "
         "other node a vote or a pre-vote, even if it restarts in between. A reply that leaves "
-        "later than the event of the leader's packet counts from the earliest time at which that "
-        "packet can have arrived.\n"
+        "later than the event of the leader's packet does not count, because its age is unknown. "
+        "A broken promise then shows less often, as contact/stale-lease.\n"
         "Without HOST_TIMER_RESETS, only an acknowledgement with a promise counts as a reply. For "
         "a node of node.h the promise also ends when its timer fires, because a scenario can do "
         "that without advancing the clock.\n",
@@ -887,6 +887,7 @@ const struct explanation signature_explanations[] = {
     },
     {
         .name = "panic/panicked/unelected-leader",
+        .rule = "only the leader of a term sends AppendEntries or InstallSnapshot in it",
         .details =
             "In 'raftsim lab', a peer has sent an RPC of a leader in a term that it has not won.\n",
         .lab =

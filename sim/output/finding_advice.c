@@ -43,10 +43,10 @@ static void print_lab_causes(const char *signature) {
 
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
                        uint32_t nodes) {
-    const struct explanation *kind = explanation_of_kind(signature);
-    if (kind != NULL) printf("  rule: %s\n", kind->rule);
+    const char *rule = explanation_rule(signature);
+    if (rule != NULL) printf("  rule: %s\n", rule);
     else if (v->is_found) printf("  rule: %s\n", check_table[v->check].holds);
-    if (kind == NULL && v->is_found && check_explanations[v->check]->precedes_harm)
+    if (rule == NULL && v->is_found && check_explanations[v->check]->precedes_harm)
         puts("  note: " EXPLANATION_NO_HARM);
     if (wording != WORDING_LAB) return;
     if (nodes == 4)

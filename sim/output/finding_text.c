@@ -302,7 +302,10 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     if (context->nondeterminism != NULL) nondeterminism_print(context->nondeterminism);
     print_reproduction(out, context);
     advice_print_explain(context->program, signature);
-    print_keep(f, context);
+    /* Only `lab` builds a solution again, and it keeps its failures by itself. */
+    if (wording == WORDING_LAB)
+        puts("  after a fix: raftsim lab, which replays this finding first");
+    else print_keep(f, context);
 }
 
 void finding_print(enum output_format format, const struct finding *finding,

@@ -15,8 +15,9 @@ static const struct field finding_rows[] = {
     {"fields", "the named values of the message, such as `{\"node\":2,\"term\":5}`; empty if no "
                "check failed. A node is a number (0 is none), and commands, replies and states are "
                "excerpts of about 40 characters"},
-    {"evidence", "the events of the contradiction, as objects with `step`, `node` and `text`; an "
-                 "unknown step or node is `null`"},
+    {"evidence", "the events of the contradiction, as objects with `step`, `node`, `text`, and "
+                 "`packet` if the label of the step's packet is known; an unknown step or node is "
+                 "`null`"},
     {"text", "the message, whose wording may change"},
     {"seed, nodes, step, digest", "the run, and where it ended"},
     {"early", "whether it is a stall that was decided early"},

@@ -113,6 +113,8 @@ static void print_line(const struct scenario_report *report) {
     if (r->failure == NULL) print_expected(report->job);
     if (report->job->first != report->job->last)
         printf("%" PRIu64 " seed%s, ", r->runs, r->runs == 1 ? "" : "s");
+    if (r->failure == NULL && r->skipped > 0)
+        printf("%u impossible action%s skipped, ", r->skipped, plural(r->skipped));
     printf("%" PRIu64 " step%s, ", r->steps, plural(r->steps));
     print_seconds(r->clock_us);
     printf(" of virtual time, %.3f s\n", r->seconds);

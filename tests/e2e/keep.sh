@@ -18,6 +18,7 @@ exits 0 replay scenarios --node hosted:raft
 exits 0 fmt --check scenarios
 printf '%s\n' 'mode manual' 'deliver n1 -> n2' 'expect violation vote-once' >impossible.scn
 expect 0 'warning: the test passes on raft' keep impossible.scn -o other/
+expect 0 ' skipped, ' replay other/impossible.scn
 expect 0 '1 passed' replay other/impossible.scn
 
 # A scenario with a corrupt sector keeps the setting without which a correct node would fail it.

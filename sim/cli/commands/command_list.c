@@ -51,8 +51,7 @@ static void list_family(enum variant_id first) {
     }
     if (may_be_blocked)
         printf("  " VARIANT_SEPARATOR "%-*s %s\n", WIDTH, VARIANT_BLOCKED "CALL",
-               "the node that should act has nothing to do, and one of its tasks is blocked in "
-               "that call");
+               VARIANT_BLOCKED_MEANING);
     for (const struct variant_row *v = &variant_table[first];
          v < variant_table + VARIANT_COUNT && strcmp(v->family, variant_table[first].family) == 0;
          v++)
