@@ -73,7 +73,8 @@ raftsim::threads::Message pack(const Message &m, const std::string &rest = {}) {
     static const char *const names[] = {"vote", "vote-reply", "append", "append-reply", "snapshot"};
     const bool is_refusal = (m.type == VoteReply || m.type == AppendReply) && !m.accepted;
     return {encode(m) + rest, host().label(names[m.type], is_refusal ? " refused" : "", " term ",
-                                           m.term, " index ", m.index)};
+                                           m.term, " index ", m.index, " index_term ", m.index_term,
+                                           " commit ", m.commit)};
 }
 
 // Blocks until the reply comes, or the connection breaks.
