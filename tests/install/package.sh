@@ -33,8 +33,8 @@ inside user 'apt-get satisfy -y -qq --no-install-recommends "$(dpkg-query -W -f 
 as_user user <<'SCRIPT'
 manual=/usr/share/doc/raftsim/manual
 find $manual/ -name '*.md' -exec python3 -B /opt/docs/links.py {} +
-python3 -B /opt/docs/commands.py --installed /usr/bin/raftsim $manual/README.md $manual/docs/guide/2-tutorial.md \
-    $manual/docs/guide/5-campaigns.md $manual/docs/guide/3-connect.md $manual/docs/topics/state-machines.md $manual/docs/topics/fuzzing.md
+python3 -B /opt/docs/commands.py /usr/bin/raftsim $manual/docs/guide/2-tutorial.md $manual/docs/guide/3-connect.md \
+    $manual/docs/guide/4-findings.md $manual/docs/guide/5-campaigns.md $manual/docs/topics/state-machines.md $manual/docs/topics/fuzzing.md
 raftsim new-node c mine
 raftsim check-node "$(raftsim adapters build etcd-raft@debian)" --known /usr/share/raftsim/adapters/etcd-raft/known-3.5.txt
 SCRIPT

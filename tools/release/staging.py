@@ -57,7 +57,6 @@ def build(directory: Path, options: list[str], tags: list[str], prefix: Path, co
 
 def install_program(directory: Path, options: list[str], prefix: Path) -> None:
     build(directory, options, ["runtime", "devel", "man"], prefix)
-    run(sys.executable, ROOT / "tools/install_data.py", "--relocatable", prefix / "share/raftsim")
 
 
 def install_fuzzer(directory: Path, options: list[str], prefix: Path, compiler: str = "") -> None:
