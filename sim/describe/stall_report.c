@@ -343,7 +343,10 @@ static struct stall begin(const struct cluster *c, const struct stall_watch *w,
     out->is_storm = limit == STALL_EVENT_LIMIT;
     out->node_events = stall_node_events(w, c);
     out->middle_step = (e->step + c->steps) / 2;
-    out->is_advancing = w->parts < PARTS_MIN;
+    /* Only an event ends a part, and a cluster without timers and clients may have none. */
+    uint64_t since_us = c->clock_us - w->ends[0].clock_us;
+    out->is_advancing =
+        w->parts < PARTS_MIN && since_us < w->search_us + STALL_PARTS / 2 * w->part_us;
     out->is_refusing = is_recent(&s, e->refusal_steps[s.leader]);
     out->lagging = waits_for_clients(&s) ? 0 : find_lagging(&s);
     out->stuck[0] = out->cycle[0] = 0;

@@ -22,6 +22,7 @@ printf '%s\n' 'cluster 1' 'node ./late.so' 'mode manual' 'timeout n1' 'propose n
 export PAUSE=1
 expect 3 "violation progress" replay stall.scn
 prints "n1:" "task [sleep] start"
+lacks out still-advancing # It has no events at all.
 
 # A pause of 20 seconds looks like a stall in the shortened liveness phase of the shrinker's first round.
 for PAUSE in 1 20; do
