@@ -10,12 +10,14 @@
 #include <inttypes.h>
 #include <stdarg.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "detect_trial.h"
 #include "file_list.h"
 #include "needs.h"
 #include "node_mixed.h"
 #include "option_table.h"
+#include "project_note.h"
 #include "setting.h"
 
 /* ---- help ---- */
@@ -180,6 +182,14 @@ static void note_single_seed(const struct options *o) {
                   seed, seed, seed);
 }
 
+/* Without --node, `replay` takes the node from each file, and --machine is meant for the built-in one. */
+static void note_project(const struct options *o) {
+    bool is_campaign =
+        strcmp(o->command->name, "run") == 0 || strcmp(o->command->name, "fuzz") == 0;
+    if (o->has_node) project_note_print(o->campaign.impl->name);
+    else if (is_campaign && o->machine == NULL) project_note_print(NULL);
+}
+
 /* Completes and checks what depends on several options. */
 static bool complete(struct options *o) {
     struct campaign *c = &o->campaign;
@@ -201,6 +211,7 @@ static bool complete(struct options *o) {
     if (c->enabled == 0) return fail("--check: all checks are disabled");
     if (!check_node_options(o) || !check_settings(c) || !check_requirements(c)) return false;
     note_single_seed(o);
+    note_project(o);
     if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0 || o->trace_logs)
         o->has_trace = true;
     if (c->last - c->first >= c->shard - 1) return true;
@@ -286,6 +297,11 @@ static bool parse_command(struct options *o, int argc, char **argv) {
         if (o->is_help) return true;
     }
     int arguments = argc - optind;
+    if (arguments == 1 && strcmp(command->name, "run") == 0 && !o->has_node &&
+        access(argv[optind], F_OK) == 0)
+        return fail("unexpected argument '%s'; name a node with --node, or replay a file with "
+                    "'raftsim replay'",
+                    argv[optind]);
     if (arguments > command->arguments_max)
         return fail("unexpected argument '%s'; see 'raftsim %s --help'",
                     argv[optind + command->arguments_max], command->name);

@@ -445,7 +445,8 @@ static const struct explanation of_PROGRESS = {
         "A lost packet is never sent again, for example because a flag for a request in flight "
         "stays set.\n"
         "A new leader commits no entry of its own term, so earlier entries stay uncommitted.\n"
-        "Election timeouts are not random, or a refused vote request resets them.\n",
+        "Election timeouts are not random, or a refused vote request resets them.\n"
+        "A candidate does not restart its election timer, so a split vote is never repeated.\n",
     .adapter =
         "A timer is not set again, or the library's output is not drained after every event.\n"
         "The library is not informed of a failed send or a finished snapshot.\n"

@@ -235,6 +235,7 @@ void shrink_session_run(const struct shrink_input *input, struct shrink_state *s
     a.shrinker.trials.context = &a;
     record_input(&a, &recorded);
     state->length = state->length_first = shrink_length(&recorded.scenario);
+    if (input->scenario != NULL) state->length_first = shrink_length(input->scenario);
     state->has_failure = recorded.failure.is_found;
     if (input->is_explained) explain(&a.simulator, &recorded.scenario);
     recorded.scenario.has_released_spelling = input->has_released_spelling;

@@ -43,7 +43,7 @@ struct shrink_state {
     _Atomic uint64_t replays, work;
     _Atomic bool
         is_confirming; /* The best scenario is being replayed with the full limit of a stall. */
-    size_t length_first, length; /* Statements of the recording, and now. */
+    size_t length_first, length; /* Statements of the input or its recording, and now. */
     size_t cost;                 /* The rank of the text; see cost_of() in shrink_session.c. */
     bool has_failure;
     bool is_too_long; /* A text did not fit into SHRINK_TEXT_MAX bytes. */

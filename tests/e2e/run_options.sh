@@ -44,4 +44,15 @@ for option in --seed=50 --seeds=50..50; do
     exits 0 run $option
     is_empty err
 done
+
+# In a project, a campaign on the built-in Raft or on an old build would let a bug pass.
+exits 0 new-node c project
+cd project || exit 1
+expect 0 "for yours, add --node ./libnode.so" run --seed 1
+rejects "name a node with --node" run node.c
+library node.c libnode.so -Iinclude
+exits 0 run --seed 1 --node ./libnode.so
+is_empty err
+touch -d '1 minute ago' libnode.so
+expect 0 "./libnode.so is older than node.c" run --seed 1 --node ./libnode.so
 finish
