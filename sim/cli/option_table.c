@@ -579,10 +579,9 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "max-undecided", "run merge",
            "allow this share of runs to end at a limit of raftsim (default 1)",
            NUMBER("PERCENT", campaign.undecided_percent, 0, 100), .initial = 1),
-    OPTION(
-        DEBUGGING, "verbose", "run replay explore fuzz",
-        "print a failure's last actions, node states and known-findings line, and all that is off",
-        FLAG(is_verbose), .letter = 'v'),
+    OPTION(DEBUGGING, "verbose", "run replay explore fuzz",
+           "print the last actions and node states of a failure, and what is off", FLAG(is_verbose),
+           .letter = 'v'),
     OPTION(OUTPUT, "sequences", "run", "also count coverage of event sequences (slower)",
            FLAG(campaign.has_sequences)),
     OPTION(CLUSTER, "node", "replay",
