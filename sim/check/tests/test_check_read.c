@@ -284,7 +284,7 @@ Test(read, voter_is_released) {
 
 /* ---- read-completion ---- */
 
-enum { IS_REFUSED, IS_PENDING, IS_RECENT, HAS_FAULTS, IS_DEPOSED };
+enum { IS_REFUSED, IS_PENDING, IS_RECENT, HAS_FAULTS, IS_DEPOSED, IS_REELECTED };
 
 static void run_completion(struct world *w, uint32_t variant) {
     struct cluster *c = w->cluster;
@@ -309,7 +309,7 @@ Test(read, read_ends) {
 static void run_early_read(struct world *w, uint32_t variant) {
     struct cluster *c = w->cluster;
     elects(w, 1, 1, three(1, 2, 3));
-    if (variant != HAS_FAULTS) c->goal.read = READ;
+    if (variant != HAS_FAULTS) c->goal = (struct goal){.read = READ, .leader = 1, .term = 1};
     asks(w, 1, READ);
     c->clock_us += 4 * c->config.election_us_max + (variant != IS_RECENT);
     if (variant == IS_REFUSED) {
@@ -317,13 +317,15 @@ static void run_early_read(struct world *w, uint32_t variant) {
         scripts[1].effects.reads[0].is_served = false;
     }
     if (variant == IS_DEPOSED) follows(w, 1, 2);
+    if (variant == IS_REELECTED) c->goal.term = 0; /* The read belongs to an earlier term. */
     pokes(w, 1);
 }
 
-/* Goal: the same holds for the read that the target of a transfer gets, as long as it leads. */
+/* Goal: the same holds for the read that a new leader gets, as long as it leads that term. */
 Test(read, read_of_a_new_leader_ends) {
     expect_variants(CHECK_READ_COMPLETION, 3, run_early_read, IS_PENDING);
     silent(3, run_early_read, IS_RECENT);
     silent(3, run_early_read, HAS_FAULTS);
     silent(3, run_early_read, IS_DEPOSED);
+    silent(3, run_early_read, IS_REELECTED);
 }
