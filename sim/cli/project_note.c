@@ -18,7 +18,9 @@ static bool is_outdated(const char *node, const struct project *p, const struct 
     struct stat given, built;
     if (stat(node, &given) != 0 || stat(p->node, &built) != 0) return false;
     bool is_same = given.st_dev == built.st_dev && given.st_ino == built.st_ino;
-    return is_same && built.st_mtime < source->st_mtime;
+    if (built.st_mtim.tv_sec != source->st_mtim.tv_sec)
+        return is_same && built.st_mtim.tv_sec < source->st_mtim.tv_sec;
+    return is_same && built.st_mtim.tv_nsec < source->st_mtim.tv_nsec;
 }
 
 void project_note_print(const char *node) {

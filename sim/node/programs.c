@@ -82,7 +82,8 @@ static const struct node_impl *load(struct program *p, const char *path,
         return fail(problem, "it starts with a byte order mark instead of #!; save it without one");
     if (!process_group_can_run(path))
         return fail(problem,
-                    "it is neither a shared library nor a program; a script must start with #!");
+                    "it is neither a shared library nor a program; build a source file first, "
+                    "or start a script with #!");
     p->host = pipe_open(path, &hash, reason);
     if (p->host == NULL) {
         fail_with_output(problem, reason);

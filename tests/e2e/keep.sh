@@ -73,4 +73,9 @@ has late.scn 'expect no violation'
 naive hang "$in_timeout    while (n->term > 2) continue;\n&/"
 exits 1 run --node ./hang.so --hang-after 1 --out hang
 rejects 'a hang has no scenario' keep hang/*.run
+
+# A failed conformance test can be kept, too.
+exits 1 check-node hosted:E03
+matches out '^      keep: .* keep raftsim-out/check-.*\.scn$'
+expect 0 'it fails until the bug is fixed' keep "$(sed -n 's/^      keep: .* keep //p' out | head -n 1)" -o conformance.scn
 finish

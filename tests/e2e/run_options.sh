@@ -53,6 +53,8 @@ rejects "name a node with --node" run node.c
 library node.c libnode.so -Iinclude
 exits 0 run --seed 1 --node ./libnode.so
 is_empty err
-touch -d '1 minute ago' libnode.so
+touch -d '2026-01-01 00:00:00.1' libnode.so
+touch -d '2026-01-01 00:00:00.2' node.c
 expect 0 "./libnode.so is older than node.c" run --seed 1 --node ./libnode.so
+rejects "build a source file first" run --node ./node.c
 finish

@@ -57,7 +57,7 @@ done
 printf '\357\273\277#!/bin/sh\n' >broken
 rejects 'it starts with a byte order mark' run --node ./broken
 printf 'import raftsim\n' >broken
-rejects 'a script must start with #!' run --node ./broken
+rejects 'start a script with #!' run --node ./broken
 mock marked :
 sed -i "s/^say '{/printf '\\\\357\\\\273\\\\277' >\&4; &/" marked
 has marked '\357'
