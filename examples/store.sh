@@ -14,13 +14,11 @@ meson install -C "$build" --no-rebuild --tags devel,runtime --destdir "$work/roo
 PATH=$(dirname "$(find "$work/root" -name raftsim -type f -perm -u+x)"):$PATH
 include=$(dirname "$(dirname "$(find "$work/root" -name machine.h ! -path "*/share/*")")")
 export PATH CPATH="$include"
-PKG_CONFIG_PATH=$(dirname "$(find "$work/root" -name raftsim.pc)")
-export PKG_CONFIG_PATH
 
 cp "${source%/*}"/* "$work"
 cd "$work"
-sed -n 's/^ \*     \(cc .*\|raftsim .*\)/\1/p' "$name.c" >lines
-[ "$(wc -l <lines)" -eq 3 ]
+sed -n 's/^ \*     \(headers=.*\|cc .*\|raftsim .*\)/\1/p' "$name.c" >lines
+[ "$(wc -l <lines)" -eq 4 ]
 sh -e ./lines >out || { cat out; exit 1; }
 
 # mistake TEXT SCRIPT [OPTION]... - the first campaign finds it, and the finding says this.
@@ -29,7 +27,7 @@ mistake() {
     shift 2
     sed "$script" "$name.c" >wrong.c
     if cmp -s wrong.c "$name.c"; then echo "FAILED: $script changes nothing"; exit 1; fi
-    sed -n "s/$name\.c/wrong.c/; s/lib$name/libwrong/; 1p" lines | sh -e
+    sed -n "s/$name\.c/wrong.c/; s/lib$name/libwrong/; 1,2p" lines | sh -e
     if raftsim run --machine ./libwrong.so "$@" >out 2>&1; then echo "FAILED: $script: nothing is found"; exit 1; fi
     grep -q "$text" out || { echo "FAILED: $script: does not say $text"; head -n 9 out; exit 1; }
     raftsim replay raftsim-out/*.scn >replayed || { cat replayed; exit 1; }
@@ -54,7 +52,7 @@ sqlite)
     raftsim replay killed-rollback.scn killed-rollback-strict.scn --node raft --machine ./libsqlite.so
     mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/'
     [ "${3:-}" = --full ] || exit 0
-    sed -n '1s/$/ -DWAL/; s/libsqlite/libwal/; p' lines | sh -e >out || { cat out; exit 1; }
+    sed -n '2s/$/ -DWAL/; s/libsqlite/libwal/; p' lines | sh -e >out || { cat out; exit 1; }
     mistake 'at the limit of 256 open files' 's/^    char verdict.*/&\nwhile (host->open(host, "leak", MACHINE_CREATE) > 0) continue;/'
     mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + random() %% 2)/"
     mistake 'a call of gettimeofday()' "s/('%c', %u, %u.5)/('%c', %u, %u || datetime('now'))/"

@@ -11,14 +11,12 @@ meson install -C "$build" --no-rebuild --tags devel,runtime --destdir "$work/roo
 
 # What a user's system has by itself.
 PATH=$(dirname "$(find "$work/root" -name raftsim -type f -perm -u+x)"):$PATH
-PKG_CONFIG_PATH=$(dirname "$(find "$work/root" -name raftsim.pc)")
-PKG_CONFIG_SYSROOT_DIR=$work/root
-export PATH PKG_CONFIG_PATH PKG_CONFIG_SYSROOT_DIR
+export PATH
 
 cp "$source"/*.[ch] "$work"
 cd "$work"
-sed -n 's/^ \*     \(cc .*\|raftsim .*\)/\1/p' "$name.c" >lines
-[ "$(wc -l <lines)" -eq 3 ]
+sed -n 's/^ \*     \(headers=.*\|cc .*\|raftsim .*\)/\1/p' "$name.c" >lines
+[ "$(wc -l <lines)" -eq 4 ]
 sh -e ./lines >out || { cat out; exit 1; }
 for profile in calm lossy split crashy swarm; do
     raftsim run --node "./lib$name.so" --profile $profile --seeds "1..$seeds" --nodes 1..7 >out || { cat out; exit 1; }

@@ -1,7 +1,7 @@
 /* blobs.c - a replicated key-value store on the system's LevelDB, for the simulator raftsim.
  *
- *     raftsim list paths     # prints the directory HEADERS
- *     cc -shared -fPIC -I HEADERS blobs.c -lleveldb -o libblobs.so
+ *     headers=$(raftsim list paths | sed -n 's,^headers *,,p')
+ *     cc -shared -fPIC -I"$headers" blobs.c -lleveldb -o libblobs.so
  *     raftsim check-machine ./libblobs.so
  *     raftsim run --machine ./libblobs.so --seeds 1..100
  *

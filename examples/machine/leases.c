@@ -1,8 +1,8 @@
 /* leases.c - a lease service with JSON commands, which uses timestamps and earlier replies.
  *
- *     raftsim list paths     # prints the directory HEADERS
- *     cc -shared -fPIC -I HEADERS leases.c -o libleases.so
- *     cc -shared -fPIC -I HEADERS leases_model.c -o libmodel.so
+ *     headers=$(raftsim list paths | sed -n 's,^headers *,,p')
+ *     cc -shared -fPIC -I"$headers" leases.c -o libleases.so
+ *     cc -shared -fPIC -I"$headers" leases_model.c -o libmodel.so
  *     raftsim run --machine ./libleases.so --model ./libmodel.so
  *
  *     {"grant":200}  ->  {"lease":7}     a lease for 200 ms; its id is the command's log index

@@ -1,7 +1,7 @@
 /* queue.c - a job queue, to use as a template for a state machine in raftsim.
  *
- *     raftsim list paths     # prints the directory HEADERS
- *     cc -shared -fPIC -I HEADERS queue.c -o libqueue.so
+ *     headers=$(raftsim list paths | sed -n 's,^headers *,,p')
+ *     cc -shared -fPIC -I"$headers" queue.c -o libqueue.so
  *     raftsim check-machine ./libqueue.so
  *     raftsim run --machine ./libqueue.so
  *

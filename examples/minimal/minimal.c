@@ -1,7 +1,7 @@
 /* minimal.c - a sample Raft in one file, to use as a template for raftsim.
  *
- *     raftsim list paths     # prints the directory HEADERS
- *     cc -shared -fPIC -I HEADERS minimal.c -o libminimal.so
+ *     headers=$(raftsim list paths | sed -n 's,^headers *,,p')
+ *     cc -shared -fPIC -I"$headers" minimal.c -o libminimal.so
  *     raftsim check-node ./libminimal.so
  *     raftsim run --node ./libminimal.so
  *

@@ -1,7 +1,7 @@
 /* sqlite.c - SQLite as a state machine for the simulator raftsim: a replicated database.
  *
- *     raftsim list paths     # prints the directory HEADERS
- *     cc -shared -fPIC -I HEADERS sqlite.c -lsqlite3 -o libsqlite.so
+ *     headers=$(raftsim list paths | sed -n 's,^headers *,,p')
+ *     cc -shared -fPIC -I"$headers" sqlite.c -lsqlite3 -o libsqlite.so
  *     raftsim check-machine ./libsqlite.so
  *     raftsim run --machine ./libsqlite.so --seeds 1..100
  *

@@ -10,8 +10,8 @@
  * An adapter connects the state machine to this interface. It is compiled to a shared library that
  * defines `raftsim_machine` (at the end of this file), and needs only this header:
  *
- *     raftsim list paths     # prints the directory HEADERS
- *     cc -shared -fPIC -I HEADERS store.c -o libstore.so
+ *     headers=$(raftsim list paths | sed -n 's,^headers *,,p')
+ *     cc -shared -fPIC -I"$headers" store.c -o libstore.so
  *     raftsim run --machine ./libstore.so
  *
  * WRITING AN ADAPTER
