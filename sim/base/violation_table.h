@@ -56,7 +56,7 @@
 
 #define VIOLATION_TABLE(CHECK, MESSAGE) \
 CHECK(CONTRACT, "contract", "node.h", INTERNAL, NULL, \
-    0, "nodes and state machines do only what node.h, host.h and machine.h allow") \
+    0, "nodes and state machines do only what their interfaces allow") \
 MESSAGE(CONTRACT, INVALID_ROLE, "invalid-role", 0, BREACH("an enum node_role")) \
 MESSAGE(CONTRACT, INVALID_VOTE, "invalid-vote", 0, BREACH("a node id or 0")) \
 MESSAGE(CONTRACT, INVALID_LEADER, "invalid-leader", 0, BREACH("a node id or 0")) \

@@ -800,7 +800,7 @@ const struct explanation signature_explanations[] = {
     {
         .name = "pre-vote/vote-refused",
         .details =
-            "A node of node.h that declares NODE_IS_PROMPT and has granted a pre-vote must also "
+            "A node of node.h that declares prompt steps and has granted a pre-vote must also "
             "grant the vote, if nothing has changed in between.\n",
     },
     {
@@ -836,7 +836,7 @@ const struct explanation signature_explanations[] = {
         .name = "progress/replication-waits-for-heartbeat",
         .details =
             "This is progress/catch-up-waits-for-heartbeats for a node of node.h that declares "
-            "NODE_IS_PROMPT.\n",
+            "prompt steps.\n",
     },
     {
         .name = "progress/message-storm",

@@ -42,7 +42,7 @@ for node in files packets; do
     is_short 300000 replay short.scn --node ./$node.so
 done
 greedy aborting 'abort();'
-limited 300000 1 run --node ./aborting.so --seed 1 --no-shrink
+limited 300000 1 run --node ./aborting.so --seed 1 --no-shrink -v
 prints "aborted/SIGABRT"
 
 # ---- a runtime that is loaded once by raftsim, and again by each child ----
