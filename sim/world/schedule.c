@@ -72,6 +72,14 @@ static bool may_be_election(const struct cluster *c, node_id id, uint64_t own_us
     return own_us >= c->config.election_us_min / (may_be_rest ? 2 : 1);
 }
 
+/* A node that looks at its deadline only at ticks rounds a narrow range of timeouts to one value, and
+ * exact ticks would then keep two candidates in step for ever. */
+static bool may_tick_in_step(const struct cluster *c, node_id id) {
+    if (c->config.election_us_max - c->config.election_us_min >= c->config.heartbeat_us)
+        return false;
+    return c->level == LEVEL_CALLS || cluster_view(c, id)->role == NODE_CANDIDATE;
+}
+
 void schedule_timer(struct cluster *c, node_id id, enum node_timer timer, uint64_t own_us) {
     assert(timer == NODE_TIMER_ELECTION || timer == NODE_TIMER_HEARTBEAT);
     uint64_t length_us = own_us;
@@ -79,6 +87,8 @@ void schedule_timer(struct cluster *c, node_id id, enum node_timer timer, uint64
     else if (own_us == 0) length_us = election_us(c, id);
     else if (c->is_liveness_phase && timer == NODE_TIMER_ELECTION && may_be_election(c, id, own_us))
         length_us += scatter(c, id, widening_us(c) + 1);
+    else if (c->is_liveness_phase && may_tick_in_step(c, id))
+        length_us += scatter(c, id, (uint32_t)(own_us / 8) + 1);
     c->processes[id].timer = timer;
     c->processes[id].timer_us = own_us;
     length_us = length_us * (uint64_t)(PER_MILLE + c->clocks[id].slowness) / PER_MILLE;
