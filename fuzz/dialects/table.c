@@ -79,8 +79,9 @@ const struct dialect dialect_table[] = {
      .repairs = "D01", .hooks = &durable_commit},
     {"resumes-term",
      "A leader resumes its term after a restart; nobody has an entry that it has lost, and it "
-     "serves no read until it has committed its log again.",
-     .includes = "durable-appends", .hooks = &resumes_term},
+     "serves no read until it has committed its log again. A restart does not depose a stale "
+     "leader, so all nodes need check-quorum if one has it.",
+     .includes = "durable-appends", .requirements = HOST_EQUAL_OPTIONS, .hooks = &resumes_term},
     {"sole-voter-start", "A sole voter starts its election at its start, and needs nobody's vote.",
      .hooks = &sole_voter_start},
     {"eager-start",

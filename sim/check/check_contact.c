@@ -66,6 +66,9 @@ static void note_reply(struct checks *k, const struct observation *o) {
     if (cause->answered_term != o->after->term || node_set_has(last->answered, cause->source))
         return;
     if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, k->nodes[cause->source].corrupted_in != 0)) return;
+    bool has_just_joined = cause->sent_step == k->nodes[cause->source].term_step;
+    if (is_exempt(k, EXEMPTION_REQUEST_IN_NEW_TERM, sees(k, SEES_REPORTS) && has_just_joined))
+        return;
     if (last->answered == 0) last->at_us = cause->now_us;
     last->answered |= node_bit(cause->source) & node_members_all(shadow_acting(k, o->node));
 }
@@ -93,6 +96,7 @@ void check_contact_step(struct checks *k, const struct observation *o) {
     const struct cause *cause = &o->step->cause;
     bool is_delayed = has_delayed_task(k, o), is_timer = cause->event == NODE_TIMEOUT;
     last->is_delayed = last->is_delayed || is_delayed;
+    if (o->after->term != o->before->term) k->nodes[o->node].term_step = k->found.step;
     if (is_timer) {
         check_follower(k, o);
         check_leader(k, o);

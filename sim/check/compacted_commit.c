@@ -45,6 +45,16 @@ static bool is_path_certain(const struct checks *k, const struct observation *o,
            shadow_holds(log, seen->index) && shadow_at(log, seen->index) == record;
 }
 
+/* Returns the snapshot's last entry if the node's log has held it after `first`, or else 0. The tree may
+ * have a second entry with that index and term, which a leader has lost before it resumed its term. */
+static tree_id find_in_own_log(const struct checks *k, const struct observation *o, tree_id first) {
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    if (!shadow_holds(log, k->chain.last) || shadow_at(log, k->chain.last) != first) return 0;
+    tree_id record = shadow_holds(log, snapshot->index) ? shadow_at(log, snapshot->index) : 0;
+    return record != 0 && record_of(k, record)->term == snapshot->term ? record : 0;
+}
+
 /* Returns the record of the snapshot's last entry, or 0 if the run has reached a limit. */
 static tree_id find_last_entry(struct checks *k, const struct observation *o, bool is_leader) {
     const struct node_snapshot *snapshot = &o->after->snapshot;
@@ -55,7 +65,9 @@ static tree_id find_last_entry(struct checks *k, const struct observation *o, bo
     }
     struct node_members members = cluster_members(o->cluster, o->node);
     tree_id first = chain_at(&k->chain, k->chain.last)->record;
-    tree_id record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
+    tree_id record = find_in_own_log(k, o, first);
+    if (record == 0)
+        record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
     if (record == 0) {
         findings_reach_limit(&k->found, "the entry tree is full");
         return 0;

@@ -69,6 +69,17 @@ expect 0 "compacts up to 4, commits 4" replay compacted.scn --node hosted:raft+a
 printf '%s\n' 'cluster 2' 'mode manual' 'timeout n1' 'settle' 'reconfigure {n1} via n1' 'reconfigure {n1 n2} via n1' >readded.scn
 exits 0 replay readded.scn --node hosted:raft+finishes-reads+leader-reads+overlapping-learners+syncs-last+compacts-at-once+early-sole-leader
 
+# A leader loses an entry, resumes its term, and commits and compacts another entry at that index.
+printf '%s\n' 'cluster 3' 'mode manual' 'set disk manual' 'timeout n1' 'settle' 'propose n1 "a"' 'propose n1 "lost"' 'crash n1 keep 1' \
+    'restart n1' 'settle' 'propose n1 "kept"' 'settle' >resumed.scn
+exits 0 replay resumed.scn --node hosted:raft+resumes-term+compacts-at-once
+
+# ---- ticks ----
+
+# Both candidates round their timeouts to the same tick.
+printf '%s\n' 'cluster 2' 'set election-timeout 300ms..301ms' 'set heartbeat 90ms' 'set drift 0' 'liveness' >ticks.scn
+exits 0 replay ticks.scn --node hosted:raft+polls --seeds 1..20
+
 # ---- empty disks ----
 
 template plain
