@@ -44,6 +44,20 @@ static struct tree_record make_record(const struct entry_tree *t, tree_id parent
     };
 }
 
+/* tree_reach() has guessed where the configuration changes, and a log now shows a change in that record.
+ * The records after it have that configuration up to the next change. */
+static void reveal_members(struct entry_tree *t, tree_id changed,
+                           const struct node_members *members) {
+    uint64_t index = t->records[changed].index;
+    for (uint64_t i = index; i <= t->top; i++)
+        for (tree_id id = *bucket(t, i); id != 0; id = t->records[id].next) {
+            struct tree_record *r = &t->records[id];
+            if (r->members_index > index || tree_ancestor(t, id, index) != changed) continue;
+            r->members_index = index;
+            r->members = *members;
+        }
+}
+
 tree_id tree_add(struct entry_tree *t, tree_id parent, const struct node_entry *entry,
                  tree_id *rival) {
     uint64_t index = t->records[parent].index + 1, body = tree_body(entry);
@@ -54,7 +68,9 @@ tree_id tree_add(struct entry_tree *t, tree_id parent, const struct node_entry *
         const struct tree_record *r = &t->records[id];
         assert(r->index == index);
         if (r->term != entry->term) continue;
-        if (r->parent == parent && (r->body == body || r->body == TREE_UNKNOWN)) return id;
+        bool is_guess = r->parent == parent && r->body == TREE_UNKNOWN;
+        if (is_guess && entry->type == NODE_MEMBERS) reveal_members(t, id, &entry->members);
+        if (is_guess || (r->parent == parent && r->body == body)) return id;
         *rival = id;
     }
     tree_id id = new_record(t);

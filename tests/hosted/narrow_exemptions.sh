@@ -69,6 +69,11 @@ expect 0 "compacts up to 4, commits 4" replay compacted.scn --node hosted:raft+a
 printf '%s\n' 'cluster 2' 'mode manual' 'timeout n1' 'settle' 'reconfigure {n1} via n1' 'reconfigure {n1 n2} via n1' >readded.scn
 exits 0 replay readded.scn --node hosted:raft+finishes-reads+leader-reads+overlapping-learners+syncs-last+compacts-at-once+early-sole-leader
 
+# A sole voter commits and compacts two configurations in one event, and a learner then gets the first of them.
+printf '%s\n' 'cluster 3' 'mode manual' 'timeout n1' 'settle' 'reconfigure {n2} learners {n1} via n1' 'settle' \
+    'reconfigure {n2} learners {n1 n3} via n2' 'settle' >joint.scn
+exits 0 replay joint.scn --node hosted:raft+compacts-at-once+joint-only+syncs-last
+
 # A leader loses an entry, resumes its term, and commits and compacts another entry at that index.
 printf '%s\n' 'cluster 3' 'mode manual' 'set disk manual' 'timeout n1' 'settle' 'propose n1 "a"' 'propose n1 "lost"' 'crash n1 keep 1' \
     'restart n1' 'settle' 'propose n1 "kept"' 'settle' >resumed.scn
