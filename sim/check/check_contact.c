@@ -54,6 +54,9 @@ static void check_leader(struct checks *k, const struct observation *o) {
     if (!node_set_has(m->voters, o->node) || !cluster_is_working_quorum(c, m, heard)) return;
     if (is_exempt(k, EXEMPTION_HUNG_DISK, may_wait_for_disk(c, o->node))) return;
     if (is_exempt(k, EXEMPTION_DELAYED_TASK, last->is_delayed)) return;
+    node_set certain = heard & (last->certain | node_bit(o->node));
+    if (is_exempt(k, EXEMPTION_REQUEST_IN_NEW_TERM, !cluster_is_working_quorum(c, m, certain)))
+        return;
     contact_report_step_down(k, o, heard);
 }
 
@@ -63,12 +66,11 @@ static void check_leader(struct checks *k, const struct observation *o) {
 static void note_reply(struct checks *k, const struct observation *o) {
     struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cause *cause = &o->step->cause;
-    if (cause->answered_term != o->after->term || node_set_has(last->answered, cause->source))
-        return;
+    if (cause->answered_term != o->after->term) return;
+    if (!sees(k, SEES_REPORTS) || cause->sent_step != k->nodes[cause->source].term_step)
+        last->certain |= node_bit(cause->source);
+    if (node_set_has(last->answered, cause->source)) return;
     if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, k->nodes[cause->source].corrupted_in != 0)) return;
-    bool has_just_joined = cause->sent_step == k->nodes[cause->source].term_step;
-    if (is_exempt(k, EXEMPTION_REQUEST_IN_NEW_TERM, sees(k, SEES_REPORTS) && has_just_joined))
-        return;
     if (last->answered == 0) last->at_us = cause->now_us;
     last->answered |= node_bit(cause->source) & node_members_all(shadow_acting(k, o->node));
 }

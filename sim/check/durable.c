@@ -20,6 +20,8 @@ node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index)
     return nodes;
 }
 
+bool durable_is_probed(const struct cluster *c) { return node_may_crash(c->impl); }
+
 struct answer {
     const struct node_view *view;
     const struct node_entry *entries;
@@ -30,7 +32,7 @@ struct answer {
  * crashes keeps all that its view shows, and a view that is behind gets the benefit of the doubt. */
 static struct answer ask_probe(struct checks *k, const struct cluster *c, node_id id) {
     static const struct node_view everything = {.term = UINT64_MAX, .snapshot.index = UINT64_MAX};
-    if (!node_may_crash(c->impl))
+    if (!durable_is_probed(c))
         return (struct answer){unseen_has_view(k, id) ? cluster_view(c, id) : &everything, NULL};
     const struct probe *p = probe_durable(c, id);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
@@ -44,7 +46,7 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
 }
 
 const struct node_view *durable_view(const struct cluster *c, node_id id) {
-    if (!node_may_crash(c->impl)) return NULL;
+    if (!durable_is_probed(c)) return NULL;
     const struct probe *p = probe_durable(c, id);
     return p->has_failed ? NULL : &p->view;
 }
@@ -87,7 +89,7 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
     const struct node_shadow *n = &k->nodes[id];
     if (sees(k, SEES_DISK)) return log_has_entry(k, &n->disk, index, term);
     if (index == 0) return true;
-    if (!node_may_crash(c->impl))
+    if (!durable_is_probed(c))
         return !unseen_has_view(k, id) || log_has_entry(k, &n->memory, index, term);
     if (proof == PROOF_ANY && log_has_entry(k, &n->memory, index, term) &&
         probe_is_synced(c, id, index))

@@ -38,4 +38,7 @@ static inline const struct log_shadow *durable_log_of_voter(const struct checks 
 /* The durable term, for a message. */
 uint64_t durable_term(struct checks *k, const struct cluster *c, node_id id);
 
+/* False if the nodes never crash. An answer may then be only the benefit of the doubt. */
+bool durable_is_probed(const struct cluster *c);
+
 #endif

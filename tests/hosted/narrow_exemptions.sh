@@ -79,6 +79,13 @@ printf '%s\n' 'cluster 3' 'mode manual' 'set disk manual' 'timeout n1' 'settle' 
     'restart n1' 'settle' 'propose n1 "kept"' 'settle' >resumed.scn
 exits 0 replay resumed.scn --node hosted:raft+resumes-term+compacts-at-once
 
+# ---- nodes that never crash ----
+
+# n1 has yet to finish its start when n3 wins, so it may have voted. That is no evidence of a term that it could lose.
+printf '%s\n' 'cluster 3' 'mode manual' 'set n1 pre-vote on' 'set n2 pre-vote on' 'set disk manual' 'continue n2' 'continue n3' \
+    'deliver n3 -> n2 vote' 'deliver n2 -> n3 vote-reply' 'deliver n3 -> n1 append' >starting.scn
+exits 0 replay starting.scn --node hosted:raft+eager-start+no-storage+late-matches+late-apply
+
 # ---- ticks ----
 
 # Both candidates round their timeouts to the same tick.
