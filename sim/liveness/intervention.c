@@ -39,9 +39,14 @@ static bool has_check_quorum(const struct cluster *c, node_id id) {
     return (c->impl->supports & NODE_HAS_CHECK_QUORUM) != 0 && node_options(c, id).check_quorum;
 }
 
+/* A follower need not name its leader. */
 static bool has_sticky_follower(const struct cluster *c, node_id leader) {
-    FOR_EACH_NODE (id, c->live_quorum)
-        if (cluster_view(c, id)->leader == leader && has_check_quorum(c, id)) return true;
+    FOR_EACH_NODE (id, c->live_quorum) {
+        const struct node_view *v = cluster_view(c, id);
+        bool is_of_term = v->role == NODE_FOLLOWER && v->term == cluster_view(c, leader)->term;
+        if ((v->leader == leader || (v->leader == 0 && is_of_term)) && has_check_quorum(c, id))
+            return true;
+    }
     return false;
 }
 

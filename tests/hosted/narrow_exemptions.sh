@@ -86,6 +86,11 @@ printf '%s\n' 'cluster 3' 'mode manual' 'set n1 pre-vote on' 'set n2 pre-vote on
     'deliver n3 -> n2 vote' 'deliver n2 -> n3 vote-reply' 'deliver n3 -> n1 append' >starting.scn
 exits 0 replay starting.scn --node hosted:raft+eager-start+no-storage+late-matches+late-apply
 
+# ---- hints ----
+
+exits 0 replay "$root/scenarios/liveness/stale-leader-mixed-check-quorum.scn" --node hosted:raft+no-leader-hint
+prints "1 passed"
+
 # ---- ticks ----
 
 # Both candidates round their timeouts to the same tick.
