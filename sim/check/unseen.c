@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "shadow_members.h"
+
 static void raise_to(uint64_t *value, uint64_t least) {
     if (*value < least) *value = least;
 }
@@ -158,6 +160,18 @@ bool unseen_may_have_transferred(const struct checks *k, uint64_t term) {
 
 /* ---- commits ---- */
 
+/* A sole voter that handles several packets in one event can win a term, commit, and be deposed within
+ * that event. Returns that term if the entry at `index` is of it, and otherwise 0. */
+static uint64_t find_passing_term(const struct checks *k, const struct observation *o,
+                                  uint64_t index) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    if (!shadow_holds(log, index) || !shadow_is_sole_voter(shadow_acting(k, o->node), o->node))
+        return 0;
+    uint64_t term = record_of(k, shadow_at(log, index))->term;
+    bool has_passed = o->before->term < term && term < o->after->term;
+    return has_passed && leader_of(k, term) == NULL ? term : 0;
+}
+
 /* Only the first view of a node, before any election, can show the entries with which the cluster was
  * created. The status of a blocked leader bounds its commit. A leader that defers its status gives no
  * bound, so any node may be the first to show a commit, which is of its own term or an earlier one. */
@@ -166,8 +180,10 @@ bool unseen_may_have_committed(const struct checks *k, const struct observation 
     *term = 0;
     if (is_exempt(k, EXEMPTION_FIRST_ENTRIES, o->is_first_of_run && k->term_max == 0)) return true;
     bool is_bounded = sees(k, SEES_EVERY_EVENT);
-    *term = is_bounded ? k->unseen.commit_term : o->after->term;
-    return is_exempt(k, EXEMPTION_UNSEEN_COMMIT, !is_bounded || index <= k->unseen.commit);
+    uint64_t passing = is_bounded && sees(k, SEES_LOG) ? find_passing_term(k, o, index) : 0;
+    *term = passing != 0 ? passing : is_bounded ? k->unseen.commit_term : o->after->term;
+    return is_exempt(k, EXEMPTION_UNSEEN_COMMIT,
+                     passing != 0 || !is_bounded || index <= k->unseen.commit);
 }
 
 /* One view may show an election and its first commit. A leader that has stepped down may show its

@@ -86,6 +86,39 @@ printf '%s\n' 'cluster 3' 'mode manual' 'set n1 pre-vote on' 'set n2 pre-vote on
     'deliver n3 -> n2 vote' 'deliver n2 -> n3 vote-reply' 'deliver n3 -> n1 append' >starting.scn
 exits 0 replay starting.scn --node hosted:raft+eager-start+no-storage+late-matches+late-apply
 
+# ---- batches ----
+
+# n3 becomes the sole voter. In its last event it wins term 3, commits, and is deposed.
+cat >passing.scn <<'END'
+cluster 3
+mode manual
+timeout n1
+settle
+timeout n2
+deliver n2 -> n1 vote-reply
+timeout n1
+timeout n2
+deliver n1 -> n3 append
+timeout n3
+deliver n3 -> n1 append-reply
+timer n1
+reconfigure {n3} via n1
+deliver n1 -> n3 append
+timeout n3
+deliver n3 -> n1 append-reply
+heartbeat n1
+deliver n1 -> n3 append
+timeout n3
+deliver n3 -> n1 append-reply
+heartbeat n1
+timeout n2
+deliver n1 -> n3 timeout-now
+deliver n2 -> n3 vote nth 2
+timeout n3
+END
+expect 0 'becomes follower of term 4, appends 3/5, commits 5' replay passing.scn --trace \
+    --node hosted:raft+durable-appends+joint-only+never-syncs+batches-packets+bootstrap-entry+vote-as-hint+drops-retries+stale-matches
+
 # ---- hints ----
 
 exits 0 replay "$root/scenarios/liveness/stale-leader-mixed-check-quorum.scn" --node hosted:raft+no-leader-hint
