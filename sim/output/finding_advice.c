@@ -5,6 +5,7 @@
 
 #include "explanation.h"
 #include "output.h"
+#include "programs.h"
 
 void advice_print_line(enum wording wording, const char *label, const char *text) {
     char line[OUTPUT_COMMAND_MAX];
@@ -89,4 +90,14 @@ void advice_print_explain(const char *program, const char *signature) {
     text_add(&t, " explain ");
     text_add_quoted(&t, kind != NULL ? kind->name : signature);
     printf("  explain:   %s\n", command);
+}
+
+void advice_print_keep(const char *indent, const char *program, const char *path) {
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    text_add_quoted(&t, program);
+    text_add(&t, " keep ");
+    text_add_quoted(&t, path);
+    program_add_option(&t);
+    if (!t.is_cut) printf("%skeep:      %s\n", indent, command);
 }

@@ -22,5 +22,7 @@ void advice_print_logs(enum wording wording, const char *logs);
 void advice_print_peer_names(enum wording wording);
 /* Prints the command that explains the signature. */
 void advice_print_explain(const char *program, const char *signature);
+/* Prints the command that keeps the scenario or the saved run as a regression test. */
+void advice_print_keep(const char *indent, const char *program, const char *path);
 
 #endif

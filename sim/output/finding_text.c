@@ -215,13 +215,7 @@ static void print_node_options(FILE *out, const struct option_values *options) {
 static void print_keep(const struct finding *f, const struct finding_context *context) {
     const char *path = context->scenario != NULL ? context->scenario : context->saved_run;
     if (path == NULL || (!finding_violation(f)->is_found && f->kind != FINDING_ABORTED)) return;
-    char command[OUTPUT_COMMAND_MAX];
-    struct text t = text_begin(command, sizeof command);
-    text_add_quoted(&t, context->program);
-    text_add(&t, " keep ");
-    text_add_quoted(&t, path);
-    program_add_option(&t);
-    if (!t.is_cut) printf("  keep:      %s\n", command);
+    advice_print_keep("  ", context->program, path);
 }
 
 static void print_heading(FILE *out, const struct finding *f, enum wording wording, bool has_step) {

@@ -40,7 +40,7 @@ class ProgressLine:
                 # Moving down and up scrolls at the bottom of the screen. Then the cursor is saved, and at the end restored.
                 os.write(self.terminal, f"\033D\033M\0337\033D\r{text[:width - 1]}\033[K\0338".encode())
         except OSError:
-            self.terminal = None  # The build goes on if its terminal is closed.
+            self.terminal = None  # The build continues if its terminal is closed.
 
     def update(self) -> None:
         seconds = int(time.monotonic() - self.start)

@@ -104,16 +104,6 @@ static void explain_failure(const struct options *o, const struct node_test *tes
     text_add(&command, " --trace");
 }
 
-static void print_keep(const struct options *o, const char *path) {
-    char command[TEXT_MAX];
-    struct text t = text_begin(command, sizeof command);
-    text_add_quoted(&t, o->program);
-    text_add(&t, " keep ");
-    text_add_quoted(&t, path);
-    program_add_option(&t);
-    if (!t.is_cut) printf("      keep:      %s\n", command);
-}
-
 /* Several tests often fail for the same reason, which is printed once. */
 static void print_failure(const struct options *o, const struct node_test *test,
                           const struct test_failure *f, struct test_totals *totals) {
@@ -130,7 +120,7 @@ static void print_failure(const struct options *o, const struct node_test *test,
     if (test->hint != NULL) advice_print_line(wording, "      hint: ", test->hint);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
     if (f->command[0] != 0 && test->verdict == NODE_TEST_FAILED && test->difference == NULL)
-        print_keep(o, f->path);
+        advice_print_keep("      ", o->program, f->path);
     if (test->difference == NULL) print_known_line(o, &test->result);
 }
 
