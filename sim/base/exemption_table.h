@@ -102,7 +102,7 @@ EXEMPTION(FIRST_ENTRIES, "first-entries", "hosted:raft+bootstrap-entry", \
     "A cluster may be created with committed entries and configurations. All nodes must agree on them.", \
     MESSAGE_TOO_FEW_COPIES, MESSAGE_COMMIT_AHEAD, MESSAGE_DISJOINT_QUORUMS, MESSAGE_SNAPSHOT_UNCOMMITTED) \
 EXEMPTION(UNSEEN_COMMIT, "unseen-commit", "hosted:raft+deferred-status", \
-    "A leader may announce a commit before its status shows it. All nodes must agree on those entries, and committed-durability applies.", \
+    "A leader may announce a commit before its status shows it, and a sole voter's whole term may pass in one event. All nodes must agree on those entries, and committed-durability applies.", \
     MESSAGE_TOO_FEW_COPIES, MESSAGE_COMMIT_AHEAD, MESSAGE_APPLY_BEFORE_COMMIT, MESSAGE_SNAPSHOT_UNCOMMITTED, \
     MESSAGE_CONCURRENT_CHANGE) \
 /* ---- configurations ---- */ \
