@@ -75,6 +75,34 @@ const struct host_flag host_flags[] = {
     CAPABILITY(EXTENDED_FILES, NULL, .mixing = MIXING_OWN,
                .meaning = "The node calls stat(), fstat(), link() or sync_directory_async(). "
                           "Python, Java and the pipe protocol need no flag for that."),
+    CAPABILITY(ENDS_COMMANDS, "ends_commands", OPTIONAL,
+               .meaning = "A node that stays up replies to every command in bounded time, in any "
+                          "role, if only with a refusal or an unknown outcome."),
+    CAPABILITY(ENDS_READS, "ends_reads", OPTIONAL, .meaning = "The same holds for every read."),
+    CAPABILITY(ENDS_TRANSFERS, "ends_transfers", OPTIONAL,
+               .meaning = "The same holds for every request for a leadership transfer."),
+    CAPABILITY(ENDS_CHANGES, "ends_changes", OPTIONAL,
+               .meaning = "The same holds for every request for a membership change."),
+    CAPABILITY(WIPES, "wipes", OPTIONAL, LEVEL(2, "wiped disks, which need"),
+               .meaning = "A leader repairs a follower that returns with an empty disk. Campaigns "
+                          "then wipe one follower at a time, when that is safe. Needs level 2."),
+    CAPABILITY(DISCONNECTS, "disconnects", OPTIONAL,
+               .meaning = "disconnected() tells the node that a connection was reset, or that a "
+                          "send has failed."),
+    CAPABILITY(SHUTDOWNS, "shutdowns", OPTIONAL,
+               .meaning = "shutdown() asks the node to stop cleanly, and it then calls exit(). "
+                          "Campaigns do that in place of some crashes."),
+    CAPABILITY(LASTING_ERRORS, "lasting_errors", OPTIONAL,
+               .meaning = "The cluster makes progress although the reads of a file fail until its "
+                          "node restarts. Needs HOST_FILE_ERRORS."),
+    CAPABILITY(SLOW_READS, "slow_reads", OPTIONAL,
+               .meaning = "The cluster makes progress although pread() and snapshot() block a node "
+                          "for a time that grows with their size."),
+    CAPABILITY(READ_INDEXES, "read_indexes", OPTIONAL,
+               .meaning =
+                   "The reply to a served read has its read index as its value, or 0 if that "
+                   "is not known. An index that is too old is then found before it makes a "
+                   "read stale."),
 
     REQUIREMENT(ORDERED_LINKS, "ordered_links", .supports = NODE_NEEDS_TCP,
                 .meaning = "Packets are neither reordered nor duplicated, as with TCP."),
@@ -116,6 +144,10 @@ const struct host_flag host_flags[] = {
               .meaning = "An event takes more than 32 locks, so delays should reach the first "
                          "stall_points of them, at most 4,096. Needs HOST_TASKS. In Go, Rust and "
                          "the pipe protocol, that number implies this flag."),
+    VARIATION(FIRST_INDEX, NULL,
+              .meaning =
+                  "The log of a new cluster starts at first_index, so that large indexes are "
+                  "tested. Outside C and C++, that number implies this flag."),
     {0}};
 
 bool host_flag_is_declared(const struct host_flag *flag, const struct host_impl *impl) {

@@ -82,6 +82,12 @@ static const char *check_functions(const struct host_impl *h) {
         return "it declares sessions, but has no open_session";
     if ((h->capabilities & HOST_TRANSFERS) && !h->transfer)
         return "it declares leadership transfers, but has no transfer";
+    if ((h->capabilities & HOST_DISCONNECTS) && !h->disconnected)
+        return "it declares disconnects, but has no disconnected";
+    if ((h->capabilities & HOST_SHUTDOWNS) && !h->shutdown)
+        return "it declares shutdowns, but has no shutdown";
+    if ((h->capabilities & HOST_LASTING_ERRORS) && !(h->capabilities & HOST_FILE_ERRORS))
+        return "it declares lasting errors, but no file errors";
     if (!(h->capabilities & HOST_MEMBERSHIP)) return NULL;
     if (h->requirements & HOST_NO_CRASHES)
         return "it declares membership changes, which stop and restart nodes, but rules out "

@@ -219,8 +219,26 @@ enum host_capability {
      * others make progress although its disk hangs for ever. */
     HOST_HUNG_DISKS = 65536,
     HOST_OPTIONS = 131072, /* It has `options`, and obeys config.options. */
-    HOST_EXTENDED_FILES =
-        262144 /* It may call stat(), fstat(), link() and sync_directory_async(). */
+    /* It may call stat(), fstat(), link() and sync_directory_async(). */
+    HOST_EXTENDED_FILES = 262144,
+    /* A node that stays up ends every request of that kind in bounded time, in any role and also if
+     * the leader changes: with a reply, which may be HOST_REFUSED or HOST_UNKNOWN. A transfer or a
+     * change then gets a reply too, which is HOST_OK if it has taken effect. */
+    HOST_ENDS_COMMANDS = 1 << 19,
+    HOST_ENDS_READS = 1 << 20,
+    HOST_ENDS_TRANSFERS = 1 << 21,
+    HOST_ENDS_CHANGES = 1 << 22,
+    /* A leader repairs a follower that returns under its id with an empty disk. Campaigns wipe one
+     * follower at a time, and only when the others hold all that it has promised. Needs level 2. */
+    HOST_WIPES = 1 << 23,
+    HOST_DISCONNECTS = 1 << 24, /* It has disconnected(). */
+    HOST_SHUTDOWNS = 1 << 25,   /* It has shutdown(). */
+    /* Reads of a file may fail until the node restarts. Needs HOST_FILE_ERRORS. */
+    HOST_LASTING_ERRORS = 1 << 26,
+    /* pread() and snapshot() may block the node for a time that grows with their size. */
+    HOST_SLOW_READS = 1 << 27,
+    /* The reply to a served read has its read index (D 6.4) as `value`, or 0 if that is not known. */
+    HOST_READ_INDEXES = 1 << 28
 };
 enum host_requirement {
     HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */
@@ -240,7 +258,8 @@ enum host_variation {
     HOST_TASKS = 8,    /* The node runs concurrent tasks, and obeys host.schedule. */
     /* Each of these two needs HOST_TASKS. */
     HOST_DEFERRED_STATUS = 16, /* status() may set is_deferred. */
-    HOST_STALL_POINTS = 32     /* It has `stall_points`. */
+    HOST_STALL_POINTS = 32,    /* It has `stall_points`. */
+    HOST_FIRST_INDEX = 64      /* It has `first_index`. */
 };
 
 struct host_impl {
@@ -279,6 +298,16 @@ struct host_impl {
     /* HOST_STALL_POINTS: how many preemption points of one event can be stalled, from 32 to 4096.
      * Otherwise these are the first 32. */
     uint32_t stall_points;
+
+    /* HOST_DISCONNECTS: the connection to that peer was reset, or a send to it has failed. Packets
+     * that the two have sent each other so far may be lost. The next send connects again. */
+    void (*disconnected)(void *node, uint32_t peer);
+    /* HOST_SHUTDOWNS: the operator stops the node cleanly. It calls exit() in this or a later event,
+     * and gets events as usual until then. */
+    void (*shutdown)(void *node);
+    /* HOST_FIRST_INDEX: the index of the first entry of a new cluster, from 1 to 2^52. An empty log
+     * then has base = last = commit = first_index - 1, and base_term = 0. */
+    uint64_t first_index;
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;
