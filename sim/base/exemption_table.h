@@ -74,8 +74,8 @@ EXEMPTION(FORGOTTEN_PREVOTES, "forgotten-pre-votes", "hosted:raft+quiet-start", 
     "Only the pre-votes of a node's highest term are known, so an election after an earlier term is not checked.", \
     MESSAGE_TOO_FEW_PREVOTES) \
 EXEMPTION(PREVOTES_WITHOUT_PROMISES, "pre-votes-without-promises", "hosted:raft+no-promises", \
-    "A node that defers its status need not mark its pre-votes, so the rule begins with the first one that is marked.", \
-    MESSAGE_TOO_FEW_PREVOTES) \
+    "A node need not mark its pre-votes, so the rules begin with the first one that is marked.", \
+    MESSAGE_TOO_FEW_PREVOTES, MESSAGE_PREVOTE_WITHIN_LEASE) \
 /* ---- logs and commits ---- */ \
 EXEMPTION(REPLACED_LOST_ENTRY, "replaced-lost-entry", "hosted:raft+resumes-term", \
     "A leader that resumes its term may replace entries that it has lost, while no log has them. They conflict if they still arrive.", \
