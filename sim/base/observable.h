@@ -44,7 +44,8 @@ enum observable {
     SEES_REPETITIONS = 1 << 20,
     SEES_PREVOTE_OPTION = 1 << 21,   /* It obeys the setting `pre-vote`. */
     SEES_VOLATILE_MACHINE = 1 << 22, /* Its state machine is never ahead of its commit index. */
-    SEES_PROMPT_MEMBERS = 1 << 23 /* As follower, it uses a configuration before it is durable. */
+    SEES_PROMPT_MEMBERS = 1 << 23, /* As follower, it uses a configuration before it is durable. */
+    SEES_READ_INDEXES = 1 << 24    /* The index at which it serves a read. */
 };
 
 typedef uint32_t observable_set;

@@ -129,6 +129,7 @@ VARIANT(DISRUPTION, EARLY, "before-target-election", "it has not started one") \
 \
 USES(LEADER_UNCONFIRMED, READ) USES(FOLLOWER_UNCONFIRMED, READ) \
 VARIANT(READ, NO_LEADER, "leader-not-asked", "the follower has had no reply from its leader since the read began") \
+VARIANT(READ, REJECTIONS, "rejections", "a quorum has replied to newer packets, but partly from a later term") \
 VARIANT(READ, OLD_REPLIES, "old-replies", "a quorum has replied since the read began, but partly to earlier packets") \
 VARIANT(READ, NON_VOTERS, "non-voters", "enough nodes have replied since then if non-voters count") \
 VARIANT(READ, TOO_FEW, "replies-missing", "too few have replied even then")

@@ -4,6 +4,7 @@
  * order. These checks look at the cause instead, which shows even if the value is not stale. */
 #include "rules.h"
 
+#include "client_report.h"
 #include "command.h"
 #include "read_report.h"
 #include "round_trips.h"
@@ -20,8 +21,11 @@ void check_read_begin(struct checks *k, const struct observation *o) {
     struct read_record *read = record_of_read(k, handle);
     node_id id = o->step->node;
     if (read == NULL || read->handle >= handle) return;
-    *read = (struct read_record){
-        .handle = handle, .stamp = cluster_stamp(o->cluster), .step = k->found.step, .asked = id};
+    *read = (struct read_record){.handle = handle,
+                                 .stamp = cluster_stamp(o->cluster),
+                                 .step = k->found.step,
+                                 .asked = id,
+                                 .floor = k->shown};
     if (sees(k, SEES_EVERY_STEP)) return;
     read->leader = cluster_view(o->cluster, id)->role == NODE_LEADER ? id : 0;
     read->members = *shadow_acting(k, id);
@@ -80,6 +84,15 @@ static void check_newer_leader(struct checks *k, const struct observation *o,
     if (newest == NULL || newest->term <= o->after->term || may_precede(k, read, newest->step))
         return;
     read_report_stale_lease(k, o, newest);
+}
+
+/* The read index covers all that was committed before the read began (D 6.4). One that does not makes
+ * the read stale only if the state machine happens to be behind, too. */
+void check_read_index(struct checks *k, const struct observation *o) {
+    const struct read_record *read = record_of_read(k, o->fact->u.read.handle);
+    uint64_t index = o->fact->u.read.read_index;
+    if (index == 0 || read == NULL || read->handle != o->fact->u.read.handle) return;
+    if (index < read->floor.index) client_report_read_index(k, o, read);
 }
 
 /* A leader without a view may have reached a later term, so only its round trips are checked. */

@@ -20,6 +20,7 @@ static observable_set of_capabilities(const struct node_impl *impl) {
     if (impl->supports & NODE_HAS_SESSIONS) set |= SEES_REPETITIONS;
     if (node_resets_timer(impl)) set |= SEES_TIMER | SEES_CONTACT;
     if (node_replicates_promptly(impl)) set |= SEES_PROMPT_REPLICATION;
+    if (node_declarations(impl)->capabilities & HOST_READ_INDEXES) set |= SEES_READ_INDEXES;
     if (node_level(impl) == LEVEL_NODE_H) return set | SEES_PREVOTE_GROUNDS | SEES_EFFECTS;
     return set | SEES_CONTACT;
 }
@@ -62,6 +63,7 @@ static const struct source levels[] = {[LEVEL_ROLE] = {SEES_ROLE, "level 1"},
 /* The first row that a message needs names all the declarations for it. */
 static const struct source declarations[] = {
     {SEES_NEXT, "HOST_NEXT_INDEXES"},
+    {SEES_READ_INDEXES, "HOST_READ_INDEXES"},
     {SEES_TIMER, "HOST_TIMER_RESETS"},
     {SEES_PROMPT_REPLICATION, "HOST_PROMPT_REPLICATION"},
     {SEES_CHECK_QUORUM, "HOST_CHECK_QUORUM, and no HOST_RELAYS"},

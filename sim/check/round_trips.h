@@ -1,7 +1,8 @@
 /* round_trips.h - since when a quorum has confirmed each leader (D 6.4).
  *
  * This needs no packet contents. Each packet carries two stamps (cluster_stamp): that of the step that
- * sent it, and its echo, the newest stamp that its sender had received from its target.
+ * sent it, and its echo, the newest stamp that its sender had received from its target. A packet
+ * that arrives when its receiver is already in a later term is rejected, and is never echoed.
  *
  *     n1 at stamp S ---any packet---> n2 ---any packet, echo S---> n1
  *
@@ -9,8 +10,8 @@
  * quorum, itself included, has echoed S or a later stamp. No other leader can have been elected before
  * S then, so the leader may serve the reads that began up to S, and may let other nodes serve them.
  *
- * Wherever the packets leave room for doubt, the node gets the benefit: any packet counts as a reply,
- * and round trips of earlier terms and incarnations count, too. None of this state is in checkpoints,
+ * Wherever the packets leave room for doubt, the node gets the benefit: any other packet counts as
+ * a reply, and round trips of earlier terms and incarnations count, too. None of this state is in checkpoints,
  * so loading one disables the checks that use it. */
 #ifndef ROUND_TRIPS_H
 #define ROUND_TRIPS_H

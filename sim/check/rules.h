@@ -209,6 +209,7 @@ void check_client_serve(struct checks *k, const struct observation *o);
 /* FACT_READ */
 void check_read_begin(struct checks *k, const struct observation *o);
 /* FACT_SERVE */
+void check_read_index(struct checks *k, const struct observation *o);
 void check_read_serve(struct checks *k, const struct observation *o);
 
 /* ---- check_lease.c: lease-promise (D 6.4.1), in a cluster with leases ---- */

@@ -315,8 +315,11 @@ static const struct explanation of_EXACTLY_ONCE = {
 static const struct explanation of_LINEARIZABLE_READS = {
     .details =
         "It applies to nodes that declare HOST_READS. Reads under a lease also assume bounded "
-        "clock drift: scenarios/read/lease-drift.scn shows a correct node that fails without it.\n",
+        "clock drift: scenarios/read/lease-drift.scn shows a correct node that fails without it.\n"
+        "With HOST_READ_INDEXES, the read index must be new enough too, even if the state machine "
+        "happens to be ahead of it.\n",
     .implementation =
+        "A pending read survives a change of term, and keeps its old read index.\n"
         "A deposed leader serves a read without confirming its leadership.\n"
         "A new leader serves a read before it has committed an entry of its own term.\n"
         "A node serves a read before it has applied the read index.\n",
@@ -465,7 +468,7 @@ static const struct explanation of_READ_QUORUM = {
         "read began. Another node serves the read only after hearing from such a leader, or from "
         "one with a valid lease. A retried read begins with its first request.\n"
         "The check does not look into packets: any packet that a node sends after receiving one "
-        "counts as its reply. Reads that go through the log therefore pass too.\n",
+        "counts as its reply, unless the node was in a later term than the leader and so had to reject it. Reads that go through the log therefore pass too.\n",
     .implementation =
         "A read joins a round of heartbeats that began before it, or replies to an earlier round "
         "are counted.\n"

@@ -19,7 +19,8 @@ uint32_t machine_schedule_snapshot(struct cluster *c, node_id id) {
     return write_us;
 }
 
-void machine_end_read(struct cluster *c, node_id id, const struct node_read *read) {
+void machine_end_read(struct cluster *c, node_id id, const struct node_read *read,
+                      uint64_t read_index) {
     if (!read->is_served) {
         cluster_cover(c, COVERAGE_READ_REFUSED);
         return;
@@ -28,6 +29,7 @@ void machine_end_read(struct cluster *c, node_id id, const struct node_read *rea
     fact->u.read.handle = read->handle;
     fact->u.read.index = c->processes[id].applied;
     fact->u.read.is_lease = read->is_lease;
+    fact->u.read.read_index = read_index;
     cluster_cover(c, COVERAGE_READ_SERVED);
     if (read->is_lease) cluster_cover(c, COVERAGE_READ_LEASE);
     if (cluster_view(c, id)->role != NODE_LEADER) cluster_cover(c, COVERAGE_READ_FOLLOWER);

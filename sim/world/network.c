@@ -77,6 +77,7 @@ uint32_t network_put(struct network *n, node_id source, node_id target, const vo
     p->after = 0;
     p->order = 0;
     p->led_term = p->answered_term = p->stamp = p->echo = p->sent_step = p->echo_step = 0;
+    p->term_max = UINT64_MAX;
     return slot;
 }
 
@@ -136,6 +137,7 @@ uint32_t network_copy(struct network *n, uint32_t slot) {
     n->packets[copy].answered_term = p->answered_term;
     n->packets[copy].stamp = p->stamp;
     n->packets[copy].echo = p->echo;
+    n->packets[copy].term_max = p->term_max;
     n->packets[copy].sent_step = p->sent_step;
     n->packets[copy].echo_step = p->echo_step;
     n->packets[copy].is_copy = true;

@@ -25,6 +25,7 @@ struct packet {
     /* The stamp of the step that sent it, and the newest stamp that the source had received from the
      * target by then (check_read.c); 0: none. */
     uint64_t stamp, echo;
+    uint64_t term_max; /* The source was in no later term then. It is set with the stamps. */
     /* The same as the numbers of steps, which only the evidence of violations needs; 0: unknown. */
     uint64_t sent_step, echo_step;
     const unsigned char *bytes; /* Borrowed from the network, until the slot is taken again. */

@@ -68,7 +68,8 @@ struct fact {
         } applied;
         struct {
             uint64_t handle, index;
-            bool is_lease; /* FACT_SERVE */
+            bool is_lease;       /* FACT_SERVE */
+            uint64_t read_index; /* FACT_SERVE: the one that the node reports; 0: none. */
         } read;
     } u;
 };

@@ -60,15 +60,7 @@ static enum variant_id classify_stale_read(const struct checks *k, const struct 
 
 /* The usual causes are a leader that was deposed, and a new one that has yet to catch up, so the
  * evidence has the election of the later term. */
-void client_report_stale_read(struct checks *k, const struct observation *o, uint64_t index) {
-    uint64_t handle = o->fact->u.read.handle;
-    const struct client_shadow *s = &k->clients[client_of(handle)];
-    const struct shown *floor = &s->floor;
-    check_fail(&k->found, MESSAGE_STALE_READ, .node = o->node, .client = client_of(handle),
-               .request = operation_text(k, handle).text, .index = index, .observed = floor->index,
-               .other = floor->origin.node, .other_step = floor->origin.step,
-               .node_step = s->read_step);
-    check_variant(&k->found, classify_stale_read(k, o, index, floor));
+static void cite_floor(struct checks *k, const struct observation *o, const struct shown *floor) {
     uint64_t term = floor->origin.term > o->after->term ? floor->origin.term : o->after->term;
     if (floor->origin.term != o->after->term && leader_of(k, term) != NULL)
         history_cite_victory(k, leader_of(k, term)->leader, term);
@@ -80,6 +72,18 @@ void client_report_stale_read(struct checks *k, const struct observation *o, uin
         cite_origin(k, floor->origin, "acknowledged %s, at index %llu, to its client",
                     operation_text(k, floor->operation).text, (ull)floor->index);
     }
+}
+
+void client_report_stale_read(struct checks *k, const struct observation *o, uint64_t index) {
+    uint64_t handle = o->fact->u.read.handle;
+    const struct client_shadow *s = &k->clients[client_of(handle)];
+    const struct shown *floor = &s->floor;
+    check_fail(&k->found, MESSAGE_STALE_READ, .node = o->node, .client = client_of(handle),
+               .request = operation_text(k, handle).text, .index = index, .observed = floor->index,
+               .other = floor->origin.node, .other_step = floor->origin.step,
+               .node_step = s->read_step);
+    check_variant(&k->found, classify_stale_read(k, o, index, floor));
+    cite_floor(k, o, floor);
     history_cite_crash(k, o->node, floor->origin.step);
     cite_machine_move(k, o->node, o->fact->u.read.index);
     if (s->read_step != 0)
@@ -88,4 +92,15 @@ void client_report_stale_read(struct checks *k, const struct observation *o, uin
     cite_origin(k, origin_now(k, o), "served the read %s%s at index %llu",
                 operation_text(k, handle).text, o->fact->u.read.is_lease ? " under its lease" : "",
                 (ull)index);
+}
+
+void client_report_read_index(struct checks *k, const struct observation *o,
+                              const struct read_record *read) {
+    uint64_t index = o->fact->u.read.read_index;
+    check_fail(&k->found, MESSAGE_OLD_READ_INDEX, .node = o->node,
+               .client = client_of(read->handle), .index = index, .observed = read->floor.index);
+    cite_floor(k, o, &read->floor);
+    check_cite(&k->found, read->step, read->asked, "the read %s began at n%u",
+               operation_text(k, read->handle).text, read->asked);
+    cite_origin(k, origin_now(k, o), "served that read with the read index %llu", (ull)index);
 }

@@ -10,5 +10,7 @@ REPORTER void client_report_refusal(struct checks *k, const struct command_refus
                                     uint64_t index);
 REPORTER void client_report_stale_read(struct checks *k, const struct observation *o,
                                        uint64_t index);
+void client_report_read_index(struct checks *k, const struct observation *o,
+                              const struct read_record *read);
 
 #endif

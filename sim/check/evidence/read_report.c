@@ -81,6 +81,14 @@ void read_report_stale_lease(struct checks *k, const struct observation *o,
     }
 }
 
+/* True if the peer has replied to a packet that is new enough, and yet has not echoed it. */
+static bool has_only_rejected(const struct checks *k, node_id leader, node_id peer,
+                              const struct read_record *read) {
+    const struct history_packet *p = history_packet(k, leader, peer);
+    return p != NULL && p->echo_step >= read->step &&
+           k->nodes[leader].read.echo[peer] < read->stamp;
+}
+
 /* Any packet of the peer counts as a reply to the newest packet that the peer had received by then. */
 static void cite_reply(struct checks *k, node_id leader, node_id peer,
                        const struct read_record *read) {
@@ -95,6 +103,11 @@ static void cite_reply(struct checks *k, node_id leader, node_id peer,
     else if (is_fresh && p->echo_step < read->step)
         check_cite(f, 0, leader, "n%u has received a reply from n%u since the read began%s", leader,
                    peer, verdict);
+    else if (has_only_rejected(k, leader, peer, read))
+        check_cite(f, p->step, leader,
+                   "n%u received its last reply from n%u, which was already in a later term: not "
+                   "counted",
+                   leader, peer);
     else if (p->echo_step == 0)
         check_cite(f, p->step, leader,
                    "n%u received its last packet from n%u, which is no reply: not counted", leader,
@@ -125,14 +138,16 @@ static uint64_t last_victory(const struct checks *k, node_id id) {
 static enum variant_id classify_replies(const struct checks *k, node_id leader,
                                         const struct read_record *read) {
     const struct node_members *m = shadow_acting(k, leader);
-    node_set heard = node_bit(leader);
+    node_set heard = node_bit(leader), fresh = shadow_replied_since(k, leader, read->stamp);
     uint64_t victory = last_victory(k, leader);
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct history_packet *p = history_packet(k, leader, id);
         if (p == NULL || p->step < read->step) continue;
         bool is_reply = p->echo_step != 0 && p->echo_step >= victory;
         if (is_reply || node_set_has(node_members_all(m), id)) heard |= node_bit(id);
+        if (has_only_rejected(k, leader, id, read)) fresh |= node_bit(id);
     }
+    if (cluster_is_quorum(k->cluster, QUORUM_COMMIT, m, fresh)) return VARIANT_READ_REJECTIONS;
     if (cluster_is_quorum(k->cluster, QUORUM_COMMIT, m, heard)) return VARIANT_READ_OLD_REPLIES;
     return shadow_is_majority_with_others(m, heard) ? VARIANT_READ_NON_VOTERS
                                                     : VARIANT_READ_TOO_FEW;

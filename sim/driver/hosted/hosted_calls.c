@@ -89,12 +89,15 @@ static void restore_snapshot(struct cluster *c, node_id id, const struct call *c
     if (hosted_calls_is_restore_slow(c, id)) block_for_restore(c, id);
 }
 
-static void end_read(struct cluster *c, node_id id, uint64_t handle, enum host_outcome outcome) {
+static void end_read(struct cluster *c, node_id id, const struct call *call) {
+    uint64_t handle = request_operation(call->u.reply.request);
+    enum host_outcome outcome = call->u.reply.outcome;
     struct node_read read = {.handle = handle,
                              .is_served = outcome == HOST_OK || outcome == HOST_BY_LEASE,
                              .is_lease = outcome == HOST_BY_LEASE};
     if (replies_reach_client(c, id, handle)) c->effects.reads[c->effects.read_count++] = read;
-    machine_end_read(c, id, &read);
+    bool has_index = (c->impl->host->capabilities & HOST_READ_INDEXES) != 0;
+    machine_end_read(c, id, &read, has_index ? call->u.reply.value : 0);
 }
 
 /* `asked` is the request that the node has got in this very step, or NULL. */
@@ -105,7 +108,7 @@ static void reply(struct cluster *c, node_id id, const struct call *call,
     uint64_t operation = request_operation(call->u.reply.request);
     c->record.has_answers = true;
     if (type == REQUEST_READ) {
-        end_read(c, id, operation, outcome);
+        end_read(c, id, call);
         return;
     }
     bool is_asked = asked != NULL &&

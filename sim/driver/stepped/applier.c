@@ -115,6 +115,6 @@ static void answer_clients(struct cluster *c, node_id id) {
 void applier_answer(struct cluster *c, node_id id) {
     if (c->effects.answer_from != 0) answer_clients(c, id);
     for (uint32_t i = 0; i < c->effects.read_count; i++)
-        machine_end_read(c, id, &c->effects.reads[i]);
+        machine_end_read(c, id, &c->effects.reads[i], 0);
     c->record.has_answers = true;
 }
