@@ -17,6 +17,7 @@ static void print_declaration(void) {
     printf("timeouts" U U U " quorums of 4: %u %u, of 63: %u\n", impl->election_min_us,
            impl->election_max_us, impl->heartbeat_us, impl->election_quorum[4],
            impl->commit_quorum[4], impl->commit_quorum[HOST_NODE_MAX]);
+    if (impl->variations & HOST_FIRST_INDEX) printf("first_index" U "\n", impl->first_index);
 }
 
 static void print_reports(void *node, uint64_t index) {
@@ -35,6 +36,8 @@ static void send_events(struct host *host, void *node) {
     impl->compact(node);
     impl->read(node, 24);
     impl->open_session(node, 25);
+    impl->disconnected(node, 6);
+    impl->shutdown(node);
     impl->change(node, 26, &(struct host_members){.voters = 6, .learners = 1ULL << 63}, true);
     host->schedule = (struct host_schedule){.seed = 28, .stall_point = 29, .stall_us = 30};
     impl->transfer(node, 27, 5);

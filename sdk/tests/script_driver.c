@@ -7,7 +7,7 @@
  *   run NODE NAME             proposes a command that names a function of the library
  *   wait TIME, pause TIME     advance the clock; timers fire on time, or only at the end
  *   deliver PACKET            packets are numbered from 1, and can be delivered again
- *   synced NODE TOKEN
+ *   synced NODE TOKEN, disconnected NODE PEER, shutdown NODE
  *   schedule SEED POINT TIME  applies to the next event
  *   lease TIME                applies to the nodes that start later
  *   reset                     stops all nodes, forgets all packets, and sets the clock to 0 */
@@ -127,6 +127,10 @@ static void obey_node(const char *verb, struct machine *m, const char *argument)
         impl->propose(begin_event(m), 1, command, HEADER_SIZE + strlen(argument));
     } else if (strcmp(verb, "synced") == 0) {
         impl->synced(begin_event(m), number);
+    } else if (strcmp(verb, "disconnected") == 0) {
+        impl->disconnected(begin_event(m), (uint32_t)number);
+    } else if (strcmp(verb, "shutdown") == 0) {
+        impl->shutdown(begin_event(m));
     } else if (strcmp(verb, "status") == 0) {
         fake_print_status(impl, m->node);
     } else if (strcmp(verb, "verbose") == 0) {

@@ -16,9 +16,12 @@ type Applier struct {
 type waitingRead struct{ request, index uint64 }
 
 // NewApplier returns the applier of a node that has just started.
-func NewApplier(h *Host) *Applier { return &Applier{host: h, proposals: map[uint64]bool{}} }
+func NewApplier(h *Host) *Applier {
+	return &Applier{host: h, applied: emptyBase, committed: emptyBase, proposals: map[uint64]bool{}}
+}
 
-// Applied returns the index of the last entry or snapshot, or 0.
+// Applied returns the index of the last entry or snapshot. At first that is 0, or the index before
+// Declaration.FirstIndex.
 func (a *Applier) Applied() uint64 { return a.applied }
 
 // Commit notes that an index is committed, for a node that applies it in a later event.

@@ -41,6 +41,8 @@ command_exits 2 env PROBE=no-next-indexes "$raftsim" run --node $node
 prints 'needs raftsim.NextIndexReporter'
 command_exits 2 env PROBE=no-recovery "$raftsim" run --node $node
 prints 'needs raftsim.RecoveryReporter'
+command_exits 2 env PROBE=no-shutdown "$raftsim" run --node $node
+prints 'needs raftsim.ShutdownHandler'
 command_exits 2 env PROBE=unregistered "$raftsim" run --node $node
 prints 'no init function calls raftsim.Register'
 finish

@@ -3,7 +3,7 @@
 //! Their safety rests on that header: `node` is what `start` returned, one event runs at a time,
 //! and the other pointers are valid during the call.
 use crate::host::c_text;
-use crate::node::REQUIREMENT_SHIFT;
+use crate::node::{REQUIREMENT_BITS, REQUIREMENT_SHIFT};
 use crate::{ffi, panic, Config, Declaration, Entry, Extension, Host, Members, Node};
 use crate::{NodeOption, NODE_MAX};
 use std::ffi::CString;
@@ -92,24 +92,31 @@ pub const fn implementation<N: Node>() -> ffi::Impl {
         transfer: transfer::<N>,
         stacks: Some(stacks::<N>),
     };
-    declare(declared, N::EXTENSIONS, N::OPTIONS, events)
+    let later_events =
+        ffi::LaterEvents { disconnected: disconnected::<N>, shutdown: shutdown::<N> };
+    declare(declared, N::EXTENSIONS, N::OPTIONS, N::FIRST_INDEX, events, later_events)
 }
 
 pub(crate) const fn declare(
     declared: Declaration,
     extensions: &[Extension],
     declared_options: &[NodeOption],
+    first_index: u64,
     events: ffi::Events,
+    later_events: ffi::LaterEvents,
 ) -> ffi::Impl {
     assert!(declared.level <= 3, "the level is 0, 1, 2 or 3");
+    assert!(first_index >= 1 && first_index <= 1 << 52, "the first index is from 1 to 2^52");
     let implied = if declared_options.is_empty() { 0 } else { ffi::HAS_OPTIONS };
     let extensions = bits!(extensions) | implied;
     ffi::Impl {
         version: ffi::VERSION,
         level: declared.level,
-        capabilities: bits!(declared.capabilities) | extensions & ((1 << REQUIREMENT_SHIFT) - 1),
-        requirements: bits!(declared.requirements) | extensions >> REQUIREMENT_SHIFT,
-        variations: bits!(declared.variations),
+        capabilities: bits!(declared.capabilities) | extensions & !REQUIREMENT_BITS,
+        requirements: bits!(declared.requirements)
+            | (extensions & REQUIREMENT_BITS) >> REQUIREMENT_SHIFT,
+        variations: bits!(declared.variations)
+            | if first_index == 1 { 0 } else { ffi::HAS_FIRST_INDEX },
         command_max: declared.command_max,
         election_min_us: declared.election_min.as_micros() as u64,
         election_max_us: declared.election_max.as_micros() as u64,
@@ -119,6 +126,8 @@ pub(crate) const fn declare(
         events,
         options: options(declared_options),
         stall_points: 0,
+        later_events,
+        first_index,
     }
 }
 
@@ -239,6 +248,14 @@ unsafe extern "C" fn change<N: Node>(
 
 unsafe extern "C" fn transfer<N: Node>(node: *mut c_void, request: u64, target: u32) {
     unsafe { handle(node, |node: &mut N| node.transfer(request, target)) }
+}
+
+unsafe extern "C" fn disconnected<N: Node>(node: *mut c_void, peer: u32) {
+    unsafe { handle(node, |node: &mut N| node.disconnected_from(peer)) }
+}
+
+unsafe extern "C" fn shutdown<N: Node>(node: *mut c_void) {
+    unsafe { handle(node, N::begin_shutdown) }
 }
 
 unsafe extern "C" fn stacks<N: Node>(node: *mut c_void) -> *const c_char {

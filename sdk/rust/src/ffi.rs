@@ -4,6 +4,7 @@ use std::os::raw::{c_char, c_int, c_void};
 
 pub const VERSION: u32 = 1;
 pub const HAS_OPTIONS: u32 = 131072;
+pub const HAS_FIRST_INDEX: u32 = 64;
 pub const OPTIONS_MAX: usize = 32;
 
 #[derive(Clone, Copy)]
@@ -125,9 +126,11 @@ pub struct Impl {
     pub(crate) events: Events,
     pub(crate) options: [DeclaredOption; OPTIONS_MAX],
     pub(crate) stall_points: u32,
+    pub(crate) later_events: LaterEvents,
+    pub(crate) first_index: u64,
 }
 
-/// The functions of `struct host_impl`.
+/// The functions of `struct host_impl` before its options.
 #[repr(C)]
 pub struct Events {
     pub(crate) start: unsafe extern "C" fn(*mut Host, *const Config) -> *mut c_void,
@@ -144,6 +147,13 @@ pub struct Events {
     pub(crate) change: unsafe extern "C" fn(*mut c_void, u64, *const Members, bool),
     pub(crate) transfer: unsafe extern "C" fn(*mut c_void, u64, u32),
     pub(crate) stacks: Option<unsafe extern "C" fn(*mut c_void) -> Text>,
+}
+
+/// Those after its options.
+#[repr(C)]
+pub struct LaterEvents {
+    pub(crate) disconnected: unsafe extern "C" fn(*mut c_void, u32),
+    pub(crate) shutdown: unsafe extern "C" fn(*mut c_void),
 }
 
 /// # Safety

@@ -14,6 +14,9 @@ pub trait Node: Sized + 'static {
     const EXTENSIONS: &'static [Extension] = &[];
     /// The options that each seed draws, and that [`Host::option`] returns. There may be 32.
     const OPTIONS: &'static [NodeOption] = &[];
+    /// The index of the first entry of a new cluster, up to 2^52. In the [`Status`] of an empty log,
+    /// `base`, `last` and `commit` are the index before it, and `base_term` is 0.
+    const FIRST_INDEX: u64 = 1;
 
     /// Recovers from the node's files. The state machine is empty.
     fn start(host: Host, config: &Config) -> Self;
@@ -56,13 +59,25 @@ pub trait Node: Sized + 'static {
     fn open_session(&mut self, request: u64) {
         unimplemented!("Capability::Sessions needs Node::open_session")
     }
-    /// [`Capability::Membership`]: starts a membership change. Only a refusal needs a reply.
+    /// [`Capability::Membership`]: starts a membership change. Only a refusal needs a reply,
+    /// unless the node declares [`Extension::EndsChanges`].
     fn change(&mut self, request: u64, wanted: Members, is_joint: bool) {
         unimplemented!("Capability::Membership needs Node::change")
     }
-    /// [`Capability::Transfers`]: starts a leadership transfer. Only a refusal needs a reply.
+    /// [`Capability::Transfers`]: starts a leadership transfer. Only a refusal needs a reply,
+    /// unless the node declares [`Extension::EndsTransfers`].
     fn transfer(&mut self, request: u64, target: NodeId) {
         unimplemented!("Capability::Transfers needs Node::transfer")
+    }
+    /// [`Extension::Disconnects`]: the connection to the peer was reset, or a send to it has failed.
+    /// Packets that the two have sent each other so far may be lost. The next send connects again.
+    fn disconnected_from(&mut self, peer: NodeId) {
+        unimplemented!("Extension::Disconnects needs Node::disconnected_from")
+    }
+    /// [`Extension::Shutdowns`]: the operator stops the node cleanly. It calls [`Host::exit`] in
+    /// this or a later event, and gets events as usual until then.
+    fn begin_shutdown(&mut self) {
+        unimplemented!("Extension::Shutdowns needs Node::begin_shutdown")
     }
     /// Returns lines that say where the node waits, for the report of a liveness failure. It must
     /// not call the host.
@@ -148,6 +163,9 @@ pub enum Capability {
 
 /// In an [`Extension`], the flag of a requirement is shifted above those of the capabilities.
 pub(crate) const REQUIREMENT_SHIFT: u32 = 24;
+/// The bits that those requirements take. All others are capabilities.
+pub(crate) const REQUIREMENT_BITS: u32 =
+    Extension::EqualPreVote as u32 | Extension::AlwaysPreVote as u32;
 
 /// A capability or a requirement that a node declares in [`Node::EXTENSIONS`]. [`Capability`] and
 /// [`Requirement`] cannot grow, because their users may match them exhaustively.
@@ -179,6 +197,26 @@ pub enum Extension {
     /// The node may call [`Host::stat`], [`File::stat`](crate::File::stat), [`Host::link`] and
     /// [`Host::sync_directory_async`].
     ExtendedFiles = 262144,
+    /// A node that stays up replies to every command in bounded time, in any role and also if the
+    /// leader changes. The reply may be a refusal or an unknown outcome.
+    EndsCommands = 1 << 19,
+    /// The same holds for every read.
+    EndsReads = 1 << 20,
+    /// The same holds for every leadership transfer. `Ok` means that it has taken effect.
+    EndsTransfers = 1 << 21,
+    /// The same holds for every membership change. `Ok` means that it has taken effect.
+    EndsChanges = 1 << 22,
+    /// A leader repairs a follower that returns with an empty disk. It needs level 2.
+    Wipes = 1 << 23,
+    /// The node implements [`Node::disconnected_from`].
+    Disconnects = 1 << 24,
+    /// The node implements [`Node::begin_shutdown`].
+    Shutdowns = 1 << 25,
+    /// Reads of a file may fail until the node restarts. It needs `FileErrors`.
+    LastingErrors = 1 << 26,
+    /// Reads of files and [`Host::snapshot`] may block the node for a time that grows with their
+    /// size.
+    SlowReads = 1 << 27,
     /// [`Config::pre_vote`] is the same at all nodes. It implies that the node has pre-vote.
     EqualPreVote = 64 << REQUIREMENT_SHIFT,
     /// [`Config::pre_vote`] is always true, because the node cannot disable it.

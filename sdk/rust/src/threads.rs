@@ -20,6 +20,7 @@ pub trait Node: Sized + Sync + 'static {
     const DECLARATION: Declaration;
     const EXTENSIONS: &'static [Extension] = &[];
     const OPTIONS: &'static [NodeOption] = &[];
+    const FIRST_INDEX: u64 = 1;
     /// The node implements [`defers_status`](Self::defers_status).
     const DEFERS_STATUS: bool = false;
     /// How many preemption points of one event can be stalled, from 32 to 4096.
@@ -47,6 +48,12 @@ pub trait Node: Sized + Sync + 'static {
     }
     fn transfer(&'static self, request: u64, target: NodeId) {
         unimplemented!("Capability::Transfers needs Node::transfer")
+    }
+    fn disconnected_from(&'static self, peer: NodeId) {
+        unimplemented!("Extension::Disconnects needs Node::disconnected_from")
+    }
+    fn begin_shutdown(&'static self) {
+        unimplemented!("Extension::Shutdowns needs Node::begin_shutdown")
     }
 
     /// Returns true if a thread is in the middle of a change, typically `try_lock().is_err()`.
@@ -146,7 +153,10 @@ pub const fn implementation<N: Node>() -> ffi::Impl {
         transfer: transfer::<N>,
         stacks: None,
     };
-    let mut declared = declare(N::DECLARATION, N::EXTENSIONS, N::OPTIONS, events);
+    let later_events =
+        ffi::LaterEvents { disconnected: disconnected::<N>, shutdown: shutdown::<N> };
+    let mut declared =
+        declare(N::DECLARATION, N::EXTENSIONS, N::OPTIONS, N::FIRST_INDEX, events, later_events);
     declared.variations |=
         TASKS | STALL_POINTS | if N::DEFERS_STATUS { DEFERRED_STATUS } else { 0 };
     declared.stall_points = N::STALL_POINTS;
@@ -229,4 +239,12 @@ unsafe extern "C" fn change<N: Node>(
 
 unsafe extern "C" fn transfer<N: Node>(node: *mut c_void, request: u64, target: u32) {
     unsafe { node_at::<N>(node) }.transfer(request, target)
+}
+
+unsafe extern "C" fn disconnected<N: Node>(node: *mut c_void, peer: u32) {
+    unsafe { node_at::<N>(node) }.disconnected_from(peer)
+}
+
+unsafe extern "C" fn shutdown<N: Node>(node: *mut c_void) {
+    unsafe { node_at::<N>(node) }.begin_shutdown()
 }

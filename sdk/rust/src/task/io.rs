@@ -18,12 +18,13 @@ const REQUEST: u8 = 0;
 const REPLY: u8 = 1;
 const HEADER_SIZE: usize = 9;
 
+type ReplySlot = Rc<Slot<Option<Vec<u8>>>>; // `None`: the connection is reset.
 type SyncSlot = Rc<Slot<io::Result<()>>>;
 
 #[derive(Default)]
 pub(super) struct Waiters {
     last_call: Cell<u64>,
-    calls: RefCell<BTreeMap<u64, Rc<Slot<Vec<u8>>>>>,
+    calls: RefCell<BTreeMap<u64, (NodeId, ReplySlot)>>,
     last_token: Cell<u64>,
     syncs: RefCell<VecDeque<(u64, SyncSlot)>>,
 }
@@ -42,30 +43,55 @@ fn packet(kind: u8, number: u64, payload: &[u8]) -> Vec<u8> {
 /// so a call needs a [`timeout`](super::timeout), and its handler may run twice. The label and the
 /// promise are those of [`Host::send_with_promise`].
 pub fn call(to: NodeId, request: &[u8], label: impl Display, promise: Option<Promise>) -> Reply {
+    Reply(try_call(to, request, label, promise))
+}
+
+/// Is like [`call`], but fails with `None` if the connection is reset before the reply. The peer may
+/// still handle the request. That needs [`Extension::Disconnects`](crate::Extension::Disconnects).
+pub fn try_call(
+    to: NodeId,
+    request: &[u8],
+    label: impl Display,
+    promise: Option<Promise>,
+) -> TryReply {
     let (shared, slot) = (current(), Rc::<Slot<_>>::default());
     let number = shared.waiters.last_call.get().wrapping_add(1);
     shared.waiters.last_call.set(number);
-    shared.waiters.calls.borrow_mut().insert(number, slot.clone());
+    shared.waiters.calls.borrow_mut().insert(number, (to, slot.clone()));
     shared.host.send_with_promise(to, &packet(REQUEST, number, request), label, promise);
-    Reply { shared, number, slot }
+    TryReply { shared, number, slot }
 }
 
 /// The future of [`call`]. If it is dropped, the reply is ignored.
-pub struct Reply {
-    shared: Rc<Shared>,
-    number: u64,
-    slot: Rc<Slot<Vec<u8>>>,
-}
+pub struct Reply(TryReply);
 
 impl Future for Reply {
     type Output = Vec<u8>;
 
     fn poll(self: Pin<&mut Self>, context: &mut Context) -> Poll<Vec<u8>> {
+        match self.0.slot.poll(context) {
+            Poll::Ready(Some(reply)) => Poll::Ready(reply),
+            _ => Poll::Pending, // After a reset, the reply counts as lost.
+        }
+    }
+}
+
+/// The future of [`try_call`].
+pub struct TryReply {
+    shared: Rc<Shared>,
+    number: u64,
+    slot: ReplySlot,
+}
+
+impl Future for TryReply {
+    type Output = Option<Vec<u8>>;
+
+    fn poll(self: Pin<&mut Self>, context: &mut Context) -> Poll<Self::Output> {
         self.slot.poll(context)
     }
 }
 
-impl Drop for Reply {
+impl Drop for TryReply {
     fn drop(&mut self) {
         self.shared.waiters.calls.borrow_mut().remove(&self.number);
     }
@@ -142,10 +168,21 @@ impl Executor {
             let host = self.0.host.clone();
             return self.start(handler(Call { from, request: payload, host, number }));
         }
-        if let Some(slot) = self.0.waiters.calls.borrow_mut().remove(&number) {
-            slot.fill(payload);
+        if let Some((_, slot)) = self.0.waiters.calls.borrow_mut().remove(&number) {
+            slot.fill(Some(payload));
         }
         self.run();
+    }
+
+    /// For [`Node::disconnected_from`](crate::Node::disconnected_from): fails each [`try_call`] to
+    /// the peer. The tasks notice that in the next [`run`](Self::run) or [`start`](Self::start).
+    pub fn fail_calls(&self, peer: NodeId) {
+        self.0.waiters.calls.borrow_mut().retain(|_, (to, slot)| {
+            if *to == peer {
+                slot.fill(None);
+            }
+            *to != peer
+        });
     }
 
     /// For [`Node::synced`](crate::Node::synced): completes this [`sync`] and all earlier ones. Then

@@ -47,7 +47,7 @@ mod test_executor;
 mod time;
 
 pub use executor::{count, random, spawn, Executor, JoinHandle};
-pub use io::{call, sync, Call, Reply, SharedLog};
+pub use io::{call, sync, try_call, Call, Reply, SharedLog, TryReply};
 #[cfg(has_async_traits)]
 pub use node::{Async, AsyncNode};
 pub use time::{now, sleep, sleep_until, timeout, timeout_at, Elapsed, Instant, Sleep, Timeout};

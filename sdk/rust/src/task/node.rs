@@ -48,6 +48,8 @@ pub trait AsyncNode: Sized + 'static {
     const EXTENSIONS: &'static [Extension] = &[];
     /// See [`Node::OPTIONS`].
     const OPTIONS: &'static [NodeOption] = &[];
+    /// See [`Node::FIRST_INDEX`].
+    const FIRST_INDEX: u64 = 1;
 
     /// See [`Node::start`]. Like [`Executor::block_on`], it cannot wait for a later event.
     async fn start(host: Host, config: Config) -> Self;
@@ -88,9 +90,20 @@ pub trait AsyncNode: Sized + 'static {
     async fn change(&self, wanted: Members, is_joint: bool) {
         unimplemented!("Capability::Membership needs AsyncNode::change")
     }
+    /// Replaces [`change`](Self::change) for a node that declares [`Extension::EndsChanges`].
+    async fn change_with_outcome(&self, wanted: Members, is_joint: bool) -> Outcome {
+        unimplemented!("Extension::EndsChanges needs AsyncNode::change_with_outcome")
+    }
     /// See [`Node::transfer`].
     async fn transfer(&self, target: NodeId) -> Outcome {
         unimplemented!("Capability::Transfers needs AsyncNode::transfer")
+    }
+    /// See [`Node::disconnected_from`]. Each [`try_call`](super::try_call) to the peer has failed by
+    /// then, which is enough for many nodes.
+    async fn disconnected_from(&self, peer: NodeId) {}
+    /// See [`Node::begin_shutdown`].
+    async fn begin_shutdown(&self) {
+        unimplemented!("Extension::Shutdowns needs AsyncNode::begin_shutdown")
     }
     /// Does what a library leaves to its server. It is called outside any task, after each event
     /// but the start. It may return a configuration for [`change`](Self::change), for example to
@@ -106,7 +119,7 @@ pub trait AsyncNode: Sized + 'static {
 
 /// The [`Node`] that runs an [`AsyncNode`] on an [`Executor`].
 pub struct Async<N> {
-    tasks: Executor,
+    pub(super) tasks: Executor,
     node: Rc<N>,
     is_changing: Rc<Cell<bool>>,
 }
@@ -115,6 +128,7 @@ impl<N: AsyncNode> Node for Async<N> {
     const DECLARATION: Declaration = N::DECLARATION;
     const EXTENSIONS: &'static [Extension] = N::EXTENSIONS;
     const OPTIONS: &'static [NodeOption] = N::OPTIONS;
+    const FIRST_INDEX: u64 = N::FIRST_INDEX;
 
     fn start(host: Host, config: &Config) -> Self {
         let tasks = Executor::new(&host, config);
@@ -176,7 +190,7 @@ impl<N: AsyncNode> Node for Async<N> {
     }
 
     fn change(&mut self, request: u64, wanted: Members, is_joint: bool) {
-        if !self.start_change(wanted, is_joint) {
+        if !self.start_change(Some(request), wanted, is_joint) {
             self.tasks.0.host.reply(request, Outcome::Refused { leader: self.status().leader });
         }
         self.supervise();
@@ -185,6 +199,19 @@ impl<N: AsyncNode> Node for Async<N> {
     fn transfer(&mut self, request: u64, target: NodeId) {
         let node = self.node.clone();
         self.answer(request, async move { node.transfer(target).await });
+    }
+
+    fn disconnected_from(&mut self, peer: NodeId) {
+        let node = self.node.clone();
+        self.tasks.fail_calls(peer);
+        self.tasks.start(async move { node.disconnected_from(peer).await });
+        self.supervise();
+    }
+
+    fn begin_shutdown(&mut self) {
+        let node = self.node.clone();
+        self.tasks.start(async move { node.begin_shutdown().await });
+        self.supervise();
     }
 
     fn stacks(&self) -> String {
@@ -201,18 +228,26 @@ impl<N: AsyncNode> Async<N> {
 
     fn supervise(&self) {
         if let Some(wanted) = self.node.supervise() {
-            self.start_change(wanted, false);
+            self.start_change(None, wanted, false);
         }
     }
 
     /// Returns false if the change cannot start now.
-    fn start_change(&self, wanted: Members, is_joint: bool) -> bool {
+    fn start_change(&self, request: Option<u64>, wanted: Members, is_joint: bool) -> bool {
         if self.status().role != Role::Leader || self.is_changing.replace(true) {
             return false;
         }
         let (node, is_changing) = (self.node.clone(), self.is_changing.clone());
+        let host = self.tasks.0.host.clone();
         self.tasks.start(async move {
-            node.change(wanted, is_joint).await;
+            if N::EXTENSIONS.contains(&Extension::EndsChanges) {
+                let outcome = node.change_with_outcome(wanted, is_joint).await;
+                if let Some(request) = request {
+                    host.reply(request, outcome);
+                }
+            } else {
+                node.change(wanted, is_joint).await;
+            }
             is_changing.set(false);
         });
         true

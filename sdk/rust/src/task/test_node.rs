@@ -1,8 +1,9 @@
 //! Drives an `AsyncNode` on the host of `test_executor.rs`.
 use super::{ask, last_packet, ms, note, notes, Node as Bench};
-use crate::task::{sleep, sync, Async, AsyncNode, Call};
+use crate::task::{call, sleep, sync, try_call, Async, AsyncNode, Call};
 use crate::{
-    Config, Declaration, Host, Members, Node, NodeId, NodeOption, NodeSet, Outcome, Role, Status,
+    Config, Declaration, Extension, Host, Members, Node, NodeId, NodeOption, NodeSet, Outcome,
+    Role, Status,
 };
 use std::cell::Cell;
 
@@ -47,11 +48,40 @@ impl AsyncNode for Sample {
     async fn transfer(&self, target: NodeId) -> Outcome {
         Outcome::Refused { leader: target }
     }
+    async fn disconnected_from(&self, peer: NodeId) {
+        note(format!("disconnected from {peer}"));
+    }
+    async fn begin_shutdown(&self) {
+        note("shutdown");
+    }
     fn supervise(&self) -> Option<Members> {
         INHERITED.with(Cell::get)
     }
     fn status(&self) -> Status {
         Status { role: ROLE.with(Cell::get), leader: 3, ..Status::default() }
+    }
+}
+
+/// Reports the outcomes of its changes.
+struct Ending;
+
+impl AsyncNode for Ending {
+    const DECLARATION: Declaration = Declaration::level(2);
+    const EXTENSIONS: &'static [Extension] = &[Extension::EndsChanges];
+    const FIRST_INDEX: u64 = 1 << 40;
+
+    async fn start(_: Host, _: Config) -> Self {
+        Ending
+    }
+    async fn serve(&self, _: Call) {}
+    async fn propose(&self, _: u64, _: Vec<u8>) -> Outcome {
+        Outcome::Unknown
+    }
+    async fn change_with_outcome(&self, _: Members, _: bool) -> Outcome {
+        Outcome::Ok
+    }
+    fn status(&self) -> Status {
+        Status { role: Role::Leader, ..Status::default() }
     }
 }
 
@@ -85,6 +115,29 @@ fn a_request_ends_with_the_outcome_of_its_task() {
     assert_eq!(notes(), "2 unknown 0, 3 ok 4, 4 refused 2, compact");
     node.synced(1);
     assert_eq!(notes(), "stored 1 [7], 1 ok 0");
+}
+
+#[test]
+fn a_declared_change_ends_with_its_outcome() {
+    let bench = Bench::new(1);
+    let mut node: Async<Ending> = Node::start(bench.host.clone(), &bench.config);
+    node.change(1, only(1), false);
+    assert_eq!(notes(), "1 ok 0");
+    assert_eq!(crate::implementation::<Async<Ending>>().first_index, 1 << 40);
+}
+
+#[test]
+fn a_disconnect_fails_only_the_fallible_calls_to_that_peer() {
+    let (_bench, mut node) = start();
+    for peer in [2, 3] {
+        node.tasks.start(async move {
+            note(format!("{peer} {:?}", try_call(peer, b"", "", None).await))
+        });
+    }
+    node.tasks.start(async { note(format!("{:?}", call(2, b"", "", None).await)) });
+    node.disconnected_from(2);
+    node.begin_shutdown();
+    assert_eq!(notes(), "send 2, send 3, send 2, 2 None, disconnected from 2, shutdown");
 }
 
 #[test]

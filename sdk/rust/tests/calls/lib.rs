@@ -27,14 +27,18 @@ impl Node for Calls {
         election_quorum: &[0, 0, 0, 0, 3],
         commit_quorum: &[0, 0, 0, 0, 2],
     };
-    const EXTENSIONS: &'static [Extension] = &[NextIndexes, TimerResets, Recovery, EqualPreVote];
+    const EXTENSIONS: &'static [Extension] =
+        &[NextIndexes, TimerResets, Recovery, EqualPreVote, Disconnects, Shutdowns];
+    const FIRST_INDEX: u64 = 1 << 52;
 
     fn start(host: Host, config: &Config) -> Self {
         assert!(!config.is_probe, "probe 7 fails");
         host.log(constants! {
             "capabilities": Snapshots, Membership, Reads, Transfers, Sessions, PreVote, CheckQuorum,
                 RepeatedReads, PromptReplication, StrictNames, Garbage, FileErrors, FileCorruption,
-                NextIndexes, TimerResets, Recovery, HungDisks, ExtendedFiles;
+                NextIndexes, TimerResets, Recovery, HungDisks, ExtendedFiles, EndsCommands,
+                EndsReads, EndsTransfers, EndsChanges, Wipes, Disconnects, Shutdowns, LastingErrors,
+                SlowReads;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
                 EqualPreVote as u32 >> 24, AlwaysPreVote as u32 >> 24;
             "variations": MembersOnApply, Forwards, Relays, Tasks;
@@ -93,6 +97,14 @@ impl Node for Calls {
 
     fn open_session(&mut self, request: u64) {
         self.0.reply(request, Outcome::Session(47));
+    }
+
+    fn disconnected_from(&mut self, peer: NodeId) {
+        self.0.log(format_args!("disconnected from {peer}"));
+    }
+
+    fn begin_shutdown(&mut self) {
+        self.0.log("shuts down");
     }
 
     fn change(&mut self, request: u64, wanted: Members, is_joint: bool) {
