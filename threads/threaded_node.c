@@ -42,11 +42,23 @@ static void stop(void *process) { simulated_process_drop(process); }
 
 /* ---- events ---- */
 
-enum event_type { RECEIVE, TIMER, PROPOSE, SYNCED, COMPACT, READ, OPEN_SESSION, CHANGE, TRANSFER };
+enum event_type {
+    RECEIVE,
+    TIMER,
+    PROPOSE,
+    SYNCED,
+    COMPACT,
+    READ,
+    OPEN_SESSION,
+    CHANGE,
+    TRANSFER,
+    DISCONNECTED,
+    SHUTDOWN
+};
 
 struct event {
     enum event_type type;
-    uint32_t peer;   /* The sender, or the target of a transfer. */
+    uint32_t peer;   /* The sender, the target of a transfer, or the disconnected peer. */
     uint64_t number; /* The timer, token or request. */
     bool is_joint;
     size_t size; /* Of the bytes that follow the event in its thread. */
@@ -73,6 +85,8 @@ static void *event_main(void *unused) {
     case OPEN_SESSION: inner->open_session(node, e->number); break;
     case CHANGE: inner->change(node, e->number, bytes, e->is_joint); break;
     case TRANSFER: inner->transfer(node, e->number, e->peer); break;
+    case DISCONNECTED: inner->disconnected(node, e->peer); break;
+    case SHUTDOWN: inner->shutdown(node); break;
     }
     return NULL;
 }
@@ -88,7 +102,8 @@ static void spawn_event(struct event event, const void *bytes) {
         [PROPOSE] = "propose",           [SYNCED] = "synced",
         [COMPACT] = "compact",           [READ] = "read",
         [OPEN_SESSION] = "open_session", [CHANGE] = "change",
-        [TRANSFER] = "transfer"};
+        [TRANSFER] = "transfer",         [DISCONNECTED] = "disconnected",
+        [SHUTDOWN] = "shutdown"};
     struct thread *thread = scheduler_spawn(event_main, NULL, BYTES_OFFSET + event.size);
     if (thread == NULL) return;
     thread->is_detached = true;
@@ -159,6 +174,14 @@ static void transfer(void *process, uint64_t request, uint32_t target) {
     handle(process, (struct event){.type = TRANSFER, .number = request, .peer = target}, NULL);
 }
 
+static void disconnected(void *process, uint32_t peer) {
+    handle(process, (struct event){.type = DISCONNECTED, .peer = peer}, NULL);
+}
+
+static void begin_shutdown(void *process) {
+    handle(process, (struct event){.type = SHUTDOWN}, NULL);
+}
+
 /* ---- reports ---- */
 
 static void observe(void *process, void *(*function)(void *), void *argument) {
@@ -209,6 +232,9 @@ static void copy_declaration(const struct host_impl *impl) {
     if (impl->capabilities & HOST_OPTIONS)
         memcpy(outer.options, impl->options, sizeof outer.options);
     if (impl->variations & HOST_STALL_POINTS) outer.stall_points = impl->stall_points;
+    if (impl->capabilities & HOST_DISCONNECTS) outer.disconnected = impl->disconnected;
+    if (impl->capabilities & HOST_SHUTDOWNS) outer.shutdown = impl->shutdown;
+    if (impl->variations & HOST_FIRST_INDEX) outer.first_index = impl->first_index;
 }
 
 const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
@@ -231,5 +257,7 @@ const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
     if (impl->open_session != NULL) outer.open_session = open_session;
     if (impl->change != NULL) outer.change = change;
     if (impl->transfer != NULL) outer.transfer = transfer;
+    if (outer.disconnected != NULL) outer.disconnected = disconnected;
+    if (outer.shutdown != NULL) outer.shutdown = begin_shutdown;
     return &outer;
 }

@@ -19,6 +19,8 @@
  *   node's clocks skip that time.
  * - status() and entry() run while all threads wait, and must not block. Their locks always succeed
  *   and take nothing; only a try-lock fails if a thread holds the lock.
+ * - shutdown() may join the node's threads. It ends with the host's exit(); that of the C library is a
+ *   finding.
  * - stop() is never called. stacks() may be NULL; its text precedes the stacks of the threads.
  * - HOST_TASKS is implied. Traces show the node's timer n as n + 1, because 0 wakes the threads.
  *

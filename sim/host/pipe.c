@@ -101,6 +101,8 @@ static bool read_hello(struct pipe_object *o, struct host_impl *impl) {
     impl->variations = read_flags(o, "variations?", FLAG_VARIATION);
     impl->stall_points = pipe_number32(o, "stall_points?");
     if (impl->stall_points != 0) impl->variations |= HOST_STALL_POINTS;
+    impl->first_index = pipe_number(o, "first_index?");
+    if (impl->first_index != 0) impl->variations |= HOST_FIRST_INDEX;
     impl->command_max = pipe_number32(o, "command_max?");
     impl->election_min_us = pipe_number(o, "election_min_us?");
     impl->election_max_us = pipe_number(o, "election_max_us?");
@@ -323,6 +325,15 @@ static void transfer(void *node, uint64_t request, uint32_t target) {
     finish(node);
 }
 
+static void disconnected(void *node, uint32_t peer) {
+    with_number(node, "disconnected", "peer", peer);
+}
+
+static void begin_shutdown(void *node) {
+    begin(node, "shutdown");
+    finish(node);
+}
+
 /* The run has already failed, so a program that fails now only leaves the report without stacks. */
 static const char *stacks(void *node) {
     struct node *n = node;
@@ -380,7 +391,9 @@ static const char *open_program(struct program *p, const char *path, uint64_t *h
                                  .open_session = open_session,
                                  .change = change,
                                  .transfer = transfer,
-                                 .stacks = stacks};
+                                 .stacks = stacks,
+                                 .disconnected = disconnected,
+                                 .shutdown = begin_shutdown};
     snprintf(p->path, sizeof p->path, "%s", path);
     if (access(path, X_OK) != 0) return "it is not executable; use chmod +x";
     if (!start_program(p)) return p->child.failure.text;
