@@ -13,7 +13,9 @@ using raftsim::Bytes;
 
 fake_host fake;
 
-class Echo : public raftsim::Node {
+class Echo : public raftsim::Node,
+             public raftsim::DisconnectHandler,
+             public raftsim::ShutdownHandler {
   public:
     static raftsim::Declaration declaration() {
         raftsim::Declaration d{};
@@ -59,12 +61,25 @@ class Echo : public raftsim::Node {
     void transfer(uint64_t request, uint32_t target) override {
         host_.reply(request, HOST_REFUSED, target);
     }
+    void disconnected_from(uint32_t peer) override { host_.log("disconnected from ", peer); }
+    void begin_shutdown() override { host_.exit(); }
     std::string stacks() const noexcept override {
         return "waits " + std::to_string(host_.schedule().stall_us);
     }
 
   private:
     raftsim::Host &host_;
+};
+
+// The functions of a node that is no handler may have any name.
+struct Plain : raftsim::Node {
+    static raftsim::Declaration declaration() { return {}; }
+    explicit Plain(raftsim::Host &) {}
+    void receive(uint32_t, Bytes) override {}
+    void timer(uint64_t) override {}
+    void propose(uint64_t, Bytes) override {}
+    static bool shutdown() { return false; }
+    static bool begin_shutdown() { return shutdown(); }
 };
 
 raftsim::Config config(uint32_t id) {
@@ -96,6 +111,9 @@ void test_events() {
                        "set_timer 9 2000\nset_timer 9 0\ncancel_timer 9\nexit\n"
                        "apply 10 duplicate 'xyz'\nsynced 11\nrestore 3 [010002]\n"
                        "reply 12 by-lease 0\nreply 13 ok 77\nchange 14 4 1\nreply 15 refused 2\n");
+    impl.disconnected(node, 4);
+    impl.shutdown(node);
+    fake_expect(&fake, "disconnected from 4\nexit\n");
     raftsim::Status status{};
     raftsim::Entry entry{};
     impl.status(node, &status);
@@ -117,6 +135,15 @@ void test_events() {
     impl.timer(node, 9);
     impl.stop(node);
     fake_expect(&fake, "");
+}
+
+void test_missing_handler() {
+    const host_impl impl = raftsim::detail::Instance<Plain>::describe();
+    const raftsim::Config good = config(1);
+    void *node = impl.start(&fake.host, &good);
+    impl.shutdown(node);
+    assert(strstr(fake_calls(&fake), "is no raftsim::ShutdownHandler") && !Plain::begin_shutdown());
+    impl.stop(node);
 }
 
 template <class Call> void expect_error(std::errc error, Call call) {
@@ -176,6 +203,7 @@ int main() try {
     fake_open(&fake, nullptr);
     fake.host.now_us = 1234;
     test_events();
+    test_missing_handler();
     raftsim::Host host(&fake.host, config(1));
     assert(host.random()() == 0xe220a8397b1dcdaf); // SplitMix64 of the seed 0.
     assert(std::uniform_int_distribution(3, 3)(host.random()) == 3);

@@ -9,6 +9,7 @@ import java.util.logging.Logger;
 import raftsim.CommandHeader;
 import raftsim.Config;
 import raftsim.Declaration;
+import raftsim.DisconnectHandler;
 import raftsim.Entry;
 import raftsim.Host;
 import raftsim.HostFile;
@@ -19,11 +20,12 @@ import raftsim.Outcome;
 import raftsim.Promise;
 import raftsim.Raftsim;
 import raftsim.Role;
+import raftsim.ShutdownHandler;
 import raftsim.Status;
 import raftsim.Verdict;
 
 /** A node that makes every call of the protocol, for transcript.txt. */
-final class Calls implements Node {
+final class Calls implements Node, DisconnectHandler, ShutdownHandler {
     private static Host first;
 
     private final Host host;
@@ -39,6 +41,7 @@ final class Calls implements Node {
                 .requirements(Declaration.Requirement.values())
                 .variations(Declaration.Variation.values())
                 .commandMax(100)
+                .firstIndex(1L << 52)
                 .timeouts(micro.multipliedBy(1000), micro.multipliedBy(2000), micro.multipliedBy(3))
                 .electionQuorum(0, 0, 0, 0, 3)
                 .commitQuorum(0, 0, 0, 0, 2), Calls::new);
@@ -110,6 +113,16 @@ final class Calls implements Node {
         status.role(Role.PRE_CANDIDATE).vote(51).leader(52).term(53).commit(54)
                 .members(log.remove(2).members()).transfer(58).match(3, 61).match(1, 60)
                 .next(3, 63).next(1, 62).isRecovering(true);
+    }
+
+    @Override
+    public void disconnectedFrom(int peer) {
+        host.log("disconnected from " + peer);
+    }
+
+    @Override
+    public void beginShutdown() {
+        host.exit();
     }
 
     @Override

@@ -6,7 +6,8 @@ Verdict = Literal["executed", "duplicate", "expired"]
 Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
 Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads",
                      "prompt_replication", "strict_names", "garbage", "file_errors", "file_corruption", "next_indexes", "timer_resets",
-                     "recovery", "hung_disks"]
+                     "recovery", "hung_disks", "ends_commands", "ends_reads", "ends_transfers", "ends_changes", "wipes", "disconnects",
+                     "shutdowns", "lasting_errors", "slow_reads"]
 Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
                       "equal_pre_vote", "always_pre_vote"]
 Variation = Literal["members_on_apply", "forwards", "relays", "tasks"]
@@ -30,6 +31,8 @@ class Declaration(NamedTuple):
     commit_quorum: Mapping[int, int] = {}
     # Up to 32 options that each seed draws, for Host.option(). Each has 2 to 8 values below 2^32, of which the first is the default.
     options: Mapping[str, Sequence[int]] = {}
+    # The index of the first entry of a new cluster, up to 2^52. An empty log has base = last = commit = first_index - 1, and base_term = 0.
+    first_index: int = 1
 
 
 class Stat(NamedTuple):

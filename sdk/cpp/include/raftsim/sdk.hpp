@@ -19,6 +19,7 @@
 #include <string>
 #include <string_view>
 #include <system_error>
+#include <type_traits>
 #include <typeinfo>
 #include <utility>
 #include <vector>
@@ -319,6 +320,20 @@ class Node {
     }
 };
 
+// A node that declares one of these capabilities also derives from its class. They are no part of
+// Node, where their names could clash with those of a derived class.
+class DisconnectHandler { // HOST_DISCONNECTS
+  public:
+    virtual ~DisconnectHandler() = default;
+    virtual void disconnected_from(uint32_t peer) = 0;
+};
+
+class ShutdownHandler { // HOST_SHUTDOWNS
+  public:
+    virtual ~ShutdownHandler() = default;
+    virtual void begin_shutdown() = 0;
+};
+
 namespace detail {
 
 inline thread_local raftsim_backtrace last_throw;
@@ -370,12 +385,23 @@ template <class T> struct Instance {
 
     template <class Call> static void handle(void *self, const char *event, Call call) {
         auto *instance = static_cast<Instance *>(self);
-        if (instance->node) guard(instance->context.raw(), event, [&] { call(*instance->node); });
+        if (instance->node)
+            guard(instance->context.raw(), event, [&] { call(*instance->derived); });
+    }
+
+    template <class Handler>
+    static Handler &as([[maybe_unused]] T &node, [[maybe_unused]] const char *missing) {
+        if constexpr (std::is_convertible_v<T *, Handler *>) return node;
+        else throw std::logic_error(missing);
     }
 
     static void *start(host *h, const Config *config) {
         auto instance = std::make_unique<Instance>(h, *config);
-        guard(h, "start", [&] { instance->node = std::make_unique<T>(instance->context); });
+        guard(h, "start", [&] {
+            auto node = std::make_unique<T>(instance->context);
+            instance->derived = node.get();
+            instance->node = std::move(node);
+        });
         return instance.release();
     }
 
@@ -419,6 +445,17 @@ template <class T> struct Instance {
         impl.transfer = [](void *self, uint64_t request, uint32_t target) {
             handle(self, "transfer", [&](Node &n) { n.transfer(request, target); });
         };
+        impl.disconnected = [](void *self, uint32_t peer) {
+            handle(self, "disconnected", [&](T &n) {
+                as<DisconnectHandler>(n, "the node is no raftsim::DisconnectHandler")
+                    .disconnected_from(peer);
+            });
+        };
+        impl.shutdown = [](void *self) {
+            handle(self, "shutdown", [](T &n) {
+                as<ShutdownHandler>(n, "the node is no raftsim::ShutdownHandler").begin_shutdown();
+            });
+        };
         impl.stacks = [](void *self) {
             auto *instance = static_cast<Instance *>(self);
             instance->stacks = instance->node ? instance->node->stacks() : std::string();
@@ -429,6 +466,7 @@ template <class T> struct Instance {
 
     Host context;
     std::unique_ptr<Node> node; // Empty if its constructor has thrown.
+    T *derived = nullptr;       // The same object.
     std::string stacks;
 };
 

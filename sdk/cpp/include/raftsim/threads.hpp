@@ -156,7 +156,8 @@ struct Client : std::enable_shared_from_this<Client> {
 
 // A connection to a peer, like one of TCP: an incarnation of the peer serves the requests in order
 // and at most once, and the replies come in order. It breaks for good if a reply takes longer than
-// `timeout`, which is the result of a lost packet, or if the peer resets it.
+// `timeout`, which is the result of a lost packet, or if the peer resets it. With HOST_DISCONNECTS,
+// a disconnect breaks it too, if a request is pending.
 class Connection {
   public:
     // Empty if the connection is broken. The peer may still serve the request.
@@ -195,6 +196,7 @@ class Connection {
 // A derived class also has a constructor without arguments, which is start() of host.h, and a function
 // `static Declaration declaration()`. Its destructor never runs. Each call of serve(), and of an event
 // of raftsim::Node, runs in a new thread and may block. threaded.h has the rules for the others.
+// With HOST_DISCONNECTS, it need not be a DisconnectHandler, because its connections break anyway.
 class Node : public raftsim::Node {
   public:
     // An exception reaches std::terminate(), where the stack still shows its origin.
@@ -266,11 +268,35 @@ struct SetsHost {
     }
 };
 
+// The callbacks may block, so the timers of the clients run them, each in a thread of its own.
+inline void break_connections(uint32_t peer) {
+    for (const auto &waiting : Client::waiting) {
+        Client &client = *waiting.second;
+        if (client.to != peer) continue;
+        client.is_broken = true;
+        client.watch(); // It has pending requests, so it stays in the table.
+    }
+}
+
 template <class T> struct Started final : SetsHost, T {
     explicit Started(Host &own) : SetsHost(own) {}
 };
 
 template <class T> using Instance = raftsim::detail::Instance<Started<T>>;
+
+template <class T> host_impl describe() noexcept {
+    host_impl impl = Instance<T>::describe();
+    impl.disconnected = [](void *self, uint32_t peer) {
+        break_connections(peer);
+        if constexpr (std::is_convertible_v<T *, DisconnectHandler *>) {
+            DisconnectHandler &handler = *static_cast<Instance<T> *>(self)->derived;
+            handler.disconnected_from(peer);
+        } else {
+            (void)self;
+        }
+    };
+    return impl;
+}
 
 } // namespace detail
 } // namespace raftsim::threads
@@ -279,6 +305,6 @@ template <class T> using Instance = raftsim::detail::Instance<Started<T>>;
 // Defines `raftsim_host` and `raftsim_threaded`. Use it once in a library, outside any namespace.
 #define RAFTSIM_EXPORT_THREADED(Type)                                                              \
     THREADED_LIBRARY;                                                                              \
-    const host_impl raftsim_host = raftsim::threads::detail::Instance<Type>::describe()
+    const host_impl raftsim_host = raftsim::threads::detail::describe<Type>()
 
 #endif

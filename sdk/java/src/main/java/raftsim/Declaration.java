@@ -49,7 +49,28 @@ public final class Declaration {
          */
         RECOVERY,
         /** With {@link Config#checkQuorum}, a leader whose syncs hang steps down or blocks. */
-        HUNG_DISKS
+        HUNG_DISKS,
+        /**
+         * A node that stays up replies to every command in bounded time, in any role and also if
+         * the leader changes. The reply may be a refusal or an unknown outcome.
+         */
+        ENDS_COMMANDS,
+        /** The same holds for every read. */
+        ENDS_READS,
+        /** The same holds for every leadership transfer. OK means that it has taken effect. */
+        ENDS_TRANSFERS,
+        /** The same holds for every membership change. OK means that it has taken effect. */
+        ENDS_CHANGES,
+        /** A leader repairs a follower that returns with an empty disk. Needs level 2. */
+        WIPES,
+        /** The node is a {@link DisconnectHandler}. */
+        DISCONNECTS,
+        /** The node is a {@link ShutdownHandler}. */
+        SHUTDOWNS,
+        /** Reads of a file may fail until the node restarts. Needs {@link #FILE_ERRORS}. */
+        LASTING_ERRORS,
+        /** Reads of files and {@link Host#snapshot} may take a time that grows with their size. */
+        SLOW_READS
     }
 
     /** A limit on the faults and requests that a node gets. */
@@ -124,6 +145,14 @@ public final class Declaration {
     /** Sets the size of the largest command to propose; 64 bytes by default. */
     public Declaration commandMax(int size) {
         return put("command_max", size);
+    }
+
+    /**
+     * Sets the index of the first entry of a new cluster, up to 2^52; 1 by default. For an empty
+     * log, the base, the last index and the commit index are the one before it, with the term 0.
+     */
+    public Declaration firstIndex(long index) {
+        return put("first_index", index);
     }
 
     /** Declares that the node has fixed timeouts of its own. Faults are scaled to fit. */

@@ -53,12 +53,18 @@ public interface Node {
         throw new UnsupportedOperationException("SESSIONS needs Node.openSession");
     }
 
-    /** With {@code MEMBERSHIP}: starts a membership change. Only a refusal needs a reply. */
+    /**
+     * With {@code MEMBERSHIP}: starts a membership change. Without {@code ENDS_CHANGES}, only a
+     * refusal needs a reply.
+     */
     default void change(long request, Members wanted, boolean isJoint) throws Exception {
         throw new UnsupportedOperationException("MEMBERSHIP needs Node.change");
     }
 
-    /** With {@code TRANSFERS}: starts a leadership transfer. Only a refusal needs a reply. */
+    /**
+     * With {@code TRANSFERS}: starts a leadership transfer. Without {@code ENDS_TRANSFERS}, only a
+     * refusal needs a reply.
+     */
     default void transfer(long request, int target) throws Exception {
         throw new UnsupportedOperationException("TRANSFERS needs Node.transfer");
     }
