@@ -11,6 +11,8 @@ struct status {
     uint64_t changed_from; /* The first entry that the last update changed; 0: none. */
     /* The last file operation of the event in which the term or vote, or an entry, first appeared. */
     uint64_t vote_written, written[NODE_LOG_MAX];
+    /* The same for the last snapshot beyond the log. The entries up to its index were never reported. */
+    uint64_t skipped_index, skipped_written;
     struct node_entry entries[NODE_LOG_MAX]; /* By index modulo NODE_LOG_MAX, as is `written`. */
     struct host_status given; /* As the node gave it, which may be ahead of the rest. */
     bool has_reported;        /* This incarnation has given a status. */
@@ -29,6 +31,13 @@ bool status_update(struct status *r, const struct host_impl *impl, void *node, s
 
 static inline const struct node_entry *status_entry(const struct status *r, uint64_t index) {
     return &r->entries[index % NODE_LOG_MAX];
+}
+
+/* The last file operation that the entry may need, or the term and vote for index 0. */
+static inline uint64_t status_written(const struct status *r, uint64_t index) {
+    if (index == 0) return r->vote_written;
+    if (index > r->view.last) return UINT64_MAX;
+    return index <= r->skipped_index ? r->skipped_written : r->written[index % NODE_LOG_MAX];
 }
 
 #endif

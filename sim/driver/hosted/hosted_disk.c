@@ -28,8 +28,7 @@ static uint64_t durable_version(const struct cluster *c, node_id id) {
 
 static bool is_synced(const struct cluster *c, node_id id, uint64_t index) {
     if (!c->processes[id].is_alive) return false;
-    const struct status *r = &hosted_instance(c, id)->status;
-    uint64_t written = index == 0 ? r->vote_written : r->written[index % NODE_LOG_MAX];
+    uint64_t written = status_written(&hosted_instance(c, id)->status, index);
     return files_unsynced(files(c, id), written) == 0;
 }
 
