@@ -94,9 +94,12 @@ static void note_transfer(struct checks *k, const struct observation *o) {
 }
 
 /* A TimeoutNow comes from the leader of the node's term; one of an older term is stale (5.1). */
+static bool is_transfer(const struct checks *k, const struct observation *o) {
+    return o->step->received == NULL && leaders_has(k, o->before->term, o->step->source);
+}
+
 static bool may_be_transfer(const struct checks *k, const struct observation *o) {
     uint64_t term = o->before->term;
-    if (o->step->received == NULL && leaders_has(k, term, o->step->source)) return true;
     return is_exempt(k, EXEMPTION_DELAYED_TRANSFER,
                      k->nodes[o->node].prevote.requested_term > term) ||
            is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, term));
@@ -126,6 +129,7 @@ static void check_election(struct checks *k, const struct observation *o) {
     const struct prevote_shadow *p = &k->nodes[o->node].prevote;
     node_set valid =
         node_bit(o->node) | (p->term == o->before->term ? p->granted & p->received : 0);
+    if (shadow_is_quorum(k, o, QUORUM_ELECTION, node_bit(o->node)) || is_transfer(k, o)) return;
     count_case(k, MESSAGE_TOO_FEW_PREVOTES);
     if (shadow_is_quorum(k, o, QUORUM_ELECTION, valid) || may_be_transfer(k, o)) return;
     if (is_exempt(k, EXEMPTION_FORGOTTEN_PREVOTES, p->term > o->before->term)) return;

@@ -72,14 +72,15 @@ class Program:
             return subprocess.run([self.path, *arguments], cwd=directory, stdin=subprocess.DEVNULL, capture_output=True, text=True)
 
     def search(self, node: str, profile: str, first: int, last: int) -> tuple[Optional[Record], Record]:
-        """Returns the first finding, and the summary."""
+        """Returns the first finding, and the summary with the warnings about exemptions."""
         result = self.run("run", "--node", node, "--profile", profile, "--seeds", f"{first}..{last}", "--no-shrink", "--format", "json")
         records = [json.loads(line) for line in result.stdout.splitlines()]
         summary = next((r for r in records if r["type"] == "summary"), None)
         if summary is None or result.returncode not in (0, *FINDING_CODES):
             sys.exit(f"{node}: exit {result.returncode}: {result.stderr}")
         finding = next((r for r in records if r["type"] == "finding" and r["kind"] != "undecided"), None)
-        return finding, summary
+        warnings = [r["text"] for r in records if r["type"] == "warning" and r["kind"] == "exemption"]
+        return finding, {**summary, "exempted": " ".join(warnings)}
 
     def dialects(self) -> dict[str, Dialect]:
         fields: dict[str, dict[str, list[str]]] = {}
@@ -190,6 +191,8 @@ def measure(program: Program, mutant: Mutant, limit: int) -> Optional[Baseline]:
 def find_excuse(mutant: Mutant, baseline: Baseline, dialects: list[Dialect], summary: Record) -> Optional[tuple[str, str]]:
     if baseline.signature in summary["signatures_off"] or baseline.signature.split("/")[0] in summary["checks_off"]:
         return "off", baseline.signature
+    if baseline.signature in summary["exempted"]:
+        return "off", baseline.signature
     for dialect in dialects:
         if mutant.id in dialect.repairs:
             return "repaired", dialect.name
@@ -209,9 +212,11 @@ def check_cell(program: Program, mutant: Mutant, baseline: Baseline, names: str,
         used = [dialects[other] for name in names.split("+") for other in [name, *dialects[name].includes]]
         if excuse := find_excuse(mutant, baseline, used, summary):
             return excuse
-        finding, _ = program.search(node, mutant.profile, short + 1, budget)
+        finding, summary = program.search(node, mutant.profile, short + 1, budget)
     if finding is not None:
         return "found", signature_of(finding)
+    if excuse := find_excuse(mutant, baseline, [], summary):
+        return excuse
     return "lost", f"{baseline.signature}, once in {baseline.seeds} seeds; none in {budget} of --profile {mutant.profile}"
 
 
