@@ -250,7 +250,13 @@ struct choice_row {
     /* Microseconds (1). */                                                                        \
     ROW(HOLD_TIME, "hold-time", PARAMETER, .is_uniform = true)                                     \
     /* 1: a node that was deposed during a change leads again at the end, and removes a voter. */  \
-    ROW(FINAL_RETURN, "final-return", PARAMETER, .percent = 50, .is_scripted = true)
+    ROW(FINAL_RETURN, "final-return", PARAMETER, .percent = 50, .is_scripted = true)               \
+    /* 1: with leases, the clients turn to the old leader as its successor wins. */                \
+    ROW(RUSH_BACK, "rush-back", PARAMETER, .percent = 90, .is_scripted = true)                     \
+    /* What happens to a follower whose log a snapshot has just replaced (nothing). */             \
+    ROW(AFTER_INSTALL, "after-install", DISTURBANCE, .range = {2, {30, 60, 90, 90}})               \
+    /* 1: with file-errors, a follower's next write fails while requests are in flight. */         \
+    ROW(FAIL_IN_FLIGHT, "fail-in-flight", DISTURBANCE, .range = {3, {3, 10, 20, 40}})
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

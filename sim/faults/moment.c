@@ -41,17 +41,11 @@ static void handle_election(struct cluster *c, node_id id) {
     }
 }
 
-/* True if lease-promise may not see the replies of these nodes, so that only a stale read shows a
- * broken promise. */
-static bool needs_stale_reads(const struct cluster *c) {
-    return c->config.lease_us > 0 && !node_resets_timer(c->impl);
-}
-
 /* A voter that has broken its promise lets a successor win while the old leader still has its lease. That
  * leader is deposed by the reply to its next heartbeat, and clients seldom read before then. */
 static void rush_to_old_leader(struct cluster *c, node_id successor) {
     node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(successor));
-    if (old != 0) client_rush(c, old);
+    if (old != 0 && choice_take(c->choices, CHOICE_RUSH_BACK, old, 2) != 0) client_rush(c, old);
 }
 
 /* Lets packets arrive soon that would stay in flight for long. They may be replies from an earlier
@@ -94,7 +88,7 @@ static void echo_old_packets(struct cluster *c, node_id id) {
 /* A late request of a follower, or a late reply, is dangerous only while a newer read is waiting for
  * its round of heartbeats. */
 static void handle_read(struct cluster *c, node_id id) {
-    if (cluster_view(c, id)->role != NODE_LEADER || c->effects.packet_count == 0) return;
+    if (cluster_view(c, id)->role != NODE_LEADER) return;
     if (c->config.links != LINKS_TCP) echo_old_packets(c, id);
     if (choice_take(c->choices, CHOICE_LATE_AT_READ, id, 2) != 0) expedite_packets(c, id);
 }
@@ -176,6 +170,50 @@ static void handle_slow_install(struct cluster *c, node_id id) {
     }
 }
 
+/* True if the last step shows that a snapshot has replaced the whole log of a follower. That may be
+ * long after its packet has arrived. */
+static bool has_installed(const struct cluster *c, node_id id) {
+    const struct node_view *v = cluster_view(c, id);
+    return v->role != NODE_LEADER && v->snapshot.index > c->record.before->last;
+}
+
+/* Until its next entry arrives, the follower's log is empty, and only its snapshot says how up-to-date
+ * it is. An election in that short time needs it as a voter for the nodes that are further behind, or
+ * as a candidate. */
+static void handle_install(struct cluster *c, node_id id) {
+    enum { NO_FAULT, VOTES, STANDS, KIND_COUNT };
+    node_id leader = cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(id));
+    uint32_t fault =
+        leader != 0 ? choice_take(c->choices, CHOICE_AFTER_INSTALL, id, KIND_COUNT) : 0;
+    if (fault == NO_FAULT) return;
+    node_set side = node_bit(id);
+    FOR_EACH_NODE (peer, cluster_ids(c) & ~c->gone & ~node_bit(leader)) {
+        const struct node_view *v = cluster_view(c, peer);
+        if (v->term != 0 && v->last < cluster_view(c, id)->last) side |= node_bit(peer);
+    }
+    if (side == node_bit(id) && fault == VOTES) return;
+    cluster_cover(c, COVERAGE_AFTER_INSTALL);
+    action_perform(c, &(struct action){.type = ACTION_HEAL});
+    if (side != node_bit(id)) {
+        fault_partition(c, &(struct partition){PARTITION_HALVES, id, id, side});
+        return;
+    }
+    fault_isolate(c, leader);
+    delay_other_timers(c, id, c->clock_us + c->config.election_us_max + c->config.heartbeat_us);
+}
+
+/* ---- faults that aim at replication ---- */
+
+/* A leader that sends entries without waiting for replies must go back if one request in the middle is
+ * rejected. A lost packet does not show that, because it also ends the connection. */
+static void handle_append(struct cluster *c, node_id id) {
+    node_id leader = cluster_view(c, id)->leader;
+    if (c->config.file_errors == 0 || !node_may_crash(c->impl) || leader == id) return;
+    if (choice_take(c->choices, CHOICE_FAIL_IN_FLIGHT, id, 2) == 0) return;
+    if (network_find(&c->network, leader, id, 1) != 0)
+        action_perform(c, &(struct action){.type = ACTION_FAIL_WRITE, .node = id});
+}
+
 /* ---- moments at which any node may crash, pause or be isolated ---- */
 
 /* A moment is about one node, and may involve another one. */
@@ -215,7 +253,7 @@ static enum moment moment_of(const struct cluster *c, node_id id, enum event_typ
         return MOMENT_MINORITY;
     if (c->level == LEVEL_CALLS) return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
     if (cluster_view(c, id)->role == NODE_LEADER) return moment_of_leader(c, id);
-    if (c->driver->has_received_snapshot(c, id)) return MOMENT_INSTALL;
+    if (c->driver->has_received_snapshot(c, id) || has_installed(c, id)) return MOMENT_INSTALL;
     return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
 }
 
@@ -223,10 +261,10 @@ static enum moment moment_of(const struct cluster *c, node_id id, enum event_typ
 static node_id other_node(struct cluster *c, enum moment moment, node_id id) {
     switch (moment) {
     case MOMENT_OFFICE:
+    case MOMENT_INSTALL:
     case MOMENT_SYNCED: return cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(id));
     case MOMENT_TRANSFER: return cluster_view(c, id)->transfer;
     case MOMENT_CHANGE: return newcomer(c, id);
-    case MOMENT_INSTALL: return c->record.source;
     case MOMENT_MINORITY:
     case MOMENT_NONE: return 0;
     }
@@ -269,7 +307,7 @@ static bool handle_new_leader(struct cluster *c, node_id id) {
     if (!fault_awaits_reelection(c) && choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
         cluster_cover(c, COVERAGE_RUSH);
         client_rush(c, id);
-    } else if (needs_stale_reads(c)) {
+    } else if (c->config.lease_us > 0) {
         rush_to_old_leader(c, id);
     }
     if (c->level >= LEVEL_LOG) handle_successor(c, id);
@@ -296,6 +334,8 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
     if (c->level >= LEVEL_LOG) {
         handle_truncation(c, id);
         handle_slow_install(c, id);
+        if (has_installed(c, id)) handle_install(c, id);
+        else if (c->effects.save_from != 0) handle_append(c, id);
     }
     if (c->effects.save_snapshot) handle_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
@@ -307,11 +347,12 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
  * choice of every fault in this file. */
 void moment_inject_faults(struct cluster *c, enum event_type type) {
     static const enum choice_label labels[] = {
-        CHOICE_SUCCESSION, CHOICE_RESTART_VOTERS, CHOICE_ECHO,         CHOICE_LATE_AT_READ,
-        CHOICE_REELECT,    CHOICE_SNAPSHOT_FAULT, CHOICE_SLOW_INSTALL, CHOICE_CRASH_NEW_LEADER,
-        CHOICE_RUSH,       CHOICE_LATE,           CHOICE_MOMENT};
+        CHOICE_SUCCESSION,    CHOICE_RESTART_VOTERS, CHOICE_ECHO,         CHOICE_LATE_AT_READ,
+        CHOICE_REELECT,       CHOICE_SNAPSHOT_FAULT, CHOICE_SLOW_INSTALL, CHOICE_CRASH_NEW_LEADER,
+        CHOICE_RUSH,          CHOICE_LATE,           CHOICE_MOMENT,       CHOICE_AFTER_INSTALL,
+        CHOICE_FAIL_IN_FLIGHT};
     if (c->isolation.node != 0) isolation_after_step(c);
-    if (fault_awaits_reelection(c) || needs_stale_reads(c) ||
+    if (fault_awaits_reelection(c) || c->config.lease_us > 0 ||
         !choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
         examine_step(c, type);
 }
