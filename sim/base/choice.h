@@ -68,6 +68,7 @@ struct choices {
     /* Bit i: label i takes its default answer, and the source is not asked. */
     uint64_t defaults[CHOICE_LABELS_MAX / 64];
     uint32_t phases_left, phase_step; /* Random: the phases to come; the step of the first one. */
+    uint32_t step_origin;             /* Random: the step from which the phases count. */
     bool is_exhausted; /* Replay, bytes: the source has run out; its answers are 0. */
     bool has_diverged; /* Replay: the run asked for another choice than the recorded one. */
     struct choice_list *record; /* The list that records each choice; NULL: none. */
@@ -101,6 +102,9 @@ static inline void choice_end_faults(struct choices *c) {
 
 /* Undoes choice_end_faults(): the source is asked about every label. */
 static inline void choice_ask_all(struct choices *c) { c->defaults[0] = c->defaults[1] = 0; }
+
+/* Undoes choice_end_faults() for a source that was `before` then. Its phases count from `steps`. */
+void choices_resume(struct choices *c, const struct choices *before, uint32_t steps);
 
 void choices_enter_phase(struct choices *c);
 

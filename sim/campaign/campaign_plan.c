@@ -12,6 +12,10 @@ void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
     c->request.may_lack_clients =
         node_traits(impl)->has_own_timers && node_level(impl) >= LEVEL_ROLE;
+    const uint32_t declared = node_declarations(impl)->capabilities;
+    c->request.has_slow_installs =
+        node_traits(impl)->has_own_snapshots && (declared & HOST_SNAPSHOTS) != 0;
+    c->request.has_slow_reads = (declared & HOST_SLOW_READS) != 0;
 }
 
 enum level campaign_level(const struct campaign *c) {

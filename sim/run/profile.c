@@ -58,6 +58,14 @@ static uint32_t scaled(uint64_t *random, uint32_t low, uint32_t high) {
 
 static bool coin(uint64_t *random) { return between(random, 0, 1) == 1; }
 
+static void limit(uint32_t *value, uint32_t most) {
+    if (*value > most) *value = most;
+}
+
+static bool has_default_steps(const struct profile_request *request) {
+    return request->steps_min == PROFILE_STEPS_MIN && request->steps == PROFILE_STEPS_MAX;
+}
+
 /* The length has a stream of its own: a seed is the same run where it is fixed to that length. Each
  * doubling from the least length on is equally likely. */
 static uint32_t draw_steps(const struct profile_request *request, uint64_t seed) {
@@ -403,8 +411,7 @@ static void draw_full_logs(uint64_t *random, const struct profile_request *reque
     /* Commands fill three quarters of a log, and the no-ops of falling leaders some of the rest. */
     if (between(random, 0, 3) == 0)
         probabilities->by_label[CHOICE_CRASH_NEW_LEADER] = choice_percent(between(random, 40, 80));
-    if (request->steps_min == PROFILE_STEPS_MIN && request->steps == PROFILE_STEPS_MAX)
-        config->steps *= PROFILE_LOAD_LENGTH;
+    if (has_default_steps(request)) config->steps *= PROFILE_LOAD_LENGTH;
 }
 
 /* The transfer of a snapshot takes longer than the clients need to make the leader compact again. The
@@ -492,6 +499,38 @@ static void draw_snapshots(uint64_t seed, enum profile profile, struct cluster_c
     if (between(&random, 0, 7) == 0) config->install_us = scaled(&random, 30 * MS, 2000 * MS);
 }
 
+/* A snapshot must be much larger than what an event may read at once (hosted_options.c). Reading all of
+ * it then takes from half an election timeout to several. */
+static void draw_slow_reads(uint64_t *random, struct cluster_config *config) {
+    config->byte_us = scaled(random, 16, 127);
+    config->chunk = between(random, 500, 1000);
+    config->snapshot = between(random, 16000, 20000);
+    config->command_size = 1; /* The smallest commands. */
+    limit(&config->window, 8);
+}
+
+/* Slow snapshots matter only while a follower needs one, and most of all if its leader is busy. Here a
+ * long isolation leaves a follower behind, and half of the seeds keep writing while it catches up. The
+ * draws have a stream of their own, so that they change no other seed. */
+static void draw_slow_catch_up(const struct profile_request *request, uint64_t seed,
+                               struct cluster_config *config,
+                               struct choice_probabilities *probabilities) {
+    enum { SLOW_INSTALL, SLOW_READS, ONE_IN = 8 };
+    uint64_t random = seed ^ 0x6c616767u;
+    random_next(&random);
+    uint32_t kind = between(&random, 0, ONE_IN - 1);
+    if (config->client_us == 0) return;
+    if (kind == SLOW_INSTALL && request->has_slow_installs)
+        config->install_us = between(&random, 300 * MS, 2000 * MS);
+    else if (kind == SLOW_READS && request->has_slow_reads) draw_slow_reads(&random, config);
+    else return;
+    probabilities->by_label[CHOICE_ISOLATION] = choice_percent(between(&random, 40, 80));
+    probabilities->by_label[CHOICE_PARTITION] = CHOICE_NEVER;
+    config->compact_late = 0;
+    limit(&config->compact_after, 8);
+    config->liveness_load = coin(&random);
+}
+
 /* The profile `changes` has the operator that a long isolation needs. Other partitions would keep
  * the remaining nodes from committing, or a leader whose replies are held from winning again. The
  * draws have a stream of their own, so that they change no seed without these faults. */
@@ -542,6 +581,7 @@ static void draw_base(const struct profile_request *request, enum profile profil
     if (profile == PROFILE_READS || profile == PROFILE_CHANGES)
         probabilities->by_label[CHOICE_REELECT] = draw_range(&random, CHOICE_REELECT);
     draw_snapshots(seed, profile, config);
+    if (profile == PROFILE_SWARM) draw_slow_catch_up(request, seed, config, probabilities);
     probabilities->by_label[CHOICE_UPGRADE] =
         choice_percent(20); /* Asked only if there are two builds. */
     probabilities->by_label[CHOICE_OPTION] = choice_percent(50);
@@ -590,6 +630,20 @@ void profile_plan(const struct profile_request *request, uint64_t seed, struct p
     if (between(&random, 0, 3) < quarters) draw_phases(&random, plan);
 }
 
+/* Such a seed costs as much as about twenty others, and more with many nodes. Slow clients would add many
+ * heartbeats to each command, and slow snapshots would depose the leader. */
+static void draw_warm_up(const struct profile_request *request, uint64_t seed,
+                         struct cluster_config *config) {
+    enum { NODES_MAX = 7, ENTRIES_MIN = 1100, ENTRIES_MAX = 4 * ENTRIES_MIN - 1 };
+    if (seed % PROFILE_WARM_UP_EVERY != PROFILE_WARM_UP_FIRST || !has_default_steps(request))
+        return;
+    if (config->nodes > NODES_MAX || config->spares > SPARES_MAX || config->byte_us != 0) return;
+    uint64_t random = seed ^ 0x7761726du;
+    random_next(&random);
+    config->warm_up = scaled(&random, ENTRIES_MIN, ENTRIES_MAX);
+    limit(&config->client_us, 10 * MS);
+}
+
 void profile_expand(const struct profile_request *request, const struct plan *plan,
                     struct cluster_config *config, struct choice_probabilities *probabilities) {
     struct plan_limits limits = {.nodes_min = request->nodes_min,
@@ -599,6 +653,7 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
                                  .log_max = request->log_max};
     draw_base(request, (enum profile)plan->profile, plan->seed, config, probabilities);
     plan_apply(plan, &limits, config, probabilities);
+    draw_warm_up(request, plan->seed, config);
     assert(config_problem(config) == NULL);
 }
 

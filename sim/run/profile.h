@@ -30,8 +30,11 @@ extern const struct profile_info profile_table[PROFILE_COUNT];
 bool profile_find(const char *name, enum profile *out);
 
 /* The default range of the steps of a run. Within that range, the seeds of the profile `load` that
- * fill the log run PROFILE_LOAD_LENGTH times as long. Any other request is followed exactly. */
+ * fill the log run PROFILE_LOAD_LENGTH times as long, and one seed in PROFILE_WARM_UP_EVERY begins with
+ * a warm-up. Any other request is followed exactly. */
 enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000, PROFILE_LOAD_LENGTH = 4 };
+/* The period is prime, so that long runs are spread evenly over profiles and shards. */
+enum { PROFILE_WARM_UP_EVERY = 199, PROFILE_WARM_UP_FIRST = 150 };
 
 /* One in so many runs has a state machine that nobody has asked for: see `has_node_seed`. */
 enum { PROFILE_MACHINE_EVERY = 3 };
@@ -46,6 +49,8 @@ struct profile_request {
     bool has_node_seed;
     bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
     bool may_lack_clients;  /* The node is one of host.h that reports its role. */
+    bool has_slow_installs; /* It is one of host.h with snapshots, so `install-time` blocks it. */
+    bool has_slow_reads;    /* It declares HOST_SLOW_READS. */
 };
 
 /* The smallest of the usual cluster sizes of the request, for searches that cannot vary it by seed. */

@@ -1,4 +1,5 @@
-/* run.h - one run from its beginning to its verdict: a fault phase, then a liveness phase. */
+/* run.h - one run from its beginning to its verdict: sometimes a warm-up, then a fault phase, and
+ * then a liveness phase. */
 #ifndef RUN_H
 #define RUN_H
 
@@ -78,7 +79,7 @@ void simulator_free(struct simulator *s);
 void run_execute(struct simulator *s, const struct cluster_config *config, struct choices *choices,
                  struct run_result *out);
 
-/* Finishes a run that was stopped between two steps, or whose cluster and checks
+/* Finishes a run without a warm-up that was stopped between two steps, or whose cluster and checks
  * were loaded from a checkpoint. The counts, and the length of the liveness phase, begin there. */
 void run_resume(struct simulator *s, struct run_result *out);
 
