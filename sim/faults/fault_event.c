@@ -44,10 +44,12 @@ void fault_schedule(struct cluster *c, node_id id) {
  * when they start, and may handle the errors of their first read but not those of the next ones. */
 static void fail_next_call(struct cluster *c, node_id id) {
     enum { READS_MAX = 8 };
-    static const enum action_type calls[] = {ACTION_FAIL_WRITE, ACTION_FAIL_SYNC, ACTION_FAIL_READ};
-    uint32_t kind = choice_take(c->choices, CHOICE_FAIL_CALL, id, sizeof calls / sizeof calls[0]);
+    static const enum action_type calls[] = {ACTION_FAIL_WRITE, ACTION_FAIL_SYNC, ACTION_FAIL_READ,
+                                             ACTION_FAIL_FILE};
+    uint32_t count = sizeof calls / sizeof calls[0] - !fault_has_lasting_errors(c);
+    uint32_t kind = choice_take(c->choices, CHOICE_FAIL_CALL, id, count);
     struct action fail = {.type = calls[kind], .node = id};
-    if (fail.type == ACTION_FAIL_READ)
+    if (action_table[fail.type].operand == OPERAND_NTH)
         fail.nth = 1 + choice_take(c->choices, CHOICE_FAIL_READ, id, READS_MAX);
     action_perform(c, &fail);
 }

@@ -34,6 +34,14 @@ static void choose_node(struct cluster *c) {
     if (c->processes[id].is_alive) begin(c, id, leader);
 }
 
+/* Most nodes read their files only for a follower that has fallen behind, as the isolated one does. */
+static void spoil_file(struct cluster *c, node_id isolated) {
+    if (!fault_has_lasting_errors(c)) return;
+    node_id leader = cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(isolated));
+    if (leader != 0 && choice_take(c->choices, CHOICE_UNREADABLE, leader, 2) != 0)
+        action_perform(c, &(struct action){.type = ACTION_FAIL_FILE, .node = leader, .nth = 1});
+}
+
 /* Without commands, an election timeout takes few of the steps of a run, and a compacted log stays
  * empty. */
 void isolation_tick(struct cluster *c) {
@@ -46,6 +54,7 @@ void isolation_tick(struct cluster *c) {
     } else {
         if ((cluster_ids(c) & ~node_bit(id) & ~c->network.cut[id]) != 0) fault_isolate(c, id);
         if (c->isolation.pauses_clients) client_pause(c, c->config.fault_us);
+        spoil_file(c, id);
     }
 }
 

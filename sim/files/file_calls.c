@@ -125,6 +125,7 @@ static int create(struct files *f, struct place *place, bool is_directory) {
         return fail_at_limit(f, ENOSPC, "1,024 files and directories");
     if (f->is_full) return -ENOSPC;
     const uint32_t inode = inodes_find_free(f);
+    if (inode == f->unreadable) f->unreadable = INODE_NONE; /* That file is gone. */
     f->inodes[inode].is_directory = is_directory;
     const int error = change_name(f, inode, place);
     place->inode = inode;
@@ -303,7 +304,10 @@ int64_t files_pread(struct files *f, int file, void *bytes, size_t size, uint64_
 int64_t files_pread_or_fail(struct files *f, int file, void *bytes, size_t size, uint64_t offset) {
     const bool has_work = size > 0 && bytes != NULL && files_size(f, file) > 0 &&
                           offset < (uint64_t)files_size(f, file);
-    if (has_work && take_failure(f, FILES_READ)) return -EIO;
+    if (!has_work) return files_pread(f, file, bytes, size, offset);
+    if (f->unreadable == INODE_NONE && take_failure(f, FILES_LASTING_READ))
+        f->unreadable = inode_of(f, file);
+    if (take_failure(f, FILES_READ) || f->unreadable == inode_of(f, file)) return -EIO;
     return files_pread(f, file, bytes, size, offset);
 }
 

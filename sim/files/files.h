@@ -163,10 +163,18 @@ uint32_t files_choose_crash(struct files *f, uint64_t issued, struct choices *ch
 
 /* ---- errors ---- */
 
-enum files_call { FILES_NO_CALL, FILES_WRITE, FILES_SYNC, FILES_READ, FILES_CALL_COUNT };
+enum files_call {
+    FILES_NO_CALL,
+    FILES_WRITE,
+    FILES_SYNC,
+    FILES_READ,
+    FILES_LASTING_READ,
+    FILES_CALL_COUNT
+};
 /* Of the following such calls that have work to do, the nth (from 1) fails with EIO. A failed write
  * changes nothing. The sectors of a failed sync stay visible but undecided: no later sync saves
- * them, unless they are written again, as on Linux. */
+ * them, unless they are written again, as on Linux. After a FILES_LASTING_READ, every read of that file
+ * fails. Only one file at a time is unreadable. */
 void files_fail(struct files *f, enum files_call call, uint32_t nth);
 /* files_pread() for a caller that can get such an error. */
 int64_t files_pread_or_fail(struct files *f, int file, void *bytes, size_t size, uint64_t offset);
@@ -174,8 +182,10 @@ int64_t files_pread_or_fail(struct files *f, int file, void *bytes, size_t size,
  * returns a short count, and any other call that needs more space fails with ENOSPC. */
 void files_set_full(struct files *f, bool is_full);
 void files_set_free(struct files *f, uint32_t bytes);
-/* Cancels all planned tears and errors. */
+/* Cancels all planned tears and errors, except for a lasting one. */
 void files_end_faults(struct files *f);
+/* Ends a lasting error, or cancels one that is planned. */
+void files_end_lasting_error(struct files *f);
 
 /* ---- corruption ---- */
 

@@ -70,6 +70,7 @@ void files_clear(struct files *f) {
     f->limit = NULL;
     f->lost[0] = '\0';
     files_end_faults(f);
+    files_end_lasting_error(f);
 }
 
 void files_set_model(struct files *f, struct files_model model) { f->model = model; }
@@ -85,8 +86,13 @@ const char *files_take_limit(struct files *f) {
 
 void files_end_faults(struct files *f) {
     f->is_full = false;
-    memset(f->failing, 0, sizeof f->failing);
+    f->failing[FILES_WRITE] = f->failing[FILES_SYNC] = f->failing[FILES_READ] = 0;
     f->tear_count = f->kill_sector = f->free_bytes = 0;
+}
+
+void files_end_lasting_error(struct files *f) {
+    f->failing[FILES_LASTING_READ] = 0;
+    f->unreadable = INODE_NONE;
 }
 
 static void insert_name(struct files *f, uint32_t inode);

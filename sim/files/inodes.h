@@ -93,6 +93,7 @@ struct files {
     struct files_model model;
     bool is_full;
     uint32_t failing[FILES_CALL_COUNT]; /* The call of each kind that fails, from 1; 0: none. */
+    uint32_t unreadable;                /* The inode with a lasting error, or INODE_NONE. */
     uint32_t free_bytes;                /* While the disk is full. */
     uint32_t kill_sector;               /* Of the planned FILES_TEAR_KILL, or 0. */
     uint32_t tear_count, undecided_count;

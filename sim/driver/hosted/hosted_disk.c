@@ -43,7 +43,9 @@ static uint64_t durable_last(const struct cluster *c, node_id id) {
 
 /* ---- errors ---- */
 
+/* A correct node exits over a lasting error, which the stages after convergence do not allow. */
 void hosted_disk_prepare(struct cluster *c, node_id id) {
+    if (!goal_is_recovering(&c->goal)) files_end_lasting_error(files(c, id));
     if (c->config.file_errors == 0) return;
     files_set_full(files(c, id), c->processes[id].full_us > c->clock_us);
 }
@@ -86,6 +88,7 @@ static void crash(struct cluster *c, node_id id, uint32_t kept) {
     const uint32_t lost = is_writing(in) ? files_crash_writing(in->calls.files, in->issued, kept)
                                          : files_crash(in->calls.files, in->issued, kept);
     in->issued = files_last(in->calls.files);
+    files_end_lasting_error(in->calls.files);
     disk_lose(&c->disks[id]);
     if (node_level(c->impl) >= LEVEL_ROLE) probe_fill_disk(c, id);
     record_add(c, FACT_CRASH, id)->u.write = lost;
