@@ -36,6 +36,16 @@ void calls_breach(struct calls *c, const char *field, uint64_t value, enum messa
                      (struct contract_breach){field, rule, .value = value, .limit = c->node_count});
 }
 
+/* No run comes near the limit, while an index that has lost bits or gained a sign lies outside it. */
+uint64_t calls_index(struct calls *c, const char *field, uint64_t index) {
+    enum { ENTRIES_MAX = 1 << 30 };
+    if (c->origin == 0 || index == 0) return index;
+    if (index >= c->origin && index - c->origin < ENTRIES_MAX) return index - c->origin;
+    calls_add_breach(c, (struct contract_breach){field, MESSAGE_HOST_INVALID_INDEX, .value = index,
+                                                 .limit = c->origin + 1});
+    return 0;
+}
+
 /* The earlier calls are dropped, because carrying out a million of them would hide the cause. */
 static void overflow(struct calls *c) {
     uint32_t count = c->count;
@@ -43,7 +53,9 @@ static void overflow(struct calls *c) {
     calls_breach(c, "calls", count, MESSAGE_HOST_FLOOD);
 }
 
+/* Returns NULL if the call is not recorded, because of a breach in its arguments or an overflow. */
 static struct call *add(struct calls *c, enum call_type type) {
+    if (c->mode == CALLS_IGNORED) return NULL;
     if (c->count + 1 >= c->capacity && !grow(c)) {
         overflow(c);
         return NULL;
@@ -110,9 +122,9 @@ static void send(struct host *host, uint32_t to, const void *bytes, size_t size,
     memcpy(room, &e, sizeof e);
     room += sizeof e;
     if (promise != NULL)
-        *(struct promise *)room =
-            (struct promise){(enum promise_type)promise->type, (node_id)promise->candidate,
-                             promise->term, promise->index, promise->index_term};
+        *(struct promise *)room = (struct promise){
+            (enum promise_type)promise->type, (node_id)promise->candidate, promise->term,
+            calls_index(c, "promise.index", promise->index), promise->index_term};
     room += e.promise_size;
     if (label_length > 0) strncpy((char *)room, label, e.label_size - 1u)[e.label_size - 1] = 0;
     if (size > 0) memcpy(room + e.label_size, bytes, size);
@@ -148,6 +160,7 @@ static void apply(struct host *host, uint64_t index, const void *command, size_t
     if (c == NULL ||
         !require(c, verdict <= HOST_EXPIRED, "apply.verdict", verdict, MESSAGE_HOST_INVALID_ENUM))
         return;
+    index = calls_index(c, "apply.index", index);
     if (!payload_get_command(&c->sizes, command, size, &entry)) {
         size_t proposed = entry.command != 0 ? payload_command_size(&c->sizes, entry.command) : 0;
         calls_add_breach(c, (struct contract_breach){"apply.size", MESSAGE_HOST_INVALID_COMMAND,
@@ -168,7 +181,8 @@ static void apply(struct host *host, uint64_t index, const void *command, size_t
 /* A node may use the result without checking it, so even an ignored call returns valid bytes. */
 static const void *snapshot(struct host *host, size_t *size) {
     struct calls *c = (struct calls *)host;
-    if (enter(host, "snapshot") != NULL) add(c, CALL_SNAPSHOT);
+    struct call *call = enter(host, "snapshot") != NULL ? add(c, CALL_SNAPSHOT) : NULL;
+    if (call != NULL) call->u.size = c->sizes.snapshot;
     c->snapshot.size = 0;
     void *room = arena_add(&c->snapshot, c->sizes.snapshot);
     *size = room != NULL ? c->sizes.snapshot : 0;
@@ -178,7 +192,9 @@ static const void *snapshot(struct host *host, size_t *size) {
 
 static void restore(struct host *host, uint64_t index, const void *bytes, size_t size) {
     struct calls *c = enter(host, "restore");
-    struct call *call = c != NULL ? add(c, CALL_RESTORE) : NULL;
+    if (c == NULL) return;
+    index = calls_index(c, "restore.index", index);
+    struct call *call = add(c, CALL_RESTORE);
     if (call == NULL) return;
     call->u.restore.is_whole = payload_get_snapshot(&c->sizes, bytes, size, &c->state);
     call->u.restore.index = index;
@@ -210,6 +226,9 @@ static void reply(struct host *host, uint64_t request, enum host_outcome outcome
                  MESSAGE_HOST_INVALID_NODE) ||
         !require(c, !is_opened || value != 0, "reply.value", value, MESSAGE_HOST_INVALID_SESSION))
         return;
+    bool is_served = outcome == HOST_OK || outcome == HOST_BY_LEASE;
+    if (c->has_read_indexes && is_served && request_type(request) == REQUEST_READ)
+        value = calls_index(c, "reply.value", value);
     struct call *call = add(c, CALL_REPLY);
     if (call == NULL) return;
     call->u.reply.request = request;
@@ -305,12 +324,33 @@ static int file_open(struct host *host, const char *path, uint32_t flags) {
 /* After a crash, the number may be that of no file, but never that of the next incarnation's. */
 static int file_close(struct host *host, int file) { return files_close(files_of(host), file); }
 
-/* Only a read within an event can fail. How often status() and entry() are called depends on the
+/* Successive reads are one call, so that a loop over a large file takes one step. Log lines do not
+ * separate them, because a traced run must take the same steps. */
+static struct call *long_read(struct calls *c) {
+    uint32_t end = c->count;
+    while (end > 0 && c->items[end - 1].type == CALL_LOG) end--;
+    if (end > 0 && c->items[end - 1].type == CALL_LONG_READ) return &c->items[end - 1];
+    struct call *call = add(c, CALL_LONG_READ);
+    if (call != NULL) call->u.size = 0;
+    return call;
+}
+
+static void note_read(struct calls *c, uint64_t size) {
+    c->read_size += size;
+    if (c->read_size <= c->read_allowance) return;
+    uint64_t excess = c->read_size - c->read_allowance;
+    struct call *call = long_read(c);
+    if (call != NULL) call->u.size += size < excess ? size : excess;
+}
+
+/* Only a read within an event can fail or take time. How often status() and entry() are called depends on the
  * observers, which must not change a run. */
 static int64_t file_pread(struct host *host, int file, void *bytes, size_t size, uint64_t offset) {
     struct calls *c = (struct calls *)host;
     if (c->mode != CALLS_EVENT) return files_pread(c->files, file, bytes, size, offset);
-    return note_file(c, files_pread_or_fail(c->files, file, bytes, size, offset));
+    int64_t result = note_file(c, files_pread_or_fail(c->files, file, bytes, size, offset));
+    if (result > 0) note_read(c, (uint64_t)result);
+    return result;
 }
 
 static int64_t file_pwrite(struct host *host, int file, const void *bytes, size_t size,
@@ -448,6 +488,7 @@ void calls_init(struct calls *c) {
                             .fstat = file_fstat,
                             .link = file_link,
                             .sync_directory_async = file_sync_directory_async};
+    c->read_allowance = UINT64_MAX;
     c->files = files_new();
     grow(c);
 }
@@ -462,5 +503,6 @@ void calls_free(struct calls *c) {
 void calls_clear(struct calls *c) {
     c->count = 0;
     c->data.size = 0;
+    c->read_size = 0;
     c->limit = NULL;
 }

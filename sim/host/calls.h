@@ -14,6 +14,7 @@ enum call_type {
     CALL_SEND,
     CALL_FILE, /* Any change of a file or a name. */
     CALL_SYNC,
+    CALL_LONG_READ, /* A pread() beyond the allowance of its event. */
     CALL_APPLY,
     CALL_SNAPSHOT,
     CALL_RESTORE,
@@ -39,6 +40,7 @@ struct call {
             uint32_t at, size;
         } send;
         uint64_t file; /* The number of its last operation. */
+        uint64_t size; /* The bytes of a snapshot, or those of a long read beyond the allowance. */
         struct sync_request sync;
         struct {
             uint64_t index;
@@ -75,6 +77,12 @@ struct calls {
     bool has_extended_files;     /* It declares HOST_EXTENDED_FILES. */
     bool has_eio, has_enospc;    /* It has got this injected error since its start. */
     bool has_halted;             /* It has panicked over such an error, which is an exit at once. */
+    bool has_read_indexes;       /* It declares HOST_READ_INDEXES. */
+    /* The index before its first entry. The simulator counts entries from 1, so every index that the
+     * node gives passes calls_index(). */
+    uint64_t origin;
+    uint64_t read_allowance; /* The bytes that an event reads in no time; UINT64_MAX: all. */
+    uint64_t read_size;      /* The bytes that this event has read. */
     struct payload_sizes sizes;
     struct files *files;
     const char
@@ -96,6 +104,9 @@ void calls_clear(struct calls *c);
 void calls_add_breach(struct calls *c, struct contract_breach breach);
 /* The same for a rule whose only limit, if it has one, is the highest id of a node. */
 void calls_breach(struct calls *c, const char *field, uint64_t value, enum message_id rule);
+
+/* Converts an index of the node, of which 0 stays 0. One that no log can have is a breach. */
+uint64_t calls_index(struct calls *c, const char *field, uint64_t index);
 
 static inline const char *calls_text(const struct calls *c, uint32_t at) {
     return (const char *)c->data.bytes + at;

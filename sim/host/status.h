@@ -14,8 +14,9 @@ struct status {
     /* The same for the last snapshot beyond the log. The entries up to its index were never reported. */
     uint64_t skipped_index, skipped_written;
     struct node_entry entries[NODE_LOG_MAX]; /* By index modulo NODE_LOG_MAX, as is `written`. */
-    struct host_status given; /* As the node gave it, which may be ahead of the rest. */
-    bool has_reported;        /* This incarnation has given a status. */
+    struct host_status
+        given;         /* As the node gave it, but counted from 1; it may be ahead of the rest. */
+    bool has_reported; /* This incarnation has given a status. */
     uint32_t deferred_count; /* The events whose status was deferred, since the last full update. */
     bool has_written;        /* An event since the last full update has changed a file. */
 };

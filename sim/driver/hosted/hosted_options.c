@@ -7,6 +7,17 @@
 #include "node_mixed.h"
 #include "node_options.h"
 
+/* A correct leader may read a chunk and a window of entries for every node in one event. If that took
+ * time, some values of the other settings would keep it from ever making progress. */
+static uint64_t read_allowance(const struct instance *in) {
+    enum { ENTRY_OVERHEAD = 64 }; /* Bytes, for the term, the index and the framing. */
+    const struct host_config *config = &in->config;
+    const struct payload_sizes *sizes = &in->calls.sizes;
+    uint64_t entries = config->window > config->batch_max ? config->window : config->batch_max;
+    uint64_t command = sizes->command != 0 ? sizes->command : sizes->command_max;
+    return config->node_count * (config->chunk_max + entries * (command + ENTRY_OVERHEAD));
+}
+
 /* The files of a hosted node do not distinguish its incarnations, so their number does. */
 void hosted_options_set(const struct cluster *c, const struct node_config *options,
                         struct instance *in) {
@@ -35,6 +46,9 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
     for (uint32_t i = 0, count = declared_options_count(impl); i < count; i++)
         in->config.options[i] = declared_option_value(&impl->options[i], &config->options);
     in->calls.sizes = node_hosted_sizes(impl, config);
+    in->calls.origin = node_index_origin(c->impl);
+    in->calls.has_read_indexes = (impl->capabilities & HOST_READ_INDEXES) != 0;
+    in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
     files_set_model(in->calls.files, (struct files_model){config->strict_names, config->garbage});
     in->clock_us = cluster_node_us(c, options->self);
     in->wall_offset_us = cluster_wall_offset_us(c, options->self);
