@@ -128,13 +128,15 @@ node_id event_host(const struct report_event *e) {
 
 static struct node_state state_of_view(const struct cluster *c, const struct node_view *v) {
     const char *role = node_level(c->impl) >= LEVEL_ROLE ? performed_role_names[v->role] : "up";
-    return (struct node_state){role, v->term, v->commit, v->last};
+    return (struct node_state){role, v->term, cluster_own_index(c, v->commit),
+                               cluster_own_index(c, v->last)};
 }
 
 struct node_state event_node_state(const struct cluster *c, node_id id) {
     const struct disk *d = &c->disks[id];
     if (c->processes[id].is_alive) return state_of_view(c, cluster_view(c, id));
-    return (struct node_state){"down", d->term, d->snapshot.index, disk_last(d)};
+    return (struct node_state){"down", d->term, cluster_own_index(c, d->snapshot.index),
+                               cluster_own_index(c, disk_last(d))};
 }
 
 struct node_state event_node_before(const struct cluster *c, const struct report_event *event,

@@ -313,6 +313,7 @@ static void note_event(void *context, const struct cluster *c, const struct repo
     t->node_count = cluster_count(c);
     t->level = node_level(c->impl);
     t->checked_level = c->level;
+    t->index_origin = node_index_origin(c->impl);
     if (t->end_step != 0 && e->step > t->end_step) return;
     if (e->step >= t->gap_from && e->step <= t->gap_to && t->gap_to != 0) {
         t->is_resuming = true;

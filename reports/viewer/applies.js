@@ -8,18 +8,22 @@ const VERDICTS = ['', 'duplicate command', 'its session has expired']; // By enu
 /** @typedef {{ row: number, index: number, command: string, skipped: string }} Apply */
 
 class Applies {
-  /** @param {Columns} columns @param {Map<string, string>} names The names that a scenario gave its commands. */
-  constructor(columns, names) {
+  /**
+   * @param {Columns} columns @param {Map<string, string>} names The names that a scenario gave its commands.
+   * @param {number} origin The index before the first entry of the nodes.
+   */
+  constructor(columns, names, origin) {
     this.names = names;
     this.rows = columns.changes('apply_row');
     this.kinds = columns.numbers('apply_kind');
-    this.indexes = columns.changes('apply_index');
+    this.indexes = columns.changes('apply_index').map(index => origin + index);
     this.clients = columns.changes('apply_client');
     this.numbers = columns.changes('apply_number');
     let count = 0;
     // For each apply, the position of its client and number, or -1 if the entry is a no-op or a configuration.
     this.commands = Int32Array.from(this.kinds, kind => [1, 2].includes((kind >> 2) & 3) ? count++ : -1);
-    this.loads = { rows: columns.changes('load_row'), nodes: columns.numbers('load_node'), indexes: columns.numbers('load_index') };
+    this.loads = { rows: columns.changes('load_row'), nodes: columns.numbers('load_node'),
+      indexes: columns.numbers('load_index').map(index => index && origin + index) };
   }
 
   /** @param {number} at @returns {Apply} */

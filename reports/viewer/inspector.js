@@ -155,12 +155,13 @@ function showLogs(run, row) {
   const states = run.nodes.map(node => run.state(node, row)), logs = run.nodes.map(node => run.log(node, row));
   // The columns end where the longest log does, or somewhat behind the log of the node of this event.
   const end = Math.max(0, ...states.map(state => state.last)), own = states[run.node[row] - 1]?.last ?? end;
-  const last = Math.min(end, Math.max(own + 4, LOG_COLUMNS)), first = Math.max(1, last - LOG_COLUMNS + 1);
+  const last = Math.min(end, Math.max(own + 4, run.origin + LOG_COLUMNS));
+  const first = Math.max(run.origin + 1, last - LOG_COLUMNS + 1);
   const indexes = Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
   const usual = new Map(indexes.map(index => [index, usualTerm(logs, index)]));
   const body = run.nodes.map((node, i) => make('tr', {}, make('th', { scope: 'row' }, 'n' + node),
     indexes.map(index => logCell(states[i], logs[i].get(index), index, usual.get(index)))));
-  const note = ` term of each entry${first > 1 ? `, from ${first}${last < end ? ` to ${last}` : ''}` : ''}`;
+  const note = ` term of each entry${first > run.origin + 1 ? `, from ${first}${last < end ? ` to ${last}` : ''}` : ''}`;
   byId('logs').replaceChildren(make('h2', {}, 'Logs', make('small', {}, note)),
     make('div', { class: 'wide', tabindex: 0 }, make('table', { class: 'log' }, make('tr', {}, make('th', {}), indexes.map(index => make('th', {}, index))), body)),
     make('p', { class: 'quiet signs' }, make('i', { class: 'entry committed' }, '2'), ' committed ', make('i', { class: 'entry' }, '2'), ' durable ',

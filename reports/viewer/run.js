@@ -33,6 +33,8 @@ function idsOf(set) {
 class Run {
   constructor(about, columns) {
     this.about = about;
+    /** @type {number} The columns count entries from 1, and the nodes from 1 + origin. */
+    this.origin = about.indexOrigin ?? 0;
     const phrases = readPhrases(columns);
     this.readRows(columns, phrases);
     this.readMessages(columns, phrases);
@@ -41,7 +43,7 @@ class Run {
     this.readLogs(columns, names);
     this.readProgress(columns);
     this.readCuts(columns);
-    this.applies = new Applies(columns, names);
+    this.applies = new Applies(columns, names, this.origin);
     this.loads = this.applies.loads;
     this.printed = { rows: columns.changes('printed_row'), lines: columns.lines('printed_text') };
     this.nodes = Array.from({ length: about.nodes }, (_, i) => i + 1);
@@ -140,7 +142,7 @@ class Run {
         }
         entries.push(e);
       }
-      this.logs[nodes[i]].push({ row: rows[i], from: from[i], entries });
+      this.logs[nodes[i]].push({ row: rows[i], from: this.origin + from[i], entries });
     }
   }
 
@@ -153,8 +155,8 @@ class Run {
       if (!this.progressOf.has(links[i])) this.progressOf.set(links[i], { rows: [], match: [], next: [] });
       const known = this.progressOf.get(links[i]);
       known.rows.push(rows[i]);
-      known.match.push(match[i]);
-      known.next.push(next[i]);
+      known.match.push(this.origin + match[i]);
+      known.next.push(next[i] && this.origin + next[i]);
     }
   }
 
@@ -188,6 +190,7 @@ class Run {
   stateAt(node, at) {
     const values = this.cells[node].values[at], state = {};
     this.about.fields.forEach((name, i) => { state[name] = values[i]; });
+    for (const name of ['commit', 'last', 'applied', 'durable', 'snapshot']) state[name] &&= this.origin + state[name];
     state.letter = state.alive ? LETTERS[state.role] : '-';
     state.roleText = !state.alive ? 'down' : this.about.level >= LEVEL_ROLE ? ROLES[state.role] : 'up';
     state.sign = this.about.level >= LEVEL_ROLE ? state.letter + state.term : state.roleText;

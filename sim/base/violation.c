@@ -82,6 +82,25 @@ static uint64_t number_of(const struct rendering *r, uint32_t name) {
     return *(const uint64_t *)((const char *)r->arguments + field_table[name].offset);
 }
 
+#define AT(name) offsetof(struct violation_fields, name)
+
+/* The fields `previous` and `value` are terms or serial numbers in some messages. */
+static bool is_index(enum message_id message, size_t offset) {
+    bool is_decrease = message == MESSAGE_COMMIT_DECREASED || message == MESSAGE_MATCH_DECREASED;
+    enum check_id check = message_table[message].check;
+    if (offset == AT(value)) return is_decrease;
+    if (offset == AT(previous))
+        return is_decrease || check == CHECK_STATE_MACHINE_SAFETY || check == CHECK_CONFIGURATION;
+    return offset == AT(commit) || offset == AT(first) || offset == AT(index) ||
+           offset == AT(last) || offset == AT(leader_commit) || offset == AT(match) ||
+           offset == AT(next) || offset == AT(observed) || offset == AT(snapshot);
+}
+
+static uint64_t shown_number(const struct rendering *r, uint32_t name) {
+    bool has_origin = is_index(r->violation->message, field_table[name].offset);
+    return number_of(r, name) + (has_origin ? r->arguments->index_origin : 0);
+}
+
 static const char *string_of(const struct rendering *r, uint32_t name) {
     return *(const char *const *)((const char *)r->arguments + field_table[name].offset);
 }
@@ -108,14 +127,14 @@ static void store_field(struct rendering *r, uint32_t name) {
         if (v->fields[i].name == name) return;
     assert(v->field_count < VIOLATION_FIELDS_MAX);
     bool is_text = field_table[name].type == FIELD_TEXT;
-    uint64_t value = is_text ? store_string(r, string_of(r, name)) : number_of(r, name);
+    uint64_t value = is_text ? store_string(r, string_of(r, name)) : shown_number(r, name);
     v->fields[v->field_count++] = (struct violation_field){name, value};
 }
 
 /* A time gets its unit. */
 static void render_number(struct rendering *r, uint32_t name) {
-    uint64_t value = number_of(r, name);
-    bool is_time = field_table[name].offset == offsetof(struct violation_fields, time_us);
+    uint64_t value = shown_number(r, name);
+    bool is_time = field_table[name].offset == AT(time_us);
     if (is_time) text_add_seconds(&r->line, value);
     else text_add(&r->line, "%" PRIu64, value);
 }

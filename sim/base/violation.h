@@ -109,6 +109,7 @@ struct violation_fields {
     VIOLATION_FIELDS(INTEGER, INTEGER, STRING)
 #undef INTEGER
 #undef STRING
+    uint64_t index_origin; /* It is added to the fields that are indexes of the log. */
 };
 
 /* ---- violations ---- */

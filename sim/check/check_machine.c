@@ -34,7 +34,8 @@ static void append_entries(struct checks *k, const struct observation *o) {
         struct node_entry entry = observed_entry(o, index);
         if (entry.term != o->after->term) return;
         if (entry.type == NODE_COMMAND)
-            replicas_append(k->replicas, index, entry.term, entry.command);
+            replicas_append(k->replicas, cluster_own_index(o->cluster, index), entry.term,
+                            entry.command);
     }
 }
 
@@ -46,7 +47,7 @@ static void apply_entry(struct checks *k, const struct observation *o) {
     uint32_t client = entry->session == 0 ? 0 : client_of(entry->command) % MACHINE_CLIENTS_MAX;
     replicas_apply(k->replicas, o->node,
                    &(struct replica_entry){
-                       .index = o->fact->u.applied.index,
+                       .index = cluster_own_index(o->cluster, o->fact->u.applied.index),
                        .term = entry->term,
                        .operation = entry->command,
                        .client = client,

@@ -19,14 +19,20 @@ static struct trace_cell state_of(const struct cluster *c, node_id id) {
     const struct disk *d = &c->disks[id];
     const struct node_view *v = cluster_view(c, id);
     if (c->processes[id].is_alive)
-        return (struct trace_cell){true,      v->role, v->vote,      v->term,
-                                   v->commit, v->last, v->last_term, c->processes[id].applied};
+        return (struct trace_cell){true,
+                                   v->role,
+                                   v->vote,
+                                   v->term,
+                                   cluster_own_index(c, v->commit),
+                                   cluster_own_index(c, v->last),
+                                   v->last_term,
+                                   cluster_own_index(c, c->processes[id].applied)};
     uint64_t last_term =
         d->entry_count > 0 ? d->entries[d->entry_count - 1].term : d->snapshot.term;
     return (struct trace_cell){.vote = d->vote,
                                .term = d->term,
-                               .commit = d->snapshot.index,
-                               .last = disk_last(d),
+                               .commit = cluster_own_index(c, d->snapshot.index),
+                               .last = cluster_own_index(c, disk_last(d)),
                                .last_term = last_term};
 }
 

@@ -29,10 +29,16 @@ static bool do_nodes_differ(const struct cluster *c) {
     return false;
 }
 
+/* Returns the index that the violation names, counted from 1, or 0. */
+static uint64_t find_index(const struct cluster *c, const struct violation *v) {
+    uint64_t own = find_field(v, POSITION_index), origin = node_index_origin(c->impl);
+    return own > origin ? own - origin : 0;
+}
+
 static bool is_about_logs(const struct cluster *c, const struct violation *v) {
     uint32_t traits = check_table[v->check].traits;
     if (v->check == CHECK_PROGRESS) return do_nodes_differ(c);
-    if (traits & SHOWS_LOGS_AT_INDEX) return find_field(v, POSITION_index) != 0;
+    if (traits & SHOWS_LOGS_AT_INDEX) return find_index(c, v) != 0;
     return (traits & SHOWS_LOGS) != 0;
 }
 
@@ -57,5 +63,5 @@ void violation_logs_write(const struct log_source *s, const struct violation *v,
                           size_t size) {
     struct text t = text_begin(text, size);
     if (!v->is_found || v->step != s->cluster->steps || !is_about_logs(s->cluster, v)) return;
-    log_text_table(s, nodes_involved(s->cluster, v), find_field(v, POSITION_index), &t);
+    log_text_table(s, nodes_involved(s->cluster, v), find_index(s->cluster, v), &t);
 }

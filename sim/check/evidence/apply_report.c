@@ -21,7 +21,8 @@ static bool is_committed_as(const struct checks *k, uint64_t index, uint64_t com
 
 static void cite_application(struct checks *k, const struct observation *o) {
     cite_origin(k, origin_now(k, o), "applied %s at index %llu",
-                entry_text(k, &o->fact->u.applied.entry).text, (ull)o->fact->u.applied.index);
+                entry_text(k, &o->fact->u.applied.entry).text,
+                (ull)cluster_own_index(k->cluster, o->fact->u.applied.index));
 }
 
 /* Cites the entry that the node's log has at the index, if logs are visible. */
@@ -38,8 +39,9 @@ static void cite_agreement(struct checks *k, const struct observation *o, uint64
     for (node_id id = 1; id <= k->node_count; id++)
         if (id != o->node && id != first && k->nodes[id].applied >= index) agreeing |= node_bit(id);
     if (agreeing != 0)
-        check_cite(&k->found, 0, 0, "at index %llu, %s agree%s with n%u", (ull)index,
-                   nodes_text(agreeing).text, node_set_count(agreeing) == 1 ? "s" : "", first);
+        check_cite(&k->found, 0, 0, "at index %llu, %s agree%s with n%u",
+                   (ull)cluster_own_index(k->cluster, index), nodes_text(agreeing).text,
+                   node_set_count(agreeing) == 1 ? "s" : "", first);
 }
 
 /* Neither node need be at fault if nothing proves which entry belongs at the index: a third one may have
@@ -59,8 +61,9 @@ static void cite_events_since(struct checks *k, const struct observation *o, str
 static void cite_rewind(struct checks *k, const struct restore *restore) {
     if (!restore->reached.is_start)
         cite_origin(k, restore->reached, "advanced its state machine to index %llu",
-                    (ull)restore->from);
-    cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
+                    (ull)cluster_own_index(k->cluster, restore->from));
+    cite_origin(k, restore->origin, "restored a snapshot at index %llu",
+                (ull)cluster_own_index(k->cluster, restore->to));
 }
 
 void apply_report_order(struct checks *k, const struct observation *o) {
@@ -138,10 +141,12 @@ void apply_report_result(struct checks *k, const struct observation *o) {
                .entry = entry_text(k, &o->fact->u.applied.entry).text, .actual = actual,
                .expected = verdict_name(e->verdict), .other = e->applied.node,
                .other_step = e->applied.step);
-    cite_origin(k, e->applied, "applied entry %llu as %s", (ull)index, verdict_name(e->verdict));
+    cite_origin(k, e->applied, "applied entry %llu as %s",
+                (ull)cluster_own_index(k->cluster, index), verdict_name(e->verdict));
     history_cite_crash(k, o->node, 0);
     cite_restore(k, o->node, 1, index);
-    cite_origin(k, origin_now(k, o), "applied entry %llu as %s", (ull)index, actual);
+    cite_origin(k, origin_now(k, o), "applied entry %llu as %s",
+                (ull)cluster_own_index(k->cluster, index), actual);
     cite_agreement(k, o, index);
 }
 
@@ -193,7 +198,7 @@ void apply_report_uncommitted_command(struct checks *k, struct origin applied, u
                      &(struct node_entry){.type = NODE_COMMAND, .command = command},
                      applied.step != k->found.step ? applied.step : 0);
     cite_origin(k, applied, "applied %s at index %llu", operation_text(k, command).text,
-                (ull)index);
+                (ull)cluster_own_index(k->cluster, index));
 }
 
 void apply_report_passed(struct checks *k, uint64_t index) {
@@ -219,7 +224,7 @@ void apply_report_rollback(struct checks *k, const struct observation *o,
     if (waited_us != 0)
         check_cite(&k->found, k->found.step, o->node,
                    "the state machine of n%u is still at index %llu", o->node,
-                   (ull)o->cluster->processes[o->node].applied);
+                   (ull)cluster_own_index(k->cluster, o->cluster->processes[o->node].applied));
 }
 
 /* The first restore after a crash is usually of the node's own files. */
@@ -271,7 +276,7 @@ void apply_report_wrong_state(struct checks *k, const struct observation *o, uin
     cite_compactions(k, index);
     if (held != INDEX_NONE)
         check_cite(&k->found, 0, o->node, "the snapshot holds the commands up to index %llu",
-                   (ull)held);
+                   (ull)cluster_own_index(k->cluster, held));
 }
 
 /* ---- answers ---- */

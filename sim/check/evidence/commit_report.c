@@ -9,7 +9,8 @@ typedef unsigned long long ull; /* For printf. */
 
 static void cite_commit(struct checks *k, const struct observation *o) {
     cite_origin(k, origin_now(k, o), "advanced its commit index from %llu to %llu",
-                (ull)o->before->commit, (ull)o->after->commit);
+                (ull)cluster_own_index(k->cluster, o->before->commit),
+                (ull)cluster_own_index(k->cluster, o->after->commit));
 }
 
 /* The commit breaks the rule even if it is harmless, and a reader should not search for lost data. */
@@ -73,8 +74,9 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
     check_variant(&k->found, classify_copies(k, index, record, members, durable));
     cite_created(k, record);
     cite_commit(k, o);
-    check_cite(&k->found, 0, 0, "entry %llu is durable on %s of %s", (ull)index,
-               nodes_text(voters & durable).text, members_text(members).text);
+    check_cite(&k->found, 0, 0, "entry %llu is durable on %s of %s",
+               (ull)cluster_own_index(k->cluster, index), nodes_text(voters & durable).text,
+               members_text(members).text);
     if (node_set_has(missing, source)) cite_missing_copy(k, source, index, record);
     FOR_EACH_NODE (id, missing)
         if (id != source) cite_missing_copy(k, id, index, record);
@@ -87,8 +89,10 @@ void commit_report_decrease(struct checks *k, const struct observation *o) {
     check_fail(&k->found, MESSAGE_COMMIT_DECREASED, .node = o->node, .previous = o->before->commit,
                .node_step = raised.step, .value = o->after->commit);
     check_variant(&k->found, step_variant(k, o));
-    cite_origin(k, raised, "advanced its commit index to %llu", (ull)o->before->commit);
-    cite_origin(k, origin_now(k, o), "lowered its commit index to %llu", (ull)o->after->commit);
+    cite_origin(k, raised, "advanced its commit index to %llu",
+                (ull)cluster_own_index(k->cluster, o->before->commit));
+    cite_origin(k, origin_now(k, o), "lowered its commit index to %llu",
+                (ull)cluster_own_index(k->cluster, o->after->commit));
 }
 
 void commit_report_ahead(struct checks *k, const struct observation *o) {
@@ -132,5 +136,5 @@ void commit_report_wrong_entry(struct checks *k, const struct observation *o, ui
     if (o->after->commit > o->before->commit) cite_commit(k, o);
     else
         cite_origin(k, n->provenance.committed, "advanced its commit index to %llu",
-                    (ull)o->before->commit);
+                    (ull)cluster_own_index(k->cluster, o->before->commit));
 }

@@ -68,6 +68,6 @@ void completeness_report_late_commit(struct checks *k, const struct observation 
                .leader = r->leader, .term = r->term, .other_step = k->has_history ? r->step : 0);
     cite_created(k, record);
     cite_origin(k, origin_now(k, o), "committed %s at index %llu", record_text(k, record).text,
-                (unsigned long long)index);
+                (unsigned long long)cluster_own_index(k->cluster, index));
     cite_election(k, r->leader, r->term, index, record);
 }

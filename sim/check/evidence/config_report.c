@@ -97,10 +97,11 @@ void config_report_members(struct checks *k, const struct observation *o,
     bool is_step = o->fact != NULL && o->fact->type == FACT_STEP && !o->is_first_of_incarnation;
     if (is_step && o->after->snapshot.index > o->before->commit && o->step->cause.source != 0)
         check_cite(&k->found, k->found.step, o->node, "n%u got a snapshot at index %" PRIu64,
-                   o->node, o->after->snapshot.index);
+                   o->node, cluster_own_index(k->cluster, o->after->snapshot.index));
     else if (is_step && o->changed_from != 0 && o->changed_from <= o->before->last)
         check_cite(&k->found, k->found.step, o->node,
-                   "n%u removed its entries from index %" PRIu64 " on", o->node, o->changed_from);
+                   "n%u removed its entries from index %" PRIu64 " on", o->node,
+                   cluster_own_index(k->cluster, o->changed_from));
     if (o->is_first_of_incarnation || (o->fact != NULL && o->fact->type == FACT_START))
         history_cite_restart(k, o->node, 0);
     else history_cite_cause(k, o);

@@ -160,9 +160,12 @@ void durable_cite_vote(struct checks *k, node_id id, enum durable_gap gap) {
 }
 
 /* `term` is that of the log's entry at `index`; 0: it has none. */
-static void add_log(struct text *t, uint64_t index, uint64_t term, uint64_t last) {
-    if (term != 0) text_add(t, "an entry of term %" PRIu64 " at index %" PRIu64, term, index);
-    else text_add(t, "a log that ends at index %" PRIu64, last);
+static void add_log(struct text *t, const struct cluster *c, uint64_t index, uint64_t term,
+                    uint64_t last) {
+    if (term != 0)
+        text_add(t, "an entry of term %" PRIu64 " at index %" PRIu64, term,
+                 cluster_own_index(c, index));
+    else text_add(t, "a log that ends at index %" PRIu64, cluster_own_index(c, last));
 }
 
 void durable_cite_entry(struct checks *k, node_id id, uint64_t index, uint64_t term) {
@@ -172,16 +175,16 @@ void durable_cite_entry(struct checks *k, node_id id, uint64_t index, uint64_t t
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
     if (gap == GAP_ABSENT && n->is_alive) {
-        text_add(&t, "n%u does not have entry %" PRIu64 " of term %" PRIu64 ", but ", id, index,
-                 term);
-        add_log(&t, index, term_in(k, &n->memory, index), n->memory.last);
+        text_add(&t, "n%u does not have entry %" PRIu64 " of term %" PRIu64 ", but ", id,
+                 cluster_own_index(k->cluster, index), term);
+        add_log(&t, k->cluster, index, term_in(k, &n->memory, index), n->memory.last);
     } else if (sees(k, SEES_DISK)) {
         text_add(&t, "n%u would restart with ", id);
-        add_log(&t, index, term_in(k, &n->disk, index), n->disk.last);
+        add_log(&t, k->cluster, index, term_in(k, &n->disk, index), n->disk.last);
     } else if (durable_view(k->cluster, id) != NULL) {
         const struct probe *p = probe_durable(k->cluster, id);
         text_add(&t, "n%u would restart with ", id);
-        add_log(&t, index, term_in_probe(p, index), p->view.last);
+        add_log(&t, k->cluster, index, term_in_probe(p, index), p->view.last);
     } else {
         return;
     }

@@ -209,7 +209,7 @@ void history_cite_candidacy(struct checks *k, node_id id, uint64_t term, struct 
     check_cite(&k->found, start != NULL ? start->step : 0, id,
                "n%u started an election in term %" PRIu64 ", with last entry %" PRIu64
                " of term %" PRIu64,
-               id, term, log.index, log.term);
+               id, term, cluster_own_index(k->cluster, log.index), log.term);
 }
 
 /* The table of leaders reaches further back than a history, but has only the first leader of a term. */
@@ -312,5 +312,5 @@ void history_cite_state(struct checks *k, node_id id) {
                    "n%u is %s in term %" PRIu64 ", with %s and last entry %" PRIu64
                    " of term %" PRIu64,
                    id, is_learner ? "learner" : role_text(v->role), v->term,
-                   vote_text(v->vote).text, v->last, v->last_term);
+                   vote_text(v->vote).text, cluster_own_index(k->cluster, v->last), v->last_term);
 }

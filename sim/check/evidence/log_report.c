@@ -30,11 +30,13 @@ static void report_kept_suffix(struct checks *k, const struct observation *o, tr
     cite_created(k, own);
     cite_created(k, rival);
     cite_committed(k, first);
-    cite_origin(k, installed, "installed a snapshot at index %llu of term %llu", (ull)base,
+    cite_origin(k, installed, "installed a snapshot at index %llu of term %llu",
+                (ull)cluster_own_index(k->cluster, base),
                 (ull)record_of(k, n->memory.base_record)->term);
     check_cite(&k->found, now.step, o->node,
                "n%u still has entry %llu of term %llu, which followed its entry %llu of term %llu",
-               o->node, (ull)r->index, (ull)r->term, (ull)base, (ull)record_of(k, r->parent)->term);
+               o->node, (ull)cluster_own_index(k->cluster, r->index), (ull)r->term,
+               (ull)cluster_own_index(k->cluster, base), (ull)record_of(k, r->parent)->term);
     if (o->is_first_of_incarnation) history_cite_crash(k, o->node, 0);
 }
 
@@ -55,7 +57,8 @@ static void report_kept_successor(struct checks *k, const struct observation *o,
     cite_created(k, new_entry);
     if (o->is_first_of_incarnation) history_cite_crash(k, o->node, 0);
     cite_origin(k, origin_now(k, o), "has %s at index %llu, and still has entry %llu of term %llu",
-                record_text(k, new_entry).text, (ull)first, (ull)r->index, (ull)r->term);
+                record_text(k, new_entry).text, (ull)cluster_own_index(k->cluster, first),
+                (ull)cluster_own_index(k->cluster, r->index), (ull)r->term);
 }
 
 static void report_other_log(struct checks *k, const struct observation *o, tree_id record,
@@ -112,7 +115,8 @@ void log_report_truncation(struct checks *k, const struct observation *o) {
                .node_step = is_known ? n->provenance.appended[index % NODE_LOG_MAX].step : 0);
     history_cite_victory(k, o->node, o->after->term);
     if (is_known) cite_appended(k, o->node, index, record);
-    cite_origin(k, origin_now(k, o), "deleted its entries from index %llu on", (ull)index);
+    cite_origin(k, origin_now(k, o), "deleted its entries from index %llu on",
+                (ull)cluster_own_index(k->cluster, index));
 }
 
 void log_report_overwrite(struct checks *k, const struct observation *o, uint64_t index) {
@@ -126,8 +130,8 @@ void log_report_overwrite(struct checks *k, const struct observation *o, uint64_
                .entry = entry_text(k, &entry).text);
     history_cite_victory(k, o->node, o->after->term);
     if (is_in_log) cite_appended(k, o->node, index, record);
-    cite_origin(k, origin_now(k, o), "replaced entry %llu with %s", (ull)index,
-                entry_text(k, &entry).text);
+    cite_origin(k, origin_now(k, o), "replaced entry %llu with %s",
+                (ull)cluster_own_index(k->cluster, index), entry_text(k, &entry).text);
 }
 
 /* ---- snapshots ---- */
@@ -138,7 +142,7 @@ static void cite_snapshot(struct checks *k, const struct observation *o) {
                 o->is_first_of_incarnation         ? "started with"
                 : o->step->effects->apply_snapshot ? "installed"
                                                    : "switched to",
-                (ull)snapshot->index, (ull)snapshot->term);
+                (ull)cluster_own_index(k->cluster, snapshot->index), (ull)snapshot->term);
 }
 
 /* Says how a snapshot differs from what is committed or applied at its index. */
@@ -148,13 +152,16 @@ static void add_snapshot_fault(const struct checks *k, const struct observation 
     const struct chain_entry *e = chain_at(&k->chain, snapshot->index);
     uint64_t base = k->nodes[o->node].memory.base;
     if (snapshot->index > k->chain.last)
-        text_add(t, "no leader has committed beyond index %llu", (ull)k->chain.last);
+        text_add(t, "no leader has committed beyond index %llu",
+                 (ull)cluster_own_index(k->cluster, k->chain.last));
     else if (snapshot->index >= k->tree.base && record_of(k, e->record)->term != snapshot->term)
         text_add(t, "the committed entry there is %s", record_text(k, e->record).text);
     else if (snapshot->index < base)
-        text_add(t, "it already had a later one, at index %llu", (ull)base);
+        text_add(t, "it already had a later one, at index %llu",
+                 (ull)cluster_own_index(k->cluster, base));
     else if (snapshot->index > k->chain.applied)
-        text_add(t, "no node has applied beyond index %llu", (ull)k->chain.applied);
+        text_add(t, "no node has applied beyond index %llu",
+                 (ull)cluster_own_index(k->cluster, k->chain.applied));
     else text_add(t, "its state is not the result of the commands up to there");
 }
 

@@ -15,7 +15,7 @@ void machine_report_history(struct checks *k, const struct observation *o) {
     bool is_known = applied != 0 && applied <= k->chain.applied;
     if (fact->type == FACT_APPLY && is_known && first.step != k->found.step)
         cite_origin(k, first, "was the first to apply index %llu, and agreed with the reference",
-                    (ull)applied);
+                    (ull)cluster_own_index(k->cluster, applied));
     history_cite_crash(k, o->node, 0);
     cite_restore(k, o->node, 1, INDEX_NONE);
     cite_machine_move(k, o->node, applied);

@@ -15,7 +15,7 @@ static uint64_t match_step(const struct checks *k, node_id id, node_id peer) {
 static void cite_match(struct checks *k, node_id id, node_id peer) {
     if (match_step(k, id, peer) != 0)
         cite_origin(k, k->nodes[id].provenance.matches[peer], "set its match index for n%u to %llu",
-                    peer, (ull)k->nodes[id].match[peer]);
+                    peer, (ull)cluster_own_index(k->cluster, k->nodes[id].match[peer]));
 }
 
 /* The peer's acknowledgements show whether it has promised too much, or the leader has assumed it. */
@@ -35,7 +35,7 @@ void match_report_untrue(struct checks *k, node_id id, node_id peer) {
     if (ack->term != 0)
         check_cite(&k->found, ack->step, peer,
                    "n%u sent its highest acknowledgement so far: index %llu, in term %llu", peer,
-                   (ull)ack->index, (ull)ack->term);
+                   (ull)cluster_own_index(k->cluster, ack->index), (ull)ack->term);
     cite_match(k, id, peer);
 }
 
@@ -45,7 +45,8 @@ void match_report_lowered(struct checks *k, const struct observation *o, node_id
                .previous = k->nodes[o->node].match[peer], .node_step = match_step(k, o->node, peer),
                .value = match);
     cite_match(k, o->node, peer);
-    cite_origin(k, origin_now(k, o), "lowered its match index for n%u to %llu", peer, (ull)match);
+    cite_origin(k, origin_now(k, o), "lowered its match index for n%u to %llu", peer,
+                (ull)cluster_own_index(k->cluster, match));
 }
 
 void match_report_next(struct checks *k, const struct observation *o, node_id peer,
@@ -55,5 +56,6 @@ void match_report_next(struct checks *k, const struct observation *o, node_id pe
                .match = p.match, .node_step = is_old_match ? match_step(k, o->node, peer) : 0);
     if (is_old_match) cite_match(k, o->node, peer);
     cite_origin(k, origin_now(k, o), "has next index %llu and match index %llu for n%u",
-                (ull)p.next, (ull)p.match, peer);
+                (ull)cluster_own_index(k->cluster, p.next),
+                (ull)cluster_own_index(k->cluster, p.match), peer);
 }

@@ -42,8 +42,8 @@ static void cite_prevoter(struct checks *k, const struct observation *o, node_id
         check_cite(f, g->step, id,
                    "n%u granted n%u a pre-vote while in term %" PRIu64
                    ", with %s and last entry %" PRIu64 " of term %" PRIu64,
-                   id, asker, g->voter_term, vote_text(g->voter_vote).text, g->voter_last,
-                   g->voter_last_term);
+                   id, asker, g->voter_term, vote_text(g->voter_vote).text,
+                   cluster_own_index(k->cluster, g->voter_last), g->voter_last_term);
     } else {
         bool is_received = node_set_has(k->nodes[asker].prevote.received, id);
         check_cite(f, g->step, id, "n%u granted n%u a pre-vote, which %s", id, asker,
@@ -124,7 +124,7 @@ void prevote_report_election(struct checks *k, const struct observation *o, node
     if (request != NULL && p->term == o->before->term)
         check_cite(&k->found, request->step, o->node,
                    "n%u asked for pre-votes, with at best last entry %" PRIu64 " of term %" PRIu64,
-                   o->node, p->best.index, p->best.term);
+                   o->node, cluster_own_index(k->cluster, p->best.index), p->best.term);
     else history_cite(k, o->node, history_term(k, o->node, o->before->term));
     FOR_EACH_NODE (id, members_voting(members) & ~node_bit(o->node)) cite_prevoter(k, o, id, valid);
     history_cite_members(k, o->node);

@@ -62,12 +62,12 @@ void promise_report_foreign_entry(struct checks *k, const struct observation *o,
         check_cite(&k->found, r->step, r->leader,
                    "n%u became leader with a log up to index %" PRIu64
                    ", so its later entries are of term %" PRIu64,
-                   r->leader, r->last, p->term);
+                   r->leader, cluster_own_index(k->cluster, r->last), p->term);
     else
         check_cite(&k->found, r->step, r->leader,
                    "n%u became leader with an entry of term %" PRIu64 " at index %" PRIu64,
                    r->leader, record_of(k, tree_ancestor(&k->tree, r->record, p->index))->term,
-                   p->index);
+                   cluster_own_index(k->cluster, p->index));
     cite_acknowledged(k, o->node, p);
     history_cite_packet(k, o);
 }
@@ -97,6 +97,6 @@ void promise_report_leader_term(struct checks *k, const struct observation *o,
     history_cite_victory(k, r->leader, term);
     history_cite_packet(k, o);
     check_cite(&k->found, k->found.step, o->node, "n%u appended entry %" PRIu64 " of term %" PRIu64,
-               o->node, o->after->last, term);
+               o->node, cluster_own_index(c, o->after->last), term);
     durable_cite_vote(k, r->leader, gap);
 }

@@ -305,7 +305,8 @@ void cite_origin(struct checks *k, struct origin origin, const char *format, ...
 
 static void cite_entry(struct checks *k, struct origin origin, tree_id record) {
     cite_origin(k, origin, "%s %s at index %llu", origin.is_start ? "started with" : "appended",
-                record_text(k, record).text, (ull)record_of(k, record)->index);
+                record_text(k, record).text,
+                (ull)cluster_own_index(k->cluster, record_of(k, record)->index));
 }
 
 void cite_created(struct checks *k, tree_id record) {
@@ -317,7 +318,7 @@ void cite_appended(struct checks *k, node_id id, uint64_t index, tree_id record)
     if (origin.node != 0) cite_entry(k, origin, record);
     else
         check_cite(&k->found, 0, id, "n%u had %s at index %llu", id, record_text(k, record).text,
-                   (ull)index);
+                   (ull)cluster_own_index(k->cluster, index));
 }
 
 static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss, uint64_t index) {
@@ -327,12 +328,15 @@ static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss,
         else if (loss->crash_step != 0)
             history_mark_fault(check_cite(&k->found, loss->crash_step, id, "n%u %s", id,
                                           loss->follows_exit ? "exited" : "crashed"));
-        cite_origin(k, loss->origin, "restarted without entry %llu", (ull)index);
+        cite_origin(k, loss->origin, "restarted without entry %llu",
+                    (ull)cluster_own_index(k->cluster, index));
     } else if (loss->base > loss->before.base) {
         cite_origin(k, loss->origin, "discarded entry %llu for a snapshot at index %llu",
-                    (ull)index, (ull)loss->base);
+                    (ull)cluster_own_index(k->cluster, index),
+                    (ull)cluster_own_index(k->cluster, loss->base));
     } else {
-        cite_origin(k, loss->origin, "deleted entry %llu", (ull)index);
+        cite_origin(k, loss->origin, "deleted entry %llu",
+                    (ull)cluster_own_index(k->cluster, index));
     }
 }
 
@@ -348,11 +352,14 @@ void cite_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {
         cite_loss(k, id, loss, index);
     }
     if (index <= log->base)
-        check_cite(&k->found, 0, id, "n%u has a snapshot up to index %llu", id, (ull)log->base);
+        check_cite(&k->found, 0, id, "n%u has a snapshot up to index %llu", id,
+                   (ull)cluster_own_index(k->cluster, log->base));
     else if (held != 0) cite_appended(k, id, index, held);
     else if (loss == NULL)
         check_cite(&k->found, 0, id, "n%u has no entry %llu: %s log ends at index %llu", id,
-                   (ull)index, n->unseen.is_current ? "its" : "its last reported", (ull)log->last);
+                   (ull)cluster_own_index(k->cluster, index),
+                   n->unseen.is_current ? "its" : "its last reported",
+                   (ull)cluster_own_index(k->cluster, log->last));
 }
 
 void cite_missing_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {
@@ -378,11 +385,12 @@ void cite_committed(struct checks *k, uint64_t index) {
         check_cite(&k->found, 0, 0, "no leader has reported a commit");
     } else if (index > chain->last) {
         cite_origin(k, chain_at(chain, chain->last)->committed,
-                    "made the last known commit, up to index %llu", (ull)chain->last);
+                    "made the last known commit, up to index %llu",
+                    (ull)cluster_own_index(k->cluster, chain->last));
     } else {
         const struct chain_entry *e = chain_at(chain, index);
         cite_origin(k, e->committed, "committed %s at index %llu", record_text(k, e->record).text,
-                    (ull)index);
+                    (ull)cluster_own_index(k->cluster, index));
     }
 }
 
@@ -390,17 +398,21 @@ void cite_first_applied(struct checks *k, uint64_t index) {
     if (index == 0 || index > k->chain.applied) return;
     const struct chain_entry *e = chain_at(&k->chain, index);
     if (e->is_skipped)
-        cite_origin(k, e->applied, "passed index %llu without a command", (ull)index);
+        cite_origin(k, e->applied, "passed index %llu without a command",
+                    (ull)cluster_own_index(k->cluster, index));
     else if (e->command != 0)
         cite_origin(k, e->applied, "applied %s at index %llu", operation_text(k, e->command).text,
-                    (ull)index);
-    else cite_origin(k, e->applied, "applied index %llu without executing a command", (ull)index);
+                    (ull)cluster_own_index(k->cluster, index));
+    else
+        cite_origin(k, e->applied, "applied index %llu without executing a command",
+                    (ull)cluster_own_index(k->cluster, index));
 }
 
 void cite_restore(struct checks *k, node_id id, uint64_t first, uint64_t last) {
     const struct restore *restore = &k->nodes[id].provenance.restore;
     if (restore->to != 0 && restore->to >= first && restore->to <= last)
-        cite_origin(k, restore->origin, "restored a snapshot at index %llu", (ull)restore->to);
+        cite_origin(k, restore->origin, "restored a snapshot at index %llu",
+                    (ull)cluster_own_index(k->cluster, restore->to));
 }
 
 void cite_compactions(struct checks *k, uint64_t index) {
@@ -409,18 +421,22 @@ void cite_compactions(struct checks *k, uint64_t index) {
         if (c->index == index)
             cite_origin(k, c->origin,
                         "compacted its log up to index %llu, with its state machine at index %llu",
-                        (ull)index, (ull)c->applied);
+                        (ull)cluster_own_index(k->cluster, index),
+                        (ull)cluster_own_index(k->cluster, c->applied));
     }
 }
 
 void cite_machine_move(struct checks *k, node_id id, uint64_t index) {
     const struct provenance *p = &k->nodes[id].provenance;
     if (p->has_restored_last)
-        cite_origin(k, p->moved, "restored a snapshot at index %llu", (ull)index);
+        cite_origin(k, p->moved, "restored a snapshot at index %llu",
+                    (ull)cluster_own_index(k->cluster, index));
     else if (p->moved_by != 0)
         cite_origin(k, p->moved, "applied %s at index %llu", operation_text(k, p->moved_by).text,
-                    (ull)index);
-    else if (!p->moved.is_start) cite_origin(k, p->moved, "applied index %llu", (ull)index);
+                    (ull)cluster_own_index(k->cluster, index));
+    else if (!p->moved.is_start)
+        cite_origin(k, p->moved, "applied index %llu", (ull)cluster_own_index(k->cluster, index));
     else if (p->moved.step != 0)
-        cite_origin(k, p->moved, "restarted with its state machine at index %llu", (ull)index);
+        cite_origin(k, p->moved, "restarted with its state machine at index %llu",
+                    (ull)cluster_own_index(k->cluster, index));
 }
