@@ -28,6 +28,9 @@ extern const struct hooks old_leader_hint, vote_as_hint, no_leader_hint, clears_
 /* restarts.c */
 extern const struct hooks bootstrap_entry, durable_commit, two_writes, resumes_term;
 
+/* scale.c */
+extern const struct hooks high_indexes, reads_chunks;
+
 /* snapshots.c */
 extern const struct hooks compacts_at_once, restores_again, no_snapshots;
 

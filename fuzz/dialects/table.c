@@ -67,6 +67,10 @@ const struct dialect dialect_table[] = {
      "It often takes a snapshot in the event that commits, which covers only applied entries.",
      /* A follower that compacts this often never has a full log of applied entries. */
      .repairs = "S10", .hooks = &compacts_at_once},
+    {"reads-chunks",
+     "It reads each chunk that it sends from a file, and exits if it cannot; one chunk takes no "
+     "time.",
+     .conflicts = "no-snapshots no-storage", .hooks = &reads_chunks},
 
     /* ---- starts ---- */
     {"bootstrap-entry",
@@ -228,6 +232,8 @@ const struct dialect dialect_table[] = {
      .includes = "tasks", .variations = HOST_DEFERRED_STATUS, .hooks = &deferred_status},
 
     /* ---- declarations ---- */
+    {"high-indexes", "Its log starts at index 2^32 - 8; only the order of indexes matters.",
+     .variations = HOST_FIRST_INDEX, .hooks = &high_indexes},
     {"always-pre-vote", "It cannot disable pre-votes.", .conflicts = "no-pre-vote",
      .requirements = HOST_ALWAYS_PRE_VOTE},
     {"equal-options", "It needs check-quorum at all nodes, and pre-votes at all or none.",

@@ -5,6 +5,12 @@
 
 /* ---- items that have passed all layers ---- */
 
+/* The core and the layers count entries from 1, and the host from the declared first index. */
+static uint64_t origin_of(const struct wrapper *w) {
+    const struct host_impl *impl = &w->combination->impl;
+    return impl->variations & HOST_FIRST_INDEX ? impl->first_index - 1 : 0;
+}
+
 /* Labels and promises are derived here, so that a layer need not keep them with a packet. */
 static void send_packet(struct wrapper *w, const struct item *item) {
     static const char *const names[] = {"forward", "forward-read", "relay"};
@@ -14,6 +20,7 @@ static void send_packet(struct wrapper *w, const struct item *item) {
     if (w->sim.config.is_tracing && label == text) packet_label(m, text);
     struct host_promise promise;
     bool has_promise = !item->hides_promise && packet_promise(m, &promise);
+    if (has_promise) promise.index += origin_of(w);
     w->sim.host->send(w->sim.host, item->peer, m, item->size, item->hides_label ? NULL : label,
                       has_promise ? &promise : NULL);
 }
@@ -39,11 +46,13 @@ void wrapper_deliver(struct wrapper *w, struct item *i) {
     case CALL_SEND: send_packet(w, i); return;
     case CALL_SET_TIMER: host->set_timer(host, 0, i->value); return;
     case CALL_APPLY:
-        host->apply(host, i->id, i->bytes, i->size, (enum host_verdict)i->value);
+        host->apply(host, origin_of(w) + i->id, i->bytes, i->size, (enum host_verdict)i->value);
         return;
     case CALL_SNAPSHOT: i->bytes = host->snapshot(host, &i->size); return;
-    case CALL_RESTORE: host->restore(host, i->id, i->bytes, i->size); return;
-    case CALL_REPLY: host->reply(host, i->id, i->outcome, i->value); return;
+    case CALL_RESTORE: host->restore(host, origin_of(w) + i->id, i->bytes, i->size); return;
+    case CALL_REPLY:
+        host->reply(host, i->id, i->outcome, i->value + (is_served_read(i) ? origin_of(w) : 0));
+        return;
     case CALL_WRITE: i->result = host->pwrite(host, i->file, i->bytes, i->size, i->value); return;
     case CALL_SYNC_ASYNC: i->result = host->sync_async(host, i->file, i->id); return;
     case CALL_PANIC: host->panic(host, i->kind, i->bytes); return;
@@ -223,10 +232,19 @@ static void status(void *node, struct host_status *out) {
     w->combination->core->status(w->core, out);
     for (const struct layer *l = w->layers; l < w->layers + w->combination->count; l++)
         if (l->hooks->status != NULL) l->hooks->status(l, out);
+    const uint64_t origin = origin_of(w);
+    out->base += origin;
+    out->last += origin;
+    out->commit += origin;
+    for (uint32_t id = 1; id <= w->sim.config.node_count; id++) {
+        out->match[id] += origin;
+        out->next[id] += origin;
+    }
 }
 
 static void entry(void *node, uint64_t index, struct host_entry *out) {
     const struct wrapper *w = node;
+    index -= origin_of(w);
     for (const struct layer *l = w->layers; l < w->layers + w->combination->count; l++)
         if (l->hooks->entry != NULL && l->hooks->entry(l, index, out)) return;
     w->combination->core->entry(w->core, index, out);

@@ -256,7 +256,9 @@ struct choice_row {
     /* What happens to a follower whose log a snapshot has just replaced (nothing). */             \
     ROW(AFTER_INSTALL, "after-install", DISTURBANCE, .range = {2, {30, 60, 90, 90}})               \
     /* 1: with file-errors, a follower's next write fails while requests are in flight. */         \
-    ROW(FAIL_IN_FLIGHT, "fail-in-flight", DISTURBANCE, .range = {3, {3, 10, 20, 40}})
+    ROW(FAIL_IN_FLIGHT, "fail-in-flight", DISTURBANCE, .range = {3, {3, 10, 20, 40}})              \
+    /* 1: during a long isolation, a file of the leader of the other nodes becomes unreadable. */  \
+    ROW(UNREADABLE, "unreadable", DISTURBANCE, .percent = 10)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

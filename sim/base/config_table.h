@@ -107,7 +107,11 @@
     ROW("install-time", install_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
         "Time for which a node of host.h is blocked when it restores a snapshot that it has received") \
     ROW("schedules", schedules, WORDS(schedules_words), SCHEDULES_ON, \
-        "Shuffle and delay the tasks of a node at random; with off, they run first in, first out")
+        "Shuffle and delay the tasks of a node at random; with off, they run first in, first out") \
+    ROW("warm-up", warm_up, NUMBER(0, 20000), 0, \
+        "Entries that the cluster applies before the fault phase; a scenario ignores it") \
+    ROW("byte-time", byte_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
+        "Time for which each byte of snapshot(), or of a long pread(), blocks a node of host.h")
 /* clang-format on */
 
 #endif

@@ -156,6 +156,8 @@ MESSAGE(CONTRACT, HOST_NO_SYNCED, "host-no-synced", 0, \
     "{node} called {field}(), but has no function synced()") \
 MESSAGE(CONTRACT, HOST_UNDECLARED_CALL, "host-undeclared-call", 0, \
     "{node} called {field}(), but does not declare HOST_EXTENDED_FILES") \
+MESSAGE(CONTRACT, HOST_INVALID_INDEX, "host-invalid-index", 0, \
+    "{node} gave {field} = {value}, which is no index of a log that starts at {limit}; it may have kept an index in too few bits") \
 MESSAGE(CONTRACT, HOST_NO_NODE, "host-no-node", 0, \
     "start() returned no node for {node}") \
 MESSAGE(CONTRACT, HOST_DEFERRED_START, "host-deferred-start", 0, \

@@ -73,11 +73,12 @@ static void add_vote(struct text *t, node_id vote) {
     else text_add(t, ", no vote");
 }
 
-static void add_log(struct text *t, uint64_t last, uint64_t last_term,
+static void add_log(struct text *t, const struct cluster *c, uint64_t last, uint64_t last_term,
                     const struct node_snapshot *snapshot) {
-    text_add(t, ", last entry %llu of term %llu", (ull)last, (ull)last_term);
+    text_add(t, ", last entry %llu of term %llu", (ull)cluster_own_index(c, last), (ull)last_term);
     if (snapshot->index > 0)
-        text_add(t, ", snapshot at %llu of term %llu", (ull)snapshot->index, (ull)snapshot->term);
+        text_add(t, ", snapshot at %llu of term %llu", (ull)cluster_own_index(c, snapshot->index),
+                 (ull)snapshot->term);
 }
 
 static void add_members(struct text *t, const struct node_members *m) {
@@ -113,12 +114,13 @@ static void add_alive(struct text *t, const struct cluster *c, node_id id) {
     if (p->is_behind && c->disks[id].pending > 0) text_add(t, ", waits for a sync");
     if (level >= LEVEL_ROLE) add_vote(t, v->vote);
     if (level < LEVEL_LOG) {
-        text_add(t, ", applied %llu", (ull)p->applied);
+        text_add(t, ", applied %llu", (ull)cluster_own_index(c, p->applied));
         return;
     }
     if (v->is_recovering) text_add(t, ", recovering lost entries");
-    text_add(t, ", commit %llu, applied %llu", (ull)v->commit, (ull)p->applied);
-    add_log(t, v->last, v->last_term, &v->snapshot);
+    text_add(t, ", commit %llu, applied %llu", (ull)cluster_own_index(c, v->commit),
+             (ull)cluster_own_index(c, p->applied));
+    add_log(t, c, v->last, v->last_term, &v->snapshot);
     add_members(t, &members);
 }
 
@@ -130,7 +132,7 @@ static void add_down(struct text *t, const struct cluster *c, node_id id) {
     if (node_level(c->impl) < LEVEL_ROLE) return;
     text_add(t, ", term %llu on its disk", (ull)d->term);
     add_vote(t, d->vote);
-    if (node_level(c->impl) >= LEVEL_LOG) add_log(t, disk_last(d), last_term, &d->snapshot);
+    if (node_level(c->impl) >= LEVEL_LOG) add_log(t, c, disk_last(d), last_term, &d->snapshot);
 }
 
 static void add_links(struct text *t, const struct cluster *c, node_id id) {
@@ -278,23 +280,26 @@ static void wait_for_node(struct wait_context *s, node_id id, struct text *t) {
                  (ull)v->term, s->leader, (ull)leader->term);
         return;
     case LAG_MISSING_ENTRIES:
-        ADD_WAIT(s, t, WAIT_ENTRIES, "n%u has entries up to %llu of %llu\n", id, (ull)v->last,
-                 last);
+        ADD_WAIT(s, t, WAIT_ENTRIES, "n%u has entries up to %llu of %llu\n", id,
+                 (ull)cluster_own_index(s->c, v->last), (ull)cluster_own_index(s->c, last));
         return;
     case LAG_EXCESS_ENTRIES:
         ADD_WAIT(s, t, WAIT_TRUNCATION, "n%u has entries up to %llu, more than the %llu of n%u\n",
-                 id, (ull)v->last, last, s->leader);
+                 id, (ull)cluster_own_index(s->c, v->last), (ull)cluster_own_index(s->c, last),
+                 s->leader);
         return;
     case LAG_CONFLICT:
-        ADD_WAIT(s, t, WAIT_CONFLICT, "entry %llu of n%u is of term %llu, not %llu\n", last, id,
-                 (ull)v->last_term, (ull)leader->last_term);
+        ADD_WAIT(s, t, WAIT_CONFLICT, "entry %llu of n%u is of term %llu, not %llu\n",
+                 (ull)cluster_own_index(s->c, last), id, (ull)v->last_term, (ull)leader->last_term);
         return;
     case LAG_COMMIT:
-        ADD_WAIT(s, t, WAIT_COMMIT, "n%u has committed %llu of %llu\n", id, (ull)v->commit, commit);
+        ADD_WAIT(s, t, WAIT_COMMIT, "n%u has committed %llu of %llu\n", id,
+                 (ull)cluster_own_index(s->c, v->commit), (ull)cluster_own_index(s->c, commit));
         return;
     case LAG_APPLY:
         ADD_WAIT(s, t, WAIT_APPLY, "n%u has applied %llu of %llu\n", id,
-                 (ull)s->c->processes[id].applied, commit);
+                 (ull)cluster_own_index(s->c, s->c->processes[id].applied),
+                 (ull)cluster_own_index(s->c, commit));
         return;
     case LAG_RECOVERY:
         ADD_WAIT(s, t, WAIT_RECOVERY, "n%u has all entries again, and still does not vote\n", id);
@@ -315,8 +320,9 @@ static void wait_for_states(struct wait_context *s, struct text *t) {
             ADD_WAIT(s, t, WAIT_TERM, "n%u is in term %llu, and n%u leads term %llu\n", id,
                      (ull)all[id].view.term, s->leader, (ull)s->view->term);
         else if (all[id].state != ahead->state)
-            ADD_WAIT(s, t, WAIT_APPLY, "n%u has applied %llu of %llu\n", id, (ull)all[id].applied,
-                     (ull)ahead->applied);
+            ADD_WAIT(s, t, WAIT_APPLY, "n%u has applied %llu of %llu\n", id,
+                     (ull)cluster_own_index(s->c, all[id].applied),
+                     (ull)cluster_own_index(s->c, ahead->applied));
     }
 }
 
@@ -349,7 +355,9 @@ static void wait_for_stage(struct wait_context *s, struct text *t) {
     const struct goal *g = &s->c->goal;
     if (t->length > 0) return;
     switch (g->stage) {
-    case GOAL_LOAD: text_add(t, "all members commit index %llu\n", (ull)g->load_index); return;
+    case GOAL_LOAD:
+        text_add(t, "all members commit index %llu\n", (ull)cluster_own_index(s->c, g->load_index));
+        return;
     case GOAL_SETTLE:
         text_add(t, "the leader sends a heartbeat that a fault has delayed\n");
         return;

@@ -52,8 +52,8 @@ static uint64_t range_begin(const struct log *log, uint64_t to) {
 }
 
 /* Adds the last `runs` ranges up to `last`, each followed by `after`. */
-static void add_ranges(const struct log *log, uint64_t last, uint32_t runs, const char *after,
-                       struct text *out) {
+static void add_ranges(const struct log *log, uint64_t last, uint32_t runs, uint64_t origin,
+                       const char *after, struct text *out) {
     uint64_t begin = last + 1;
     for (uint32_t i = 0; has_entry(log, begin - 1) && (runs == 0 || i < runs); i++)
         begin = range_begin(log, begin - 1);
@@ -61,16 +61,17 @@ static void add_ranges(const struct log *log, uint64_t last, uint32_t runs, cons
     for (uint64_t from = begin, to; from <= last; from = to + 1) {
         uint64_t term = entry_at(log, from).term;
         for (to = from; to < last && entry_at(log, to + 1).term == term;) to++;
-        text_add(out, " %llu/%llu", (ull)term, (ull)from);
-        if (to > from) text_add(out, "..%llu/%llu", (ull)term, (ull)to);
+        text_add(out, " %llu/%llu", (ull)term, (ull)(origin + from));
+        if (to > from) text_add(out, "..%llu/%llu", (ull)term, (ull)(origin + to));
         text_add(out, "%s", after);
     }
 }
 
-void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, struct text *out) {
+void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, uint64_t origin,
+                    struct text *out) {
     struct log log = log_of(c, id);
-    if (log.base.index > 0) text_add(out, " snapshot at %llu", (ull)log.base.index);
-    add_ranges(&log, log.last, runs, "", out);
+    if (log.base.index > 0) text_add(out, " snapshot at %llu", (ull)(origin + log.base.index));
+    add_ranges(&log, log.last, runs, origin, "", out);
 }
 
 /* ---- the content of an entry ---- */
@@ -137,15 +138,18 @@ static void add_log_line(const struct log_source *s, node_id id, struct text *ou
     text_add(out, "n%u log%s:", id, log.is_in_memory ? "" : " on disk");
     if (log.last == 0) text_add(out, " empty");
     if (log.base.index > 0)
-        text_add(out, " snapshot %llu/%llu%s", (ull)log.base.term, (ull)log.base.index,
-                 count > 0 ? "," : "");
-    add_ranges(&log, first - 1, LINE_RANGES, ",", out);
+        text_add(out, " snapshot %llu/%llu%s", (ull)log.base.term,
+                 (ull)cluster_own_index(s->cluster, log.base.index), count > 0 ? "," : "");
+    add_ranges(&log, first - 1, LINE_RANGES, node_index_origin(s->cluster->impl), ",", out);
     for (uint64_t i = first; i <= log.last; i++) {
         struct node_entry entry = entry_at(&log, i);
-        text_add(out, "%s %llu/%llu ", i > first ? "," : "", (ull)entry.term, (ull)i);
+        text_add(out, "%s %llu/%llu ", i > first ? "," : "", (ull)entry.term,
+                 (ull)cluster_own_index(s->cluster, i));
         log_text_content(s->names, &entry, out);
     }
-    if (log.is_in_memory) text_add(out, "; commit %llu", (ull)cluster_view(s->cluster, id)->commit);
+    if (log.is_in_memory)
+        text_add(out, "; commit %llu",
+                 (ull)cluster_own_index(s->cluster, cluster_view(s->cluster, id)->commit));
 }
 
 /* Indexes without a command are left out. */
@@ -159,7 +163,8 @@ static void add_applied_line(const struct log_source *s, node_id id, struct text
         struct apply_record r = apply_history_find(s->history, id, i);
         if (r.kind == APPLY_UNKNOWN || r.kind == APPLY_NOTHING || r.index != i) continue;
         bool has_earlier = separator[0] == 0 && first > 1 && r.kind != APPLY_RESTORE;
-        text_add(out, "%s %llu ", has_earlier ? " ...," : separator, (ull)i);
+        text_add(out, "%s %llu ", has_earlier ? " ...," : separator,
+                 (ull)cluster_own_index(s->cluster, i));
         add_applied(s, &r, out);
         separator = ",";
     }
@@ -258,7 +263,8 @@ static void add_heading(struct table *t) {
     struct row *row = &t->rows[t->row_count++];
     for (uint32_t i = 0; i < t->column_count; i++) {
         struct text cell = cell_text(row, i);
-        if (t->indexes[i] != 0) text_add(&cell, "%llu", (ull)t->indexes[i]);
+        if (t->indexes[i] != 0)
+            text_add(&cell, "%llu", (ull)cluster_own_index(t->source->cluster, t->indexes[i]));
         else text_add(&cell, i == 0 ? "index" : "...");
     }
     struct text remark = text_begin(row->remark, REMARK_SIZE);
@@ -277,8 +283,8 @@ static void add_state(const struct cluster *c, node_id id, struct text *out) {
     const char *role = is_learner ? "learner" : performed_role_names[p->view.role];
     if (node_level(c->impl) >= LEVEL_ROLE)
         text_add(out, "%s in term %llu, ", role, (ull)p->view.term);
-    if (has_logs(c)) text_add(out, "commit %llu, ", (ull)p->view.commit);
-    text_add(out, "applied %llu", (ull)p->applied);
+    if (has_logs(c)) text_add(out, "commit %llu, ", (ull)cluster_own_index(c, p->view.commit));
+    text_add(out, "applied %llu", (ull)cluster_own_index(c, p->applied));
     if (has_logs(c) && p->is_behind) text_add(out, "; the log is from before its current event");
 }
 
@@ -301,9 +307,11 @@ static void add_log_row(struct table *t, node_id id) {
     }
     add_state(log.cluster, id, &remark);
     uint64_t end = t->indexes[t->column_count - 1];
-    if (log.base.index > end) text_add(&remark, ", snapshot %llu", (ull)log.base.index);
+    if (log.base.index > end)
+        text_add(&remark, ", snapshot %llu",
+                 (ull)cluster_own_index(t->source->cluster, log.base.index));
     if (log.last > end || (log.last > 0 && log.last < t->indexes[1]))
-        text_add(&remark, ", last %llu", (ull)log.last);
+        text_add(&remark, ", last %llu", (ull)cluster_own_index(t->source->cluster, log.last));
 }
 
 /* True if the node has applied something else than its log holds in one of the columns. */

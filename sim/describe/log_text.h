@@ -8,8 +8,9 @@
 #include "performed_text.h"
 
 /* Adds the terms of the entries above the snapshot, as scenarios have them: " 1/1..1/3 2/4". Only the
- * last `runs` entries or ranges; 0: all. */
-void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, struct text *out);
+ * last `runs` entries or ranges; 0: all. `origin` is added to each index. */
+void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, uint64_t origin,
+                    struct text *out);
 
 /* Adds what the entry holds: the name of its command, a configuration, "session" or "no-op". */
 void log_text_content(const struct operation_names *names, const struct node_entry *e,

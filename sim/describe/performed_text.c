@@ -101,14 +101,15 @@ static void add_log(struct list *l, const struct cluster *c, node_id id,
     const struct node_view *after = cluster_view(c, id);
     uint64_t from = c->effects.save_from;
     if (after->snapshot.index > before->snapshot.index)
-        ADD(l, "compacts up to %llu", (ull)after->snapshot.index);
+        ADD(l, "compacts up to %llu", (ull)cluster_own_index(c, after->snapshot.index));
     if (from == 0 || c->processes[id].has_breached) return;
-    if (from <= before->last) ADD(l, "truncates from %llu", (ull)from);
+    if (from <= before->last) ADD(l, "truncates from %llu", (ull)cluster_own_index(c, from));
     if (from > after->last) return;
     ull first_term = c->impl->entry(cluster_node(c, id), from).term;
-    ADD(l, "appends %llu/%llu", first_term, (ull)from);
+    ADD(l, "appends %llu/%llu", first_term, (ull)cluster_own_index(c, from));
     if (from < after->last)
-        text_add(l->text, "..%llu/%llu", (ull)after->last_term, (ull)after->last);
+        text_add(l->text, "..%llu/%llu", (ull)after->last_term,
+                 (ull)cluster_own_index(c, after->last));
 }
 
 /* The type of a packet: the first word of its description. */
@@ -148,7 +149,8 @@ static void add_step(struct list *l, const struct cluster *c, node_id id) {
     if (e->save_chunk)
         ADD(l, "stores bytes %llu..%llu", (ull)e->chunk.offset,
             (ull)(e->chunk.offset + e->chunk.length));
-    if (after->commit > before->commit) ADD(l, "commits %llu", (ull)after->commit);
+    if (after->commit > before->commit)
+        ADD(l, "commits %llu", (ull)cluster_own_index(c, after->commit));
     if (after->transfer != before->transfer && after->transfer != 0)
         ADD(l, "transfers leadership to n%u", after->transfer);
     add_sent(l, c);
@@ -203,7 +205,8 @@ static void add_refusal(struct list *l, const struct cluster *c, const struct pa
         ADD(l, "no vote for n%u: n%u has it in term %llu", source, v->vote, (ull)v->term);
     else if (is_older)
         ADD(l, "no vote for n%u: its last entry %llu/%llu is older than %llu/%llu", source,
-            (ull)wants.last_term, (ull)wants.last, (ull)v->last_term, (ull)v->last);
+            (ull)wants.last_term, (ull)cluster_own_index(c, wants.last), (ull)v->last_term,
+            (ull)cluster_own_index(c, v->last));
 }
 
 /* Adds the range of several facts of one type. */
@@ -242,7 +245,9 @@ bool performed_text_loss(const struct cluster *c, const struct fact *f, struct t
     else if (f->type != FACT_CORRUPTION) return false;
     else if (f->u.corrupted == 0)
         text_add(out, "n%u has lost its term and vote permanently", f->node);
-    else text_add(out, "n%u has lost its entries from %llu on", f->node, (ull)f->u.corrupted);
+    else
+        text_add(out, "n%u has lost its entries from %llu on", f->node,
+                 (ull)cluster_own_index(c, f->u.corrupted));
     return true;
 }
 
@@ -259,12 +264,14 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
         ADD(l, "n%u starts%s", f->node, c->processes[f->node].changed & 1 ? " upgraded" : "");
         if (level >= LEVEL_ROLE) text_add(l->text, " in term %llu", (ull)v->term);
         if (level >= LEVEL_LOG)
-            text_add(l->text, " with last %llu/%llu", (ull)v->last_term, (ull)v->last);
+            text_add(l->text, " with last %llu/%llu", (ull)v->last_term,
+                     (ull)cluster_own_index(c, v->last));
         return;
     }
     case FACT_STEP: add_step(l, c, f->node); return;
     case FACT_RESTORE:
-        ADD(l, "installs the snapshot at %llu", (ull)f->u.restore.snapshot.index);
+        ADD(l, "installs the snapshot at %llu",
+            (ull)cluster_own_index(c, f->u.restore.snapshot.index));
         return;
     case FACT_ANSWER: add_command(l, "answers", f->u.applied.entry.command); return;
     case FACT_SERVE: add_command(l, "serves the read", f->u.read.handle); return;
@@ -339,7 +346,9 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) add_fact(l, c, f);
     if (has_step && p->action->type == ACTION_DELIVER && !node_traits(c->impl)->has_long_events)
         add_refusal(l, c, p->packet);
-    add_range(l, "applies", applied_from, applied_to);
+    if (applied_from != 0)
+        add_range(l, "applies", cluster_own_index(c, applied_from),
+                  cluster_own_index(c, applied_to));
 }
 
 /* ---- what the nodes printed ---- */

@@ -80,9 +80,10 @@ static void add_name(struct text *t, const struct stall *s, node_id id) {
     text_add(t, "n%u", id);
 }
 
-static void add_mark(struct text *t, const char *name, const struct stall_mark *mark) {
+static void add_mark(struct text *t, const struct cluster *c, const char *name,
+                     const struct stall_mark *mark) {
     text_add(t, " has not advanced beyond %s index %llu since step %llu, while ", name,
-             (ull)mark->index, (ull)mark->step);
+             (ull)cluster_own_index(c, mark->index), (ull)mark->step);
 }
 
 /* Returns false if the kind of lag has no figures on both sides. */
@@ -95,18 +96,18 @@ static bool add_lag(struct text *t, const struct stall *s, node_id id) {
     add_name(t, s, id);
     if (lag == LAG_CONFLICT)
         text_add(t, " keeps an entry of term %llu at index %llu, while ", (ull)p->view.last_term,
-                 (ull)p->view.last);
-    if (lag == LAG_MISSING_ENTRIES) add_mark(t, "log", &marks->last);
-    if (lag == LAG_COMMIT) add_mark(t, "commit", &marks->commit);
-    if (lag == LAG_APPLY) add_mark(t, "applied", &marks->applied);
+                 (ull)cluster_own_index(s->c, p->view.last));
+    if (lag == LAG_MISSING_ENTRIES) add_mark(t, s->c, "log", &marks->last);
+    if (lag == LAG_COMMIT) add_mark(t, s->c, "commit", &marks->commit);
+    if (lag == LAG_APPLY) add_mark(t, s->c, "applied", &marks->applied);
     if (id == s->ahead) text_add(t, "it");
     else add_name(t, s, s->ahead);
     if (lag == LAG_CONFLICT) text_add(t, " has one of term %llu", (ull)ahead->view.last_term);
     else if (lag == LAG_MISSING_ENTRIES || (lag == LAG_COMMIT && id == s->ahead))
-        text_add(t, " has entries up to %llu", (ull)ahead->view.last);
+        text_add(t, " has entries up to %llu", (ull)cluster_own_index(s->c, ahead->view.last));
     else if (lag == LAG_COMMIT || id == s->ahead)
-        text_add(t, " has committed %llu", (ull)ahead->view.commit);
-    else text_add(t, " has applied %llu", (ull)ahead->applied);
+        text_add(t, " has committed %llu", (ull)cluster_own_index(s->c, ahead->view.commit));
+    else text_add(t, " has applied %llu", (ull)cluster_own_index(s->c, ahead->applied));
     return true;
 }
 
@@ -167,7 +168,8 @@ static void add_applied(struct text *t, const struct stall *s) {
             highest = mark;
     }
     if (highest.step > s->exchange->step) return;
-    text_add(t, "; no node has applied an index beyond %llu", (ull)highest.index);
+    text_add(t, "; no node has applied an index beyond %llu",
+             (ull)cluster_own_index(s->c, highest.index));
 }
 
 static bool waits_for_clients(const struct stall *s) {

@@ -41,6 +41,11 @@ void fault_tick(struct cluster *c) __attribute__((cold));
 
 /* ---- fault_event.c ---- */
 
+/* True if a file may become unreadable in this run. */
+static inline bool fault_has_lasting_errors(const struct cluster *c) {
+    return c->config.file_errors != 0 &&
+           (node_declarations(c->impl)->capabilities & HOST_LASTING_ERRORS) != 0;
+}
 /* Chooses how a node with tasks runs them in its next event. */
 void fault_schedule(struct cluster *c, node_id id);
 /* A sync of the node ends. True: a write has failed, and none becomes durable. */

@@ -137,6 +137,9 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
     if (host->command_max > HOST_BYTES_MAX ||
         (host->command_max != 0 && host->command_max < COMMAND_SIZE_MIN))
         return "its command_max must be 0, or from 24 bytes to 1 MiB";
+    if ((host->variations & HOST_FIRST_INDEX) &&
+        (host->first_index == 0 || host->first_index > (uint64_t)1 << 52))
+        return "its first_index must be from 1 to 2^52";
     const char *problem = check_functions(host);
     if (problem == NULL) problem = check_levels(host);
     if (problem == NULL) problem = check_tasks(host);

@@ -63,6 +63,12 @@ static inline uint32_t node_stall_points(const struct node_impl *impl) {
     return declared->variations & HOST_STALL_POINTS ? declared->stall_points : NODE_STALL_POINTS;
 }
 
+/* The index before the node's first entry. The simulator counts entries from 1 for every node. */
+static inline uint64_t node_index_origin(const struct node_impl *impl) {
+    const struct host_impl *declared = node_declarations(impl);
+    return declared->variations & HOST_FIRST_INDEX ? declared->first_index - 1 : 0;
+}
+
 static inline bool node_replicates_promptly(const struct node_impl *impl) {
     if (impl->host == NULL) return (impl->supports & NODE_IS_PROMPT) != 0;
     return (impl->host->capabilities & HOST_PROMPT_REPLICATION) != 0;

@@ -123,11 +123,12 @@ static void note_log(struct commenter *n, const struct cluster *c, const struct 
     uint64_t from = c->effects.save_from;
     if (from != 0 && from <= before->last)
         note_text(n, "n%u %s its log from %llu on", id,
-                  from <= after->last ? "overwrites" : "truncates", (ull)from);
+                  from <= after->last ? "overwrites" : "truncates",
+                  (ull)cluster_own_index(c, from));
     /* Only entries that were in the log are compacted; a start shows the snapshot of the disk. */
     uint64_t base = after->snapshot.index;
     if (base > before->snapshot.index && base <= before->last && !has_restore(p))
-        note_text(n, "n%u compacts up to %llu", id, (ull)base);
+        note_text(n, "n%u compacts up to %llu", id, (ull)cluster_own_index(c, base));
 }
 
 /* A leader that steps down within its term has committed first, as one does that removes itself. */
@@ -138,7 +139,7 @@ static void note_step(struct commenter *n, const struct cluster *c, const struct
     bool has_led_term = has_led && before->term == after->term;
     if (leads && !has_led_term) note_text(n, "n%u leads term %llu", id, (ull)after->term);
     if ((leads || has_led_term) && after->commit != before->commit && c->level >= LEVEL_LOG)
-        note_progress(n, NOTE_COMMIT, id, after->commit);
+        note_progress(n, NOTE_COMMIT, id, cluster_own_index(c, after->commit));
     if (has_led && !leads) note_text(n, "n%u steps down", id);
     note_log(n, c, p, id);
 }
@@ -150,10 +151,10 @@ static void note_fact(struct commenter *n, const struct cluster *c, const struct
     if (fact->type == FACT_STEP) note_step(n, c, p, fact->node);
     if (fact->type == FACT_RESTORE)
         note_text(n, "n%u restores the snapshot at %llu", fact->node,
-                  (ull)fact->u.restore.snapshot.index);
+                  (ull)cluster_own_index(c, fact->u.restore.snapshot.index));
     /* Below level 2, an apply is the only sign of a commit. */
     if (fact->type == FACT_APPLY && c->level < LEVEL_LOG)
-        note_progress(n, NOTE_APPLY, fact->node, fact->u.applied.index);
+        note_progress(n, NOTE_APPLY, fact->node, cluster_own_index(c, fact->u.applied.index));
     if (performed_text_loss(c, fact, &loss)) note_text(n, "%s", words);
 }
 

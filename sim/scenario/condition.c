@@ -101,7 +101,7 @@ static void say_log(const struct query *q, node_id id) {
     const struct node_view *v = cluster_view(q->cluster, id);
     SAY(q, "n%u holds", id);
     if (v->last == v->snapshot.index) SAY(q, " no entry");
-    if (q->is != NULL) log_text_terms(q->cluster, id, RUNS_SHOWN, q->is);
+    if (q->is != NULL) log_text_terms(q->cluster, id, RUNS_SHOWN, 0, q->is);
 }
 
 static void say_content(const struct query *q, uint64_t index) {

@@ -96,6 +96,8 @@ enum form_kind {
          "delay the packets now on the link: `settle` leaves them for `deliver`")                  \
     FORM(PROPOSE, DOES(PROPOSE), "propose NODE COMMAND [session SESSION] [serial COUNT]",          \
          "propose n1 \"x=1\" session s1", "propose a command")                                     \
+    FORM(LOAD, ACTION, "load NODE COUNT", "load n1 2000",                                          \
+         "propose that many commands, settle after each, and take snapshots by `compact-after`")   \
     FORM(OPEN, DOES(OPEN), "open NODE SESSION", "open n1 s1", "open a client session",             \
          .capability = NODE_HAS_SESSIONS)                                                          \
     FORM(READ, DOES(READ), "read NODE READ [QUOTED]", "read n1 r1 \"get a\"",                      \
@@ -116,6 +118,9 @@ enum form_kind {
          "make the next sync of such a file return EIO; no later sync saves its sectors")          \
     FORM(FAIL_READ, DOES(FAIL_READ), "disk NODE fail read [NTH]", "disk n1 fail read 2",           \
          "make the next or the nth read of such a file return EIO, even after a restart")          \
+    FORM(FAIL_FILE, DOES(FAIL_FILE), "disk NODE fail file [NTH]", "disk n1 fail file",             \
+         "make the next or the nth read, and all later ones of its file, return EIO until the "    \
+         "node restarts")                                                                          \
     FORM(SYNC_FAIL, DOES(FAIL), "disk NODE fail", "disk n1 fail",                                  \
          "fail the oldest pending write; the node exits")                                          \
     FORM(SYNC, DOES(SYNC), "sync NODE [COUNT]", "sync n2 1",                                       \

@@ -51,12 +51,12 @@ static void add_node(struct text *out, const struct cluster *c, node_id id, enum
         add_id(out, p->is_alive ? v->vote : c->disks[id].vote);
         add_id(out, p->is_alive ? v->leader : 0);
     }
-    if (level >= LEVEL_LOG) add_number(out, 6, p->is_alive, v->commit);
-    add_number(out, 9, p->is_alive, p->applied);
+    if (level >= LEVEL_LOG) add_number(out, 6, p->is_alive, cluster_own_index(c, v->commit));
+    add_number(out, 9, p->is_alive, cluster_own_index(c, p->applied));
     if (level >= LEVEL_LOG) {
         text_add(out, " ");
         size_t length = out->length;
-        log_text_terms(c, id, RUNS_SHOWN, out);
+        log_text_terms(c, id, RUNS_SHOWN, node_index_origin(c->impl), out);
         if (out->length == length) text_add(out, " -");
     }
     add_cuts(out, c, id);
@@ -70,4 +70,7 @@ void node_table(const struct cluster *c, struct text *out) {
              level >= LEVEL_ROLE ? "role           term  vote    leader" : "state",
              level >= LEVEL_LOG ? "  commit" : "", level >= LEVEL_LOG ? "  log" : "");
     for (node_id id = 1; id <= cluster_count(c); id++) add_node(out, c, id, level);
+    if (node_index_origin(c->impl) != 0)
+        text_add(out, "Expectations count entries from 1: their entry 1 has the index %llu.\n",
+                 (ull)cluster_own_index(c, 1));
 }

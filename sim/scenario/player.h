@@ -69,6 +69,7 @@ struct player {
     struct played_log log;
     size_t deferred_at; /* The last statement that began without a deferred violation. */
     size_t next;        /* The statement that comes next. */
+    uint64_t loaded;    /* The commands that `load` has proposed. */
     guarantee_set enforced;
     bool is_reproducer, is_regression_test;
     bool has_ended;   /* By a check, or by the number of events. */

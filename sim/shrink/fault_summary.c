@@ -52,10 +52,10 @@ static bool is_slow(const struct cluster *c, const struct performed *p) {
     return p->action->type == ACTION_DELIVER && config->latency_us_max > config->heartbeat_us;
 }
 
-/* With `install-time`, a node that restores a snapshot is blocked. */
+/* With `install-time` or `byte-time`, a step may leave its node blocked. */
 static bool is_blocked(const struct cluster *c, const struct performed *p) {
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++)
-        if (f->type == FACT_RESTORE && c->processes[f->node].resume_us > c->clock_us) return true;
+        if (f->type == FACT_STEP && c->processes[f->node].resume_us > c->clock_us) return true;
     return false;
 }
 

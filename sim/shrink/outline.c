@@ -21,6 +21,8 @@ static enum role role_of(const struct statement *s) {
     case FORM_PROPOSE: return ROLE_COMMAND;
     case FORM_RECONFIGURE: return ROLE_MEMBERS;
     case FORM_RESTART: return ROLE_UP;
+    case FORM_LOAD:
+    case FORM_FAIL_FILE:
     case FORM_SNAPSHOT:
     case FORM_END_FAULTS: return ROLE_LASTING;
     default: break;
@@ -83,7 +85,7 @@ static bool is_undone(const struct outline *o, size_t i, enum role role) {
 /* A restart of a node that is up is skipped, and then removed like any such statement. */
 static bool is_kept(const struct outline *o, size_t i, enum role role) {
     const struct played *played = &o->shrinker->played[i];
-    bool is_history = o->detail == OUTLINE_HISTORY;
+    bool is_history = o->detail != OUTLINE_RESULT;
     switch (role) {
     case ROLE_PASSING: return false;
     case ROLE_FRAME: return true;
@@ -99,11 +101,34 @@ static bool is_kept(const struct outline *o, size_t i, enum role role) {
     return false;
 }
 
+static bool is_load(const struct shrinker *k, size_t i) {
+    return k->scenario.statements[i].form == FORM_PROPOSE && k->played[i].has_led;
+}
+
+/* A load takes its own snapshots. False: the statement is no part of one. */
+static bool add_to_load(struct outline *o, size_t i) {
+    const struct statement *s = &o->shrinker->scenario.statements[i];
+    struct statement *last = o->count > 0 ? &o->shrinker->candidate[o->count - 1] : NULL;
+    bool has_begun = last != NULL && last->form == FORM_LOAD;
+    if (!is_load(o->shrinker, i)) return has_begun && s->form == FORM_SNAPSHOT;
+    if (has_begun && last->node == s->node) last->count++;
+    else add(o, (struct statement){.form = FORM_LOAD, .node = s->node, .count = 1});
+    return true;
+}
+
+/* A few commands are easier to remove one by one. */
+static bool has_load(const struct shrinker *k, size_t first, size_t end) {
+    enum { COMMANDS_MIN = 256 };
+    size_t commands = 0;
+    for (size_t i = first; i < end; i++) commands += is_load(k, i);
+    return commands >= COMMANDS_MIN;
+}
+
 static void add_statement(struct outline *o, size_t i) {
     const struct shrinker *k = o->shrinker;
     struct statement s = k->scenario.statements[i];
     enum role role = role_of(&s);
-    if (!is_kept(o, i, role)) return;
+    if ((o->detail == OUTLINE_LOAD && add_to_load(o, i)) || !is_kept(o, i, role)) return;
     if (role == ROLE_MEMBERS) elect(o, k->played[i].leader);
     if (s.form == FORM_CRASH_BEFORE || s.form == FORM_SYNC_FAIL)
         s = (struct statement){
@@ -141,7 +166,7 @@ void outline_close_time(struct shrinker *k, size_t count, size_t first, size_t e
 size_t outline_span(struct shrinker *k, size_t first, size_t end, enum outline_detail detail) {
     const struct scenario *s = &k->scenario;
     if (end >= s->statement_count) end = s->statement_count - 1; /* It causes the failure. */
-    if (first >= end) return 0;
+    if (first >= end || (detail == OUTLINE_LOAD && !has_load(k, first, end))) return 0;
     struct outline o = {.shrinker = k,
                         .end = end,
                         .count = first,
@@ -154,10 +179,10 @@ size_t outline_span(struct shrinker *k, size_t first, size_t end, enum outline_d
         if (is_action && i == first) add_settle(&o);
         add_statement(&o, i);
         bool has_changed = k->played[i + 1].leader != k->played[i].leader;
-        if (i + 1 == election || (has_changed && detail == OUTLINE_HISTORY))
+        if (i + 1 == election || (has_changed && detail != OUTLINE_RESULT))
             elect(&o, k->played[i + 1].leader);
     }
     for (size_t i = end; i < s->statement_count; i++) add(&o, s->statements[i]);
-    if (detail == OUTLINE_RESULT) outline_close_time(k, o.count, first, end);
+    if (detail != OUTLINE_HISTORY) outline_close_time(k, o.count, first, end);
     return o.count < s->statement_count ? o.count : 0;
 }

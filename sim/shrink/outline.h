@@ -12,6 +12,7 @@
 enum outline_detail {
     OUTLINE_RESULT,  /* Only what still has an effect at the end of the span. */
     OUTLINE_HISTORY, /* Every fault and leader, and a command between any two of them. */
+    OUTLINE_LOAD, /* The same with all those commands, as `load`. Only for a span that has many. */
     OUTLINE_DETAILS
 };
 

@@ -46,6 +46,7 @@ static const struct rule {
     {FORM_DROP, omit_nth},                 /* It takes the oldest packet. */
     {FORM_DUPLICATE, omit_nth},            /* It takes the oldest packet. */
     {FORM_STALL, omit_nth},                /* The task sleeps before the first lock. */
+    {FORM_FAIL_FILE, omit_nth},            /* The next read fails. */
     {FORM_SYNC_FULL, omit_nth},            /* No bytes are free. */
     {FORM_SYNC, omit_count},               /* All pending writes become durable. */
     {FORM_CRASH, omit_count},              /* No pending write survives. */
@@ -146,6 +147,18 @@ static void lower_undo(struct shrinker *k, size_t i) {
     }
 }
 
+/* The least count at which the failure remains points to the limit that the node has reached. */
+static void lower_load(struct shrinker *k, size_t i) {
+    for (uint64_t too_few = 0; i < k->scenario.statement_count && !shrink_is_over(k);) {
+        const struct statement *s = &k->scenario.statements[i];
+        if (s->form != FORM_LOAD || s->count <= too_few + 1) return;
+        const uint64_t middle = too_few + (s->count - too_few) / 2;
+        shrink_copy(k);
+        k->candidate[i].count = middle;
+        if (!shrink_try_copy(k)) too_few = middle;
+    }
+}
+
 static void round_setting(struct shrinker *k, size_t i) {
     const text_id value = round_value(&k->scenario, &k->scenario.statements[i]);
     if (value == 0) return;
@@ -176,6 +189,7 @@ static bool try_rate(struct shrinker *k, size_t i, uint64_t rate) {
 void simplify_numbers(struct shrinker *k) {
     enum { USUAL_RATE = 100 };
     for (size_t i = 0; i < k->scenario.statement_count; i++) lower_undo(k, i);
+    for (size_t i = 0; i < k->scenario.statement_count; i++) lower_load(k, i);
     for (size_t i = 0; i < k->scenario.statement_count; i++) {
         const struct statement s = k->scenario.statements[i];
         if (s.form == FORM_SET) round_setting(k, i);

@@ -102,7 +102,10 @@ struct packet;
     /* The last crash hit the files of the state machine in this way. */                           \
     ROW(STORE_CRASH, "interrupt NODE store", STORE, .needs_down = true)                            \
     /* The nth read of a file from now on returns an error. */                                     \
-    ROW(FAIL_READ, "disk NODE fail read", NTH, .fault = FAULT_WRITE, .fails = FILES_READ)
+    ROW(FAIL_READ, "disk NODE fail read", NTH, .fault = FAULT_WRITE, .fails = FILES_READ)          \
+    /* So do that read and all later ones of its file, until the node restarts. */                 \
+    ROW(FAIL_FILE, "disk NODE fail file", NTH, .needs_up = true, .fault = FAULT_WRITE,             \
+        .fails = FILES_LASTING_READ)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };

@@ -306,6 +306,10 @@ static inline bool cluster_may_compact(const struct cluster *c, node_id id) {
     return c->processes[id].applied <= cluster_view(c, id)->commit ||
            node_traits(c->impl)->has_own_snapshots;
 }
+/* An index as the nodes count it, for texts and state machines. */
+static inline uint64_t cluster_own_index(const struct cluster *c, uint64_t index) {
+    return node_index_origin(c->impl) + index;
+}
 /* The number of nodes, whose ids start at 1. */
 static inline uint32_t cluster_count(const struct cluster *c) {
     return c->config.nodes + c->config.spares;

@@ -67,10 +67,12 @@ static void cite_floor(struct checks *k, const struct observation *o, const stru
     if (floor->is_read) {
         cite_first_applied(k, floor->index);
         cite_origin(k, floor->origin, "served the read %s at index %llu",
-                    operation_text(k, floor->operation).text, (ull)floor->index);
+                    operation_text(k, floor->operation).text,
+                    (ull)cluster_own_index(k->cluster, floor->index));
     } else {
         cite_origin(k, floor->origin, "acknowledged %s, at index %llu, to its client",
-                    operation_text(k, floor->operation).text, (ull)floor->index);
+                    operation_text(k, floor->operation).text,
+                    (ull)cluster_own_index(k->cluster, floor->index));
     }
 }
 
@@ -91,7 +93,7 @@ void client_report_stale_read(struct checks *k, const struct observation *o, uin
                    client_of(handle), operation_text(k, handle).text, s->asked);
     cite_origin(k, origin_now(k, o), "served the read %s%s at index %llu",
                 operation_text(k, handle).text, o->fact->u.read.is_lease ? " under its lease" : "",
-                (ull)index);
+                (ull)cluster_own_index(k->cluster, index));
 }
 
 void client_report_read_index(struct checks *k, const struct observation *o,
@@ -102,5 +104,6 @@ void client_report_read_index(struct checks *k, const struct observation *o,
     cite_floor(k, o, &read->floor);
     check_cite(&k->found, read->step, read->asked, "the read %s began at n%u",
                operation_text(k, read->handle).text, read->asked);
-    cite_origin(k, origin_now(k, o), "served that read with the read index %llu", (ull)index);
+    cite_origin(k, origin_now(k, o), "served that read with the read index %llu",
+                (ull)cluster_own_index(k->cluster, index));
 }

@@ -8,7 +8,9 @@ static void cite_log(struct checks *k, node_id id) {
     check_cite(&k->found, 0, id,
                "the log of n%u begins after index %" PRIu64 " and ends with entry %" PRIu64
                " of term %" PRIu64 "; its commit index is %" PRIu64,
-               id, v->snapshot.index, v->last, v->last_term, v->commit);
+               id, cluster_own_index(k->cluster, v->snapshot.index),
+               cluster_own_index(k->cluster, v->last), v->last_term,
+               cluster_own_index(k->cluster, v->commit));
 }
 
 static void cite_progress(struct checks *k, const struct observation *o, node_id peer) {
@@ -17,10 +19,11 @@ static void cite_progress(struct checks *k, const struct observation *o, node_id
     if (sees(k, SEES_NEXT))
         check_cite(&k->found, 0, o->node,
                    "n%u has match index %" PRIu64 " and next index %" PRIu64 " for n%u", o->node,
-                   p.match, p.next, peer);
+                   cluster_own_index(k->cluster, p.match), cluster_own_index(k->cluster, p.next),
+                   peer);
     else
         check_cite(&k->found, 0, o->node, "n%u has match index %" PRIu64 " for n%u", o->node,
-                   p.match, peer);
+                   cluster_own_index(k->cluster, p.match), peer);
 }
 
 /* Files of known findings name the rule by another signature for nodes of node.h. */
@@ -51,5 +54,6 @@ void replication_report_endless(struct checks *k, const struct observation *o, u
     history_cite_victory(k, o->node, g->term);
     history_cite_cause(k, o);
     check_cite(&k->found, 0, o->node, "the log of n%u has grown from index %" PRIu64 " to %" PRIu64,
-               o->node, g->last, last);
+               o->node, cluster_own_index(k->cluster, g->last),
+               cluster_own_index(k->cluster, last));
 }

@@ -48,7 +48,7 @@ static bool has_only_log_lines(const struct instance *in, uint32_t first, uint32
 
 /* Returns the end of the calls that one step carries out. Log lines do not count, because a traced
  * run must take the same steps. */
-static uint32_t find_end(const struct instance *in, bool is_restore_slow) {
+static uint32_t find_end(const struct cluster *c, node_id id, const struct instance *in) {
     enum { STEP_CALLS_MAX = NODE_LOG_MAX }; /* Their facts fit into a step record. */
     uint32_t end = in->next, calls = 0, packets = 0, replies = 0;
     while (end < in->calls.count) {
@@ -60,8 +60,7 @@ static uint32_t find_end(const struct instance *in, bool is_restore_slow) {
             break;
         end++;
         if (call->type == CALL_SYNC && call->u.sync.is_blocking) break;
-        if (call->type == CALL_RESTORE && is_restore_slow &&
-            !has_only_log_lines(in, end, in->calls.count))
+        if (hosted_calls_is_slow(c, id, call) && !has_only_log_lines(in, end, in->calls.count))
             break;
     }
     return end;
@@ -215,8 +214,7 @@ static bool carry_out_step(struct cluster *c, node_id id, const struct node_even
                            bool was_busy) {
     struct instance *in = hosted_instance(c, id);
     bool may_run = in->is_in_event && in->awaited == 0;
-    uint32_t first = in->next,
-             end = may_run ? find_end(in, hosted_calls_is_restore_slow(c, id)) : first;
+    uint32_t first = in->next, end = may_run ? find_end(c, id, in) : first;
     uint32_t stop = find_crash(c, id, in, end);
     bool is_whole = stop == end;
     node_effects_begin(&c->effects);

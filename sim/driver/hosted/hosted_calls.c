@@ -8,8 +8,10 @@
 #include "writes.h"
 
 /* A node that starts is not blocked, because its downtime already includes that. */
-bool hosted_calls_is_restore_slow(const struct cluster *c, node_id id) {
-    return c->config.install_us != 0 && c->processes[id].has_started;
+bool hosted_calls_is_slow(const struct cluster *c, node_id id, const struct call *call) {
+    if (!c->processes[id].has_started) return false;
+    if (call->type == CALL_RESTORE) return c->config.install_us != 0;
+    return c->config.byte_us != 0 && (call->type == CALL_SNAPSHOT || call->type == CALL_LONG_READ);
 }
 
 /* The content of packets is left out, because C structs have undefined padding. */
@@ -45,14 +47,45 @@ static void apply_command(struct cluster *c, node_id id, const struct call *call
     }
 }
 
+/* Only observers get log lines, and only as many as leave room for the facts that matter. */
+static void note_text(struct cluster *c, node_id id, const char *text) {
+    if (c->observer == NULL || c->record.fact_count >= NODE_LOG_MAX) return;
+    record_add(c, FACT_LOG, id)->u.text = text;
+    c->record.unhashed_count++;
+}
+
+/* ---- calls that take time ---- */
+
+/* In manual mode only statements let time pass. The stages after convergence have no time for a node
+ * that is blocked. */
+static void block(struct cluster *c, node_id id, uint64_t time_us, const char *reason) {
+    if (c->is_manual || !goal_is_recovering(&c->goal)) return;
+    c->processes[id].resume_us = c->clock_us + time_us;
+    note_text(c, id, reason);
+}
+
+/* No node can divide snapshot() into parts, and a follower must read a whole snapshot to restore it. In
+ * the liveness phase, only the reads of a leader therefore take time. The upper bound deposes any
+ * leader, but leaves most of that phase to recover from one huge read. */
+static void block_for_bytes(struct cluster *c, node_id id, const struct call *call) {
+    enum { ELECTIONS_MAX = 8 };
+    bool is_avoidable = call->type == CALL_LONG_READ && cluster_view(c, id)->role == NODE_LEADER;
+    if (!hosted_calls_is_slow(c, id, call) || (c->is_liveness_phase && !is_avoidable)) return;
+    uint64_t time_us = call->u.size * c->config.byte_us;
+    uint64_t most_us = (uint64_t)ELECTIONS_MAX * c->config.election_us_max;
+    block(c, id, time_us < most_us ? time_us : most_us,
+          call->type == CALL_LONG_READ ? "raftsim: a long pread() blocks the node"
+                                       : "raftsim: snapshot() blocks the node");
+}
+
 /* If each restore outlasts an election timeout or the leader's next compaction, a correct follower may
  * always need another snapshot. In the liveness phase, only its first few different snapshots are
- * therefore slow, however often it restores them. The stages after convergence have no time for any. */
-static bool may_block(struct cluster *c, struct hosted_node *h, uint64_t index) {
+ * therefore slow, however often it restores them. */
+static bool may_block(const struct cluster *c, struct hosted_node *h, uint64_t index) {
     enum { SNAPSHOTS_MAX = 4 };
     if (c->is_liveness_phase && index != h->install_index) h->install_count++;
     h->install_index = index;
-    return !c->is_manual && goal_is_recovering(&c->goal) && h->install_count <= SNAPSHOTS_MAX;
+    return h->install_count <= SNAPSHOTS_MAX;
 }
 
 /* A leader may send a snapshot with each heartbeat or command until one is acknowledged. If each took
@@ -63,8 +96,11 @@ static void block_for_restore(struct cluster *c, node_id id) {
     struct hosted_node *h = hosted_node(c, id);
     if (hosted_instance(c, id)->handled_order < h->install_order) return;
     h->install_order = network_newest(&c->network);
-    if (may_block(c, h, p->applied)) p->resume_us = c->clock_us + c->config.install_us;
+    if (may_block(c, h, p->applied))
+        block(c, id, c->config.install_us, "raftsim: restore() blocks the node");
 }
+
+/* ---- the other calls ---- */
 
 /* A node that restarts from a snapshot, and has never taken one, had received it just before its crash.
  * A snapshot at index 1 only holds the first configuration. */
@@ -86,7 +122,7 @@ static void restore_snapshot(struct cluster *c, node_id id, const struct call *c
     c->effects.apply_snapshot = true;
     if (p->has_started) cluster_cover(c, COVERAGE_SNAPSHOT_INSTALLED);
     meet_restore(c, id, call->u.restore.index);
-    if (hosted_calls_is_restore_slow(c, id)) block_for_restore(c, id);
+    if (hosted_calls_is_slow(c, id, call)) block_for_restore(c, id);
 }
 
 static void end_read(struct cluster *c, node_id id, const struct call *call) {
@@ -137,13 +173,6 @@ static void reply(struct cluster *c, node_id id, const struct call *call,
     c->effects.answer_from = c->effects.apply_from;
 }
 
-/* Only observers get log lines, and only as many as leave room for the facts that matter. */
-static void note_text(struct cluster *c, node_id id, const char *text) {
-    if (c->observer == NULL || c->record.fact_count >= NODE_LOG_MAX) return;
-    record_add(c, FACT_LOG, id)->u.text = text;
-    c->record.unhashed_count++;
-}
-
 static void fail(struct cluster *c, node_id id, const struct instance *in,
                  const struct call *call) {
     if (call->type == CALL_PANIC) {
@@ -175,7 +204,9 @@ void hosted_calls_carry_out(struct cluster *c, node_id id, struct instance *in,
         c->processes[id].compacted = c->processes[id].applied;
         cluster_cover(c, COVERAGE_SNAPSHOT_TAKEN);
         cluster_meet(c, MET_SNAPSHOT, node_bit(id));
+        block_for_bytes(c, id, call);
         return;
+    case CALL_LONG_READ: block_for_bytes(c, id, call); return;
     case CALL_RESTORE: restore_snapshot(c, id, call); return;
     case CALL_REPLY: reply(c, id, call, asked); return;
     case CALL_LOG: note_text(c, id, calls_text(&in->calls, call->u.text.at)); return;

@@ -8,8 +8,8 @@
  * NULL. */
 void hosted_calls_carry_out(struct cluster *c, node_id id, struct instance *in,
                             const struct node_event *asked);
-/* True if a call of restore() blocks the node for a time, and so ends its step. */
-bool hosted_calls_is_restore_slow(const struct cluster *c, node_id id);
+/* True if the call may block the node for `install-time` or by `byte-time`, and so ends its step. */
+bool hosted_calls_is_slow(const struct cluster *c, node_id id, const struct call *call);
 /* Adds something that the node has done to the digest. */
 void hosted_calls_digest(struct cluster *c, uint64_t word);
 
