@@ -1,6 +1,7 @@
 #!/bin/sh
-# build.sh NAME[@VERSION] [--path DIR] - the implementation of `raftsim adapters build`. It builds build/adapters/NAME[@VERSION].so
-# below the current directory, where the scenarios of the findings look for it, and prints that path. A program has no suffix.
+# build.sh NAME[@VERSION] [--path DIR] [--fuzz | --lines] - the implementation of `raftsim adapters build`. It builds
+# build/adapters/NAME[@VERSION].so below the current directory, where the scenarios of the findings look for it, and prints that path.
+# A program has no suffix. A node with counters for the fuzzer or for line coverage has the suffix .fuzz.so or .lines.so.
 # Exit status: 2 for invalid arguments or a missing dependency, 3 for an unsupported version, 5 if the build fails.
 set -eu
 # shellcheck source=adapters/layout.sh
@@ -12,7 +13,13 @@ stop() {
     exit "$1"
 }
 
-case $#,${2:-} in 1, | 3,--path) ;; *) stop 2 "usage: $0 NAME[@VERSION] [--path DIR]" ;; esac
+case $#,${2:-},${4:-} in
+1,, | 3,--path,) counters='' ;;
+2,--fuzz, | 2,--lines,) counters=${2#--} && set -- "$1" ;;
+4,--path,--fuzz | 4,--path,--lines) counters=${4#--} && set -- "$1" "$2" "$3" ;;
+*) stop 2 "usage: $0 NAME[@VERSION] [--path DIR] [--fuzz | --lines]" ;;
+esac
+export RAFTSIM_COUNTERS="$counters"
 target=$1 name=${1%%@*}
 shift
 is_adapter "$adapters" "$name" || stop 2 "unknown adapter '$name': expected $(adapter_names "$adapters" | paste -s -d , | sed 's/,/, /g')"
@@ -25,11 +32,12 @@ elif [ $# -gt 0 ]; then
     [ -d "$2" ] || stop 2 "--path '$2': not a directory"
     set -- --path "$(realpath -- "$2")"
 fi
+[ -z "$counters" ] || can_have_counters "$adapters/$name" || stop 2 "cannot add counters to $name: only adapters in Go and Rust can have them"
 missing=$(missing_needs "$adapters/$name")
 [ -z "$missing" ] || stop 2 "$name needs $missing"
 
 # The build goes to a directory beside its destination, and the node is renamed last, so it is either complete or absent.
-node=$target$(node_suffix "$adapters/$name")
+node=$target${counters:+.$counters}$(node_suffix "$adapters/$name")
 stage='' group=''
 trap '[ -z "$group" ] || kill -TERM "-$group" 2>/dev/null || true; [ -z "$stage" ] || rm -rf "$stage"' EXIT
 trap 'exit 130' HUP INT PIPE TERM # An interrupted raftsim no longer reads the messages.

@@ -24,6 +24,9 @@ cargo_build() {
     _minor=$(cargo --version | cut -d . -f 2)
     [ "$_minor" -ge "$_needed" ] || unsupported "${here##*/} needs Rust 1.$_needed or later, and this is 1.$_minor; see https://rustup.rs"
     copy_project sdk/rust
+    # shellcheck source=sdk/coverage/counters.sh
+    . "$root/sdk/coverage/counters.sh"
+    cargo_use_counters "$counters"
     if [ -n "$version" ]; then
         # Cargo selects a yanked release only by --precise, which needs a requirement that the locked release meets, too.
         sed -i "/^$_crate = /s/\"=[^\"]*\"/\"*\"/" Cargo.toml
@@ -53,6 +56,7 @@ cargo_build() {
     _library=$(sed -nE 's/.*"filenames":\["(([^"\\]|\\.)*\/'"$_name"')".*/\1/p' messages | sed 's/\\\(.\)/\1/g')
     [ -f "$_library" ] || { echo "raftsim: cargo did not build exactly one $_name" >&2 && exit 1; }
     cp "$_library" "$output"
+    keep_sources "$(cargo_sources "$_crate" messages)"
 }
 
 # example_reproduces NAME - the program reproduce/NAME.rs shows its bug. The lock keeps another build from removing the program.

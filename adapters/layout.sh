@@ -16,6 +16,9 @@ is_version() { case $1 in '' | [!0-9A-Za-z]* | *[!0-9A-Za-z.+-]*) return 1 ;; es
 # node_suffix DIRECTORY - prints ".so", unless the adapter's build.sh has the line "# output: program".
 node_suffix() { grep -qx '# output: program' "$1/build.sh" || echo .so; }
 
+# can_have_counters DIRECTORY - the adapter's build.sh uses a function that obeys RAFTSIM_COUNTERS.
+can_have_counters() { grep -qE '(go|cargo)_build ' "$1/build.sh"; }
+
 # prefix_variable DIRECTORY - prints the NAME of the line "# prefix: NAME" in the adapter's build.sh. The user installs such a library,
 # and names its prefix with --path or in that environment variable.
 prefix_variable() { sed -n 's/^# prefix: //p' "$1/build.sh"; }

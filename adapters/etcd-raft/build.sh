@@ -9,6 +9,7 @@ case $#,${2:-} in 2,*@*) module=$2 && set -- "$1" ;; esac
 # shellcheck source=sdk/go/select_go.sh
 . "$root/sdk/go/select_go.sh"
 current=go.etcd.io/raft/v3 debian=/usr/share/gocode tags=''
+package=$current
 export GO111MODULE=on GOWORK=off CGO_ENABLED=1
 require_full_version
 copy_project sdk/go/raftsim
@@ -32,7 +33,8 @@ let Go 1.21 or later download it with GOTOOLCHAIN=auto, or build etcd-raft@debia
 # use_library PACKAGE DIRECTORY - adapts the imports and the build tags to the library's sources.
 use_library() {
     [ -d "$2/tracker" ] || unsupported "$2 is not supported: the adapter needs etcd's raft 3.4 or later"
-    sed -i "s,\"$current,\"$1," ./*.go
+    package=$1
+    sed -i "s,\"$current,\"$package," ./*.go
     grep -qF 'Step(m *pb.Message)' "$2/rawnode.go" || tags=values
     grep -q StepDownOnRemoval "$2/raft.go" || tags=$tags,noasync
 }
@@ -104,5 +106,5 @@ debian) use_gopath $debian ;;
 3.[6-9].* | 3.[1-9][0-9].*) use_release "$current@v$version" ;;
 *) unsupported "etcd-raft $version is not supported: expected 3.4.3, 3.4.13, a release from 3.5.0 on, or debian" ;;
 esac
-go build -trimpath -tags "$tags" -buildmode=c-shared -o "$work/node.so" .
+go_build "$package" "$tags" go build -trimpath -buildmode=c-shared -o "$work/node.so"
 mv -f "$work/node.so" "$output" # Go also writes a header for callers in C.

@@ -23,4 +23,4 @@ fi
 
 tags=''
 grep -qs RequestPreVoteRequest "$(go list -f '{{.Dir}}' "$library")/commands.go" || tags=noprevote
-"$work/buildnode" -o "$output" . -- -tags "$tags"
+go_build $library "$tags" "$work/buildnode" -o "$output" . --

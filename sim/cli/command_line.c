@@ -324,7 +324,8 @@ static bool parse_command(struct options *o, int argc, char **argv) {
         o->files = argv + optind;
         o->file_count = (size_t)arguments;
     }
-    return complete(o);
+    /* Its node is not built yet, so only the `run` that it starts knows the node's own options. */
+    return strcmp(command->name, "line-coverage") == 0 || complete(o);
 }
 
 bool command_line_parse(struct options *o, int argc, char **argv) {

@@ -145,10 +145,23 @@ const struct command_row command_table[] = {
      "\n"
      "'build' compiles an adapter with the pinned release of its library, or with VERSION. It\n"
      "writes build/adapters/NAME[@VERSION].so, or a program without that suffix, and prints the\n"
-     "path. The exit status is 3 for an unsupported version, and 5 if the build fails.\n",
+     "path. With --fuzz, the name ends in .fuzz.so. The exit status is 3 for an unsupported\n"
+     "version, and 5 if the build fails.\n",
      "  raftsim adapters build etcd-raft\n"
      "  raftsim adapters build etcd-raft@3.6.0\n"
      "  raftsim adapters build etcd-raft --path ~/src/raft\n"},
+    {"line-coverage", command_line_coverage, "[ADAPTER[@VERSION]] [OPTION]...", 0, 1, NULL,
+     "report the lines of a Go or Rust node that a campaign never reaches",
+     "Build the project in the current directory, or an adapter with its library, with line\n"
+     "counters, and run a campaign on it. Print the coverage of each file, and write the lines\n"
+     "that no seed has reached to line-coverage/unreached.txt in the output directory. The report\n"
+     "of a project includes its dependencies in local directories.\n"
+     "\n"
+     "The other options, and the exit status, are those of 'run', with --keep-going and\n"
+     "--no-shrink. Go needs version 1.20, and Rust needs llvm-profdata and llvm-cov.\n",
+     "  raftsim line-coverage --seeds 1..2000\n"
+     "  raftsim line-coverage --library go.etcd.io/raft/v3\n"
+     "  raftsim line-coverage raft-rs --path ~/src/raft-rs --seeds 1..2000 -j 4\n"},
 
     {"list", command_list, "[TOPIC] [--node NAME]", 0, 1, "Inspect and measure raftsim",
      "list checks, settings, mutants and other names",

@@ -57,6 +57,7 @@ static const struct argument_row {
     {"new-node", "new-node", {VALUE_WORDS, "c cpp rust go python java"}},
     {"adapters", "adapters", {VALUE_WORDS, "build"}},
     {"adapters", "build", {VALUE_NAMES, "adapters"}},
+    {"line-coverage", "line-coverage", {VALUE_NAMES, "adapters"}},
     {"explain", "explain", {VALUE_NAMES, "list signatures"}},
     {"completions", "completions", {VALUE_WORDS, "bash zsh fish"}},
 };

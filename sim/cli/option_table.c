@@ -379,6 +379,11 @@ static bool set_checkout(struct options *o, const char *value) {
     return value[0] != 0;
 }
 
+static bool set_library(struct options *o, const char *value) {
+    o->library = value;
+    return value[0] != 0;
+}
+
 /* The program prints commands with files of this directory, which must not look like options. */
 static bool set_out(struct options *o, const char *value) {
     static char path[PATH_MAX];
@@ -655,8 +660,13 @@ const struct option_row option_table[] = {
     OPTION(CHECKS, "field", "lab", "read vote, log, commit, base or base-term from this field",
            CUSTOM("NAME=FIELD", check_field,
                   "vote, log, commit, base or base-term, then '=' and a field of the Raft struct")),
-    OPTION(RUNNING, "path", "adapters", "build with the checkout of the library in DIR",
+    OPTION(RUNNING, "path", "adapters line-coverage",
+           "build with the checkout of the library in DIR",
            CUSTOM("DIR", set_checkout, "a directory")),
+    OPTION(RUNNING, "fuzz", "adapters", "add the counters that guide 'raftsim fuzz' (Go and Rust)",
+           FLAG(is_for_fuzzer)),
+    OPTION(OUTPUT, "library", "line-coverage", "also report this Go module or crate of a registry",
+           CUSTOM("NAME", set_library, "the path of a Go module, or the name of a crate")),
     OPTION(CHECKS, "known-bugs", "check-node",
            "try to reproduce the bugs reported in other Raft implementations",
            FLAG(campaign.has_known_bugs)),

@@ -9,8 +9,9 @@
 
 bool option_is_of(const struct option_row *row, const char *command) {
     if (row->commands == NULL) return true;
-    /* `lab` passes its options on to `run`, and supplies the code under test itself. */
-    if (strcmp(command, "lab") == 0 && !row->loads_code && option_is_of(row, "run")) return true;
+    /* These pass their options on to `run`, and supply the code under test themselves. */
+    bool starts_run = strcmp(command, "lab") == 0 || strcmp(command, "line-coverage") == 0;
+    if (starts_run && !row->loads_code && option_is_of(row, "run")) return true;
     for (const char *at = row->commands; *at != 0; at += strspn(at, " ")) {
         size_t length = strcspn(at, " ");
         if (length == strlen(command) && memcmp(at, command, length) == 0) return true;

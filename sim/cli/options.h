@@ -34,7 +34,9 @@ struct options {
     bool has_client;        /* detect */
     uint32_t shrunk_trials; /* detect: so many runs of each row are shrunk. */
     const char *out_dir;
-    const char *checkout; /* adapters: --path; NULL: a release of the library. */
+    const char *checkout; /* adapters, line-coverage: --path; NULL: a release of the library. */
+    const char *library;  /* line-coverage: --library, or NULL. */
+    bool is_for_fuzzer;   /* adapters: --fuzz */
     const char *progress; /* run: the file of --continue; NULL: none. */
     const char *file;     /* The first argument that is not an option, or NULL. */
     char **files;         /* replay, fmt, merge, new-node: all; borrowed from the command line. */
@@ -79,7 +81,8 @@ struct options {
     bool no_shrink;             /* run, report */
     bool has_seeds, has_checks; /* run: --seed or --seeds, and --check, were given. */
     bool has_bare_seeds;        /* The value of --seeds is a number, and not a range. */
-    /* lab: the options to pass on, in their order. The count includes those that did not fit. */
+    /* lab, line-coverage: the options to pass on, in their order. The count includes those that did
+     * not fit. */
     struct given_option given[OPTIONS_GIVEN_MAX];
     size_t given_count;
 };

@@ -125,9 +125,12 @@ bool shared_renew(struct shared_object *object) {
     snprintf(path, sizeof path, "/proc/self/fd/%d", copy);
     void *handle = load(path);
     object->symbol = handle == NULL ? NULL : dlsym(handle, object->name);
-    if (object->symbol != NULL) return true;
-    fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
-    abort();
+    if (object->symbol == NULL) {
+        fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
+        abort();
+    }
+    gcov_register(handle, true);
+    return true;
 }
 
 /* ---- all of them ---- */
@@ -155,8 +158,9 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     if (out->symbol == NULL && alternative != NULL)
         return shared_fail(error, "it exports no symbol '%s' or '%s'", symbol, alternative);
     if (out->symbol == NULL) return shared_fail(error, "it exports no symbol '%s'", symbol);
-    gcov_register(handle);
-    if (count_threads() == threads) return true;
+    bool has_runtime = count_threads() != threads;
+    gcov_register(handle, has_runtime);
+    if (!has_runtime) return true;
     if (fault_handler() != handler) runtime_handles_faults = true;
     return make_copies(out, path) ||
            shared_fail(error, "cannot copy it into memory: %s", strerror(errno));

@@ -4,13 +4,15 @@
 #include <dlfcn.h>
 #include <stddef.h>
 #include <string.h>
+#include <unistd.h>
 
 /* Every node of a scenario may have its own library, and so may the state machine. */
 enum { LIBRARIES_MAX = 128 };
 
 typedef void gcov_function(void);
 static struct library {
-    gcov_function *dump, *reset;
+    gcov_function *dump, *reset; /* Without `reset`, a dump replaces the earlier ones. */
+    pid_t owner;                 /* The only process that may call them; 0: any. */
 } libraries[LIBRARIES_MAX];
 static size_t library_count;
 
@@ -21,10 +23,11 @@ static gcov_function *find_function(void *library, const char *name) {
     return function;
 }
 
-void gcov_register(void *library) {
-    struct library found = {.dump = find_function(library, "__gcov_dump"),
-                            .reset = find_function(library, "__gcov_reset")};
-    if (found.dump == NULL || found.reset == NULL) return;
+void gcov_register(void *library, bool has_runtime) {
+    struct library found = {.reset = find_function(library, "__gcov_reset"),
+                            .owner = has_runtime ? getpid() : 0};
+    found.dump = find_function(library, found.reset ? "__gcov_dump" : "raftsim_write_counters");
+    if (found.dump == NULL) return;
     for (size_t i = 0; i < library_count; i++)
         if (libraries[i].dump == found.dump) return;
     if (library_count < LIBRARIES_MAX) libraries[library_count++] = found;
@@ -32,7 +35,9 @@ void gcov_register(void *library) {
 
 void gcov_flush(void) {
     for (size_t i = 0; i < library_count; i++) {
+        if (libraries[i].owner != 0 && libraries[i].owner != getpid()) continue;
         libraries[i].dump();
-        libraries[i].reset(); /* A dump adds to the files, so nothing may be dumped twice. */
+        /* A dump of gcov adds to the files, so nothing may be dumped twice. */
+        if (libraries[i].reset != NULL) libraries[i].reset();
     }
 }

@@ -26,7 +26,7 @@ points=$(wc -l <out)
 expect 0 "recovered from damage" list sometimes
 equal "$(wc -l <out)" "$points" "the number of coverage points"
 
-for command in run merge detect explore fuzz replay shrink keep report bench check-node check-machine new-node lab adapters fmt list completions; do
+for command in run merge detect explore fuzz replay shrink keep report bench check-node check-machine new-node lab adapters line-coverage fmt list completions; do
     expect 0 "  $command " --help
     expect 0 "usage: raftsim $command" help $command
     ! grep -E '^.{101}' out || fail "the help of $command is wider than 100 columns"

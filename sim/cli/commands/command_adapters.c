@@ -13,7 +13,12 @@
 #include "path.h"
 
 static enum exit_code build(const struct options *o, const char *script) {
-    const char *words[] = {script, o->files[1], o->checkout ? "--path" : NULL, o->checkout, NULL};
+    const char *words[6] = {script, o->files[1]}, **next = words + 2;
+    if (o->checkout != NULL) {
+        *next++ = "--path";
+        *next++ = o->checkout;
+    }
+    if (o->is_for_fuzzer) *next = "--fuzz";
     char node_path[BUILD_OUTPUT_SIZE];
     enum exit_code code = build_script_run(words, o->files[1], node_path);
     fputs(node_path, stdout);
@@ -25,7 +30,7 @@ enum exit_code command_adapters(const struct options *o) {
         output_remark("unexpected argument '%s'; see 'raftsim adapters --help'", o->files[0]);
         return EXIT_USAGE;
     }
-    if (o->file_count == 1 || (o->file_count == 0 && o->checkout != NULL)) {
+    if (o->file_count == 1 || (o->file_count == 0 && (o->checkout != NULL || o->is_for_fuzzer))) {
         output_remark("expected 'adapters build NAME'; 'raftsim adapters' lists the names");
         return EXIT_USAGE;
     }

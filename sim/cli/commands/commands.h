@@ -22,6 +22,7 @@ enum exit_code command_check_node(const struct options *o);
 enum exit_code command_check_machine(const struct options *o);
 enum exit_code command_adapters(const struct options *o);
 enum exit_code command_lab(const struct options *o);
+enum exit_code command_line_coverage(const struct options *o);
 enum exit_code command_completions(const struct options *o);
 enum exit_code command_new_node(const struct options *o);
 enum exit_code command_list(const struct options *o);

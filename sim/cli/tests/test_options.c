@@ -47,8 +47,9 @@ Test(options, every_row_is_consistent) {
         for (const char *at = row->commands; at != NULL; at = strchr(at + 1, ' ')) named++;
         for (size_t c = 0; c < command_count; c++) {
             if (!option_is_of(row, command_table[c].name)) continue;
-            bool is_inherited =
-                strcmp(command_table[c].name, "lab") == 0 && option_is_of(row, "run");
+            bool starts_run = strcmp(command_table[c].name, "lab") == 0 ||
+                              strcmp(command_table[c].name, "line-coverage") == 0;
+            bool is_inherited = starts_run && option_is_of(row, "run");
             known += !is_inherited;
             for (const struct option_row *other = option_table; other < row; other++) {
                 if (!option_is_of(other, command_table[c].name)) continue;

@@ -1,0 +1,99 @@
+#!/bin/sh
+# line_coverage.sh RAFTSIM OUT ADAPTER CHECKOUT LIBRARY [OPTION]... - the implementation of `raftsim line-coverage`. It builds a node with
+# line counters, runs a campaign with the options, and writes its report to OUT/line-coverage. ADAPTER, CHECKOUT and LIBRARY may be empty.
+# The exit status is that of the campaign, unless the build or the report fails.
+set -eu
+here=$(dirname "$(realpath "$0")")
+# shellcheck source=sdk/coverage/counters.sh
+. "$here/counters.sh"
+raftsim=$1 report=$2/line-coverage adapter=$3 checkout=$4 library=$5
+shift 5
+
+stop() {
+    printf 'raftsim: %s\n' "$2" | tr -c '\n -~\200-\377' '?' >&2
+    exit "$1"
+}
+
+# ---- building: each function sets $node, and writes $work/sources ----
+
+build_adapter() {
+    if [ -n "$checkout" ]; then set -- --path "$checkout"; fi
+    node=$("$here/../../adapters/build.sh" "$adapter" "$@" --lines) || exit
+    cp "$node.d/sources" "$work"
+}
+
+build_go() {
+    node=$report/node.so
+    go_sources "$library" '' >"$work/sources" || stop 5 "the build failed"
+    if go list -deps . | grep -qx raftsim/goroutines; then set -- go run raftsim/cmd/buildnode -o "$work/node.so" --
+    else set -- go build -buildmode=c-shared -o "$work/node.so"
+    fi
+    go_build_with lines "$(cat "$work/sources")" '' "$@" || stop 5 "the build failed"
+    mv -f "$work/node.so" "$node"
+}
+
+build_rust() {
+    node=$report/node.so
+    cargo_use_counters lines
+    cargo build --quiet --lib --message-format=json-render-diagnostics >"$work/messages" || stop 5 "the build failed"
+    cargo_sources "$library" "$work/messages" >"$work/sources"
+    # The package is built after its dependencies.
+    built=$(sed -nE '/"cdylib"/s/.*"filenames":\[.*"(\/([^"\\]|\\.)*\.so)".*/\1/p' "$work/messages" | tail -n 1 | sed 's/\\\(.\)/\1/g')
+    [ -f "$built" ] || stop 2 'the package needs crate-type = ["cdylib"] in the [lib] of its Cargo.toml'
+    cp -f "$built" "$node"
+}
+
+# ---- profiles: each function prints lines with a file, a range of its lines, and their count ----
+
+go_ranges() {
+    set -- "$work"/counters/covcounters.*
+    [ -f "$1" ] || stop 3 "no worker has written its counters; the copy of the SDK needs the file line_counters.go of $(realpath "$here/../go/raftsim")"
+    go tool covdata textfmt -i "$work/counters" -o "$report/profile.txt" || stop 5 "go tool covdata cannot read the counters"
+    sed -nE 's/^(.*):([0-9]+)\.[0-9]+,([0-9]+)\.[0-9]+ [1-9][0-9]* ([0-9]+)$/\1\t\2\t\3\t\4/p' "$report/profile.txt"
+}
+
+# llvm_tools - prints each llvm-profdata that may understand rustc's profiles: first that of rustup, and then the newest.
+llvm_tools() {
+    printf '%s\n' "$(rustc --print target-libdir)/../bin/llvm-profdata" llvm-profdata
+    seq -f 'llvm-profdata-%g' 40 -1 14
+}
+
+rust_ranges() {
+    llvm_tools >"$work/tools"
+    while IFS= read -r profdata; do
+        "$profdata" merge -o "$work/profdata" "$work"/counters/*.profraw 2>/dev/null || continue
+        "${profdata%llvm-profdata*}llvm-cov${profdata##*llvm-profdata}" export -format=lcov -instr-profile "$work/profdata" "$node" \
+            >"$report/lcov.info" 2>/dev/null || continue
+        awk -F '[:,]' -v OFS='\t' '/^SF:/ { file = substr($0, 4) } /^DA:/ { print file, $2, $2, $3 }' "$report/lcov.info"
+        return
+    done <"$work/tools"
+    stop 2 "no llvm-profdata and llvm-cov can read the counters; run 'rustup component add llvm-tools', or install those of \
+$(rustc -vV | sed -n 's/^LLVM version: \([0-9]*\).*/LLVM \1/p')"
+}
+
+# ---- the command ----
+
+if [ -n "$adapter" ]; then build=build_adapter
+elif [ -f Cargo.toml ]; then build=build_rust
+elif [ -f go.mod ]; then build=build_go
+else stop 2 "this directory has neither go.mod nor Cargo.toml; run the command in the project of a node, or name an adapter"
+fi
+mkdir -p "$report" 2>/dev/null || stop 2 "--out: cannot create $report"
+rm -f "$report/unreached.txt" "$report/profile.txt" "$report/lcov.info"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'exit 130' HUP INT PIPE TERM
+mkdir "$work/counters"
+$build
+if [ -n "$library" ] && ! cut -f 3 "$work/sources" | sed 's|$|/|' | grep -qF -e "$library/" -e "$(printf '%s/\n' "$library" | tr - _)"; then
+    stop 2 "--library '$library': the node uses no such Go package or crate"
+fi
+
+code=0
+GOCOVERDIR=$work/counters LLVM_PROFILE_FILE=$work/counters/%p%c.profraw "$raftsim" run --node "$node" --keep-going --no-shrink "$@" || code=$?
+case $code in 0 | 1 | 3) ;; *) exit $code ;; esac
+
+if ls "$work"/counters/*.profraw >/dev/null 2>&1; then rust_ranges; else go_ranges; fi >"$work/ranges"
+for option; do [ "$option" != --format=json ] || exec >&2; done
+UNREACHED=$report/unreached.txt awk -F '\t' -f "$here/report.awk" "$work/sources" "$work/ranges"
+exit $code

@@ -1,0 +1,96 @@
+#!/bin/sh
+# coverage_report.sh RAFTSIM - `raftsim line-coverage` reports the unreached lines of a project in Go or Rust and of its library, with the
+# counts of all workers, and explains what it cannot do.
+# suite: all
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require go cc cargo llvm-cov-19
+export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+unset CARGO_TARGET_DIR
+report=raftsim-out/line-coverage
+
+rejects "neither go.mod nor Cargo.toml" line-coverage
+rejects "--path needs the name of an adapter" line-coverage --path .
+rejects "--library is for a project" line-coverage etcd-raft --library raft
+rejects "unknown adapter 'none'" line-coverage none
+rejects "cannot add counters to libraft" line-coverage libraft
+rejects "cannot add counters to libraft" adapters build libraft --fuzz
+
+# workers_add_up FUNCTION - FUNCTION prints how often the last campaign has started a node.
+workers_add_up() {
+    expect 0 '10 passed' line-coverage --seeds 1..10 --nodes 3 --profile calm
+    first=$($1)
+    expect 0 '30 passed' line-coverage --seeds 11..40 --nodes 3 --profile calm
+    second=$($1)
+    expect 0 '40 passed' line-coverage --seeds 1..40 --nodes 3 --profile calm -j 2
+    [ "$first" -ge 30 ] || fail "10 runs of 3 nodes counted '$first' starts"
+    equal "$($1)" "$((first + second))" "the starts in two workers"
+}
+
+# ---- Go ----
+
+mkdir "a node"
+exits 0 new-node go "a node/go"
+cd "a node/go" || exit 1
+mkdir ../library
+printf 'module example.com/library\ngo 1.19\n' >../library/go.mod
+cat >../library/library.go <<'END'
+package library
+
+func Check(id uint64) {
+	if id > 100 {
+		// No cluster is that large.
+		panic("never")
+	}
+}
+END
+go mod edit -require example.com/library@v0.0.0 -replace example.com/library=../library
+edit node.go checked.go 's|^\t"raftsim"|&\n\t"example.com/library"|' 's/^func start(.*/&\n\tlibrary.Check(config.ID)/'
+rm node.go
+# shellcheck disable=SC2317 # workers_add_up calls it.
+go_starts() { sed -n 's/.*library.go:3\..* //p' $report/profile.txt; }
+workers_add_up go_starts
+matches out '^ +3 +1 +66.7 %  example.com/library/library.go$'
+matches out ' %  node/checked.go$'
+lacks out ' raftsim/'
+equal "$(grep '^example.com/.*:' $report/unreached.txt | tr -d '\t')" 'example.com/library/library.go:6:panic("never")' "the library's lines"
+expect_json 0 'summary.passed == 1' line-coverage --seed 1
+has err ' %  total'
+rejects "the node uses no such Go package or crate" line-coverage --library example.com/other
+
+# A finding does not end the campaign, and decides the exit status.
+sed -i 's/id > 100/id > 4/' ../library/library.go
+expect 1 ' %  total' line-coverage --seeds 1..10 --nodes 3..5
+matches out '^[1-9] passed, [2-9] failed'
+lacks $report/unreached.txt 'panic("never")'
+
+rm raftsim/line_counters.go
+expect 3 "needs the file line_counters.go" line-coverage --seed 1
+echo error >>checked.go
+expect 5 "the build failed" line-coverage
+
+# ---- Rust ----
+
+cd "$work" || exit 1
+exits 0 new-node rust "a node/rust"
+cd "a node/rust" || exit 1
+mkdir ../library/src
+printf '[package]\nname = "my-library"\nversion = "0.1.0"\n' >../library/Cargo.toml
+cat >../library/src/lib.rs <<'END'
+pub fn check(id: u64) {
+    if id > 100 {
+        // No cluster is that large.
+        panic!("never");
+    }
+}
+END
+sed -i 's|^raftsim = .*|&\nmy-library = { path = "../library" }|; s/^opt-level = 1/opt-level = 0/' Cargo.toml
+sed -i 's/^    fn start(.*/&\n        my_library::check(config.id.into());/' src/lib.rs
+# shellcheck disable=SC2317 # workers_add_up calls it.
+rust_starts() { sed -n '\|^SF:.*/library/src/lib.rs|,/^end_of_record/s/^DA:1,//p' $report/lcov.info; }
+workers_add_up rust_starts
+matches out '^ +3 +1 +66.7 %  my_library/lib.rs$'
+matches out ' %  node/lib.rs$'
+lacks out ' raftsim/'
+equal "$(grep '^my_library/.*:' $report/unreached.txt | tr -d ' ')" 'my_library/lib.rs:4:panic!("never");' "the library's lines"
+finish
