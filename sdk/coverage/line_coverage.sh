@@ -17,8 +17,7 @@ stop() {
 # ---- building: each function sets $node, and writes $work/sources ----
 
 build_adapter() {
-    if [ -n "$checkout" ]; then set -- --path "$checkout"; fi
-    node=$("$here/../../adapters/build.sh" "$adapter" "$@" --lines) || exit
+    node=$("$here/../../adapters/build.sh" "$adapter" ${checkout:+--path "$checkout"} --lines) || exit
     cp "$node.d/sources" "$work"
 }
 
@@ -73,18 +72,15 @@ $(rustc -vV | sed -n 's/^LLVM version: \([0-9]*\).*/LLVM \1/p')"
 
 # ---- the command ----
 
-if [ -n "$adapter" ]; then build=build_adapter
-elif [ -f Cargo.toml ]; then build=build_rust
-elif [ -f go.mod ]; then build=build_go
-else stop 2 "this directory has neither go.mod nor Cargo.toml; run the command in the project of a node, or name an adapter"
-fi
+[ -n "$adapter" ] || [ -f Cargo.toml ] || [ -f go.mod ] ||
+    stop 2 "this directory has neither go.mod nor Cargo.toml; run the command in the project of a node, or name an adapter"
 mkdir -p "$report" 2>/dev/null || stop 2 "--out: cannot create $report"
 rm -f "$report/unreached.txt" "$report/profile.txt" "$report/lcov.info"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' HUP INT PIPE TERM
 mkdir "$work/counters"
-$build
+if [ -n "$adapter" ]; then build_adapter; elif [ -f Cargo.toml ]; then build_rust; else build_go; fi
 if [ -n "$library" ] && ! cut -f 3 "$work/sources" | sed 's|$|/|' | grep -qF -e "$library/" -e "$(printf '%s/\n' "$library" | tr - _)"; then
     stop 2 "--library '$library': the node uses no such Go package or crate"
 fi

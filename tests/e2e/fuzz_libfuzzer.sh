@@ -4,13 +4,13 @@
 # suite: full
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
-require clang-19 cargo jq
+require clang-19 cargo go jq
 build=$(dirname "$raftsim")
 
 if ! "$build/fuzz/fuzz_cluster" -help=1 2>/dev/null; then
     mkdir -p tree/bin/fuzz
     cp "$raftsim" tree/bin/
-    ln -s "$root/include" "$root/examples" "$root/sdk" tree/ # For new-node.
+    ln -s "$root/include" "$root/examples" "$root/sdk" "$root/adapters" tree/ # For new-node and adapters.
     raftsim=$work/tree/bin/raftsim
     for target in fuzz_cluster fuzz_actions; do
         find "$build/fuzz/$target.p" -name '*.o' ! -name 'run_files*' -exec cp -t "$(mktemp -d "$target.XXX")" {} +
@@ -67,6 +67,21 @@ exits 0 new-node rust rust
 sed -n '/^export RUSTFLAGS/,/^cargo/p' "$root/docs/topics/fuzzing.md" >rust/build.sh
 (cd rust && sh -e build.sh 2>log) || fail "the documented Rust build fails: $(cat rust/log)"
 is_guided rust/target/*/debug/libnode.so
+
+# In Go, only the named packages have counters: the template has a few hundred, and the standard library would add many thousands.
+exits 0 new-node go go
+grep '^go build -tags libfuzzer' "$root/docs/topics/fuzzing.md" >go/build.sh
+(cd go && GOFLAGS=-trimpath sh -e build.sh 2>log) || fail "the documented Go build fails: $(cat go/log)"
+is_guided go/libnode.so
+matches err '[(,] ?[0-9]{3} inline 8-bit counters|: ([0-9]+ \[[^)]*\), )*[0-9]{3} \['
+# With goroutines, the counters of the library work, and change no run.
+expect 0 hashicorp-raft.fuzz.so adapters build hashicorp-raft --fuzz
+exits 0 adapters build hashicorp-raft
+set -- --known "$root/adapters/hashicorp-raft/known.txt" --seeds 1..10 --no-shrink
+exits 0 run --node build/adapters/hashicorp-raft.so "$@" --format json
+expect_json 0 "summary.digest == \"$(query summary.digest)\"" run --node build/adapters/hashicorp-raft.fuzz.so "$@"
+command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_cluster" --node=build/adapters/hashicorp-raft.fuzz.so '--accept=*' -runs=20
+matches err "DONE +cov: [0-9]{4} "
 
 # The nodes of a library with threads share its counters, and a crash of one is a finding with its stack.
 CC=clang-19 library "$root/tests/threads/nodes/exercised_node.c" threaded.so -O0 -fsanitize-coverage=inline-8bit-counters,pc-table \

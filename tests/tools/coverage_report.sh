@@ -1,13 +1,13 @@
 #!/bin/sh
 # coverage_report.sh RAFTSIM - `raftsim line-coverage` reports the unreached lines of a project in Go or Rust and of its library, with the
-# counts of all workers, and explains what it cannot do.
+# counts of all workers, and explains what it cannot do. A Go node can also have the counters of the fuzzer.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
-require go cc cargo llvm-cov-19
+require go cc cargo jq llvm-cov-19
 export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
 unset CARGO_TARGET_DIR
-report=raftsim-out/line-coverage
+report='raftsim-out/line-coverage'
 
 rejects "neither go.mod nor Cargo.toml" line-coverage
 rejects "--path needs the name of an adapter" line-coverage --path .
@@ -48,15 +48,27 @@ go mod edit -require example.com/library@v0.0.0 -replace example.com/library=../
 edit node.go checked.go 's|^\t"raftsim"|&\n\t"example.com/library"|' 's/^func start(.*/&\n\tlibrary.Check(config.ID)/'
 rm node.go
 # shellcheck disable=SC2317 # workers_add_up calls it.
-go_starts() { sed -n 's/.*library.go:3\..* //p' $report/profile.txt; }
+go_starts() { sed -n 's/.*library.go:3\..* //p' "$report/profile.txt"; }
 workers_add_up go_starts
 matches out '^ +3 +1 +66.7 %  example.com/library/library.go$'
 matches out ' %  node/checked.go$'
 lacks out ' raftsim/'
 equal "$(grep '^example.com/.*:' $report/unreached.txt | tr -d '\t')" 'example.com/library/library.go:6:panic("never")' "the library's lines"
-expect_json 0 'summary.passed == 1' line-coverage --seed 1
+expect_json 0 'summary.runs == 1' line-coverage --seed 1
 has err ' %  total'
 rejects "the node uses no such Go package or crate" line-coverage --library example.com/other
+
+# With the documented flags, `fuzz` finds counters, and the runs stay the same. Its targets are stand-ins that exit at once.
+exits 0 run --node $report/node.so --seeds 1..5 --format json
+digest=$(query summary.digest)
+grep '^go build -tags libfuzzer' "$root/docs/topics/fuzzing.md" | sed 's/LIBRARY/example.com\/library/' >build.sh
+command_exits 0 sh -e build.sh
+expect_json 0 "summary.digest == \"$digest\"" run --node ./libnode.so --seeds 1..5
+mkdir -p bin/fuzz && cp "$raftsim" bin/raftsim && ln -s /bin/true bin/fuzz/fuzz_cluster && ln -s /bin/true bin/fuzz/fuzz_actions
+command_exits 3 bin/raftsim fuzz --node ./libnode.so
+lacks err "no coverage counters"
+command_exits 3 bin/raftsim fuzz --node $report/node.so
+has err "no coverage counters"
 
 # A finding does not end the campaign, and decides the exit status.
 sed -i 's/id > 100/id > 4/' ../library/library.go
@@ -87,7 +99,7 @@ END
 sed -i 's|^raftsim = .*|&\nmy-library = { path = "../library" }|; s/^opt-level = 1/opt-level = 0/' Cargo.toml
 sed -i 's/^    fn start(.*/&\n        my_library::check(config.id.into());/' src/lib.rs
 # shellcheck disable=SC2317 # workers_add_up calls it.
-rust_starts() { sed -n '\|^SF:.*/library/src/lib.rs|,/^end_of_record/s/^DA:1,//p' $report/lcov.info; }
+rust_starts() { sed -n '\|^SF:.*/library/src/lib.rs|,/^end_of_record/s/^DA:1,//p' "$report/lcov.info"; }
 workers_add_up rust_starts
 matches out '^ +3 +1 +66.7 %  my_library/lib.rs$'
 matches out ' %  node/lib.rs$'

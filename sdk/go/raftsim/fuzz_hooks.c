@@ -1,19 +1,44 @@
 //go:build libfuzzer
 
-/* fuzz_hooks.c - with the tag libfuzzer, Go's runtime registers the node's counters with the fuzzer,
- * and also reports the operands of every comparison. Those cannot guide it, because its inputs never
- * reach a node as data. These empty functions save the time, and let any raftsim load the library.
+/* fuzz_hooks.c - connects the counters of Go's -d=libfuzzer to the program that loads this library.
  *
- * The caller removes the arguments in every calling convention of Linux, so a hook can omit them. */
-#define HOOK(name)                                                                                 \
-    __attribute__((visibility("hidden"))) void __sanitizer_##name(void) {}
+ * Go's runtime expects to be linked with libFuzzer, so its hooks must be defined in this library. They
+ * are hidden, and pass the counters on to the program's functions of the same names. */
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <stddef.h>
 
-HOOK(cov_trace_cmp1)
-HOOK(cov_trace_cmp2)
-HOOK(cov_trace_cmp4)
-HOOK(cov_trace_cmp8)
-HOOK(cov_trace_const_cmp1)
-HOOK(cov_trace_const_cmp2)
-HOOK(cov_trace_const_cmp4)
-HOOK(cov_trace_const_cmp8)
-HOOK(weak_hook_strcmp)
+#define HIDDEN __attribute__((visibility("hidden")))
+
+typedef void table_hook(void *begin, void *end);
+static table_hook *register_counters, *register_addresses;
+
+/* Go calls the hooks on a thread of its own, where dlsym() would wait for the loading of this library.
+ * The priority puts this constructor before the one that starts that thread. */
+__attribute__((constructor(101))) static void find_hooks(void) {
+    register_counters = (table_hook *)dlsym(RTLD_DEFAULT, "__sanitizer_cov_8bit_counters_init");
+    register_addresses = (table_hook *)dlsym(RTLD_DEFAULT, "__sanitizer_cov_pcs_init");
+}
+
+HIDDEN void __sanitizer_cov_8bit_counters_init(void *begin, void *end) {
+    if (register_counters != NULL) register_counters(begin, end);
+}
+
+HIDDEN void __sanitizer_cov_pcs_init(void *begin, void *end) {
+    if (register_addresses != NULL) register_addresses(begin, end);
+}
+
+/* The operands of comparisons cannot guide the fuzzer, because its inputs never reach a node as data.
+ * The caller removes the arguments in every calling convention of Linux, so a hook can omit them. */
+#define EMPTY_HOOK(name)                                                                           \
+    HIDDEN void __sanitizer_##name(void) {}
+
+EMPTY_HOOK(cov_trace_cmp1)
+EMPTY_HOOK(cov_trace_cmp2)
+EMPTY_HOOK(cov_trace_cmp4)
+EMPTY_HOOK(cov_trace_cmp8)
+EMPTY_HOOK(cov_trace_const_cmp1)
+EMPTY_HOOK(cov_trace_const_cmp2)
+EMPTY_HOOK(cov_trace_const_cmp4)
+EMPTY_HOOK(cov_trace_const_cmp8)
+EMPTY_HOOK(weak_hook_strcmp)
