@@ -41,6 +41,12 @@ pub const DECLARED: &[NodeOption] = &[
     NodeOption { name: "conf-change-v1", values: &[0, 1] },
     // The server leaves a joint configuration itself, at a tick.
     NodeOption { name: "explicit-joint", values: &[0, 1] },
+    // A joint change repeats its parts, and has a cancelled one.
+    NodeOption { name: "redundant-changes", values: &[0, 1] },
+    // A follower passes a leadership transfer to its leader, instead of refusing it.
+    NodeOption { name: "forward-transfers", values: &[0, 1] },
+    // A leader calls `ping` when a connection was reset.
+    NodeOption { name: "ping-after-reset", values: &[0, 1] },
 ];
 
 /// When and how the transport reports a snapshot that it has sent.
@@ -70,6 +76,9 @@ pub struct Options {
     pub report_unreachable: bool,
     pub conf_change_v1: bool,
     pub explicit_joint: bool,
+    pub redundant_changes: bool,
+    pub forward_transfers: bool,
+    pub ping_after_reset: bool,
 }
 
 impl Options {
@@ -98,6 +107,9 @@ impl Options {
             report_unreachable: is_on("report-unreachable"),
             conf_change_v1: is_on("conf-change-v1"),
             explicit_joint: is_on("explicit-joint"),
+            redundant_changes: is_on("redundant-changes"),
+            forward_transfers: is_on("forward-transfers"),
+            ping_after_reset: is_on("ping-after-reset"),
         }
     }
 

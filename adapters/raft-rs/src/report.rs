@@ -79,7 +79,7 @@ pub fn entry(raft: &Raft<Store>, index: u64) -> raftsim::Entry {
     let mut m = members(base(raft).get_conf_state());
     for change in (base(raft).index + 1..=index).filter_map(|i| change_of(log_entry(raft, i))) {
         m.outgoing = change.enter_joint().map_or(NodeSet(0), |_| m.voters);
-        for single in &change.changes {
+        for single in change.changes.iter().filter(|single| single.node_id != raft::INVALID_ID) {
             let bit = |kind| u64::from(single.change_type == kind) << single.node_id;
             m.voters.0 = m.voters.0 & !(1 << single.node_id) | bit(AddNode);
             m.learners.0 = m.learners.0 & !(1 << single.node_id) | bit(AddLearnerNode);
@@ -121,6 +121,7 @@ pub fn name(kind: MessageType) -> &'static str {
         MsgTimeoutNow => "timeout-now",
         MsgReadIndex => "read-index",
         MsgReadIndexResp => "read-index-reply",
+        MsgTransferLeader => "transfer",
         _ => "other",
     }
 }
