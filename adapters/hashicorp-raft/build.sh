@@ -21,6 +21,7 @@ elif [ -n "$path" ]; then
 fi
 [ -z "$version$path" ] || export GOFLAGS="${GOFLAGS:-} -mod=mod"
 
-tags=''
-grep -qs RequestPreVoteRequest "$(go list -f '{{.Dir}}' "$library")/commands.go" || tags=noprevote
+tags='' directory=$(go list -f '{{.Dir}}' "$library") || true
+grep -qs RequestPreVoteRequest "$directory/commands.go" || tags=noprevote
+grep -qs 'rc\.HeartbeatTimeout' "$directory/config.go" || tags=$tags,noreload
 go_build $library "$tags" "$work/buildnode" -o "$output" . --

@@ -46,7 +46,9 @@ func (n *node) Snapshot() (raft.FSMSnapshot, error) { return image{Data: n.host.
 func (i image) Release()                            {}
 
 func (i image) Persist(sink raft.SnapshotSink) error {
-	raftsim.Get(sink.Write(encode(image{sink.(*snapshot).Meta.Index, i.Data})))
+	if _, err := sink.Write(encode(image{sink.(*snapshot).Meta.Index, i.Data})); err != nil {
+		return err
+	}
 	return sink.Close()
 }
 

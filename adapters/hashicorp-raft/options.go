@@ -46,6 +46,14 @@ var options = []raftsim.Option{
 	{Name: "new-addresses", Values: []uint64{0, 1}},
 	// In the runs with file-errors, a write that has stored nothing returns its error to the library.
 	{Name: "store-errors", Values: []uint64{0, 1}},
+	// In those runs, the stores may also fail to read a vote, or what a leader wants to send.
+	{Name: "read-errors", Values: []uint64{0, 1}},
+	// In those runs, creating or writing a snapshot may fail.
+	{Name: "snapshot-errors", Values: []uint64{0, 1}},
+	// The application receives from NotifyCh, for which the library waits.
+	{Name: "notify-ch", Values: []uint64{0, 1}},
+	// With each snapshot, the operator also calls ReloadConfig, Stats, and BootstrapCluster, which must fail.
+	{Name: "operator-calls", Values: []uint64{0, 1}},
 }
 
 const (
@@ -79,6 +87,16 @@ func (n *node) configure() *raft.Config {
 	}
 	n.isMonotonic, n.retained = n.isOn("monotonic-log-store"), int(n.host.Option("retained-snapshots"))
 	n.verifiesReads, n.returnsErrors = n.isOn("verify-leader"), n.isOn("store-errors")
+	n.failsReads, n.failsSnapshots = n.isOn("read-errors"), n.isOn("snapshot-errors")
+	if n.isOn("notify-ch") {
+		changes := make(chan bool)
+		c.NotifyCh = changes
+		go func() {
+			for isLeader := range changes {
+				n.host.Logf("NotifyCh: %t", isLeader)
+			}
+		}()
+	}
 	if limit := n.duration("apply-delay-ms"); limit > 0 {
 		n.applyDelay = time.Duration(1 + n.host.Rand().Int63n(int64(limit))) // Some nodes lag behind others.
 	}

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"io"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -18,6 +20,8 @@ type pipeline struct {
 	answered chan raft.AppendFuture
 	closed   chan struct{}
 	err      error
+
+	disconnects int // Those of its peer before it was opened.
 }
 
 // position is the place of a request in its pipeline. Other requests have the connection 0.
@@ -32,6 +36,7 @@ func (n *node) AppendEntriesPipeline(_ raft.ServerID, to raft.ServerAddress) (ra
 		node: n, to: to, next: position{Connection: n.host.Rand().Uint64() | 1}, slots: make(chan bool, limit),
 		previous: newFuture(nil, nil), answered: make(chan raft.AppendFuture), closed: make(chan struct{}),
 	}
+	p.disconnects = n.disconnects[ownerOf(to)]
 	close(p.previous.done)
 	close(p.previous.consumed)
 	return p, nil
@@ -41,9 +46,9 @@ func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.answered }
 func (p *pipeline) Close() error                       { close(p.closed); return nil }
 
 func (p *pipeline) AppendEntries(q *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	if p.slots <- true; p.err != nil {
+	if p.slots <- true; p.err != nil || p.disconnects != p.node.disconnects[ownerOf(p.to)] {
 		<-p.slots
-		return nil, p.err
+		return nil, cmp.Or(p.err, io.ErrClosedPipe)
 	}
 	f, previous := newFuture(q, r), p.previous
 	pending := p.node.host.Start(ownerOf(p.to), p.node.message(p.to, "append", q, nil, p.next))

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"io"
 	"reflect"
 
@@ -19,6 +20,9 @@ var requests = map[string]any{
 	"snapshot": raft.InstallSnapshotRequest{}, "timeout-now": raft.TimeoutNowRequest{},
 }
 
+// errRemote is the result of an empty reply, with which a server reports that it cannot install a snapshot.
+var errRemote = errors.New("the server has returned an error")
+
 func (n *node) message(to raft.ServerAddress, kind string, request any, data []byte, at position) goroutines.Message {
 	return goroutines.Message{Body: encode(kind, request, data, at, moveOf(to)), Label: n.host.Label(kind, request)}
 }
@@ -29,7 +33,9 @@ func (n *node) call(to raft.ServerAddress, kind string, request, reply any, data
 		limit <<= min(n.failedSnapshots, 4) // With these timeouts, raftsim lets an installation take up to 4 s.
 	}
 	body, err := n.host.Call(ownerOf(to), n.message(to, kind, request, data, position{}), limit)
-	if err == nil {
+	if err == nil && len(body) == 0 {
+		return errRemote
+	} else if err == nil {
 		decode(body, &reply)
 	}
 	return err
@@ -54,7 +60,9 @@ func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok
 	}
 	response := <-responses
 	n.isAdopting = n.isAdopting && isHeartbeat
-	if r, ok := response.Response.(*raft.AppendEntriesResponse); ok && r.Success && len(a.Entries) > 0 {
+	if kind == "snapshot" && response.Error != nil {
+		return goroutines.Message{Label: "snapshot-reply failed"}, true
+	} else if r, ok := response.Response.(*raft.AppendEntriesResponse); ok && r.Success && len(a.Entries) > 0 {
 		last := a.Entries[len(a.Entries)-1]
 		reply.Promise = raftsim.Promise{Type: raftsim.PromiseAppend, Term: a.Term, Index: last.Index, IndexTerm: last.Term}
 	} else if r, ok := response.Response.(*raft.RequestVoteResponse); ok && r.Granted {
@@ -79,6 +87,9 @@ func (n *node) resetConnections() {
 }
 
 func (n *node) Receive(from raftsim.ID, _ []byte) { n.host.Abort(from) }
+
+// DisconnectedFrom breaks the pipeline to the peer, even if it is idle. The SDK has failed the pending calls.
+func (n *node) DisconnectedFrom(peer raftsim.ID) { n.disconnects[peer]++ }
 
 func (n *node) Consumer() <-chan raft.RPC                               { return n.rpcs }
 func (n *node) LocalAddr() raft.ServerAddress                           { _, a := name(n.config.ID); return a }
@@ -123,7 +134,7 @@ func (n *node) TimeoutNow(_ raft.ServerID, to raft.ServerAddress, q *raft.Timeou
 func (n *node) InstallSnapshot(_ raft.ServerID, to raft.ServerAddress, q *raft.InstallSnapshotRequest,
 	r *raft.InstallSnapshotResponse, data io.Reader) error {
 	err := n.call(to, "snapshot", q, r, raftsim.Get(io.ReadAll(data))...)
-	if err != nil {
+	if err == goroutines.ErrTimeout {
 		n.failedSnapshots++
 	}
 	return err
