@@ -21,4 +21,4 @@ elif [ -n "$path" ]; then
 fi
 [ -z "$version$path" ] || export GOFLAGS="${GOFLAGS:-} -mod=mod"
 
-"$work/buildnode" -o "$output" .
+go_build $library '' "$work/buildnode" -o "$output" . --
