@@ -110,6 +110,8 @@
     ROW(FINAL_TRANSFER, "handover when all is calm") /* The end of GOAL_TRANSFER. */               \
     ROW(FINAL_RESTART, "follower restarted under a stable leader")                                 \
     ROW(FINAL_REMOVAL, "voter removed in the liveness phase")                                      \
+    ROW(REJECTIONS, "leader reaches only later terms")                                             \
+    ROW(COMEBACK, "former leader gets another chance")                                             \
     ROW(AFTER_INSTALL, "election after a snapshot is installed")                                   \
     /* States at the limits. */                                                                    \
     ROW(LOG_NEARLY_FULL, "log more than 3/4 full")                                                 \

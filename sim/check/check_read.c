@@ -21,6 +21,8 @@ void check_read_begin(struct checks *k, const struct observation *o) {
     struct read_record *read = record_of_read(k, handle);
     node_id id = o->step->node;
     if (read == NULL || read->handle >= handle) return;
+    uint32_t slots = (uint32_t)(read - k->reads[client_of(handle)]) + 1;
+    if (k->read_slots[client_of(handle)] < slots) k->read_slots[client_of(handle)] = slots;
     *read = (struct read_record){.handle = handle,
                                  .stamp = cluster_stamp(o->cluster),
                                  .step = k->found.step,

@@ -12,9 +12,11 @@ const struct profile_info profile_table[PROFILE_COUNT] = {
                         "nodes crash, pause and stop, and disks hang, fail and are corrupted"},
     [PROFILE_SWARM] = {"swarm", "each seed picks its own faults, probabilities and settings; some "
                                 "have no clients, because commands can hide missing heartbeats"},
-    [PROFILE_READS] = {"reads", "leaders are cut off from the other nodes while clients read; a "
-                                "quarter of the seeds each add membership changes, restarts of "
-                                "voters, or late and duplicated packets without leases"},
+    [PROFILE_READS] =
+        {"reads",
+         "leaders are cut off from the other nodes while clients read; a "
+         "quarter of the seeds each add membership changes, restarts of "
+         "voters, late and duplicated packets without leases, or former leaders that lead again"},
     [PROFILE_CHANGES] = {"changes", "membership changes overlap with frequent leader changes and "
                                     "snapshots, long isolations or held replies"},
     [PROFILE_LOAD] = {"load",
@@ -329,14 +331,14 @@ static void draw_late_replies(uint64_t *random, struct cluster_config *config,
     probabilities->by_label[CHOICE_TRANSFER] = choice_percent(10);
 }
 
-/* Three of four seeds of the profile `reads` aim at a further cause of stale reads. The draws have a
+/* Each seed of the profile `reads` aims at one of four further causes of stale reads. The draws have a
  * stream of their own, so that they change nothing else in a seed. */
 static void draw_read_faults(uint64_t seed, struct cluster_config *config,
                              struct choice_probabilities *probabilities) {
-    enum { STEP_DOWN, LATE_REPLIES, RESTARTS, PLAIN };
+    enum { STEP_DOWN, LATE_REPLIES, RESTARTS, OLD_LEADERS };
     uint64_t random = seed ^ 0x61696d6564u;
     random_next(&random);
-    uint32_t aim = between(&random, 0, PLAIN);
+    uint32_t aim = between(&random, 0, OLD_LEADERS);
     if (aim == STEP_DOWN) { /* A leader that removes itself steps down while its lease is valid. */
         config->operator_us = between(&random, 20 * MS, 100 * MS);
         probabilities->by_label[CHOICE_CHANGE] = choice_percent(80);
@@ -346,6 +348,9 @@ static void draw_read_faults(uint64_t seed, struct cluster_config *config,
         config->client_us = between(&random, 20 * MS, 50 * MS);
         config->fault_us = config->election_us_min / 2;
         probabilities->by_label[CHOICE_RESTART_VOTERS] = choice_percent(90);
+    } else {
+        probabilities->by_label[CHOICE_COMEBACK] = choice_percent(80);
+        probabilities->by_label[CHOICE_REJECTIONS] = choice_percent(coin(&random) ? 60 : 0);
     }
 }
 
