@@ -22,6 +22,8 @@ enum item_type {
     EVENT_TIMER,
     EVENT_SYNCED,
     EVENT_COMPACT,
+    EVENT_DISCONNECTED, /* The core has neither this event nor the next, so only layers see them. */
+    EVENT_SHUTDOWN,
     EVENT_PROPOSE, /* From here on, the events are requests. */
     EVENT_SESSION,
     EVENT_READ,
@@ -41,7 +43,7 @@ enum item_type {
 /* The arguments of a function of host.h, and its result. */
 struct item {
     enum item_type type;
-    uint32_t peer;     /* The source or target of a packet, or the target of a transfer. */
+    uint32_t peer;     /* The other end of a packet or a connection, or the target of a transfer. */
     uint64_t id;       /* The request, the index of an entry, or the token of a sync. */
     uint64_t value;    /* A delay, a verdict, an offset in a file, or the value of a reply. */
     const void *bytes; /* Borrowed for the call. A packet starts with a struct raft_message. */

@@ -34,6 +34,8 @@ void wrapper_deliver(struct wrapper *w, struct item *i) {
         w->has_exited = w->has_failed; /* Its files may not be open. */
         return;
     case EVENT_ALARM: break;
+    case EVENT_DISCONNECTED:
+    case EVENT_SHUTDOWN: return;
     case EVENT_PACKET: core->receive(w->core, i->peer, i->bytes, i->size); return;
     case EVENT_TIMER: core->timer(w->core, 0); return;
     case EVENT_SYNCED: core->synced(w->core, i->id); return;
@@ -227,6 +229,12 @@ static void transfer(void *w, uint64_t id, uint32_t target) {
     handle(w, (struct item){EVENT_TRANSFER, target, .id = id});
 }
 
+static void disconnected(void *w, uint32_t peer) {
+    handle(w, (struct item){.type = EVENT_DISCONNECTED, .peer = peer});
+}
+
+static void shut_down(void *w) { handle(w, (struct item){.type = EVENT_SHUTDOWN}); }
+
 static void status(void *node, struct host_status *out) {
     const struct wrapper *w = node;
     w->combination->core->status(w->core, out);
@@ -264,4 +272,6 @@ void wrapper_install(struct host_impl *impl) {
     impl->open_session = open_session;
     impl->change = change;
     impl->transfer = transfer;
+    impl->disconnected = disconnected;
+    impl->shutdown = shut_down;
 }

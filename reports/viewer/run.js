@@ -7,8 +7,9 @@ const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const LETTERS = ['F', 'P', 'C', 'L'];
 const LEVEL_ROLE = 1, LEVEL_LOG = 2, LEVEL_NODE_H = 4; // What the nodes reveal (sim/base/violation.h).
 const INTERVAL_COLUMNS = 4;
-const FAULTS = { crash: 'crash', stop: 'crash', restart: 'crash', upgrade: 'crash', wipe: 'disk', corrupt: 'disk', tear: 'disk', disk: 'disk',
-  interrupt: 'crash', pause: 'clock', resume: 'clock', clock: 'clock', drop: 'loss', duplicate: 'loss', partition: 'partition', cut: 'partition', heal: 'partition' };
+const FAULTS = { crash: 'crash', stop: 'crash', restart: 'crash', upgrade: 'crash', shutdown: 'crash', wipe: 'disk', corrupt: 'disk', tear: 'disk', disk: 'disk',
+  interrupt: 'crash', pause: 'clock', resume: 'clock', clock: 'clock', drop: 'loss', duplicate: 'loss', disconnect: 'loss',
+  partition: 'partition', cut: 'partition', heal: 'partition' };
 const ARRIVED = 0, LOST = 64, TRIGGERED = 128; // Kinds of rows.
 
 // The last place in a sorted array whose value is at most `value`; -1: there is none.

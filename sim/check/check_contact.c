@@ -40,12 +40,13 @@ static bool may_wait_for_disk(const struct cluster *c, node_id id) {
     return c->disks[id].pending > 0 || cluster_backlog(c, id) > 0 || !c->processes[id].is_alive;
 }
 
-/* A leader also steps down because it was removed. */
+/* A leader also steps down because it was removed, or is shutting down. */
 static void check_leader(struct checks *k, const struct observation *o) {
     const struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cluster *c = o->cluster;
     bool has_left = o->before->role == NODE_LEADER && o->after->role != NODE_LEADER;
     if (!has_left || o->after->term != o->before->term) return;
+    if (c->processes[o->node].shutdown == SHUTDOWN_BEGUN) return;
     const struct node_members *m = shadow_acting(k, o->node);
     node_set heard = last->answered | node_bit(o->node);
     count_case(k, MESSAGE_NEEDLESS_STEP_DOWN);
@@ -99,6 +100,8 @@ void check_contact_step(struct checks *k, const struct observation *o) {
     bool is_delayed = has_delayed_task(k, o), is_timer = cause->event == NODE_TIMEOUT;
     last->is_delayed = last->is_delayed || is_delayed;
     if (o->after->term != o->before->term) k->nodes[o->node].term_step = k->found.step;
+    /* The reset of a connection is newer evidence than the packets that came over it. */
+    if (cause->event == HOSTED_DISCONNECTED) last->answered = last->leader = 0;
     if (is_timer) {
         check_follower(k, o);
         check_leader(k, o);

@@ -4,6 +4,7 @@
 #include "durable.h"
 #include "match_report.h"
 #include "provenance.h"
+#include "wipe.h"
 
 static bool is_durable_match(struct checks *k, node_id id, node_id peer, uint64_t match) {
     const struct log_shadow *disk = &k->nodes[peer].disk;
@@ -27,6 +28,8 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
         return;
     if (is_durable_match(k, id, peer, k->nodes[id].match[peer])) return;
     if (is_exempt(k, EXEMPTION_PEER_IN_LATER_TERM, durable_has_term(k, c, peer, term + 1))) return;
+    bool is_from_before_wipe = c->wipe.node == peer && k->nodes[id].match[peer] <= c->wipe.index;
+    if (is_exempt(k, EXEMPTION_WIPED_PEER, is_from_before_wipe)) return;
     match_report_untrue(k, id, peer);
 }
 
@@ -54,11 +57,22 @@ static bool is_peer(const struct checks *k, const struct observation *o, node_id
     return node_members_all(&acting) >> peer & 1;
 }
 
+/* A leader cannot distinguish the rejection of a wiped peer from a late one, nor the reset that a wipe
+ * causes from another. A rejection promises nothing. */
+void check_match_note_doubt(struct checks *k, const struct observation *o) {
+    node_set *doubted = &k->nodes[o->node].doubted;
+    if (o->step->event == HOSTED_DISCONNECTED) *doubted = cluster_ids(o->cluster);
+    if (o->step->source != 0 && o->step->received == NULL) *doubted |= node_bit(o->step->source);
+}
+
 static void check_lowered(struct checks *k, const struct observation *o, node_id peer,
                           uint64_t match) {
     k->found.reach |= REACH_PROJECTIONS;
     if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, k->nodes[peer].corrupted_in >= o->after->term))
         return;
+    bool is_doubted =
+        node_set_has(k->nodes[o->node].doubted, peer) || o->cluster->wipe.node == peer;
+    if (is_exempt(k, EXEMPTION_WIPED_PEER, is_doubted && wipe_is_declared(o->cluster))) return;
     match_report_lowered(k, o, peer, match);
 }
 

@@ -40,6 +40,8 @@ void check_step_down(struct checks *k, const struct observation *o) {
     uint64_t now_us = contact->idle.total_us;
     contact->heard_us[o->step->source] = now_us;
     if (o->step->event != NODE_TIMEOUT || unseen_is_behind(k, o->node)) return;
+    /* A leader that shuts down may hold its office until it exits. */
+    if (c->processes[o->node].shutdown == SHUTDOWN_BEGUN) return;
 
     count_case(k, MESSAGE_LEADS_WITHOUT_QUORUM);
     node_set heard = node_bit(o->node);

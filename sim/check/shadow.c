@@ -20,11 +20,13 @@ void shadow_begin_incarnation(struct node_shadow *n) {
                   offsetof(struct node_shadow, history));
 }
 
-/* The votes that have left before still count. A node of host.h gets the first configuration at each
+/* The votes that have left before still count, unless the wipe is safe: their terms are then decided. A node of host.h gets the first configuration at each
  * start, whereas one of node.h has it only on its disk. */
 void shadow_wipe(struct checks *k, node_id id) {
     struct node_shadow *n = &k->nodes[id];
     n->has_lost_first_members = sees(k, SEES_EFFECTS);
+    if (k->cluster->wipe.node == id)
+        n->promised_term = n->votes.voteless_term = n->votes.cast_term = 0;
     n->is_recovering = false;
     n->votes.durable_term = n->election_config_index = n->term = 0;
     n->vote = 0;

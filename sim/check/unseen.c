@@ -65,7 +65,8 @@ void unseen_follow_step(struct checks *k, const struct observation *o) {
     n->is_split = is_behind || !n->is_current;
     n->is_current = !is_behind;
     n->is_down = false;
-    if (o->fact->type == FACT_STEP && o->step->event == NODE_TRANSFER)
+    if (o->fact->type == FACT_STEP &&
+        (o->step->event == NODE_TRANSFER || o->step->event == HOSTED_SHUTDOWN))
         k->unseen.has_transfer_request = true;
     if (!n->is_split) return;
     if (is_behind) {

@@ -10,6 +10,8 @@
     ROW(NODE_DOWN, "the node is down")                                                             \
     ROW(NODE_UP, "the node is not down")                                                           \
     ROW(NOT_PAUSED, "the node is not paused")                                                      \
+    ROW(SHUTTING_DOWN, "the node is already shutting down")                                        \
+    ROW(OWN_PEER, "a node has no connection to itself")                                            \
     ROW(NO_WORK, "the node has nothing more to do")                                                \
     ROW(UNRECOVERABLE, "its term and vote are permanently lost")                                   \
     ROW(NO_PACKET, "no such packet is in flight")                                                  \

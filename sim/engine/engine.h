@@ -24,7 +24,7 @@ const struct step_record *cluster_step(struct cluster *c);
  * live quorum, hold a quorum of every configuration that is still in any log. A node outside is cut off
  * from all others. If all nodes have pre-vote and check-quorum, it may keep a link to one node of
  * the live quorum; if all nodes have check-quorum, it may keep its links, but its disk then hangs for
- * ever. */
+ * ever. Nodes may crash first, so the checks must observe c->record. */
 void cluster_begin_liveness(struct cluster *c);
 
 /* ---- Scripts ---- */

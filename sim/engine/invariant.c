@@ -24,6 +24,8 @@ static void assert_node(const struct cluster *c, node_id id) {
     assert(syncs == 0);
     assert(count_events(c, EVENT_COMPACT, id) == 0);
     assert(count_events(c, EVENT_CONTINUE, id) == 0);
+    assert(count_events(c, EVENT_DISCONNECT, id) == 0);
+    assert(count_events(c, EVENT_SHUTDOWN, id) == 0);
     assert(c->network.held_count[id] == 0);
     assert(p->crash_before == 0);
     assert(c->disks[id].pending == 0);

@@ -53,6 +53,31 @@ bool fault_sync(struct cluster *c, node_id id);
 /* The node is due to restart. Its disk may be corrupted first, or it may crash as it recovers. */
 void fault_restart(struct cluster *c, node_id id) __attribute__((cold));
 
+/* ---- reset.c ---- */
+
+/* The packets in flight between the two nodes are lost, both ways. */
+void fault_drop_between(struct cluster *c, node_id a, node_id b);
+/* Resets the connection of the live node to a chosen peer. */
+void fault_reset(struct cluster *c, node_id id);
+
+/* ---- shutdown.c ---- */
+
+/* Chooses whether the node is shut down cleanly in place of a crash. True: it will be. */
+bool fault_shut_down(struct cluster *c, node_id id);
+/* Lets a rolling restart go on to its next node, if the last one is back. */
+void fault_roll(struct cluster *c);
+/* Handles EVENT_SHUTDOWN: the node gets shutdown(), or is killed because it has not exited. */
+void fault_shutdown_is_due(struct cluster *c, node_id id);
+/* Kills the nodes that are still shutting down as the faults end. */
+void fault_end_shutdowns(struct cluster *c);
+
+/* ---- wiped_disk.c ---- */
+
+/* Chooses whether a node that is due to restart has lost its disk. True: it has, and restarts soon. */
+bool fault_wipe(struct cluster *c, node_id id) __attribute__((cold));
+/* Chooses a follower that crashes and loses its disk as the faults end. */
+void fault_wipe_finally(struct cluster *c);
+
 /* ---- wall_clock.c: these need the setting wall-jump ---- */
 
 /* Makes the node's wall clock differ at the start of a run. */

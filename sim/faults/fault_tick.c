@@ -55,6 +55,12 @@ static void partition(struct cluster *c) {
     cluster_cover(c, (enum coverage_point)((int)COVERAGE_HALVES + (int)p.shape));
 }
 
+static void reset(struct cluster *c) {
+    if (!(node_declarations(c->impl)->capabilities & HOST_DISCONNECTS)) return;
+    node_id id = choose_victim(c, CHOICE_RESET);
+    if (id != 0) fault_reset(c, id);
+}
+
 /* A leader gets the replies of one follower late and together, or those of all other followers, so
  * that one runs ahead. A reply of an earlier term needs a leader that sends entries to one follower
  * only, loses them, and is elected again; moment.c helps with that. */
@@ -107,7 +113,7 @@ static void hang(struct cluster *c) {
  * its write and its packets: see crash_point.h. */
 static void crash(struct cluster *c) {
     node_id id = choose_victim(c, CHOICE_CRASH);
-    if (id == 0) return;
+    if (id == 0 || fault_shut_down(c, id)) return;
     c->processes[id].crash_before =
         choice_take(c->choices, CHOICE_CRASH_POINT, id, FAULT_CRASH_POINTS);
     if (c->processes[id].crash_before == 0) fault_crash(c, id);
@@ -172,6 +178,7 @@ void fault_tick(struct cluster *c) {
     fault_move_wall(c);
     heal(c);
     partition(c);
+    reset(c);
     hold_replies(c);
     steer_clients(c);
     isolation_tick(c);
@@ -179,6 +186,7 @@ void fault_tick(struct cluster *c) {
     hang(c);
     if (node_may_crash(c->impl)) {
         crash(c);
+        fault_roll(c);
         c->disk_driver->interrupt_starts(c);
         upgrade(c);
         start_again(c);

@@ -13,12 +13,20 @@
 
 const char *finding_event_name(const struct cluster_place *place) {
     static const char *const names[] = {
-        [NODE_RECEIVE] = "packet",       [NODE_TIMEOUT] = "timeout",
-        [NODE_PROPOSE] = "proposal",     [NODE_READ] = "read",
-        [NODE_CHANGE] = "change",        [NODE_TRANSFER] = "transfer",
-        [NODE_SAVED] = "saved write",    [NODE_COMPACT] = "compaction",
-        [NODE_CONTINUE] = "next item",   [NODE_FAILED] = "failed write",
-        [CLUSTER_PLACE_START] = "start", [CLUSTER_PLACE_MACHINE] = "its state machine",
+        [NODE_RECEIVE] = "packet",
+        [NODE_TIMEOUT] = "timeout",
+        [NODE_PROPOSE] = "proposal",
+        [NODE_READ] = "read",
+        [NODE_CHANGE] = "change",
+        [NODE_TRANSFER] = "transfer",
+        [NODE_SAVED] = "saved write",
+        [NODE_COMPACT] = "compaction",
+        [NODE_CONTINUE] = "next item",
+        [NODE_FAILED] = "failed write",
+        [HOSTED_DISCONNECTED] = "disconnect",
+        [HOSTED_SHUTDOWN] = "shutdown",
+        [CLUSTER_PLACE_START] = "start",
+        [CLUSTER_PLACE_MACHINE] = "its state machine",
     };
     return place->event < sizeof names / sizeof names[0] ? names[place->event] : "unknown event";
 }

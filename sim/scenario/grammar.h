@@ -131,6 +131,8 @@ enum form_kind {
          "crash the node; COUNT of its pending writes survive")                                    \
     FORM(STOP, DOES(STOP), "stop NODE [keep COUNT]", "stop n1",                                    \
          "crash the node; the liveness phase does not restart it")                                 \
+    FORM(SHUTDOWN, DOES(SHUTDOWN), "shutdown NODE", "shutdown n1",                                 \
+         "ask a node with HOST_SHUTDOWNS to exit cleanly")                                         \
     FORM(RESTART, DOES(RESTART), "restart NODE", "restart n1", "start the node from its disk")     \
     FORM(TEAR, DOES(TEAR), "tear NODE NTH", "tear n1 2",                                           \
          "lose this pending write in a crash, even if later ones survive; with `set disk "         \
@@ -203,6 +205,9 @@ enum form_kind {
          "cut the link in both directions")                                                        \
     FORM(HEAL_LINK, DOES(JOIN), "heal SOURCE -- NODE", "heal n1 -- n2", "restore the link")        \
     FORM(HEAL, DOES(HEAL), "heal", "heal", "restore all links")                                    \
+    FORM(DISCONNECT, DOES(DISCONNECT), "disconnect NODE from SOURCE", "disconnect n1 from n2",     \
+         "tell a node with HOST_DISCONNECTS that its connection to the peer was reset; only "      \
+         "`drop` loses packets")                                                                   \
     FORM(ADD_LEARNER, DOES(RECONFIGURE), "add learner NODE [via SOURCE]", "add learner n4",        \
          "ask the leader, or the node after `via`, to add a learner",                              \
          .capability = NODE_HAS_CHANGES)                                                           \

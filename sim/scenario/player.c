@@ -184,6 +184,10 @@ enum action_status player_act(struct player *p, struct action *a) {
     }
     enum action_status status = perform(p, a);
     if (a->type == ACTION_CRASH_BEFORE && status == ACTION_OK) p->doomed |= node_bit(a->node);
+    if (a->type == ACTION_SHUTDOWN && status == ACTION_OK && !c->is_manual) {
+        p->doomed |= node_bit(a->node);
+        stay_down(p);
+    }
     bool is_timer = a->type == ACTION_TIMEOUT || a->type == ACTION_HEARTBEAT;
     if (is_timer && status == ACTION_OK) repeat_ticks(p, a);
     player_finish_events(p);

@@ -236,6 +236,17 @@ static bool continue_one(struct player *p, node_set nodes) {
     return false;
 }
 
+/* Tells one of the nodes of a connection that a crash or a start has reset. False: there is none. */
+static bool disconnect_one(struct player *p, node_set nodes) {
+    FOR_EACH_NODE (id, nodes) {
+        node_set peers = p->simulator->cluster->processes[id].resets;
+        if (peers == 0) continue;
+        struct action a = {.type = ACTION_DISCONNECT, .node = id, .source = node_set_first(peers)};
+        return player_act(p, &a) == ACTION_OK;
+    }
+    return false;
+}
+
 const char *player_settle(struct player *p, node_set nodes, const struct statement *until) {
     enum { ACTIONS_MAX = 100000 };
     for (uint32_t i = 0; i < ACTIONS_MAX && !p->has_ended; i++) {
@@ -243,7 +254,8 @@ const char *player_settle(struct player *p, node_set nodes, const struct stateme
         uint32_t slot = find_packet_to(p, nodes);
         struct action deliver = {.type = ACTION_DELIVER, .slot = slot};
         if (slot != 0) player_act(p, &deliver);
-        else if (!continue_one(p, nodes) && !sync_one(p, nodes)) return NULL;
+        else if (!continue_one(p, nodes) && !sync_one(p, nodes) && !disconnect_one(p, nodes))
+            return NULL;
     }
     return p->has_ended ? NULL : "the cluster does not settle: messages keep causing new messages";
 }

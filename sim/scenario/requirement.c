@@ -62,6 +62,7 @@ static const char *ruled_out_by_host(const struct statement *s, const struct nod
     case FORM_CRASH:
     case FORM_CRASH_BEFORE:
     case FORM_TEAR_KILL:
+    case FORM_SHUTDOWN:
     case FORM_STOP: return node_may_crash(impl) ? NULL : "crashes";
     case FORM_TEAR_FILE:
     case FORM_TEAR_END:
@@ -86,6 +87,8 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
                          (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1);
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
     if (s->form == FORM_SET_OPTION && !declares(impl, HOST_OPTIONS)) return "declared options";
+    if (s->form == FORM_DISCONNECT && !declares(impl, HOST_DISCONNECTS)) return "connection resets";
+    if (s->form == FORM_SHUTDOWN && !declares(impl, HOST_SHUTDOWNS)) return "clean shutdowns";
     bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
     if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
     if (node_traits(impl)->has_own_files) return ruled_out_by_host(s, impl);

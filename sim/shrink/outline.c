@@ -35,6 +35,7 @@ static enum role role_of(const struct statement *s) {
     case ACTION_CRASH:
     case ACTION_CRASH_BEFORE:
     case ACTION_STOP:
+    case ACTION_SHUTDOWN:
     case ACTION_FAIL:
     case ACTION_FULL: return ROLE_DOWN;
     case ACTION_WIPE:

@@ -105,7 +105,11 @@ struct packet;
     ROW(FAIL_READ, "disk NODE fail read", NTH, .fault = FAULT_WRITE, .fails = FILES_READ)          \
     /* So do that read and all later ones of its file, until the node restarts. */                 \
     ROW(FAIL_FILE, "disk NODE fail file", NTH, .needs_up = true, .fault = FAULT_WRITE,             \
-        .fails = FILES_LASTING_READ)
+        .fails = FILES_LASTING_READ)                                                               \
+    /* The node learns that its connection to `source` was reset. No packet is dropped. */         \
+    ROW(DISCONNECT, "disconnect NODE from SOURCE", NONE, .needs_up = true, .fault = FAULT_RESET)   \
+    /* The operator asks the node to exit. */                                                      \
+    ROW(SHUTDOWN, "shutdown NODE", NONE, .needs_up = true, .fault = FAULT_SHUTDOWN)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -129,7 +133,9 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
     ROW(TRANSFER, "leadership transfers")                                                          \
     ROW(SNAPSHOT, "snapshots")                                                                     \
     ROW(UPGRADE, "upgrades")                                                                       \
-    ROW(SCHEDULE, "task scheduling")
+    ROW(SCHEDULE, "task scheduling")                                                               \
+    ROW(RESET, "connection resets")                                                                \
+    ROW(SHUTDOWN, "clean shutdowns")
 
 #define FAULT_KIND_ID(kind, name) FAULT_##kind,
 enum fault_kind { FAULT_NONE, FAULT_KINDS(FAULT_KIND_ID) FAULT_KIND_COUNT };
@@ -189,7 +195,7 @@ struct action {
     enum action_type type;
     node_id node;   /* 0: the action is about no node. */
     node_id source; /* DELIVER, DROP, DUPLICATE: the sender. JOIN: the other end of the link.
-                     * TRANSFER: the leader that is asked. */
+                     * TRANSFER: the leader that is asked. DISCONNECT: the peer. */
     uint32_t nth;   /* DELIVER, DROP, DUPLICATE: the packet is the nth oldest in flight on its link,
                      * from 1. CRASH_BEFORE: the nth packet of the step, from 1. CORRUPT: in files, the
                      * sector, from 1; otherwise 0. */

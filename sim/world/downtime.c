@@ -3,6 +3,7 @@
 
 #include "active_members.h"
 #include "schedule.h"
+#include "wipe.h"
 
 void downtime_store(struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
@@ -25,6 +26,7 @@ void downtime_wipe(struct cluster *c, node_id id) {
 
 void downtime_note_corruption(struct cluster *c, node_id id, bool can_start, bool had_snapshot) {
     struct disk *disk = &c->disks[id];
+    c->wipe.spared |= node_bit(id);
     if (!can_start) {
         cluster_cover(c, COVERAGE_UNRECOVERABLE);
         disk_clear(disk);
@@ -52,20 +54,13 @@ static void store_if_chosen(struct cluster *c, node_id id) {
         cluster_add_side_action(c, (struct action){.type = ACTION_STORE, .node = id}, NULL);
 }
 
-/* A crash may take the disk with it, if the option wipe-same-id allows that. */
-static void wipe_if_chosen(struct cluster *c, node_id id) {
-    if (c->config.wipe_same_id == 0 || choice_take(c->choices, CHOICE_WIPE, id, 2) == 0) return;
-    downtime_wipe(c, id);
-    if (c->observer != NULL)
-        cluster_add_side_action(c, (struct action){.type = ACTION_WIPE, .node = id}, NULL);
-}
-
 /* Raft survives corruption as long as those that still take part in elections hold a quorum of every
  * configuration that matters. An entry that only this node holds may be lost, but is not committed.
  */
 static bool may_be_corrupted(const struct cluster *c, node_id id) {
     node_set others = cluster_electors(c) & ~node_bit(id);
-    return c->config.beyond_promise != 0 || active_members_find(c, others).is_quorum;
+    if (c->config.beyond_promise != 0) return true;
+    return active_members_find(c, others).is_quorum && !wipe_is_unrepaired(c);
 }
 
 bool downtime_choose_corruption(struct cluster *c, struct action *corruption, bool is_restart) {
@@ -85,7 +80,6 @@ static void corrupt_if_chosen(struct cluster *c, node_id id) {
 void downtime_begin(struct cluster *c, node_id id) {
     enum { DOWN_US_MIN = 1000 };
     store_if_chosen(c, id);
-    wipe_if_chosen(c, id);
     if (!node_set_has(c->gone, id)) corrupt_if_chosen(c, id);
     if (node_set_has(c->gone, id)) return;
     uint32_t down_us = choice_take(c->choices, CHOICE_DOWN_TIME, id, c->config.down_us_max);

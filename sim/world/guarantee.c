@@ -1,6 +1,8 @@
 /* guarantee.c - compares the configuration and single actions with the guarantees in force. */
 #include "guarantee.h"
 
+#include "wipe.h"
+
 static guarantee_set bit_if(bool condition, enum guarantee g) {
     return condition ? guarantee_bit(g) : 0;
 }
@@ -15,7 +17,8 @@ guarantee_set guarantees_in_force(const struct cluster *c) {
            bit_if(required & HOST_NO_POWER_LOSS, GUARANTEE_NO_POWER_LOSS) |
            bit_if(required & HOST_NO_CRASHES, GUARANTEE_NO_CRASHES) |
            bit_if(required & HOST_EQUAL_PRE_VOTE, GUARANTEE_EQUAL_PRE_VOTE) |
-           bit_if(required & HOST_ALWAYS_PRE_VOTE, GUARANTEE_ALWAYS_PRE_VOTE);
+           bit_if(required & HOST_ALWAYS_PRE_VOTE, GUARANTEE_ALWAYS_PRE_VOTE) |
+           bit_if(wipe_is_declared(c) && c->config.wipe_same_id == 0, GUARANTEE_SAFE_WIPES);
 }
 
 /* ---- the configuration ---- */
@@ -77,7 +80,8 @@ static bool reuses_id(const struct cluster *c, const struct action *change) {
 static guarantee_set broken_by_change(const struct cluster *c, const struct action *change) {
     uint32_t voters = node_set_count(change->u.wanted.voters);
     return bit_if(voters < c->config.voters_min, GUARANTEE_VOTERS_MIN) |
-           bit_if(reuses_id(c, change), GUARANTEE_FRESH_IDS);
+           bit_if(reuses_id(c, change), GUARANTEE_FRESH_IDS) |
+           bit_if(wipe_is_unrepaired(c), GUARANTEE_SAFE_WIPES);
 }
 
 static guarantee_set broken_by_upgrade(enum node_option option) {
@@ -94,11 +98,14 @@ guarantee_set guarantees_broken_by(const struct cluster *c, const struct action 
     case ACTION_DUPLICATE: return in_force & guarantee_bit(GUARANTEE_ORDERED_LINKS);
     case ACTION_RECONFIGURE: return in_force & broken_by_change(c, a);
     case ACTION_UPGRADE: return in_force & broken_by_upgrade(a->u.option);
+    case ACTION_WIPE: return in_force & bit_if(!wipe_is_safe(c, a->node), GUARANTEE_SAFE_WIPES);
+    case ACTION_CORRUPT: return in_force & bit_if(wipe_is_unrepaired(c), GUARANTEE_SAFE_WIPES);
     case ACTION_TEAR_FILE:
         return in_force & bit_if(a->u.tear.kind != FILES_TEAR_KILL, GUARANTEE_NO_POWER_LOSS);
     case ACTION_CRASH:
     case ACTION_CRASH_BEFORE:
     case ACTION_STOP:
+    case ACTION_SHUTDOWN:
     case ACTION_FAIL: /* A failed write ends the process, too. */
     case ACTION_FULL: return in_force & guarantee_bit(GUARANTEE_NO_CRASHES);
     default: return 0;
@@ -114,7 +121,8 @@ const char *guarantees_rule_out(guarantee_set set) {
         [GUARANTEE_NO_POWER_LOSS] = "a power loss",
         [GUARANTEE_NO_CRASHES] = "crashes",
         [GUARANTEE_EQUAL_PRE_VOTE] = "pre-vote on some nodes only",
-        [GUARANTEE_ALWAYS_PRE_VOTE] = "a node without pre-vote"};
+        [GUARANTEE_ALWAYS_PRE_VOTE] = "a node without pre-vote",
+        [GUARANTEE_SAFE_WIPES] = "a wipe that is not safe"};
     assert(set != 0);
     return texts[__builtin_ctz(set)];
 }

@@ -17,6 +17,7 @@ enum guarantee {
     GUARANTEE_NO_CRASHES,
     GUARANTEE_EQUAL_PRE_VOTE,
     GUARANTEE_ALWAYS_PRE_VOTE,
+    GUARANTEE_SAFE_WIPES,
     GUARANTEE_COUNT
 };
 typedef uint32_t guarantee_set; /* Bit i is guarantee i. */

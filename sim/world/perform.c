@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "connection.h"
 #include "crash_point.h"
 #include "downtime.h"
 #include "guarantee.h"
@@ -12,6 +13,7 @@
 #include "schedule.h"
 #include "sectors.h"
 #include "transport.h"
+#include "wipe.h"
 #include "writes.h"
 
 static enum action_status step_node(struct cluster *c, node_id id, struct node_event *event) {
@@ -100,6 +102,27 @@ static enum action_status transfer(struct cluster *c, const struct action *a) {
     return step_node(c, a->source, &event);
 }
 
+/* A node without the capability learns nothing of a reset, so there the action has no effect. */
+static enum action_status disconnect(struct cluster *c, const struct action *a) {
+    if (a->source == a->node) return ACTION_OWN_PEER;
+    if (!connection_is_watched(c, a->node)) return ACTION_OK;
+    connection_forget(c, a->node, a->source);
+    return step_node(c, a->node,
+                     &(struct node_event){.type = HOSTED_DISCONNECTED, .u.target = a->source});
+}
+
+/* Like a service manager, the operator kills a node that takes too long. That is no finding, because
+ * the node may be waiting for a disk or a peer. The time allows for a leadership transfer. */
+static enum action_status shut_down(struct cluster *c, node_id id) {
+    enum { GRACE_ELECTIONS = 4 };
+    struct process *p = &c->processes[id];
+    if (!(p->capabilities & HOST_SHUTDOWNS)) return ACTION_UNSUPPORTED;
+    if (p->shutdown == SHUTDOWN_BEGUN) return ACTION_SHUTTING_DOWN;
+    p->shutdown = SHUTDOWN_BEGUN;
+    schedule_again(c, id, EVENT_SHUTDOWN, (uint64_t)GRACE_ELECTIONS * c->config.election_us_max);
+    return step_node(c, id, &(struct node_event){.type = HOSTED_SHUTDOWN});
+}
+
 /* ---- nodes ---- */
 
 static enum action_status restart(struct cluster *c, node_id id) {
@@ -172,6 +195,7 @@ static void schedule_own_events(struct cluster *c, node_id id) {
     if (p->is_syncing) schedule_again(c, id, EVENT_SYNC, 0);
     if (p->is_compacting) schedule_again(c, id, EVENT_COMPACT, 0);
     if (p->has_more) schedule_again(c, id, EVENT_CONTINUE, 0);
+    if (p->resets != 0) schedule_again(c, id, EVENT_DISCONNECT, 0);
 }
 
 /* The events that were postponed until the end of the pause are due now. */
@@ -270,13 +294,18 @@ static enum action_status perform(struct cluster *c, const struct action *a, uin
     case ACTION_READ: return read(c, a);
     case ACTION_RECONFIGURE: return reconfigure(c, a);
     case ACTION_TRANSFER: return transfer(c, a);
+    case ACTION_DISCONNECT: return disconnect(c, a);
+    case ACTION_SHUTDOWN: return shut_down(c, a->node);
     case ACTION_RESTART: return restart(c, a->node);
     case ACTION_CRASH: return crash(c, a);
     case ACTION_CRASH_BEFORE: p->crash_plan = *a; return ACTION_OK;
     case ACTION_STOP: return stop(c, a);
     case ACTION_STORE: return store(c, a->node);
     case ACTION_STORE_CRASH: return interrupt_store(c, a);
-    case ACTION_WIPE: downtime_wipe(c, a->node); return ACTION_OK;
+    case ACTION_WIPE:
+        wipe_note(c, a->node);
+        downtime_wipe(c, a->node);
+        return ACTION_OK;
     case ACTION_UPGRADE: return upgrade(c, a);
     case ACTION_PAUSE: p->resume_us = a->u.until_us; return ACTION_OK;
     case ACTION_HANG: writes_hang(c, a->node, a->u.until_us); return ACTION_OK;
@@ -321,7 +350,7 @@ uint32_t action_crash_plan(const struct cluster *c, struct action out[ACTION_CRA
 }
 
 /* Reports a crash within the step before the action that it interrupts, because whoever performs
- * the actions again must plan the crash first. The side actions of packets and the wipe of a disk
+ * the actions again must plan the crash first. The side actions of packets and of a disk
  * follow the action. */
 static void report_all(const struct cluster *c, const struct action *a, uint32_t fact_from) {
     const struct fact *facts = c->record.facts + fact_from;

@@ -1,7 +1,7 @@
 /* perform.h - performs actions (action.h). Every change of a node, its disk or the network in a run
  * is an action. Most choices that are taken while an action is performed only decide when later
  * events are due. The others are reported to observers as actions of their own: the loss or
- * duplication of a packet, the writes that survive a crash within a step, the wipe of a disk. */
+ * duplication of a packet, the writes that survive a crash within a step, the corruption of a disk. */
 #ifndef PERFORM_H
 #define PERFORM_H
 

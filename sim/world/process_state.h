@@ -18,6 +18,12 @@ struct held_status {
     uint64_t applied; /* The highest index that it has applied. */
 };
 
+enum shutdown {
+    SHUTDOWN_NONE,
+    SHUTDOWN_DUE,  /* The node gets shutdown() at its next EVENT_SHUTDOWN. */
+    SHUTDOWN_BEGUN /* It has got it, and is killed at that event unless it has exited. */
+};
+
 struct process {
     /* Its life (process.c). The first four fields outlast an incarnation. */
     bool has_memory;      /* The memory of an incarnation is given back when the next one starts. */
@@ -27,9 +33,12 @@ struct process {
     uint8_t changed;
     uint64_t full_us; /* The disk is full until then. */
     bool is_alive;
-    bool has_pre_vote;  /* The option with which this incarnation has started. */
-    bool has_led;       /* This incarnation has been a leader. */
-    uint64_t resume_us; /* Paused until then; UINT64_MAX: for ever. */
+    bool has_pre_vote;     /* The option with which this incarnation has started. */
+    uint32_t capabilities; /* Those of host.h that the build of this incarnation declares. */
+    enum shutdown shutdown;
+    uint64_t crashed_us; /* The time at which this incarnation has ended. */
+    bool has_led;        /* This incarnation has been a leader. */
+    uint64_t resume_us;  /* Paused until then; UINT64_MAX: for ever. */
     /* The term in which it has accepted a membership change of the operator, unless it has committed
      * that change in the same term; 0: none (operator.c). */
     uint64_t change_term;
@@ -51,6 +60,10 @@ struct process {
     bool is_timer_late;    /* A fault has delayed the timer, which has not been set since. */
     uint64_t timer_us;     /* Its length, if the node chose it; else 0. */
     uint64_t timer_at_us;  /* When it is due, on the cluster's clock. It is not in checkpoints. */
+
+    /* Its connections (connection.c). */
+    node_set connected; /* The peers with which it has exchanged packets since their last reset. */
+    node_set resets;    /* It has yet to learn that its connections to these were reset. */
 
     /* Its pending writes (writes.c). */
     bool is_syncing;

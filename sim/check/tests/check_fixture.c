@@ -51,7 +51,7 @@ void world_reset(struct world *w, uint32_t node_count, check_set enabled) {
         .fault_us = 100,
         .down_us_max = 1,
         .pause_us_max = 1,
-        .wipe_same_id = 1, /* A crash may wipe the disk. */
+        .wipe_same_id = 1, /* A node may lose its disk before it restarts. */
     };
     w->choices = (struct choices){.next = answer};
     memset(w->answers, 0, sizeof w->answers);
@@ -219,8 +219,9 @@ void crashes(struct world *w, node_id id, uint32_t kept) {
 }
 
 void wipes(struct world *w, node_id id) {
-    w->answers[CHOICE_WIPE] = 1;
     crashes(w, id, 0);
+    w->answers[CHOICE_WIPE] = 1;
+    happens(w, EVENT_RESTART, id);
     w->answers[CHOICE_WIPE] = 0;
 }
 

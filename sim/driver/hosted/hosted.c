@@ -13,6 +13,7 @@
 #include "process.h"
 #include "replies.h"
 #include "schedule.h"
+#include "wipe.h"
 
 /* ---- memory ---- */
 
@@ -129,6 +130,14 @@ static void schedule_next_timer(struct cluster *c, node_id id, const struct inst
     queue_remove(&c->queue, event_key(EVENT_TIMER, id));
 }
 
+/* The status is that of the end of the event, also while the view is behind. A vote shows an election
+ * that the candidate's own status has hidden. */
+static void spare_candidates(struct cluster *c, node_id id, const struct host_status *s) {
+    if (s->is_deferred) return;
+    if (s->role >= HOST_CANDIDATE) c->wipe.spared |= node_bit(id);
+    if (s->vote != 0 && s->vote <= cluster_count(c)) c->wipe.spared |= node_bit((node_id)s->vote);
+}
+
 static void end_step(struct cluster *c, node_id id, struct instance *in, bool has_fired) {
     struct process *p = &c->processes[id];
     if (in->config.impl->requirements & HOST_NO_POWER_LOSS)
@@ -141,6 +150,7 @@ static void end_step(struct cluster *c, node_id id, struct instance *in, bool ha
     p->backlog = in->is_in_event + in->inbox_count + in->status.deferred_count;
     p->may_stall = in->calls.host.now_us < in->stall_end_us;
     p->has_only_ticked = in->has_only_ticked;
+    if (wipe_is_declared(c)) spare_candidates(c, id, &in->status.given);
 }
 
 /* ---- starts ---- */
@@ -182,12 +192,14 @@ static void start(struct cluster *c, node_id id, const struct node_config *optio
 
 /* ---- steps ---- */
 
-/* A timer that does nothing, and an event that only enters the inbox, are not progress of a run. */
+/* A timer or a reset that does nothing, and an event that only enters the inbox, are not progress of a
+ * run. */
 static bool is_idle(const struct cluster *c, node_id id, const struct instance *in, uint32_t first,
                     const struct node_event *event) {
     const struct node_view *before = &c->before, *after = cluster_view(c, id);
     if (!has_only_log_lines(in, first, in->next)) return false;
-    if (event->type != NODE_TIMEOUT && in->awaited == 0) return false;
+    bool may_be_idle = event->type == NODE_TIMEOUT || event->type == HOSTED_DISCONNECTED;
+    if (!may_be_idle && in->awaited == 0) return false;
     return before->role == after->role && before->term == after->term;
 }
 
@@ -196,6 +208,7 @@ static void note_change(struct cluster *c, const struct instance *in,
                         const struct node_event *event) {
     if (event->type != NODE_CHANGE || c->effects.refused) return;
     c->has_changed = true;
+    c->wipe.spared = cluster_ids(c);
     c->reports.requested_members = (struct node_members){.voters = event->u.change.voters,
                                                          .outgoing = in->status.members.voters,
                                                          .learners = event->u.change.learners};

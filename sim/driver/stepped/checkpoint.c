@@ -383,6 +383,8 @@ static bool is_event(const struct cluster *c, struct event event) {
     case EVENT_CLIENT: return id == 0 && event.item <= client_last(c);
     case EVENT_OPERATOR:
     case EVENT_FAULT: return id == 0;
+    case EVENT_DISCONNECT:
+    case EVENT_SHUTDOWN: break; /* Only nodes of host.h have them. */
     }
     return false;
 }

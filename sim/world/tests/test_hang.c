@@ -422,7 +422,7 @@ static void check_empty(const struct disk *d) {
 }
 
 /* Goal: a wiped disk equals that of a node that never ran. Method: a disk with a vote, entries and
- * a snapshot is wiped, by an action or by a choice at a crash; the next incarnation starts from an
+ * a snapshot is wiped, by an action or by a choice before the restart; the next incarnation starts from an
  * empty disk. If the wipe is not chosen, or not allowed by the configuration, the disk survives. */
 Test(cluster, wiped_disk_is_empty) {
     enum { BY_HAND, BY_CRASH, NOT_CHOSEN, NOT_ALLOWED, WAYS };
@@ -433,9 +433,10 @@ Test(cluster, wiped_disk_is_empty) {
         write_state();
         forced[CHOICE_WIPE] = way == BY_CRASH || way == NOT_ALLOWED;
         crash_now(1);
-        cr_assert_str_eq(facts(&world->record), way == BY_CRASH ? "crash wipe" : "crash");
-        cr_assert(asked[CHOICE_WIPE] == config.wipe_same_id);
         if (way == BY_HAND) do_action(world, ACTION_WIPE, 1);
+        else cr_assert(fault_wipe(world, 1) == (way == BY_CRASH));
+        cr_assert(asked[CHOICE_WIPE] == config.wipe_same_id);
+        forced[CHOICE_WIPE] = 0;
         bool is_kept = way >= NOT_CHOSEN;
         if (!is_kept) check_empty(&world->disks[1]);
         run_for(DOWN_US);
