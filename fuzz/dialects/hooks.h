@@ -21,6 +21,9 @@ extern const struct hooks overlapping_learners, applied_members;
 extern const struct hooks forwards, forwards_reads, relays, duplicates, replicates_at_heartbeats,
     no_promises, no_labels;
 
+/* outages.c */
+extern const struct hooks hears_resets, shuts_down, repairs_wipes;
+
 /* reports.c */
 extern const struct hooks old_leader_hint, vote_as_hint, no_leader_hint, clears_own_vote,
     no_pre_candidate, late_commit, knows_first_members, late_matches, stale_matches;

@@ -121,6 +121,19 @@ const struct dialect dialect_table[] = {
      "A leader that has committed its own removal exits instead of stepping down, like a crash.",
      .hooks = &exits_when_removed},
 
+    /* ---- outages ---- */
+    {"repairs-wipes",
+     "A leader forgets what a peer has acknowledged when that peer rejects it, which only repeats "
+     "entries.",
+     .conflicts = "no-storage", .level_min = 2, .hooks = &repairs_wipes},
+    {"hears-resets",
+     "When a connection is reset, a leader sends again at once, and a follower that has promised "
+     "no lease times out early.",
+     .hooks = &hears_resets},
+    {"shuts-down",
+     "When it is shut down, it takes a snapshot, transfers leadership if it has it, and exits.",
+     .conflicts = "no-storage", .hooks = &shuts_down},
+
     /* ---- clients ---- */
     {"finishes-reads",
      "A deposed leader still serves a read if a quorum answers the round of its term that began "

@@ -119,7 +119,7 @@ struct choice_row {
     ROW(STOP, "stop", FAULT, .crashy = 1, .range = {4, {1, 1, 2, 3}})                              \
     /* 1: a removed machine comes back, wiped, under a new id. */                                  \
     ROW(RENEW, "renew", DISTURBANCE, .range = {2, {5, 20, 40, 80}})                                \
-    /* 1: the crash wipes the disk; asked only where the configuration allows it. */               \
+    /* 1: the node returns with an empty disk; asked only where that is allowed. */                \
     ROW(WIPE, "wipe", DISTURBANCE, .percent = 20)                                                  \
     /* 1: the client asks the same node again. */                                                  \
     ROW(CLIENT_STAY, "client-stay", PARAMETER, .range = {2, {5, 20, 40, 80}})                      \
@@ -262,7 +262,23 @@ struct choice_row {
     /* 1: with file-errors, a follower's next write fails while requests are in flight. */         \
     ROW(FAIL_IN_FLIGHT, "fail-in-flight", DISTURBANCE, .range = {3, {3, 10, 20, 40}})              \
     /* 1: during a long isolation, a file of the leader of the other nodes becomes unreadable. */  \
-    ROW(UNREADABLE, "unreadable", DISTURBANCE, .percent = 10)
+    ROW(UNREADABLE, "unreadable", DISTURBANCE, .percent = 10)                                      \
+    /* The node whose connection is reset (none). */                                               \
+    ROW(RESET, "reset", FAULT, .lossy = 10, .range = {2, {3, 10, 30, 60}})                         \
+    /* The node at its other end. */                                                               \
+    ROW(RESET_PEER, "reset-peer", PARAMETER, .is_uniform = true)                                   \
+    /* 1: the packets between the two are lost (they arrive). */                                   \
+    ROW(RESET_LOSS, "reset-loss", PARAMETER, .percent = 75)                                        \
+    /* 1: the peer learns of the reset, too. */                                                    \
+    ROW(RESET_BOTH, "reset-both", PARAMETER, .is_uniform = true)                                   \
+    /* 1: a send to a node that is down or cut off is reported as failed. */                       \
+    ROW(FAILED_SEND, "failed-send", PARAMETER, .percent = 25, .is_scripted = true)                 \
+    /* 1: the node is shut down cleanly instead of crashing. */                                    \
+    ROW(SHUTDOWN, "shutdown", PARAMETER, .percent = 40, .is_scripted = true)                       \
+    /* 1: all other nodes follow, one at a time. */                                                \
+    ROW(ROLLING, "rolling", PARAMETER, .percent = 25, .is_scripted = true)                         \
+    /* 1: a follower loses its disk as the faults end, if one may. */                              \
+    ROW(FINAL_WIPE, "final-wipe", PARAMETER, .percent = 50, .is_scripted = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

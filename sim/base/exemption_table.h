@@ -92,6 +92,9 @@ EXEMPTION(PEER_IN_LATER_TERM, "peer-in-later-term", "hosted:raft+late-matches", 
 EXEMPTION(CORRUPTED_PEER, "corrupted-peer", "hosted:raft", \
     "A peer may lose acknowledged entries to corruption. Its leader learns that late, and then forgets what the peer had sent.", \
     MESSAGE_MATCH_NOT_DURABLE, MESSAGE_MATCH_DECREASED, MESSAGE_NEEDLESS_STEP_DOWN) \
+EXEMPTION(WIPED_PEER, "wiped-peer", "hosted:raft+repairs-wipes", \
+    "A leader that repairs wiped peers may lower a match index after a wipe, a rejection or a reset, and may count what a peer has acknowledged before a safe wipe. Acknowledgements alone must not lower it.", \
+    MESSAGE_MATCH_DECREASED, MESSAGE_MATCH_NOT_DURABLE) \
 EXEMPTION(CORRUPTED_COPY, "corrupted-copy", "raft", \
     "A node whose disk was corrupted counts as if it had lost nothing, because it takes no part in elections until it has recovered.", \
     MESSAGE_TOO_FEW_COPIES, MESSAGE_OLD_TERM_ENTRY, MESSAGE_VOTES_NOT_DURABLE, MESSAGE_TOO_FEW_VOTES) \

@@ -109,6 +109,8 @@ void check_completeness_commit(struct checks *k, const struct observation *o);
 void check_match_reset(struct checks *k, const struct observation *o);
 /* A step of a leader. */
 void check_match_step(struct checks *k, const struct observation *o);
+/* Any step of a node that reports. */
+void check_match_note_doubt(struct checks *k, const struct observation *o);
 /* The durable log of the node was rewritten: what leaders know of it must still be true. */
 void check_match_rewritten(struct checks *k, const struct observation *o);
 

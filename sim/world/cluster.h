@@ -35,7 +35,9 @@ enum event_type {
     EVENT_CLIENT, /* `item` is the client. */
     EVENT_OPERATOR,
     EVENT_FAULT,
-    EVENT_CONTINUE /* The numbers go into digests: new types come last. */
+    EVENT_CONTINUE,
+    EVENT_DISCONNECT,
+    EVENT_SHUTDOWN /* The numbers go into digests: new types come last. */
 };
 
 static inline uint32_t event_key(enum event_type type, node_id id) {
@@ -58,7 +60,7 @@ struct cluster_place {
     struct circumstances circumstances; /* A copy of those of the cluster. */
 };
 enum {
-    CLUSTER_PLACE_START = NODE_FAILED + 1,
+    CLUSTER_PLACE_START = HOSTED_SHUTDOWN + 1,
     CLUSTER_PLACE_MACHINE /* The state machine of the node is called. */
 };
 
@@ -166,6 +168,8 @@ struct cluster {
     /* Faults that last (sim/faults). */
     struct isolation isolation;
     struct reply_hold hold;
+    node_set rolling; /* The nodes that a rolling restart has yet to shut down. */
+    struct wipe wipe;
 
     /* The world, which only actions change (perform.c). Arrays are by node id. */
     node_set gone;          /* Nodes that are down and do not restart. */
