@@ -26,9 +26,9 @@ reports etcd-raft@3.5.0 go.etcd.io/etcd/raft/v3/raft.go
 
 # The workers of a node with goroutines see the same clock and process id, but each needs a file of its own.
 reports hashicorp-raft github.com/hashicorp/raft/raft.go
-sort raftsim-out/line-coverage/profile.txt >two
+grep -F /raft.go: raftsim-out/line-coverage/profile.txt >two # Other files have init functions, which run once in each worker.
 reports hashicorp-raft github.com/hashicorp/raft/raft.go -j 1
-sort raftsim-out/line-coverage/profile.txt | cmp -s - two || fail "one worker and two have different counts"
+grep -F /raft.go: raftsim-out/line-coverage/profile.txt | cmp -s - two || fail "one worker and two have different counts"
 
 manifest=$(cargo metadata --quiet --locked --format-version 1 --manifest-path "$root/adapters/raft-rs/Cargo.toml" |
     jq -r '.packages[] | select(.name == "raft") | .manifest_path')
