@@ -331,7 +331,7 @@ static void draw_late_replies(uint64_t *random, struct cluster_config *config,
     probabilities->by_label[CHOICE_TRANSFER] = choice_percent(10);
 }
 
-/* Each seed of the profile `reads` aims at one of four further causes of stale reads. The draws have a
+/* Most seeds of the profile `reads` aim at one of four further causes of stale reads. The draws have a
  * stream of their own, so that they change nothing else in a seed. */
 static void draw_read_faults(uint64_t seed, struct cluster_config *config,
                              struct choice_probabilities *probabilities) {
@@ -348,8 +348,13 @@ static void draw_read_faults(uint64_t seed, struct cluster_config *config,
         config->client_us = between(&random, 20 * MS, 50 * MS);
         config->fault_us = config->election_us_min / 2;
         probabilities->by_label[CHOICE_RESTART_VOTERS] = choice_percent(90);
-    } else {
-        probabilities->by_label[CHOICE_COMEBACK] = choice_percent(80);
+    } else if (coin(&random)) { /* Without check-quorum, a deposed leader collects reads. */
+        config->lease_us = config->check_quorum = 0;
+        config->client_us = between(&random, 15 * MS, 40 * MS);
+        probabilities->by_label[CHOICE_HEAL] = choice_percent(between(&random, 30, 60));
+        probabilities->by_label[CHOICE_VICTIM] = probabilities->by_label[CHOICE_COMEBACK] =
+            choice_percent(80);
+        probabilities->by_label[CHOICE_CLIENT_READ] = choice_percent(60);
         probabilities->by_label[CHOICE_REJECTIONS] = choice_percent(coin(&random) ? 60 : 0);
     }
 }
