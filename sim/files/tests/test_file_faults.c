@@ -389,3 +389,31 @@ Test(file_faults, each_limit_is_named) {
     }
     cr_expect_str_eq(files_take_limit(f), "1,024 files and directories");
 }
+
+static int64_t read_byte(int from) { return files_pread_or_fail(f, from, &(char){0}, 1, 0); }
+
+Test(file_faults, a_lasting_error_stays_on_one_file_and_outlasts_the_faults) {
+    const int other = files_open(f, "d/b", HOST_CREATE);
+    files_pwrite(f, other, "x", 1, 0);
+    files_fail(f, FILES_LASTING_READ, 2);
+    cr_expect_eq(read_byte(other), 1);
+    files_end_faults(f);
+    cr_expect_eq(read_byte(file), -EIO);
+    files_fail(f, FILES_LASTING_READ, 1);
+    cr_expect_eq(read_byte(other), 1);
+    cr_expect_eq(read_byte(files_open(f, "d/a", 0)), -EIO);
+    cr_expect_eq(files_pread(f, file, &(char){0}, 1, 0), 1, "status() can still read it");
+    files_end_lasting_error(f);
+    cr_expect_eq(read_byte(file), 1);
+}
+
+Test(file_faults, a_new_file_does_not_inherit_a_lasting_error) {
+    files_fail(f, FILES_LASTING_READ, 1);
+    cr_expect_eq(read_byte(file), -EIO);
+    files_close(f, file);
+    files_unlink(f, "d/a");
+    sync_directory("d");
+    file = files_open(f, "d/a", HOST_CREATE);
+    put("b", 0);
+    cr_expect_eq(read_byte(file), 1);
+}

@@ -517,3 +517,19 @@ Test(profile, some_seeds_have_no_clients_if_the_node_allows_it) {
     }
     cr_assert(count > SEEDS / 20 && count < SEEDS / 12, "%u", count);
 }
+
+/* Goal: few seeds are long, and none if the user sets the length. Method: they are counted. */
+Test(profile, about_one_seed_in_200_has_a_warm_up) {
+    struct profile_request usual = PROFILE_REQUEST_DEFAULT, fixed = request(PROFILE_MIXED, 1, 5);
+    struct choice_probabilities probabilities;
+    struct cluster_config config;
+    uint32_t count = 0;
+    usual.log_max = fixed.log_max;
+    for (uint64_t seed = 1; seed <= 4000; seed++) {
+        profile_draw(&usual, seed, &config, &probabilities);
+        count += config.warm_up > 1024;
+        profile_draw(&fixed, seed, &config, &probabilities);
+        cr_assert_eq(config.warm_up, 0);
+    }
+    cr_expect(count >= 18 && count <= 21, "%u seeds", count);
+}
