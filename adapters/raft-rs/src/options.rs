@@ -45,8 +45,8 @@ pub const DECLARED: &[NodeOption] = &[
     NodeOption { name: "redundant-changes", values: &[0, 1] },
     // A follower passes a leadership transfer to its leader, instead of refusing it.
     NodeOption { name: "forward-transfers", values: &[0, 1] },
-    // A leader calls `ping` when a connection was reset.
-    NodeOption { name: "ping-after-reset", values: &[0, 1] },
+    // A reset connection causes `report_unreachable`, fails a snapshot in flight, and causes `ping`.
+    NodeOption { name: "report-disconnects", values: &[0, 1] },
 ];
 
 /// When and how the transport reports a snapshot that it has sent.
@@ -78,7 +78,7 @@ pub struct Options {
     pub explicit_joint: bool,
     pub redundant_changes: bool,
     pub forward_transfers: bool,
-    pub ping_after_reset: bool,
+    pub report_disconnects: bool,
 }
 
 impl Options {
@@ -109,7 +109,7 @@ impl Options {
             explicit_joint: is_on("explicit-joint"),
             redundant_changes: is_on("redundant-changes"),
             forward_transfers: is_on("forward-transfers"),
-            ping_after_reset: is_on("ping-after-reset"),
+            report_disconnects: is_on("report-disconnects"),
         }
     }
 
