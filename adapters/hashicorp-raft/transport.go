@@ -76,18 +76,6 @@ func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok
 	return reply, response.Error == nil
 }
 
-// resetConnections tells the other nodes of a restart. Over TCP their calls to the former process would
-// have failed. Here a heartbeat would wait for longer than the new process waits for its leader.
-func (n *node) resetConnections() {
-	for id := raftsim.ID(1); id <= raftsim.ID(n.config.NodeCount); id++ {
-		if id != n.config.ID {
-			n.host.Send(id, nil, "reset")
-		}
-	}
-}
-
-func (n *node) Receive(from raftsim.ID, _ []byte) { n.host.Abort(from) }
-
 // DisconnectedFrom breaks the pipeline to the peer, even if it is idle. The SDK has failed the pending calls.
 func (n *node) DisconnectedFrom(peer raftsim.ID) { n.disconnects[peer]++ }
 

@@ -73,7 +73,7 @@ exits 0 new-node go go
 grep '^go build -tags libfuzzer' "$root/docs/topics/fuzzing.md" >go/build.sh
 (cd go && GOFLAGS=-trimpath sh -e build.sh 2>log) || fail "the documented Go build fails: $(cat go/log)"
 is_guided go/libnode.so
-matches err '[(,] ?[0-9]{3} inline 8-bit counters|: ([0-9]+ \[[^)]*\), )*[0-9]{3} \['
+matches err 'inline 8-bit counters\):(.*,)? [0-9]{3} \['
 # With goroutines, the counters of the library work, and change no run.
 expect 0 hashicorp-raft.fuzz.so adapters build hashicorp-raft --fuzz
 exits 0 adapters build hashicorp-raft
