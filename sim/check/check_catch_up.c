@@ -3,7 +3,7 @@
  *
  * "If last log index >= nextIndex for a follower: send AppendEntries RPC" (figure 2). A leader that
  * forgets this after an acknowledgement still converges, at one batch for each heartbeat. Only the
- * liveness phase shows that, because no packet is lost there except those for a node that starts.
+ * liveness phase shows that, because no packet is lost there unless a node starts or a round cuts a link.
  *
  * A heartbeat is late if the follower still lacks an entry that the leader had at the heartbeat before,
  * although nothing is left to do: no packet travels between the two, and neither waits for its disk.
@@ -86,6 +86,8 @@ void check_catch_up_step(struct checks *k, const struct observation *o) {
         u->due[source] = u->late_heartbeats[source] = 0;
     }
     u->contact_us[source] = c->clock_us;
+    FOR_EACH_NODE (peer, u->replied)
+        if (network_is_cut(&c->network, o->node, peer)) u->replied &= ~node_bit(peer);
     if (o->step->event != NODE_TIMEOUT) return;
     node_set peers = u->replied & c->live_quorum & node_members_all(shadow_acting(k, o->node));
     const struct node_effects *e = o->step->effects;

@@ -1,11 +1,15 @@
-/* check_completion.c - read-completion (D 6.4): a read of the liveness phase is served or refused.
+/* check_completion.c - requests end: read-completion (D 6.4) and request-completion. */
+#include "rules.h"
+
+#include "goal.h"
+#include "goal_report.h"
+#include "read_report.h"
+
+/* ---- read-completion ----
  *
  * While the leader stays, a read takes two round trips and perhaps the wait for two heartbeats. A new
  * leader has as long for the read that it gets as it takes office, and so has a leader for a read during
  * a removal. */
-#include "rules.h"
-
-#include "read_report.h"
 
 enum { ELECTIONS_MAX = 4 }; /* This is half of the stage in which the leader stays (goal.c). */
 
@@ -37,4 +41,14 @@ void check_completion_step(struct checks *k, const struct observation *o) {
     if (c->goal.stage != GOAL_STAY && o->after->term != c->goal.term) return;
     if (c->clock_us - r->awaited_us > (uint64_t)ELECTIONS_MAX * c->config.election_us_max)
         read_report_pending(k, o, is_at_leader);
+}
+
+/* ---- request-completion ---- */
+
+void check_completion_end(struct checks *k, const struct cluster *c) {
+    if (!c->goal.has_missed_replies) return;
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        const struct open_request *request = goal_find_unanswered(c, id);
+        if (request != NULL) goal_report_unanswered(k, id, request);
+    }
 }

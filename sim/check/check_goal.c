@@ -17,13 +17,24 @@ static bool is_undisturbed(const struct goal *g, const struct node_view *v, node
 }
 
 /* A follower that has just started may be in an earlier term, and pre-votes disturb nobody. It must hear
- * from the leader before it starts an election (Figure 2: heartbeats go to each server). */
+ * from the leader before it starts an election (Figure 2: heartbeats go to each server). One whose disk
+ * is slow may ask for pre-votes, too. */
 static void check_stability(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
     if (!node_set_has(o->cluster->live_quorum, o->node) || is_undisturbed(g, v, o->node)) return;
-    if (g->stage != GOAL_STAY || o->node != g->stay.restarted) goal_report_disruption(k, o);
-    else if (v->term > g->term || v->role >= NODE_CANDIDATE) goal_report_restart_disruption(k, o);
+    bool was_silent = g->stage == GOAL_STAY && o->node == goal_silent_node(g);
+    if (was_silent && v->term <= g->term && v->role < NODE_CANDIDATE) return;
+    if (was_silent && o->node == g->stay.restarted) goal_report_restart_disruption(k, o);
+    else goal_report_disruption(k, o);
+}
+
+/* A transfer needs one election, and the removal of a follower none. The voter that is being removed
+ * has not disturbed anybody until another node enters its term. */
+static void check_budget(struct checks *k, const struct observation *o) {
+    const struct goal *g = &o->cluster->goal;
+    if (o->after->term <= g->term || o->node == g->removal.voter) return;
+    if (node_set_has(o->cluster->live_quorum, o->node)) goal_report_needless_election(k, o);
 }
 
 /* ---- transfer (D 3.10) ---- */
@@ -57,6 +68,7 @@ void check_goal_step(struct checks *k, const struct observation *o) {
     if (o->after->transfer != 0 && sees(k, SEES_REPLICATION)) check_transfer(k, o);
     if (g->stage == GOAL_STAY || g->stage == GOAL_MATCH) check_stability(k, o);
     if (g->stage == GOAL_TRANSFER) check_final_transfer(k, o);
+    if (o->cluster->clock_us < g->no_election_us) check_budget(k, o);
 }
 
 /* ---- progress ---- */

@@ -60,21 +60,55 @@ static void plan_return(struct cluster *c) {
     }
 }
 
+static bool can_remove(const struct cluster *c) {
+    return (c->impl->supports & NODE_HAS_CHANGES) != 0 && c->level >= LEVEL_LOG;
+}
+
+/* A node with reads but no transfers has a new leader after each restart of a follower, so that its first
+ * read is tested as often as that of other nodes. */
+static void plan_rounds(struct cluster *c) {
+    struct goal_plan *plan = &c->goal.plan;
+    plan->round_count = choice_take(c->choices, CHOICE_FINAL_ROUNDS, 0, GOAL_ROUNDS_MAX + 1);
+    for (uint16_t i = 0; i < plan->round_count; i++)
+        plan->rounds[i] =
+            (enum round_kind)choice_take(c->choices, CHOICE_FINAL_ROUND, i, ROUND_KIND_COUNT);
+    if (plan->round_count != 0) {
+        plan->away = choose_node(c, CHOICE_FINAL_AWAY);
+        plan->has_bursts = choice_take(c->choices, CHOICE_FINAL_BURSTS, 0, 2) != 0;
+    } else if (plan->follower != 0 && stage_has_reads(c) &&
+               !(c->impl->supports & NODE_HAS_TRANSFERS)) {
+        plan->rounds[plan->round_count++] = ROUND_RESTART;
+    }
+}
+
 void goal_plan_maintenance(struct cluster *c) {
     struct goal *g = &c->goal;
+    g->plan.outside = cluster_ids(c) & ~c->live_quorum;
+    if (c->level == LEVEL_CALLS) return;
     /* A follower that relays heartbeats is needed by other followers. */
     bool may_restart = node_may_crash(c->impl) && !(c->impl->supports & NODE_RELAYS_HEARTBEATS);
     if (g->has_stay && may_restart) g->plan.follower = choose_node(c, CHOICE_FINAL_RESTART);
-    g->has_failover =
-        g->plan.follower != 0 && stage_has_reads(c) && !(c->impl->supports & NODE_HAS_TRANSFERS);
-    if ((c->impl->supports & NODE_HAS_CHANGES) == 0 || c->level < LEVEL_LOG) return;
-    g->plan.removals = choice_take(c->choices, CHOICE_FINAL_REMOVALS, 0, cluster_count(c) + 1);
-    plan_return(c);
+    if (can_remove(c)) {
+        g->plan.removals = choice_take(c->choices, CHOICE_FINAL_REMOVALS, 0, cluster_count(c) + 1);
+        plan_return(c);
+        g->plan.removes_leader = choice_take(c->choices, CHOICE_FINAL_LEADER_REMOVAL, 0, 2) != 0;
+    }
+    if (g->has_stay && cluster_has_clients(c)) g->plan.slow = choose_node(c, CHOICE_FINAL_SLOW);
+    plan_rounds(c);
     g->removals_left = g->plan.removals;
+    g->has_leader_removal = g->plan.removes_leader;
+    /* A node whose disk hangs for ever is harmless only until it has been deposed once. */
+    g->rounds_left = c->reach == c->live_quorum ? g->plan.round_count : 0;
 }
 
+static bool has_removal(const struct goal *g) {
+    return g->removals_left != 0 || g->has_leader_removal;
+}
+
+/* A budget of elections needs a quiet time, in which every timer expires. */
 bool stage_has_more(const struct goal *g) {
-    return g->has_stay || g->has_transfer || g->has_failover || g->removals_left != 0;
+    return g->has_stay || g->has_transfer || has_removal(g) || g->rounds_left != 0 ||
+           g->absent != 0 || g->no_election_us == UINT64_MAX;
 }
 
 /* ---- time limits ---- */
@@ -94,7 +128,10 @@ enum {
      * redirect (client.c). The leader may change meanwhile, so this allows for two searches. */
     SEARCH_INTERVALS = 20,
     /* The leader gives up a transfer after one timeout (D 3.10); the second is for the election. */
-    TRANSFER_ELECTIONS = 2
+    TRANSFER_ELECTIONS = 2,
+    /* A converged cluster has decided every request, but a library may end one only at a timeout of its
+     * own, such as that for a new member that does not catch up. */
+    REPLY_ELECTIONS = 100
 };
 
 /* Slow clocks and their timers take longer by up to `drift` per mille. */
@@ -126,6 +163,10 @@ static uint64_t transfer_us(const struct cluster *c) {
     return stage_elections_us(c, TRANSFER_ELECTIONS);
 }
 
+static uint64_t replies_us(const struct cluster *c) {
+    return stage_elections_us(c, REPLY_ELECTIONS);
+}
+
 /* ---- the order of the stages ---- */
 
 /* The live quorum may have converged in the very step that ends the load. */
@@ -135,30 +176,49 @@ static void end_load(struct cluster *c) {
     goal_advance(c);
 }
 
+static void finish(struct cluster *c) {
+    if (stage_awaits_replies(c)) stage_enter(c, GOAL_REPLIES);
+    else c->goal.stage = GOAL_REACHED;
+}
+
 /* The quiet time belongs to the wait for convergence, and keeps its deadline. Otherwise a cluster that
  * is disturbed in every quiet time would never be overdue. */
 static void end_settling(struct cluster *c) {
-    c->goal.stage = stage_has_more(&c->goal) ? GOAL_QUIET : GOAL_REACHED;
-    if (c->goal.stage == GOAL_QUIET) quiet_begin(c);
+    if (!stage_has_more(&c->goal)) {
+        finish(c);
+        return;
+    }
+    c->goal.stage = GOAL_QUIET;
+    quiet_begin(c);
 }
 
-/* Without a change the leader is the same as before, so removals need no new quiet time. They wait
- * at the end of the last one until the live quorum is converged. */
-static void change_leader_if_possible(struct cluster *c) {
+/* Without a transfer the leader is the same as before, so the later stages need no new quiet time. They
+ * wait at the end of the last one until the live quorum is converged. */
+static void transfer_if_possible(struct cluster *c) {
     struct goal *g = &c->goal;
     g->transfer.target = g->has_transfer ? transfer_find_target(c) : 0;
     g->has_transfer = false;
-    g->has_failover = g->has_failover && failover_is_possible(c);
     if (g->transfer.target != 0) {
         stage_enter(c, GOAL_MATCH);
-    } else if (g->has_failover) {
-        stage_enter(c, GOAL_FAILOVER);
-    } else if (g->removals_left != 0) {
+    } else if (stage_has_more(g)) {
         g->stage = GOAL_QUIET;
         stage_extend(c);
     } else {
-        g->stage = GOAL_REACHED;
+        finish(c);
     }
+}
+
+/* A round could make a node forget the replies that it owes. A node with a full log cannot append the
+ * no-op of its term. */
+static void begin_round_or_return(struct cluster *c) {
+    struct goal *g = &c->goal;
+    if (!stage_has_log_space(c)) g->rounds_left = 0;
+    bool is_recall = g->rounds_left != 0 && !g->has_recalled;
+    if (is_recall) g->absent = return_find_outside(c);
+    g->has_recalled = true;
+    if (g->absent != 0 && (is_recall || g->rounds_left == 0)) stage_enter(c, GOAL_RETURN);
+    else if (g->rounds_left != 0 && !stage_awaits_replies(c)) stage_enter(c, GOAL_ROUND);
+    else finish(c);
 }
 
 static void note_leader(struct cluster *c, node_id leader) {
@@ -169,26 +229,49 @@ static void note_leader(struct cluster *c, node_id leader) {
 static void end_quiet(struct cluster *c) {
     struct goal *g = &c->goal;
     note_leader(c, cluster_leader(c, c->live_quorum));
+    g->no_election_us = 0;
     if (g->has_stay) stage_enter(c, GOAL_STAY);
-    else if (g->has_transfer || g->has_failover) change_leader_if_possible(c);
-    else stage_enter(c, GOAL_REMOVAL);
+    else if (g->has_transfer) transfer_if_possible(c);
+    else if (has_removal(g)) stage_enter(c, GOAL_REMOVAL);
+    else begin_round_or_return(c);
 }
+
+static void settle_again(struct cluster *c) { stage_enter(c, GOAL_SETTLE); }
 
 static void end_stay(struct cluster *c) {
     cluster_cover(c, COVERAGE_STAY);
-    if (c->goal.stay.restarted != 0) stage_enter(c, GOAL_SETTLE);
-    else change_leader_if_possible(c);
+    if (c->goal.stay.restarted != 0 || c->goal.stay.slowed != 0) settle_again(c);
+    else transfer_if_possible(c);
 }
 
+/* A follower that was not asked for its vote may have heard the old leader one heartbeat interval before
+ * the election, and may hear the new one only one interval after it. A node outside the live quorum may
+ * have a later term, which only the new leader gets to see. */
 static void end_transfer(struct cluster *c) {
     cluster_cover(c, COVERAGE_FINAL_TRANSFER);
     note_leader(c, c->goal.transfer.target);
+    if (stage_spare_us(c, 2) != 0 && !stage_hears_outside(c, c->live_quorum))
+        c->goal.no_election_us = UINT64_MAX;
     stage_enter(c, GOAL_NEW_LEADER);
 }
 
-static void end_failover(struct cluster *c) {
+static void end_removal(struct cluster *c) {
     note_leader(c, cluster_leader(c, c->live_quorum));
-    stage_enter(c, GOAL_NEW_LEADER);
+    removal_end(c);
+    end_settling(c);
+}
+
+static void end_round(struct cluster *c) {
+    bool has_equal_logs = round_has_equal_logs(c);
+    note_leader(c, cluster_leader(c, c->live_quorum));
+    stage_enter(c, has_equal_logs ? GOAL_NEW_LEADER : GOAL_SETTLE);
+}
+
+static void end_replies(struct cluster *c) {
+    struct goal *g = &c->goal;
+    g->has_missed_replies = stage_awaits_replies(c);
+    if (stage_has_more(g) && !g->has_missed_replies) settle_again(c);
+    else g->stage = GOAL_REACHED;
 }
 
 /* ---- the table ---- */
@@ -196,7 +279,7 @@ static void end_failover(struct cluster *c) {
 static const struct stage {
     void (*begin)(struct cluster *c);         /* NULL: there is nothing to prepare. */
     void (*observe)(struct cluster *c);       /* Follows each step; may be NULL. */
-    void (*tick)(struct cluster *c);          /* Acts as the operator. */
+    void (*tick)(struct cluster *c);          /* Acts as the operator; may be NULL. */
     bool (*is_done)(const struct cluster *c); /* NULL: a tick ends the stage. */
     void (*end)(struct cluster *c);           /* Begins the next stage. */
     uint64_t (*limit_us)(const struct cluster *c);
@@ -215,12 +298,16 @@ static const struct stage {
                          NULL,             transfer_us,     MESSAGE_MATCH_UNKNOWN},
     [GOAL_TRANSFER]   = {transfer_begin,   NULL,            transfer_tick, transfer_is_done,
                          end_transfer,     transfer_us,     MESSAGE_TRANSFER_TIMED_OUT},
-    [GOAL_FAILOVER]   = {failover_begin,   settle_observe,  failover_tick, failover_is_done,
-                         end_failover,     settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_NEW_LEADER] = {new_leader_begin, settle_observe,  settle_tick,   settle_is_done,
                          end_settling,     settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_REMOVAL]    = {removal_begin,    removal_observe, removal_tick,  removal_is_done,
-                         end_settling,     settle_us,       MESSAGE_REMOVAL_NOT_MADE},
+                         end_removal,      settle_us,       MESSAGE_REMOVAL_NOT_MADE},
+    [GOAL_RETURN]     = {return_begin,     NULL,            return_tick,   return_is_done,
+                         settle_again,     settle_us,       MESSAGE_NOT_CONVERGED},
+    [GOAL_ROUND]      = {round_begin,      round_observe,   round_tick,    round_is_done,
+                         end_round,        settle_us,       MESSAGE_NOT_CONVERGED},
+    [GOAL_REPLIES]    = {NULL,             NULL,            NULL,          replies_is_done,
+                         end_replies,      replies_us,      MESSAGE_COUNT},
     /* clang-format on */
 };
 
@@ -245,7 +332,7 @@ void goal_advance(struct cluster *c) {
 }
 
 void goal_operator_tick(struct cluster *c) {
-    if (c->goal.stage != GOAL_REACHED) stage_of(c)->tick(c);
+    if (c->goal.stage != GOAL_REACHED && stage_of(c)->tick != NULL) stage_of(c)->tick(c);
 }
 
 /* Raft measures time only with monotonic clocks, so a jump of a wall clock must not depose a leader.

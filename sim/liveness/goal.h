@@ -2,14 +2,15 @@
  * The checks report a broken invariant, and a goal that is missed.
  *
  *     load --> settle --> quiet --> stay --> match --> transfer --> new leader
- *                           ^  \                                        |
- *                           |   `--> removal                            |
- *                           `-----------'-------------------------------'
+ *                           ^  |--> removal                             |
+ *                           |  |--> return                              |
+ *                           |  |--> round                               |
+ *                           |  `--> replies                             |
+ *                           `---------'---------------------------------'
  *
- * Each seed chooses whether it has the load, the stay, the transfer and removals, and the goal is
- * reached when none is left. A stay in which a follower has restarted leads back to `settle`. If its
- * nodes have reads but no transfers, the stage `failover` then takes the place of `match` and
- * `transfer`. */
+ * Each seed chooses whether it has the load, the stay, the transfer, removals and rounds, which come in
+ * this order. The live quorum converges after each of them, and the goal is reached when none is left.
+ * The stage `replies` precedes each round and the end, if a node owes a reply. */
 #ifndef GOAL_H
 #define GOAL_H
 
@@ -22,7 +23,7 @@ uint64_t goal_clients_us(const struct cluster *c);
 
 /* Chooses the stages, and begins the first one. REQUIRES: choices are still taken. */
 void goal_begin(struct cluster *c);
-/* Adds the restart and the removals to the plan, and may change its transfer. REQUIRES: the live quorum is chosen, and choices are
+/* Adds the disturbances and the removals to the plan, and may change its transfer. REQUIRES: the live quorum is chosen, and choices are
  * still taken. */
 void goal_plan_maintenance(struct cluster *c);
 /* Begins the next stage if the goal of this one is reached. It is called after each step. */
@@ -35,5 +36,7 @@ void goal_fault_tick(struct cluster *c);
 enum message_id goal_overdue_message(const struct cluster *c);
 /* True if the live quorum has converged, but its leader has not removed the voter that it should. */
 bool goal_awaits_only_removal(const struct cluster *c);
+/* The oldest request to which the node must reply, and has not; NULL: there is none. */
+const struct open_request *goal_find_unanswered(const struct cluster *c, node_id id);
 
 #endif

@@ -6,6 +6,7 @@
 #include "active_members.h"
 #include "fault.h"
 #include "node_options.h"
+#include "stage.h"
 
 /* ---- removed nodes ---- */
 
@@ -13,7 +14,7 @@
  * ever (D 4.2.3). */
 static void retire(struct cluster *c, node_set nodes) {
     FOR_EACH_NODE (id, nodes) {
-        fault_stop(c, id);
+        if (!removal_keeps_node(c, id)) fault_stop(c, id);
         c->live_quorum &= ~node_bit(id);
         c->reach &= ~node_bit(id);
         cluster_cover(c, COVERAGE_RETIRED);

@@ -14,7 +14,6 @@
  * as an old leader's request to start an election, could also depose a leader that has to stay.
  * Other runs keep their packets, because a correct node converges in spite of them. */
 static void drop_disturbing_packets(struct cluster *c) {
-    if (!c->has_changed && !c->goal.has_stay && !c->goal.has_transfer) return;
     for (uint32_t position = c->queue.count; position-- > 0;) {
         if (event_type(queue_at(&c->queue, position)) != EVENT_PACKET) continue;
         queue_take(&c->queue, position);
@@ -63,9 +62,9 @@ bool liveness_lacks_quorum(const struct cluster *c) {
 
 /* ---- the nodes outside ---- */
 
-/* `setting` is the option's value in the configuration. It is not trusted once an upgrade has changed
- * any option of any node. */
-static bool all_have_option(const struct cluster *c, enum node_support feature, uint32_t setting) {
+/* The setting is not trusted once an upgrade has changed any option of any node. */
+bool liveness_all_have_option(const struct cluster *c, enum node_support feature,
+                              uint32_t setting) {
     FOR_EACH_NODE (id, cluster_ids(c))
         if ((c->processes[id].changed & ~(1u << OPTION_NONE)) != 0) return false;
     return (c->impl->supports & (uint32_t)feature) != 0 && setting == CONFIG_OPTION_ALL;
@@ -80,8 +79,8 @@ static void join(struct cluster *c, node_id source, node_id target) {
  * voting (D 6.2, 9.6). With both it is harmless, unless the two nodes are a quorum: it could then
  * lead while the rest of the live quorum never hears of it. */
 static void keep_link(struct cluster *c, node_id id) {
-    if (!all_have_option(c, NODE_HAS_PRE_VOTE, c->config.pre_vote)) return;
-    if (!all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
+    if (!liveness_all_have_option(c, NODE_HAS_PRE_VOTE, c->config.pre_vote)) return;
+    if (!liveness_all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
     if (c->live_quorum == 0) return;
     uint32_t nth = choice_take(c->choices, CHOICE_OUTSIDE_LINK, id, node_set_count(c->live_quorum));
     node_set rest = c->live_quorum;
@@ -98,7 +97,7 @@ static void keep_link(struct cluster *c, node_id id) {
 static void keep_hung(struct cluster *c, node_id id) {
     bool will_write = c->config.client_us != 0 || c->disks[id].pending != 0;
     if (c->goal.is_idle || !will_write) return;
-    if (!all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
+    if (!liveness_all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
     /* Raft does not require a leader to notice, so only a scenario asks it of every node. */
     bool must_notice = c->is_scripted || (c->impl->supports & NODE_HAS_PENDING_WRITES);
     if (!must_notice || !c->processes[id].is_alive) return;
@@ -131,7 +130,8 @@ static void recover(struct cluster *c, node_id id) {
 
 void liveness_begin(struct cluster *c) {
     action_perform(c, &(struct action){.type = ACTION_END_FAULTS});
-    drop_disturbing_packets(c);
+    bool drops_packets = c->has_changed || c->goal.has_stay || c->goal.has_transfer;
+    if (drops_packets) drop_disturbing_packets(c);
     choose_live_quorum(c);
     c->reach = c->live_quorum;
     FOR_EACH_NODE (id, cluster_ids(c)) {
@@ -139,6 +139,8 @@ void liveness_begin(struct cluster *c) {
         if (!node_set_has(c->live_quorum, id)) place_outside(c, id);
     }
     goal_plan_maintenance(c);
+    bool has_removal = c->goal.plan.removals != 0 || c->goal.plan.removes_leader;
+    if (has_removal && !drops_packets) drop_disturbing_packets(c);
     c->is_liveness_phase = true;
     choice_end_faults(c->choices);
     queue_remove(&c->queue, event_key(EVENT_FAULT, 0));

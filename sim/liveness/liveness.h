@@ -26,6 +26,9 @@ void liveness_begin(struct cluster *c);
  * quorum. A correct Raft may then make no progress. */
 bool liveness_lacks_quorum(const struct cluster *c);
 
+/* True if all nodes have the option, whose value in the configuration is `setting`. */
+bool liveness_all_have_option(const struct cluster *c, enum node_support feature, uint32_t setting);
+
 /* ---- convergence.c ---- */
 
 /* The nodes that must converge: the members in the live quorum, and their leader. The set is empty if

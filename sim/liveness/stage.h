@@ -29,6 +29,30 @@ void stage_allow_read(struct cluster *c);
 void stage_observe_read(struct cluster *c);
 bool stage_awaits_read(const struct cluster *c);
 
+/* ---- stage_burst.c ---- */
+
+/* Each of these nodes gets a burst of requests in the next ticks. */
+void burst_begin(struct cluster *c, node_set targets);
+/* Sends the next request, and schedules another tick. False: no burst is in progress. */
+bool burst_tick(struct cluster *c);
+/* The target of a transfer that the node is asked for in a round. */
+node_id burst_find_successor(const struct cluster *c, node_id id);
+
+/* ---- stage_limits.c ---- */
+
+/* The time that remains of the shortest election timeout if a follower has to wait for that many
+ * heartbeat intervals; 0: none does. */
+uint64_t stage_spare_us(const struct cluster *c, uint32_t heartbeats);
+/* True if all nodes have pre-vote and check-quorum. A node that times out alone then gets no pre-votes
+ * from those that hear their leader (D 9.6). */
+bool stage_has_sticky_leader(const struct cluster *c);
+/* True if a running node outside the live quorum has a link to one of these nodes. */
+bool stage_hears_outside(const struct cluster *c, node_set nodes);
+/* Returns the wanted follower, or another one if the leader needs it; 0: none can be spared. */
+node_id stage_find_spare(const struct cluster *c, node_id wanted);
+/* The disk completes no sync for that time. */
+void stage_slow_disk(struct cluster *c, node_id id, uint64_t delay_us);
+
 /* ---- stage_settle.c ---- */
 
 bool load_is_done(const struct cluster *c);
@@ -67,13 +91,6 @@ bool transfer_is_done(const struct cluster *c);
 
 void new_leader_begin(struct cluster *c);
 
-/* ---- stage_failover.c ---- */
-
-bool failover_is_possible(const struct cluster *c);
-void failover_begin(struct cluster *c);
-void failover_tick(struct cluster *c);
-bool failover_is_done(const struct cluster *c);
-
 /* ---- stage_removal.c ---- */
 
 void removal_begin(struct cluster *c);
@@ -82,5 +99,29 @@ void removal_tick(struct cluster *c);
 /* True if the voter is still in the configuration of the live quorum's leader. */
 bool removal_is_outstanding(const struct cluster *c);
 bool removal_is_done(const struct cluster *c);
+/* Called when the operator would shut the node down. True if it keeps running instead. */
+bool removal_keeps_node(struct cluster *c, node_id id);
+/* Forbids further elections, if that is sound, once a leader that has removed itself has a successor. */
+void removal_end(struct cluster *c);
+
+/* ---- stage_round.c ---- */
+
+/* The members outside the live quorum that can return to it. */
+node_set return_find_outside(const struct cluster *c);
+void return_begin(struct cluster *c);
+void return_tick(struct cluster *c);
+bool return_is_done(const struct cluster *c);
+
+void round_begin(struct cluster *c);
+void round_observe(struct cluster *c);
+void round_tick(struct cluster *c);
+bool round_is_done(const struct cluster *c);
+/* True if the round has ended with a new leader whose voters have its log. */
+bool round_has_equal_logs(const struct cluster *c);
+
+/* ---- stage_replies.c ---- */
+
+bool stage_awaits_replies(const struct cluster *c);
+bool replies_is_done(const struct cluster *c);
 
 #endif

@@ -7,7 +7,8 @@
  * A correct leader may refuse or drop a change for a while: it may wait until it has applied the last
  * one, until a node that never catches up has timed out (D 4.2.1), or until it has given up on telling
  * an unreachable voter of its removal. It need not reply. Only its configuration therefore counts, and
- * the operator asks again for as long as the live quorum may take to settle. */
+ * the operator asks again for as long as the live quorum may take to settle. Some libraries never let a
+ * leader remove itself, so that is asked only once, and need not happen. */
 #include "stage.h"
 
 #include "guarantee.h"
@@ -16,7 +17,9 @@
 #include "schedule.h"
 
 void removal_begin(struct cluster *c) {
-    c->goal.removal = (struct removal){.step = REMOVAL_FIRST_READ};
+    bool is_of_leader = c->goal.removals_left == 0;
+    c->goal.removal = (struct removal){.step = REMOVAL_FIRST_READ, .is_of_leader = is_of_leader};
+    if (is_of_leader) c->goal.has_leader_removal = false;
     c->goal.read_due_us = 0; /* No read is awaited unless a request follows it. */
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
@@ -39,19 +42,46 @@ static void send_first_read(struct cluster *c) {
 /* Voters outside the live quorum leave first, so that it stays a quorum. A sole voter finds itself. */
 static node_id find_leaving(const struct cluster *c, node_set voters) {
     node_set outside = voters & ~c->live_quorum, others = voters & ~node_bit(c->goal.leader);
+    if (c->goal.removal.is_of_leader) return c->goal.leader;
     return others == 0 ? c->goal.leader : node_set_first(outside != 0 ? outside : others);
 }
 
-/* Some libraries never let a leader remove itself. A leader without an entry of its term must not
- * begin a change (D 4.1, as corrected in 2015); if it will get none, it is asked only once. */
+/* A leader without an entry of its term must not begin a change (D 4.1, as corrected in 2015); if it will
+ * get none, it is asked only once. */
 static bool can_require(const struct cluster *c, const struct action *change, node_id leaving) {
     const struct goal *g = &c->goal;
     const struct node_members wanted = {.voters = change->u.wanted.voters};
-    if (leaving == g->leader || !stage_has_log_space(c)) return false;
+    if ((leaving == g->leader) != g->removal.is_of_leader || !stage_has_log_space(c)) return false;
     if (g->removal.voter != 0 && !liveness_has_new_entry(c, cluster_view(c, g->leader)))
         return false;
     return cluster_is_working_quorum(c, &wanted, c->live_quorum & cluster_electors(c)) &&
            guarantees_broken_by(c, change) == 0;
+}
+
+/* The removal of a follower needs no election. But the leader stops writing to it, so it times out, and
+ * only leader stickiness makes that harmless (D 4.2.3). Without that, it must be cut off or shut down
+ * before its timeout. */
+static uint64_t find_no_election_us(const struct cluster *c, node_id leaving) {
+    uint64_t spare_us = stage_spare_us(c, 1);
+    if (spare_us == 0) return 0;
+    if (stage_has_sticky_leader(c)) return UINT64_MAX;
+    if (stage_hears_outside(c, c->live_quorum)) return 0;
+    return node_set_has(c->live_quorum, leaving) ? c->clock_us + spare_us : UINT64_MAX;
+}
+
+/* The last voter that is removed keeps running where that is harmless, and so does a leader that may still
+ * owe replies. */
+static void begin_removal(struct cluster *c, node_id leaving) {
+    struct goal *g = &c->goal;
+    struct removal *r = &g->removal;
+    if (r->is_of_leader) burst_begin(c, node_bit(leaving));
+    else g->removals_left--;
+    bool promises_replies = (node_declarations(c->impl)->capabilities &
+                             (HOST_ENDS_COMMANDS | HOST_ENDS_READS | HOST_ENDS_CHANGES)) != 0;
+    r->keeps_voter =
+        !stage_has_more(g) && (stage_has_sticky_leader(c) || (r->is_of_leader && promises_replies));
+    if (!r->is_of_leader) g->no_election_us = find_no_election_us(c, leaving);
+    stage_extend(c);
 }
 
 /* The pauses double up to 32 election timeouts, because a library may append an entry for each
@@ -60,10 +90,7 @@ static void note_request(struct cluster *c, node_id leaving) {
     enum { DOUBLINGS_MAX = 5 };
     enum { READS = 8 }; /* A removal takes one or two round trips, and so does a read. */
     struct removal *r = &c->goal.removal;
-    if (r->voter == 0) {
-        c->goal.removals_left--;
-        stage_extend(c);
-    }
+    if (r->voter == 0) begin_removal(c, leaving);
     r->voter = leaving;
     r->requests++;
     r->is_refused = c->effects.refused;
@@ -86,18 +113,20 @@ static void request(struct cluster *c) {
     struct action change = {.type = ACTION_RECONFIGURE, .node = g->leader};
     change.u.wanted.voters = m.voters & ~node_bit(leaving);
     change.u.wanted.learners = m.learners;
-    change.u.wanted.is_joint = r->requests % 2 != 0;
+    change.u.wanted.is_joint = (r->is_of_leader ? g->term : r->requests) % 2 != 0;
     if (can_require(c, &change, leaving)) {
         action_perform(c, &change);
         note_request(c, leaving);
     } else {
         *r = (struct removal){.step = REMOVAL_WAIT};
         g->removals_left = 0;
+        g->no_election_us = 0;
     }
 }
 
 void removal_tick(struct cluster *c) {
     enum removal_step step = c->goal.removal.step;
+    if (burst_tick(c)) return;
     if (step == REMOVAL_REQUEST) request(c);
     else if (step == REMOVAL_FIRST_READ && liveness_has_converged(c)) send_first_read(c);
     else settle_tick(c);
@@ -112,7 +141,14 @@ static bool has_voter(const struct cluster *c, node_id id) {
 
 bool removal_is_outstanding(const struct cluster *c) {
     node_id leader = cluster_leader(c, c->live_quorum);
-    return leader != 0 && has_voter(c, leader);
+    return leader != 0 && has_voter(c, leader) && !c->goal.removal.is_of_leader;
+}
+
+bool removal_keeps_node(struct cluster *c, node_id id) {
+    struct goal *g = &c->goal;
+    if (id != g->removal.voter) return false;
+    if (c->clock_us < g->no_election_us) g->no_election_us = UINT64_MAX;
+    return g->removal.keeps_voter && c->processes[id].is_alive;
 }
 
 /* The leader gets one read after the other, so that one is pending when the quorum changes. */
@@ -138,6 +174,17 @@ void removal_observe(struct cluster *c) {
     if (r->step != REMOVAL_WAIT) schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
+/* A leader that was asked to remove itself gets until the time of a second request to begin. */
 bool removal_is_done(const struct cluster *c) {
-    return c->goal.removal.step == REMOVAL_WAIT && settle_is_done(c) && !removal_is_outstanding(c);
+    const struct removal *r = &c->goal.removal;
+    if (r->step != REMOVAL_WAIT || c->goal.burst.targets != 0 || !settle_is_done(c)) return false;
+    bool is_waiting = r->is_of_leader && !r->is_refused && c->clock_us < r->retry_us &&
+                      has_voter(c, cluster_leader(c, c->live_quorum));
+    return !is_waiting && !removal_is_outstanding(c);
+}
+
+void removal_end(struct cluster *c) {
+    struct goal *g = &c->goal;
+    if (!g->removal.is_of_leader || g->removal.voter == 0 || has_voter(c, g->leader)) return;
+    if (stage_has_sticky_leader(c) && stage_spare_us(c, 1) != 0) g->no_election_us = UINT64_MAX;
 }

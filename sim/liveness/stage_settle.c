@@ -82,8 +82,12 @@ void quiet_begin(struct cluster *c) {
  * it settles again, within the same deadline. */
 void quiet_tick(struct cluster *c) {
     liveness_unblock(c);
-    if (liveness_has_converged(c)) liveness_retire_others(c);
-    else c->goal.stage = GOAL_SETTLE;
+    if (liveness_has_converged(c)) {
+        liveness_retire_others(c);
+        return;
+    }
+    c->goal.stage = GOAL_SETTLE;
+    c->goal.no_election_us = 0; /* Snapshots may be slow again. */
 }
 
 /* A node may carry out a membership change in several steps, between which the cluster converges. So a

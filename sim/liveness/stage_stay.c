@@ -1,60 +1,80 @@
-/* stage_stay.c - the leader stays, while each member gets a read, and perhaps a follower restarts. */
+/* stage_stay.c - the leader stays, while each member gets a read, and perhaps a follower restarts or one
+ * disk is slow. */
 #include "stage.h"
 
 #include "fault.h"
 #include "schedule.h"
 
-/* Only the follower's contact with its leader keeps such a node from disturbing the cluster, and a
- * restart ends that contact. */
-static bool hears_outside_node(const struct cluster *c, node_id id) {
-    FOR_EACH_NODE (other, cluster_ids(c) & ~c->live_quorum & ~c->gone)
-        if (!network_is_cut(&c->network, other, id)) return true;
-    return false;
+/* ---- a slow disk ---- */
+
+/* Any node may time out if its own disk takes longer than that, but with leader stickiness it then deposes
+ * nobody. A follower that relays heartbeats is needed by other followers. */
+static bool may_be_silent(const struct cluster *c, node_id id) {
+    return stage_has_sticky_leader(c) && !(c->impl->supports & NODE_RELAYS_HEARTBEATS) &&
+           stage_find_spare(c, id) == id;
 }
 
-/* Returns the planned follower, or another one if the leader needs it; 0: none can be spared. */
-static node_id find_follower(const struct cluster *c, const struct node_members *m) {
-    const struct goal *g = &c->goal;
-    node_set spare = 0, electors = c->live_quorum & cluster_electors(c);
-    FOR_EACH_NODE (id, c->live_quorum & node_members_all(m) & ~node_bit(g->leader))
-        if (cluster_is_working_quorum(c, m, electors & ~node_bit(id)) && !hears_outside_node(c, id))
-            spare |= node_bit(id);
-    if (spare == 0) return 0;
-    return node_set_has(spare, g->plan.follower) ? g->plan.follower : node_set_first(spare);
+/* A disk that the leader needs takes only a third of the time that the timeouts leave, because some
+ * leaders expect replies within half of the shortest one. */
+static uint64_t slowness_us(const struct cluster *c) {
+    if (c->goal.stay.is_silent) return stage_elections_us(c, STAY_ELECTIONS / 2);
+    return stage_spare_us(c, 1) / 3;
 }
 
-/* Clients read where they have written, at the leader. Each member therefore gets one read here. */
-void stay_begin(struct cluster *c) {
-    struct goal *g = &c->goal;
-    struct node_members m = cluster_members(c, g->leader);
-    g->has_stay = false;
-    g->stay.restarted = g->plan.follower != 0 ? find_follower(c, &m) : 0;
-    if (stage_has_reads(c))
-        g->unread = c->live_quorum & node_members_all(&m) & ~node_bit(g->stay.restarted);
-    schedule_again(c, 0, EVENT_FAULT, 0);
-    if (g->stay.restarted != 0 || g->unread != 0) schedule_again(c, 0, EVENT_OPERATOR, 0);
+/* The commands of the burst make the nodes write. */
+static void slow_disk(struct cluster *c) {
+    cluster_cover(c, COVERAGE_FINAL_SLOW_DISK);
+    stage_slow_disk(c, c->goal.stay.slowed, slowness_us(c));
+    burst_begin(c, node_bit(c->goal.leader));
 }
 
-/* True if the leader must reach a restarted follower before that follower's election timeout. A task of
- * a leader may instead wait for a reply that was lost while the follower was down. A real network would
- * reset that connection, and this one does not. From outside, such a wait looks like a backoff. */
-static bool must_reconnect(const struct cluster *c) { return !node_has_tasks(c->impl); }
+/* ---- a restart ---- */
 
 /* The follower is down for half of the stage, so that a leader's backoff has grown. If the leader need
  * not reconnect, it returns only after the stage, when it may start an election. */
 static void restart_follower(struct cluster *c) {
     struct goal *g = &c->goal;
-    uint32_t down = must_reconnect(c) ? STAY_ELECTIONS / 2 : STAY_ELECTIONS + 1;
-    g->stay.has_crashed = true;
+    uint32_t down = node_reconnects(c->impl) ? STAY_ELECTIONS / 2 : STAY_ELECTIONS + 1;
     if (g->unread != 0) schedule_event(c, 0, EVENT_OPERATOR, 0);
     cluster_cover(c, COVERAGE_FINAL_RESTART);
     fault_crash(c, g->stay.restarted);
     schedule_again(c, g->stay.restarted, EVENT_RESTART, stage_elections_us(c, down));
 }
 
+/* ---- the stage ---- */
+
+static void choose_disturbance(struct cluster *c, node_set members) {
+    struct goal *g = &c->goal;
+    if (g->plan.slow == 0) {
+        g->stay.restarted = g->plan.follower != 0 ? stage_find_spare(c, g->plan.follower) : 0;
+    } else if (stage_spare_us(c, 1) != 0) {
+        g->stay.slowed = node_set_has(members, g->plan.slow) ? g->plan.slow : g->leader;
+        g->stay.is_silent = may_be_silent(c, g->stay.slowed);
+    }
+    g->stay.must_disturb = g->stay.restarted != 0 || g->stay.slowed != 0;
+}
+
+/* Clients read where they have written, at the leader. Each member therefore gets one read here. */
+void stay_begin(struct cluster *c) {
+    struct goal *g = &c->goal;
+    struct node_members m = cluster_members(c, g->leader);
+    node_set members = c->live_quorum & node_members_all(&m);
+    g->has_stay = false;
+    choose_disturbance(c, members);
+    if (stage_has_reads(c)) g->unread = members & ~node_bit(goal_silent_node(g));
+    schedule_again(c, 0, EVENT_FAULT, 0);
+    if (g->stay.must_disturb || g->unread != 0) schedule_again(c, 0, EVENT_OPERATOR, 0);
+}
+
 void stay_tick(struct cluster *c) {
-    if (c->goal.stay.restarted != 0 && !c->goal.stay.has_crashed) restart_follower(c);
-    else if (c->goal.unread != 0) stage_send_read(c);
+    struct goal *g = &c->goal;
+    if (!g->stay.must_disturb) {
+        if (!burst_tick(c) && g->unread != 0) stage_send_read(c);
+        return;
+    }
+    g->stay.must_disturb = false;
+    if (g->stay.restarted != 0) restart_follower(c);
+    else slow_disk(c);
 }
 
 bool stay_is_done(const struct cluster *c) { return c->clock_us > c->goal.due_us; }

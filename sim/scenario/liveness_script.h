@@ -5,6 +5,7 @@
 #define LIVENESS_SCRIPT_H
 
 #include "liveness.h"
+#include "scenario.h"
 
 struct liveness_script {
     struct choices choices; /* First: the source is the script. */
@@ -12,13 +13,15 @@ struct liveness_script {
     node_set outside;                        /* Nodes outside the live quorum. */
     enum outside_place places[NODE_MAX + 1]; /* The place of each node. */
     node_id links[NODE_MAX + 1];             /* OUTSIDE_LINKED: the other end of the link. */
-    bool is_steady;                          /* The leader must stay. */
-    node_id target;    /* The leader must transfer leadership to it; 0: to nobody. */
-    node_id restarted; /* The follower that restarts while the leader stays; 0: none. */
-    uint32_t removals; /* The number of voters that the operator removes. */
+    struct goal_plan plan;                   /* What follows once the live quorum has converged. */
 };
 
 /* The whole cluster is the live quorum, and it must only settle. */
 void liveness_script_begin(struct liveness_script *s, const struct cluster *c);
+/* Adds a statement `finally`, whose node is `id`. Returns NULL, or why that is impossible. */
+const char *liveness_script_add(struct liveness_script *s, const struct statement *finally,
+                                node_id id);
+/* Adds the statements `finally` that stand for the plan. */
+void liveness_script_write(const struct goal_plan *plan, struct scenario *out);
 
 #endif

@@ -19,21 +19,43 @@ enum goal_stage {
     GOAL_MATCH,
     /* Goal: the target leads. Invariant: only it starts an election, and only in the next term. */
     GOAL_TRANSFER,
-    /* Goal: after a restart of `leader`, some node of the live quorum leads. */
-    GOAL_FAILOVER,
     /* Goal: the new `leader` ends its first read, and the live quorum converges. */
     GOAL_NEW_LEADER,
     /* Goal: the leader removes a voter and ends its reads, and the live quorum converges. */
     GOAL_REMOVAL,
+    /* Goal: the `absent` members have their links again, and belong to the live quorum. */
+    GOAL_RETURN,
+    /* Goal: after a disturbance of `leader`, some node of the live quorum leads. */
+    GOAL_ROUND,
+    /* Goal: no node owes a reply. It ends at `due_us`. */
+    GOAL_REPLIES,
     GOAL_REACHED
 };
+
+/* What happens to the leader in a round. These are the answers to CHOICE_FINAL_ROUND. */
+enum round_kind {
+    ROUND_ISOLATION, /* It is cut off until it has a successor, or for three election timeouts. */
+    ROUND_CUT,       /* It is cut off for half a heartbeat interval. */
+    ROUND_RESTART,
+    ROUND_TRANSFER, /* It is asked for a transfer, which need not succeed. */
+    ROUND_CALM,     /* It only gets its requests. */
+    ROUND_KIND_COUNT
+};
+enum { GOAL_ROUNDS_MAX = 4, GOAL_BURST_REQUESTS = 13 /* For a leader. */ };
 
 /* What a run has chosen to do once the live quorum has converged. It does not change. */
 struct goal_plan {
     bool has_stay;
-    node_id follower;  /* It restarts in GOAL_STAY, if the leader can spare it; 0: none does. */
-    node_id target;    /* It gets the leadership, if it can win; 0: there is no transfer. */
-    uint32_t removals; /* The number of voters to remove. */
+    node_id follower;    /* It restarts in GOAL_STAY, if the leader can spare it; 0: none does. */
+    node_id target;      /* It gets the leadership, if it can win; 0: there is no transfer. */
+    node_id slow;        /* Its disk is slow in GOAL_STAY, in place of that restart; 0: none is. */
+    uint32_t removals;   /* The number of voters to remove. */
+    bool removes_leader; /* After these, the leader is asked to remove itself. */
+    uint32_t round_count;
+    enum round_kind rounds[GOAL_ROUNDS_MAX];
+    node_id away;     /* It misses the rounds, if the leader can spare it; 0: no member does. */
+    bool has_bursts;  /* In the rounds, all nodes get requests of all kinds. */
+    node_set outside; /* The nodes outside the live quorum when the faults ended. */
 };
 
 /* The commands of client 0 that were applied since its last reply. They only describe a stall, and are
@@ -50,18 +72,35 @@ struct unanswered {
 /* What the operator does at its next tick in GOAL_REMOVAL. */
 enum removal_step { REMOVAL_FIRST_READ, REMOVAL_REQUEST, REMOVAL_WAIT };
 
+/* The disturbance of a round has yet to begin, lasts until `end_us`, or is over. */
+enum round_step { ROUND_PLANNED, ROUND_DISTURBED, ROUND_OVER };
+
 struct goal {
     enum goal_stage stage;
     uint64_t due_us; /* The deadline of the stage. */
     bool is_idle;    /* Clients propose only to a leader without an entry of its term. */
 
     struct goal_plan plan;
-    bool has_stay, has_transfer, has_failover; /* These parts of the plan have yet to begin. */
-    uint32_t removals_left;
+    bool has_stay, has_transfer,
+        has_leader_removal; /* These parts of the plan have yet to begin. */
+    uint32_t removals_left, rounds_left, rounds_begun;
+    bool has_recalled; /* The members outside the live quorum have had their chance to return. */
+    node_set absent;   /* The members that will return to the live quorum. */
 
     /* The leader with which the live quorum has converged last, or the new one, and its term. */
     node_id leader;
     uint64_t term;
+    /* The budget of elections of a transfer or a removal is used up. Invariant: until this time, or the
+     * end of the next quiet time, no node of the live quorum enters a term after `term`. */
+    uint64_t no_election_us;
+
+    /* The requests that the operator has yet to send (stage_burst.c). */
+    struct burst {
+        node_set targets;
+        node_id node; /* The target that gets the next `left` requests. */
+        uint32_t left;
+    } burst;
+    bool has_missed_replies; /* GOAL_REPLIES has ended at its deadline. */
 
     /* The reads of the operator (stage_read.c). */
     node_set unread;      /* The members that have yet to be asked. */
@@ -76,7 +115,9 @@ struct goal {
     uint64_t quiet_us;
     struct {
         node_id restarted; /* The follower that restarts; 0: none. */
-        bool has_crashed;
+        node_id slowed;    /* The node whose disk is slow; 0: none. */
+        bool is_silent;    /* That disk takes several election timeouts. */
+        bool must_disturb; /* The restart or the delay has yet to begin. */
     } stay;
     struct {
         node_id target; /* It is set from GOAL_MATCH on. */
@@ -90,19 +131,33 @@ struct goal {
         bool is_refused;     /* It has refused the last one at once. */
         uint64_t retry_us;   /* From then on, the request may be repeated. */
         uint32_t reads_left; /* The reads that the leader may still get meanwhile. */
+        bool is_of_leader;   /* `voter` was the leader. */
+        bool keeps_voter;    /* The operator does not shut it down. */
     } removal;
+    struct round {
+        enum round_kind kind;
+        enum round_step step;
+        uint64_t end_us;
+        node_id successor; /* The first leader of a later term; 0: there is none yet. */
+        bool has_candidate, must_slow_disks;
+    } round;
 };
+
+/* The follower that does not hear its leader for a part of GOAL_STAY; 0: there is none. */
+static inline node_id goal_silent_node(const struct goal *g) {
+    return g->stay.is_silent ? g->stay.slowed : g->stay.restarted;
+}
 
 static inline bool goal_is_transferring(const struct goal *g) {
     return g->stage == GOAL_MATCH || g->stage == GOAL_TRANSFER;
 }
 /* True if the stage waits for the live quorum, in which any node may start elections meanwhile. */
 static inline bool goal_is_settling(const struct goal *g) {
-    return g->stage != GOAL_STAY && !goal_is_transferring(g) && g->stage != GOAL_REACHED;
+    return g->stage != GOAL_STAY && !goal_is_transferring(g) && g->stage < GOAL_REPLIES;
 }
 /* True if the live quorum has yet to recover from faults, or from the restart of a node. */
 static inline bool goal_is_recovering(const struct goal *g) {
-    return g->stage == GOAL_LOAD || g->stage == GOAL_SETTLE || g->stage == GOAL_FAILOVER;
+    return g->stage == GOAL_LOAD || g->stage == GOAL_SETTLE || g->stage == GOAL_ROUND;
 }
 
 #endif

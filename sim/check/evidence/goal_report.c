@@ -1,4 +1,4 @@
-/* goal_report.c - builds the findings of stability, transfer and progress, with their evidence. */
+/* goal_report.c - builds the findings of the liveness phase, with their evidence. */
 #include "goal_report.h"
 
 #include "describe.h"
@@ -33,6 +33,10 @@ void goal_report_disruption(struct checks *k, const struct observation *o) {
                .term = v->term, .leader = g->leader, .leader_term = g->term);
     if (g->stage == GOAL_STAY && g->stay.restarted != 0)
         history_cite_restart(k, g->stay.restarted, 0);
+    if (g->stage == GOAL_STAY && g->stay.slowed != 0)
+        check_cite(&k->found, 0, g->stay.slowed, "the disk of n%u was slow%s", g->stay.slowed,
+                   g->stay.is_silent ? ", but the leader did not need that node"
+                                     : " for much less than an election timeout");
     cite_disruption(k, o);
 }
 
@@ -44,6 +48,47 @@ void goal_report_restart_disruption(struct checks *k, const struct observation *
     check_variant(&k->found, v->term > g->term ? VARIANT_RESTARTED_LATER : VARIANT_RESTARTED_OLD);
     history_cite_restart(k, o->node, 0);
     cite_disruption(k, o);
+}
+
+void goal_report_needless_election(struct checks *k, const struct observation *o) {
+    const struct goal *g = &o->cluster->goal;
+    node_id removed = g->removal.voter;
+    check_fail(&k->found,
+               removed != 0 ? MESSAGE_ELECTION_AFTER_REMOVAL : MESSAGE_ELECTION_AFTER_TRANSFER,
+               .node = o->node, .term = o->after->term, .leader = g->leader, .leader_term = g->term,
+               .target = removed);
+    if (removed != 0 && o->cluster->processes[removed].is_alive) history_cite_state(k, removed);
+    cite_disruption(k, o);
+}
+
+/* ---- requests ---- */
+
+static enum message_id message_of(const struct open_request *r) {
+    if (!r->is_declared) return MESSAGE_APPLIED_UNANSWERED;
+    return r->type == NODE_PROPOSE    ? MESSAGE_COMMAND_UNANSWERED
+           : r->type == NODE_READ     ? MESSAGE_READ_UNANSWERED
+           : r->type == NODE_TRANSFER ? MESSAGE_TRANSFER_UNANSWERED
+                                      : MESSAGE_CHANGE_UNANSWERED;
+}
+
+static enum variant_id variant_of(const struct open_request *r, const struct node_view *now) {
+    if (r->role != NODE_LEADER) return VARIANT_UNANSWERED_NO_LEADER;
+    bool has_stayed = now->role == NODE_LEADER && now->term == r->term;
+    return has_stayed ? VARIANT_UNANSWERED_LEADER : VARIANT_UNANSWERED_DEPOSED;
+}
+
+void goal_report_unanswered(struct checks *k, node_id id, const struct open_request *r) {
+    const struct cluster *c = k->cluster;
+    check_fail(&k->found, message_of(r), .node = id, .time_us = c->clock_us - r->at_us,
+               .node_step = r->step, .term = r->is_declared ? 0 : r->term);
+    if (!sees(k, SEES_ROLE)) {
+        check_cite(&k->found, r->step, id, "n%u got request %" PRIu64, id, r->id);
+        return;
+    }
+    if (r->is_declared) check_variant(&k->found, variant_of(r, cluster_view(c, id)));
+    check_cite(&k->found, r->step, id, "n%u got request %" PRIu64 " as %s in term %" PRIu64, id,
+               r->id, role_text(r->role), r->term);
+    history_cite_state(k, id);
 }
 
 /* ---- transfer ---- */

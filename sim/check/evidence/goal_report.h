@@ -1,4 +1,4 @@
-/* goal_report.h - builds the findings of stability, transfer and progress, with their evidence. */
+/* goal_report.h - builds the findings of the liveness phase, with their evidence. */
 #ifndef GOAL_REPORT_H
 #define GOAL_REPORT_H
 
@@ -8,6 +8,9 @@ struct stall_report;
 
 REPORTER void goal_report_disruption(struct checks *k, const struct observation *o);
 REPORTER void goal_report_restart_disruption(struct checks *k, const struct observation *o);
+REPORTER void goal_report_needless_election(struct checks *k, const struct observation *o);
+
+REPORTER void goal_report_unanswered(struct checks *k, node_id id, const struct open_request *r);
 
 REPORTER void goal_report_transfer_refused(struct checks *k, const struct observation *o);
 REPORTER void goal_report_transfer_disrupted(struct checks *k, const struct observation *o);

@@ -1,0 +1,45 @@
+/* stage_limits.c - how far the operator can disturb a converged cluster of any correct Raft without
+ * causing an election. */
+#include "stage.h"
+
+#include "liveness.h"
+#include "perform.h"
+
+/* A heartbeat interval may be longer by an eighth, because of the drift. The rest is for eight packets
+ * and syncs in a row, which is more than a transfer, a change or a burst takes. */
+uint64_t stage_spare_us(const struct cluster *c, uint32_t heartbeats) {
+    const struct cluster_config *config = &c->config;
+    uint64_t needed_us = (uint64_t)heartbeats * config->heartbeat_us * 9 / 8 +
+                         8 * ((uint64_t)config->latency_us_min + config->sync_us_min);
+    return config->election_us_min > needed_us ? config->election_us_min - needed_us : 0;
+}
+
+bool stage_has_sticky_leader(const struct cluster *c) {
+    return liveness_all_have_option(c, NODE_HAS_PRE_VOTE, c->config.pre_vote) &&
+           liveness_all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum);
+}
+
+bool stage_hears_outside(const struct cluster *c, node_set nodes) {
+    FOR_EACH_NODE (id, nodes)
+        FOR_EACH_NODE (other, cluster_ids(c) & ~c->live_quorum & ~c->gone)
+            if (!network_is_cut(&c->network, other, id)) return true;
+    return false;
+}
+
+/* Only a follower's contact with its leader keeps a node outside the live quorum from disturbing the
+ * cluster through it, so such a follower is needed, too. */
+node_id stage_find_spare(const struct cluster *c, node_id wanted) {
+    struct node_members m = cluster_members(c, c->goal.leader);
+    node_set spare = 0, electors = c->live_quorum & cluster_electors(c);
+    FOR_EACH_NODE (id, c->live_quorum & node_members_all(&m) & ~node_bit(c->goal.leader))
+        if (cluster_is_working_quorum(c, &m, electors & ~node_bit(id)) &&
+            !stage_hears_outside(c, node_bit(id)))
+            spare |= node_bit(id);
+    if (spare == 0) return 0;
+    return node_set_has(spare, wanted) ? wanted : node_set_first(spare);
+}
+
+void stage_slow_disk(struct cluster *c, node_id id, uint64_t delay_us) {
+    struct action hang = {.type = ACTION_HANG, .node = id, .u.until_us = c->clock_us + delay_us};
+    action_perform(c, &hang);
+}

@@ -1,0 +1,37 @@
+/* stage_replies.c - the wait for the replies that the nodes owe. The check `request-completion` reports
+ * one that is still missing at its end. */
+#include "stage.h"
+
+#include "goal.h"
+
+/* A node that is cut off, or that others have removed, may never learn what became of its requests, and
+ * some libraries let them wait. A leader that has removed itself knows that it will learn no more. */
+static node_set find_debtors(const struct cluster *c) {
+    const struct removal *r = &c->goal.removal;
+    return c->live_quorum | (r->is_of_leader && r->keeps_voter ? node_bit(r->voter) : 0);
+}
+
+/* A leader that is deposed may forget its clients, even those of the commands that it has applied. */
+static bool is_owed(const struct open_request *r, const struct node_view *v) {
+    return r->is_declared || (r->is_applied && v->role == NODE_LEADER && v->term == r->term);
+}
+
+const struct open_request *goal_find_unanswered(const struct cluster *c, node_id id) {
+    const struct open_requests *list = &c->open_requests[id];
+    const struct process *p = &c->processes[id];
+    if (!p->is_alive || list->start_count != p->start_count) return NULL;
+    if (!node_set_has(find_debtors(c), id)) return NULL;
+    for (const struct open_request *r = list->items; r < list->items + list->count; r++)
+        if (is_owed(r, &p->view)) return r;
+    return NULL;
+}
+
+bool stage_awaits_replies(const struct cluster *c) {
+    FOR_EACH_NODE (id, cluster_ids(c))
+        if (goal_find_unanswered(c, id) != NULL) return true;
+    return false;
+}
+
+bool replies_is_done(const struct cluster *c) {
+    return !stage_awaits_replies(c) || c->clock_us > c->goal.due_us;
+}
