@@ -28,6 +28,9 @@ extern const struct hooks hears_resets, shuts_down, repairs_wipes;
 extern const struct hooks old_leader_hint, vote_as_hint, no_leader_hint, clears_own_vote,
     no_pre_candidate, late_commit, knows_first_members, late_matches, stale_matches;
 
+/* requests.c */
+extern const struct hooks ends_requests;
+
 /* restarts.c */
 extern const struct hooks bootstrap_entry, durable_commit, two_writes, resumes_term;
 

@@ -247,6 +247,10 @@ const struct dialect dialect_table[] = {
     /* ---- declarations ---- */
     {"high-indexes", "Its log starts at index 2^32 - 8; only the order of indexes matters.",
      .variations = HOST_FIRST_INDEX, .hooks = &high_indexes},
+    {"ends-requests",
+     "It replies HOST_UNKNOWN to a request that has had no reply for long, and declares that it "
+     "ends all requests.",
+     .hooks = &ends_requests},
     {"always-pre-vote", "It cannot disable pre-votes.", .conflicts = "no-pre-vote",
      .requirements = HOST_ALWAYS_PRE_VOTE},
     {"equal-options", "It needs check-quorum at all nodes, and pre-votes at all or none.",

@@ -278,7 +278,20 @@ struct choice_row {
     /* 1: all other nodes follow, one at a time. */                                                \
     ROW(ROLLING, "rolling", PARAMETER, .percent = 25, .is_scripted = true)                         \
     /* 1: a follower loses its disk as the faults end, if one may. */                              \
-    ROW(FINAL_WIPE, "final-wipe", PARAMETER, .percent = 50, .is_scripted = true)
+    ROW(FINAL_WIPE, "final-wipe", PARAMETER, .percent = 50, .is_scripted = true)                   \
+    /* 1: at the end of the liveness phase, the leader is asked to remove itself. */               \
+    ROW(FINAL_LEADER_REMOVAL, "final-leader-removal", PARAMETER, .percent = 4,                     \
+        .is_scripted = true)                                                                       \
+    /* The node whose disk is slow while the leader must stay (none). */                           \
+    ROW(FINAL_SLOW, "final-slow", PARAMETER, .percent = 30, .is_scripted = true)                   \
+    /* The number of rounds that disturb the leader at the end of the liveness phase (none). */    \
+    ROW(FINAL_ROUNDS, "final-rounds", PARAMETER, .percent = 12, .is_scripted = true)               \
+    /* What happens to the leader in one of them (it is isolated). */                              \
+    ROW(FINAL_ROUND, "final-round", PARAMETER, .percent = 50, .is_scripted = true)                 \
+    /* The member that misses these rounds, and returns after them (none). */                      \
+    ROW(FINAL_AWAY, "final-away", PARAMETER, .percent = 75, .is_scripted = true)                   \
+    /* 1: in these rounds, all nodes get requests of all kinds. */                                 \
+    ROW(FINAL_BURSTS, "final-bursts", PARAMETER, .percent = 40, .is_scripted = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -113,6 +113,9 @@
     ROW(REJECTIONS, "leader reaches only later terms")                                             \
     ROW(COMEBACK, "former leader gets another chance")                                             \
     ROW(AFTER_INSTALL, "election after a snapshot is installed")                                   \
+    ROW(FINAL_SLOW_DISK, "slow disk under a stable leader")                                        \
+    ROW(FINAL_ROUND, "leader disturbed in the liveness phase")                                     \
+    ROW(FINAL_RETURN, "member returned in the liveness phase")                                     \
     /* States at the limits. */                                                                    \
     ROW(LOG_NEARLY_FULL, "log more than 3/4 full")                                                 \
     ROW(FALLEN_LEADERS, "8 leaders in a row without a commit")                                     \

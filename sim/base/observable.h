@@ -45,7 +45,13 @@ enum observable {
     SEES_PREVOTE_OPTION = 1 << 21,   /* It obeys the setting `pre-vote`. */
     SEES_VOLATILE_MACHINE = 1 << 22, /* Its state machine is never ahead of its commit index. */
     SEES_PROMPT_MEMBERS = 1 << 23, /* As follower, it uses a configuration before it is durable. */
-    SEES_READ_INDEXES = 1 << 24    /* The index at which it serves a read. */
+    SEES_READ_INDEXES = 1 << 24,   /* The index at which it serves a read. */
+    /* It ends every request of that kind. */
+    SEES_COMMANDS_END = 1 << 25,
+    SEES_READS_END = 1 << 26,
+    SEES_TRANSFERS_END = 1 << 27,
+    SEES_CHANGES_END = 1 << 28,
+    SEES_RECONNECTS = 1 << 29 /* As leader, it never waits for a follower that has restarted. */
 };
 
 typedef uint32_t observable_set;

@@ -132,7 +132,13 @@ VARIANT(READ, NO_LEADER, "leader-not-asked", "the follower has had no reply from
 VARIANT(READ, REJECTIONS, "rejections", "a quorum has replied to newer packets, but partly from a later term") \
 VARIANT(READ, OLD_REPLIES, "old-replies", "a quorum has replied since the read began, but partly to earlier packets") \
 VARIANT(READ, NON_VOTERS, "non-voters", "enough nodes have replied since then if non-voters count") \
-VARIANT(READ, TOO_FEW, "replies-missing", "too few have replied even then")
+VARIANT(READ, TOO_FEW, "replies-missing", "too few have replied even then") \
+\
+USES(COMMAND_UNANSWERED, UNANSWERED) USES(READ_UNANSWERED, UNANSWERED) \
+USES(TRANSFER_UNANSWERED, UNANSWERED) USES(CHANGE_UNANSWERED, UNANSWERED) \
+VARIANT(UNANSWERED, NO_LEADER, "not-at-leader", "the node was no leader when it got the request") \
+VARIANT(UNANSWERED, LEADER, "same-leader", "it was the leader, and still leads that term") \
+VARIANT(UNANSWERED, DEPOSED, "former-leader", "it was the leader, and has lost that office since")
 /* clang-format on */
 
 #endif

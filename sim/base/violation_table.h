@@ -470,8 +470,12 @@ CHECK(STABILITY, "stability", "5.2", INTERNAL, "election/heartbeats.scn", \
     "without faults, a converged cluster keeps its leader") \
 MESSAGE(STABILITY, LEADER_DISRUPTED, "leader-disrupted", SEES_ROLE, \
     "{node} became {role} in term {term}, although {leader} was a healthy leader in term {leader_term}") \
-MESSAGE(STABILITY, RESTART_DISRUPTED, "election-after-restart", SEES_ROLE | SEES_WHOLE_EVENTS, \
+MESSAGE(STABILITY, RESTART_DISRUPTED, "election-after-restart", SEES_ROLE | SEES_RECONNECTS, \
     "{node} started an election in term {term} after its restart, although {leader} was a healthy leader in term {leader_term}") \
+MESSAGE(STABILITY, ELECTION_AFTER_TRANSFER, "election-after-transfer", SEES_ROLE, \
+    "{node} entered term {term}, although the leadership had just been transferred to {leader}, which was a healthy leader in term {leader_term}") \
+MESSAGE(STABILITY, ELECTION_AFTER_REMOVAL, "election-after-removal", SEES_LOG, \
+    "{node} entered term {term} after the request to remove {target}, although {leader} was a healthy leader in term {leader_term}") \
 \
 CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \
     NEEDS_TIMING, \
@@ -555,7 +559,21 @@ CHECK(LOG_RETENTION, "log-retention", "5.3", INTERNAL, "replication/divergence.s
     IS_IGNORABLE | SHOWS_LOGS, \
     "a node never deletes an entry that was committed in its term or an earlier one") \
 MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", SEES_REPORTS | SEES_LOG, \
-    "{node} deleted entry {index} ({entry}), which was committed in term {commit_term}" BY_OTHER "; its log now ends at index {last}")
+    "{node} deleted entry {index} ({entry}), which was committed in term {commit_term}" BY_OTHER "; its log now ends at index {last}") \
+\
+CHECK(REQUEST_COMPLETION, "request-completion", "host.h", CLIENT, NULL, \
+    IS_IGNORABLE | NEEDS_TIMING, \
+    "liveness: a node that stays up replies to its requests") \
+MESSAGE(REQUEST_COMPLETION, APPLIED_UNANSWERED, "applied-command", SEES_REPORTS | SEES_ROLE, \
+    "{node} has applied a command that it got as the leader of term {term} and still leads that term, but has not replied to it after {time_us}") \
+MESSAGE(REQUEST_COMPLETION, COMMAND_UNANSWERED, "command", SEES_REPORTS | SEES_COMMANDS_END, \
+    "{node} has not replied to a command after {time_us}, although it declares that it ends each one") \
+MESSAGE(REQUEST_COMPLETION, READ_UNANSWERED, "read", SEES_REPORTS | SEES_READS_END, \
+    "{node} has not replied to a read after {time_us}, although it declares that it ends each one") \
+MESSAGE(REQUEST_COMPLETION, TRANSFER_UNANSWERED, "transfer", SEES_REPORTS | SEES_TRANSFERS_END, \
+    "{node} has not replied to a request for a leadership transfer after {time_us}, although it declares that it ends each one") \
+MESSAGE(REQUEST_COMPLETION, CHANGE_UNANSWERED, "change", SEES_REPORTS | SEES_CHANGES_END, \
+    "{node} has not replied to a request for a membership change after {time_us}, although it declares that it ends each one")
 /* clang-format on */
 
 #endif

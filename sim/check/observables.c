@@ -12,6 +12,15 @@ static observable_set of_level(enum level level) {
     return set | SEES_REPORTS;
 }
 
+static observable_set of_replies(uint32_t capabilities) {
+    observable_set set = 0;
+    if (capabilities & HOST_ENDS_COMMANDS) set |= SEES_COMMANDS_END;
+    if (capabilities & HOST_ENDS_READS) set |= SEES_READS_END;
+    if (capabilities & HOST_ENDS_TRANSFERS) set |= SEES_TRANSFERS_END;
+    if (capabilities & HOST_ENDS_CHANGES) set |= SEES_CHANGES_END;
+    return set;
+}
+
 static observable_set of_capabilities(const struct node_impl *impl) {
     observable_set set = 0;
     if (impl->supports & NODE_IS_PROMPT) set |= SEES_PROMPT_STEPS;
@@ -21,6 +30,8 @@ static observable_set of_capabilities(const struct node_impl *impl) {
     if (node_resets_timer(impl)) set |= SEES_TIMER | SEES_CONTACT;
     if (node_replicates_promptly(impl)) set |= SEES_PROMPT_REPLICATION;
     if (node_declarations(impl)->capabilities & HOST_READ_INDEXES) set |= SEES_READ_INDEXES;
+    if (node_reconnects(impl)) set |= SEES_RECONNECTS;
+    set |= of_replies(node_declarations(impl)->capabilities);
     if (node_level(impl) == LEVEL_NODE_H) return set | SEES_PREVOTE_GROUNDS | SEES_EFFECTS;
     return set | SEES_CONTACT;
 }
@@ -64,6 +75,11 @@ static const struct source levels[] = {[LEVEL_ROLE] = {SEES_ROLE, "level 1"},
 static const struct source declarations[] = {
     {SEES_NEXT, "HOST_NEXT_INDEXES"},
     {SEES_READ_INDEXES, "HOST_READ_INDEXES"},
+    {SEES_COMMANDS_END, "HOST_ENDS_COMMANDS"},
+    {SEES_READS_END, "HOST_ENDS_READS"},
+    {SEES_TRANSFERS_END, "HOST_ENDS_TRANSFERS"},
+    {SEES_CHANGES_END, "HOST_ENDS_CHANGES"},
+    {SEES_RECONNECTS, "HOST_DISCONNECTS or no HOST_TASKS"},
     {SEES_TIMER, "HOST_TIMER_RESETS"},
     {SEES_PROMPT_REPLICATION, "HOST_PROMPT_REPLICATION"},
     {SEES_CHECK_QUORUM, "HOST_CHECK_QUORUM, and no HOST_RELAYS"},

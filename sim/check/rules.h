@@ -223,8 +223,10 @@ void check_lease_promise(struct checks *k, const struct observation *o);
 /* A step that ends an event. */
 void check_lease_step(struct checks *k, const struct observation *o);
 
-/* ---- check_completion.c: read-completion (D 6.4) ---- */
+/* ---- check_completion.c: read-completion (D 6.4) and request-completion ---- */
 
+/* The liveness phase has ended. */
+void check_completion_end(struct checks *k, const struct cluster *c);
 /* FACT_READ */
 void check_completion_begin(struct checks *k, const struct observation *o);
 /* Any step. */

@@ -378,7 +378,9 @@ static void wait_for_stage(struct wait_context *s, struct text *t) {
         text_add(t, "n%u completes the requested leadership transfer to n%u\n", g->leader,
                  g->transfer.target);
         return;
-    case GOAL_FAILOVER: text_add(t, "a node leads after the restart of n%u\n", g->leader); return;
+    case GOAL_RETURN: text_add(t, "the members that were away return\n"); return;
+    case GOAL_ROUND: text_add(t, "a node leads after the disturbance of n%u\n", g->leader); return;
+    case GOAL_REPLIES: text_add(t, "the nodes reply to their requests\n"); return;
     case GOAL_NEW_LEADER: text_add(t, "n%u ends its first read\n", g->leader); return;
     case GOAL_REMOVAL: text_add(t, "n%u ends its reads\n", g->leader); return;
     case GOAL_REACHED: return;

@@ -55,6 +55,13 @@ static inline bool node_has_tasks(const struct node_impl *impl) {
     return (node_declarations(impl)->variations & HOST_TASKS) != 0;
 }
 
+/* True if a leader must reach a restarted follower before that follower's election timeout. A task may
+ * instead wait for a reply that was lost while the follower was down, unless it is told that the
+ * connection was reset. From outside, such a wait looks like a backoff. */
+static inline bool node_reconnects(const struct node_impl *impl) {
+    return !node_has_tasks(impl) || (node_declarations(impl)->capabilities & HOST_DISCONNECTS) != 0;
+}
+
 enum { NODE_STALL_POINTS = 32 };
 
 /* How many preemption points of one event can be stalled. */

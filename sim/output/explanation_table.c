@@ -417,14 +417,18 @@ static const struct explanation of_TRANSFER = {
 static const struct explanation of_STABILITY = {
     .details =
         "In some seeds the converged cluster must keep its leader and its term for eight election "
-        "timeouts. Wall clocks may jump in that time, and a follower may restart. With "
-        "HOST_MEMBERS_ON_APPLY, that time begins only once the leader has applied the last "
-        "configuration in its log.\n"
+        "timeouts. Wall clocks may jump in that time, and a follower may restart or one disk be "
+        "slow. With HOST_MEMBERS_ON_APPLY, that time begins only once the leader has applied the "
+        "last configuration in its log.\n"
+        "A leadership transfer may take one election, and the removal of a follower none, if the "
+        "timeouts leave room for that. With pre-vote and check-quorum at all nodes, the removed "
+        "node keeps running.\n"
         "It assumes that a round trip is much shorter than the election timeout (5.6).\n",
     .implementation =
         "Heartbeats do not reset the election timer, or stop while the leader has nothing to "
         "replicate.\n"
-        "A timeout uses the wall clock.\n",
+        "A timeout uses the wall clock.\n"
+        "A follower that hears its leader grants a pre-vote.\n",
     .adapter =
         "The library has fixed timeouts that the node does not declare, or the adapter converts "
         "times in the wrong unit.\n",
@@ -561,6 +565,26 @@ static const struct explanation of_CHECK_QUORUM = {
     .adapter =
         "The node declares HOST_CHECK_QUORUM, but does not pass the setting to its library.\n",
     .precedes_harm = true,
+};
+
+static const struct explanation of_REQUEST_COMPLETION = {
+    .details =
+        "In some seeds the leader gets a burst of commands in the liveness phase. If it applies "
+        "one within an election timeout and stays the leader, it must reply to it.\n"
+        "A node that declares HOST_ENDS_COMMANDS, HOST_ENDS_READS, HOST_ENDS_TRANSFERS or "
+        "HOST_ENDS_CHANGES must reply to every request of that kind since its last start, also to "
+        "those of the fault phase. Any outcome counts. Once the live quorum has converged, it has "
+        "100 election timeouts for that. The rule covers the live quorum and a leader that has "
+        "removed itself, but no node that is cut off.\n",
+    .implementation =
+        "Only the last command of a commit is answered.\n"
+        "A leader that steps down, gives up a transfer or installs a snapshot does not fail its "
+        "pending requests.\n"
+        "A second request replaces the first one, or a forwarded one has no timeout.\n",
+    .adapter =
+        "The adapter ignores an error or a timeout of the library, instead of replying "
+        "HOST_UNKNOWN.\n"
+        "The library does not promise a result, so the node must not declare that flag.\n",
 };
 
 static const struct explanation of_LOG_RETENTION = {

@@ -25,6 +25,8 @@ const char *const argument_types[] = {"",
                                       "read-index-reply",
                                       NULL};
 const char *const argument_roles[] = {"", "follower", "pre-candidate", "candidate", "leader", NULL};
+/* In the order of enum round_kind. */
+static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", NULL};
 
 /* ---- fields ---- */
 
@@ -338,6 +340,8 @@ const struct argument argument_table[] = {
      read_word, print_word, is_set_byte},
     {"ROLE", offsetof(struct statement, word), "follower, pre-candidate, candidate or leader",
      argument_roles, read_word, print_word, is_set_byte},
+    {"ROUND", offsetof(struct statement, word), "isolation, cut, restart, transfer or calm", rounds,
+     read_word, print_word, is_set_byte},
     {"POINT", offsetof(struct statement, word), "save, send, apply, answer or end",
      action_point_names, read_word, print_word, is_set_byte},
     {"OPTION", offsetof(struct statement, word), "pre-vote, check-quorum, lease or batch-max",

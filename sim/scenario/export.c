@@ -106,9 +106,9 @@ static bool matters(const struct action *a) {
 
 /* The actions at the beginning of the liveness phase show which nodes are outside the live quorum:
  * each of them is cut off, and then some get a link back, or all links and a disk that hangs. */
-static void note_liveness(struct recorder *r, const struct action *a) {
+static void note_liveness(struct recorder *r, const struct cluster *c, const struct action *a) {
     if (a->type == ACTION_END_FAULTS) r->liveness_from = r->scenario->statement_count;
-    if (r->liveness_from == 0) return;
+    if (r->liveness_from == 0 || c->is_liveness_phase) return;
     if (a->type == ACTION_JOIN) {
         r->liveness.places[a->source] = OUTSIDE_LINKED;
         r->liveness.links[a->source] = a->node;
@@ -136,7 +136,7 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     struct scenario_error error;
     client_history_observe(&r->history, c);
     if (!matters(p->action)) return;
-    note_liveness(r, p->action);
+    note_liveness(r, c, p->action);
     if (goal_is_settling(&c->goal)) r->stage_from = 0;
     else if (r->stage_from == 0) r->stage_from = r->scenario->statement_count;
     enum action_type type = p->action->type;
@@ -272,11 +272,13 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
     struct scenario *s = r->scenario;
     if (!r->keeps_liveness) s->statement_count = r->liveness_from;
     else if (r->stage_from > r->liveness_from) s->statement_count = r->stage_from;
-    FOR_EACH_NODE (id, cluster_ids(c) & ~c->live_quorum) {
+    node_set left = cluster_ids(c) & ~c->live_quorum;
+    FOR_EACH_NODE (id, r->keeps_liveness ? left : c->goal.plan.outside) {
         enum outside_place place = r->liveness.places[id];
         if (place == OUTSIDE_LINKED) add_line(s, "outside n%u link n%u", id, r->liveness.links[id]);
         else add_line(s, place == OUTSIDE_HUNG ? "outside n%u hung" : "outside n%u", id);
     }
+    liveness_script_write(&c->goal.plan, s);
     add_line(s, c->goal.plan.has_stay ? "liveness steady" : "liveness");
     struct statement *liveness = &s->statements[s->statement_count - 1];
     liveness->node = c->goal.plan.target;
@@ -290,7 +292,8 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
 static bool is_goal(const struct cluster *c, int check) {
     if (check == CHECK_CONTRACT) return client_waits_for_misdirected_reply(c);
     if (check == CHECK_TRANSFER) return goal_is_transferring(&c->goal);
-    return check == CHECK_STABILITY || check == CHECK_PROGRESS || check == CHECK_READ_COMPLETION;
+    return check == CHECK_STABILITY || check == CHECK_PROGRESS || check == CHECK_READ_COMPLETION ||
+           check == CHECK_REQUEST_COMPLETION;
 }
 
 /* The node seed of a built-in node decides nothing but the commands for its state machine. */

@@ -250,6 +250,18 @@ enum form_kind {
          "in the liveness phase, the node's disk hangs forever")                                   \
     FORM(OUTSIDE, ACTION, "outside NODE", "outside n1",                                            \
          "in the liveness phase, the node is isolated")                                            \
+    FORM(FINALLY_SLOW, ACTION, "finally slow NODE", "finally slow n2",                             \
+         "in the liveness phase, the leader must stay while the disk of that node is slow")        \
+    FORM(FINALLY_REMOVE, ACTION, "finally remove leader", "finally remove leader",                 \
+         "in the liveness phase, the leader is asked to remove itself",                            \
+         .capability = NODE_HAS_CHANGES)                                                           \
+    FORM(FINALLY_ROUND, ACTION, "finally round ROUND", "finally round isolation",                  \
+         "the liveness phase ends with a further round, in which the leader gets a burst of "      \
+         "requests, and is isolated, cut off briefly, restarted, asked to transfer or left calm")  \
+    FORM(FINALLY_AWAY, ACTION, "finally away NODE", "finally away n3",                             \
+         "the member misses these rounds, and must then catch up")                                 \
+    FORM(FINALLY_BURSTS, ACTION, "finally bursts", "finally bursts",                               \
+         "in these rounds, all nodes get commands, reads, transfers and membership changes")       \
     FORM(LIVENESS, ACTION,                                                                         \
          "liveness [quorum SET] [STEADY] [restart SOURCE] [transfer NODE] [remove COUNT] [within " \
          "TIME]",                                                                                  \

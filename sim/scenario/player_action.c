@@ -304,6 +304,11 @@ static const char *place_outside(struct player *p, const struct statement *s) {
     return NULL;
 }
 
+static const char *plan_finally(struct player *p, const struct statement *s) {
+    node_id id = player_node(p, s->node);
+    return id == 0 && s->node != 0 ? no_leader : liveness_script_add(&p->liveness, s, id);
+}
+
 const char *player_do(struct player *p, const struct statement *s) {
     bool is_doubled = grammar_table[s->form].action == ACTION_DUPLICATE;
     if (setup_capability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
@@ -330,6 +335,11 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_OUTSIDE_LINKED:
     case FORM_OUTSIDE_HUNG:
     case FORM_OUTSIDE: return place_outside(p, s);
+    case FORM_FINALLY_SLOW:
+    case FORM_FINALLY_REMOVE:
+    case FORM_FINALLY_ROUND:
+    case FORM_FINALLY_AWAY:
+    case FORM_FINALLY_BURSTS: return plan_finally(p, s);
     default: return do_action(p, s);
     }
 }

@@ -110,6 +110,7 @@ static enum level level_of_statement(const struct statement *s) {
     case FORM_LOST_DISK: return LEVEL_NODE_H;
     case FORM_NEXT:
     case FORM_MATCH: return LEVEL_REPLICATION;
+    case FORM_FINALLY_REMOVE:
     case FORM_COMMIT_LEAST:
     case FORM_COMMIT:
     case FORM_LAST:
@@ -132,6 +133,8 @@ static enum level level_of_statement(const struct statement *s) {
     case FORM_ROLE:
     case FORM_TERM_SAME:
     case FORM_TERM:
+    case FORM_FINALLY_SLOW:
+    case FORM_FINALLY_ROUND:
     case FORM_VOTE_NONE:
     case FORM_VOTE: return LEVEL_ROLE;
     default: break;

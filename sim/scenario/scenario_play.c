@@ -85,10 +85,10 @@ static void run_liveness(struct player *p, const struct statement *s) {
     if (p->has_ended) return;
     if (c->is_manual) release(p);
     if (s->set != 0) p->liveness.outside |= cluster_ids(c) & ~player_set(p, s->set);
-    p->liveness.is_steady = s->has_option || s->source != 0;
-    p->liveness.restarted = player_node(p, s->source);
-    p->liveness.removals = s->count < cluster_count(c) ? (uint32_t)s->count : cluster_count(c);
-    p->liveness.target = player_node(p, s->node);
+    p->liveness.plan.has_stay = s->has_option || s->source != 0;
+    p->liveness.plan.follower = player_node(p, s->source);
+    p->liveness.plan.removals = s->count < cluster_count(c) ? (uint32_t)s->count : cluster_count(c);
+    p->liveness.plan.target = player_node(p, s->node);
     c->choices = &p->liveness.choices;
     c->observer = &observer.observer;
     run_resume(p->simulator, &result);

@@ -273,9 +273,8 @@ bool shrink_try_copy(struct shrinker *k) {
 }
 
 bool shrink_is_frame(const struct statement *s) {
-    return grammar_table[s->form].kind == KIND_HEAD || s->form == FORM_LIVENESS ||
-           s->form == FORM_OUTSIDE || s->form == FORM_OUTSIDE_HUNG ||
-           s->form == FORM_OUTSIDE_LINKED;
+    return grammar_table[s->form].kind == KIND_HEAD ||
+           (s->form >= FORM_OUTSIDE_LINKED && s->form <= FORM_LIVENESS);
 }
 
 bool shrink_is_setting(const struct shrinker *k, const struct statement *s, const char *name) {

@@ -22,6 +22,7 @@
 #include "node_traits.h"
 #include "process_state.h"
 #include "queue.h"
+#include "request_state.h"
 #include "simulated_libc.h"
 #include "step_record.h"
 #include "violation.h"
@@ -192,6 +193,8 @@ struct cluster {
     /* Coverage counters. They decide nothing (tests/source/modules.sh). */
     uint64_t counts[COVERAGE_POINT_COUNT];
     struct circumstances circumstances; /* They decide nothing either (cluster.c). */
+
+    struct open_requests open_requests[NODE_MAX + 1]; /* By node id (the hosted driver). */
 };
 
 /* Forgets the memory of a node that was interrupted for good within a call, by a signal: nothing in

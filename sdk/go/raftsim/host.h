@@ -222,8 +222,8 @@ enum host_capability {
     /* It may call stat(), fstat(), link() and sync_directory_async(). */
     HOST_EXTENDED_FILES = 262144,
     /* A node that stays up ends every request of that kind in bounded time, in any role and also if
-     * the leader changes: with a reply, which may be HOST_REFUSED or HOST_UNKNOWN. A transfer or a
-     * change then gets a reply too, which is HOST_OK if it has taken effect. */
+     * the leader changes: with a reply, which may be HOST_REFUSED or HOST_UNKNOWN. This includes
+     * transfers and changes. A node that is cut off from the others may wait until it is back. */
     HOST_ENDS_COMMANDS = 1 << 19,
     HOST_ENDS_READS = 1 << 20,
     HOST_ENDS_TRANSFERS = 1 << 21,

@@ -40,6 +40,7 @@ static void apply_command(struct cluster *c, node_id id, const struct call *call
     fact->u.applied.entry = call->u.apply.entry;
     if (c->effects.apply_to == 0) c->effects.apply_from = p->applied;
     c->effects.apply_to = p->applied;
+    replies_note_apply(c, id, call->u.apply.entry.command);
     switch (call->u.apply.verdict) {
     case NODE_EXECUTED: p->state = hash_apply(p->state, 0, call->u.apply.entry.command); break;
     case NODE_DUPLICATE: cluster_cover(c, COVERAGE_DUPLICATE_COMMAND); break;
@@ -143,13 +144,14 @@ static void reply(struct cluster *c, node_id id, const struct call *call,
     enum host_outcome outcome = call->u.reply.outcome;
     uint64_t operation = request_operation(call->u.reply.request);
     c->record.has_answers = true;
+    replies_note_reply(c, id, call->u.reply.request);
     if (type == REQUEST_READ) {
         end_read(c, id, call);
         return;
     }
     bool is_asked = asked != NULL &&
                     (type == REQUEST_OPERATOR
-                         ? asked->type == NODE_CHANGE || asked->type == NODE_TRANSFER
+                         ? operation == c->record.number
                          : asked->type == NODE_PROPOSE && asked->u.propose.command == operation);
     node_id leader = outcome == HOST_REFUSED ? (node_id)call->u.reply.value : 0;
     bool is_refused_at_once = is_asked && outcome == HOST_REFUSED;

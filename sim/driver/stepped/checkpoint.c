@@ -281,12 +281,62 @@ static void load_faults(struct cluster *c, struct bytes_reader *r) {
     c->hold.awaits_reelection = bytes_get_bool(r);
 }
 
+static void save_disturbances(const struct goal *g, struct bytes_writer *w) {
+    const bool flags[] = {g->plan.removes_leader, g->plan.has_bursts,      g->has_recalled,
+                          g->stay.is_silent,      g->removal.is_of_leader, g->removal.keeps_voter,
+                          g->round.has_candidate, g->round.must_slow_disks};
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) bytes_put(w, flags[i]);
+    bytes_put(w, g->plan.slow);
+    bytes_put(w, g->plan.away);
+    bytes_put(w, g->plan.outside);
+    bytes_put(w, g->plan.round_count);
+    for (uint32_t i = 0; i < g->plan.round_count; i++) bytes_put(w, (uint64_t)g->plan.rounds[i]);
+    bytes_put(w, g->rounds_begun);
+    bytes_put(w, g->rounds_left);
+    bytes_put(w, g->absent);
+    bytes_put(w, g->no_election_us);
+    bytes_put(w, g->burst.targets);
+    bytes_put(w, g->burst.node);
+    bytes_put(w, g->burst.left);
+    bytes_put(w, g->stay.slowed);
+    bytes_put(w, (uint64_t)g->round.kind);
+    bytes_put(w, (uint64_t)g->round.step);
+    bytes_put(w, g->round.end_us);
+    bytes_put(w, g->round.successor);
+}
+
+static void load_disturbances(const struct cluster *c, struct goal *g, struct bytes_reader *r) {
+    bool *const flags[] = {&g->plan.removes_leader,  &g->plan.has_bursts,
+                           &g->has_recalled,         &g->stay.is_silent,
+                           &g->removal.is_of_leader, &g->removal.keeps_voter,
+                           &g->round.has_candidate,  &g->round.must_slow_disks};
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) *flags[i] = bytes_get_bool(r);
+    g->plan.slow = (node_id)bytes_get(r, cluster_count(c));
+    g->plan.away = (node_id)bytes_get(r, cluster_count(c));
+    g->plan.outside = bytes_get(r, UINT64_MAX) & cluster_ids(c);
+    g->plan.round_count = (uint32_t)bytes_get(r, GOAL_ROUNDS_MAX);
+    for (uint32_t i = 0; i < g->plan.round_count; i++)
+        g->plan.rounds[i] = (enum round_kind)bytes_get(r, ROUND_KIND_COUNT - 1);
+    g->rounds_begun = (uint32_t)bytes_get(r, g->plan.round_count);
+    g->rounds_left = (uint32_t)bytes_get(r, g->plan.round_count - g->rounds_begun);
+    g->absent = bytes_get(r, UINT64_MAX) & cluster_ids(c);
+    g->no_election_us = bytes_get(r, UINT64_MAX);
+    g->burst.targets = bytes_get(r, UINT64_MAX) & cluster_ids(c);
+    g->burst.node = (node_id)bytes_get(r, cluster_count(c));
+    g->burst.left = (uint32_t)bytes_get(r, GOAL_BURST_REQUESTS);
+    g->stay.slowed = (node_id)bytes_get(r, cluster_count(c));
+    g->round.kind = (enum round_kind)bytes_get(r, ROUND_KIND_COUNT - 1);
+    g->round.step = (enum round_step)bytes_get(r, ROUND_OVER);
+    g->round.end_us = bytes_get(r, UINT64_MAX);
+    g->round.successor = (node_id)bytes_get(r, cluster_count(c));
+}
+
 static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, (uint64_t)g->stage);
     bytes_put(w, g->is_idle | (uint32_t)g->plan.has_stay << 1 | (uint32_t)g->has_stay << 2 |
-                     (uint32_t)g->has_transfer << 3 | (uint32_t)g->stay.has_crashed << 4 |
+                     (uint32_t)g->has_transfer << 3 | (uint32_t)g->stay.must_disturb << 4 |
                      (uint32_t)g->transfer.is_refused << 5 | (uint32_t)g->removal.is_refused << 6 |
-                     (uint32_t)g->has_failover << 7);
+                     (uint32_t)g->has_leader_removal << 7);
     bytes_put(w, g->due_us);
     bytes_put(w, g->plan.follower);
     bytes_put(w, g->plan.target);
@@ -307,6 +357,7 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, g->removal.requests);
     bytes_put(w, g->removal.retry_us);
     bytes_put(w, g->removal.reads_left);
+    save_disturbances(g, w);
 }
 
 static void load_goal(const struct cluster *c, struct goal *g, struct bytes_reader *r) {
@@ -316,10 +367,10 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->plan.has_stay = flags & 2;
     g->has_stay = flags & 4;
     g->has_transfer = flags & 8;
-    g->stay.has_crashed = flags & 16;
+    g->stay.must_disturb = flags & 16;
     g->transfer.is_refused = flags & 32;
     g->removal.is_refused = flags & 64;
-    g->has_failover = flags & 128;
+    g->has_leader_removal = flags & 128;
     g->due_us = bytes_get(r, UINT64_MAX);
     g->plan.follower = (node_id)bytes_get(r, cluster_count(c));
     g->plan.target = (node_id)bytes_get(r, cluster_count(c));
@@ -340,6 +391,7 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->removal.requests = (uint32_t)bytes_get(r, UINT32_MAX);
     g->removal.retry_us = bytes_get(r, UINT64_MAX);
     g->removal.reads_left = (uint32_t)bytes_get(r, UINT32_MAX);
+    load_disturbances(c, g, r);
 }
 
 /* ---- the queue ---- */
