@@ -7,7 +7,6 @@
 #include "condition.h"
 #include "node_set.h"
 #include "packet_origin.h"
-#include "player_load.h"
 
 #define STATUS_TEXT(status, text) [ACTION_##status] = (text),
 const char *const player_status_texts[ACTION_STATUS_COUNT] = {ACTION_FAILURES(STATUS_TEXT)};
@@ -322,7 +321,6 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_DROP_TO:
     case FORM_DUPLICATE_LINK: return do_all(p, s);
     case FORM_HOLD: return hold_back(p, s);
-    case FORM_LOAD: return player_load(p, s);
     case FORM_SETTLE: return player_settle(p, cluster_ids(p->simulator->cluster), NULL);
     case FORM_SETTLE_SOME: return player_settle(p, player_set(p, s->set), NULL);
     case FORM_ISOLATE:

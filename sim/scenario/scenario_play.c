@@ -14,6 +14,7 @@
 #include "performed_text.h"
 #include "player_action.h"
 #include "player_elect.h"
+#include "player_load.h"
 #include "scenario_print.h"
 
 /* ---- time ---- */
@@ -159,7 +160,9 @@ static void play(struct player *p, const struct statement *s) {
     } else if (s->form == FORM_LIVENESS) {
         run_liveness(p, s);
     } else {
-        const char *problem = s->form == FORM_ELECT ? player_elect(p, s) : player_do(p, s);
+        const char *problem = s->form == FORM_ELECT  ? player_elect(p, s)
+                              : s->form == FORM_LOAD ? player_load(p, s)
+                                                     : player_do(p, s);
         if (problem == NULL) return;
         /* A line that is passed over takes no time, either: the rest is the same without it. */
         if (c->is_manual) c->clock_us = before_us;

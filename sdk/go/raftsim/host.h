@@ -233,9 +233,11 @@ enum host_capability {
     HOST_WIPES = 1 << 23,
     HOST_DISCONNECTS = 1 << 24, /* It has disconnected(). */
     HOST_SHUTDOWNS = 1 << 25,   /* It has shutdown(). */
-    /* Reads of a file may fail until the node restarts. Needs HOST_FILE_ERRORS. */
+    /* Reads of a file may fail until the node restarts, so a node that needs the file exits or
+     * replaces it. Needs HOST_FILE_ERRORS. */
     HOST_LASTING_ERRORS = 1 << 26,
-    /* pread() and snapshot() may block the node for a time that grows with their size. */
+    /* pread() and snapshot() may block the node for a time that grows with their size. A leader stays
+     * live if an event reads at most a chunk and a window of entries for each node. */
     HOST_SLOW_READS = 1 << 27,
     /* The reply to a served read has its read index (D 6.4) as `value`, or 0 if that is not known. */
     HOST_READ_INDEXES = 1 << 28
@@ -306,7 +308,8 @@ struct host_impl {
      * and gets events as usual until then. */
     void (*shutdown)(void *node);
     /* HOST_FIRST_INDEX: the index of the first entry of a new cluster, from 1 to 2^52. An empty log
-     * then has base = last = commit = first_index - 1, and base_term = 0. */
+     * then has base = last = commit = first_index - 1, and base_term = 0. State machines get the same
+     * indexes. */
     uint64_t first_index;
 };
 
