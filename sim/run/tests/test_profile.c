@@ -68,6 +68,7 @@ Test(profile, every_length_comes) {
         cr_assert_geq(drawn.steps, range.steps_min);
         cr_assert_leq(drawn.steps, range.steps * (is_load ? PROFILE_LOAD_LENGTH : 1));
         hits[(drawn.steps >= least[1]) + (drawn.steps >= least[2])]++;
+        if (drawn.warm_up != 0) continue; /* A fixed length has none. */
         one.steps = drawn.steps;
         profile_draw(&one, seed, &fixed, &probabilities);
         cr_assert_arr_eq(&drawn, &fixed, sizeof drawn);
