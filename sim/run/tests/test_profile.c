@@ -200,7 +200,8 @@ Test(profile, subjects_are_kept) {
         bool has_transfers = (on & SET(CHOICE_TRANSFER)) != 0;
         bool has_changes = (on & SET(CHOICE_CHANGE)) != 0,
              is_late = probabilities.by_label[CHOICE_ECHO] > 0;
-        cr_assert((config.lease_us > 0) == !is_late && config.clients >= 2);
+        bool has_comebacks = config.check_quorum == 0;
+        cr_assert((config.lease_us > 0) == (!is_late && !has_comebacks) && config.clients >= 2);
         cr_assert((config.operator_us > 0) == (has_transfers || has_changes));
         if (is_late) cr_assert(has_transfers && probabilities.by_label[CHOICE_DELAY] > 0);
         else cr_assert(probabilities.by_label[CHOICE_PARTITION] > 0 && (on & lossy()) == 0);
