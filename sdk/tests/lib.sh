@@ -111,7 +111,8 @@ keeps_finding() {
     rm scenarios/kept.scn
 }
 
-# checks_reports - with reports.sed, the template reports all that a node can, and passes. The variable VARIANT changes it:
+# checks_reports - with reports.sed and events.sed, the template reports all that a node can, starts at a high index, takes the optional
+# events, and passes. One build serves both, because builds take most of the time. The variable VARIANT changes it:
 #
 #   next         an acknowledgement sets the next index to the match index
 #   timer        a message of the leader does not reset the election timer
@@ -119,10 +120,12 @@ keeps_finding() {
 #   recovering   the node reports that it recovers, without which a loss of committed entries is a finding
 checks_reports() {
     cp "$source" "$work/correct"
-    sed -f "$sdk/tests/reports.sed" "$work/correct" >"$source"
+    sed -f "$sdk/tests/reports.sed" -f "$sdk/tests/events.sed" "$work/correct" >"$source"
     builds
     export VARIANT=none
     if $is_full; then passes_seeds 100; else passes_seeds 10; fi
+    expect 0 'has lost n3' replay --node "$node" "$root/sdk/tests/events.scn" --trace
+    prints 4503599627370497
     expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
     expect 0 'options 7 4294967295' replay --node "$node" "$root/sdk/tests/options.scn" --trace
     VARIANT=option

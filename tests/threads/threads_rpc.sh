@@ -19,6 +19,13 @@ printf '%s\n' 'cluster 3' 'set latency 1ms..2ms' 'faults loss 3% duplicate 20% d
 expect 0 'a connection broke early' replay --node ./rpc.so faults.scn --trace
 exits 0 replay --node ./rpc.so faults.scn --seeds 1..10
 
+# A disconnect breaks only the connection to that peer, and long before its timeout. A shutdown may block.
+printf '%s\n' 'cluster 3' 'set latency 20ms..20ms' 'run 5ms' 'disconnect n1 from n3' 'run 10ms' >reset.scn
+expect 0 'has lost n3' replay --node ./rpc.so reset.scn --trace
+lacks out 'a connection broke early'
+printf '%s\n' 'disconnect n1 from n2' 'run 10ms' 'shutdown n1' 'run 3ms' 'expect not down n1' 'run 3ms' 'expect down n1' >>reset.scn
+expect 0 'a connection broke early' replay --node ./rpc.so reset.scn --trace
+
 export PANIC=1
 expect 1 'own kind: own message' replay --node ./rpc.so calm.scn
 prints 'Caller::run'

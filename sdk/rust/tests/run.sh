@@ -40,6 +40,8 @@ cp "$sdk/tests/threads/lib.rs" $source
 builds
 set -- replay --node $node "$sdk/tests/threads/restart.scn"
 expect 0 'wrote entry 2' "$@" --trace
+printf '%s\n' 'cluster 2' 'check panic' 'mode manual' 'disconnect n1 from n2' >reset.scn
+expect 0 'has lost n2' replay --node $node reset.scn --trace
 passes_seeds 20 --nodes 1 --steps 300 --check-determinism
 export BUG
 BUG=sync

@@ -66,10 +66,13 @@ void use_timers() {
     assert(sum == 11);
 }
 
-class Caller : public raftsim::threads::Node {
+class Caller : public raftsim::threads::Node,
+               public raftsim::DisconnectHandler,
+               public raftsim::ShutdownHandler {
   public:
     static raftsim::Declaration declaration() {
         raftsim::Declaration d{};
+        d.capabilities = HOST_DISCONNECTS | HOST_SHUTDOWNS;
         d.variations = HOST_STALL_POINTS;
         d.stall_points = 64;
         return d;
@@ -88,6 +91,13 @@ class Caller : public raftsim::threads::Node {
 
     void propose(uint64_t request, raftsim::Bytes /*command*/) override {
         host().reply(request, HOST_REFUSED);
+    }
+
+    void disconnected_from(uint32_t peer) override { host().log("has lost n", peer); }
+
+    void begin_shutdown() override {
+        std::this_thread::sleep_for(5ms);
+        host().exit();
     }
 
   private:

@@ -1,7 +1,7 @@
 //! The only voter of a cluster, with a writer thread, a channel, a static and `std::fs`. The variable
 //! `BUG` selects a mistake.
 use raftsim::threads::{self, host};
-use raftsim::{CommandHeader, Config, Declaration, Entry, NodeId, NodeOption, Outcome};
+use raftsim::{CommandHeader, Config, Declaration, Entry, Extension, NodeId, NodeOption, Outcome};
 use raftsim::{Role, Status};
 use std::fs::{File, OpenOptions};
 use std::io::{Read, Write};
@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 use std::{env, thread};
 
 const COMMAND_SIZE: usize = 24;
+const BASE: u64 = 1 << 40;
 
 static HAS_STARTED: AtomicBool = AtomicBool::new(false);
 
@@ -30,7 +31,7 @@ struct Solo {
 impl Solo {
     fn apply(log: &mut Vec<u64>, command: &[u8]) {
         log.push(id_of(command));
-        host().apply(log.len() as u64, command);
+        host().apply(BASE + log.len() as u64, command);
     }
 
     fn write_all(&self, mut file: File, commands: mpsc::Receiver<Vec<u8>>) {
@@ -54,6 +55,8 @@ impl threads::Node for Solo {
     const DECLARATION: Declaration =
         Declaration { command_max: COMMAND_SIZE as u32, ..Declaration::level(2) };
     const OPTIONS: &'static [NodeOption] = &[NodeOption { name: "pause", values: &[10, 100] }];
+    const EXTENSIONS: &'static [Extension] = &[Extension::Disconnects, Extension::Shutdowns];
+    const FIRST_INDEX: u64 = BASE + 1;
     const DEFERS_STATUS: bool = true;
 
     fn start(_: &Config) -> &'static Self {
@@ -78,18 +81,31 @@ impl threads::Node for Solo {
         self.queue.lock().unwrap().send(command.to_vec()).unwrap();
     }
 
+    fn disconnected_from(&self, peer: NodeId) {
+        threads::quiet(|| host().log(format_args!("has lost n{peer}")));
+    }
+
+    fn begin_shutdown(&self) {
+        let _is_synced = self.log.lock().unwrap();
+        host().exit();
+    }
+
     fn defers_status(&self) -> bool {
         !has_bug("status") && self.log.try_lock().is_err()
     }
 
     fn status(&self) -> Status {
-        let last = self.log.lock().unwrap().len() as u64;
-        let role = Role::Leader;
-        Status { role, term: 1, vote: 1, leader: 1, commit: last, last, ..Status::default() }
+        let last = BASE + self.log.lock().unwrap().len() as u64;
+        let (role, base) = (Role::Leader, BASE);
+        Status { role, term: 1, vote: 1, leader: 1, commit: last, base, last, ..Status::default() }
     }
 
     fn entry(&self, index: u64) -> Entry {
-        Entry { term: 1, command: self.log.lock().unwrap()[index as usize - 1], ..Entry::default() }
+        Entry {
+            term: 1,
+            command: self.log.lock().unwrap()[(index - BASE) as usize - 1],
+            ..Entry::default()
+        }
     }
 }
 
