@@ -202,9 +202,9 @@ pub enum Extension {
     EndsCommands = 1 << 19,
     /// The same holds for every read.
     EndsReads = 1 << 20,
-    /// The same holds for every leadership transfer. `Ok` means that it has taken effect.
+    /// The same holds for every leadership transfer.
     EndsTransfers = 1 << 21,
-    /// The same holds for every membership change. `Ok` means that it has taken effect.
+    /// The same holds for every membership change.
     EndsChanges = 1 << 22,
     /// A leader repairs a follower that returns with an empty disk. It needs level 2.
     Wipes = 1 << 23,

@@ -57,9 +57,9 @@ public final class Declaration {
         ENDS_COMMANDS,
         /** The same holds for every read. */
         ENDS_READS,
-        /** The same holds for every leadership transfer. OK means that it has taken effect. */
+        /** The same holds for every leadership transfer. */
         ENDS_TRANSFERS,
-        /** The same holds for every membership change. OK means that it has taken effect. */
+        /** The same holds for every membership change. */
         ENDS_CHANGES,
         /** A leader repairs a follower that returns with an empty disk. Needs level 2. */
         WIPES,
