@@ -152,7 +152,8 @@ EXEMPTION(LATE_LEASE_REPLY, "late-lease-reply", "hosted:raft+late-lease-replies"
     MESSAGE_STALE_LEASE, MESSAGE_LEASE_AFTER_TRANSFER) \
 EXEMPTION(UNUSED_LEASE, "unused-lease", "hosted:raft+no-leases", \
     "A node may ignore the lease in its configuration. It then promises nothing, so the rule begins with the first read under a lease.", \
-    MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \
+    /* The cases of the first message are not counted, so that a node without leases gets no warning. */ \
+    MESSAGE_PREVOTE_WITHIN_LEASE, MESSAGE_VOTE_WITHIN_LEASE) \
 EXEMPTION(LATE_REPLY, "late-reply", "hosted:raft+late-sends", \
     "An acknowledgement or a pre-vote that leaves in a later event than its cause has an unknown age. A broken promise then shows as a read under a stale lease.", \
     MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \

@@ -37,17 +37,17 @@ static void check_support(struct checks *k, const struct observation *o, enum me
     const struct leader_record *l = leader_of(k, r->replied_term);
     if (r->replied_term == 0 || l == NULL || term <= l->term || candidate == o->node) return;
     if (candidate == l->leader) return;
-    if (k->has_lease_read) count_case(k, MESSAGE_VOTE_WITHIN_LEASE);
+    if (is_exempt(k, EXEMPTION_UNUSED_LEASE, !k->has_lease_read)) return;
+    count_case(k, MESSAGE_VOTE_WITHIN_LEASE);
     bool is_late = !r->is_prompt ||
                    (message == MESSAGE_PREVOTE_WITHIN_LEASE && !is_prompt_reply(o, candidate));
-    if (is_exempt(k, EXEMPTION_LATE_REPLY, is_late && k->has_lease_read)) return;
+    if (is_exempt(k, EXEMPTION_LATE_REPLY, is_late)) return;
     if (o->step->cause.now_us - r->replied_us >= o->cluster->config.lease_us) return;
     if (is_exempt(k, EXEMPTION_RELEASED_LEASE, is_released(k, l, candidate, term))) return;
     if (is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, l->term))) return;
     if (is_exempt(k, EXEMPTION_VOTE_FOR_WINNER,
                   sees(k, SEES_REPORTS) && leaders_has(k, term, candidate)))
         return;
-    if (is_exempt(k, EXEMPTION_UNUSED_LEASE, !k->has_lease_read)) return;
     read_report_support(k, o, message, candidate, term);
 }
 
