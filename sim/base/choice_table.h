@@ -253,14 +253,10 @@ struct choice_row {
     ROW(FINAL_RETURN, "final-return", PARAMETER, .percent = 50, .is_scripted = true)               \
     /* 1: with leases, the clients turn to the old leader as its successor wins. */                \
     ROW(RUSH_BACK, "rush-back", PARAMETER, .percent = 90, .is_scripted = true)                     \
-    /* 1: clients rush to a leader that then reaches only nodes of later terms. */                 \
-    ROW(REJECTIONS, "rejections", DISTURBANCE, .range = {3, {10, 20, 40, 80}})                     \
-    /* 1: a former leader gets its chance to lead again as soon as it has caught up. */            \
-    ROW(COMEBACK, "comeback", DISTURBANCE, .range = {3, {10, 20, 40, 80}})                         \
-    /* What happens to a follower whose log a snapshot has just replaced (nothing). */             \
-    ROW(AFTER_INSTALL, "after-install", DISTURBANCE, .range = {2, {30, 60, 90, 90}})               \
-    /* 1: with file-errors, a follower's next write fails while requests are in flight. */         \
-    ROW(FAIL_IN_FLIGHT, "fail-in-flight", DISTURBANCE, .range = {3, {3, 10, 20, 40}})              \
+    /* The episode that ends the fault phase (none). */                                            \
+    ROW(EPISODE, "episode", DISTURBANCE)                                                           \
+    /* The follower that it is about. */                                                           \
+    ROW(EPISODE_NODE, "episode-node", PARAMETER, .is_uniform = true)                               \
     /* 1: during a long isolation, a file of the leader of the other nodes becomes unreadable. */  \
     ROW(UNREADABLE, "unreadable", DISTURBANCE, .percent = 10)                                      \
     /* The node whose connection is reset (none). */                                               \

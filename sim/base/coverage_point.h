@@ -110,9 +110,6 @@
     ROW(FINAL_TRANSFER, "handover when all is calm") /* The end of GOAL_TRANSFER. */               \
     ROW(FINAL_RESTART, "follower restarted under a stable leader")                                 \
     ROW(FINAL_REMOVAL, "voter removed in the liveness phase")                                      \
-    ROW(REJECTIONS, "leader reaches only later terms")                                             \
-    ROW(COMEBACK, "former leader gets another chance")                                             \
-    ROW(AFTER_INSTALL, "election after a snapshot is installed")                                   \
     ROW(FINAL_SLOW_DISK, "slow disk under a stable leader")                                        \
     ROW(FINAL_ROUND, "leader disturbed in the liveness phase")                                     \
     ROW(FINAL_RETURN, "member returned in the liveness phase")                                     \

@@ -17,6 +17,23 @@ void fault_isolate(struct cluster *c, node_id id) {
     fault_partition(c, &p);
 }
 
+/* Makes the timers of all other nodes late, so that they are due only after `due_us`. */
+static void delay_other_timers(struct cluster *c, node_id id, uint64_t due_us) {
+    for (uint32_t i = c->queue.count; i-- > 0;) {
+        struct event event = queue_at(&c->queue, i);
+        if (event_type(event) != EVENT_TIMER || event_node(event) == id) continue;
+        if (event.due_us >= due_us) continue;
+        schedule_again(c, event_node(event), EVENT_TIMER, due_us - c->clock_us);
+        c->processes[event_node(event)].is_timer_late = true;
+    }
+}
+
+void fault_favour_candidate(struct cluster *c, node_id id, node_id leader) {
+    action_perform(c, &(struct action){.type = ACTION_HEAL});
+    fault_isolate(c, leader);
+    delay_other_timers(c, id, c->clock_us + c->config.election_us_max + c->config.heartbeat_us);
+}
+
 /* Plans the tears of a crash that follows at once, and returns how many writes it keeps. */
 static uint32_t choose_kept(struct cluster *c, node_id id) {
     const struct files_loss loss = c->disk_driver->choose_loss(c, id);

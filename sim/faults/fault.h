@@ -3,7 +3,8 @@
  * A fault takes its choice, whose row in choice_table.h has its probabilities, counts its coverage
  * point, and performs actions. Traces, replay and shrinking see only those actions, so a fault must not
  * change the cluster in another way, except to plan a crash or to move events. Faults of single packets
- * are in transport.c, faults at critical moments in moment.c, and long isolations in isolation.c. */
+ * are in transport.c, faults at critical moments in moment.c, long isolations in isolation.c, and fixed
+ * sequences of faults in episode.c. */
 #ifndef FAULT_H
 #define FAULT_H
 
@@ -17,6 +18,8 @@ enum { FAULT_CRASH_POINTS = 8 };
 
 void fault_partition(struct cluster *c, const struct partition *p);
 void fault_isolate(struct cluster *c, node_id id);
+/* The leader is cut off, and the node has the first chance in the election that follows. */
+void fault_favour_candidate(struct cluster *c, node_id id, node_id leader);
 /* A node that is down neither crashes nor pauses. */
 void fault_crash(struct cluster *c, node_id id);
 void fault_pause(struct cluster *c, node_id id);

@@ -48,25 +48,6 @@ static void rush_to_old_leader(struct cluster *c, node_id successor) {
     if (old != 0 && choice_take(c->choices, CHOICE_RUSH_BACK, old, 2) != 0) client_rush(c, old);
 }
 
-/* A rejection confirms no read. The first one deposes a correct leader, so the clients must ask just
- * before it arrives, and no node of the leader's own term may answer sooner. */
-static void handle_later_term(struct cluster *c, node_id id) {
-    node_id old = cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(id));
-    uint64_t term = old != 0 ? cluster_view(c, old)->term : UINT64_MAX;
-    if (c->record.before->term > term || cluster_view(c, id)->term <= term) return;
-    node_set ahead = 0;
-    FOR_EACH_NODE (peer, cluster_ids(c))
-        if (c->processes[peer].is_alive && cluster_view(c, peer)->term > term)
-            ahead |= node_bit(peer);
-    struct node_members m = cluster_members(c, old);
-    if (!cluster_is_quorum(c, QUORUM_COMMIT, &m, ahead | node_bit(old))) return;
-    if (choice_take(c->choices, CHOICE_REJECTIONS, old, 2) == 0) return;
-    cluster_cover(c, COVERAGE_REJECTIONS);
-    action_perform(c, &(struct action){.type = ACTION_HEAL});
-    fault_partition(c, &(struct partition){PARTITION_HALVES, old, old, ahead | node_bit(old)});
-    client_rush(c, old);
-}
-
 /* Lets packets arrive soon that would stay in flight for long. They may be replies from an earlier
  * term in which the node led, too. Such a reply is dangerous when the node has just become leader
  * again, or when its log has grown to the length that it had in that term. */
@@ -136,42 +117,13 @@ static void handle_successor(struct cluster *c, node_id id) {
     if (awaits_reelection(c, old)) client_pause(c, c->config.fault_us);
 }
 
-/* Makes the timers of all other nodes late, so that they are due only after `due_us`. */
-static void delay_other_timers(struct cluster *c, node_id id, uint64_t due_us) {
-    for (uint32_t i = c->queue.count; i-- > 0;) {
-        struct event event = queue_at(&c->queue, i);
-        if (event_type(event) != EVENT_TIMER || event_node(event) == id) continue;
-        if (event.due_us >= due_us) continue;
-        schedule_again(c, event_node(event), EVENT_TIMER, due_us - c->clock_us);
-        c->processes[event_node(event)].is_timer_late = true;
-    }
-}
-
-/* The leader is cut off, and the node has the first chance in the election that follows. */
-static void favour_candidate(struct cluster *c, node_id id, node_id leader) {
-    action_perform(c, &(struct action){.type = ACTION_HEAL});
-    fault_isolate(c, leader);
-    delay_other_timers(c, id, c->clock_us + c->config.election_us_max + c->config.heartbeat_us);
-}
-
 static void handle_truncation(struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     if (!p->has_led || p->view.last >= c->record.before->last) return;
     node_id successor = cluster_leader(c, cluster_ids(c));
     if (successor == 0 || !helps_reelection(c, id)) return;
     cluster_cover(c, COVERAGE_REELECT);
-    favour_candidate(c, id, successor);
-}
-
-/* What a leader has left unfinished when it was deposed, such as pending reads, does harm only if the
- * same incarnation leads again. It can win once it has the log of its successor. */
-static void handle_comeback(struct cluster *c, node_id id) {
-    const struct node_view *v = cluster_view(c, id);
-    if (!c->processes[id].has_led || v->role != NODE_FOLLOWER || v->leader == 0) return;
-    if (v->last_term == c->record.before->last_term || v->last_term != v->term) return;
-    if (choice_take(c->choices, CHOICE_COMEBACK, id, 2) == 0) return;
-    cluster_cover(c, COVERAGE_COMEBACK);
-    favour_candidate(c, id, v->leader);
+    fault_favour_candidate(c, id, successor);
 }
 
 /* ---- faults that aim at compaction ---- */
@@ -210,42 +162,6 @@ static void handle_slow_install(struct cluster *c, node_id id) {
 static bool has_installed(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     return v->role != NODE_LEADER && v->snapshot.index > c->record.before->last;
-}
-
-/* Until its next entry arrives, the follower's log is empty, and only its snapshot says how up-to-date
- * it is. An election in that short time needs it as a voter for the nodes that are further behind, or
- * as a candidate. */
-static void handle_install(struct cluster *c, node_id id) {
-    enum { NO_FAULT, VOTES, STANDS, KIND_COUNT };
-    node_id leader = cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(id));
-    uint32_t fault =
-        leader != 0 ? choice_take(c->choices, CHOICE_AFTER_INSTALL, id, KIND_COUNT) : 0;
-    if (fault == NO_FAULT) return;
-    node_set side = node_bit(id);
-    FOR_EACH_NODE (peer, cluster_ids(c) & ~c->gone & ~node_bit(leader)) {
-        const struct node_view *v = cluster_view(c, peer);
-        if (v->term != 0 && v->last < cluster_view(c, id)->last) side |= node_bit(peer);
-    }
-    if (side == node_bit(id) && fault == VOTES) return;
-    cluster_cover(c, COVERAGE_AFTER_INSTALL);
-    if (side == node_bit(id)) {
-        favour_candidate(c, id, leader);
-        return;
-    }
-    action_perform(c, &(struct action){.type = ACTION_HEAL});
-    fault_partition(c, &(struct partition){PARTITION_HALVES, id, id, side});
-}
-
-/* ---- faults that aim at replication ---- */
-
-/* A leader that sends entries without waiting for replies must go back if one request in the middle is
- * rejected. A lost packet does not show that, because it also ends the connection. */
-static void handle_append(struct cluster *c, node_id id) {
-    node_id leader = cluster_view(c, id)->leader;
-    if (c->config.file_errors == 0 || !node_may_crash(c->impl) || leader == id) return;
-    if (choice_take(c->choices, CHOICE_FAIL_IN_FLIGHT, id, 2) == 0) return;
-    if (network_find(&c->network, leader, id, 1) != 0)
-        action_perform(c, &(struct action){.type = ACTION_FAIL_WRITE, .node = id});
 }
 
 /* ---- moments at which any node may crash, pause or be isolated ---- */
@@ -364,16 +280,10 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
         handle_succession(c, id);
         if (type == EVENT_TIMER && c->config.lease_us > 0) handle_election(c, id);
         if (c->record.facts[0].type == FACT_READ) handle_read(c, id);
-        if (cluster_view(c, id)->term != c->record.before->term &&
-            (c->impl->supports & NODE_HAS_READS))
-            handle_later_term(c, id);
     }
     if (c->level >= LEVEL_LOG) {
         handle_truncation(c, id);
-        handle_comeback(c, id);
         handle_slow_install(c, id);
-        if (has_installed(c, id)) handle_install(c, id);
-        else if (c->effects.save_from != 0) handle_append(c, id);
     }
     if (c->effects.save_snapshot) handle_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
@@ -385,10 +295,9 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
  * choice of every fault in this file. */
 void moment_inject_faults(struct cluster *c, enum event_type type) {
     static const enum choice_label labels[] = {
-        CHOICE_SUCCESSION,     CHOICE_RESTART_VOTERS, CHOICE_ECHO,         CHOICE_LATE_AT_READ,
-        CHOICE_REELECT,        CHOICE_SNAPSHOT_FAULT, CHOICE_SLOW_INSTALL, CHOICE_CRASH_NEW_LEADER,
-        CHOICE_RUSH,           CHOICE_LATE,           CHOICE_MOMENT,       CHOICE_AFTER_INSTALL,
-        CHOICE_FAIL_IN_FLIGHT, CHOICE_REJECTIONS,     CHOICE_COMEBACK};
+        CHOICE_SUCCESSION, CHOICE_RESTART_VOTERS, CHOICE_ECHO,         CHOICE_LATE_AT_READ,
+        CHOICE_REELECT,    CHOICE_SNAPSHOT_FAULT, CHOICE_SLOW_INSTALL, CHOICE_CRASH_NEW_LEADER,
+        CHOICE_RUSH,       CHOICE_LATE,           CHOICE_MOMENT};
     if (c->isolation.node != 0) isolation_after_step(c);
     if (fault_awaits_reelection(c) || c->config.lease_us > 0 ||
         !choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))

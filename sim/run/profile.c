@@ -12,11 +12,9 @@ const struct profile_info profile_table[PROFILE_COUNT] = {
                         "nodes crash, pause and stop, and disks hang, fail and are corrupted"},
     [PROFILE_SWARM] = {"swarm", "each seed picks its own faults, probabilities and settings; some "
                                 "have no clients, because commands can hide missing heartbeats"},
-    [PROFILE_READS] =
-        {"reads",
-         "leaders are cut off from the other nodes while clients read; a "
-         "quarter of the seeds each add membership changes, restarts of "
-         "voters, late and duplicated packets without leases, or former leaders that lead again"},
+    [PROFILE_READS] = {"reads", "leaders are cut off from the other nodes while clients read; a "
+                                "quarter of the seeds each add membership changes, restarts of "
+                                "voters, or late and duplicated packets without leases"},
     [PROFILE_CHANGES] = {"changes", "membership changes overlap with frequent leader changes and "
                                     "snapshots, long isolations or held replies"},
     [PROFILE_LOAD] = {"load",
@@ -331,14 +329,14 @@ static void draw_late_replies(uint64_t *random, struct cluster_config *config,
     probabilities->by_label[CHOICE_TRANSFER] = choice_percent(10);
 }
 
-/* Most seeds of the profile `reads` aim at one of four further causes of stale reads. The draws have a
+/* Three of four seeds of the profile `reads` aim at a further cause of stale reads. The draws have a
  * stream of their own, so that they change nothing else in a seed. */
 static void draw_read_faults(uint64_t seed, struct cluster_config *config,
                              struct choice_probabilities *probabilities) {
-    enum { STEP_DOWN, LATE_REPLIES, RESTARTS, OLD_LEADERS };
+    enum { STEP_DOWN, LATE_REPLIES, RESTARTS, PLAIN };
     uint64_t random = seed ^ 0x61696d6564u;
     random_next(&random);
-    uint32_t aim = between(&random, 0, OLD_LEADERS);
+    uint32_t aim = between(&random, 0, PLAIN);
     if (aim == STEP_DOWN) { /* A leader that removes itself steps down while its lease is valid. */
         config->operator_us = between(&random, 20 * MS, 100 * MS);
         probabilities->by_label[CHOICE_CHANGE] = choice_percent(80);
@@ -348,14 +346,6 @@ static void draw_read_faults(uint64_t seed, struct cluster_config *config,
         config->client_us = between(&random, 20 * MS, 50 * MS);
         config->fault_us = config->election_us_min / 2;
         probabilities->by_label[CHOICE_RESTART_VOTERS] = choice_percent(90);
-    } else if (coin(&random)) { /* Without check-quorum, a deposed leader collects reads. */
-        config->lease_us = config->check_quorum = 0;
-        config->client_us = between(&random, 15 * MS, 40 * MS);
-        probabilities->by_label[CHOICE_HEAL] = choice_percent(between(&random, 30, 60));
-        probabilities->by_label[CHOICE_VICTIM] = probabilities->by_label[CHOICE_COMEBACK] =
-            choice_percent(80);
-        probabilities->by_label[CHOICE_CLIENT_READ] = choice_percent(60);
-        probabilities->by_label[CHOICE_REJECTIONS] = choice_percent(coin(&random) ? 60 : 0);
     }
 }
 
@@ -592,6 +582,8 @@ static void draw_base(const struct profile_request *request, enum profile profil
         probabilities->by_label[CHOICE_REELECT] = draw_range(&random, CHOICE_REELECT);
     draw_snapshots(seed, profile, config);
     if (profile == PROFILE_SWARM) draw_slow_catch_up(request, seed, config, probabilities);
+    if (profile >= PROFILE_SWARM && profile != PROFILE_LOAD && has_default_steps(request))
+        probabilities->by_label[CHOICE_EPISODE] = choice_percent(25);
     probabilities->by_label[CHOICE_UPGRADE] =
         choice_percent(20); /* Asked only if there are two builds. */
     probabilities->by_label[CHOICE_OPTION] = choice_percent(50);
