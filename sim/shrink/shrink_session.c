@@ -213,6 +213,8 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     if (!finish(a) && is_stall) {
         a->simulator.screens_stalls = false;
         record(a, recorded);
+        /* A cluster that keeps losing its leader waits for other things at the limit than before. */
+        a->failure.waits = recorded->failure.waits;
         search(a, recorded);
         finish(a);
     }
