@@ -108,7 +108,8 @@ static bool has_removal(const struct goal *g) {
 /* A budget of elections needs a quiet time, in which every timer expires. */
 bool stage_has_more(const struct goal *g) {
     return g->has_stay || g->has_transfer || has_removal(g) || g->rounds_left != 0 ||
-           g->absent != 0 || g->no_election_us == UINT64_MAX;
+           g->absent != 0 || (g->rounds_begun != 0 && !g->has_recalled) ||
+           g->no_election_us == UINT64_MAX;
 }
 
 /* ---- time limits ---- */
@@ -213,8 +214,8 @@ static void transfer_if_possible(struct cluster *c) {
 static void begin_round_or_return(struct cluster *c) {
     struct goal *g = &c->goal;
     if (!stage_has_log_space(c)) g->rounds_left = 0;
-    bool is_recall = g->rounds_left != 0 && !g->has_recalled;
-    if (is_recall) g->absent = return_find_outside(c);
+    bool is_recall = (g->rounds_left != 0 || g->rounds_begun != 0) && !g->has_recalled;
+    if (is_recall) g->absent |= return_find_outside(c);
     g->has_recalled = true;
     if (g->absent != 0 && (is_recall || g->rounds_left == 0)) stage_enter(c, GOAL_RETURN);
     else if (g->rounds_left != 0 && !stage_awaits_replies(c)) stage_enter(c, GOAL_ROUND);

@@ -1,7 +1,7 @@
 /* stage_round.c - the rounds, each of which disturbs the leader while it has requests, and the return of
  * the members that have missed them.
  *
- *     outside members return --> one member leaves --> round, round ... --> it returns
+ *     outside members return --> one member leaves --> round, round ... --> all return
  *
  * Any node may start elections in a round. Afterwards the live quorum must converge, and the nodes must
  * end their requests. */
@@ -70,6 +70,8 @@ void round_begin(struct cluster *c) {
     g->round = (struct round){.kind = find_kind(c, g->plan.rounds[g->rounds_begun++])};
     g->rounds_left--;
     g->removal = (struct removal){0};
+    /* The bursts may have added a learner that is cut off. */
+    if (g->rounds_left == 0 && g->plan.has_bursts) g->has_recalled = false;
     cluster_cover(c, COVERAGE_FINAL_ROUND);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
