@@ -54,14 +54,16 @@ static void choose_disturbance(struct cluster *c, node_set members) {
     g->stay.must_disturb = g->stay.restarted != 0 || g->stay.slowed != 0;
 }
 
-/* Clients read where they have written, at the leader. Each member therefore gets one read here. */
+/* Clients read where they have written, at the leader. Each member therefore gets one read here. With a
+ * slow disk only the leader does, in its burst, after which a follower may need a whole snapshot. */
 void stay_begin(struct cluster *c) {
     struct goal *g = &c->goal;
     struct node_members m = cluster_members(c, g->leader);
     node_set members = c->live_quorum & node_members_all(&m);
     g->has_stay = false;
     choose_disturbance(c, members);
-    if (stage_has_reads(c)) g->unread = members & ~node_bit(goal_silent_node(g));
+    if (stage_has_reads(c) && g->stay.slowed == 0)
+        g->unread = members & ~node_bit(g->stay.restarted);
     schedule_again(c, 0, EVENT_FAULT, 0);
     if (g->stay.must_disturb || g->unread != 0) schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
