@@ -24,10 +24,14 @@ scenario 'liveness restart n2'
 expect 0 "crash n" replay s.scn --node ./template.so --trace
 expect 1 "after its restart, although" replay s.scn --node ./backoff.so
 prints "received its last packet from"
-# A leader with tasks may be waiting for a reply instead. It must still stay while the follower is down.
-edit backoff.c tasks.c 's/ | HOST_TIMER_RESETS,/, .variations = HOST_TASKS,/'
+# A leader with tasks may be waiting for a reply instead, unless it is told of the reset. It must still stay while the follower is down.
+edit backoff.c told.c 's/ | HOST_TIMER_RESETS,/, .variations = HOST_TASKS,/'
+library told.c told.so -I"$root/sdk/c/include"
+expect_json 1 'finding.signature == "stability/election-after-restart"' run --node ./told.so --seeds 1..3000 --no-shrink --out told
+edit told.c tasks.c 's/ HOST_DISCONNECTS |//'
 library tasks.c tasks.so -I"$root/sdk/c/include"
 exits 0 replay s.scn --node ./tasks.so
+expect 0 "HOST_DISCONNECTS or no HOST_TASKS" run --node ./tasks.so --seed 1 -v
 edit tasks.c blocked.c 's/^static void replicate_to_all(.*/&\n    for (int i = 0; i < 64; i++) if (n->ignored[i] > 8) return;/'
 library blocked.c blocked.so -I"$root/sdk/c/include"
 expect_json 1 'records("scenario")[0].outcome == "violation"' replay s.scn --node ./blocked.so

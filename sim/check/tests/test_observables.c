@@ -11,8 +11,9 @@
 #include "scripted.h"
 
 enum {
-    RULE_CAPABILITIES =
-        HOST_CHECK_QUORUM | HOST_PROMPT_REPLICATION | HOST_NEXT_INDEXES | HOST_TIMER_RESETS
+    RULE_CAPABILITIES = HOST_CHECK_QUORUM | HOST_PROMPT_REPLICATION | HOST_NEXT_INDEXES |
+                        HOST_TIMER_RESETS | HOST_READ_INDEXES | HOST_ENDS_COMMANDS |
+                        HOST_ENDS_READS | HOST_ENDS_TRANSFERS | HOST_ENDS_CHANGES
 };
 
 static struct rules_off off_for(enum level level, uint32_t capabilities, uint32_t variations) {
@@ -49,6 +50,10 @@ Test(observables, each_rule_that_is_off_names_the_declaration_at_fault) {
                  {HOST_PROMPT_REPLICATION, 0, "HOST_PROMPT_REPLICATION"},
                  {HOST_NEXT_INDEXES, 0, "HOST_NEXT_INDEXES"},
                  {HOST_TIMER_RESETS, 0, "HOST_TIMER_RESETS"},
+                 {HOST_ENDS_COMMANDS, 0, "HOST_ENDS_COMMANDS"},
+                 {HOST_ENDS_READS, 0, "HOST_ENDS_READS"},
+                 {HOST_ENDS_TRANSFERS, 0, "HOST_ENDS_TRANSFERS"},
+                 {HOST_ENDS_CHANGES, 0, "HOST_ENDS_CHANGES"},
                  {0, HOST_RELAYS, "HOST_RELAYS"},
                  {0, HOST_FORWARDS, "HOST_FORWARDS"}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -73,7 +78,7 @@ static void expect_off(struct rules_off off, enum message_id message, const char
 Test(observables, each_rule_that_a_variation_disables_is_named) {
     struct rules_off off = off_for(LEVEL_REPLICATION, 0, HOST_TASKS | HOST_DEFERRED_STATUS);
     expect_off(off, MESSAGE_COMMIT_AHEAD, "no HOST_DEFERRED_STATUS");
-    expect_off(off, MESSAGE_RESTART_DISRUPTED, "no HOST_TASKS");
+    expect_off(off, MESSAGE_RESTART_DISRUPTED, "HOST_DISCONNECTS or no HOST_TASKS");
     cr_assert_not(off.is_off[MESSAGE_LEADER_UNCONFIRMED] || off.is_off[MESSAGE_TOO_FEW_PREVOTES] ||
                   off.is_off[MESSAGE_VOTE_WITHIN_LEASE] || off.is_off[MESSAGE_STALE_LEASE]);
     expect_off(off_for(LEVEL_CALLS, 0, HOST_FORWARDS), MESSAGE_EXECUTED_TWICE,

@@ -126,7 +126,8 @@ static void check_transfer(node_id target) {
     cr_assert(after(1) == GOAL_NEW_LEADER);
     settle(target, TERM + 1);
     cr_assert(after(1) == GOAL_NEW_LEADER); /* The new leader has yet to end its read. */
-    cr_assert(after(elections_us(8)) == GOAL_REACHED);
+    cr_assert(after(elections_us(8)) == GOAL_QUIET && g->no_election_us == UINT64_MAX);
+    cr_assert(after(elections_us(1)) == GOAL_REACHED && g->no_election_us == 0);
 }
 
 /* Goal: the chosen stages follow each other in order, each with its own time. Method: all
@@ -352,7 +353,7 @@ Test(cluster, successor_gets_a_read) {
     scripts[3].effects.read_count = 1;
     scripts[3].effects.reads[0] = (struct node_read){.handle = scripts[3].event.u.read};
     poke(3);
-    cr_assert_eq(after(1), GOAL_REACHED);
+    cr_assert_eq(after(1), GOAL_QUIET);
 }
 
 /* Goal: idle clients send nothing and are not waited for, unless the phase has load. A leader still
