@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -37,9 +38,11 @@ func (n *node) Receive(from raftsim.ID, packet []byte) {
 	if n.address == "" {
 		n.startReplica(addressOf(n.config.ID, packet[0]))
 	}
-	if n.replica == nil {
+	if n.replica == nil || n.isTransportClosed {
 		return
 	}
+	n.handlers.Add(1)
+	defer n.handlers.Done()
 	l := lane{from, packet[1]}
 	if n.lanes[l] == nil {
 		n.lanes[l] = make(chan bool, 1)
@@ -59,6 +62,9 @@ func (n *node) Receive(from raftsim.ID, packet []byte) {
 	<-n.lanes[l]
 }
 
+// DisconnectedFrom breaks the open connections to the peer. As with TCP, the library notices that when it next writes.
+func (n *node) DisconnectedFrom(peer raftsim.ID) { n.resets[peer]++ }
+
 // transport replaces only the sockets. The library keeps its queues, and splits and assembles snapshots.
 type transport struct{ node *node }
 
@@ -72,25 +78,43 @@ func (transport) Validate(a string) bool {
 }
 func (transport) Name() string { return "raftsim" }
 func (transport) Start() error { return nil }
-func (transport) Close() error { return nil }
+
+// Close waits for the handlers, as the library's own transport does.
+func (t transport) Close() error {
+	t.node.isTransportClosed = true
+	t.node.handlers.Wait()
+	return nil
+}
 
 func (t transport) GetConnection(_ context.Context, to string) (raftio.IConnection, error) {
-	return connection{t.node, address(to)}, nil
+	return t.connect(address(to)), nil
 }
 
 func (t transport) GetSnapshotConnection(_ context.Context, to string) (raftio.ISnapshotConnection, error) {
-	return connection{t.node, address(to)}, nil
+	return t.connect(address(to)), nil
+}
+
+func (t transport) connect(to address) connection {
+	return connection{t.node, to, t.node.resets[to.id()]}
 }
 
 type connection struct {
-	node *node
-	to   address
+	node   *node
+	to     address
+	resets int // Those before it was opened.
 }
+
+var errReset = errors.New("the connection was reset")
+
+func (c connection) isReset() bool { return c.resets != c.node.resets[c.to.id()] }
 
 func (connection) Close() {}
 
 // SendMessageBatch sends a packet for each message, so that each has its label and its promise.
 func (c connection) SendMessageBatch(batch pb.MessageBatch) error {
+	if c.isReset() {
+		return errReset
+	}
 	messages := batch.Requests
 	for i, m := range messages {
 		batch.Requests = messages[i : i+1]
@@ -105,6 +129,9 @@ func (c connection) SendMessageBatch(batch pb.MessageBatch) error {
 }
 
 func (c connection) SendChunk(chunk pb.Chunk) error {
+	if c.isReset() {
+		return errReset
+	}
 	packet := append([]byte{c.to.kind(), chunkPacket}, pb.MustMarshal(&chunk)...)
 	c.node.host.Send(c.to.id(), packet, "snapshot last %d/%d chunk %d of %d bytes %d",
 		chunk.Term, chunk.Index, chunk.ChunkId+1, chunk.ChunkCount, len(chunk.Data))
