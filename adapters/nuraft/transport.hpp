@@ -78,7 +78,7 @@ inline ptr<nuraft::resp_msg> decode_response(Bytes bytes) {
 // ---- connections ----
 
 // NuRaft sets no time limit on a request, and relies on TCP to report a broken connection. Here a
-// connection breaks if a reply takes longer than the longest election timeout.
+// connection breaks at a disconnect, or if a reply takes longer than the longest election timeout.
 class Client : public nuraft::rpc_client {
   public:
     Client(uint32_t peer, uint64_t id)
