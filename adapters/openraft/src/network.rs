@@ -7,7 +7,7 @@ use openraft::network::{Backoff, RPCOption};
 use openraft::{raft::*, MessageSummary, RaftNetwork, RaftNetworkFactory};
 use raftsim::{task, Promise};
 use serde::{de::DeserializeOwned, Deserialize, Serialize};
-use std::{error::Error, time::Duration};
+use std::{error::Error, io, time::Duration};
 
 type Reply<T, E = Infallible> = Result<T, RPCError<u32, (), RaftError<u32, E>>>;
 type Append = AppendEntriesRequest<Types>;
@@ -76,7 +76,7 @@ impl Peer {
             Request::Snapshot(r) => write!(f, "snapshot {} offset {} of {}", r.vote, r.offset, r.meta.summary()),
         });
         let promise = if let Request::Vote(r) = &request { promise(r.vote) } else { None };
-        let call = task::call(self.target, &encode(&request), label, promise);
+        let call = task::try_call(self.target, &encode(&request), label, promise);
         let reply = match self.options.rpc_error {
             RpcError::LibraryTimeout => call.await,
             // Both timeouts expire together, and the executor lets the result of the call win.
@@ -85,6 +85,8 @@ impl Peer {
                 _ => RPCError::Network(NetworkError::new(&error)),
             })?,
         };
+        // With another kind of error, the library would retry without a pause while the peer is down.
+        let reply = reply.ok_or_else(|| Unreachable::new(&io::Error::from(io::ErrorKind::ConnectionReset)))?;
         Ok(decode::<Result<T, _>>(&reply).map_err(|error| RemoteError::new(self.target, error))?)
     }
 }
