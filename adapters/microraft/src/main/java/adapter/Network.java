@@ -7,6 +7,7 @@ import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import io.microraft.transport.Transport;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import raftsim.Codec;
@@ -14,8 +15,8 @@ import raftsim.Host;
 import raftsim.Promise;
 
 /** Sends messages with their promises. termAt returns the term of an entry, or 0 if it is gone. */
-record Network(Host host, boolean isTracing, LongUnaryOperator termAt, BooleanSupplier isConnected)
-        implements Transport {
+record Network(Host host, boolean isTracing, LongUnaryOperator termAt, BooleanSupplier isConnected,
+        Set<Integer> unreachable) implements Transport {
     private static final Map<String, String> TYPES = Map.of(
             "PreVoteRequest", "pre-vote", "PreVoteResponse", "pre-vote-reply",
             "VoteRequest", "vote", "VoteResponse", "vote-reply",
@@ -36,7 +37,7 @@ record Network(Host host, boolean isTracing, LongUnaryOperator termAt, BooleanSu
             long term = termAt.applyAsLong(ack.getLastLogIndex());
             promise = term == 0 ? null : Promise.append(ack.getTerm(), ack.getLastLogIndex(), term);
         }
-        if (isReachable(target)) {
+        if (isConnected.getAsBoolean()) {
             host.send(to, Codec.encode(message), isTracing ? describe(message) : null, promise);
         }
     }
@@ -48,8 +49,9 @@ record Network(Host host, boolean isTracing, LongUnaryOperator termAt, BooleanSu
                 "groupId=0, sender=\\w+|, operation=\\[B@\\w+|, flowControl\\w+=\\d+|,|}$", "");
     }
 
+    /** The leader asks this of the followers that could send its snapshot. */
     @Override
     public boolean isReachable(RaftEndpoint endpoint) {
-        return isConnected.getAsBoolean();
+        return isConnected.getAsBoolean() && !unreachable.contains(Endpoint.id(endpoint));
     }
 }

@@ -28,6 +28,7 @@ import raftsim.Codec;
 import raftsim.Config;
 import raftsim.Declaration;
 import raftsim.Declaration.Capability;
+import raftsim.DisconnectHandler;
 import raftsim.Entry;
 import raftsim.Host;
 import raftsim.HostLogging;
@@ -36,10 +37,11 @@ import raftsim.Node;
 import raftsim.Outcome;
 import raftsim.Raftsim;
 import raftsim.Role;
+import raftsim.ShutdownHandler;
 import raftsim.Status;
 
 /** Runs the unmodified MicroRaft on raftsim's network, disk and clock. */
-final class Server implements Node, RaftNodeExecutor {
+final class Server implements Node, DisconnectHandler, ShutdownHandler, RaftNodeExecutor {
     // The library counts heartbeats in seconds, and looks for their timeout once per period.
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final Duration ELECTION = Duration.ofSeconds(2);
@@ -51,6 +53,7 @@ final class Server implements Node, RaftNodeExecutor {
     private final Host host;
     private final RaftNodeImpl raft;
     private final RaftState state;
+    private final Set<Integer> unreachable = new HashSet<>(); // Until their next packet.
     private boolean isConnected;
     private Duration nextSnapshot = Duration.ZERO;
 
@@ -62,7 +65,9 @@ final class Server implements Node, RaftNodeExecutor {
         Raftsim.serve(Declaration.level(3).commitQuorum(quorums)
                 .capabilities(Capability.SNAPSHOTS, Capability.MEMBERSHIP, Capability.READS,
                         Capability.TRANSFERS, Capability.PROMPT_REPLICATION,
-                        Capability.NEXT_INDEXES, Capability.TIMER_RESETS)
+                        Capability.NEXT_INDEXES, Capability.TIMER_RESETS, Capability.ENDS_COMMANDS,
+                        Capability.ENDS_READS, Capability.ENDS_TRANSFERS, Capability.ENDS_CHANGES,
+                        Capability.DISCONNECTS, Capability.SHUTDOWNS)
                 .requirements(Declaration.Requirement.FRESH_IDS)
                 .option("commits-per-snapshot", 50000, 256, 32)
                 .option("max-pending-entries", 5000, 256, 8)
@@ -80,7 +85,7 @@ final class Server implements Node, RaftNodeExecutor {
         RestoredRaftState restored = store.restored();
         // A node asks for pre-votes as it starts. On its first start it has no connections yet.
         Network network = new Network(host, config.isTracing(), this::termAt,
-                () -> isConnected || restored != null);
+                () -> isConnected || restored != null, unreachable);
         RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder().setGroupId(0).setStore(store)
                 .setExecutor(this).setStateMachine(new Machine(host))
                 .setTransport(network)
@@ -137,7 +142,24 @@ final class Server implements Node, RaftNodeExecutor {
 
     @Override
     public void receive(int from, byte[] packet) {
+        unreachable.remove(from);
         raft.handle((RaftMessage) Codec.decode(packet));
+    }
+
+    @Override
+    public void disconnectedFrom(int peer) {
+        unreachable.add(peer);
+    }
+
+    @Override
+    public void beginShutdown() {
+        raft.terminate().whenComplete((result, error) -> {
+            if (error == null) {
+                host.exit();
+            } else {
+                host.panic(error);
+            }
+        });
     }
 
     private void reply(long request, CompletableFuture<?> future) {
