@@ -1,8 +1,9 @@
 package adapter;
 
 import java.nio.ByteBuffer;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -26,6 +27,7 @@ import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
+import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.server.common.Feature;
 import raftsim.Host;
 import raftsim.Promise;
@@ -41,7 +43,7 @@ final class Channel implements NetworkChannel {
     private final Host host;
     private final int self;
     private final Loop loop;
-    private final Map<Integer, Pending> pending = new HashMap<>();
+    private final Map<Integer, Pending> pending = new TreeMap<>();
     private KafkaRaftClient<?> client;
     private int correlationId;
     /**
@@ -128,6 +130,19 @@ final class Channel implements NetworkChannel {
             loop.afterPoll(() -> receive(self, packet));
         } else {
             host.send(to, packet, label, promise);
+        }
+    }
+
+    /** Fails the requests to a peer with the error that KafkaNetworkChannel uses for that. */
+    void disconnect(int peer) {
+        for (Pending sent : List.copyOf(pending.values())) {
+            RaftRequest.Outbound request = sent.request;
+            if (Cluster.id(request.destination()) == peer) {
+                pending.remove(request.correlationId());
+                sent.response.complete(new RaftResponse.Inbound(request.correlationId(),
+                        RaftUtil.errorResponse(sent.header.apiKey(), Errors.BROKER_NOT_AVAILABLE),
+                        request.destination()));
+            }
         }
     }
 

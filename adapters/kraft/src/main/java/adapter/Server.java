@@ -35,6 +35,7 @@ import raftsim.Config;
 import raftsim.Declaration;
 import raftsim.Declaration.Capability;
 import raftsim.Declaration.Requirement;
+import raftsim.DisconnectHandler;
 import raftsim.Entry;
 import raftsim.Host;
 import raftsim.HostLogging;
@@ -43,18 +44,21 @@ import raftsim.Node;
 import raftsim.Outcome;
 import raftsim.Raftsim;
 import raftsim.Role;
+import raftsim.ShutdownHandler;
 import raftsim.Status;
 
 /**
  * Runs Kafka's unmodified KafkaRaftClient on raftsim's network, disk and clock. An epoch is a term,
  * and the record at offset n is entry n + 1.
  */
-final class Server implements Node {
+final class Server implements Node, DisconnectHandler, ShutdownHandler {
     private static final long LATE_APPLY_MS = 100;
     /** Deleting a snapshot aborts its transfer, so frequent cleaning would starve a follower. */
     private static final Duration CLEANING_INTERVAL = Duration.ofSeconds(3);
     /** A snapshot has some 600 bytes, and its transfer must fit between two cleanings. */
     private static final int CHUNK_MIN = 128;
+    /** Kafka's KafkaRaftClientDriver allows this long. */
+    private static final int SHUTDOWN_TIMEOUT_MS = 5000;
 
     private final Host host;
     private final Config config;
@@ -72,7 +76,9 @@ final class Server implements Node {
         SetOrder.fix();
         HostLogging.install(); // The leader catches the exceptions of a fetch, and only logs them.
         Raftsim.serve(Declaration.level(3)
-                .capabilities(Capability.SNAPSHOTS, Capability.MEMBERSHIP, Capability.CHECK_QUORUM)
+                .capabilities(Capability.SNAPSHOTS, Capability.MEMBERSHIP, Capability.CHECK_QUORUM,
+                        Capability.ENDS_COMMANDS, Capability.ENDS_CHANGES, Capability.DISCONNECTS,
+                        Capability.SHUTDOWNS)
                 .requirements(Requirement.ALWAYS_PRE_VOTE, Requirement.EQUAL_OPTIONS)
                 .timeouts(Duration.ofSeconds(1), Duration.ofSeconds(3),
                         Duration.ofMillis(Internals.FETCH_WAIT_MS))
@@ -161,12 +167,27 @@ final class Server implements Node {
     }
 
     private void run(Runnable event) {
-        loop.run(event, client::poll);
+        loop.run(event, () -> {
+            if (client.isRunning()) {
+                client.poll();
+            }
+        });
     }
 
     @Override
     public void receive(int from, byte[] packet) {
         run(() -> channel.receive(from, packet));
+    }
+
+    @Override
+    public void disconnectedFrom(int peer) {
+        run(() -> channel.disconnect(peer));
+    }
+
+    /** A leader resigns, and waits for a successor. Kafka also exits if that wait times out. */
+    @Override
+    public void beginShutdown() {
+        run(() -> client.shutdown(SHUTDOWN_TIMEOUT_MS).whenComplete((done, late) -> host.exit()));
     }
 
     @Override
