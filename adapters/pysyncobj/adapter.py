@@ -19,7 +19,7 @@ from raftsim.values import Capability
 ROLES: tuple[raftsim.Role, ...] = ("follower", "candidate", "leader")
 KINDS = {"request_vote": "vote", "response_vote": "vote-reply", "append_entries": "append", "next_node_idx": "append-reply",
          "apply_command": "forward", "apply_command_response": "forward-reply", "timeout_now": "timeout-now"}
-CAPABILITIES: list[Capability] = ["snapshots", "next_indexes", "timer_resets"]
+CAPABILITIES: list[Capability] = ["snapshots", "next_indexes", "timer_resets", "disconnects", "shutdowns"]
 REFUSALS = FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.DISCARDED, FAIL_REASON.NOT_LEADER, FAIL_REASON.REQUEST_DENIED
 # Two to four usual commands fill this batch, and the largest ones exceed it. The default of 64 KiB seldom splits a run's entries.
 SMALL_BATCH_BYTES = 256
@@ -29,7 +29,7 @@ COMMAND_MAX = 4096  # A new journal has 1 KiB, and grows by doubling.
 # Except for that and tick-delay-ms, which delays doTick(), each option starts with the default of its field of SyncObjConf.
 OPTIONS = {"use-batch": (1, 0), "wait-for-leader": (1, 0), "queue-size": (100, 2), "fork": (1, 0), "compaction-entries": (5000, 16),
            "compaction-seconds": (300, 1), "snapshot-chunk-bytes": (65536, 512), "fallback-elections": (0, 2), "tick-delay-ms": (0, 5)}
-DEADLINE, LATE_TICK, CHILD = range(3)  # The timers.
+DEADLINE, LATE_TICK, CHILD, RECONNECT = range(4)  # The timers. Each peer adds its id to the last one.
 
 
 class Mapping:
@@ -57,6 +57,9 @@ class Mapping:
 
     def flush(self) -> None:
         self.host.sync(self.file)
+
+    def close(self) -> None:
+        """The journal closes the file itself."""
 
 
 class ChildExit(BaseException):
@@ -242,6 +245,9 @@ class Server(raftsim.Node):
         if timer == CHILD:  # The library notices the end of its child at its next tick.
             self.private("serializer").finish_child()
             return
+        if timer > RECONNECT:
+            self.network._onNodeConnected(Node(timer - RECONNECT))
+            return
         self.is_tick_due &= timer != LATE_TICK
         self.tick()
 
@@ -254,6 +260,15 @@ class Server(raftsim.Node):
             self.host.panic("full-batch-deletes-later-entries", f"a full batch has deleted the entries {self.last_index() + 1}..{last}")
             return
         self.tick_soon()
+
+    def disconnected_from(self, peer: int) -> None:
+        """The library sends no entries to that peer until the transport has connected again, which here takes one heartbeat."""
+        self.network._onNodeDisconnected(Node(peer))
+        self.host.set_timer(RECONNECT + peer, self.config.heartbeat_us)
+
+    def begin_shutdown(self) -> None:
+        self.raft.destroy()
+        self.host.exit()
 
     def promise(self, to: int, message: dict[str, Any]) -> Promise | None:
         kind = message["type"]
