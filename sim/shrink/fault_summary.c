@@ -36,6 +36,8 @@ static enum fault_kind kind_of(const struct fault_summary *summary, const struct
     bool is_request = a->type == ACTION_RECONFIGURE || a->type == ACTION_TRANSFER;
     if (is_request && c->effects.refused) return FAULT_NONE;
     if (a->type == ACTION_DROP_ALL && !summary->has_packets) return FAULT_NONE;
+    if (a->type == ACTION_DISCONNECT && node_set_has(summary->crashed, a->source))
+        return FAULT_NONE;
     if (a->type == ACTION_CLOCK && a->u.slow == 0) return FAULT_NONE;
     if (a->type == ACTION_DELIVER && fact_count == 0 && c->processes[a->node].is_alive &&
         network_is_cut(&c->network, a->source, a->node))
@@ -72,6 +74,8 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     summary->seen |= timing_faults_observe(&summary->timing, c, p);
     /* A link that is cut and healed between two steps does not affect the run. */
     if (p->fact_count > 0 && has_cut(c)) add_kind(summary, FAULT_PARTITION);
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++)
+        if (f->type == FACT_CRASH) summary->crashed |= node_bit(f->node);
     summary->has_packets = network_after(&c->network, 0) != 0;
 }
 

@@ -11,6 +11,7 @@ struct fault_summary {
     struct observer observer; /* Must be first: the callback casts it to the summary. */
     uint32_t seen;            /* Bit i: kind i of enum fault_kind has occurred. */
     bool has_packets;         /* Packets were in flight after the last action. */
+    node_set crashed; /* The resets of connections to these nodes belong to their crashes. */
     struct timing_faults timing;
 };
 

@@ -83,10 +83,14 @@ static size_t count_fixed(const struct statement *statements, size_t count) {
     return fixed;
 }
 
-/* True if the reference implementation fails, too. */
+/* True if the reference implementation fails, too. It repairs no wiped follower, so a safe wipe is left
+ * to the guarantee. */
 static bool fails_on_reference(struct shrinker *k, const struct scenario *s) {
     struct play_result result;
     if (k->reference == NULL) return false;
+    if ((k->in_force & ~k->broken & guarantee_bit(GUARANTEE_SAFE_WIPES)) != 0 &&
+        scenario_find(s, FORM_WIPE) != NULL)
+        return false;
     struct signature f = play(k, k->reference, s, NULL, &result);
     return f.is_found;
 }

@@ -55,6 +55,7 @@ static const struct rule {
     {FORM_CRASH_BEFORE, omit_nth},         /* The crash precedes the first packet. */
     {FORM_CRASH_BEFORE, omit_count},       /* No pending write survives. */
     {FORM_CRASH_BEFORE, make_crash},       /* The node crashes at once. */
+    {FORM_SHUTDOWN, make_crash},           /* The node crashes instead of shutting down. */
     {FORM_SYNC_FAIL, make_crash},          /* The node crashes without a failed write. */
     {FORM_TEAR_FILE, omit_keyword},        /* The sector keeps its old contents, not `garbage`. */
     {FORM_STORE_POWER_LOSS, omit_nth},     /* All unsynced writes are lost, without a `seed`. */
