@@ -98,7 +98,9 @@ guarantee_set guarantees_broken_by(const struct cluster *c, const struct action 
     case ACTION_DUPLICATE: return in_force & guarantee_bit(GUARANTEE_ORDERED_LINKS);
     case ACTION_RECONFIGURE: return in_force & broken_by_change(c, a);
     case ACTION_UPGRADE: return in_force & broken_by_upgrade(a->u.option);
-    case ACTION_WIPE: return in_force & bit_if(!wipe_is_safe(c, a->node), GUARANTEE_SAFE_WIPES);
+    case ACTION_WIPE:
+        return in_force & bit_if(!wipe_is_safe(c, a->node) || wipe_has_old_votes(c, a->node),
+                                 GUARANTEE_SAFE_WIPES);
     case ACTION_CORRUPT: return in_force & bit_if(wipe_is_unrepaired(c), GUARANTEE_SAFE_WIPES);
     case ACTION_TEAR_FILE:
         return in_force & bit_if(a->u.tear.kind != FILES_TEAR_KILL, GUARANTEE_NO_POWER_LOSS);

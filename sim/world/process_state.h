@@ -25,13 +25,16 @@ enum shutdown {
 };
 
 struct process {
-    /* Its life (process.c). The first four fields outlast an incarnation. */
+    /* Its life (process.c). The first six fields outlast an incarnation. */
     bool has_memory;      /* The memory of an incarnation is given back when the next one starts. */
     uint32_t start_count; /* Incarnations, this one included. */
     /* Bit 0: the next start is that of the other build. Bit i: option i of enum node_option has
      * another value than in the configuration. */
     uint8_t changed;
     uint64_t full_us; /* The disk is full until then. */
+    /* These two decide whether its disk may be wiped (wipe.h). */
+    uint64_t stood_term; /* It has started no election in a higher term. */
+    bool is_spared;      /* No wipe can be safe any more. */
     bool is_alive;
     bool has_pre_vote;     /* The option with which this incarnation has started. */
     uint32_t capabilities; /* Those of host.h that the build of this incarnation declares. */

@@ -5,15 +5,17 @@
 
 node_set wipe_candidates(const struct cluster *c) {
     if (!wipe_is_declared(c) || c->level < LEVEL_LOG || !node_may_crash(c->impl)) return 0;
-    return cluster_voters(c) & ~c->wipe.spared;
+    node_set candidates = cluster_voters(c);
+    FOR_EACH_NODE (id, candidates)
+        if (c->processes[id].is_spared) candidates &= ~node_bit(id);
+    return candidates;
 }
 
 /* The node's disk may have entries that its view never showed, and may have given up others for a
  * snapshot that it has not stored. */
 static struct wipe describe_loss(const struct cluster *c, node_id id, node_id leader) {
     uint64_t shown = cluster_view(c, id)->last, stored = disk_last(&c->disks[id]);
-    return (struct wipe){.spared = c->wipe.spared,
-                         .node = id,
+    return (struct wipe){.node = id,
                          .term = cluster_view(c, leader)->term,
                          .index = shown > stored ? shown : stored};
 }
@@ -27,7 +29,8 @@ static bool do_all_cover(const struct cluster *c, node_set voters, const struct 
     FOR_EACH_NODE (id, voters) {
         bool is_corrupt = c->processes[id].is_corrupt || c->disks[id].is_recovering;
         if (is_corrupt || node_set_has(c->unrecoverable, id)) return false;
-        if (!covers(cluster_view(c, id), w)) return false;
+        bool is_held_up = c->processes[id].resume_us > c->clock_us || cluster_may_stall(c, id);
+        if (is_held_up || !covers(cluster_view(c, id), w)) return false;
     }
     FOR_EACH_NODE (id, voters) {
         const struct probe *p = probe_durable(c, id);
@@ -50,13 +53,23 @@ bool wipe_is_safe(const struct cluster *c, node_id id) {
     const node_id leader = cluster_leader(c, others);
     if (leader == 0 || !cluster_is_working_quorum(c, &members, others)) return false;
     const struct wipe w = describe_loss(c, id, leader);
-    if (c->disks[id].term > w.term || may_have_promised_lease(c, id)) return false;
+    if (c->disks[id].term > w.term || c->processes[id].stood_term >= w.term) return false;
+    if (may_have_promised_lease(c, id)) return false;
     return do_all_cover(c, others, &w) && (c->wipe.node == id || !wipe_is_unrepaired(c));
+}
+
+/* Packets are opaque, and need not declare their promises. */
+bool wipe_has_old_votes(const struct cluster *c, node_id id) {
+    const struct network *n = &c->network;
+    if (c->processes[id].stood_term == 0) return false;
+    for (uint32_t slot = 1; slot <= n->used; slot++)
+        if (n->packets[slot].order != 0 && n->packets[slot].target == id) return true;
+    return false;
 }
 
 /* A node that is wiped again may have acknowledged more before its first wipe than since. */
 void wipe_note(struct cluster *c, node_id id) {
-    if (!wipe_is_safe(c, id)) return;
+    if (!wipe_is_safe(c, id) || wipe_has_old_votes(c, id)) return;
     uint64_t earlier = c->wipe.node == id ? c->wipe.index : 0;
     c->wipe = describe_loss(c, id, cluster_leader(c, cluster_voters(c)));
     if (c->wipe.index < earlier) c->wipe.index = earlier;

@@ -8,8 +8,9 @@
  *     election includes a voter that refuses a log without those entries.
  *   Votes. F has seen no term above T, and every other voter has an entry of T. None of them can count a
  *     second vote of F in a term up to T.
- *   Candidacies. F has never started an election. It may go through the terms up to T again, and a vote
- *     that it had once been granted would elect it with an empty log.
+ *   Candidacies. F may go through the terms up to T again, and a vote that it was once granted would elect
+ *     it with an empty log. So it has started no election from T on, no packet to it is in flight, and no
+ *     voter is paused or stalled, which could hold such a vote back.
  *   Leases. F has been down for longer than any lease that it has promised.
  *   Members. They have never changed. F starts from the first configuration and passes through all later
  *     ones, in one of which it could be a quorum, alone or with nodes that were removed.
@@ -28,11 +29,18 @@ static inline bool wipe_is_declared(const struct cluster *c) {
     return (node_declarations(c->impl)->capabilities & HOST_WIPES) != 0;
 }
 
+/* The node may have started an election in that term. */
+static inline void wipe_note_election(struct cluster *c, node_id id, uint64_t term) {
+    if (c->processes[id].stood_term < term) c->processes[id].stood_term = term;
+}
+
 /* The voters that nothing in the run so far keeps from being wiped. */
 node_set wipe_candidates(const struct cluster *c);
-/* True if the nodes declare the capability, and this one may be wiped now. For a live node, that
- * only predicts the answer after its crash. */
+/* True if the nodes declare the capability, and this one may be wiped once the packets on its links
+ * are dropped. For a live node, that only predicts the answer after its crash. */
 bool wipe_is_safe(const struct cluster *c, node_id id);
+/* True if a packet in flight may be a vote for the node. */
+bool wipe_has_old_votes(const struct cluster *c, node_id id);
 /* The node is about to be wiped. If that is safe, c->wipe says what it loses. */
 void wipe_note(struct cluster *c, node_id id);
 /* True if a node that was wiped safely does not durably have its term and entries again. */

@@ -132,10 +132,11 @@ static void schedule_next_timer(struct cluster *c, node_id id, const struct inst
 
 /* The status is that of the end of the event, also while the view is behind. A vote shows an election
  * that the candidate's own status has hidden. */
-static void spare_candidates(struct cluster *c, node_id id, const struct host_status *s) {
+static void note_elections(struct cluster *c, node_id id, const struct host_status *s) {
     if (s->is_deferred) return;
-    if (s->role >= HOST_CANDIDATE) c->wipe.spared |= node_bit(id);
-    if (s->vote != 0 && s->vote <= cluster_count(c)) c->wipe.spared |= node_bit((node_id)s->vote);
+    if (s->role >= HOST_CANDIDATE) wipe_note_election(c, id, s->term);
+    if (s->vote != 0 && s->vote <= cluster_count(c))
+        wipe_note_election(c, (node_id)s->vote, s->term);
 }
 
 static void end_step(struct cluster *c, node_id id, struct instance *in, bool has_fired) {
@@ -150,7 +151,7 @@ static void end_step(struct cluster *c, node_id id, struct instance *in, bool ha
     p->backlog = in->is_in_event + in->inbox_count + in->status.deferred_count;
     p->may_stall = in->calls.host.now_us < in->stall_end_us;
     p->has_only_ticked = in->has_only_ticked;
-    if (wipe_is_declared(c)) spare_candidates(c, id, &in->status.given);
+    if (wipe_is_declared(c)) note_elections(c, id, &in->status.given);
 }
 
 /* ---- starts ---- */
@@ -208,7 +209,7 @@ static void note_change(struct cluster *c, const struct instance *in,
                         const struct node_event *event) {
     if (event->type != NODE_CHANGE || c->effects.refused) return;
     c->has_changed = true;
-    c->wipe.spared = cluster_ids(c);
+    FOR_EACH_NODE (id, cluster_ids(c)) c->processes[id].is_spared = true;
     c->reports.requested_members = (struct node_members){.voters = event->u.change.voters,
                                                          .outgoing = in->status.members.voters,
                                                          .learners = event->u.change.learners};
