@@ -25,17 +25,20 @@ static void *start(struct host *host, const struct host_config *config) {
 
 static void receive(void *node, uint32_t from, const void *bytes, size_t size) {}
 static void timer(void *node, uint64_t id) {}
+static void shut_down(void *node) {}
 static void propose(void *node, uint64_t request, const void *command, size_t size) {}
 
 /* It declares two builds, which is all that a refused upgrade needs. */
 static const struct node_impl *hosted_node(void) {
     static const struct host_impl host = {.version = HOST_VERSION,
+                                          .capabilities = HOST_SHUTDOWNS,
                                           .requirements = HOST_EQUAL_PRE_VOTE,
                                           .start = start,
                                           .stop = free,
                                           .receive = receive,
                                           .timer = timer,
-                                          .propose = propose};
+                                          .propose = propose,
+                                          .shutdown = shut_down};
     static struct node_impl impl;
     cr_assert_null(node_hosted_make(&host, &impl));
     impl.supports |= NODE_HAS_BUILDS;
@@ -100,6 +103,8 @@ static const struct {
     {ACTION_NEEDS_CHECK_QUORUM, "raft->raft",
      "set check-quorum on\nset lease 50ms\ncrash n1\nupgrade n1 check-quorum\n"},
     {ACTION_NEEDS_PRE_VOTE, "hosted", "crash n1\nupgrade n1 pre-vote\n"},
+    {ACTION_SHUTTING_DOWN, "hosted", "shutdown n1\nshutdown n1\n"},
+    {ACTION_OWN_PEER, "hosted", "disconnect n1 from n1\n"},
     {ACTION_WALL_RANGE, "hosted", TIMES_4("clock n1 wall back 400000000s\n")},
 };
 
