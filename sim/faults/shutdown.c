@@ -11,18 +11,28 @@ static bool may_shut_down(const struct cluster *c, node_id id) {
            node_may_crash(c->impl);
 }
 
-static void request_shutdown(struct cluster *c, node_id id) {
+static void request_shutdown(struct cluster *c, node_id id, uint64_t delay_us) {
     c->rolling &= ~node_bit(id);
     c->processes[id].shutdown = SHUTDOWN_DUE;
-    schedule_event(c, id, EVENT_SHUTDOWN, 0);
+    schedule_event(c, id, EVENT_SHUTDOWN, delay_us);
 }
 
 bool fault_shut_down(struct cluster *c, node_id id) {
     if (!may_shut_down(c, id) || choice_take(c->choices, CHOICE_SHUTDOWN, id, 2) == 0) return false;
     if (c->rolling == 0 && choice_take(c->choices, CHOICE_ROLLING, id, 2) != 0)
         c->rolling = cluster_ids(c);
-    request_shutdown(c, id);
+    request_shutdown(c, id, 0);
     return true;
+}
+
+/* A shutdown saves the node's state, whose parts are least likely to agree while it catches up. Within a
+ * heartbeat interval it has entries after the snapshot, and may still be loading that. Only a node that has
+ * restarted is chosen, so that runs without crashes have no shutdowns either. */
+void fault_shut_down_catching_up(struct cluster *c, node_id id) {
+    if (!may_shut_down(c, id) || c->processes[id].start_count == 1) return;
+    if (!c->driver->has_received_snapshot(c, id)) return;
+    if (choice_take(c->choices, CHOICE_SHUTDOWN, id, 2) != 0)
+        request_shutdown(c, id, c->config.heartbeat_us);
 }
 
 /* The operator waits until all processes run again, but not until they have caught up. */
@@ -34,7 +44,7 @@ void fault_roll(struct cluster *c) {
     }
     node_id next = node_set_first(c->rolling);
     c->rolling &= ~node_bit(next);
-    if (may_shut_down(c, next)) request_shutdown(c, next);
+    if (may_shut_down(c, next)) request_shutdown(c, next, 0);
 }
 
 void fault_shutdown_is_due(struct cluster *c, node_id id) {
