@@ -48,3 +48,24 @@ Test(cluster, removed_node_stays_without_an_election_quorum) {
     cr_assert(liveness_is_blocked(world));
     cr_assert_not(is_blocked_with_other_quorums());
 }
+
+/* Goal: a node that only a request names is shut down at last, because that request may have been refused
+ * by a task. Method: the operator has asked for the spare n4, and no log has that configuration. */
+Test(cluster, node_that_was_only_requested_is_retired) {
+    static const struct host_impl host = {.variations = HOST_TASKS};
+    struct cluster_config config = quiet(3);
+    config.spares = 1;
+    begin(config, 4);
+    world->has_changed = true;
+    world->reports.requested_members.voters = node_set_up_to(4);
+    const struct node_impl *plain = world->impl;
+    struct node_impl with_tasks = *plain;
+    with_tasks.host = &host;
+    world->impl = &with_tasks;
+    liveness_retire(world);
+    cr_assert(node_set_has(world->live_quorum, 4));
+    cr_assert(liveness_is_blocked(world));
+    liveness_unblock(world);
+    cr_assert_eq(world->live_quorum, node_set_up_to(3));
+    world->impl = plain;
+}
