@@ -109,10 +109,10 @@ static bool is_load(const struct shrinker *k, size_t i) {
 /* A load takes its own snapshots. False: the statement is no part of one. */
 static bool add_to_load(struct outline *o, size_t i) {
     const struct statement *s = &o->shrinker->scenario.statements[i];
-    struct statement *last = o->count > 0 ? &o->shrinker->candidate[o->count - 1] : NULL;
-    bool has_begun = last != NULL && last->form == FORM_LOAD;
+    struct statement *all = o->shrinker->candidate;
+    bool has_begun = o->count > 0 && all[o->count - 1].form == FORM_LOAD;
     if (!is_load(o->shrinker, i)) return has_begun && s->form == FORM_SNAPSHOT;
-    if (has_begun && last->node == s->node) last->count++;
+    if (has_begun && all[o->count - 1].node == s->node) all[o->count - 1].count++;
     else add(o, (struct statement){.form = FORM_LOAD, .node = s->node, .count = 1});
     return true;
 }
