@@ -1,5 +1,6 @@
 #!/bin/sh
-# benchmark.sh - the comparisons of the fuzzer in docs/evidence/benchmarks.md. Run it in the root of the checkout. It needs jq.
+# benchmark.sh - measures the fuzzer on the mutants; tools/benchmark_fuzzer.py does that for any wrong node. Run it in the root of the
+# checkout. It needs jq.
 #
 #   benchmark.sh means FILE...
 #       prints the geometric means of the median times in the JSON of `raftsim detect --method mixed,fuzz`
