@@ -39,7 +39,10 @@ void check_read_begin(struct checks *k, const struct observation *o) {
 static bool is_confirmed_late(const struct checks *k, const struct observation *o,
                               const struct read_record *read) {
     bool has_led = read->leader == o->node;
-    if (sees(k, SEES_EVERY_STEP) || (!has_led && o->after->role != NODE_LEADER)) return false;
+    /* A node that has led may also have got the read from the node that was asked. */
+    bool may_have_led = has_led || o->after->role == NODE_LEADER ||
+                        (read->asked != o->node && o->cluster->processes[o->node].has_led);
+    if (sees(k, SEES_EVERY_STEP) || !may_have_led) return false;
     node_set replied = shadow_replied_since(k, o->node, read->stamp);
     return (has_led && cluster_is_quorum(o->cluster, QUORUM_COMMIT, &read->members, replied)) ||
            shadow_is_quorum_since(k, o->node, read->config_index, QUORUM_COMMIT, replied);

@@ -65,6 +65,11 @@ reconfigure {n2 n3} via n2
 END
 expect 0 "compacts up to 4, commits 4" replay compacted.scn --node hosted:raft+applied-members+compacts-at-once --trace
 
+# A leader gets a read from its follower, and is deposed before the last reply confirms it.
+printf '%s\n' 'cluster 4' 'mode manual' 'set node-seed 3734548913' 'timeout n4' 'settle' 'read n1 r1' 'transfer n4 -> n3' 'settle' \
+    >forwarded.scn
+expect 0 "serves the read" replay forwarded.scn --node hosted:raft+finishes-reads+forwards-reads --trace
+
 # A leader removes its peer, commits that alone and compacts it, all in one event. It then adds the peer again.
 printf '%s\n' 'cluster 2' 'mode manual' 'timeout n1' 'settle' 'reconfigure {n1} via n1' 'reconfigure {n1 n2} via n1' >readded.scn
 exits 0 replay readded.scn --node hosted:raft+finishes-reads+leader-reads+overlapping-learners+syncs-last+compacts-at-once+early-sole-leader
