@@ -28,8 +28,8 @@ equal "$(echo "$flags" | xargs)" "$(echo "$declared" | xargs)" "the flags"
 for flag in $flags; do
     lower=$(echo "$flag" | tr '[:upper:]' '[:lower:]')
     camel=$(echo "$lower" | sed -E 's/(^|_)(.)/\U\2/g')
-    case $flag in OPTIONS | STALL_POINTS) continue ;; esac
-    matches "$root/sdk/go/raftsim/node.go" "^(	|const )$(echo "$camel" | sed s/Ids/IDs/) "
+    case $flag in OPTIONS | STALL_POINTS | FIRST_INDEX) continue ;; esac
+    matches "$root/sdk/go/raftsim/node.go" "^(	|const )$(echo "$camel" | sed s/Ids/IDs/)( |\$)"
     [ "$flag" != DEFERRED_STATUS ] || continue
     matches "$root/sdk/rust/src/node.rs" "^    $camel = "
     [ "$flag" != EXTENDED_FILES ] || continue

@@ -187,7 +187,7 @@ impl Server {
         let outcome = if self.options.lease_reads { Outcome::ByLease } else { Outcome::Ok };
         for read in self.pending.reads.extract_if(.., |read| read.index <= applied) {
             let request = u64::from_le_bytes(read.request_ctx.try_into().expect("a request"));
-            self.host.reply(request, outcome);
+            self.host.reply_read(request, outcome, read.index);
         }
     }
 }

@@ -37,7 +37,8 @@ func (a *Applier) Committed() uint64 { return a.committed }
 // AwaitCommand replies [OK] to a proposal once its command is applied.
 func (a *Applier) AwaitCommand(request uint64) { a.proposals[request] = true }
 
-// AwaitIndex replies to a read once the index is applied, which may be at once.
+// AwaitIndex replies to a read once the index is applied, which may be at once. The reply has that
+// index, so the node can declare [ReadIndexes].
 func (a *Applier) AwaitIndex(request, index uint64) {
 	a.reads = append(a.reads, waitingRead{request, index})
 	a.advance(a.applied)
@@ -67,7 +68,7 @@ func (a *Applier) advance(index uint64) {
 	waiting := a.reads[:0]
 	for _, read := range a.reads {
 		if read.index <= index {
-			a.host.Reply(read.request, a.ReadOutcome)
+			a.host.ReplyRead(read.request, a.ReadOutcome, read.index)
 		} else {
 			waiting = append(waiting, read)
 		}

@@ -157,6 +157,11 @@ func (h *Host) Reply(request uint64, outcome Outcome) { h.c.reply(request, outco
 // Refuse ends a request with [Refused], and names the leader to ask, or 0.
 func (h *Host) Refuse(request uint64, leader ID) { h.c.reply(request, Refused, leader) }
 
+// ReplyRead serves a read with [OK] or [ByLease], and gives its read index for [ReadIndexes].
+func (h *Host) ReplyRead(request uint64, outcome Outcome, index uint64) {
+	h.c.reply(request, outcome, index)
+}
+
 // ReplySession ends a request of OpenSession with [OK] and the new session, which is not 0.
 func (h *Host) ReplySession(request, session uint64) { h.c.reply(request, OK, session) }
 

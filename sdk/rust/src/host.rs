@@ -242,12 +242,18 @@ impl Host {
 
     /// Ends a request, in the event that brought it or in a later one.
     pub fn reply(&self, request: u64, outcome: Outcome) {
+        self.reply_read(request, outcome, 0);
+    }
+
+    /// Like [`Host::reply`], with the read index of a read that is served. It is checked if the node
+    /// declares [`Extension::ReadIndexes`](crate::Extension::ReadIndexes).
+    pub fn reply_read(&self, request: u64, outcome: Outcome, index: u64) {
         let (outcome, value) = match outcome {
-            Outcome::Ok => (0, 0),
+            Outcome::Ok => (0, index),
             Outcome::Session(session) => (0, session),
             Outcome::Refused { leader } => (1, leader.into()),
             Outcome::Unknown => (2, 0),
-            Outcome::ByLease => (3, 0),
+            Outcome::ByLease => (3, index),
             Outcome::NoSession => (4, 0),
         };
         call!(self, reply, request, outcome, value);

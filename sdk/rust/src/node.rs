@@ -217,6 +217,8 @@ pub enum Extension {
     /// Reads of files and [`Host::snapshot`] may block the node for a time that grows with their
     /// size.
     SlowReads = 1 << 27,
+    /// The node serves reads with [`Host::reply_read`].
+    ReadIndexes = 1 << 28,
     /// [`Config::pre_vote`] is the same at all nodes. It implies that the node has pre-vote.
     EqualPreVote = 64 << REQUIREMENT_SHIFT,
     /// [`Config::pre_vote`] is always true, because the node cannot disable it.

@@ -70,7 +70,9 @@ public final class Declaration {
         /** Reads of a file may fail until the node restarts. Needs {@link #FILE_ERRORS}. */
         LASTING_ERRORS,
         /** Reads of files and {@link Host#snapshot} may take a time that grows with their size. */
-        SLOW_READS
+        SLOW_READS,
+        /** The reply to a served read has its read index as its value. */
+        READ_INDEXES
     }
 
     /** A limit on the faults and requests that a node gets. */

@@ -152,8 +152,8 @@ public final class Host {
     }
 
     /**
-     * Ends a request with a value: the leader to ask for {@code REFUSED}, or the new session, which
-     * is not 0, for {@code OK} after {@link Node#openSession}.
+     * Ends a request with a value: the leader to ask for {@code REFUSED}, the new session, which
+     * is not 0, for {@code OK} after {@link Node#openSession}, or the index of a served read.
      */
     public void reply(long request, Outcome outcome, long value) {
         call(JsonObject.call("reply").put("request", request).put("outcome", outcome)
