@@ -302,10 +302,12 @@ struct host_impl {
     uint32_t stall_points;
 
     /* HOST_DISCONNECTS: the connection to that peer was reset, or a send to it has failed. Packets
-     * that the two have sent each other so far may be lost. The next send connects again. */
+     * that the two have sent each other so far may be lost, or still arrive. The next send connects
+     * again. A peer's crash or start is always reported, and other losses only sometimes. */
     void (*disconnected)(void *node, uint32_t peer);
     /* HOST_SHUTDOWNS: the operator stops the node cleanly. It calls exit() in this or a later event,
-     * and gets events as usual until then. */
+     * and gets events as usual until then. It is killed after four election timeouts, or when the
+     * faults end. Unsynced writes may still be lost. */
     void (*shutdown)(void *node);
     /* HOST_FIRST_INDEX: the index of the first entry of a new cluster, from 1 to 2^52. An empty log
      * then has base = last = commit = first_index - 1, and base_term = 0. State machines get the same
