@@ -53,14 +53,23 @@ static void check_final_transfer(struct checks *k, const struct observation *o) 
         goal_report_transfer_disrupted(k, o);
 }
 
+/* One view may show both the beginning of a transfer and the later removal of its target. */
+static bool was_voter(const struct checks *k, const struct observation *o, node_id id) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    uint64_t index = o->previous_config_index;
+    if (index < log->base) index = log->base;
+    if (index > log->last) index = log->last;
+    return node_set_has(members_voting(shadow_acting(k, o->node)), id) ||
+           node_set_has(members_voting(shadow_members_at(k, o->node, log, index)), id);
+}
+
 /* These hold in the fault phase, too. A node without a vote starts no election, so the leader would
  * wait for it in vain. */
 static void check_transfer(struct checks *k, const struct observation *o) {
     node_id target = o->after->transfer;
     if (o->after->role != NODE_LEADER) goal_report_transfer_by_non_leader(k, o);
     if (target == o->before->transfer) return;
-    if (!node_set_has(members_voting(shadow_acting(k, o->node)), target))
-        goal_report_transfer_to_non_voter(k, o);
+    if (!was_voter(k, o, target)) goal_report_transfer_to_non_voter(k, o);
 }
 
 void check_goal_step(struct checks *k, const struct observation *o) {
