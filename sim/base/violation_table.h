@@ -378,7 +378,7 @@ CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-inde
     "a read reflects every write that a client observed before the read began") \
 MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", 0, \
     "{node} served client {client} a stale read ({request}) at index {index}: a client had been shown index {observed}" BY_OTHER ", before the read began[ in step {node_step}]") \
-MESSAGE(LINEARIZABLE_READS, OLD_READ_INDEX, "old-read-index", SEES_READ_INDEXES, \
+MESSAGE(LINEARIZABLE_READS, OLD_READ_INDEX, "old-read-index", SEES_REPORTS | SEES_READ_INDEXES, \
     "{node} served a read of client {client} with the read index {index}, although a client had been shown index {observed} before the read began") \
 \
 CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
