@@ -3,11 +3,11 @@
 
 #include "goal.h"
 
-/* A node that never compacts must keep room in its log for the fault phase. One that is offered
- * snapshots gets the first one at half of its log, or earlier. */
+/* A node that never compacts, or applies late, must keep room in its log for the fault phase. Others are
+ * offered a snapshot at half of their log, or earlier. */
 static bool lacks_room(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
-    return v->snapshot.index == 0 && v->last >= c->log_max[id] / 8 * 5;
+    return v->last - v->snapshot.index >= c->log_max[id] / 8 * 5;
 }
 
 /* The limits allow for the first election and the clients' search for its winner. Missing them only
@@ -20,8 +20,9 @@ static bool has_stalled(const struct warm_up *w, const struct cluster *c) {
 
 enum warm_up_state warm_up_observe(struct warm_up *w, const struct cluster *c) {
     node_id id = c->record.node;
+    if (id != 0 && lacks_room(c, id)) return WARM_UP_DONE;
     if (id == 0 || c->processes[id].applied <= w->applied)
         return has_stalled(w, c) ? WARM_UP_STALLED : WARM_UP_CONTINUES;
     *w = (struct warm_up){c->processes[id].applied, c->clock_us, c->events};
-    return w->applied >= c->config.warm_up || lacks_room(c, id) ? WARM_UP_DONE : WARM_UP_CONTINUES;
+    return w->applied >= c->config.warm_up ? WARM_UP_DONE : WARM_UP_CONTINUES;
 }
