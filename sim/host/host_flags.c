@@ -86,12 +86,14 @@ const struct host_flag host_flags[] = {
     CAPABILITY(WIPES, "wipes", OPTIONAL, LEVEL(2, "wiped disks, which need"),
                .meaning = "A leader repairs a follower that returns with an empty disk. Campaigns "
                           "then wipe one follower at a time, when that is safe. Needs level 2."),
-    CAPABILITY(DISCONNECTS, "disconnects", OPTIONAL,
-               .meaning = "disconnected() tells the node that a connection was reset, or that a "
-                          "send has failed."),
+    CAPABILITY(
+        DISCONNECTS, "disconnects", OPTIONAL,
+        .meaning =
+            "The node gets disconnected() when a connection was reset, or a send has failed."),
     CAPABILITY(SHUTDOWNS, "shutdowns", OPTIONAL,
-               .meaning = "shutdown() asks the node to stop cleanly, and it then calls exit(). "
-                          "Campaigns do that in place of some crashes."),
+               .meaning =
+                   "The node gets shutdown() when it should stop cleanly, and then calls exit(). "
+                   "Campaigns do that in place of some crashes."),
     CAPABILITY(LASTING_ERRORS, "lasting_errors", OPTIONAL,
                .meaning = "The cluster makes progress although the reads of a file fail until its "
                           "node restarts. Needs HOST_FILE_ERRORS."),

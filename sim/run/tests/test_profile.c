@@ -152,6 +152,7 @@ Test(profile, faults_are_those_of_the_name) {
             for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
                 if (i < SET_LABELS && (all >> i & 1))
                     cr_assert(probabilities.by_label[i] <= 1u << 31, "label %u", i);
+                else if (i == CHOICE_EPISODE) cr_assert_eq(probabilities.by_label[i], CHOICE_NEVER);
                 else if (choice_table[i].range.one_in == 0)
                     cr_assert(probabilities.by_label[i] != CHOICE_NEVER, "label %u", i);
             }
