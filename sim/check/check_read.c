@@ -41,7 +41,7 @@ static bool is_confirmed_late(const struct checks *k, const struct observation *
     bool has_led = read->leader == o->node;
     /* A node that has led may also have got the read from the node that was asked. */
     bool may_have_led = has_led || o->after->role == NODE_LEADER ||
-                        (read->asked != o->node && o->cluster->processes[o->node].has_led);
+                        (read->asked != o->node && leaders_last_victory(k, o->node) != NULL);
     if (sees(k, SEES_EVERY_STEP) || !may_have_led) return false;
     node_set replied = shadow_replied_since(k, o->node, read->stamp);
     return (has_led && cluster_is_quorum(o->cluster, QUORUM_COMMIT, &read->members, replied)) ||

@@ -39,3 +39,11 @@ void leaders_add(struct checks *k, const struct observation *o) {
                                    .step = k->found.step};
     if (k->term_max < term) k->term_max = term;
 }
+
+const struct leader_record *leaders_last_victory(const struct checks *k, node_id id) {
+    for (uint64_t age = 0; age < k->term_max && age < CHECK_TERMS_MAX; age++) {
+        const struct leader_record *r = leader_of(k, k->term_max - age);
+        if (r != NULL && r->leader == id) return r;
+    }
+    return NULL;
+}

@@ -22,5 +22,7 @@ void leaders_add(struct checks *k, const struct observation *o);
 uint64_t leaders_oldest_term(const struct checks *k);
 /* The node's share of that: it acts in no lower term. UINT64_MAX: the node does not count. */
 uint64_t leaders_oldest_term_of(const struct checks *k, node_id id);
+/* The last term that the node is known to have won; NULL: there is none. */
+const struct leader_record *leaders_last_victory(const struct checks *k, node_id id);
 
 #endif

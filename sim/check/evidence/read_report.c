@@ -123,15 +123,6 @@ static void cite_replies(struct checks *k, node_id leader, const struct read_rec
     FOR_EACH_NODE (peer, peers_of(k, leader)) cite_reply(k, leader, peer, read);
 }
 
-/* Returns the step in which the node last won an election, or 0 if that is not known. */
-static uint64_t last_victory(const struct checks *k, node_id id) {
-    for (uint64_t age = 0; age < k->term_max && age < CHECK_TERMS_MAX; age++) {
-        const struct leader_record *r = leader_of(k, k->term_max - age);
-        if (r != NULL && r->leader == id) return r->step;
-    }
-    return 0;
-}
-
 /* A packet that has arrived since the read began is all that the leader can have counted. A node
  * outside the configuration may send other packets, such as the reset of a connection, so its packet
  * is a reply only if it has heard from the leader since the election. */
@@ -139,7 +130,8 @@ static enum variant_id classify_replies(const struct checks *k, node_id leader,
                                         const struct read_record *read) {
     const struct node_members *m = shadow_acting(k, leader);
     node_set heard = node_bit(leader), fresh = shadow_replied_since(k, leader, read->stamp);
-    uint64_t victory = last_victory(k, leader);
+    const struct leader_record *last = leaders_last_victory(k, leader);
+    uint64_t victory = last != NULL ? last->step : 0;
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct history_packet *p = history_packet(k, leader, id);
         if (p == NULL || p->step < read->step) continue;
