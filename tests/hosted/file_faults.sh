@@ -56,7 +56,10 @@ library killed.c killed.so -Iwhole -I"$root/sdk/c/include"
 exits 0 run --node ./killed.so --profile crashy --seeds 1..200
 edit killed.c errors.c 's/\.capabilities = /&HOST_FILE_ERRORS | /'
 library errors.c killed.so -Iwhole -I"$root/sdk/c/include"
-finds killed --profile crashy
+# A full disk also cuts a record short, so this takes the first run without one.
+exits 1 run --node ./killed.so --profile crashy --seeds 1..300 --keep-going --no-shrink --format json
+seed=$(query 'findings | map(select(.circumstances | tostring | contains("disk-error") | not))[0].seed')
+finds killed --profile crashy --seeds "$seed..$seed"
 matches shrunk.scn 'tear n[0-9] write in progress from sector [0-9]+'
 lacks shrunk.scn "rules out"
 library killed.c spared.so -I"$root/sdk/c/include"

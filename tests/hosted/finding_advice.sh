@@ -17,7 +17,7 @@ exits 1 "$@"
 cp out finding
 prints "  rule: a leader commits an entry only if it is of the current term" "even if no client has been harmed yet"
 lacks out "--known"
-matches out '^level 3; off: 2 checks, [0-9] disk faults? \(-v lists them\)$'
+matches out '^level 3; off: 2 checks, 4 rules, [0-9] disk faults? \(-v lists them\)$'
 equal "$(grep -A 2 '^  reproduce: ' out | cut -d : -f 1 | tr -d '\n')" "  reproduce  explain  keep" "the last lines of the finding"
 matches out '^  keep: .* keep raftsim-out/.*\.scn$'
 runs explain 0

@@ -29,7 +29,7 @@ finds hosted:PV3+deferred-status pre-vote
 finds hosted:RD13+deferred-status lease-promise --profile reads
 finds hosted:RD13+late-packets contact --profile reads
 finds hosted:RD16+no-transfers read-completion
-expect 0 "stability/election-after-restart (need no HOST_TASKS)" run --node hosted:raft+tasks --seeds 1 -v
+expect 0 "stability/election-after-restart (need HOST_DISCONNECTS or no HOST_TASKS)" run --node hosted:raft+tasks --seeds 1 -v
 
 # ---- forwarded proposals ----
 

@@ -13,7 +13,8 @@ finds() {
 }
 finds RD01 read-quorum leader-not-confirmed@replies-missing
 finds RD09 linearizable-reads stale-read@only-voter --nodes 1
-finds RD09 linearizable-reads stale-read@at-follower --set voters-min=3
+expect_json 1 'findings | any(.variant == "at-follower")' run --node hosted:RD09 --check linearizable-reads --set voters-min=3 \
+    --ignore linearizable-reads/old-read-index --seeds 1..1500 --keep-going --no-shrink
 expect_json 1 '.[0].variant == "new-leader"' replay "$root/fuzz/mutants/scenarios/RD09.scn" --node hosted:RD09 --expect pass
 finds C15 commit-quorum too-few-copies@not-synced
 finds R08 match-truth match-not-durable@never-stored
