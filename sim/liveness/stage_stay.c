@@ -15,10 +15,14 @@ static bool may_be_silent(const struct cluster *c, node_id id) {
 }
 
 /* A disk that the leader needs takes only a third of the time that the timeouts leave, because some
- * leaders expect replies within half of the shortest one. */
+ * leaders expect replies within half of the shortest one. Others count heartbeats until they take their
+ * own disk for hung. */
 static uint64_t slowness_us(const struct cluster *c) {
+    enum { HEARTBEATS_MAX = 16 };
     if (c->goal.stay.is_silent) return stage_elections_us(c, STAY_ELECTIONS / 2);
-    return stage_spare_us(c, 1) / 3;
+    uint64_t us = stage_spare_us(c, 1) / 3,
+             most_us = (uint64_t)HEARTBEATS_MAX * c->config.heartbeat_us;
+    return us < most_us ? us : most_us;
 }
 
 /* The commands of the burst make the nodes write. */
