@@ -63,7 +63,11 @@ func (n *node) Receive(from raftsim.ID, packet []byte) {
 }
 
 // DisconnectedFrom breaks the open connections to the peer. As with TCP, the library notices that when it next writes.
-func (n *node) DisconnectedFrom(peer raftsim.ID) { n.resets[peer]++ }
+// A connection that stays idle for a tick is opened again, or else the fault would lose a packet long after all faults have ended.
+func (n *node) DisconnectedFrom(peer raftsim.ID) {
+	n.resets[peer]++
+	n.brokenUntil[peer] = n.host.Now() + tick
+}
 
 // transport replaces only the sockets. The library keeps its queues, and splits and assembles snapshots.
 type transport struct{ node *node }
@@ -106,7 +110,9 @@ type connection struct {
 
 var errReset = errors.New("the connection was reset")
 
-func (c connection) isReset() bool { return c.resets != c.node.resets[c.to.id()] }
+func (c connection) isReset() bool {
+	return c.resets != c.node.resets[c.to.id()] && c.node.host.Now() < c.node.brokenUntil[c.to.id()]
+}
 
 func (connection) Close() {}
 
