@@ -26,3 +26,8 @@ sed -i 's/self.next_idx = cmp::min(rejected, match_hint + 1)/&.max(self.matched 
 fixed=$("$raftsim" adapters build raft-rs --path 'a checkout')
 expect 0 '1 passed' replay "$here/findings/0.7.0/late-rejection.scn" --node "$fixed"
 expect 0 '1 passed' replay "$here/findings/next-at-match.scn" --node "$fixed" --expect pass
+
+# Pending reads that survive a change of term show by their read index.
+sed -i '/self.read_only = ReadOnly::new(self.read_only.option);/d' 'a checkout/src/raft.rs'
+wrong=$("$raftsim" adapters build raft-rs --path 'a checkout')
+expect 1 old-read-index run --node "$wrong" --check linearizable-reads --seeds 1..2000 --no-shrink

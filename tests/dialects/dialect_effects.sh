@@ -26,6 +26,7 @@ differs exits-when-removed 'timeout n1' settle 'remove n1' settle 'expect down n
 exits 0 run --node hosted:raft+no-labels --seed 3 --trace
 lacks out " entries commit "
 expect 0 " entries commit " run --node hosted:raft --seed 3 --trace
+expect 0 "4294967288" run --node hosted:raft+high-indexes --seed 3 --trace
 
 # The host notes in the trace that it has turned a panic into an exit.
 printf '%s\n' 'mode manual' 'set file-errors on' 'timeout n1' settle 'disk n1 fail write' 'propose n1 "x"' settle 'expect down n1' >error.scn
@@ -41,7 +42,7 @@ awk '/^[a-z]/ { printf "%s%s", separator, $1; separator = "\n" } /^  includes: /
 [ "$(wc -l <dialects)" -ge 30 ] || fail "the list has fewer than 30 dialects"
 while read -r dialect included; do
     # No command shows the reports of stale-matches, so the unit test `dialects` reads them.
-    case $dialect in no-labels | exits-on-file-error | stale-matches) continue ;; esac
+    case $dialect in no-labels | high-indexes | exits-on-file-error | stale-matches) continue ;; esac
     [ ! -e "$dialect.scn" ] || continue
     base=$core
     [ -z "$included" ] || base=$(fingerprint "hosted:raft+$included")

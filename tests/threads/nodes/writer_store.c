@@ -67,6 +67,8 @@ static const char *open_store(void *machine, struct machine_host *host) {
     pthread_t writer, ticker;
     file = open("state", O_RDWR | O_CREAT, 0666);
     if (file < 0 || read(file, &state, sizeof state) < 0 || fsync(file) != 0) return "no file";
+    const int directory = open(".", O_RDONLY);
+    if (directory < 0 || fsync(directory) != 0 || close(directory) != 0) return "no directory";
     pthread_create(&writer, NULL, write_changes, NULL);
     pthread_create(&ticker, NULL, tick, NULL);
     return NULL;
