@@ -10,7 +10,7 @@ edit "$root/sdk/c/template/node.c" forgets.c 's/^    recover(n);/& n->vote = 0;/
     's/^    const bool is_refusal = /    const struct host_promise vote = {HOST_PROMISE_VOTE, to, m.term, 0, 0};\
     if (m.type == VOTE_REPLY \&\& m.accepted) return n->sim.host->send(n->sim.host, to, \&m, sizeof m, "vote-reply", \&vote);\n&/'
 library forgets.c forgets.so -I"$root/sdk/c/include"
-set -- run --node ./forgets.so --nodes 3 --profile crashy --check promise-durable --ignore promise-durable/elected-by-volatile-votes
+set -- run --node ./forgets.so --nodes 3 --check promise-durable --ignore promise-durable/elected-by-volatile-votes
 
 expect_json 1 'findings | length > 0' "$@" --seeds 1..300 --keep-going --no-shrink -j 1
 seeds=$(query 'findings | map(select(.signature == "promise-durable/vote-not-durable"
