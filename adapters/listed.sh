@@ -47,7 +47,8 @@ done
 # found TABLE COLUMN - prints "N of M".
 found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | wc -l)"; }
 
-states ../docs/evidence/rediscovery.md "finds $(found blind.tsv 5) "
-states ../docs/evidence/rediscovery.md "finds $(found blind.tsv 7) "
+states ../docs/evidence/rediscovery.md "finds $(found blind-regressions.tsv 4) regressions"
+states ../docs/evidence/rediscovery.md "and $(found blind-fixes.tsv 4) fixed bugs"
+states ../README.md "**$(found blind-regressions.tsv 4)** injected regressions and **$(found blind-fixes.tsv 4)** bugs"
 states ../docs/evidence/rediscovery.md "seconds: $(found rediscovered.tsv 4) "
 exit $code
