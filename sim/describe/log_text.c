@@ -61,8 +61,8 @@ static void add_ranges(const struct log *log, uint64_t last, uint32_t runs, uint
     for (uint64_t from = begin, to; from <= last; from = to + 1) {
         uint64_t term = entry_at(log, from).term;
         for (to = from; to < last && entry_at(log, to + 1).term == term;) to++;
-        text_add(out, " %llu/%llu", (ull)term, (ull)(origin + from));
-        if (to > from) text_add(out, "..%llu/%llu", (ull)term, (ull)(origin + to));
+        text_add(out, " %llu/%llu", (ull)term, (ull)origin + from);
+        if (to > from) text_add(out, "..%llu/%llu", (ull)term, (ull)origin + to);
         text_add(out, "%s", after);
     }
 }
@@ -70,7 +70,7 @@ static void add_ranges(const struct log *log, uint64_t last, uint32_t runs, uint
 void log_text_terms(const struct cluster *c, node_id id, uint32_t runs, uint64_t origin,
                     struct text *out) {
     struct log log = log_of(c, id);
-    if (log.base.index > 0) text_add(out, " snapshot at %llu", (ull)(origin + log.base.index));
+    if (log.base.index > 0) text_add(out, " snapshot at %llu", (ull)origin + log.base.index);
     add_ranges(&log, log.last, runs, origin, "", out);
 }
 
