@@ -7,8 +7,9 @@ require cargo rustc flock
 
 # Cargo's JSON has to escape this path.
 export XDG_CACHE_HOME="$work/my \"cache\""
-mkdir -p adapters/stub/src sdk/rust/src
+mkdir -p adapters/stub/src sdk/rust/src sdk/coverage
 cp "$root"/adapters/*.sh adapters
+cp "$root/sdk/coverage/counters.sh" sdk/coverage
 : >sdk/rust/src/lib.rs
 echo cargo=cargo >adapters/stub/needs
 cat >adapters/stub/build.sh <<'END'
