@@ -112,7 +112,7 @@ EXEMPTION(UNSEEN_COMMIT, "unseen-commit", "hosted:raft+deferred-status", \
 EXEMPTION(EARLIER_CONFIGURATION, "earlier-configuration", "hosted:raft+deferred-status", \
     "A node may decide by a configuration that it replaces before its status shows the decision. Consecutive quorums overlap.", \
     MESSAGE_TOO_FEW_COPIES, MESSAGE_TOO_FEW_VOTES, MESSAGE_VOTES_NOT_DURABLE, MESSAGE_TOO_FEW_PREVOTES, \
-    MESSAGE_LEADER_UNCONFIRMED, MESSAGE_FOLLOWER_UNCONFIRMED, MESSAGE_LEASE_EXPIRED) \
+    MESSAGE_LEADER_UNCONFIRMED, MESSAGE_FOLLOWER_UNCONFIRMED, MESSAGE_LEASE_EXPIRED, MESSAGE_TRANSFER_TO_NON_VOTER) \
 EXEMPTION(READDED_PEER, "re-added-peer", "hosted:raft", \
     "A peer that is removed and added again is new to its leader, so its match index may begin at 0 again.", \
     MESSAGE_MATCH_DECREASED) \

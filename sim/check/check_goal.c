@@ -60,7 +60,8 @@ static bool was_voter(const struct checks *k, const struct observation *o, node_
     if (index < log->base) index = log->base;
     if (index > log->last) index = log->last;
     return node_set_has(members_voting(shadow_acting(k, o->node)), id) ||
-           node_set_has(members_voting(shadow_members_at(k, o->node, log, index)), id);
+           is_exempt(k, EXEMPTION_EARLIER_CONFIGURATION,
+                     node_set_has(members_voting(shadow_members_at(k, o->node, log, index)), id));
 }
 
 /* These hold in the fault phase, too. A node without a vote starts no election, so the leader would

@@ -65,6 +65,11 @@ reconfigure {n2 n3} via n2
 END
 expect 0 "compacts up to 4, commits 4" replay compacted.scn --node hosted:raft+applied-members+compacts-at-once --trace
 
+# One status shows both a transfer and the later removal of its target.
+printf '%s\n' 'cluster 4' 'mode manual' 'set node-seed 40' 'timeout n1' settle 'reconfigure {n1 n2 n3} via n1' 'shuffle n1 1' \
+    'transfer n1 -> n4' 'settle {n1 n2 n3}' 'timer n1' >removed.scn
+expect 0 "commits 2, transfers leadership to n4" replay removed.scn --node hosted:raft+applied-members+deferred-status --trace
+
 # A leader gets a read from its follower, and is deposed before the last reply confirms it.
 printf '%s\n' 'cluster 4' 'mode manual' 'set node-seed 3734548913' 'timeout n4' 'settle' 'read n1 r1' 'transfer n4 -> n3' 'settle' \
     >forwarded.scn
