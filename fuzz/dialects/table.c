@@ -125,7 +125,8 @@ const struct dialect dialect_table[] = {
     {"repairs-wipes",
      "A leader forgets what a peer has acknowledged when that peer rejects it, which only repeats "
      "entries.",
-     .conflicts = "no-storage", .level_min = 2, .hooks = &repairs_wipes},
+     /* Each such rejection resets the match index, whether it is late or follows a loss. */
+     .repairs = "R12 RC03", .conflicts = "no-storage", .level_min = 2, .hooks = &repairs_wipes},
     {"hears-resets",
      "When a connection is reset, a leader sends again at once, and a follower that has promised "
      "no lease times out early.",
