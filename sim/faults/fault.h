@@ -69,7 +69,7 @@ void fault_reset(struct cluster *c, node_id id);
 bool fault_shut_down(struct cluster *c, node_id id);
 /* Chooses the same for a node whose last step has installed a snapshot. */
 void fault_shut_down_catching_up(struct cluster *c, node_id id);
-/* Lets a rolling restart go on to its next node, if the last one is back. */
+/* Continues a rolling restart with its next node, if the last one is back. */
 void fault_roll(struct cluster *c);
 /* Handles EVENT_SHUTDOWN: the node gets shutdown(), or is killed because it has not exited. */
 void fault_shutdown_is_due(struct cluster *c, node_id id);
