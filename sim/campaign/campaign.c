@@ -166,6 +166,8 @@ static void count_harmless(struct campaign_state *s, const struct chunk *chunk) 
     for (uint64_t run = 0; run < chunk_results(chunk)->tally.runs; run++) {
         const struct chunk_harmless *h = &chunk->harmless[run];
         s->result->continued += h->count > 0;
+        if (h->ignored.count > 0 && s->watcher->ignored != NULL)
+            s->watcher->ignored(s->watcher->context, chunk->first + run * c->shards, &h->ignored);
         for (uint32_t i = 0; i < h->count; i++)
             known_count(&c->known->entries[h->entries[i]], chunk->first + run * c->shards);
     }
@@ -262,6 +264,7 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                .chunk_seeds = choose_chunk_seeds(campaign),
                                .is_out_of_seeds = campaign_seeds(campaign) == 0,
                                .start_time = clock_seconds()};
+    if (campaign->is_survey) memset(&s.confirmed, 0xff, sizeof s.confirmed);
     double deadline = s.start_time + campaign->seconds + grace_seconds;
     const struct worker_pool pool = {.workers = campaign->workers,
                                      .tasks_max = campaign->workers * WINDOW_CHUNKS,

@@ -50,11 +50,12 @@ struct campaign_result {
 };
 
 /* The functions that campaign_run() calls: for each new finding, in the order of the seeds; for each
- * worker that was killed from outside; and several times a second with the progress. The last two may
- * be NULL. */
+ * run that has ignored signatures; for each worker that was killed from outside; and several times a
+ * second with the progress. All but the first may be NULL. */
 struct campaign_watcher {
     void (*finding)(void *context, const struct campaign *, const struct finding *,
                     const struct finding_origin *);
+    void (*ignored)(void *context, uint64_t seed, const struct ignored *);
     void (*killed)(void *context, uint64_t seed, int signal_number);
     void (*progress)(void *context, const struct campaign *, const struct tally *, double seconds);
     void *context;

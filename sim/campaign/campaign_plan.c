@@ -82,6 +82,6 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
 void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
                    struct cluster_config *config, struct choices *choices) {
     struct plan plan;
-    profile_plan(&campaign->request, seed, &plan);
+    profile_plan(&campaign->request, campaign->picks != NULL ? campaign->picks[seed] : seed, &plan);
     campaign_expand(campaign, &plan, record, config, choices);
 }

@@ -29,6 +29,11 @@ struct campaign {
     bool has_sequences;     /* Counts the event sequences of sequence.h. */
     bool check_determinism; /* Each seed is run twice. */
     bool has_known_bugs;    /* check-node: runs known bugs instead of the conformance tests. */
+    /* The campaign only lists the signatures of its seeds: a run continues past every finding that
+     * it can ignore, and a stall ends as soon as it is suspected. */
+    bool is_survey;
+    /* Unless it is NULL, seed i of the campaign stands for the run of the seed picks[i]. */
+    const uint64_t *picks;
     /* Findings that neither stop nor fail the campaign, which counts them there; may be NULL. */
     struct known_list *known;
     const struct rules_off *rules_off; /* Of merged shards, whose node is not loaded; else NULL. */

@@ -19,7 +19,7 @@ struct finding *chunk_current(struct chunk *chunk) {
 void chunk_add_run(struct chunk *chunk, bool has_failed, const struct sequence_watch *sequences) {
     struct chunk_results *next = &chunk->results[(chunk->version + 1) % 2];
     *next = *chunk_results(chunk);
-    chunk_current(chunk)->ignored = chunk->ignored;
+    chunk_current(chunk)->ignored = chunk->harmless[next->tally.runs].ignored = chunk->ignored;
     tally_add_run(&next->tally, &chunk_current(chunk)->result, has_failed);
     if (sequences != NULL)
         tally_add_sequences(&next->tally, sequences->completions, sequences->most);
@@ -128,6 +128,9 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
 static bool ignore_if_harmless(const struct campaign *campaign, struct chunk *chunk,
                                const struct finding *finding) {
     struct chunk_harmless *h = &chunk->harmless[chunk_results(chunk)->tally.runs];
+    if (campaign->is_survey)
+        return finding->kind == FINDING_VIOLATED &&
+               ignored_add(&chunk->ignored, &finding->result.violation);
     const struct known_entry *entry = known_find_harmless(campaign->known, finding);
     if (entry == NULL || !ignored_add(&chunk->ignored, &finding->result.violation)) return false;
     uint32_t index = (uint32_t)(entry - campaign->known->entries), i = 0;
@@ -140,7 +143,7 @@ static bool ignore_if_harmless(const struct campaign *campaign, struct chunk *ch
 /* A stall is decided early after another of its kind has reached the limit. If that one was known and
  * this one is not, the verdict of the campaign depends on it, and it may yet recover. */
 static bool needs_full_limit(const struct campaign *campaign, const struct finding *finding) {
-    if (!finding->result.is_early) return false;
+    if (!finding->result.is_early || campaign->is_survey) return false;
     return campaign->keep_going ? known_lacks_conditions(campaign->known, finding)
                                 : known_find(campaign->known, finding) == NULL;
 }

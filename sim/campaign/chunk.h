@@ -39,6 +39,7 @@ struct chunk {
     struct chunk_harmless {
         uint32_t count;
         uint32_t entries[IGNORED_MAX];
+        struct ignored ignored; /* The signatures of those findings, in their order. */
     } harmless[CHUNK_SEEDS_MAX + 1];
     struct ignored ignored; /* In the run of `seed`. */
     uint32_t texts_size;

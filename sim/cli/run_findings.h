@@ -1,0 +1,53 @@
+/* run_findings.h - what `raftsim run` does with a finding: it repeats and saves it (repetition.h),
+ * shrinks the first one of each signature, and passes the result to the terminal, JUnit and GitHub. */
+#ifndef RUN_FINDINGS_H
+#define RUN_FINDINGS_H
+
+#include "failure_files.h"
+#include "junit.h"
+#include "known.h"
+#include "progress_line.h"
+#include "recheck.h"
+#include "repetition.h"
+
+struct run_session {
+    const struct options *options;
+    struct options of_seed; /* The same with all that one seed ignores. `repetition` uses these. */
+    struct verdict verdict;
+    uint32_t findings;
+    struct finding_table groups;
+    struct finding_table shrunk; /* The signatures of which a finding was shrunk. */
+    struct progress_line line;
+    struct tracing tracing;
+    struct repetition repetition;
+    struct junit junit;
+    struct recheck recheck;
+};
+
+/* The last finding of the repetition, with all that is printed of it. */
+struct shown_finding {
+    char origin[96], command[OUTPUT_COMMAND_MAX];
+    struct option_values node_options;
+    struct finding_context about;
+    struct failure_files files;
+};
+
+/* The `finding` of a campaign_watcher whose context is the session. */
+void run_findings_take(void *context, const struct campaign *c, const struct finding *finding,
+                       const struct finding_origin *of_worker);
+
+/* Runs the seed to its verdict, and saves and shrinks its finding, which becomes that of the
+ * repetition. Shows nothing. Returns false if the run passes, as a suspected stall may, or is
+ * interrupted. Otherwise the caller frees out->files. */
+bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ignored *ignored,
+                          struct shown_finding *out);
+/* Shows the finding of the repetition, and adds it to the verdict. */
+void run_findings_show(struct run_session *s, const struct finding_context *about);
+
+/* Looks for another cause among the runs of an entry that exceeds its rate (known_option.h). */
+void run_findings_investigate(void *context, const struct known_entry *entry, struct text *advice);
+
+void run_findings_print_groups(struct run_session *s);
+void run_findings_free(struct run_session *s);
+
+#endif
