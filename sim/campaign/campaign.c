@@ -10,8 +10,10 @@
 #include "chunk.h"
 #include "clock.h"
 #include "coverage.h"
+#include "finding_table.h"
 #include "interrupt.h"
 #include "known.h"
+#include "single_run.h"
 #include "worker_pool.h"
 
 struct campaign_state {
@@ -22,8 +24,8 @@ struct campaign_state {
     uint64_t chunk_seeds; /* The most seeds in a chunk. */
     double run_seconds;   /* The time of the merged runs. */
     bool is_out_of_seeds;
-    struct coverage coverage;   /* That of the merged chunks, if until_covered is set. */
-    struct stall_set confirmed; /* The stalls that the merged chunks have confirmed. */
+    struct coverage coverage;       /* That of the merged chunks, if until_covered is set. */
+    struct finding_table confirmed; /* The signatures that were rightly suspected. */
     double start_time, progress_time;
     double cut_time; /* When the runs in progress were cut off. */
 };
@@ -82,26 +84,24 @@ static bool next_chunk(void *context, void *state) {
     if (more > left) more = left;
     chunk->first = chunk->seed = s->next_seed;
     chunk->last = s->next_seed + more * c->shards;
-    chunk->stalls.confirmed = s->confirmed;
+    chunk->is_timed = s->watcher->time_use != NULL;
     s->is_out_of_seeds = left == more;
     s->next_seed = chunk->last + c->shards;
     return fit_chunk(s, chunk);
 }
 
-/* With one worker, a stall that an earlier chunk has confirmed would have ended early. The chunk is
- * run again, so that the results do not depend on which chunk has finished first. */
-static bool is_outdated(void *context, const void *state) {
+/* A worker stops at a finding that would end the campaign. If the campaign has continued, that was a
+ * suspected stall with another result at its limit, and the later seeds of the chunk remain. */
+static bool resume_chunk(void *context, void *state) {
     const struct campaign_state *s = context;
-    return stall_sets_overlap(&((const struct chunk *)state)->stalls.doubted, &s->confirmed);
-}
-
-static void renew_chunk(void *context, void *state) {
     struct chunk *chunk = state;
-    uint64_t first = chunk->first, last = chunk->last;
+    uint64_t first = chunk->seed + s->campaign->shards, last = chunk->last;
+    if (chunk->seed == last) return false;
     memset(chunk, 0, sizeof *chunk);
     chunk->first = chunk->seed = first;
     chunk->last = last;
-    chunk->stalls.confirmed = ((const struct campaign_state *)context)->confirmed;
+    chunk->is_timed = s->watcher->time_use != NULL;
+    return true;
 }
 
 /* ---- workers ---- */
@@ -159,6 +159,92 @@ static void show_progress(void *context, const struct pool_task *oldest) {
     s->watcher->progress(s->watcher->context, s->campaign, &sum, now - s->start_time);
 }
 
+/* ---- suspected stalls ---- */
+
+/* A correct node may need the whole limit, so no campaign fails for a mere suspicion. One that keeps
+ * going has already failed for a confirmed signature. A stall that lacks the conditions of its entry is
+ * not trusted either, because it may meet them by its limit. */
+static bool needs_confirmation(const struct campaign_state *s, const struct finding *finding) {
+    const struct campaign *c = s->campaign;
+    char signature[FINDING_SIGNATURE_MAX];
+    if (!finding->result.is_early || finding->divergence.is_found || c->is_survey) return false;
+    if (known_find(c->known, finding) != NULL) return false;
+    finding_signature(finding, signature);
+    return !c->keep_going || !finding_table_has(&s->confirmed, signature) ||
+           known_lacks_conditions(c->known, finding);
+}
+
+static bool run_to_limit(const struct campaign_state *s, const struct finding *suspected,
+                         struct finding *out, bool *has_failed) {
+    const struct campaign_watcher *w = s->watcher;
+    if (w->confirm != NULL) return w->confirm(w->context, s->campaign, suspected, out, has_failed);
+    struct single_run run = single_run_of_seed(s->campaign, suspected->seed, NULL);
+    run.config.ignored = suspected->ignored;
+    run.on_suspicion = SUSPICION_NOTE;
+    return single_run_execute(&run, out, has_failed);
+}
+
+/* Continues past harmless findings, as the worker would have. `harmless` has those that it has met. */
+static bool decide_suspected(struct campaign_state *s, struct finding suspected,
+                             struct chunk_harmless harmless, struct finding *out,
+                             bool *has_failed) {
+    const struct campaign *c = s->campaign;
+    const uint32_t counted = harmless.count;
+    do {
+        if (interrupt_signal || !run_to_limit(s, &suspected, out, has_failed)) return false;
+    } while (*has_failed && chunk_ignore_if_harmless(c, out, &suspected.ignored, &harmless));
+    out->seed = suspected.seed;
+    out->ignored = suspected.ignored;
+    s->result->continued += counted == 0 && harmless.count > 0;
+    for (uint32_t i = counted; i < harmless.count; i++)
+        known_count(&c->known->entries[harmless.entries[i]], out->seed);
+    return true;
+}
+
+/* The run neither passes nor fails, like one that is cut off in a worker. */
+static void abandon_suspected(struct campaign_result *r, const struct finding *suspected,
+                              double seconds) {
+    r->gaps++;
+    if (r->seed_next > suspected->seed) r->seed_next = suspected->seed;
+    if (!interrupt_signal) {
+        r->is_failed = true;
+        r->error = os_error;
+    } else if (r->slow_seed_count < CAMPAIGN_SLOW_SEEDS_MAX) {
+        r->slow_seeds[r->slow_seed_count++] = (struct slow_seed){
+            suspected->seed, suspected->result.steps, seconds, .is_suspected = true};
+    }
+}
+
+/* Replaces the suspected stall by the result of its whole run, also in the tally. Returns false if
+ * that is no finding. Both runs must be the same up to the suspicion. */
+static bool confirm(struct campaign_state *s, const struct chunk *chunk, struct finding *finding) {
+    struct campaign_result *r = s->result;
+    const struct chunk_harmless *harmless =
+        &chunk->harmless[(finding->seed - chunk->first) / s->campaign->shards];
+    const double start = clock_seconds();
+    char signature[FINDING_SIGNATURE_MAX];
+    struct finding whole;
+    bool has_failed;
+    tally_remove_failure(&r->tally, &finding->result);
+    const bool is_decided = decide_suspected(s, *finding, *harmless, &whole, &has_failed);
+    const double seconds = clock_seconds() - start;
+    if (s->watcher->time_use != NULL) s->watcher->time_use->seconds[TIME_STALLS] += seconds;
+    if (!is_decided) {
+        abandon_suspected(r, finding, seconds);
+        return false;
+    }
+    bool is_same_run = whole.result.suspicion_digest == finding->result.suspicion_digest ||
+                       whole.ignored.count != finding->ignored.count;
+    finding_signature(finding, signature);
+    if (is_same_run && whole.result.is_confirmation &&
+        stall_kind_equals(whole.result.stall, finding->result.stall))
+        finding_table_add(&s->confirmed, signature, finding->seed);
+    if (is_same_run) *finding = whole;
+    else finding_diverge(finding, true, &whole, has_failed);
+    tally_add_run(&r->tally, &finding->result, has_failed || !is_same_run);
+    return has_failed || !is_same_run;
+}
+
 /* ---- merging ---- */
 
 static void count_harmless(struct campaign_state *s, const struct chunk *chunk) {
@@ -182,7 +268,8 @@ static void count_undecided(struct campaign_result *r, const struct finding *fin
 /* Returns false if the finding ends the campaign. */
 static bool merge_finding(struct campaign_state *s, const struct chunk *chunk, uint32_t index) {
     static struct finding_origin origin;
-    const struct finding *finding = &chunk->findings[index];
+    struct finding decided = chunk->findings[index], *finding = &decided;
+    if (needs_confirmation(s, finding) && !confirm(s, chunk, finding)) return !s->result->is_failed;
     struct known_entry *known = known_find(s->campaign->known, finding);
     if (known != NULL || campaign_tolerates(s->campaign, &finding->result)) {
         if (known != NULL) known_count(known, finding->seed);
@@ -229,7 +316,7 @@ static void keep_slow_seeds(const struct campaign_state *s) {
     double mean = r->tally.runs > 0 ? s->run_seconds / (double)r->tally.runs : 0;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < r->slow_seed_count; i++)
-        if (r->slow_seeds[i].seconds >= slow_factor * mean)
+        if (r->slow_seeds[i].is_suspected || r->slow_seeds[i].seconds >= slow_factor * mean)
             r->slow_seeds[kept++] = r->slow_seeds[i];
     r->slow_seed_count = kept;
 }
@@ -238,12 +325,13 @@ static bool merge_chunk(void *context, const void *state) {
     struct campaign_state *s = context;
     const struct chunk *chunk = state;
     const struct chunk_results *finished = chunk_results(chunk);
+    for (int i = 0; i < TIME_PURPOSE_COUNT && s->watcher->time_use != NULL; i++)
+        s->watcher->time_use->seconds[i] += chunk->time_use.seconds[i];
     merge_seeds(s, chunk);
     count_harmless(s, chunk);
-    note_slow_seed(s, chunk);
-    stall_set_add_all(&s->confirmed, &chunk->stalls.confirmed);
     for (uint32_t i = 0; i < finished->finding_count; i++)
         if (!merge_finding(s, chunk, i)) return false;
+    note_slow_seed(s, chunk);
     if (s->campaign->until_covered == 0) return true;
     coverage_add(&s->coverage, finished->tally.counts);
     s->result->is_covered = coverage_is_full(&s->coverage, s->campaign->until_covered);
@@ -256,7 +344,8 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
     static const double grace_seconds = 1; /* Enough for most chunks that began in time. */
     assert(campaign->shard >= 1 && campaign->shard <= campaign->shards);
     uint64_t first = campaign->first + campaign->shard - 1;
-    *out = (struct campaign_result){.seed_last = campaign->first, .seed_next = first};
+    *out = (struct campaign_result){
+        .seed_last = campaign->first, .seed_next = first, .time_use = watcher->time_use};
     struct campaign_state s = {.campaign = campaign,
                                .watcher = watcher,
                                .result = out,
@@ -264,11 +353,11 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                .chunk_seeds = choose_chunk_seeds(campaign),
                                .is_out_of_seeds = campaign_seeds(campaign) == 0,
                                .start_time = clock_seconds()};
-    if (campaign->is_survey) memset(&s.confirmed, 0xff, sizeof s.confirmed);
     double deadline = s.start_time + campaign->seconds + grace_seconds;
     const struct worker_pool pool = {.workers = campaign->workers,
                                      .tasks_max = campaign->workers * WINDOW_CHUNKS,
                                      .hang_seconds = campaign->hang_seconds,
+                                     .runs_ahead = campaign->keep_going,
                                      .deadline = campaign->seconds > 0 ? deadline : 0,
                                      .state_size = sizeof(struct chunk) +
                                                    (s.chunk_seeds + 1) * sizeof(struct finding),
@@ -277,14 +366,16 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                      .run = run_chunk,
                                      .crashed = record_crash,
                                      .killed = report_kill,
-                                     .is_outdated = is_outdated,
-                                     .renew = renew_chunk,
                                      .merge = merge_chunk,
+                                     .resume = resume_chunk,
                                      .cut = cut_chunk,
                                      .progress = show_progress};
     signal(SIGPIPE, SIG_IGN);
-    out->is_failed = !worker_pool_run(&pool);
-    if (out->is_failed) out->error = os_error;
+    if (!worker_pool_run(&pool)) {
+        out->is_failed = true;
+        out->error = os_error;
+    }
     out->is_interrupted = interrupt_is_external();
     keep_slow_seeds(&s);
+    finding_table_free(&s.confirmed);
 }

@@ -86,6 +86,23 @@ void chunk_explain(const struct campaign *campaign, const struct chunk *chunk, u
     take_text(chunk, offset, d->backtrace, sizeof d->backtrace);
 }
 
+/* ---- time ---- */
+
+static double execution_start, probe_seconds; /* Of the run in progress in this worker. */
+
+static void begin_timing(const struct chunk *chunk) {
+    if (!chunk->is_timed) return;
+    execution_start = clock_seconds();
+    probe_seconds = 0;
+}
+
+static void end_timing(struct chunk *chunk, enum time_purpose purpose) {
+    if (!chunk->is_timed) return;
+    double probes = purpose == TIME_RUNS ? probe_seconds : 0;
+    chunk->time_use.seconds[TIME_PROBES] += probes;
+    chunk->time_use.seconds[purpose] += clock_seconds() - execution_start - probes;
+}
+
 /* ---- runs ---- */
 
 static void run_seed(const struct campaign *campaign, struct simulator *s, uint64_t seed,
@@ -110,7 +127,9 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
     s->cluster->observer = NULL; /* Sequences are counted in the first run only. */
     s->watch->is_repeat = true;
     subprocess_set_quiet(true);
+    begin_timing(chunk);
     run_seed(campaign, s, finding->seed, &chunk->ignored, &again);
+    end_timing(chunk, TIME_REPETITIONS);
     subprocess_set_quiet(false);
     s->watch->is_repeat = false;
     s->cluster->observer = observer;
@@ -123,16 +142,15 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
     return true;
 }
 
-/* Returns true if the finding is harmless, so that its seed must run again without it. That repeats the
- * beginning of the run, but it is then exactly the run that a later finding reproduces. */
-static bool ignore_if_harmless(const struct campaign *campaign, struct chunk *chunk,
-                               const struct finding *finding) {
-    struct chunk_harmless *h = &chunk->harmless[chunk_results(chunk)->tally.runs];
+/* To start again repeats the beginning of the run, but it is then exactly the run that a later finding
+ * reproduces. */
+bool chunk_ignore_if_harmless(const struct campaign *campaign, const struct finding *finding,
+                              struct ignored *ignored, struct chunk_harmless *h) {
     if (campaign->is_survey)
         return finding->kind == FINDING_VIOLATED &&
-               ignored_add(&chunk->ignored, &finding->result.violation);
+               ignored_add(ignored, &finding->result.violation);
     const struct known_entry *entry = known_find_harmless(campaign->known, finding);
-    if (entry == NULL || !ignored_add(&chunk->ignored, &finding->result.violation)) return false;
+    if (entry == NULL || !ignored_add(ignored, &finding->result.violation)) return false;
     uint32_t index = (uint32_t)(entry - campaign->known->entries), i = 0;
     while (i < h->count && h->entries[i] != index) i++;
     h->entries[i] = index;
@@ -140,30 +158,27 @@ static bool ignore_if_harmless(const struct campaign *campaign, struct chunk *ch
     return true;
 }
 
-/* A stall is decided early after another of its kind has reached the limit. If that one was known and
- * this one is not, the verdict of the campaign depends on it, and it may yet recover. */
-static bool needs_full_limit(const struct campaign *campaign, const struct finding *finding) {
-    if (!finding->result.is_early || campaign->is_survey) return false;
-    return campaign->keep_going ? known_lacks_conditions(campaign->known, finding)
-                                : known_find(campaign->known, finding) == NULL;
-}
-
 /* Runs the chunk's current seed, as often as its findings require. Returns true if it has one. */
 static bool decide_seed(const struct campaign *campaign, struct simulator *s,
                         struct sequence_watch *sequences, struct chunk *chunk) {
-    static struct stall_record unconfirmed;
     struct finding *finding = chunk_current(chunk);
-    chunk->harmless[chunk_results(chunk)->tally.runs].count = 0;
+    struct chunk_harmless *harmless = &chunk->harmless[chunk_results(chunk)->tally.runs];
+    harmless->count = 0;
     chunk->ignored = campaign->ignored;
-    s->stalls = &chunk->stalls;
     for (;;) {
         *finding = (struct finding){0};
         subprocess_beat();
         if (sequences != NULL) sequence_watch_begin(sequences);
+        begin_timing(chunk);
         run_seed(campaign, s, chunk->seed, &chunk->ignored, finding);
-        if (!finding_classify(finding)) return false;
-        if (needs_full_limit(campaign, finding)) s->stalls = &unconfirmed;
-        else if (!ignore_if_harmless(campaign, chunk, finding)) return true;
+        bool has_failed = finding_classify(finding);
+        if (has_failed && chunk_ignore_if_harmless(campaign, finding, &chunk->ignored, harmless)) {
+            end_timing(chunk, TIME_REPETITIONS);
+            continue;
+        }
+        bool is_stall = finding->result.is_early || finding->result.outcome == RUN_STALLED;
+        end_timing(chunk, is_stall ? TIME_STALLS : TIME_RUNS);
+        return has_failed;
     }
 }
 
@@ -181,14 +196,13 @@ static const struct finding *add_run(const struct campaign *campaign, struct sim
         chunk->is_repeating = true;
         is_found |= differs_when_repeated(campaign, s, chunk, is_found);
     }
-    if (finding->result.is_confirmation)
-        stall_set_add(&chunk->stalls.confirmed, finding->result.stall);
     chunk_add_run(chunk, is_found, sequences);
     return is_found ? finding : NULL;
 }
 
 void chunk_run_after(const struct campaign *campaign, struct simulator *s, uint64_t *seed) {
     uint64_t count = seed_list_count(&campaign->after);
+    s->on_suspicion = SUSPICION_END; /* As when a worker ran these seeds. */
     for (uint64_t i = 0; i < count; i++) {
         struct finding unused;
         *seed = seed_list_at(&campaign->after, i);
@@ -212,6 +226,7 @@ void chunk_run(const struct campaign *campaign, struct chunk *chunk) {
         chunk_run_after(campaign, &s, &chunk->early_seed);
         chunk->is_before_first = false;
         earlier = campaign->after;
+        s.on_suspicion = SUSPICION_END;
         s.watch = campaign->check_determinism ? &watch : campaign->watch;
         if (campaign->has_sequences) s.cluster->observer = &sequences.observer;
     }

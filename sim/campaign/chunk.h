@@ -5,6 +5,7 @@
 #include "campaign_plan.h"
 #include "finding.h"
 #include "tally.h"
+#include "time_use.h"
 
 enum { CHUNK_SEEDS_MAX = 64, CHUNK_TEXTS_SIZE = 1 << 17 };
 
@@ -20,7 +21,8 @@ struct chunk {
     uint64_t seed;              /* The one that is running. */
     struct cluster_place place; /* Within the run of `seed`. */
     double start_time;          /* Of that run, by clock_seconds(); 0: no run is in progress. */
-    struct stall_record stalls; /* Those of the merged chunks, and of this one's earlier seeds. */
+    bool is_timed;              /* The worker fills in `time_use`. */
+    struct time_use time_use;
     /* With --check-determinism: the seed's first run is over, and chunk_current() has its result. */
     _Atomic bool is_repeating;
     /* The parent may kill the worker at any instruction. The worker therefore updates the copy that
@@ -59,6 +61,11 @@ const struct chunk_results *chunk_results(const struct chunk *chunk);
 struct finding *chunk_current(struct chunk *chunk);
 /* Adds that result to the finished runs. `sequences` has observed the run; it may be NULL. */
 void chunk_add_run(struct chunk *chunk, bool has_failed, const struct sequence_watch *sequences);
+
+/* Returns true if the finding is harmless, so that its seed must run again without it. `ignored` then
+ * has its signature, and `h` its entry. */
+bool chunk_ignore_if_harmless(const struct campaign *campaign, const struct finding *finding,
+                              struct ignored *ignored, struct chunk_harmless *h);
 
 /* Fills in what the worker knew of findings[index]. The description may be empty. */
 void chunk_explain(const struct campaign *campaign, const struct chunk *chunk, uint32_t index,

@@ -17,6 +17,12 @@ bool finding_table_add(struct finding_table *t, const char *signature, uint64_t 
     return true;
 }
 
+bool finding_table_has(const struct finding_table *t, const char *signature) {
+    for (size_t i = 0; i < t->count; i++)
+        if (strcmp(t->rows[i].signature, signature) == 0) return true;
+    return false;
+}
+
 /* Groups of equal size are ordered by their first seeds. */
 static int compare_rows(const void *a, const void *b) {
     const struct finding_row *x = a, *y = b;

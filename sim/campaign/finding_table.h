@@ -17,6 +17,7 @@ struct finding_table {
 
 /* Returns true for the first finding with that signature (see finding_signature). */
 bool finding_table_add(struct finding_table *t, const char *signature, uint64_t seed);
+bool finding_table_has(const struct finding_table *t, const char *signature);
 /* Puts the largest group first. */
 void finding_table_sort(struct finding_table *t);
 void finding_table_free(struct finding_table *t);

@@ -6,7 +6,7 @@
  *
  * An entry accepts a finding whose signature matches its pattern (pattern.h) and whose run meets
  * its conditions (known_condition.h). Its rate limits how many it may accept (known_rate.h). The
- * scenario must still fail in that way, so that an entry cannot outlive its bug and hide the next. */
+ * scenario is replayed, so that an entry does not outlive its bug unnoticed, and hide the next. */
 #ifndef KNOWN_H
 #define KNOWN_H
 
@@ -34,6 +34,7 @@ struct known_entry {
     unsigned rate_field; /* The place of its rate in the line, where the pattern has 0; 0: none. */
     unsigned line;       /* In the file; 0: the entry comes from the result of a shard. */
     uint64_t count;      /* The runs in which it has accepted a finding. */
+    bool is_excessive;   /* That count has failed the test of its rate. */
     uint32_t seed_count;
     uint64_t seeds[KNOWN_SEEDS_MAX]; /* The lowest of their seeds, in order. */
 };

@@ -78,6 +78,10 @@ bool known_rate_is_exceeded(const struct known_list *list, const struct known_en
     return probability * (double)tests * (double)KNOWN_RATE_CAMPAIGNS < 1;
 }
 
+bool known_rate_is_surprising(const struct known_entry *entry) {
+    return entry->rate.seeds > 0 && entry->rate.runs == 0 && entry->count > 0;
+}
+
 static enum exit_code exit_code_of_pattern(const char *pattern) {
     const char *const unreached[] = {check_table[CHECK_PROGRESS].name,
                                      finding_kind_name(FINDING_UNDECIDED)};
@@ -90,6 +94,14 @@ void known_rate_report(const struct known_list *list, const struct known_entry *
                        uint64_t seeds, const char *advice, struct verdict *v) {
     char place[PATH_MAX + 16] = "";
     if (entry->line != 0) snprintf(place, sizeof place, "%s:%u: ", list->path, entry->line);
+    if (!entry->is_excessive) {
+        verdict_add(v, EXIT_PASSED, "rate",
+                    "%s%s accepted %" PRIu64 " run%s, although its rate is 0/%" PRIu64
+                    "; a new bug may hide behind it. %s",
+                    place, entry->name, entry->count, entry->count == 1 ? "" : "s",
+                    entry->rate.seeds, advice);
+        return;
+    }
     verdict_add(v, exit_code_of_pattern(entry->name), "rate",
                 "%s%s accepted %" PRIu64 " of %" PRIu64 " runs, but its rate %" PRIu64 "/%" PRIu64
                 " predicts %.1f; a new bug may hide behind it. %s",

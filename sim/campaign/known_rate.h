@@ -23,7 +23,10 @@ bool known_rates_are_testable(const struct campaign *c, const struct campaign_re
 /* True if the entry has accepted significantly more of that many runs than its rate. */
 bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
                             uint64_t seeds);
-/* Adds the error of such an entry, whose text ends with `advice`. */
+/* True if the entry has accepted a run, although it had none when its rate was measured. */
+bool known_rate_is_surprising(const struct known_entry *entry);
+/* Adds the error of an entry that is_excessive, or else the warning of one that is surprising. The
+ * text ends with `advice`. */
 void known_rate_report(const struct known_list *list, const struct known_entry *entry,
                        uint64_t seeds, const char *advice, struct verdict *v);
 

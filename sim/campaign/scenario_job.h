@@ -24,9 +24,10 @@ struct scenario_job {
     check_set enabled; /* Checks; 0: all. */
     uint32_t observe;  /* As in struct play_options. */
     uint32_t hang_seconds;
-    bool is_quiet;    /* Discards the output of nodes, because an earlier job has printed it. */
-    bool finds_leaks; /* Repeats the first seed to see whether the heap grows. */
-    bool is_repeated; /* Runs the first seed twice, with the heap in another state. */
+    bool is_quiet;       /* Discards the output of nodes, because an earlier job has printed it. */
+    bool finds_leaks;    /* Repeats the first seed to see whether the heap grows. */
+    bool is_repeated;    /* Runs the first seed twice, with the heap in another state. */
+    bool screens_stalls; /* As in struct simulator. */
     bool is_unforked; /* Set by scenario_job_run_unforked(): even an expected crash has no child. */
     const struct trace *trace; /* Observes the runs; may be NULL. */
     struct observer *observer; /* Observes them if there is no trace (single_run.h); may be NULL. */

@@ -6,17 +6,32 @@
 #include "shared_memory.h"
 #include "supervisor.h"
 
+struct single_run single_run_of_seed(const struct campaign *c, uint64_t seed,
+                                     struct choice_list *record) {
+    struct single_run run = {.impl = c->impl,
+                             .enabled = c->enabled,
+                             .hang_seconds = c->hang_seconds,
+                             .is_quiet = true,
+                             .campaign = c};
+    campaign_draw(c, seed, record, &run.config, &run.choices);
+    return run;
+}
+
 static void execute(const struct single_run *run, struct simulator *s, struct run_result *out) {
     struct trace trace;
     struct choices choices = run->choices;
     s->cluster->observer = run->observer;
     if (run->trace != NULL) {
         trace = *run->trace;
+        trace.observer.next = run->observer;
         s->cluster->observer = &trace.observer;
+        if (run->has_tail) s->tail = &trace;
     }
+    s->on_suspicion = run->on_suspicion;
     run_execute(s, &run->config, &choices, out);
     if (run->trace != NULL && s->description != NULL)
         trace_explain(&trace, s->cluster, &out->violation, s->description);
+    if (run->conclude != NULL) run->conclude(run->observer, s->cluster, out);
     if (run->machines != NULL) checks_describe_machines(s->checks, run->machines);
     simulator_free(s);
 }

@@ -1,12 +1,15 @@
 /* tally.c - adds runs to a tally, and merges tallies. */
 #include "tally.h"
 
+static uint64_t digest_of(const struct run_result *result, bool has_failed) {
+    return has_failed && result->suspicion_digest != 0 ? result->suspicion_digest : result->digest;
+}
+
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed) {
     tally->runs++;
     tally->steps += result->steps;
     tally->events += result->events;
-    bool is_suspected = has_failed && result->suspicion_digest != 0;
-    tally->digest += is_suspected ? result->suspicion_digest : result->digest;
+    tally->digest += digest_of(result, has_failed);
     tally->early_stalls += result->is_early;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] += result->counts[i];
     exemption_counts_add(&tally->exemptions, &result->exemptions);
@@ -16,6 +19,21 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     if (!has_failed) return;
     tally->failures++;
     tally->steps_to_failure += result->steps;
+}
+
+void tally_remove_failure(struct tally *tally, const struct run_result *result) {
+    tally->runs--;
+    tally->steps -= result->steps;
+    tally->events -= result->events;
+    tally->digest -= digest_of(result, true);
+    tally->early_stalls -= result->is_early;
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] -= result->counts[i];
+    for (int i = 0; i < EXEMPTION_COUNT; i++)
+        tally->exemptions.uses[i] -= result->exemptions.uses[i];
+    for (int i = 0; i < MESSAGE_COUNT; i++)
+        tally->exemptions.cases[i] -= result->exemptions.cases[i];
+    tally->failures--;
+    tally->steps_to_failure -= result->steps;
 }
 
 void tally_add_sequences(struct tally *tally, const uint64_t completed[SEQUENCE_COUNT],

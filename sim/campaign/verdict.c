@@ -20,8 +20,15 @@ void verdict_add(struct verdict *v, enum exit_code code, const char *kind, const
     va_end(args);
     v->notices = exit_if_null(realloc(v->notices, (v->notice_count + 1) * sizeof notice));
     v->notices[v->notice_count++] = notice;
-    bool is_stale = code == EXIT_USAGE && strcmp(kind, "known-scenario") == 0;
+    /* The shards of released versions report a stale entry as a known-scenario. */
+    bool is_stale = strcmp(kind, "stale-entry") == 0 ||
+                    (code == EXIT_USAGE && strcmp(kind, "known-scenario") == 0);
     if (!is_stale) v->code = exit_code_worse(code, v->code);
+}
+
+void verdict_fail_stale_entries(struct verdict *v) {
+    for (size_t i = 0; i < v->notice_count; i++)
+        if (strcmp(v->notices[i].kind, "stale-entry") == 0) v->notices[i].code = EXIT_USAGE;
 }
 
 void verdict_conclude(struct verdict *v) {

@@ -22,7 +22,9 @@ struct verdict {
 
 __attribute__((format(printf, 4, 5))) void verdict_add(struct verdict *v, enum exit_code code,
                                                        const char *kind, const char *format, ...);
-/* A stale known finding decides the code only here, and only if nothing else has failed: a new bug may
+/* Turns the warnings about stale known findings into errors. */
+void verdict_fail_stale_entries(struct verdict *v);
+/* Such an error decides the code only here, and only if nothing else has failed: a new bug may
  * be the reason why its scenario passes. */
 void verdict_conclude(struct verdict *v);
 void verdict_add_finding(struct verdict *v, const struct finding *finding);

@@ -38,6 +38,8 @@ struct dispatcher {
     struct worker workers[CAMPAIGN_WORKERS_MAX];
     struct pool_task *oldest, *newest;
     uint32_t task_count;
+    bool has_failed; /* During a merge, with this cause. */
+    struct os_error error;
 };
 
 /* ---- one worker ---- */
@@ -120,33 +122,34 @@ static bool read_reply(struct worker *w) {
 
 /* ---- all workers ---- */
 
-static bool is_outdated(const struct worker_pool *pool, const struct pool_task *task) {
-    return pool->is_outdated != NULL && pool->is_outdated(pool->context, task->state);
+static uint32_t count_busy(const struct dispatcher *d) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < d->pool->workers; i++) count += d->workers[i].task != NULL;
+    return count;
 }
 
-/* A task that is running keeps its worker. The others take the workers that are idle, oldest first. */
-static bool renew_tasks(struct dispatcher *d) {
-    const struct worker_pool *pool = d->pool;
-    struct worker *idle = d->workers, *end = d->workers + pool->workers;
-    for (struct pool_task *task = d->oldest; task != NULL; task = task->next) {
-        if (!is_outdated(pool, task)) continue;
-        while (idle < end && (idle->task != NULL || idle->shared == NULL)) idle++;
-        if (task->worker != NULL) stop_worker(task->worker);
-        else if (idle < end) task->worker = idle;
-        else continue;
-        task->worker->task = task;
-        pool->renew(pool->context, task->copy);
-        if (!begin_task(task->worker)) return false;
+/* Only the oldest task can wait. It takes the first worker that becomes idle. */
+static bool resume_oldest(struct dispatcher *d) {
+    struct pool_task *task = d->oldest;
+    if (task == NULL || !task->is_waiting) return true;
+    for (struct worker *w = d->workers; w < d->workers + d->pool->workers; w++) {
+        if (w->task != NULL || w->shared == NULL) continue;
+        task->is_waiting = false;
+        task->worker = w;
+        w->task = task;
+        return begin_task(w);
     }
     return true;
 }
 
-static bool dispatch(struct dispatcher *d) {
+/* Starts tasks until `busy_max` workers have one. `extra_tasks` raises the limit of unmerged ones. */
+static bool dispatch(struct dispatcher *d, uint32_t busy_max, uint32_t extra_tasks) {
     const struct worker_pool *pool = d->pool;
-    if (!renew_tasks(d)) return false;
-    for (struct worker *w = d->workers; w < d->workers + pool->workers; w++) {
+    if (!resume_oldest(d)) return false;
+    uint32_t busy = count_busy(d);
+    for (struct worker *w = d->workers; w < d->workers + pool->workers && busy < busy_max; w++) {
         if (w->task != NULL) continue;
-        if (pool->tasks_max != 0 && d->task_count == pool->tasks_max) break;
+        if (pool->tasks_max != 0 && d->task_count >= pool->tasks_max + extra_tasks) break;
         if (w->shared == NULL) w->shared = shared_memory_new(sizeof *w->shared + pool->state_size);
         if (w->shared == NULL) return false;
         struct pool_task *task = calloc(1, sizeof *task + pool->state_size);
@@ -160,16 +163,17 @@ static bool dispatch(struct dispatcher *d) {
         d->newest = w->task = task;
         task->worker = w;
         w->pool = pool;
+        busy++;
         if (!begin_task(w)) return false;
     }
     return true;
 }
 
-static bool wait_for_workers(struct dispatcher *d) {
+static bool wait_for_workers(struct dispatcher *d, int timeout_ms) {
     struct pollfd fds[CAMPAIGN_WORKERS_MAX];
     for (uint32_t i = 0; i < d->pool->workers; i++)
         fds[i] = (struct pollfd){d->workers[i].is_started ? d->workers[i].socket : -1, POLLIN, 0};
-    poll(fds, d->pool->workers, POLL_MS);
+    poll(fds, d->pool->workers, timeout_ms);
     for (uint32_t i = 0; i < d->pool->workers; i++) {
         struct worker *w = &d->workers[i];
         if (fds[i].revents != 0) {
@@ -192,15 +196,48 @@ static void remove_oldest(struct dispatcher *d) {
     free(task);
 }
 
-/* Returns false if the pool must stop. The last merge takes outdated tasks as they are. */
+static bool may_continue(const struct worker_pool *pool) {
+    return !interrupt_signal && (pool->deadline == 0 || clock_seconds() < pool->deadline);
+}
+
+/* The limit of the extra tasks bounds the memory of their states. */
+static void run_ahead(void *context, uint32_t pause_us) {
+    enum { EXTRA_TASKS = 128 };
+    struct dispatcher *d = context;
+    if (d->has_failed || !may_continue(d->pool)) {
+        usleep(pause_us);
+        return;
+    }
+    if (dispatch(d, d->pool->workers - 1, EXTRA_TASKS) &&
+        wait_for_workers(d, (int)(pause_us + 999) / 1000))
+        return;
+    d->has_failed = true;
+    d->error = os_error;
+}
+
+static bool merge_oldest(struct dispatcher *d, bool is_last) {
+    const struct worker_pool *pool = d->pool;
+    if (is_last || !pool->runs_ahead || pool->workers == 1)
+        return pool->merge(pool->context, d->oldest->state);
+    struct subprocess_sideline previous =
+        subprocess_set_sideline((struct subprocess_sideline){run_ahead, d});
+    bool continues = pool->merge(pool->context, d->oldest->state);
+    subprocess_set_sideline(previous);
+    return continues && !d->has_failed;
+}
+
+/* Returns false if the pool must stop. The last merge takes a waiting task as it is. */
 static bool merge(struct dispatcher *d, bool is_last) {
     const struct worker_pool *pool = d->pool;
     for (; d->oldest != NULL; remove_oldest(d)) {
         if (interrupt_signal && pool->cut == NULL) break;
-        const struct pool_task *task = d->oldest;
+        struct pool_task *task = d->oldest;
         if (pool->is_obsolete != NULL && pool->is_obsolete(pool->context, task->state)) continue;
-        if (task->worker != NULL || (!is_last && is_outdated(pool, task))) break;
-        if (!pool->merge(pool->context, task->state)) return false;
+        if (task->worker != NULL || (task->is_waiting && !is_last)) break;
+        if (!merge_oldest(d, is_last)) return false;
+        task->is_waiting =
+            !is_last && pool->resume != NULL && pool->resume(pool->context, task->copy);
+        if (task->is_waiting) break;
     }
     return true;
 }
@@ -235,11 +272,11 @@ static bool cut_tasks(struct dispatcher *d) {
 
 static bool run_tasks(struct dispatcher *d) {
     const struct worker_pool *pool = d->pool;
-    while (!interrupt_signal && (pool->deadline == 0 || clock_seconds() < pool->deadline)) {
-        if (!dispatch(d)) return false;
+    while (may_continue(pool)) {
+        if (!dispatch(d, pool->workers, 0)) return false;
         if (d->oldest == NULL) return true;
-        if (!wait_for_workers(d)) return false;
-        if (!merge(d, false)) return true;
+        if (!wait_for_workers(d, POLL_MS)) return false;
+        if (!merge(d, false)) return !d->has_failed;
         pool->progress(pool->context, d->oldest);
     }
     return pool->cut == NULL || cut_tasks(d);
@@ -249,6 +286,7 @@ bool worker_pool_run(const struct worker_pool *pool) {
     assert(pool->workers >= 1 && pool->workers <= CAMPAIGN_WORKERS_MAX);
     struct dispatcher d = {.pool = pool};
     bool is_good = run_tasks(&d);
+    if (d.has_failed) os_error = d.error;
     while (d.oldest != NULL) remove_oldest(&d);
     for (struct worker *w = d.workers; w < d.workers + pool->workers; w++) {
         stop_worker(w);

@@ -5,6 +5,9 @@
  *                 |             |
  *                run           run                       in workers, on shared memory
  *
+ * A merge may need a child process of its own, as to repeat a finding. That child takes the place of
+ * one worker, and the others can continue with further tasks while the parent waits for it.
+ *
  * If a signal from outside kills a worker, a new one runs its task again from the start. Any other
  * death, a hang, or more than CAMPAIGN_KILLS_MAX kills are blamed on the task.
  *
@@ -19,7 +22,8 @@ struct pool_task {
     struct pool_task *next;
     void *state; /* Its input and its results so far. */
     /* The rest is private. */
-    struct worker *worker; /* NULL: the task is done, or waits to be run again. */
+    struct worker *worker; /* NULL: the task is done, or waits. */
+    bool is_waiting;       /* It was resumed, and has no worker yet. */
     uint32_t kills;
     max_align_t copy[]; /* The state before and after the task runs. */
 };
@@ -30,6 +34,7 @@ struct worker_pool {
     uint32_t tasks_max;    /* The limit of unmerged tasks; 0: none. */
     uint32_t hang_seconds; /* As in subprocess.h. */
     bool isolates_tasks;   /* Each task gets a new process. */
+    bool runs_ahead;       /* Tasks are started while a merge waits for a child. */
     double deadline;       /* By clock_seconds(); 0: none. */
     size_t state_size;
     void *context;
@@ -44,12 +49,11 @@ struct worker_pool {
     void (*killed)(void *context, const void *state, int signal_number);
     /* Returns true if the oldest task is no longer needed, and is not merged; may be NULL. */
     bool (*is_obsolete)(void *context, const void *state);
-    /* Returns true if a task, which may still be running, depends on a result that was merged after
-     * it began. renew() then resets its state, and it is run again. Both may be NULL. */
-    bool (*is_outdated)(void *context, const void *state);
-    void (*renew)(void *context, void *state);
     /* Returns false to end all other tasks. */
     bool (*merge)(void *context, const void *state);
+    /* Follows a merge. Returns true if it has turned the state into a task for the remaining work,
+     * which is merged before all others. May be NULL. */
+    bool (*resume)(void *context, void *state);
     /* Completes the state of a task whose worker was stopped by an interrupt or the deadline. All
      * remaining tasks are then merged. If it is NULL, they are dropped. */
     void (*cut)(void *context, void *state);

@@ -158,7 +158,7 @@ static bool choose_path(const struct fuzz_finding *f, const struct options *o,
 static bool save_run(const struct fuzz_finding *f, const char *origin, const char *path) {
     struct saved_run a;
     struct saved_run_error error;
-    if (!run_record_describe(f->record, &f->file.run, &f->finding, origin, &a)) return false;
+    if (!run_record_describe(f->record, NULL, &f->file.run, &f->finding, origin, &a)) return false;
     bool is_saved = saved_run_save(path, &a, &error);
     free(a.actions);
     return is_saved || output_fail("%s", error.text);

@@ -11,6 +11,7 @@
 bool known_option_load(const struct options *o, struct known_list *out);
 
 /* Replays the scenarios on that node, and adds a notice for each one that its entry does not accept.
+ * With --warnings-as-errors a stale entry is an error, and a stall must reach its limit.
  * Returns another code than EXIT_PASSED, after printing why, if a scenario could not be replayed, or
  * a condition does not fit the node. */
 enum exit_code known_option_replay(const struct options *o, const struct known_list *list,
@@ -20,7 +21,7 @@ enum exit_code known_option_verify(const struct options *o, const struct known_l
                                    const struct node_impl *impl);
 
 /* Ends a campaign or a merge: rewrites the rates for --update-rates, or else reports each one that was
- * exceeded. For such an entry, `investigate` adds what the user should look at. */
+ * exceeded, and each hit of an entry with the rate 0. For such an entry, `investigate` adds what the user should look at. */
 void known_option_apply_rates(const struct options *o, const struct campaign *c,
                               const struct campaign_result *r, struct verdict *v,
                               void (*investigate)(void *context, const struct known_entry *entry,

@@ -10,7 +10,6 @@
 #include "finding_output.h"
 #include "interrupt.h"
 #include "repro_command.h"
-#include "run_record.h"
 #include "saved_run.h"
 #include "single_run.h"
 #include "store.h"
@@ -46,54 +45,112 @@ static bool make_directory(const char *path, struct saved_run_error *error) {
     return false;
 }
 
-static bool save_run(const struct options *o, const struct finding *finding,
-                     const struct choice_list *record, char *path, size_t size) {
+static bool save_run(struct repetition *r) {
+    const struct options *o = r->options;
+    const struct finding *finding = &r->finding;
     struct shrink_input run = repetition_input(&o->campaign, finding->seed);
     struct saved_run a;
     char origin[sizeof a.origin], stem[256];
     repetition_origin(&o->campaign, finding->seed, origin, sizeof origin);
-    if (!run_record_describe(record, &run, finding, origin, &a)) return false;
+    if (!run_record_describe(r->choices, scenario_record_text(&r->actions), &run, finding, origin,
+                             &a))
+        return false;
     struct text t = text_begin(stem, sizeof stem);
     repro_file_stem(&o->campaign, finding, &t);
     struct saved_run_error error;
     bool is_saved = make_directory(o->out_dir, &error) &&
-                    saved_run_path(o->out_dir, stem, &a, path, size, &error) &&
-                    saved_run_save(path, &a, &error);
+                    saved_run_path(o->out_dir, stem, &a, r->path, sizeof r->path, &error) &&
+                    saved_run_save(r->path, &a, &error);
     free(a.actions);
+    if (!is_saved) r->path[0] = 0;
     return is_saved || output_fail("%s", error.text);
 }
 
-/* ---- repeating ---- */
+/* The record of a long run takes up to 768 MiB of address space, so it is released before the run
+ * is shrunk and reported. */
+static void drop_records(struct repetition *r) {
+    run_record_free(r->choices);
+    scenario_record_free(&r->actions);
+    r->choices = NULL;
+    r->is_kept = false;
+}
 
-/* The trace begins at the step `from`. `record` may be NULL. */
-static bool run_traced(struct repetition *r, uint64_t seed, uint64_t from,
-                       struct choice_list *record, struct finding *out, bool *has_failed) {
-    const struct campaign *c = &r->options->campaign;
+/* ---- executing ---- */
+
+static struct single_run traced_run(struct repetition *r, uint64_t seed, uint64_t from) {
+    struct single_run run = single_run_of_seed(&r->options->campaign, seed, r->choices);
     r->tracing->trace.from = from;
-    struct single_run run = {.impl = c->impl,
-                             .enabled = c->enabled,
-                             .hang_seconds = c->hang_seconds,
-                             .is_quiet = true,
-                             .campaign = c,
-                             .description = &r->description,
-                             .trace = &r->tracing->trace};
-    campaign_draw(c, seed, record, &run.config, &run.choices);
-    if (!single_run_execute(&run, out, has_failed)) return false;
-    out->seed = seed;
-    return true;
+    run.trace = &r->tracing->trace;
+    run.description = &r->description;
+    return run;
 }
 
 bool repetition_trace(struct repetition *r, struct run_end *out) {
-    struct finding run;
+    const struct single_run run = traced_run(r, r->options->campaign.first, 0);
+    struct finding ended;
     bool has_failed;
-    if (!run_traced(r, r->options->campaign.first, 0, NULL, &run, &has_failed)) return false;
-    *out = finding_run_end(&run, has_failed);
+    if (!single_run_execute(&run, &ended, &has_failed)) return false;
+    *out = finding_run_end(&ended, has_failed);
     return true;
 }
 
 static bool is_of_machine(const struct finding *f) {
     return f->kind == FINDING_VIOLATED && (CHECK_OF_MACHINES >> f->result.violation.check & 1) != 0;
 }
+
+/* A finding shows only its last actions, and the text of all others would take most of the time of a
+ * message storm. A crash or a failure of a state machine may recur at any step. */
+static uint64_t first_traced_step(const struct repetition *r, const struct finding *earlier) {
+    if (earlier == NULL || r->options->has_trace) return 0;
+    if (!earlier->result.violation.is_found || is_of_machine(earlier)) return 0;
+    return earlier->result.steps > TRACE_LAST_MAX ? earlier->result.steps - TRACE_LAST_MAX : 0;
+}
+
+/* The actions of a stall are mostly those that its scenario leaves out. A run with more steps than
+ * this rarely fits into a scenario. */
+static bool has_useful_actions(const struct finding *earlier) {
+    enum { STEPS_MAX = 200000 };
+    return earlier != NULL && earlier->kind == FINDING_VIOLATED && !earlier->result.is_early &&
+           earlier->result.steps <= STEPS_MAX;
+}
+
+/* `earlier` is the run that this one repeats or continues; it may be NULL. A saved run is replayed in
+ * a fresh process, so nothing is recorded after the seeds of --after. */
+static bool execute(struct repetition *r, uint64_t seed, const struct finding *earlier,
+                    bool may_record, struct finding *out, bool *has_failed) {
+    const struct campaign *c = &r->options->campaign;
+    drop_records(r);
+    if (interrupt_signal) return false;
+    if (may_record && c->after.range_count == 0) {
+        r->choices = new_record(c);
+        if (r->choices == NULL) return false;
+    }
+    if (r->tracing->ring != NULL) r->tracing->ring->count = 0;
+    struct single_run run = traced_run(r, seed, first_traced_step(r, earlier));
+    run.on_suspicion = SUSPICION_NOTE;
+    run.has_tail = earlier == NULL || earlier->result.is_early;
+    if (r->choices != NULL && has_useful_actions(earlier))
+        scenario_record_attach(&r->actions, repetition_input(c, seed).title, &run);
+    if (!single_run_execute(&run, out, has_failed)) return false;
+    out->seed = seed;
+    out->ignored = c->ignored;
+    if (out->kills > 0)
+        output_remark("seed %" PRIu64 ": the run was killed externally, and restarted", seed);
+    return true;
+}
+
+/* A run that fails far from the limit of its stall has no last actions, and is repeated for them. */
+bool repetition_decide(struct repetition *r, uint64_t seed, const struct finding *suspected,
+                       struct finding *out, bool *has_failed) {
+    const struct trace_ring *ring = r->tracing->ring;
+    bool has_run = execute(r, seed, suspected, true, out, has_failed);
+    r->is_kept = has_run && *has_failed && (ring == NULL || ring->count > 0);
+    if (r->is_kept) r->finding = *out;
+    else drop_records(r);
+    return has_run;
+}
+
+/* ---- repeating ---- */
 
 static bool is_same_failure(const struct finding *a, const struct finding *b) {
     if (a->kind != b->kind) return false;
@@ -127,33 +184,17 @@ static bool explain_unrepeated(const struct repetition *r) {
     return interrupt_signal != 0;
 }
 
-/* A finding shows only its last actions, and the text of all others would take most of the time of a
- * message storm. A crash or a failure of a state machine may recur at any step. */
-static uint64_t first_traced_step(const struct repetition *r) {
-    const struct finding *f = &r->finding;
-    if (r->options->has_trace || !f->result.violation.is_found || is_of_machine(f)) return 0;
-    return f->result.steps > TRACE_LAST_MAX ? f->result.steps - TRACE_LAST_MAX : 0;
-}
-
-/* The run is saved if there is a record. */
-static bool repeat(struct repetition *r, const struct finding_origin *origin,
-                   struct choice_list *record) {
+static bool repeat(struct repetition *r, const struct finding_origin *origin, bool may_save) {
     struct finding again, *finding = &r->finding;
     bool has_failed;
-    if (interrupt_signal ||
-        !run_traced(r, finding->seed, first_traced_step(r), record, &again, &has_failed)) {
+    if (!execute(r, finding->seed, finding, may_save, &again, &has_failed)) {
         show_worker_run(r, origin);
         return explain_unrepeated(r);
     }
-    if (again.kills > 0)
-        output_remark("seed %" PRIu64 ": the run was killed externally, and restarted", again.seed);
     if (has_failed && is_same_failure(finding, &again)) {
         mention_other_signature(finding, &again);
         *finding = again;
-        if (record == NULL || save_run(r->options, finding, record, r->path, sizeof r->path))
-            return true;
-        r->path[0] = 0;
-        return false;
+        return r->choices == NULL || save_run(r);
     }
     show_worker_run(r, origin);
     if (finding->result.is_early) return true; /* It may end differently at its limit. */
@@ -161,15 +202,6 @@ static bool repeat(struct repetition *r, const struct finding_origin *origin,
         finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal);
     if (!finding->is_unrepeated) finding_diverge(finding, true, &again, has_failed);
     return true;
-}
-
-/* The record of a long run takes up to 768 MiB of address space, so it is released before the run
- * is shrunk and reported. */
-static bool repeat_and_save(struct repetition *r, const struct finding_origin *origin) {
-    struct choice_list *record = new_record(&r->options->campaign);
-    bool is_done = record != NULL ? repeat(r, origin, record) : explain_unrepeated(r);
-    run_record_free(record);
-    return is_done;
 }
 
 /* ---- diagnosing ---- */
@@ -199,25 +231,34 @@ static void diagnose(struct repetition *r, const struct finding_origin *origin) 
     trial_process_diagnose(&subject, &r->nondeterminism);
 }
 
+static bool is_kept(const struct repetition *r, const struct finding *finding) {
+    if (!r->is_kept || r->finding.seed != finding->seed) return false;
+    const struct run_end kept = finding_run_end(&r->finding, true);
+    const struct run_end end = finding_run_end(finding, true);
+    return run_end_equals(&kept, &end);
+}
+
+/* The repetition of a stall that was decided early takes the whole limit, so only saving is worth it. */
 bool repetition_run(struct repetition *r, const struct finding *finding,
-                    const struct finding_origin *origin, bool may_save, bool is_first) {
+                    const struct finding_origin *origin, bool may_save) {
+    const bool has_execution = is_kept(r, finding);
+    const bool is_doubtful = r->divergences > 0 && !finding->result.is_early;
+    bool is_done = true;
     r->finding = *finding;
     r->path[0] = 0;
-    show_worker_run(r, origin);
-    bool is_done = true;
-    /* The repetition of a stall that was decided early takes the whole limit. It is needed only if the
-     * earlier stalls of that kind were known findings, or had another blocked call. */
-    if (!finding->divergence.is_found && (!finding->result.is_early || is_first)) {
-        /* A saved run is replayed in a fresh process, without the seeds of --after. */
-        if (may_save && r->options->campaign.after.range_count == 0)
-            is_done = repeat_and_save(r, origin);
-        else if (may_save || r->divergences > 0) is_done = repeat(r, origin, NULL);
-    }
+    if (has_execution) is_done = !may_save || r->choices == NULL || save_run(r);
+    else if (finding->divergence.is_found || (!may_save && !is_doubtful))
+        show_worker_run(r, origin);
+    else is_done = repeat(r, origin, may_save);
+    drop_records(r);
     if (r->finding.divergence.is_found) diagnose(r, origin);
     return is_done;
 }
 
-void repetition_free(struct repetition *r) { finding_table_free(&r->diagnosed); }
+void repetition_free(struct repetition *r) {
+    drop_records(r);
+    finding_table_free(&r->diagnosed);
+}
 
 /* ---- a trial ---- */
 

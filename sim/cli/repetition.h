@@ -1,7 +1,10 @@
 /* repetition.h - runs the seed of a campaign's finding again, with a trace and a record.
  *
  * Workers record nothing. If the repetition ends as the worker's run did, it is saved. Otherwise the
- * finding becomes one of nondeterminism, which keeps the worker's failure and is diagnosed. */
+ * finding becomes one of nondeterminism, which keeps the worker's failure and is diagnosed.
+ *
+ * A seed whose result is still open, like that of a suspected stall, is decided by the same kind of
+ * execution. The repetition then keeps it, and does not run the seed once more. */
 #ifndef REPETITION_H
 #define REPETITION_H
 
@@ -9,7 +12,7 @@
 
 #include "finding_table.h"
 #include "options.h"
-#include "shrink_driver.h"
+#include "run_record.h"
 #include "tracing.h"
 #include "trial_process.h"
 
@@ -27,13 +30,22 @@ struct repetition {
 
     uint32_t divergences;           /* The number of findings with one so far. */
     struct finding_table diagnosed; /* The signatures of their failures. */
+
+    /* Private: the records of the last execution. */
+    struct choice_list *choices; /* NULL: there is none. */
+    struct scenario_record actions;
+    bool is_kept; /* That execution has decided its seed, with the result `finding`. */
 };
 
-/* Takes a worker's finding, and repeats it. It is saved only if `may_save`; without that, it is not
- * even repeated while the node seems deterministic. `is_first`: no earlier finding of the campaign had
- * its signature. Returns false after printing an error. */
+/* Runs the seed to its verdict. `suspected` is its earlier run up to the suspicion of a stall, or
+ * NULL. Returns as single_run_execute() does. */
+bool repetition_decide(struct repetition *r, uint64_t seed, const struct finding *suspected,
+                       struct finding *out, bool *has_failed);
+/* Takes a finding of a worker or of repetition_decide(). It is repeated and saved only if `may_save`;
+ * otherwise it is repeated only after the node has shown nondeterminism. Returns false after printing
+ * an error. */
 bool repetition_run(struct repetition *r, const struct finding *finding,
-                    const struct finding_origin *origin, bool may_save, bool is_first);
+                    const struct finding_origin *origin, bool may_save);
 void repetition_free(struct repetition *r);
 
 /* Runs the first seed of the campaign with the trace. Returns as single_run_execute() does. */

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <signal.h>
 
+#include "clock.h"
 #include "github.h"
 #include "interrupt.h"
 #include "known_option.h"
@@ -11,8 +12,12 @@
 #include "repro_command.h"
 #include "summary.h"
 
-/* A campaign that keeps going saves no more runs than this, except the first of each group. */
-enum { SAVED_RUNS_MAX = 100 };
+/* A node's panic messages could make every signature distinct. */
+enum { SHRUNK_SIGNATURES_MAX = 100 };
+
+static void count_time(struct run_session *s, enum time_purpose purpose, double start) {
+    s->time_use.seconds[purpose] += clock_seconds() - start;
+}
 
 /* ---- shrinking and printing ---- */
 
@@ -26,13 +31,6 @@ static bool can_shrink(const struct finding *finding) {
     return finding->result.violation.is_found || finding->kind == FINDING_ABORTED;
 }
 
-/* True for the first finding with its signature: the others are most likely the same bug. A node's
- * panic messages could make every signature distinct, hence the limit. */
-static bool is_new_group(struct run_session *s, const struct finding *finding) {
-    if (!can_shrink(finding)) return false;
-    return s->shrunk.count < SAVED_RUNS_MAX && add_to_table(&s->shrunk, finding);
-}
-
 /* Shrinks the run and writes its HTML report. */
 static void shrink_finding(struct run_session *s, const struct finding *finding, const char *path,
                            struct failure_files *files, struct finding_context *about) {
@@ -41,7 +39,9 @@ static void shrink_finding(struct run_session *s, const struct finding *finding,
     run.reference = shrink_reference_for(c->impl);
     run.workers = s->options->shrink_workers;
     shrink_input_expect(&run, finding);
+    const double start = clock_seconds();
     failure_files_save(files, &run, s->options->program, path, about);
+    count_time(s, TIME_SHRINKING, start);
 }
 
 /* Returns the command only if nothing suggests that it might pass. */
@@ -85,63 +85,84 @@ void run_findings_show(struct run_session *s, const struct finding_context *abou
     if (ferror(stdout)) interrupt_signal = SIGPIPE; /* The reader of the output is gone. */
 }
 
+static void repeat_finding(struct run_session *s, const struct finding *finding,
+                           const struct finding_origin *origin, bool may_save) {
+    const double start = clock_seconds();
+    if (!repetition_run(&s->repetition, finding, origin, may_save))
+        s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
+    count_time(s, TIME_REPETITIONS, start);
+}
+
+/* ---- the findings of the campaign ---- */
+
+static void select_seed(struct run_session *s, const struct campaign *c,
+                        const struct finding *finding) {
+    progress_line_clear(&s->line);
+    s->of_seed.campaign = *c;
+    s->of_seed.campaign.ignored = finding->ignored;
+}
+
+static bool confirm_stall(void *context, const struct campaign *c, const struct finding *suspected,
+                          struct finding *out, bool *has_failed) {
+    struct run_session *s = context;
+    select_seed(s, c, suspected);
+    if (!s->options->is_quiet && s->line.is_terminal)
+        progress_line_show(&s->line, "seed %" PRIu64 ": confirming a stall", suspected->seed);
+    return repetition_decide(&s->repetition, suspected->seed, suspected, out, has_failed);
+}
+
+/* The later findings of a signature are most likely the same bug. The repetition of a crash may have
+ * another site, and then stands for both signatures. */
 void run_findings_take(void *context, const struct campaign *c, const struct finding *finding,
                        const struct finding_origin *of_worker) {
     struct run_session *s = context;
     struct repetition *r = &s->repetition;
     struct shown_finding shown;
-    progress_line_clear(&s->line);
-    s->of_seed.campaign = *c;
-    s->of_seed.campaign.ignored = finding->ignored;
-    bool is_first = add_to_table(&s->groups, finding);
-    if (!repetition_run(r, finding, of_worker, s->findings++ < SAVED_RUNS_MAX || is_first,
-                        is_first))
-        s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
+    char signature[FINDING_SIGNATURE_MAX];
+    select_seed(s, c, finding);
+    s->findings++;
+    add_to_table(&s->groups, finding);
+    finding_signature(finding, signature);
+    repeat_finding(s, finding, of_worker, !finding_table_has(&s->saved, signature));
+    bool is_new = r->path[0] != 0 && add_to_table(&s->saved, &r->finding);
+    if (r->path[0] != 0) add_to_table(&s->saved, finding);
     describe_finding(s, &shown);
-    if (!s->options->no_shrink && r->path[0] != 0 && !interrupt_signal &&
-        is_new_group(s, &r->finding))
+    if (is_new && !s->options->no_shrink && !interrupt_signal && can_shrink(&r->finding) &&
+        s->saved.count <= SHRUNK_SIGNATURES_MAX)
         shrink_finding(s, &r->finding, r->path, &shown.files, &shown.about);
     run_findings_show(s, &shown.about);
     failure_files_free(&shown.files);
 }
 
+void run_findings_watch(struct run_session *s, struct campaign_watcher *watcher) {
+    watcher->finding = run_findings_take;
+    watcher->confirm = confirm_stall;
+    watcher->time_use = s->options->is_verbose ? &s->time_use : NULL;
+    watcher->context = s;
+}
+
+/* ---- single seeds ---- */
+
 bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ignored *ignored,
                           struct shown_finding *out) {
     static const struct finding_origin unknown;
     struct repetition *r = &s->repetition;
-    s->of_seed.campaign.ignored = *ignored;
-    const struct shrink_input input = repetition_input(&s->of_seed.campaign, seed);
-    struct single_run run = shrink_input_run(&input);
-    run.hang_seconds = s->options->campaign.hang_seconds;
     struct finding finding;
     bool has_failed;
-    if (!single_run_execute(&run, &finding, &has_failed) || !has_failed) return false;
-    finding.seed = seed;
-    if (!repetition_run(r, &finding, &unknown, true, true))
-        s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
+    s->of_seed.campaign.ignored = *ignored;
+    const double start = clock_seconds();
+    bool has_run = repetition_decide(r, seed, NULL, &finding, &has_failed);
+    count_time(s, has_run && finding.result.suspicion_digest != 0 ? TIME_STALLS : TIME_REPETITIONS,
+               start);
+    if (!has_run || !has_failed) return false;
+    repeat_finding(s, &finding, &unknown, true);
     describe_finding(s, out);
     if (r->path[0] != 0 && !interrupt_signal && can_shrink(&r->finding))
         shrink_finding(s, &r->finding, r->path, &out->files, &out->about);
     return true;
 }
 
-/* ---- runs beyond the rate of a known finding ---- */
-
-/* Workers keep nothing of a known finding, so its seed is run again. Returns false if it was not
- * saved, as when a stall that was decided early ends within the full limit. */
-static bool save_known_run(struct run_session *s, const struct known_entry *entry, uint64_t seed) {
-    static const struct finding_origin unknown;
-    s->of_seed.campaign.ignored = known_option_ignored(&s->options->campaign, seed, entry);
-    const struct shrink_input input = repetition_input(&s->of_seed.campaign, seed);
-    const struct single_run run = shrink_input_run(&input);
-    struct finding finding;
-    bool has_failed;
-    if (!single_run_execute(&run, &finding, &has_failed) || !has_failed) return false;
-    if (!can_shrink(&finding)) return false;
-    finding.seed = seed;
-    return repetition_run(&s->repetition, &finding, &unknown, true, true) &&
-           s->repetition.path[0] != 0;
-}
+/* ---- the runs of a known finding ---- */
 
 /* A long run meets most conditions by accident, and loses them as it is shrunk. If no entry accepts the
  * result, it has another cause, and is shown as a finding with the circumstances of its scenario. */
@@ -159,18 +180,16 @@ void run_findings_investigate(void *context, const struct known_entry *entry, st
     const uint64_t work_max = 4 * (uint64_t)SHRINK_BUDGET;
     struct run_session *s = context;
     const struct campaign *c = &s->options->campaign;
-    struct repetition *r = &s->repetition;
     char paths[OUTPUT_COMMAND_MAX];
     struct text scenarios = text_begin(paths, sizeof paths);
     uint64_t work = 0;
     for (uint32_t i = 0; i < entry->seed_count && work < work_max; i++) {
         struct shown_finding shown;
         if (s->options->no_shrink || interrupt_signal) break;
-        if (!save_known_run(s, entry, entry->seeds[i])) continue;
-        describe_finding(s, &shown);
-        shrink_finding(s, &r->finding, r->path, &shown.files, &shown.about);
+        const struct ignored ignored = known_option_ignored(c, entry->seeds[i], entry);
+        if (!run_findings_examine(s, entry->seeds[i], &ignored, &shown)) continue;
         if (shown.files.result.state != NULL) work += shown.files.result.state->work;
-        bool is_other = show_if_other_cause(s, &shown);
+        bool is_other = entry->is_excessive && show_if_other_cause(s, &shown);
         if (shown.about.scenario != NULL) text_add(&scenarios, " %s", shown.about.scenario);
         failure_files_free(&shown.files);
         if (!is_other) continue;
@@ -188,13 +207,12 @@ void run_findings_investigate(void *context, const struct known_entry *entry, st
 void run_findings_print_groups(struct run_session *s) {
     if (s->findings < 2 || s->options->is_quiet || s->options->format != OUTPUT_TEXT) return;
     summary_print_groups(&s->groups);
-    if (s->findings > SAVED_RUNS_MAX)
-        printf("only the first %u findings, and the first of each signature, were saved in %s\n",
-               (unsigned)SAVED_RUNS_MAX, s->options->out_dir);
+    if (s->saved.count > 0 && s->findings > s->groups.count)
+        printf("only the first finding of each signature was saved in %s\n", s->options->out_dir);
 }
 
 void run_findings_free(struct run_session *s) {
     finding_table_free(&s->groups);
-    finding_table_free(&s->shrunk);
+    finding_table_free(&s->saved);
     repetition_free(&s->repetition);
 }

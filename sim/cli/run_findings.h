@@ -1,5 +1,5 @@
-/* run_findings.h - what `raftsim run` does with a finding: it repeats and saves it (repetition.h),
- * shrinks the first one of each signature, and passes the result to the terminal, JUnit and GitHub. */
+/* run_findings.h - what `raftsim run` does with a finding. The first one of each signature is repeated,
+ * saved (repetition.h) and shrunk. Each one is passed to the terminal, JUnit and GitHub. */
 #ifndef RUN_FINDINGS_H
 #define RUN_FINDINGS_H
 
@@ -16,7 +16,8 @@ struct run_session {
     struct verdict verdict;
     uint32_t findings;
     struct finding_table groups;
-    struct finding_table shrunk; /* The signatures of which a finding was shrunk. */
+    struct finding_table saved; /* The signatures of which a finding was saved. */
+    struct time_use time_use;
     struct progress_line line;
     struct tracing tracing;
     struct repetition repetition;
@@ -32,6 +33,8 @@ struct shown_finding {
     struct failure_files files;
 };
 
+/* Fills in the members of a watcher that handle findings, and makes the session its context. */
+void run_findings_watch(struct run_session *s, struct campaign_watcher *watcher);
 /* The `finding` of a campaign_watcher whose context is the session. */
 void run_findings_take(void *context, const struct campaign *c, const struct finding *finding,
                        const struct finding_origin *of_worker);
@@ -44,7 +47,8 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
 /* Shows the finding of the repetition, and adds it to the verdict. */
 void run_findings_show(struct run_session *s, const struct finding_context *about);
 
-/* Looks for another cause among the runs of an entry that exceeds its rate (known_option.h). */
+/* Shrinks the runs of an entry (known_option.h). If it exceeds its rate, one with another cause is
+ * shown as a finding. */
 void run_findings_investigate(void *context, const struct known_entry *entry, struct text *advice);
 
 void run_findings_print_groups(struct run_session *s);

@@ -1,12 +1,16 @@
-/* run_record.c - builds a saved run from a record, a finding and a replay of the actions. */
+/* run_record.c - builds a saved run from a finding, and the records of its choices and actions. */
 #include "run_record.h"
 
 #include <string.h>
 
+#include "check_list.h"
 #include "finding_output.h"
 #include "nodes.h"
+#include "scenario_print.h"
 #include "shared_memory.h"
 #include "shrink_output.h"
+
+/* ---- choices ---- */
 
 static size_t size_of(size_t capacity) {
     return sizeof(struct choice_list) + sizeof(struct choice) * capacity;
@@ -30,6 +34,49 @@ void run_record_free(struct choice_list *record) {
     if (record != NULL) shared_memory_free(record, size_of(record->capacity));
 }
 
+/* ---- actions ---- */
+
+struct recorded_text {
+    bool is_complete;
+    char text[SHRINK_TEXT_MAX];
+};
+
+/* Only a replay shows which ending a scenario needs for a liveness phase or a final crash
+ * (recording.c), so those get no text here. */
+static void write_actions(struct observer *observer, const struct cluster *c,
+                          const struct run_result *result) {
+    struct scenario_record *a = (struct scenario_record *)observer;
+    if (!result->violation.is_found || recorder_ends_in_crash(c)) return;
+    recorder_end(&a->recorder, c, (int)result->violation.check);
+    if (a->scenario.has_failed || scenario_find(&a->scenario, FORM_LIVENESS) != NULL) return;
+    FILE *out = fmemopen(a->shared->text, sizeof a->shared->text - 1, "w");
+    if (out == NULL) return;
+    a->scenario.has_released_spelling = true;
+    scenario_print(&a->scenario, out);
+    bool is_written = !ferror(out);
+    a->shared->is_complete = fclose(out) == 0 && is_written;
+}
+
+void scenario_record_attach(struct scenario_record *a, const char *title, struct single_run *run) {
+    a->shared = shared_memory_new(sizeof *a->shared);
+    if (a->shared == NULL) return;
+    recorder_begin(&a->recorder, &a->scenario, title, run->impl->name, &run->config);
+    check_list_add(&a->scenario, run->enabled);
+    run->observer = &a->recorder.observer;
+    run->conclude = write_actions;
+}
+
+const char *scenario_record_text(const struct scenario_record *a) {
+    return a->shared != NULL && a->shared->is_complete ? a->shared->text : NULL;
+}
+
+void scenario_record_free(struct scenario_record *a) {
+    if (a->shared == NULL) return;
+    scenario_free(&a->scenario);
+    shared_memory_free(a->shared, sizeof *a->shared);
+    a->shared = NULL;
+}
+
 /* Returns the run as a scenario, from which other builds replay it. Returns NULL if it is too long,
  * or has no end to which its actions could lead. */
 static char *record_actions(struct shrink_input run, const struct finding *finding) {
@@ -43,8 +90,11 @@ static char *record_actions(struct shrink_input run, const struct finding *findi
     return text;
 }
 
-bool run_record_describe(const struct choice_list *record, const struct shrink_input *run,
-                         const struct finding *finding, const char *origin, struct saved_run *out) {
+/* ---- the saved run ---- */
+
+bool run_record_describe(const struct choice_list *record, const char *actions,
+                         const struct shrink_input *run, const struct finding *finding,
+                         const char *origin, struct saved_run *out) {
     *out = (struct saved_run){.enabled = run->enabled,
                               .config = run->config,
                               .choices = *record,
@@ -52,7 +102,7 @@ bool run_record_describe(const struct choice_list *record, const struct shrink_i
                               .digest = finding->result.digest};
     if (record->count > record->capacity)
         return output_fail("cannot save the run: too many choices");
-    out->actions = record_actions(*run, finding);
+    out->actions = actions != NULL ? strdup(actions) : record_actions(*run, finding);
     struct finding_text text = finding_describe(finding);
     snprintf(out->build, sizeof out->build, "%s", node_build_id(run->impl));
     snprintf(out->node, sizeof out->node, "%s", run->impl->name);

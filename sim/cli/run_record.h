@@ -1,7 +1,8 @@
-/* run_record.h - records the choices of a failing run, and writes them as a saved run. */
+/* run_record.h - records the choices and actions of a failing run, and writes them as a saved run. */
 #ifndef RUN_RECORD_H
 #define RUN_RECORD_H
 
+#include "export.h"
 #include "saved_run.h"
 #include "shrink_driver.h"
 
@@ -11,10 +12,24 @@ struct choice_list *run_record_new(uint32_t nodes, uint32_t steps);
 /* Does nothing if `record` is NULL. */
 void run_record_free(struct choice_list *record);
 
-/* Fills a saved run, which borrows the record. `run` is the same run without a record, from which
- * the actions are taken. The caller frees out->actions. Returns false, after printing why, if the
- * record is incomplete. */
-bool run_record_describe(const struct choice_list *record, const struct shrink_input *run,
-                         const struct finding *finding, const char *origin, struct saved_run *out);
+/* The actions of a run, from the execution that also records its choices. An empty one is all zeros. */
+struct scenario_record {
+    struct recorder recorder; /* First: the observer is the record. */
+    struct scenario scenario;
+    struct recorded_text *shared; /* NULL: the record is empty. */
+};
+/* Makes the record an observer of the run. It stays empty if there is no memory. */
+void scenario_record_attach(struct scenario_record *a, const char *title, struct single_run *run);
+/* Returns the scenario after that run, or NULL if it takes further runs to find one. */
+const char *scenario_record_text(const struct scenario_record *a);
+/* Leaves it empty. */
+void scenario_record_free(struct scenario_record *a);
+
+/* Fills a saved run, which borrows the record. If `actions` is NULL, they are taken from `run`, which
+ * is the same run without a record. The caller frees out->actions. Returns false, after printing why,
+ * if the record is incomplete. */
+bool run_record_describe(const struct choice_list *record, const char *actions,
+                         const struct shrink_input *run, const struct finding *finding,
+                         const char *origin, struct saved_run *out);
 
 #endif

@@ -7,19 +7,40 @@
 #include "scenario_report.h"
 #include "setup.h"
 
+static bool is_of_entry(const struct stored_finding *f) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(&f->finding, signature);
+    return f->entry != NULL && known_accepts(f->entry, signature, &f->finding.result.circumstances);
+}
+
 /* Returns true if the finding is harmless, and the scenario now ignores it. */
 static bool ignore_if_harmless(struct stored_finding *f) {
     const struct violation *v = &f->finding.result.violation;
-    char signature[FINDING_SIGNATURE_MAX];
-    finding_signature(&f->finding, signature);
-    if (f->entry != NULL && known_accepts(f->entry, signature, &f->finding.result.circumstances))
-        return false;
+    if (is_of_entry(f)) return false;
     return known_find_harmless(f->known, &f->finding) != NULL &&
            (f->ignored == NULL || ignored_add(f->ignored, v)) && check_list_ignore(f->scenario, v);
 }
 
-bool stored_finding_replay(struct stored_finding *f, const struct options *o) {
+static bool play(struct stored_finding *f, const struct scenario_job *job) {
     static struct scenario_job_result result;
+    if (f->tracing != NULL && f->tracing->ring != NULL) f->tracing->ring->count = 0;
+    if (!scenario_job_run(job, &result)) return false;
+    f->result = &result;
+    f->is_ruled_out = result.play.broken != 0;
+    f->has_failed = scenario_finding(&result, &f->finding);
+    return true;
+}
+
+/* Any other failure after a suspicion is a new finding only at the full limit. */
+static bool play_to_verdict(struct stored_finding *f, struct scenario_job job) {
+    job.screens_stalls = f->trusts_entry && scenario_find(f->scenario, FORM_LIVENESS) != NULL;
+    if (!play(f, &job)) return false;
+    if (!job.screens_stalls || !f->has_failed || f->result->has_died || is_of_entry(f)) return true;
+    job.screens_stalls = false;
+    return play(f, &job);
+}
+
+bool stored_finding_replay(struct stored_finding *f, const struct options *o) {
     uint32_t hang_seconds = o->campaign.hang_seconds; /* 0: the command has no --hang-after. */
     const struct scenario_job job = {.scenario = f->scenario,
                                      .impl = f->impl,
@@ -31,12 +52,8 @@ bool stored_finding_replay(struct stored_finding *f, const struct options *o) {
                                          hang_seconds != 0 ? hang_seconds : CAMPAIGN_HANG_SECONDS,
                                      .is_quiet = true,
                                      .trace = f->tracing != NULL ? &f->tracing->trace : NULL};
-    f->result = &result;
     do {
-        if (f->tracing != NULL && f->tracing->ring != NULL) f->tracing->ring->count = 0;
-        if (!scenario_job_run(&job, &result)) return false;
-        f->is_ruled_out = result.play.broken != 0;
-        f->has_failed = scenario_finding(&result, &f->finding);
+        if (!play_to_verdict(f, job)) return false;
     } while (f->has_failed && ignore_if_harmless(f));
     return true;
 }

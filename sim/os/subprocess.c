@@ -17,11 +17,14 @@
 #include "interrupt.h"
 #include "shortage.h"
 
+static struct subprocess_sideline own_sideline;
+
 /* ---- starting ---- */
 
 static void isolate_child(pid_t parent) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != parent) _exit(1); /* The parent died before the signal was requested. */
+    own_sideline.work = NULL;
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
     signal(SIGALRM, SIG_DFL); /* The time limit of the parent is not inherited either. */
@@ -168,10 +171,19 @@ enum subprocess_state subprocess_poll(struct subprocess *p) {
     return p->state;
 }
 
+struct subprocess_sideline subprocess_set_sideline(struct subprocess_sideline sideline) {
+    struct subprocess_sideline previous = own_sideline;
+    own_sideline = sideline;
+    return previous;
+}
+
 void subprocess_backoff(uint32_t *pause_us) {
     enum { PAUSE_US_MIN = 100, PAUSE_US_MAX = 20000 }; /* Most runs take about a millisecond. */
     if (*pause_us < PAUSE_US_MIN) *pause_us = PAUSE_US_MIN;
-    usleep(*pause_us);
+    struct subprocess_sideline sideline = subprocess_set_sideline((struct subprocess_sideline){0});
+    if (sideline.work != NULL) sideline.work(sideline.context, *pause_us);
+    else usleep(*pause_us);
+    own_sideline = sideline;
     if (*pause_us < PAUSE_US_MAX) *pause_us *= 2;
 }
 

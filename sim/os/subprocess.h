@@ -81,6 +81,13 @@ bool subprocess_start_program(struct subprocess *p, struct subprocess_program pr
 enum subprocess_state subprocess_poll(struct subprocess *p);
 /* Sleeps between two polls, for longer with each call. `pause_us` starts at 0. */
 void subprocess_backoff(uint32_t *pause_us);
+/* Work that this process does in place of those sleeps. It must return after about `pause_us`. */
+struct subprocess_sideline {
+    void (*work)(void *context, uint32_t pause_us); /* NULL: none. */
+    void *context;
+};
+/* Returns the previous one. It applies neither to the waits of that work, nor in a child. */
+struct subprocess_sideline subprocess_set_sideline(struct subprocess_sideline sideline);
 /* Polls until the child has ended, and kills it if interrupt_signal is set. */
 enum subprocess_state subprocess_supervise(struct subprocess *p);
 /* Blocks until the child has ended. It returns sooner than polling would, but it neither detects a

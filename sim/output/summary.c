@@ -252,6 +252,21 @@ static void print_unchecked(FILE *out, const struct campaign *c, const struct ca
     output_line(out, ": ", r->undecided_reason);
 }
 
+static void print_time_use(FILE *out, const struct time_use *use) {
+    static const char *const names[] = {[TIME_RUNS] = "runs",
+                                        [TIME_PROBES] = "their probes",
+                                        [TIME_STALLS] = "stalls",
+                                        [TIME_REPETITIONS] = "repetitions",
+                                        [TIME_SHRINKING] = "shrinking and reports"};
+    double total = 0;
+    for (int i = 0; i < TIME_PURPOSE_COUNT; i++) total += use->seconds[i];
+    if (total <= 0) return;
+    fprintf(out, "time of all workers: %.1f s", total);
+    for (int i = 0; i < TIME_PURPOSE_COUNT; i++)
+        fprintf(out, "%s %.0f %% %s", i == 0 ? ";" : ",", 100 * use->seconds[i] / total, names[i]);
+    fputc('\n', out);
+}
+
 static void print_totals(FILE *out, const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
@@ -287,6 +302,7 @@ static void print_totals(FILE *out, const struct summary *s) {
         fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
     summary_print_off(out, c, s->is_verbose);
+    if (r->time_use != NULL) print_time_use(out, r->time_use);
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
     print_unchecked(out, c, r);
@@ -297,7 +313,8 @@ static void print_totals(FILE *out, const struct summary *s) {
                 r->gaps);
     if (t->early_stalls > 0)
         fprintf(out,
-                "note: %" PRIu64 " stall%s decided early, after one with the same signature had "
+                "note: %" PRIu64
+                " stall%s decided early, as known or because one with the same signature had "
                 "reached the limit\n",
                 t->early_stalls, t->early_stalls == 1 ? " was" : "s were");
     if (r->kills > 0)

@@ -115,6 +115,17 @@ static void put_undecided(struct json_writer *w, const struct campaign_result *r
     json_close(w);
 }
 
+static void put_time_use(struct json_writer *w, const struct time_use *use) {
+    static const char *const keys[] = {[TIME_RUNS] = "runs",
+                                       [TIME_PROBES] = "probes",
+                                       [TIME_STALLS] = "stalls",
+                                       [TIME_REPETITIONS] = "repetitions",
+                                       [TIME_SHRINKING] = "shrinking"};
+    json_begin_object(w, "time_use");
+    for (int i = 0; i < TIME_PURPOSE_COUNT; i++) json_put_double(w, keys[i], use->seconds[i], 3);
+    json_close(w);
+}
+
 void summary_print_json(const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
@@ -137,6 +148,7 @@ void summary_print_json(const struct summary *s) {
     json_put_digest(&w, "digest", t->digest);
     json_put_bool(&w, "interrupted", r->is_interrupted);
     json_put_double(&w, "seconds", s->seconds, 3);
+    if (r->time_use != NULL) put_time_use(&w, r->time_use);
     json_put_uint(&w, "killed", r->kills);
     json_put_bool(&w, "out_of_seeds", summary_is_out_of_seeds(s));
     if (c->until_covered > 0) json_put_bool(&w, "covered", r->is_covered);

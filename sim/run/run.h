@@ -47,11 +47,14 @@ struct run_watch {
     uint64_t digests[RUN_WATCH_MAX];
 };
 
-/* What a campaign knows of the stalls of its earlier seeds. */
-struct stall_record {
-    struct stall_set confirmed; /* A run ends early if it is suspected of one of these. */
-    struct stall_set doubted;   /* Gets the suspicions after which a run continues. */
+/* What a run does if it is suspected of a stall, with the patience of a campaign. */
+enum on_suspicion {
+    SUSPICION_OFF,  /* Nothing is predicted. */
+    SUSPICION_NOTE, /* The result describes the suspicion, and the run continues to its limit. */
+    SUSPICION_END   /* The run ends early. */
 };
+
+struct trace;
 
 /* The memory that a run needs, built once for many runs. */
 struct simulator {
@@ -66,7 +69,10 @@ struct simulator {
     /* A stall ends as soon as it is suspected, with the violation that its limit would most likely
      * give. A correct node may need the full limit, so such a result is no verdict. */
     bool screens_stalls;
-    struct stall_record *stalls; /* May be NULL. Without either, a stall runs to its limit. */
+    enum on_suspicion on_suspicion; /* Applies unless it screens stalls. */
+    /* A trace of which only the last entries are wanted; may be NULL. It is paused while a stall is
+     * far from its limit, because its text would take most of the time. */
+    struct trace *tail;
     /* The run ends undecided once the cluster has had this many events; may be NULL. Another process
      * may lower it. */
     const _Atomic uint64_t *events_max;

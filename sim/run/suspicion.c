@@ -1,30 +1,6 @@
 /* suspicion.c - asks the checks what they would report if the limit were reached now. */
 #include "suspicion.h"
 
-/* ---- sets ---- */
-
-bool stall_set_has(const struct stall_set *set, struct stall_kind kind) {
-    return (set->variants[kind.message][kind.waiting_for] >> kind.variant & 1) != 0;
-}
-
-void stall_set_add(struct stall_set *set, struct stall_kind kind) {
-    set->variants[kind.message][kind.waiting_for] |= 1u << kind.variant;
-}
-
-void stall_set_add_all(struct stall_set *set, const struct stall_set *other) {
-    for (size_t i = 0; i < MESSAGE_COUNT; i++)
-        for (size_t j = 0; j < WAITING_COUNT; j++) set->variants[i][j] |= other->variants[i][j];
-}
-
-bool stall_sets_overlap(const struct stall_set *a, const struct stall_set *b) {
-    for (size_t i = 0; i < MESSAGE_COUNT; i++)
-        for (size_t j = 0; j < WAITING_COUNT; j++)
-            if ((a->variants[i][j] & b->variants[i][j]) != 0) return true;
-    return false;
-}
-
-/* ---- suspicions ---- */
-
 /* The parts without progress before a suspicion. Elections succeed by chance, and clients may wait
  * for a long timer of a node, so these get longer: correct runs of libraft have been without a leader
  * for 55 parts. Such stalls have few packets, and are cheap. */
@@ -44,7 +20,7 @@ static struct stall_kind predict(const struct stall_watch *w, const struct excha
     return kind;
 }
 
-static bool is_same(struct stall_kind a, struct stall_kind b) {
+bool stall_kind_equals(struct stall_kind a, struct stall_kind b) {
     return a.message == b.message && a.waiting_for == b.waiting_for && a.variant == b.variant;
 }
 
@@ -59,7 +35,7 @@ bool suspicion_update(struct suspicion *s, const struct stall_watch *w, const st
     }
     enum stall_limit limit = stall_expected_limit(w, c);
     struct stall_kind kind = predict(w, e, k, c, limit);
-    if (!is_same(kind, s->kind)) *s = (struct suspicion){.kind = kind};
+    if (!stall_kind_equals(kind, s->kind)) *s = (struct suspicion){.kind = kind};
     s->limit = limit;
     bool is_steady = ++s->parts >= steady_parts || w->parts >= patiences[patience].guess_parts;
     if (!is_steady || s->is_raised || kind.message == MESSAGE_COUNT) return false;
@@ -75,5 +51,6 @@ bool suspicion_is_right(const struct suspicion *s, const struct stall_watch *w,
     const struct violation *v = checks_violation(k);
     bool has_recovered = w->parts == 0;
     return s->is_raised && !has_recovered && v != NULL &&
-           is_same(s->kind, (struct stall_kind){v->message, describe_waiting(c), v->variant});
+           stall_kind_equals(s->kind,
+                             (struct stall_kind){v->message, describe_waiting(c), v->variant});
 }

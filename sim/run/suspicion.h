@@ -16,16 +16,7 @@ struct stall_kind {
     enum variant_id variant; /* A blocked call is known only at the end of a run. */
 };
 
-/* An empty set is all zeros. */
-struct stall_set {
-    uint32_t variants[MESSAGE_COUNT][WAITING_COUNT]; /* Bit i: enum variant_id i. */
-};
-static_assert(VARIANT_STALL_IDLE < 32, "a stall_set has a bit for each variant of a stall");
-
-bool stall_set_has(const struct stall_set *set, struct stall_kind kind);
-void stall_set_add(struct stall_set *set, struct stall_kind kind);
-void stall_set_add_all(struct stall_set *set, const struct stall_set *other);
-bool stall_sets_overlap(const struct stall_set *a, const struct stall_set *b);
+bool stall_kind_equals(struct stall_kind a, struct stall_kind b);
 
 enum patience {
     PATIENCE_SCREEN,  /* A few correct runs in a thousand are suspected. */

@@ -65,13 +65,15 @@ mkdir list
 edit "$root/fuzz/mutants/scenarios/C01.scn" list/bug.scn 's,^node .*,node ./missing.so,'
 printf 'commit-quorum/old-term-entry | figure 8 | bug.scn\nundecided | a full log\n' >list/known
 exits 0 run "$@" --known list/known
-expect 2 "list/known:1: stale entry: list/bug.scn no longer fails" run --seeds 1..3 --known list/known
-rejects "stale entry" check-node raft --known list/known
-exits 2 run --seeds 1..3 --known list/known --format json
+printf '%s\n' 'node ./missing.so' 'mode manual' 'timeout n1' settle >list/fixed.scn
+echo 'commit-quorum/old-term-entry | figure 8 | fixed.scn' >list/known
+expect 0 "warning: list/known:1: stale entry: list/fixed.scn no longer fails" run --seeds 1..3 --known list/known
+expect 0 "stale entry" check-node raft --known list/known
+exits 2 run --seeds 1..3 --known list/known --format json --warnings-as-errors
 cp out stale.json
 expect 2 "stale entry" merge stale.json
 # A new bug may be why the scenario passes, so its finding decides the exit code.
-expect 1 "stale entry" run --node hosted:M06 --no-shrink --known list/known
+expect 1 "stale entry" run --node hosted:M06 --no-shrink --known list/known --warnings-as-errors
 prints "violation configuration"
 
 # A scenario that fails in another way is a new finding, in every format and after a merge.

@@ -6,7 +6,7 @@
 . "$(dirname "$0")/lib.sh"
 require jq
 
-# Only the first 100 findings are run again. A later one must not show the trace of an earlier seed.
+# Only the first finding of a signature is run again. A later one must not show the trace of an earlier seed.
 export COMPLAINT=full
 store store.so
 expect_json 1 'summary != null and (findings | length > 100)' run --machine ./store.so --nodes 1 --seeds 1..110 --keep-going --no-shrink

@@ -26,9 +26,9 @@ for shard in 1 2; do exits 3 "$@" --seeds 1..60 --shard $shard/2 --format json &
 expect_json 3 "summary.digest == \"$(query summary.digest one.json)\"" merge 1.json 2.json
 equal "$(query summary.early_stalls)" $(($(query summary.early_stalls 1.json) + $(query summary.early_stalls 2.json))) "early stalls"
 
-# Known findings end early, too.
+# Known findings all end early.
 echo 'progress/* | A test' >known.txt
-expect 0 "note: $(query summary.early_stalls one.json) stalls were decided early" "$@" --seeds 1..60 --known known.txt
+expect 0 "note: $(query summary.failures one.json) stalls were decided early" "$@" --seeds 1..60 --known known.txt
 
 # A stall that lacks the conditions of its entry is new, so it runs to the limit although its kind is confirmed.
 echo 'progress/* | A test | | when batch-max<=4' >known.txt

@@ -10,7 +10,7 @@ cp "$root/fuzz/mutants/scenarios/C01.scn" bug.scn
 set -- run --node mutant:C01 --seeds 1..1 --steps 10 --known known
 echo 'vote-once/* | another bug | bug.scn' >known
 expect 1 "new finding" "$@"
-expect 2 "stale entry" "$@" --check vote-once
+expect 0 "stale entry" "$@" --check vote-once
 expect 1 "--expect pass --check all,-progress" "$@" --check all,-progress
 echo 'commit-quorum/* | figure 8 | bug.scn' >known
 exits 0 "$@" --check vote-once
@@ -22,8 +22,10 @@ set -- run --node ./node.so --seeds 1..1 --steps 10 --known known
 echo 'commit-quorum/* | another bug | crash.scn' >known
 export VARIANT="forgets no_crashes"
 expect 0 "crash.scn was skipped: it needs crashes" "$@"
+exits 0 "$@" --format json && mv out shard.json
+expect 0 "crash.scn was skipped" merge shard.json
 export VARIANT=
-expect 2 "stale entry" "$@"
+expect 0 "stale entry" "$@"
 
 # The default would wait for 30 seconds.
 printf '%s\n' 'mode manual' 'snapshot n1' >hang.scn

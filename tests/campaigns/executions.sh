@@ -1,0 +1,114 @@
+#!/bin/sh
+# executions.sh RAFTSIM - a finding is executed as seldom as possible, the other workers continue meanwhile, and a suspected stall
+# that recovers is no finding.
+# suite: all
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require jq
+
+# The node notes in `log` each execution, and each one that lasts for 200 election timeouts: a stall is suspected sooner, and reaches
+# its limit later. $BUG makes it panic, or start no election for $DEAF timeouts. With `wait`, the repetition of the first panic lasts
+# until 40 runs have begun. With `once`, only the first execution stalls.
+cat >counted.h <<'END'
+#include <raftsim/sdk.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+static bool is(const char *bug) { return strcmp(getenv("BUG"), bug) == 0; }
+static bool is_long, is_spared;
+static void note(const char *word) {
+    FILE *log = fopen("log", "a");
+    fprintf(log, "%s\n", word);
+    fclose(log);
+}
+static long count_runs(void) {
+    struct stat status;
+    return stat("log", &status) == 0 ? status.st_size / 4 : 0;
+}
+static void begin(struct host *host, const struct host_config *config) {
+    char name[32];
+    if (config->id != 1 || host->now_us != 0) return;
+    is_long = false;
+    is_spared = is("once") && count_runs() > 0;
+    note("run");
+    sprintf(name, "seed-%llu", (unsigned long long)config->seed);
+    if (is("wait") && mkdir(name, 0700) != 0)
+        while (count_runs() < 40) usleep(1000);
+    if (is("panic") || is("wait")) host->panic(host, "wrong", "a bug");
+}
+static bool is_deaf(struct host *host, const struct host_config *config) {
+    const uint64_t timeouts = host->now_us / config->election_max_us;
+    if (timeouts >= 200 && !is_long) note("end");
+    is_long |= timeouts >= 200;
+    return !is_spared && timeouts < strtoull(getenv("DEAF"), NULL, 10);
+}
+END
+edit "$root/sdk/c/template/node.c" counted.c 's/^    return n;/    begin(host, config);\n&/' \
+    's/^    else start_election(n);/    else if (!is_deaf(n->sim.host, \&n->sim.config)) start_election(n);/'
+library counted.c counted.so -I"$root/sdk/c/include" -include counted.h
+set -- run --node ./counted.so --profile calm --nodes 3 --steps 20 --no-shrink
+export BUG DEAF=0
+
+# logged WORD - prints how often the node has noted it, and empties the log.
+logged() {
+    grep -c "$1" log
+    : >log
+}
+
+# ---- violations ----
+
+# One repetition records the choices and the actions, and only for the first finding of a signature.
+BUG=panic
+expect_json 1 'findings | length == 5 and .[0].artefact != null and (.[1:] | all(.artefact == null and .again != null))' \
+    "$@" --seeds 1..5 --keep-going -j 1
+equal "$(logged run)" 6 "executions"
+gzip -dc raftsim-out/*.run >saved
+has saved "expect violation panic"
+
+# This would hang if no worker ran during the repetition.
+BUG="wait"
+expect_json 1 '[findings[] | .seed] == [range(1; 61)] and (findings | all(.kind == "violation"))' \
+    "$@" --seeds 1..60 --steps 100000 --keep-going -j 2 --hang-after 10s
+: >log
+
+# ---- stalls ----
+
+BUG=stall DEAF=100000
+expect_json 3 'finding | (.early | not) and .artefact != null and (.trace | length) == 20' "$@" --seeds 1..5 --keep-going -j 2
+equal "$(logged end)" 1 "runs to the limit"
+step=$(query finding.step) last=$(query 'finding.trace[-1]')
+expect_json 3 "finding | .step == $step and .trace[-1] == $last" replay raftsim-out/*-progress.run
+
+# A known stall never reaches it, in its scenario or in the campaign, unless the user asks.
+exits 0 shrink raftsim-out/*-progress.run -o stall.scn
+echo 'progress/* | deaf | stall.scn' >known
+: >log
+expect 0 "0 failed, 5 known" "$@" --seeds 1..5 --known known
+equal "$(logged end)" 0 "runs to the limit"
+expect 0 "0 failed, 5 known" "$@" --seeds 1..5 --known known --warnings-as-errors
+equal "$(logged end)" 1 "runs to the limit"
+
+# The suspicion is wrong in every seed. The campaign continues within its chunks, and counts the whole runs.
+DEAF=150
+expect_json 0 'summary | .runs == 32 and .early_stalls == 0 and .failures == 0' "$@" --seeds 1..32 -j 1
+totals='(summary | [.digest, .steps, .events, .sometimes, .rule_cases])'
+cp out recovered.json
+expect_json 0 "$totals == $(query "$totals" recovered.json)" "$@" --seeds 1..32 -j 3 --keep-going
+expect 2 "stale entry" "$@" --seeds 1..1 --known known --warnings-as-errors
+
+# A run that differs before the suspicion has not recovered.
+BUG=once DEAF=100000
+: >log
+expect_json 4 'finding | .kind == "nondeterminism" and .original.kind == "stalled"' "$@" --seed 1
+
+# ---- the shares of the time ----
+
+BUG=stall
+expect 3 "% their probes" "$@" --seed 1 -v
+expect_json 3 'summary.time_use | .stalls > 0 and .repetitions > 0 and .shrinking == 0' "$@" --seed 1 -v
+expect_json 0 'summary | has("time_use") | not' run --node hosted:raft --seeds 1..20
+expect_json 0 "summary | .digest == \"$(query summary.digest)\" and (.time_use | .runs > 0 and .probes > 0 and .stalls == 0)" \
+    run --node hosted:raft --seeds 1..20 -v
+finish
