@@ -6,6 +6,7 @@
 
 #include "clock.h"
 #include "known.h"
+#include "probe.h"
 #include "supervisor.h"
 
 const struct chunk_results *chunk_results(const struct chunk *chunk) {
@@ -89,6 +90,10 @@ void chunk_explain(const struct campaign *campaign, const struct chunk *chunk, u
 /* ---- time ---- */
 
 static double execution_start, probe_seconds; /* Of the run in progress in this worker. */
+
+static void time_probe(bool is_begin) {
+    probe_seconds += is_begin ? -clock_seconds() : clock_seconds();
+}
 
 static void begin_timing(const struct chunk *chunk) {
     if (!chunk->is_timed) return;
@@ -227,6 +232,7 @@ void chunk_run(const struct campaign *campaign, struct chunk *chunk) {
         chunk->is_before_first = false;
         earlier = campaign->after;
         s.on_suspicion = SUSPICION_END;
+        if (chunk->is_timed) probes_watch(s.cluster, time_probe);
         s.watch = campaign->check_determinism ? &watch : campaign->watch;
         if (campaign->has_sequences) s.cluster->observer = &sequences.observer;
     }

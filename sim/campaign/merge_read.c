@@ -112,13 +112,14 @@ static bool add_shard(struct merge *m, const char *file, const char *record) {
 }
 
 /* Every shard replays the scenarios of the same entries. */
-static void add_entry_notice(struct merge *m, const char *record, const char *text) {
-    uint64_t code = 0;
+static void add_entry_notice(struct merge *m, const char *record, const char *kind,
+                             const char *text) {
+    uint64_t code = EXIT_VIOLATED;
     for (size_t i = 0; i < m->verdict.notice_count; i++)
         if (strcmp(m->verdict.notices[i].text, text) == 0) return;
     json_number(json_member(record, "exit"), &code);
-    if (code != EXIT_USAGE && code != EXIT_UNREACHED) code = EXIT_VIOLATED;
-    verdict_add(&m->verdict, (enum exit_code)code, "known-scenario", "%s", text);
+    if (code != EXIT_PASSED && code != EXIT_USAGE && code != EXIT_UNREACHED) code = EXIT_VIOLATED;
+    verdict_add(&m->verdict, (enum exit_code)code, kind, "%s", text);
 }
 
 /* Other notices of a shard are derived again from the merged totals. */
@@ -127,7 +128,9 @@ static void add_notice(struct merge *m, const char *record, enum exit_code code)
     if (kind != NULL && text != NULL && strcmp(kind, "slow-seed") == 0)
         verdict_add(&m->verdict, code, "slow-seed", "%s", text);
     if (kind != NULL && text != NULL && strcmp(kind, "known-scenario") == 0)
-        add_entry_notice(m, record, text);
+        add_entry_notice(m, record, "known-scenario", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "stale-entry") == 0)
+        add_entry_notice(m, record, "stale-entry", text);
     free(kind);
     free(text);
 }

@@ -600,7 +600,7 @@ const struct option_row option_table[] = {
            "annotate failures for GitHub Actions (default if GITHUB_ACTIONS=true)",
            FLAG(is_github)),
     OPTION(CHECKS, "warnings-as-errors", "run merge",
-           "exit with status 3 if a capability never worked, or a slow seed was cut off",
+           "fail for a capability that never worked, a slow seed or a stale known finding",
            FLAG(warnings_are_errors)),
     OPTION(OUTPUT, "quiet", "run replay detect explore fuzz", "print only failures and warnings",
            FLAG(is_quiet), .letter = 'q'),

@@ -86,15 +86,17 @@ static const struct field kinds_rows[] = {
     {"exemption", "exit 0: a rule was exempted in nearly all of its cases"},
     {"known",
      "exit 0: every run ended in a known finding, or the rates were measured with other options"},
-    {"known-scenario", "the scenario of a known finding fails in another way (exit 1 or 3), passes "
-                       "(2), or has a fault that the node rules out (0)"},
+    {"known-scenario", "the scenario of a known finding fails in another way (exit 1 or 3), or has "
+                       "a fault that the node rules out (0)"},
+    {"stale-entry",
+     "exit 0, or 2 with --warnings-as-errors: that scenario passes, or no longer applies"},
     {"saved-failure",
      "a scenario of --recheck still fails (exit 1 or 3), or one of its files is unusable (0)"},
     {"untested",
      "exit 3: in check-node, most set-ups have failed, or every known bug is inconclusive"},
     {"undecided", "exit 3: too many runs ended at a limit of raftsim"},
-    {"rate", "a known finding exceeds its rate (exit 1 or 3), or --update-rates had no fair sample "
-             "(3) or could not write the file (5)"},
+    {"rate", "a known finding exceeds its rate (exit 1 or 3) or occurs despite the rate 0 (0), or "
+             "--update-rates had no fair sample (3) or could not write the file (5)"},
     {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
                   "with its command"},
     {"time", "exit 3: no seed finished within --time"},
@@ -124,6 +126,7 @@ static const struct field summary_rows[] = {
     {"undecided, first_undecided", "runs that ended at a limit of raftsim, and are no failures; "
                                    "the `seed` and `reason` of the first, or `null`"},
     {"rate_options", "the options of this campaign on which a rate depends"},
+    {"time_use", "with -v: the seconds of runs, probes, stalls, repetitions and shrinking"},
     {"early_stalls", "runs whose stall was decided early, known or not"},
     {"digest", "the digest of all runs, which equals the sum of the shards' digests"},
     {"interrupted, seconds, killed", "whether a signal stopped the campaign; its duration; the "

@@ -22,6 +22,8 @@ struct probe {
 struct probes *probes_new(void);
 /* Forgets the results of the last run. */
 void probes_clear(struct cluster *c);
+/* From now on, `watch` is called before and after each copy runs, so that it can measure them. */
+void probes_watch(struct cluster *c, void (*watch)(bool is_begin));
 
 /* The node after a power loss that keeps only what is durable now. Borrowed until the next call. */
 const struct probe *probe_durable(const struct cluster *c, node_id id);

@@ -138,6 +138,7 @@ enum exit_code command_merge(const struct options *o) {
         known_option_apply_rates(o, &m.campaign, &m.result, &m.verdict, advise,
                                  &(struct advice){o, &m});
     if (is_merged) show_findings(o, &m);
+    if (o->warnings_are_errors) verdict_fail_stale_entries(&m.verdict);
     verdict_conclude(&m.verdict);
     save_junit(o, &m, has_totals);
     struct summary summary = {.campaign = &m.campaign,
