@@ -29,6 +29,13 @@ static bool is_same(const char *a, const char *b) {
 
 /* ---- one campaign ---- */
 
+/* Returns the build of the shard's --base as a JSON value. */
+static const char *base_of(const struct merged_shard *summary) {
+    const char *base = json_member(summary->line, "base");
+    const char *build = base != NULL ? json_member(base, "build") : NULL;
+    return build != NULL ? build : "null";
+}
+
 static bool is_of_campaign(struct merge *m, const struct merged_shard *summary) {
     static const char *const names[] = {"build", "options", "seed_first", "seed_end", "shards"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
@@ -41,7 +48,11 @@ static bool is_of_campaign(struct merge *m, const struct merged_shard *summary) 
                     (int)(json_end(expected) - expected), expected, m->shards[0].file);
         return false;
     }
-    return true;
+    if (is_same(base_of(summary), base_of(&m->shards[0]))) return true;
+    verdict_add(&m->verdict, EXIT_USAGE, "input",
+                "%s: belongs to another campaign: its --base differs from that of %s",
+                summary->file, m->shards[0].file);
+    return false;
 }
 
 static bool is_one_campaign(struct merge *m) {
@@ -60,7 +71,7 @@ static bool is_one_campaign(struct merge *m) {
 
 /* ---- findings ---- */
 
-static void free_finding(struct merged_finding *f) {
+void merged_finding_free(struct merged_finding *f) {
     free(f->line), free(f->text), free(f->signature), free(f->again), free(f->scenario);
     free(f->report), free(f->saved_run), free(f->known_line);
 }
@@ -96,7 +107,7 @@ static void sort_findings(struct merge *m) {
                               *last = kept > 0 ? &m->findings[kept - 1] : NULL;
         bool is_duplicate = last != NULL && last->finding.seed == f->finding.seed &&
                             strcmp(last->signature, f->signature) == 0;
-        if (is_duplicate) free_finding(f);
+        if (is_duplicate) merged_finding_free(f);
         else m->findings[kept++] = *f;
     }
     m->finding_count = kept;
@@ -117,13 +128,17 @@ static void accept_known(struct merge *m) {
         known_count(known, f->finding.seed);
         m->result.known++;
         m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
-        free_finding(f);
+        merged_finding_free(f);
     }
     if (kept < m->finding_count && m->shard_count > 0 && !m->campaign.keep_going && kept == 0)
         verdict_add(&m->verdict, EXIT_UNREACHED, "incomplete-shard",
                     "a shard stopped at a known finding; run it again with --known");
     m->result.findings = m->finding_count = kept;
     shorten_stems(m);
+}
+
+bool merge_has_base(const struct merge *m) {
+    return m->shard_count > 0 && json_member(m->shards[0].line, "base") != NULL;
 }
 
 size_t merge_group(const struct merge *m, size_t begin, const struct merged_finding **shortest) {
@@ -405,7 +420,7 @@ static bool add_shards(struct merge *m) {
         const struct merged_shard *summary = &m->shards[i];
         if (summary->shard < 1 || summary->shard > m->campaign.shards)
             return refuse(m, summary->file, "the shard number is out of range for this campaign");
-        check_records(m, summary);
+        if (!merge_has_base(m)) check_records(m, summary);
         if (summary->shard < next) {
             check_repeat(m, summary - 1, summary);
             continue;
@@ -432,12 +447,13 @@ bool merge_read(struct merge *m, const struct merge_input *input) {
     if (m->shard_count == 0)
         verdict_add(&m->verdict, m->finding_count > 0 ? EXIT_UNREACHED : EXIT_USAGE,
                     "missing-shard", "all shards are missing: no file has a summary");
-    accept_known(m);
+    if (merge_has_base(m)) shorten_stems(m);
+    else accept_known(m);
     return is_valid;
 }
 
 void merge_free(struct merge *m) {
-    for (size_t i = 0; i < m->finding_count; i++) free_finding(&m->findings[i]);
+    for (size_t i = 0; i < m->finding_count; i++) merged_finding_free(&m->findings[i]);
     for (size_t i = 0; i < m->shard_count; i++) free(m->shards[i].line);
     free(m->findings);
     free(m->shards);

@@ -125,6 +125,8 @@ static void add_entry_notice(struct merge *m, const char *record, const char *ki
 /* Other notices of a shard are derived again from the merged totals. */
 static void add_notice(struct merge *m, const char *record, enum exit_code code) {
     char *kind = json_member_string(record, "kind"), *text = json_member_string(record, "text");
+    if (kind != NULL && text != NULL && strcmp(kind, "unrepeated") == 0)
+        verdict_add(&m->verdict, EXIT_NONDETERMINISTIC, "unrepeated", "%s", text);
     if (kind != NULL && text != NULL && strcmp(kind, "slow-seed") == 0)
         verdict_add(&m->verdict, code, "slow-seed", "%s", text);
     if (kind != NULL && text != NULL && strcmp(kind, "known-scenario") == 0)

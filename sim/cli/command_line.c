@@ -12,11 +12,13 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "dependencies.h"
 #include "detect_trial.h"
 #include "file_list.h"
 #include "needs.h"
 #include "node_mixed.h"
 #include "option_table.h"
+#include "programs.h"
 #include "project_note.h"
 #include "setting.h"
 
@@ -190,6 +192,30 @@ static void note_project(const struct options *o) {
     else if (is_campaign && o->machine == NULL) project_note_print(NULL);
 }
 
+/* Both builds share a process, in which the dynamic linker would give the base the node's library. */
+static bool check_dependencies(const struct node_impl *node, const struct node_impl *base) {
+    struct node_name a, b;
+    char library[SHARED_PATH_SIZE];
+    if (!node_name_parse(node->name, &a) || !node_name_parse(base->name, &b) ||
+        !dependencies_conflict(a.node, b.node, library, sizeof library))
+        return true;
+    return fail("--base '%s': the builds need different files of %s, but a process loads only one; "
+                "link them statically",
+                base->name, library);
+}
+
+static bool open_base(struct options *o) {
+    struct campaign base = o->campaign;
+    program_fix_option();
+    o->base = node_open_argument(o->base_name, &o->node_problem);
+    if (o->base != NULL && o->machine != NULL)
+        o->base = node_with_machine(o->base, o->machine, o->model != NULL ? o->model : "",
+                                    &o->node_problem);
+    if (o->base == NULL) return fail("--base '%s': %s", o->base_name, o->node_problem.text);
+    campaign_set_node(&base, o->base);
+    return check_dependencies(o->campaign.impl, o->base) && check_requirements(&base);
+}
+
 /* Completes and checks what depends on several options. */
 static bool complete(struct options *o) {
     struct campaign *c = &o->campaign;
@@ -210,6 +236,7 @@ static bool complete(struct options *o) {
     campaign_set_node(c, c->impl);
     if (c->enabled == 0) return fail("--check: all checks are disabled");
     if (!check_node_options(o) || !check_settings(c) || !check_requirements(c)) return false;
+    if (o->base_name != NULL && !open_base(o)) return false;
     note_single_seed(o);
     note_project(o);
     if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0 || o->trace_logs)

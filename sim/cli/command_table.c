@@ -17,6 +17,7 @@ const struct command_row command_table[] = {
      "  raftsim run --seeds 1..5000 --nodes 3..7 -j 2\n"
      "  raftsim run --time 10m --profile crashy --nodes 5 -j 8\n"
      "  raftsim run --node mutant:C01 --keep-going --seeds 1..100\n"
+     "  raftsim run --node hosted:C01 --base hosted:raft --seeds 1..200\n"
      "  raftsim run --seed 42 --trace --until 100\n"
      "  raftsim run --check all,-progress --set spares=0 --set clients=3\n"},
     {"merge", command_merge, "RESULT... [OPTION]...", 1, FILES_MAX, NULL,

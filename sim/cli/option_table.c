@@ -190,6 +190,12 @@ static bool set_upgrade(struct options *o, const char *value) {
     return o->upgrade != NULL;
 }
 
+/* command_line.c opens it after the last option. */
+static bool set_base(struct options *o, const char *value) {
+    o->base_name = value;
+    return true;
+}
+
 static bool set_machine(struct options *o, const char *value) {
     struct shared_error error = {""};
     o->machine = value;
@@ -531,6 +537,8 @@ const struct option_row option_table[] = {
     OPTION(CLUSTER, "node", "run", "test raft (default), mutant:ID, a library or a program",
            CUSTOM("NAME", set_node_or_trace, a_node), .is_reproduced = true, .print = print_node,
            .loads_code = true),
+    OPTION(CHECKS, "base", "run", "fail only for findings that this earlier build does not have",
+           CUSTOM("NAME", set_base, a_node), .loads_code = true),
     OPTION(CLUSTER, "upgrade", "run explore fuzz",
            "test rolling upgrades from --node to this build, and rollbacks",
            CUSTOM("NAME", set_upgrade, a_node), .is_reproduced = true, .print = print_upgrade,

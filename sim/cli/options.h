@@ -46,6 +46,8 @@ struct options {
     char problem[512];                /* Why the value of another option is wrong; or empty. */
     const char *malformed_option; /* NAME=VALUE of --set, for no setting and no number; or NULL. */
     const struct node_impl *upgrade;   /* --upgrade; NULL: nodes have one build. */
+    const char *base_name;             /* run: --base; NULL: none. */
+    const struct node_impl *base;      /* That node, with the state machine of the campaign. */
     const char *machine;               /* --machine; NULL: that of the node, or of the file. */
     const char *model;                 /* --model; likewise. */
     enum scenario_job_verdict verdict; /* replay: --expect */

@@ -121,8 +121,13 @@ const char *program_build(const struct node_impl *impl) {
 
 bool programs_are_open(void) { return program_count > 0; }
 
+static size_t fixed_count = SIZE_MAX;
+
+void program_fix_option(void) { fixed_count = program_count; }
+
 void program_add_option(struct text *command) {
-    if (program_count == 0) return;
+    size_t count = fixed_count < program_count ? fixed_count : program_count;
+    if (count == 0) return;
     text_add(command, " --node ");
-    text_add_quoted(command, programs[program_count - 1].name);
+    text_add_quoted(command, programs[count - 1].name);
 }

@@ -21,5 +21,7 @@ bool programs_are_open(void);
 /* Adds " --node PATH" if the command line names a program, because a command that replays a file
  * needs that option too. */
 void program_add_option(struct text *command);
+/* Keeps that option as it is when more programs are opened. */
+void program_fix_option(void);
 
 #endif

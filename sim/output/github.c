@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "differential_output.h"
 #include "report_events.h"
 #include "scenario_file.h"
 #include "setup.h"
@@ -149,6 +150,29 @@ void github_show_scenario(enum output_format format, uint64_t nth,
     write_block(out, "text", place);
     write_block(out, "text", text);
     draw(out, s, report->job->impl, r->seed);
+    fclose(out);
+}
+
+void github_show_merged(enum output_format format, const char *signature, const char *text,
+                        const char *again) {
+    char words[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(words, sizeof words);
+    text_add(&t, "%s", text);
+    if (again != NULL) text_add(&t, "\n%s", again);
+    annotate(format, &(struct annotation){.title = signature, .text = words});
+}
+
+void github_show_differential(const struct differential *d) {
+    char *tables = NULL;
+    size_t size;
+    FILE *out = open_summary();
+    if (out == NULL) return;
+    FILE *text = exit_if_null(open_memstream(&tables, &size));
+    differential_print(text, d);
+    if (fclose(text) != 0) exit_if_null(NULL);
+    fputs("\n### Comparison with the base\n", out);
+    write_block(out, "text", tables + 1); /* They begin with an empty line. */
+    free(tables);
     fclose(out);
 }
 

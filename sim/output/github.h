@@ -3,6 +3,7 @@
 #ifndef GITHUB_H
 #define GITHUB_H
 
+#include "differential.h"
 #include "finding_output.h"
 #include "scenario_report.h"
 #include "verdict.h"
@@ -18,6 +19,11 @@ void github_show_finding(enum output_format format, uint64_t nth, const struct f
                          const struct finding_context *context, const struct node_impl *impl);
 void github_show_scenario(enum output_format format, uint64_t nth,
                           const struct scenario_report *report);
+/* For a new finding of a shard, which `merge` has confirmed. `again` may be NULL. */
+void github_show_merged(enum output_format format, const char *signature, const char *text,
+                        const char *again);
+/* Adds the tables of a campaign with --base to the step summary. */
+void github_show_differential(const struct differential *d);
 void github_show_notice(enum output_format format, const struct notice *notice);
 
 #endif

@@ -65,6 +65,17 @@ static const struct field diagnosis_rows[] = {
     {0},
 };
 
+static const struct field compared_rows[] = {
+    {"status", "`new`, `undecided`, `fixed` or `old`"},
+    {"kind, signature, variant", "as in a finding"},
+    {"both, only_node, only_base", "the seeds in which both builds have it, or only one"},
+    {"runs", "the seeds of `only_node` in which it is the first such signature"},
+    {"base_fails, base_completes, base_deviates",
+     "the scenarios in which the base has it too, passes, or cannot follow the actions"},
+    {"seed, again, scenario", "an example, and its command and scenario if it was examined"},
+    {0},
+};
+
 static const struct field action_rows[] = {
     {"step, time_us", "the step, and the virtual time in microseconds"},
     {"action, packet, caused", "the text of the action, its packet and its effects"},
@@ -97,6 +108,10 @@ static const struct field kinds_rows[] = {
     {"undecided", "exit 3: too many runs ended at a limit of raftsim"},
     {"rate", "a known finding exceeds its rate (exit 1 or 3) or occurs despite the rate 0 (0), or "
              "--update-rates had no fair sample (3) or could not write the file (5)"},
+    {"new-finding, undecided-finding",
+     "with --base: a signature is new by the counts of all shards (exit 1 or 3), or may be new or "
+     "old (0, or 3 with --warnings-as-errors)"},
+    {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},
     {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
                   "with its command"},
     {"time", "exit 3: no seed finished within --time"},
@@ -132,6 +147,10 @@ static const struct field summary_rows[] = {
     {"interrupted, seconds, killed", "whether a signal stopped the campaign; its duration; the "
                                      "number of workers that were killed externally"},
     {"profile, node, set", "the options that change the runs"},
+    {"base",
+     "with `--base`: its `node`, `build` and `runs`, the runs of the node that any finding "
+     "has `affected`, and the `signatures`. `known` then counts the runs whose findings are "
+     "all old or undecided"},
     {"covered", "whether `--until-covered` was satisfied"},
     {"ended", "`seeds`, `time`, `finding`, `covered`, `setting` (`--set` conflicts with a seed), "
               "`interrupted` or `failed`"},
@@ -252,6 +271,7 @@ static const struct section {
     {"warning and error, of run and merge, before the summary", error_rows},
     {"The kinds of warning and error", kinds_rows},
     {"summary, the last line of run", summary_rows},
+    {"The members of each of its signatures, with --base", compared_rows},
     {"scenario, of replay", scenario_rows},
     {"summary, the last line of replay with several scenarios", totals_rows},
     {"held, of replay with a saved run that passes", held_rows},

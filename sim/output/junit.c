@@ -233,6 +233,21 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
     end_case(j);
 }
 
+void junit_add_differential(struct junit *j, const struct differential *d) {
+    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+        enum diff_status status = differential_status(d, row);
+        if (differential_is_empty(row) || (status != DIFF_OLD && status != DIFF_FIXED)) continue;
+        begin_case(j, diff_status_name(status), row->signature, 0);
+        if (status == DIFF_OLD)
+            fprintf(j->cases,
+                    "<skipped message=\"old finding in %" PRIu64 " of the runs, and %" PRIu64
+                    " of the base\"/>",
+                    row->both + row->only_node, row->both + row->only_base);
+        j->skipped += status == DIFF_OLD;
+        end_case(j);
+    }
+}
+
 void junit_add_notices(struct junit *j, const struct verdict *verdict) {
     for (size_t i = 0; i < verdict->notice_count; i++) {
         const struct notice *n = &verdict->notices[i];

@@ -3,6 +3,7 @@
 #ifndef JUNIT_H
 #define JUNIT_H
 
+#include "differential.h"
 #include "finding_output.h"
 #include "scenario_report.h"
 #include "store.h"
@@ -37,6 +38,8 @@ void junit_add_merged(struct junit *j, const struct finding *finding, const char
  * a server. It passes unless no seed was run. */
 void junit_add_campaign(struct junit *j, const struct campaign *campaign,
                         const struct campaign_result *result, double seconds);
+/* A skipped test case for each old signature, and a passing one for each that is fixed. */
+void junit_add_differential(struct junit *j, const struct differential *d);
 /* A test case for each notice. An error fails it; a warning skips it, which CI servers show. */
 void junit_add_notices(struct junit *j, const struct verdict *verdict);
 /* A test case for a saved run, named by its path; `finding` is NULL if it passed. */

@@ -1,5 +1,6 @@
 module_sources = files(
   'detect_table.c',
+  'differential_output.c',
   'explanation.c',
   'explanation_table.c',
   'explanation_text.c',

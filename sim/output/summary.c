@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "differential_output.h"
 #include "github.h"
 #include "json_writer.h"
 #include "last_line.h"
@@ -272,7 +273,8 @@ static void print_totals(FILE *out, const struct summary *s) {
     const struct campaign_result *r = s->result;
     const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
     const struct tally *t = &r->tally;
-    if (r->findings > 0 || s->has_counts || c->has_sequences) fputc('\n', out);
+    if (s->differential != NULL) differential_print(out, s->differential);
+    else if (r->findings > 0 || s->has_counts || c->has_sequences) fputc('\n', out);
     if (t->runs == 0) {
         fputs("no seeds", out);
     } else {
@@ -376,6 +378,8 @@ static void print_last_line(const struct verdict *v, const struct summary *s) {
 void summary_print(const struct summary *s, const struct verdict *v,
                    const struct summary_options *o) {
     bool has_totals = s != NULL && !o->is_quiet;
+    if (o->is_github && s != NULL && s->differential != NULL)
+        github_show_differential(s->differential);
     if (o->format == OUTPUT_JSON) {
         print_notices(v, o);
         if (has_totals) summary_print_json(s); /* It must be the last line. */

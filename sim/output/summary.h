@@ -2,6 +2,7 @@
 #ifndef SUMMARY_H
 #define SUMMARY_H
 
+#include "differential.h"
 #include "finding_table.h"
 #include "known.h"
 #include "output.h"
@@ -10,6 +11,7 @@
 struct summary {
     const struct campaign *campaign;
     const struct campaign_result *result;
+    const struct differential *differential; /* That of --base, or NULL. */
     const char *build;
     const char *options; /* The options that reproduce any of its seeds; NULL: too long. */
     double seconds;

@@ -1,4 +1,5 @@
 /* summary_json.c - the JSON record with the totals of a campaign. merge.c reads it back. */
+#include "differential_json.h"
 #include "json_writer.h"
 #include "known.h"
 #include "needs.h"
@@ -166,6 +167,7 @@ void summary_print_json(const struct summary *s) {
     for (uint32_t i = 0; i < c->option_overrides.count; i++)
         json_put_uint(&w, c->option_overrides.items[i].name, c->option_overrides.items[i].value);
     json_close(&w);
+    if (s->differential != NULL) differential_put(&w, s->differential);
     put_level(&w, c);
     put_faults(&w, c);
     put_coverage(&w, c, t);

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "commands.h"
+#include "differential_merge.h"
+#include "differential_output.h"
 #include "finding_advice.h"
 #include "github.h"
 #include "junit.h"
@@ -57,6 +59,9 @@ static void show_group(const struct options *o, struct merge *m, const struct me
         if (finding_has_known_file(m->input->known)) finding_print_known("  ", &known);
         advice_print_explain(o->program, f->signature);
     }
+    /* Without a base, the shard has annotated it. With one, only the merge has the verdict. */
+    if (merge_has_base(m) && github_is_wanted(o->is_github))
+        github_show_merged(o->format, f->signature, f->text != NULL ? f->text : "", f->again);
     if (f->scenario == NULL) return;
     if (!path_in(o, f->stem, ".scn", path, &error) ||
         !store_file(path, f->scenario, strlen(f->scenario), &error))
@@ -80,7 +85,7 @@ static void show_findings(const struct options *o, struct merge *m) {
         finding_table_add(&groups, m->findings[i].signature, m->findings[i].finding.seed);
         if (o->format == OUTPUT_JSON) puts(m->findings[i].line);
     }
-    if (o->format == OUTPUT_TEXT) summary_print_groups(&groups);
+    if (o->format == OUTPUT_TEXT && !merge_has_base(m)) summary_print_groups(&groups);
     finding_table_free(&groups);
     if (!path_in(o, "", ".html", page, &error) || !merge_page_save(m, page, &error))
         report_error(m, "--out", &error);
@@ -88,7 +93,8 @@ static void show_findings(const struct options *o, struct merge *m) {
 }
 
 /* The file is written for refused input too, or a CI server would show that of an earlier run. */
-static void save_junit(const struct options *o, struct merge *m, bool has_totals) {
+static void save_junit(const struct options *o, struct merge *m, bool has_totals,
+                       const struct differential *differential) {
     struct junit j;
     struct store_error error;
     if (o->junit == NULL) return;
@@ -102,6 +108,7 @@ static void save_junit(const struct options *o, struct merge *m, bool has_totals
                          f->again, file);
     }
     if (has_totals) junit_add_campaign(&j, &m->campaign, &m->result, m->seconds);
+    if (differential != NULL) junit_add_differential(&j, differential);
     junit_add_notices(&j, &m->verdict);
     if (!junit_end(&j, o->junit, &error)) report_error(m, "--junit", &error);
 }
@@ -127,7 +134,12 @@ enum exit_code command_merge(const struct options *o) {
                                 .read_options = option_read_repro,
                                 .warn = output_remark};
     bool is_merged = merge_read(&m, &input);
+    struct differential counts = {0};
+    if (is_merged && merge_has_base(&m)) is_merged = differential_merge(&counts, &m);
     bool has_totals = is_merged && m.shard_count > 0;
+    const struct differential *differential = has_totals && merge_has_base(&m) ? &counts : NULL;
+    if (differential != NULL)
+        differential_add_notices(differential, o->warnings_are_errors, &m.verdict);
     if (has_totals)
         verdict_check_capabilities(&m.verdict, m.node.supports, &m.result.tally,
                                    o->warnings_are_errors);
@@ -140,9 +152,10 @@ enum exit_code command_merge(const struct options *o) {
     if (is_merged) show_findings(o, &m);
     if (o->warnings_are_errors) verdict_fail_stale_entries(&m.verdict);
     verdict_conclude(&m.verdict);
-    save_junit(o, &m, has_totals);
+    save_junit(o, &m, has_totals, differential);
     struct summary summary = {.campaign = &m.campaign,
                               .result = &m.result,
+                              .differential = differential,
                               .build = m.build,
                               .options = has_totals ? repro_options(&m.campaign) : NULL,
                               .seconds = m.seconds,
@@ -153,6 +166,7 @@ enum exit_code command_merge(const struct options *o) {
         &(struct summary_options){o->format, o->is_quiet, github_is_wanted(o->is_github)});
     enum exit_code code = m.verdict.code;
     known_free(&known);
+    differential_free(&counts);
     merge_free(&m);
     return code;
 }

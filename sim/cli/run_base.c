@@ -1,0 +1,241 @@
+/* run_base.c - alternates rounds of seeds with the examination of the signatures that look new. */
+#include "run_base.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base_replay.h"
+#include "clock.h"
+#include "interrupt.h"
+#include "os_error.h"
+#include "scenario_file.h"
+
+bool run_base_accepts(const struct options *o) {
+    static const char one_run[] = "it needs no base; use the command that a finding prints",
+                      own_seeds[] = "both builds must run the same seeds; use --seeds",
+                      no_file[] = "the base takes the place of that file";
+    const struct {
+        bool is_given;
+        const char *option, *reason;
+    } others[] = {{o->has_trace, "--trace", one_run},
+                  {o->export != NULL, "--export", one_run},
+                  {o->campaign.after.range_count > 0, "--after", one_run},
+                  {o->progress != NULL, "--continue", own_seeds},
+                  {o->rechecks, "--recheck", own_seeds},
+                  {o->campaign.until_covered > 0, "--until-covered", own_seeds},
+                  {o->known != NULL, "--known", no_file},
+                  {o->no_shrink, "--no-shrink", "shrunk scenarios decide which findings are new"},
+                  {o->upgrade != NULL, "--upgrade", "each build runs in a cluster of its own"}};
+    for (size_t i = 0; i < sizeof others / sizeof others[0] && o->base != NULL; i++)
+        if (others[i].is_given)
+            return output_fail("%s cannot be used with --base, because %s", others[i].option,
+                               others[i].reason);
+    return true;
+}
+
+struct comparer {
+    struct run_session *session;
+    struct survey *survey;
+    const struct campaign_watcher *outer;
+    uint64_t nondeterministic; /* The findings of that kind that were shown. */
+    bool has_failed;           /* An error has ended the examination. */
+};
+
+/* ---- examining a seed ---- */
+
+static enum base_outcome ask_base(struct comparer *c, const struct compared *row,
+                                  const char *path) {
+    enum base_outcome outcome = BASE_DEVIATES;
+    struct scenario scenario;
+    if (path == NULL || !scenario_load(path, &scenario, stderr)) return outcome;
+    const struct base_replay replay = {
+        .base = c->survey->base_campaign,
+        .scenario = &scenario,
+        .finding = &c->session->repetition.finding,
+        .tries_variations = differential_doubts_timing(&c->survey->differential, row)};
+    c->has_failed = !base_replay_run(&replay, &outcome);
+    if (c->has_failed && !interrupt_signal) {
+        os_error_print("replay %s on the base", path);
+        c->session->verdict.code = exit_code_worse(c->session->verdict.code, EXIT_INTERNAL);
+    }
+    scenario_free(&scenario);
+    return outcome;
+}
+
+static char *copy(const char *text) { return text != NULL ? exit_if_null(strdup(text)) : NULL; }
+
+static void keep_example(struct compared *row, uint64_t seed, const struct finding_context *about) {
+    free(row->again), free(row->scenario);
+    row->seed = seed;
+    row->again = copy(about->again);
+    row->scenario = copy(about->scenario);
+}
+
+/* Users would take the files of an old finding for those of a new one. */
+static void remove_files(const struct finding_context *about) {
+    const char *const paths[] = {about->saved_run, about->scenario, about->report};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
+        if (paths[i] != NULL) unlink(paths[i]);
+}
+
+static void show(struct comparer *c, const struct finding_context *about) {
+    c->session->findings++;
+    run_findings_show(c->session, about);
+}
+
+/* A signature may become new through the counts of later seeds. Its example is then examined again,
+ * only to show it. */
+static void judge(struct comparer *c, struct occurrence *o, const struct finding_context *about) {
+    struct differential *d = &c->survey->differential;
+    struct compared *row = &d->rows[o->row];
+    if (!o->is_examined && o->is_unmatched && !row->is_shown) {
+        enum base_outcome outcome = ask_base(c, row, about->scenario);
+        if (c->has_failed) return;
+        row->outcomes[outcome]++;
+        if (outcome == BASE_FAILS && row->again != NULL) {
+            o->is_examined = true;
+            remove_files(about);
+            return;
+        }
+    }
+    o->is_examined = true;
+    if (row->is_shown) return;
+    enum diff_status status = differential_status(d, row);
+    if (status == DIFF_OLD) {
+        remove_files(about);
+        return;
+    }
+    keep_example(row, o->seed, about);
+    row->is_shown = status == DIFF_NEW;
+    if (row->is_shown) show(c, about);
+}
+
+/* The survey has only suspected a stall, which may still recover, or end with another signature. */
+static void examine(struct comparer *c, struct occurrence *o) {
+    struct run_session *s = c->session;
+    struct shown_finding shown;
+    progress_line_clear(&s->line);
+    bool has_finding = run_findings_examine(s, o->seed, &o->ignored, &shown);
+    if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
+        c->has_failed = true;
+    } else if (!has_finding) {
+        if (!o->is_suspected)
+            verdict_add(&s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
+                        "seed %" PRIu64 " failed, and passed when it was run again; run the "
+                        "campaign without --base to find the cause",
+                        o->seed);
+        survey_correct(c->survey, o, NULL);
+    } else if (s->repetition.finding.kind == FINDING_NONDETERMINISTIC) {
+        c->nondeterministic++;
+        show(c, &shown.about);
+        survey_correct(c->survey, o, NULL);
+    } else {
+        survey_correct(c->survey, o, &s->repetition.finding);
+        judge(c, o, &shown.about);
+    }
+    if (has_finding) failure_files_free(&shown.files);
+}
+
+/* ---- choosing the seeds to examine ---- */
+
+static bool has_ended(const struct comparer *c) {
+    const struct run_session *s = c->session;
+    if (c->has_failed || interrupt_signal) return true;
+    return s->verdict.code != EXIT_PASSED && !s->options->campaign.keep_going;
+}
+
+static bool is_wanted(const struct differential *d, const struct occurrence *o) {
+    const struct compared *row = &d->rows[o->row];
+    if (row->is_shown || !o->is_unmatched) return false;
+    if (differential_status(d, row) != DIFF_NEW)
+        return !o->is_examined && differential_wants_scenario(d, row);
+    return row->again == NULL || row->seed == o->seed;
+}
+
+/* The signature with the most seeds comes first, because the others often follow from its bug. */
+static struct occurrence *next_to_examine(struct survey *v, bool is_final) {
+    const struct differential *d = &v->differential;
+    struct occurrence *best = NULL;
+    for (size_t i = 0; i < v->of_node.count; i++) {
+        struct occurrence *o = &v->of_node.items[i];
+        const struct compared *row = &d->rows[o->row];
+        if (best != NULL && row->only_node <= d->rows[best->row].only_node) continue;
+        if (is_wanted(d, o) && (is_final || differential_is_ripe(d, row))) best = o;
+    }
+    return best;
+}
+
+static void examine_all(struct comparer *c, bool is_final) {
+    struct occurrence *o;
+    while (!has_ended(c) && (o = next_to_examine(c->survey, is_final)) != NULL) examine(c, o);
+}
+
+/* ---- rounds ---- */
+
+static void on_finding(void *context, const struct campaign *campaign,
+                       const struct finding *finding, const struct finding_origin *origin) {
+    struct comparer *c = context;
+    if (has_ended(c)) return;
+    c->nondeterministic++;
+    run_findings_take(c->session, campaign, finding, origin);
+}
+
+static void on_killed(void *context, uint64_t seed, int signal_number) {
+    const struct campaign_watcher *w = ((const struct comparer *)context)->outer;
+    w->killed(w->context, seed, signal_number);
+}
+
+static void on_progress(void *context, const struct campaign *campaign, const struct tally *tally,
+                        double seconds) {
+    const struct comparer *c = context;
+    struct progress_line *line = &c->session->line;
+    uint64_t done = c->survey->seeds;
+    (void)seconds;
+    if (c->session->options->is_quiet || !progress_line_is_due(line)) return;
+    if (campaign->picks == NULL) progress_line_show(line, "%" PRIu64 " seeds", done + tally->runs);
+    else
+        progress_line_show(line, "the base has run %" PRIu64 " of %" PRIu64 " seeds", tally->runs,
+                           campaign_seeds(campaign));
+}
+
+/* Rounds double, so that a frequent bug is reported soon, and workers are seldom restarted. No run is
+ * cut off, so a round must fit into the time that is left. Returns 0 if none does. */
+static uint64_t round_seeds(const struct survey *v, double seconds) {
+    enum { FIRST_SEEDS = 128, FIRST_TIMED_SEEDS = 8 };
+    const double limit = v->campaign->seconds;
+    if (v->seeds == campaign_seeds(v->campaign)) return 0;
+    if (v->seeds == 0) return limit > 0 ? FIRST_TIMED_SEEDS : FIRST_SEEDS;
+    if (limit == 0 || 2 * seconds < limit) return v->seeds;
+    double fit = (double)v->seeds * (limit - seconds) / seconds;
+    return fit >= FIRST_TIMED_SEEDS ? (uint64_t)fit : 0;
+}
+
+void run_base(struct run_session *s, const struct campaign_watcher *watcher, struct survey *out) {
+    const struct options *o = s->options;
+    struct campaign base = o->campaign;
+    campaign_set_node(&base, o->base);
+    struct comparer c = {.session = s, .survey = out, .outer = watcher};
+    const struct campaign_watcher inner = {
+        .finding = on_finding, .killed = on_killed, .progress = on_progress, .context = &c};
+    *out = (struct survey){
+        .campaign = &o->campaign,
+        .base_campaign = &base,
+        .watcher = &inner,
+        .differential = {.base = copy(o->base->name), .build = copy(node_build_id(o->base))},
+        .result.seed_last = o->campaign.first};
+    const double start = clock_seconds();
+    bool is_complete = true;
+    for (uint64_t seeds; is_complete && !has_ended(&c) &&
+                         (seeds = round_seeds(out, clock_seconds() - start)) > 0;) {
+        is_complete = survey_run(out, seeds);
+        if (is_complete && !o->campaign.keep_going) examine_all(&c, false);
+    }
+    if (is_complete) examine_all(&c, true);
+    out->result.is_interrupted = interrupt_is_external();
+    out->result.findings = s->findings;
+    differential_count_runs(&out->differential, c.nondeterministic, &out->result);
+    out->base_campaign = NULL;
+    out->watcher = NULL;
+}

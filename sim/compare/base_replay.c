@@ -1,0 +1,171 @@
+/* base_replay.c - plays a scenario and its variations on the base, in a pool of workers. */
+#include "base_replay.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "exit_code.h"
+#include "interrupt.h"
+#include "scenario_play.h"
+#include "setup.h"
+#include "worker_pool.h"
+
+/* ---- variations ---- */
+
+enum edit { EDIT_NONE, EDIT_REPEAT, EDIT_REMOVE, EDIT_SWAP, EDIT_RESEED, EDIT_COUNT };
+
+/* A longer scenario is edited at so many places, which are spread over it. */
+enum { PLACES_MAX = 48 };
+
+struct variation {
+    enum edit edit;
+    size_t place; /* The index of an action. */
+};
+
+static bool is_action(const struct statement *s) {
+    return s->form != FORM_NONE && s->form != FORM_LIVENESS && !statement_marks_setup(s) &&
+           grammar_table[s->form].kind == KIND_ACTION;
+}
+
+/* It gives the nodes other random numbers, and their tasks another order. */
+static struct statement node_seed_setting(struct scenario *s, size_t seed) {
+    static const char name[] = "node-seed";
+    char value[24];
+    size_t length = (size_t)snprintf(value, sizeof value, "%zu", seed);
+    return (struct statement){.form = FORM_SET,
+                              .name = scenario_add_text(s, name, sizeof name - 1),
+                              .value = scenario_add_text(s, value, length)};
+}
+
+/* `out` borrows all but its statements, which have room for one more than the original. */
+static void vary(struct scenario *original, struct variation v, struct scenario *out) {
+    const struct statement reseed = node_seed_setting(original, v.place + 1);
+    struct statement *lines = out->statements;
+    const size_t count = original->statement_count, size = sizeof lines[0];
+    *out = *original;
+    out->statements = memcpy(lines, original->statements, count * size);
+    if (v.edit == EDIT_REPEAT) {
+        memmove(lines + v.place + 1, lines + v.place, (count - v.place) * size);
+        out->statement_count++;
+    } else if (v.edit == EDIT_RESEED) {
+        lines[out->statement_count++] = reseed;
+    } else if (v.edit == EDIT_REMOVE) {
+        lines[v.place] = (struct statement){0};
+    } else if (v.edit == EDIT_SWAP) {
+        size_t next = v.place + 1;
+        while (next < count && !is_action(&lines[next])) next++;
+        if (next == count) return;
+        lines[v.place] = original->statements[next];
+        lines[next] = original->statements[v.place];
+    }
+}
+
+/* ---- a worker ---- */
+
+struct search {
+    const struct base_replay *replay;
+    char signature[FINDING_SIGNATURE_MAX];
+    size_t places[PLACES_MAX], place_count;
+    size_t started; /* The number of variations, of which the first is the scenario itself. */
+    enum base_outcome outcome;
+};
+
+struct trial {
+    struct variation variation;
+    struct cluster_place place;
+    bool is_complete; /* Every action was possible, and nothing ended the run. */
+    char signature[FINDING_SIGNATURE_MAX]; /* That of the finding that ended it, or empty. */
+};
+
+/* The run continues past other checks, since the base may have other bugs on the way. As in a survey, a
+ * stall ends when it is suspected. */
+static void run_trial(void *context, void *state) {
+    static struct simulator s;
+    static struct player player;
+    static struct scenario varied;
+    static struct play_result played;
+    const struct base_replay *r = ((const struct search *)context)->replay;
+    const struct violation *expected = &r->finding->result.violation;
+    struct trial *t = state;
+    if (s.cluster == NULL) {
+        supervisor_simulator_new(&s, r->base->impl, r->base->enabled, &t->place);
+        s.cluster->place = s.place;
+        s.on_suspicion = SUSPICION_END;
+        varied.statements =
+            exit_if_null(calloc(r->scenario->statement_count + 1, sizeof varied.statements[0]));
+    }
+    subprocess_set_quiet(true);
+    subprocess_beat();
+    vary(r->scenario, t->variation, &varied);
+    struct play_options options = {.seed = setup_seed(r->scenario),
+                                   .is_lenient = true,
+                                   .awaited = expected->is_found ? 1 + expected->check : 0};
+    scenario_play(&player, &s, &varied, &options, &played);
+    t->is_complete = played.skipped == 0 && !player.has_ended;
+    struct text name = text_begin(t->signature, sizeof t->signature);
+    if (played.violation.is_found) violation_add_signature(&name, &played.violation);
+}
+
+/* ---- the parent ---- */
+
+static void choose_places(struct search *s) {
+    const struct scenario *scenario = s->replay->scenario;
+    size_t actions = 0, seen = 0;
+    for (size_t i = 0; i < scenario->statement_count; i++)
+        actions += is_action(&scenario->statements[i]);
+    for (size_t i = 0; i < scenario->statement_count; i++)
+        if (is_action(&scenario->statements[i]) && seen++ * PLACES_MAX >= s->place_count * actions)
+            s->places[s->place_count++] = i;
+}
+
+static bool next_trial(void *context, void *state) {
+    struct search *s = context;
+    struct trial *t = state;
+    const size_t edits = EDIT_COUNT - 1, index = s->started++;
+    if (index > edits * s->place_count) return false;
+    if (index > 0)
+        t->variation = (struct variation){(enum edit)(1 + (index - 1) % edits),
+                                          s->places[(index - 1) / edits]};
+    return true;
+}
+
+static bool record_crash(void *context, void *state, const struct subprocess *worker) {
+    struct trial *t = state;
+    struct finding crash = {0};
+    (void)context;
+    supervisor_report(worker, &t->place, &crash);
+    finding_signature(&crash, t->signature);
+    return false;
+}
+
+static bool merge_trial(void *context, const void *state) {
+    struct search *s = context;
+    const struct trial *t = state;
+    if (strncmp(t->signature, s->signature, sizeof t->signature) == 0) s->outcome = BASE_FAILS;
+    else if (t->variation.edit == EDIT_NONE && t->is_complete) s->outcome = BASE_COMPLETES;
+    return s->outcome != BASE_FAILS;
+}
+
+static void show_nothing(void *context, const struct pool_task *oldest) {
+    (void)context, (void)oldest;
+}
+
+bool base_replay_run(const struct base_replay *replay, enum base_outcome *out) {
+    struct search s = {.replay = replay, .outcome = BASE_DEVIATES};
+    finding_signature(replay->finding, s.signature);
+    if (replay->tries_variations) choose_places(&s);
+    const struct worker_pool pool = {.workers = replay->base->workers,
+                                     .tasks_max = 2 * replay->base->workers,
+                                     .hang_seconds = replay->base->hang_seconds,
+                                     .state_size = sizeof(struct trial),
+                                     .context = &s,
+                                     .next = next_trial,
+                                     .run = run_trial,
+                                     .crashed = record_crash,
+                                     .merge = merge_trial,
+                                     .progress = show_nothing};
+    bool is_done = worker_pool_run(&pool) && !interrupt_signal;
+    *out = s.outcome;
+    return is_done;
+}

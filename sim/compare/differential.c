@@ -1,0 +1,140 @@
+/* differential.c - the rules by which a signature is new, old, fixed or undecided. */
+#include "differential.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "exit_code.h"
+#include "known_rate.h"
+
+enum {
+    SCENARIOS_MAX = 4, /* For each signature. Each may take seconds to shrink. */
+    STEADY_RATIO = 8 /* The base keeps this many findings in their seeds for each that it loses. */
+};
+
+size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind) {
+    for (size_t i = 0; i < d->count; i++)
+        if (strcmp(d->rows[i].signature, signature) == 0) return i;
+    d->rows = exit_if_null(realloc(d->rows, (d->count + 1) * sizeof d->rows[0]));
+    struct compared *row = &d->rows[d->count];
+    *row = (struct compared){.kind = kind};
+    snprintf(row->signature, sizeof row->signature, "%s", signature);
+    return d->count++;
+}
+
+void differential_free(struct differential *d) {
+    for (size_t i = 0; i < d->count; i++) free(d->rows[i].again), free(d->rows[i].scenario);
+    free(d->rows), free(d->base), free(d->build);
+}
+
+const char *diff_status_name(enum diff_status status) {
+    static const char *const names[] = {[DIFF_NEW] = "new",
+                                        [DIFF_UNDECIDED] = "undecided",
+                                        [DIFF_FIXED] = "fixed",
+                                        [DIFF_OLD] = "old"};
+    return names[status];
+}
+
+/* ---- the counts ---- */
+
+struct totals {
+    uint64_t both, only_node, only_base;
+};
+
+static struct totals totals_of(const struct differential *d) {
+    struct totals t = {0};
+    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+        t.both += row->both;
+        t.only_node += row->only_node;
+        t.only_base += row->only_base;
+    }
+    return t;
+}
+
+/* The change has left the base's findings in their seeds. That includes a base without findings. */
+static bool is_steady(const struct differential *d) {
+    struct totals t = totals_of(d);
+    return STEADY_RATIO * t.only_base <= t.both;
+}
+
+/* Compares the seeds in which only one build has a signature. As with the rates of known findings, all
+ * signatures share one risk of a false alarm. */
+static bool is_significant(const struct differential *d, uint64_t more, uint64_t fewer) {
+    const uint64_t seeds = UINT32_MAX; /* So many that the test is the sign test. */
+    const struct known_rate rate = {.runs = fewer, .seeds = seeds};
+    return known_rate_probability(&rate, more, seeds) * (double)d->count * KNOWN_RATE_CAMPAIGNS < 1;
+}
+
+static bool is_frequent(const struct differential *d, const struct compared *row) {
+    return is_significant(d, row->only_node, row->only_base);
+}
+
+static bool base_lacks(const struct compared *row) { return row->both + row->only_base == 0; }
+
+static uint64_t scenarios_of(const struct compared *row) {
+    return row->outcomes[BASE_FAILS] + row->outcomes[BASE_COMPLETES] + row->outcomes[BASE_DEVIATES];
+}
+
+/* A signature that the base has too may still belong to a new bug, if it has gained seeds. */
+static bool is_suspect(const struct differential *d, const struct compared *row) {
+    if (row->only_node == 0) return false;
+    return base_lacks(row) || is_frequent(d, row) ||
+           (is_steady(d) && row->only_node > 2 * row->only_base);
+}
+
+/* ---- verdicts ---- */
+
+/* Where the timing has changed, an old bug often cannot be replayed, and sometimes just fails to
+ * occur. Otherwise only the change itself can make the base deviate. */
+static bool has_proof(const struct differential *d, const struct compared *row) {
+    bool steady = is_steady(d);
+    uint64_t passes = row->outcomes[BASE_COMPLETES] + (steady ? row->outcomes[BASE_DEVIATES] : 0);
+    uint64_t needed = steady && row->only_base == 0 ? 1 : 2;
+    if (base_lacks(row) && is_frequent(d, row)) return scenarios_of(row) > 0;
+    return passes >= needed && passes > row->outcomes[BASE_FAILS];
+}
+
+static bool is_fixed(const struct differential *d, const struct compared *row) {
+    if (row->both + row->only_node > 0 || row->only_base == 0) return false;
+    return totals_of(d).only_node == 0 || is_significant(d, row->only_base, 0);
+}
+
+enum diff_status differential_status(const struct differential *d, const struct compared *row) {
+    if (row->is_shown) return DIFF_NEW;
+    if (is_fixed(d, row)) return DIFF_FIXED;
+    if (!is_suspect(d, row)) return DIFF_OLD;
+    if (has_proof(d, row)) return DIFF_NEW;
+    return row->outcomes[BASE_FAILS] > 0 ? DIFF_OLD : DIFF_UNDECIDED;
+}
+
+/* The many seeds of a frequent signature may mix an old bug with a new one. */
+bool differential_wants_scenario(const struct differential *d, const struct compared *row) {
+    enum diff_status status = differential_status(d, row);
+    if (scenarios_of(row) >= SCENARIOS_MAX) return false;
+    return status == DIFF_UNDECIDED || (status == DIFF_OLD && is_frequent(d, row));
+}
+
+bool differential_is_ripe(const struct differential *d, const struct compared *row) {
+    return (base_lacks(row) && is_frequent(d, row)) ||
+           (is_steady(d) && totals_of(d).both >= STEADY_RATIO);
+}
+
+/* Variations of a scenario could also reach an old bug that merely has the same signature. */
+bool differential_doubts_timing(const struct differential *d, const struct compared *row) {
+    return base_lacks(row) || !is_steady(d);
+}
+
+bool differential_is_empty(const struct compared *row) {
+    return base_lacks(row) && row->only_node == 0;
+}
+
+void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
+                             struct campaign_result *result) {
+    uint64_t runs = 0;
+    for (const struct compared *row = d->rows; row < d->rows + d->count; row++)
+        if (differential_status(d, row) == DIFF_NEW) runs += row->runs;
+    result->tally.failures = runs + nondeterministic;
+    result->tally.early_stalls = 0; /* Their note would claim that one has reached its limit. */
+    result->known = d->affected > runs ? d->affected - runs : 0;
+}

@@ -1,0 +1,64 @@
+/* differential.h - decides which findings of a node are new, given what its base does.
+ *
+ * The verdicts follow from counts alone, so the counts of shards can be added and judged again.
+ *
+ * A change that alters many runs moves old bugs to other seeds, and then a rare one may occur in only
+ * one build. Chance does that to both builds equally often. The findings that only the base has
+ * therefore show how much evidence a finding of only the node needs. */
+#ifndef DIFFERENTIAL_H
+#define DIFFERENTIAL_H
+
+#include "campaign.h"
+
+enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
+
+/* What the base does in the shrunk scenario of a finding of the node. */
+enum base_outcome {
+    BASE_FAILS,     /* It has the same signature, in that scenario or a variation of it. */
+    BASE_COMPLETES, /* It performs every action, without that signature. */
+    BASE_DEVIATES, /* An action is impossible, another finding ends the run, or there is no scenario. */
+    BASE_OUTCOME_COUNT
+};
+
+struct compared {
+    char signature[FINDING_SIGNATURE_MAX];
+    enum finding_kind kind;
+    uint64_t both, only_node, only_base; /* Seeds. */
+    uint64_t runs; /* The seeds of only_node in which it is the first such signature. */
+    uint64_t outcomes[BASE_OUTCOME_COUNT];
+    uint64_t seed;          /* The example: that of the scenario, or else the first. */
+    char *again, *scenario; /* Its command, and the path of its scenario; owned, or NULL. */
+    bool is_shown;          /* It has been reported as a new finding, which is final. */
+};
+
+/* An empty comparison is all zeros. */
+struct differential {
+    char *base, *build; /* The name and the build of the base; owned. */
+    uint64_t base_runs; /* The seeds that the base has run. */
+    uint64_t affected;  /* The seeds in which the node has any finding. */
+    size_t count;
+    struct compared *rows; /* Owned. */
+};
+
+/* Returns the index of the row, which is added if there is none. That moves the others. */
+size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind);
+void differential_free(struct differential *d);
+
+const char *diff_status_name(enum diff_status status);
+enum diff_status differential_status(const struct differential *d, const struct compared *row);
+/* True if the scenario of another seed could change the status. */
+bool differential_wants_scenario(const struct differential *d, const struct compared *row);
+/* True if more seeds are unlikely to change how the row is judged. */
+bool differential_is_ripe(const struct differential *d, const struct compared *row);
+/* True if an old bug could miss its scenario on the base merely because the timing has changed. */
+bool differential_doubts_timing(const struct differential *d, const struct compared *row);
+
+/* True if neither build has the signature any more, because its suspected stalls have recovered. */
+bool differential_is_empty(const struct compared *row);
+
+/* Counts the runs with a new finding and the nondeterministic ones as failures, and those with any other
+ * finding as known. */
+void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
+                             struct campaign_result *result);
+
+#endif

@@ -1,0 +1,12 @@
+/* differential_merge.h - judges the signatures of shards that ran with --base by their total counts. */
+#ifndef DIFFERENTIAL_MERGE_H
+#define DIFFERENTIAL_MERGE_H
+
+#include "differential.h"
+#include "merge.h"
+
+/* Adds up the shards. The merge keeps only the findings that are still new, and its verdict gets them.
+ * Returns false, with an error in that verdict, if the input cannot be used. */
+bool differential_merge(struct differential *d, struct merge *m);
+
+#endif

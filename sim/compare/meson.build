@@ -1,0 +1,7 @@
+module_sources = files(
+  'base_replay.c',
+  'differential.c',
+  'differential_json.c',
+  'differential_merge.c',
+  'survey.c',
+)

@@ -1,0 +1,259 @@
+/* survey.c - a campaign of the node, a campaign of the base on picked seeds, and the counts. */
+#include "survey.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "exit_code.h"
+#include "interrupt.h"
+
+/* The seeds of the default profile take turns, so the sample has a prime distance. */
+enum { SAMPLE_DISTANCE = 17 };
+
+/* ---- occurrences ---- */
+
+static struct occurrence *add_occurrence(struct occurrences *list) {
+    if (list->count == list->capacity) {
+        list->capacity = 2 * list->capacity + 64;
+        list->items = exit_if_null(realloc(list->items, list->capacity * sizeof list->items[0]));
+    }
+    return &list->items[list->count++];
+}
+
+static int compare_occurrences(const void *a, const void *b) {
+    const struct occurrence *x = a, *y = b;
+    if (x->seed != y->seed) return x->seed < y->seed ? -1 : 1;
+    return (int)x->ignored.count - (int)y->ignored.count;
+}
+
+/* Returns the index of the first occurrence whose seed is not lower. */
+static size_t find_seed(const struct occurrences *list, uint64_t seed) {
+    size_t low = 0, high = list->count;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (list->items[middle].seed < seed) low = middle + 1;
+        else high = middle;
+    }
+    return low;
+}
+
+static bool has_seed(const struct occurrences *list, uint64_t seed) {
+    size_t i = find_seed(list, seed);
+    return i < list->count && list->items[i].seed == seed;
+}
+
+static bool has_match(const struct occurrences *list, const struct occurrence *o) {
+    for (size_t i = find_seed(list, o->seed); i < list->count && list->items[i].seed == o->seed;
+         i++)
+        if (list->items[i].row == o->row) return true;
+    return false;
+}
+
+/* ---- counting ---- */
+
+static void count_node(struct survey *s) {
+    const struct occurrence *unmatched = NULL;
+    for (size_t i = 0; i < s->of_node.count; i++) {
+        struct occurrence *o = &s->of_node.items[i];
+        struct compared *row = &s->differential.rows[o->row];
+        if (row->both + row->only_node == 0 && row->again == NULL) row->seed = o->seed;
+        s->differential.affected += i == 0 || o[-1].seed != o->seed;
+        o->is_unmatched = !has_match(&s->of_base, o);
+        row->both += !o->is_unmatched;
+        if (!o->is_unmatched) continue;
+        if (row->only_node++ == 0 && row->again == NULL) row->seed = o->seed;
+        row->runs += unmatched == NULL || unmatched->seed != o->seed;
+        unmatched = o;
+    }
+}
+
+/* Returns true if the builds differ in any seed. */
+static bool count(struct survey *s) {
+    struct differential *c = &s->differential;
+    bool differs = false;
+    c->affected = 0;
+    for (struct compared *row = c->rows; row < c->rows + c->count; row++)
+        row->both = row->only_node = row->only_base = row->runs = 0;
+    count_node(s);
+    for (size_t i = 0; i < s->of_base.count; i++) {
+        const struct occurrence *o = &s->of_base.items[i];
+        struct compared *row = &c->rows[o->row];
+        if (row->both + row->only_node + row->only_base == 0) row->seed = o->seed;
+        row->only_base += !has_match(&s->of_node, o);
+    }
+    for (const struct compared *row = c->rows; row < c->rows + c->count; row++)
+        differs |= row->only_node + row->only_base > 0;
+    return differs;
+}
+
+static size_t row_of(struct survey *s, const struct finding *finding) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(finding, signature);
+    return differential_row(&s->differential, signature, finding->kind);
+}
+
+void survey_correct(struct survey *s, struct occurrence *o, const struct finding *actual) {
+    struct occurrences *list = &s->of_node;
+    if (actual != NULL) o->row = row_of(s, actual);
+    else memmove(o, o + 1, (size_t)(list->items + --list->count - o) * sizeof *o);
+    count(s);
+}
+
+/* ---- one campaign ---- */
+
+struct pass {
+    struct survey *survey;
+    const uint64_t *picks; /* The seeds of the base; NULL: the node runs. */
+    struct campaign_result result;
+};
+
+static struct occurrence *note(struct pass *p, uint64_t seed, size_t row) {
+    struct occurrence *o =
+        add_occurrence(p->picks != NULL ? &p->survey->of_base : &p->survey->of_node);
+    *o = (struct occurrence){.seed = p->picks != NULL ? p->picks[seed] : seed, .row = row};
+    return o;
+}
+
+static void on_finding(void *context, const struct campaign *c, const struct finding *finding,
+                       const struct finding_origin *origin) {
+    struct pass *p = context;
+    struct survey *s = p->survey;
+    (void)c;
+    if (finding->kind == FINDING_NONDETERMINISTIC) {
+        s->watcher->finding(s->watcher->context, s->campaign, finding, origin);
+    } else {
+        struct occurrence *o = note(p, finding->seed, row_of(s, finding));
+        o->ignored = finding->ignored;
+        o->is_suspected = finding->result.is_early;
+    }
+}
+
+/* The list begins with the signatures that the user has ignored. */
+static void on_ignored(void *context, uint64_t seed, const struct ignored *ignored) {
+    struct pass *p = context;
+    struct ignored earlier = p->survey->campaign->ignored;
+    while (earlier.count < ignored->count) {
+        char signature[FINDING_SIGNATURE_MAX];
+        struct text t = text_begin(signature, sizeof signature);
+        struct ignored_signature item = ignored->items[earlier.count];
+        ignored_add_signature(&t, item);
+        size_t row = differential_row(&p->survey->differential, signature, FINDING_VIOLATED);
+        note(p, seed, row)->ignored = earlier;
+        earlier.items[earlier.count++] = item;
+    }
+}
+
+static void on_killed(void *context, uint64_t seed, int signal_number) {
+    const struct pass *p = context;
+    const struct campaign_watcher *w = p->survey->watcher;
+    w->killed(w->context, p->picks != NULL ? p->picks[seed] : seed, signal_number);
+}
+
+static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
+                        double seconds) {
+    const struct pass *p = context;
+    const struct campaign_watcher *w = p->survey->watcher;
+    w->progress(w->context, c, tally, seconds);
+}
+
+/* Returns false, after passing the reason on to the survey, if the campaign is incomplete. */
+static bool run_pass(struct pass *p, struct campaign c) {
+    struct survey *s = p->survey;
+    struct occurrences *list = p->picks != NULL ? &s->of_base : &s->of_node;
+    const struct campaign_result *r = &p->result;
+    c.is_survey = c.keep_going = true;
+    c.seconds = 0;
+    /* The size of the whole campaign decides this, and not that of the round. */
+    if (campaign_tolerates(s->campaign, &(struct run_result){.is_at_limit = true}))
+        c.undecided_percent = 100;
+    campaign_run(&c,
+                 &(struct campaign_watcher){.finding = on_finding,
+                                            .ignored = on_ignored,
+                                            .killed = on_killed,
+                                            .progress = on_progress,
+                                            .context = p},
+                 &p->result);
+    if (list->count > 0)
+        qsort(list->items, list->count, sizeof list->items[0], compare_occurrences);
+    s->result.kills += r->kills;
+    s->result.is_interrupted = r->is_interrupted;
+    s->result.is_failed = r->is_failed;
+    s->result.error = r->error;
+    s->result.has_misfit = r->has_misfit;
+    s->result.misfit_seed =
+        r->has_misfit && p->picks != NULL ? p->picks[r->misfit_seed] : r->misfit_seed;
+    memcpy(s->result.misfit, r->misfit, sizeof r->misfit);
+    return !interrupt_signal && r->tally.runs == campaign_seeds(&c);
+}
+
+/* ---- a round ---- */
+
+static uint64_t seed_at(const struct campaign *c, uint64_t index) {
+    return c->first + c->shard - 1 + index * c->shards;
+}
+
+/* Runs the base on the seeds from the index `from` to `end`: on those that it needs in any case, or on
+ * the others. */
+static bool run_base(struct survey *s, uint64_t from, uint64_t end, bool is_needed,
+                     uint64_t *runs) {
+    uint64_t *picks = exit_if_null(calloc(end - from, sizeof picks[0])), picked = 0;
+    for (uint64_t i = from; i < end; i++) {
+        uint64_t seed = seed_at(s->campaign, i);
+        if (is_needed == (i % SAMPLE_DISTANCE == 0 || has_seed(&s->of_node, seed)))
+            picks[picked++] = seed;
+    }
+    struct campaign c = *s->base_campaign;
+    c.picks = picks;
+    c.first = 0;
+    c.last = picked - 1;
+    c.shard = c.shards = 1;
+    c.check_determinism = false;
+    struct pass pass = {.survey = s, .picks = picks};
+    bool is_done = picked == 0 || run_pass(&pass, c);
+    free(picks);
+    *runs += picked;
+    return is_done;
+}
+
+static void add_round(struct survey *s, const struct pass *node) {
+    struct campaign_result *r = &s->result;
+    tally_merge(&r->tally, &node->result.tally);
+    r->seed_last = node->result.seed_last;
+    r->seed_next = node->result.seed_next;
+    if (r->undecided == 0) {
+        r->undecided_seed = node->result.undecided_seed;
+        memcpy(r->undecided_reason, node->result.undecided_reason, sizeof r->undecided_reason);
+    }
+    r->undecided += node->result.undecided;
+}
+
+bool survey_run(struct survey *s, uint64_t seeds) {
+    const uint64_t left = campaign_seeds(s->campaign) - s->seeds;
+    const uint64_t end = s->seeds + (seeds < left ? seeds : left);
+    struct campaign c = *s->campaign;
+    c.first += s->seeds * c.shards;
+    c.last = seed_at(s->campaign, end - 1);
+    struct pass node = {.survey = s};
+    uint64_t base_runs = 0;
+    bool is_done = run_pass(&node, c) && run_base(s, s->seeds, end, true, &base_runs);
+    if (is_done && (count(s) || s->base_seeds > 0)) {
+        is_done = run_base(s, s->base_seeds, end, false, &base_runs);
+        s->base_seeds = end;
+    }
+    if (is_done) {
+        add_round(s, &node);
+        s->differential.base_runs += base_runs;
+        s->seeds = end;
+    } else {
+        s->of_node.count = find_seed(&s->of_node, c.first);
+        s->of_base.count = find_seed(&s->of_base, c.first);
+    }
+    count(s);
+    return is_done;
+}
+
+void survey_free(struct survey *s) {
+    differential_free(&s->differential);
+    free(s->of_node.items);
+    free(s->of_base.items);
+}

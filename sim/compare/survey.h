@@ -1,0 +1,50 @@
+/* survey.h - runs the same seeds on a node and on its base, and counts their signatures.
+ *
+ * A run continues past every finding that it can ignore, so a seed may have several. While the builds
+ * agree, the base runs only the seeds in which the node has a finding, and a sample that shows frequent
+ * bugs that the node has lost. After the first difference it runs all seeds, so that the counts of the
+ * two builds can be compared. */
+#ifndef SURVEY_H
+#define SURVEY_H
+
+#include "campaign.h"
+#include "differential.h"
+
+/* A signature in a seed. */
+struct occurrence {
+    uint64_t seed;
+    size_t row;
+    struct ignored ignored; /* The earlier signatures of the run. */
+    bool is_suspected;      /* It is a stall that has not run to its limit. */
+    bool is_unmatched;      /* The other build lacks it in this seed. */
+    bool is_examined;       /* For the caller. */
+};
+
+/* Sorted by seed, and then in the order of the run. */
+struct occurrences {
+    struct occurrence *items;
+    size_t count, capacity;
+};
+
+struct survey {
+    /* The caller sets these. The campaigns differ only in their nodes. */
+    const struct campaign *campaign, *base_campaign;
+    /* It gets the findings that cannot be compared, which are those of nondeterminism. `progress` gets
+     * each campaign that a round consists of. */
+    const struct campaign_watcher *watcher;
+
+    struct differential differential;
+    struct campaign_result result; /* That of the node, in which every finding is a failure. */
+    struct occurrences of_node, of_base;
+    uint64_t seeds;      /* The number of seeds that both builds are done with. */
+    uint64_t base_seeds; /* The base has run every one of this many seeds. */
+};
+
+/* Runs up to that many more seeds. Returns false if the campaign cannot continue; the result says why.
+ * The seeds of an incomplete round do not count. */
+bool survey_run(struct survey *s, uint64_t seeds);
+/* Corrects an occurrence of the node after its seed has run again. NULL: the run has passed. */
+void survey_correct(struct survey *s, struct occurrence *o, const struct finding *actual);
+void survey_free(struct survey *s);
+
+#endif

@@ -1,0 +1,72 @@
+/* differential_output.c - lists new, undecided, fixed and old signatures. */
+#include "differential_output.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "last_line.h"
+#include "output.h"
+
+static void print_status(FILE *out, const struct differential *d, enum diff_status status,
+                         int width) {
+    bool has_heading = false;
+    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+        if (differential_is_empty(row) || differential_status(d, row) != status) continue;
+        if (!has_heading)
+            fprintf(out, "\n%-*s %8s %8s  seed\n", width + 2, diff_status_name(status), "node",
+                    "base");
+        has_heading = true;
+        fputs("  ", out);
+        output_printable(out, row->signature);
+        fprintf(out, "%*s %8" PRIu64 " %8" PRIu64 "  %" PRIu64 "\n",
+                width - (int)strlen(row->signature), "", row->both + row->only_node,
+                row->both + row->only_base, row->seed);
+    }
+}
+
+void differential_print(FILE *out, const struct differential *d) {
+    int width = 24;
+    size_t counts[DIFF_COUNT] = {0};
+    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+        if (differential_is_empty(row)) continue;
+        if ((int)strlen(row->signature) > width) width = (int)strlen(row->signature);
+        counts[differential_status(d, row)]++;
+    }
+    /* The lines that matter most come last, next to the verdict. */
+    for (int i = DIFF_COUNT - 1; i >= 0; i--) print_status(out, d, (enum diff_status)i, width);
+    fputs("\nbase ", out);
+    output_printable(out, d->base);
+    fprintf(out, ", %" PRIu64 " seed%s; signatures:", d->base_runs, plural(d->base_runs));
+    for (int i = 0; i < DIFF_COUNT; i++)
+        fprintf(out, "%s %zu %s", i > 0 ? "," : "", counts[i],
+                diff_status_name((enum diff_status)i));
+    fputc('\n', out);
+}
+
+static void add_evidence(struct text *t, const struct compared *row) {
+    const uint64_t completed = row->outcomes[BASE_COMPLETES], others = row->outcomes[BASE_DEVIATES];
+    text_add(t, "%s occurs in %" PRIu64 " seed%s in which the base lacks it", row->signature,
+             row->only_node, plural(row->only_node));
+    if (completed > 0)
+        text_add(t, "; the base passes %" PRIu64 " scenario%s", completed, plural(completed));
+    if (others > 0)
+        text_add(t, "; %" PRIu64 " run%s cannot be replayed on the base", others, plural(others));
+    if (row->scenario != NULL) text_add(t, "; see %s", row->scenario);
+    else if (row->again != NULL) text_add(t, "; reproduce: %s", row->again);
+    else text_add(t, "; see seed %" PRIu64, row->seed);
+}
+
+void differential_add_notices(const struct differential *d, bool warnings_are_errors,
+                              struct verdict *v) {
+    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+        char evidence[OUTPUT_COMMAND_MAX];
+        struct text t = text_begin(evidence, sizeof evidence);
+        enum diff_status status = differential_status(d, row);
+        add_evidence(&t, row);
+        if (status == DIFF_NEW && !row->is_shown)
+            verdict_add(v, exit_code_of(row->kind), "new-finding", "new finding: %s", evidence);
+        else if (status == DIFF_UNDECIDED)
+            verdict_add(v, warnings_are_errors ? EXIT_UNREACHED : EXIT_PASSED, "undecided-finding",
+                        "this finding may be new or old: %s", evidence);
+    }
+}

@@ -1,0 +1,17 @@
+/* differential_output.h - the result of a campaign with --base, for people. `run` and `merge` share it. */
+#ifndef DIFFERENTIAL_OUTPUT_H
+#define DIFFERENTIAL_OUTPUT_H
+
+#include <stdio.h>
+
+#include "differential.h"
+#include "verdict.h"
+
+/* Prints a table of the signatures of each status, with the number of seeds in each build. */
+void differential_print(FILE *out, const struct differential *d);
+
+/* Adds an error for each new signature that no finding has shown, and a notice for each undecided one. */
+void differential_add_notices(const struct differential *d, bool warnings_are_errors,
+                              struct verdict *v);
+
+#endif
