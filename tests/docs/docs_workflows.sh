@@ -1,6 +1,7 @@
 #!/bin/sh
-# docs_workflows.sh RAFTSIM - actionlint accepts the GitHub workflows of the project and of the guide. The guide's campaign passes on
-# a new Go project and on a checkout of etcd's raft, and fails once each has a bug. tests/install/release.sh runs its installation.
+# docs_workflows.sh RAFTSIM - actionlint accepts the GitHub workflows of the project and of the guide. The guide's job passes a
+# harmless change of a new Go project and of etcd's raft, and fails one that adds a bug.
+# tests/install/release.sh runs its installation.
 # suite: full
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
@@ -25,30 +26,34 @@ cp "$raftsim" usr/bin/raftsim
 command_exits 0 "$root/tools/install_data.py" "$work/usr/share/raftsim"
 PATH=$work/usr/bin:$PATH
 export GOTOOLCHAIN=local GITHUB_RUN_NUMBER=2 SEED_COUNT=50
+export GIT_AUTHOR_NAME=test GIT_AUTHOR_EMAIL=test@example.org GIT_COMMITTER_NAME=test GIT_COMMITTER_EMAIL=test@example.org
+
+# pull_request CODE JOB FILE SCRIPT - commits that edit of the file, and runs the job.
+pull_request() {
+    [ -d .git ] || { git init --quiet && git add . && git commit --quiet --message base; }
+    edit "$3" ../edited "$4"
+    cat ../edited >"$3"
+    git commit --quiet --message change "$3"
+    command_exits "$1" env RUNNER_TEMP="$(mktemp -d -p "$work")" sh -e "$2"
+}
 
 sed -n '/name: Run the campaign/,/- uses:/{//!p}' raftsim.yml | sed 1d >project.sh
 command_exits 0 raftsim new-node go project
 cd project || exit 1
-command_exits 0 sh -e ../project.sh
-prints "seeds 100..149" "50 passed, 0 failed"
-edit node.go ../node.go 's/ && isUpToDate/ \&\& (isUpToDate || true)/'
-mv ../node.go .
-command_exits 1 sh -e ../project.sh
-prints "violation leader-completeness"
+pull_request 1 ../project.sh node.go 's/ && isUpToDate/ \&\& (isUpToDate || true)/'
+prints "violation leader-completeness" " 1 new, "
+# The next change does not add that bug.
+pull_request 0 ../project.sh node.go 's/(isUpToDate || true)/(true || isUpToDate)/'
+prints "seeds 100..149" " 0 new, 0 undecided, 0 fixed, " "  leader-completeness/"
 cd ..
 
-block 'adapters build' >library.sh
+{ block 'adapters build' && grep -v 'build() {' project.sh; } >library.sh
 cp -R "$(cd "$root/adapters/etcd-raft" && go mod download go.etcd.io/raft/v3 && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" library
 chmod -R u+w library
 cd library || exit 1
-mkdir .raftsim
-command_exits 0 sh -ec "$(block 'list paths')"
-command_exits 0 sh -e ../library.sh
-prints " passed, 0 failed"
-
+pull_request 0 ../library.sh raft.go 's/r.electionElapsed >= r.randomizedElectionTimeout/r.electionElapsed > r.randomizedElectionTimeout/'
+prints " 0 new, " " passed, 0 failed"
 # The library votes twice in a term.
-edit raft.go ../raft.go 's/canVote := /&m.GetType() == pb.MsgVote || /'
-mv ../raft.go .
-command_exits 1 sh -e ../library.sh
-prints "violation "
+pull_request 1 ../library.sh raft.go 's/canVote := /&m.GetType() == pb.MsgVote || /'
+prints "violation " " new, "
 finish
