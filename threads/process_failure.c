@@ -61,7 +61,7 @@ static void record(enum failure_site site, const char *kind, const char *message
     failure.thread = scheduler_is_in_thread() ? scheduler_current : NULL;
 }
 
-/* Outside a thread, only a heap that the program has damaged leads here. */
+/* Only a thread can be halted. */
 void failure_raise(enum failure_site site, const char *kind, const char *message) {
     record(site, kind, message);
     if (!scheduler_is_in_thread()) __builtin_trap();

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "process_failure.h"
 #include "process_image.h"
 #include "thread_scheduler.h"
 
@@ -139,12 +140,22 @@ REPLACES void *calloc(size_t count, size_t size) {
     return allocate(__builtin_mul_overflow(count, size, &size) ? SIZE_MAX : size, true);
 }
 
+/* The scheduler frees the record of an ended thread outside any thread, where it cannot be halted. */
+static void refuse_free(const struct block_header *header) {
+    if (!scheduler_is_in_thread() && memory_current != NULL)
+        failure_report("corrupt heap", "a buffer overflow or a use after free has overwritten the "
+                                       "record of a thread");
+    else if (header->state == BLOCK_FREE) threaded_panic("double free", "a block is freed twice");
+    else threaded_panic("invalid free", "free() gets no block, or one after a buffer overflow");
+}
+
 REPLACES void free(void *block) {
     if (block == NULL) return;
     struct block_header *header = header_of(block);
-    if (header->state == BLOCK_FREE) threaded_panic("double free", "a block is freed twice");
-    if (header->state != BLOCK_USED)
-        threaded_panic("invalid free", "free() gets no block, or one after a buffer overflow");
+    if (header->state != BLOCK_USED) {
+        refuse_free(header);
+        return;
+    }
     header->state = BLOCK_FREE;
     if (header->offset != 0) {
         free((char *)block - header->offset);

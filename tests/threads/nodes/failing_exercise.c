@@ -96,6 +96,18 @@ static void free_twice(void) {
     free(block);
 }
 
+/* A pthread_t is a block of the heap, so this has the effect of an overflow of the block before it. */
+static void *overwrite_own_record(void *unused) {
+    ((volatile uint64_t *)pthread_self())[-2] = 0;
+    return unused;
+}
+
+static void corrupt_heap(void) {
+    pthread_t thread;
+    pthread_create(&thread, NULL, overwrite_own_record, NULL);
+    pthread_detach(thread);
+}
+
 static void fill_heap(void) {
     while (malloc(100 << 20) != NULL) continue;
 }
@@ -128,7 +140,7 @@ void exercise(const char *name) {
                  CASE(fail_assertion),    CASE(give_up),      CASE(leave),
                  CASE(unlock_free_mutex), CASE(panic),        CASE(cancel),
                  CASE(free_twice),        CASE(fill_heap),    CASE(start_too_many),
-                 CASE(approach_limits),   CASE(smash_stack)};
+                 CASE(approach_limits),   CASE(smash_stack),  CASE(corrupt_heap)};
     static bool has_bystander;
     if (!has_bystander) start_thread(bystander);
     has_bystander = true;
