@@ -46,6 +46,6 @@ extern const struct hooks sync_first, sync_before_read_reply, blocking_syncs, sy
 
 /* timing.c */
 extern const struct hooks tasks, tasks_with_timer_resets, deferred_status, late_packets,
-    batches_packets, late_sends, batches_proposals, polls, ticks, fixed_timeouts;
+    batches_packets, late_sends, batches_proposals, polls, ticks, idle_sole_leader, fixed_timeouts;
 
 #endif

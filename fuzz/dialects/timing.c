@@ -127,6 +127,26 @@ static void tick(struct layer *l) {
 }
 const struct hooks ticks = {.take = count_ticks, .alarm = tick};
 
+static bool leads_alone(const struct raft *r) {
+    return r->role == RAFT_LEADER && is_sole_voter(r) && r->members.learners == 0;
+}
+
+/* `flag` is set while the core has no timer. */
+static bool drop_heartbeat(struct layer *l, struct item *item) {
+    if (item->type == CALL_SET_TIMER) l->flag = false;
+    if (item->type != EVENT_TIMER || !leads_alone(raft_of(l))) return false;
+    l->flag = true;
+    return true;
+}
+
+static void resume_heartbeats(struct layer *l, const struct item *event) {
+    (void)event;
+    if (!l->flag || leads_alone(raft_of(l))) return;
+    l->flag = false;
+    layer_pass(l, &(struct item){.type = EVENT_TIMER});
+}
+const struct hooks idle_sole_leader = {.take = drop_heartbeat, .after = resume_heartbeats};
+
 static void declare_timeouts(struct host_impl *impl) {
     impl->heartbeat_us = 100 * 1000;
     impl->election_min_us = 10 * impl->heartbeat_us;

@@ -183,13 +183,15 @@ static void finish(struct cluster *c) {
 }
 
 /* The quiet time belongs to the wait for convergence, and keeps its deadline. Otherwise a cluster that
- * is disturbed in every quiet time would never be overdue. */
+ * is disturbed in every quiet time would never be overdue. But a sole voter may have no timer. If no event
+ * is left, the clock has jumped past the deadline, although the cluster was converged all the time. */
 static void end_settling(struct cluster *c) {
     if (!stage_has_more(&c->goal)) {
         finish(c);
         return;
     }
     c->goal.stage = GOAL_QUIET;
+    if (c->clock_us > c->goal.due_us && c->queue.count == 0) stage_extend(c);
     quiet_begin(c);
 }
 

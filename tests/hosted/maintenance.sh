@@ -121,6 +121,11 @@ equal "$(grep -c ' reconfigure ' out)" 8 "the requests to a leader that ignores 
 ignores joint '!is_joint'
 exits 0 replay s.scn --node ./joint.so
 
+# ---- a cluster without events ----
+
+# Without clients or timers, the clock jumps to the deadline of a stage that a sole voter has already completed.
+exits 0 run --node hosted:raft+idle-sole-leader --nodes 1 --set client=0 --seeds 1..30
+
 # ---- learners ----
 
 # This leader never writes to the learner n3, which therefore does not know that it is one.
