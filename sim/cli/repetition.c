@@ -52,9 +52,8 @@ static bool save_run(struct repetition *r) {
     struct saved_run a;
     char origin[sizeof a.origin], stem[256];
     repetition_origin(&o->campaign, finding->seed, origin, sizeof origin);
-    if (!run_record_describe(r->choices, scenario_record_text(&r->actions), &run, finding, origin,
-                             &a))
-        return false;
+    const char *actions = scenario_record_text(&r->actions, &o->campaign, finding);
+    if (!run_record_describe(r->choices, actions, &run, finding, origin, &a)) return false;
     struct text t = text_begin(stem, sizeof stem);
     repro_file_stem(&o->campaign, finding, &t);
     struct saved_run_error error;
@@ -106,14 +105,6 @@ static uint64_t first_traced_step(const struct repetition *r, const struct findi
     return earlier->result.steps > TRACE_LAST_MAX ? earlier->result.steps - TRACE_LAST_MAX : 0;
 }
 
-/* The actions of a stall are mostly those that its scenario leaves out. A run with more steps than
- * this rarely fits into a scenario. */
-static bool has_useful_actions(const struct finding *earlier) {
-    enum { STEPS_MAX = 200000 };
-    return earlier != NULL && earlier->kind == FINDING_VIOLATED && !earlier->result.is_early &&
-           earlier->result.steps <= STEPS_MAX;
-}
-
 /* `earlier` is the run that this one repeats or continues; it may be NULL. A saved run is replayed in
  * a fresh process, so nothing is recorded after the seeds of --after. */
 static bool execute(struct repetition *r, uint64_t seed, const struct finding *earlier,
@@ -129,7 +120,8 @@ static bool execute(struct repetition *r, uint64_t seed, const struct finding *e
     struct single_run run = traced_run(r, seed, first_traced_step(r, earlier));
     run.on_suspicion = SUSPICION_NOTE;
     run.has_tail = earlier == NULL || earlier->result.is_early;
-    if (r->choices != NULL && has_useful_actions(earlier))
+    /* The recorder of the actions would die with a crash. */
+    if (r->choices != NULL && (earlier == NULL || earlier->result.violation.is_found))
         scenario_record_attach(&r->actions, repetition_input(c, seed).title, &run);
     if (!single_run_execute(&run, out, has_failed)) return false;
     out->seed = seed;
@@ -139,12 +131,17 @@ static bool execute(struct repetition *r, uint64_t seed, const struct finding *e
     return true;
 }
 
-/* A run that fails far from the limit of its stall has no last actions, and is repeated for them. */
+/* The trace is paused during a stall, so a run that then fails in another way must be repeated. */
+static bool has_whole_trace(const struct trace_ring *ring, const struct run_result *result) {
+    if (ring != NULL && ring->count == 0) return false;
+    return result->suspicion_digest == 0 || result->is_confirmation ||
+           result->outcome == RUN_STALLED;
+}
+
 bool repetition_decide(struct repetition *r, uint64_t seed, const struct finding *suspected,
                        struct finding *out, bool *has_failed) {
-    const struct trace_ring *ring = r->tracing->ring;
     bool has_run = execute(r, seed, suspected, true, out, has_failed);
-    r->is_kept = has_run && *has_failed && (ring == NULL || ring->count > 0);
+    r->is_kept = has_run && *has_failed && has_whole_trace(r->tracing->ring, &out->result);
     if (r->is_kept) r->finding = *out;
     else drop_records(r);
     return has_run;

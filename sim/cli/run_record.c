@@ -6,7 +6,10 @@
 #include "check_list.h"
 #include "finding_output.h"
 #include "nodes.h"
+#include "scenario_parse.h"
 #include "scenario_print.h"
+#include "scenario_report.h"
+#include "setup.h"
 #include "shared_memory.h"
 #include "shrink_output.h"
 
@@ -38,17 +41,28 @@ void run_record_free(struct choice_list *record) {
 
 struct recorded_text {
     bool is_complete;
+    bool is_doubtful; /* Its liveness phase or its final crash may differ from that of the run. */
     char text[SHRINK_TEXT_MAX];
 };
 
-/* Only a replay shows which ending a scenario needs for a liveness phase or a final crash
- * (recording.c), so those get no text here. */
+/* The scenario of a stall leaves out the actions of its liveness phase, which are most of them. Other
+ * findings come early in that phase. */
+static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
+    enum { LIVENESS_STATEMENTS_MAX = 20000, STATEMENTS_MAX = 1000000 };
+    struct scenario_record *a = (struct scenario_record *)self;
+    const size_t count = a->scenario.statement_count, from = a->recorder.liveness_from;
+    a->is_cut = count >= STATEMENTS_MAX || (from > 0 && count >= from + LIVENESS_STATEMENTS_MAX);
+    if (!a->is_cut) a->recorder.observer.observe(&a->recorder.observer, c, p);
+}
+
 static void write_actions(struct observer *observer, const struct cluster *c,
                           const struct run_result *result) {
     struct scenario_record *a = (struct scenario_record *)observer;
-    if (!result->violation.is_found || recorder_ends_in_crash(c)) return;
+    if (!result->violation.is_found) return;
     recorder_end(&a->recorder, c, (int)result->violation.check);
-    if (a->scenario.has_failed || scenario_find(&a->scenario, FORM_LIVENESS) != NULL) return;
+    const bool has_liveness = scenario_find(&a->scenario, FORM_LIVENESS) != NULL;
+    if (a->scenario.has_failed || (a->is_cut && !has_liveness)) return;
+    a->shared->is_doubtful = has_liveness || recorder_ends_in_crash(c);
     FILE *out = fmemopen(a->shared->text, sizeof a->shared->text - 1, "w");
     if (out == NULL) return;
     a->scenario.has_released_spelling = true;
@@ -62,12 +76,38 @@ void scenario_record_attach(struct scenario_record *a, const char *title, struct
     if (a->shared == NULL) return;
     recorder_begin(&a->recorder, &a->scenario, title, run->impl->name, &run->config);
     check_list_add(&a->scenario, run->enabled);
-    run->observer = &a->recorder.observer;
+    a->observer = (struct observer){.observe = observe};
+    run->observer = &a->observer;
     run->conclude = write_actions;
 }
 
-const char *scenario_record_text(const struct scenario_record *a) {
-    return a->shared != NULL && a->shared->is_complete ? a->shared->text : NULL;
+/* The run has already confirmed its stall, so a suspicion is enough here. */
+static bool reproduces(const char *text, const struct campaign *c, const struct finding *finding) {
+    static struct scenario_errors errors;
+    static struct scenario_job_result result;
+    struct scenario scenario;
+    struct finding replayed;
+    if (!scenario_parse(text, strlen(text), &scenario, &errors)) return false;
+    const struct scenario_job job = {.scenario = &scenario,
+                                     .impl = c->impl,
+                                     .first = setup_seed(&scenario),
+                                     .last = setup_seed(&scenario),
+                                     .verdict = JOB_PASSED,
+                                     .enabled = c->enabled,
+                                     .hang_seconds = c->hang_seconds,
+                                     .is_quiet = true,
+                                     .screens_stalls = true};
+    bool has_failed = scenario_job_run(&job, &result) && scenario_finding(&result, &replayed);
+    scenario_free(&scenario);
+    return has_failed && strcmp(finding_run_end(&replayed, true).signature,
+                                finding_run_end(finding, true).signature) == 0;
+}
+
+const char *scenario_record_text(const struct scenario_record *a, const struct campaign *c,
+                                 const struct finding *finding) {
+    if (a->shared == NULL || !a->shared->is_complete) return NULL;
+    return !a->shared->is_doubtful || reproduces(a->shared->text, c, finding) ? a->shared->text
+                                                                              : NULL;
 }
 
 void scenario_record_free(struct scenario_record *a) {

@@ -14,14 +14,18 @@ void run_record_free(struct choice_list *record);
 
 /* The actions of a run, from the execution that also records its choices. An empty one is all zeros. */
 struct scenario_record {
-    struct recorder recorder; /* First: the observer is the record. */
+    struct observer observer; /* First: the observer is the record. */
+    struct recorder recorder;
+    bool is_cut; /* The recorder has not seen the end of the liveness phase. */
     struct scenario scenario;
     struct recorded_text *shared; /* NULL: the record is empty. */
 };
 /* Makes the record an observer of the run. It stays empty if there is no memory. */
 void scenario_record_attach(struct scenario_record *a, const char *title, struct single_run *run);
-/* Returns the scenario after that run, or NULL if it takes further runs to find one. */
-const char *scenario_record_text(const struct scenario_record *a);
+/* Returns the scenario of that run, which has ended in the finding, or NULL if it takes a search to
+ * find one (recording.c). It may replay the scenario once. */
+const char *scenario_record_text(const struct scenario_record *a, const struct campaign *c,
+                                 const struct finding *finding);
 /* Leaves it empty. */
 void scenario_record_free(struct scenario_record *a);
 

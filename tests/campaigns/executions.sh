@@ -81,6 +81,11 @@ equal "$(logged end)" 1 "runs to the limit"
 step=$(query finding.step) last=$(query 'finding.trace[-1]')
 expect_json 3 "finding | .step == $step and .trace[-1] == $last" replay raftsim-out/*-progress.run
 
+# The worker's run, its confirmation, and one replay of the recorded actions.
+: >log
+exits 3 "$@" --seed 1 --level 0 --out once
+equal "$(logged run)" 3 "executions"
+
 # A known stall never reaches it, in its scenario or in the campaign, unless the user asks.
 exits 0 shrink raftsim-out/*-progress.run -o stall.scn
 echo 'progress/* | deaf | stall.scn' >known
