@@ -1,6 +1,8 @@
 /* durable.c - answers by the shadow of a disk, or by a probe. */
 #include "durable.h"
 
+#include <assert.h>
+
 #include "failure_report.h"
 #include "probe.h"
 
@@ -84,13 +86,6 @@ static bool log_has_entry(const struct checks *k, const struct log_shadow *log, 
     return record != 0 && record_of(k, record)->term == term;
 }
 
-/* A probe reads the whole log, so one for each entry of a warm-up would take quadratic time. Its first
- * entries are probed as usual, and later ones where a rule insists. */
-static bool is_routine(const struct cluster *c, uint64_t index) {
-    enum { FIRST_ENTRIES = 64 };
-    return index > FIRST_ENTRIES && index < c->config.warm_up && !c->is_scripted;
-}
-
 bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
                        uint64_t term, enum proof proof) {
     const struct node_shadow *n = &k->nodes[id];
@@ -98,13 +93,14 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
     if (index == 0) return true;
     if (!durable_is_probed(c))
         return !unseen_has_view(k, id) || log_has_entry(k, &n->memory, index, term);
-    if (proof == PROOF_ANY && is_routine(c, index) && !unseen_has_view(k, id)) return true;
     if (proof == PROOF_ANY && log_has_entry(k, &n->memory, index, term) &&
         probe_is_synced(c, id, index))
         return true;
     struct answer a = ask_probe(k, c, id);
     uint64_t base = a.view->snapshot.index;
-    return index <= base || (index <= a.view->last && a.entries[index - base - 1].term == term);
+    if (index <= base) return true;
+    assert(a.entries != NULL);
+    return index <= a.view->last && a.entries[index - base - 1].term == term;
 }
 
 node_set durable_copies(struct checks *k, node_set nodes, tree_id record) {
