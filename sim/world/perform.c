@@ -24,7 +24,8 @@ static enum action_status step_node(struct cluster *c, node_id id, struct node_e
 
 /* ---- steps ---- */
 
-static enum action_status deliver(struct cluster *c, uint32_t slot) {
+/* Most actions are deliveries, so the small functions that one calls are compiled into it. */
+__attribute__((flatten)) static enum action_status deliver(struct cluster *c, uint32_t slot) {
     if (slot == 0) return ACTION_NO_PACKET;
     struct node_event event;
     if (transport_arrive(c, slot, &event))
@@ -270,14 +271,24 @@ static void meet_fault(struct cluster *c, const struct action *a, enum fault_kin
     }
 }
 
-static enum action_status perform(struct cluster *c, const struct action *a, uint32_t slot) {
+static bool is_about_packet(enum action_type type) {
+    return action_table[type].operand == OPERAND_PACKET;
+}
+
+/* The engine knows the slot of a packet, whereas a scenario names its link and its age. */
+static uint32_t find_slot(const struct cluster *c, const struct action *a) {
+    if (a->slot != 0 || !is_about_packet(a->type)) return a->slot;
+    return network_find(&c->network, a->source, a->node, a->nth);
+}
+
+static enum action_status perform(struct cluster *c, const struct action *a) {
     const struct action_row *row = &action_table[a->type];
     struct process *p = &c->processes[a->node];
     if (row->needs_up && !p->is_alive) return ACTION_NODE_DOWN;
     if (row->needs_down && p->is_alive) return ACTION_NODE_UP;
     if (row->fault != FAULT_NONE) meet_fault(c, a, row->fault);
     switch (a->type) {
-    case ACTION_DELIVER: return deliver(c, slot);
+    case ACTION_DELIVER: return deliver(c, find_slot(c, a));
     case ACTION_TIMEOUT:
     case ACTION_HEARTBEAT:
     case ACTION_TIMER:
@@ -315,9 +326,9 @@ static enum action_status perform(struct cluster *c, const struct action *a, uin
         process_set_clock(c, a->node, c->clocks[a->node].slowness, a->u.jump_us);
         return ACTION_OK;
     case ACTION_WALL: return jump_wall(c, a);
-    case ACTION_DROP: return drop(c, slot);
+    case ACTION_DROP: return drop(c, find_slot(c, a));
     case ACTION_DROP_ALL: network_drop_all(&c->network); return ACTION_OK;
-    case ACTION_DUPLICATE: return duplicate(c, slot);
+    case ACTION_DUPLICATE: return duplicate(c, find_slot(c, a));
     case ACTION_PARTITION:
         network_cut(&c->network, a->u.links.side, a->u.links.other);
         network_cut(&c->network, a->u.links.other, a->u.links.side);
@@ -328,10 +339,6 @@ static enum action_status perform(struct cluster *c, const struct action *a, uin
     case ACTION_END_FAULTS: return end_faults(c);
     default: return c->disk_driver->perform(c, a); /* It refuses the actions that it lacks. */
     }
-}
-
-static bool is_about_packet(enum action_type type) {
-    return action_table[type].operand == OPERAND_PACKET;
 }
 
 /* ---- observers ---- */
@@ -373,29 +380,35 @@ static void report_all(const struct cluster *c, const struct action *a, uint32_t
 }
 
 /* Completes the action for observers, and copies its packet, whose slot may be free afterwards. */
-static void name_action(struct cluster *c, struct action *a, uint32_t slot) {
+static void name_action(struct cluster *c, struct action *a) {
     a->at_us = c->clock_us;
-    a->slot = slot;
-    if (slot == 0) return;
-    packet_keep(network_packet(&c->network, slot), &c->action.packet);
+    a->slot = find_slot(c, a);
+    if (a->slot == 0) return;
+    packet_keep(network_packet(&c->network, a->slot), &c->action.packet);
     a->source = c->action.packet.packet.source;
     a->node = c->action.packet.packet.target;
-    a->nth = network_age(&c->network, slot);
+    a->nth = network_age(&c->network, a->slot);
 }
 
-enum action_status action_perform(struct cluster *c, const struct action *action) {
-    uint32_t fact_from = c->record.fact_count, slot = action->slot;
-    if (is_about_packet(action->type) && slot == 0)
-        slot = network_find(&c->network, action->source, action->node, action->nth);
-    network_begin_action(&c->network);
-    if (c->observer == NULL) return perform(c, action, slot);
+/* Campaigns have no observers, and must not pay for the stack frame of this function. */
+__attribute__((noinline)) static enum action_status
+perform_and_report(struct cluster *c, const struct action *action) {
+    uint32_t fact_from = c->record.fact_count;
     struct action named = *action;
-    name_action(c, &named, slot);
+    name_action(c, &named);
     c->action.crash.u.crash.point = CRASH_NONE;
     c->action.side_count = 0;
     c->action.unfinished = named;
-    enum action_status status = perform(c, &named, slot);
+    enum action_status status = perform(c, &named);
     c->action.unfinished.type = ACTION_TYPE_COUNT;
     if (status == ACTION_OK) report_all(c, &named, fact_from);
     return status;
+}
+
+/* A delivery has no precondition and is no fault, so the engine's can bypass perform(). */
+enum action_status action_perform(struct cluster *c, const struct action *action) {
+    network_begin_action(&c->network);
+    if (c->observer != NULL) return perform_and_report(c, action);
+    if (action->type == ACTION_DELIVER && action->slot != 0) return deliver(c, action->slot);
+    return perform(c, action);
 }

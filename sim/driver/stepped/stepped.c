@@ -127,9 +127,10 @@ static void step(struct cluster *c, node_id id, const struct node_event *event) 
     if (c->impl->is_strict) {
         step_library(c, id, event);
     } else {
+        void *node = cluster_node(c, id);
         c->effects.wants_snapshot = false;
-        c->impl->step(cluster_node(c, id), event, &c->effects);
-        c->impl->view(cluster_node(c, id), &p->view);
+        c->impl->step(node, event, &c->effects);
+        c->impl->view(node, &p->view);
     }
     c->steps++;
     struct contract_breach breach;
