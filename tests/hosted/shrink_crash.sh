@@ -13,8 +13,13 @@ library forgets.c forgets.so -I"$root/sdk/c/include"
 set -- run --node ./forgets.so --nodes 3 --check promise-durable --ignore promise-durable/elected-by-volatile-votes
 
 expect_json 1 'findings | length > 0' "$@" --seeds 1..300 --keep-going --no-shrink -j 1
-seeds=$(query 'findings | map(select(.signature == "promise-durable/vote-not-durable"
-    and (.trace[-1].action // "" | test("^crash n.( keep [0-9]+)?$"))).seed)[:3][]')
+# A campaign has the last actions only of its first finding, so each seed runs alone.
+seeds=
+for seed in $(query 'findings[] | select(.signature == "promise-durable/vote-not-durable").seed'); do
+    exits 1 "$@" --seed "$seed" --no-shrink --format json
+    [ "$(query 'finding.trace[-1].action // "" | test("^crash n.( keep [0-9]+)?$")')" = false ] || seeds="$seeds $seed"
+    [ "$(echo "$seeds" | wc -w)" -lt 3 ] || break
+done
 [ -n "$seeds" ] || fail "no run ends in a crash"
 for seed in $seeds; do
     expect_json 1 'finding.scenario != null' "$@" --seed "$seed"
