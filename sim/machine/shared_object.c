@@ -5,6 +5,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <link.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -118,6 +119,61 @@ static bool make_copies(struct shared_object *object, const char *path) {
     return true;
 }
 
+/* The files that the libraries with a runtime were copied from. */
+static struct original {
+    const struct original *next;
+    uint64_t hash;
+    char path[SHARED_PATH_SIZE];
+} const *originals;
+
+static void note_original(const char *path, uint64_t hash) {
+    struct original *original = shortage_realloc(NULL, sizeof *original, "load the library");
+    *original = (struct original){.next = originals, .hash = hash};
+    snprintf(original->path, sizeof original->path, "%s", path);
+    originals = original;
+}
+
+/* Returns -1 if the file has gone. Opening a FIFO that has replaced it must not block. */
+static int open_original(uint64_t hash) {
+    const struct original *original = originals;
+    while (original->hash != hash) original = original->next;
+    return open(original->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+}
+
+struct renewal {
+    const char *copy; /* Its name for the loader. */
+    int original;
+};
+
+/* A profiler finds the names of functions in the file that their code is mapped from, and a copy in
+ * memory has no such file. So the code is mapped again from the original, if that still equals it. */
+static int map_original_code(struct dl_phdr_info *library, size_t info_size, void *context) {
+    const struct renewal *renewal = context;
+    struct stat status;
+    (void)info_size;
+    if (strcmp(library->dlpi_name, renewal->copy) != 0) return 0;
+    if (fstat(renewal->original, &status) != 0) return 1;
+    for (int i = 0; i < library->dlpi_phnum; i++) {
+        const ElfW(Phdr) *segment = &library->dlpi_phdr[i];
+        if (segment->p_type != PT_LOAD || segment->p_flags != (PF_R | PF_X)) continue;
+        if (segment->p_offset + segment->p_memsz > (size_t)status.st_size) continue;
+        size_t padding = segment->p_offset % (size_t)getpagesize();
+        size_t size = padding + segment->p_memsz;
+        off_t offset = (off_t)(segment->p_offset - padding);
+        /* NOLINTNEXTLINE(performance-no-int-to-ptr): The loader gives addresses as integers. */
+        void *code = (void *)(library->dlpi_addr + segment->p_vaddr - padding);
+        int access = PROT_READ | PROT_EXEC;
+        void *trial = mmap(NULL, size, access, MAP_PRIVATE, renewal->original, offset);
+        if (trial == MAP_FAILED) continue;
+        bool is_equal = memcmp(trial, code, size) == 0;
+        munmap(trial, size);
+        if (is_equal &&
+            mmap(code, size, access, MAP_PRIVATE | MAP_FIXED, renewal->original, offset) != code)
+            shortage_exit("reload the library");
+    }
+    return 1;
+}
+
 bool shared_renew(struct shared_object *object) {
     char path[32];
     if (object->copy_count == 0) return false;
@@ -128,6 +184,11 @@ bool shared_renew(struct shared_object *object) {
     if (object->symbol == NULL) {
         fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
         abort();
+    }
+    struct renewal renewal = {path, open_original(object->hash)};
+    if (renewal.original >= 0) {
+        dl_iterate_phdr(map_original_code, &renewal);
+        close(renewal.original);
     }
     gcov_register(handle, true);
     return true;
@@ -162,6 +223,7 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     gcov_register(handle, has_runtime);
     if (!has_runtime) return true;
     if (fault_handler() != handler) runtime_handles_faults = true;
+    note_original(path, out->hash);
     return make_copies(out, path) ||
            shared_fail(error, "cannot copy it into memory: %s", strerror(errno));
 }

@@ -18,6 +18,9 @@ must() { "$@" >out 2>err || { fail "$*"; cat out err >&2; exit 1; }; }
 # ---- the probe ----
 
 cp -R "$root/sdk/go/raftsim" "$root/sdk/go/example" .
+# A further closure in each method renumbers the others, which must not change streams.txt.
+sed -i 's/^func (.*) \(newProcess\|Receive\|Propose\|DisconnectedFrom\|BeginShutdown\)(.*{$/&\n\tfunc() {}()/' raftsim/goroutines/process.go
+equal "$(grep -c 'func() {}()' raftsim/goroutines/process.go)" 5 "the added closures"
 cp -R "$tests" "the probe" && cd "the probe" || exit 1
 link_with_fake_host "${CC:-cc}" host "$root/sdk/tests/script_driver.c"
 must go build -o buildnode raftsim/cmd/buildnode
@@ -30,7 +33,7 @@ transcripts() {
         diff -u "$name.txt" actual >&2 || fail "$name.txt differs"
     done
 }
-transcripts calls timing failures options reports deferred shared start start-sleeps
+transcripts calls timing failures options reports deferred shared start start-sleeps streams
 (export EXCLUDE=1 && transcripts options)
 # These are the defaults of a module for Go 1.22 or earlier. Go 1.27 has removed the buffered timer channels.
 case $(go env GOVERSION) in go1.2[56]*) old=asynctimerchan=1,randseednop=0 ;; *) old=randseednop=0 ;; esac
@@ -78,6 +81,11 @@ equal "$(sort -u other | wc -l)" 4 "the different results of repeated draws"
 
 { seq 500 | sed 's/.*/> start 1 &\n> run 1 Block\n> stop 1/' && printf '> start 1 1\n> run 1 Census\n'; } | results | sort | uniq -c >counts
 equal "$(xargs <counts)" "1 few goroutines: true, little memory: true 500 sync_async 1" "the output of 500 crashes"
+
+# ---- large buffers ----
+
+{ echo '> start 1 1' && seq 400 | sed 's/.*/> run 1 Buffer/' && echo '> run 1 Collections'; } | results >other
+equal "$(cat other)" "few collections: true, bounded memory: true" "the output of 400 buffers"
 
 # ---- refusals ----
 

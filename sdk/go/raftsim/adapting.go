@@ -42,6 +42,9 @@ func Field[T any](root any, path ...string) *T {
 // ParseID returns the node that a library names by its id in decimal, or 0 for an empty name. It
 // panics for any other name.
 func ParseID[T ~string | ~[]byte](name T) ID {
+	if len(name) == 1 && name[0]-'0' <= 9 { // A status often parses several, and this allocates nothing.
+		return ID(name[0] - '0')
+	}
 	id, err := strconv.ParseUint("0"+string(name), 10, 64)
 	if err != nil || id > NodeMax {
 		panic(fmt.Sprintf("%q is not the id of a node", name))
@@ -49,12 +52,34 @@ func ParseID[T ~string | ~[]byte](name T) ID {
 	return id
 }
 
+// Memoize returns a function that remembers recent results of decode, for an [EntryReporter] that would
+// decode the same configuration after every event. All nodes and runs may share it, provided that decode
+// depends only on the bytes, nobody changes a result, and decode has no point at which a task can stall.
+func Memoize[T any](decode func([]byte) T) func([]byte) T {
+	const resultsMax = 4096 // It bounds the memory of a long campaign.
+	results := map[string]T{}
+	return func(data []byte) T {
+		result, isKnown := results[string(data)]
+		if !isKnown {
+			if len(results) == resultsMax {
+				results = map[string]T{}
+			}
+			result = decode(data)
+			results[string(data)] = result
+		}
+		return result
+	}
+}
+
 // Label describes a message for a trace, as in "append Term=2 Entries=3". The message is a struct, or a
 // pointer to one. The label has its exported numbers and flags and the lengths of its lists, unless they
 // are zero; bytes are left out. Without a trace, the label is only the kind.
 func (h *Host) Label(kind string, message any) string {
+	if !h.isTracing {
+		return kind
+	}
 	v := reflect.Indirect(reflect.ValueOf(message))
-	if !h.isTracing || v.Kind() != reflect.Struct {
+	if v.Kind() != reflect.Struct {
 		return kind
 	}
 	label := kind

@@ -15,22 +15,22 @@ type Host struct {
 	rand       *rand.Rand
 	isTracing  bool
 	mayCorrupt bool
-	options    map[string]uint64
+	options    []uint64          // In the order of their declaration.
 	sync       func(*File) error // It replaces File.Sync, if it is not nil.
 }
 
-func newHost(c bridge, config Config, mayCorrupt bool, options map[string]uint64) *Host {
+func newHost(c bridge, config Config, mayCorrupt bool, options []uint64) *Host {
 	source := splitMix(config.Seed)
 	return &Host{c: c, rand: rand.New(&source), isTracing: config.IsTracing, mayCorrupt: mayCorrupt, options: options}
 }
 
 // Option returns the value that an option of the [Declaration] has in this run. Any other name panics.
 func (h *Host) Option(name string) uint64 {
-	value, isDeclared := h.options[name]
+	position, isDeclared := optionPositions[name]
 	if !isDeclared {
 		panic("the option " + name + " is not declared")
 	}
-	return value
+	return h.options[position]
 }
 
 // Now returns the node's monotonic clock at the start of the event.

@@ -35,6 +35,9 @@ command_exits 1 env PROBE=fault "$raftsim" run --node $node --seed 1
 prints 'panic/panicked/startFaulty:-invalid-memory-address' 'scenario: '
 command_exits 1 env PROBE=fault "$raftsim" replay "$sdk/tests/files.scn" --node $node --trace
 prints 'violation panic' 'main.startFaulty'
+command_exits 1 env PROBE=mapping "$raftsim" run --node $node --seeds 1..2 -j 2 --keep-going --no-shrink
+prints 'the-code-is-in-libnode.so'
+lacks out memfd
 command_exits 2 env PROBE=no-reader "$raftsim" run --node $node
 prints 'declares reads, but has no read'
 command_exits 2 env PROBE=no-next-indexes "$raftsim" run --node $node

@@ -7,6 +7,7 @@ package goroutines
 
 import (
 	"hash/fnv"
+	"reflect"
 	"runtime"
 	"strings"
 	"time"
@@ -69,12 +70,22 @@ func (h *hooks) Select(task, pc uintptr) uint64 {
 	return (*process)(h).draw(forSelect, task, h.sites.at(pc))
 }
 
+// Random finds the caller only once for each stack, because that takes longer than most events.
 func (h *hooks) Random(task uintptr) uint64 {
-	var callers [12]uintptr
-	caller := &site{}
-	for _, pc := range callers[:runtime.Callers(3, callers[:])] {
-		if caller = h.sites.at(pc); caller.isUser {
-			break
+	s := h.sites
+	s.stack = stack{}
+	hasStack := scheduler.Overlay.ReturnAddresses(s.stack[:]) > 0
+	caller := s.callers[s.stack]
+	if caller == nil {
+		var callers [callersMax]uintptr
+		caller = &site{}
+		for _, pc := range callers[:runtime.Callers(3, callers[:])] {
+			if caller = s.at(pc); caller.isUser {
+				break
+			}
+		}
+		if hasStack {
+			s.callers[s.stack] = caller
 		}
 	}
 	return (*process)(h).draw(forRandom, task, caller)
@@ -104,18 +115,58 @@ type site struct {
 	isSubject bool
 }
 
+// callersMax is the depth to which Random looks for the node's code. A stack has more return addresses,
+// because runtime.Callers leaves out the wrappers of methods.
+const callersMax = 12
+
+type stack [2*callersMax + 8]uintptr
+
 type sites struct {
 	subject  []string
 	standard map[string]bool
 	known    map[uintptr]*site
+	callers  map[stack]*site
+	stack    stack // A local one would escape to the heap.
 }
 
 func newSites(subject []string) *sites {
-	s := &sites{subject: subject, standard: map[string]bool{}, known: map[uintptr]*site{}}
+	s := &sites{subject: subject, standard: map[string]bool{}, known: map[uintptr]*site{}, callers: map[stack]*site{}}
 	for _, root := range strings.Fields(scheduler.Overlay.StandardRoots) {
 		s.standard[root] = true
 	}
 	return s
+}
+
+func hashName(function string) uint64 {
+	hash := fnv.New64a()
+	hash.Write([]byte(function))
+	return hash.Sum64()
+}
+
+// A task names the streams of a goroutine that this package starts. The compiler numbers closures, so
+// its own names would change with an edit here. Saved scenarios depend on these, which must never change.
+type task string
+
+const (
+	startTask      task = "(*library).newProcess.func1"
+	syncedTask     task = "(*process).Synced.func1"
+	receiveTask    task = "(*process).Receive.func1"
+	proposeTask    task = "(*process).Propose.func1"
+	compactTask    task = "(*process).Compact.func1"
+	disconnectTask task = "(*process).DisconnectedFrom.func1"
+	readTask       task = "(*process).Read.func1"
+	sessionTask    task = "(*process).OpenSession.func1"
+	changeTask     task = "(*process).Change.func1"
+	transferTask   task = "(*process).Transfer.func1"
+	shutdownTask   task = "(*process).BeginShutdown.func1"
+	reportTask     task = "(*process).observeNode-fm"
+)
+
+// name makes f that task.
+func (s *sites) name(f func(), t task) {
+	if pc := reflect.ValueOf(f).Pointer() + 1; s.known[pc] == nil {
+		s.known[pc] = &site{name: hashName("raftsim/goroutines." + string(t))}
+	}
 }
 
 // at returns the site of a return address.
@@ -124,9 +175,7 @@ func (s *sites) at(pc uintptr) *site {
 		return known
 	}
 	function := runtime.FuncForPC(pc - 1).Name()
-	hash := fnv.New64a()
-	hash.Write([]byte(function))
-	found := &site{name: hash.Sum64(), isUser: s.isUser(function)}
+	found := &site{name: hashName(function), isUser: s.isUser(function)}
 	found.isSubject = found.isUser && s.isSubject(backtrace.Package(function))
 	s.known[pc] = found
 	return found

@@ -115,7 +115,7 @@ func (s *Sim) Count() int { return s.count }
 // Run fires the timers that are due, starts f if it is not nil, and returns when no goroutine can
 // run. It returns false, and earlier, if that takes more than the budget of operations.
 func (s *Sim) Run(f func(), budget int) bool {
-	if gcController.heapLive.Load() > simHeapLimit {
+	if gcController.heapLive.Load() > simHeapLimit+min(simBufferBytes, simBufferSlack) {
 		simCollect()
 	}
 	simRunning, s.operations, s.isHalted = s, budget, false
@@ -140,7 +140,7 @@ func simCollect() {
 	cycle := work.cycles.Load() + 1
 	gcStart(gcTrigger{kind: gcTriggerCycle, n: cycle})
 	gcWaitOnMark(cycle)
-	simHeapLimit = 2*gcController.heapMarked + simHeapSlack
+	simHeapLimit, simBufferBytes = 2*gcController.heapMarked+simHeapSlack, 0
 }
 
 // Observe runs f in a goroutine, and no other, until it waits or exits. Locks do nothing for it.

@@ -2,7 +2,7 @@
 
 package runtime
 
-import _ "unsafe" // For go:linkname.
+import "unsafe"
 
 // simHashSeed is the result of rand, and thereby the seed of every map. It is the same inside and
 // outside of nodes, because caches make their maps on first use, in whichever node that is.
@@ -31,6 +31,12 @@ func SimRandom() uint64 {
 		return s.hooks.Random(getg().startpc)
 	}
 	return simNext(&simOutside)
+}
+
+// SimReturnAddresses follows the frame pointers of the caller, which is much faster than Callers. It
+// returns 0 on a processor without them.
+func SimReturnAddresses(addresses []uintptr) int {
+	return fpTracebackPCs(unsafe.Pointer(getfp()), addresses)
 }
 
 // SimRead fills a slice from SimRandom.
