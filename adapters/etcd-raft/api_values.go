@@ -38,3 +38,5 @@ func decode[T any](data []byte) *T {
 	raftsim.Must(any(m).(interface{ Unmarshal([]byte) error }).Unmarshal(data))
 	return m
 }
+
+func decodeMessage(data []byte) *pb.Message { return decode[pb.Message](data) }

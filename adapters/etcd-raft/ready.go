@@ -90,8 +90,12 @@ func (n *node) sendAll(messages []message) {
 }
 
 func (n *node) send(m message, promise raftsim.Promise) {
-	n.host.SendPromise(val(m.To), encode(pointer(m)), promise, "%s %d/%d term %d entries %d commit %d rejected %t",
-		names[val(m.Type)], val(m.LogTerm), val(m.Index), val(m.Term), len(m.Entries), val(m.Commit), val(m.Reject))
+	if packet := encode(pointer(m)); n.isTracing {
+		n.host.SendPromise(val(m.To), packet, promise, "%s %d/%d term %d entries %d commit %d rejected %t",
+			names[val(m.Type)], val(m.LogTerm), val(m.Index), val(m.Term), len(m.Entries), val(m.Commit), val(m.Reject))
+	} else {
+		n.host.SendPromise(val(m.To), packet, promise, "")
+	}
 	if val(m.Type) == pb.MsgSnap {
 		n.reportSnapshot(val(m.To))
 	}

@@ -4,7 +4,6 @@ package main
 
 import (
 	"encoding/json"
-	"math"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -29,23 +28,23 @@ func (n *node) Status() raftsim.Status {
 		Commit: n.machine.Committed(), Base: val(base.Index), BaseTerm: val(base.Term), Last: last,
 		Members: members(n.conf),
 	}
-	if s.RaftState == raft.StateLeader {
-		n.raft.WithProgress(func(id uint64, _ raft.ProgressType, p tracker.Progress) { status.Match[id] = p.Match })
+	if n.next = [len(n.next)]uint64{}; s.RaftState == raft.StateLeader {
+		n.raft.WithProgress(func(id uint64, _ raft.ProgressType, p tracker.Progress) {
+			status.Match[id], n.next[id] = p.Match, p.Next
+		})
 	} else if s.RaftState == raft.StateCandidate && status.Term != val(n.hard.Term) {
 		status.Role = raftsim.Follower // The log with which it asks for votes comes with its next Ready.
 	}
 	return status
 }
 
-func (n *node) NextIndexes() (next [raftsim.NodeMax + 1]uint64) {
-	if n.raft.BasicStatus().RaftState == raft.StateLeader {
-		n.raft.WithProgress(func(id uint64, _ raft.ProgressType, p tracker.Progress) { next[id] = p.Next })
-	}
-	return next
-}
+// NextIndexes follows Status.
+func (n *node) NextIndexes() [raftsim.NodeMax + 1]uint64 { return n.next }
 
+// entry avoids MemoryStorage.Entries, which computes the size of the entry's encoding.
 func (n *node) entry(index uint64) entry {
-	return raftsim.Get(n.log.Entries(index, index+1, math.MaxUint64))[0]
+	entries := *n.entries
+	return entries[1:][index-val(entries[0].Index)-1]
 }
 
 func (n *node) Entry(index uint64) raftsim.Entry {
@@ -62,13 +61,35 @@ func (n *node) Entry(index uint64) raftsim.Entry {
 func (n *node) membersAt(index uint64) (m raftsim.Members) {
 	if index <= val(n.stored.Metadata.Index) {
 		m = members(n.stored.Metadata.ConfState)
-	} else if e := n.entry(index); val(e.Type) != pb.EntryNormal && len(changeOf(e).Context) > 0 {
-		raftsim.Must(json.Unmarshal(changeOf(e).Context, &m))
-		return m
+	} else if stated := statedMembers(n.entry(index)); stated != nil {
+		return *stated
 	} else {
 		m = n.membersAt(index - 1)
 	}
 	m.Outgoing = 0
+	return m
+}
+
+// statedMembers returns nil for an entry whose context names no configuration.
+func statedMembers(e entry) *raftsim.Members {
+	switch val(e.Type) {
+	case pb.EntryConfChange:
+		return membersOfV1(e.Data)
+	case pb.EntryConfChangeV2:
+		return membersOfV2(e.Data)
+	}
+	return nil
+}
+
+var (
+	membersOfV1 = raftsim.Memoize(func(data []byte) *raftsim.Members { return parseMembers(decode[pb.ConfChange](data).Context) })
+	membersOfV2 = raftsim.Memoize(func(data []byte) *raftsim.Members { return parseMembers(decode[pb.ConfChangeV2](data).Context) })
+)
+
+func parseMembers(context []byte) (m *raftsim.Members) {
+	if len(context) > 0 {
+		raftsim.Must(json.Unmarshal(context, &m))
+	}
 	return m
 }
 

@@ -71,11 +71,16 @@ func (n *node) recover() {
 	disk, records, err := raftsim.OpenRecordLog(n.host, "wal")
 	raftsim.Must(err)
 	n.disk = disk
-	for _, data := range records {
-		r := decode[pb.Message](data)
-		n.hard = own(&pb.HardState{Term: r.Term, Vote: r.From, Commit: r.Commit})
-		n.restore(own(decode[pb.Snapshot](r.Context)))
-		start := own(&pb.Snapshot{Metadata: own(&pb.SnapshotMetadata{Index: r.Index, Term: r.LogTerm})})
+	unchanged := own(&pb.Snapshot{Metadata: own(&pb.SnapshotMetadata{})})
+	for i, data := range records {
+		r, start := decodeMessage(data), unchanged
+		if i == len(records)-1 {
+			n.hard = own(&pb.HardState{Term: r.Term, Vote: r.From, Commit: r.Commit})
+		}
+		if len(r.Context) > 0 {
+			n.restore(own(decode[pb.Snapshot](r.Context)))
+			start = own(&pb.Snapshot{Metadata: own(&pb.SnapshotMetadata{Index: r.Index, Term: r.LogTerm})})
+		}
 		write(n.log, start, r.Entries)
 		write(n.storage.MemoryStorage, start, r.Entries)
 	}

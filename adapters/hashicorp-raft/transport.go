@@ -2,12 +2,10 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"io"
 	"reflect"
 
-	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
 	"raftsim"
 	"raftsim/goroutines"
@@ -36,15 +34,16 @@ func (n *node) call(to raft.ServerAddress, kind string, request, reply any, data
 	if err == nil && len(body) == 0 {
 		return errRemote
 	} else if err == nil {
-		decode(body, &reply)
+		decodeAll(body, reply)
 	}
 	return err
 }
 
 func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok bool) {
-	kind, responses := *decode(body, new(string)), make(chan raft.RPCResponse, 1)
+	kind, responses := "", make(chan raft.RPCResponse, 1)
+	body = decodeAll(body, &kind)
 	request, data, at, move := reflect.New(reflect.TypeOf(requests[kind])).Interface(), []byte(nil), position{}, uint64(0)
-	raftsim.Must(cmp.Or(decoder.Decode(request), decoder.Decode(&data), decoder.Decode(&at), decoder.Decode(&move)))
+	decodeAll(body, request, &data, &at, &move)
 	if n.hasLeft(move, kind) || !n.awaitTurn(at) {
 		return reply, false
 	}
@@ -126,22 +125,4 @@ func (n *node) InstallSnapshot(_ raft.ServerID, to raft.ServerAddress, q *raft.I
 		n.failedSnapshots++
 	}
 	return err
-}
-
-// All goroutines can share the encoder and the decoder, because only one runs at a time.
-var handle = &codec.MsgpackHandle{BasicHandle: codec.BasicHandle{EncodeOptions: codec.EncodeOptions{StructToArray: true}}}
-var encoder, decoder = codec.NewEncoderBytes(new([]byte), handle), codec.NewDecoderBytes(nil, handle)
-
-func encode(values ...any) (data []byte) {
-	encoder.ResetBytes(&data)
-	for _, value := range values {
-		encoder.MustEncode(value)
-	}
-	return data
-}
-
-func decode[T any](data []byte, value *T) *T {
-	decoder.ResetBytes(data)
-	decoder.MustDecode(value)
-	return value
 }
