@@ -56,13 +56,27 @@ void pipe_line_open(struct pipe_reader *r, const char *line, size_t length,
     pipe_object_open(r, "line", first, out);
 }
 
+/* pipe_line_open() has validated the line, so this is json_end() without its tests. */
+static const char *valid_end(const char *at) {
+    for (uint32_t depth = 0;; at++) {
+        if (*at == '"') {
+            while (*(at += 1 + strcspn(at + 1, "\"\\")) == '\\') at++;
+            if (depth == 0) return at + 1;
+        } else if (*at == '{' || *at == '[') depth++;
+        else if (*at == '}' || *at == ']') {
+            if (depth <= 1) return at + depth;
+            depth--;
+        } else if (depth == 0 && (*at == ',' || *at <= ' ')) return at;
+    }
+}
+
 void pipe_object_open(struct pipe_reader *r, const char *name, const char *value,
                       struct pipe_object *out) {
     out->reader = r;
     out->count = out->unread = 0;
     if (value == NULL || r->problem[0] != 0) return;
     if (*value != '{') expect(r, name, "an object");
-    for (const char *at = json_first_name(value); at != NULL; at = json_next_name(value)) {
+    for (const char *at = json_first_name(value); at != NULL; at = pipe_next(value)) {
         if (out->count == PIPE_MEMBERS_MAX) {
             pipe_reject(r, "an object has more than %d members", PIPE_MEMBERS_MAX);
             return;
@@ -116,7 +130,7 @@ static uint64_t number_of(struct pipe_reader *r, const char *name, const char *v
     if (value == NULL) return 0;
     bool is_string = *value == '"';
     const char *end = parse_number(value + is_string, max, &number);
-    if (end != NULL && end + is_string == json_end(value)) return number;
+    if (end != NULL && end + is_string == valid_end(value)) return number;
     pipe_reject(r, "'%.*s' needs integers from 0 to %llu", length_of(name), name,
                 (unsigned long long)max);
     return 0;
@@ -142,28 +156,45 @@ static char *decode_string(struct pipe_object *o, const char *name) {
 
 const char *pipe_string(struct pipe_object *o, const char *name) { return decode_string(o, name); }
 
-/* Decodes in place. Returns false if the text is not base64 with padding. */
-static bool decode_base64(char *text, size_t *size) {
+/* Decodes base64 with padding, and returns the address after it, or NULL if there is none. The
+ * output may be the text itself. */
+static const char *decode_base64(const char *at, char *out, size_t *size) {
     static uint8_t digits[256]; /* The value of a character plus 1; 0: it is not a digit. */
     if (digits['A'] == 0)
         for (uint8_t i = 0; i < 64; i++) digits[(uint8_t)base64[i]] = i + 1;
-    uint32_t bits = 0, bit_count = 0;
-    const char *at = text;
-    for (; digits[(uint8_t)*at] != 0; at++) {
-        bits = (bits << 6 | (digits[(uint8_t)*at] - 1U)) & 0xffff;
-        bit_count += 6;
-        if (bit_count < 8) continue;
-        bit_count -= 8;
-        text[(*size)++] = (char)(bits >> bit_count);
+    for (size_t length = 0;; at += 4, length += 3) {
+        uint32_t bits = 0, count = 0;
+#pragma GCC unroll 4
+        for (; count < 4; count++) {
+            uint32_t digit = digits[(uint8_t)at[count]];
+            if (digit == 0) break;
+            bits |= (digit - 1) << (18 - 6 * count);
+        }
+        *size = length + count * 3 / 4;
+        if (count == 0) return at;
+        if (count == 1 || (count < 4 && (at[count] != '=' || at[3] != '='))) return NULL;
+        out[length] = (char)(bits >> 16);
+        out[length + 1] = (char)(bits >> 8);
+        out[length + 2] = (char)bits;
+        if (count < 4) return at + 4;
     }
-    return bit_count != 6 && strcmp(at, bit_count == 0 ? "" : bit_count == 2 ? "=" : "==") == 0;
 }
 
 const void *pipe_bytes(struct pipe_object *o, const char *name, size_t *size) {
-    char *text = decode_string(o, name);
+    const char *value = pipe_value(o, name);
+    struct pipe_buffer *decoded = &o->reader->decoded;
+    char *bytes = decoded->bytes + decoded->size;
+    const char *end = value != NULL && *value == '"' ? decode_base64(value + 1, bytes, size) : NULL;
+    if (end != NULL && *end == '"') {
+        decoded->size += *size;
+        return bytes;
+    }
+    /* Some encoders escape the slash. */
     *size = 0;
-    if (text != NULL && !decode_base64(text, size)) expect(o->reader, name, "base64 with padding");
-    return text;
+    if (decode_string(o, name) == NULL) return NULL;
+    end = decode_base64(bytes, bytes, size);
+    if (end == NULL || *end != 0) expect(o->reader, name, "base64 with padding");
+    return bytes;
 }
 
 static uint32_t word_of(struct pipe_reader *r, const char *name, const char *value,
@@ -193,7 +224,7 @@ const char *pipe_first(struct pipe_object *o, const char *name) {
 }
 
 const char *pipe_next(const char *element) {
-    const char *end = skip_blanks(json_end(element));
+    const char *end = skip_blanks(valid_end(element));
     return *end == ',' ? skip_blanks(end + 1) : NULL;
 }
 
@@ -284,10 +315,13 @@ void pipe_put_bytes(struct pipe_buffer *b, const char *name, const void *bytes, 
     put(b, "\"", 1);
     char *out = pipe_reserve(b, size / 3 * 4 + 4);
     for (size_t i = 0; i < size; i += 3, out += 4) {
-        uint32_t bits = 0;
-        for (size_t k = 0; k < 3; k++) bits = bits << 8 | (i + k < size ? in[i + k] : 0);
-        for (size_t k = 0; k < 4; k++)
-            out[k] = (char)(i + k <= size ? base64[bits >> (18 - 6 * k) & 63] : '=');
+        bool has_second = i + 1 < size, has_third = i + 2 < size;
+        uint32_t bits = (uint32_t)in[i] << 16 | (has_second ? (uint32_t)in[i + 1] << 8 : 0) |
+                        (has_third ? in[i + 2] : 0);
+        out[0] = base64[bits >> 18];
+        out[1] = base64[bits >> 12 & 63];
+        out[2] = (char)(has_second ? base64[bits >> 6 & 63] : '=');
+        out[3] = (char)(has_third ? base64[bits & 63] : '=');
     }
     b->size = (size_t)(out - b->bytes);
     put(b, "\"", 1);

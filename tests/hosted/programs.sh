@@ -111,6 +111,9 @@ hello|it is not a JSON object: hello
 {"call":"send","to":2}|the member 'bytes' is missing
 {"call":"send","to":2,"bytes":"","lable":""}|the member 'lable' is unknown
 {"call":"send","to":2,"bytes":"YQ"}|'bytes' must be base64
+{"call":"send","to":2,"bytes":"YQ=a"}|'bytes' must be base64
+{"call":"send","to":2,"bytes":"YQ==YQ=="}|'bytes' must be base64
+{"call":"send","bytes":"\/w==","label":"\"}\\","promise":{"term":1 } ,"to":2 ,"after":[{}]}|the member 'after' is unknown
 {"call":"set_timer","timer":1,"delay_us":1.5}|'delay_us' needs integers
 {"call":"end","status":{"members":{"voters":[64]}}}|'voters' needs integers from 0 to 63
 {"call":"end","status":{"last":3},"first":2,"entries":[{},{}]}|entry 1 of the log was not reported
