@@ -7,6 +7,29 @@ from zlib import crc32
 from .host import Host
 
 _HEADER = struct.Struct("<II")
+_DECODED_MAX = 256  # It bounds the memory if the paths keep changing.
+
+# The intact bytes of each log when it was last opened, and their records. Probes open a log again and again while it grows.
+_decoded: dict[tuple[int, str], tuple[bytes, list[bytes]]] = {}
+
+
+def _decode(data: bytes, key: tuple[int, str]) -> tuple[list[bytes], int]:
+    """Returns the intact records at the start of the data, and their size."""
+    known, records = _decoded.get(key, (b"", []))
+    if not data.startswith(known):
+        known, records = b"", []
+    size, total = len(known), len(data)
+    while (start := size + 8) <= total:
+        length, checksum = _HEADER.unpack_from(data, size)
+        record = data[start:start + length]
+        if start + length > total or crc32(record, crc32(data[size:size + 4])) != checksum:
+            break
+        records.append(record)
+        size = start + length
+    if len(_decoded) == _DECODED_MAX:
+        _decoded.clear()
+    _decoded[key] = data[:size], records
+    return records.copy(), size
 
 
 class RecordLog:
@@ -30,15 +53,8 @@ class RecordLog:
         """
         file = host.open(path, "create")
         data = host.pread(file, 1 << 40, 0)
-        records, size, total = [], 0, len(data)
-        while (start := size + 8) <= total:
-            length, checksum = _HEADER.unpack_from(data, size)
-            record = data[start:start + length]
-            if start + length > total or crc32(record, crc32(data[size:size + 4])) != checksum:
-                break
-            records.append(record)
-            size = start + length
-        if size < total:
+        records, size = _decode(data, (host.config.id, path))
+        if size < len(data):
             host.truncate(file, size)
         host.sync(file)  # After a process crash, a power loss could still take what was just read.
         log = RecordLog(host, path, file, size)
@@ -79,7 +95,7 @@ class RecordLog:
         self._unless_failed(self._sync_name)
 
     def _sync_name(self) -> None:
-        self._host.sync_directory(os.path.dirname(self._path) or ".")
+        self._host.sync_existing_directory(os.path.dirname(self._path) or ".")
 
     def _unless_failed(self, sync: Callable[[], None]) -> None:
         if self._sync_error is not None:

@@ -13,6 +13,8 @@ Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options
 Variation = Literal["members_on_apply", "forwards", "relays", "tasks"]
 OpenFlag = Literal["create", "exclusive", "truncate", "append"]
 
+_from_bytes = int.from_bytes  # Looking it up takes as long as calling it.
+
 
 class Declaration(NamedTuple):
     """What an implementation reports, supports and needs."""
@@ -126,4 +128,4 @@ class Command(NamedTuple):
     @staticmethod
     def id_of(command: bytes) -> int:
         """Returns the id alone, or 0 for empty bytes."""
-        return int.from_bytes(command[:8], "little")
+        return _from_bytes(command[:8], "little")
