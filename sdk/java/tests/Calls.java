@@ -153,6 +153,11 @@ final class Calls implements Node, DisconnectHandler, ShutdownHandler {
         } else if (timer == 3) {
             Logger.getGlobal().info("not traced");
             Logger.getGlobal().log(Level.SEVERE, "caught", new IOException("swallowed"));
+        } else if (timer == 4) {
+            log.addAll(List.of(Entry.of(1, new byte[0]), Entry.of(3, new byte[0])));
+        } else if (timer == 5) {
+            log.set(0, Entry.of(2, new byte[0]));
+            host.open("f").write(ByteBuffer.allocate(1), 0);
         } else {
             first.cancelTimer(timer);
         }

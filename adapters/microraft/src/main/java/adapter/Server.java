@@ -55,6 +55,8 @@ final class Server implements Node, DisconnectHandler, ShutdownHandler, RaftNode
     private final RaftState state;
     private final Set<Integer> unreachable = new HashSet<>(); // Until their next packet.
     private boolean isConnected;
+    private Members members;
+    private Object membersSource; // The library makes a new set for each configuration.
     private Duration nextSnapshot = Duration.ZERO;
 
     public static void main(String[] arguments) throws IOException {
@@ -209,7 +211,7 @@ final class Server implements Node, DisconnectHandler, ShutdownHandler, RaftNode
     /** The library changes one member at a time, and does not demote voters. */
     @Override
     public void change(long request, Members wanted, boolean isJoint) {
-        Members now = members(state.members(), state.votingMembers());
+        Members now = currentMembers();
         int[] changed = IntStream.range(1, 64).filter(id -> mode(now, id) != mode(wanted, id))
                 .toArray();
         if (isJoint || changed.length != 1) {
@@ -224,6 +226,14 @@ final class Server implements Node, DisconnectHandler, ShutdownHandler, RaftNode
         return members.voters().contains(id) ? MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER
                 : members.learners().contains(id) ? MembershipChangeMode.ADD_LEARNER
                 : MembershipChangeMode.REMOVE_MEMBER;
+    }
+
+    private Members currentMembers() {
+        if (membersSource != state.votingMembers()) {
+            membersSource = state.votingMembers();
+            members = members(state.members(), state.votingMembers());
+        }
+        return members;
     }
 
     private static Members members(Collection<RaftEndpoint> all, Collection<RaftEndpoint> voting) {
@@ -245,11 +255,12 @@ final class Server implements Node, DisconnectHandler, ShutdownHandler, RaftNode
                 .vote(Endpoint.id(state.votedEndpoint())).leader(Endpoint.id(state.leader()))
                 .commit(state.commitIndex()).base(base, termAt(base))
                 .last(state.log().lastLogOrSnapshotIndex())
-                .members(members(state.members(), state.votingMembers()));
+                .members(currentMembers());
         if (state.leaderState() != null) {
-            state.leaderState().getFollowerStates().forEach((peer, follower) -> status
-                    .match(Endpoint.id(peer), follower.matchIndex())
-                    .next(Endpoint.id(peer), follower.nextIndex()));
+            for (var peer : state.leaderState().getFollowerStates().entrySet()) {
+                status.match(Endpoint.id(peer.getKey()), peer.getValue().matchIndex())
+                        .next(Endpoint.id(peer.getKey()), peer.getValue().nextIndex());
+            }
         }
         var transfer = state.leadershipTransferState();
         return status.transfer(transfer == null ? 0 : Endpoint.id(transfer.endpoint()));

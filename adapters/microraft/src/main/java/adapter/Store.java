@@ -32,7 +32,7 @@ final class Store implements RaftStore {
         RecordLog.Opened opened = RecordLog.open(host, "store");
         file = opened.log();
         for (byte[] record : opened.records()) {
-            ((List<?>) Codec.decode(record)).forEach(this::apply);
+            applyAll((List<?>) Codec.decode(record));
         }
         // The library starts a transfer anew. With leftover chunks, the store would complete the
         // snapshot before the library does, which may still delete it.
@@ -60,6 +60,12 @@ final class Store implements RaftStore {
             }
         }
         return null;
+    }
+
+    private void applyAll(List<?> changes) {
+        for (Object change : changes) {
+            apply(change);
+        }
     }
 
     /** A positive number truncates the log at that index, and a negative one deletes chunks. */
@@ -96,7 +102,7 @@ final class Store implements RaftStore {
     }
 
     private void write(List<?> changes) throws IOException {
-        changes.forEach(this::apply);
+        applyAll(changes);
         file.append(Codec.encode(changes));
     }
 

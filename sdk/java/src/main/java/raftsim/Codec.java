@@ -1,5 +1,8 @@
 package raftsim;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -27,8 +30,14 @@ public final class Codec {
     private static final int BYTES_MAX = 1 << 24; // A longer line would not pass through the pipe.
     private static final ByteBuffer OUT = ByteBuffer.allocate(BYTES_MAX);
     private static final Map<String, Layout> LAYOUTS = new HashMap<>();
+    private static final Names NAMES = new Names();
 
-    private record Layout(Constructor<?> constructor, List<Field> fields) {}
+    /**
+     * Fields are reached through handles, because Field calls into the JVM for each access unless
+     * the optimizing compiler runs. A record has no setters.
+     */
+    private record Layout(byte[] name, Constructor<?> constructor, MethodHandle[] getters,
+            MethodHandle[] setters) {}
 
     private Codec() {}
 
@@ -65,16 +74,33 @@ public final class Codec {
         } else if (value instanceof Enum<?> constant) {
             writeText('E', constant.getDeclaringClass().getName());
             OUT.putInt(constant.ordinal());
+        } else if (LAYOUTS.containsKey(value.getClass().getName())) { // It saves a slow test.
+            writeObject(value);
         } else if (value instanceof Collection<?> elements) {
             tag(elements instanceof Set ? '{' : '[').putInt(elements.size());
             for (Object element : elements) {
                 write(element);
             }
         } else {
-            writeText('O', value.getClass().getName());
-            for (Field field : layout(value.getClass().getName()).fields()) {
-                write(field.get(value));
-            }
+            writeObject(value);
+        }
+    }
+
+    private static void writeObject(Object value) throws ReflectiveOperationException {
+        Layout layout = layout(value.getClass().getName());
+        tag('O').putInt(layout.name().length).put(layout.name());
+        for (MethodHandle getter : layout.getters()) {
+            write(get(getter, value));
+        }
+    }
+
+    private static Object get(MethodHandle getter, Object object) throws IllegalAccessException {
+        try {
+            return (Object) getter.invokeExact(object);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalAccessException("cannot read a field: " + e);
         }
     }
 
@@ -101,10 +127,10 @@ public final class Codec {
             case 'L' -> in.getLong();
             case 'B' -> readBytes(in);
             case 'S' -> readText(in);
-            case 'E' -> Class.forName(readText(in)).getEnumConstants()[in.getInt()];
+            case 'E' -> Class.forName(readName(in)).getEnumConstants()[in.getInt()];
             case '{' -> new LinkedHashSet<>(readList(in, in.getInt()));
             case '[' -> readList(in, in.getInt());
-            case 'O' -> readObject(in, layout(readText(in)));
+            case 'O' -> readObject(in, layout(readName(in)));
             default -> throw new IllegalArgumentException("cannot decode the tag " + tag);
         };
     }
@@ -119,6 +145,12 @@ public final class Codec {
         return new String(readBytes(in), StandardCharsets.UTF_8);
     }
 
+    private static String readName(ByteBuffer in) {
+        int size = in.getInt();
+        in.position(in.position() + size);
+        return NAMES.get(in.array(), in.position() - size, in.position());
+    }
+
     private static List<Object> readList(ByteBuffer in, int size)
             throws ReflectiveOperationException {
         List<Object> elements = new ArrayList<>(size);
@@ -130,14 +162,26 @@ public final class Codec {
 
     private static Object readObject(ByteBuffer in, Layout layout)
             throws ReflectiveOperationException {
-        if (layout.constructor().getParameterCount() > 0) {
-            return layout.constructor().newInstance(readList(in, layout.fields().size()).toArray());
+        Object[] arguments = new Object[layout.constructor().getParameterCount()];
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = read(in);
         }
-        Object object = layout.constructor().newInstance();
-        for (Field field : layout.fields()) {
-            field.set(object, read(in));
+        Object object = layout.constructor().newInstance(arguments);
+        for (MethodHandle setter : layout.setters()) {
+            set(setter, object, read(in));
         }
         return object;
+    }
+
+    private static void set(MethodHandle setter, Object object, Object value)
+            throws IllegalAccessException {
+        try {
+            setter.invokeExact(object, value);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalAccessException("cannot set a field: " + e);
+        }
     }
 
     private static Layout layout(String name) throws ReflectiveOperationException {
@@ -169,6 +213,17 @@ public final class Codec {
         if (!constructor.trySetAccessible() || !fields.stream().allMatch(Field::trySetAccessible)) {
             throw new IllegalAccessException("the module of " + type.getName() + " is not open");
         }
-        return new Layout(constructor, fields);
+        MethodHandle[] getters = new MethodHandle[fields.size()];
+        MethodHandle[] setters = new MethodHandle[type.isRecord() ? 0 : fields.size()];
+        for (int i = 0; i < getters.length; i++) {
+            getters[i] = MethodHandles.lookup().unreflectGetter(fields.get(i))
+                    .asType(MethodType.genericMethodType(1));
+        }
+        for (int i = 0; i < setters.length; i++) {
+            setters[i] = MethodHandles.lookup().unreflectSetter(fields.get(i))
+                    .asType(MethodType.methodType(void.class, Object.class, Object.class));
+        }
+        byte[] name = type.getName().getBytes(StandardCharsets.UTF_8);
+        return new Layout(name, constructor, getters, setters);
     }
 }

@@ -3,7 +3,11 @@ package raftsim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** What a node reports, supports and requires. Each method returns this declaration. */
 public final class Declaration {
@@ -110,13 +114,12 @@ public final class Declaration {
     private static final int PROTOCOL_VERSION = 1;
 
     final int level;
-    final JsonObject hello;
-    private final List<JsonObject> options = new ArrayList<>();
-    private List<Capability> declared = List.of();
+    private final Map<String, Object> members = new LinkedHashMap<>(); // Of the hello.
+    private final List<JsonWriter> options = new ArrayList<>();
+    private final Set<Capability> declared = EnumSet.noneOf(Capability.class);
 
     private Declaration(int level) {
         this.level = level;
-        hello = JsonObject.call("hello").put("version", PROTOCOL_VERSION).put("level", level);
     }
 
     /** What it reports: 0 only its calls, 1 its role, 2 its log, 3 replication and promises. */
@@ -126,8 +129,9 @@ public final class Declaration {
 
     /** Sets what the node supports. */
     public Declaration capabilities(Capability... capabilities) {
-        declared = List.of(capabilities);
-        return put("capabilities", declared);
+        declared.clear();
+        declared.addAll(List.of(capabilities));
+        return put("capabilities", List.of(capabilities));
     }
 
     boolean has(Capability capability) {
@@ -184,12 +188,21 @@ public final class Declaration {
      */
     public Declaration option(String name, long... values) {
         List<Long> numbers = Arrays.stream(values).boxed().toList();
-        options.add(new JsonObject().put("name", name).put("values", numbers));
+        options.add(new JsonWriter().put("name", name).put("values", numbers));
         return put("options", options);
     }
 
+    JsonWriter hello() {
+        JsonWriter hello = JsonWriter.call("hello").put("version", PROTOCOL_VERSION);
+        hello.put("level", level);
+        for (Map.Entry<String, Object> member : members.entrySet()) {
+            hello.put(member.getKey(), member.getValue());
+        }
+        return hello;
+    }
+
     private Declaration put(String name, Object value) {
-        hello.put(name, value);
+        members.put(name, value);
         return this;
     }
 }

@@ -15,8 +15,14 @@ public record Entry(long term, long command, Members members) {
         return new Entry(term, id, Members.NONE);
     }
 
-    JsonObject json() {
-        return new JsonObject()
+    /** It does what equals does, whose generated code is slow without the optimizing compiler. */
+    boolean isSame(Entry other) {
+        return term == other.term && command == other.command
+                && (members == other.members || members.equals(other.members));
+    }
+
+    JsonWriter json() {
+        return new JsonWriter()
                 .put("term", term).put("command", command).put("members", members.json());
     }
 }

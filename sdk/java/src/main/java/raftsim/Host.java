@@ -25,10 +25,11 @@ import java.util.Random;
 public final class Host {
     private static final ThreadLocal<Host> CURRENT = new ThreadLocal<>();
     private static final int FREE_CLOCK_READS = 1000;
-    private static final JsonObject IO_ERROR = new JsonObject().put("result", -5L);
+    private static final JsonObject IO_ERROR = new JsonObject().add("result", -5L);
 
     private final Pipe pipe;
     private final boolean isTracing;
+    private final boolean isProbe;
     private final Random random;
     private final HostExecutor executor = new HostExecutor(this);
     private JsonObject options;
@@ -39,11 +40,13 @@ public final class Host {
     private long clockReads; // In this event.
     private boolean isStopped;
     private boolean hasPanicked;
+    private boolean hasWritten; // In this event.
     private boolean allSyncsSucceeded;
 
     Host(Pipe pipe, Config config) {
         this.pipe = pipe;
         isTracing = config.isTracing();
+        isProbe = config.isProbe();
         random = new Random(config.seed());
     }
 
@@ -107,7 +110,7 @@ public final class Host {
 
     /** Level 3: sends a packet with what the receiver will rely on, or null. */
     public void send(int to, byte[] packet, Object label, Promise promise) {
-        call(JsonObject.call("send").put("to", to).put("bytes", packet)
+        call(JsonWriter.call("send").put("to", to).put("bytes", packet)
                 .put("label", isTracing && label != null ? label.toString() : null)
                 .put("promise", promise == null ? null : promise.json));
     }
@@ -117,12 +120,12 @@ public final class Host {
      * delay is rounded up to microseconds.
      */
     public void setTimer(long timer, Duration delay) {
-        call(JsonObject.call("set_timer").put("timer", timer).put("delay_us", delay));
+        call(JsonWriter.call("set_timer").put("timer", timer).put("delay_us", delay));
     }
 
     /** Stops a timer, if it is running. */
     public void cancelTimer(long timer) {
-        call(JsonObject.call("cancel_timer").put("timer", timer));
+        call(JsonWriter.call("cancel_timer").put("timer", timer));
     }
 
     /** Executes a committed command. Apply commands in log order, and skip other entries. */
@@ -132,18 +135,18 @@ public final class Host {
 
     /** Applies a command in a node with sessions. */
     public void apply(long index, byte[] command, Verdict verdict) {
-        call(JsonObject.call("apply").put("index", index).put("command", command)
+        call(JsonWriter.call("apply").put("index", index).put("command", command)
                 .put("verdict", verdict));
     }
 
     /** Returns the present state of the state machine. */
     public byte[] snapshot() {
-        return ask(JsonObject.call("snapshot")).bytes("bytes");
+        return ask(JsonWriter.call("snapshot")).bytes("bytes");
     }
 
     /** Replaces the state machine by a snapshot, from any node, of the log up to the index. */
     public void restore(long index, byte[] snapshot) {
-        call(JsonObject.call("restore").put("index", index).put("bytes", snapshot));
+        call(JsonWriter.call("restore").put("index", index).put("bytes", snapshot));
     }
 
     /** Ends a request, in the event that brought it or in a later one. */
@@ -156,14 +159,14 @@ public final class Host {
      * is not 0, for {@code OK} after {@link Node#openSession}, or the index of a served read.
      */
     public void reply(long request, Outcome outcome, long value) {
-        call(JsonObject.call("reply").put("request", request).put("outcome", outcome)
+        call(JsonWriter.call("reply").put("request", request).put("outcome", outcome)
                 .put("value", value));
     }
 
     /** Adds a line to traces and reports. Its {@code toString} is called only for them. */
     public void log(Object text) {
         if (isTracing) {
-            call(JsonObject.call("log").put("text", String.valueOf(text)));
+            call(JsonWriter.call("log").put("text", String.valueOf(text)));
         }
     }
 
@@ -175,12 +178,12 @@ public final class Host {
     /** Reports an error. The kind is part of the finding's signature, so it should not vary. */
     public void panic(String kind, String text) {
         hasPanicked = true;
-        call(JsonObject.call("panic").put("kind", kind).put("text", text));
+        call(JsonWriter.call("panic").put("kind", kind).put("text", text));
     }
 
     /** Stops the node after this event. It is restarted later. */
     public void exit() {
-        call(JsonObject.call("exit"));
+        call(JsonWriter.call("exit"));
     }
 
     // ---- files ----
@@ -195,12 +198,12 @@ public final class Host {
 
     /** Renames a file or directory atomically. That does not sync its contents. */
     public void rename(String from, String to) throws IOException {
-        onFile(from, JsonObject.call("rename").put("from", from).put("to", to));
+        onFile(from, JsonWriter.call("rename").put("from", from).put("to", to));
     }
 
     /** Gives a file a further name. That does not sync its contents. */
     public void link(String from, String to) throws IOException {
-        onFile(from, JsonObject.call("link").put("from", from).put("to", to));
+        onFile(from, JsonWriter.call("link").put("from", from).put("to", to));
     }
 
     /** Describes a file or a directory. */
@@ -229,6 +232,15 @@ public final class Host {
         onFile(path, onPath("sync_directory", path));
     }
 
+    /** Most starts are probes. No error is injected into those, so they save the round trip. */
+    void syncExistingDirectory(String path) throws IOException {
+        if (isProbe) {
+            call(onPath("sync_directory", path).put("no_reply", true));
+        } else {
+            syncDirectory(path);
+        }
+    }
+
     /** Starts a sync of the names in a directory, like {@link HostFile#syncAsync}. */
     public void syncDirectoryAsync(String path, long token) throws IOException {
         onFile(path, onPath("sync_directory_async", path).put("token", token));
@@ -242,18 +254,18 @@ public final class Host {
         return allSyncsSucceeded;
     }
 
-    private static JsonObject onPath(String call, String path) {
-        return JsonObject.call(call).put("path", path);
+    private static JsonWriter onPath(String call, String path) {
+        return JsonWriter.call(call).put("path", path);
     }
 
     /** Returns the answer to a call, or throws the exception for its errno of Linux. */
-    JsonObject onFile(String path, JsonObject call) throws IOException {
+    JsonObject onFile(String path, JsonWriter call) throws IOException {
         JsonObject answer = ask(call);
         long result = answer.number("result");
         if (result >= 0) {
             return answer;
         }
-        if (call.text("call").startsWith("sync")) {
+        if (call.callName().startsWith("sync")) {
             allSyncsSucceeded = false;
         }
         throw switch ((int) -result) {
@@ -262,7 +274,7 @@ public final class Host {
             case 20 -> new NotDirectoryException(path);
             case 39 -> new DirectoryNotEmptyException(path);
             default -> new FileSystemException(
-                    path, null, call.text("call") + " failed: " + errorText((int) -result));
+                    path, null, call.callName() + " failed: " + errorText((int) -result));
         };
     }
 
@@ -291,6 +303,7 @@ public final class Host {
         schedule = Schedule.of(event.object("schedule"));
         HostLogging.beginEvent(isTracing);
         clockReads = 0;
+        hasWritten = false;
         CURRENT.set(this);
     }
 
@@ -298,12 +311,20 @@ public final class Host {
         isStopped = true;
     }
 
+    void noteWrite() {
+        hasWritten = true;
+    }
+
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
     boolean hasPanicked() {
         return hasPanicked;
     }
 
     /** The protocol attributes a call to the node of the current event, so others must not call. */
-    void call(JsonObject call) {
+    void call(JsonWriter call) {
         if (isStopped) {
             return;
         }
@@ -313,7 +334,7 @@ public final class Host {
         pipe.write(call);
     }
 
-    private JsonObject ask(JsonObject call) {
+    private JsonObject ask(JsonWriter call) {
         call(call);
         return isStopped ? IO_ERROR : pipe.read();
     }

@@ -44,8 +44,7 @@ public final class HostFile implements SeekableByteChannel {
         int count = 0;
         while (target.hasRemaining()) {
             int size = Math.min(target.remaining(), CHUNK_MAX);
-            byte[] bytes = ask(call("pread").put("offset", offset + count).put("size", size))
-                    .bytes("bytes");
+            byte[] bytes = pread(offset + count, size);
             target.put(bytes);
             count += bytes.length;
             if (bytes.length < size) {
@@ -107,6 +106,7 @@ public final class HostFile implements SeekableByteChannel {
     public HostFile truncate(long size) throws IOException {
         position(Math.min(position, size));
         if (size < size()) {
+            host.noteWrite();
             ask(call("truncate").put("size", size));
         }
         return this;
@@ -153,6 +153,20 @@ public final class HostFile implements SeekableByteChannel {
         }
     }
 
+    /** It saves the round trip for the size. */
+    byte[] readAll() throws IOException {
+        byte[] all = pread(0, CHUNK_MAX);
+        for (byte[] chunk = all; chunk.length == CHUNK_MAX;) {
+            chunk = pread(all.length, CHUNK_MAX);
+            all = ByteBuffer.allocate(all.length + chunk.length).put(all).put(chunk).array();
+        }
+        return all;
+    }
+
+    private byte[] pread(long offset, int size) throws IOException {
+        return ask(call("pread").put("offset", offset).put("size", size)).bytes("bytes");
+    }
+
     // These two save a round trip each. raftsim reports a failure as a panic.
 
     void postWrite(ByteBuffer source, long offset) throws IOException {
@@ -165,24 +179,25 @@ public final class HostFile implements SeekableByteChannel {
         post(call("sync"));
     }
 
-    private JsonObject pwrite(ByteBuffer source, long offset) throws IOException {
+    private JsonWriter pwrite(ByteBuffer source, long offset) throws IOException {
         byte[] bytes = new byte[Math.min(source.remaining(), CHUNK_MAX)];
         source.get(source.position(), bytes);
+        host.noteWrite();
         return call("pwrite").put("offset", offset).put("bytes", bytes);
     }
 
-    private JsonObject call(String name) throws IOException {
+    private JsonWriter call(String name) throws IOException {
         if (!isOpen) {
             throw new ClosedChannelException();
         }
-        return JsonObject.call(name).put("file", file);
+        return JsonWriter.call(name).put("file", file);
     }
 
-    private JsonObject ask(JsonObject call) throws IOException {
+    private JsonObject ask(JsonWriter call) throws IOException {
         return host.onFile(path, call);
     }
 
-    private void post(JsonObject call) {
+    private void post(JsonWriter call) {
         host.call(call.put("no_reply", true));
     }
 }

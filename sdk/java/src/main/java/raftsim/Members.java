@@ -27,11 +27,11 @@ public record Members(Set<Integer> voters, Set<Integer> outgoing, Set<Integer> l
     }
 
     /** Returns null, which the protocol omits, for no configuration. */
-    JsonObject json() {
+    JsonWriter json() {
         if (voters.isEmpty() && outgoing.isEmpty() && learners.isEmpty()) {
             return null;
         }
-        return new JsonObject()
+        return new JsonWriter()
                 .put("voters", voters).put("outgoing", outgoing).put("learners", learners);
     }
 }

@@ -2,10 +2,10 @@ package raftsim;
 
 /** Level 3: what the receiver of a packet will rely on. */
 public final class Promise {
-    final JsonObject json;
+    final JsonWriter json;
 
     private Promise(String type, long term) {
-        json = new JsonObject().put("type", type).put("term", term);
+        json = new JsonWriter().put("type", type).put("term", term);
     }
 
     /** A vote. A vote request promises a vote for its sender. */

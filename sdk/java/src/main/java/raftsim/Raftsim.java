@@ -20,7 +20,7 @@ public final class Raftsim {
             System.exit(2);
         }
         Pipe pipe = new Pipe();
-        pipe.write(declaration.hello.put("build", classPathHash()));
+        pipe.write(declaration.hello().put("build", classPathHash()));
         Map<Long, Instance> instances = new HashMap<>();
         while (true) {
             JsonObject event = pipe.read();
@@ -29,7 +29,7 @@ public final class Raftsim {
                 Config config = Config.of(event.object("config"));
                 instances.put(handle, new Instance(declaration, factory, pipe, config));
             }
-            JsonObject end = instances.get(handle).handle(event);
+            JsonWriter end = instances.get(handle).handle(event);
             if (event.text("event").equals("stop")) {
                 instances.remove(handle);
             }

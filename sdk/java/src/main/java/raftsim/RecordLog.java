@@ -52,8 +52,7 @@ public final class RecordLog implements Closeable {
      */
     public static Opened open(Host host, String path) throws IOException {
         HostFile file = host.open(path, HostFile.Open.CREATE);
-        ByteBuffer bytes = buffer(Math.toIntExact(file.size()));
-        file.read(bytes, 0);
+        ByteBuffer bytes = ByteBuffer.wrap(file.readAll()).order(ByteOrder.LITTLE_ENDIAN);
         List<byte[]> records = new ArrayList<>();
         int end = 0;
         for (byte[] record = decode(bytes, end); record != null; record = decode(bytes, end)) {
@@ -117,7 +116,8 @@ public final class RecordLog implements Closeable {
     }
 
     private static void syncName(Host host, String path) throws IOException {
-        host.syncDirectory(path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : ".");
+        int slash = path.lastIndexOf('/');
+        host.syncExistingDirectory(slash < 0 ? "." : path.substring(0, slash));
     }
 
     @Override

@@ -8,64 +8,79 @@ import java.util.List;
  * method returns this status.
  */
 public final class Status {
+    Role role;
+    long commit;
     long base;
     long last;
-    private final JsonObject json = new JsonObject();
+    private long term;
+    private int vote;
+    private int leader;
+    private long baseTerm;
+    private Members members = Members.NONE;
+    private int transfer;
     private final List<Long> match = new ArrayList<>();
     private final List<Long> next = new ArrayList<>();
     private boolean isRecovering;
 
     /** Level 1. */
     public Status role(Role role) {
-        return put("role", role);
+        this.role = role;
+        return this;
     }
 
     /** Level 1. */
     public Status term(long term) {
-        return put("term", term);
+        this.term = term;
+        return this;
     }
 
     /** Level 1: the vote in this term. */
     public Status vote(int vote) {
-        return put("vote", vote);
+        this.vote = vote;
+        return this;
     }
 
     /** Level 1: the leader of this term. */
     public Status leader(int leader) {
-        return put("leader", leader);
+        this.leader = leader;
+        return this;
     }
 
     /** Level 2: the commit index. */
     public Status commit(long index) {
-        return put("commit", index);
+        commit = index;
+        return this;
     }
 
     /** Level 2: the entry before the first one of the log. */
     public Status base(long index, long term) {
         base = index;
-        return put("base", index).put("base_term", term);
+        baseTerm = term;
+        return this;
     }
 
     /** Level 2: the index of the last entry. */
     public Status last(long index) {
         last = index;
-        return put("last", index);
+        return this;
     }
 
     /** The configuration in force; needed only with {@code MEMBERSHIP}. */
     public Status members(Members members) {
-        return put("members", members.json());
+        this.members = members;
+        return this;
     }
 
     /** Level 3: the target of a leadership transfer. */
     public Status transfer(int target) {
-        return put("transfer", target);
+        transfer = target;
+        return this;
     }
 
     /** Level 3: a leader's match index of one peer. */
     public Status match(int peer, long index) {
         set(match, peer, index);
-        return put("match", match);
+        return this;
     }
 
     /** With {@code NEXT_INDEXES}: a leader's next index for one peer. */
@@ -81,12 +96,20 @@ public final class Status {
     }
 
     /** An older raftsim rejects the members of capabilities that it does not know. */
-    JsonObject json(Declaration declaration) {
-        if (declaration.has(Declaration.Capability.NEXT_INDEXES)) {
-            put("next", next);
+    JsonWriter json(Declaration declaration) {
+        JsonWriter json = new JsonWriter().put("role", role).putUnlessZero("term", term)
+                .putUnlessZero("vote", vote).putUnlessZero("leader", leader)
+                .putUnlessZero("commit", commit).putUnlessZero("base", base)
+                .putUnlessZero("base_term", baseTerm).putUnlessZero("last", last)
+                .put("members", members.json()).putUnlessZero("transfer", transfer);
+        if (!match.isEmpty()) {
+            json.put("match", match);
         }
-        if (declaration.has(Declaration.Capability.RECOVERY)) {
-            put("is_recovering", isRecovering);
+        if (!next.isEmpty() && declaration.has(Declaration.Capability.NEXT_INDEXES)) {
+            json.put("next", next);
+        }
+        if (isRecovering && declaration.has(Declaration.Capability.RECOVERY)) {
+            json.put("is_recovering", true);
         }
         return json;
     }
@@ -96,10 +119,5 @@ public final class Status {
             indexes.add(0L);
         }
         indexes.set(peer, index);
-    }
-
-    private Status put(String name, Object value) {
-        json.put(name, value);
-        return this;
     }
 }
