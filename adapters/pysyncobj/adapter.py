@@ -259,6 +259,9 @@ class Server(raftsim.Node):
         if is_full_default_batch(message) and last_term == message["term"] and message["entries"][-1][1] == self.last_index() < last:
             self.host.panic("full-batch-deletes-later-entries", f"a full batch has deleted the entries {self.last_index() + 1}..{last}")
             return
+        # The library starts no election without a connection. A transfer's request proves one, even if its timer has not fired yet.
+        if message["type"] == "timeout_now" and not self.private("connectedNodes"):
+            self.network._onNodeConnected(Node(sender))
         self.tick_soon()
 
     def disconnected_from(self, peer: int) -> None:

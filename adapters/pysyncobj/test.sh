@@ -5,6 +5,7 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+"$raftsim" replay "$here"/*.scn --node "$node"
 
 ! PYTHONPATH=$node.d python3 "$here/reproduce/reproduce.py" >out || fail "reproduce.py reproduces nothing"
 [ "$(wc -l <out)" -eq 8 ] || fail "reproduce.py: $(cat out)"
@@ -21,7 +22,7 @@ done
 $is_full || exit 0
 
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --profile calm --seeds 1..2 --check-determinism
-campaign_passes 1..500
+expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..500 --no-shrink --max-undecided 3
 for bug in 'A repeated batch deletes committed entries$' 'A reply of an earlier term raises a match index'; do
     grep "^known: .*: $bug" out || fail "the campaign has not found: $bug"
 done
