@@ -19,6 +19,7 @@ struct single_run {
     const struct trace *trace;       /* Observes the run; may be NULL. */
     bool has_tail;                   /* That trace is the `tail` of struct simulator. */
     enum on_suspicion on_suspicion;
+    struct stall_news *news; /* As in struct simulator; in shared memory, or NULL. */
     /* Observes the run too; may be NULL. It is called in the child, so its results must reach the
      * caller through shared memory or a file. */
     struct observer *observer;

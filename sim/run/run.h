@@ -54,6 +54,13 @@ enum on_suspicion {
     SUSPICION_END   /* The run ends early. */
 };
 
+/* What a run shows of its stall to another process, while it continues. It begins as all zeros. */
+struct stall_news {
+    _Atomic uint32_t parts;     /* Those without progress (stall.h). */
+    _Atomic bool has_report;    /* From then on, the report does not change. */
+    struct stall_report report; /* That of the first suspicion. */
+};
+
 struct trace;
 
 /* The memory that a run needs, built once for many runs. */
@@ -70,6 +77,8 @@ struct simulator {
      * give. A correct node may need the full limit, so such a result is no verdict. */
     bool screens_stalls;
     enum on_suspicion on_suspicion; /* Applies unless it screens stalls. */
+    bool skips_liveness; /* A run ends with its faults, so passing proves nothing about progress. */
+    struct stall_news *news; /* May be NULL. */
     /* A trace of which only the last entries are wanted; may be NULL. It is paused while a stall is
      * far from its limit, because its text would take most of the time. */
     struct trace *tail;
