@@ -19,6 +19,7 @@ struct finding_context {
     const char *scenario;                     /* The path of the shrunk scenario. */
     const char *scenario_text;                /* Its text. */
     const struct signature *scenario_failure; /* Its failure, with its nodes, indexes and steps. */
+    bool has_other_scenario;                  /* It was shrunk from another run. */
     const char *shrink_again;                 /* The command that resumes an unfinished shrink. */
     const char *again;                     /* The command that reproduces the run from its seed. */
     const struct description *description; /* The final state of the cluster; may be empty. */

@@ -261,9 +261,10 @@ static void print_failure(const struct finding *f, const struct finding_context 
 static void print_run(FILE *out, const struct finding *f, const struct finding_context *context,
                       enum wording wording) {
     bool is_shrunk = context->scenario_failure != NULL;
-    fprintf(out, "  %s%s, %u node%s, node %s, build %s\n",
-            is_shrunk ? "before shrinking (other node numbers): " : "", context->origin, f->nodes,
-            plural(f->nodes), context->node, context->build);
+    const char *label = context->has_other_scenario ? "first found in: "
+                                                    : "before shrinking (other node numbers): ";
+    fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? label : "", context->origin,
+            f->nodes, plural(f->nodes), context->node, context->build);
     print_node_options(out, context->node_options);
     if (is_shrunk) {
         fputs("    ", out);

@@ -21,29 +21,56 @@ void drop_workload(struct shrinker *k) {
     shrink_search(k, without_form, NULL, FORM_WORKLOAD, FORM_WORKLOAD + 1);
 }
 
+void drop_maintenance(struct shrinker *k) {
+    bool has_changed = false;
+    shrink_copy(k);
+    for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
+        bool is_finally = s->form >= FORM_FINALLY_SLOW && s->form <= FORM_FINALLY_BURSTS;
+        bool has_stages = s->form == FORM_LIVENESS &&
+                          (s->has_option || s->node != 0 || s->source != 0 || s->count != 0);
+        if (is_finally) s->form = FORM_REMOVED;
+        if (has_stages) *s = (struct statement){.form = FORM_LIVENESS, .set = s->set};
+        has_changed = has_changed || is_finally || has_stages;
+    }
+    if (has_changed) shrink_try_copy(k);
+}
+
 void drop_kinds(struct shrinker *k) {
     for (size_t form = FORM_NONE + 1; form < FORM_COUNT; form++)
         form = shrink_search(k, without_form, NULL, form, FORM_COUNT);
 }
 
-/* Most schedules of tasks have no effect, but each span of a recording has one that does. They are
- * therefore removed on their own, from spans of halving size. The second half comes first, so that
- * the positions in the first half stay valid. */
-static void halve_schedules(struct shrinker *k, size_t first, size_t end) {
+/* Removes the selected statements on their own, from spans of halving size. The second half comes
+ * first, so that the positions in the first half stay valid. */
+static void halve_selected(struct shrinker *k, bool (*is_selected)(const struct statement *),
+                           size_t first, size_t end) {
     const struct scenario *s = &k->scenario;
     size_t count = 0;
-    for (size_t i = 0; i < s->statement_count; i++) {
-        enum form form = s->statements[i].form;
-        if (i < first || i >= end || (form != FORM_SHUFFLE && form != FORM_STALL))
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (i < first || i >= end || !is_selected(&s->statements[i]))
             k->candidate[count++] = s->statements[i];
-    }
     size_t removed = s->statement_count - count;
     if (removed == 0 || shrink_try(k, count) || removed == 1 || shrink_is_over(k)) return;
-    halve_schedules(k, first + (end - first) / 2, end);
-    halve_schedules(k, first, first + (end - first) / 2);
+    halve_selected(k, is_selected, first + (end - first) / 2, end);
+    halve_selected(k, is_selected, first, first + (end - first) / 2);
 }
 
-void drop_schedules(struct shrinker *k) { halve_schedules(k, 0, k->scenario.statement_count); }
+static bool is_schedule(const struct statement *s) {
+    return s->form == FORM_SHUFFLE || s->form == FORM_STALL;
+}
+
+/* Most schedules of tasks have no effect, but each span of a recording has one that does. */
+void drop_schedules(struct shrinker *k) {
+    halve_selected(k, is_schedule, 0, k->scenario.statement_count);
+}
+
+static bool is_setting(const struct statement *s) {
+    return s->form == FORM_SET || s->form == FORM_SET_NODE || s->form == FORM_SET_OPTION;
+}
+
+void drop_settings(struct shrinker *k) {
+    halve_selected(k, is_setting, 0, k->scenario.statement_count);
+}
 
 /* A node with tasks refuses a request only later, so the first candidate drops all those to followers. */
 static size_t without_refused(struct shrinker *k, const void *context, size_t index) {
@@ -104,6 +131,26 @@ static size_t with_tail(struct shrinker *k, const void *context, size_t index) {
 void drop_beginning(struct shrinker *k) {
     const struct cuts cuts = find_cuts(k);
     shrink_search(k, with_tail, &cuts, 0, cuts.count * TAIL_WAYS);
+}
+
+/* ---- the end ---- */
+
+static size_t with_beginning(struct shrinker *k, const void *context, size_t doublings) {
+    enum { ACTIONS_MIN = 16 };
+    (void)context;
+    const struct scenario *s = &k->scenario;
+    const size_t actions_max = (size_t)ACTIONS_MIN << doublings;
+    size_t count = 0, actions = 0;
+    if (actions_max > s->statement_count / 2) return 0;
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (shrink_is_frame(&s->statements[i]) || actions++ < actions_max)
+            k->candidate[count++] = s->statements[i];
+    return count;
+}
+
+void drop_end(struct shrinker *k) {
+    enum { DOUBLINGS_MAX = 16 };
+    shrink_search(k, with_beginning, NULL, 0, DOUBLINGS_MAX);
 }
 
 /* ---- spans ---- */

@@ -5,6 +5,7 @@ module_sources = files(
   'fault_summary.c',
   'outline.c',
   'recording.c',
+  'short_runs.c',
   'shrink.c',
   'shrink_driver.c',
   'shrink_session.c',

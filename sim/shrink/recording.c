@@ -75,6 +75,8 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     c->observer = NULL;
     const struct violation *v = r->scenario != NULL ? &r->played.violation : &r->result.violation;
     out->failure = signature_of(r->simulator, v, signal_number, &crash);
+    out->events = c->events;
+    out->has_ended_faults = recorder.liveness_from > 0;
     if (signal_number != 0) recorder_end_by_death(&recorder, c);
     else recorder_end(&recorder, c, v->is_found ? (int)v->check : -1);
     if (r->scenario != NULL && signature_involves_machine(&out->failure, c->impl))

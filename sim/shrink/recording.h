@@ -12,6 +12,8 @@
 struct recording {
     struct scenario scenario; /* Owned by the caller. */
     struct signature failure;
+    uint64_t events;
+    bool has_ended_faults; /* It has reached the liveness phase. */
 };
 
 /* Records the run of a configuration. The title is copied. */

@@ -28,12 +28,29 @@ static void simplify_hosted(struct shrinker *k) {
     simplify_syncs(k);
 }
 
+/* Each candidate that still stalls costs many events, however short it is, so the passes that take
+ * large steps must come before those that remove one statement at a time. */
+static bool is_costly_stall(const struct shrinker *k) {
+    enum { EVENTS_MIN = 1000 };
+    return k->liveness_events >= EVENTS_MIN;
+}
+
+static bool has_lost_a_quarter(const struct shrinker *k, size_t before) {
+    return k->scenario.statement_count <= before - before / 4;
+}
+
 /* These passes take a few replays each, and may remove most of a long scenario. */
 static void take_shortcuts(struct shrinker *k) {
     if (!shrink_has_own_timers(k)) return;
     drop_workload(k);
+    drop_maintenance(k);
+    /* The cause of a stall may be old, because nothing has repaired it since. */
+    if (shrink_is_long(k) && is_costly_stall(k)) drop_end(k);
     if (shrink_is_long(k)) drop_beginning(k);
+    const size_t with_ticks = k->scenario.statement_count;
     simplify_hosted(k);
+    /* Without the idle ticks, each tail reaches further back, and depends less on exact times. */
+    if (shrink_is_long(k) && has_lost_a_quarter(k, with_ticks)) drop_beginning(k);
     if (shrink_is_long(k)) drop_refused(k);
     if (shrink_is_long(k)) simplify_snapshots(k);
     if (shrink_is_long(k)) simplify_timer_runs(k);
@@ -53,7 +70,7 @@ static void drop_all(struct shrinker *k, size_t size_min, size_t parts_max, bool
         if (k->scenario.statement_count / size > parts_max) return;
         if (is_forward) drop_spans_forward(k, size);
         else drop_spans_backward(k, size);
-        if (!shrink_is_long(k) || k->scenario.statement_count > tried - tried / 4) continue;
+        if (!shrink_is_long(k) || !has_lost_a_quarter(k, tried)) continue;
         take_shortcuts(k);
         tried = k->scenario.statement_count;
     }
@@ -86,6 +103,10 @@ void shrink_run(struct shrinker *k) {
     if (shrink_has_own_timers(k) && shrink_is_long(k))
         drop_all(k, 1, COARSE_PARTS_MAX, k->starts_forward);
     drop_kinds(k);
+    if (is_costly_stall(k)) {
+        drop_settings(k);
+        simplify_nodes(k);
+    }
     do {
         before = weigh(&k->scenario);
         drop_spans(k);

@@ -16,6 +16,7 @@ struct shrink_result {
     struct shrink_state *state;
     const char *text; /* The best scenario so far, with a final 0; NULL: there is none. */
     const struct signature *failure; /* The failure of that scenario; NULL: unknown. */
+    bool is_of_other_run; /* It does not come from the input, and a comment in it says so. */
     size_t size;
     uint32_t version; /* Of that text; it grows with each better one. */
     double seconds;
@@ -32,7 +33,7 @@ bool shrink_driver_run(const struct shrink_input *input,
                        struct shrink_result *out);
 void shrink_result_free(struct shrink_result *r);
 
-/* Notes the signature of the finding that the input reproduces. */
+/* Notes the signature of the finding that the input reproduces, and whether it is a confirmed stall. */
 void shrink_input_expect(struct shrink_input *input, const struct finding *finding);
 /* Returns the built-in Raft as a reference, or NULL if `impl` is that Raft. */
 const struct node_impl *shrink_reference_for(const struct node_impl *impl);

@@ -1,9 +1,11 @@
 /* shrink_session.c - decides which searches run, and what is published.
  *
  * All searches end a stall as soon as it is suspected (run.h), so a scenario with a liveness phase is
- * published only after a replay with the full limit. */
+ * published only after a replay with the full limit, or with the patience of a campaign if the input
+ * allows that. */
 #include "shrink_session.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -14,9 +16,16 @@
 #include "node_cost.h"
 #include "recording.h"
 #include "scenario_print.h"
+#include "short_runs.h"
 #include "shrink.h"
 
 enum { USUAL_VOTERS = 3 };
+
+/* The run that a scenario comes from. */
+struct source {
+    struct short_run run; /* None: it is the input. */
+    uint32_t faults;      /* As in fault_summary.h. */
+};
 
 struct session {
     const struct shrink_input *input;
@@ -26,9 +35,16 @@ struct session {
     struct shrinker shrinker;
     bool is_shrinking;        /* The shrinker has a scenario. */
     struct signature failure; /* That of the input. */
-    uint32_t original_faults; /* Likewise. */
+    struct source source;     /* Of the shrinker's scenario. */
     struct scenario best;     /* Owned; it has no statements at first. */
-    bool is_minimal;          /* No limit has ended the search that found it. */
+    struct source best_source;
+    bool is_minimal; /* No limit has ended the search that found it. */
+    struct short_runs runs;
+    bool may_give_up; /* Other runs can take the place of one that hardly shrinks. */
+    struct {
+        size_t statements;
+        uint64_t work;
+    } halved; /* The last time that the shrinker's scenario has lost half of its statements. */
     double published_at;
 };
 
@@ -44,12 +60,18 @@ static size_t cost_of(const struct scenario *s) {
 }
 
 /* Double buffering: writes the buffer that the parent is not reading, then makes it current. */
-static void publish(struct shrink_state *state, const struct scenario *s,
-                    const struct signature *failure) {
+static void publish(struct session *a, const struct scenario *s, const struct signature *failure) {
+    struct shrink_state *state = a->state;
+    const struct short_run source = a->source.run;
     uint32_t next = state->version + 1;
     FILE *out = fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w");
     if (out == NULL) return;
     scenario_print(s, out);
+    if (source.steps != 0)
+        fprintf(out,
+                "# Shrunk from another run: the settings of seed %" PRIu64
+                ", %u steps, and random seed %" PRIu64 ".\n",
+                a->input->seed, source.steps, source.seed);
     bool is_written = fflush(out) == 0;
     long size = ftell(out);
     fclose(out);
@@ -57,12 +79,34 @@ static void publish(struct shrink_state *state, const struct scenario *s,
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
     state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
+    state->is_of_other_run[next % 2] = source.steps != 0;
     state->length = shrink_length(s);
     state->cost = cost_of(s);
     state->version = next;
 }
 
 static bool may_stall(const struct scenario *s) { return scenario_find(s, FORM_LIVENESS) != NULL; }
+
+static bool has_short_result(const struct session *a) {
+    enum { STATEMENTS_MAX = 40 };
+    return a->best.statement_count > 0 && shrink_length(&a->best) <= STATEMENTS_MAX;
+}
+
+/* A long scenario that will shrink at all usually halves every few dozen replays. The liveness phase
+ * of a stall makes those costly, but would do so for any other run too. */
+static void give_up_if_stuck(struct session *a) {
+    enum { BUDGET_SHARES = 10, STALL_REPLAYS = 16 };
+    struct shrinker *k = &a->shrinker;
+    struct trials *t = &k->trials;
+    if (k->scenario.statement_count <= a->halved.statements / 2) {
+        a->halved.statements = k->scenario.statement_count;
+        a->halved.work = t->work;
+    }
+    if (!a->may_give_up || !shrink_is_long(k) || has_short_result(a)) return;
+    const uint64_t stall_work = k->liveness_events * node_event_cost_us(a->input->impl);
+    if (t->work - a->halved.work > t->work_max / BUDGET_SHARES + STALL_REPLAYS * stall_work)
+        t->has_given_up = true;
+}
 
 /* These texts are for a process that is killed. finish() replaces them, so the clock decides nothing
  * about the result. */
@@ -72,34 +116,44 @@ static void report_progress(void *context) {
     struct shrink_state *state = a->state;
     const struct scenario *s = &a->shrinker.scenario;
     state->replays = a->shrinker.trials.replays;
-    state->work = a->shrinker.trials.work;
+    if (!state->is_searching) state->work = a->shrinker.trials.work;
     state->progress.heartbeat++;
+    if (a->is_shrinking) give_up_if_stuck(a);
     if (!a->is_shrinking || clock_seconds() < a->published_at + pause) return;
     a->published_at = clock_seconds();
     if (shrink_length(s) < state->length) state->length = shrink_length(s);
     if (a->simulator.screens_stalls && may_stall(s)) return;
-    if (state->version == 0 || cost_of(s) < state->cost) publish(state, s, NULL);
+    if (state->version == 0 || cost_of(s) < state->cost) publish(a, s, NULL);
 }
 
 /* ---- recordings ---- */
 
 static void record(struct session *a, struct recording *out) {
     const struct shrink_input *input = a->input;
+    struct cluster_config config = input->config;
     struct choices choices = input->choices; /* The run consumes them. */
+    if (a->source.run.steps != 0) short_runs_draw(&a->runs, a->source.run, &config, &choices);
     if (input->scenario != NULL)
         recording_of_scenario(&a->simulator, input->scenario, input->seed, out);
-    else recording_of_run(&a->simulator, &input->config, &choices, input->title, out);
+    else recording_of_run(&a->simulator, &config, &choices, input->title, out);
     trials_count(&a->shrinker.trials, a->simulator.cluster->steps);
 }
 
-/* A suspected stall is the failure of the input only if the caller already knows that. */
+/* A suspected stall is the failure of the input only if the caller already knows that. Otherwise the
+ * run is repeated with more patience. */
 static void record_input(struct session *a, struct recording *out) {
-    a->simulator.screens_stalls = a->input->signature[0] != 0;
+    struct simulator *s = &a->simulator;
+    s->screens_stalls = a->input->signature[0] != 0;
+    s->on_suspicion = a->input->on_suspicion;
     record(a, out);
-    if (!a->simulator.screens_stalls || strcmp(out->failure.name, a->input->signature) == 0) return;
-    a->simulator.screens_stalls = false;
-    scenario_free(&out->scenario);
-    record(a, out);
+    while ((s->screens_stalls || s->on_suspicion == SUSPICION_END) &&
+           strcmp(out->failure.name, a->input->signature) != 0) {
+        if (!s->screens_stalls) s->on_suspicion = SUSPICION_OFF;
+        s->screens_stalls = false;
+        scenario_free(&out->scenario);
+        record(a, out);
+    }
+    a->state->on_suspicion = s->on_suspicion;
 }
 
 static void explain(struct simulator *simulator, struct scenario *s) {
@@ -120,7 +174,9 @@ static void explain(struct simulator *simulator, struct scenario *s) {
 static bool begin(struct session *a, struct scenario *s) {
     struct shrinker *k = &a->shrinker;
     bool fails = shrink_begin(k, &a->simulator, a->reference, s, &a->failure);
-    a->original_faults = k->original_faults |= a->original_faults;
+    a->source.faults = k->original_faults |= a->source.faults;
+    a->halved.statements = k->scenario.statement_count;
+    a->halved.work = k->trials.work;
     return fails;
 }
 
@@ -151,6 +207,7 @@ static void shrink(struct session *a, struct recording *recorded) {
             replaced = a->best;
             a->is_minimal = !shrink_is_over(k) || (a->is_minimal && cost == cost_of(&replaced));
             a->best = s;
+            a->best_source = a->source;
         }
         bool repeats = is_shorter && may_improve(a);
         if (repeats) recording_of_scenario(&a->simulator, &s, setup_seed(&s), recorded);
@@ -173,8 +230,31 @@ static void search(struct session *a, struct recording *recorded) {
     }
 }
 
+/* Shrinks other runs with the same failure until one becomes short. If none does, the rest of the
+ * budget goes to the best scenario so far. */
+static void search_other_runs(struct session *a) {
+    enum { RUNS_MAX = 4 };
+    struct trials *t = &a->shrinker.trials;
+    struct recording recorded;
+    for (int i = 0; i < RUNS_MAX && !has_short_result(a); i++) {
+        t->has_given_up = false;
+        if (trials_are_over(t)) break;
+        a->state->is_searching = true;
+        a->source = (struct source){.run = short_runs_next(&a->runs, t)};
+        a->state->is_searching = false;
+        if (a->source.run.steps == 0) break;
+        record(a, &recorded);
+        search(a, &recorded);
+    }
+    a->may_give_up = t->has_given_up = false;
+    a->source = a->best_source;
+    if (a->is_minimal || trials_are_over(t)) return;
+    recording_of_scenario(&a->simulator, &a->best, setup_seed(&a->best), &recorded);
+    shrink(a, &recorded);
+}
+
 /* Annotates and publishes the best scenario. Returns false if there is none, or if it does not fail
- * in the same way with the full limits. */
+ * in the same way without screening. */
 static bool finish(struct session *a) {
     struct shrinker *k = &a->shrinker;
     if (a->best.statement_count == 0) return false;
@@ -187,7 +267,7 @@ static bool finish(struct session *a) {
         is_valid = false;
     a->state->is_confirming = false;
     a->best = shrink_end(k);
-    if (is_valid) publish(a->state, &a->best, &k->final);
+    if (is_valid) publish(a, &a->best, &k->final);
     scenario_free(&a->best);
     return is_valid;
 }
@@ -208,9 +288,20 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     t->until = input->seconds > 0 ? clock_seconds() + input->seconds : 0;
     t->stops = &a->state->stops;
     bool is_stall = may_stall(&recorded->scenario);
+    a->runs = (struct short_runs){.config = &input->config,
+                                  .choices = &input->choices,
+                                  .failure = &a->failure,
+                                  .events = recorded->events,
+                                  .has_ended_faults = recorded->has_ended_faults,
+                                  .work_max = input->budget / 4};
+    const bool has_other_runs = input->may_use_other_runs && input->budget > 0;
+    a->may_give_up = has_other_runs;
     a->simulator.screens_stalls = true;
     search(a, recorded);
+    if (has_other_runs && a->best.statement_count > 0) search_other_runs(a);
+    a->may_give_up = false;
     if (!finish(a) && is_stall) {
+        a->source = (struct source){0};
         a->simulator.screens_stalls = false;
         record(a, recorded);
         /* A cluster that keeps losing its leader waits for other things at the limit than before. */
@@ -241,7 +332,7 @@ void shrink_session_run(const struct shrink_input *input, struct shrink_state *s
     state->has_failure = recorded.failure.is_found;
     if (input->is_explained) explain(&a.simulator, &recorded.scenario);
     recorded.scenario.has_released_spelling = input->has_released_spelling;
-    if (input->is_recorded_only) publish(state, &recorded.scenario, NULL);
+    if (input->is_recorded_only) publish(&a, &recorded.scenario, NULL);
     else if (recorded.failure.is_found) shrink_input(&a, &recorded);
     crash_trap_call(stop_machines, a.simulator.checks, 1);
 }

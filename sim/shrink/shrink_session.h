@@ -17,14 +17,20 @@ struct shrink_input {
     struct cluster_config config;
     struct choices choices;
     const struct scenario *scenario;
-    uint64_t seed;         /* The seed of the scenario. */
-    char title[96];        /* The title for a recorded run. */
-    char signature[160];   /* That of the violation, if it is known. It saves time for a stall. */
-    uint32_t seconds;      /* The time limit; 0: none. */
-    uint64_t budget;       /* The limit of work (trial.h); 0: none. */
-    uint32_t workers;      /* 0: one for each CPU. */
-    bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
-    bool is_explained;     /* The recording gets comments at its key events. */
+    uint64_t seed;       /* The seed of the scenario, or that of a campaign's run. */
+    char title[96];      /* The title for a recorded run. */
+    char signature[160]; /* That of the violation, if it is known. It saves time for a stall. */
+    /* SUSPICION_END for a stall that has reached its limit at a high cost. It applies only if the
+     * suspicion has the signature that the limit had. */
+    enum on_suspicion on_suspicion;
+    /* The run is that of a campaign's `seed`. If it hardly shrinks within a budget, the scenario may
+     * come from another run (short_runs.h), which has the same signature but perhaps another cause. */
+    bool may_use_other_runs;
+    uint32_t seconds;           /* The time limit; 0: none. */
+    uint64_t budget;            /* The limit of work (trial.h); 0: none. */
+    uint32_t workers;           /* 0: one for each CPU. */
+    bool is_recorded_only;      /* The run is recorded, and not shrunk; it need not fail. */
+    bool is_explained;          /* The recording gets comments at its key events. */
     bool has_released_spelling; /* The recording becomes part of a saved run (spelling.h). */
 };
 
@@ -41,16 +47,18 @@ struct shrink_state {
     _Atomic uint32_t version; /* The version of the text: texts[version % 2] is complete; 0: there
                                  is none yet. */
     _Atomic uint64_t replays, work;
-    _Atomic bool
-        is_confirming; /* The best scenario is being replayed with the full limit of a stall. */
-    size_t length_first, length; /* Statements of the input or its recording, and now. */
-    size_t cost;                 /* The rank of the text; see cost_of() in shrink_session.c. */
+    _Atomic bool is_confirming;     /* The best scenario is being replayed to confirm its stall. */
+    _Atomic bool is_searching;      /* The replays are those of short_runs.h. */
+    enum on_suspicion on_suspicion; /* With this, the text has the failure of the input. */
+    size_t length_first, length;    /* Statements of the input or its recording, and now. */
+    size_t cost;                    /* The rank of the text; see cost_of() in shrink_session.c. */
     bool has_failure;
     bool is_too_long; /* A text did not fit into SHRINK_TEXT_MAX bytes. */
     bool
         is_complete; /* The best scenario is a local minimum, and only the budget may have ended later strategies. */
     size_t sizes[2];
     struct signature failures[2];
+    bool is_of_other_run[2];
     char texts[2][SHRINK_TEXT_MAX];
 };
 

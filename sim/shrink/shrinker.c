@@ -9,31 +9,47 @@
 
 /* ---- plays in this process ---- */
 
+enum { EVENTS_MAX = 10 * 1000 * 1000 };
+
 struct attempt {
     struct player *player;
     struct simulator *simulator;
     const struct scenario *scenario;
     struct play_options options;
     struct play_result result;
+    bool is_candidate;
+    uint64_t liveness_events;
 };
 
 /* `played` receives the record of each statement; without it, the scenario is played as a user would
  * replay it. */
 static struct play_options options_of(const struct shrinker *k, const struct scenario *s,
                                       struct played *played) {
-    enum { EVENTS_MAX = 10 * 1000 * 1000 };
     return (struct play_options){.seed = setup_seed(s),
                                  .is_lenient = true,
-                                 .events_max = EVENTS_MAX,
                                  .played = played,
                                  .enforced = played != NULL ? ~k->broken : 0};
 }
 
+/* The candidates of a stall may take many events, but a `settle` that needs them is a storm. */
 static void play_attempt(void *context) {
+    enum { SETTLE_EVENTS_MAX = 500 };
     struct attempt *a = context;
+    const struct scenario *s = a->scenario;
+    const struct cluster *c = a->simulator->cluster;
     struct played *played = a->options.played;
-    if (played != NULL) memset(played, 0, a->scenario->statement_count * sizeof played[0]);
-    scenario_play(a->player, a->simulator, a->scenario, &a->options, &a->result);
+    const bool limits_settle = a->is_candidate && scenario_find(s, FORM_LIVENESS) != NULL;
+    if (played != NULL) memset(played, 0, s->statement_count * sizeof played[0]);
+    a->options.events_max = EVENTS_MAX;
+    scenario_play_begin(a->player, a->simulator, s, &a->options, &a->result);
+    for (size_t i = 0; i < s->statement_count && a->result.outcome == PLAY_PASSED; i++) {
+        const enum form form = s->statements[i].form;
+        const uint64_t before = c->events;
+        a->options.events_max =
+            limits_settle && form == FORM_SETTLE ? before + SETTLE_EVENTS_MAX : EVENTS_MAX;
+        scenario_play_to(a->player, i + 1);
+        if (form == FORM_LIVENESS) a->liveness_events = c->events - before;
+    }
 }
 
 static struct signature play(struct shrinker *k, struct simulator *simulator,
@@ -48,6 +64,7 @@ static struct signature play(struct shrinker *k, struct simulator *simulator,
     int signal_number =
         signature_trap(&k->failure, simulator, play_attempt, &a, SECONDS_MAX, &crash);
     *out = a.result;
+    if (played != NULL) k->liveness_events = a.liveness_events;
     return signature_of(simulator, &a.result.violation, signal_number, &crash);
 }
 
@@ -191,9 +208,10 @@ static uint64_t prepare_candidate(void *context, size_t index, struct trial *tri
         return 0; /* Settings depend on each other. */
     if (hides_corruption(s, &setup, best)) return 0;
     c->line_last = number_lines(s, k->line_last);
-    c->attempt.player = &k->player;
-    c->attempt.scenario = s;
-    c->attempt.options = options_of(k, s, played);
+    c->attempt = (struct attempt){.player = &k->player,
+                                  .scenario = s,
+                                  .options = options_of(k, s, played),
+                                  .is_candidate = true};
     return hash_statements(k->candidate, count);
 }
 
@@ -234,6 +252,7 @@ static bool accept_candidate(void *context, const struct trial *trial) {
     k->line_last = c->line_last;
     k->broken = result->broken;
     k->events = trial->events;
+    k->liveness_events = c->attempt.liveness_events;
     return true;
 }
 

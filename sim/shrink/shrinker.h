@@ -27,6 +27,7 @@ struct shrinker {
     struct statement *candidate; /* Has room for as many statements as the scenario. */
     struct played *played;       /* By statement of the scenario. */
     uint64_t events;             /* Those of a replay of the scenario. */
+    uint64_t liveness_events;    /* The part of them in its liveness phase. */
 
     /* The caller chooses the strategy. Different strategies reach different local minima. */
     bool counts_packets; /* Identify a packet by its position in flight, not by its origin. */
@@ -74,7 +75,7 @@ static inline bool shrink_has_own_timers(const struct shrinker *k) {
 bool shrink_is_frame(const struct statement *s);
 /* True if the statement is `set NAME ...`. */
 bool shrink_is_setting(const struct shrinker *k, const struct statement *s, const char *name);
-/* Replays the current scenario as a user would, which gives a stall its full limit.
+/* Replays the current scenario without screening, so a stall ends as `on_suspicion` says.
  * `broken` receives the guarantees that it breaks. */
 struct signature shrink_replay(struct shrinker *k, guarantee_set *broken);
 /* Replays the current scenario in this process, so that the caller can read the checks. */

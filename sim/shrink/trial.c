@@ -27,6 +27,7 @@ static void count_trial(struct trials *t, const struct trial *trial) {
 
 bool trials_are_over(const struct trials *t) {
     if (t->is_ending) return false;
+    if (t->has_given_up) return true;
     return (t->work_max > 0 && t->work >= t->work_max) || (t->stops != NULL && *t->stops) ||
            (t->until > 0 && clock_seconds() > t->until);
 }
@@ -73,10 +74,12 @@ static uint64_t events_max_of(const struct trial_series *s) {
 static void start(struct trials *t, const struct trial_series *s, size_t index, struct trial *trial,
                   struct window *w) {
     trial->events_max = events_max_of(s);
+    trial->skips_liveness = false;
     uint64_t hash = s->prepare(s->context, index, trial);
     if (hash == 0 || *place_of(t, hash) != 0) return;
     trial->run = s->run;
     trial->screens_stalls = t->simulator->screens_stalls;
+    trial->on_suspicion = t->simulator->on_suspicion;
     w->items[w->count++] = (struct started){trial, index, hash};
     trial_workers_start(t->workers, trial, s->wanted);
 }

@@ -17,8 +17,8 @@ struct trial_series {
     size_t data_size;
     uint64_t events; /* Those of the best candidate so far; 0: there is none. */
     void *context;
-    /* Writes a candidate to the trial's data, and may lower its `events_max`. Returns its hash, or 0
-     * if there is none with that index. It is called ahead of time, so it must have no other effect. */
+    /* Writes a candidate to the trial's data, and may lower its `events_max` or set `skips_liveness`.
+     * Returns its hash, or 0 if there is none with that index. It is called ahead of time, so it must have no other effect. */
     uint64_t (*prepare)(void *context, size_t index, struct trial *trial);
     const struct violation *(*run)(struct simulator *s, void *data);
     /* Gets a candidate that has the wanted failure. Returns true if it is the new best one. */
@@ -31,10 +31,11 @@ enum { TRIAL_REJECTED_MAX = 1 << 15 };
 struct trials {
     struct simulator *simulator;
     uint32_t worker_count;
-    uint64_t work_max;               /* 0: none. */
-    double until;                    /* The deadline, as clock_seconds(); 0: none. */
-    const _Atomic bool *stops;       /* A flag that cancels the search; may be NULL. */
-    bool is_ending;                  /* The final trials, which ignore the three limits. */
+    uint64_t work_max;         /* 0: none. */
+    double until;              /* The deadline, as clock_seconds(); 0: none. */
+    const _Atomic bool *stops; /* A flag that cancels the search; may be NULL. */
+    bool has_given_up;         /* Ends all searches as those limits do, until it is cleared. */
+    bool is_ending;            /* The final trials, which ignore all of that. */
     void (*progress)(void *context); /* Called after each trial; may be NULL. */
     void *context;
 

@@ -61,9 +61,11 @@ static void execute(void *context) {
     struct simulator *s = e->simulator;
     struct trial *t = e->trial;
     s->screens_stalls = t->screens_stalls;
+    s->on_suspicion = t->on_suspicion;
     s->events_max = &t->events_max;
     t->place = (struct cluster_place){0};
     s->place = s->cluster->place = &t->place;
+    s->skips_liveness = t->skips_liveness;
     t->has_begun = true;
     t->failure = signature_of(s, t->run(s, t->data), 0, NULL);
     t->events = s->cluster->events;
@@ -77,6 +79,7 @@ static void execute_here(struct simulator *s, struct trial *t, const struct sign
     struct cluster_place *place = s->place;
     int signal_number = signature_trap(wanted, s, execute, &e, HANG_SECONDS, &crash);
     s->events_max = NULL;
+    s->skips_liveness = false;
     s->place = s->cluster->place = place;
     if (signal_number == 0) return;
     t->failure = signature_of_death(signal_number, &crash, &t->place);

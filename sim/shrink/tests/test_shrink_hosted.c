@@ -31,8 +31,11 @@ static void timer(void *node, uint64_t id) {
     if (id != TICK) core->timer(node, id);
 }
 
+static bool is_deaf; /* It ignores all packets, so the cluster stalls. */
+
 static void receive(void *node, uint32_t source, const void *bytes, size_t size) {
     struct host_status before = {0}, after = {0};
+    if (is_deaf) return;
     core->status(node, &before);
     core->receive(node, source, bytes, size);
     core->status(node, &after);
@@ -138,6 +141,27 @@ Test(hosted, a_snapshot_replaces_the_commands_that_fill_the_log, .fini = end) {
     shrink_run(&k);
     const char *text = text_of(k.scenario.statements, k.scenario.statement_count);
     cr_expect(shrink_length(&k.scenario) <= 8 && strstr(text, "\nsnapshot n") != NULL, "%s", text);
+}
+
+/* Goal: each replay that still stalls is costly, so one replay removes the end of a long scenario, one
+ * its settings, and one the later stages of its liveness phase. */
+Test(hosted, a_stall_shrinks_in_large_steps, .fini = end) {
+    static char text[16384];
+    struct text t = text_begin(text, sizeof text);
+    text_add(&t, HEAD "set batch-max 2\nset window 3\nset chunk 5\ncheck progress\n");
+    for (int i = 0; i < 200; i++) text_add(&t, "propose n1 \"x=%d\"\n", i);
+    text_add(&t, "finally round calm\nliveness steady\n");
+    is_deaf = true;
+    cr_assert(begin(text));
+    k.trials.replays = 0;
+    drop_end(&k);
+    drop_settings(&k);
+    drop_maintenance(&k);
+    const char *shrunk = text_of(k.scenario.statements, k.scenario.statement_count);
+    cr_expect_eq(shrink_length(&k.scenario), 17, "%s", shrunk);
+    cr_expect(strstr(shrunk, "set ") == NULL && strstr(shrunk, "\nliveness\n") != NULL, "%s",
+              shrunk);
+    cr_expect_eq(k.trials.replays, 3);
 }
 
 /* ---- whole runs ---- */
