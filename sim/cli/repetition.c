@@ -119,6 +119,7 @@ static bool execute(struct repetition *r, uint64_t seed, const struct finding *e
     if (r->tracing->ring != NULL) r->tracing->ring->count = 0;
     struct single_run run = traced_run(r, seed, first_traced_step(r, earlier));
     run.on_suspicion = SUSPICION_NOTE;
+    run.news = r->news;
     run.has_tail = earlier == NULL || earlier->result.is_early;
     /* The recorder of the actions would die with a crash. */
     if (r->choices != NULL && (earlier == NULL || earlier->result.violation.is_found))

@@ -22,6 +22,8 @@ struct repetition {
     struct tracing *tracing; /* Its ring gets the last actions of the finding, or is emptied. */
     double start_time;       /* Of the campaign. */
 
+    struct stall_news *news; /* As in struct single_run; the caller may change it. */
+
     /* The last finding, as it is reported. */
     struct finding finding;
     struct description description;       /* May be empty. */

@@ -10,6 +10,7 @@
 #include "known_option.h"
 #include "nodes.h"
 #include "repro_command.h"
+#include "stall_notice.h"
 #include "summary.h"
 
 /* A node's panic messages could make every signature distinct. */
@@ -31,16 +32,19 @@ static bool can_shrink(const struct finding *finding) {
     return finding->result.violation.is_found || finding->kind == FINDING_ABORTED;
 }
 
-/* Shrinks the run and writes its HTML report. */
-static void shrink_finding(struct run_session *s, const struct finding *finding, const char *path,
-                           struct failure_files *files, struct finding_context *about) {
+/* Shrinks the run of the last repetition, and writes its HTML report. `may_be_other`: the scenario may
+ * come from another run, which a caller that examines the cause of this one must not allow. */
+static void shrink_finding(struct run_session *s, bool may_be_other, struct shown_finding *shown) {
     const struct campaign *c = &s->of_seed.campaign;
+    const struct finding *finding = &s->repetition.finding;
     struct shrink_input run = repetition_input(c, finding->seed);
     run.reference = shrink_reference_for(c->impl);
     run.workers = s->options->shrink_workers;
+    run.may_use_other_runs = may_be_other;
+    run.seed = finding->seed;
     shrink_input_expect(&run, finding);
     const double start = clock_seconds();
-    failure_files_save(files, &run, s->options->program, path, about);
+    failure_files_save(&shown->files, &run, s->options->program, s->repetition.path, &shown->about);
     count_time(s, TIME_SHRINKING, start);
 }
 
@@ -105,10 +109,17 @@ static void select_seed(struct run_session *s, const struct campaign *c,
 static bool confirm_stall(void *context, const struct campaign *c, const struct finding *suspected,
                           struct finding *out, bool *has_failed) {
     struct run_session *s = context;
+    struct repetition *r = &s->repetition;
+    struct stall_notice notice;
     select_seed(s, c, suspected);
-    if (!s->options->is_quiet && s->line.is_terminal)
-        progress_line_show(&s->line, "seed %" PRIu64 ": confirming a stall", suspected->seed);
-    return repetition_decide(&s->repetition, suspected->seed, suspected, out, has_failed);
+    if (s->options->is_quiet)
+        return repetition_decide(r, suspected->seed, suspected, out, has_failed);
+    stall_notice_begin(&notice, suspected, c->impl->name);
+    r->news = notice.news;
+    bool has_run = repetition_decide(r, suspected->seed, suspected, out, has_failed);
+    r->news = NULL;
+    stall_notice_end(&notice, has_run && !*has_failed);
+    return has_run;
 }
 
 /* The later findings of a signature are most likely the same bug. The repetition of a crash may have
@@ -129,7 +140,7 @@ void run_findings_take(void *context, const struct campaign *c, const struct fin
     describe_finding(s, &shown);
     if (is_new && !s->options->no_shrink && !interrupt_signal && can_shrink(&r->finding) &&
         s->saved.count <= SHRUNK_SIGNATURES_MAX)
-        shrink_finding(s, &r->finding, r->path, &shown.files, &shown.about);
+        shrink_finding(s, true, &shown);
     run_findings_show(s, &shown.about);
     failure_files_free(&shown.files);
 }
@@ -158,7 +169,7 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
     repeat_finding(s, &finding, &unknown, true);
     describe_finding(s, out);
     if (r->path[0] != 0 && !interrupt_signal && can_shrink(&r->finding))
-        shrink_finding(s, &r->finding, r->path, &out->files, &out->about);
+        shrink_finding(s, false, out);
     return true;
 }
 

@@ -17,6 +17,7 @@ void failure_files_save(struct failure_files *files, const struct shrink_input *
         about->scenario = files->scenario;
         about->scenario_text = files->result.text;
         about->scenario_failure = files->result.failure;
+        about->has_other_scenario = files->result.is_of_other_run;
     }
     struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);
     shrink_add_command(&again, program, is_shrunk ? files->scenario : path, files->scenario);
@@ -25,6 +26,7 @@ void failure_files_save(struct failure_files *files, const struct shrink_input *
     struct html_report report = {.run = {.run = *run, .program = program, .file = path},
                                  .shrunk = files->result.text,
                                  .shrunk_file = about->scenario};
+    if (is_shrunk) report.run.run.on_suspicion = files->result.state->on_suspicion;
     if (!interrupt_signal && html_report_save(&report, files->report))
         about->report = files->report;
 }
