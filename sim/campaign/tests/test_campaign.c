@@ -136,7 +136,8 @@ static struct campaign plain(const struct node_impl *impl) {
 
 static struct campaign_result run(const struct campaign *c, struct seen *seen) {
     *seen = (struct seen){0};
-    struct campaign_watcher watcher = {see_finding, see_killed, see_progress, seen};
+    struct campaign_watcher watcher = {
+        .finding = see_finding, .killed = see_killed, .progress = see_progress, .context = seen};
     struct campaign_result result;
     campaign_run(c, &watcher, &result);
     cr_assert(!result.is_failed);
