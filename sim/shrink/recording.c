@@ -19,6 +19,7 @@ struct recorded {
     const struct scenario *scenario; /* NULL: it is a run of a configuration. */
     struct play_options options;
     struct play_result played;
+    bool is_brief; /* The last attempt is taken without a replay. */
 };
 
 static struct player player;
@@ -135,12 +136,19 @@ static void record(struct recorded *r, const char *title, const struct cluster_c
     if (r->choices != NULL) *r->choices = choices;
     record_once(r, title, config,
                 has_liveness ? ENDING_WITH_LIVENESS_ACTIONS : ENDING_CRASH_WITHIN_STEP, out);
-    if (has_liveness && !reproduces(r->simulator, out)) find_seed(r->simulator, out, SEEDS_MAX);
+    if (has_liveness && !r->is_brief && !reproduces(r->simulator, out))
+        find_seed(r->simulator, out, SEEDS_MAX);
 }
 
 void recording_of_run(struct simulator *s, const struct cluster_config *config,
                       struct choices *choices, const char *title, struct recording *out) {
     struct recorded r = {.simulator = s, .config = config, .choices = choices};
+    record(&r, title, config, out);
+}
+
+void recording_of_saved_run(struct simulator *s, const struct cluster_config *config,
+                            struct choices *choices, const char *title, struct recording *out) {
+    struct recorded r = {.simulator = s, .config = config, .choices = choices, .is_brief = true};
     record(&r, title, config, out);
 }
 

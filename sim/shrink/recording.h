@@ -19,6 +19,10 @@ struct recording {
 /* Records the run of a configuration. The title is copied. */
 void recording_of_run(struct simulator *s, const struct cluster_config *config,
                       struct choices *choices, const char *title, struct recording *out);
+/* The same for the actions of a saved run, which has its choices too. They are not worth a long search
+ * for a liveness phase that stalls again. */
+void recording_of_saved_run(struct simulator *s, const struct cluster_config *config,
+                            struct choices *choices, const char *title, struct recording *out);
 /* Records a scenario of either mode, including its `start` statements. */
 void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,
                            struct recording *out);

@@ -135,6 +135,8 @@ static void record(struct session *a, struct recording *out) {
     if (a->source.run.steps != 0) short_runs_draw(&a->runs, a->source.run, &config, &choices);
     if (input->scenario != NULL)
         recording_of_scenario(&a->simulator, input->scenario, input->seed, out);
+    else if (input->has_released_spelling)
+        recording_of_saved_run(&a->simulator, &config, &choices, input->title, out);
     else recording_of_run(&a->simulator, &config, &choices, input->title, out);
     trials_count(&a->shrinker.trials, a->simulator.cluster->steps);
 }

@@ -8,7 +8,7 @@ require jq
 
 # The node notes in `log` each execution, and each one that lasts for 200 election timeouts: a stall is suspected sooner, and reaches
 # its limit later. $BUG makes it panic, or start no election for $DEAF timeouts. With `wait`, the repetition of the first panic lasts
-# until 40 runs have begun. With `once`, only the first execution stalls.
+# until 40 runs have begun. With `once`, only the first execution stalls, and with `seeded`, no scenario does.
 cat >counted.h <<'END'
 #include <raftsim/sdk.h>
 #include <stdio.h>
@@ -27,11 +27,13 @@ static long count_runs(void) {
     struct stat status;
     return stat("log", &status) == 0 ? status.st_size / 4 : 0;
 }
+/* The log has the worker, the confirmation and its end, a replay, a dry run and a recording. */
+static bool is_seeded(long run) { return run < 6 && run != 3; }
 static void begin(struct host *host, const struct host_config *config) {
     char name[32];
     if (config->id != 1 || host->now_us != 0) return;
     is_long = false;
-    is_spared = is("once") && count_runs() > 0;
+    is_spared = (is("once") && count_runs() > 0) || (is("seeded") && !is_seeded(count_runs()));
     note("run");
     sprintf(name, "seed-%llu", (unsigned long long)config->seed);
     if (is("wait") && mkdir(name, 0700) != 0)
@@ -85,6 +87,12 @@ expect_json 3 "finding | .step == $step and .trace[-1] == $last" replay raftsim-
 : >log
 exits 3 "$@" --seed 1 --level 0 --out once
 equal "$(logged run)" 3 "executions"
+
+# If the actions do not stall again, the search for others is short.
+BUG=seeded
+exits 3 "$@" --seed 1 --level 0 --out once
+[ "$(logged run)" -le 25 ] || fail "saving a stall takes too many executions"
+BUG=stall
 
 # A known stall never reaches it, in its scenario or in the campaign, unless the user asks.
 exits 0 shrink raftsim-out/*-progress.run -o stall.scn
