@@ -1,5 +1,6 @@
 #!/bin/sh
 # listed.sh - the tables of findings name every scenario of a finding and only files that exist, and the pages state their counts.
+# No known-findings file accepts a whole check.
 set -eu
 cd "$(dirname "$(realpath "$0")")"
 code=0
@@ -21,6 +22,12 @@ done
 for scenario in */findings/*.scn */findings/*/*.scn; do
     echo "$named" | grep -qxF "$scenario" || fail "adapters/bugs.tsv and other-findings.tsv lack $scenario"
 done
+
+# ---- the known-findings files ----
+
+# Such an entry would hide the bugs that a check exists to find. Every panic is one message of its check.
+wide=$(grep -E '^ *([a-z-]+|panic/panicked)/[*/@]+ *\|' ./*/known*.txt || true)
+[ -z "$wide" ] || fail "entries accept a whole check: $wide"
 
 # ---- the pages ----
 
