@@ -21,6 +21,7 @@ collect() {
 collect 1 run --node mutant:P01
 collect 3 run --seed 1 --until-covered 1 --sequences
 collect 0 run --seed 1 --base raft
+collect 0 run --seed 1 --verbose
 collect 0 run --seed 1 --trace --last 1
 collect 0 replay raftsim-out/*.scn
 grep -v '^expect violation' raftsim-out/*.scn >fails.scn

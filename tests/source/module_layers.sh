@@ -45,6 +45,7 @@ judge() {
             for (rest = $0; match(rest, /[a-z_0-9]+\(/); rest = substr(rest, RSTART + RLENGTH))
                 called[noun, substr(rest, RSTART, RLENGTH - 1)] = 1
         }
+        { sub(/^__attribute__\(\([a-z]+\)\) /, "") }
         # A line that begins a function: a type, the name, a parenthesis.
         /^[a-z][a-z_0-9 *]*[ *][a-z_][a-z_0-9]*\(/ && !/^static/ {
             name = $0
