@@ -112,7 +112,7 @@ static bool confirm_stall(void *context, const struct campaign *c, const struct 
     struct repetition *r = &s->repetition;
     struct stall_notice notice;
     select_seed(s, c, suspected);
-    if (s->options->is_quiet)
+    if (s->options->is_quiet || !stall_notice_is_due(suspected, c->impl))
         return repetition_decide(r, suspected->seed, suspected, out, has_failed);
     stall_notice_begin(&notice, suspected, c->impl->name);
     r->news = notice.news;

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <unistd.h>
 
+#include "node_cost.h"
 #include "output.h"
 #include "shared_memory.h"
 
@@ -36,6 +37,11 @@ static void follow_run(void *context, uint32_t pause_us) {
                            n->seed, 100 * n->news->parts / (STALL_PARTS + 1));
     if (n->previous.work != NULL) n->previous.work(n->previous.context, pause_us);
     else usleep(pause_us);
+}
+
+bool stall_notice_is_due(const struct finding *suspected, const struct node_impl *impl) {
+    enum { SUSPICION_US_MIN = 100 * 1000 };
+    return suspected->result.events * node_event_cost_us(impl) >= SUSPICION_US_MIN;
 }
 
 void stall_notice_begin(struct stall_notice *n, const struct finding *suspected, const char *node) {

@@ -18,6 +18,10 @@ struct stall_notice {
     struct subprocess_sideline previous;
 };
 
+/* False if the run will reach its limit within about a second. A notice would then only be noise, since
+ * even a correct node is suspected now and then. */
+bool stall_notice_is_due(const struct finding *suspected, const struct node_impl *impl);
+
 /* Prints the suspicion. Until stall_notice_end(), this process follows `news` whenever it waits for a
  * child. `node` is the name of the implementation. */
 void stall_notice_begin(struct stall_notice *n, const struct finding *suspected, const char *node);
