@@ -22,7 +22,7 @@ bool dependencies_conflict(const char *a, const char *b, char *name, size_t size
 static const char *needed(void *library, size_t nth) {
     struct link_map *map;
     ElfW(Addr) strings = 0;
-    if (dlinfo(library, RTLD_DI_LINKMAP, &map) != 0) return NULL;
+    if (dlinfo(library, RTLD_DI_LINKMAP, (void *)&map) != 0) return NULL;
     for (const ElfW(Dyn) *d = map->l_ld; d->d_tag != DT_NULL; d++)
         if (d->d_tag == DT_STRTAB) strings = d->d_un.d_ptr;
     if (strings < map->l_addr) strings += map->l_addr; /* Not every architecture relocates it. */

@@ -40,7 +40,8 @@ Test(differential, moved_findings_demand_two_completed_scenarios) {
     cr_expect_eq(status(moved, with(seeds(0, 3, 0), BASE_COMPLETES, 1)), DIFF_UNDECIDED);
     cr_expect_eq(status(moved, with(seeds(0, 3, 0), BASE_DEVIATES, 3)), DIFF_UNDECIDED);
     cr_expect_eq(status(moved, with(seeds(0, 3, 0), BASE_COMPLETES, 2)), DIFF_NEW);
-    cr_expect_eq(status(moved, with(with(seeds(0, 3, 0), BASE_COMPLETES, 1), BASE_FAILS, 1)), DIFF_OLD);
+    cr_expect_eq(status(moved, with(with(seeds(0, 3, 0), BASE_COMPLETES, 1), BASE_FAILS, 1)),
+                 DIFF_OLD);
 }
 
 Test(differential, a_frequent_signature_that_the_base_lacks_is_new_once_it_is_confirmed) {
