@@ -47,7 +47,7 @@ struct comparer {
 
 static enum base_outcome ask_base(struct comparer *c, const struct compared *row,
                                   const char *path) {
-    enum base_outcome outcome = BASE_DEVIATES;
+    enum base_outcome outcome = BASE_UNTESTED;
     struct scenario scenario;
     if (path == NULL || !scenario_load(path, &scenario, stderr)) return outcome;
     const struct base_replay replay = {

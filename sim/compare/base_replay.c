@@ -17,6 +17,8 @@ enum edit { EDIT_NONE, EDIT_REPEAT, EDIT_REMOVE, EDIT_SWAP, EDIT_RESEED, EDIT_CO
 
 /* A longer scenario is edited at so many places, which are spread over it. */
 enum { PLACES_MAX = 48 };
+/* A longer scenario is little more than the run of its seed, which the base is known to pass. */
+enum { SHORT_ACTIONS_MAX = 100 };
 
 struct variation {
     enum edit edit;
@@ -109,11 +111,16 @@ static void run_trial(void *context, void *state) {
 
 /* ---- the parent ---- */
 
-static void choose_places(struct search *s) {
-    const struct scenario *scenario = s->replay->scenario;
-    size_t actions = 0, seen = 0;
+static size_t count_actions(const struct scenario *scenario) {
+    size_t actions = 0;
     for (size_t i = 0; i < scenario->statement_count; i++)
         actions += is_action(&scenario->statements[i]);
+    return actions;
+}
+
+static void choose_places(struct search *s, size_t actions) {
+    const struct scenario *scenario = s->replay->scenario;
+    size_t seen = 0;
     for (size_t i = 0; i < scenario->statement_count; i++)
         if (is_action(&scenario->statements[i]) && seen++ * PLACES_MAX >= s->place_count * actions)
             s->places[s->place_count++] = i;
@@ -154,7 +161,9 @@ static void show_nothing(void *context, const struct pool_task *oldest) {
 bool base_replay_run(const struct base_replay *replay, enum base_outcome *out) {
     struct search s = {.replay = replay, .outcome = BASE_DEVIATES};
     finding_signature(replay->finding, s.signature);
-    if (replay->tries_variations) choose_places(&s);
+    const size_t actions = count_actions(replay->scenario);
+    const bool is_short = actions <= SHORT_ACTIONS_MAX;
+    if (replay->tries_variations && is_short) choose_places(&s, actions);
     const struct worker_pool pool = {.workers = replay->base->workers,
                                      .tasks_max = 2 * replay->base->workers,
                                      .hang_seconds = replay->base->hang_seconds,
@@ -166,6 +175,6 @@ bool base_replay_run(const struct base_replay *replay, enum base_outcome *out) {
                                      .merge = merge_trial,
                                      .progress = show_nothing};
     bool is_done = worker_pool_run(&pool) && !interrupt_signal;
-    *out = s.outcome;
+    *out = is_short || s.outcome == BASE_FAILS ? s.outcome : BASE_UNTESTED;
     return is_done;
 }

@@ -73,7 +73,9 @@ static bool is_frequent(const struct differential *d, const struct compared *row
 static bool base_lacks(const struct compared *row) { return row->both + row->only_base == 0; }
 
 static uint64_t scenarios_of(const struct compared *row) {
-    return row->outcomes[BASE_FAILS] + row->outcomes[BASE_COMPLETES] + row->outcomes[BASE_DEVIATES];
+    uint64_t count = 0;
+    for (int i = 0; i < BASE_OUTCOME_COUNT; i++) count += row->outcomes[i];
+    return count;
 }
 
 /* A signature that the base has too may still belong to a new bug, if it has gained seeds. */
@@ -86,10 +88,13 @@ static bool is_suspect(const struct differential *d, const struct compared *row)
 /* ---- verdicts ---- */
 
 /* Where the timing has changed, an old bug often cannot be replayed, and sometimes just fails to
- * occur. Otherwise only the change itself can make the base deviate. */
+ * occur. Otherwise only the change itself can make the base deviate. Any change can disturb a long run,
+ * so that counts only against a base without findings. */
 static bool has_proof(const struct differential *d, const struct compared *row) {
     bool steady = is_steady(d);
     uint64_t passes = row->outcomes[BASE_COMPLETES] + (steady ? row->outcomes[BASE_DEVIATES] : 0);
+    const struct totals t = totals_of(d);
+    if (t.both + t.only_base == 0) passes += row->outcomes[BASE_UNTESTED];
     uint64_t needed = steady && row->only_base == 0 ? 1 : 2;
     if (base_lacks(row) && is_frequent(d, row)) return scenarios_of(row) > 0;
     return passes >= needed && passes > row->outcomes[BASE_FAILS];
@@ -129,11 +134,12 @@ bool differential_is_empty(const struct compared *row) {
     return base_lacks(row) && row->only_node == 0;
 }
 
+/* A new signature may follow an old one in all of its runs, and must still fail one of them. */
 void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
                              struct campaign_result *result) {
     uint64_t runs = 0;
     for (const struct compared *row = d->rows; row < d->rows + d->count; row++)
-        if (differential_status(d, row) == DIFF_NEW) runs += row->runs;
+        if (differential_status(d, row) == DIFF_NEW) runs += row->runs > 0 ? row->runs : 1;
     result->tally.failures = runs + nondeterministic;
     result->tally.early_stalls = 0; /* Their note would claim that one has reached its limit. */
     result->known = d->affected > runs ? d->affected - runs : 0;

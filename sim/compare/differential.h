@@ -16,7 +16,8 @@ enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
 enum base_outcome {
     BASE_FAILS,     /* It has the same signature, in that scenario or a variation of it. */
     BASE_COMPLETES, /* It performs every action, without that signature. */
-    BASE_DEVIATES, /* An action is impossible, another finding ends the run, or there is no scenario. */
+    BASE_DEVIATES,  /* An action is impossible, or another finding ends the run. */
+    BASE_UNTESTED,  /* There is no short scenario, and a long one only repeats the seed. */
     BASE_OUTCOME_COUNT
 };
 

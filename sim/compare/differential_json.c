@@ -8,7 +8,8 @@
 
 static const char *const outcome_names[] = {[BASE_FAILS] = "base_fails",
                                             [BASE_COMPLETES] = "base_completes",
-                                            [BASE_DEVIATES] = "base_deviates"};
+                                            [BASE_DEVIATES] = "base_deviates",
+                                            [BASE_UNTESTED] = "base_untested"};
 
 static void put_row(struct json_writer *w, const struct differential *d,
                     const struct compared *row) {

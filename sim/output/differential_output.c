@@ -51,6 +51,9 @@ static void add_evidence(struct text *t, const struct compared *row) {
         text_add(t, "; the base passes %" PRIu64 " scenario%s", completed, plural(completed));
     if (others > 0)
         text_add(t, "; %" PRIu64 " run%s cannot be replayed on the base", others, plural(others));
+    if (row->outcomes[BASE_UNTESTED] > 0)
+        text_add(t, "; %" PRIu64 " did not shrink to a short scenario",
+                 row->outcomes[BASE_UNTESTED]);
     if (row->scenario != NULL) text_add(t, "; see %s", row->scenario);
     else if (row->again != NULL) text_add(t, "; reproduce: %s", row->again);
     else text_add(t, "; see seed %" PRIu64, row->seed);

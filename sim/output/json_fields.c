@@ -72,6 +72,7 @@ static const struct field compared_rows[] = {
     {"runs", "the seeds of `only_node` in which it is the first such signature"},
     {"base_fails, base_completes, base_deviates",
      "the scenarios in which the base has it too, passes, or cannot follow the actions"},
+    {"base_untested", "the examined seeds that gave no short scenario"},
     {"seed, again, scenario", "an example, and its command and scenario if it was examined"},
     {0},
 };

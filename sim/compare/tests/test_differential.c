@@ -36,6 +36,13 @@ Test(differential, one_scenario_decides_while_old_findings_stay_in_place) {
     }
 }
 
+Test(differential, a_run_that_does_not_shrink_counts_only_against_a_base_without_findings) {
+    cr_expect_eq(status(in_place, with(seeds(3, 1, 0), BASE_UNTESTED, 1)), DIFF_UNDECIDED);
+    cr_expect_eq(status(in_place, with(seeds(0, 4, 0), BASE_UNTESTED, 4)), DIFF_UNDECIDED);
+    cr_expect_eq(status(none, with(seeds(0, 1, 0), BASE_UNTESTED, 1)), DIFF_NEW);
+    cr_expect_eq(status(moved, with(seeds(0, 11, 0), BASE_UNTESTED, 1)), DIFF_NEW);
+}
+
 Test(differential, moved_findings_demand_two_completed_scenarios) {
     cr_expect_eq(status(moved, with(seeds(0, 3, 0), BASE_COMPLETES, 1)), DIFF_UNDECIDED);
     cr_expect_eq(status(moved, with(seeds(0, 3, 0), BASE_DEVIATES, 3)), DIFF_UNDECIDED);
