@@ -63,7 +63,8 @@ static bool is_steady(const struct differential *d) {
 static bool is_significant(const struct differential *d, uint64_t more, uint64_t fewer) {
     const uint64_t seeds = UINT32_MAX; /* So many that the test is the sign test. */
     const struct known_rate rate = {.runs = fewer, .seeds = seeds};
-    return known_rate_probability(&rate, more, seeds) * (double)d->count * KNOWN_RATE_CAMPAIGNS < 1;
+    const double tests = (double)(d->count * KNOWN_RATE_CAMPAIGNS);
+    return known_rate_probability(&rate, more, seeds) * tests < 1;
 }
 
 static bool is_frequent(const struct differential *d, const struct compared *row) {
@@ -89,12 +90,13 @@ static bool is_suspect(const struct differential *d, const struct compared *row)
 
 /* Where the timing has changed, an old bug often cannot be replayed, and sometimes just fails to
  * occur. Otherwise only the change itself can make the base deviate. Any change can disturb a long run,
- * so that counts only against a base without findings. */
+ * so one of those counts only against a base without findings, and two only if the base lacks their signature. */
 static bool has_proof(const struct differential *d, const struct compared *row) {
     bool steady = is_steady(d);
     uint64_t passes = row->outcomes[BASE_COMPLETES] + (steady ? row->outcomes[BASE_DEVIATES] : 0);
     const struct totals t = totals_of(d);
     if (t.both + t.only_base == 0) passes += row->outcomes[BASE_UNTESTED];
+    else if (steady && base_lacks(row)) passes += row->outcomes[BASE_UNTESTED] / 2;
     uint64_t needed = steady && row->only_base == 0 ? 1 : 2;
     if (base_lacks(row) && is_frequent(d, row)) return scenarios_of(row) > 0;
     return passes >= needed && passes > row->outcomes[BASE_FAILS];

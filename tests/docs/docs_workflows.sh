@@ -16,7 +16,7 @@ block() {
 command_exits 0 micromamba create --quiet --yes --prefix "$work/env" --override-channels --channel conda-forge actionlint=1.7.12
 block jobs: >raftsim.yml
 command_exits 0 env/bin/actionlint raftsim.yml "$root"/.github/workflows/*.yml
-edit raftsim.yml wrong.yml 's/if: failure()/if: failed()/'
+edit raftsim.yml wrong.yml 's/if: always()/if: failed()/'
 command_exits 1 env/bin/actionlint wrong.yml
 prints 'undefined function "failed"'
 

@@ -36,9 +36,12 @@ Test(differential, one_scenario_decides_while_old_findings_stay_in_place) {
     }
 }
 
-Test(differential, a_run_that_does_not_shrink_counts_only_against_a_base_without_findings) {
+Test(differential, a_run_that_does_not_shrink_is_weak_evidence) {
     cr_expect_eq(status(in_place, with(seeds(3, 1, 0), BASE_UNTESTED, 1)), DIFF_UNDECIDED);
-    cr_expect_eq(status(in_place, with(seeds(0, 4, 0), BASE_UNTESTED, 4)), DIFF_UNDECIDED);
+    cr_expect_eq(status(in_place, with(seeds(3, 4, 0), BASE_UNTESTED, 4)), DIFF_UNDECIDED);
+    cr_expect_eq(status(in_place, with(seeds(0, 1, 0), BASE_UNTESTED, 1)), DIFF_UNDECIDED);
+    cr_expect_eq(status(in_place, with(seeds(0, 2, 0), BASE_UNTESTED, 2)), DIFF_NEW);
+    cr_expect_eq(status(moved, with(seeds(0, 4, 0), BASE_UNTESTED, 4)), DIFF_UNDECIDED);
     cr_expect_eq(status(none, with(seeds(0, 1, 0), BASE_UNTESTED, 1)), DIFF_NEW);
     cr_expect_eq(status(moved, with(seeds(0, 11, 0), BASE_UNTESTED, 1)), DIFF_NEW);
 }
