@@ -208,8 +208,9 @@ static uint64_t round_seeds(const struct survey *v, double seconds) {
     if (v->seeds == campaign_seeds(v->campaign)) return 0;
     if (v->seeds == 0) return limit > 0 ? FIRST_TIMED_SEEDS : FIRST_SEEDS;
     if (limit == 0 || 2 * seconds < limit) return v->seeds;
-    double fit = (double)v->seeds * (limit - seconds) / seconds;
-    return fit >= FIRST_TIMED_SEEDS ? (uint64_t)fit : 0;
+    if (seconds >= limit) return 0;
+    const uint64_t fit = (uint64_t)((double)v->seeds * (limit - seconds) / seconds);
+    return fit >= FIRST_TIMED_SEEDS ? fit : 0;
 }
 
 void run_base(struct run_session *s, const struct campaign_watcher *watcher, struct survey *out) {
