@@ -44,7 +44,7 @@ struct totals {
 
 static struct totals totals_of(const struct differential *d) {
     struct totals t = {0};
-    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         t.both += row->both;
         t.only_node += row->only_node;
         t.only_base += row->only_base;
@@ -140,7 +140,7 @@ bool differential_is_empty(const struct compared *row) {
 void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
                              struct campaign_result *result) {
     uint64_t runs = 0;
-    for (const struct compared *row = d->rows; row < d->rows + d->count; row++)
+    for (const struct compared *row = d->rows; row != differential_end(d); row++)
         if (differential_status(d, row) == DIFF_NEW) runs += row->runs > 0 ? row->runs : 1;
     result->tally.failures = runs + nondeterministic;
     result->tally.early_stalls = 0; /* Their note would claim that one has reached its limit. */

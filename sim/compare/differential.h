@@ -41,6 +41,11 @@ struct differential {
     struct compared *rows; /* Owned. */
 };
 
+/* Returns the place after the last row. C allows no arithmetic on the NULL of an empty comparison. */
+static inline const struct compared *differential_end(const struct differential *d) {
+    return d->count > 0 ? d->rows + d->count : d->rows;
+}
+
 /* Returns the index of the row, which is added if there is none. That moves the others. */
 size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind);
 void differential_free(struct differential *d);

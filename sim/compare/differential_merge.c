@@ -19,7 +19,7 @@ static bool add_shards(struct differential *d, struct merge *m) {
 
 /* A finding without a row is one of nondeterminism, which no base excuses. */
 static bool keep(struct differential *d, const struct merged_finding *f) {
-    for (struct compared *row = d->rows; row < d->rows + d->count; row++)
+    for (struct compared *row = d->rows; row != differential_end(d); row++)
         if (strcmp(row->signature, f->signature) == 0)
             return row->is_shown = differential_status(d, row) == DIFF_NEW;
     return true;
@@ -33,7 +33,8 @@ bool differential_merge(struct differential *d, struct merge *m) {
         return false;
     }
     if (!add_shards(d, m)) return false;
-    for (struct merged_finding *f = m->findings; f < m->findings + m->finding_count; f++) {
+    for (size_t i = 0; i < m->finding_count; i++) {
+        struct merged_finding *f = &m->findings[i];
         if (!keep(d, f)) {
             merged_finding_free(f);
             continue;

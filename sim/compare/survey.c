@@ -72,7 +72,7 @@ static bool count(struct survey *s) {
     struct differential *c = &s->differential;
     bool differs = false;
     c->affected = 0;
-    for (struct compared *row = c->rows; row < c->rows + c->count; row++)
+    for (struct compared *row = c->rows; row != differential_end(c); row++)
         row->both = row->only_node = row->only_base = row->runs = 0;
     count_node(s);
     for (size_t i = 0; i < s->of_base.count; i++) {
@@ -81,7 +81,7 @@ static bool count(struct survey *s) {
         if (row->both + row->only_node + row->only_base == 0) row->seed = o->seed;
         row->only_base += !has_match(&s->of_node, o);
     }
-    for (const struct compared *row = c->rows; row < c->rows + c->count; row++)
+    for (const struct compared *row = c->rows; row != differential_end(c); row++)
         differs |= row->only_node + row->only_base > 0;
     return differs;
 }

@@ -10,7 +10,7 @@
 static void print_status(FILE *out, const struct differential *d, enum diff_status status,
                          int width) {
     bool has_heading = false;
-    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         if (differential_is_empty(row) || differential_status(d, row) != status) continue;
         if (!has_heading)
             fprintf(out, "\n%-*s %8s %8s  seed\n", width + 2, diff_status_name(status), "node",
@@ -27,7 +27,7 @@ static void print_status(FILE *out, const struct differential *d, enum diff_stat
 void differential_print(FILE *out, const struct differential *d) {
     int width = 24;
     size_t counts[DIFF_COUNT] = {0};
-    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         if (differential_is_empty(row)) continue;
         if ((int)strlen(row->signature) > width) width = (int)strlen(row->signature);
         counts[differential_status(d, row)]++;
@@ -61,7 +61,7 @@ static void add_evidence(struct text *t, const struct compared *row) {
 
 void differential_add_notices(const struct differential *d, bool warnings_are_errors,
                               struct verdict *v) {
-    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         char evidence[OUTPUT_COMMAND_MAX];
         struct text t = text_begin(evidence, sizeof evidence);
         enum diff_status status = differential_status(d, row);

@@ -234,7 +234,7 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
 }
 
 void junit_add_differential(struct junit *j, const struct differential *d) {
-    for (const struct compared *row = d->rows; row < d->rows + d->count; row++) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         enum diff_status status = differential_status(d, row);
         if (differential_is_empty(row) || (status != DIFF_OLD && status != DIFF_FIXED)) continue;
         begin_case(j, diff_status_name(status), row->signature, 0);
