@@ -10,11 +10,22 @@ enum { MILLION = 1000 * 1000 };
 
 /* ---- clocks ---- */
 
+static bool is_wall(clockid_t clock) {
+    return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
+           clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
+}
+
+/* Linux has no clock 10. Negative numbers are the CPU clocks of other processes and threads. */
+static bool exists(clockid_t clock) { return clock <= CLOCK_BOOTTIME_ALARM || clock == CLOCK_TAI; }
+
+static int fail(int error) {
+    errno = error;
+    return -1;
+}
+
 static uint64_t now_us(clockid_t clock) {
     if (runtime_host == NULL) return 0;
-    const bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
-                         clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
-    return is_wall ? runtime_host->wall_us : runtime_host->now_us;
+    return is_wall(clock) ? runtime_host->wall_us : runtime_host->now_us;
 }
 
 static uint64_t read_us(clockid_t clock) {
@@ -23,13 +34,14 @@ static uint64_t read_us(clockid_t clock) {
 }
 
 REPLACES int clock_gettime(clockid_t clock, struct timespec *out) {
+    if (!exists(clock)) return fail(EINVAL);
     const uint64_t us = read_us(clock);
     *out = (struct timespec){(time_t)(us / MILLION), (long)(us % MILLION * 1000)};
     return 0;
 }
 
 REPLACES int clock_getres(clockid_t clock, struct timespec *out) {
-    (void)clock;
+    if (!exists(clock)) return fail(EINVAL);
     if (out != NULL) *out = (struct timespec){.tv_nsec = 1000};
     return 0;
 }
@@ -67,10 +79,18 @@ static uint64_t microseconds(const struct timespec *time) {
            (uint64_t)(time->tv_nsec + 999) / 1000;
 }
 
+bool clocks_is_valid_timeout(clockid_t clock, const struct timespec *time) {
+    return (clock == CLOCK_REALTIME || clock == CLOCK_MONOTONIC) &&
+           (time == NULL || (time->tv_nsec >= 0 && time->tv_nsec < 1000L * MILLION));
+}
+
+bool clocks_is_valid_time(const struct timespec *time) {
+    return time == NULL || (time->tv_sec >= 0 && clocks_is_valid_timeout(CLOCK_MONOTONIC, time));
+}
+
 uint64_t clocks_deadline_at(clockid_t clock, const struct timespec *time) {
     if (time == NULL) return DEADLINE_NEVER;
-    const uint64_t wanted = microseconds(time), now = now_us(clock);
-    return now_us(CLOCK_MONOTONIC) + (wanted > now ? wanted - now : 0);
+    return microseconds(time) + (is_wall(clock) ? DEADLINE_ON_WALL : 0);
 }
 
 uint64_t clocks_deadline_after(const struct timespec *duration) {
@@ -78,7 +98,7 @@ uint64_t clocks_deadline_after(const struct timespec *duration) {
 }
 
 bool clocks_wait(struct wait wait) {
-    if (wait.deadline_us > now_us(CLOCK_MONOTONIC)) return scheduler_wait(wait);
+    if (scheduler_due_us(wait.deadline_us) > now_us(CLOCK_MONOTONIC)) return scheduler_wait(wait);
     scheduler_poll();
     return false;
 }
@@ -92,7 +112,12 @@ static void sleep_until(uint64_t deadline_us) {
 REPLACES int clock_nanosleep(clockid_t clock, int flags, const struct timespec *time,
                              struct timespec *remaining) {
     (void)remaining; /* No signal interrupts a sleep. */
-    if (time->tv_sec < 0 || time->tv_nsec < 0 || time->tv_nsec >= 1000L * MILLION) return EINVAL;
+    if (!exists(clock) || clock == CLOCK_THREAD_CPUTIME_ID) return EINVAL;
+    if (clock == CLOCK_MONOTONIC_RAW || clock == CLOCK_REALTIME_COARSE ||
+        clock == CLOCK_MONOTONIC_COARSE)
+        return ENOTSUP;
+    if (time == NULL) return EFAULT;
+    if (!clocks_is_valid_time(time)) return EINVAL;
     sleep_until(flags & TIMER_ABSTIME ? clocks_deadline_at(clock, time)
                                       : clocks_deadline_after(time));
     return 0;
@@ -100,8 +125,7 @@ REPLACES int clock_nanosleep(clockid_t clock, int flags, const struct timespec *
 
 REPLACES int nanosleep(const struct timespec *duration, struct timespec *remaining) {
     const int error = clock_nanosleep(CLOCK_MONOTONIC, 0, duration, remaining);
-    if (error != 0) errno = error;
-    return error != 0 ? -1 : 0;
+    return error != 0 ? fail(error) : 0;
 }
 REPLACES_ALSO(nanosleep, thrd_sleep);
 

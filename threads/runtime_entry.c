@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "coverage_hooks.h"
 #include "libc/libc_imports.h"
 #include "process_failure.h"
 #include "runtime_services.h"
@@ -30,6 +31,7 @@ static const void *adopt(const struct threaded_exports *exports, char *error, si
     if (declaration->version != THREADED_VERSION)
         return refuse("it was built for another version of raftsim/threaded.h", error, size);
     imports_check(); /* It also lists the libraries. */
+    coverage_scan();
     if (!storage_adopt(error, size)) return NULL;
     const void *impl = is_node ? (const void *)threaded_node_wrap(exports->symbol)
                                : threaded_machine_wrap(exports->symbol);

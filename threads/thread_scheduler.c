@@ -18,10 +18,17 @@ enum {
     TIME_SLICE = 1024,            /* Preemption points after which other threads get their turn. */
     PREEMPTION_ODDS = 4,          /* With a schedule, a thread yields at one point in so many. */
     /* A thread that polls this often without waiting sleeps for POLL_SLEEP_US. A reading of the
-     * clock counts as one, and any other poll as POLL_WEIGHT. */
+     * clock counts as one, as do a lock and BLOCKS_PER_POLL basic blocks, and any other poll as
+     * POLL_WEIGHT. That is about the speed of a slow processor. */
     POLLS_MAX = 16 * 1024,
     POLL_WEIGHT = 256,
-    POLL_SLEEP_US = 1000
+    BLOCKS_PER_POLL = 32,
+    POLL_SLEEP_US = 1000,
+    /* A thread that only locks and computes sleeps longer by this part of its sleeps so far, so
+     * that it reaches SPUN_US_MAX after about 200 of them. */
+    SPIN_BACKOFF = 64,
+    SPUN_US_MAX = 2 * 1000 * 1000,
+    GAP_MAX = 2048 /* Basic blocks between two preemption points. */
 };
 
 struct queue {
@@ -44,6 +51,8 @@ static uint32_t free_stack_count, stack_count;
 
 static struct {
     uint64_t random;
+    uint64_t gap_random;    /* A stream of its own, which also varies with the stall. */
+    uint32_t first_gap_max; /* 0 until a thread needs it. */
     uint32_t points, operations;
 } event;
 
@@ -71,6 +80,12 @@ void threaded_quiet_begin(void) { scheduler_current->quiet_depth++; }
 
 void threaded_quiet_end(void) {
     if (scheduler_current->quiet_depth > 0) scheduler_current->quiet_depth--;
+}
+
+bool threaded_preempt_blocks(bool is_allowed) {
+    const bool was_allowed = !scheduler_current->ignores_blocks;
+    scheduler_current->ignores_blocks = !is_allowed;
+    return was_allowed;
 }
 
 /* ---- queues ---- */
@@ -116,16 +131,25 @@ int scheduler_wake(const void *object, int count) {
     return woken;
 }
 
+uint64_t scheduler_due_us(uint64_t deadline_us) {
+    if (deadline_us == DEADLINE_NEVER || deadline_us < DEADLINE_ON_WALL) return deadline_us;
+    if (runtime_host == NULL) return deadline_us - DEADLINE_ON_WALL;
+    const uint64_t wanted_us = deadline_us - DEADLINE_ON_WALL, wall_us = runtime_host->wall_us;
+    return runtime_host->now_us + (wanted_us > wall_us ? wanted_us - wall_us : 0);
+}
+
 uint64_t scheduler_next_deadline(void) {
     uint64_t next = DEADLINE_NEVER;
-    for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue)
-        if (t->wait.deadline_us < next) next = t->wait.deadline_us;
+    for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue) {
+        const uint64_t due_us = scheduler_due_us(t->wait.deadline_us);
+        if (due_us < next) next = due_us;
+    }
     return next;
 }
 
 void scheduler_wake_expired(void) {
     for (struct thread **at = &waiting.first; *at != NULL;) {
-        if ((*at)->wait.deadline_us > runtime_host->now_us) {
+        if (scheduler_due_us((*at)->wait.deadline_us) > runtime_host->now_us) {
             at = &(*at)->next_in_queue;
             continue;
         }
@@ -212,7 +236,7 @@ static void resume(struct thread *thread) {
 
 void scheduler_run(void) {
     event.random = runtime_host->schedule.seed;
-    event.points = event.operations = 0;
+    event.points = event.operations = event.first_gap_max = 0;
     while (ready.first != NULL && !failure_has_occurred()) {
         struct thread *thread = take_ready();
         if (thread->context == NULL) give_stack(thread, thread_main);
@@ -304,7 +328,8 @@ bool scheduler_wait(struct wait wait) {
     self->wait = wait;
     self->state = THREAD_WAITING;
     self->has_timed_out = false;
-    self->polls = 0;
+    self->polls = self->gap = self->blocks_left = 0;
+    if (wait.reason != WAIT_POLL && wait.reason != WAIT_STALL) self->spun_us = 0;
     check_deadlock(self);
     enqueue(&waiting, self);
     suspend();
@@ -317,27 +342,19 @@ static void yield(void) {
     suspend();
 }
 
-void scheduler_preemption_point(void) {
-    if (scheduler_current == &outside || scheduler_is_quiet()) return;
-    const struct host_schedule *schedule = &runtime_host->schedule;
-    count_operation();
-    if (++event.points == schedule->stall_point) {
-        if (runtime_is_tracing) stacks_log_stall(schedule->stall_us);
-        scheduler_wait((struct wait){.reason = WAIT_STALL,
-                                     .deadline_us = runtime_host->now_us + schedule->stall_us});
-    } else if (event.points % TIME_SLICE == 0 ||
-               (schedule->seed != 0 && ready.first != NULL &&
-                random_step(&event.random) % PREEMPTION_ODDS == 0)) {
-        yield();
-    }
+/* ---- polling ---- */
+
+static void sleep_for_poll(uint32_t duration_us) {
+    scheduler_wait(
+        (struct wait){.reason = WAIT_POLL, .deadline_us = runtime_host->now_us + duration_us});
 }
 
-/* Returns true if the thread has slept. */
+/* Returns true if the thread has slept. One that yields or reads the clock may poll for ever. */
 static bool sleep_if_polling(uint32_t weight) {
+    scheduler_current->spun_us = 0;
     scheduler_current->polls += weight;
     if (scheduler_current->polls < POLLS_MAX) return false;
-    scheduler_wait(
-        (struct wait){.reason = WAIT_POLL, .deadline_us = runtime_host->now_us + POLL_SLEEP_US});
+    sleep_for_poll(POLL_SLEEP_US);
     return true;
 }
 
@@ -349,4 +366,68 @@ void scheduler_poll(void) {
 
 void scheduler_poll_clock(void) {
     if (scheduler_current != &outside && !scheduler_is_quiet()) sleep_if_polling(1);
+}
+
+static bool is_delaying_a_thread(void) {
+    for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue)
+        if (t->wait.reason == WAIT_SYNC || t->wait.reason == WAIT_STALL) return true;
+    return false;
+}
+
+/* A disk may hang for longer than the limit, which is not the fault of a thread that spins on it. */
+static void sleep_for_spin(void) {
+    struct thread *self = scheduler_current;
+    const uint32_t duration_us = POLL_SLEEP_US + self->spun_us / SPIN_BACKOFF;
+    if (self->spun_us < SPUN_US_MAX / 2 || !is_delaying_a_thread()) self->spun_us += duration_us;
+    if (self->spun_us > SPUN_US_MAX)
+        threaded_panic("busy loop", "a thread keeps running without waiting for anything, for two "
+                                    "seconds of simulated time");
+    sleep_for_poll(duration_us);
+}
+
+/* ---- preemption ---- */
+
+static void preempt(uint32_t poll_weight) {
+    const struct host_schedule *schedule = &runtime_host->schedule;
+    scheduler_current->polls += poll_weight;
+    if (++event.points == schedule->stall_point) {
+        if (runtime_is_tracing) stacks_log_stall(schedule->stall_us);
+        scheduler_wait((struct wait){.reason = WAIT_STALL,
+                                     .deadline_us = runtime_host->now_us + schedule->stall_us});
+    } else if (scheduler_current->polls >= POLLS_MAX) {
+        sleep_for_spin();
+    } else if (event.points % TIME_SLICE == 0 ||
+               (schedule->seed != 0 && ready.first != NULL &&
+                random_step(&event.random) % PREEMPTION_ODDS == 0)) {
+        yield();
+    }
+}
+
+void scheduler_preemption_point(void) {
+    if (scheduler_current == &outside || scheduler_is_quiet()) return;
+    count_operation();
+    preempt(1);
+}
+
+/* The window of a race may be a few blocks wide, and lie thousands of blocks into an event. So each
+ * schedule has a scale of its own, and the gaps widen as a thread runs, which bounds their cost. */
+static uint32_t draw_gap(void) {
+    enum { SCALE_MIN = 4, SCALES = 9 };
+    const struct host_schedule *schedule = &runtime_host->schedule;
+    if (schedule->seed == 0 && schedule->stall_point == 0) return GAP_MAX;
+    if (event.first_gap_max == 0) {
+        event.gap_random = (uint64_t)schedule->seed << 32 | schedule->stall_point;
+        event.gap_random = random_step(&event.gap_random) + schedule->stall_us;
+        event.first_gap_max = SCALE_MIN << random_step(&event.gap_random) % SCALES;
+    }
+    const uint32_t widened = event.first_gap_max + 2 * scheduler_current->polls;
+    return 1 + (uint32_t)(random_step(&event.gap_random) % (widened < GAP_MAX ? widened : GAP_MAX));
+}
+
+void scheduler_end_gap(void) {
+    struct thread *self = scheduler_current;
+    if (self == &outside) return;
+    if (self->gap > 0) preempt((self->gap + BLOCKS_PER_POLL - 1) / BLOCKS_PER_POLL);
+    self->gap = draw_gap();
+    self->blocks_left = self->gap - 1;
 }

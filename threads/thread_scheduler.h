@@ -2,14 +2,17 @@
  *
  * A thread runs until it waits, ends, or is preempted at a preemption point, such as a lock. What
  * happens there, and which thread runs next, depends only on runtime_host->schedule. No time passes
- * while threads run. */
+ * while threads run, so a thread that runs for long, and may be polling, is put to sleep. */
 #ifndef THREAD_SCHEDULER_H
 #define THREAD_SCHEDULER_H
 
 #include "runtime.h"
 #include "thread_storage.h"
 
+/* A deadline is a time of the monotonic clock, or DEADLINE_ON_WALL plus a time of the wall clock.
+ * Only the results of scheduler_due_us() can be compared with each other and with the clock. */
 #define DEADLINE_NEVER UINT64_MAX
+#define DEADLINE_ON_WALL (UINT64_C(1) << 63)
 
 enum wait_reason {
     WAIT_MUTEX,
@@ -30,7 +33,7 @@ enum wait_reason {
 struct wait {
     enum wait_reason reason;
     const void *object;   /* What scheduler_wake() names; may be NULL. */
-    uint64_t deadline_us; /* On the monotonic clock. */
+    uint64_t deadline_us; /* See DEADLINE_NEVER. */
     const int *owner;     /* The id of the only thread that can end the wait, or 0; may be NULL. */
 };
 
@@ -44,7 +47,12 @@ struct thread {
     bool has_timed_out, is_detached, is_in_deadlock;
     int id;
     uint32_t quiet_depth;
-    uint32_t polls; /* Since it last waited. */
+    uint32_t polls;   /* Since it last waited. */
+    uint32_t spun_us; /* The time that it has been put to sleep since it waited or polled. */
+    /* The basic blocks between its last preemption point and its next, and those that remain. Both
+     * are 0 after a wait, so an event does not depend on the blocks of the one before. */
+    uint32_t gap, blocks_left;
+    bool ignores_blocks;
     struct thread_storage storage;
     struct thread *older, *newer;
     char *stack; /* The lowest address. */
@@ -67,7 +75,7 @@ extern struct thread *scheduler_oldest;
 struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t extra_size);
 /* Applies the host's schedule anew, and runs the threads until all wait or the process fails. */
 void scheduler_run(void);
-uint64_t scheduler_next_deadline(void);
+uint64_t scheduler_next_deadline(void); /* On the monotonic clock. */
 void scheduler_wake_expired(void);
 
 /* Creates the thread that scheduler_observe() uses. */
@@ -88,11 +96,15 @@ uint64_t scheduler_progress(void);
 
 /* ---- for threads ---- */
 
+/* The monotonic time of a deadline, unless the wall clock jumps before it. */
+uint64_t scheduler_due_us(uint64_t deadline_us);
 /* Returns false if the deadline has come. A cycle of owners is a deadlock, which ends the process. */
 bool scheduler_wait(struct wait);
 /* Wakes up to `count` threads, the longest waiting first, and returns their number. */
 int scheduler_wake(const void *object, int count);
 void scheduler_preemption_point(void);
+/* The thread has entered a basic block, and has no blocks_left. */
+void scheduler_end_gap(void);
 /* The thread has looked for a change that only another thread, or time, can bring. Lets the others
  * run, and sleeps if it keeps looking. */
 void scheduler_poll(void);

@@ -7,7 +7,8 @@
  *
  * It links nothing of raftsim, which supplies the runtime when it loads the library. Each node then
  * has its own globals, heap, threads and files. Its threads run one at a time, on simulated time, and
- * switch only at locks, waits and sleeps. A crash drops all of them, and runs no destructor.
+ * switch at locks, waits and sleeps, and between the basic blocks of code that is compiled with
+ * -fsanitize-coverage=trace-pc. A crash drops all of them, and runs no destructor.
  * Constructors of globals run once, for all nodes, so they must not need files or random numbers.
  *
  * These rules replace those of host.h:
@@ -22,6 +23,7 @@
  * - shutdown() may join the node's threads. It ends with the host's exit(); that of the C library is a
  *   finding.
  * - stop() is never called. stacks() may be NULL; its text precedes the stacks of the threads.
+ * - With trace-pc, config.is_tracing is always true, so that all runs execute the same blocks.
  * - HOST_TASKS is implied. Traces show the node's timer n as n + 1, because 0 wakes the threads.
  *
  * These replace those of machine.h:
@@ -48,11 +50,15 @@ enum {
     THREADED_HEAP_SIZE = 1 << 30
 };
 
-/* Between these calls, which may nest, the locks of the calling thread are no preemption points.
+/* Between these calls, which may nest, the calling thread has no preemption points.
  * Code that runs only with config.is_tracing, such as a logger, must be quiet, or a traced run would
  * differ from the one that it repeats. */
 __attribute__((visibility("default"))) void threaded_quiet_begin(void);
 __attribute__((visibility("default"))) void threaded_quiet_end(void);
+
+/* Sets whether the calling thread can be preempted between basic blocks, as each can at first, and
+ * returns the previous setting. It lets an adapter share data among threads without a lock. */
+__attribute__((visibility("default"))) bool threaded_preempt_blocks(bool is_allowed);
 
 /* Ends the node with a finding that shows the stacks of its threads. `kind` identifies the failure
  * without line numbers or values. */
