@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "coverage_hooks.h"
 #include "host_proxy.h"
 #include "simulated_process.h"
 #include "thread_scheduler.h"
@@ -31,6 +32,7 @@ static void *start(struct host *host, const struct host_config *given) {
     config = *given;
     config.impl = inner;
     runtime_is_tracing = config.is_tracing;
+    config.is_tracing |= coverage_counts_blocks;
     proxy_start(host, inner->synced != NULL);
     simulated_process_call(call_start, NULL);
     proxy_end_start();
