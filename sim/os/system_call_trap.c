@@ -10,14 +10,27 @@ volatile char system_call_trap_is_on;
 
 #include <errno.h>
 #include <link.h>
+#include <stdbool.h>
+#include <stdio.h>
 #include <string.h>
 #include <ucontext.h>
 #include <unistd.h>
 
 static void (*on_trap)(int number, siginfo_t *, void *context);
 
-/* The program's C library is exempt, so it can make the call while the trap stays on. A change of the
- * signal mask ends with this handler, which keeps a node from blocking SIGSYS. */
+static int contains(struct dl_phdr_info *object, size_t size, void *address) {
+    (void)size;
+    for (const ElfW(Phdr) *s = object->dlpi_phdr; s < object->dlpi_phdr + object->dlpi_phnum; s++)
+        if (s->p_type == PT_LOAD &&
+            (uintptr_t)address - object->dlpi_addr - s->p_vaddr < s->p_memsz)
+            return 1;
+    return 0;
+}
+
+/* The program's namespace includes the dynamic linker, and no library with threads. */
+static bool is_in_program(void *address) { return dl_iterate_phdr(contains, address) != 0; }
+
+/* The program's C library is exempt, so it can make the call while the trap stays on. */
 static void execute(int call, greg_t *registers) {
     const int saved_errno = errno;
     const long result = syscall(call, registers[REG_RDI], registers[REG_RSI], registers[REG_RDX],
@@ -32,8 +45,10 @@ static void on_signal(int number, siginfo_t *info, void *context) {
         signal(number, SIG_DFL);
         raise(number);
     }
-    on_trap(number, info, context);
-    execute(info->si_syscall, ((ucontext_t *)context)->uc_mcontext.gregs);
+    greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
+    registers[REG_RAX] = -ENOSYS;
+    if (is_in_program(info->si_call_addr)) execute(info->si_syscall, registers);
+    else on_trap(number, info, context);
 }
 
 static int exempt_libc(struct dl_phdr_info *object, size_t size, void *unused) {
@@ -57,10 +72,25 @@ void system_call_trap_install(void (*handler)(int number, siginfo_t *, void *con
     dl_iterate_phdr(exempt_libc, NULL);
 }
 
+static bool has_debugger(void) {
+    static const char field[] = "TracerPid:\t";
+    FILE *status = fopen("/proc/self/status", "re");
+    if (status == NULL) return false;
+    bool is_traced = false;
+    for (char line[128]; fgets(line, sizeof line, status) != NULL;)
+        if (strncmp(line, field, strlen(field)) == 0) is_traced = line[strlen(field)] != '0';
+    fclose(status);
+    return is_traced;
+}
+
+void system_call_trap_begin_loading(void) { system_call_trap_is_on = (char)!has_debugger(); }
+
 #else
 
 void system_call_trap_install(void (*handler)(int number, siginfo_t *, void *context)) {
     (void)handler;
 }
+
+void system_call_trap_begin_loading(void) {}
 
 #endif

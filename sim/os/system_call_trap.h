@@ -10,8 +10,14 @@
  * through which signal handlers return. */
 extern volatile char system_call_trap_is_on;
 
-/* Prepares the calling thread; a child process must call it again. If `handler` returns, the system
- * call is executed, and the trap stays on. */
+/* Prepares the calling thread; a child process must call it again. The kernel executes only the
+ * calls of the program and its own libraries. Any other goes to `handler`, on the stack of its caller,
+ * and fails with ENOSYS unless the handler stores another result in the context. */
 void system_call_trap_install(void (*handler)(int number, siginfo_t *, void *context));
+
+/* Turns the trap on before a library is loaded, because the resolvers of its indirect functions run
+ * before any constructor. Under a debugger, which would stop at each call of the dynamic linker, the
+ * runtime turns it on at the first constructor instead. */
+void system_call_trap_begin_loading(void);
 
 #endif

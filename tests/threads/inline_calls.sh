@@ -1,5 +1,6 @@
 #!/bin/sh
-# inline_calls.sh RAFTSIM - a system call that a node with threads makes inline, or inside the C library, is a finding that names it.
+# inline_calls.sh RAFTSIM - a system call that a node with threads makes inline, or inside the C library, is served like syscall(). It
+# never reaches a real file, whatever the node has called before.
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 # shellcheck source=tests/threads/nodes/printing.sh
@@ -12,30 +13,46 @@ END
 { [ "$(uname -m)" = x86_64 ] && ${CC:-cc} probe.c -o probe && ./probe; } || skip 'this system has no syscall user dispatch'
 
 echo untouched >real
-export REAL="$work/real" ATTEMPT=inline
-library "$nodes/real_system.c" node.so "$nodes/printing_node.c"
-expect 1 'unsupported call: unlink; an inline system call' replay printing.scn --node ./node.so
-expect 1 'unsupported call: unlink; an inline system call' run --node ./node.so --seeds 1..4 -j 2
-equal "$(cat real)" untouched 'the real file'
+touch -d 2001-01-01 real resolved
+exec 9<>real
+before=$(stat -c '%a %s %X %Y %h' real resolved)
+export REAL="$work/real" TZ=":$work/real" ATTEMPT
 
-# A call that is let through must not turn the trap off, and the trap does not depend on the stack.
+# is_untouched WHAT - nobody has read or changed the files.
+is_untouched() { equal "$(stat -c '%a %s %X %Y %h' real resolved)" "$before" "the real files after $1"; }
+
+library "$nodes/inline_calls.c" node.so "$nodes/printing_node.c" -O1
+# Without its start files, a library does not announce its constructors to the runtime.
+library "$nodes/inline_calls.c" bare.so "$nodes/printing_node.c" -nostartfiles
+for node in node bare; do
+    for ATTEMPT in thread constructor destructor; do
+        simulate ./$node.so
+        equal "$(cat simulated)" finished "the output of $node.so with $ATTEMPT"
+        is_untouched "$ATTEMPT in $node.so"
+    done
+done
+
+# A worker process has the trap, too. This state machine has no files, so its first attempt is a finding.
 edit "$root/examples/machine/leases.c" machine.c \
     's/^const struct machine_impl/THREADED_LIBRARY;\n&/; s/^static size_t apply(.*/void exercise(void);\n&\n    exercise();/'
-library machine.c machine.so "$nodes/real_system.c" -include raftsim/threaded.h -D_GNU_SOURCE=
-for ATTEMPT in inline-after-qsort inline-after-jump inline-own-stack; do
-    echo untouched >real
-    expect 1 'unsupported call: unlink; an inline system call' replay printing.scn --node ./node.so
-    expect 1 'unsupported call: unlink; an inline system call' run --machine ./machine.so --seed 1 --no-shrink
-    [ -e real ] || fail "$ATTEMPT has deleted the real file"
-done
-for ATTEMPT in inline-constructor inline-destructor; do
-    echo untouched >real
-    expect 2 'unsupported call: unlink; an inline system call' replay printing.scn --node ./node.so
-    [ -e real ] || fail "$ATTEMPT has deleted the real file"
-done
+library machine.c machine.so "$nodes/inline_calls.c" -include raftsim/threaded.h -D_GNU_SOURCE=
+ATTEMPT=thread
+expect 1 'a state machine has files only with open()' run --machine ./machine.so --seeds 1..2 -j 2 --no-shrink
+is_untouched 'a state machine'
 
+for ATTEMPT in prctl mknodat; do expect 1 "unsupported call: $ATTEMPT" replay printing.scn --node ./node.so; done
+ATTEMPT=int
+exits 1 replay printing.scn --node ./node.so # A kernel without 32-bit calls sends SIGSEGV.
+ATTEMPT=vdso
+simulate ./node.so
+has simulated 'getauxval(AT_SYSINFO_EHDR) = 0'
+is_untouched 'unsupported calls'
+
+ATTEMPT=served
+${CC:-cc} -w -O1 -DAS_PROGRAM "$nodes/inline_calls.c" "$nodes/printing_node.c" -pthread -o node
+prints_the_same node
+
+library "$nodes/real_system.c" fortified.so "$nodes/printing_node.c"
 ATTEMPT=fortify
-expect 1 'SIGABRT in exercise' replay printing.scn --node ./node.so
-ATTEMPT=time-zone
-expect 1 'the C library makes this system call' replay printing.scn --node ./node.so
+expect 1 'SIGABRT in exercise' replay printing.scn --node ./fortified.so
 finish

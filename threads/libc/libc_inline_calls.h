@@ -1,4 +1,4 @@
-/* libc_inline_calls.h - reports system calls that no import reveals: those in the code of the node,
+/* libc_inline_calls.h - serves system calls that no import reveals: those in the code of the node,
  * such as rustix makes, and those inside the C library (sim/os/system_call_trap.h). */
 #ifndef LIBC_INLINE_CALLS_H
 #define LIBC_INLINE_CALLS_H
@@ -14,7 +14,8 @@ static inline bool inline_calls_trap(bool is_on) {
     return was_on;
 }
 
-/* Handles a SIGSYS. Returns only if the system call may be executed. */
-void inline_calls_check(const siginfo_t *);
+/* Handles a SIGSYS like syscall(), if the code of this runtime's libraries has caused it. It may let
+ * other threads run. */
+void inline_calls_serve(const siginfo_t *, void *context);
 
 #endif

@@ -1,10 +1,10 @@
-/* libc_system_calls.h - syscall(), which leads to the same replacements as the named functions. */
+/* libc_system_calls.h - system calls by number, which lead to the same replacements as the named
+ * functions. They come from syscall() and from libc_inline_calls.h. */
 #ifndef LIBC_SYSTEM_CALLS_H
 #define LIBC_SYSTEM_CALLS_H
 
-#include <stddef.h>
-
-/* Writes the name of a system call, or "system call N" if it is a rare one. */
-void system_call_name(long number, char *out, size_t size);
+/* Behaves like the kernel: it returns an error as a negated number, and leaves errno alone. A call
+ * that is not simulated is a finding that names it. */
+long system_call_serve(long number, const long arguments[6]);
 
 #endif

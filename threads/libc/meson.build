@@ -20,3 +20,12 @@ libc_sources = files(
   'libc_streams.c',
   'libc_system_calls.c',
 )
+
+# Findings name a system call as the headers of the target do.
+system_call_names = []
+foreach macro : run_command(cc.cmd_array(), '-E', '-dM', '-include', 'sys/syscall.h', '-x', 'c', '/dev/null', check: true).stdout().split('\n')
+  if macro.startswith('#define SYS_')
+    system_call_names += 'NAMED(@0@)'.format(macro.split()[1].substring(4))
+  endif
+endforeach
+configure_file(output: 'system_call_names.h', configuration: {'SYSTEM_CALL_NAMES': ' '.join(system_call_names)})

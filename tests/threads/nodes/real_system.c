@@ -9,7 +9,6 @@
 #include <libgen.h>
 #include <locale.h>
 #include <netdb.h>
-#include <setjmp.h>
 #include <spawn.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -75,43 +74,6 @@ static void use_harmless_calls(void) {
            dlsym(RTLD_DEFAULT, "socket") == NULL ? "absent" : "present");
 }
 
-#ifdef __x86_64__
-static void unlink_inline(const char *path) {
-    long number = SYS_unlink;
-    __asm__ volatile("syscall" : "+a"(number) : "D"(path) : "rcx", "r11", "memory");
-}
-
-static void unlink_after_qsort(const char *path) {
-    static int numbers[1000];
-    qsort(numbers, 1000, sizeof numbers[0], compare);
-    unlink_inline(path);
-}
-
-static void unlink_after_jump(const char *path) {
-    sigjmp_buf place;
-    if (sigsetjmp(place, 1) == 0) siglongjmp(place, 1);
-    unlink_inline(path);
-}
-
-/* A coroutine library switches stacks in this way. */
-static void unlink_on_own_stack(const char *path) {
-    static _Alignas(16) char stack[1 << 18];
-    long number = SYS_unlink;
-    __asm__ volatile("xchg %%rsp, %1; syscall; xchg %%rsp, %1"
-                     : "+a"(number)
-                     : "r"(stack + sizeof stack), "D"(path)
-                     : "rcx", "r11", "memory");
-}
-
-__attribute__((constructor)) static void unlink_first(void) {
-    if (is_attempt("inline-constructor")) unlink_after_qsort(getenv("REAL"));
-}
-
-__attribute__((destructor)) static void unlink_last(void) {
-    if (is_attempt("inline-destructor")) unlink_inline(getenv("REAL"));
-}
-#endif
-
 /* It is bound by a relocation of data, not of code. */
 int (*volatile create_socket)(int, int, int) = socket;
 
@@ -129,6 +91,7 @@ void exercise(void) {
     if (is_attempt("socket")) socket(AF_UNIX, SOCK_STREAM, 0);
     if (is_attempt("pointer")) create_socket(AF_UNIX, SOCK_STREAM, 0);
     if (is_attempt("syscall")) syscall(SYS_socket, AF_UNIX, SOCK_STREAM, 0);
+    if (is_attempt("mount")) syscall(SYS_mount, NULL, NULL, NULL, 0, NULL);
     if (is_attempt("getaddrinfo")) getaddrinfo(NULL, "1", NULL, &(struct addrinfo *){NULL});
     if (is_attempt("fork") && fork() == 0) _exit(0);
     if (is_attempt("system")) system("touch spawned");
@@ -139,12 +102,5 @@ void exercise(void) {
     if (is_attempt("freopen")) freopen(real, "w", stdout);
     if (is_attempt("glob")) glob("*", 0, NULL, &(glob_t){0});
     if (is_attempt("symlink")) symlink(real, "spawned");
-    if (is_attempt("time-zone")) strftime(text, sizeof text, "%s", &(struct tm){.tm_mday = 1});
     if (is_attempt("fortify")) __builtin___strcpy_chk(text, real, 1);
-#ifdef __x86_64__
-    if (is_attempt("inline")) unlink_inline(real);
-    if (is_attempt("inline-after-qsort")) unlink_after_qsort(real);
-    if (is_attempt("inline-after-jump")) unlink_after_jump(real);
-    if (is_attempt("inline-own-stack")) unlink_on_own_stack(real);
-#endif
 }
