@@ -160,7 +160,7 @@ static long seek_target(const struct description *d, off_t offset, int whence) {
 
 REPLACES off_t lseek(int descriptor, off_t offset, int whence) {
     struct description *d = description_of(descriptor);
-    if (d == NULL) return long_result(-EBADF);
+    if (d == NULL || (d->flags & O_PATH)) return long_result(-EBADF);
     if (d->kind == DESCRIPTION_LOG) return long_result(-ESPIPE);
     const long target = seek_target(d, offset, whence);
     if (target >= 0) d->offset = (uint64_t)target;
@@ -170,28 +170,54 @@ REPLACES_ALSO(lseek, lseek64);
 
 /* ---- copies ---- */
 
-REPLACES ssize_t copy_file_range(int source, off64_t *source_offset, int target,
-                                 off64_t *target_offset, size_t size, unsigned flags) {
+static long copy(int source, off64_t *source_offset, int target, off64_t *target_offset,
+                 size_t size) {
     enum { COPY_MAX = 1 << 20 }; /* Callers must expect a short count. */
     const off_t start = source_offset != NULL ? *source_offset : lseek(source, 0, SEEK_CUR);
-    if (start < 0 && source_offset == NULL) return -1;
-    if (flags != 0 || start < 0 || (target_offset != NULL && *target_offset < 0))
-        return long_result(-EINVAL);
+    if (start < 0 || (target_offset != NULL && *target_offset < 0)) return -EINVAL;
     if (size > COPY_MAX) size = COPY_MAX;
     char *buffer = malloc(size + 1);
     long result = buffer != NULL ? read_at(source, buffer, size, start) : -ENOMEM;
     const off_t offset = target_offset != NULL ? *target_offset : AT_OWN_OFFSET;
     if (result >= 0) result = write_at(target, buffer, (size_t)result, offset, 0);
     free(buffer);
-    if (result < 0) return long_result(result);
+    if (result < 0) return result;
     if (source_offset != NULL) *source_offset += result;
     else lseek(source, start + result, SEEK_SET);
     if (target_offset != NULL) *target_offset += result;
     return result;
 }
 
+/* Like Linux, it counts only the bytes that the source has. */
+static bool overlaps(const struct description *source, uint64_t source_start,
+                     const struct description *target, uint64_t target_start, size_t size) {
+    if (source->id != target->id) return false;
+    const uint64_t end = (uint64_t)runtime_host->size(runtime_host, source->file);
+    if (source_start >= end) return false;
+    if (size > end - source_start) size = end - source_start;
+    return target_start < source_start + size && source_start < target_start + size;
+}
+
+REPLACES ssize_t copy_file_range(int source, off64_t *source_offset, int target,
+                                 off64_t *target_offset, size_t size, unsigned flags) {
+    const struct description *from = description_of(source), *to = description_of(target);
+    if (from == NULL || to == NULL) return long_result(-EBADF);
+    if (from->kind == DESCRIPTION_DIRECTORY || to->kind == DESCRIPTION_DIRECTORY)
+        return long_result(-EISDIR);
+    if (flags != 0 || from->kind != DESCRIPTION_FILE || to->kind != DESCRIPTION_FILE)
+        return long_result(-EINVAL);
+    if (!description_is_readable(from) || !description_is_writable(to) || (to->flags & O_APPEND))
+        return long_result(-EBADF);
+    if (overlaps(from, source_offset != NULL ? (uint64_t)*source_offset : from->offset, to,
+                 target_offset != NULL ? (uint64_t)*target_offset : to->offset, size))
+        return long_result(-EINVAL);
+    return long_result(copy(source, source_offset, target, target_offset, size));
+}
+
 REPLACES ssize_t sendfile(int target, int source, off_t *offset, size_t size) {
-    return copy_file_range(source, offset, target, NULL, size, 0);
+    const struct description *to = description_of(target);
+    if (to == NULL || description_of(source) == NULL) return long_result(-EBADF);
+    return long_result(to->flags & O_APPEND ? -EINVAL : copy(source, offset, target, NULL, size));
 }
 REPLACES_ALSO(sendfile, sendfile64);
 

@@ -25,7 +25,7 @@ static struct descriptor *descriptors;
 /* ---- descriptions ---- */
 
 bool description_is_readable(const struct description *d) {
-    return (d->flags & O_ACCMODE) != O_WRONLY;
+    return (d->flags & O_ACCMODE) != O_WRONLY && !(d->flags & O_PATH);
 }
 
 bool description_is_writable(const struct description *d) {
@@ -68,9 +68,10 @@ struct description *description_of(int descriptor) {
 
 /* Gives the description the first free number from `number` on. */
 static int add(struct description *d, int number, bool is_close_on_exec) {
+    const int limit = number == DESCRIPTOR_FIRST ? DESCRIPTOR_LIMIT : DESCRIPTOR_CHOSEN_LIMIT;
     struct descriptor **link = search(number);
     for (; *link != NULL && (*link)->number == number; number++) link = &(*link)->next;
-    if (number >= DESCRIPTOR_LIMIT) return -EMFILE;
+    if (number >= limit) return -EMFILE;
     struct descriptor *added = malloc(sizeof *added);
     if (added == NULL) return -ENOMEM;
     *added = (struct descriptor){number, is_close_on_exec, d, *link};
@@ -121,7 +122,7 @@ REPLACES int dup(int descriptor) { return fcntl(descriptor, F_DUPFD, 0); }
 REPLACES int dup3(int source, int target, int flags) {
     struct description *d = description_of(source);
     if (source == target || (flags & ~O_CLOEXEC) != 0) return int_result(-EINVAL);
-    if (d == NULL || target < 0 || target >= DESCRIPTOR_LIMIT) return int_result(-EBADF);
+    if (d == NULL || target < 0 || target >= DESCRIPTOR_CHOSEN_LIMIT) return int_result(-EBADF);
     remove_descriptor(target);
     return int_result(add(d, target, flags != 0));
 }
@@ -140,7 +141,7 @@ static int control(struct descriptor *descriptor, int command, void *argument) {
     switch (command) {
     case F_DUPFD:
     case F_DUPFD_CLOEXEC:
-        if (value < 0 || value >= DESCRIPTOR_LIMIT) return -EINVAL;
+        if (value < 0 || value >= DESCRIPTOR_CHOSEN_LIMIT) return -EINVAL;
         return add(d, value > DESCRIPTOR_FIRST ? value : DESCRIPTOR_FIRST, command != F_DUPFD);
     case F_GETFD: return descriptor->is_close_on_exec ? FD_CLOEXEC : 0;
     case F_SETFD: descriptor->is_close_on_exec = (value & FD_CLOEXEC) != 0; return 0;

@@ -1,7 +1,7 @@
 /* libc_descriptors.h - file descriptors, as in POSIX.
  *
- *     descriptor 512 --+
- *     descriptor 513 --+--> description (flags, offset, locks) --> a file of host.h, a directory
+ *     descriptor 64 ---+
+ *     descriptor 65 ---+--> description (flags, offset, locks) --> a file of host.h, a directory
  *     a mapping -------+                                           or a device
  */
 #ifndef LIBC_DESCRIPTORS_H
@@ -12,8 +12,12 @@
 enum {
     /* New descriptors start above those of raftsim. If one reaches the real kernel in spite of all
      * checks, it gets EBADF there. */
-    DESCRIPTOR_FIRST = 512,
-    DESCRIPTOR_LIMIT = 1024 /* FD_SETSIZE */
+    DESCRIPTOR_FIRST = 64,
+    /* This is RLIMIT_NOFILE, by which stores size their tables and caches. It leaves room for the
+     * 256 files that the simulated disk can have open. */
+    DESCRIPTOR_LIMIT = DESCRIPTOR_FIRST + 256,
+    /* A node that names a number itself, as with dup2(), may assume the usual limit of Linux. */
+    DESCRIPTOR_CHOSEN_LIMIT = 1024
 };
 
 enum description_kind {
