@@ -139,7 +139,7 @@ static const char *signal_name(int number) {
 }
 
 void failure_on_signal(int number, const siginfo_t *info, void *context) {
-    if (number == SIGSYS) inline_calls_check(info);
+    if (number == SIGSYS) inline_calls_serve(info, context);
     if (memory_current == NULL) return;
     if (number == THREADED_TICK_SIGNAL) on_tick(context);
     const char *name = signal_name(number);

@@ -179,8 +179,8 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
     dlinfo(runtime, RTLD_DI_LMID, &namespace);
     runtimes[runtime_count++] = entry;
     entry->prepare(&services);
-    /* The runtime turns the trap on before the first constructor. */
     system_call_trap_install(threaded_library_offer_signal);
+    system_call_trap_begin_loading();
     void *library = dlmopen(namespace, path, RTLD_NOW);
     system_call_trap_is_on = 0;
     if (library == NULL) {

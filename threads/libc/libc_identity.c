@@ -1,5 +1,6 @@
 #include "libc_identity.h"
 
+#include "libc_descriptors.h"
 #include "libc_result.h"
 
 #include <execinfo.h>
@@ -11,10 +12,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-enum {
-    PROCESSORS = 2,
-    OPEN_FILES_MAX = 256 /* That of the simulated disk. Stores size their caches by it. */
-};
+enum { PROCESSORS = 2 };
 
 REPLACES pid_t getpid(void) { return 1; }
 
@@ -58,7 +56,7 @@ REPLACES long sysconf(int name) {
     case _SC_NPROCESSORS_ONLN: return PROCESSORS;
     case _SC_PHYS_PAGES:
     case _SC_AVPHYS_PAGES: return THREADED_HEAP_SIZE / getpagesize();
-    case _SC_OPEN_MAX: return OPEN_FILES_MAX;
+    case _SC_OPEN_MAX: return DESCRIPTOR_LIMIT;
     case _SC_IOV_MAX: return IOV_MAX;
     case _SC_CLK_TCK: return 100;
     case _SC_HOST_NAME_MAX:
@@ -71,7 +69,7 @@ REPLACES_ALSO(sysconf, __sysconf);
 
 REPLACES int getrlimit(__rlimit_resource_t resource, struct rlimit *out) {
     rlim_t limit = RLIM_INFINITY;
-    if (resource == RLIMIT_NOFILE) limit = OPEN_FILES_MAX;
+    if (resource == RLIMIT_NOFILE) limit = DESCRIPTOR_LIMIT;
     if (resource == RLIMIT_STACK) limit = THREADED_STACK_SIZE;
     *out = (struct rlimit){limit, limit};
     return 0;
