@@ -7,6 +7,7 @@ import (
 	"go/token"
 	"go/types"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -23,8 +24,8 @@ func (s *solution) isCourseFile(name string) bool {
 }
 
 // replacement returns the driver's package for one of the course, or "".
-func (s *solution) replacement(path string) string {
-	switch name, _ := strings.CutPrefix(path, s.module+"/"); {
+func (s *solution) replacement(imported string) string {
+	switch name := path.Base(imported); {
 	case name == "labrpc", name == "labgob", name == "raftapi" && len(readSources(filepath.Join(s.directory, "../raftapi"))) == 0:
 		return "raftsimlab/course/" + name
 	case name == "tester1":
@@ -62,7 +63,7 @@ func (s *solution) persisterWarning() string {
 	if file == nil {
 		return ""
 	}
-	replaced := []string{"Save", "SaveRaftState", "SaveStateAndSnapshot", "ReadRaftState", "ReadSnapshot"}
+	replaced := []string{"Save", "SaveRaftState", "SaveStateAndSnapshot", "SaveSnapshot", "ReadRaftState", "ReadSnapshot"}
 	for _, declaration := range file.Decls {
 		method, ok := declaration.(*ast.FuncDecl)
 		if !ok || method.Body == nil || !slices.Contains(replaced, method.Name.Name) {

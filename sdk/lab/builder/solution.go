@@ -3,22 +3,22 @@ package main
 import (
 	"bytes"
 	"fmt"
-	"go/build"
 	"go/parser"
 	"go/token"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"raftsimlab/profile"
 )
 
-// solution is a student's Raft package, in the course's module.
+// solution is a student's Raft package.
 type solution struct {
-	directory string // Absolute. Its parent is the root of the module.
+	directory string // Absolute.
+	root      string // The directory of the module, or the one that GOPATH calls src.
 	module    string
 	goVersion string // Of the module's go.mod. It decides the meaning of loop variables and timers.
 	edition   string
@@ -26,10 +26,13 @@ type solution struct {
 	isModular bool // From 2025: the persister and ApplyMsg have packages of their own.
 }
 
+// unnamedModule holds the copy of a solution whose imports name no module, as until 2020.
+const unnamedModule = "lab"
+
 var (
-	makeFunction = regexp.MustCompile(`(?m)^func Make\(`)
-	labrpcImport = regexp.MustCompile(`"([^"\s]+)/labrpc"`)
-	goDirective  = regexp.MustCompile(`(?m)^go\s+(\d\S*)`)
+	makeFunction    = regexp.MustCompile(`(?m)^func Make\(`)
+	goDirective     = regexp.MustCompile(`(?m)^go\s+(\d\S*)`)
+	moduleDirective = regexp.MustCompile(`(?m)^module\s+"?([^"\s]+)"?`)
 )
 
 // findSolution accepts the Raft package, the course's directory src, and the directory above that.
@@ -75,24 +78,56 @@ func readOptional(path ...string) []byte {
 func contains(text []byte, part string) bool { return bytes.Contains(text, []byte(part)) }
 
 func examine(directory string) (*solution, error) {
-	text := readSources(directory)
-	match := labrpcImport.FindSubmatch(text)
-	if match == nil {
+	labrpc := findImport(directory, "labrpc")
+	if labrpc == "" {
 		return nil, fmt.Errorf("%s: this is not a solution of the lab, because it does not import labrpc", directory)
 	}
-	s := &solution{directory: directory, module: string(match[1]), goVersion: "1.15"}
-	s.isModular = contains(text, `"`+s.module+`/tester1"`)
-	s.detectEdition(text)
-	// Relative imports, and an ApplyMsg without a snapshot, ended with 2020.
-	if strings.HasPrefix(s.module, ".") || s.rules.AsksToInstall && !contains(text, "SnapshotValid") {
-		return nil, fmt.Errorf("%s: this is the lab of 2020 or earlier; the editions of 2021 to 2026 are supported", directory)
+	s := &solution{directory: directory, isModular: findImport(directory, "tester1") != ""}
+	s.findModule(labrpc)
+	s.detectEdition(readSources(directory))
+	return s, nil
+}
+
+// findImport returns the path by which a package imports one of this name, or "".
+func findImport(directory, name string) string {
+	entries, _ := os.ReadDir(directory)
+	for _, entry := range entries {
+		if !strings.HasSuffix(entry.Name(), ".go") {
+			continue
+		}
+		// A syntax error is reported when the file is copied.
+		file, _ := parser.ParseFile(token.NewFileSet(), "", readOptional(directory, entry.Name()), parser.ImportsOnly)
+		for _, spec := range file.Imports {
+			if imported, _ := strconv.Unquote(spec.Path.Value); path.Base(imported) == name {
+				return imported
+			}
+		}
 	}
-	if match := goDirective.FindSubmatch(readOptional(directory, "../go.mod")); match != nil {
-		s.goVersion = string(match[1])
-	} else if s.isModular {
+	return ""
+}
+
+// findModule uses the nearest go.mod whose module contains the import path of labrpc. Otherwise labrpc is a
+// sibling of the Raft package, and the rest of its path names their parent.
+func (s *solution) findModule(labrpc string) {
+	s.root, s.module, s.goVersion = filepath.Dir(s.directory), path.Dir(labrpc), "1.21" // Go assumes that version in GOPATH.
+	if strings.HasPrefix(s.module, ".") {
+		s.module = unnamedModule
+	}
+	if s.isModular {
 		s.goVersion = "1.22"
 	}
-	return s, nil
+	for directory := s.directory; directory != filepath.Dir(directory); directory = filepath.Dir(directory) {
+		manifest := readOptional(directory, "go.mod")
+		module := moduleDirective.FindSubmatch(manifest)
+		isOwn := module != nil && strings.HasPrefix(labrpc, string(module[1])+"/")
+		if match := goDirective.FindSubmatch(manifest); match != nil && (isOwn || directory == s.root) {
+			s.goVersion = string(match[1])
+		}
+		if isOwn {
+			s.root, s.module = directory, string(module[1])
+			return
+		}
+	}
 }
 
 // detectEdition relies on the course's files. Without them, two editions remain, and the rules of the
@@ -102,6 +137,10 @@ func (s *solution) detectEdition(text []byte) {
 	hasHarness := contains(harness, ") applierSnap(")
 	hasOldPersister := (contains(text, "SaveRaftState(") || contains(text, "SaveStateAndSnapshot(")) &&
 		!contains(text, "Persister) Save(") && !contains(text, ".Save(")
+	// The tester has no snapshots. If it is missing, ApplyMsg or the imports show that.
+	isBefore2021 := !hasHarness && (contains(harness, ") start1(") || s.module == unnamedModule ||
+		!contains(text, "SnapshotValid") && !contains(text, "ersister.Save("))
+	rulesOf2020 := profile.Rules{IgnoresOldCommands: true, IsBeforeSnapshots: true}
 	rulesOf2021 := profile.Rules{AsksToInstall: true, IgnoresOldCommands: true, AllowsWrappedSnapshots: true}
 	switch {
 	case s.isModular && contains(persister, ") Checkpoint("):
@@ -110,6 +149,10 @@ func (s *solution) detectEdition(text []byte) {
 		s.edition = "2025"
 	case s.isModular:
 		s.edition = "2025 or 2026"
+	case isBefore2021 && contains(text, "UseSnapshot") && !contains(text, "CommandValid"):
+		s.edition, s.rules = "2016 or 2017", rulesOf2020
+	case isBefore2021:
+		s.edition, s.rules = "2018 to 2020", rulesOf2020
 	case contains(text, "func TestInitialElection3A("):
 		s.edition = "2024"
 	case contains(harness, ".CondInstallSnapshot(") && contains(harness, ") ingestSnap("):
@@ -125,97 +168,7 @@ func (s *solution) detectEdition(text []byte) {
 	}
 }
 
-func (s *solution) importPath() string { return s.module + "/" + filepath.Base(s.directory) }
-
-// ---- copying ----
-
-// copier copies the Raft package, and the packages of its module that it imports.
-type copier struct {
-	*solution
-	target          string
-	done            map[string]bool
-	hasDependencies bool // It imports packages of other modules.
-}
-
-func (c *copier) copyPackage(path string) error {
-	if c.done[path] {
-		return nil
-	}
-	c.done[path] = true
-	relative := strings.TrimPrefix(path, c.module+"/")
-	source := filepath.Join(c.directory, "..", relative)
-	entries, err := os.ReadDir(source)
-	if err != nil {
-		return fmt.Errorf("cannot read the package %s: %w", path, err)
-	}
-	for _, entry := range entries {
-		name := entry.Name()
-		if !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") || source == c.directory && c.isCourseFile(name) {
-			continue
-		}
-		// A syntax error is left for the compiler to report.
-		if isBuilt, err := build.Default.MatchFile(source, name); err == nil && !isBuilt {
-			continue
-		}
-		if err := c.copyFile(filepath.Join(source, name), filepath.Join(c.target, relative, name)); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// copyFile changes only imports. Its line directive makes errors and backtraces name the original.
-func (c *copier) copyFile(source, target string) error {
-	text, err := os.ReadFile(source)
-	if err != nil {
-		return err
-	}
-	text = bytes.TrimPrefix(text, []byte("\uFEFF"))
-	files := token.NewFileSet()
-	file, err := parser.ParseFile(files, source, text, parser.ImportsOnly)
-	if err != nil {
-		return err
-	}
-	for _, spec := range slices.Backward(file.Imports) {
-		path, _ := strconv.Unquote(spec.Path.Value) // The parser has checked it.
-		first, _, _ := strings.Cut(path, "/")
-		if other := c.replacement(path); other != "" {
-			start := files.Position(spec.Path.Pos()).Offset
-			text = slices.Replace(text, start, start+len(spec.Path.Value), []byte(strconv.Quote(other))...)
-		} else if strings.HasPrefix(path, c.module+"/") {
-			if err := c.copyPackage(path); err != nil {
-				return err
-			}
-		} else if strings.Contains(first, ".") {
-			c.hasDependencies = true
-		}
-	}
-	if filepath.Dir(source) == c.directory && !c.isModular && makeFunction.Match(text) {
-		alias := fmt.Sprintf("package %s\n\nimport \"raftsimlab/course/tester\"\n\ntype Persister = tester.Persister\n", file.Name)
-		if err := writeFile(filepath.Join(filepath.Dir(target), "persister.go"), alias); err != nil {
-			return err
-		}
-	}
-	return writeFile(target, fmt.Sprintf("//line %s:1:1\n%s", source, text))
-}
-
-// copyTo creates the module in a directory. It keeps the course's go.mod only if that is needed, because
-// Go would otherwise download the libraries of the course's tests.
-func (s *solution) copyTo(target string) error {
-	c := &copier{solution: s, target: target, done: map[string]bool{}}
-	if err := c.copyPackage(s.importPath()); err != nil {
-		return err
-	}
-	manifest := fmt.Sprintf("module %s\n\ngo %s\n", s.module, s.goVersion)
-	if own := readOptional(s.directory, "../go.mod"); c.hasDependencies && own != nil {
-		manifest = string(own)
-	}
-	return writeFile(filepath.Join(target, "go.mod"), manifest)
-}
-
-func writeFile(path, text string) error {
-	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-		return err
-	}
-	return os.WriteFile(path, []byte(text), 0o666)
+// importPath returns the path of a package in the copy of the module.
+func (s *solution) importPath(directory string) string {
+	return path.Join(s.module, strings.TrimPrefix(directory, s.root))
 }

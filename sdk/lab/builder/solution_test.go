@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -11,7 +12,7 @@ import (
 
 // examined creates these files below src, and examines src/raft.
 func examined(t *testing.T, files map[string]string) (*solution, error) {
-	src := t.TempDir()
+	src := filepath.Join(t.TempDir(), "src")
 	for name, text := range files {
 		if err := writeFile(filepath.Join(src, name), text); err != nil {
 			t.Fatal(err)
@@ -22,16 +23,23 @@ func examined(t *testing.T, files map[string]string) (*solution, error) {
 
 func TestEditionsUntil2024AreDetected(t *testing.T) {
 	const (
-		current  = `"6.824/labrpc" SnapshotValid `
+		current  = `package raft; import "6.824/labrpc"; SnapshotValid `
 		old      = current + "rf.persister.SaveRaftState("
+		before   = `package raft; import "cs350/labrpc"; rf.persister.SaveRaftState( `
 		asking   = ") applierSnap( rf.CondInstallSnapshot("
 		oldTests = "func TestInitialElection2A("
 	)
 	lenient := profile.Rules{AsksToInstall: true, IgnoresOldCommands: true, AllowsWrappedSnapshots: true}
+	oldest := profile.Rules{IgnoresOldCommands: true, IsBeforeSnapshots: true}
 	for _, c := range []struct {
 		solution, harness, tests, edition string
 		rules                             profile.Rules
 	}{
+		{before + "UseSnapshot", "", "", "2016 or 2017", oldest},
+		{before + "UseSnapshot CommandValid", "", "", "2018 to 2020", oldest},
+		{old, ") start1(", oldTests, "2018 to 2020", oldest},
+		{`package raft; import "../labrpc"; SnapshotValid`, "", "", "2018 to 2020", oldest},
+		{old, ") start1(" + asking, oldTests, "2021", lenient},
 		{old, asking, oldTests, "2021", lenient},
 		{old, asking + ") ingestSnap(", oldTests, "2022", profile.Rules{AsksToInstall: true}},
 		{old, "", "", "2021 or 2022", lenient},
@@ -44,10 +52,41 @@ func TestEditionsUntil2024AreDetected(t *testing.T) {
 			t.Errorf("%s: %+v, %v", c.edition, s, err)
 		}
 	}
-	for _, text := range []string{`"../labrpc" SnapshotValid`, `"6.824/labrpc" rf.persister.SaveRaftState(`} {
-		if _, err := examined(t, map[string]string{"raft/raft.go": text}); err == nil || !strings.Contains(err.Error(), "2020 or earlier") {
-			t.Errorf("%s: %v", text, err)
+}
+
+func TestEachLayoutBecomesOneModule(t *testing.T) {
+	for _, c := range []struct{ prefix, manifestPath, manifest, wantManifest, wantPrefix string }{
+		{"", "notes", "", "module lab\n\ngo 1.21\n", "lab/"},
+		{"../", "notes", "", "module lab\n\ngo 1.21\n", "lab/"},
+		{"../", "go.mod", "module stray\ngo 1.22", "module lab\n\ngo 1.22\n", "lab/"},
+		{"src/", "go.mod", "module src\ngo 1.17", "module src\n\ngo 1.17\n", "src/"},
+		{"example.com/me/", "notes", "", "module example.com/me\n\ngo 1.21\n", "example.com/me/"},
+		{"me/src/", "../go.mod", "module me\ngo 1.23", "module me\n\ngo 1.23\n", "me/src/"},
+	} {
+		s, err := examined(t, map[string]string{
+			"raft/raft.go": fmt.Sprintf("package raft\n// import \"old/labrpc\"\nimport (\"%[1]slabrpc\"; \"%[1]sdebug\"; \"log\")", c.prefix),
+			"debug/log.go": fmt.Sprintf(`package debug; import "%slabgob"`, c.prefix),
+			"log/peer.txt": "",
+			c.manifestPath: c.manifest,
+		})
+		target := t.TempDir()
+		if err != nil || s.copyTo(target) != nil {
+			t.Fatalf("%+v: %v", c, err)
 		}
+		below := strings.TrimPrefix(c.wantPrefix, s.module)
+		for name, want := range map[string]string{
+			"go.mod":               c.wantManifest,
+			below + "raft/raft.go": `("raftsimlab/course/labrpc"; "` + c.wantPrefix + `debug"; "log")`,
+			below + "debug/log.go": `"raftsimlab/course/labgob"`,
+		} {
+			if text := readOptional(target, name); !contains(text, want) {
+				t.Errorf("%+v: %s has %q", c, name, text)
+			}
+		}
+	}
+	s, err := examined(t, map[string]string{"raft/raft.go": `package raft; import ("../labrpc"; "../../debug")`})
+	if err != nil || !strings.Contains(fmt.Sprint(s.copyTo(t.TempDir())), "because it is outside") {
+		t.Errorf("a package outside src is accepted: %v", err)
 	}
 }
 

@@ -41,6 +41,10 @@ func newService(host *goroutines.Host, p *profile.Profile) *service {
 
 // start gets the snapshot that the persister had before Make.
 func (s *service) start(snapshot []byte) {
+	if s.rules.IsBeforeSnapshots {
+		go s.startCommands() // The reader of applyCh is already running.
+		return
+	}
 	if index, state, ok := decodeSnapshot(s.rules, snapshot); ok {
 		s.restore(index, state)
 	} else if len(snapshot) > 0 && !s.rules.AllowsWrappedSnapshots {
@@ -94,7 +98,7 @@ func (s *service) readApplyCh() {
 			s.isSnapshotDue = true
 			continue
 		}
-		switch m := readApplyMsg(value); {
+		switch m := readApplyMsg(value, s.rules); {
 		case !s.takes(m, s.rules, s.applied):
 			if m.isSnapshot {
 				s.host.Logf("CondInstallSnapshot refuses the snapshot of index %d", m.index)
@@ -107,8 +111,8 @@ func (s *service) readApplyCh() {
 	}
 }
 
-// discardApplyCh stands in for the service in a probe, where the goroutine that answers GetState may first
-// deliver what it has recovered.
+// discardApplyCh stands in for the service in a probe, where Make, or the goroutine that answers GetState,
+// may first deliver what it has recovered.
 func (s *service) discardApplyCh() {
 	for ok := true; ok; {
 		_, ok = s.applyCh.Recv()
@@ -149,7 +153,7 @@ func (s *service) takeSnapshot() {
 	if s.applied > s.snapshot {
 		s.snapshot = s.applied
 		s.host.Logf("the service calls Snapshot(%d)", s.applied)
-		s.Snapshot(s.applied, encodeSnapshot(s.rules, s.applied, s.host.Snapshot()))
+		s.raft.(snapshotter).Snapshot(s.applied, encodeSnapshot(s.rules, s.applied, s.host.Snapshot()))
 	}
 }
 

@@ -24,7 +24,7 @@ func TestAWrappedSnapshotIsFoundOnlyIfItIsWhole(t *testing.T) {
 
 func TestSaveRaftStateKeepsTheSnapshot(t *testing.T) {
 	var stored string
-	persister := tester.NewPersister(nil, nil, func(state, snapshot []byte) { stored = string(state) + string(snapshot) })
+	persister := tester.NewPersister(profile.Rules{}, nil, nil, func(state, snapshot []byte) { stored = string(state) + string(snapshot) })
 	persister.SaveStateAndSnapshot([]byte("a"), []byte("b"))
 	if persister.SaveRaftState([]byte("c")); stored != "cb" {
 		t.Errorf("stored %q", stored)

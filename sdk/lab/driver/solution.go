@@ -18,7 +18,30 @@ import (
 type raft interface {
 	Start(command any) (index, term int, isLeader bool)
 	GetState() (term int, isLeader bool)
+}
+
+// snapshotter is the rest of the interface from 2021 on.
+type snapshotter interface {
 	Snapshot(index int, snapshot []byte)
+}
+
+// checkInterface returns an error message if the driver cannot call Make or read its ApplyMsg, as happens
+// with a course that has changed them.
+func checkInterface(makeRaft any) string {
+	function := reflect.TypeOf(makeRaft)
+	if function.NumIn() != 4 || function.NumOut() != 1 || function.In(0) != reflect.TypeFor[[]*labrpc.ClientEnd]() ||
+		function.In(1) != reflect.TypeFor[int]() || function.In(2) != reflect.TypeFor[*tester.Persister]() ||
+		function.In(3).Kind() != reflect.Chan || function.In(3).Elem().Kind() != reflect.Struct {
+		return fmt.Sprintf("cannot call Make, which is a %v: expected the parameters peers, me, persister and applyCh, and one result", function)
+	}
+	if result := function.Out(0); result.Kind() != reflect.Interface && !result.Implements(reflect.TypeFor[raft]()) {
+		return fmt.Sprintf("Make returns %v, which lacks Start or GetState as the lab declares them", result)
+	}
+	m := reflect.Zero(function.In(3).Elem())
+	if _, _, ok := commandIndex(m); !ok || m.FieldByName("Command").Kind() != reflect.Interface {
+		return "cannot read ApplyMsg: expected the field Command of type interface{}, and either CommandValid and CommandIndex, or Index"
+	}
+	return ""
 }
 
 // peer is a running instance of the solution. The types of its struct and of ApplyMsg belong to the
@@ -29,21 +52,35 @@ type peer struct {
 	applyCh reflect.Value
 }
 
-// newPeer calls the solution's Make. As in the course, applyCh is unbuffered.
-func newPeer(makeRaft any, me, count int, persister *tester.Persister, call func(to int, method string, args, reply any) bool) *peer {
+// newPeer returns a peer that has only its applyCh. As in the course, that is unbuffered.
+func newPeer(makeRaft any) *peer {
+	return &peer{applyCh: reflect.MakeChan(reflect.ChanOf(reflect.BothDir, reflect.TypeOf(makeRaft).In(3).Elem()), 0)}
+}
+
+// callMake starts the solution.
+func (p *peer) callMake(makeRaft any, me, count int, persister *tester.Persister, call func(to int, method string, args, reply any) bool) {
 	ends := make([]*labrpc.ClientEnd, count)
 	for to := range ends {
 		ends[to] = labrpc.NewClientEnd(func(method string, args, reply any) bool { return call(to, method, args, reply) })
 	}
-	function := reflect.ValueOf(makeRaft)
-	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, function.Type().In(3).Elem()), 0)
-	arguments := []reflect.Value{reflect.ValueOf(ends), reflect.ValueOf(me), reflect.ValueOf(persister), applyCh}
-	result := function.Call(arguments)[0].Interface()
+	arguments := []reflect.Value{reflect.ValueOf(ends), reflect.ValueOf(me), reflect.ValueOf(persister), p.applyCh}
+	result := reflect.ValueOf(makeRaft).Call(arguments)[0].Interface()
 	r, ok := result.(raft)
 	if !ok {
-		panic(fmt.Sprintf("Make returned %T, which lacks Start, GetState or Snapshot as the lab declares them", result))
+		panic(fmt.Sprintf("Make returned %T, which lacks Start or GetState as the lab declares them", result))
 	}
-	return &peer{r, reflect.ValueOf(result), applyCh}
+	p.raft, p.value = r, reflect.ValueOf(result)
+}
+
+// whyNoSnapshots is empty if the service can call Snapshot.
+func (p *peer) whyNoSnapshots(rules profile.Rules) string {
+	if rules.IsBeforeSnapshots {
+		return "snapshots are not part of this edition of the lab"
+	}
+	if _, ok := p.raft.(snapshotter); !ok {
+		return "the solution has no method Snapshot(index int, snapshot []byte)"
+	}
+	return ""
 }
 
 // applyMsg is a message of applyCh. At most one of isCommand and isSnapshot is set.
@@ -54,16 +91,28 @@ type applyMsg struct {
 	snapshot              []byte
 }
 
-func readApplyMsg(m reflect.Value) applyMsg {
-	switch {
-	case m.FieldByName("SnapshotValid").Bool():
+func readApplyMsg(m reflect.Value, rules profile.Rules) applyMsg {
+	if !rules.IsBeforeSnapshots && isTrue(m.FieldByName("SnapshotValid")) {
 		return applyMsg{isSnapshot: true, index: int(m.FieldByName("SnapshotIndex").Int()),
 			term: int(m.FieldByName("SnapshotTerm").Int()), snapshot: m.FieldByName("Snapshot").Bytes()}
-	case m.FieldByName("CommandValid").Bool():
-		return applyMsg{isCommand: true, index: int(m.FieldByName("CommandIndex").Int()), command: commandID(m.FieldByName("Command"))}
+	}
+	if index, isCommand, _ := commandIndex(m); isCommand {
+		return applyMsg{isCommand: true, index: index, command: commandID(m.FieldByName("Command"))}
 	}
 	return applyMsg{}
 }
+
+// commandIndex reads the fields of 2018 and later, or else the earlier ones. `ok` is false if ApplyMsg has neither.
+func commandIndex(m reflect.Value) (index int, isCommand, ok bool) {
+	valid := m.FieldByName("CommandValid")
+	if index, ok = integer(m.FieldByName("CommandIndex")); ok && valid.IsValid() {
+		return index, isTrue(valid), true
+	}
+	index, ok = integer(m.FieldByName("Index"))
+	return index, !isTrue(m.FieldByName("UseSnapshot")), ok
+}
+
+func isTrue(field reflect.Value) bool { return field.Kind() == reflect.Bool && field.Bool() }
 
 // takes reports whether the service of an edition acts on the message, after it has applied that index.
 func (p *peer) takes(m applyMsg, rules profile.Rules, applied int) bool {

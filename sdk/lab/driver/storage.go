@@ -7,6 +7,7 @@ import (
 
 	"raftsim"
 	"raftsimlab/course/tester"
+	"raftsimlab/profile"
 )
 
 // openPersister returns the persister in the node's files.
@@ -14,7 +15,7 @@ import (
 // In the course a Save is atomic, and durable at once. Here the node declares that only processes crash,
 // which can still cut a write short. Saves therefore alternate between two files, and the newer of the
 // complete ones counts. Each is a single write, so that `crash before save nth 2` counts calls of Save.
-func openPersister(host *raftsim.Host) *tester.Persister {
+func openPersister(host *raftsim.Host, rules profile.Rules) *tester.Persister {
 	var files [2]*raftsim.File
 	var last save
 	for i := range files {
@@ -24,7 +25,7 @@ func openPersister(host *raftsim.Host) *tester.Persister {
 		}
 		files[i] = file
 	}
-	return tester.NewPersister(last.state, last.snapshot, func(state, snapshot []byte) {
+	return tester.NewPersister(rules, last.state, last.snapshot, func(state, snapshot []byte) {
 		last = save{last.number + 1, state, snapshot}
 		_, err := files[last.number%2].WriteAt(last.encode(), 0)
 		must(err)

@@ -54,9 +54,11 @@ func (t *trial) Propose(uint64, raftsim.Command) {}
 func (t *trial) run() {
 	t.result = profile.Profile{Rules: t.rules, Part: profile.Replication, ElectionMin: 300 * time.Millisecond, ElectionMax: time.Second, Heartbeat: 100 * time.Millisecond}
 	t.write("elect a leader")
+	t.refuse(checkInterface(t.makeRaft))
 	t.startCluster()
-	if t.result.Error = t.id.check(t.choices.Fields); t.result.Error != "" {
-		t.finish()
+	t.refuse(t.id.check(t.choices.Fields))
+	if reason := t.members[0].whyNoSnapshots(t.rules); reason != "" && t.choices.Part == profile.Snapshots {
+		t.refuse("cannot test part D, because " + reason)
 	}
 	t.awaitFirstLeader()
 	t.notePersistence()
@@ -81,6 +83,13 @@ func (t *trial) run() {
 	t.finish()
 }
 
+// refuse ends the trial with an error, unless the message is empty.
+func (t *trial) refuse(message string) {
+	if t.result.Error = message; message != "" {
+		t.finish()
+	}
+}
+
 func (t *trial) notePersistence() {
 	if slices.ContainsFunc(t.members[:], func(m *member) bool { return m.persister.RaftStateSize() > 0 }) {
 		t.result.Part = profile.Persistence
@@ -96,7 +105,8 @@ func (t *trial) testParts() []string {
 	}
 	first := t.replicate()
 	t.notePersistence()
-	if t.choices.Part != profile.Snapshots && (t.choices.Part != "" || t.result.Part != profile.Persistence) {
+	canSnapshot := t.result.Part == profile.Persistence && t.members[0].whyNoSnapshots(t.rules) == ""
+	if t.choices.Part != profile.Snapshots && (t.choices.Part != "" || !canSnapshot) {
 		return profile.FieldNames[:3]
 	}
 	t.result.Part = profile.Snapshots
@@ -300,7 +310,7 @@ func (t *trial) replicate() int {
 
 func (t *trial) snapshot(index int) {
 	for _, m := range t.connected() {
-		m.Snapshot(index, encodeSnapshot(t.rules, index, nil))
+		m.raft.(snapshotter).Snapshot(index, encodeSnapshot(t.rules, index, nil))
 	}
 	time.Sleep(restTime)
 	for _, m := range t.connected() {

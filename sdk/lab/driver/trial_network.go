@@ -69,20 +69,26 @@ func (n *network) start(me int) {
 		state, snapshot = old.persister.ReadRaftState(), old.persister.ReadSnapshot()
 		m.applied, m.base = old.base, old.base
 	}
-	m.persister = tester.NewPersister(state, snapshot, func([]byte, []byte) {})
-	m.peer = newPeer(n.makeRaft, me, trialPeers, m.persister, func(to int, method string, args, reply any) bool {
+	m.persister = tester.NewPersister(n.rules, state, snapshot, func([]byte, []byte) {})
+	m.peer = newPeer(n.makeRaft)
+	if n.rules.IsBeforeSnapshots {
+		go m.readApplyCh(n.rules)
+	}
+	m.callMake(n.makeRaft, me, trialPeers, m.persister, func(to int, method string, args, reply any) bool {
 		return n.call(m, to, method, args, reply)
 	})
 	n.members[me] = m
 	if n.id == nil {
 		n.id = newIdentifier(m.value.Type())
 	}
-	go m.readApplyCh(n.rules)
+	if !n.rules.IsBeforeSnapshots {
+		go m.readApplyCh(n.rules)
+	}
 }
 
 func (m *member) readApplyCh(rules profile.Rules) {
 	for value, ok := m.applyCh.Recv(); ok; value, ok = m.applyCh.Recv() {
-		message := readApplyMsg(value)
+		message := readApplyMsg(value, rules)
 		if !m.takes(message, rules, m.applied) {
 			continue
 		}
@@ -97,7 +103,7 @@ func (n *network) call(from *member, to int, method string, args, reply any) boo
 	n.hasCalled = true
 	request, term := encodeRequest(method, args), requestTerm(args)
 	n.elections.observeRequest(&from.election, method, term)
-	if from.peer != nil {
+	if from.raft != nil {
 		n.id.observeVote(from.value, from.me, true)
 	}
 	if from.silence == 0 && !from.heard.IsZero() {

@@ -19,14 +19,17 @@ type Profile struct {
 	Doubt                               string   // Why the level is below 2.
 	Failure                             string   // What the solution failed to do in the trial run, if anything.
 	Symptom                             string   // What it did instead, if that is known.
-	Error                               string   // Why an option cannot be obeyed.
+	Error                               string   // Why the solution cannot be run, or an option cannot be obeyed.
 }
 
 // Rules are the differences between the testers of the editions.
 type Rules struct {
+	// Until 2020, the tester has no snapshots, so a solution's own code for them stays unused. It also reads
+	// applyCh while Make runs, and an empty persister returns nil.
+	IsBeforeSnapshots bool
 	// Until 2022, the service installs a snapshot of applyCh only if CondInstallSnapshot agrees.
 	AsksToInstall bool
-	// In 2021, the service ignores a command at or below the last index that it has applied or installed.
+	// Until 2021, the service ignores a command at or below the last index that it has applied or installed.
 	IgnoresOldCommands bool
 	// In 2021, the tester never reads the persister's snapshot, so a solution may save it in a format of its own.
 	AllowsWrappedSnapshots bool

@@ -84,6 +84,18 @@ kill -TERM "$pid"
 ends_with 130
 prints "1 fixed, 0 still failing, 0 skipped; continuing at seed $(sed -n 's/.* run --seed \([0-9]*\) .*/\1/p' report),"
 
+# ---- the editions without snapshots ----
+
+solution relative 2020 old-tester old-commands
+exits 0 lab relative -j 1 --seeds 1..20 --no-shrink --format json
+holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
+prints "building lab/raft (edition 2018 to 2020)" "testing parts A to C"
+lacks err warning
+
+solution gopath 2016 late-term
+expect 1 panic/panicked/unelected-leader lab gopath -j 1 --seeds 1..200 --no-shrink
+prints "building lab/raft (edition 2016 or 2017)" "$work/gopath/src/raft/raft.go:"
+
 # ---- inside the solution's directory ----
 
 # The course's files of the sample do not compile, so the list of packages and their files stands in for `go vet` and `go test`.
@@ -105,9 +117,7 @@ rejects "--part 'E'" lab "my lab" --part E
 rejects "--field 'term=x'" lab "my lab" --field term=x
 rejects "unknown option '--upgrade'" lab "my lab" --upgrade raft
 
-mkdir old other
-printf 'package raft\nimport "6.824/labrpc"\nfunc Make() {}\nfunc (*Persister) SaveStateAndSnapshot() {}\n' >old/raft.go
-rejects "2020 or earlier" lab old --quiet
+mkdir other
 printf 'package raft\nfunc Make() {}\n' >other/raft.go
 rejects "does not import labrpc" lab other --quiet
 
@@ -176,6 +186,17 @@ passes() {
     shift
     expect 0 "$_text" lab part -j 1 --seeds 1..100 --no-shrink "$@"
 }
+for edition in 2016 2018 cos418 cs350; do
+    solution part $edition old-tester
+    passes "parts A to C"
+    rm -r part
+done
+for edition in 2018 2020 cos418 cs350; do fails promise-durable/ $edition persist; done
+expect 2 "cannot test part D, because snapshots are not part of this edition" lab part --part D
+rm -r part
+solution part 2023 's/^func (rf \*Raft) Snapshot(/func (rf *Raft) Compact(/'
+passes "parts A to C"
+expect 2 "cannot test part D, because the solution has no method Snapshot" lab part --part D
 solution part 2023 no-snapshots
 passes "parts A to C"
 exits 0 run --node build/lab/part.so --nodes 3..5 --profile load --seeds 1..8 --no-shrink
