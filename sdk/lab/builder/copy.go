@@ -8,6 +8,7 @@ import (
 	"go/token"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -50,7 +51,7 @@ func (c *copier) copyPackage(source string) error {
 	return nil
 }
 
-// copyFile changes only imports. Its line directive makes errors and backtraces name the original.
+// copyFile changes only imports and reads of the persister's fields. Its line directive makes errors and backtraces name the original.
 func (c *copier) copyFile(source, target string) error {
 	text, err := os.ReadFile(source)
 	if err != nil {
@@ -78,6 +79,9 @@ func (c *copier) copyFile(source, target string) error {
 			c.hasDependencies = true
 		}
 	}
+	if c.rules.IsBeforeSnapshots {
+		text = readThroughMethods(text)
+	}
 	if filepath.Dir(source) == c.directory && !c.isModular && makeFunction.Match(text) {
 		alias := fmt.Sprintf("package %s\n\nimport \"raftsimlab/course/tester\"\n\ntype Persister = tester.Persister\n", file.Name)
 		if err := writeFile(filepath.Join(filepath.Dir(target), "persister.go"), alias); err != nil {
@@ -85,6 +89,20 @@ func (c *copier) copyFile(source, target string) error {
 		}
 	}
 	return writeFile(target, fmt.Sprintf("//line %s:1:1\n%s", source, text))
+}
+
+// privateField also matches an assignment, which has no equivalent and is left for the compiler to report.
+var privateField = regexp.MustCompile(`[pP]ersister\.(raftstate|snapshot)\b(\s*=[^=])?`)
+
+// readThroughMethods replaces reads of the persister's private fields. Code for the key-value lab often has
+// them, and must compile although it never runs.
+func readThroughMethods(text []byte) []byte {
+	return privateField.ReplaceAllFunc(text, func(use []byte) []byte {
+		if bytes.Contains(use, []byte("=")) {
+			return use
+		}
+		return []byte(strings.NewReplacer("raftstate", "ReadRaftState()", "snapshot", "ReadSnapshot()").Replace(string(use)))
+	})
 }
 
 // ownPackage returns the directory of a package of the solution, or "" for a library. Until 2020, an import

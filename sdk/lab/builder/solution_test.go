@@ -90,6 +90,14 @@ func TestEachLayoutBecomesOneModule(t *testing.T) {
 	}
 }
 
+func TestOnlyReadsOfPrivateFieldsAreReplaced(t *testing.T) {
+	const others = "; rf.persister.snapshot = nil; rf.snapshot; persister.snapshots"
+	got := readThroughMethods([]byte("len(rf.persister.raftstate); persister.snapshot == nil" + others))
+	if string(got) != "len(rf.persister.ReadRaftState()); persister.ReadSnapshot() == nil"+others {
+		t.Error(string(got))
+	}
+}
+
 func TestOnlyTheFilesThatAnErrorNeedsAreNamed(t *testing.T) {
 	s, err := examined(t, map[string]string{
 		"raft/raft.go":      `package raft; import "6.5840/labrpc"; func own() {}`,

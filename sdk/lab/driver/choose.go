@@ -19,6 +19,7 @@ var names = map[string][]string{
 	"commit":    {`(^|\.)commit_?index$`, `commit`},
 	"base":      {`^[^.]*lastinclude[^.]*$`, `^[^[]*(includ|snap|base|offset|first|start|compact)[^[]*$`, `\[0\]\.\w*(index|idx)$`},
 	"base-term": {`^[^.]*lastinclude[^.]*term$`, `^[^[]*(includ|snap|base|offset|first|start|compact)[^[]*term$`, `\[0\]\.\w*term$`},
+	"vote-term": {`vote[^.]*term$|term[^.]*vote[^.]*$`},
 	"end":       {`(^|\.)last_?(log_?)?(index|idx)$`, `^[^[]*(last|len|size|count|end|tail|next)[^[]*$`},
 }
 
@@ -116,14 +117,21 @@ func (id *identifier) identify(p *profile.Profile, needed []string, chosen map[s
 }
 
 func (id *identifier) chooseVote(given string, leaders map[int]bool) (path, doubt string) {
-	var right []string
+	var all, right []string
 	flaws := map[string]string{}
 	for _, c := range id.votes {
+		all = append(all, c.path)
 		if flaws[c.path] = c.flaw(leaders); flaws[c.path] == "" {
 			right = append(right, c.path)
 		}
 	}
-	return id.chooseInteger("vote", given, bestNamed("vote", right), flaws)
+	best := bestNamed("vote", right)
+	// A solution that records the term of its vote need not clear the vote in a new term.
+	if terms := bestNamed("vote-term", all); given == "" && len(best) == 1 && len(terms) > 0 {
+		return "", fmt.Sprintf("%[1]s may hold the vote of an earlier term, as %[2]s suggests; if each new term clears it, "+
+			"name it with --field vote=%[1]s", best[0], terms[0])
+	}
+	return id.chooseInteger("vote", given, best, flaws)
 }
 
 // chooseNumber uses a field with an offset only if none holds the value itself.

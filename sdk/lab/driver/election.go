@@ -25,7 +25,7 @@ type rpcField struct {
 }
 
 var (
-	termField = rpcField{[]string{`^term$`, `^(cur|current|leader|candidate)_?term$`},
+	termField = rpcField{[]string{`^term$`, `^(cur|current|leader|candidate|election)_?term$`},
 		func(v reflect.Value) bool { return v.CanInt() || v.CanUint() }, map[reflect.Type][]int{}}
 	grantField = rpcField{[]string{`grant`, `vote|agree|accept|success|^ok$`},
 		func(v reflect.Value) bool { return v.Kind() == reflect.Bool }, map[reflect.Type][]int{}}

@@ -13,6 +13,9 @@ const (
 	trialPeers   = 3
 	trialLatency = time.Millisecond
 	trialTimeout = 50 * time.Millisecond // Until a call of an isolated peer fails.
+	// The peers share a clock. If they started or got a heartbeat at the same instant, those that seed
+	// a generator with the time would draw equal timeouts, and split every vote.
+	trialSkew = time.Microsecond
 	// Heartbeats every millisecond are a fifth of this many requests per second. A solution that
 	// answers each rejection at once, forever, would otherwise keep the trial busy for minutes.
 	trialStorm = 10000
@@ -56,6 +59,7 @@ func (n *network) startCluster() {
 	}
 	for me := range trialPeers {
 		n.start(me)
+		time.Sleep(trialSkew)
 	}
 }
 
@@ -109,7 +113,7 @@ func (n *network) call(from *member, to int, method string, args, reply any) boo
 	if from.silence == 0 && !from.heard.IsZero() {
 		from.silence = time.Since(from.heard)
 	}
-	time.Sleep(trialLatency)
+	time.Sleep(trialLatency + time.Duration(to)*trialSkew)
 	target := n.members[to]
 	if from.isIsolated || target == nil || target.isIsolated {
 		time.Sleep(trialTimeout)

@@ -86,7 +86,7 @@ prints "1 fixed, 0 still failing, 0 skipped; continuing at seed $(sed -n 's/.* r
 
 # ---- the editions without snapshots ----
 
-solution relative 2020 old-tester old-commands
+solution relative 2020 old-tester old-commands seeded-by-clock
 exits 0 lab relative -j 1 --seeds 1..20 --no-shrink --format json
 holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
 prints "building lab/raft (edition 2018 to 2020)" "testing parts A to C"
@@ -218,6 +218,8 @@ passes "level 1 of 2, because no field is named like 'commit'"
 passes "commit=safe" --field commit=safe
 lacks err warning
 expect 2 "--field commit=sure: expected one of: me, " lab part --field commit=sure
+solution part 2023 vote-with-term
+passes "votedFor may hold the vote of an earlier term, as votedForTerm suggests"
 solution part 2023 length-field 's/lastIndex/horizon/'
 passes "level 1 of 2, because log kept the entries after a conflict"
 solution part 2023 's/^func (rf \*Raft) GetState.*/&\n\ttime.Sleep(time.Millisecond)/'
