@@ -14,8 +14,8 @@ import (
 	"raftsimlab/profile"
 )
 
-// RegisterTrial makes the library a node that runs the trial, and writes the profile as JSON to the file
-// that the variable RAFTSIM_LAB_PROFILE names. `choices` is the JSON of [profile.Choices].
+// RegisterTrial makes the library a node that runs the trial, and prints the profile as JSON after
+// [profile.Marker]. `choices` is the JSON of [profile.Choices].
 func RegisterTrial(makeRaft any, module, choices string) {
 	options := goroutines.Options{Subject: []string{module}, LockTimeout: patience}
 	goroutines.Register(raftsim.Declaration{}, options, func(*goroutines.Host, raftsim.Config) *trial {
@@ -119,7 +119,7 @@ func (t *trial) testParts() []string {
 	return profile.FieldNames
 }
 
-// write saves the profile. `step` is what the solution must do next, or empty at the end.
+// write prints the profile. `step` is what the solution must do next, or empty at the end.
 func (t *trial) write(step string) {
 	t.step = step
 	p := t.result
@@ -131,7 +131,7 @@ func (t *trial) write(step string) {
 	}
 	data, err := json.Marshal(p)
 	must(err)
-	must(os.WriteFile(os.Getenv("RAFTSIM_LAB_PROFILE"), data, 0o666))
+	print(profile.Marker, string(data), "\n") // Unlike os.Stderr, this cannot be redirected by the solution.
 }
 
 // finish ends the simulation by ending the process.

@@ -3,6 +3,10 @@ package profile
 
 import "time"
 
+// Marker precedes each profile in the output of the trial run, because a node has no access to real
+// files. The last profile counts.
+const Marker = "\nraftsim-lab-profile: "
+
 // Profile is the result of the trial run.
 type Profile struct {
 	Rules
