@@ -19,7 +19,9 @@ struct machine {
 static const struct machine_impl *inner;
 static struct machine_impl outer;
 
-static void *state; /* The memory that the library has asked for. */
+static void *state;                    /* The memory that the library has asked for. */
+static struct machine_host *own_files; /* NULL: the process is no store. */
+static const struct machine_environment *own_environment;
 
 /* ---- calls ---- */
 
@@ -95,6 +97,16 @@ static uint64_t run(struct machine *m, struct call *c) {
 static void start_process(struct machine *m, struct machine_host *files) {
     m->process = simulated_process_start(m->environment.node, m->environment.seed);
     machine_proxy_start(&m->environment, files);
+    own_files = files;
+    own_environment = &m->environment;
+}
+
+bool threaded_machine_note_range_sync(int file) {
+    if (own_files == NULL) return false;
+    scheduler_enter_host();
+    own_environment->note_range_sync(own_files, file);
+    scheduler_leave_host();
+    return true;
 }
 
 static void start(void *machine) {

@@ -152,7 +152,8 @@ struct machine_host {
     int (*link)(struct machine_host *, const char *from, const char *to);
 };
 
-/* Capabilities. The simulator requires only those that the machine declares. */
+/* Capabilities, of which the simulator requires only those that the machine declares, and assumptions
+ * of a machine with files. A raftsim that does not know a flag refuses the library. */
 enum machine_support {
     /* The machine deduplicates retries: it returns the original reply without executing the command
      * again. Only a client's latest command is retried. Without this flag, the simulator does not
@@ -161,7 +162,12 @@ enum machine_support {
     MACHINE_HAS_ALL = 1, /* All capabilities of a machine without files. */
     /* The machine has files, and no crash undoes an apply() or load() that has returned. */
     MACHINE_IS_DURABLE = 2,
-    MACHINE_EXTENDED_FILES = 4 /* The machine may call stat(), fstat() and link(). */
+    MACHINE_EXTENDED_FILES = 4, /* The machine may call stat(), fstat() and link(). */
+    /* No crash interrupts an open() that finds the directory empty. A later power loss still takes
+     * what that call has not synced. */
+    MACHINE_NO_CREATION_CRASH = 8,
+    /* The disk writes sectors of 4,096 bytes instead of 512, so no crash tears an aligned page. */
+    MACHINE_LARGE_SECTORS = 16
 };
 
 /* A function that writes into a buffer of `max` bytes returns the full size of its result, as

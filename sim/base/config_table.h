@@ -111,7 +111,9 @@
     ROW("warm-up", warm_up, NUMBER(0, 20000), 0, \
         "Entries that the cluster applies before the fault phase; a scenario ignores it") \
     ROW("byte-time", byte_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
-        "Time for which each byte of snapshot(), or of a long pread(), blocks a node of host.h")
+        "Time for which each byte of snapshot(), or of a long pread(), blocks a node of host.h") \
+    ROW("large-sectors", large_sectors, WORDS(switch_words), 0, \
+        "Give the files of a node of host.h, and of a store, sectors of 4,096 bytes instead of 512")
 /* clang-format on */
 
 #endif

@@ -5,28 +5,40 @@
 #include <assert.h>
 #include <string.h>
 
-/* The number of bytes of the sector that the image has. */
-static size_t sector_size(const struct files *f, enum image image, struct files_place place) {
-    const size_t size = f->inodes[place.inode].contents[image].size;
-    const size_t start = (size_t)place.sector * FILES_SECTOR;
-    return size <= start ? 0 : size - start < FILES_SECTOR ? size - start : FILES_SECTOR;
+/* The bytes of a sector, whether or not its file reaches that far. */
+struct extent {
+    uint32_t inode;
+    size_t start, size;
+};
+
+static struct extent extent_of(struct files_place place, size_t size) {
+    return (struct extent){place.inode, place.sector * size, size};
 }
 
-static void read_sector(const struct files *f, enum image image, struct files_place place,
-                        uint8_t out[FILES_SECTOR]) {
-    file_contents_read(&f->inodes[place.inode].contents[image], (size_t)place.sector * FILES_SECTOR,
-                       out, FILES_SECTOR);
+/* The number of its bytes that the image has. */
+static size_t size_within(const struct files *f, enum image image, struct extent e) {
+    const size_t size = f->inodes[e.inode].contents[image].size;
+    return size <= e.start ? 0 : size - e.start < e.size ? size - e.start : e.size;
 }
 
-void sector_replace(struct files *f, struct files_place place, const uint8_t bytes[FILES_SECTOR]) {
-    if (sector_size(f, IMAGE_DURABLE, place) == 0) return;
+static void read_extent(const struct files *f, enum image image, struct extent e, uint8_t *out) {
+    file_contents_read(&f->inodes[e.inode].contents[image], e.start, out, e.size);
+}
+
+/* Puts these bytes into both images, as far as each reaches, if the durable file has the sector. */
+static void replace_extent(struct files *f, struct extent e, const uint8_t *bytes) {
+    if (size_within(f, IMAGE_DURABLE, e) == 0) return;
     for (enum image image = 0; image < IMAGE_COUNT; image++) {
-        const size_t size = sector_size(f, image, place);
+        const size_t size = size_within(f, image, e);
         if (size > 0)
-            file_contents_write(&f->inodes[place.inode].contents[image],
-                                (size_t)place.sector * FILES_SECTOR, bytes, size);
+            file_contents_write(&f->inodes[e.inode].contents[image], e.start, bytes, size);
     }
     f->durable_version++;
+}
+
+static void describe_extent(const struct files *f, struct extent e, struct text *out) {
+    inodes_add_file(f, e.inode, out);
+    text_add(out, " bytes %zu..%zu", e.start, e.start + size_within(f, IMAGE_CURRENT, e));
 }
 
 /* ---- failed syncs ---- */
@@ -47,7 +59,7 @@ static void add_undecided(struct files *f, struct files_place place) {
     if (find_undecided(f, place) != NULL) return;
     struct undecided *u = &f->undecided[f->undecided_count++];
     u->place = place;
-    read_sector(f, IMAGE_DURABLE, place, u->old);
+    read_extent(f, IMAGE_DURABLE, extent_of(place, sector_size(f)), u->old);
 }
 
 void undecided_drop(struct files *f, uint32_t inode, uint32_t first, uint32_t last) {
@@ -55,25 +67,36 @@ void undecided_drop(struct files *f, uint32_t inode, uint32_t first, uint32_t la
     for (uint32_t i = 0; i < f->undecided_count; i++) {
         const struct files_place place = f->undecided[i].place;
         if (place.inode == inode && place.sector >= first && place.sector <= last) continue;
-        if (count != i) f->undecided[count] = f->undecided[i];
+        if (count != i) {
+            f->undecided[count].place = place;
+            memcpy(f->undecided[count].old, f->undecided[i].old, sector_size(f));
+        }
         count++;
     }
     f->undecided_count = count;
 }
 
 void undecided_update(struct files *f, const struct file_operation *operation, bool has_failed) {
-    const uint32_t inode = operation->inode, first = first_sector(operation);
+    const uint32_t inode = operation->inode, first = first_sector(f, operation);
     if (operation->change == FILE_RESIZE) {
-        const uint32_t rest = operation->offset % FILES_SECTOR;
+        const uint32_t rest = operation->offset % sector_size(f);
         undecided_drop(f, inode, first + (rest > 0), UINT32_MAX);
         struct undecided *u = find_undecided(f, (struct files_place){inode, first});
-        if (u != NULL) memset(u->old + rest, 0, FILES_SECTOR - rest);
+        if (u != NULL) memset(u->old + rest, 0, sector_size(f) - rest);
     } else if (operation->change == FILE_WRITE && has_failed) {
-        for (uint32_t sector = first; sector <= last_sector(operation); sector++)
+        for (uint32_t sector = first; sector <= last_sector(f, operation); sector++)
             add_undecided(f, (struct files_place){inode, sector});
     } else if (operation->change == FILE_WRITE) {
-        undecided_drop(f, inode, first, last_sector(operation));
+        undecided_drop(f, inode, first, last_sector(f, operation));
     }
+}
+
+void undecided_revert(struct files *f, const struct undecided *u) {
+    replace_extent(f, extent_of(u->place, sector_size(f)), u->old);
+}
+
+void undecided_describe(const struct files *f, const struct undecided *u, struct text *out) {
+    describe_extent(f, extent_of(u->place, sector_size(f)), out);
 }
 
 /* ---- corruption ---- */
@@ -119,16 +142,14 @@ uint32_t files_end_of_largest(const struct files *f) {
 }
 
 void files_describe(const struct files *f, struct files_place place, struct text *out) {
-    const size_t start = (size_t)place.sector * FILES_SECTOR;
-    inodes_add_file(f, place.inode, out);
-    text_add(out, " bytes %zu..%zu", start, start + sector_size(f, IMAGE_CURRENT, place));
+    describe_extent(f, extent_of(place, FILES_SECTOR), out);
 }
 
 void files_read_sector(const struct files *f, struct files_place place, uint8_t out[FILES_SECTOR]) {
-    read_sector(f, IMAGE_CURRENT, place, out);
+    read_extent(f, IMAGE_CURRENT, extent_of(place, FILES_SECTOR), out);
 }
 
 void files_corrupt(struct files *f, struct files_place place, const uint8_t bytes[FILES_SECTOR]) {
     files_write_back(f, f->last);
-    sector_replace(f, place, bytes);
+    replace_extent(f, extent_of(place, FILES_SECTOR), bytes);
 }

@@ -280,6 +280,11 @@ int64_t files_size(struct files *f, int file) {
     return inode == INODE_NONE ? -EBADF : (int64_t)f->inodes[inode].contents[IMAGE_CURRENT].size;
 }
 
+void files_note_range_sync(struct files *f, int file) {
+    const uint32_t inode = inode_of(f, file);
+    if (inode != INODE_NONE) f->inodes[inode].range_synced = f->last;
+}
+
 int files_fstat(struct files *f, int file, struct host_stat *out) {
     const uint32_t inode = inode_of(f, file);
     return inode == INODE_NONE ? -EBADF : describe(f, inode, out);

@@ -13,7 +13,10 @@
  *     file system with one journal for all metadata. With strict names, each directory has a prefix
  *     of its own, whatever happens to sizes.
  *   - If a change of a file's size is lost, so are all later ones. Later writes survive only in the
- *     blocks that the file has had all along. */
+ *     blocks that the file has had all along.
+ *
+ * For crashes and failed syncs, files_model selects the size of a sector. Corruption always hits
+ * FILES_SECTOR bytes. */
 #ifndef FILES_H
 #define FILES_H
 
@@ -51,7 +54,11 @@ void files_clear(struct files *f);
 struct files_model {
     /* Only a sync of its own directory makes a name durable, and it may overtake any truncation. */
     bool has_strict_names;
-    bool has_garbage; /* files_choose_loss() may fill a torn sector with garbage. */
+    bool has_garbage;       /* files_choose_loss() may fill a torn sector with garbage. */
+    bool has_large_sectors; /* A sector has FILES_BLOCK bytes instead of FILES_SECTOR. */
+    /* A kill ends a write only at a multiple of FILES_BLOCK, because Linux checks for a fatal signal
+     * between two pages. Otherwise sectors stand for pages, so that small records are cut, too. */
+    bool has_pages;
 };
 void files_set_model(struct files *f, struct files_model model);
 
@@ -95,6 +102,8 @@ struct files_sync {
  * negated errno. */
 int files_sync_file(struct files *f, int file, struct files_sync *out);
 int files_sync_directory(struct files *f, const char *path, struct files_sync *out);
+/* Notes a call of sync_file_range(). It makes nothing durable, but files_lost() then names it. */
+void files_note_range_sync(struct files *f, int file);
 /* Makes the operations of that sync durable. */
 void files_complete(struct files *f, const struct files_sync *sync);
 /* Makes all operations up to `issued` durable. */
@@ -140,7 +149,8 @@ bool files_has_tears(const struct files *f);
  * in part. */
 uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept);
 /* The same while the operation after `issued` is in progress. If that is a write, and only the process
- * crashes, a planned FILES_TEAR_KILL leaves a prefix of it, visible and unsynced. */
+ * crashes, a planned FILES_TEAR_KILL leaves a prefix of it, visible and unsynced. With pages, the
+ * prefix extends to the next page boundary; a write without one inside it does not happen. */
 uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept);
 /* Names what the last crash has lost, as in "wal bytes 512..600; rename to wal"; "" if nothing. */
 const char *files_lost(const struct files *f);

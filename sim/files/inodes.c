@@ -26,7 +26,7 @@ static void reset_inode(struct inode *n) {
         n->names[image].text[0] = '\0';
     }
     n->queued.size = n->queued_start = n->peak = 0;
-    n->named_by = 0;
+    n->named_by = n->range_synced = 0;
     n->first = n->last = n->references = n->link_count = 0;
     n->linked = INODE_NONE;
     n->locked_by = 0;
@@ -126,8 +126,9 @@ void files_copy(struct files *to, const struct files *from, bool is_durable) {
         insert_name(to, i);
     }
     to->inode_count = from->inode_count;
+    to->model.has_large_sectors = from->model.has_large_sectors;
     for (uint32_t i = 0; is_durable && i < from->undecided_count; i++)
-        sector_replace(to, from->undecided[i].place, from->undecided[i].old);
+        undecided_revert(to, &from->undecided[i]);
 }
 
 static bool is_free(const struct inode *n) {

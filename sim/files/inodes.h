@@ -37,14 +37,15 @@ struct inode {
     struct file_contents contents[IMAGE_COUNT];
     struct file_bytes queued; /* The data of its queue, from `queued_start`. */
     size_t queued_start;
-    size_t peak;          /* Its largest size since the queue was last empty. */
-    uint64_t named_by;    /* The operation that gave it its current name; 0: that is durable. */
-    uint64_t marked_in;   /* The last pass over the journal that has marked this directory. */
-    uint32_t first, last; /* Its queue, as indexes of operations; 0 is none. */
-    uint32_t references;  /* Open files, links, and operations in the journal. */
-    uint32_t linked;      /* Of a link: its file, which is no link. Otherwise INODE_NONE. */
-    uint32_t link_count;  /* The links to it that are not free. */
-    int locked_by;        /* An open file, or 0. */
+    size_t peak;           /* Its largest size since the queue was last empty. */
+    uint64_t named_by;     /* The operation that gave it its current name; 0: that is durable. */
+    uint64_t range_synced; /* The last operation before its last sync_file_range(), or 0. */
+    uint64_t marked_in;    /* The last pass over the journal that has marked this directory. */
+    uint32_t first, last;  /* Its queue, as indexes of operations; 0 is none. */
+    uint32_t references;   /* Open files, links, and operations in the journal. */
+    uint32_t linked;       /* Of a link: its file, which is no link. Otherwise INODE_NONE. */
+    uint32_t link_count;   /* The links to it that are not free. */
+    int locked_by;         /* An open file, or 0. */
     bool is_directory;
     struct file_name names[IMAGE_COUNT];
 };
@@ -75,8 +76,8 @@ struct open_file {
 /* A sector of a failed sync. The durable image has its new bytes, but a power loss may bring these
  * back. */
 struct undecided {
-    struct files_place place;
-    uint8_t old[FILES_SECTOR];
+    struct files_place place; /* In sectors of the model. */
+    uint8_t old[FILES_BLOCK];
 };
 
 struct files {
@@ -100,7 +101,7 @@ struct files {
     struct files_tear tears[FILES_TEARS_MAX];
     struct undecided *undecided;           /* NULL until a sync fails. */
     const char *limit;                     /* See files_take_limit(). */
-    char lost[200];                        /* See files_lost(). */
+    char lost[250];                        /* See files_lost(). */
     struct open_file open[FILES_OPEN_MAX]; /* File n is open[n - 1]; valid below `open_count`. */
     /* The current names, by directory and then text. It has room for all inodes, because a power loss
      * may bring back more than FILES_NAMES_MAX. */
@@ -146,8 +147,10 @@ uint32_t file_calls_find(const struct files *f, const char *path);
 void undecided_update(struct files *f, const struct file_operation *operation, bool has_failed);
 /* Forgets the sectors of an inode from `first` to `last`. */
 void undecided_drop(struct files *f, uint32_t inode, uint32_t first, uint32_t last);
-/* Puts these bytes into both images, as far as each reaches, if the durable file has the sector. */
-void sector_replace(struct files *f, struct files_place place, const uint8_t bytes[FILES_SECTOR]);
+/* Gives the sector its old bytes in both images. */
+void undecided_revert(struct files *f, const struct undecided *u);
+/* Adds words such as "wal bytes 512..1024". */
+void undecided_describe(const struct files *f, const struct undecided *u, struct text *out);
 
 /* ---- journal.c ---- */
 
@@ -193,12 +196,16 @@ static inline int fail_at_limit(struct files *f, int error, const char *limit) {
     return -error;
 }
 
-/* The sectors that a write touches. */
-static inline uint32_t first_sector(const struct file_operation *write) {
-    return write->offset / FILES_SECTOR;
+static inline uint32_t sector_size(const struct files *f) {
+    return f->model.has_large_sectors ? FILES_BLOCK : FILES_SECTOR;
 }
-static inline uint32_t last_sector(const struct file_operation *write) {
-    return (write->offset + write->size - 1) / FILES_SECTOR;
+
+/* The sectors that a write touches. */
+static inline uint32_t first_sector(const struct files *f, const struct file_operation *write) {
+    return write->offset / sector_size(f);
+}
+static inline uint32_t last_sector(const struct files *f, const struct file_operation *write) {
+    return (write->offset + write->size - 1) / sector_size(f);
 }
 
 #endif

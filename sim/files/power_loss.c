@@ -35,6 +35,7 @@ struct loss_report {
     uint32_t nth; /* The write that is being visited. */
     uint32_t lost_count, last_lost;
     uint32_t item_count;
+    bool has_range_sync; /* sync_file_range() was called on a file after a write that is lost. */
     struct text words;
     /* The last item, if it is a range of bytes, and the words before its end. */
     struct {
@@ -79,6 +80,7 @@ static bool begin_item(struct loss_report *r) {
 /* Bytes that continue the last item extend it. */
 static void report_bytes(struct loss_report *r, const struct file_operation *write,
                          bool is_garbage) {
+    r->has_range_sync |= write->number <= r->files->inodes[write->inode].range_synced;
     if (r->range.inode == write->inode && r->range.end == write->offset &&
         r->range.is_garbage == is_garbage) {
         count_lost(r);
@@ -118,7 +120,7 @@ static void report_change(struct loss_report *r, const struct file_operation *op
 
 static void report_undecided(struct loss_report *r, const struct undecided *u) {
     if (!begin_item(r)) return;
-    files_describe(r->files, u->place, &r->words);
+    undecided_describe(r->files, u, &r->words);
     text_add(&r->words, " of a failed sync");
 }
 
@@ -198,7 +200,7 @@ static void visit_undecided(struct power_loss *p, const struct undecided *u) {
         if (!is_torn(p) && find_tear(p, 1) == NULL) return;
         freeze(p, u->place.inode, u->place.sector, u->place.sector);
     }
-    sector_replace(p->files, u->place, u->old);
+    undecided_revert(p->files, u);
     report_undecided(&p->report, u);
 }
 
@@ -234,7 +236,7 @@ static void visit_resize(struct power_loss *p, const struct file_operation *resi
 
 /* The bytes depend only on their place, so that shrinking does not change them. */
 static void write_garbage(struct files *f, const struct file_operation *part) {
-    uint8_t bytes[FILES_SECTOR];
+    uint8_t bytes[FILES_BLOCK];
     assert(part->size <= sizeof bytes);
     for (uint32_t i = 0; i < part->size; i++)
         bytes[i] = (uint8_t)(random_next(&(uint64_t){part->offset + i}) >> 56);
@@ -242,30 +244,31 @@ static void write_garbage(struct files *f, const struct file_operation *part) {
 }
 
 /* The part of a write that is in one sector. */
-static struct file_operation part_of(const struct file_operation *write, uint32_t sector) {
+static struct file_operation part_of(const struct files *f, const struct file_operation *write,
+                                     uint32_t sector) {
     struct file_operation part = *write;
-    const uint32_t end = write->offset + write->size, limit = (sector + 1) * FILES_SECTOR;
-    if (sector > first_sector(write)) part.offset = sector * FILES_SECTOR;
+    const uint32_t end = write->offset + write->size, limit = (sector + 1) * sector_size(f);
+    if (sector > first_sector(f, write)) part.offset = sector * sector_size(f);
     part.size = (end < limit ? end : limit) - part.offset;
     return part;
 }
 
 /* Precedes a write to a sector of a file that has lost a truncation. */
 static void zero_cut_bytes(struct files *f, struct frozen_size *frozen, uint32_t sector) {
-    const uint32_t start = sector * FILES_SECTOR, end = start + FILES_SECTOR;
+    const uint32_t start = sector * sector_size(f), end = start + sector_size(f);
     const uint32_t from = frozen->cut > start ? frozen->cut : start;
     const uint32_t to = frozen->limit < end ? frozen->limit : end;
     const uint8_t bit = (uint8_t)(1 << start % FILES_BLOCK / FILES_SECTOR);
     if (from >= to || (frozen->zeroed & bit)) return;
     frozen->zeroed |= bit;
-    static const uint8_t zeros[FILES_SECTOR];
+    static const uint8_t zeros[FILES_BLOCK];
     file_contents_write(&f->inodes[frozen->inode].contents[IMAGE_DURABLE], from, zeros, to - from);
 }
 
 /* Visits the part of a write in one sector, which is within the durable file. */
 static void visit_part(struct power_loss *p, const struct file_operation *part, const uint8_t *data,
                        const struct files_tear *tear) {
-    const uint32_t sector = first_sector(part);
+    const uint32_t sector = first_sector(p->files, part);
     const bool is_garbage = tear != NULL && tear->kind == FILES_TEAR_GARBAGE;
     const bool is_lost = tear != NULL || is_frozen(p, part->inode, sector);
     struct frozen_size *frozen = find_frozen_size(p, part->inode);
@@ -286,20 +289,20 @@ static struct file_operation head_of(const struct file_operation *write, uint32_
 /* The file grows to the end of `head`, even if some of its sectors are torn. */
 static void visit_head(struct power_loss *p, const struct file_operation *head,
                        const uint8_t *data) {
-    const uint32_t inode = head->inode, first = first_sector(head);
+    const uint32_t inode = head->inode, first = first_sector(p->files, head);
     const struct files_tear *whole = find_tear(p, 0);
     const struct file_operation grow = {FILE_RESIZE, inode, .offset = head->offset + head->size};
     if (grow.offset > p->files->inodes[inode].contents[IMAGE_DURABLE].size)
         inodes_apply(p->files, IMAGE_DURABLE, &grow, NULL);
-    for (uint32_t sector = first; sector <= last_sector(head); sector++) {
-        const struct file_operation part = part_of(head, sector);
+    for (uint32_t sector = first; sector <= last_sector(p->files, head); sector++) {
+        const struct file_operation part = part_of(p->files, head, sector);
         const struct files_tear *tear = whole != NULL ? whole : find_tear(p, 1 + sector - first);
         visit_part(p, &part, data + (part.offset - head->offset), tear);
     }
 }
 
 static void freeze_torn_sectors(struct power_loss *p, const struct file_operation *write) {
-    const uint32_t first = first_sector(write), last = last_sector(write);
+    const uint32_t first = first_sector(p->files, write), last = last_sector(p->files, write);
     for (uint32_t i = 0; i < p->files->tear_count; i++) {
         const struct files_tear *tear = &p->files->tears[i];
         if (tear->nth != p->report.nth || tear->sector > 1 + last - first) continue;
@@ -314,12 +317,12 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
                         const uint8_t *data) {
     const struct files_tear *whole = find_tear(p, 0);
     const struct frozen_size *frozen = find_frozen_size(p, write->inode);
-    const uint32_t first = first_sector(write), before_end = find_end(p);
-    const bool ends_early = before_end <= last_sector(write) - first;
+    const uint32_t first = first_sector(p->files, write), before_end = find_end(p);
+    const bool ends_early = before_end <= last_sector(p->files, write) - first;
     struct file_operation head = *write;
     if (p->report.nth > p->kept || (whole != NULL && whole->kind == FILES_TEAR_OLD)) head.size = 0;
     if (frozen != NULL) head = head_of(&head, frozen->limit);
-    if (ends_early) head = head_of(&head, (first + before_end) * FILES_SECTOR);
+    if (ends_early) head = head_of(&head, (first + before_end) * sector_size(p->files));
     if (head.size > 0) visit_head(p, &head, data);
 
     struct file_operation tail = *write;
@@ -350,6 +353,8 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
         else if (operation->change == FILE_RESIZE) visit_resize(&p, operation);
         else visit_name(&p, operation, data);
     }
+    if (p.report.has_range_sync)
+        text_add(&p.report.words, " (sync_file_range() makes nothing durable)");
     if (kept > 0) f->durable_version++;
     journal_undo(f, 0);
     if (f->model.has_strict_names) inodes_remove_orphans(f);
@@ -373,27 +378,38 @@ uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept) {
 
 /* ---- the write in progress ---- */
 
-/* 0 if the operation is no write. */
-static uint32_t sectors_of(const struct file_operation *operation) {
-    if (operation->change != FILE_WRITE) return 0;
-    return 1 + last_sector(operation) - first_sector(operation);
+/* The number of aligned units of this size that an operation touches; 0 if it is no write. */
+static uint32_t units_of(const struct file_operation *operation, uint32_t unit) {
+    if (operation == NULL || operation->change != FILE_WRITE) return 0;
+    return 1 + (operation->offset + operation->size - 1) / unit - operation->offset / unit;
 }
 
-/* 0 if the operation after `issued` is no write. */
-static uint32_t sectors_in_progress(const struct files *f, uint64_t issued) {
+/* NULL if there is no operation after `issued`. */
+static const struct file_operation *in_progress(const struct files *f, uint64_t issued) {
     uint32_t i = f->operations[0].older;
     while (f->operations[i].number > issued + 1) i = f->operations[i].older;
-    return f->operations[i].number == issued + 1 ? sectors_of(&f->operations[i]) : 0;
+    return f->operations[i].number == issued + 1 ? &f->operations[i] : NULL;
 }
 
-/* A kernel checks for a fatal signal between two pages, for which sectors stand here. */
+static uint32_t kill_unit(const struct files *f) {
+    return f->model.has_pages ? FILES_BLOCK : sector_size(f);
+}
+
+/* The offset in its file at which the planned kill ends the write in progress, or 0 if there is none. */
+static uint32_t kill_offset(const struct files *f, uint64_t issued) {
+    const struct file_operation *write = in_progress(f, issued);
+    const uint32_t sector = f->kill_sector, unit = kill_unit(f);
+    if (sector < 2 || sector > units_of(write, sector_size(f))) return 0;
+    const uint32_t start = (first_sector(f, write) + sector - 1) * sector_size(f);
+    const uint32_t end = (start + unit - 1) / unit * unit;
+    return end < write->offset + write->size ? end : 0;
+}
+
 uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept) {
-    const uint32_t sector = f->kill_sector;
-    if (!is_process_crash(f, issued, kept) || sector < 2 || sector > sectors_in_progress(f, issued))
-        return files_crash(f, issued, kept);
+    const uint32_t end = is_process_crash(f, issued, kept) ? kill_offset(f, issued) : 0;
+    if (end == 0) return files_crash(f, issued, kept);
     files_crash(f, issued + 1, UINT32_MAX);
     const struct file_operation *write = &f->operations[f->operations[0].older];
-    const uint32_t end = (first_sector(write) + sector - 1) * FILES_SECTOR;
     struct text words = text_begin(f->lost, sizeof f->lost);
     inodes_add_file(f, write->inode, &words);
     text_add(&words, " bytes %u..%u of the write in progress", end, write->offset + write->size);
@@ -409,7 +425,7 @@ static uint32_t count_sectors(const struct files *f, uint32_t nth) {
     const struct file_operation *operation = &f->operations[0];
     for (uint32_t i = f->undecided_count; i < nth; i++)
         operation = &f->operations[operation->newer];
-    return sectors_of(operation);
+    return units_of(operation, sector_size(f));
 }
 
 static struct files_tear choose_tear(const struct files *f, uint32_t kept, struct choices *choices,
@@ -446,10 +462,13 @@ struct files_loss files_choose_loss_writing(const struct files *f, uint64_t issu
                                             struct choices *choices, uint16_t node) {
     struct files_loss loss = files_choose_loss(f, issued, choices, node);
     if (loss.tear_count > 0 || !is_process_crash(f, issued, loss.kept)) return loss;
-    const uint32_t sectors = sectors_in_progress(f, issued);
-    const uint32_t written = choice_take(choices, CHOICE_SHORT_WRITE, node, sectors);
-    if (written > 0)
-        loss.tears[loss.tear_count++] = (struct files_tear){0, written + 1, FILES_TEAR_KILL};
+    const struct file_operation *write = in_progress(f, issued);
+    const uint32_t unit = kill_unit(f);
+    const uint32_t written = choice_take(choices, CHOICE_SHORT_WRITE, node, units_of(write, unit));
+    if (written == 0) return loss;
+    const uint32_t end = (write->offset / unit + written) * unit;
+    const uint32_t sector = 1 + end / sector_size(f) - first_sector(f, write);
+    loss.tears[loss.tear_count++] = (struct files_tear){0, sector, FILES_TEAR_KILL};
     return loss;
 }
 

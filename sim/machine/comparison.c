@@ -34,7 +34,9 @@ bool comparison_start(struct replicas *r, uint32_t machine, const char *event) {
         r->history.failure = "cannot start a state machine: out of memory";
         return false;
     }
-    if (p->directory != NULL) directory_set_model(p->directory, r->files_model);
+    struct files_model model = r->files_model;
+    model.has_pages = p->environment != NULL; /* It uses the files of the C library. */
+    if (p->directory != NULL) directory_set_model(p->directory, model);
     p->libc.random = hash_apply(r->node_seed, machine, r->start_count++);
     const char *error = replica_start(p);
     if (error == NULL) return true;

@@ -26,7 +26,10 @@ struct operation {
 struct directory {
     struct machine_host host; /* First, because its functions receive this member. */
     struct files *files;
-    bool is_frozen, has_named_limit, has_extended_files;
+    uint32_t supports; /* Of the machine. */
+    bool is_frozen, has_named_limit;
+    bool is_creating;        /* The last call was an open() that found no files. */
+    bool is_half_created;    /* See directory_is_half_created(). */
     const char *function;    /* Of the last call. */
     uint64_t issued_before;  /* files_last() before it. */
     struct arena operations; /* Its struct operation, in order. */
@@ -124,7 +127,7 @@ static int file_list(struct machine_host *h, const char *path, uint32_t nth, cha
 static int file_lock(struct machine_host *h, int file) { return files_lock(files_of(h), file); }
 
 static bool is_extended(struct machine_host *h) {
-    return ((struct directory *)h)->has_extended_files;
+    return (((struct directory *)h)->supports & MACHINE_EXTENDED_FILES) != 0;
 }
 
 static int convert_stat(int result, const struct host_stat *s, struct machine_stat *out) {
@@ -172,7 +175,7 @@ struct directory *directory_new(uint32_t node, uint32_t supports) {
                                     .stat = file_stat,
                                     .fstat = file_fstat,
                                     .link = file_link};
-    d->has_extended_files = (supports & MACHINE_EXTENDED_FILES) != 0;
+    d->supports = supports;
     d->files = files_new();
     return d;
 }
@@ -185,6 +188,7 @@ void directory_free(struct directory *d) {
 }
 
 void directory_set_model(struct directory *d, struct files_model model) {
+    model.has_large_sectors |= (d->supports & MACHINE_LARGE_SECTORS) != 0;
     files_set_model(d->files, model);
 }
 
@@ -208,13 +212,25 @@ static uint64_t complete(struct directory *d, size_t count) {
     return count > 0 ? operations[count - 1].issued : d->issued_before;
 }
 
-struct machine_host *directory_begin_call(struct directory *d, const char *function) {
+void directory_begin_call(struct directory *d, const char *function) {
     complete(d, operation_count(d));
     d->issued_before = files_last(d->files);
     files_limit(d->files, d->issued_before);
     d->function = function;
-    d->is_frozen = false;
+    d->is_frozen = d->is_creating = d->is_half_created = false;
+}
+
+struct machine_host *directory_begin_open(struct directory *d) {
+    char name[FILES_PATH_MAX + 1];
+    const bool was_half_created = d->is_half_created;
+    directory_begin_call(d, "open");
+    d->is_creating = files_list(d->files, ".", 0, name, sizeof name) == 0;
+    d->is_half_created = was_half_created && !d->is_creating;
     return &d->host;
+}
+
+void directory_note_range_sync(struct machine_host *h, int file) {
+    files_note_range_sync(files_of(h), file);
 }
 
 void directory_freeze(struct directory *d) { d->is_frozen = true; }
@@ -263,7 +279,10 @@ static struct text begin_description(struct directory_crashes *c) {
 
 const struct directory_crashes *directory_crashes(const struct directory *d) { return &d->crashes; }
 
+bool directory_is_half_created(const struct directory *d) { return d->is_half_created; }
+
 bool directory_crash(struct directory *d, struct directory_crash crash) {
+    if (d->is_creating && (d->supports & MACHINE_NO_CREATION_CRASH)) crash.undone = 0;
     size_t count = operation_count(d), done = count - crash.undone % (count + 1);
     const struct operation *operations = (const void *)d->operations.bytes;
     uint64_t issued = complete(d, done);
@@ -277,5 +296,6 @@ bool directory_crash(struct directory *d, struct directory_crash crash) {
     if (done < count)
         text_add(&event, " before file operation %zu of %zu in %s()", done + 1, count, d->function);
     if (files_lost(d->files)[0] != 0) text_add(&event, " that lost %s", files_lost(d->files));
+    d->is_half_created |= d->is_creating && done < count;
     return done == count;
 }

@@ -17,14 +17,14 @@ struct directory_crash {
     uint32_t undone;
     uint16_t seed; /* Selects the unsynced writes that a power loss takes; 0: all. */
     bool is_power_loss;
-    /* A kill leaves the first sector of the first undone write. A power loss with a seed may end a
-     * file inside a write; without this flag, the seeds of released scenarios keep their meaning. */
+    /* A kill leaves the first sector or page of the first undone write. A power loss with a seed may
+     * end a file inside a write; without this flag, the seeds of released scenarios keep their meaning. */
     bool is_short;
 };
 struct directory_crash directory_random_crash(uint64_t random);
 
 /* Descriptions of the last crashes of a directory, from the oldest one. */
-enum { DIRECTORY_CRASHES_MAX = 4, DIRECTORY_CRASH_SIZE = 280 };
+enum { DIRECTORY_CRASHES_MAX = 4, DIRECTORY_CRASH_SIZE = 330 };
 struct directory_crashes {
     uint32_t count;
     char texts[DIRECTORY_CRASHES_MAX][DIRECTORY_CRASH_SIZE];
@@ -40,12 +40,19 @@ void directory_set_model(struct directory *d, struct files_model model);
 void directory_clear(struct directory *d);
 
 /* Completes the last call, and begins one of that function, whose name is a literal. */
-struct machine_host *directory_begin_call(struct directory *d, const char *function);
+void directory_begin_call(struct directory *d, const char *function);
+/* The same for open(). Returns its argument. */
+struct machine_host *directory_begin_open(struct directory *d);
+/* files_note_range_sync() for the directory of that host. */
+void directory_note_range_sync(struct machine_host *h, int file);
 /* Makes all changes fail until the next call begins. */
 void directory_freeze(struct directory *d);
 /* Closes all files, leaves them as the crash does, and describes it. Returns true if the last call
  * was complete. */
 bool directory_crash(struct directory *d, struct directory_crash crash);
+/* True if a crash has interrupted the open() that created the files, and no apply() or load() has
+ * begun since. */
+bool directory_is_half_created(const struct directory *d);
 /* The crashes since the files were removed. */
 const struct directory_crashes *directory_crashes(const struct directory *d);
 

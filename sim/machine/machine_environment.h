@@ -8,6 +8,8 @@
 
 #include <stdint.h>
 
+struct machine_host;
+
 struct machine_environment {
     uint32_t node; /* 0 for the machines of the checks. */
     uint64_t seed; /* It differs for each start. */
@@ -15,6 +17,8 @@ struct machine_environment {
     void *context;
     /* The machine has ended. `text` is the message, and from its second line the stacks. */
     void (*failed)(void *context, const char *kind, const char *text);
+    /* The machine has called sync_file_range(), which only matters to the report of a loss. */
+    void (*note_range_sync)(struct machine_host *, int file);
 };
 
 #endif

@@ -46,7 +46,8 @@ static bool check_impl(const struct machine_impl *m, bool is_model, struct share
     if (m->size < 1 || m->size > MACHINE_SIZE_MAX)
         return shared_fail(error, "raftsim_machine.size is %zu; expected 1..%d", m->size,
                            MACHINE_SIZE_MAX);
-    if (m->supports > (MACHINE_HAS_ALL | MACHINE_IS_DURABLE | MACHINE_EXTENDED_FILES))
+    if (m->supports > (MACHINE_HAS_ALL | MACHINE_IS_DURABLE | MACHINE_EXTENDED_FILES |
+                       MACHINE_NO_CREATION_CRASH | MACHINE_LARGE_SECTORS))
         return shared_fail(error,
                            "raftsim_machine.supports is %" PRIu32 "; expected a sum of enum "
                            "machine_support",

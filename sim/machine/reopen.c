@@ -15,17 +15,18 @@ static uint32_t record_at(const struct history *h, uint64_t index) {
     return record;
 }
 
-static const char *last_crash(const struct directory *d) {
+const char *replicas_last_crash(const struct replicas *r, uint32_t node) {
+    const struct directory *d = r->machines[node].directory;
     const struct directory_crashes *crashes = d != NULL ? directory_crashes(d) : NULL;
-    return crashes != NULL && crashes->count > 0 ? crashes->texts[crashes->count - 1]
-                                                 : "a start without files";
+    return crashes != NULL && crashes->count > 0 ? crashes->texts[crashes->count - 1] : NULL;
 }
 
 /* A state that was only recovered need not be durable, because a kill leaves unsynced writes visible.
  * Only a completed apply() or load() makes a promise. */
-void reopen_check(struct replicas *r, uint32_t node) {
+static void check_recovery(struct replicas *r, uint32_t node) {
     struct position *p = &r->positions[node];
-    const char *event = last_crash(r->machines[node].directory);
+    const char *crash = replicas_last_crash(r, node);
+    const char *event = crash != NULL ? crash : "a start without files";
     if (!comparison_start(r, node, event)) return;
     uint64_t index = replica_applied(comparison_machine(r, node));
     p->record = record_at(&r->history, index);
@@ -39,4 +40,13 @@ void reopen_check(struct replicas *r, uint32_t node) {
         REPORT(r, MESSAGE_RECOVERY_BEHIND, .node = node, .index = index,
                .previous = r->history.records[p->finished].entry.index, .event = event);
     r->machines[node].libc.called = NULL;
+}
+
+void reopen_check(struct replicas *r, uint32_t node) {
+    check_recovery(r, node);
+    if (r->violation.is_found && directory_is_half_created(r->machines[node].directory))
+        violation_add_evidence(&r->violation, 0, node,
+                               "a crash interrupted the open() that created the store; create it "
+                               "under another name and rename it, or declare "
+                               "MACHINE_NO_CREATION_CRASH");
 }

@@ -182,7 +182,7 @@ enum form_kind {
     FORM(STORE_KILL, DOES(STORE_CRASH), "interrupt NODE store kill [undo COUNT] [SHORT]",          \
          "interrupt n1 store kill undo 2",                                                         \
          "let the crash precede the last COUNT file operations of the state machine; with "        \
-         "`short`, the first of them has written one sector")                                      \
+         "`short`, the first of them has written one sector or page")                              \
     FORM(STORE_POWER_LOSS, DOES(STORE_CRASH),                                                      \
          "interrupt NODE store power-loss [undo COUNT] [seed NTH] [SHORT]",                        \
          "interrupt n1 store power-loss seed 7",                                                   \

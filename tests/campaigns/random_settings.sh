@@ -52,6 +52,7 @@ command-size 0 24 1KB
 wall-jump 0 1us 60s
 strict-names on off
 garbage on off
+large-sectors on off
 file-errors on off
 file-corruption on off
 compact-late on off n1 n2,n3

@@ -100,6 +100,81 @@ Test(file_faults, only_a_kill_during_a_write_leaves_a_prefix_which_is_unsynced) 
     cr_expect_str_eq(letters_in(f), "aa");
 }
 
+/* Kills the process in a write of these letters, and plans a tear before the write's second sector. */
+static const char *kill_during(const char *letters, size_t first_sector) {
+    put(letters, first_sector);
+    files_tear(f, (struct files_tear){.sector = 2, .kind = FILES_TEAR_KILL});
+    files_crash_writing(f, files_last(f) - 1, UINT32_MAX);
+    file = files_open(f, "d/a", 0);
+    return letters_in(f);
+}
+
+Test(file_faults, with_pages_a_kill_ends_a_write_only_between_them) {
+    files_set_model(f, (struct files_model){.has_pages = true});
+    cr_expect_str_eq(kill_during("bbbbbbbb", 0), "aa");
+    cr_expect_str_eq(kill_during("bbbbbbbb", 1), "abbbbbbb");
+    cr_expect_str_eq(files_lost(f), "d/a bytes 4096..4608 of the write in progress");
+}
+
+/* Method: with every tear allowed, 1,000 seeds choose a crash after writes of whole pages. Some syncs
+ * fail. The count of torn pages shows that the same seeds do tear them with small sectors. */
+static uint32_t count_torn_pages(struct files_model model, bool is_kill) {
+    enum { PAGES = 3, WRITES = 4 };
+    struct choice_probabilities probabilities = {0};
+    for (size_t i = 0; i < sizeof probabilities.by_label / sizeof probabilities.by_label[0]; i++)
+        probabilities.by_label[i] = CHOICE_UNIFORM;
+    uint32_t torn = 0, losses = 0;
+    files_set_model(f, model);
+    files_truncate(f, file, 0);
+    files_allocate(f, file, (uint64_t)PAGES * FILES_BLOCK);
+    files_write_back(f, files_last(f));
+    for (uint64_t seed = 1; seed <= 1000; seed++) {
+        char bytes[2 * FILES_BLOCK];
+        files_fail(f, FILES_SYNC, seed % 2);
+        for (int i = 0; i < WRITES; i++) {
+            memset(bytes, (int)(seed * WRITES) + i, sizeof bytes);
+            files_pwrite(f, file, bytes, sizeof bytes, (uint64_t)(i % 2) * FILES_BLOCK);
+            if (i == 1 || (i == 2 && is_kill)) sync_file();
+        }
+        struct choices choices;
+        choices_random(&choices, seed, &probabilities, NULL);
+        const uint64_t issued = files_last(f) - 1;
+        const struct files_loss loss = files_choose_loss_writing(f, issued, &choices, 1);
+        for (uint32_t i = 0; i < loss.tear_count; i++)
+            if (!is_kill || loss.tears[i].kind == FILES_TEAR_KILL) files_tear(f, loss.tears[i]);
+        losses += files_crash_writing(f, issued, is_kill ? UINT32_MAX : loss.kept) > 0;
+        file = files_open(f, "d/a", 0);
+        for (uint64_t page = 0; page < PAGES; page++) {
+            files_pread(f, file, bytes, FILES_BLOCK, page * FILES_BLOCK);
+            torn += memcmp(bytes, bytes + 1, FILES_BLOCK - 1) != 0;
+        }
+        files_write_back(f, files_last(f));
+    }
+    cr_expect_gt(losses, 100);
+    return torn;
+}
+
+Test(file_faults, no_crash_tears_a_large_sector) {
+    cr_expect_eq(count_torn_pages((struct files_model){.has_large_sectors = true}, false), 0);
+    cr_expect_gt(count_torn_pages((struct files_model){.has_pages = true}, false), 0);
+}
+
+Test(file_faults, no_chosen_kill_tears_a_page) {
+    cr_expect_eq(count_torn_pages((struct files_model){.has_pages = true}, true), 0);
+    cr_expect_gt(count_torn_pages((struct files_model){0}, true), 0);
+}
+
+Test(file_faults, a_loss_names_a_range_sync_only_if_that_followed_the_write) {
+    files_note_range_sync(f, file);
+    put("b", 0);
+    crash(0);
+    cr_expect_str_eq(files_lost(f), "d/a bytes 0..512");
+    put("b", 0);
+    files_note_range_sync(f, file);
+    crash(0);
+    cr_expect_str_eq(files_lost(f), "d/a bytes 0..512 (sync_file_range() makes nothing durable)");
+}
+
 /* The sectors from 8 on are in the second block, which the truncation has freed. */
 Test(file_faults, a_write_survives_a_lost_truncation_in_the_blocks_that_remain) {
     put("aaaaaaaa", 2);

@@ -615,7 +615,8 @@ Test(files, agree_with_a_naive_twin) {
     copy = files_new();
     for (int run = 0; run < RUNS; run++) {
         files_clear(f);
-        files_set_model(f, (struct files_model){run % 2 == 0, run % 3 == 0});
+        files_set_model(
+            f, (struct files_model){.has_strict_names = run % 2 == 0, .has_garbage = run % 3 == 0});
         memset(&t, 0, sizeof t);
         t.span = run % 7 < 3 ? SIZE / 2 : SIZE / 6; /* Only large files have several blocks. */
         for (int i = 0; i < STEPS; i++) {

@@ -9,7 +9,7 @@
 
 /* ---- a store that counts its commands in one sector ---- */
 
-static enum { CORRECT, NO_SYNC, TWO_WRITES, NEEDS_CONTENT, WRONG_INDEX } mistake;
+static enum { CORRECT, NO_SYNC, TWO_WRITES, NEEDS_CONTENT, CREATES_IN_PLACE, WRONG_INDEX } mistake;
 static uint32_t applies, loads, running, opened_node;
 static uint64_t recovered;
 
@@ -29,10 +29,15 @@ static const char *open_counter(void *machine, struct machine_host *host) {
     c->file = host->open(host, "state", 0);
     bool exists = c->file >= 0;
     if (!exists) c->file = host->open(host, "state", MACHINE_CREATE);
+    if (!exists && mistake == CREATES_IN_PLACE) {
+        host->pwrite(host, c->file, &c->state, sizeof c->state, 0);
+        host->sync(host, c->file);
+    }
     int64_t size = host->pread(host, c->file, &c->state, sizeof c->state, 0);
     recovered = c->state.count;
     if (mistake == WRONG_INDEX && size > 0) c->state.index += 100;
-    return mistake == NEEDS_CONTENT && exists && size == 0 ? "the file is empty" : NULL;
+    const bool needs_content = mistake == NEEDS_CONTENT || mistake == CREATES_IN_PLACE;
+    return needs_content && exists && size == 0 ? "the file is empty" : NULL;
 }
 
 static void stop(void *machine) {
@@ -188,6 +193,25 @@ Test(reopen, open_fails) {
     mistake = NEEDS_CONTENT;
     cr_assert_str_eq(play(0, (struct directory_crash){0}, 0),
                      "open() failed on n1 with \"the file is empty\" after a kill");
+    cr_assert_eq(replicas_violation(r)->evidence_count, 0, "its creation was complete");
+}
+
+Test(reopen, the_finding_after_an_interrupted_creation_names_the_remedy) {
+    mistake = CREATES_IN_PLACE;
+    cr_assert_str_not_empty(play(0, (struct directory_crash){.undone = 2}, 0));
+    cr_assert_eq(replicas_violation(r)->evidence_count, 1);
+    cr_assert_not_null(
+        strstr(replicas_violation(r)->evidence[0].text, "MACHINE_NO_CREATION_CRASH"));
+}
+
+Test(reopen, a_store_can_spare_its_creation_and_nothing_else) {
+    mistake = CREATES_IN_PLACE;
+    counter.supports |= MACHINE_NO_CREATION_CRASH;
+    for (uint32_t i = 0; i < 200; i++) cr_assert_str_empty(play(0, directory_random_crash(i), 0));
+    mistake = TWO_WRITES;
+    cr_assert_str_not_empty(play(1, (struct directory_crash){.undone = 2}, 0));
+    mistake = NEEDS_CONTENT;
+    cr_assert_str_not_empty(play(0, (struct directory_crash){0}, 0));
 }
 
 Test(reopen, unknown_index) {

@@ -343,7 +343,7 @@ Test(profile, swarm_moves_every_limit) {
         "steps",        "sync-min",   "wipe-same-id", "links",           "excess-corruption",
         "ids",          "voters-min", "disk",         "observe",         "command-size",
         "strict-names", "garbage",    "file-errors",  "file-corruption", "schedules",
-        "warm-up",      "byte-time"};
+        "warm-up",      "byte-time",  "large-sectors"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_node_seed = true;
     uint32_t slack_none = 0, slack_all = 0;
