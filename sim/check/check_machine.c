@@ -13,7 +13,8 @@ void check_machine_reset(struct checks *k, const struct cluster_config *config) 
     if (!k->has_machine) return;
     replicas_set_files_model(k->replicas,
                              (struct files_model){.has_strict_names = config->strict_names != 0,
-                                                  .has_garbage = config->garbage != 0});
+                                                  .has_garbage = config->garbage != 0,
+                                                  .has_large_sectors = config->large_sectors != 0});
     replicas_reset(k->replicas, config->node_seed);
 }
 

@@ -166,7 +166,9 @@ static void run_round(struct test_context *s, uint32_t seed) {
     char signature[sizeof s->result.cause];
     struct text t = text_begin(signature, sizeof signature);
     violation_add_signature(&t, finding);
-    fail(s, signature, "%s", finding->text);
+    /* Without a cluster, the only evidence is the advice of reopen.c. */
+    if (finding->evidence_count == 0) fail(s, signature, "%s", finding->text);
+    else fail(s, signature, "%s; %s", finding->text, finding->evidence[0].text);
 }
 
 /* The leak is the smallest growth over many identical rounds; scenario_job.c explains why. */

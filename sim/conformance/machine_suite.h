@@ -22,7 +22,7 @@ extern const size_t machine_suite_count;
 
 struct machine_test_result {
     bool has_failed;
-    char text[400]; /* What is wrong, as one sentence. */
+    char text[700]; /* What is wrong, as one sentence. */
     char cause[80]; /* The signature of a violation, or "crash", "hang", "leak" or "one-command". */
 };
 

@@ -138,6 +138,12 @@ bool library_may_be_called(const struct node_impl *impl) {
     return impl->is_strict && (impl->host == NULL || library_count > 0);
 }
 
+bool library_is_threaded(const struct host_impl *host) {
+    for (size_t i = 0; i < library_count; i++)
+        if (libraries[i].impl.host == host) return libraries[i].object.is_threaded;
+    return false;
+}
+
 const char *library_build(const struct node_impl *impl) {
     for (size_t i = 0; i < library_count; i++)
         if (&libraries[i].impl == impl) return libraries[i].build;

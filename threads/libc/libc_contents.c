@@ -3,6 +3,7 @@
 #include "libc_devices.h"
 #include "libc_mappings.h"
 #include "libc_result.h"
+#include "threaded_machine.h"
 
 #include <fcntl.h>
 #include <limits.h>
@@ -299,5 +300,9 @@ REPLACES ssize_t readahead(int descriptor, off64_t offset, size_t size) {
 /* It flushes neither metadata nor the cache of the disk, so it makes nothing durable. */
 REPLACES int sync_file_range(int descriptor, off64_t offset, off64_t size, unsigned flags) {
     (void)offset, (void)size, (void)flags;
-    return int_result(description_of(descriptor) != NULL ? 0 : -EBADF);
+    const struct description *d = description_of(descriptor);
+    if (d == NULL) return int_result(-EBADF);
+    if (d->kind == DESCRIPTION_FILE && !threaded_machine_note_range_sync(d->file))
+        runtime_host->log(runtime_host, "sync_file_range() makes nothing durable");
+    return 0;
 }

@@ -3,8 +3,20 @@
 
 #include "history_cite.h"
 #include "provenance.h"
+#include "replicas.h"
 
 typedef unsigned long long ull; /* For printf. */
+
+/* The files of a store have a fate of their own. What the node's disk has lost says nothing of them. */
+static void cite_last_crash(struct checks *k, node_id id) {
+    const struct history_event *crash = history_last_crash(k, id);
+    const char *event = replicas_last_crash(k->replicas, id);
+    if (crash == NULL || event == NULL) history_cite(k, id, crash);
+    else
+        history_mark_fault(check_cite(&k->found, crash->step, id,
+                                      "n%u %s; for its store that was %s", id,
+                                      crash->is_exit ? "exited" : "crashed", event));
+}
 
 /* A machine that has agreed with the reference so far differs from it only by its crashes and snapshots,
  * so these are the evidence. The reference executes each command when the first node does. */
@@ -16,7 +28,7 @@ void machine_report_history(struct checks *k, const struct observation *o) {
     if (fact->type == FACT_APPLY && is_known && first.step != k->found.step)
         cite_origin(k, first, "was the first to apply index %llu, and agreed with the reference",
                     (ull)cluster_own_index(k->cluster, applied));
-    history_cite_crash(k, o->node, 0);
+    cite_last_crash(k, o->node);
     cite_restore(k, o->node, 1, INDEX_NONE);
     cite_machine_move(k, o->node, applied);
     if (fact->type == FACT_SERVE)

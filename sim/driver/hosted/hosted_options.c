@@ -3,6 +3,7 @@
 
 #include "declared_options.h"
 #include "hash.h"
+#include "library.h"
 #include "node_hosted.h"
 #include "node_mixed.h"
 #include "node_options.h"
@@ -49,7 +50,11 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
     in->calls.origin = node_index_origin(c->impl);
     in->calls.has_read_indexes = (impl->capabilities & HOST_READ_INDEXES) != 0;
     in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
-    files_set_model(in->calls.files, (struct files_model){config->strict_names, config->garbage});
+    files_set_model(in->calls.files,
+                    (struct files_model){.has_strict_names = config->strict_names != 0,
+                                         .has_garbage = config->garbage != 0,
+                                         .has_large_sectors = config->large_sectors != 0,
+                                         .has_pages = library_is_threaded(impl)});
     in->clock_us = cluster_node_us(c, options->self);
     in->wall_offset_us = cluster_wall_offset_us(c, options->self);
 }
