@@ -118,7 +118,7 @@ const struct command_row command_table[] = {
     {"lab", command_lab, "[DIR] [OPTION]...", 0, 1, NULL,
      "build and test a solution of the Raft lab of MIT 6.5840",
      "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"
-     "package of an edition from 2021 to 2026, or a directory above it; the default is the current\n"
+     "package of an edition from 2016 to 2026, or a directory above it; the default is the current\n"
      "directory. The solution's files are only read. The build needs Go and a C compiler.\n"
      "\n"
      "The other options, and the exit status, are those of 'run'. All cores are used unless -j is\n"

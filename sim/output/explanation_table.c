@@ -748,7 +748,8 @@ const struct explanation signature_explanations[] = {
         .name = "state-machine-safety/skipped-command",
         .lab =
             "Two goroutines send on applyCh, or lastApplied moves before the snapshot is "
-            "delivered.\n",
+            "delivered.\n"
+            "lastApplied is persisted, although a crash also resets the service.\n",
     },
     {
         .name = "state-machine-safety/apply-out-of-order",
@@ -912,6 +913,10 @@ const struct explanation signature_explanations[] = {
         .lab =
             "A send on applyCh holds the lock, while the service calls Snapshot. A path may also "
             "return without unlocking.\n",
+    },
+    {
+        .name = "panic/panicked/livelock",
+        .lab = "A loop polls without sleeping, for example a select with a default case.\n",
     },
     {
         .name = "panic/panicked/unelected-leader",
