@@ -21,6 +21,8 @@ expect_json 0 "summary.build != \"$before\"" run --node ./node.py --seed 1 --ste
 
 # shellcheck source=sdk/python/tests/everything.sh
 . "$sdk/tests/everything.sh"
+# shellcheck source=sdk/python/tests/aio.sh
+. "$sdk/tests/aio.sh"
 
 if $is_full; then
     cp -r "$sdk" "$work/source"

@@ -1,0 +1,131 @@
+"""Makes the standard library's clocks and random sources follow the node, and refuses what would leave the simulation.
+
+Outside the events of a node, everything works as usual.
+"""
+import _thread
+import asyncio
+import ctypes
+import datetime
+import gc
+import os
+import random
+import sys
+import time
+from typing import Any, Callable, Iterable
+
+from .event_loop import NETWORK_ADVICE, EventLoop
+from .host import Host
+
+_PROCESSES = "replace the code that starts a process"
+_FILES = "all nodes would share the real files, so use raftsim.open() and the file calls of the host"
+
+# The audit events of CPython that are findings, each with its name in the finding, and advice.
+_REFUSED = {
+    **{f"socket.{name}": ("socket", NETWORK_ADVICE) for name in ["__new__", "connect", "sendto", "getaddrinfo", "gethostbyname"]},
+    **dict.fromkeys(["subprocess.Popen", "os.fork", "os.forkpty", "os.system", "os.posix_spawn", "os.exec"], ("subprocess", _PROCESSES)),
+    **{name: (name, _FILES) for name in ["open", "sqlite3.connect", "os.rename", "os.remove", "os.mkdir", "os.rmdir", "os.truncate"]},
+}
+
+
+def _is_harmless(event: str, arguments: tuple[Any, ...]) -> bool:
+    if event == "open":
+        path, _, flags = arguments
+        return isinstance(path, int) or path == os.devnull or not flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT)
+    return event == "sqlite3.connect" and arguments[0] == ":memory:"
+
+
+def _audit(event: str, arguments: tuple[Any, ...]) -> None:
+    if event in _REFUSED and not _is_harmless(event, arguments):
+        _refuse(*_REFUSED[event])
+
+
+def _refuse(name: str, advice: str) -> None:
+    if isinstance(loop := asyncio._get_running_loop(), EventLoop):
+        loop.refuse(name, advice)
+
+
+class _Replacement:
+    """Its bound method replaces a function. Like a built-in function, that does not bind again as an attribute of a class."""
+
+    def __init__(self, real: Callable[..., Any], simulated: Callable[..., Any]) -> None:
+        self.real, self.simulated = real, simulated
+
+    def call(self, *arguments: Any, **options: Any) -> Any:
+        if Host.active is None:
+            return self.real(*arguments, **options)
+        return self.simulated(Host.active, *arguments, **options)
+
+
+def _replace(pairs: Iterable[tuple[Callable[..., Any], Callable[..., Any]]]) -> None:
+    """Replaces each function in all modules, which includes the names that `from time import monotonic` has bound."""
+    replacements = {id(real): _Replacement(real, simulated).call for real, simulated in pairs}
+    for module in list(sys.modules.values()):
+        names = getattr(module, "__dict__", {})
+        for name, value in list(names.items()):
+            if id(value) in replacements:
+                names[name] = replacements[id(value)]
+
+
+def _sleep(host: Host, seconds: float) -> None:
+    if seconds > 0:
+        _refuse("time.sleep", "use asyncio.sleep()")
+
+
+def _start_thread(host: Host, *arguments: Any, **options: Any) -> None:
+    """Not all versions of Python have an audit event for this."""
+    _refuse("thread", "use a task, asyncio.to_thread() or loop.run_in_executor()")
+
+
+def _new_event_loop(host: Host) -> asyncio.AbstractEventLoop:
+    """Nothing could run a second loop, because that needs a thread."""
+    return asyncio.get_running_loop()
+
+
+def _draw(name: str) -> Callable[..., Any]:
+    return lambda host, *arguments, **options: getattr(host.random, name)(*arguments, **options)
+
+
+def _in_order(real: Callable[..., Any]) -> Callable[..., Any]:
+    """These functions put coroutines into a set, and would start them in the order of their addresses."""
+    return lambda host, fs, **options: real([asyncio.ensure_future(awaitable) for awaitable in dict.fromkeys(fs)], **options)
+
+
+def _seed_generators() -> None:
+    """random.Random() without a seed takes one from the operating system, but not through os.urandom()."""
+    real = random.Random.seed
+
+    def seed(self: random.Random, a: Any = None, version: int = 2) -> None:
+        real(self, Host.active.urandom(16) if a is None and Host.active is not None else a, version)
+
+    setattr(random.Random, "seed", seed)
+
+
+def _redirect_datetime() -> None:
+    """The class is written in C and immutable. A subclass in its place would break pickle, so its own dictionary is changed."""
+    def now(cls: Any, tz: datetime.tzinfo | None = None) -> Any:
+        return cls.fromtimestamp(time.time(), tz)
+
+    def utcnow(cls: Any) -> Any:
+        return now(cls, datetime.timezone.utc).replace(tzinfo=None)
+
+    methods = gc.get_referents(vars(datetime.datetime))[0]
+    methods["now"], methods["utcnow"] = classmethod(now), classmethod(utcnow)
+    ctypes.pythonapi.PyType_Modified(ctypes.py_object(datetime.datetime))
+
+
+def install() -> None:
+    """Call it once."""
+    pairs: list[tuple[Callable[..., Any], Callable[..., Any]]] = [
+        (time.time, Host.wall), (time.time_ns, lambda host: round(host.wall() * 1e6) * 1000), (time.sleep, _sleep),
+        (os.urandom, Host.urandom), (asyncio.new_event_loop, _new_event_loop), (asyncio.as_completed, _in_order(asyncio.as_completed))]
+    pairs += [(clock, Host.now) for clock in (time.monotonic, time.perf_counter)]
+    pairs += [(clock, lambda host: host.now_us() * 1000) for clock in (time.monotonic_ns, time.perf_counter_ns)]
+    pairs += [(function, _draw(name)) for name, function in vars(random).items()
+              if isinstance(getattr(function, "__self__", None), random.Random)]
+    pairs += [(function, _start_thread) for name, function in vars(_thread).items() if name.startswith("start_")]
+    if sys.version_info < (3, 11):  # Later versions take no coroutines.
+        pairs.append((asyncio.wait, _in_order(asyncio.wait)))
+    _replace(pairs)
+    _seed_generators()
+    _redirect_datetime()
+    sys.addaudithook(_audit)

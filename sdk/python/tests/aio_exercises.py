@@ -1,0 +1,247 @@
+#!/usr/bin/env python3
+"""A node that runs the coroutine that EXERCISE names, at n1, and then prints "done"."""
+import asyncio
+import contextvars
+import os
+import pickle
+import random
+import socket
+import subprocess
+import sys
+import threading
+import time
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timezone
+from time import monotonic
+from typing import Any, AsyncGenerator, Awaitable, Callable
+
+import raftsim
+from raftsim import Declaration, Promise, RecordLog, Status, aio
+
+EXERCISE, _, ARGUMENT = os.environ.get("EXERCISE", "").partition(" ")
+OWNER = contextvars.ContextVar("owner", default=0)
+
+
+async def raises(kind: type[BaseException], awaitable: Awaitable[object]) -> None:
+    try:
+        await awaitable
+    except kind:
+        return
+    raise AssertionError(f"no {kind.__name__}")
+
+
+def fail() -> None:
+    raise IndexError
+
+
+async def explode(delay: float = 0) -> None:
+    await asyncio.sleep(delay)
+    raise LookupError("boom")
+
+
+class Exercises(aio.Node):
+    declaration = Declaration(level=1, capabilities=["disconnects", "shutdowns", "reads", "sessions", "transfers", "snapshots"])
+    clock: Any = time.time  # It must not become a method.
+
+    def __init__(self, host: raftsim.Host, config: raftsim.Config) -> None:
+        super().__init__(host, config)
+        assert OWNER.get() == 0, "the context of another node"
+        OWNER.set(config.id)
+        self.loop = asyncio.get_event_loop()
+        assert asyncio.new_event_loop() is self.loop
+        self.served = self.applied = 0
+
+    async def start(self) -> None:
+        if self.config.id == 1 and not self.config.is_probe:
+            await getattr(self, EXERCISE)()
+            print("done")
+
+    def status(self) -> Status:
+        return Status()
+
+    # ---- the loop ----
+
+    async def timing(self) -> None:
+        began, order = monotonic(), list[int]()
+        for number, delay in enumerate([0.02, 0.01, 0.01, 0.01]):
+            timer = self.loop.call_later(delay, order.append, number)
+        timer.cancel()
+        self.loop.call_soon_threadsafe(order.append, 4)
+        await raises(asyncio.TimeoutError, asyncio.wait_for(asyncio.sleep(float("inf")), 0.03))
+        assert order == [4, 1, 2, 0] and 0.03 < monotonic() - began < 0.031, order
+        while (left := 0.1 - (time.monotonic() - began)) > 0:
+            await asyncio.sleep(left)
+        assert self.loop.time() == time.perf_counter() == self.host.now() and time.monotonic_ns() == self.host.now_us() * 1000
+        now = datetime.now(timezone.utc)
+        assert self.clock() == self.host.wall() and abs(now.timestamp() - time.time_ns() / 1e9) < 1e-5
+        assert pickle.loads(pickle.dumps(now)) == now
+        if sys.version_info >= (3, 11):
+            async def wait() -> None:
+                async with asyncio.timeout(0.01), asyncio.TaskGroup() as group:
+                    group.create_task(asyncio.sleep(1))
+            await raises(TimeoutError, wait())
+
+    async def primitives(self) -> None:
+        lock, queue, closed = asyncio.Lock(), asyncio.Queue[int](1), asyncio.Event()
+
+        async def produce(number: int) -> None:
+            async with lock:
+                await asyncio.sleep(0.01 - number / 1000)
+                await queue.put(number)
+
+        async def consume() -> AsyncGenerator[int, None]:
+            try:
+                while True:
+                    yield await queue.get()
+            finally:
+                await asyncio.sleep(0.001)
+                closed.set()
+
+        producers, taken = asyncio.gather(*map(produce, range(3))), []
+        async for number in consume():
+            taken.append(number)
+            if number == 2:
+                break
+        await asyncio.gather(producers, closed.wait())
+        assert taken == [0, 1, 2] and await asyncio.to_thread(OWNER.get) == 1
+        await raises(ZeroDivisionError, self.loop.run_in_executor(None, divmod, 1, 0))
+
+    async def draws(self) -> None:
+        """All that it sends must be the same in each process."""
+        async def pick(number: int) -> int:
+            return number + random.randrange(1000)
+
+        await asyncio.sleep(0.001)
+        done, _ = await asyncio.wait([asyncio.create_task(pick(number)) for number in range(20)])
+        drawn = ([task.result() for task in done], [await task for task in asyncio.as_completed(map(pick, range(20)))],
+                 random.Random().random(), uuid.uuid4(), os.urandom(4), [task.get_name() for task in done], datetime.now())
+        print("drawn", drawn)
+        aio.send(2, "drawn", drawn)
+        random.seed(7)
+        assert random.random() == random.Random(7).random()
+
+    async def jobs(self) -> None:
+        for workers in 1, 8:
+            await asyncio.sleep(0.1)
+            executor, order = ThreadPoolExecutor(workers), list[int]()
+            await asyncio.gather(*(self.loop.run_in_executor(executor, order.append, number) for number in range(6)))
+            print(f"{workers} workers: {'in order' if order == sorted(order) else f'last {order[-1]}'}")
+
+    # ---- findings ----
+
+    async def lost(self) -> None:
+        await asyncio.sleep(0.001)
+        if ARGUMENT == "task":
+            asyncio.create_task(explode())
+        elif ARGUMENT == "stored":
+            self.task = asyncio.create_task(explode())
+        elif ARGUMENT == "callback":
+            self.loop.call_soon(fail)
+        elif ARGUMENT == "job":
+            self.loop.run_in_executor(None, fail)
+
+    async def retrieved(self) -> None:
+        task = asyncio.create_task(explode())
+        asyncio.create_task(aio.call(2, "hang", None, 0.01))
+        self.loop.create_future().set_exception(LookupError())
+        await asyncio.sleep(0.5)
+        await raises(LookupError, task)
+
+    async def spin(self) -> None:
+        while True:
+            await asyncio.sleep(0)
+
+    async def escape(self) -> None:
+        ways: dict[str, Callable[[], object]] = {
+            "socket": socket.socket, "thread": threading.Thread(target=int).start, "subprocess": lambda: subprocess.run(["true"]),
+            "time.sleep": lambda: time.sleep(1), "open": lambda: open("victim", "w"), "os.remove": lambda: os.remove("victim"),
+            "add_reader": lambda: self.loop.add_reader(0, int)}
+        with open("victim") as victim:
+            victim.read()
+        try:
+            ways[ARGUMENT]()
+        except BaseException:
+            pass
+
+    async def crash(self) -> None:
+        print("files:", self.host.listdir())
+        try:
+            await asyncio.sleep(10)
+        finally:
+            print("the clause has run")
+            aio.send(2, "late", None)
+            self.host.mkdir("late")
+
+    async def leave(self) -> None:
+        await asyncio.sleep(0.01)
+        sys.exit()
+
+    # ---- calls, files and clients ----
+
+    async def serve(self, sender: int, kind: str, request: Any) -> Any:
+        self.served += 1
+        if kind == "hang":
+            await asyncio.Event().wait()
+        return aio.Promised({"served": self.served, "echo": request}, Promise("pre_vote", 0, sender))
+
+    async def receive(self, sender: int, kind: str, message: Any) -> None:
+        print(f"{kind} from n{sender}")
+
+    async def calls(self) -> None:
+        request = [1]
+        reply = await aio.call(1, "vote", request, None)
+        assert reply["echo"] == request and reply["echo"] is not request
+        aio.send(2, "note", None)
+        for served in 1, 2:
+            print("reply", await aio.call(2, "vote", self.config.seed, None) == {"served": served, "echo": self.config.seed})
+        await raises(asyncio.TimeoutError, aio.call(2, "hang", None, 0.05))
+
+    async def once(self) -> None:
+        reply = await aio.call(2, "vote", self.config.seed, None)
+        print("own reply" if reply["echo"] == self.config.seed else "foreign reply", reply["served"])
+
+    async def reset(self) -> None:
+        await raises(ConnectionResetError, aio.call(2, "hang", None, None))
+
+    async def syncs(self) -> None:
+        log, records = RecordLog.open(self.host, "log")
+        with raftsim.open("text", "a+") as text:
+            text.seek(0)
+            print("recovered", records, repr(text.read()))
+            began = monotonic()
+            await aio.sync(log)
+            assert monotonic() == began, "the start has ended"
+            await asyncio.sleep(0.001)
+            log.append(b"one")
+            text.write("two")
+            abandoned = asyncio.create_task(aio.sync(text.fileno()))
+            syncs = asyncio.gather(aio.sync(log), aio.sync(text))
+            for _ in range(10):
+                await asyncio.sleep(0)
+            assert abandoned.cancel() and not syncs.done()
+            await syncs
+
+    async def idle(self) -> None:
+        pass
+
+    async def propose(self, request: int, command: bytes) -> aio.Reply:
+        await asyncio.sleep(0.001)
+        self.applied += 1
+        self.host.apply(self.applied, command)
+        return "ok"
+
+    async def read(self, request: int) -> aio.Reply:
+        return "ok"
+
+    async def open_session(self, request: int) -> aio.Reply:
+        return "ok", 7
+
+    async def transfer(self, request: int, target: int) -> aio.Reply:
+        return "refused", None
+
+    async def begin_shutdown(self) -> None:
+        await asyncio.sleep(0.001)
+
+
+aio.serve(Exercises)
