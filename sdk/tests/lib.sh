@@ -56,6 +56,27 @@ conforms() {
     passes_seeds 5 --check-determinism
 }
 
+# takes_proposal - the template compiles with the declaration that check-node proposes in place of its own, and passes its seeds.
+takes_proposal() {
+    exits 0 check-node "$node" --propose --seeds 1..10
+    sed '1,/^This declaration/d; /const EXTENSIONS/,$d' out >"$work/capabilities"
+    sed -n '/const EXTENSIONS/,$p' out >"$work/extensions"
+    case $language in
+    c) _marks='/^    \.capabilities = /,/,$/c @capabilities' ;;
+    cpp) _marks='/ d\.capabilities = /,/;$/c @capabilities' ;;
+    go) _marks='s/Capabilities: capabilities/\n@capabilities\n/' ;;
+    java) _marks='/Declaration\.level(2)/,/;$/c Declaration declared = Declaration.level(2)\n@capabilities\n;' ;;
+    python) _marks='s/capabilities=\[.*\]/\n@capabilities\n/' ;;
+    rust) _marks='s/capabilities: &\[[A-Za-z:]*\],/\n@capabilities\n/; /const EXTENSIONS/,/;$/c @extensions' ;;
+    esac
+    cp "$source" "$work/correct"
+    edit "$work/correct" "$work/marked" "$_marks"
+    sed -e "/^@capabilities/r $work/capabilities" -e "/^@extensions/r $work/extensions" -e '/^@[ce]/d' "$work/marked" >"$source"
+    builds
+    passes_seeds 10
+    cat "$work/correct" >"$source"
+}
+
 # survives_file_errors COUNT - the record log repairs a failed sync and reports a failed read, and the node passes a campaign in which
 # many calls fail.
 survives_file_errors() {
@@ -177,6 +198,7 @@ accept_template() {
         passes_scenarios
         detects vote sync commit
         keeps_finding sync
+        takes_proposal
         check_pages "$sdk/template/README.md"
     else
         survives_file_errors 30

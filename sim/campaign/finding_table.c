@@ -17,10 +17,23 @@ bool finding_table_add(struct finding_table *t, const char *signature, uint64_t 
     return true;
 }
 
-bool finding_table_has(const struct finding_table *t, const char *signature) {
+uint64_t finding_table_count(const struct finding_table *t, const char *signature) {
     for (size_t i = 0; i < t->count; i++)
-        if (strcmp(t->rows[i].signature, signature) == 0) return true;
-    return false;
+        if (strcmp(t->rows[i].signature, signature) == 0) return t->rows[i].findings;
+    return 0;
+}
+
+bool finding_table_has(const struct finding_table *t, const char *signature) {
+    return finding_table_count(t, signature) > 0;
+}
+
+struct finding_table finding_table_copy(const struct finding_table *t) {
+    struct finding_table copy = {0};
+    for (size_t i = 0; i < t->count; i++) {
+        finding_table_add(&copy, t->rows[i].signature, t->rows[i].first_seed);
+        copy.rows[i].findings = t->rows[i].findings;
+    }
+    return copy;
 }
 
 /* Groups of equal size are ordered by their first seeds. */

@@ -18,6 +18,9 @@ struct finding_table {
 /* Returns true for the first finding with that signature (see finding_signature). */
 bool finding_table_add(struct finding_table *t, const char *signature, uint64_t seed);
 bool finding_table_has(const struct finding_table *t, const char *signature);
+/* Returns the number of findings with that signature. */
+uint64_t finding_table_count(const struct finding_table *t, const char *signature);
+struct finding_table finding_table_copy(const struct finding_table *t);
 /* Puts the largest group first. */
 void finding_table_sort(struct finding_table *t);
 void finding_table_free(struct finding_table *t);

@@ -131,8 +131,12 @@ const struct command_row command_table[] = {
      "Run the conformance tests against a shared library or a program. A test is skipped if it\n"
      "needs a capability that the node does not declare. Each failure is saved as a scenario.\n"
      "\n"
+     "With --propose, run the tests and some seeds as if the node declared other flags, and print\n"
+     "the strongest declaration that adds no failure. A requirement is only suggested.\n"
+     "\n"
      "There is no --set, because each test depends on its own settings.\n",
      "  raftsim check-node ./libmine.so\n"
+     "  raftsim check-node ./libmine.so --propose -j 4\n"
      "  raftsim check-node ./libmine.so --known-bugs\n"},
     {"check-machine", command_check_machine, "MACHINE [OPTION]...", 1, 1, NULL,
      "run the conformance tests against a state machine",

@@ -79,6 +79,7 @@ struct options {
     bool is_verbose;            /* A finding includes its last actions and the node states. */
     uint32_t shrink_workers;    /* The value of --jobs; 0: it was not given. */
     bool rechecks;              /* run */
+    bool proposes;              /* check-node */
     bool has_threads;           /* new-node */
     bool no_shrink;             /* run, report */
     bool has_seeds, has_checks; /* run: --seed or --seeds, and --check, were given. */

@@ -152,11 +152,24 @@ const struct host_flag host_flags[] = {
                   "tested. Outside C and C++, that number implies this flag."),
     {0}};
 
+const struct host_flag *host_flag_find(enum host_flag_kind kind, uint32_t bit) {
+    const struct host_flag *flag = host_flags;
+    while (flag->kind != kind || flag->bit != bit) flag++;
+    return flag;
+}
+
+struct host_flag_set host_flags_of(const struct host_impl *impl) {
+    return (struct host_flag_set){{[FLAG_CAPABILITY] = impl->capabilities,
+                                   [FLAG_REQUIREMENT] = impl->requirements,
+                                   [FLAG_VARIATION] = impl->variations}};
+}
+
+bool host_flag_is_in(const struct host_flag *flag, struct host_flag_set set) {
+    return (set.bits[flag->kind] & flag->bit) != 0;
+}
+
 bool host_flag_is_declared(const struct host_flag *flag, const struct host_impl *impl) {
-    const uint32_t declared[] = {[FLAG_CAPABILITY] = impl->capabilities,
-                                 [FLAG_REQUIREMENT] = impl->requirements,
-                                 [FLAG_VARIATION] = impl->variations};
-    return (declared[flag->kind] & flag->bit) != 0;
+    return host_flag_is_in(flag, host_flags_of(impl));
 }
 
 uint32_t host_flags_all(enum host_flag_kind kind) {

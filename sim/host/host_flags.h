@@ -31,6 +31,14 @@ struct host_flag {
 /* Ends with a row whose `bit` is 0. */
 extern const struct host_flag host_flags[];
 
+struct host_flag_set {
+    uint32_t bits[FLAG_VARIATION + 1]; /* By kind. */
+};
+
+/* REQUIRES: there is such a flag. */
+const struct host_flag *host_flag_find(enum host_flag_kind kind, uint32_t bit);
+struct host_flag_set host_flags_of(const struct host_impl *impl);
+bool host_flag_is_in(const struct host_flag *flag, struct host_flag_set set);
 bool host_flag_is_declared(const struct host_flag *flag, const struct host_impl *impl);
 /* Returns all flags of that kind. */
 uint32_t host_flags_all(enum host_flag_kind kind);

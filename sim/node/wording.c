@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "host_flags.h"
 #include "node_language.h"
 #include "node_name.h"
 #include "programs.h"
@@ -24,8 +23,7 @@ static void add_camel_case(struct text *t, const char *name) {
         if (*at != '_') text_add(t, "%c", at == name || at[-1] == '_' ? *at : tolower(*at));
 }
 
-/* The enums of the Rust SDK cannot grow, so its later flags are extensions. */
-static bool is_rust_extension(const struct host_flag *flag) {
+bool wording_is_rust_extension(const struct host_flag *flag) {
     return (flag->kind == FLAG_CAPABILITY && flag->bit > HOST_REPEATED_READS) ||
            (flag->kind == FLAG_REQUIREMENT && flag->bit > HOST_NO_CRASHES);
 }
@@ -44,7 +42,7 @@ static void add_flag(struct text *t, enum wording wording, const struct host_fla
         else add_camel_case(t, name);
         return;
     case WORDING_RUST:
-        text_add(t, "%s::", is_rust_extension(flag) ? "Extension" : kinds[flag->kind]);
+        text_add(t, "%s::", wording_is_rust_extension(flag) ? "Extension" : kinds[flag->kind]);
         add_camel_case(t, name);
         return;
     case WORDING_JAVA: text_add(t, "%s.%s", kinds[flag->kind], name); return;

@@ -5,6 +5,7 @@
 #ifndef WORDING_H
 #define WORDING_H
 
+#include "host_flags.h"
 #include "text.h"
 
 enum wording {
@@ -20,5 +21,7 @@ enum wording {
 enum wording wording_of(const char *node);
 /* Adds the text, which may have several lines, in that wording. */
 void wording_add(struct text *t, enum wording wording, const char *text);
+/* The enums of the Rust SDK cannot grow, so its later flags are extensions. */
+bool wording_is_rust_extension(const struct host_flag *flag);
 
 #endif

@@ -104,8 +104,8 @@ static const struct field kinds_rows[] = {
      "exit 0, or 2 with --warnings-as-errors: that scenario passes, or no longer applies"},
     {"saved-failure",
      "a scenario of --recheck still fails (exit 1 or 3), or one of its files is unusable (0)"},
-    {"untested",
-     "exit 3: in check-node, most set-ups have failed, or every known bug is inconclusive"},
+    {"untested", "exit 3: in check-node, most set-ups have failed, every known bug is "
+                 "inconclusive, or most seeds of --propose fail"},
     {"undecided", "exit 3: too many runs ended at a limit of raftsim"},
     {"rate", "a known finding exceeds its rate (exit 1 or 3) or occurs despite the rate 0 (0), or "
              "--update-rates had no fair sample (3) or could not write the file (5)"},
@@ -238,6 +238,22 @@ static const struct field known_bug_rows[] = {
     {0},
 };
 
+static const struct field flag_rows[] = {
+    {"flag", "its name in the pipe protocol"},
+    {"answer", "`passes`, `fails` or `untested` for a capability; `hides` for a requirement or a "
+               "variation that is suggested"},
+    {"reason", "the failure that the flag adds or hides, in words"},
+    {"signature, variant", "of that failure; `null` if it is that of a conformance test"},
+    {0},
+};
+
+static const struct field declaration_rows[] = {
+    {"capabilities", "all that the node should declare, by their names in the pipe protocol"},
+    {"code", "the same as lines of source code in the node's language"},
+    {"failures", "the number of signatures and tests with which the node fails in any case"},
+    {0},
+};
+
 static const struct field exploration_rows[] = {
     {"complete, end", "whether every state was visited, and why the search ended"},
     {"nodes, timeouts, heartbeats, proposals, reads, changes, transfers, snapshots, crashes, "
@@ -279,6 +295,8 @@ static const struct section {
     {"situation, a conformance test of check-node", situation_rows},
     {"machine-test, a conformance test of check-machine", machine_test_rows},
     {"known-bug, of check-node --known-bugs", known_bug_rows},
+    {"flag, of check-node --propose", flag_rows},
+    {"declaration, the last line of check-node --propose", declaration_rows},
     {"exploration, the last line of explore", exploration_rows},
     {"detection, of detect", detection_rows},
 };

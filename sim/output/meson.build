@@ -17,6 +17,7 @@ module_sources = files(
   'nondeterminism.c',
   'output.c',
   'progress_line.c',
+  'proposal_output.c',
   'report_events.c',
   'report_formats.c',
   'report_gallery.c',

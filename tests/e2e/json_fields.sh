@@ -29,11 +29,12 @@ collect 1 replay fails.scn raftsim-out/*.scn
 collect 0 replay raftsim-out/*.run --check election-safety
 collect 0 check-node naive
 collect 0 check-node naive --known-bugs
+collect 0 check-node hosted:raft --propose --seeds 1..1 --level 0
 collect 0 check-machine kv
 collect 0 explore --timeouts 1 --proposals 0
 collect 0 detect --mutants P01 --tries 1 --budget 1s --method swarm
 
-for type in finding action error summary scenario held situation machine-test known-bug exploration detection; do
+for type in finding action error summary scenario held situation machine-test known-bug flag declaration exploration detection; do
     documented "$(echo $type | sed s/error/warning/)" >expected
     {
         query "records(\"$type\")[] | keys[] | select(. != \"type\")" all.json

@@ -1,5 +1,5 @@
-/* command_check_node.c - raftsim check-node: runs the conformance tests, or the scenarios of
- * known bugs, against a node. */
+/* command_check_node.c - raftsim check-node: runs the conformance tests or the scenarios of
+ * known bugs against a node, or proposes its declaration. */
 #include <limits.h>
 #include <string.h>
 
@@ -20,6 +20,8 @@
 #include "option_table.h"
 #include "os_error.h"
 #include "programs.h"
+#include "progress_line.h"
+#include "proposal_output.h"
 #include "scenario_file.h"
 #include "scenario_report.h"
 #include "summary.h"
@@ -172,20 +174,27 @@ static bool report_test(const struct options *o, struct node_test *test,
     return true;
 }
 
-static void print_totals(const struct options *o, const struct node_impl *impl,
-                         const struct test_totals *totals) {
+static void print_command(const struct options *o, const char *purpose, const char *command,
+                          const struct node_impl *impl) {
     char line[TEXT_MAX];
     struct text t = text_begin(line, sizeof line);
     text_add_quoted(&t, o->program);
-    text_add(&t, " run --node ");
+    text_add(&t, " %s ", command);
     text_add_quoted(&t, impl->name);
     option_print_level(o, &t);
+    printf("%s: %s\n", purpose, line);
+}
+
+static void print_totals(const struct options *o, const struct node_impl *impl,
+                         const struct test_totals *totals) {
     putchar('\n');
     summary_print_known(o->campaign.known);
     guide_print(stdout, impl, needs_level(impl, &(struct cluster_config){.observe = o->observe}));
     summary_print_faults(stdout, &(struct campaign){.impl = impl});
+    if (node_traits(impl)->has_declarations)
+        print_command(o, "to find the flags that need no code", "check-node --propose", impl);
     if (totals->line.failed > 0) puts("The first failure often explains the others.");
-    else printf("next: %s\n", line);
+    else print_command(o, "next", "run --node", impl);
 }
 
 static enum exit_code conclude_tests(const struct options *o, struct test_totals *totals) {
@@ -372,14 +381,67 @@ static enum exit_code check_known_bugs(const struct options *o, const struct nod
     return code;
 }
 
+/* ---- the declaration ---- */
+
+struct trial_progress {
+    struct progress_line line;
+    double start;
+};
+
+static void show_trial(void *context, const struct campaign *c, const struct tally *tally,
+                       double seconds) {
+    struct trial_progress *p = context;
+    (void)c, (void)tally, (void)seconds;
+    if (progress_line_is_due(&p->line))
+        progress_line_show(&p->line, "trying flags, %.0f s", clock_seconds() - p->start);
+}
+
+static enum exit_code propose(const struct options *o, const struct node_impl *impl) {
+    enum { SEEDS_DEFAULT = 500 };
+    static struct proposal proposal;
+    struct campaign campaign = o->campaign;
+    struct trial_progress progress = {.start = clock_seconds()};
+    if (!node_traits(impl)->has_declarations) {
+        output_remark("--propose: '%s' is no node of host.h, so it has no flags", o->file);
+        return EXIT_USAGE;
+    }
+    campaign_set_node(&campaign, impl);
+    if (!o->has_seeds) campaign.last = SEEDS_DEFAULT;
+    const struct trial_setup setup = {&campaign, o->observe, show_trial, &progress};
+    progress_line_begin(&progress.line);
+    const bool is_done = proposal_find(&setup, &proposal);
+    progress_line_clear(&progress.line);
+    if (is_done) proposal_print(&proposal, o->format);
+    else os_error_print("try the flags");
+    flag_trial_free(&proposal.first);
+    if (!is_done) return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
+    if (!proposal.is_untested) return EXIT_PASSED;
+    return report_untested(o, &(struct last_line){0},
+                           "most seeds fail, so no capability was tried; fix that first");
+}
+
+/* ---- the command ---- */
+
+static bool check_options(const struct options *o) {
+    if (o->proposes && o->campaign.has_known_bugs)
+        return output_fail("--known-bugs cannot be used with --propose");
+    if (o->proposes && o->known != NULL)
+        return output_fail("--propose needs no --known, because it counts only added failures");
+    if (!o->proposes && (o->has_seeds || o->shrink_workers != 0))
+        return output_fail("%s needs --propose", o->has_seeds ? "--seeds" : "--jobs");
+    return true;
+}
+
 enum exit_code command_check_node(const struct options *o) {
     struct node_problem problem;
+    if (!check_options(o)) return EXIT_USAGE;
     const struct node_impl *impl = node_open_argument(o->file, &problem);
     if (impl == NULL) {
         fprintf(stderr, "raftsim: node '%s': %s\n", o->file, problem.text);
         return EXIT_USAGE;
     }
     interrupt_catch();
+    if (o->proposes) return propose(o, impl);
     struct options options = *o;
     struct known_list known;
     options.campaign.known = &known;

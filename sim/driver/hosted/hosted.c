@@ -141,8 +141,7 @@ static void note_elections(struct cluster *c, node_id id, const struct host_stat
 
 static void end_step(struct cluster *c, node_id id, struct instance *in, bool has_fired) {
     struct process *p = &c->processes[id];
-    if (in->config.impl->requirements & HOST_NO_POWER_LOSS)
-        files_write_back(in->calls.files, in->issued);
+    if (node_requires(c->impl, HOST_NO_POWER_LOSS)) files_write_back(in->calls.files, in->issued);
     else files_limit(in->calls.files, in->issued);
     schedule_next_timer(c, id, in, has_fired);
     p->has_started = p->has_started || !in->is_in_event;

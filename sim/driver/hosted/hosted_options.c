@@ -48,6 +48,9 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         in->config.options[i] = declared_option_value(&impl->options[i], &config->options);
     in->calls.sizes = node_hosted_sizes(impl, config);
     in->calls.origin = node_index_origin(c->impl);
+    /* An upgrade may add this flag, and so may a trial (node_redeclared.h). */
+    in->calls.handles_errors =
+        ((impl->capabilities | c->impl->host->capabilities) & HOST_FILE_ERRORS) != 0;
     in->calls.has_read_indexes = (impl->capabilities & HOST_READ_INDEXES) != 0;
     in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
     files_set_model(in->calls.files,

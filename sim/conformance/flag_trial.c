@@ -1,0 +1,78 @@
+/* flag_trial.c - runs a redeclared node, and lists what fails. */
+#include "flag_trial.h"
+
+#include <string.h>
+
+#include "interrupt.h"
+#include "node_redeclared.h"
+#include "node_suite.h"
+
+static void on_finding(void *context, const struct campaign *c, const struct finding *finding,
+                       const struct finding_origin *origin) {
+    struct flag_trial *t = context;
+    char signature[FINDING_SIGNATURE_MAX];
+    (void)c, (void)origin;
+    finding_signature(finding, signature);
+    finding_table_add(&t->findings, signature, finding->seed);
+}
+
+static void on_ignored(void *context, uint64_t seed, const struct ignored *ignored) {
+    struct flag_trial *t = context;
+    for (uint32_t i = 0; i < ignored->count; i++) {
+        char signature[FINDING_SIGNATURE_MAX];
+        struct text text = text_begin(signature, sizeof signature);
+        ignored_add_signature(&text, ignored->items[i]);
+        finding_table_add(&t->findings, signature, seed);
+    }
+}
+
+static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
+                        double seconds) {
+    const struct trial_setup *setup = ((const struct flag_trial *)context)->setup;
+    if (setup->progress != NULL) setup->progress(setup->context, c, tally, seconds);
+}
+
+bool flag_trial_has_seeds_left(const struct flag_trial *t) {
+    return t->tally.runs < campaign_seeds(t->setup->campaign);
+}
+
+bool flag_trial_run_seeds(struct flag_trial *t) {
+    enum { FIRST_SEEDS = 16 };
+    struct campaign c = *t->setup->campaign;
+    struct campaign_result result;
+    const uint64_t count = t->tally.runs == 0 ? FIRST_SEEDS : t->tally.runs;
+    campaign_set_node(&c, node_redeclare(c.impl, t->flags));
+    c.first += t->tally.runs;
+    if (c.last - c.first >= count) c.last = c.first + count - 1;
+    c.is_survey = c.keep_going = true;
+    c.undecided_percent = 100; /* A limit of raftsim says nothing about a flag. */
+    const struct campaign_watcher watcher = {
+        .finding = on_finding, .ignored = on_ignored, .progress = on_progress, .context = t};
+    campaign_run(&c, &watcher, &result);
+    tally_merge(&t->tally, &result.tally);
+    if (result.is_failed) os_error = result.error;
+    return !result.is_failed && !interrupt_signal;
+}
+
+bool flag_trial_run_tests(struct flag_trial *t, uint64_t number) {
+    static struct node_test test;
+    const struct subject node = {.impl = node_redeclare(t->setup->campaign->impl, t->flags),
+                                 .observe = t->setup->observe,
+                                 .must_be_tested = true};
+    for (uint64_t i = 0; node_suite[i].name != NULL; i++) {
+        const char *name = node_suite[i].name;
+        if (number != FLAG_TRIAL_ALL_TESTS && number != i) continue;
+        if (strcmp(name, "memory") == 0 || strcmp(name, "determinism") == 0) continue;
+        bool is_done = node_test_run(&node_suite[i], &node, &test);
+        if (is_done && test.verdict == NODE_TEST_FAILED)
+            finding_table_add(&t->tests, test.description, i);
+        scenario_free(&test.scenario);
+        if (!is_done) return false;
+    }
+    return true;
+}
+
+void flag_trial_free(struct flag_trial *t) {
+    finding_table_free(&t->findings);
+    finding_table_free(&t->tests);
+}
