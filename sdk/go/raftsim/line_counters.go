@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"runtime/coverage"
 	"syscall"
+
+	"raftsim/internal/scheduler"
 )
 
 // countersPath is the file of this process, which each call replaces with the totals so far.
@@ -21,6 +23,9 @@ var countersPath string
 
 //export raftsim_write_counters
 func raftsim_write_counters() {
+	if scheduler.Overlay != nil {
+		defer scheduler.Overlay.UseKernel()()
+	}
 	if directory := os.Getenv("GOCOVERDIR"); directory != "" {
 		if err := writeCounters(directory); err != nil {
 			fmt.Fprintln(os.Stderr, "raftsim: cannot write the line counters:", err)

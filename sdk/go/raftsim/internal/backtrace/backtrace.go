@@ -10,7 +10,8 @@ import (
 	"strings"
 )
 
-var numbers = regexp.MustCompile(`\b(0x[0-9a-f]+|[0-9]+)\b`)
+// The last alternative is the random part of a temporary file's name, which may be inside a word.
+var numbers = regexp.MustCompile(`\b(0x[0-9a-f]+|[0-9]+)\b|[2-4][0-9]{9}`)
 
 // DescribePanic returns the arguments of the host's panic(). The frames are those of [Current].
 func DescribePanic(value any, frames []runtime.Frame) (kind, text string) {

@@ -61,6 +61,8 @@ type simTask struct {
 	previous, next guintptr
 	semaphore      *uint32 // What it is queued on.
 	since          int64   // When it began to wait for that, on Sim.lockClock.
+	sharedOnces    int32   // How many functions of a sync.Once in a package variable it is running.
+	usesKernel     bool    // Its system calls are real.
 }
 
 var (
@@ -204,6 +206,7 @@ func simAdopt(gp *g) {
 }
 
 func simForget(gp *g) {
+	gp.sim.sharedOnces, gp.sim.usesKernel = 0, false
 	s := simOf(gp)
 	if s == nil {
 		return

@@ -1,0 +1,77 @@
+// The overlay adds this file to package runtime. It hands the system calls of package syscall to the SDK,
+// whose package internal/kernel serves them. The runtime's own calls do not pass through here.
+
+package runtime
+
+import "unsafe"
+
+// simCall is mirrored by kernel.Call.
+type simCall struct {
+	number uintptr
+	values [6]uintptr
+	// The stack may move while a call is served. So a value that points into it is also kept as a
+	// pointer, which the runtime adjusts.
+	onStack [6]unsafe.Pointer
+
+	isInside, isObserving, isInSharedOnce bool
+}
+
+// simServe returns the result or a negated errno, or false if the real kernel must get the call. Package
+// goroutines defines it as static data, so it is set before the first init function runs.
+//
+//go:linkname simServe
+var simServe func(*simCall) (result int64, isServed bool)
+
+// SimServesCalls reports whether the SDK gets the system calls of this goroutine.
+//
+//go:nosplit
+func SimServesCalls() bool {
+	gp := getg()
+	return simServe != nil && gp == gp.m.curg && !gp.sim.usesKernel
+}
+
+// SimServeCall serves a system call, or else updates its arguments for the real kernel.
+//
+//go:nosplit
+func SimServeCall(number uintptr, values *[6]uintptr) (result, errno uintptr, isServed bool) {
+	gp := getg()
+	c := simCall{number: number, values: *values, isInSharedOnce: gp.sim.sharedOnces > 0}
+	for i := range values {
+		if gp.stack.lo <= values[i] && values[i] < gp.stack.hi {
+			c.onStack[i] = unsafe.Pointer(values[i])
+		}
+	}
+	if s := simCurrent(); s != nil {
+		c.isInside, c.isObserving = true, s.isObserving
+	}
+	served, isServed := simServe((*simCall)(noescape(unsafe.Pointer(&c))))
+	for i := range values {
+		if c.onStack[i] != nil {
+			values[i] = uintptr(c.onStack[i])
+		}
+	}
+	if served < 0 {
+		return ^uintptr(0), uintptr(-served), isServed
+	}
+	return uintptr(served), 0, isServed
+}
+
+// SimUseKernel gives the system calls of this goroutine to the real kernel, until it calls the result.
+func SimUseKernel() (end func()) {
+	getg().sim.usesKernel = true
+	return func() { getg().sim.usesKernel = false }
+}
+
+// SimBeginOnce reports whether a sync.Once is part of a package variable. If so, SimEndOnce must follow.
+func SimBeginOnce(address uintptr) bool {
+	d := &firstmoduledata
+	if d.noptrbss <= address && address < d.enoptrbss || d.bss <= address && address < d.ebss ||
+		d.noptrdata <= address && address < d.enoptrdata || d.data <= address && address < d.edata {
+		getg().sim.sharedOnces++
+		return true
+	}
+	return false
+}
+
+// SimEndOnce follows SimBeginOnce.
+func SimEndOnce() { getg().sim.sharedOnces-- }
