@@ -1,0 +1,26 @@
+#!/bin/sh
+# go_wal.sh RAFTSIM - hashicorp/raft-wal and bbolt run unchanged on the simulated disk of a node with goroutines. They survive crashes and
+# power losses, are deterministic, and lose data without their syncs.
+# suite: full
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require go cc jq
+case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
+export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+
+cp -R "$root/sdk/go/raftsim" "$root/sdk/go/tests/wal" . && cd wal || exit 1
+cp "$root/sdk/go/example/raft.go" .
+edit "$root/sdk/go/example/node.go" node.go 's/\*raftsim.RecordLog/*storage/' 's/raftsim.OpenRecordLog(.*)/openStorage()/'
+go run raftsim/cmd/buildnode || { fail "the build"; exit 1; }
+
+set -- run --node ./libnode.so --no-shrink
+export SEGMENT_SIZE=1048576 # No run fills a segment.
+exits 0 "$@" --seeds 1..30 --check-determinism
+exits 0 "$@" --seeds 31..60 --set strict-names=on
+command_exits 1 env NO_SYNC=1 "$raftsim" "$@" --seeds 1..30
+prints promise-durable
+
+# Version 0.4.0 has a bug: after a crash between the seal of a segment and its rotation, Open takes the sealed segment as the tail.
+SEGMENT_SIZE=4096
+expect_json 1 '[findings[].signature] | unique == ["panic/panicked/node.Save:-segment-is-sealed"]' "$@" --seeds 1..30 --keep-going
+finish
