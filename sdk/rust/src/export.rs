@@ -33,6 +33,7 @@ macro_rules! bits {
         bits
     }};
 }
+pub(crate) use bits;
 
 const fn quorums(sizes: &[u8]) -> [u8; NODE_MAX + 1] {
     assert!(sizes.len() <= NODE_MAX + 1, "a list of quorums has at most 64 elements");

@@ -1,8 +1,10 @@
 //! Reports a panic to the host. The stack is gone when the panic is caught, so a hook records the
 //! location and the backtrace first. Nothing is reported if the node catches the panic itself.
+use crate::host::c_text;
 use crate::Host;
 use std::any::Any;
 use std::cell::Cell;
+use std::os::raw::{c_char, c_uint};
 use std::panic::{self, AssertUnwindSafe};
 use std::sync::Once;
 
@@ -14,6 +16,7 @@ struct Site {
 
 thread_local! {
     static LAST_SITE: Cell<Option<Site>> = const { Cell::new(None) };
+    static IS_IN_MACHINE: Cell<bool> = const { Cell::new(false) };
 }
 
 pub fn install_hook() {
@@ -21,7 +24,7 @@ pub fn install_hook() {
     ONCE.call_once(|| {
         let previous = panic::take_hook();
         panic::set_hook(Box::new(move |info| match info.location() {
-            Some(at) if cfg!(panic = "unwind") && Host::current().is_some() => {
+            Some(at) if cfg!(panic = "unwind") && is_caught() => {
                 let site = Site { file: at.file().into(), line: at.line(), backtrace: backtrace() };
                 LAST_SITE.with(|last| last.set(Some(site)));
             }
@@ -30,15 +33,27 @@ pub fn install_hook() {
     });
 }
 
+fn is_caught() -> bool {
+    Host::current().is_some() || IS_IN_MACHINE.with(Cell::get)
+}
+
 /// With threads, any panic is reported at once, because it may end a thread that nobody joins.
-pub fn install_reporting_hook(host: fn() -> Host) {
-    panic::set_hook(Box::new(move |info| {
+/// It is inlined so that only a library that calls it needs the threaded runtime.
+#[inline]
+pub fn install_reporting_hook() {
+    extern "C" {
+        fn threaded_panic(kind: *const c_char, message: *const c_char) -> !;
+    }
+    panic::set_hook(Box::new(|info| {
         let site = info.location().map(|at| Site {
             file: at.file().into(),
             line: at.line(),
             backtrace: String::new(), // The runtime adds the stacks of all threads.
         });
-        report(&host(), info.payload(), site);
+        let (kind, text) = describe(info.payload(), site);
+        let (kind, text) = (c_text(kind), c_text(text));
+        // SAFETY: both are C strings.
+        unsafe { threaded_panic(kind.as_ptr(), text.as_ptr()) }
     }));
 }
 
@@ -46,10 +61,32 @@ pub fn install_reporting_hook(host: fn() -> Host) {
 pub fn catch<T>(host: &Host, event: impl FnOnce() -> T) -> Option<T> {
     let result = host.enter(|| panic::catch_unwind(AssertUnwindSafe(event)));
     let site = LAST_SITE.with(Cell::take);
-    result.map_err(|payload| report(host, &*payload, site)).ok()
+    let report = |(kind, text): (String, String)| host.panic(&kind, text);
+    result.map_err(|payload| report(describe(&*payload, site))).ok()
 }
 
-fn report(host: &Host, payload: &dyn Any, site: Option<Site>) {
+/// Runs a call of a state machine, which has no way to return a failure. A panic becomes a failed
+/// assertion of the C library, whose text raftsim puts into the finding.
+pub fn abort_on_panic<T>(call: impl FnOnce() -> T) -> T {
+    type Text = *const c_char;
+    extern "C" {
+        fn __assert_fail(expression: Text, file: Text, line: c_uint, function: Text) -> !;
+    }
+    install_hook();
+    IS_IN_MACHINE.with(|flag| flag.set(true));
+    let result = panic::catch_unwind(AssertUnwindSafe(call));
+    IS_IN_MACHINE.with(|flag| flag.set(false));
+    result.unwrap_or_else(|payload| {
+        let (file, line) =
+            LAST_SITE.with(Cell::take).map(|at| (at.file, at.line)).unwrap_or_default();
+        let (message, file) = (c_text(describe(&*payload, None).1), c_text(file));
+        // SAFETY: all are C strings. raftsim leaves the values of a "panic" out of the signature.
+        unsafe { __assert_fail(message.as_ptr(), file.as_ptr(), line, c_text("panic").as_ptr()) }
+    })
+}
+
+/// Returns the kind and the text of the finding.
+fn describe(payload: &dyn Any, site: Option<Site>) -> (String, String) {
     let message = payload.downcast_ref::<&str>().copied();
     let message = message.or_else(|| payload.downcast_ref::<String>().map(String::as_str));
     let message = message.unwrap_or("a panic without a message");
@@ -59,9 +96,9 @@ fn report(host: &Host, payload: &dyn Any, site: Option<Site>) {
         Some(Site { file, line, backtrace }) => {
             let name = file.rsplit('/').next().unwrap_or_default();
             let kind = format!("{name}: {}", fixed_part(message));
-            host.panic(&kind, format_args!("{one_line} ({file}:{line}){backtrace}"));
+            (kind, format!("{one_line} ({file}:{line}){backtrace}"))
         }
-        None => host.panic(&fixed_part(message), one_line),
+        None => (fixed_part(message), one_line),
     }
 }
 

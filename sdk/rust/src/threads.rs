@@ -3,6 +3,15 @@
 //!
 //! Implement [`Node`], and name the type in [`export_threaded!`](crate::export_threaded). A panic in
 //! any thread is a finding, even if the node would catch it.
+//!
+//! A transport either uses [`call`] and [`Node::serve_call`], or sends packets and implements
+//! [`Node::receive`].
+mod calls;
+mod record_log;
+
+pub use calls::{call, Call, Reply};
+pub use record_log::RecordLog;
+
 use crate::export::{declare, read_config};
 use crate::{ffi, panic, Config, Declaration, Entry, Extension, Host, Members, NodeId};
 use crate::{NodeOption, Status, NODE_MAX};
@@ -28,7 +37,17 @@ pub trait Node: Sized + Sync + 'static {
 
     /// Recovers from the node's files, and starts its threads. `Box::leak` gives such a reference.
     fn start(config: &Config) -> &'static Self;
-    fn receive(&'static self, from: NodeId, packet: &[u8]);
+    /// Takes a packet. A node that uses [`call`] keeps this default.
+    fn receive(&'static self, from: NodeId, packet: &[u8]) {
+        if let Some(call) = calls::receive(from, packet) {
+            self.serve_call(call);
+        }
+    }
+    /// Answers a [`call`] of another node, now or later. One incarnation sees a request at most
+    /// once, even if the network duplicates it.
+    fn serve_call(&'static self, call: Call) {
+        unimplemented!("threads::call needs Node::serve_call")
+    }
     fn propose(&'static self, request: u64, command: &[u8]);
     fn timer(&'static self, timer: u64) {
         unimplemented!("set_timer needs Node::timer")
@@ -49,9 +68,8 @@ pub trait Node: Sized + Sync + 'static {
     fn transfer(&'static self, request: u64, target: NodeId) {
         unimplemented!("Capability::Transfers needs Node::transfer")
     }
-    fn disconnected_from(&'static self, peer: NodeId) {
-        unimplemented!("Extension::Disconnects needs Node::disconnected_from")
-    }
+    /// Each pending [`call`] to the peer has failed by then, which is enough for many nodes.
+    fn disconnected_from(&'static self, peer: NodeId) {}
     fn begin_shutdown(&'static self) {
         unimplemented!("Extension::Shutdowns needs Node::begin_shutdown")
     }
@@ -80,6 +98,19 @@ pub trait Node: Sized + Sync + 'static {
 #[macro_export]
 macro_rules! export_threaded {
     ($node:ty) => {
+        $crate::export_threaded_library!();
+        const _: () = {
+            #[export_name = "raftsim_host"]
+            static RAFTSIM_HOST: $crate::Impl = $crate::threads::implementation::<$node>();
+        };
+    };
+}
+
+/// Defines the symbol `raftsim_threaded`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! export_threaded_library {
+    () => {
         const _: () = {
             #[repr(C)]
             struct Library(u32, unsafe extern "C" fn());
@@ -88,8 +119,6 @@ macro_rules! export_threaded {
             }
             #[export_name = "raftsim_threaded"]
             static RAFTSIM_THREADED: Library = Library(1, threaded_quiet_end);
-            #[export_name = "raftsim_host"]
-            static RAFTSIM_HOST: $crate::Impl = $crate::threads::implementation::<$node>();
         };
     };
 }
@@ -173,7 +202,8 @@ unsafe extern "C" fn start<N: Node>(
     let (config, options) = unsafe { read_config(config, N::OPTIONS) };
     let process = Process { host: raw, config: config.clone(), options };
     *PROCESS.lock().expect("no thread panics with this lock") = Some(process);
-    panic::install_reporting_hook(host);
+    panic::install_reporting_hook();
+    calls::start(config.seed);
     N::start(&config) as *const N as *mut c_void
 }
 
@@ -188,7 +218,9 @@ unsafe extern "C" fn receive<N: Node>(node: *mut c_void, from: u32, bytes: *cons
 }
 
 unsafe extern "C" fn timer<N: Node>(node: *mut c_void, timer: u64) {
-    unsafe { node_at::<N>(node) }.timer(timer)
+    if !calls::timer(timer) {
+        unsafe { node_at::<N>(node) }.timer(timer)
+    }
 }
 
 unsafe extern "C" fn propose<N: Node>(node: *mut c_void, id: u64, bytes: *const u8, size: usize) {
@@ -242,6 +274,7 @@ unsafe extern "C" fn transfer<N: Node>(node: *mut c_void, request: u64, target: 
 }
 
 unsafe extern "C" fn disconnected<N: Node>(node: *mut c_void, peer: u32) {
+    calls::disconnected(peer);
     unsafe { node_at::<N>(node) }.disconnected_from(peer)
 }
 

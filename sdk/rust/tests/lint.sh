@@ -4,8 +4,11 @@
 . "$(dirname "$0")/../../tests/lib.sh"
 generate
 cp "$sdk/tests/calls/lib.rs" tests/calls.rs
-mkdir examples && cp "$sdk/tests/threads/lib.rs" examples/threads.rs
-printf '\n[[example]]\nname = "threads"\ncrate-type = ["cdylib"]\n' >>Cargo.toml
+mkdir examples
+for name in threads replies machine; do
+    cp "$sdk/tests/$name/lib.rs" "examples/$name.rs"
+    printf '\n[[example]]\nname = "%s"\ncrate-type = ["cdylib"]\n' "$name" >>Cargo.toml
+done
 succeeds cargo fmt --all --check
 succeeds cargo clippy --all-targets -p node -p raftsim -- -D warnings
 succeeds env RUSTDOCFLAGS='-D warnings' cargo doc -p raftsim

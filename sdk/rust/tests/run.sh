@@ -2,7 +2,7 @@
 # run.sh RAFTSIM [--full] - the Rust template passes its acceptance test, and every event and call of host.h crosses the SDK intact.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
-require cargo
+require cargo jq
 unset CARGO_TARGET_DIR
 node=target/debug/libnode.so source=src/lib.rs build='cargo build' runner='cargo test'
 accept_template
@@ -50,4 +50,9 @@ BUG=panic
 expect 1 'the writer gives up (src/lib.rs:' "$@"
 BUG=status
 expect 1 'status blocks' "$@"
+
+# shellcheck source=sdk/rust/tests/replies.sh
+. "$sdk/tests/replies.sh"
+# shellcheck source=sdk/rust/tests/machine.sh
+. "$sdk/tests/machine.sh"
 finish
