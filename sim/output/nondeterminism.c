@@ -69,7 +69,8 @@ static const struct {
         {"the iteration order of a map, addresses, os.Getpid, a random seed that is not "
          "config.seed, goroutines or select outside the goroutine mode",
          "package variables, sync.Pool, sync.Once and other lazy initialisation, such as a "
-         "logger that takes a lock on first use (exclude it from Options.Subject)"},
+         "logger that takes a lock on first use (exclude it from Options.Subject) or opens its "
+         "file then (set Options.FilesAreLogs)"},
     [LANGUAGE_PYTHON] =
         {"id(), and the order of sets of objects without __hash__; os.getpid(), threads, "
          "the modules random, time and uuid",

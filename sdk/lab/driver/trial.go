@@ -17,7 +17,7 @@ import (
 // RegisterTrial makes the library a node that runs the trial, and prints the profile as JSON after
 // [profile.Marker]. `choices` is the JSON of [profile.Choices].
 func RegisterTrial(makeRaft any, module, choices string) {
-	options := goroutines.Options{Subject: []string{module}, LockTimeout: patience}
+	options := goroutines.Options{Subject: []string{module}, LockTimeout: patience, FilesAreLogs: true}
 	goroutines.Register(raftsim.Declaration{}, options, func(*goroutines.Host, raftsim.Config) *trial {
 		t := &trial{network: network{makeRaft: makeRaft}, leaders: map[int]bool{}, entries: map[int]entry{}}
 		t.elections = electionCheck{ofWinners: map[string]bool{}, ofFollowers: map[string]bool{}}

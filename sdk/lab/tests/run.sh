@@ -60,8 +60,8 @@ holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
 prints "building 6.824/raft (edition 2021)" "testing parts A to D"
 lacks err warning
 
-solution loser 2025 drops-own-vote
-exits 0 lab loser -j 1 --seeds 1..30 --no-shrink --format json
+solution loser 2025 drops-own-vote debug-log
+exits 0 lab loser -j 1 --seeds 1..30 --no-shrink --check-determinism --format json
 holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
 
 solution hidden 2025 hidden-own-vote late-requests vote-for-leader
