@@ -2,15 +2,15 @@
 #include "libc_descriptors.h"
 #include "libc_devices.h"
 #include "libc_mappings.h"
+#include "libc_readiness.h"
 #include "libc_result.h"
+#include "libc_vectors.h"
 #include "threaded_machine.h"
 
 #include <fcntl.h>
-#include <limits.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/sendfile.h>
-#include <sys/uio.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* Instead of an offset: that of the description, which then advances. */
@@ -18,10 +18,20 @@ enum { AT_OWN_OFFSET = -1 };
 
 /* ---- reads ---- */
 
+static long read_waitable(struct description *d, void *bytes, size_t size) {
+    if (d->waitable->read == NULL) return -EINVAL;
+    description_hold(d);
+    const long result = d->waitable->read(d, bytes, size);
+    description_release(d);
+    return result;
+}
+
 static long read_at(int descriptor, void *bytes, size_t size, off_t offset) {
     struct description *d = description_of(descriptor);
     if (d == NULL || !description_is_readable(d)) return -EBADF;
     if (d->kind == DESCRIPTION_DIRECTORY) return -EISDIR;
+    if (d->waitable != NULL)
+        return offset == AT_OWN_OFFSET ? read_waitable(d, bytes, size) : -ESPIPE;
     if (d->kind != DESCRIPTION_FILE) return device_read(d->kind, bytes, size);
     const int error = mappings_write_back(d);
     if (error < 0) return error;
@@ -54,12 +64,22 @@ REPLACES_ALSO(__pread_chk, __pread64_chk);
 
 /* ---- writes ---- */
 
+static long write_waitable(struct description *d, const void *bytes, size_t size) {
+    if (d->waitable->write == NULL) return -EINVAL;
+    description_hold(d);
+    const long result = d->waitable->write(d, bytes, size);
+    description_release(d);
+    return result;
+}
+
 /* `flags` adds O_APPEND or O_DSYNC to those of the description. As on Linux, O_APPEND overrides the
  * offset of pwrite(). */
 static long write_at(int descriptor, const void *bytes, size_t size, off_t offset, int flags) {
     struct description *d = description_of(descriptor);
     if (d == NULL || !description_is_writable(d)) return -EBADF;
     if (descriptor == STDERR_FILENO) runtime_note_error_output(bytes, size);
+    if (d->waitable != NULL)
+        return offset == AT_OWN_OFFSET ? write_waitable(d, bytes, size) : -ESPIPE;
     if (d->kind != DESCRIPTION_FILE) return device_write(d->kind, bytes, size);
     flags |= d->flags;
     uint64_t start = offset == AT_OWN_OFFSET ? d->offset : (uint64_t)offset;
@@ -82,29 +102,17 @@ REPLACES ssize_t pwrite(int descriptor, const void *bytes, size_t size, off_t of
 }
 REPLACES_ALSO(pwrite, pwrite64);
 
-/* ---- vectors: each is one call of the host, so that a crash cannot come between its parts ---- */
-
-/* Allocates a buffer for all parts, and returns its size. */
-static long allocate_for(const struct iovec *parts, int count, char **out) {
-    if (count < 0 || count > IOV_MAX) return -EINVAL;
-    long size = 0;
-    for (int i = 0; i < count; i++)
-        if (__builtin_add_overflow(size, parts[i].iov_len, &size)) return -EINVAL;
-    *out = malloc((size_t)size + 1);
-    return *out != NULL ? size : -ENOMEM;
-}
+/* ---- vectors ---- */
 
 REPLACES ssize_t preadv2(int descriptor, const struct iovec *parts, int count, off_t offset,
                          int flags) {
-    (void)flags; /* A read never waits. */
+    (void)flags; /* A read of a file never waits. */
     char *buffer;
-    const long size = offset < AT_OWN_OFFSET ? -EINVAL : allocate_for(parts, count, &buffer);
+    const long size =
+        offset < AT_OWN_OFFSET ? -EINVAL : vector_allocate(parts, (size_t)count, &buffer);
     if (size < 0) return long_result(size);
     const long result = read_at(descriptor, buffer, (size_t)size, offset);
-    for (long done = 0; done < result; done += (long)parts++->iov_len) {
-        const size_t rest = (size_t)(result - done);
-        memcpy(parts->iov_base, buffer + done, rest < parts->iov_len ? rest : parts->iov_len);
-    }
+    vector_scatter(parts, buffer, result);
     free(buffer);
     return long_result(result);
 }
@@ -123,10 +131,9 @@ REPLACES ssize_t pwritev2(int descriptor, const struct iovec *parts, int count, 
                           int flags) {
     if (flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND)) return long_result(-EOPNOTSUPP);
     char *buffer;
-    const long size = offset < AT_OWN_OFFSET ? -EINVAL : allocate_for(parts, count, &buffer);
+    const long size =
+        offset < AT_OWN_OFFSET ? -EINVAL : vector_gather(parts, (size_t)count, &buffer);
     if (size < 0) return long_result(size);
-    char *end = buffer;
-    for (int i = 0; i < count; i++) end = mempcpy(end, parts[i].iov_base, parts[i].iov_len);
     const int open_flags =
         (flags & (RWF_DSYNC | RWF_SYNC) ? O_DSYNC : 0) | (flags & RWF_APPEND ? O_APPEND : 0);
     const long result = write_at(descriptor, buffer, (size_t)size, offset, open_flags);
@@ -163,6 +170,7 @@ REPLACES off_t lseek(int descriptor, off_t offset, int whence) {
     struct description *d = description_of(descriptor);
     if (d == NULL || (d->flags & O_PATH)) return long_result(-EBADF);
     if (d->kind == DESCRIPTION_LOG) return long_result(-ESPIPE);
+    if (d->waitable != NULL) return long_result(d->waitable->mode & S_IFMT ? -ESPIPE : 0);
     const long target = seek_target(d, offset, whence);
     if (target >= 0) d->offset = (uint64_t)target;
     return long_result(target);

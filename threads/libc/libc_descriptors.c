@@ -1,15 +1,14 @@
 /* libc_descriptors.c - the table of descriptors, and the calls that work on any of them. */
 #include "libc_descriptors.h"
 
+#include "libc_channels.h"
+#include "libc_epoll.h"
 #include "libc_locks.h"
 #include "libc_result.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <stdlib.h>
 #include <sys/ioctl.h>
-#include <sys/select.h>
-#include <time.h>
 #include <unistd.h>
 
 /* The table is a sorted list, because an array among the globals would be copied whenever another
@@ -35,7 +34,9 @@ bool description_is_writable(const struct description *d) {
 static void close_contents(const struct description *d) {
     if (d->kind == DESCRIPTION_FILE) runtime_host->close(runtime_host, d->file);
     if (d->kind == DESCRIPTION_DIRECTORY) anchor_free(d->anchor);
+    if (d->waitable != NULL && d->waitable->close != NULL) d->waitable->close(d);
     free(d->listing);
+    free(d->state);
 }
 
 void description_hold(struct description *d) { d->references++; }
@@ -43,6 +44,7 @@ void description_hold(struct description *d) { d->references++; }
 void description_release(struct description *d) {
     if (--d->references > 0) return;
     locks_release_description(d);
+    epoll_forget(d);
     close_contents(d);
     free(d);
 }
@@ -147,6 +149,8 @@ static int control(struct descriptor *descriptor, int command, void *argument) {
     case F_SETFD: descriptor->is_close_on_exec = (value & FD_CLOEXEC) != 0; return 0;
     case F_GETFL: return d->flags;
     case F_SETFL: d->flags = (d->flags & ~changeable) | (value & changeable); return 0;
+    case F_GETPIPE_SZ:
+    case F_SETPIPE_SZ: return channel_control_pipe(d, command, value);
     case F_GETLK:
     case F_SETLK:
     case F_SETLKW:
@@ -167,56 +171,32 @@ REPLACES int fcntl(int descriptor, int command, ...) {
 }
 REPLACES_ALSO(fcntl, fcntl64);
 
+static int count_readable(const struct description *d, int *out) {
+    const struct channel_end *end = channel_end_of(d);
+    if (end != NULL) *out = (int)channel_readable_size(end);
+    else if (d->kind != DESCRIPTION_FILE) return -ENOTTY;
+    else *out = (int)(runtime_host->size(runtime_host, d->file) - (long)d->offset);
+    return 0;
+}
+
 /* The file system has no requests of its own, such as FICLONE, and no device is a terminal. */
 REPLACES int ioctl(int descriptor, unsigned long request, ...) {
-    const struct description *d = description_of(descriptor);
-    if (d == NULL) return int_result(-EBADF);
-    if (request == FIOCLEX) return fcntl(descriptor, F_SETFD, FD_CLOEXEC);
-    if (request != FIONREAD || d->kind != DESCRIPTION_FILE) return int_result(-ENOTTY);
     va_list arguments;
     va_start(arguments, request);
-    *va_arg(arguments, int *) = (int)(runtime_host->size(runtime_host, d->file) - (long)d->offset);
+    int *argument = va_arg(arguments, int *);
     va_end(arguments);
-    return 0;
+    struct description *d = description_of(descriptor);
+    if (d == NULL) return int_result(-EBADF);
+    switch (request) {
+    case FIOCLEX: return fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+    case FIONCLEX: return fcntl(descriptor, F_SETFD, 0);
+    case FIONBIO: d->flags = (d->flags & ~O_NONBLOCK) | (*argument != 0 ? O_NONBLOCK : 0); return 0;
+    case FIONREAD: return int_result(count_readable(d, argument));
+    default: return int_result(-ENOTTY);
+    }
 }
 
 REPLACES int isatty(int descriptor) {
     errno = find(descriptor) != NULL ? ENOTTY : EBADF;
     return 0;
-}
-
-/* ---- readiness: every descriptor is always ready, so a call that finds none only sleeps ---- */
-
-static int sleep_for(const struct timespec *timeout) {
-    return timeout != NULL ? nanosleep(timeout, NULL) : pause();
-}
-
-REPLACES int poll(struct pollfd *items, nfds_t count, int timeout_ms) {
-    int ready = 0;
-    for (struct pollfd *item = items; item < items + count; item++) {
-        if (item->fd < 0) item->revents = 0;
-        else if (find(item->fd) == NULL) item->revents = POLLNVAL;
-        else item->revents = (short)(item->events & (POLLIN | POLLOUT | POLLRDNORM | POLLWRNORM));
-        ready += item->revents != 0;
-    }
-    if (ready > 0 || timeout_ms == 0) return ready;
-    const struct timespec timeout = {timeout_ms / 1000, timeout_ms % 1000 * 1000000L};
-    return sleep_for(timeout_ms > 0 ? &timeout : NULL);
-}
-
-REPLACES_UNDECLARED(int, __poll_chk,
-                    (struct pollfd * items, nfds_t count, int timeout_ms, size_t room)) {
-    require_room(count, room / sizeof *items, "poll() is given a count beyond its array");
-    return poll(items, count, timeout_ms);
-}
-
-REPLACES int select(int count, fd_set *reads, fd_set *writes, fd_set *errors,
-                    struct timeval *timeout) {
-    if (count > 0 && (reads != NULL || writes != NULL || errors != NULL))
-        runtime_unsupported("select", "it can only sleep, without descriptors");
-    if (timeout == NULL) return sleep_for(NULL);
-    const struct timespec duration = {timeout->tv_sec + timeout->tv_usec / 1000000,
-                                      timeout->tv_usec % 1000000 * 1000};
-    *timeout = (struct timeval){0};
-    return sleep_for(&duration);
 }

@@ -1,8 +1,8 @@
 /* libc_descriptors.h - file descriptors, as in POSIX.
  *
  *     descriptor 64 ---+
- *     descriptor 65 ---+--> description (flags, offset, locks) --> a file of host.h, a directory
- *     a mapping -------+                                           or a device
+ *     descriptor 65 ---+--> description (flags, offset, locks) --> a file of host.h, a directory,
+ *     a mapping -------+                                           a device or a waitable
  */
 #ifndef LIBC_DESCRIPTORS_H
 #define LIBC_DESCRIPTORS_H
@@ -26,18 +26,21 @@ enum description_kind {
     DESCRIPTION_NULL,
     DESCRIPTION_ZERO,
     DESCRIPTION_RANDOM,
-    DESCRIPTION_LOG /* Standard output and standard error. */
+    DESCRIPTION_LOG,     /* Standard output and standard error. */
+    DESCRIPTION_WAITABLE /* libc_readiness.h */
 };
 
 struct description {
     enum description_kind kind;
     int flags; /* Those of open() that F_GETFL reports. */
     uint32_t references;
-    uint64_t id;             /* host_stat.id; 0 for a device. */
-    uint64_t offset;         /* In a directory, it counts entries. */
-    int file;                /* DESCRIPTION_FILE */
-    struct anchor *anchor;   /* DESCRIPTION_DIRECTORY */
-    struct listing *listing; /* Its entries, once they are read; free() releases them. */
+    uint64_t id;                     /* host_stat.id; 0 for a device. */
+    uint64_t offset;                 /* In a directory, it counts entries. */
+    int file;                        /* DESCRIPTION_FILE */
+    struct anchor *anchor;           /* DESCRIPTION_DIRECTORY */
+    struct listing *listing;         /* Its entries, once they are read; free() releases them. */
+    const struct waitable *waitable; /* DESCRIPTION_WAITABLE; otherwise NULL. */
+    void *state;                     /* That of its type; free() releases it. */
 };
 
 /* Returns the descriptor of a copy of `contents`. After a failure, it closes what that refers to. */

@@ -3,6 +3,7 @@
 #include "libc_system_calls.h"
 
 #include "libc/system_call_names.h"
+#include "libc_epoll.h"
 #include "libc_imports.h"
 #include "libc_result.h"
 
@@ -15,6 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/auxv.h>
+#include <sys/eventfd.h>
 #include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
@@ -22,9 +24,11 @@
 #include <sys/resource.h>
 #include <sys/select.h>
 #include <sys/sendfile.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/timerfd.h>
 #include <sys/uio.h>
 #include <sys/utsname.h>
 #include <sys/vfs.h>
@@ -113,6 +117,41 @@ static long call_on_name(long number, const union argument a[6]) {
     }
 }
 
+/* ---- event loops ---- */
+
+static long call_on_waitable(long number, const union argument a[6]) {
+    const int d = a[0].number;
+    switch (number) {
+    case SYS_ppoll: return ppoll(a[0].at, a[1].bits, a[2].at, NULL);
+    case SYS_pselect6: return pselect(a[0].number, a[1].at, a[2].at, a[3].at, a[4].at, NULL);
+    case SYS_epoll_create1: return epoll_create1(a[0].number);
+    case SYS_epoll_ctl: return epoll_ctl(d, a[1].number, a[2].number, a[3].at);
+    case SYS_epoll_pwait: return epoll_wait(d, a[1].at, a[2].number, a[3].number);
+#ifdef SYS_epoll_pwait2
+    case SYS_epoll_pwait2: return epoll_pwait2(d, a[1].at, a[2].number, a[3].at, NULL);
+#endif
+    case SYS_eventfd2: return eventfd(a[0].bits, a[1].number);
+    case SYS_timerfd_create: return timerfd_create(a[0].number, a[1].number);
+    case SYS_timerfd_settime: return timerfd_settime(d, a[1].number, a[2].at, a[3].at);
+    case SYS_timerfd_gettime: return timerfd_gettime(d, a[1].at);
+    case SYS_pipe2: return pipe2(a[0].at, a[1].number);
+    case SYS_socketpair: return socketpair(a[0].number, a[1].number, a[2].number, a[3].at);
+    case SYS_shutdown: return shutdown(d, a[1].number);
+    case SYS_sendto:
+        return sendto(d, a[1].at, a[2].size, a[3].number, (__CONST_SOCKADDR_ARG){a[4].at},
+                      a[5].bits);
+    case SYS_recvfrom:
+        return recvfrom(d, a[1].at, a[2].size, a[3].number, (__SOCKADDR_ARG){a[4].at}, a[5].at);
+    case SYS_sendmsg: return sendmsg(d, a[1].at, a[2].number);
+    case SYS_recvmsg: return recvmsg(d, a[1].at, a[2].number);
+    case SYS_getsockname:
+    case SYS_getpeername: return getsockname(d, (__SOCKADDR_ARG){a[1].at}, a[2].at);
+    case SYS_getsockopt: return getsockopt(d, a[1].number, a[2].number, a[3].at, a[4].at);
+    case SYS_setsockopt: return setsockopt(d, a[1].number, a[2].number, a[3].at, a[4].bits);
+    default: return OTHER_GROUP;
+    }
+}
+
 /* ---- the process ---- */
 
 /* It describes no vDSO, through which rustix would read the real clocks. */
@@ -194,6 +233,10 @@ static long call_optional(long number, const union argument a[6]) {
     case SYS_dup2: return dup2(a[0].number, a[1].number);
     case SYS_poll: return poll(a[0].at, a[1].bits, a[2].number);
     case SYS_select: return select(a[0].number, a[1].at, a[2].at, a[3].at, a[4].at);
+    case SYS_epoll_create: return epoll_create(a[0].number);
+    case SYS_epoll_wait: return epoll_wait(a[0].number, a[1].at, a[2].number, a[3].number);
+    case SYS_eventfd: return eventfd(a[0].bits, 0);
+    case SYS_pipe: return pipe(a[0].at);
     case SYS_time: return time(a[0].at);
 #endif
         /* Kernels and containers often lack these, so their callers have another way. */
@@ -228,6 +271,7 @@ static long call(long number, const long values[6]) {
     memcpy(a, values, sizeof a);
     result = call_on_descriptor(number, a);
     if (result == OTHER_GROUP) result = call_on_name(number, a);
+    if (result == OTHER_GROUP) result = call_on_waitable(number, a);
     if (result == OTHER_GROUP) result = call_on_process(number, a);
     if (result == OTHER_GROUP) result = call_optional(number, a);
     if (result == OTHER_GROUP) refuse(number);

@@ -1,10 +1,13 @@
 # The replacements of the file calls, and the checks that keep a node away from the real system.
 libc_sources = files(
   'libc_calendar.c',
+  'libc_channels.c',
   'libc_contents.c',
   'libc_descriptors.c',
   'libc_devices.c',
   'libc_directories.c',
+  'libc_epoll.c',
+  'libc_eventfd.c',
   'libc_harmless.c',
   'libc_identity.c',
   'libc_imports.c',
@@ -16,9 +19,14 @@ libc_sources = files(
   'libc_names.c',
   'libc_open.c',
   'libc_paths.c',
+  'libc_poll.c',
+  'libc_readiness.c',
   'libc_signals.c',
+  'libc_sockets.c',
   'libc_streams.c',
   'libc_system_calls.c',
+  'libc_timerfd.c',
+  'libc_vectors.c',
 )
 
 # Findings name a system call as the headers of the target do.
