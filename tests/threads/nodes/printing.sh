@@ -14,6 +14,7 @@ prints_the_same() {
     (cd "$1.d" && TZ=UTC LC_ALL=C "../$1") >real || fail "$1 fails on the real kernel"
     has real finished
     simulate "./$1.so"
+    sed -i '/^sync_file_range() makes nothing durable$/d' simulated # The runtime adds this line to the trace.
     diff real simulated >difference || { fail "$1 prints other results in the simulator"; head -n 20 difference >&2; }
 }
 
