@@ -27,6 +27,7 @@ enum wait_reason {
     WAIT_POLL,
     WAIT_SYNC,
     WAIT_FILE_LOCK,
+    WAIT_DESCRIPTOR,
     WAIT_STALL
 };
 

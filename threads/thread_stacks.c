@@ -170,11 +170,13 @@ static void add_identity(struct writer *w, const struct thread *thread) {
 
 static void add_state(struct writer *w, const struct thread *thread) {
     static const char *const reasons[] = {
-        [WAIT_MUTEX] = "mutex",         [WAIT_RWLOCK] = "rwlock",       [WAIT_JOIN] = "join",
-        [WAIT_CONDITION] = "condition", [WAIT_SEMAPHORE] = "semaphore", [WAIT_BARRIER] = "barrier",
-        [WAIT_ONCE] = "once",           [WAIT_FUTEX] = "futex",         [WAIT_SLEEP] = "sleep",
-        [WAIT_POLL] = "polling",        [WAIT_SYNC] = "sync",           [WAIT_STALL] = "stall",
-        [WAIT_FILE_LOCK] = "file lock"};
+        [WAIT_MUTEX] = "mutex",         [WAIT_RWLOCK] = "rwlock",
+        [WAIT_JOIN] = "join",           [WAIT_CONDITION] = "condition",
+        [WAIT_SEMAPHORE] = "semaphore", [WAIT_BARRIER] = "barrier",
+        [WAIT_ONCE] = "once",           [WAIT_FUTEX] = "futex",
+        [WAIT_SLEEP] = "sleep",         [WAIT_POLL] = "polling",
+        [WAIT_SYNC] = "sync",           [WAIT_STALL] = "stall",
+        [WAIT_FILE_LOCK] = "file lock", [WAIT_DESCRIPTOR] = "descriptor"};
     const struct wait *wait = &thread->wait;
     if (thread->state != THREAD_WAITING)
         add(w, "[%s]", thread->state == THREAD_RUNNING ? "running" : "ready");

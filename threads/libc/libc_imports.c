@@ -22,15 +22,14 @@ static bool is_among(const char *name, const char *list) {
 
 void imports_refuse(const char *name) {
     const char *advice = "raftsim does not simulate it, and a node must not reach the real system";
-    if (is_among(name,
-                 " socket socketpair bind connect listen accept accept4 getaddrinfo getnameinfo"
-                 " gethostbyname gethostbyname_r getifaddrs epoll_create epoll_create1 "))
+    if (is_among(name, " socket sendto bind connect listen accept accept4 getaddrinfo getnameinfo"
+                       " gethostbyname gethostbyname_r getifaddrs "))
         advice = "a node has no network of its own; send its packets with the host's send()";
     else if (is_among(name, " fork vfork clone clone3 system popen daemon execl execlp execv execve"
                             " execvp posix_spawn posix_spawnp "))
         advice = "a node cannot start a process";
-    else if (is_among(name, " pipe pipe2 eventfd eventfd2 timerfd_create signalfd "))
-        advice = "a node has only files; let threads wait on a condition variable";
+    else if (is_among(name, " signalfd signalfd4 "))
+        advice = "a node gets no signals; wake its event loop with an eventfd or a pipe";
     else if (is_among(name, " dlopen dlmopen "))
         advice = "a node cannot load a library; link it instead";
     runtime_unsupported(name, advice);

@@ -3,6 +3,7 @@
 #include "libc_descriptors.h"
 #include "libc_devices.h"
 #include "libc_identity.h"
+#include "libc_readiness.h"
 #include "libc_result.h"
 
 #include <fcntl.h>
@@ -43,6 +44,7 @@ static int stat_descriptor(int descriptor, struct stat *out) {
     if (d->kind == DESCRIPTION_DIRECTORY) status.links = d->anchor->is_removed ? 0 : 1;
     if (d->kind == DESCRIPTION_FILE) error = runtime_host->fstat(runtime_host, d->file, &status);
     if (error == 0) *out = d->id != 0 ? from_host(&status) : of_device(d->kind);
+    if (d->waitable != NULL) out->st_mode = d->waitable->mode;
     return error;
 }
 

@@ -84,6 +84,8 @@ REPLACES FILE *fdopen(int descriptor, const char *mode) {
     const int flags = parse_mode(mode);
     if (flags < 0) return null_result(flags);
     if (d == NULL) return null_result(-EBADF);
+    if (d->waitable != NULL)
+        runtime_unsupported("stdio on a pipe or socket", "call read() and write() instead");
     const int access_mode = d->flags & O_ACCMODE;
     if (access_mode != O_RDWR && access_mode != (flags & O_ACCMODE)) return null_result(-EINVAL);
     d->flags |= flags & O_APPEND;
