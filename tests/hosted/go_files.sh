@@ -34,6 +34,16 @@ matches first '^= /tmp/f[0-9]{10} [0-9]+ / UTC 0 \[tmp\]$'
 (export TZ=Asia/Tokyo TMPDIR="$work" && cd empty && probe 0 machine ../one.scn && grep '^= ' err | diff ../first - >&2) ||
     fail "the environment changes a run"
 
+# ---- syncs and crashes ----
+
+probe 0 sync one.scn
+equal "$(grep '^= ' err | xargs)" "= write false = fdatasync true = O_SYNC true = directory true" "the calls that let others run"
+
+{ echo 'cluster 1' && seq 20 | sed 's/.*/crash n1\nrestart n1/'; } >crashes.scn
+probe 0 mapping crashes.scn
+equal "$(grep -c '^= ' err)" 21 "the starts"
+[ "$(grep '^= ' err | sort -u | wc -l)" -lt 10 ] || fail "crashes do not free the addresses of mappings"
+
 # ---- real files ----
 
 mkdir real
@@ -54,7 +64,7 @@ for secret in 'the co' neighbour 'malformed time zone'; do lacks err "$secret"; 
 
 export REAL="$work/real/file"
 for case in listen=net.Listen socket=unix.Socket command=exec.Cmd.Run process=os.StartProcess exec=syscall.Exec symlink=os.Symlink \
-    'raw=syscall.Syscall 444'; do
+    resolve=net.LookupHost lookup=net.ResolveTCPAddr 'raw=syscall.Syscall 444'; do
     probe 1 "${case%=*}" one.scn
     prints "unsupported call: ${case#*=}; it is not simulated"
 done

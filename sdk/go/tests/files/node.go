@@ -25,6 +25,8 @@ var probes = map[string]func(*node){
 	"attack":  attack,
 	"logs":    func(n *node) { time.AfterFunc(time.Millisecond, func() { logs(n) }) },
 	"listen":  func(*node) { net.Listen("unix", "socket") },
+	"resolve": func(*node) { net.ResolveTCPAddr("tcp", "127.0.0.1:1"); net.LookupHost("localhost") },
+	"lookup":  func(*node) { net.ResolveTCPAddr("tcp", "localhost:1") },
 	"socket":  func(*node) { unix.Socket(unix.AF_UNIX, unix.SOCK_STREAM, 0) },
 	"command": func(*node) { exec.Command("rm", os.Getenv("REAL")).Run() },
 	"process": func(*node) { os.StartProcess("/bin/rm", []string{"rm", os.Getenv("REAL")}, &os.ProcAttr{}) },
@@ -34,6 +36,8 @@ var probes = map[string]func(*node){
 	"shared":  func(*node) { initLog.Read(make([]byte, 1)) },
 	"name":    func(*node) { panic(raftsim.Get(os.CreateTemp("", "state")).Name()) },
 	"machine": machine,
+	"sync":    func(*node) { time.AfterFunc(time.Millisecond, syncs) },
+	"mapping": mapping,
 }
 
 func init() {
@@ -86,6 +90,26 @@ var garbage []byte
 func machine(n *node) {
 	f := raftsim.Get(os.CreateTemp("", "f"))
 	fmt.Println("=", f.Name(), f.Fd(), raftsim.Get(os.Getwd()), time.Now().Location(), time.Now().Hour(), raftsim.Get(n.host.ReadDir(".")))
+}
+
+// syncs prints which calls let another goroutine run.
+func syncs() {
+	f := raftsim.Get(os.Create("f"))
+	report := func(name string, call func()) {
+		hasWaited := false
+		go func() { hasWaited = true }()
+		call()
+		fmt.Println("=", name, hasWaited)
+	}
+	report("write", func() { f.WriteString("text") })
+	report("fdatasync", func() { unix.Fdatasync(int(f.Fd())) })
+	report("O_SYNC", func() { raftsim.Get(os.OpenFile("g", os.O_WRONLY|os.O_CREATE|os.O_SYNC, 0o666)).WriteString("text") })
+	report("directory", func() { raftsim.Get(os.Open(".")).Sync() })
+}
+
+// mapping prints the address of a mapping that it never ends.
+func mapping(*node) {
+	fmt.Printf("= %p\n", raftsim.Get(unix.Mmap(int(raftsim.Get(os.Create("f")).Fd()), 0, 1<<30, unix.PROT_READ, unix.MAP_SHARED)))
 }
 
 // ---- debug logs ----
