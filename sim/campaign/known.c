@@ -260,12 +260,16 @@ struct known_entry *known_find_harmless(const struct known_list *list,
     return entry != NULL && entry->is_harmless ? entry : NULL;
 }
 
+bool known_has_signature(const struct known_list *list, const char *signature) {
+    for (size_t i = 0; list != NULL && i < list->count; i++)
+        if (matches(&list->entries[i], signature)) return true;
+    return false;
+}
+
 bool known_lacks_conditions(const struct known_list *list, const struct finding *finding) {
     char signature[FINDING_SIGNATURE_MAX];
     finding_signature(finding, signature);
-    for (size_t i = 0; list != NULL && i < list->count; i++)
-        if (matches(&list->entries[i], signature)) return known_find(list, finding) == NULL;
-    return false;
+    return known_has_signature(list, signature) && known_find(list, finding) == NULL;
 }
 
 void known_explain(const struct known_list *list, const char *signature,

@@ -4,8 +4,14 @@
 #include <string.h>
 
 #include "interrupt.h"
+#include "known.h"
 #include "node_redeclared.h"
 #include "node_suite.h"
+
+static void add_finding(struct flag_trial *t, const char *signature, uint64_t seed) {
+    if (!known_has_signature(t->setup->campaign->known, signature))
+        finding_table_add(&t->findings, signature, seed);
+}
 
 static void on_finding(void *context, const struct campaign *c, const struct finding *finding,
                        const struct finding_origin *origin) {
@@ -13,7 +19,7 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
     char signature[FINDING_SIGNATURE_MAX];
     (void)c, (void)origin;
     finding_signature(finding, signature);
-    finding_table_add(&t->findings, signature, finding->seed);
+    add_finding(t, signature, finding->seed);
 }
 
 static void on_ignored(void *context, uint64_t seed, const struct ignored *ignored) {
@@ -22,7 +28,7 @@ static void on_ignored(void *context, uint64_t seed, const struct ignored *ignor
         char signature[FINDING_SIGNATURE_MAX];
         struct text text = text_begin(signature, sizeof signature);
         ignored_add_signature(&text, ignored->items[i]);
-        finding_table_add(&t->findings, signature, seed);
+        add_finding(t, signature, seed);
     }
 }
 
@@ -54,6 +60,14 @@ bool flag_trial_run_seeds(struct flag_trial *t) {
     return !result.is_failed && !interrupt_signal;
 }
 
+static bool is_known(const struct flag_trial *t, const struct violation *v) {
+    char signature[FINDING_SIGNATURE_MAX];
+    struct text text = text_begin(signature, sizeof signature);
+    if (!v->is_found) return false;
+    violation_add_signature(&text, v);
+    return known_has_signature(t->setup->campaign->known, signature);
+}
+
 bool flag_trial_run_tests(struct flag_trial *t, uint64_t number) {
     static struct node_test test;
     const struct subject node = {.impl = node_redeclare(t->setup->campaign->impl, t->flags),
@@ -64,7 +78,8 @@ bool flag_trial_run_tests(struct flag_trial *t, uint64_t number) {
         if (number != FLAG_TRIAL_ALL_TESTS && number != i) continue;
         if (strcmp(name, "memory") == 0 || strcmp(name, "determinism") == 0) continue;
         bool is_done = node_test_run(&node_suite[i], &node, &test);
-        if (is_done && test.verdict == NODE_TEST_FAILED)
+        if (is_done && test.verdict == NODE_TEST_FAILED &&
+            !is_known(t, &test.result.play.violation))
             finding_table_add(&t->tests, test.description, i);
         scenario_free(&test.scenario);
         if (!is_done) return false;

@@ -8,8 +8,10 @@
 
 /* What all trials of a node have in common. */
 struct trial_setup {
-    const struct campaign *campaign; /* The node as it is declared, the seeds and the workers. */
-    uint32_t observe;                /* As in struct subject. */
+    /* The node as it is declared, the seeds and the workers. A signature of a known finding is no
+     * failure, whatever the conditions of its entry. */
+    const struct campaign *campaign;
+    uint32_t observe; /* As in struct subject. */
     /* As in struct campaign_watcher; may be NULL. */
     void (*progress)(void *context, const struct campaign *, const struct tally *, double seconds);
     void *context;

@@ -2,9 +2,11 @@
 #include "proposal.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "needs.h"
 #include "node_redeclared.h"
+#include "node_suite.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define DURABLE (HOST_NO_CRASHES | HOST_NO_POWER_LOSS)
@@ -44,7 +46,6 @@ static const struct candidate capabilities[] = {
 static const struct candidate concessions[] = {
     {FLAG_VARIATION, HOST_MEMBERS_ON_APPLY, .needs = HOST_MEMBERSHIP},
     {FLAG_VARIATION, HOST_FORWARDS, .level = LEVEL_CALLS},
-    {FLAG_VARIATION, HOST_RELAYS, .level = LEVEL_ROLE},
     {FLAG_REQUIREMENT, HOST_TWO_VOTERS, .level = LEVEL_CALLS},
     {FLAG_REQUIREMENT, HOST_FRESH_IDS, .needs = HOST_MEMBERSHIP},
     {FLAG_REQUIREMENT, HOST_EQUAL_OPTIONS, .needs = HOST_CHECK_QUORUM},
@@ -274,6 +275,10 @@ static void try_concessions(struct search *s) {
     struct flag_trial open = {.flags = first->flags,
                               .findings = finding_table_copy(&first->findings),
                               .tests = finding_table_copy(&first->tests)};
+    /* Any flag changes the one seed of this test, which may then pass by chance. */
+    for (size_t i = 0; i < open.tests.count; i++)
+        if (strcmp(node_suite[open.tests.rows[i].first_seed].name, "faults") == 0)
+            open.tests.rows[i].findings = 0;
     for (size_t i = 0; i < COUNT(concessions); i++) try_concession(s, &concessions[i], &open);
     flag_trial_free(&open);
 }

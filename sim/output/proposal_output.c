@@ -82,6 +82,9 @@ static void print_result(const struct flag_result *r, const struct host_impl *de
     printf("%s%-4s%s", output_style(stdout, answers[r->answer].style), answers[r->answer].label,
            output_style(stdout, STYLE_PLAIN));
     advice_print_line(wording, "  ", line);
+    if (is_declared && r->failure[0] != 0)
+        puts("      If your Raft should keep this promise, that is a bug, and the flag should "
+             "stay.");
     if (r->answer == FLAG_HIDES)
         advice_print_line(
             wording, "      Declare it only if your Raft is designed for this: ", r->flag->meaning);

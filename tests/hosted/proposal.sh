@@ -45,6 +45,8 @@ prints "ok    HOST_FILE_ERRORS" "This declaration passes"
 sed -n '/^This declaration/,$p' out >code
 lacks code HOST_TIMER_RESETS
 has code HOST_DISCONNECTS
+echo 'contact/* | the leader does not always reset the timer' >known.txt
+expect 0 "ok    HOST_TIMER_RESETS" check-node ./late.so --propose --seeds 1..20 --known known.txt
 
 # This copy panics at a failed write or sync without naming the error.
 template careless "${declared}c .capabilities = HOST_SNAPSHOTS," \
@@ -83,7 +85,6 @@ rejects "'naive' is no node of host.h" check-node naive --propose
 rejects "--seeds needs --propose" check-node ./bare.so --seeds 1..5
 rejects "--jobs needs --propose" check-node ./bare.so -j 2
 rejects "--known-bugs cannot be used with --propose" check-node ./bare.so --propose --known-bugs
-rejects "--propose needs no --known" check-node ./bare.so --propose --known known.txt
 start env --default-signal=INT "$raftsim" check-node ./bare.so --propose --seeds 1..100000000
 wait_for children "$pid" >/dev/null
 kill -INT "$pid"

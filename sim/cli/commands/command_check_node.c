@@ -425,8 +425,6 @@ static enum exit_code propose(const struct options *o, const struct node_impl *i
 static bool check_options(const struct options *o) {
     if (o->proposes && o->campaign.has_known_bugs)
         return output_fail("--known-bugs cannot be used with --propose");
-    if (o->proposes && o->known != NULL)
-        return output_fail("--propose needs no --known, because it counts only added failures");
     if (!o->proposes && (o->has_seeds || o->shrink_workers != 0))
         return output_fail("%s needs --propose", o->has_seeds ? "--seeds" : "--jobs");
     return true;
@@ -441,15 +439,15 @@ enum exit_code command_check_node(const struct options *o) {
         return EXIT_USAGE;
     }
     interrupt_catch();
-    if (o->proposes) return propose(o, impl);
     struct options options = *o;
     struct known_list known;
     options.campaign.known = &known;
     if (!known_option_load(o, &known)) return EXIT_USAGE;
     enum exit_code code = known_option_verify(o, &known, impl);
     if (code == EXIT_PASSED)
-        code = o->campaign.has_known_bugs ? check_known_bugs(&options, impl)
-                                          : check_conformance(&options, impl);
+        code = o->proposes                  ? propose(&options, impl)
+               : o->campaign.has_known_bugs ? check_known_bugs(&options, impl)
+                                            : check_conformance(&options, impl);
     known_free(&known);
     return code;
 }
