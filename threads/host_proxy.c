@@ -206,6 +206,7 @@ void proxy_start(struct host *host, bool has_synced) {
     runtime_host = &proxy;
     node_has_synced = has_synced;
     is_starting = true;
+    scheduler_log_wake_ups();
     proxy_begin_event();
 }
 

@@ -45,6 +45,9 @@ REPLACES int pthread_tryjoin_np(pthread_t handle, void **result) {
 
 REPLACES int pthread_clockjoin_np(pthread_t handle, void **result, clockid_t clock,
                                   const struct timespec *time) {
+    if (!clocks_is_valid_timeout(clock, NULL)) return EINVAL;
+    if (!clocks_is_valid_timeout(clock, time) && thread_of(handle)->state != THREAD_DONE)
+        return EINVAL;
     return join_until(thread_of(handle), result, clocks_deadline_at(clock, time));
 }
 

@@ -27,6 +27,8 @@ REPLACES int pthread_cond_init(pthread_cond_t *condition, const pthread_condattr
 }
 
 static int wait_until(pthread_cond_t *condition, pthread_mutex_t *mutex, uint64_t deadline_us) {
+    const bool is_held = mutex->__data.__owner == scheduler_current->id;
+    if (is_held && !clocks_has_passed(deadline_us) && scheduler_wakes_spuriously()) return 0;
     const int error = pthread_mutex_unlock(mutex);
     if (error != 0) return error;
     const bool is_woken = clocks_wait((struct wait){WAIT_CONDITION, condition, deadline_us, NULL});
@@ -40,6 +42,7 @@ REPLACES int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *mutex
 
 REPLACES int pthread_cond_clockwait(pthread_cond_t *condition, pthread_mutex_t *mutex,
                                     clockid_t clock, const struct timespec *time) {
+    if (!clocks_is_valid_timeout(clock, time)) return EINVAL;
     return wait_until(condition, mutex, clocks_deadline_at(clock, time));
 }
 
@@ -80,7 +83,7 @@ REPLACES int sem_post(sem_t *semaphore) {
 }
 
 static int take_until(sem_t *semaphore, uint64_t deadline_us, int error) {
-    scheduler_preemption_point();
+    scheduler_lock_point();
     while (*value_of(semaphore) == 0) {
         if (clocks_wait((struct wait){WAIT_SEMAPHORE, semaphore, deadline_us, NULL})) continue;
         errno = error;
@@ -94,6 +97,10 @@ REPLACES int sem_wait(sem_t *semaphore) { return take_until(semaphore, DEADLINE_
 REPLACES int sem_trywait(sem_t *semaphore) { return take_until(semaphore, 0, EAGAIN); }
 
 REPLACES int sem_clockwait(sem_t *semaphore, clockid_t clock, const struct timespec *time) {
+    if (!clocks_is_valid_timeout(clock, time)) {
+        errno = EINVAL;
+        return -1;
+    }
     return take_until(semaphore, clocks_deadline_at(clock, time), ETIMEDOUT);
 }
 

@@ -97,8 +97,12 @@ uint64_t clocks_deadline_after(const struct timespec *duration) {
     return duration != NULL ? now_us(CLOCK_MONOTONIC) + microseconds(duration) : DEADLINE_NEVER;
 }
 
+bool clocks_has_passed(uint64_t deadline_us) {
+    return scheduler_due_us(deadline_us) <= now_us(CLOCK_MONOTONIC);
+}
+
 bool clocks_wait(struct wait wait) {
-    if (scheduler_due_us(wait.deadline_us) > now_us(CLOCK_MONOTONIC)) return scheduler_wait(wait);
+    if (!clocks_has_passed(wait.deadline_us)) return scheduler_wait(wait);
     scheduler_poll();
     return false;
 }

@@ -15,6 +15,7 @@ bool clocks_is_valid_time(const struct timespec *time);
  * jump of the wall clock moves only the first kind, so compare deadlines by scheduler_due_us(). */
 uint64_t clocks_deadline_at(clockid_t clock, const struct timespec *time);
 uint64_t clocks_deadline_after(const struct timespec *duration);
+bool clocks_has_passed(uint64_t deadline_us);
 
 /* Like scheduler_wait(), but a deadline that has already passed only counts as a poll. */
 bool clocks_wait(struct wait);

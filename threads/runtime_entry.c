@@ -9,9 +9,11 @@
 
 #include "coverage_hooks.h"
 #include "libc/libc_imports.h"
+#include "preemption_census.h"
 #include "process_failure.h"
 #include "runtime_services.h"
 #include "simulated_process.h"
+#include "spin_loops.h"
 #include "thread_storage.h"
 #include "threaded_machine.h"
 #include "threaded_node.h"
@@ -32,6 +34,8 @@ static const void *adopt(const struct threaded_exports *exports, char *error, si
         return refuse("it was built for another version of raftsim/threaded.h", error, size);
     imports_check(); /* It also lists the libraries. */
     coverage_scan();
+    census_prepare();
+    spin_loops_prepare();
     if (!storage_adopt(error, size)) return NULL;
     const void *impl = is_node ? (const void *)threaded_node_wrap(exports->symbol)
                                : threaded_machine_wrap(exports->symbol);
@@ -40,7 +44,13 @@ static const void *adopt(const struct threaded_exports *exports, char *error, si
                   error, size);
 }
 
+static void on_signal(int number, const siginfo_t *info, void *context) {
+    if (!spin_loops_on_signal(number, context)) failure_on_signal(number, info, context);
+}
+
 REPLACES const struct threaded_entry raftsim_runtime = {.prepare = prepare,
                                                         .adopt = adopt,
-                                                        .signal = failure_on_signal,
-                                                        .unload = simulated_process_unload};
+                                                        .signal = on_signal,
+                                                        .unload = simulated_process_unload,
+                                                        .lacks_preemption_points =
+                                                            census_lacks_points};

@@ -3,11 +3,13 @@
 #include "thread_scheduler.h"
 
 #include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "fiber_context.h"
 #include "libc/libc_inline_calls.h"
+#include "preemption_census.h"
 #include "process_failure.h"
 #include "process_heap.h"
 #include "process_random.h"
@@ -42,7 +44,8 @@ static struct thread *newest;
 static struct queue ready = {.end = &ready.first}, waiting = {.end = &waiting.first};
 static int last_id = 1;
 static uint32_t thread_count;
-static uint64_t switch_count;
+static uint64_t switch_count, observation_count, lock_count;
+static bool has_had_several_threads, logs_wake_ups;
 static volatile bool is_in_host;
 
 /* The stack that was freed last is still in the cache. */
@@ -53,7 +56,7 @@ static struct {
     uint64_t random;
     uint64_t gap_random;    /* A stream of its own, which also varies with the stall. */
     uint32_t first_gap_max; /* 0 until a thread needs it. */
-    uint32_t points, operations;
+    uint32_t points, operations, wakeable_waits;
 } event;
 
 static struct {
@@ -131,13 +134,6 @@ int scheduler_wake(const void *object, int count) {
     return woken;
 }
 
-uint64_t scheduler_due_us(uint64_t deadline_us) {
-    if (deadline_us == DEADLINE_NEVER || deadline_us < DEADLINE_ON_WALL) return deadline_us;
-    if (runtime_host == NULL) return deadline_us - DEADLINE_ON_WALL;
-    const uint64_t wanted_us = deadline_us - DEADLINE_ON_WALL, wall_us = runtime_host->wall_us;
-    return runtime_host->now_us + (wanted_us > wall_us ? wanted_us - wall_us : 0);
-}
-
 uint64_t scheduler_next_deadline(void) {
     uint64_t next = DEADLINE_NEVER;
     for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue) {
@@ -174,7 +170,7 @@ struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t
         .id = ++last_id, .function = function, .argument = argument, .older = newest};
     *(newest != NULL ? &newest->newer : &scheduler_oldest) = thread;
     newest = thread;
-    thread_count++;
+    has_had_several_threads |= ++thread_count > 1;
     make_ready(thread);
     return thread;
 }
@@ -236,7 +232,7 @@ static void resume(struct thread *thread) {
 
 void scheduler_run(void) {
     event.random = runtime_host->schedule.seed;
-    event.points = event.operations = event.first_gap_max = 0;
+    event.points = event.operations = event.wakeable_waits = event.first_gap_max = 0;
     while (ready.first != NULL && !failure_has_occurred()) {
         struct thread *thread = take_ready();
         if (thread->context == NULL) give_stack(thread, thread_main);
@@ -244,6 +240,7 @@ void scheduler_run(void) {
         resume(thread);
         if (thread->state == THREAD_DONE) remove_thread(thread);
     }
+    if (has_had_several_threads) census_note(switch_count - observation_count, lock_count);
 }
 
 /* ---- looking at a process ---- */
@@ -268,6 +265,7 @@ void scheduler_observe(void *(*function)(void *), void *argument) {
     if (failure_has_occurred()) return;
     observer->function = function;
     observer->argument = argument;
+    observation_count++;
     resume(observer);
 }
 
@@ -336,6 +334,24 @@ bool scheduler_wait(struct wait wait) {
     return !self->has_timed_out;
 }
 
+void scheduler_log_wake_ups(void) { logs_wake_ups = true; }
+
+bool scheduler_wakes_spuriously(void) {
+    enum { ODDS = 16 };
+    if (scheduler_current == &outside || scheduler_is_quiet()) return false;
+    if (runtime_host->schedule.seed == 0) return false;
+    uint64_t random = (uint64_t)++event.wakeable_waits << 32 | runtime_host->schedule.seed;
+    if (random_step(&random) % ODDS != 0) return false;
+    if (runtime_is_tracing && logs_wake_ups) {
+        const char *site = stacks_innermost(scheduler_current);
+        char line[400];
+        snprintf(line, sizeof line, "thread %d wakes spuriously%s%s", scheduler_current->id,
+                 site != NULL ? " in " : "", site != NULL ? site : "");
+        runtime_host->log(runtime_host, line);
+    }
+    return true;
+}
+
 static void yield(void) {
     if (ready.first == NULL) return;
     make_ready(scheduler_current);
@@ -385,9 +401,16 @@ static void sleep_for_spin(void) {
     sleep_for_poll(duration_us);
 }
 
+void scheduler_spin(void) {
+    enum { YIELDS_MAX = 8 }; /* The threads that are ready may all spin. */
+    scheduler_current->polls += POLLS_MAX / YIELDS_MAX;
+    if (ready.first != NULL && scheduler_current->polls < POLLS_MAX) yield();
+    else sleep_for_spin();
+}
+
 /* ---- preemption ---- */
 
-static void preempt(uint32_t poll_weight) {
+static inline void preempt(uint32_t poll_weight) {
     const struct host_schedule *schedule = &runtime_host->schedule;
     scheduler_current->polls += poll_weight;
     if (++event.points == schedule->stall_point) {
@@ -407,6 +430,11 @@ void scheduler_preemption_point(void) {
     if (scheduler_current == &outside || scheduler_is_quiet()) return;
     count_operation();
     preempt(1);
+}
+
+void scheduler_lock_point(void) {
+    lock_count += !scheduler_is_quiet();
+    scheduler_preemption_point();
 }
 
 /* The window of a race may be a few blocks wide, and lie thousands of blocks into an event. So each

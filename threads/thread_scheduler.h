@@ -79,6 +79,9 @@ void scheduler_run(void);
 uint64_t scheduler_next_deadline(void); /* On the monotonic clock. */
 void scheduler_wake_expired(void);
 
+/* Makes a traced run log spurious wake-ups. The log of a state machine is no trace. */
+void scheduler_log_wake_ups(void);
+
 /* Creates the thread that scheduler_observe() uses. */
 void scheduler_start(void);
 /* Calls a function that only looks at the process, and must not wait. */
@@ -98,12 +101,23 @@ uint64_t scheduler_progress(void);
 /* ---- for threads ---- */
 
 /* The monotonic time of a deadline, unless the wall clock jumps before it. */
-uint64_t scheduler_due_us(uint64_t deadline_us);
+static inline uint64_t scheduler_due_us(uint64_t deadline_us) {
+    if (deadline_us < DEADLINE_ON_WALL || deadline_us == DEADLINE_NEVER) return deadline_us;
+    if (runtime_host == NULL) return deadline_us - DEADLINE_ON_WALL;
+    const uint64_t wanted_us = deadline_us - DEADLINE_ON_WALL, wall_us = runtime_host->wall_us;
+    return runtime_host->now_us + (wanted_us > wall_us ? wanted_us - wall_us : 0);
+}
+
 /* Returns false if the deadline has come. A cycle of owners is a deadlock, which ends the process. */
 bool scheduler_wait(struct wait);
 /* Wakes up to `count` threads, the longest waiting first, and returns their number. */
 int scheduler_wake(const void *object, int count);
+/* True if the schedule ends a wait for a condition or a futex before it begins. A caller that then
+ * waits again, as it must, has changed nothing, so all other decisions stay the same. */
+bool scheduler_wakes_spuriously(void);
 void scheduler_preemption_point(void);
+/* The same before a lock, which a thread passes even without contention. */
+void scheduler_lock_point(void);
 /* The thread has entered a basic block, and has no blocks_left. */
 void scheduler_end_gap(void);
 /* The thread has looked for a change that only another thread, or time, can bring. Lets the others
@@ -111,6 +125,8 @@ void scheduler_end_gap(void);
 void scheduler_poll(void);
 /* The same for a reading of the clock, which is rarely part of such a loop. */
 void scheduler_poll_clock(void);
+/* The thread is in a loop that only another thread can end. */
+void scheduler_spin(void);
 _Noreturn void scheduler_exit(void *result);
 /* Suspends the thread of a process that has failed. */
 _Noreturn void scheduler_halt(void);

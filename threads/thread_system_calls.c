@@ -9,6 +9,8 @@
 #include "process_clocks.h"
 
 static long futex_wait(const uint32_t *word, uint32_t expected, uint64_t deadline_us) {
+    if (*word == expected && !clocks_has_passed(deadline_us) && scheduler_wakes_spuriously())
+        return 0;
     scheduler_preemption_point();
     if (*word != expected) return -EAGAIN;
     return clocks_wait((struct wait){WAIT_FUTEX, word, deadline_us, NULL}) ? 0 : -ETIMEDOUT;
@@ -29,8 +31,12 @@ static long futex(const long arguments[6]) {
     const struct timespec *time = (const struct timespec *)arguments[3];
     const clockid_t clock = operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC;
     switch (operation & FUTEX_CMD_MASK) {
-    case FUTEX_WAIT: return futex_wait(word, value, clocks_deadline_after(time));
-    case FUTEX_WAIT_BITSET: return futex_wait(word, value, clocks_deadline_at(clock, time));
+    case FUTEX_WAIT:
+        if (!clocks_is_valid_time(time)) return -EINVAL;
+        return futex_wait(word, value, clocks_deadline_after(time));
+    case FUTEX_WAIT_BITSET:
+        if (!clocks_is_valid_time(time) || last == 0) return -EINVAL;
+        return futex_wait(word, value, clocks_deadline_at(clock, time));
     case FUTEX_WAKE: return futex_wake(word, (int)value);
     case FUTEX_WAKE_BITSET:
         return futex_wake(word, last == FUTEX_BITSET_MATCH_ANY ? (int)value : INT32_MAX);
@@ -46,7 +52,9 @@ bool runtime_system_call(long number, const long arguments[6], long *result) {
     case SYS_futex: *result = futex(a); return true;
     case SYS_gettid: *result = gettid(); return true;
     case SYS_sched_yield: *result = sched_yield(); return true;
-    case SYS_clock_gettime: *result = clock_gettime((clockid_t)a[0], (void *)a[1]); return true;
+    case SYS_clock_gettime:
+        *result = clock_gettime((clockid_t)a[0], (void *)a[1]) == 0 ? 0 : -EINVAL;
+        return true;
     case SYS_nanosleep:
         *result = -clock_nanosleep(CLOCK_MONOTONIC, 0, (void *)a[0], NULL);
         return true;

@@ -57,7 +57,8 @@ __attribute__((visibility("default"))) void threaded_quiet_begin(void);
 __attribute__((visibility("default"))) void threaded_quiet_end(void);
 
 /* Sets whether the calling thread can be preempted between basic blocks, as each can at first, and
- * returns the previous setting. It lets an adapter share data among threads without a lock. */
+ * returns the previous setting. It lets an adapter share data among threads without a lock. No thread is
+ * preempted in its first block, so a callback can begin with this call. */
 __attribute__((visibility("default"))) bool threaded_preempt_blocks(bool is_allowed);
 
 /* Ends the node with a finding that shows the stacks of its threads. `kind` identifies the failure

@@ -42,6 +42,8 @@ struct threaded_entry {
     /* For a signal handler with SA_NODEFER. Does not return if the signal ends a simulated thread. */
     void (*signal)(int number, const siginfo_t *, void *context);
     void (*unload)(void); /* Restores the globals, for the destructors of the libraries. */
+    /* True if the runs so far, in any worker, had several threads and almost no preemption points. */
+    bool (*lacks_preemption_points)(void);
 };
 
 #endif

@@ -8,10 +8,14 @@
 exercised failing.so "${CC:-cc}" -O0 "$nodes/failing_exercise.c"
 check_failures ./failing.so
 
-# A loop that calls nothing takes seconds to detect, so it runs only once.
 export CASE=spin
-expect 1 "a thread keeps running without waiting" replay --node ./failing.so second.scn
+expect 1 "a thread keeps running without waiting" replay --node ./failing.so seconds.scn
 prints "[running]: spin"
+
+# A loop that calls nothing and changes something takes seconds to detect, so it runs only once.
+export CASE=count
+expect 1 "a thread keeps running without waiting" replay --node ./failing.so second.scn
+prints "[running]: count"
 
 export CASE=approach_limits
 expect 0 "the exercise is done" replay --node ./failing.so second.scn --trace

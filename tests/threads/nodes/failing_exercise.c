@@ -71,6 +71,10 @@ static void spin(void) {
     while (!zero) continue;
 }
 
+static void count(void) {
+    for (unsigned laps = 0; !zero; laps++) continue;
+}
+
 /* Its caller cannot be unwound, which must not hide the crash. */
 static void smash_stack(void) {
     ((void **)__builtin_frame_address(0))[1] = (void *)8;
@@ -134,13 +138,28 @@ void exercise(const char *name) {
     static const struct {
         const char *name;
         void (*function)(void);
-    } cases[] = {CASE(lock_forwards),     CASE(trust_clock),  CASE(relock),
-                 CASE(recurse),           CASE(spin),         CASE(poll_under_lock),
-                 CASE(write_nowhere),     CASE(call_nowhere), CASE(send_nowhere),
-                 CASE(fail_assertion),    CASE(give_up),      CASE(leave),
-                 CASE(unlock_free_mutex), CASE(panic),        CASE(cancel),
-                 CASE(free_twice),        CASE(fill_heap),    CASE(start_too_many),
-                 CASE(approach_limits),   CASE(smash_stack),  CASE(corrupt_heap)};
+    } cases[] = {CASE(lock_forwards),
+                 CASE(trust_clock),
+                 CASE(relock),
+                 CASE(recurse),
+                 CASE(spin),
+                 CASE(poll_under_lock),
+                 CASE(write_nowhere),
+                 CASE(call_nowhere),
+                 CASE(send_nowhere),
+                 CASE(fail_assertion),
+                 CASE(give_up),
+                 CASE(leave),
+                 CASE(unlock_free_mutex),
+                 CASE(panic),
+                 CASE(cancel),
+                 CASE(free_twice),
+                 CASE(fill_heap),
+                 CASE(start_too_many),
+                 CASE(approach_limits),
+                 CASE(smash_stack),
+                 CASE(corrupt_heap),
+                 CASE(count)};
     static bool has_bystander;
     if (!has_bystander) start_thread(bystander);
     has_bystander = true;

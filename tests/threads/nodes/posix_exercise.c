@@ -138,7 +138,9 @@ static void check_waits(void) {
     const uint64_t before_us = exercise_host->now_us;
     const struct timespec deadline = in_two_ms(CLOCK_MONOTONIC);
     pthread_mutex_lock(&mutex);
-    REQUIRE(pthread_cond_timedwait(&condition, &mutex, &deadline) == ETIMEDOUT);
+    int error = 0;
+    while (error == 0) error = pthread_cond_timedwait(&condition, &mutex, &deadline);
+    REQUIRE(error == ETIMEDOUT);
     pthread_mutex_unlock(&mutex);
     REQUIRE(exercise_host->now_us >= before_us + 2 * MS);
     REQUIRE(time(NULL) == (time_t)(exercise_host->wall_us / 1000000));

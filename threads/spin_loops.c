@@ -1,0 +1,248 @@
+/* spin_loops.c - finds loops that change nothing, by executing them one instruction at a time.
+ *
+ * A tick comes at no particular instruction, so a run would not repeat if the tick suspended a thread.
+ * It only starts an examination, which has no effect unless the thread passes through the same
+ * registers in several laps of a loop. Such a thread would never leave the loop by itself, so the
+ * number of its laps does not matter. It is suspended at the head of the loop, a state that does not
+ * depend on where the examination began: the first in the order of compare_to_head(). */
+#include "spin_loops.h"
+
+#ifdef __x86_64__
+
+#include <fcntl.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <time.h>
+#include <ucontext.h>
+
+#include "process_failure.h"
+#include "process_memory.h"
+#include "process_random.h"
+#include "thread_scheduler.h"
+#include "threaded_entry.h"
+
+enum {
+    LAP_STEPS_MAX = 512,
+    /* A counter that stays in memory shows only in the flags. Its parity changes within three laps. */
+    EQUAL_LAPS = 4,
+    STEPS_MAX = (EQUAL_LAPS + 3) * LAP_STEPS_MAX,
+    KNOWN_SLOTS = 4096,
+    /* Of two pending signals, the one with the higher number interrupts the handler of the other,
+     * and does not see the thread. That must not be the ordinary tick. */
+    EXTRA_TICK_SIGNAL = SIGPWR,
+    REGISTERS = REG_RIP + 1,
+    TRAP_FLAG = 0x100,
+    ARITHMETIC_FLAGS = 0x8d5
+};
+
+struct kernel_action {
+    void (*handler)(int, siginfo_t *, void *);
+    uint64_t flags, restorer, mask;
+};
+
+struct examination {
+    bool is_of_known_loop;
+    greg_t head[REGISTERS];
+    uint32_t steps, lap_steps, equal_laps;
+    uint64_t lap_hash, last_lap_hash;
+};
+
+/* It belongs to no process. */
+static struct watch {
+    uint64_t progress;   /* At the last ordinary tick. */
+    uint32_t idle_ticks; /* Those without progress. */
+    volatile bool is_stepping;
+    uint32_t steps_at_tick;
+    struct kernel_action displaced; /* Of SIGTRAP. */
+    struct examination current;
+    greg_t lap[LAP_STEPS_MAX]; /* The addresses of the instructions since the head. */
+    greg_t known[KNOWN_SLOTS]; /* A hash set of those in the loops that have been found. */
+    uint32_t known_count;
+    long timer_owner; /* A child inherits no timer. */
+} *watch;
+
+void spin_loops_prepare(void) { watch = memory_shared(0, sizeof *watch); }
+
+static greg_t *registers_of(void *context) { return ((ucontext_t *)context)->uc_mcontext.gregs; }
+
+static greg_t *slot_of(greg_t address) {
+    uint64_t i = random_step(&(uint64_t){(uint64_t)address}) % KNOWN_SLOTS;
+    while (watch->known[i] != 0 && watch->known[i] != address) i = (i + 1) % KNOWN_SLOTS;
+    return &watch->known[i];
+}
+
+static bool is_known(greg_t address) { return *slot_of(address) == address; }
+
+/* ---- stepping ---- */
+
+static void on_step(int number, siginfo_t *, void *context);
+
+static void swap_action(int number, const struct kernel_action *wanted, struct kernel_action *old) {
+    kernel_call(SYS_rt_sigaction, number, (long)wanted, (long)old, sizeof old->mask, 0, 0);
+}
+
+/* The instructions `syscall` and `pushf` would save the trap flag, which could return at any time. */
+static bool can_step(void *context) {
+    if (!scheduler_is_interrupted(context) || scheduler_is_observing() || failure_has_occurred())
+        return false;
+    const unsigned char *code = (const unsigned char *)registers_of(context)[REG_RIP];
+    return code[0] != 0x9c && (code[0] != 0x0f || code[1] != 0x05);
+}
+
+/* The handler runs on the thread's own stack, so it can wait. It borrows the restorer of the tick,
+ * whose system call is not trapped. */
+static void start_stepping(void *context, bool is_of_known_loop) {
+    if (!can_step(context)) return;
+    watch->current = (struct examination){.is_of_known_loop = is_of_known_loop, .steps = 1};
+    watch->steps_at_tick = 0;
+    watch->progress = scheduler_progress();
+    watch->is_stepping = true;
+    struct kernel_action action = {0};
+    swap_action(THREADED_TICK_SIGNAL, NULL, &action);
+    action.handler = on_step;
+    action.flags &= ~(uint64_t)SA_ONSTACK;
+    swap_action(SIGTRAP, &action, &watch->displaced);
+    registers_of(context)[REG_EFL] |= TRAP_FLAG;
+}
+
+static void stop_stepping(void *context) {
+    registers_of(context)[REG_EFL] &= ~TRAP_FLAG;
+    swap_action(SIGTRAP, &watch->displaced, NULL);
+    watch->is_stepping = false;
+}
+
+/* ---- laps ---- */
+
+/* The outermost frame comes first, so the head does not lie in a function that the loop calls. */
+static int compare_to_head(const greg_t *registers) {
+    const greg_t *head = watch->current.head;
+    if (registers[REG_RSP] != head[REG_RSP]) return registers[REG_RSP] > head[REG_RSP] ? -1 : 1;
+    if (registers[REG_RIP] != head[REG_RIP]) return registers[REG_RIP] < head[REG_RIP] ? -1 : 1;
+    for (int i = 0; i < REGISTERS; i++)
+        if (registers[i] != head[i]) return registers[i] < head[i] ? -1 : 1;
+    return 0;
+}
+
+static void hash_words(const void *words, size_t size) {
+    for (size_t i = 0; i < size / sizeof(uint64_t); i++) {
+        uint64_t state = watch->current.lap_hash ^ ((const uint64_t *)words)[i];
+        watch->current.lap_hash = random_step(&state);
+    }
+}
+
+static void add_step(const mcontext_t *machine) {
+    watch->lap[watch->current.lap_steps++] = machine->gregs[REG_RIP];
+    hash_words(machine->gregs, sizeof watch->current.head);
+    hash_words(&(greg_t){machine->gregs[REG_EFL] & ARITHMETIC_FLAGS}, sizeof(greg_t));
+    hash_words(machine->fpregs->_st, sizeof machine->fpregs->_st);
+    hash_words(machine->fpregs->_xmm, sizeof machine->fpregs->_xmm);
+}
+
+/* Returns true if the thread is at the head, after enough equal laps. */
+static bool completes_proof(const greg_t *registers) {
+    struct examination *e = &watch->current;
+    const int order = compare_to_head(registers);
+    if (order > 0) return false;
+    e->equal_laps = order < 0 ? 0 : e->lap_hash == e->last_lap_hash ? e->equal_laps + 1 : 1;
+    if (e->equal_laps == EQUAL_LAPS) return true;
+    memcpy(e->head, registers, sizeof e->head);
+    e->last_lap_hash = order < 0 ? 0 : e->lap_hash;
+    e->lap_hash = e->lap_steps = 0;
+    return false;
+}
+
+/* A loop that has spun once will spin again, and each time would cost two ordinary ticks. */
+static void remember_loop(void) {
+    for (uint32_t i = 0; i < watch->current.lap_steps; i++) {
+        if (is_known(watch->lap[i]) || watch->known_count == KNOWN_SLOTS / 2) continue;
+        *slot_of(watch->lap[i]) = watch->lap[i];
+        watch->known_count++;
+    }
+}
+
+/* These come as often as the kernel allows, and only start the examination of known loops. */
+static void start_extra_ticks(void) {
+    const long process = kernel_call(SYS_getpid, 0, 0, 0, 0, 0, 0);
+    if (watch->timer_owner == process) return;
+    watch->timer_owner = process;
+    struct kernel_action action = {0};
+    swap_action(THREADED_TICK_SIGNAL, NULL, &action);
+    swap_action(EXTRA_TICK_SIGNAL, &action, NULL);
+    const struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = EXTRA_TICK_SIGNAL};
+    const struct timespec period = {.tv_nsec = 1000L * 1000};
+    int timer = 0;
+    if (kernel_call(SYS_timer_create, CLOCK_THREAD_CPUTIME_ID, (long)&event, (long)&timer, 0, 0,
+                    0) == 0)
+        kernel_call(SYS_timer_settime, timer, 0, (long)&(struct itimerspec){period, period}, 0, 0,
+                    0);
+}
+
+static void on_step(int number, siginfo_t *info, void *context) {
+    struct examination *e = &watch->current;
+    const greg_t *registers = registers_of(context);
+    if (info->si_code != TRAP_TRACE) {
+        stop_stepping(context);
+        failure_on_signal(number, info, context);
+    } else if (!can_step(context) || scheduler_progress() != watch->progress ||
+               ++e->steps > STEPS_MAX || e->lap_steps == LAP_STEPS_MAX ||
+               (e->is_of_known_loop && !is_known(registers[REG_RIP]))) {
+        stop_stepping(context);
+    } else if (completes_proof(registers)) {
+        remember_loop();
+        start_extra_ticks();
+        stop_stepping(context);
+        scheduler_spin();
+        start_stepping(context, true);
+    } else {
+        add_step(&((ucontext_t *)context)->uc_mcontext);
+    }
+}
+
+/* ---- ticks ---- */
+
+/* A debugger would stop at each step, and not pass the signal on. */
+static bool is_debugged(void) {
+    static const char label[] = "TracerPid:\t";
+    char status[512] = "";
+    const long file = kernel_call(SYS_open, (long)"/proc/self/status", O_RDONLY, 0, 0, 0, 0);
+    if (file < 0) return false;
+    kernel_call(SYS_read, file, (long)status, sizeof status - 1, 0, 0, 0);
+    kernel_call(SYS_close, file, 0, 0, 0, 0, 0);
+    const char *line = strstr(status, label);
+    return line != NULL && line[sizeof label - 1] != '0';
+}
+
+/* A long computation is examined ever more rarely. */
+static bool is_suspect(void) {
+    watch->idle_ticks = scheduler_progress() == watch->progress ? watch->idle_ticks + 1 : 0;
+    watch->progress = scheduler_progress();
+    return watch->idle_ticks > 0 && (watch->idle_ticks & (watch->idle_ticks - 1)) == 0;
+}
+
+bool spin_loops_on_signal(int number, void *context) {
+    const bool is_extra = number == EXTRA_TICK_SIGNAL;
+    if (watch == NULL || (!is_extra && number != THREADED_TICK_SIGNAL)) return false;
+    if (watch->is_stepping) {
+        if (is_extra) return true;
+        /* No steps come if the thread has crashed, or if an emulator ignores the trap flag. */
+        if (watch->steps_at_tick == watch->current.steps) stop_stepping(context);
+        watch->steps_at_tick = watch->current.steps;
+        return true;
+    }
+    if (!scheduler_is_interrupted(context)) return is_extra;
+    if (!is_extra && is_suspect() && !is_debugged()) start_stepping(context, false);
+    else if (is_extra && is_known(registers_of(context)[REG_RIP])) start_stepping(context, true);
+    return is_extra || watch->is_stepping;
+}
+
+#else
+
+void spin_loops_prepare(void) {}
+
+bool spin_loops_on_signal(int number, void *context) {
+    (void)number, (void)context;
+    return false;
+}
+
+#endif
