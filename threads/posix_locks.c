@@ -37,7 +37,7 @@ REPLACES int pthread_mutex_destroy(pthread_mutex_t *mutex) {
 static int lock_mutex(pthread_mutex_t *mutex, uint64_t deadline_us) {
     struct __pthread_mutex_s *m = &mutex->__data;
     if (scheduler_is_observing()) return observe_lock(m->__owner == 0, deadline_us);
-    scheduler_preemption_point();
+    scheduler_lock_point();
     const int self = scheduler_current->id;
     if (m->__owner == self && m->__kind == PTHREAD_MUTEX_RECURSIVE) {
         m->__count++;
@@ -66,7 +66,10 @@ REPLACES int pthread_mutex_trylock(pthread_mutex_t *mutex) {
 
 REPLACES int pthread_mutex_clocklock(pthread_mutex_t *mutex, clockid_t clock,
                                      const struct timespec *time) {
-    return lock_mutex(mutex, clocks_deadline_at(clock, time));
+    if (!clocks_is_valid_timeout(clock, NULL)) return EINVAL;
+    if (clocks_is_valid_timeout(clock, time))
+        return lock_mutex(mutex, clocks_deadline_at(clock, time));
+    return lock_mutex(mutex, DEADLINE_TRY) == 0 ? 0 : EINVAL; /* A free mutex needs no timeout. */
 }
 
 REPLACES int pthread_mutex_timedlock(pthread_mutex_t *mutex, const struct timespec *time) {
@@ -103,7 +106,7 @@ static bool is_available(const pthread_rwlock_t *lock, bool is_writer) {
 static int lock_rwlock(pthread_rwlock_t *lock, bool is_writer, uint64_t deadline_us) {
     int *writer = &lock->__data.__cur_writer;
     if (scheduler_is_observing()) return observe_lock(is_available(lock, is_writer), deadline_us);
-    scheduler_preemption_point();
+    scheduler_lock_point();
     if (*writer == scheduler_current->id && deadline_us != DEADLINE_TRY) return EDEADLK;
     while (!is_available(lock, is_writer)) {
         const int error = wait_for_lock((struct wait){WAIT_RWLOCK, lock, deadline_us, writer});
@@ -123,10 +126,11 @@ static int lock_rwlock(pthread_rwlock_t *lock, bool is_writer, uint64_t deadline
     }                                                                                              \
     REPLACES int pthread_rwlock_clock##kind(pthread_rwlock_t *lock, clockid_t clock,               \
                                             const struct timespec *time) {                         \
+        if (!clocks_is_valid_timeout(clock, time)) return EINVAL;                                  \
         return lock_rwlock(lock, is_writer, clocks_deadline_at(clock, time));                      \
     }                                                                                              \
     REPLACES int pthread_rwlock_timed##kind(pthread_rwlock_t *lock, const struct timespec *time) { \
-        return lock_rwlock(lock, is_writer, clocks_deadline_at(CLOCK_REALTIME, time));             \
+        return pthread_rwlock_clock##kind(lock, CLOCK_REALTIME, time);                             \
     }
 
 DEFINE_RWLOCK_FUNCTIONS(rdlock, false)
@@ -153,7 +157,7 @@ REPLACES int pthread_spin_init(pthread_spinlock_t *lock, int is_shared) {
 
 static int lock_spin(int *owner, uint64_t deadline_us) {
     if (scheduler_is_observing()) return observe_lock(*owner == 0, deadline_us);
-    scheduler_preemption_point();
+    scheduler_lock_point();
     while (*owner != 0) {
         const int error = wait_for_lock((struct wait){WAIT_MUTEX, owner, deadline_us, owner});
         if (error != 0) return error;

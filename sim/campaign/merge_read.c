@@ -111,7 +111,7 @@ static bool add_shard(struct merge *m, const char *file, const char *record) {
     return true;
 }
 
-/* Every shard replays the scenarios of the same entries. */
+/* Every shard replays the scenarios of the same entries, and loads the same libraries. */
 static void add_entry_notice(struct merge *m, const char *record, const char *kind,
                              const char *text) {
     uint64_t code = EXIT_VIOLATED;
@@ -133,6 +133,8 @@ static void add_notice(struct merge *m, const char *record, enum exit_code code)
         add_entry_notice(m, record, "known-scenario", text);
     if (kind != NULL && text != NULL && strcmp(kind, "stale-entry") == 0)
         add_entry_notice(m, record, "stale-entry", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "preemption") == 0)
+        add_entry_notice(m, record, "preemption", text);
     free(kind);
     free(text);
 }

@@ -23,6 +23,8 @@ void threaded_library_offer_signal(int number, siginfo_t *info, void *context) {
 
 void threaded_library_intercept_faults(void) {}
 
+const char *threaded_library_without_preemption(void) { return NULL; }
+
 #else
 
 #include <dlfcn.h>
@@ -46,6 +48,7 @@ extern const size_t threaded_runtime_size;
 /* Each takes address space of its own, and some of the dynamic linker's static TLS. */
 enum { RUNTIMES_MAX = 8 };
 static const struct threaded_entry *runtimes[RUNTIMES_MAX];
+static char library_paths[RUNTIMES_MAX][PATH_MAX];
 static size_t runtime_count;
 static char operation[PATH_MAX]; /* The loading or unloading that is in progress, for refuse(). */
 
@@ -177,6 +180,7 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
     const struct threaded_entry *entry = dlsym(runtime, "raftsim_runtime");
     Lmid_t namespace;
     dlinfo(runtime, RTLD_DI_LMID, &namespace);
+    snprintf(library_paths[runtime_count], PATH_MAX, "%s", path);
     runtimes[runtime_count++] = entry;
     entry->prepare(&services);
     system_call_trap_install(threaded_library_offer_signal);
@@ -191,6 +195,12 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
                                              dlsym(library, symbol)};
     if (exports.symbol != NULL) return entry->adopt(&exports, error, size);
     snprintf(error, size, "it exports no symbol '%s'", symbol);
+    return NULL;
+}
+
+const char *threaded_library_without_preemption(void) {
+    for (size_t i = 0; i < runtime_count; i++)
+        if (runtimes[i]->lacks_preemption_points()) return library_paths[i];
     return NULL;
 }
 

@@ -17,6 +17,10 @@ bool threaded_library_is(const char *path);
  * under the runtime. Otherwise returns NULL, and writes the reason. `symbol` is borrowed for ever. */
 const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size);
 
+/* The path of a library whose runs so far, in any worker, have had several threads and almost no
+ * preemption points; NULL if there is none. */
+const char *threaded_library_without_preemption(void);
+
 /* For the handler of a fatal signal, which must have SA_NODEFER. If a simulated thread has caused the
  * signal, this does not return: its node reports a panic, and the process continues. */
 void threaded_library_offer_signal(int number, siginfo_t *, void *context);

@@ -115,6 +115,7 @@ static const struct field kinds_rows[] = {
     {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},
     {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
                   "with its command"},
+    {"preemption", "exit 0: the threads of a library can almost never be preempted"},
     {"time", "exit 3: no seed finished within --time"},
     {"coverage", "exit 3: the seeds ran out before --until-covered was satisfied"},
     {"setting", "exit 2: --set makes the configuration of a seed invalid"},
