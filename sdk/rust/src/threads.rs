@@ -4,6 +4,14 @@
 //! Implement [`Node`], and name the type in [`export_threaded!`](crate::export_threaded). A panic in
 //! any thread is a finding, even if the node would catch it.
 //!
+//! Rust's locks make no call unless they are contended, so raftsim finds races only in a node that
+//! is built like this. The explicit target keeps the flags from build scripts.
+//!
+//! ```sh
+//! RUSTFLAGS="-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 \
+//!     -Cllvm-args=-sanitizer-coverage-trace-pc" cargo build --target "$(uname -m)-unknown-linux-gnu"
+//! ```
+//!
 //! A transport either uses [`call`] and [`Node::serve_call`], or sends packets and implements
 //! [`Node::receive`].
 mod calls;
@@ -138,6 +146,10 @@ static PROCESS: Mutex<Option<Process>> = Mutex::new(None);
 /// Returns the host of this node, for the calling thread. Its [`Host::now`] stands still, so take a
 /// new one after a wait, or use `Instant`.
 pub fn host() -> Host {
+    without_preemption(attach_host)
+}
+
+fn attach_host() -> Host {
     let mut process = PROCESS.lock().expect("no thread panics with this lock");
     let process = process.as_mut().expect("the node has started");
     // SAFETY: the host stays valid for ever.
@@ -145,6 +157,18 @@ pub fn host() -> Host {
     process.config.seed = host.random();
     host.enter(|| ()); // This reads the clock.
     host
+}
+
+/// Runs code in which the thread is not preempted between basic blocks.
+pub fn without_preemption<T>(code: impl FnOnce() -> T) -> T {
+    extern "C" {
+        fn threaded_preempt_blocks(is_allowed: bool) -> bool;
+    }
+    // SAFETY: this function has no requirements, and a panic in between ends the node.
+    let was_allowed = unsafe { threaded_preempt_blocks(false) };
+    let result = code();
+    unsafe { threaded_preempt_blocks(was_allowed) };
+    result
 }
 
 /// Runs code whose waits must be no preemption points, because it runs only in traced runs.

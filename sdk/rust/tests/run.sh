@@ -43,6 +43,12 @@ expect 0 'wrote entry 2' "$@" --trace
 printf '%s\n' 'cluster 2' 'check panic' 'mode manual' 'disconnect n1 from n2' >reset.scn
 expect 0 'has lost n2' replay --node $node reset.scn --trace
 passes_seeds 20 --nodes 1 --steps 300 --check-determinism
+# The documented command adds preemption points, although the SDK has a build script.
+target=$(uname -m)-unknown-linux-gnu
+succeeds env RUSTFLAGS='-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 -Cllvm-args=-sanitizer-coverage-trace-pc' \
+    cargo build --target "$target"
+expect 0 '20 passed' run --node "target/$target/debug/libnode.so" --seeds 1..20 --nodes 1 --steps 300 --check-determinism
+lacks out 'preemption points'
 export BUG
 BUG=sync
 expect 1 'violation commit-quorum' "$@"

@@ -1,8 +1,8 @@
 // threads.hpp - threaded.h for C++17, with timers and RPC. Derive a class from
 // raftsim::threads::Node, and name it in RAFTSIM_EXPORT_THREADED.
 //
-// Threads switch only where they lock or wait, and each node has its own globals, so nothing here
-// needs a lock.
+// Each node has its own globals, and no thread is preempted while it changes those of this file, so
+// nothing here needs a lock.
 #ifndef RAFTSIM_THREADS_HPP
 #define RAFTSIM_THREADS_HPP
 
@@ -31,6 +31,23 @@ namespace detail {
 inline Host *own_host;
 inline uint64_t last_id;                                  // Of timers and connections.
 inline std::map<uint64_t, std::function<void()>> actions; // Of the timers that are set.
+
+// Allows or forbids preemption between basic blocks until the end of its scope.
+class Preemption {
+  public:
+    explicit Preemption(bool is_allowed) : was_allowed_(threaded_preempt_blocks(is_allowed)) {}
+    Preemption(const Preemption &) = delete;
+    Preemption &operator=(const Preemption &) = delete;
+    ~Preemption() { threaded_preempt_blocks(was_allowed_); }
+
+  private:
+    bool was_allowed_;
+};
+
+template <class Call> auto preemptibly(const Call &call) {
+    const Preemption on(true);
+    return call();
+}
 } // namespace detail
 
 // The host of this node. Any thread may call it.
@@ -46,10 +63,12 @@ class Timer {
 
     // Restarts the timer if it is set.
     void set(Duration delay, std::function<void()> action) {
+        const detail::Preemption off(false);
         host().set_timer(id_, delay);
         action.swap(detail::actions[id_]);
     }
     void cancel() {
+        const detail::Preemption off(false);
         // The action may own this timer, so it is destroyed last.
         if (const auto action = detail::actions.extract(id_)) host().cancel_timer(id_);
     }
@@ -87,6 +106,7 @@ struct Client : std::enable_shared_from_this<Client> {
     Client(uint32_t peer, Duration limit) : to(peer), timeout(limit) {}
 
     void start(const Message &request, std::function<void(Reply)> done) {
+        const Preemption off(false);
         pending.push_back(std::move(done));
         if (pending.size() == 1) watch();
         if (is_broken) return;
@@ -108,6 +128,7 @@ struct Client : std::enable_shared_from_this<Client> {
     }
 
     void fail() {
+        const Preemption off(false);
         is_broken = true;
         while (!pending.empty()) finish_oldest(std::nullopt);
         watch();
@@ -136,6 +157,7 @@ struct Client : std::enable_shared_from_this<Client> {
         while (!finished.empty()) {
             auto [done, reply] = std::move(finished.front());
             finished.pop_front();
+            const Preemption on(true);
             done(std::move(reply));
         }
         is_notifying = false;
@@ -206,6 +228,7 @@ class Node : public raftsim::Node {
     virtual std::optional<Message> serve(uint32_t from, Bytes request) = 0;
 
     void receive(uint32_t from, Bytes packet) final {
+        const detail::Preemption off(false);
         detail::Header header{};
         packet.remove_prefix(packet.copy(reinterpret_cast<char *>(&header), sizeof header));
         if (header.kind == detail::Request) return accept(from, header, packet);
@@ -217,7 +240,8 @@ class Node : public raftsim::Node {
     }
 
     void timer(uint64_t timer) final {
-        if (const auto action = detail::actions.extract(timer)) action.mapped()();
+        if (const auto action = detail::actions.extract(timer))
+            detail::preemptibly(action.mapped());
     }
 
   private:
@@ -238,7 +262,8 @@ class Node : public raftsim::Node {
         if (std::exchange(stream.is_serving, true)) return; // That thread will serve this one, too.
         while (const auto request = stream.requests.extract(stream.taken)) {
             header.serial = stream.taken++;
-            const std::optional<Message> reply = serve(from, request.mapped());
+            const std::optional<Message> reply =
+                detail::preemptibly([&] { return serve(from, request.mapped()); });
             if (!reply) {
                 stream.is_reset = true;
                 stream.requests.clear();
@@ -270,6 +295,7 @@ struct SetsHost {
 
 // The callbacks may block, so the timers of the clients run them, each in a thread of its own.
 inline void break_connections(uint32_t peer) {
+    const Preemption off(false);
     for (const auto &waiting : Client::waiting) {
         Client &client = *waiting.second;
         if (client.to != peer) continue;
@@ -284,8 +310,15 @@ template <class T> struct Started final : SetsHost, T {
 
 template <class T> using Instance = raftsim::detail::Instance<Started<T>>;
 
+// If the thread were delayed before it takes the action, it could take that of a later set().
+template <class T> void run_timer(void *self, uint64_t timer) {
+    threaded_preempt_blocks(false);
+    Instance<T>::handle(self, "timer", [&](raftsim::Node &node) { node.timer(timer); });
+}
+
 template <class T> host_impl describe() noexcept {
     host_impl impl = Instance<T>::describe();
+    impl.timer = run_timer<T>;
     impl.disconnected = [](void *self, uint32_t peer) {
         break_connections(peer);
         if constexpr (std::is_convertible_v<T *, DisconnectHandler *>) {

@@ -2,8 +2,11 @@ CXXFLAGS ?= -O2 -g -Wall -Wextra
 # Without these flags, the node uses the shared libstdc++, and gives the same runs more slowly.
 LDFLAGS ?= -static-libstdc++ -Wl,--gc-sections
 
+# With this flag, raftsim can preempt a thread between basic blocks, and not only where it locks or waits.
+PREEMPTION ?= -fsanitize-coverage=trace-pc
+
 libnode.so: node.cpp journal.hpp $(wildcard include/raftsim/*)
-	$(CXX) -std=c++17 -shared -fPIC -pthread -Iinclude $(CPPFLAGS) $(CXXFLAGS) node.cpp $(LDFLAGS) -o $@
+	$(CXX) -std=c++17 -shared -fPIC -pthread -Iinclude $(PREEMPTION) $(CPPFLAGS) $(CXXFLAGS) node.cpp $(LDFLAGS) -o $@
 
 test: libnode.so
 	./raftsim-test ./libnode.so
