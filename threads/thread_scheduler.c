@@ -446,7 +446,7 @@ static uint32_t draw_gap(void) {
     if (event.first_gap_max == 0) {
         event.gap_random = (uint64_t)schedule->seed << 32 | schedule->stall_point;
         event.gap_random = random_step(&event.gap_random) + schedule->stall_us;
-        event.first_gap_max = SCALE_MIN << random_step(&event.gap_random) % SCALES;
+        event.first_gap_max = (uint32_t)SCALE_MIN << random_step(&event.gap_random) % SCALES;
     }
     const uint32_t widened = event.first_gap_max + 2 * scheduler_current->polls;
     return 1 + (uint32_t)(random_step(&event.gap_random) % (widened < GAP_MAX ? widened : GAP_MAX));

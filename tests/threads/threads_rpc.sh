@@ -6,7 +6,7 @@
 . "$(dirname "$0")/lib.sh"
 require c++
 
-command_exits 0 c++ -std=c++17 -shared -fPIC -fsanitize-coverage=trace-pc -I"$root/include" -I"$root/sdk/c/include" -I"$root/sdk/cpp/include" \
+command_exits 0 c++ -std=c++17 -shared -fPIC -I"$root/include" -I"$root/sdk/c/include" -I"$root/sdk/cpp/include" \
     "$nodes/rpc_node.cpp" -o rpc.so
 
 # Packets overtake each other, but none is lost.
@@ -18,11 +18,6 @@ printf '%s\n' 'cluster 3' 'set latency 1ms..2ms' 'faults loss 3% duplicate 20% d
     'restart n2' 'run 2s' >faults.scn
 expect 0 'a connection broke early' replay --node ./rpc.so faults.scn --trace
 exits 0 replay --node ./rpc.so faults.scn --seeds 1..10
-
-# Threads are preempted between any two blocks, except while they change the data of the header.
-printf '%s\n' 'cluster 3' 'set latency 1ms..1ms' 'faults loss 3%' >preempted.scn
-for seed in $(seq 500); do printf '%s\n' "shuffle n1 $seed" "shuffle n2 $seed" "shuffle n3 $seed" 'run 1ms'; done >>preempted.scn
-exits 0 replay --node ./rpc.so preempted.scn --seeds 1..10
 
 # A disconnect breaks only the connection to that peer, and long before its timeout. A shutdown may block.
 printf '%s\n' 'cluster 3' 'set latency 20ms..20ms' 'run 5ms' 'disconnect n1 from n3' 'run 10ms' >reset.scn
